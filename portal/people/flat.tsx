@@ -1,4 +1,5 @@
 /** Everything about one flat. A removed flat keeps its page, for its history. */
+
 import type { VNode } from "preact";
 import { api, type Household } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
@@ -13,6 +14,7 @@ import { explain } from "./explain.ts";
 import { EditFlat, fromHundredths } from "./flat-forms.tsx";
 import { FlatRecords, type Place } from "./flat-records.tsx";
 import { PrintCodes } from "./joining.tsx";
+import { LostPayers } from "./lost-payers.tsx";
 import { StatusBadge, stayOf } from "./parts.tsx";
 import { AddPerson, PersonRow } from "./person.tsx";
 import { RemoveFlat } from "./removal.tsx";
@@ -48,6 +50,10 @@ export default function Flat({ buildingId, unitId }: Place): VNode {
             <Empty>{refusals[404]}</Empty>
           ) : (
             <>
+              <LostPayers
+                of={found.data?.lostPayers.filter((one) => one.unitId === unitId) ?? []}
+                buildingId={buildingId}
+              />
               {flat ? <Figures of={flat} /> : <Restore id={unitId} />}
               <div class="row row-cols-1 row-cols-xl-2 gx-4">
                 <div>
@@ -121,7 +127,8 @@ const Restore = ({ id }: { id: string }): VNode => (
 /** Claims, and those who have left: their last day can still be corrected. */
 function Others(query: Place): VNode | null {
   const others = useApi("/residencies", { query }).data?.items.filter(
-    ({ status }) => status !== "verified" && status !== "upcoming",
+    ({ status, isContinued }) =>
+      !isContinued && status !== "verified" && status !== "upcoming",
   );
   if (!others?.length) return null;
   return (

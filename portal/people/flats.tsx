@@ -1,4 +1,5 @@
 /** The table of flats. It opens with one page, and loads all flats to sort, filter or export them. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { Household } from "../api/api.ts";
@@ -10,6 +11,7 @@ import { Empty, Loaded } from "../ui/loaded.tsx";
 import { AddFlat, EnterAreas, fromHundredths } from "./flat-forms.tsx";
 import { type Households, loadHouseholds, useFlatRows } from "./households.ts";
 import { InviteAll, PrintCodes } from "./joining.tsx";
+import { LostPayers } from "./lost-payers.tsx";
 import { flatHref, nameOf, type Occupant, PeoplePage, StatusBadge } from "./parts.tsx";
 import { t } from "./words.ts";
 
@@ -52,6 +54,7 @@ export default function Flats(): VNode {
   );
   return (
     <PeoplePage actions={actions}>
+      <LostPayers of={found.data?.lostPayers ?? []} buildingId={id} />
       <Loaded from={found}>
         {(all) =>
           all.items.length === 0 ? <Empty>{t.noFlats}</Empty> : <Table of={all} />

@@ -70,7 +70,7 @@ export const AddPerson = ({ unitId: id }: { unitId: string }): VNode => (
 );
 
 export function PersonRow({ of }: { of: Occupant }): VNode {
-  const { residencyId, contactId, email, phone, invitedAt, status } = of;
+  const { residencyId, contactId, email, phone, invitedAt, status, loginDeletedAt } = of;
   return (
     <Row
       title={
@@ -82,7 +82,16 @@ export function PersonRow({ of }: { of: Occupant }): VNode {
     >
       <div>{stayOf(of)}</div>
       <div>
-        {[email ?? (status === "listed" && t.noEmail), phone].filter(Boolean).join(" · ")}
+        {[
+          email ??
+            (status === "listed" &&
+              (loginDeletedAt
+                ? t.loginDeleted({ day: day(loginDeletedAt) })
+                : t.noEmail)),
+          phone,
+        ]
+          .filter(Boolean)
+          .join(" · ")}
       </div>
       {status === "invited" && invitedAt && (
         <div>{t.invitedOn({ day: day(invitedAt) })}</div>
@@ -147,7 +156,7 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
         kind="danger"
         onSubmit={() => api.delete("/contacts/{id}", { path })}
       >
-        <p>{t.removeHelp({ name: nameOf(of) })}</p>
+        <p>{(of.loginDeletedAt ? t.eraseHelp : t.removeHelp)({ name: nameOf(of) })}</p>
       </DialogButton>
     </div>
   );

@@ -1,5 +1,7 @@
 /** A claim or a stay in a flat, for the manager who decides it and for the person. */
+
 import type { VNode } from "preact";
+import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Residency } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
@@ -26,6 +28,11 @@ export default function OneResidency({ id }: { id: string }): VNode {
       : flatHref(one.buildingId, one.unitId)
     : "/app/";
   const timeZone = buildings.find((place) => place.id === one?.buildingId)?.timeZone;
+  const { route } = useLocation();
+  // The person is on the flat's list now.
+  useEffect(() => {
+    if (one?.isContinued) route(back, true);
+  }, [one?.isContinued, back, route]);
   return (
     <Page title={one ? title : t.flat} back={back}>
       <Loaded from={found}>

@@ -28,7 +28,7 @@ export const posts: Feature = {
       text: () => t.posts,
       group: "home",
       tab: 4,
-      isFor: ({ building }) => building !== undefined,
+      isFor: ({ isResident, isStaff }) => isResident || isStaff,
     },
   ],
 };

@@ -91,6 +91,7 @@ export default function Profile(): VNode {
             explain={explain}
           >
             <p>{t.deleteWarning}</p>
+            <p>{t.deleteKeeps}</p>
             <Field name="email" label={t.typeAddress} type="email" autocomplete="off" />
           </DialogButton>
         </div>

@@ -52,7 +52,7 @@ const Unread = ({ count }: { count: number }): VNode => (
 );
 
 function Summary({ of }: { of: Start }): VNode {
-  const { building, isProvider, isStaff } = usePerson();
+  const { building, isProvider, isResident, isStaff } = usePerson();
   return (
     <>
       {of.incomplete && (
@@ -73,7 +73,7 @@ function Summary({ of }: { of: Start }): VNode {
               <TicketRows of={of.tickets} />
             </Section>
           )}
-          {(building || of.posts.length > 0) && <News of={of.posts} />}
+          {(isResident || isStaff || of.posts.length > 0) && <News of={of.posts} />}
         </div>
       </div>
       {!building && !isProvider && <FirstSteps />}

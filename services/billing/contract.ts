@@ -71,7 +71,7 @@ export const billing = defineContract({
       "managers' notes on payments and their reasons for corrections",
     ],
     afterDeletion:
-      "Sums in the books, with the name, flat and text of their invoice, bank transfer or payer account. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more, and the payer account with its balance. Drafts and the days of fees, without the person.",
+      "Sums in the books, with the name, flat and text of their invoice, bank transfer or payer account. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more, and the payer account with its balance. Drafts and the days of fees, without the person. Owners and tenants go on being charged by name, at the postal address that a manager has set.",
     sentTo: [
       {
         who: "Stripe",

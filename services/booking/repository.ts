@@ -2,7 +2,7 @@ import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
-import { type Actor, isResidentOf, isStaffOf } from "#shared/actor";
+import { type Actor, belongsTo } from "#shared/actor";
 import type { ClaimDoc } from "./claims.ts";
 import { CurrencyDiffersError, ResourceInactiveError } from "./errors.ts";
 import type { FeedDoc } from "./feed.ts";
@@ -61,7 +61,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
 
 /** Residents and staff of the building. */
 export const seesResources = (actor: Actor, buildingId: string): boolean =>
-  isResidentOf(actor, buildingId) || isStaffOf(actor, buildingId);
+  belongsTo(actor, buildingId);
 
 /** @throws NotFoundError, also if the actor may not see it */
 export async function findResource(

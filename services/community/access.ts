@@ -1,7 +1,9 @@
 /** Loads content that the caller may see. For others it does not exist. */
+
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
+import { can } from "#shared/access/rights";
 import { type Actor, belongsTo } from "#shared/actor";
 import { canSee, type Viewer } from "./audience.ts";
 import { type ConversationDoc, isIn } from "./conversations.ts";
@@ -47,7 +49,7 @@ export async function findConversation(
   actor: Actor,
 ): Promise<ConversationDoc> {
   const found = await conversations(db).findOne({ _id: id });
-  if (!found || !isIn(found, actor.userId) || !belongsTo(actor, found.buildingId))
+  if (!found || !isIn(found, actor.userId) || !can(actor, "visit", found.buildingId))
     throw new NotFoundError("The conversation");
   return found;
 }

@@ -1,14 +1,10 @@
 /** Decides who can see a post, for a single post and as a query filter. Both must give the same result. */
+
 import type { Filter } from "mongodb";
 import { type Home, livedIn } from "#shared/access/homes";
-import {
-  type Actor,
-  buildingsOf,
-  hasRole,
-  isAdmin,
-  isManagerOf,
-  isResidentOf,
-} from "#shared/actor";
+import { can, type Facts, listBuildings } from "#shared/access/rights";
+import type { Actor } from "#shared/actor";
+import { hasRole, isAdmin, isManagerOf, isResidentOf } from "#shared/actor";
 import { unitKey } from "#shared/text/name-key";
 import type { Audience, AudienceRole, Place, PostDoc, PostKind } from "./content.ts";
 import {
@@ -80,7 +76,7 @@ export function isPublic(
 }
 
 const AUDIENCE_ROLES: readonly AudienceRole[] = ["staff", "manager", "provider"];
-const rolesIn = (actor: Actor, buildingId: string): AudienceRole[] => [
+const rolesIn = (actor: Facts, buildingId: string): AudienceRole[] => [
   ...(isResidentOf(actor, buildingId) ? (["resident"] as const) : []),
   ...AUDIENCE_ROLES.filter((role) => hasRole(actor, buildingId, [role])),
 ];
@@ -101,14 +97,21 @@ type Seen = Pick<
  * Managers see everything, authors their own posts, and others visible posts addressed to them. A post to a unit is
  * addressed to those who lived there when it was published.
  */
-export function canSee({ actor, waiting, homes }: Viewer, post: Seen): boolean {
+export function canSee(
+  {
+    actor,
+    waiting,
+    homes,
+  }: Omit<Viewer, "actor"> & { actor: Facts & { userId: string } },
+  post: Seen,
+): boolean {
   const { buildingId, audience, status } = post;
   if (isManagerOf(actor, buildingId)) return true;
   const roles = rolesIn(actor, buildingId);
   if (roles.length > 0 && post.authorId === actor.userId) return true;
   if (status === "hidden") return false;
   if (post.public && waiting.includes(buildingId)) return true;
-  if (audience.type === "building") return roles.length > 0;
+  if (audience.type === "building") return can(actor, "community", buildingId);
   if (audience.type === "unit") return livedIn(homes, audience.unitIds, post.publishedAt);
   return audience.roles.some((role) => roles.includes(role));
 }
@@ -124,8 +127,8 @@ export function feedFilter(
   const there = withGone
     ? {}
     : { status: { $in: ["visible" as const, "hidden" as const] } };
-  const mine = buildingsOf(actor);
-  if (isAdmin(actor) || mine === "all") return there;
+  if (isAdmin(actor)) return there;
+  const mine = listBuildings(actor, "visit");
   const visible = withGone ? {} : { status: "visible" as const };
   const managed = mine.filter((buildingId) => isManagerOf(actor, buildingId));
   return {
@@ -133,7 +136,11 @@ export function feedFilter(
     $or: [
       { ...there, buildingId: { $in: managed } },
       { ...there, buildingId: { $in: mine }, authorId: actor.userId },
-      { ...visible, buildingId: { $in: mine }, "audience.type": "building" },
+      {
+        ...visible,
+        buildingId: { $in: listBuildings(actor, "community") },
+        "audience.type": "building",
+      },
       ...homes.map(({ unitId, since }) => ({
         ...visible,
         "audience.unitIds": unitId,

@@ -1,34 +1,29 @@
 /** Determines who is notified about mentions. */
+
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { type Home, homesOfPeople, livedIn } from "#shared/access/homes";
+import { type Home, homesOfPeople } from "#shared/access/homes";
+import { canSee } from "./audience.ts";
 import { MentionUnknownError } from "./errors.ts";
 import type { PostDoc } from "./model.ts";
-import { isMember, type PersonDoc, rolesOf, unitsOf } from "./people.ts";
+import { isMember, type PersonDoc, toFacts } from "./people.ts";
 import { blockedAmong, directoryOf } from "./repository.ts";
 
 type Addressed = Pick<PostDoc, "buildingId" | "audience" | "publishedAt" | "publishAt">;
 
-/** The same rule as `canSee`, based on the directory. */
 export function isAddressed(
   person: PersonDoc,
-  { buildingId, audience, publishedAt, publishAt }: Addressed,
+  { publishedAt, publishAt, ...post }: Addressed,
   homes: readonly Home[],
 ): boolean {
-  if (!isMember(person, buildingId)) return false;
-  const [units, roles] = [unitsOf(person, buildingId), rolesOf(person, buildingId)];
-  if (
-    audience.type === "building" ||
-    roles.includes("manager") ||
-    roles.includes("admin")
-  )
-    return true;
-  if (audience.type === "unit") {
-    const own = homes.filter(({ userId }) => userId === person._id);
-    return livedIn(own, audience.unitIds, publishAt ?? publishedAt);
-  }
-  return audience.roles.some((role) =>
-    role === "resident" ? units.length > 0 : roles.includes(role),
+  const own = homes.filter(({ userId }) => userId === person._id);
+  const shown = { authorId: null, public: false, status: "visible" } as const;
+  return (
+    isMember(person, post.buildingId) &&
+    canSee(
+      { actor: toFacts(person), waiting: [], homes: own },
+      { ...post, ...shown, publishedAt: publishAt ?? publishedAt },
+    )
   );
 }
 

@@ -1,4 +1,5 @@
 /** The directory of people with their names and buildings, based on events of iam and residency. */
+import { can } from "#shared/access/rights";
 import type { Role } from "#shared/actor";
 import type { AudienceRole } from "./audience.ts";
 
@@ -86,15 +87,15 @@ export const unitsOf = (person: PersonDoc, buildingId: string): string[] =>
     .filter((one) => one.state === "verified" && one.buildingId === buildingId)
     .map(({ unitId }) => unitId);
 
-/** Buildings in which they live or work. */
-export const buildingsWith = (person: PersonDoc): string[] =>
-  [...person.residencies, ...person.roles].flatMap(({ buildingId }) =>
-    buildingId !== null && isMember(person, buildingId) ? [buildingId] : [],
-  );
+/** What decides their rights, as far as the events have told. */
+export const toFacts = ({ _id, residencies, roles }: PersonDoc) => ({
+  userId: _id,
+  roles: roles.filter(({ granted }) => granted),
+  memberships: residencies.filter(({ state }) => state === "verified"),
+});
 
 export const isMember = (person: PersonDoc, buildingId: string): boolean =>
-  !person.deleted &&
-  (unitsOf(person, buildingId).length > 0 || rolesOf(person, buildingId).length > 0);
+  !person.deleted && can(toFacts(person), "visit", buildingId);
 
 /** True only if an event says so, because the directory may be slightly behind. */
 export function hasLeft(person: PersonDoc, buildingId: string): boolean {

@@ -55,7 +55,12 @@ export const events = {
   ),
   "user.role_changed": versionedEvent(
     [olderVersion({ ...roleChange, role: EarlierRole }, (payload) => payload)],
-    roleChange,
+    {
+      ...roleChange,
+      followsAdmission: Type.Optional(
+        Type.Boolean({ description: "A decision in the marketplace has caused it." }),
+      ),
+    },
   ),
   ...deputyEvents,
   "user.deleted": event(

@@ -177,7 +177,7 @@ export const iam = defineContract({
     ...internalActions,
     deleteMe: action({
       summary:
-        "Delete the caller's account for good. Texts remain under `former resident`",
+        "Delete the caller's account for good. Texts remain under `former resident`. Owners and tenants stay on the building's list by name, and still owe their fees",
       access: "user",
       params: {},
       rest: { method: "DELETE", path: "/users/me", status: 204 },

@@ -110,6 +110,10 @@ export const OwnRoleError = forbidden(
   "OWN_ROLE",
   "You can't change your own roles. Ask another administrator.",
 );
+export const OwnSecondFactorError = forbidden(
+  "OWN_SECOND_FACTOR",
+  "You can't reset your own second factor. Turn it off with a code, or ask another administrator.",
+);
 export const DeputyPeriodError = invalid(
   "DEPUTY_PERIOD",
   (days: number) =>

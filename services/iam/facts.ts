@@ -1,9 +1,8 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import type { RoleGrant } from "#shared/actor";
 import type { PayloadOf } from "#shared/contract";
 import type { DeputyDoc } from "./deputies/deputy.ts";
-import type { UserDoc } from "./model.ts";
+import type { RoleChange, UserDoc } from "./model.ts";
 
 export function publishCreated(
   tx: Tx<"iam">,
@@ -16,13 +15,10 @@ export function publishCreated(
 export function publishRoleChanged(
   tx: Tx<"iam">,
   { _id: userId, version }: UserDoc,
-  grant: RoleGrant,
-  change: "granted" | "revoked",
-  actorId: string,
-  until?: Date,
+  { grant, to: change, until, endsSessions: _, ...by }: RoleChange,
 ): void {
   const ends = until && { until: until.toISOString() };
-  const payload = { userId, ...grant, change, actorId, version, ...ends };
+  const payload = { userId, ...grant, change, ...by, version, ...ends };
   tx.publish("user.role_changed", payload, {
     aggregateId: userId,
     aggregateVersion: version,

@@ -141,6 +141,18 @@ export function roleGrant(role: Role, buildingId: string | undefined): RoleGrant
   return { role, buildingId: buildingId ?? null };
 }
 
+export interface RoleChange {
+  grant: RoleGrant;
+  to: "granted" | "revoked";
+  actorId: string;
+  /** When a deputy's role ends. */
+  until?: Date;
+  /** It follows the marketplace's decision about a provider. */
+  followsAdmission?: true;
+  /** The person must log in again, as after every revocation. */
+  endsSessions?: true;
+}
+
 export const isAdminGrant = ({ role }: RoleGrant): boolean => role === "admin";
 export const sameGrant = (a: RoleGrant, b: RoleGrant): boolean =>
   a.role === b.role && a.buildingId === b.buildingId;

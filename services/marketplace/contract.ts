@@ -23,7 +23,7 @@ export const marketplace = defineContract({
   processing: {
     purpose: "Residents hire somebody, agree on the work, and pay.",
     afterDeletion:
-      "Amounts, hours and reviews, and the titles of quotes and jobs, without the person.",
+      "Amounts, hours and reviews, and the titles of quotes and jobs, without the person. What they have ordered for a building goes on, with its texts.",
     expires: {
       claims: { what: "reserved hours of providers", period: "1 day after their end" },
     },
@@ -39,6 +39,7 @@ export const marketplace = defineContract({
     "resident.unverified",
     "saga.resumed",
     "saga.compensated",
+    "user.role_changed",
     "user.deleted",
   ],
   schemas: {

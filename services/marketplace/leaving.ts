@@ -9,6 +9,9 @@ import { OPEN, type QuoteDoc } from "./quotes/model.ts";
 import { JOBS, type MarketTx, QUOTES } from "./repository.ts";
 import { SYSTEM } from "./system.ts";
 
+/** The orders of a building go on, whoever leaves. */
+export const PRIVATE = { forBuilding: { $ne: true } } as const;
+
 const UNBEGUN: readonly JobStatus[] = ["payment_pending", "booked"];
 
 /** @param side who leaves: customers get a refund by the policy, providers refund everything */

@@ -6,10 +6,12 @@ import { documentDue } from "./documents/expiry.ts";
 import { onModerationResult } from "./handlers/on-moderation-result.ts";
 import { onPayment } from "./handlers/on-payment.ts";
 import { onResidentUnverified } from "./handlers/on-resident-unverified.ts";
+import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onSaga } from "./handlers/on-saga.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { jobDue } from "./jobs/change.ts";
 import { dropPhoto, PHOTOS } from "./listings/photos.ts";
+import { markBuildingOrders } from "./mark-building-orders.ts";
 import { sampleMarketplace } from "./ops/sample.ts";
 import { ensureObjections } from "./providers/ensure-objections.ts";
 import { quoteDue } from "./quotes/change.ts";
@@ -19,7 +21,7 @@ import { reviewsDue } from "./reviews/change.ts";
 export default domain(marketplace, {
   reads: PROVIDERS,
   indexes: ensureIndexes,
-  migrations: [ensureObjections],
+  migrations: [ensureObjections, markBuildingOrders],
   async prepare(backbone) {
     await dropOrphans(backbone.database("marketplace"), PHOTOS, backbone.clock());
     await sampleMarketplace(backbone);
@@ -30,6 +32,7 @@ export default domain(marketplace, {
     ...onModerationResult,
     ...onPayment,
     ...onResidentUnverified,
+    ...onRoleChanged,
     ...onSaga,
     ...onUserDeleted,
   },

@@ -5,6 +5,7 @@ import { type Doc, makeIndexes } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { storedFiles } from "#shared/files/stored-files";
 import type { DocumentDoc } from "./documents/model.ts";
+import { ensureHistoryIndexes } from "./history.ts";
 import { CLAIMS, type ClaimDoc } from "./jobs/claims.ts";
 import type { JobDoc } from "./jobs/model.ts";
 import type { ListingDoc } from "./listings/model.ts";
@@ -23,6 +24,17 @@ export const DOCUMENTS = "documents";
 export const documentFiles = storedFiles("document_files");
 
 export type MarketTx = Tx<"marketplace">;
+
+/** For the orders of some buildings, and of all. */
+const ORDER_INDEXES = [
+  { buildingId: 1 },
+  { buildingId: 1, status: 1 },
+  {},
+  { status: 1 },
+].map((first) => ({
+  key: { forBuilding: 1, ...first, _id: -1 } as Record<string, 1 | -1>,
+  partialFilterExpression: { forBuilding: true },
+}));
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -56,6 +68,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { providerId: 1, status: 1 } },
       { key: { status: 1 } },
       { key: { buildingId: 1, ticketId: 1, _id: -1 } },
+      ...ORDER_INDEXES,
     ]),
     db
       .collection<JobDoc>(JOBS)
@@ -65,6 +78,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
         { key: { buildingId: 1, _id: -1 } },
         { key: { buildingId: 1, status: 1, _id: -1 } },
         { key: { quoteId: 1 } },
+        ...ORDER_INDEXES,
         { key: { status: 1, stepAt: 1 } },
       ]),
     db
@@ -80,6 +94,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { providerId: 1 } },
     ]),
     documentFiles.ensureIndexes(db),
+    ensureHistoryIndexes(db),
     makeIndexes(db.collection<ClaimDoc>(CLAIMS), [
       // Ensures that no quarter of an hour of a provider is claimed twice.
       { key: { providerId: 1, slots: 1 }, unique: true },

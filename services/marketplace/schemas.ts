@@ -1,6 +1,7 @@
 /** Schema pieces shared by providers, listings, quotes and jobs. */
+
 import Type from "typebox";
-import { closed, Id, nullable, oneOf, Time } from "#shared/fields";
+import { closed, described, Id, nullable, oneOf, Time } from "#shared/fields";
 
 export const categories = [
   "plumbing",
@@ -72,3 +73,35 @@ export const RatingSchema = Type.Object({
 });
 
 export const span = { from: Time, to: Time };
+
+const FOR_BUILDING =
+  "The building is the customer, and its managers act for it. `customerId` is who placed or accepted the order.";
+export const ForBuilding = Type.Optional(Type.Boolean({ description: FOR_BUILDING }));
+
+/** Whose a quote or job is, and who has acted on it. */
+export const orderFields = {
+  forBuilding: Type.Boolean({ description: FOR_BUILDING }),
+  side: nullable(
+    described(
+      oneOf("customer", "provider"),
+      "For whom the caller acts. null: for neither.",
+    ),
+  ),
+  history: Type.Optional(
+    Type.Array(
+      Type.Object({
+        at: Time,
+        step: Type.String({
+          description:
+            "The new status of the quote or its job, `move_proposed` or `moved`.",
+        }),
+        actorId: nullable(described(Id, "null: the system, or somebody who has left.")),
+        actorName: Type.String({ description: "`System` if no person took the step." }),
+      }),
+      {
+        description:
+          "Who did what, oldest first. Only in the single quote or job of a building, and not for the provider.",
+      },
+    ),
+  ),
+};

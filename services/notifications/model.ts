@@ -39,7 +39,7 @@ export interface NotificationDoc {
   commentId?: string;
   /** The message it is about. */
   messageId?: string;
-  /** It is not shown: its content was hidden, its author has deleted the account, or its reader has lost a role. */
+  /** It is not shown: its content was hidden, its author has deleted the account, or its reader has lost the right to it. */
   blank?: true;
   causeEventId: string;
   status: NotificationStatus;

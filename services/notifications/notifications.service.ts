@@ -9,6 +9,7 @@ import { sampleFailures } from "./delivery/metrics.ts";
 import { closeDeps, createDeps, poolsOf } from "./deps.ts";
 import { forget } from "./directory/forget.ts";
 import { lowerRoleIds } from "./directory/lower-role-ids.ts";
+import { onAccess } from "./handlers/on-access.ts";
 import { onAccount } from "./handlers/on-account.ts";
 import { onBooking } from "./handlers/on-booking.ts";
 import { onBuilding } from "./handlers/on-building.ts";
@@ -76,6 +77,7 @@ export default domain(notifications, {
     ...onUser,
     ...onAccount,
     ...onRoleChanged,
+    ...onAccess,
     ...onUserDeleted,
     ...onBuilding,
     ...onDeputy,

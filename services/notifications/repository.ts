@@ -64,6 +64,11 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
         partialFilterExpression: { namedId: { $gt: "" } },
       },
       {
+        name: "document",
+        key: { "subject.type": 1, "subject.id": 1 },
+        partialFilterExpression: { "subject.type": "document" },
+      },
+      {
         name: "post",
         key: { "subject.id": 1 },
         partialFilterExpression: { "subject.type": "post" },

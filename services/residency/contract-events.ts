@@ -151,8 +151,22 @@ export const events = {
           description: "Whether they still live in another unit of the building.",
         }),
       ),
+      isContinued: Type.Optional(
+        Type.Boolean({
+          description:
+            "Only the login has ended. The person stays on the contact list as owner or tenant.",
+        }),
+      ),
       ...byActor,
     },
     { personal: { of: "userId", blank: { explanation: null } } },
   ),
+  /** An owner or tenant has deleted their login. Their entry stays, and has no e-mail address any more. */
+  "contact.login_deleted": event({
+    contactId: Id,
+    buildingId: Id,
+    unitId: Id,
+    unitName: Type.String(),
+    residencyId: nullable(Id),
+  }),
 };

@@ -31,6 +31,7 @@ const OccupantSchema = Type.Object({
   isListed: Type.Optional(
     Type.Boolean({ description: "The account belongs to an entry of the contact list." }),
   ),
+  formerUserId: Type.Optional(described(Id, "The login that they have deleted.")),
   relation: RelationSchema,
   from: nullable(Type.String({ description: "First day, if known." })),
   to: nullable(Type.String({ description: "Last day, if known." })),
@@ -78,9 +79,13 @@ export const internalActions = {
     }),
   }),
   forgetAddress: action({
-    summary: "Delete the e-mail address of a deleted account from all contact lists",
+    summary:
+      "Delete the e-mail address of a deleted account from all contact lists. Owners and tenants stay on them by name",
     access: "internal",
-    params: { email: Type.String({ maxLength: 254 }) },
+    params: {
+      email: Type.String({ maxLength: 254 }),
+      account: Type.Optional(Type.Object({ userId: Id, displayName: Type.String() })),
+    },
   }),
   showInvitation: action({
     summary:
@@ -196,6 +201,9 @@ export const internalActions = {
     },
     result: Type.Object({
       entries: Type.Array(Type.Object({ unitId: Id, name: Type.String() })),
+      formerUserIds: Type.Optional(
+        Type.Array(Id, { description: "The deleted logins that had these entries." }),
+      ),
     }),
   }),
   listLogins: action({

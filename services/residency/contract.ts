@@ -55,7 +55,8 @@ export const residency = defineContract({
   summary: "Buildings, units and their residents.",
   processing: {
     purpose: "Residents get access to their unit and building.",
-    afterDeletion: "That somebody lived in a unit, and when, without the name.",
+    afterDeletion:
+      "For owners and tenants: their name, flat and days on the contact list, without e-mail address and phone number, until a manager deletes the entry. After that, and for others: that somebody lived in a unit, and when, without the name.",
     expires: { code_attempts: { what: "attempts to enter codes", period: "15 minutes" } },
   },
   schemas: {

@@ -207,7 +207,12 @@ export async function publishUnverified(
   const home = await tx
     .collection<ResidencyDoc>(RESIDENCIES)
     .findOne({ ...elsewhere, status: "verified" });
-  const told = { reason, explanation, stays: home !== null };
+  const told = {
+    reason,
+    explanation,
+    stays: home !== null,
+    ...(residency.isContinued && { isContinued: true }),
+  };
   tx.publish(
     "resident.unverified",
     { ...about(residency), ...(unit && { unitName: unit.name }), ...told },

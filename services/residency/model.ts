@@ -95,8 +95,16 @@ export interface ResidencyDoc extends ResourceDoc {
   to?: string | null;
   /** When it became verified. Absent before, and in older residencies (see `verifiedSince`). */
   verifiedAt?: Date;
+  /**
+   * Set if it ended with the login of an owner or tenant. true: an entry of the contact list continues it. false: a
+   * manager has erased that entry.
+   */
+  isContinued?: boolean;
   actorId: string;
 }
+
+/** The reason of a residency that has ended with its login. Stored residencies are found by it. */
+export const ACCOUNT_DELETED = "The account was deleted.";
 
 /** Statuses in which it prevents another residency of the person in the unit. */
 const LIVE: readonly ResidencyStatus[] = ["pending", "upcoming", "verified"];

@@ -13,6 +13,7 @@ import {
   UnitRetiredError,
 } from "./errors.ts";
 import {
+  ACCOUNT_DELETED,
   type BuildingDoc,
   type CodeAttemptDoc,
   type CodeDoc,
@@ -70,6 +71,10 @@ export async function ensureIndexes(db: Db): Promise<void> {
     residencies(db).createIndexes([
       { key: { live: 1 }, unique: true, sparse: true },
       { key: { userId: 1, _id: -1 } },
+      {
+        key: { buildingId: 1, reason: 1 },
+        partialFilterExpression: { reason: ACCOUNT_DELETED },
+      },
       { key: { buildingId: 1, updatedAt: 1, _id: 1 } },
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { buildingId: 1, _id: -1 } },

@@ -3,6 +3,7 @@ import { dropOrphans } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { ensurePlaceWords } from "./buildings/find-building.ts";
 import { ensureContactIds } from "./contacts/contact-ids.ts";
+import { eraseLoginUnnamed } from "./contacts/erase-login.ts";
 import { offer } from "./contacts/offers.ts";
 import { residency } from "./contract.ts";
 import { createDeps } from "./deps.ts";
@@ -32,7 +33,16 @@ export default domain(residency, {
     await dropOrphans(backbone.database("residency"), REVISIONS, backbone.clock());
     await rereadOutdated(backbone);
   },
-  jobs: [moveIn, moveOut, remind, offer, readDocument, rereadDocument, dropDocumentFile],
+  jobs: [
+    moveIn,
+    moveOut,
+    remind,
+    offer,
+    eraseLoginUnnamed,
+    readDocument,
+    rereadDocument,
+    dropDocumentFile,
+  ],
   actions,
   handlers: {
     ...onUserDeleted,

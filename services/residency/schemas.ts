@@ -128,6 +128,12 @@ export const ResidencySchema = Type.Object({
   method: nullable(MethodSchema),
   reason: nullable(Type.String()),
   ...stay,
+  isContinued: Type.Optional(
+    Type.Boolean({
+      description:
+        "true: only the login has ended. The person stays on the contact list as owner or tenant.",
+    }),
+  ),
   claimant: Type.Optional(
     Type.Object(
       {

@@ -6,9 +6,9 @@
 import type { Filter } from "mongodb";
 import { firstIdAt } from "#backbone/basics";
 import type { Home } from "#shared/access/homes";
+import { can, listBuildings } from "#shared/access/rights";
 import {
   type Actor,
-  buildingsOf,
   hasRole,
   isAdmin,
   isManagerOf,
@@ -46,10 +46,12 @@ export function allowedTo(
       only === undefined ? { shelf: { $ne: null } } : { shelf: { $in: all(only) } };
     return { filters: [filter], vocabularies: [only ?? EVERYWHERE] };
   }
-  const mine = asked(buildingsOf(actor) as string[]);
+  const mine = asked(listBuildings(actor, "visit"));
   const shelves = [
     ...asked(waiting).map((id) => shelf("public", id)),
-    ...mine.flatMap((id) => [shelf("public", id), shelf("home", id)]),
+    ...mine
+      .filter((id) => can(actor, "community", id))
+      .flatMap((id) => [shelf("public", id), shelf("home", id)]),
     ...mine.filter((id) => isStaffOf(actor, id)).map((id) => shelf("staff", id)),
     ...mine.filter((id) => isManagerOf(actor, id)).map((id) => shelf("some", id)),
   ];

@@ -32,7 +32,15 @@ const ticketText = (payload: TicketText, status: string, at: Date): Change => {
   const { reporterId: ownerId, number, title, description: body } = payload;
   return {
     ...ticket(payload),
-    text: { ownerId, number, audience: "staff", title, body, status, at },
+    text: {
+      ownerId: payload.isForCaller ? null : ownerId,
+      number,
+      audience: "staff",
+      title,
+      body,
+      status,
+      at,
+    },
   };
 };
 

@@ -1,7 +1,7 @@
 /** The audience of a document decides its shelf, the indexed field by which queries find it. */
 
 /**
- * `public`: also people whose claim is not verified yet. `building`: everybody who lives or works there. `staff`: its
+ * `public`: also people whose claim is not verified yet. `building`: residents and staff. `staff`: its
  * owner and the staff. A list: people with one of these keys (`unit:{id}`, `role:{role}`, `relation:{relation}`), its
  * owner and the managers. A unit's key counts for those who lived there when the text was published.
  */

@@ -34,6 +34,13 @@ const personal = {
   blank: tableOf(namesOf(reportedText), () => ""),
 } as const;
 
+const isForCaller = Type.Optional(
+  Type.Boolean({
+    description:
+      "The reporter has recorded it for a caller, and reads it only as a member of staff.",
+  }),
+);
+
 /** Without `dueAt`. Published by earlier versions. */
 const TicketCreatedV1 = {
   ...head,
@@ -48,6 +55,7 @@ const TicketCreatedV1 = {
 const TicketCreatedV2 = {
   ...TicketCreatedV1,
   ...reportedText,
+  isForCaller,
   dueAt: nullable(Time),
   watcherIds: Type.Optional(
     Type.Array(Id, {
@@ -107,6 +115,7 @@ export const events = {
       priority: PrioritySchema,
       status: StatusSchema,
       ...reportedText,
+      isForCaller,
       actorId: Type.String(),
       version,
     },

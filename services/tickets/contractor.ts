@@ -8,25 +8,24 @@ type JobStep = Pick<
   "jobId" | "to" | "providerUserId" | "title" | "reason" | "version"
 >;
 
-/** Returns undefined if the event is outdated or the ticket has ended. */
+/** Returns undefined if the event is outdated. A ticket that has ended only notes the job. */
 export function followJob(
   ticket: TicketDoc,
   job: JobStep,
   now: Date,
 ): TicketDoc | undefined {
   const { work = null } = ticket;
-  if (
-    FINAL.includes(ticket.status) ||
-    (work?.jobId === job.jobId && work.version >= job.version)
-  )
-    return undefined;
+  const isKnown = work?.jobId === job.jobId;
+  const hasEnded = FINAL.includes(ticket.status);
+  if (isKnown ? work.version >= job.version : hasEnded) return undefined;
   // The ticket has been given to another job.
-  if (work && work.jobId !== job.jobId && job.to !== "booked") return undefined;
-  const isOff = job.to === "cancelled";
-  const next = isOff
-    ? null
-    : { jobId: job.jobId, contractorId: job.providerUserId, version: job.version };
-  const after = { ...(job.to === "booked" ? respond(ticket, now) : ticket), work: next };
+  if (work && !isKnown && job.to !== "booked") return undefined;
+  const { jobId, providerUserId: contractorId, version, to } = job;
+  const next =
+    to === "cancelled"
+      ? null
+      : { jobId, contractorId, isOpen: to !== "completed", version };
+  const after = { ...(to === "booked" ? respond(ticket, now) : ticket), work: next };
   const step = stepFor(job);
   if (step && ticketStates.steps[ticket.status].includes(step.to))
     return dueStep(after, step, now);

@@ -6,7 +6,7 @@ import { type Danger, isEmergency } from "#shared/danger/kinds";
 import { aggregateOf } from "#shared/fields";
 import { reportedText } from "./contract-events.ts";
 import { toldDanger } from "./danger.ts";
-import type { CommentDoc, TicketDoc } from "./model.ts";
+import { type CommentDoc, isForCaller, type TicketDoc } from "./model.ts";
 import type { ClockName } from "./sla.ts";
 
 const head = (ticket: TicketDoc) => ({
@@ -20,7 +20,13 @@ function content(ticket: TicketDoc) {
   const { unitId, category, priority } = ticket;
   const text = Object.entries(ticket).filter(([name]) => name in reportedText);
   const written = Object.fromEntries(text) as Pick<TicketDoc, keyof typeof reportedText>;
-  return { unitId, category, priority, ...written };
+  return {
+    unitId,
+    category,
+    priority,
+    ...written,
+    ...(isForCaller(ticket) && { isForCaller: true }),
+  };
 }
 
 export function publishCreated(
@@ -196,7 +202,7 @@ export function publishComment(
   const concerned = {
     reporterId,
     assigneeId,
-    contractorId: work?.contractorId ?? null,
+    contractorId: work?.isOpen ? work.contractorId : null,
     ...(watcherIds && { watcherIds }),
   };
   tx.publish(

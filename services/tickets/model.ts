@@ -1,5 +1,6 @@
 /** Types, state machine and rules for tickets. */
 
+import { worksOnJob } from "#shared/access/rights";
 import { type Actor, isPerson, isStaffOf } from "#shared/actor";
 import type { Calendar } from "#shared/business-time";
 import type { ParamsOf } from "#shared/contract";
@@ -84,6 +85,8 @@ export interface Work {
   jobId: string;
   /** null: they have deleted their account. */
   contractorId: string | null;
+  /** The job is neither completed nor cancelled. Absent in older tickets until the marketplace has been asked. */
+  isOpen?: boolean;
   /** Version of the job, to ignore late events. */
   version: number;
 }
@@ -102,14 +105,22 @@ export const legalSteps = (
     ? ticketStates.steps[ticket.status]
     : (REPORTER[ticket.status] ?? []);
 
+/** Staff are the reporter of what they record for a caller, but that ticket is the building's. */
+export const isForCaller = (
+  ticket: Pick<TicketDoc, "caller" | "recordedById">,
+): boolean => Boolean(ticket.caller) && !ticket.recordedById;
+export const NOT_FOR_CALLER = { $nor: [{ caller: { $ne: null }, recordedById: null }] };
+
 export const canSee = (
   actor: Actor,
-  ticket: Pick<TicketDoc, "reporterId" | "buildingId">,
-): boolean => isPerson(actor, ticket.reporterId) || isStaffOf(actor, ticket.buildingId);
+  ticket: Pick<TicketDoc, "reporterId" | "buildingId" | "caller" | "recordedById">,
+): boolean =>
+  (isPerson(actor, ticket.reporterId) && !isForCaller(ticket)) ||
+  isStaffOf(actor, ticket.buildingId);
 
-/** The contractor can read, comment and attach files. Everything else is for the building's staff. */
+/** The contractor can read, comment and attach files while the job is open. Everything else is for the building's staff. */
 export const canWorkOn = (actor: Actor, ticket: TicketDoc): boolean =>
-  canSee(actor, ticket) || isPerson(actor, ticket.work?.contractorId);
+  canSee(actor, ticket) || worksOnJob(actor, ticket.buildingId, ticket.work);
 
 /** The parameters that are stored as they are. One that `TicketDoc` lacks does not compile. */
 export type NewTicket = Pick<

@@ -8,6 +8,7 @@ import { tickets } from "./contract.ts";
 import { upgradeDesk } from "./desk/indexes.ts";
 import { ensureViewIndexes } from "./desk/views.ts";
 import { ticketTimers, upgradeTickets } from "./due.ts";
+import { checkEarlierJobs, planEarlierJobs } from "./earlier-jobs.ts";
 import { onAi } from "./handlers/on-ai.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
 import { onDangerFound } from "./handlers/on-danger-found.ts";
@@ -32,10 +33,11 @@ export default domain(tickets, {
     ]);
   },
   migrations: [upgradeTickets, upgradeDesk],
-  async prepare({ database, clock }) {
-    await dropOrphans(database("tickets"), ATTACHMENTS, clock());
+  async prepare(backbone) {
+    await dropOrphans(backbone.database("tickets"), ATTACHMENTS, backbone.clock());
+    await planEarlierJobs(backbone);
   },
-  jobs: [...ticketTimers, recalculateTickets],
+  jobs: [...ticketTimers, recalculateTickets, checkEarlierJobs],
   actions,
   handlers: {
     ...followNames<"tickets">(),

@@ -13,8 +13,8 @@ import { doBusiness, names } from "../support/fixtures/canary-business.ts";
 import { openHouse, soon } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
-const { rest, world, clock, manager, buildingId, draftId, before, found } = await setUp(
-  async (defer) => {
+const { rest, world, clock, manager, buildingId, draftId, before, kept, found } =
+  await setUp(async (defer) => {
     const house = await openHouse(defer);
     const { rest, world, clock } = house;
     /** Searches every collection of every database. */
@@ -33,14 +33,34 @@ const { rest, world, clock, manager, buildingId, draftId, before, found } = awai
     const before = await found();
     await rest.ok(204, rest.as(person).delete("/users/me"));
     await clock.advance(ONCE_MORE_AFTER_MS + 1_000);
-    return { ...house, draftId, before, found };
-  },
-);
+    const kept = await found();
+    const office = rest.as(house.manager);
+    for (const { id } of (await office.get(`/buildings/${house.buildingId}/contacts`))
+      .body.items)
+      await rest.ok(204, office.delete(`/contacts/${id}`));
+    const units = [{ unitId: house.unitId, holders: null }];
+    await rest.ok(
+      200,
+      office.call("PUT", `/buildings/${house.buildingId}/fee-units`, { units }),
+    );
+    await rest.settled();
+    return { ...house, draftId, before, kept, found };
+  });
 const database = (service: string) =>
   world.client.db(`${world.env.DB_PREFIX}_${service}`);
 
 describe("a deleted account", () => {
-  it("leaves none of the person's names and addresses in any database", async () => {
+  it("leaves what a manager has entered to charge the fees", () => {
+    expect(
+      kept.map(({ name, place }) => `${name}: ${place.split(".")[1]}`).sort(),
+    ).toEqual([
+      "the address for fees: fee_units",
+      "the name for fees: fee_units",
+      "the name on the contact list: contacts",
+    ]);
+  });
+
+  it("leaves none of the person's names and addresses in any database, once a manager has erased that", async () => {
     expect(new Set(before.map(({ name }) => name))).toEqual(new Set(Object.keys(names)));
     // Stored responses are blanked after the transaction.
     await soon(async () => {

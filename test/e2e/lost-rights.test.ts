@@ -1,7 +1,7 @@
 /** What somebody has set up or invited ends with the right by which they did it. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import type { Body, Person } from "../../proof/world/product.ts";
+import { type Body, type Person, PNG } from "../../proof/world/product.ts";
 import { dropUnbackedInvitations } from "../../services/iam/invitations/staff-invitations.ts";
 import { planMissedWithdrawals } from "../../services/notifications/withdrawal/withdraw.ts";
 import { newStaff, openHouse } from "../support/fixtures/product.ts";
@@ -234,6 +234,41 @@ it("an endpoint ends with the API key that has set it up, unless somebody has ta
   expect(await whyDisabled(left, taken)).toEqual(["key_ended", null]);
 });
 
+it("an unused invitation does not bring back a resident who was removed", async () => {
+  const ann = await newPerson("Ann");
+  const token = await inviteHome(manager, ann.email);
+  await rest.moveIn(ann, manager, unitId);
+  const [{ id }] = (await rest.as(ann).get("/residencies")).body.items;
+  await rest.ok(
+    200,
+    rest.as(manager).post(`/residencies/${id}/revoke`, { reason: "Gone." }),
+  );
+  expect((await rest.post("/auth/accept-invitation", { token })).body.code).toBe(
+    "INVITATION_INVALID",
+  );
+});
+
+it("an unused invitation does not bring back a caretaker who was appointed and dismissed", async () => {
+  const sam = await newPerson("Sam");
+  const token = await inviteStaff(manager, sam.email);
+  await rest.ok(
+    200,
+    rest.as(admin).post(`/users/${sam.id}/roles`, { role: "manager", buildingId }),
+  );
+  await rest.ok(
+    204,
+    rest.as(admin).delete(`/users/${sam.id}/roles/manager?buildingId=${buildingId}`),
+  );
+  expect(await opens(token)).toBe(false);
+});
+
+it("administrators can't reset their own second factor", async () => {
+  const { body } = await rest
+    .as(admin)
+    .post(`/users/${admin.id.toUpperCase()}/second-factor/reset`);
+  expect(body.code).toBe("OWN_SECOND_FACTOR");
+});
+
 it("the migration deletes only the stored invitations whose author is no manager", async () => {
   const emails = ["stale@example.com", "fresh@example.com"];
   const tokens = await Promise.all(emails.map((email) => inviteStaff(manager, email)));
@@ -299,6 +334,20 @@ describe("the notifications of somebody who loses a role", () => {
     expect(JSON.stringify(body)).toContain("My ladder");
   });
 
+  it("lose a document that is no longer for them", async () => {
+    const eve = await newPerson("Eve");
+    await rest.moveIn(eve, manager, unitId);
+    const path = `${house}/documents?name=a.png&title=Minutes&kind=other&audience=residents&tell=true`;
+    const sent = rest.as(manager).post(path, PNG, { "content-type": "image/png" });
+    const { id } = (await rest.ok(201, sent)).body;
+    expect(await readEverything(eve)).toContain("Minutes");
+    await rest.ok(
+      200,
+      rest.as(manager).patch(`/documents/${id}`, { audience: "managers" }),
+    );
+    expect(await readEverything(eve)).not.toContain("Minutes");
+  });
+
   it("say nothing of claims and managers' posts after a deputy's time, also one that ended under 1.0.0", async () => {
     const [dan, claimant] = [await newPerson("Dan"), await newPerson("Zebulon")];
     const end = await deputise(dan);
@@ -321,8 +370,8 @@ describe("the notifications of somebody who loses a role", () => {
 
     for (const doc of old) await stored.replaceOne({ _id: doc._id }, doc);
     await db("notifications")
-      .collection("roles")
-      .updateMany({ userId: dan.id }, { $unset: { isWithdrawn: 1 } });
+      .collection("people")
+      .updateMany({ _id: dan.id }, { $unset: { hasLostRights: 1 } });
     await planMissedWithdrawals(broker.backbone);
     expect(await readEverything(dan)).not.toMatch(/Zebulon|Lawsuit/);
   });

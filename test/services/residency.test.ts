@@ -36,11 +36,13 @@ it("verifies a claim with the flat's code", async () => {
 it("ends the residency of a deleted user", async () => {
   const { userId, unitId } = await moveIn("A2");
   await residency.deliver("user.deleted", { userId, version: 2 });
+  const account = { userId, displayName: "Ann" };
+  await residency.call("residency.forgetAddress", { email: "ann@example.com", account });
   expect(await residency.call("residency.homes", { userId, buildingId })).toEqual({
     unitIds: [],
   });
   expect(await residency.published("resident.unverified", { userId })).toMatchObject([
-    { unitId, reason: "ended" },
+    { unitId, reason: "ended", isContinued: true },
   ]);
 });
 

@@ -11,7 +11,7 @@ import { waitFor } from "../../proof/world/waits.ts";
 import { startSandbox } from "../../sandbox/server.ts";
 import { contracts } from "../../services/contracts.ts";
 import { read } from "../support/stored-formats/answers.ts";
-import { CHANGED } from "../support/stored-formats/changed.ts";
+import { CHANGED, withoutNeighbours } from "../support/stored-formats/changed.ts";
 import { differences, fieldsOf } from "../support/stored-formats/compare.ts";
 import { loadDatabases } from "../support/stored-formats/databases.ts";
 import { effectsOf, replayAll } from "../support/stored-formats/effects.ts";
@@ -78,6 +78,7 @@ it("the formats are recorded without a gap", () => {
 describe.each(recordedFormats())("the data of format %i", (format) => {
   const recording = readRecording(format);
   const { sessions, links, secrets } = recording;
+  const effects = withoutNeighbours(recording.effects);
   const tokenOf = (as: string): string =>
     (as === API_KEY ? secrets?.apiKey : sessions[as]?.token) ?? "";
   const opened = new AsyncDisposableStack();
@@ -98,6 +99,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
       for (const { field, was, is } of found) {
         const isAllowed = allowed.some(
           (one) =>
+            (one.as ?? as) === as &&
             one.route.test(route) &&
             one.field.test(field) &&
             (one.was?.test(String(was)) ?? true),
@@ -141,10 +143,10 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     await replayAll(admin);
 
     const isSame = async (): Promise<boolean> =>
-      differences(recording.effects, await effectsOf(rest, sessions)).length === 0;
+      differences(effects, await effectsOf(rest, sessions)).length === 0;
     // If they never become the same, the comparison below shows how they differ.
     await waitFor(isSame, { message: "the same effects", everyMs: 200 }).catch(() => {});
-    expect(await effectsOf(rest, sessions)).toEqual(recording.effects);
+    expect(await effectsOf(rest, sessions)).toEqual(effects);
   });
 
   if (format >= 3)
@@ -165,7 +167,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     };
     await waitFor(isIdle, { message: "the rebuild", everyMs: 200, deadlineMs: 60_000 });
     expect((await admin.get("/ops/search/rebuild")).body.failure).toBeNull();
-    expect(await effectsOf(rest, sessions)).toEqual(recording.effects);
+    expect(await effectsOf(rest, sessions)).toEqual(effects);
   });
 
   if (format === 3)

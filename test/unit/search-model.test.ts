@@ -166,8 +166,8 @@ describe("who finds what", () => {
   const people = { nobody, elsewhere, resident, provider, staff, manager, admin };
 
   it.each([
-    ["public", "resident provider staff manager admin"],
-    ["building", "resident provider staff manager admin"],
+    ["public", "resident staff manager admin"],
+    ["building", "resident staff manager admin"],
     ["staff", "staff manager admin"],
     [["unit:u1"], "resident manager admin"],
     [["unit:u2"], "manager admin"],

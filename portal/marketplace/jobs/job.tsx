@@ -1,11 +1,13 @@
 /** A job, for both sides and for the manager who decides a dispute. */
+
 import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
 import { day, money, time } from "../../language/format.ts";
-import { Loaded, Loading } from "../../ui/loaded.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
-import { type Party, useParty, usePlace } from "../hooks.ts";
+import { OrderHistory } from "../history.tsx";
+import { type Party, toParty, usePlace } from "../hooks.ts";
 import { dotted, ProviderLink, span } from "../parts.tsx";
 import { terms } from "../words.ts";
 import { Proposal } from "./move.tsx";
@@ -30,12 +32,12 @@ export default function OneJob({ id }: { id: string }): VNode {
 
 /** What happens next. */
 function hintOf(
-  { status, payBefore, nextStepAt, from }: Job,
+  { status, payBefore, nextStepAt, from, canDecide }: Job,
   party: Party,
   timeZone: string | undefined,
 ): string | undefined {
   const isCustomer = party === "customer";
-  if (status === "disputed") return party === "manager" ? hints.decide : hints.disputed;
+  if (status === "disputed") return canDecide ? hints.decide : hints.disputed;
   if (status === "payment_pending")
     return isCustomer
       ? hints.pay({ time: time(payBefore ?? from, timeZone) })
@@ -48,9 +50,8 @@ function hintOf(
 }
 
 function Details({ of }: { of: Job }): VNode {
-  const party = useParty(of);
+  const party = toParty(of);
   const place = usePlace(of.buildingId);
-  if (!party) return <Loading />;
   const isProvider = party === "provider";
   const hint = hintOf(of, party, place?.timeZone);
   const refund = Math.max(of.refundAmount ?? 0, of.refundedAmount);
@@ -61,6 +62,7 @@ function Details({ of }: { of: Job }): VNode {
           of={[
             [terms.status, <JobStatus key="status" of={of} />],
             [terms.reason, of.reason && <span class="prose">{of.reason}</span>],
+            [terms.orderedFor, of.forBuilding && !isProvider && terms.building],
             [terms.when, span(of, place?.timeZone)],
             [terms.where, dotted(place?.name, place?.address, of.contact?.unitName)],
             [terms.provider, !isProvider && <ProviderLink of={of} />],
@@ -93,6 +95,7 @@ function Details({ of }: { of: Job }): VNode {
         <Steps of={of} party={party} />
       </Card>
       {of.status === "completed" && <JobReviews of={of} party={party} />}
+      <OrderHistory of={of} />
       <Papers of={of} party={party} />
     </>
   );
@@ -122,9 +125,7 @@ function Papers({ of, party }: { of: Job; party: Party }): VNode {
   ).data;
   return (
     <div class="d-flex flex-wrap column-gap-4 row-gap-2 mb-3">
-      {(party !== "manager" || of.ticketId) && (
-        <a href={`/app/quotes/${of.quoteId}`}>{t.toQuote}</a>
-      )}
+      {party !== "manager" && <a href={`/app/quotes/${of.quoteId}`}>{t.toQuote}</a>}
       {of.ticketId &&
         (party !== "provider" || (!hasEnded && of.status !== "payment_pending")) && (
           <a href={`/app/tickets/${of.ticketId}`}>{terms.toTicket}</a>

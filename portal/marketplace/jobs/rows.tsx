@@ -2,7 +2,7 @@ import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
 import { money } from "../../language/format.ts";
 import { Badge, Row, Rows, type Tone } from "../../ui/page.tsx";
-import { useParty, usePlace } from "../hooks.ts";
+import { toParty, usePlace } from "../hooks.ts";
 import { dotted, span } from "../parts.tsx";
 import { statuses } from "./words.ts";
 
@@ -23,7 +23,7 @@ export const JobStatus = ({ of: { status } }: { of: Job }): VNode => (
 
 function JobRow({ of }: { of: Job }): VNode {
   const place = usePlace(of.buildingId);
-  const party = useParty(of);
+  const party = toParty(of);
   return (
     <Row href={`/app/jobs/${of.id}`} title={of.title} aside={<JobStatus of={of} />}>
       <div>{span(of, place?.timeZone)}</div>

@@ -1,8 +1,10 @@
 /** What each party can do with a job now. */
+
 import type { ComponentChildren, VNode } from "preact";
 import { api, type Job } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { moment, money } from "../../language/format.ts";
+import { usePerson } from "../../shell/person.ts";
 import { ActionButton, type Kind, Spinner } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
@@ -24,20 +26,24 @@ const become = ({ id }: Job, to: Status, reason?: string): Promise<Job> =>
   api.post("/jobs/{id}/transitions", { path: { id }, body: { to, reason } });
 
 export function Steps({ of, party }: { of: Job; party: Party }): VNode {
-  const Own = { customer: Customer, provider: Provider, manager: Manager }[party];
   return (
     <div class="market-steps d-flex flex-wrap gap-2">
-      <Own of={of} />
+      {party === "customer" && <Customer of={of} />}
+      {party === "provider" && <Provider of={of} />}
+      <Manager of={of} />
     </div>
   );
 }
 
 function Customer({ of }: { of: Job }): VNode {
+  const { me } = usePerson();
   const isFresh =
     isIn(of, "completed") && Date.parse(of.completedAt ?? "") + DISPUTE_MS > Date.now();
   return (
     <>
-      {isIn(of, "payment_pending") && <Pay paymentId={of.paymentId} />}
+      {isIn(of, "payment_pending") && of.customerId === me.id && (
+        <Pay paymentId={of.paymentId} />
+      )}
       {isIn(of, "booked") && <Move of={of} />}
       {isIn(of, "delivered") && (
         <>
@@ -107,7 +113,7 @@ const Provider = ({ of }: { of: Job }): VNode => (
 );
 
 const Manager = ({ of }: { of: Job }): VNode | null =>
-  isIn(of, "disputed") ? (
+  of.canDecide ? (
     <>
       <Step of={of} to="completed" title={t.forProvider} reason={terms.reason}>
         <p>{hints.forProvider}</p>

@@ -44,9 +44,7 @@ export function Accept({ of, offer }: { of: Quote; offer: Offer }): VNode {
 function Terms(props: { of: Quote; offer: Offer }): VNode {
   // A newer offer must not take its place between reading and clicking.
   const [offer] = useState(props.offer);
-  const { buildingId, ticketId, listingId, providerId } = props.of;
-  // A request without a listing names its provider instead, and only managers make one.
-  const isForBuilding = ticketId !== null || listingId === providerId;
+  const { buildingId, forBuilding } = props.of;
   const timeZone = usePlace(buildingId)?.timeZone;
   const { me } = usePerson();
   return (
@@ -73,14 +71,14 @@ function Terms(props: { of: Quote; offer: Offer }): VNode {
             name="payer"
             value="building"
             label={t.onAccount}
-            initial={isForBuilding}
+            initial={forBuilding}
           />
           <Check
             type="radio"
             name="payer"
             value="me"
             label={t.payMyself}
-            initial={!isForBuilding}
+            initial={!forBuilding}
           />
         </fieldset>
       ) : (

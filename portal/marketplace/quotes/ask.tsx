@@ -134,7 +134,7 @@ function Request({
       ({ userId, providerId = "" }) => userId !== me.id && !askedIds.includes(providerId),
     );
 
-  async function send({ text, all }: Values): Promise<void> {
+  async function send({ text, all, has }: Values): Promise<void> {
     const ticked = offered?.filter(({ id }) => all("ids").includes(id)) ?? [];
     const providers = new Set(ticked.map(({ userId }) => userId)).size;
     const most = MOST_PROVIDERS - askedIds.length;
@@ -151,7 +151,14 @@ function Request({
         requestId: earlier ?? first?.requestId,
       };
       const quote: Quote = isListing
-        ? await api.post("/quotes", { body: { ...asked, buildingId, listingId: id } })
+        ? await api.post("/quotes", {
+            body: {
+              ...asked,
+              buildingId,
+              listingId: id,
+              forBuilding: has("forBuilding"),
+            },
+          })
         : await api.post("/buildings/{id}/quotes", {
             path: { id: buildingId },
             body: { ...asked, title, userId: id },
@@ -193,6 +200,13 @@ function Request({
                   />
                 ))}
               </fieldset>
+              {!ticket && manages(me, buildingId) && all.some((one) => one.isListing) && (
+                <Check
+                  name="forBuilding"
+                  label={t.forBuilding}
+                  initial={!me.memberships.some((home) => home.buildingId === buildingId)}
+                />
+              )}
             </Form>
           </Card>
         )}

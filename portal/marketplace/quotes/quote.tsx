@@ -7,7 +7,8 @@ import { moment } from "../../language/format.ts";
 import { Gallery } from "../../photos/gallery.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
-import { type Party, useParty, usePlace } from "../hooks.ts";
+import { OrderHistory } from "../history.tsx";
+import { type Party, toParty, usePlace } from "../hooks.ts";
 import { dotted, ProviderLink, unmasked } from "../parts.tsx";
 import { terms } from "../words.ts";
 import { Counters, History, OfferTerms } from "./offer.tsx";
@@ -24,13 +25,13 @@ export default function OneQuote({ id }: { id: string }): VNode {
   );
 }
 
-function hintOf({ status }: Quote, party: Party | undefined): string | undefined {
+function hintOf({ status }: Quote, party: Party): string | undefined {
   if (party === "provider") return status === "offered" ? t.customerDecides : undefined;
   return status === "requested" || status === "countered" ? t.providerAnswers : undefined;
 }
 
 function Details({ of }: { of: Quote }): VNode {
-  const party = useParty(of);
+  const party = toParty(of);
   const place = usePlace(of.buildingId);
   const photos = useApi(
     "/quotes/{id}/photos",
@@ -42,7 +43,7 @@ function Details({ of }: { of: Quote }): VNode {
   const steps = (
     <>
       {hint && <p class="alert alert-info mt-3 mb-0">{hint}</p>}
-      {party && <Steps of={of} party={party} />}
+      <Steps of={of} party={party} />
     </>
   );
   return (
@@ -57,6 +58,7 @@ function Details({ of }: { of: Quote }): VNode {
             [terms.status, <QuoteStatus key="status" of={of} />],
             [terms.reason, of.status !== "expired" && of.reason && unmasked(of.reason)],
             [terms.provider, party !== "provider" && <ProviderLink of={of} />],
+            [terms.orderedFor, of.forBuilding && party !== "provider" && terms.building],
             [terms.where, dotted(place?.name, place?.address)],
             [t.asked, moment(of.createdAt, place?.timeZone)],
             [
@@ -77,6 +79,7 @@ function Details({ of }: { of: Quote }): VNode {
         </Card>
       )}
       <History of={of} />
+      <OrderHistory of={of} />
       {party === "customer" && <Rivals of={of} />}
     </>
   );

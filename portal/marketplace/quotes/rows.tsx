@@ -1,9 +1,8 @@
 import type { VNode } from "preact";
 import type { Quote } from "../../api/api.ts";
 import { ago, money } from "../../language/format.ts";
-import { usePerson } from "../../shell/person.ts";
 import { Badge, Row, Rows } from "../../ui/page.tsx";
-import { useParty, usePlace } from "../hooks.ts";
+import { toParty, usePlace } from "../hooks.ts";
 import { dotted, span, unmasked } from "../parts.tsx";
 import { statuses, t } from "./words.ts";
 
@@ -12,7 +11,7 @@ export const isOpen = ({ status }: Quote): boolean =>
 
 /** Stands out when it is the reader's turn. */
 export function QuoteStatus({ of }: { of: Quote }): VNode {
-  const party = useParty(of);
+  const party = toParty(of);
   const { status } = of;
   if (party === "customer" && status === "offered")
     return <Badge tone="warning">{t.offerArrived}</Badge>;
@@ -29,7 +28,7 @@ export function QuoteStatus({ of }: { of: Quote }): VNode {
 
 function QuoteRow({ of }: { of: Quote }): VNode {
   const place = usePlace(of.buildingId);
-  const isCustomer = of.customerId === usePerson().me.id;
+  const isCustomer = of.side === "customer";
   const offer = of.offers.at(-1);
   return (
     <Row href={`/app/quotes/${of.id}`} title={of.title} aside={<QuoteStatus of={of} />}>

@@ -11,7 +11,7 @@ const TYPES = ["ticket", ...OF_POSTS, "message"];
  * building.
  */
 function ofPosts(actor: Actor): Filter<ResultDoc> {
-  const home = buildingsOf(actor);
+  const home = buildingsOf(actor, "visit");
   if (home === "all") return {};
   const managed = home.filter((buildingId) => isManagerOf(actor, buildingId));
   return {

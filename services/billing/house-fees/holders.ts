@@ -6,6 +6,8 @@ import { common, dayAfter, dayBefore, localDay, type Span } from "./calendar.ts"
 export interface Holder {
   /** null: somebody without an account. */
   payerId: string | null;
+  /** The login that they have deleted. Their fees stay on its payer account. */
+  formerPayerId?: string;
   /** null: use the account's display name. */
   name: string | null;
   /** null: use the unit's address. */
@@ -25,15 +27,26 @@ function lastDay({ to, until }: Occupant, timeZone: string): string | null {
   return to !== null && (ended === null || to < ended) ? to : ended;
 }
 
+/** A deleted login changes nothing about who pays. */
+const hasJoined = ({ userId, formerUserId }: Occupant): boolean =>
+  userId !== null || formerUserId !== undefined;
+
+const toPayer = ({ userId: payerId, formerUserId, name }: Occupant) => ({
+  payerId,
+  ...(formerUserId && { formerPayerId: formerUserId }),
+  name,
+  address: null,
+});
+
 /**
  * Somebody who has joined with a code, and of whom no first day is known, is taken for the household that the list had
  * then, unless that has a last day, or begins after theirs.
  */
 const standsIn = (joined: Occupant, listed: Occupant): boolean =>
-  joined.userId !== null &&
+  hasJoined(joined) &&
   !joined.isListed &&
   joined.from === null &&
-  listed.userId === null &&
+  !hasJoined(listed) &&
   listed.to === null &&
   listed.since <= joined.since &&
   [joined.since, joined.to].every((day) => day === null || (listed.from ?? "") < day);
@@ -69,7 +82,7 @@ export function holdersOf(
     const next = last?.to ? dayAfter(last.to) : null;
     const from = next === null ? one.from : firstDay(began, next, payer);
     if (to !== null && [from, one.from].some((day) => day !== null && to < day)) continue;
-    holders.push({ payerId: one.userId, name: one.name, address: null, from, to });
+    holders.push({ ...toPayer(one), from, to });
   }
   return holders;
 }
@@ -87,10 +100,7 @@ export const jointWith = (
         relation === payer &&
         !holders.some((holder) => holder.payerId === userId && holder.name === name),
     )
-    .map((one) => {
-      const { userId: payerId, name, from } = one;
-      return { payerId, name, address: null, from, to: lastDay(one, timeZone) };
-    });
+    .map((one) => ({ ...toPayer(one), from: one.from, to: lastDay(one, timeZone) }));
 
 /** An owner follows without a gap; a tenant pays from their own first day. */
 const firstDay = (began: string, next: string, payer: Relation): string =>

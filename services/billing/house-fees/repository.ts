@@ -7,6 +7,7 @@ import type { History } from "#shared/dated";
 import type { ResourceDoc } from "#shared/fields";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { INVOICES } from "../invoices/repository.ts";
+import type { Holder } from "./holders.ts";
 import type { Charges, PlanDoc } from "./plan.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
 import type { Standing } from "./unit-history.ts";
@@ -16,8 +17,10 @@ export const RUNS = "charge_runs";
 export const FEE_UNITS = "fee_units";
 
 /** `_id` is the unit's id. */
-export interface FeeUnitDoc extends Omit<Static<typeof FeeUnitSchema>, "unitId"> {
+export interface FeeUnitDoc
+  extends Omit<Static<typeof FeeUnitSchema>, "unitId" | "holders"> {
   _id: string;
+  holders: (Holder & { email?: string | null })[] | null;
   history?: Partial<Record<"share" | "area", History<number | null>>>;
 }
 
@@ -50,6 +53,7 @@ export async function standingIn(
     period: 1,
     number: 1,
     payerId: 1,
+    account: 1,
     "buyer.name": 1,
     total: 1,
     credited: 1,

@@ -77,7 +77,7 @@ export function draftOf(billing: Billing, item: Item, now: Date): InvoiceDoc {
     {
       buildingId: settings._id,
       payerId,
-      account: payerId ?? unitId,
+      account: payerId ?? holder.formerPayerId ?? unitId,
       unitId,
       currency,
       source: item.source,

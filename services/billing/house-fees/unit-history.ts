@@ -173,6 +173,8 @@ export interface Standing {
   period: Span;
   number: string | null;
   payerId: string | null;
+  /** Its name in the ledger, which outlasts a login. */
+  account?: string;
   buyer: { name: string };
   total: number;
   credited?: number;

@@ -15,10 +15,11 @@ export interface Wrong {
 
 /** An invoice from before its payer had a login knows them by name only. Erased people can't be told from each other. */
 function isFor(
-  { payerId, buyer }: Standing,
+  { payerId, account, buyer }: Standing,
   holder: Holder,
   knownAs: Occupancy["knownAs"],
 ): boolean {
+  if (account !== undefined && account === holder.formerPayerId) return true;
   if (payerId !== null && holder.payerId !== null) return payerId === holder.payerId;
   const names = [holder.name ?? [], knownAs.get(holder.payerId ?? "") ?? []].flat();
   return names.length === 0

@@ -71,7 +71,7 @@ export function findPayers(
       const { name, address } = toBuyer(known, holder, unit.name);
       const payer = {
         payerId,
-        ledger: payerId,
+        ledger: payerId ?? holder.formerPayerId ?? null,
         name,
         address,
         email: null,

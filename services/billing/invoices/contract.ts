@@ -208,7 +208,15 @@ export const invoicingActions = {
     summary:
       "The token for an invoice's PDF link, and how to pay; notifications fetches them, so that no event carries them",
     access: "internal",
-    params: byId,
+    params: {
+      ...byId,
+      userId: Type.Optional(
+        described(
+          Id,
+          "The login that gets the link. It opens while the invoice is theirs.",
+        ),
+      ),
+    },
     result: Type.Object({
       token: Type.String(),
       invoice: Type.Optional(

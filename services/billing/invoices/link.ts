@@ -13,14 +13,26 @@ const DAYS = 90;
 export const loadSecret = async (db: Db): Promise<Buffer> =>
   Buffer.from(await secretOf(db, "invoice-links"), "base64");
 
-/** `{invoiceId}.{last day}.{signature}`. Pure. */
-export const linkToken = (secret: Buffer, invoiceId: string, now: Date): string =>
-  signed(secret, "invoice", `${invoiceId}.${Math.floor(now.getTime() / DAY_MS) + DAYS}`);
+export interface Link {
+  invoiceId: string;
+  /** The login to which it was mailed. undefined: a payer without one. */
+  userId: string | undefined;
+}
 
-/** @returns the invoice's id @throws LinkInvalidError. Pure. */
-export function readLink(secret: Buffer, token: string, now: Date): string {
-  const [invoiceId, lastDay] = partsOf(secret, "invoice", token);
+/** `{invoiceId}.{last day}[.{userId}].{signature}`. Pure. */
+export function linkToken(
+  secret: Buffer,
+  { invoiceId, userId }: Link,
+  now: Date,
+): string {
+  const lastDay = Math.floor(now.getTime() / DAY_MS) + DAYS;
+  return signed(secret, "invoice", [invoiceId, lastDay, userId ?? []].flat().join("."));
+}
+
+/** @throws LinkInvalidError. Pure. */
+export function readLink(secret: Buffer, token: string, now: Date): Link {
+  const [invoiceId, lastDay, userId] = partsOf(secret, "invoice", token);
   const over = Math.floor(now.getTime() / DAY_MS) > Number(lastDay);
   if (over || !isId(invoiceId)) throw new LinkInvalidError();
-  return invoiceId;
+  return { invoiceId, userId };
 }

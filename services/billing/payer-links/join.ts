@@ -78,7 +78,11 @@ export const joinAccount: JobKind<"billing", Data> = {
     const { userId, buildingId } = data;
     const { exists, email, displayName } = await call("iam.userExists", { userId });
     if (!exists) return async () => {};
-    const { entries } = await call("residency.listedAs", { ...data, email, displayName });
+    const { entries, formerUserIds = [] } = await call("residency.listedAs", {
+      ...data,
+      email,
+      displayName,
+    });
     return async (tx) => {
       const listed = [
         ...entries,
@@ -95,7 +99,11 @@ export const joinAccount: JobKind<"billing", Data> = {
           buildingId,
           payerId: null,
           rejectedIds: { $ne: userId },
-          $or: [theirs, ...(email ? [{ email }] : [])],
+          $or: [
+            theirs,
+            { ledgers: { $in: formerUserIds } },
+            ...(email ? [{ email }] : []),
+          ],
         })
         .toArray();
       for (const account of found) await link(tx, account, userId, "address");

@@ -12,6 +12,7 @@ import { replacing } from "../payers/load.ts";
 import type { ReceiptDoc } from "../payers/receipt.ts";
 import { RECEIPTS } from "../payers/receipts.ts";
 import { ACCOUNTS, ITEMS } from "../payers/repository.ts";
+import type { OwesIn } from "./keep-payers.ts";
 
 /** What managers have written about a payer's money may name the payer. */
 async function eraseNotes(tx: Tx<"billing">, accountId: string): Promise<void> {
@@ -29,8 +30,12 @@ async function eraseNotes(tx: Tx<"billing">, accountId: string): Promise<void> {
     );
 }
 
-/** The account and its balance stay. It keeps only the name and address that the law keeps on its newest invoice. */
-export async function forgetInAccounts(tx: Tx<"billing">, userId: string): Promise<void> {
+/** The account and its balance stay. It keeps only the name and address that the law keeps on its newest invoice, and the postal address of somebody who goes on paying. */
+export async function forgetInAccounts(
+  tx: Tx<"billing">,
+  userId: string,
+  owesIn: OwesIn,
+): Promise<void> {
   const accounts = tx.collection<AccountDoc>(ACCOUNTS);
   await accounts.updateMany({ rejectedIds: userId }, { $pull: { rejectedIds: userId } });
   for (const account of await accounts.find({ payerId: userId }).toArray()) {
@@ -42,6 +47,8 @@ export async function forgetInAccounts(tx: Tx<"billing">, userId: string): Promi
       name: invoiceWords((await findSettings(tx, buildingId)).language).formerResident,
       address: "",
     };
+    const postal = account.hasPostalAddress &&
+      (await owesIn(buildingId)) && { address: account.address, hasPostalAddress: true };
     const nobody = {
       payerId: null,
       email: null,
@@ -51,7 +58,9 @@ export async function forgetInAccounts(tx: Tx<"billing">, userId: string): Promi
       hasPostalAddress: false,
     };
     await accounts.bulkWrite([
-      replacing(changed(account, { ...nobody, name, address, isEdited: true }, tx.now)),
+      replacing(
+        changed(account, { ...nobody, name, address, isEdited: true, ...postal }, tx.now),
+      ),
     ]);
     await eraseNotes(tx, accountId);
   }

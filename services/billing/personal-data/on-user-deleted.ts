@@ -10,18 +10,23 @@ import { ACCOUNTS, EARNINGS, RUNS } from "../payouts/repository.ts";
 import type { AccountDoc, RunDoc } from "../payouts/run.ts";
 import { forgetInAccounts } from "./forget-in-accounts.ts";
 import { forgetInInvoices } from "./forget-in-invoices.ts";
+import { keepPayers } from "./keep-payers.ts";
 
 export const onUserDeleted = {
   /** Amounts are kept for accounting, but unlinked from the person. */
-  "user.deleted": async ({ payload: { userId } }, tx) => {
-    await forgetPayer(tx, userId);
-    await forgetInBills(tx, userId);
-    await forgetInInvoices(tx, userId);
-    await forgetInAccounts(tx, userId);
-    await forgetInPayouts(tx, userId);
-    await tx
-      .collection<ReceiptDoc>(RECEIPTS)
-      .updateMany({ recordedBy: userId }, { $set: { recordedBy: null } });
+  "user.deleted": {
+    batch: false,
+    handle: async ({ payload: { userId } }, tx, { call }) => {
+      const owesIn = await keepPayers(tx, call, userId);
+      await forgetPayer(tx, userId);
+      await forgetInBills(tx, userId);
+      await forgetInInvoices(tx, userId, owesIn);
+      await forgetInAccounts(tx, userId, owesIn);
+      await forgetInPayouts(tx, userId);
+      await tx
+        .collection<ReceiptDoc>(RECEIPTS)
+        .updateMany({ recordedBy: userId }, { $set: { recordedBy: null } });
+    },
   },
 } satisfies HandlersOf<"billing">;
 

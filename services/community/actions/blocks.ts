@@ -1,12 +1,14 @@
 /** Blocking people. */
+
 import type { Db } from "mongodb";
 import { NotFoundError, UUID } from "#backbone/basics";
-import { type Actor, belongsTo } from "#shared/actor";
+import { canFindAnywhere } from "#shared/access/rights";
+import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type BlockDoc, blockId, viewBlock } from "../conversations.ts";
 import { OwnSelfError } from "../errors.ts";
-import { buildingsWith, type Directory } from "../people.ts";
+import { type Directory, toFacts } from "../people.ts";
 import { BLOCKS, blocks, directoryOf } from "../repository.ts";
 
 /** Only names of neighbours. Blocking somebody else must not reveal their name. */
@@ -17,9 +19,7 @@ async function sharedNames(
 ): Promise<Directory> {
   const known = await directoryOf(db, ids);
   return new Map(
-    [...known].filter(([, person]) =>
-      buildingsWith(person).some((id) => belongsTo(actor, id)),
-    ),
+    [...known].filter(([, person]) => canFindAnywhere(actor, toFacts(person))),
   );
 }
 

@@ -6,7 +6,7 @@ import { conversations } from "../repository.ts";
 export const countUnread = implement(
   "community.countUnread",
   async ({ actor, store: { db } }) => {
-    const mine = buildingsOf(actor);
+    const mine = buildingsOf(actor, "visit");
     const unread = {
       participants: {
         $elemMatch: { userId: actor.userId, left: false, unread: { $gt: 0 } },

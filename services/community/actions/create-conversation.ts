@@ -1,6 +1,8 @@
 import type { Db } from "mongodb";
 import { newId } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
+import { canFind } from "#shared/access/rights";
+import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import {
   type ConversationDoc,
@@ -8,7 +10,7 @@ import {
   viewConversation,
 } from "../conversations.ts";
 import { MessageBlockedError, OwnSelfError, PersonUnknownError } from "../errors.ts";
-import { isMember } from "../people.ts";
+import { toFacts } from "../people.ts";
 import { placeOf } from "../place.ts";
 import { blockedAmong, CONVERSATIONS, directoryOf } from "../repository.ts";
 
@@ -18,8 +20,8 @@ export const createConversation = implement(
     const { params, actor, store, now } = context;
     const { participantIds, title } = params;
     const { userId } = actor;
-    const buildingId = placeOf(actor, params.buildingId);
-    const people = await checkParticipants(store.db, userId, participantIds, buildingId);
+    const buildingId = placeOf(actor, params.buildingId, "visit");
+    const people = await checkParticipants(store.db, actor, participantIds, buildingId);
     const fresh = newConversation(
       newId(),
       buildingId,
@@ -45,10 +47,11 @@ export const createConversation = implement(
 /** @returns the participants including the caller @throws OwnSelfError, PersonUnknownError, MessageBlockedError */
 async function checkParticipants(
   db: Db,
-  userId: string,
+  actor: Actor,
   others: readonly string[],
   buildingId: string,
 ) {
+  const { userId } = actor;
   const self = others.indexOf(userId);
   if (self >= 0) throw new OwnSelfError(`/participantIds/${self}`);
   const [people, blocked] = await Promise.all([
@@ -57,7 +60,7 @@ async function checkParticipants(
   ]);
   const stranger = others.findIndex((other) => {
     const person = people.get(other);
-    return !person || !isMember(person, buildingId);
+    return !person || !canFind(actor, toFacts(person), buildingId);
   });
   if (stranger >= 0) throw new PersonUnknownError(stranger);
   if (blocked.size > 0) throw new MessageBlockedError();

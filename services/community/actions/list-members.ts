@@ -1,6 +1,7 @@
 import type { Db, Filter } from "mongodb";
 import { ForbiddenError } from "#backbone/basics";
-import { isStaffOf } from "#shared/actor";
+import { RIGHTS } from "#shared/access/rights";
+import { belongsTo, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { nameKey } from "#shared/text/name-key";
@@ -12,15 +13,15 @@ export const listMembers = implement(
   "community.listMembers",
   async ({ params, actor, store }) => {
     const { q, unitId, staff, ...request } = params;
-    const buildingId = placeOf(actor, params.buildingId);
+    const buildingId = placeOf(actor, params.buildingId, "visit");
     if (unitId !== undefined && !isStaffOf(actor, buildingId))
       throw new ForbiddenError("Only the building's staff may list a unit's residents.");
     const living = { buildingId, state: "verified" as const };
     const members: Filter<PersonDoc> = {
       deleted: false,
-      ...(staff && {
+      ...((staff || !belongsTo(actor, buildingId)) && {
         roles: {
-          $elemMatch: { buildingId, granted: true, role: { $in: ["manager", "staff"] } },
+          $elemMatch: { buildingId, granted: true, role: { $in: RIGHTS.desk } },
         },
       }),
       ...(unitId === undefined

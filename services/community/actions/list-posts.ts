@@ -1,6 +1,7 @@
 import type { Db } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
 import { homesOf, homesOrNone } from "#shared/access/homes";
+import { can } from "#shared/access/rights";
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -20,7 +21,7 @@ export const listPosts = implement(
     const viewer = await viewerOf(db, actor, call, isSync ? homesOf : homesOrNone);
     if (
       buildingId !== undefined &&
-      !belongsTo(actor, buildingId) &&
+      !can(actor, "visit", buildingId) &&
       !viewer.waiting.includes(buildingId)
     )
       throw new NotFoundError("The building");

@@ -2,7 +2,8 @@
 
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
-import { belongsTo, isManagerOf } from "#shared/actor";
+import { can } from "#shared/access/rights";
+import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import { findPost } from "../access.ts";
@@ -131,7 +132,7 @@ export const readPost = implement(
       id,
       await viewerOf(store.db, actor, call),
     );
-    if (!belongsTo(actor, buildingId)) throw new MembersOnlyError("mark this as read");
+    if (!can(actor, "visit", buildingId)) throw new MembersOnlyError("mark this as read");
     const { userId } = actor;
     return store.inTransaction(async (tx) => {
       const first: ReadDoc = { _id: `${id}/${userId}`, postId: id, userId, at: tx.now };

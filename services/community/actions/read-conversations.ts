@@ -20,7 +20,7 @@ export const listConversations = implement(
   "community.listConversations",
   async ({ params, actor, store: { db } }) => {
     const { userId } = actor;
-    const mine = buildingsOf(actor);
+    const mine = buildingsOf(actor, "visit");
     const filter = {
       participants: { $elemMatch: { userId, left: false } },
       ...(mine !== "all" && { buildingId: { $in: mine } }),

@@ -32,7 +32,7 @@ export async function makeAdmin(
     sessionVersion: sessionVersion + 1,
   }));
   await endSessions(tx, userId);
-  publishRoleChanged(tx, changed, grant, "granted", actorId);
+  publishRoleChanged(tx, changed, { grant, to: "granted", actorId: actorId });
   if (known?.emailVerifiedAt) return "promoted";
   if (known) await resetLogin(tx, login);
   return "created";

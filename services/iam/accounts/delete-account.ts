@@ -39,7 +39,11 @@ export async function deleteAccount(
   await deputies.updateMany({ namedById: userId }, { $set: { namedById: null } });
   await erasePerson(tx, registry, userId);
   await blankAnswersWith(tx, userId, [user.email]);
-  await tx.schedule({ kind: FORGET_ADDRESS, key: userId, data: { email: user.email } });
+  await tx.schedule({
+    kind: FORGET_ADDRESS,
+    key: userId,
+    data: { email: user.email, account: { userId, displayName: user.displayName } },
+  });
   tx.publish(
     "user.deleted",
     { userId, version },

@@ -1,7 +1,9 @@
 /** Profile pictures, small enough for a document and deleted together with the account. */
+
 import type { Binary, Db } from "mongodb";
-import { type Actor, belongsTo } from "#shared/actor";
-import type { UserDoc } from "../model.ts";
+import { canFindAnywhere } from "#shared/access/rights";
+import type { Actor } from "#shared/actor";
+import { membershipsOf, type UserDoc } from "../model.ts";
 
 export const AVATARS = "avatars";
 
@@ -15,12 +17,9 @@ export interface AvatarDoc {
 }
 export const avatars = (db: Db) => db.collection<AvatarDoc>(AVATARS);
 
-/** Lives or works in one of the caller's buildings. */
 export const isNeighbour = (
   actor: Actor,
-  { _id, residencies, roles }: Pick<UserDoc, "_id" | "residencies" | "roles">,
-) =>
-  _id === actor.userId ||
-  [...residencies.filter(({ verified }) => verified), ...roles].some(
-    ({ buildingId }) => buildingId !== null && belongsTo(actor, buildingId),
-  );
+  user: Pick<UserDoc, "_id" | "residencies" | "roles">,
+): boolean =>
+  user._id === actor.userId ||
+  canFindAnywhere(actor, { roles: user.roles, memberships: membershipsOf(user) });

@@ -34,7 +34,7 @@ export async function advance(
 
 async function begin(
   tx: Tx<"iam">,
-  { sessionChanged }: IamDeps,
+  deps: IamDeps,
   deputy: DeputyDoc,
 ): Promise<DeputyDoc> {
   const { _id, userId, namedById, buildingIds, to } = deputy;
@@ -42,7 +42,7 @@ async function begin(
   const granted: string[] = [];
   for (const id of buildingIds) {
     const grant = roleGrant("manager", id);
-    const isNew = await changeRole(tx, userId, {
+    const isNew = await changeRole(tx, deps, userId, {
       grant,
       to: "granted",
       actorId,
@@ -51,7 +51,6 @@ async function begin(
     // Otherwise the end of an earlier time, which comes at the same moment, would revoke it.
     if (isNew || (await keepRole(tx, userId, id))) granted.push(id);
   }
-  tx.afterCommit(() => sessionChanged(userId));
   await tx.collection<DeputyDoc>(DEPUTIES).updateOne({ _id }, { $set: { granted } });
   return { ...deputy, granted };
 }
@@ -59,19 +58,18 @@ async function begin(
 /** Ends the deputy's time in some of the buildings. */
 export async function leaveBuildings(
   tx: Tx<"iam">,
-  { sessionChanged }: IamDeps,
+  deps: IamDeps,
   deputy: DeputyDoc,
   left: readonly string[],
   actorId: string,
 ): Promise<void> {
   const { _id, userId, buildingIds, granted = [] } = deputy;
   for (const id of granted.filter((one) => left.includes(one)))
-    await changeRole(tx, userId, {
+    await changeRole(tx, deps, userId, {
       grant: roleGrant("manager", id),
       to: "revoked",
       actorId,
     });
-  tx.afterCommit(() => sessionChanged(userId));
   const all = tx.collection<DeputyDoc>(DEPUTIES);
   const stays = (id: string): boolean => !left.includes(id);
   if (buildingIds.some(stays)) {

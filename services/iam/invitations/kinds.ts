@@ -1,11 +1,12 @@
 /** A mailed token can invite to a unit (stored by residency), or to work for a building (stored here). */
+
 import type { Db } from "mongodb";
 import type { Call, Tx } from "#backbone";
 import { UnavailableError } from "#backbone/basics";
-import { keepRole } from "../deputies/terms.ts";
+import type { IamDeps } from "../deps.ts";
 import { InvitationInvalidError, OwnRoleError } from "../errors.ts";
 import { roleGrant } from "../model.ts";
-import { changeRole } from "../roles/change-role.ts";
+import { appoint } from "../roles/appointments.ts";
 import {
   STAFF_INVITATIONS,
   type StaffInvitationDoc,
@@ -74,6 +75,7 @@ export async function takeHome(
 /** Deleted when the role is granted, so it works once. @throws InvitationInvalidError, OwnRoleError */
 export async function takeWork(
   tx: Tx<"iam">,
+  deps: IamDeps,
   id: string,
   userId: string,
 ): Promise<Accepted> {
@@ -84,10 +86,8 @@ export async function takeWork(
   if (found.invitedBy === userId) throw new OwnRoleError();
   await invitations.deleteOne({ _id: id });
   const { buildingId, role, invitedBy } = found;
-  if (role === "manager") await keepRole(tx, userId, buildingId);
-  await changeRole(tx, userId, {
+  await appoint(tx, deps, userId, {
     grant: roleGrant(role, buildingId),
-    to: "granted",
     actorId: invitedBy,
   });
   return { buildingId, residencyId: null, unitId: null, status: null, role };

@@ -2,7 +2,7 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { DAY_MS, ForbiddenError, NotFoundError } from "#backbone/basics";
-import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
+import { type Actor, isAdmin, isManagerOf, type Role } from "#shared/actor";
 import { viewOf } from "#shared/view";
 import type { UserDoc } from "../model.ts";
 import { StaffInvitationSchema } from "../roles/contract.ts";
@@ -68,6 +68,19 @@ export async function endInvitations(tx: Tx<"iam">, inviter: UserDoc): Promise<v
   const ended = sent.filter((invitation) => !mayInvite(inviter, invitation));
   if (ended.length > 0)
     await invitations.deleteMany({ _id: { $in: ended.map(({ _id }) => _id) } });
+}
+
+/** An invitation that a later decision has overtaken must not give a role. */
+export async function dropInvitationsTo(
+  tx: Tx<"iam">,
+  userId: string,
+  buildingId: string | null,
+  roles: readonly Role[],
+): Promise<void> {
+  if (buildingId === null) return;
+  const user = await tx.collection<UserDoc>("users").findOne({ _id: userId });
+  const overtaken: object = { buildingId, email: user?.email, role: { $in: roles } };
+  if (user) await tx.collection(STAFF_INVITATIONS).deleteMany(overtaken);
 }
 
 /** Migration: earlier versions kept the invitations of people who had lost the role or deleted their account. */

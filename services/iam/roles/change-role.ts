@@ -1,42 +1,35 @@
-/** Grants and revokes roles on behalf of buildings, managers and accepted invitations. */
+/** Writes a change of a person's roles, and tells their sessions and the other services. */
 
 import type { Tx } from "#backbone";
-import type { RoleGrant } from "#shared/actor";
+import type { IamDeps } from "../deps.ts";
 import { publishRoleChanged } from "../facts.ts";
 import { endInvitations } from "../invitations/staff-invitations.ts";
-import { sameGrant, type UserDoc } from "../model.ts";
+import { type RoleChange, sameGrant, type UserDoc } from "../model.ts";
 import { changeUser, endSessions } from "../repository.ts";
 
-export interface RoleChange {
-  grant: RoleGrant;
-  to: "granted" | "revoked";
-  actorId: string;
-  /** When a deputy's role ends. */
-  until?: Date;
-}
-
-/** @returns false if the user no longer exists, or nothing changes */
+/**
+ * For a deputy's time. Everything else calls `appoint` or `dismiss`.
+ * @returns undefined if the user no longer exists, or nothing changes
+ */
 export async function changeRole(
   tx: Tx<"iam">,
+  { sessionChanged }: IamDeps,
   userId: string,
-  { grant, to, actorId, until }: RoleChange,
-): Promise<boolean> {
+  change: RoleChange,
+): Promise<UserDoc | undefined> {
+  const { grant, to, endsSessions = to === "revoked" } = change;
   const user = await tx.collection<UserDoc>("users").findOne({ _id: userId });
-  const holds = user?.roles.some((role) => sameGrant(role, grant)) ?? false;
-  if (!user || holds === (to === "granted")) return false;
-  const changed = await changeUser(tx, userId, ({ roles, sessionVersion }) =>
-    to === "granted"
-      ? { roles: [...roles, grant] }
-      : {
-          roles: roles.filter((role) => !sameGrant(role, grant)),
-          sessionVersion: sessionVersion + 1,
-        },
-  );
-  // Existing tokens remain valid after a grant. After a revocation, the user must log in again.
-  if (to === "revoked") {
-    await endSessions(tx, userId);
-    await endInvitations(tx, changed);
-  }
-  publishRoleChanged(tx, changed, grant, to, actorId, until);
-  return true;
+  if (!user) return undefined;
+  const others = user.roles.filter((role) => !sameGrant(role, grant));
+  const holds = others.length < user.roles.length;
+  if (holds === (to === "granted") && !change.endsSessions) return undefined;
+  const changed = await changeUser(tx, userId, ({ sessionVersion }) => ({
+    roles: to === "granted" ? [...others, grant] : others,
+    sessionVersion: sessionVersion + (endsSessions ? 1 : 0),
+  }));
+  if (endsSessions) await endSessions(tx, userId);
+  if (to === "revoked") await endInvitations(tx, changed);
+  publishRoleChanged(tx, changed, change);
+  tx.afterCommit(() => sessionChanged(userId));
+  return changed;
 }

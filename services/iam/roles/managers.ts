@@ -1,9 +1,9 @@
 /** The manager named by a building, and the corresponding role. */
+
 import type { Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
-import { endDeputies, keepRole } from "../deputies/terms.ts";
 import { roleGrant } from "../model.ts";
-import { changeRole, type RoleChange } from "./change-role.ts";
+import { appoint, dismiss } from "./appointments.ts";
 
 export const MANAGERS = "building_managers";
 
@@ -38,13 +38,6 @@ export async function nameManager(
   );
   if (known?.managerId === managerId) return;
   const grant = roleGrant("manager", buildingId);
-  const change = async (userId: string, to: RoleChange["to"]): Promise<void> => {
-    if (await changeRole(tx, userId, { grant, to, actorId }))
-      tx.afterCommit(() => deps.sessionChanged(userId));
-  };
-  await keepRole(tx, managerId, buildingId);
-  await change(managerId, "granted");
-  if (!known) return;
-  await change(known.managerId, "revoked");
-  await endDeputies(tx, deps, known.managerId, buildingId, actorId);
+  await appoint(tx, deps, managerId, { grant, actorId });
+  if (known) await dismiss(tx, deps, known.managerId, { grant, actorId });
 }

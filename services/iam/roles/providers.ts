@@ -1,8 +1,9 @@
 /** Marketplace providers, and their roles in the buildings that have admitted them. */
+
 import type { Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
 import { roleGrant } from "../model.ts";
-import { changeRole } from "./change-role.ts";
+import { appoint, dismiss } from "./appointments.ts";
 
 const PROVIDERS = "provider_places";
 
@@ -25,7 +26,7 @@ interface Placing {
 
 export async function placeProvider(
   tx: Tx<"iam">,
-  { sessionChanged }: IamDeps,
+  deps: IamDeps,
   { providerId, userId, buildingIds, version }: Placing,
   actorId: string,
 ): Promise<void> {
@@ -41,20 +42,8 @@ export async function placeProvider(
   const before = known?.buildingIds ?? [];
   const granted = buildingIds.filter((id) => !before.includes(id));
   const revoked = before.filter((id) => !buildingIds.includes(id));
-  let isChanged = false;
-  for (const id of granted)
-    isChanged =
-      (await changeRole(tx, userId, {
-        grant: roleGrant("provider", id),
-        to: "granted",
-        actorId,
-      })) || isChanged;
-  for (const id of revoked)
-    isChanged =
-      (await changeRole(tx, userId, {
-        grant: roleGrant("provider", id),
-        to: "revoked",
-        actorId,
-      })) || isChanged;
-  if (isChanged) tx.afterCommit(() => sessionChanged(userId));
+  const at = (id: string) =>
+    ({ grant: roleGrant("provider", id), actorId, followsAdmission: true }) as const;
+  for (const id of granted) await appoint(tx, deps, userId, at(id));
+  for (const id of revoked) await dismiss(tx, deps, userId, at(id));
 }

@@ -2,6 +2,7 @@ import { newId } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { inTurn } from "../contest.ts";
+import { recordRequest, recordStep } from "../history.ts";
 import { setJobTimer, stepJob } from "../jobs/change.ts";
 import { claimHours } from "../jobs/claims.ts";
 import { bookOnAccount } from "../jobs/decisions.ts";
@@ -12,7 +13,7 @@ import { readQuote } from "../quotes/act.ts";
 import { closeRivals, saveQuote } from "../quotes/change.ts";
 import { accept } from "../quotes/decisions.ts";
 import { publishAccepted } from "../quotes/facts.ts";
-import { canSee, viewQuote } from "../quotes/model.ts";
+import { canSee, type QuoteDoc, viewQuote } from "../quotes/model.ts";
 import { findVisible, JOBS, QUOTE } from "../repository.ts";
 
 /** Claims the hours before the payment, so that nobody pays for hours that somebody else gets. */
@@ -25,7 +26,14 @@ export const acceptQuote = implement("marketplace.acceptQuote", async (context) 
   return inTurn(store, providerId, async (tx) => {
     const { quote: before } = await readQuote(tx, context, "customer");
     await checkProvider(tx, before);
-    const { quote, offer, span } = accept(before, params, jobId, tx.now);
+    const asked: QuoteDoc = {
+      ...before,
+      // Whoever accepts for the building pays, and is the provider's contact.
+      customerId: actor.userId,
+      ...(before.forBuilding && { byCaretaker: !isManagerOf(actor, before.buildingId) }),
+      ...(params.onAccount && { forBuilding: true }),
+    };
+    const { quote, offer, span } = accept(asked, params, jobId, tx.now);
     const job = newJob(jobId, quote, offer, span, tx.now);
     if (params.onAccount && !isManagerOf(actor, job.buildingId))
       throw new OnAccountError();
@@ -34,6 +42,8 @@ export const acceptQuote = implement("marketplace.acceptQuote", async (context) 
     await claimHours(tx, job);
     await tx.collection<JobDoc>(JOBS).insertOne(job);
     await saveQuote(tx, after);
+    if (after.forBuilding && !before.forBuilding) await recordRequest(tx, before);
+    await recordStep(tx, after, actor.userId);
     await closeRivals(tx, quote, actor.userId);
     publishAccepted(tx, after, booked ?? job);
     if (booked) await stepJob(tx, job, booked, actor.userId);

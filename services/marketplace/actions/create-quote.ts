@@ -2,6 +2,8 @@ import { NotFoundError, newId } from "#backbone/basics";
 import { isManagerOf, type Role } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { inTurn } from "../contest.ts";
+import { recordRequest } from "../history.ts";
+import { OnAccountError } from "../jobs/errors.ts";
 import { currencyOf } from "../listings/currency.ts";
 import { canSee, type ListingDoc } from "../listings/model.ts";
 import { standInListing } from "../listings/stand-in.ts";
@@ -29,7 +31,14 @@ export const createQuote = implement("marketplace.createQuote", async (context) 
     ticketId === null ? params.buildingId : await buildingOfTicket(call, actor, ticketId);
   const place = placeFor(listing, provider, actor, ofTicket);
   await checkHome(call, actor, place);
-  return request(context, place, async () => listing);
+  if (params.forBuilding && ticketId === null && !isManagerOf(actor, place.buildingId))
+    throw new OnAccountError();
+  const forBuilding = params.forBuilding || ticketId !== null;
+  return request(
+    context,
+    { ...place, ...(forBuilding && { forBuilding }) },
+    async () => listing,
+  );
 });
 
 export const createDirectQuote = implement(
@@ -47,13 +56,17 @@ export const createDirectQuote = implement(
     if (!(await holds("provider")) || (await holds("admin")))
       throw new ProviderNotAdmittedError();
     const { displayName: name } = await call("iam.userExists", { userId });
-    return request(context, { buildingId, unitId: null }, async (tx, currency) => {
-      const provider = await enrolProvider(tx, { userId, name, buildingId }, actor);
-      return {
-        ...standInListing(provider, currency),
-        title: maskContacts(title).replaceAll(HIDDEN, "…"),
-      };
-    });
+    return request(
+      context,
+      { buildingId, unitId: null, forBuilding: true },
+      async (tx, currency) => {
+        const provider = await enrolProvider(tx, { userId, name, buildingId }, actor);
+        return {
+          ...standInListing(provider, currency),
+          title: maskContacts(title).replaceAll(HIDDEN, "…"),
+        };
+      },
+    );
   },
 );
 
@@ -66,7 +79,7 @@ async function request(
   }:
     | ActionContext<"marketplace.createQuote">
     | ActionContext<"marketplace.createDirectQuote">,
-  place: Place,
+  place: Place & { forBuilding?: true },
   loadListing: (tx: MarketTx, currency: string) => Promise<ListingDoc>,
 ): Promise<ReturnType<typeof viewQuote>> {
   const { commissionRate } = await findPlace(store.db, place.buildingId);
@@ -78,15 +91,19 @@ async function request(
     customerId: actor.userId,
     ...place,
     ticketId,
+    ...(ticketId !== null &&
+      !isManagerOf(actor, place.buildingId) && { byCaretaker: true as const }),
     description,
     currency,
     commissionRate,
   };
   return inTurn(store, requestId, async (tx) => {
     const listing = await loadListing(tx, currency);
-    const seat = requestId === id ? 0 : await takeSeat(tx, asked, listing.providerId);
+    const seat =
+      requestId === id ? 0 : await takeSeat(tx, actor, asked, listing.providerId);
     const quote = newQuote(id, listing, { ...asked, seat }, tx.now);
     await tx.collection<QuoteDoc>(QUOTES).insertOne(quote);
+    if (quote.forBuilding) await recordRequest(tx, quote);
     await setQuoteTimer(tx, quote);
     publishRequested(tx, quote);
     return viewQuote(quote, actor);

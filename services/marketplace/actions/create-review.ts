@@ -17,7 +17,10 @@ export const createReview = implement(
       const job = await readForChange(tx, JOB, { id, actor, ifMatch: undefined }, canSee);
       const side = partiesOf(job, actor).find((party) => party !== "manager");
       if (!side) throw new OtherSideError("customer");
-      const review = newReview(newId(), job, side, asked, tx.now);
+      const review = {
+        ...newReview(newId(), job, side, asked, tx.now),
+        authorId: actor.userId,
+      };
       const reviews = tx.collection<ReviewDoc>(REVIEWS);
       const others = await reviews.find({ jobId: id }).toArray();
       if (others.some((other) => other.side === side)) throw new ReviewTwiceError();

@@ -4,15 +4,13 @@ import { type JobDoc, viewJob } from "../jobs/model.ts";
 import { type ListingDoc, viewListing } from "../listings/model.ts";
 import { viewProvider } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
-import { type QuoteDoc, viewQuote } from "../quotes/model.ts";
+import { type QuoteDoc, sideOf, viewQuote } from "../quotes/model.ts";
 import { JOBS, LISTINGS, PROVIDERS, QUOTES, REVIEWS } from "../repository.ts";
 import { type ReviewDoc, viewReview } from "../reviews/model.ts";
 
 export const exportPerson = implement(
   "marketplace.exportPerson",
-  async ({ params: { userId }, store: { db } }) => {
-    // The person's own view.
-    const actor: Actor = { userId, sessionId: "", roles: [], memberships: [] };
+  async ({ params: { userId }, store: { db }, call }) => {
     const ofTheirs = { $or: [{ customerId: userId }, { providerUserId: userId }] };
     const [provider, listings, quotes, jobs, reviews] = await Promise.all([
       db.collection<ProviderDoc>(PROVIDERS).findOne({ userId }),
@@ -25,11 +23,16 @@ export const exportPerson = implement(
         .sort({ _id: 1 })
         .toArray(),
     ]);
+    // The person's own view. The orders that they have placed for a building are part of it while they act for it.
+    const own: Actor = { userId, sessionId: "", roles: [], memberships: [] };
+    const hasOrdered = quotes.some((one) => !sideOf(one, own));
+    const actor = hasOrdered ? await call("iam.getActor", { userId }) : own;
+    const isTheirs = (order: QuoteDoc | JobDoc) => sideOf(order, actor) !== undefined;
     return {
-      provider: provider && viewProvider(provider, actor),
-      listings: listings.map((one) => viewListing(one, actor)),
-      quotes: quotes.map((one) => viewQuote(one, actor)),
-      jobs: jobs.map((one) => viewJob(one)),
+      provider: provider && viewProvider(provider, own),
+      listings: listings.map((one) => viewListing(one, own)),
+      quotes: quotes.filter(isTheirs).map((one) => viewQuote(one, actor)),
+      jobs: jobs.filter(isTheirs).map((one) => viewJob(one, actor)),
       reviews: reviews.map(viewReview),
     };
   },

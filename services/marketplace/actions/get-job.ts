@@ -1,10 +1,14 @@
 import { implement } from "#shared/domain/implement";
+import { loadHistory } from "../history.ts";
 import { contactFor } from "../jobs/contact.ts";
 import { canSee, viewJob } from "../jobs/model.ts";
 import { findVisible, JOB } from "../repository.ts";
 
 export const getJob = implement("marketplace.getJob", async (context) => {
-  const { params, actor, store } = context;
+  const { params, actor, store, call } = context;
   const job = await findVisible(store.db, JOB, params.id, (doc) => canSee(doc, actor));
-  return viewJob(job, await contactFor(job, context));
+  return {
+    ...viewJob(job, actor, await contactFor(job, context)),
+    ...(await loadHistory(store.db, call, job, actor)),
+  };
 });

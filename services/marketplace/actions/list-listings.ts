@@ -1,6 +1,6 @@
 import type { Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
-import { type Actor, isManagerOf, isResidentOf, isStaffOf } from "#shared/actor";
+import { type Actor, belongsTo, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type ListingDoc, placesOf, viewListing } from "../listings/model.ts";
@@ -40,8 +40,7 @@ function visible(
   ofProvider: boolean,
 ): Filter<ListingDoc> {
   if (buildingId !== undefined) {
-    if (!isResidentOf(actor, buildingId) && !isStaffOf(actor, buildingId))
-      throw new NotFoundError("The building");
+    if (!belongsTo(actor, buildingId)) throw new NotFoundError("The building");
     return { openIn: buildingId };
   }
   const places = placesOf(actor);

@@ -1,6 +1,6 @@
 import type { Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
-import { type Actor, isAdmin, isManagerOf, isResidentOf, isStaffOf } from "#shared/actor";
+import { type Actor, belongsTo, isAdmin, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { placesOf } from "../listings/model.ts";
 import { viewProvider } from "../providers/model.ts";
@@ -27,8 +27,7 @@ export const listProviders = implement(
 function visible(actor: Actor, buildingId: string | undefined): Filter<ProviderDoc> {
   if (buildingId !== undefined) {
     if (isManagerOf(actor, buildingId)) return { buildingIds: buildingId };
-    if (isResidentOf(actor, buildingId) || isStaffOf(actor, buildingId))
-      return workingIn(buildingId);
+    if (belongsTo(actor, buildingId)) return workingIn(buildingId);
     throw new NotFoundError("The building");
   }
   if (isAdmin(actor)) return {};

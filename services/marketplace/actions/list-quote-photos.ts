@@ -1,4 +1,4 @@
-import { hasRole } from "#shared/actor";
+import { can } from "#shared/access/rights";
 import { implement } from "#shared/domain/implement";
 import { canSee, OPEN } from "../quotes/model.ts";
 import { findVisible, QUOTE } from "../repository.ts";
@@ -13,11 +13,7 @@ export const listQuotePhotos = implement(
       params.id,
       (quote) => canSee(quote, actor),
     );
-    if (
-      ticketId === null ||
-      !OPEN.includes(status) ||
-      !hasRole(actor, buildingId, ["manager", "staff", "provider"])
-    )
+    if (ticketId === null || !OPEN.includes(status) || !can(actor, "visit", buildingId))
       return { items: [] };
     return call("tickets.listPhotos", { id: ticketId });
   },

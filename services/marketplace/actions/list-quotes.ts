@@ -1,4 +1,5 @@
 import type { Filter } from "mongodb";
+import { customerFilters } from "#shared/access/rights";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { OPEN, type QuoteDoc, viewQuote } from "../quotes/model.ts";
@@ -9,7 +10,7 @@ export const listQuotes = implement(
   ({ params, actor, store }) => {
     const { status, open, requestId, ticketId } = params;
     const filter: Filter<QuoteDoc> = {
-      $or: [{ customerId: actor.userId }, { providerUserId: actor.userId }],
+      $or: [...customerFilters(actor), { providerUserId: actor.userId }],
       ...(status !== undefined && { status }),
       ...(open !== undefined && {
         $and: [{ status: open ? { $in: OPEN } : { $nin: OPEN } }],

@@ -4,6 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { canSee as canSeeJob } from "../jobs/model.ts";
 import { canSee as canSeeProvider } from "../providers/model.ts";
+import { sideOf } from "../quotes/model.ts";
 import { findVisible, JOB, PROVIDER, REVIEWS } from "../repository.ts";
 import { type ReviewDoc, viewReview } from "../reviews/model.ts";
 
@@ -11,10 +12,11 @@ export const listJobReviews = implement(
   "marketplace.listJobReviews",
   async ({ params, actor, store: { db } }) => {
     const { id: jobId } = params;
-    await findVisible(db, JOB, jobId, (job) => canSeeJob(job, actor));
+    const job = await findVisible(db, JOB, jobId, (doc) => canSeeJob(doc, actor));
+    const side = sideOf(job, actor);
     const visible = {
       jobId,
-      $or: [{ status: "shown" as const }, { authorId: actor.userId }],
+      $or: [{ status: "shown" as const }, ...(side ? [{ side }] : [])],
     };
     return findPage(db.collection<ReviewDoc>(REVIEWS), visible, params, viewReview);
   },

@@ -1,7 +1,8 @@
 /** The marketplace settings of a building: currency and commission. */
 
 import { checkVersion, NotFoundError } from "#backbone/basics";
-import { belongsTo, isManagerOf } from "#shared/actor";
+import { can } from "#shared/access/rights";
+import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { currencyOf } from "../listings/currency.ts";
 import {
@@ -16,7 +17,7 @@ import {
 export const getPlace = implement(
   "marketplace.getPlace",
   async ({ params: { id }, actor, store, call }) => {
-    if (!belongsTo(actor, id)) throw new NotFoundError("The building");
+    if (!can(actor, "visit", id)) throw new NotFoundError("The building");
     return viewPlace(await findPlace(store.db, id), await currencyOf(call, id));
   },
 );

@@ -18,7 +18,7 @@ export const transitionJob = implement("marketplace.transitionJob", async (conte
     const before = await readForChange(tx, JOB, { id, actor, ifMatch }, canSee);
     const after = transition(before, asked, actor, tx.now);
     await stepJob(tx, before, after, actor.userId);
-    return viewJob(after, contact);
+    return viewJob(after, actor, contact);
   });
 });
 
@@ -34,7 +34,7 @@ export const moveJob = implement("marketplace.moveJob", async (context) => {
     const asked = { from: new Date(from), to: new Date(to) };
     const after = move(before, asked, actor, tx.now);
     await saveMove(tx, after, actor.userId);
-    return viewJob(after, contact);
+    return viewJob(after, actor, contact);
   });
 });
 

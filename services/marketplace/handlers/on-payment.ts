@@ -79,6 +79,7 @@ export const onPayment = {
         await save(tx, QUOTE, {
           ...quote,
           booked: true,
+          forBuilding: job.forBuilding === true,
           version: quote.version + 1,
           updatedAt: tx.now,
         });

@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import type { JobDoc } from "../jobs/model.ts";
-import { endAffairs } from "../leaving.ts";
+import { endAffairs, PRIVATE } from "../leaving.ts";
 import type { QuoteDoc } from "../quotes/model.ts";
 import { JOBS, QUOTES } from "../repository.ts";
 
@@ -14,7 +14,7 @@ export const onResidentUnverified = {
       const { userId, unitId, buildingId, reason } = payload;
       // A rejected claim had no jobs.
       if (reason === "rejected") return;
-      const own = { customerId: userId, unitId, buildingId };
+      const own = { customerId: userId, unitId, buildingId, ...PRIVATE };
       const { unitIds } = await call("residency.homes", { userId, buildingId });
       // A late event: the person lives there again.
       if (unitIds.includes(unitId)) return;

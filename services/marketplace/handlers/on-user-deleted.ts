@@ -1,8 +1,9 @@
 import type { HandlersOf } from "#backbone";
 import { blankAnswersWith } from "#backbone/support";
 import type { DocumentDoc } from "../documents/model.ts";
+import { HISTORY, type StepDoc } from "../history.ts";
 import type { JobDoc } from "../jobs/model.ts";
-import { endAffairs, handOver } from "../leaving.ts";
+import { endAffairs, handOver, PRIVATE } from "../leaving.ts";
 import { deletePhotos } from "../listings/photos.ts";
 import { saveProvider } from "../providers/facts.ts";
 import { close } from "../providers/model.ts";
@@ -24,23 +25,22 @@ const GONE = "The account was deleted.";
 export const onUserDeleted = {
   /** Ends everything that has not begun, and keeps the rest without the person. */
   "user.deleted": async ({ payload: { userId } }, tx) => {
-    await endAffairs(tx, "customer", { customerId: userId }, GONE);
+    await endAffairs(tx, "customer", { customerId: userId, ...PRIVATE }, GONE);
     await endAffairs(tx, "provider", { providerUserId: userId }, GONE);
     await handOver(tx, { providerUserId: userId }, GONE);
     const [quotes, jobs] = [tx.collection<QuoteDoc>(QUOTES), tx.collection<JobDoc>(JOBS)];
     // Erases the person's texts. Amounts and hours remain.
-    const asked = {
-      customerId: null,
-      unitId: null,
-      description: "",
-      reason: null,
-      "counters.$[].message": null,
-    };
-    await quotes.updateMany({ customerId: userId }, { $set: asked });
-    await jobs.updateMany(
-      { customerId: userId },
-      { $set: { customerId: null, unitId: null, reason: null } },
-    );
+    const asked = { description: "", reason: null, "counters.$[].message": null };
+    const own = { customerId: userId, ...PRIVATE };
+    await quotes.updateMany(own, { $set: asked });
+    await jobs.updateMany(own, { $set: { reason: null } });
+    // A building's orders keep their texts.
+    const nobody = { $set: { customerId: null, unitId: null } };
+    await quotes.updateMany({ customerId: userId }, nobody);
+    await jobs.updateMany({ customerId: userId }, nobody);
+    await tx
+      .collection<StepDoc>(HISTORY)
+      .updateMany({ actorId: userId }, { $set: { actorId: null } });
     const offered = {
       providerUserId: null,
       providerName: "",

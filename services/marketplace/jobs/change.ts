@@ -1,5 +1,7 @@
 /** Changes of jobs: read, decide, write, publish. */
+
 import { type JobKind, untilDone } from "#backbone";
+import { recordStep } from "../history.ts";
 import { releaseQuote } from "../quotes/change.ts";
 import type { QuoteDoc } from "../quotes/model.ts";
 import { JOB, JOBS, type MarketTx, QUOTES, save } from "../repository.ts";
@@ -30,6 +32,7 @@ export async function stepJob(
   actorId: string,
 ): Promise<void> {
   await save(tx, JOB, after);
+  await recordStep(tx, after, actorId);
   publishJobStep(tx, before, after, actorId);
   await setJobTimer(tx, after);
   if (after.status !== "cancelled") return;
@@ -47,6 +50,7 @@ export async function moveJob(tx: MarketTx, job: JobDoc, actorId: string): Promi
     await claimHours(tx, job);
   }
   await save(tx, JOB, job);
+  await recordStep(tx, job, actorId, job.proposal ? "move_proposed" : "moved");
   publishMove(tx, job, actorId);
   await setJobTimer(tx, job);
 }

@@ -14,7 +14,7 @@ import {
   text,
 } from "#shared/fields";
 import { ReviewSchema, reviewFields, SideSchema } from "../reviews/schemas.ts";
-import { Actor, Amount, Person, span, Version } from "../schemas.ts";
+import { Actor, Amount, ForBuilding, Person, span, Version } from "../schemas.ts";
 import {
   CancellationSchema,
   JobSchema,
@@ -29,6 +29,7 @@ const job = {
   providerId: Id,
   providerUserId: Person,
   customerId: Person,
+  forBuilding: ForBuilding,
   buildingId: Id,
   ticketId: nullable(Id),
 };
@@ -118,7 +119,7 @@ export const jobEvents = {
 export const jobActions = {
   listJobs: action({
     summary:
-      "List the caller's jobs as customer or provider; managers also see those of their buildings",
+      "List the caller's jobs as customer or provider, with the orders of the buildings that they manage. `buildingId`: all jobs in that building",
     access: "user",
     params: {
       buildingId: Type.Optional(Id),
@@ -150,6 +151,9 @@ export const jobActions = {
       startsAt: Time,
       endsAt: Time,
       isOff: Type.Boolean({ description: "The job is cancelled." }),
+      isOpen: Type.Optional(
+        Type.Boolean({ description: "It is neither cancelled nor completed." }),
+      ),
     }),
   }),
   transitionJob: action({

@@ -26,7 +26,12 @@ export const book = (job: JobDoc, paymentId: string, now: Date): JobDoc =>
 
 /** The building orders it, and pays the provider's invoice afterwards. It takes no commission from itself. */
 export const bookOnAccount = (job: JobDoc, now: Date): JobDoc =>
-  step(job, "booked", { onAccount: true, commission: 0, payBefore: null }, now);
+  step(
+    job,
+    "booked",
+    { onAccount: true, forBuilding: true, commission: 0, payBefore: null },
+    now,
+  );
 
 export interface Cancellation {
   refundPercent: number;
@@ -121,7 +126,12 @@ export function transition(
     throw new JobReasonMissingError(to);
   if (to === "cancelled") return cancel(job, party, reason, now);
   if (job.status === "completed") checkDisputable(job, now);
-  return step(job, to, { reason, ...(to === "completed" && { completedAt: now }) }, now);
+  const changes = {
+    reason,
+    ...(to === "completed" && { completedAt: now }),
+    ...(to === "disputed" && job.forBuilding && { disputedById: actor.userId }),
+  };
+  return step(job, to, changes, now);
 }
 
 function checkDisputable({ completedAt }: JobDoc, now: Date): void {

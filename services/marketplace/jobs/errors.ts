@@ -30,5 +30,5 @@ export const DisputeTooLateError = conflict(
 );
 export const OnAccountError = forbidden(
   "ON_ACCOUNT_MANAGERS_ONLY",
-  "Only a manager of the building can order a job on its account.",
+  "Only a manager of the building can order a job for it.",
 );

@@ -13,6 +13,7 @@ const head = (job: JobDoc) => ({
   providerId: job.providerId,
   providerUserId: job.providerUserId,
   customerId: job.customerId,
+  ...(job.forBuilding && { forBuilding: true }),
   buildingId: job.buildingId,
   ticketId: job.ticketId,
 });

@@ -6,7 +6,7 @@ import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import type { Policy } from "../listings/model.ts";
 import type { Span } from "../quotes/decisions.ts";
-import type { Offer, QuoteDoc } from "../quotes/model.ts";
+import { type Offer, type QuoteDoc, sideOf } from "../quotes/model.ts";
 import { jobStates } from "../states.ts";
 import { IllegalJobStepError } from "./errors.ts";
 import { partOf } from "./policy.ts";
@@ -25,6 +25,11 @@ export interface JobDoc extends ResourceDoc, Span {
   providerName: string;
   providerUserId: string | null;
   customerId: string | null;
+  /** The building is the customer: the job is for a ticket, or on account. Who pays any other has ordered it for themselves. */
+  forBuilding?: true;
+  byCaretaker?: true;
+  /** Who has opened the latest dispute. */
+  disputedById?: string | null;
   buildingId: string;
   unitId: string | null;
   ticketId: string | null;
@@ -53,6 +58,8 @@ export interface Proposal extends Span {
   by: "customer" | "provider";
 }
 
+export const ENDED: readonly JobStatus[] = ["completed", "cancelled"];
+
 /** How long the hours are reserved for an unpaid job. */
 const PAY_MINUTES = 15;
 /** billing normally reports the end of a payment. After this additional time, the job ends without that event. */
@@ -80,6 +87,8 @@ export const newJob = (
   providerName: quote.providerName,
   providerUserId: quote.providerUserId,
   customerId: quote.customerId,
+  ...(quote.ticketId !== null && { forBuilding: true }),
+  ...(quote.byCaretaker && { byCaretaker: true }),
   buildingId: quote.buildingId,
   unitId: quote.unitId,
   ticketId: quote.ticketId,
@@ -147,12 +156,13 @@ const STEPS: Readonly<Record<Party, Steps>> = {
 };
 
 export function partiesOf(job: JobDoc, actor: Actor): Party[] {
-  const sides: Party[] = [];
-  if (job.customerId === actor.userId) sides.push("customer");
-  if (job.providerUserId === actor.userId) sides.push("provider");
-  // Managers can't decide their own cases.
-  if (sides.length === 0 && isManagerOf(actor, job.buildingId)) sides.push("manager");
-  return sides;
+  const side = sideOf(job, actor);
+  // Managers can't decide their own cases, but a colleague can decide one of the building.
+  const isNeutral = ![job.customerId, job.providerUserId, job.disputedById].includes(
+    actor.userId,
+  );
+  const decides = isNeutral && isManagerOf(actor, job.buildingId);
+  return [...(side ? [side] : []), ...(decides ? (["manager"] as const) : [])];
 }
 
 export const canSee = (job: JobDoc, actor: Actor): boolean =>
@@ -207,7 +217,10 @@ export const isOn = ({ status, paymentId, onAccount }: JobDoc): boolean =>
 
 export const viewJob = viewOf(
   JobSchema,
-  (doc: JobDoc, contact: Contact | null = null) => ({
+  (doc: JobDoc, actor: Actor, contact: Contact | null = null) => ({
+    forBuilding: doc.forBuilding === true,
+    side: sideOf(doc, actor) ?? null,
+    canDecide: doc.status === "disputed" && partiesOf(doc, actor).includes("manager"),
     onAccount: doc.onAccount === true,
     nextStepAt: dueOf(doc)?.at.toISOString() ?? null,
     proposal: doc.proposal

@@ -1,8 +1,9 @@
 /** Schemas for jobs and reviews. */
+
 import Type from "typebox";
 import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
 import { OfferSchema } from "../quotes/schemas.ts";
-import { Amount, Person, PolicySchema, span } from "../schemas.ts";
+import { Amount, orderFields, Person, PolicySchema, span } from "../schemas.ts";
 
 export const JobStatusSchema = oneOf(
   "payment_pending",
@@ -38,6 +39,7 @@ export const JobSchema = Type.Object({
   providerId: Id,
   providerName: Type.String(),
   customerId: Person,
+  ...orderFields,
   buildingId: Id,
   ticketId: nullable(Id),
   ...span,
@@ -82,6 +84,9 @@ export const JobSchema = Type.Object({
       },
     ),
   ),
+  canDecide: Type.Boolean({
+    description: "The job is disputed, and the caller may decide.",
+  }),
   contact: nullable(ContactSchema),
 });
 

@@ -1,14 +1,8 @@
 /** Types and rules for listings. */
+
 import type { Static } from "typebox";
 import Type from "typebox";
-import {
-  type Actor,
-  buildingsOf,
-  isAdmin,
-  isManagerOf,
-  isResidentOf,
-  isStaffOf,
-} from "#shared/actor";
+import { type Actor, belongsTo, buildingsOf, isAdmin, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import { ProviderNotAdmittedError } from "../providers/errors.ts";
@@ -191,7 +185,7 @@ export const isJudge = ({ buildingIds }: ListingDoc, actor: Actor): boolean =>
   isAdmin(actor) || buildingIds.some((id) => isManagerOf(actor, id));
 
 const belongs = (actor: Actor, buildingId: string): boolean =>
-  isResidentOf(actor, buildingId) || isStaffOf(actor, buildingId);
+  belongsTo(actor, buildingId);
 
 /** Listings remain readable in buildings where they were available, because existing quotes refer to them. */
 export const canSee = (listing: ListingDoc, actor: Actor): boolean =>
@@ -201,7 +195,7 @@ export const canSee = (listing: ListingDoc, actor: Actor): boolean =>
 
 /** Buildings in which the caller lives or works. undefined: all. */
 export function placesOf(actor: Actor): string[] | undefined {
-  const ids = buildingsOf(actor);
+  const ids = buildingsOf(actor, "visit");
   return ids === "all" ? undefined : ids.filter((id) => belongs(actor, id));
 }
 

@@ -1,7 +1,7 @@
 /** Rules for providers. */
 
 import type { Static } from "typebox";
-import { type Actor, isAdmin, isManagerOf, isResidentOf, isStaffOf } from "#shared/actor";
+import { type Actor, belongsTo, isAdmin, isManagerOf } from "#shared/actor";
 import { viewOf } from "#shared/view";
 import type { CategorySchema } from "../schemas.ts";
 import { providerStates } from "../states.ts";
@@ -234,7 +234,7 @@ export const isJudge = (
 export const canSee = (provider: ProviderDoc, actor: Actor): boolean =>
   isOwner(provider, actor) ||
   isJudge(provider, actor) ||
-  worksIn(provider).some((id) => isResidentOf(actor, id) || isStaffOf(actor, id));
+  worksIn(provider).some((id) => belongsTo(actor, id));
 
 export const viewRating = ({ count, sum }: ProviderDoc["stars"]) => ({
   count,
@@ -243,9 +243,7 @@ export const viewRating = ({ count, sum }: ProviderDoc["stars"]) => ({
 
 export const viewProvider = viewOf(ProviderSchema, (doc: ProviderDoc, actor: Actor) => {
   const knows = isOwner(doc, actor) || isJudge(doc, actor);
-  const common = worksIn(doc).filter(
-    (id) => isResidentOf(actor, id) || isStaffOf(actor, id),
-  );
+  const common = worksIn(doc).filter((id) => belongsTo(actor, id));
   return {
     buildingIds: knows ? doc.buildingIds : common,
     admittedIds: knows ? doc.admittedIds : common,

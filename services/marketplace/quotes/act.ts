@@ -3,6 +3,7 @@
 import type { Store } from "#backbone";
 import type { Actor } from "#shared/actor";
 import { inTurn } from "../contest.ts";
+import { recordStep } from "../history.ts";
 import { type MarketTx, QUOTE, readForChange } from "../repository.ts";
 import { saveQuote } from "./change.ts";
 import { OtherSideError } from "./errors.ts";
@@ -43,6 +44,7 @@ export const changeQuote = (caller: QuoteCaller, { only, decide, tell, check }: 
     await check?.(tx, before);
     const after = decide(before, side, tx.now);
     await saveQuote(tx, after);
+    await recordStep(tx, after, caller.actor.userId);
     tell(tx, before, after);
     return viewQuote(after, caller.actor);
   });

@@ -1,5 +1,7 @@
 /** Changes of quotes: read, decide, write, publish. */
+
 import { type JobKind, untilDone } from "#backbone";
+import { recordStep } from "../history.ts";
 import type { MarketTx } from "../repository.ts";
 import { QUOTE, QUOTES, save } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
@@ -34,6 +36,7 @@ export async function stepQuote(
   actorId: string,
 ): Promise<void> {
   await saveQuote(tx, after);
+  await recordStep(tx, after, actorId);
   publishQuoteStep(tx, before, after, actorId);
 }
 

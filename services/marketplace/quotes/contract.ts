@@ -15,7 +15,7 @@ import {
   text,
 } from "#shared/fields";
 import { PhotoLinksSchema } from "#shared/files/file-links";
-import { Actor, Amount, Person, span, Version } from "../schemas.ts";
+import { Actor, Amount, ForBuilding, Person, span, Version } from "../schemas.ts";
 import { counterFields, offerFields, QuoteSchema, QuoteStatusSchema } from "./schemas.ts";
 
 const Reason = text(1_000);
@@ -31,6 +31,7 @@ const sides = {
   providerId: Id,
   providerUserId: Person,
   customerId: Person,
+  forBuilding: ForBuilding,
   buildingId: Id,
 };
 const price = { amount: Amount, currency: Type.String(), ...span };
@@ -120,6 +121,12 @@ export const quoteActions = {
           "Where the work takes place. Default: the caller's building in which the service is available.",
         ),
       ),
+      forBuilding: Type.Optional(
+        Type.Boolean({
+          description:
+            "For managers: the building asks, so their colleagues can go on with it. It always does for a ticket.",
+        }),
+      ),
       ...requestParams,
     },
     result: QuoteSchema,
@@ -147,7 +154,8 @@ export const quoteActions = {
     rest: { method: "GET", path: "/quotes/{id}/photos" },
   }),
   listQuotes: action({
-    summary: "List the quotes that the caller has requested or received",
+    summary:
+      "List the quotes that the caller has requested or received, and those of the buildings that they manage",
     access: "user",
     params: {
       status: Type.Optional(QuoteStatusSchema),

@@ -11,6 +11,7 @@ const sides = (quote: QuoteDoc) => ({
   providerId: quote.providerId,
   providerUserId: quote.providerUserId,
   customerId: quote.customerId,
+  ...(quote.forBuilding && { forBuilding: true }),
   buildingId: quote.buildingId,
 });
 

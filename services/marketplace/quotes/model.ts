@@ -1,7 +1,9 @@
 /** Types and permissions of quotes. */
+
 import type { Static } from "typebox";
 import { DAY_MS, later } from "#backbone/basics";
-import { type Actor, isManagerOf } from "#shared/actor";
+import { actsForCustomer, type Order } from "#shared/access/rights";
+import type { Actor } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import type { ListingDoc, Policy } from "../listings/model.ts";
@@ -54,7 +56,11 @@ export interface QuoteDoc extends ResourceDoc {
   providerName: string;
   /** The provider's account. null: it was deleted. */
   providerUserId: string | null;
+  /** Who has placed or accepted it. */
   customerId: string | null;
+  /** The building is the customer. */
+  forBuilding?: boolean;
+  byCaretaker?: boolean;
   buildingId: string;
   /** The unit through which the customer asks. null: as staff. */
   unitId: string | null;
@@ -83,6 +89,8 @@ export interface Asked {
   requestId: string;
   seat: number;
   customerId: string;
+  forBuilding?: true;
+  byCaretaker?: true;
   buildingId: string;
   unitId: string | null;
   ticketId: string | null;
@@ -145,19 +153,17 @@ export const offerOf = ({ offers }: Pick<QuoteDoc, "offers">): Offer | undefined
   offers.at(-1);
 
 export const sideOf = (
-  quote: Pick<QuoteDoc, "customerId" | "providerUserId">,
+  quote: Order & Pick<QuoteDoc, "providerUserId">,
   actor: Actor,
 ): Side | undefined =>
   quote.providerUserId === actor.userId
     ? "provider"
-    : quote.customerId === actor.userId
+    : actsForCustomer(actor, quote)
       ? "customer"
       : undefined;
 
-/** Both sides. For quotes of a ticket also the building's managers, who pay for it. */
 export const canSee = (quote: QuoteDoc, actor: Actor): boolean =>
-  sideOf(quote, actor) !== undefined ||
-  (quote.ticketId !== null && isManagerOf(actor, quote.buildingId));
+  sideOf(quote, actor) !== undefined;
 
 const viewOffer = viewOf(
   OfferSchema,
@@ -181,6 +187,8 @@ export const viewQuote = viewOf(QuoteSchema, (doc: QuoteDoc, actor: Actor) => {
     doc.booked || side === by ? text : maskContacts(text);
   const [ofCustomer, ofProvider] = [shown("customer"), shown("provider")];
   return {
+    forBuilding: doc.forBuilding === true,
+    side: side ?? null,
     description: ofCustomer(doc.description),
     reason: doc.reason === null ? null : maskContacts(doc.reason),
     offers: doc.offers.map((offer) => viewOffer(offer, doc.currency, ofProvider)),

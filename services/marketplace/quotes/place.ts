@@ -2,7 +2,7 @@
 
 import type { Call } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
-import { type Actor, isResidentOf, isStaffOf } from "#shared/actor";
+import { type Actor, belongsTo, isStaffOf } from "#shared/actor";
 import { checkOpen, type ListingDoc } from "../listings/model.ts";
 import { ProviderNotAdmittedError } from "../providers/errors.ts";
 import { checkWorking } from "../providers/model.ts";
@@ -15,9 +15,6 @@ export interface Place {
   unitId: string | null;
 }
 
-const belongs = (actor: Actor, buildingId: string): boolean =>
-  isResidentOf(actor, buildingId) || isStaffOf(actor, buildingId);
-
 /**
  * @param buildingId if requested
  * @throws ProviderSuspendedError, ProviderNotVerifiedError, ListingNotOpenError, ProviderNotAdmittedError,
@@ -29,11 +26,11 @@ export function placeFor(
   actor: Actor,
   buildingId?: string,
 ): Place {
-  if (buildingId !== undefined && !belongs(actor, buildingId))
+  if (buildingId !== undefined && !belongsTo(actor, buildingId))
     throw new NotFoundError("The building");
   checkWorking(provider);
   checkOpen(listing);
-  const found = buildingId ?? listing.openIn.find((id) => belongs(actor, id));
+  const found = buildingId ?? listing.openIn.find((id) => belongsTo(actor, id));
   if (found === undefined || !listing.openIn.includes(found))
     throw new ProviderNotAdmittedError();
   const home = actor.memberships.find((membership) => membership.buildingId === found);

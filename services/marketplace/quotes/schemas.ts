@@ -1,4 +1,5 @@
 /** Schemas for quotes and offers. */
+
 import Type from "typebox";
 import {
   closed,
@@ -11,7 +12,15 @@ import {
   Time,
   text,
 } from "#shared/fields";
-import { Amount, BasisPoints, Person, PolicySchema, Price, span } from "../schemas.ts";
+import {
+  Amount,
+  BasisPoints,
+  orderFields,
+  Person,
+  PolicySchema,
+  Price,
+  span,
+} from "../schemas.ts";
 
 export type Side = "customer" | "provider";
 
@@ -118,6 +127,7 @@ export const QuoteSchema = Type.Object({
   providerId: Id,
   providerName: Type.String(),
   customerId: Person,
+  ...orderFields,
   buildingId: Id,
   ticketId: nullable(Id),
   description: Type.String({

@@ -1,5 +1,8 @@
 /** Limits how many providers a request can go to, and prevents asking the same one twice. */
+
 import { NotFoundError } from "#backbone/basics";
+import { actsForCustomer } from "#shared/access/rights";
+import type { Actor } from "#shared/actor";
 import type { MarketTx } from "../repository.ts";
 import { QUOTES } from "../repository.ts";
 import { AskedTwiceError, RequestDecidedError, TooManyRivalsError } from "./errors.ts";
@@ -25,16 +28,13 @@ export function seatAmong(
 /** @throws NotFoundError for a request of somebody else or for another building, and the errors of `seatAmong` */
 export async function takeSeat(
   tx: MarketTx,
-  {
-    requestId,
-    customerId,
-    buildingId,
-  }: Pick<QuoteDoc, "requestId" | "customerId" | "buildingId">,
+  actor: Actor,
+  { requestId, buildingId }: Pick<QuoteDoc, "requestId" | "buildingId">,
   providerId: string,
 ): Promise<number> {
   const rivals = await tx.collection<QuoteDoc>(QUOTES).find({ requestId }).toArray();
   const isTheirs = rivals.every(
-    (rival) => rival.customerId === customerId && rival.buildingId === buildingId,
+    (rival) => actsForCustomer(actor, rival) && rival.buildingId === buildingId,
   );
   if (rivals.length === 0 || !isTheirs) throw new NotFoundError("The request");
   return seatAmong(rivals, providerId);

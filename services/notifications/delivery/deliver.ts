@@ -1,5 +1,3 @@
-/** The job that sends a message: determines the addresses, renders, sends, and records the result. */
-import type { Db } from "mongodb";
 import type { JobKind, JobTools, Retry } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import type { JobDoc } from "#backbone/operations";
@@ -90,7 +88,6 @@ async function attempt(
   tools: DeliverTools,
   { data, attempts }: JobDoc<DeliverData>,
 ): Promise<Ending> {
-  const { db } = tools.store;
   const { read, clock } = tools.deps;
   const { notificationId, resent = 0 } = data;
   const ids = [notificationId];
@@ -103,7 +100,7 @@ async function attempt(
   const unheard = !person || (person.email === "" && !person.deleted);
   if (unheard)
     throw new AddressUnknownError("This person has no address for this channel.");
-  if (!(await isWanted(db, doc, person, preferences, clock())))
+  if (!(await isWanted(tools, doc, person, preferences, clock())))
     return { ids, outcome: { status: "dropped" } };
   const isAtOnce = isCritical(TEMPLATES[doc.template].topic);
   if (!isAtOnce) keepQuiet(preferences?.quietHours ?? null, person.timeZone, clock());
@@ -137,7 +134,7 @@ function outcomeOf({ sent, dead, refused }: Sent): Outcome {
 }
 
 async function isWanted(
-  db: Db,
+  tools: DeliverTools,
   doc: NotificationDoc,
   person: PersonDoc,
   preferences: PreferencesDoc | null,
@@ -148,7 +145,7 @@ async function isWanted(
     !wants(preferences ?? undefined, TEMPLATES[doc.template].topic, doc.channel)
   )
     return false;
-  return (await obsoleteOf(db, [doc], now)).size === 0;
+  return (await obsoleteOf(tools, person, [doc], now)).size === 0;
 }
 
 /** Secrets are requested just before sending, and never stored. */

@@ -98,7 +98,7 @@ async function attempt(
     read.preferences(data.userId),
   ]);
   if (person) keepQuiet(preferences?.quietHours ?? null, person.timeZone, clock());
-  const obsolete = await obsoleteOf(db, docs, clock());
+  const obsolete = await obsoleteOf(tools, person, docs, clock());
   const isWanted = (doc: NotificationDoc): boolean =>
     !doc.blank &&
     !obsolete.has(doc) &&

@@ -1,7 +1,9 @@
 /** Residents and staff of each building, based on events of residency and iam. The highest version wins. */
+
 import type { Db, Filter, WithId } from "mongodb";
 import type { Tx } from "#backbone";
 import { type Doc, matching, readTogether } from "#backbone/support";
+import { RIGHTS } from "#shared/access/rights";
 
 export interface BuildingDoc {
   _id: string;
@@ -32,8 +34,6 @@ export interface RoleDoc {
   buildingId: string;
   role: string;
   held: boolean;
-  /** The withdrawal of its notifications has been scheduled. */
-  isWithdrawn?: boolean;
   version: number;
 }
 export type Audience = {
@@ -223,8 +223,6 @@ export async function claimantsOf(
   return found.map(({ userId }) => userId);
 }
 
-const STAFF = ["staff", MANAGER, "provider"];
-
 /**
  * All recipients for an audience, without duplicates.
  * @param at when it was addressed. A delayed or replayed event must not reach the next tenant of a unit.
@@ -239,7 +237,7 @@ export async function audienceOf(
     const then = { unitId: { $in: unitIds }, since: { $not: { $gt: at } } };
     return [...new Set(await residents(tx, buildingId, then))];
   }
-  const asked = type === "building" ? ["resident", ...STAFF] : roles;
+  const asked: readonly string[] = type === "building" ? RIGHTS.community : roles;
   const some = await holders(tx, buildingId, asked);
   const living = asked.includes("resident") ? await residents(tx, buildingId) : [];
   const named = asked.includes(MANAGER) ? await managersOf(tx, buildingId) : [];

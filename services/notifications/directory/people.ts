@@ -23,6 +23,8 @@ export interface PersonDoc {
   /** The version of each field. */
   fieldVersions?: Record<string, number>;
   dead?: Partial<Record<PersonalChannel, Dead>>;
+  /** A right of theirs has ended at some time, so an event may name them although they must not hear of it. */
+  hasLostRights?: true;
   /** All personal data have been erased. */
   deleted: boolean;
 }

@@ -14,7 +14,7 @@ export const onAccount = {
       timeZone = "UTC",
     } = (await findPerson(tx, userId)) ?? {};
     const later = { email: "", link: "", expiresAt: "", timeZone };
-    const subject = { type: "email_change", id: changeId };
+    const subject = { type: "email_change", id: changeId } as const;
     await notify(tx, event, {
       to: [userId],
       template: "email_change_old",
@@ -37,7 +37,7 @@ export const onAccount = {
   /** Nobody else would notice that the program no longer receives events. */
   "webhook_endpoint.disabled": async (event, tx) => {
     const { endpointId, ownerId, reason, host = "" } = event.payload;
-    const subject = { type: "webhook_endpoint", id: endpointId };
+    const subject = { type: "webhook_endpoint", id: endpointId } as const;
     await notify(tx, event, {
       to: [ownerId],
       template: "webhook_disabled",

@@ -5,7 +5,7 @@ import type { AddressedNotice } from "../planning/notify.ts";
 import type { Rules } from "../planning/notifying-handlers.ts";
 import type { Slot } from "../templates/templates.ts";
 
-const about = (bookingId: string) => ({ type: "booking", id: bookingId });
+const about = (bookingId: string) => ({ type: "booking", id: bookingId }) as const;
 
 /** Times are shown in the building's time zone. */
 async function slotOf(
@@ -27,7 +27,7 @@ async function toApprove(
   tx: Tx<"notifications">,
   { buildingId, userId }: { buildingId: string; userId: string | null },
   variables: Slot,
-  subject: Subject,
+  subject: Subject & { type: "booking" | "booking_series" },
 ): Promise<AddressedNotice[]> {
   const to = await managersOf(tx, buildingId);
   return [{ to, except: userId, template: "booking_to_approve", variables, subject }];
@@ -64,7 +64,7 @@ export const onBooking = {
   "booking_series.created": async (event, tx) => {
     const { seriesId, userId, from, to, lastFrom: lastAt, count, status } = event.payload;
     const slot = await slotOf(tx, event.payload, from, to);
-    const subject = { type: "booking_series", id: seriesId };
+    const subject = { type: "booking_series", id: seriesId } as const;
     const variables = { ...slot, status, count, lastAt };
     return [
       {

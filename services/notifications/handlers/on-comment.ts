@@ -1,12 +1,14 @@
 /** Notifications about comments and messages. community already excludes blocked people. */
+
 import type { HandlersOf, Tx } from "#backbone";
 import { excerpt } from "#backbone/basics";
 import { findBuilding, managersOf } from "../directory/directory.ts";
 import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
+import type { SubjectType } from "../withdrawal/subject-access.ts";
 
 const EXCERPT = 200;
-const about = (type: string, id: string) => ({ type, id });
+const about = (type: SubjectType, id: string) => ({ type, id });
 
 /** null: the person is unknown or has left. */
 async function nameOf(tx: Tx<"notifications">, userId: string): Promise<string | null> {

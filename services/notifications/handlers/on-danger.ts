@@ -8,7 +8,7 @@ async function alert(
 ): Promise<void> {
   const { ticketId, buildingId, reporterId, onDutyIds } = event.payload;
   const { number, danger: reason, title, place } = event.payload;
-  const subject = { type: "ticket", id: ticketId };
+  const subject = { type: "ticket", id: ticketId } as const;
   const onDuty = onDutyIds.filter((id) => id !== reporterId);
   const staff = onDuty.length > 0 ? onDuty : await staffOf(tx, buildingId);
   await notify(

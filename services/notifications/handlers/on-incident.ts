@@ -3,7 +3,7 @@ import type { HandlersOf, Tx } from "#backbone";
 import { audienceOf, findBuilding } from "../directory/directory.ts";
 import { broadcast } from "../planning/broadcast.ts";
 
-const about = (incidentId: string) => ({ type: "incident", id: incidentId });
+const about = (incidentId: string) => ({ type: "incident", id: incidentId }) as const;
 
 interface Concerned {
   buildingId: string;

@@ -1,9 +1,12 @@
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
+import type { PayloadOf } from "#shared/contract";
 import { findBuilding, managersOf } from "../directory/directory.ts";
 import { type AddressedNotice, notify } from "../planning/notify.ts";
+import { findCustomers } from "../planning/order-recipients.ts";
 import type { WorkTime } from "../templates/market/market.ts";
+import { rightsEnded } from "../withdrawal/withdraw.ts";
 
-const about = (jobId: string) => ({ type: "job", id: jobId });
+const about = (jobId: string) => ({ type: "job", id: jobId }) as const;
 
 /** In the building's time zone. */
 export async function workOf(
@@ -16,10 +19,14 @@ export async function workOf(
   return { title, startsAt, endsAt, timeZone: building?.timeZone ?? "UTC" };
 }
 
-/** The customer also hears of their own cancellation if money comes back. */
+/**
+ * The customer also hears of their own cancellation if money comes back.
+ * @param others act for the same building, and have paid nothing
+ */
 function toBothSides(
   { payload }: IncomingEvent<"job.status_changed">,
   time: WorkTime,
+  others: readonly string[],
 ): AddressedNotice[] {
   const { jobId, customerId, providerUserId, actorId, to: status, reason } = payload;
   const { from, amount, currency, refundAmount, acceptBy, onAccount } = payload;
@@ -30,6 +37,12 @@ function toBothSides(
   const notice = { template: "job_status_changed", subject: about(jobId) } as const;
   return [
     { ...notice, to: [providerUserId], except: actorId, variables },
+    {
+      ...notice,
+      to: others,
+      except: actorId,
+      variables: { ...variables, ...(acceptBy !== undefined && { acceptBy }) },
+    },
     {
       ...notice,
       to: [customerId === providerUserId ? null : customerId],
@@ -49,6 +62,12 @@ function toBothSides(
   ];
 }
 
+/** Nobody decides a dispute that they have opened, or about a job that they have ordered or done. */
+export const isNeutral =
+  ({ customerId, providerUserId, actorId }: PayloadOf<"job.status_changed">) =>
+  (userId: string): boolean =>
+    ![customerId, providerUserId, actorId].includes(userId);
+
 type Move = IncomingEvent<"job.moved"> | IncomingEvent<"job.move_proposed">;
 
 /** Tells the other side. */
@@ -57,10 +76,10 @@ async function tellMove(
   event: Move,
   template: "job_moved" | "job_move_proposed",
 ): Promise<void> {
-  const { jobId, customerId, providerUserId, actorId, startsAt, endsAt } = event.payload;
+  const { jobId, providerUserId, actorId, startsAt, endsAt } = event.payload;
   const variables = await workOf(tx, event.payload, startsAt, endsAt);
   await notify(tx, event, {
-    to: [customerId, providerUserId],
+    to: [...(await findCustomers(tx, event.payload)), providerUserId],
     except: actorId,
     template,
     variables,
@@ -70,14 +89,13 @@ async function tellMove(
 
 export const onJob = {
   "job.booked": async (event, tx) => {
-    const { jobId, customerId, providerUserId, from, to, amount, currency } =
-      event.payload;
+    const { jobId, providerUserId, from, to, amount, currency } = event.payload;
     const variables = {
       ...(await workOf(tx, event.payload, from, to)),
       price: { amount, currency },
     };
     await notify(tx, event, {
-      to: [customerId, providerUserId],
+      to: [...(await findCustomers(tx, event.payload)), providerUserId],
       template: "job_booked",
       variables,
       subject: about(jobId),
@@ -96,7 +114,12 @@ export const onJob = {
       to: status,
       reason,
     } = event.payload;
-    const { onAccount, amount, currency } = event.payload;
+    const { onAccount, amount, currency, ticketId } = event.payload;
+    if (ticketId && providerUserId && (status === "completed" || status === "cancelled"))
+      await rightsEnded(tx, {
+        userId: providerUserId,
+        subject: { type: "ticket", id: ticketId },
+      });
     if (!onAccount && (status === "booked" || from === "payment_pending")) return;
     const time = await workOf(
       tx,
@@ -107,15 +130,18 @@ export const onJob = {
     const subject = about(jobId);
     if (status === "booked") {
       const variables = { ...time, price: { amount, currency }, onAccount: true };
-      const to = [customerId, providerUserId];
+      const to = [...(await findCustomers(tx, event.payload)), providerUserId];
       await notify(tx, event, { to, template: "job_booked", variables, subject });
       return;
     }
-    await notify(tx, event, ...toBothSides(event, time));
-    if (status !== "disputed") return;
-    const managers = (await managersOf(tx, buildingId)).filter(
-      (one) => one !== customerId && one !== providerUserId,
+    const managers =
+      status === "disputed"
+        ? (await managersOf(tx, buildingId)).filter(isNeutral(event.payload))
+        : [];
+    const others = (await findCustomers(tx, event.payload)).filter(
+      (one) => one !== customerId && !managers.includes(one),
     );
+    await notify(tx, event, ...toBothSides(event, time, others));
     await notify(tx, event, {
       to: managers,
       template: "job_to_decide",

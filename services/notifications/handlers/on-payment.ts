@@ -1,7 +1,7 @@
 import { managersOf } from "../directory/directory.ts";
 import type { Rules } from "../planning/notifying-handlers.ts";
 
-const about = (paymentId: string) => ({ type: "payment", id: paymentId });
+const about = (paymentId: string) => ({ type: "payment", id: paymentId }) as const;
 
 /** The e-mails that confirm a payment, and those that announce a refund. */
 const AFTER_PAYMENT = {

@@ -7,7 +7,7 @@ import { findPerson } from "../repository.ts";
 
 /** Maximum length of a post in messages, in characters. The app shows the rest. */
 const EXCERPT = 1_000;
-const about = (postId: string) => ({ type: "post", id: postId });
+const about = (postId: string) => ({ type: "post", id: postId }) as const;
 const TEMPLATE_OF = {
   emergency: "emergency",
   announcement: "announcement",

@@ -4,7 +4,7 @@ import { forgetProvider } from "../directory/forget.ts";
 import { notify } from "../planning/notify.ts";
 import { findPerson } from "../repository.ts";
 
-const about = (providerId: string) => ({ type: "provider", id: providerId });
+const about = (providerId: string) => ({ type: "provider", id: providerId }) as const;
 
 export const onProvider = {
   /** Notifies managers about applications, and providers about decisions. */

@@ -1,11 +1,13 @@
 /** Notifies each side of a quote about the other's actions. */
+
 import type { HandlersOf } from "#backbone";
 import { excerpt } from "#backbone/basics";
 import { notify } from "../planning/notify.ts";
+import { findCustomers } from "../planning/order-recipients.ts";
 import { workOf } from "./on-job.ts";
 
 const EXCERPT = 1_000;
-const about = (quoteId: string) => ({ type: "quote", id: quoteId });
+const about = (quoteId: string) => ({ type: "quote", id: quoteId }) as const;
 
 export const onQuote = {
   "quote.requested": async (event, tx) => {
@@ -26,7 +28,6 @@ export const onQuote = {
   "quote.offered": async (event, tx) => {
     const {
       quoteId,
-      customerId,
       title,
       amount,
       currency,
@@ -37,7 +38,7 @@ export const onQuote = {
     const work = await workOf(tx, event.payload, from, to);
     const variables = { title, price: { amount, currency }, work, until };
     await notify(tx, event, {
-      to: [customerId],
+      to: await findCustomers(tx, event.payload),
       template: "quote_offered",
       variables,
       subject: about(quoteId),
@@ -79,7 +80,6 @@ export const onQuote = {
   "quote.status_changed": async (event, tx) => {
     const {
       quoteId,
-      customerId,
       providerUserId,
       title,
       from,
@@ -92,7 +92,9 @@ export const onQuote = {
     const variables = { title, status, reason };
     await notify(tx, event, {
       to: [
-        status === "closed" || isReopened ? null : customerId,
+        ...(status === "closed" || isReopened
+          ? []
+          : await findCustomers(tx, event.payload)),
         isReopened ? null : providerUserId,
       ],
       except: actorId,

@@ -1,10 +1,12 @@
 /** Tells people about a job who are not its two sides: those who wait for the visit, and those who must decide a dispute. */
+
 import type { Call, IncomingEvent, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { findBuilding, managersOf, staffOf } from "../directory/directory.ts";
 import { type AddressedNotice, notify } from "../planning/notify.ts";
+import { findCustomers } from "../planning/order-recipients.ts";
 import type { VisitTemplate } from "../templates/visits.ts";
-import type { onJob } from "./on-job.ts";
+import { isNeutral, type onJob } from "./on-job.ts";
 
 type Step = IncomingEvent<"job.status_changed">;
 type Told = Step | IncomingEvent<"job.booked"> | IncomingEvent<"job.moved">;
@@ -23,10 +25,12 @@ const zoneOf = async (tx: Tx<"notifications">, buildingId: string): Promise<stri
 const tellVisit =
   (template: VisitTemplate): Handle<Told> =>
   async (event, tx, call) => {
-    const { jobId, ticketId, buildingId, customerId, providerUserId } = event.payload;
+    const { jobId, ticketId, buildingId, providerUserId } = event.payload;
     if (ticketId === null) return;
     // Asked now, because no event carries the name, and a late event must not announce an outdated time.
-    const { name, isOff, ...time } = await call("marketplace.visitOf", { id: jobId });
+    const { name, isOff, startsAt, endsAt } = await call("marketplace.visitOf", {
+      id: jobId,
+    });
     const isCancellation = template === "visit_cancelled";
     if (isOff !== isCancellation) return;
     const { tickets } = await call("tickets.waitingFor", { id: ticketId });
@@ -35,7 +39,7 @@ const tellVisit =
     const staff = main.caretakerIds.length === 0 ? await staffOf(tx, buildingId) : [];
     const timeZone = await zoneOf(tx, buildingId);
     // The two sides have notifications of their own, and nobody gets two.
-    const told = new Set([customerId, providerUserId]);
+    const told = new Set([...(await findCustomers(tx, event.payload)), providerUserId]);
     const notices = tickets.map((ticket): AddressedNotice => {
       const { id, number, reporterId, caretakerIds } = ticket;
       // A cancellation opens the ticket again, of which its reporter and caretakers hear anyway.
@@ -47,7 +51,7 @@ const tellVisit =
       return {
         to,
         template,
-        variables: { number, name, ...time, timeZone },
+        variables: { number, name, startsAt, endsAt, timeZone },
         subject: { type: "ticket", id },
         ...(providerUserId !== null && { namedId: providerUserId }),
       };
@@ -57,13 +61,13 @@ const tellVisit =
 
 /** Managers can't decide their own cases. If that leaves none, the administrators decide. */
 const tellAdministrators: Handle<Step> = async (event, tx, call) => {
-  const { jobId, buildingId, customerId, providerUserId } = event.payload;
-  const isNeutral = (id: string): boolean => id !== customerId && id !== providerUserId;
-  if ((await managersOf(tx, buildingId)).some(isNeutral)) return;
+  const { jobId, buildingId } = event.payload;
+  const canDecide = isNeutral(event.payload);
+  if ((await managersOf(tx, buildingId)).some(canDecide)) return;
   const { title, startsAt, endsAt, reason } = event.payload;
   const timeZone = await zoneOf(tx, buildingId);
   await notify(tx, event, {
-    to: (await call("iam.administrators", {})).userIds.filter(isNeutral),
+    to: (await call("iam.administrators", {})).userIds.filter(canDecide),
     template: "job_to_decide",
     variables: { title, startsAt, endsAt, timeZone, reason },
     subject: { type: "job", id: jobId },

@@ -4,8 +4,9 @@ import { findBuilding, managersOf, putResident } from "../directory/directory.ts
 import { notify } from "../planning/notify.ts";
 import { namesOf } from "../repository.ts";
 import { withdrawOffer } from "../withdrawal/flat-offers.ts";
+import { rightsEnded } from "../withdrawal/withdraw.ts";
 
-const about = (residencyId: string) => ({ type: "residency", id: residencyId });
+const about = (residencyId: string) => ({ type: "residency", id: residencyId }) as const;
 
 type Claim = Pick<
   PayloadOf<"residency.created">,
@@ -37,6 +38,15 @@ export const onResident = {
     await askManagers(event, tx);
   },
   "residency.waiting": askManagers,
+  "contact.login_deleted": async (event, tx) => {
+    const { buildingId, unitName: unit, residencyId } = event.payload;
+    await notify(tx, event, {
+      to: await managersOf(tx, buildingId),
+      template: "login_deleted",
+      variables: { unit },
+      subject: residencyId ? about(residencyId) : { type: "building", id: buildingId },
+    });
+  },
   "resident.verified": async (event, tx) => {
     const { residencyId, userId, buildingId, unitId, unitName, version } = event.payload;
     await putResident(tx, {
@@ -70,6 +80,8 @@ export const onResident = {
       pending: false,
       version,
     });
+    await rightsEnded(tx, { userId });
+    if (end.isContinued) return;
     // They have withdrawn their claim, and never moved in.
     if (end.reason === "ended" && put?.before?.pending) return;
     await notify(tx, event, {

@@ -1,12 +1,12 @@
 import type { HandlersOf } from "#backbone";
 import { putRole } from "../directory/directory.ts";
-import { planWithdrawal } from "../withdrawal/withdraw.ts";
+import { rightsEnded } from "../withdrawal/withdraw.ts";
 
 export const onRoleChanged = {
   /** Staff also receive announcements and emergencies. */
   "user.role_changed": async ({ payload }, tx) => {
     const { userId, role, buildingId, change, version } = payload;
-    if (change === "revoked") await tx.schedule(...planWithdrawal(userId, tx.now));
+    if (change === "revoked") await rightsEnded(tx, { userId });
     if (buildingId === null) return;
     const _id = `${userId}/${buildingId}/${role}`;
     await putRole(tx, {
@@ -15,7 +15,6 @@ export const onRoleChanged = {
       buildingId,
       role,
       held: change === "granted",
-      isWithdrawn: change === "revoked",
       version,
     });
   },

@@ -11,7 +11,7 @@ import { peopleOfTickets } from "../planning/ticket-recipients.ts";
 import { namesOf } from "../repository.ts";
 import { isBookingOfJob } from "./on-repair.ts";
 
-const about = (ticketId: string) => ({ type: "ticket", id: ticketId });
+const about = (ticketId: string) => ({ type: "ticket", id: ticketId }) as const;
 
 type Overdue = IncomingEvent<"ticket.sla_breached"> | IncomingEvent<"ticket.escalated">;
 

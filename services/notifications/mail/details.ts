@@ -10,7 +10,9 @@ import type { Details } from "../templates/mail/details.ts";
 import type { Template, TemplateVariables } from "../templates/templates.ts";
 
 type Tools = JobTools<"notifications">;
-type About = Pick<NotificationDoc, "template" | "subject" | "variables" | "houseId">;
+type About = Pick<NotificationDoc, "template" | "subject" | "variables" | "houseId"> & {
+  userId?: string;
+};
 
 export interface Found {
   details: Details;
@@ -61,14 +63,14 @@ async function aboutSubject(tools: Tools, doc: About): Promise<Found> {
   const { paidFor } = variables as { paidFor?: Subject };
   if (subject?.type === "invoice") {
     // The link to the PDF is the point of this e-mail, so it waits for billing.
-    const invoice = await aboutInvoice(tools, subject.id);
+    const invoice = await aboutInvoice(tools, subject.id, doc.userId);
     return {
       details: { ...invoice, ...(await ifAvailable(tools, aboutSale(tools, paidFor))) },
     };
   }
   const about =
     paidFor?.type === "invoice"
-      ? aboutInvoice(tools, paidFor.id)
+      ? aboutInvoice(tools, paidFor.id, doc.userId)
       : aboutSale(tools, paidFor);
   return { details: { ...(await ifAvailable(tools, about)) } };
 }
@@ -89,8 +91,15 @@ async function aboutTicket(
   return { details: { ticket: { ...ticket, quote } }, quotedId: said.authorId };
 }
 
-async function aboutInvoice({ call, deps }: Tools, id: string): Promise<Details> {
-  const { token, invoice } = await call("billing.invoiceLink", { id });
+async function aboutInvoice(
+  { call, deps }: Tools,
+  id: string,
+  userId: string | undefined,
+): Promise<Details> {
+  const { token, invoice } = await call("billing.invoiceLink", {
+    id,
+    ...(userId && { userId }),
+  });
   // A node of an earlier release answers with the token alone.
   const unknown = {
     number: null,

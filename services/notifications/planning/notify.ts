@@ -17,6 +17,8 @@ import {
   type TemplateVariables,
 } from "../templates/templates.ts";
 import { hiddenOf } from "../withdrawal/hidden-content.ts";
+import type { SubjectType } from "../withdrawal/subject-access.ts";
+import { checkJob } from "../withdrawal/withdraw.ts";
 import { gathered, gatheredSince } from "./gather.ts";
 import { laneName, laneOf, type Planned, planFor, type Recipient } from "./plan.ts";
 
@@ -24,7 +26,7 @@ interface NoticeOf<T extends Template> {
   template: T;
   variables: TemplateVariables[T];
   /** The object that a client opens. */
-  subject?: Subject;
+  subject?: Subject & { type: SubjectType };
   /** Another person named in the variables, as `name`. */
   namedId?: string;
   /** The comment it is about. */
@@ -126,7 +128,14 @@ function written(
       if (plan.channel === "email" && isCovered(notice, recipients(userId))) return [];
       const planned = held(gathered(plan, since, now), notice.notBefore);
       const doc = notificationOf(userId, planned, event, notice, now);
-      return { doc, job: jobOf(doc, planned, notice) };
+      // The other channels are checked when they are sent.
+      const isDoubtful =
+        plan.channel === "in_app" && recipients(userId).person?.hasLostRights;
+      const job =
+        isDoubtful && doc.subject
+          ? checkJob({ _id: doc._id }, now)
+          : jobOf(doc, planned, notice);
+      return { doc, job };
     }),
   );
 }

@@ -166,6 +166,7 @@ export interface TemplateVariables
     /** Number of units with days for which no payer is known. */
     open: number;
   };
+  login_deleted: { unit: string };
   fees_outdated: { invoices: number };
   fees_blocked: { plan: string; period: string; code: string };
   booking_cancelled: Slot & { reason: string | null; refund: Money | null };
@@ -242,6 +243,7 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   invoice_overdue: { topic: "payments", channels: CHANNELS },
   account_overdue: { topic: "payments", channels: CHANNELS },
   fees_charged: { topic: "payments", channels: CHANNELS },
+  login_deleted: { topic: "payments", channels: CHANNELS },
   fees_outdated: { topic: "payments", channels: CHANNELS },
   fees_blocked: { topic: "payments", channels: CHANNELS },
   booking_cancelled: { topic: "bookings", channels: CHANNELS },

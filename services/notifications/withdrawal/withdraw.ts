@@ -1,45 +1,78 @@
-/** When somebody loses a role, this job withdraws their notifications about what they may not read without it. */
+/** When a right ends, this job withdraws the notifications about what their readers may no longer read. */
 import { type Backbone, type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { later, newId } from "#backbone/basics";
 import { ONCE_MORE_AFTER_MS } from "#backbone/support";
-import { ROLES, type RoleDoc } from "../directory/directory.ts";
-import type { DeliveryDoc, NotificationDoc } from "../model.ts";
-import { DELIVERIES, NOTIFICATIONS, notifications } from "../repository.ts";
+import {
+  RESIDENTS,
+  type ResidentDoc,
+  ROLES,
+  type RoleDoc,
+} from "../directory/directory.ts";
+import type { PersonDoc } from "../directory/people.ts";
+import type { DeliveryDoc, NotificationDoc, Subject } from "../model.ts";
+import {
+  DELIVERIES,
+  NOTIFICATIONS,
+  notifications,
+  PEOPLE,
+  people,
+} from "../repository.ts";
 import { createAccessCheck } from "./subject-access.ts";
 
 const WITHDRAW = "withdraw";
 /** Number of notifications per transaction. */
 const PORTION = 100;
 
-interface WithdrawData {
-  userId: string;
+/** The notifications to check: those of a person, those about a subject, or one. */
+type Scope =
+  | { userId: string; subject?: Subject }
+  | { subject: Subject }
+  | { _id: string };
+
+export const checkJob = (data: Scope, dueAt: Date): NewJob<Scope> => ({
+  kind: WITHDRAW,
+  key: newId(),
+  data,
+  dueAt,
+});
+
+/** Call it for every event that can end a right. The second run finds what was being written during the first. */
+export async function rightsEnded(tx: Tx<"notifications">, scope: Scope): Promise<void> {
+  if ("userId" in scope)
+    await tx
+      .collection<PersonDoc>(PEOPLE)
+      .updateOne(
+        { _id: scope.userId, deleted: false },
+        { $set: { hasLostRights: true } },
+      );
+  await tx.schedule(
+    checkJob(scope, tx.now),
+    checkJob(scope, later(tx.now, ONCE_MORE_AFTER_MS)),
+  );
 }
 
-/** The second run finds the notifications that were being written during the first. */
-export const planWithdrawal = (userId: string, now: Date): NewJob<WithdrawData>[] =>
-  [now, later(now, ONCE_MORE_AFTER_MS)].map((dueAt) => ({
-    kind: WITHDRAW,
-    key: newId(),
-    data: { userId },
-    dueAt,
-  }));
+const NOT_WITHDRAWN = {
+  $or: [{ blank: { $exists: false } }, { variables: { $exists: true } }],
+};
 
-export const withdrawUnreadable: JobKind<"notifications", WithdrawData> = {
+export const withdrawUnreadable: JobKind<"notifications", Scope> = {
   kind: WITHDRAW,
-  async run({ data: { userId } }, { call, deps, store }) {
-    const { exists } = await call("iam.userExists", { userId });
-    if (!exists) return async () => {};
-    const actor = await call("iam.getActor", { userId });
-    const mayRead = createAccessCheck(actor, deps.callAs(actor));
-    const all = notifications(store.db).find({ userId }, { batchSize: PORTION });
+  async run({ data }, tools) {
+    const { store } = tools;
+    const { subject, ...whose } = { subject: undefined, ...data };
+    const about = subject && { "subject.type": subject.type, "subject.id": subject.id };
+    const filter = { ...whose, ...about, ...NOT_WITHDRAWN };
+    const mayRead = createAccessCheck(tools);
     const lost: NotificationDoc[] = [];
-    for await (const doc of all) {
+    for await (const doc of notifications(store.db).find(filter, {
+      batchSize: PORTION,
+    })) {
       if (!(await mayRead(doc))) lost.push(doc);
       if (lost.length < PORTION) continue;
       const portion = lost.splice(0);
-      await store.inTransaction((tx) => withdraw(tx, userId, portion));
+      await store.inTransaction((tx) => withdraw(tx, portion));
     }
-    return (tx) => withdraw(tx, userId, lost);
+    return (tx) => withdraw(tx, lost);
   },
   ...untilDone,
 };
@@ -47,7 +80,6 @@ export const withdrawUnreadable: JobKind<"notifications", WithdrawData> = {
 /** The rows stay without their texts, because their keys keep a replayed event from notifying again. */
 async function withdraw(
   tx: Tx<"notifications">,
-  userId: string,
   docs: readonly NotificationDoc[],
 ): Promise<void> {
   if (docs.length === 0) return;
@@ -64,22 +96,35 @@ async function withdraw(
   const copies = tx.collection<DeliveryDoc>(DELIVERIES);
   await copies.deleteMany({ notificationId: ids });
   // The copy of a digest does not say which notifications it contains.
-  if (docs.some(({ digestAt }) => digestAt))
-    await copies.deleteMany({ userId, notificationId: /^digest-/ });
+  const userIds = docs.flatMap(({ digestAt, userId }) => (digestAt ? userId : []));
+  if (userIds.length > 0)
+    await copies.deleteMany({ userId: { $in: userIds }, notificationId: /^digest-/ });
 }
 
-/** Covers the roles that were revoked under release 1.0.0. It is no migration, because those can't schedule jobs. */
+/**
+ * Covers the rights that ended under earlier releases, which also counted tradespeople as neighbours. It is no migration,
+ * because those can't schedule jobs.
+ */
 export async function planMissedWithdrawals(backbone: Backbone): Promise<void> {
   const cause = { correlationId: newId(), actorId: "system:notifications" };
   const store = backbone.store("notifications", cause);
-  const missed = { held: false, isWithdrawn: { $ne: true } };
-  for (const userId of await store.db
-    .collection<RoleDoc>(ROLES)
-    .distinct("userId", missed))
+  const { db } = store;
+  const concerned = await Promise.all([
+    db
+      .collection<RoleDoc>(ROLES)
+      .distinct("userId", { $or: [{ held: false }, { role: "provider" }] }),
+    db
+      .collection<ResidentDoc>(RESIDENTS)
+      .distinct("userId", { verified: false, pending: { $ne: true } }),
+  ]);
+  const missed = await people(db).distinct("_id", {
+    _id: { $in: concerned.flat() },
+    deleted: false,
+    hasLostRights: { $exists: false },
+  });
+  for (let at = 0; at < missed.length; at += PORTION)
     await store.inTransaction(async (tx) => {
-      const { modifiedCount } = await tx
-        .collection<RoleDoc>(ROLES)
-        .updateMany({ userId, ...missed }, { $set: { isWithdrawn: true } });
-      if (modifiedCount > 0) await tx.schedule(...planWithdrawal(userId, tx.now));
+      for (const userId of missed.slice(at, at + PORTION))
+        await rightsEnded(tx, { userId });
     });
 }

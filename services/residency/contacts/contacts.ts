@@ -41,7 +41,17 @@ export interface ContactDoc extends ContactFields {
    */
   vouchedBy?: string | null;
   invitation?: Invitation;
+  /** The person has deleted their login, and the entry stays as the firm's record. */
+  formerLogin?: FormerLogin;
   createdAt: Date;
+}
+
+export interface FormerLogin {
+  deletedAt: Date;
+  /** Their place among the unit's people, which decides who is charged. */
+  since: Date;
+  /** Absent if they had not joined this unit. The user's id no longer identifies anyone, but names their payer account. */
+  residency?: { id: string; userId: string; wasListed: boolean };
 }
 
 export { contactKey } from "./contact-key.ts";

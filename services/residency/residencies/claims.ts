@@ -130,7 +130,7 @@ async function checkClaims(tx: Tx<"residency">, userId: string): Promise<void> {
  * Somebody removed by a manager can only return with a code or contact created afterwards. Somebody who has moved out
  * can use the old ones.
  */
-async function sentAwayAt(
+export async function sentAwayAt(
   tx: Tx<"residency">,
   userId: string,
   unitId: string,

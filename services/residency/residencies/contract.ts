@@ -21,6 +21,12 @@ const PersonSchema = Type.Object({
   from: nullable(FirstDay),
   to: nullable(LastDay),
   invitedAt: nullable(Time),
+  loginDeletedAt: nullable(
+    described(
+      Time,
+      "They have deleted their login, and stay on the list as owner or tenant.",
+    ),
+  ),
 });
 
 export const HouseholdSchema = Type.Object({
@@ -70,6 +76,19 @@ export const peopleActions = {
           withoutEmail: count("People who need a code."),
         },
         { description: "Of the whole building." },
+      ),
+      lostPayers: Type.Array(
+        Type.Object({
+          unitId: Id,
+          unitName: Type.String(),
+          residencyId: Id,
+          relation: RelationSchema,
+          deletedAt: Time,
+        }),
+        {
+          description:
+            "Units of the whole building whose owner or tenant was removed with their login under release 1.1.0 or earlier, and is not charged. Add the person again, or set the residency's last day.",
+        },
       ),
     }),
     rest: { method: "GET", path: "/buildings/{id}/people" },

@@ -5,7 +5,7 @@ import type { ContactDoc } from "../contacts/contacts.ts";
 import type { ResidencyDoc, ResidencyStatus } from "../model.ts";
 
 type Occupant = ResultOf<"residency.occupancy">["people"][number];
-interface Account {
+export interface Account {
   displayName: string;
   email: string | null;
 }
@@ -25,6 +25,50 @@ function isEntryOf(
     : nameKey(name ?? "") === nameKey(account.displayName);
 }
 
+/** The entry of the contact list that is the same person. @param listed those of the resident's unit */
+export const findEntry = (
+  listed: readonly ContactDoc[],
+  resident: ResidencyDoc,
+  account: Account | undefined,
+): ContactDoc | undefined =>
+  listed.find(
+    (contact) =>
+      // An entry that was made after the move-out is a return.
+      !(OVER.includes(resident.status) && contact.createdAt > resident.updatedAt) &&
+      isEntryOf(contact, resident, account),
+  );
+
+const addedAt = ({ formerLogin, createdAt }: ContactDoc): Date =>
+  formerLogin?.since ?? createdAt;
+
+const toFormerUser = (entry: ContactDoc | undefined): Partial<Occupant> => {
+  const { userId, wasListed } = entry?.formerLogin?.residency ?? {};
+  return userId === undefined
+    ? {}
+    : { formerUserId: userId, isListed: wasListed === true };
+};
+
+export function toOccupant(
+  one: ResidencyDoc,
+  entry: ContactDoc | undefined,
+  account: Account | undefined,
+): Occupant {
+  const since = entry && addedAt(entry) < one.createdAt ? addedAt(entry) : one.createdAt;
+  return {
+    unitId: one.unitId,
+    userId: one.userId,
+    name: null,
+    knownAs: [entry?.name, account?.displayName].flatMap((name) => name || []),
+    isListed: entry !== undefined || one.method === "contact",
+    ...toFormerUser(entry),
+    relation: one.relation,
+    from: one.from ?? (entry?.userId === null ? entry.from : null) ?? null,
+    to: one.to ?? (entry?.userId === null ? entry.to : null) ?? null,
+    since: since.toISOString(),
+    until: OVER.includes(one.status) ? one.updatedAt.toISOString() : null,
+  };
+}
+
 /** @returns in the order in which they were added */
 export function occupantsOf(
   residents: readonly ResidencyDoc[],
@@ -33,44 +77,26 @@ export function occupantsOf(
 ): Occupant[] {
   const byUnit = Map.groupBy(listed, ({ unitId }) => unitId);
   const joined = new Set<ContactDoc>();
-  const withLogin = residents.map((one) => {
-    const account = accounts.get(one.userId);
-    const isOver = OVER.includes(one.status);
-    // An entry that was made after the move-out is a return.
-    const entry = byUnit
-      .get(one.unitId)
-      ?.find(
-        (contact) =>
-          !(isOver && contact.createdAt > one.updatedAt) &&
-          isEntryOf(contact, one, account),
-      );
-    if (entry) joined.add(entry);
-    const first = entry && entry.createdAt < one.createdAt ? entry : one;
-    const occupant: Occupant = {
-      unitId: one.unitId,
-      userId: one.userId,
-      name: null,
-      knownAs: [entry?.name, account?.displayName].flatMap((name) => name || []),
-      isListed: entry !== undefined || one.method === "contact",
-      relation: one.relation,
-      from: one.from ?? (entry?.userId === null ? entry.from : null) ?? null,
-      to: one.to ?? (entry?.userId === null ? entry.to : null) ?? null,
-      since: first.createdAt.toISOString(),
-      until: isOver ? one.updatedAt.toISOString() : null,
-    };
-    return { id: entry?.id ?? one._id, occupant };
-  });
+  const withLogin = residents
+    .filter(({ isContinued }) => !isContinued)
+    .map((one) => {
+      const account = accounts.get(one.userId);
+      const entry = findEntry(byUnit.get(one.unitId) ?? [], one, account);
+      if (entry) joined.add(entry);
+      return { id: entry?.id ?? one._id, occupant: toOccupant(one, entry, account) };
+    });
   const without = listed.flatMap((one) => {
     const { unitId, userId, name, relation, from = null, to = null } = one;
-    if (userId !== null || joined.has(one) || !name) return [];
+    if (userId !== null || joined.has(one) || !(name || one.formerLogin)) return [];
     const occupant: Occupant = {
       unitId,
       userId,
-      name,
+      name: name ?? null,
+      ...toFormerUser(one),
       relation: relation ?? "tenant",
       from,
       to,
-      since: one.createdAt.toISOString(),
+      since: addedAt(one).toISOString(),
       until: null,
     };
     return { id: one.id ?? one._id, occupant };

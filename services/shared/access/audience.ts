@@ -21,7 +21,7 @@ export const hearingOf = (actor: Actor): Hearing => ({
     ...new Set(staffBuildingsOf(actor).map((id) => `staff:${id}`)),
     ...(isAdmin(actor) ? ["admin"] : []),
   ],
-  buildings: buildingsOf(actor),
+  buildings: buildingsOf(actor, "visit"),
 });
 
 export const mayHear = ({ keys, buildings }: Hearing, { audience, within }: Audience) =>

@@ -350,6 +350,10 @@ export type Messages = {
     "title": (values: { title: string | number }) => string;
     "body": string;
   };
+  "notifications/login_deleted": {
+    "title": (values: { unit: string | number }) => string;
+    "body": (values: { unit: string | number }) => string;
+  };
   "notifications/mention_created": {
     "title": (values: { hasName: string | boolean; name: string | number }) => string;
     "body": (values: { title: string | number }) => string;

@@ -49,9 +49,9 @@ const freedSlots: Part = async ({ list }) =>
       toPay: null,
     }));
 
-const quotes: Part = async ({ list }, userId) =>
+const quotes: Part = async ({ list }) =>
   (await list("marketplace.listQuotes", { status: "offered", ...MIXED }))
-    .filter(({ customerId }) => customerId === userId)
+    .filter(({ side }) => side === "customer")
     .map(({ id, status, title, expiresAt }) => ({
       type: "quote",
       id,
@@ -65,7 +65,10 @@ const jobsIn =
   (status: "payment_pending" | "delivered"): Part =>
   async ({ list }, userId) =>
     (await list("marketplace.listJobs", { status, ...MIXED }))
-      .filter(({ customerId }) => customerId === userId)
+      // Only whoever has accepted an offer can pay it.
+      .filter((job) =>
+        status === "delivered" ? job.side === "customer" : job.customerId === userId,
+      )
       .map(({ id, title, payBefore, nextStepAt, amount, currency }) => ({
         type: "job",
         id,

@@ -15,7 +15,7 @@ export async function workOf(reader: Reader, actor: Actor): Promise<Work[]> {
   const parts = await Promise.all([
     staffed.length > 0 || isAdmin(actor) ? ofDesk(reader) : [],
     managed.length > 0 ? ofManager(reader, managed) : [],
-    isProvider ? ofProvider(reader, actor.userId) : [],
+    isProvider ? ofProvider(reader) : [],
   ]);
   return parts.flat().filter(({ count }) => count > 0);
 }
@@ -67,7 +67,7 @@ async function ofManager({ list }: Reader, managed: string[]): Promise<Work[]> {
   return work;
 }
 
-async function ofProvider({ list }: Reader, userId: string): Promise<Work[]> {
+async function ofProvider({ list }: Reader): Promise<Work[]> {
   const quotes = (["requested", "countered"] as const).map((status) =>
     list("marketplace.listQuotes", { status, limit }),
   );
@@ -76,13 +76,13 @@ async function ofProvider({ list }: Reader, userId: string): Promise<Work[]> {
   );
   async function received(
     kind: Work["kind"],
-    asked: Promise<{ customerId: string | null }[]>[],
+    asked: Promise<{ side: string | null }[]>[],
   ): Promise<Work> {
     const pages = await Promise.all(asked);
     return {
       kind,
       buildingId: null,
-      count: pages.flat().filter(({ customerId }) => customerId !== userId).length,
+      count: pages.flat().filter(({ side }) => side === "provider").length,
       isMore: pages.some((page) => page.length === limit),
     };
   }

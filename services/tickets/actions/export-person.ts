@@ -1,5 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { views } from "../desk/views.ts";
+import { NOT_FOR_CALLER } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
 import { comments, tickets } from "../repository.ts";
 import { viewComment, viewTicket } from "../views.ts";
@@ -8,7 +9,10 @@ export const exportPerson = implement("tickets.exportPerson", async (context) =>
   const { userId } = context.params;
   const { db } = context.store;
   const [reported, written, saved] = await Promise.all([
-    tickets(db).find({ reporterId: userId }).sort({ _id: 1 }).toArray(),
+    tickets(db)
+      .find({ reporterId: userId, ...NOT_FOR_CALLER })
+      .sort({ _id: 1 })
+      .toArray(),
     comments(db).find({ authorId: userId }).sort({ _id: 1 }).toArray(),
     views(db).find({ ownerId: userId }).sort({ _id: 1 }).toArray(),
   ]);

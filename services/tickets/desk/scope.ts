@@ -1,6 +1,8 @@
 /** The tickets a caller may see, as filters for the first fields of an index. */
+
 import type { Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
+import { listBuildings } from "#shared/access/rights";
 import {
   type Actor,
   isAdmin,
@@ -9,7 +11,7 @@ import {
   isStaffOf,
   staffBuildingsOf,
 } from "#shared/actor";
-import type { TicketDoc } from "../model.ts";
+import { NOT_FOR_CALLER, type TicketDoc } from "../model.ts";
 
 export interface Scope {
   filter: Filter<TicketDoc>;
@@ -25,11 +27,12 @@ const ON_DESK = { "desk.merged": false };
 /** The scopes do not overlap. @throws NotFoundError unless it is one of the caller's buildings */
 export function scopesOf(actor: Actor, buildingId: string | undefined): Scope[] {
   const reporterId = actor.userId;
+  const own = { reporterId, ...NOT_FOR_CALLER };
   if (buildingId !== undefined) {
     if (isStaffOf(actor, buildingId))
       return [{ filter: { buildingId, ...ON_DESK }, by: "building" }];
     if (isResidentOf(actor, buildingId))
-      return [{ filter: { buildingId, reporterId }, by: "reporter" }];
+      return [{ filter: { buildingId, ...own }, by: "reporter" }];
     throw new NotFoundError("The building");
   }
   if (isAdmin(actor)) return [{ filter: ON_DESK, by: "all" }];
@@ -39,16 +42,22 @@ export function scopesOf(actor: Actor, buildingId: string | undefined): Scope[] 
     by: "building",
   };
   if (isKey(actor)) return [desk];
-  const work = { "work.contractorId": actor.userId, reporterId: { $ne: reporterId } };
-  if (buildings.length === 0)
-    return [
-      { filter: { reporterId }, by: "reporter" },
-      { filter: work, by: "contractor" },
-    ];
+  const visited = listBuildings(actor, "visit").filter((id) => !buildings.includes(id));
+  const jobs: Scope = {
+    filter: {
+      "work.contractorId": actor.userId,
+      "work.isOpen": true,
+      reporterId: { $ne: reporterId },
+      buildingId: { $in: visited },
+    },
+    by: "contractor",
+  };
+  const work = visited.length === 0 ? [] : [jobs];
+  if (buildings.length === 0) return [{ filter: own, by: "reporter" }, ...work];
   return [
     desk,
-    { filter: { reporterId, buildingId: { $nin: buildings } }, by: "reporter" },
-    { filter: { ...work, buildingId: { $nin: buildings } }, by: "contractor" },
+    { filter: { ...own, buildingId: { $nin: buildings } }, by: "reporter" },
+    ...work,
   ];
 }
 

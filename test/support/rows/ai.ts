@@ -22,7 +22,7 @@ export const aiRows: Record<string, Row> = {
     },
   },
   "ai.ask": {
-    gets: "401 ok 404 ok ok 404 ok ok",
+    gets: "401 ok 404 ok ok 404 404 ok",
     asks: ({ buildingId }) => ({ buildingId, question: "Where is it?" }),
   },
   "ai.proposeRequest": {

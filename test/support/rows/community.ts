@@ -3,12 +3,12 @@
 import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { idOf, MANAGER, MEMBER, type Row, SELF } from "./row.ts";
+import { idOf, MANAGER, MEMBER, NEIGHBOUR, type Row, SELF } from "./row.ts";
 
 /** residentA is the author. */
-const AUTHOR = "401 ok 404 403 403 404 403 403";
-const AUTHOR_OR_MANAGER = "401 ok 404 403 ok 404 403 ok";
-const NOT_AUTHOR = "401 409 404 ok ok 404 ok ok";
+const AUTHOR = "401 ok 404 403 403 404 404 403";
+const AUTHOR_OR_MANAGER = "401 ok 404 403 ok 404 404 ok";
+const NOT_AUTHOR = "401 409 404 ok ok 404 404 ok";
 const IN_CONVERSATION = "401 ok 404 ok 404 404 404 404";
 const post = async ({ as, buildingId }: House) =>
   (
@@ -70,7 +70,7 @@ const neighbour = (house: House): Promise<string> => {
 
 export const communityRows: Record<string, Row> = {
   "community.createPost": {
-    gets: MEMBER,
+    gets: NEIGHBOUR,
     asks: ({ buildingId }) => ({
       buildingId,
       title: "Bikes",
@@ -78,7 +78,7 @@ export const communityRows: Record<string, Row> = {
     }),
   },
   "community.listPosts": { gets: MEMBER, asks: ({ buildingId }) => ({ buildingId }) },
-  "community.getPost": { gets: MEMBER, asks: idOf(post) },
+  "community.getPost": { gets: NEIGHBOUR, asks: idOf(post) },
   "community.updatePost": {
     gets: AUTHOR,
     asks: idOf(post, () => ({ body: "It is empty again." })),
@@ -86,10 +86,10 @@ export const communityRows: Record<string, Row> = {
   "community.deletePost": { gets: AUTHOR_OR_MANAGER, asks: idOf(post) },
   "community.listPostRevisions": { gets: AUTHOR_OR_MANAGER, asks: idOf(post) },
   "community.createComment": {
-    gets: MEMBER,
+    gets: NEIGHBOUR,
     asks: idOf(post, () => ({ body: "Mine too." })),
   },
-  "community.listComments": { gets: MEMBER, asks: idOf(post) },
+  "community.listComments": { gets: NEIGHBOUR, asks: idOf(post) },
   "community.updateComment": {
     gets: AUTHOR,
     asks: idOf(comment, () => ({ body: "No more." })),
@@ -153,7 +153,7 @@ export const communityRows: Record<string, Row> = {
   "community.listBlocks": { gets: SELF },
   "community.listMembers": { gets: MEMBER, asks: ({ buildingId }) => ({ buildingId }) },
   "community.undoPost": {
-    gets: "401 403 404 403 ok 404 403 403",
+    gets: "401 403 404 403 ok 404 404 403",
     asks: async (house) => ({ id: (await announcement(house)).id }),
   },
   // Posts of others are refused in the answer.
@@ -195,7 +195,7 @@ export const communityRows: Record<string, Row> = {
     asks: ({ buildingId }) => ({ id: buildingId }),
   },
   "community.readPost": {
-    gets: MEMBER,
+    gets: NEIGHBOUR,
     asks: async (house) => ({ id: (await post(house)).id }),
   },
 };

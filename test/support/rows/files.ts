@@ -1,7 +1,8 @@
 /** Rows of the authorization matrix: files of content and of tickets. */
+
 import type { House } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
-import { type Asked, MANAGER, MEMBER, type Row, SELF } from "./row.ts";
+import { type Asked, MANAGER, NEIGHBOUR, type Row, SELF } from "./row.ts";
 
 const OWN = "401 ok 404 404 404 404 404 404";
 
@@ -63,9 +64,9 @@ export const fileRows: Record<string, Row> = {
       file: PNG,
     }),
   },
-  "residency.listDocuments": { gets: MEMBER, asks: ({ buildingId: id }) => ({ id }) },
-  "residency.getDocument": { gets: MEMBER, asks: rules },
-  "residency.listDocumentRevisions": { gets: MEMBER, asks: rules },
+  "residency.listDocuments": { gets: NEIGHBOUR, asks: ({ buildingId: id }) => ({ id }) },
+  "residency.getDocument": { gets: NEIGHBOUR, asks: rules },
+  "residency.listDocumentRevisions": { gets: NEIGHBOUR, asks: rules },
   "residency.updateDocument": { gets: MANAGER, asks: rules },
   "residency.reviseDocument": {
     gets: MANAGER,

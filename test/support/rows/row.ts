@@ -18,6 +18,8 @@ export interface Row {
 export const PUBLIC = "public";
 export const SELF = "401 ok ok ok ok ok ok ok";
 export const MEMBER = "401 ok 404 ok ok 404 ok ok";
+/** A tradesperson is no neighbour. */
+export const NEIGHBOUR = "401 ok 404 ok ok 404 404 ok";
 export const ADMIN = "401 403 403 403 403 403 403 ok";
 export const MANAGER = "401 403 403 403 ok 404 403 ok";
 export const PAYER_OR_MANAGER = "401 ok 404 404 ok 404 404 ok";

@@ -2,6 +2,8 @@
 export interface Changed {
   /** Default: all. */
   format?: number;
+  /** Whose reading it is. Default: anybody's. */
+  as?: string;
   route: RegExp;
   field: RegExp;
   /** Default: any value. */
@@ -9,7 +11,45 @@ export interface Changed {
   reason: string;
 }
 
+const TRADESPERSON = "clara.clean@example.com";
+const NO_NEIGHBOUR = "A tradesperson is no neighbour.";
+
+/** The recorded effects, without the notifications of posts that a tradesperson got. */
+export function withoutNeighbours(
+  effects: Record<string, string[]>,
+): Record<string, string[]> {
+  const key = `${TRADESPERSON} /notifications?limit=100`;
+  return {
+    ...effects,
+    ...(effects[key] && { [key]: effects[key].filter((type) => type !== "posts") }),
+  };
+}
+
 export const CHANGED: readonly Changed[] = [
+  {
+    as: TRADESPERSON,
+    route: /\/(documents|posts)\b/,
+    field: /^(\(status\)|items\.length)$/,
+    reason: NO_NEIGHBOUR,
+  },
+  {
+    as: TRADESPERSON,
+    route: /^\/(members|notifications|start|unread|users\/me\/export)$/,
+    field:
+      /^(items|posts)\.length$|(^|^unread\.)notifications$|notifications\[\]\.(title|body)$/,
+    reason: NO_NEIGHBOUR,
+  },
+  {
+    as: TRADESPERSON,
+    route: /^\/jobs\/\{id\}$/,
+    field: /^contact$/,
+    reason: "A provider has the customer's contact details until the job ends.",
+  },
+  {
+    route: /^\/ops\/jobs$/,
+    field: /^items\.length$/,
+    reason: "A job withdraws the tradesperson's notifications of posts.",
+  },
   {
     format: 1,
     route: /^\/(notifications|users\/me\/export)$/,

@@ -47,9 +47,19 @@ export const putFeeUnits = implement(
     const known = new Set(
       [...house.units, ...(house.retiredUnits ?? [])].map(({ id }) => id),
     );
+    const withFormer = await feeUnits(store.db)
+      .find({ buildingId, "holders.formerPayerId": { $exists: true } })
+      .toArray();
+    const stored = new Map(withFormer.map(({ _id, holders }) => [_id, holders]));
     const changes = units.map(({ unitId, holders, ...rest }, index) => {
       if (!known.has(unitId)) throw new UnitUnknownError(index);
-      const whole = holders?.map((holder) => ({ ...NOBODY, ...holder }));
+      // A payer who has deleted their login keeps their account when the list is saved again.
+      const former = stored.get(unitId)?.filter(({ formerPayerId }) => formerPayerId);
+      const whole = holders?.map((holder) => {
+        const { formerPayerId } =
+          former?.find(({ name }) => name && name === holder.name) ?? {};
+        return { ...NOBODY, ...holder, ...(formerPayerId && { formerPayerId }) };
+      });
       for (const [at, holder] of (whole ?? []).entries())
         checkPlausibleTerm(`/units/${index}/holders/${at}`, holder, now);
       const day = whole && overlap(whole);

@@ -2,7 +2,7 @@ import type { Readable } from "node:stream";
 import type { Db } from "mongodb";
 import { excerpt, NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { NotElectronicError } from "../errors.ts";
+import { LinkInvalidError, NotElectronicError } from "../errors.ts";
 import { openFile } from "../files.ts";
 import { linkToken, loadSecret, readLink } from "../link.ts";
 import { type InvoiceDoc, restOf, type StoredFile } from "../model.ts";
@@ -52,7 +52,8 @@ const PURPOSE_LENGTH = 300;
 export const invoiceLink = implement(
   "billing.invoiceLink",
   async ({ params, store, now }) => {
-    const token = linkToken(await loadSecret(store.db), params.id, now);
+    const link = { invoiceId: params.id, userId: params.userId };
+    const token = linkToken(await loadSecret(store.db), link, now);
     const invoice = await readInvoice(store.db, params.id);
     if (!invoice) return { token };
     const { number, lines, period, seller, reference } = invoice;
@@ -63,13 +64,14 @@ export const invoiceLink = implement(
   },
 );
 
-/** The signed token from the e-mail is the only authorization. */
+/** The signed token from the e-mail stands for whoever it was mailed to. */
 export const getLinkedInvoice = implement(
   "billing.getLinkedInvoice",
   async ({ params, store: { db }, now, sendFile }) => {
-    const id = readLink(await loadSecret(db), params.token, now);
-    const invoice = await readInvoice(db, id);
+    const { invoiceId, userId } = readLink(await loadSecret(db), params.token, now);
+    const invoice = await readInvoice(db, invoiceId);
     if (!invoice?.files) throw new NotFoundError("The invoice");
+    if (userId && userId !== invoice.payerId) throw new LinkInvalidError();
     return send(db, invoice, invoice.files.pdf, "pdf", sendFile);
   },
 );

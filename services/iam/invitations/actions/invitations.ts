@@ -41,7 +41,7 @@ export const acceptInvitation = implement("iam.acceptInvitation", async (context
   const accepted =
     invitation.role === null
       ? await takeHome(context.call, id, userId)
-      : await context.store.inTransaction((tx) => takeWork(tx, id, userId));
+      : await context.store.inTransaction((tx) => takeWork(tx, context.deps, id, userId));
   context.deps.sessionChanged(userId);
   return { created: owner === null, ...accepted };
 });

@@ -1,12 +1,9 @@
 import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { endDeputies, endNamedBy } from "../../deputies/terms.ts";
 import { BuildingManagerError, OwnRoleError } from "../../errors.ts";
-import { publishRoleChanged } from "../../facts.ts";
-import { endInvitations } from "../../invitations/staff-invitations.ts";
-import { roleGrant, sameGrant } from "../../model.ts";
-import { changeUser, endSessions, keepAnAdmin } from "../../repository.ts";
+import { roleGrant } from "../../model.ts";
+import { dismiss } from "../appointments.ts";
 import { MANAGERS, type ManagerDoc } from "../managers.ts";
 
 export const revokeRole = implement(
@@ -15,27 +12,11 @@ export const revokeRole = implement(
     if (params.id === actor.userId) throw new OwnRoleError();
     const grant = roleGrant(params.role, params.buildingId);
     await store.inTransaction(async (tx) => {
-      const changed = await changeUser(tx, params.id, ({ roles, sessionVersion }) => {
-        if (!roles.some((role) => sameGrant(role, grant)))
-          throw new NotFoundError("The role");
-        return {
-          roles: roles.filter((role) => !sameGrant(role, grant)),
-          sessionVersion: sessionVersion + 1,
-        };
-      });
-      await endSessions(tx, params.id);
-      await endInvitations(tx, changed);
-      if (grant.role === "admin") {
-        await keepAnAdmin(tx);
-        await endNamedBy(tx, deps, changed, actor.userId);
-      }
-      if (grant.role === "manager" && grant.buildingId !== null) {
+      if (grant.role === "manager" && grant.buildingId !== null)
         await refuseNamed(tx, params.id, grant.buildingId);
-        await endDeputies(tx, deps, params.id, grant.buildingId, actor.userId);
-      }
-      publishRoleChanged(tx, changed, grant, "revoked", actor.userId);
+      if (!(await dismiss(tx, deps, params.id, { grant, actorId: actor.userId })))
+        throw new NotFoundError("The role");
     });
-    deps.sessionChanged(params.id);
     return {};
   },
 );

@@ -5,7 +5,7 @@ import { OwnRoleError } from "../../errors.ts";
 import { checkManages, findKnown } from "../../invitations/staff-invitations.ts";
 import { roleGrant, type UserDoc } from "../../model.ts";
 import { users } from "../../repository.ts";
-import { changeRole } from "../change-role.ts";
+import { appoint, dismiss } from "../appointments.ts";
 
 const viewMember = (buildingId: string) => (user: UserDoc) => ({
   userId: user._id,
@@ -24,42 +24,34 @@ export const listStaff = implement("iam.listStaff", async ({ params, actor, stor
 
 export const appointStaff = implement(
   "iam.appointStaff",
-  async ({ params, actor, store, deps: { sessionChanged } }) => {
+  async ({ params, actor, store, deps }) => {
     const { id, userId, role } = params;
     checkManages(actor, id);
     if (userId === actor.userId) throw new OwnRoleError();
-    const member = await store.inTransaction(async (tx) => {
+    return store.inTransaction(async (tx) => {
       await findKnown(tx, actor, userId);
-      await changeRole(tx, userId, {
+      await appoint(tx, deps, userId, {
         grant: roleGrant(role, id),
-        to: "granted",
         actorId: actor.userId,
       });
       return viewMember(id)(await findKnown(tx, actor, userId));
     });
-    sessionChanged(userId);
-    return member;
   },
 );
 
 export const dismissStaff = implement(
   "iam.dismissStaff",
-  async ({ params, actor, store, deps: { sessionChanged } }) => {
+  async ({ params, actor, store, deps }) => {
     const { id, userId } = params;
     checkManages(actor, id);
     if (userId === actor.userId) throw new OwnRoleError();
     await store.inTransaction(async (tx) => {
       const take = (role: "staff" | "provider") =>
-        changeRole(tx, userId, {
-          grant: roleGrant(role, id),
-          to: "revoked",
-          actorId: actor.userId,
-        });
+        dismiss(tx, deps, userId, { grant: roleGrant(role, id), actorId: actor.userId });
       const wasStaff = await take("staff");
       const wasProvider = await take("provider");
       if (!wasStaff && !wasProvider) throw new NotFoundError("The member of staff");
     });
-    sessionChanged(userId);
     return {};
   },
 );

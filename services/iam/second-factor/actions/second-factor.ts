@@ -1,6 +1,10 @@
 import type { Tx } from "#backbone";
 import { implement } from "#shared/domain/implement";
-import { SecondFactorWrongError, SessionEndedError } from "../../errors.ts";
+import {
+  OwnSecondFactorError,
+  SecondFactorWrongError,
+  SessionEndedError,
+} from "../../errors.ts";
 import { publishSecondFactor } from "../../facts.ts";
 import { needsSecondFactor, type SecondFactor, type UserDoc } from "../../model.ts";
 import { changeUser, endSessions, findUser } from "../../repository.ts";
@@ -100,7 +104,8 @@ export const disableSecondFactor = implement(
 
 export const resetSecondFactor = implement(
   "iam.resetSecondFactor",
-  async ({ params: { id }, store, deps: { sessionChanged } }) => {
+  async ({ params: { id }, actor, store, deps: { sessionChanged } }) => {
+    if (id === actor.userId) throw new OwnSecondFactorError();
     await store.inTransaction(async (tx) => {
       await setFactor(tx, id, null, "reset");
       await changeUser(tx, id, ({ sessionVersion }) => ({

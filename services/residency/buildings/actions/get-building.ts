@@ -1,5 +1,5 @@
 import { NotFoundError } from "#backbone/basics";
-import { belongsTo } from "#shared/actor";
+import { can } from "#shared/access/rights";
 import { implement } from "#shared/domain/implement";
 import { viewBuilding } from "../../model.ts";
 import { findBuilding } from "../../repository.ts";
@@ -7,7 +7,7 @@ import { findBuilding } from "../../repository.ts";
 export const getBuilding = implement(
   "residency.getBuilding",
   async ({ params, actor, store }) => {
-    if (!belongsTo(actor, params.id)) throw new NotFoundError("The building");
+    if (!can(actor, "visit", params.id)) throw new NotFoundError("The building");
     return viewBuilding(await findBuilding(store.db, params.id));
   },
 );

@@ -8,7 +8,7 @@ export const listBuildings = implement(
   "residency.listBuildings",
   ({ params, actor, store }) => {
     const { retired = false, ...paging } = params;
-    const mine = buildingsOf(actor);
+    const mine = buildingsOf(actor, "visit");
     const filter = {
       ...(mine !== "all" && { _id: { $in: mine } }),
       retiredAt: retired ? { $gt: new Date(0) } : null,

@@ -1,7 +1,7 @@
 import { implement } from "#shared/domain/implement";
 import { showResidency } from "../../buildings/places.ts";
 import { CONTACTS } from "../../repository.ts";
-import { askedFor, enterByContact } from "../../residencies/claims.ts";
+import { askedFor, enterByContact, sentAwayAt } from "../../residencies/claims.ts";
 import { unitOf } from "../../residencies/decide.ts";
 import type { ContactDoc } from "../contacts.ts";
 import { isOpen } from "../invitations.ts";
@@ -17,6 +17,8 @@ export const acceptInvitation = implement(
         .findOne({ "invitation.id": id });
       const isTaken = contact?.userId != null && contact.userId !== userId;
       if (!contact?.invitation || isTaken || !isOpen(contact.invitation, tx.now))
+        return { residency: null };
+      if (contact.invitation.sentAt <= (await sentAwayAt(tx, userId, contact.unitId)))
         return { residency: null };
       const unit = await unitOf(tx, contact.unitId);
       const claim = { userId, unit, relation: contact.relation ?? undefined };

@@ -2,6 +2,7 @@ import { implement } from "#shared/domain/implement";
 import { publishListUpdated } from "../../facts.ts";
 import { CONTACTS, findManagedContact } from "../../repository.ts";
 import type { ContactDoc } from "../contacts.ts";
+import { eraseRecord } from "../erase-login.ts";
 
 /** Existing residencies are not affected. */
 export const deleteContact = implement(
@@ -11,6 +12,7 @@ export const deleteContact = implement(
       const list = tx.collection<ContactDoc>(CONTACTS);
       const contact = await findManagedContact(list, params.id, actor);
       await list.deleteOne({ _id: contact._id });
+      if (contact.formerLogin) await eraseRecord(tx, contact);
       publishListUpdated(tx, contact.buildingId, actor.userId, { removed: 1 });
     });
     return {};

@@ -15,7 +15,14 @@ export const listedAs = implement(
   "residency.listedAs",
   async ({ params: { buildingId, userId, email }, store: { db } }) => {
     const $or = [{ userId }, ...(email === null ? [] : [{ ...UNCLAIMED, email }])];
-    return { entries: toEntries(await contacts(db).find({ buildingId, $or }).toArray()) };
+    const found = await contacts(db).find({ buildingId, $or }).toArray();
+    const formerUserIds = found.flatMap(
+      ({ formerLogin }) => formerLogin?.residency?.userId ?? [],
+    );
+    return {
+      entries: toEntries(found),
+      ...(formerUserIds.length > 0 && { formerUserIds }),
+    };
   },
 );
 

@@ -32,7 +32,8 @@ export const updateContact = implement(
       const old = await findManagedContact(list, id, actor);
       const next: ContactDoc = { ...old, ...changes };
       if (next.email === null && !next.name) throw new ContactEmptyError();
-      next._id = contactKey(next);
+      // The record of a deleted login may have a key of its own, beside a namesake.
+      if (contactKey(next) !== contactKey(old)) next._id = contactKey(next);
       const isOtherAddress = next.email !== old.email;
       // Links sent to the old address become invalid. For somebody who was removed, the new address counts as a new
       // entry.

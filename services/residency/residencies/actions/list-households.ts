@@ -13,6 +13,7 @@ import type { UnitDoc } from "../../model.ts";
 import { contacts, findBuilding, residencies, units } from "../../repository.ts";
 import { type Occupant, peopleOf } from "../../spreadsheets/export-rows.ts";
 import { accountsOf } from "../claimants.ts";
+import { findLostPayers } from "../lost-payers.ts";
 import { dayOf } from "../stay.ts";
 
 type Unit = Pick<
@@ -35,7 +36,8 @@ export const listHouseholds = implement(
     // The scopes of this route do not cover money.
     if (params.billing && isKey(actor))
       throw new ForbiddenError("An API key reads balances from the payer accounts.");
-    const today = dayOf(now, (await findBuilding(db, buildingId)).timeZone);
+    const { timeZone } = await findBuilding(db, buildingId);
+    const today = dayOf(now, timeZone);
     const after = cursor === undefined ? "" : decodeCursor(cursor, PLACE, LIST);
     const all = await unitsInOrder(db, buildingId);
     const fits = q === undefined ? () => true : await matcher(db, call, buildingId, q);
@@ -49,7 +51,7 @@ export const listHouseholds = implement(
       LIST,
     );
     const shown = { unitId: { $in: items.map(({ _id }) => _id) } };
-    const [listed, residents, totals, figures] = await Promise.all([
+    const [listed, residents, totals, figures, lost] = await Promise.all([
       contacts(db).find(shown).batchSize(PIECE).toArray(),
       residencies(db)
         .find({ ...shown, status: JOINED })
@@ -57,6 +59,7 @@ export const listHouseholds = implement(
         .toArray(),
       totalsOf(db, buildingId, today),
       params.billing ? loadFigures(call, buildingId, items, all) : undefined,
+      findLostPayers(db, buildingId, timeZone, now),
     ]);
     const accounts = await accountsOf(
       call,
@@ -83,6 +86,10 @@ export const listHouseholds = implement(
       ),
       nextCursor,
       totals: { units: all.length, ...totals },
+      lostPayers: lost.flatMap((one) => {
+        const unit = all.find(({ _id }) => _id === one.unitId);
+        return unit ? { ...one, unitName: unit.name } : [];
+      }),
     };
   },
 );
@@ -202,5 +209,6 @@ function viewPerson(person: Occupant, today: string) {
     from: row.from ?? null,
     to: row.to ?? null,
     invitedAt: entry?.invitation?.sentAt.toISOString() ?? null,
+    loginDeletedAt: (!residency && entry?.formerLogin?.deletedAt.toISOString()) || null,
   } as const;
 }

@@ -1,5 +1,6 @@
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
-import { belongsTo, isManagerOf } from "#shared/actor";
+import { can } from "#shared/access/rights";
+import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { nameKey } from "#shared/text/name-key";
@@ -29,7 +30,7 @@ export const createArea = implement(
 export const listAreas = implement(
   "tickets.listAreas",
   async ({ params, actor, store }) => {
-    if (!belongsTo(actor, params.id)) throw new NotFoundError("The building");
+    if (!can(actor, "visit", params.id)) throw new NotFoundError("The building");
     return findPage(areas(store.db), { buildingId: params.id }, params, viewArea);
   },
 );

@@ -1,0 +1,404 @@
+/** The firm's records outlive a login: who owes a flat's fees, and a building's orders. */
+import { describe, expect, it } from "@jest/globals";
+import { DateTime } from "luxon";
+import { MINUTE_MS } from "#backbone/basics";
+import { line, workTime } from "../../proof/world/market.ts";
+import type { Body, Person } from "../../proof/world/product.ts";
+import { markBuildingOrders } from "../../services/marketplace/mark-building-orders.ts";
+import { planEarlierJobs } from "../../services/tickets/earlier-jobs.ts";
+import { newStaff, openHouse } from "../support/fixtures/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const { rest, world, broker, clock, admin, manager, buildingId, unitId } = await setUp(
+  (defer) =>
+    openHouse(
+      defer,
+      { RATE_LIMIT_AUTH_PER_MINUTE: 0 },
+      { services: ["billing", "tickets", "marketplace", "community"] },
+    ),
+);
+
+const building = `/buildings/${buildingId}`;
+const db = (service: string) => world.client.db(`${world.env.DB_PREFIX}_${service}`);
+const month = (months: number): string =>
+  DateTime.now().plus({ months }).toFormat("yyyy-MM");
+async function ask(
+  by: Person,
+  method: string,
+  path: string,
+  body?: object,
+): Promise<Body> {
+  const answer = await rest.as(by).call(method, path, body);
+  // Moving the clock lets tokens expire.
+  if (answer.body?.code === "TOKEN_EXPIRED")
+    return rest.renew(by).then(() => ask(by, method, path, body));
+  expect(answer.status < 300 || answer.body).toBe(true);
+  if (method !== "GET") await rest.settled();
+  return answer.body;
+}
+const read = (path: string, by = manager) => ask(by, "GET", path);
+const post = (path: string, body = {}, by = manager) => ask(by, "POST", path, body);
+const statusOf = async (by: Person, path: string) => (await rest.as(by).get(path)).status;
+const mailsTo = async ({ email }: Person): Promise<string> =>
+  JSON.stringify(await read(`/ops/deliveries?to=${email}`, admin));
+async function newWorker(name: string, role: string): Promise<Person> {
+  const person = await rest.newPerson(admin, name);
+  await post(`/users/${person.id}/roles`, { role, buildingId }, admin);
+  return rest.login(person.email, person.password);
+}
+
+const plan = await setUp(async () => {
+  await ask(manager, "PATCH", `${building}/billing`, { currency: "EUR", country: "DE" });
+  const fee = { name: "Fee", basis: "unit", amount: 25_000, interval: "month" };
+  return post(`${building}/charge-plans`, { ...fee, from: `${month(-1)}-01` });
+});
+
+describe("an owner who deletes her login", () => {
+  async function newOwner(name: string, listedAs?: string) {
+    const { id } = await post(`${building}/units`, { name });
+    const owner = await rest.newPerson(admin, name);
+    const entry = {
+      name: listedAs,
+      email: owner.email,
+      phone: "+4930901820",
+      relation: "owner",
+    };
+    if (listedAs) await post(`/units/${id}/contacts`, entry);
+    const { code } = listedAs ? {} : await post(`/units/${id}/codes`);
+    await post("/residencies", { unitId: id, code, relation: "owner" }, owner);
+    return { ...owner, unitId: id };
+  }
+  const draft = (months: number) =>
+    post(`/charge-plans/${plan.id}/runs`, { period: month(months) });
+  const charge = async (months: number) =>
+    post(`/charge-runs/${(await draft(months)).id}/issue`);
+  const invoicesOf = async ({ unitId: id }: Body): Promise<Body[]> =>
+    (await read(`/invoices?buildingId=${buildingId}&unitId=${id}`)).items;
+  const peopleOf = async ({ unitId: id }: Body): Promise<Body[]> =>
+    (await read(`${building}/people?unitId=${id}`)).items[0].people;
+  const corrections = async () => (await read(`${building}/fee-corrections`)).corrections;
+
+  it("stays the payer, on her account, until a manager ends and erases the record", async () => {
+    const owners = [
+      await newOwner("Ida", "Winter, Ida"),
+      await newOwner("Jo"),
+      await newOwner("Kim"),
+    ];
+    const [ida, jo, kim] = owners;
+    const holders = [{ payerId: kim.id }];
+    await ask(manager, "PUT", `${building}/fee-units`, {
+      units: [{ unitId: kim.unitId, holders }],
+    });
+    await charge(-1);
+    const [{ accountId }] = await invoicesOf(ida);
+    await ask(manager, "PATCH", `/payer-accounts/${accountId}`, {
+      address: "9 Far Road",
+    });
+    const waiting = await draft(0);
+    for (const owner of owners) await ask(owner, "DELETE", "/users/me");
+
+    expect(await peopleOf(ida)).toMatchObject([
+      {
+        name: "Winter, Ida",
+        status: "listed",
+        email: null,
+        phone: null,
+        loginDeletedAt: expect.any(String),
+      },
+    ]);
+    expect(await corrections()).toEqual([]);
+    const told = (await read("/notifications")).items.filter(({ template }: Body) =>
+      /^(login_deleted|fees_outdated)/.test(template),
+    );
+    expect(told.map(({ title }: Body) => title)).toEqual(
+      ["Kim", "Jo", "Ida"].map((name) => `Flat ${name}: letters are needed now`),
+    );
+
+    await post(`/charge-runs/${waiting.id}/issue`);
+    const again = [{ unitId: kim.unitId, holders: [{ name: "Kim" }] }];
+    await ask(manager, "PUT", `${building}/fee-units`, { units: again });
+    const run = await charge(1);
+    for (const [at, names] of [
+      ["Winter, Ida", "Ida", "Ida"],
+      ["Jo", "Jo", "Jo"],
+      ["Kim", "Kim", "Kim"],
+    ].entries()) {
+      const invoices = await invoicesOf(owners[at]);
+      expect(invoices.map(({ buyer }) => buyer.name)).toEqual(names);
+      expect(new Set(invoices.map((one) => one.accountId)).size).toBe(1);
+    }
+    expect((await invoicesOf(ida))[0].buyer.address).toBe("9 Far Road");
+    expect(await statusOf(manager, `/charge-runs/${run.id}/letters.pdf`)).toBe(200);
+
+    const [{ contactId }] = await peopleOf(jo);
+    const to = DateTime.fromISO(`${month(0)}-01`)
+      .minus({ days: 1 })
+      .toISODate();
+    await ask(manager, "PATCH", `/contacts/${contactId}`, { to });
+    await post(`/units/${jo.unitId}/contacts`, { name: "Buyer", relation: "owner" });
+    const before = await corrections();
+    expect(before).toHaveLength(2);
+    await ask(manager, "DELETE", `/contacts/${contactId}`);
+    expect(await corrections()).toEqual(before);
+    expect(await read(`${building}/people?unitId=${jo.unitId}`)).toMatchObject({
+      items: [{ people: [{ name: "Buyer" }] }],
+      lostPayers: [],
+    });
+
+    const back = await rest.newPerson(admin, "Ida-again");
+    await ask(manager, "PATCH", `/contacts/${(await peopleOf(ida))[0].contactId}`, {
+      email: back.email,
+    });
+    await post("/residencies", { unitId: ida.unitId }, back);
+    expect((await read("/invoices", back)).items).toHaveLength(3);
+    expect(await corrections()).toEqual(before);
+  });
+
+  it("stays without a name if iam does not send one", async () => {
+    const lea = await newOwner("Lea");
+    await db("iam").collection("users").deleteOne({ _id: lea.id });
+    await broker.backbone
+      .store("iam", { correlationId: lea.id, actorId: lea.id })
+      .inTransaction(async (tx) =>
+        tx.publish(
+          "user.deleted",
+          { userId: lea.id, version: 9 },
+          { aggregateId: lea.id },
+        ),
+      );
+    await clock.advance(11 * MINUTE_MS);
+    expect(await peopleOf(lea)).toMatchObject([
+      { name: null, relation: "owner", status: "listed" },
+    ]);
+  });
+
+  it("is shown as lost if an earlier release has removed her, until she is listed again", async () => {
+    const mia = await newOwner("Mia");
+    await db("residency")
+      .collection("residencies")
+      .updateOne(
+        { userId: mia.id },
+        {
+          $set: { status: "ended", reason: "The account was deleted." },
+          $unset: { live: 1 },
+        },
+      );
+    const lost = async () => (await read(`${building}/people?limit=1`)).lostPayers;
+    expect(await lost()).toMatchObject([{ unitName: "Mia", relation: "owner" }]);
+    await post(`/units/${mia.unitId}/contacts`, { name: "A tenant" });
+    expect(await lost()).toHaveLength(1);
+    await post(`/units/${mia.unitId}/contacts`, { name: "Mia", relation: "owner" });
+    expect(await lost()).toEqual([]);
+  });
+});
+
+it("the mailed link to an invoice ends when a wrong link to its account is undone", async () => {
+  const tom = await rest.newPerson(admin, "Tom");
+  await rest.moveIn(tom, manager, unitId);
+  const buyer = { name: "Nora", address: "1 Lime Street", country: "DE" };
+  const { id } = await post("/invoices", {
+    buildingId,
+    buyer,
+    lines: [{ text: "A key", unitPrice: 100 }],
+  });
+  const { accountId } = await post(`/invoices/${id}/issue`);
+  await ask(manager, "PATCH", `/payer-accounts/${accountId}`, { payerId: tom.id });
+  const more = await post("/invoices", {
+    buildingId,
+    accountId,
+    buyer,
+    lines: [{ text: "A lock", unitPrice: 100 }],
+  });
+  await post(`/invoices/${more.id}/issue`);
+  await clock.advance(MINUTE_MS);
+  const [link] = /\/invoices\/document\?token=[\w.-]+/.exec(await mailsTo(tom));
+  expect((await rest.get(link)).status).toBe(200);
+  await post(`/payer-accounts/${accountId}/unlink`, { payerId: tom.id, moveIds: [] });
+  expect((await rest.get(link)).body.code).toMatch(/LINK_INVALID/);
+  expect(JSON.stringify(await read("/notifications", tom))).not.toContain(more.id);
+});
+
+describe("a building's order", () => {
+  let hours = 48;
+  const team = setUp(async () => ({
+    joe: await newWorker("Joe", "provider"),
+    next: await newWorker("Next", "manager"),
+  }));
+  async function offered(by: Person, fields = {}): Promise<Body> {
+    const { joe } = await team;
+    const request = {
+      userId: joe.id,
+      title: "Roof",
+      description: "It leaks.",
+      ...fields,
+    };
+    const quote = await post(`${building}/quotes`, request, by);
+    hours += 3;
+    await post(
+      `/quotes/${quote.id}/offers`,
+      { lines: line(80_000), ...workTime(clock(), hours) },
+      joe,
+    );
+    return quote;
+  }
+  const book = async ({ id }: Body, by: Person, onAccount = true): Promise<string> =>
+    `/jobs/${(await post(`/quotes/${id}/accept`, { offerVersion: 1, onAccount }, by)).jobId}`;
+
+  it("goes on after whoever placed it has deleted their login, and its history says who did what", async () => {
+    const { joe, next } = await team;
+    const leaver = await newWorker("Leaver", "manager");
+    const [open, job] = [
+      await offered(leaver),
+      await book(await offered(leaver), leaver),
+    ];
+    await ask(leaver, "DELETE", "/users/me");
+    expect(await read(`/quotes/${open.id}`, next)).toMatchObject({
+      status: "offered",
+      side: "customer",
+      description: "It leaks.",
+    });
+    expect((await read("/notifications", next)).items).toContainEqual(
+      expect.objectContaining({ template: "quote_offered" }),
+    );
+    expect(await read(job, joe)).toMatchObject({
+      status: "booked",
+      contact: { email: manager.email },
+    });
+    expect(await read(job, joe)).not.toHaveProperty("history");
+
+    await post(`${job}/transitions`, { to: "delivered" }, joe);
+    const disputed = await post(
+      `${job}/transitions`,
+      { to: "disputed", reason: "Wet." },
+      next,
+    );
+    expect(disputed.canDecide).toBe(false);
+    expect(
+      (await rest.as(next).post(`${job}/transitions`, { to: "completed" })).status,
+    ).toBe(409);
+    await post(`${job}/transitions`, { to: "completed" });
+    expect(
+      (await read(job)).history.map(
+        ({ step, actorName }: Body) => `${step}: ${actorName}`,
+      ),
+    ).toEqual([
+      "requested: Deleted account",
+      "offered: Joe",
+      "accepted: Deleted account",
+      "booked: Deleted account",
+      "delivered: Joe",
+      "disputed: Next",
+      "completed: Lime-manager",
+    ]);
+    expect((await read(job, joe)).contact).toBeNull();
+  });
+
+  it("of an earlier release becomes the building's, and what a manager pays for stays hers", async () => {
+    const { joe, next } = await team;
+    const tickets = [];
+    for (const title of ["Open", "Done"])
+      tickets.push(
+        await post("/tickets", { unitId, category: "other", title, description: title }),
+      );
+    const [open, done] = [
+      await book(await offered(manager, { ticketId: tickets[0].id }), manager),
+      await book(await offered(manager, { ticketId: tickets[1].id }), manager),
+    ];
+    await post(`${done}/transitions`, { to: "delivered" }, joe);
+    await post(`${done}/transitions`, { to: "completed" });
+    const asked = await offered(manager);
+    const own = await book(await offered(manager), manager, false);
+    expect((await read(own, next)).side).toBeNull();
+
+    for (const name of ["quotes", "work"])
+      await db("marketplace")
+        .collection(name)
+        .updateMany({}, { $unset: { forBuilding: 1 } });
+    await db("marketplace").collection("order_history").deleteMany({});
+    await db("tickets")
+      .collection("tickets")
+      .updateMany({}, { $unset: { "work.isOpen": 1 } });
+    for (const _ of [1, 2]) await markBuildingOrders(db("marketplace"), broker.logger);
+    await planEarlierJobs(broker.backbone);
+    await rest.settled();
+
+    const sides = [open, done, `/quotes/${asked.id}`, own].map(
+      async (path) => (await read(path, next)).side,
+    );
+    expect(await Promise.all(sides)).toEqual(["customer", "customer", "customer", null]);
+    expect((await read(open, next)).history).toMatchObject([
+      { step: "requested", actorId: manager.id },
+      { step: "accepted" },
+    ]);
+    expect(
+      await Promise.all(tickets.map(({ id }) => statusOf(joe, `/tickets/${id}`))),
+    ).toEqual([200, 404]);
+  });
+
+  it("sends no e-mail to a removed manager who has placed it", async () => {
+    const { joe } = await team;
+    const gone = await newWorker("Gone", "manager");
+    const request = { userId: joe.id, title: "Chimney", description: "It smokes." };
+    const { id } = await post(`${building}/quotes`, request, gone);
+    await ask(
+      admin,
+      "DELETE",
+      `/users/${gone.id}/roles/manager?buildingId=${buildingId}`,
+    );
+    await clock.advance(3 * MINUTE_MS);
+    await post(`/quotes/${id}/offers`, { lines: line(100), ...workTime(clock()) }, joe);
+    await clock.advance(MINUTE_MS);
+    expect(await mailsTo(manager)).toContain("Chimney");
+    expect(await mailsTo(gone)).not.toContain("Chimney");
+  });
+
+  it("is not sent to a tradesperson who was taken off the staff list", async () => {
+    const pete = await newWorker("Pete", "provider");
+    const request = { userId: pete.id, title: "Gate", description: "It sticks." };
+    const { providerId } = await post(`${building}/quotes`, request);
+    await ask(manager, "DELETE", `${building}/staff/${pete.id}`);
+    expect((await read(`/providers/${providerId}`, admin)).admittedIds).toEqual([]);
+  });
+});
+
+it("a tradesperson finds and writes to the staff only, and reads only posts to tradespeople", async () => {
+  const [pat, olga] = [
+    await newWorker("Pat", "provider"),
+    await rest.newPerson(admin, "Olga"),
+  ];
+  await rest.moveIn(olga, manager, unitId);
+  await post("/posts", { title: "Away", body: "Until January." }, olga);
+  const audience = { type: "role", roles: ["provider"] };
+  await post("/posts", {
+    buildingId,
+    kind: "announcement",
+    audience,
+    title: "Park in the yard",
+    body: "Please.",
+  });
+  expect((await read("/posts", pat)).items).toMatchObject([
+    { title: "Park in the yard" },
+  ]);
+  expect(JSON.stringify(await read("/members", pat))).not.toContain("Olga");
+  const write = async ({ id }: Person) =>
+    (await rest.as(pat).post("/conversations", { participantIds: [id] })).status;
+  expect([await write(manager), await write(olga)]).toEqual([201, 422]);
+  expect(await statusOf(pat, `${building}/documents`)).toBe(404);
+});
+
+it("a ticket that a caretaker has recorded for a caller is the building's", async () => {
+  const carl = await newStaff(rest, admin, "Carl", buildingId);
+  const caller = { name: "Mrs Caller", phone: "030 1234" };
+  const { id } = await post(
+    "/tickets",
+    { unitId, category: "other", title: "Door", description: "Stuck.", caller },
+    carl,
+  );
+  await ask(manager, "DELETE", `${building}/staff/${carl.id}`);
+  await rest.renew(carl);
+  expect(await statusOf(carl, `/tickets/${id}`)).toBe(404);
+  expect((await read("/tickets", carl)).items).toEqual([]);
+  expect(
+    (await broker.call("tickets.exportPerson", { userId: carl.id })).tickets,
+  ).toEqual([]);
+});

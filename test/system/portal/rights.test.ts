@@ -1,0 +1,108 @@
+import { expect, it } from "@jest/globals";
+import { line, workTime } from "../../../proof/world/market.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { look, setUpPortal } from "../../support/fixtures/portal.ts";
+
+const { rest, world, admin, manager, buildingId, unitId, logIn } = await setUpPortal();
+
+const building = `/buildings/${buildingId}`;
+async function post(by, path, body = {}) {
+  const answer = await rest.as(by).post(path, body);
+  expect(answer.status < 300 || answer.body).toBe(true);
+  await rest.settled();
+  return answer.body;
+}
+async function newWorker(name, role) {
+  const person = await rest.newPerson(admin, name);
+  await post(admin, `/users/${person.id}/roles`, { role, buildingId });
+  return rest.login(person.email, person.password);
+}
+const sees = (page, text) => page.getByRole("main").getByText(text).first().waitFor();
+const press = (page, name) => page.getByRole("button", { name }).last().click();
+const speak = (person, locale) =>
+  rest.ok(200, rest.as(person).patch("/users/me", { locale }));
+
+describeInChromium("records and rights", () => {
+  it("an owner is told what stays, and the manager that letters are needed", async () => {
+    const ida = await rest.newPerson(admin, "Ida");
+    await post(manager, `/units/${unitId}/contacts`, {
+      name: "Ida Winter",
+      email: ida.email,
+      relation: "owner",
+    });
+    await post(ida, "/residencies", { unitId });
+    const own = await logIn(ida, "/app/settings");
+    await press(own, "Delete my account");
+    await own.getByText("You still owe your fees").waitFor();
+    await look(own, "delete-account");
+    await own.getByRole("dialog").getByRole("textbox").fill(ida.email);
+    await press(own, "Delete my account");
+    await own.getByText("Your account is deleted.").waitFor();
+    await rest.settled();
+
+    const page = await logIn(manager, "/app/notifications");
+    await page.getByText("letters are needed now").click();
+    await sees(page, /Deleted their login on .*: send letters/);
+    await look(page, "flat-without-login");
+    await page.getByRole("button", { name: "Delete", exact: true }).click();
+    await page.getByText("The name of Ida Winter is erased").waitFor();
+    await page.locator("dialog [type=submit]").click();
+    await page.getByText("Ida Winter").first().waitFor({ state: "detached" });
+  });
+
+  it("names the flats that an earlier release has left without a payer", async () => {
+    await world.client
+      .db(`${world.env.DB_PREFIX}_residency`)
+      .collection("residencies")
+      .updateMany({}, { $unset: { isContinued: 1 } });
+    const page = await logIn(manager, "/app/people");
+    await speak(manager, "de");
+    await page.reload();
+    await sees(page, "Eigentümer, Zugang am");
+    await look(page, "lost-payers");
+    await speak(manager, "en");
+  });
+
+  it("a successor accepts the building's offer, and the tradesperson has no neighbours' pages", async () => {
+    await rest.ok(
+      200,
+      rest.as(manager).patch(`${building}/billing`, { currency: "EUR" }),
+    );
+    const [joe, leaver] = [
+      await newWorker("Joe", "provider"),
+      await newWorker("Leaver", "manager"),
+    ];
+    const quote = await post(leaver, `${building}/quotes`, {
+      userId: joe.id,
+      title: "Roof",
+      description: "It leaks.",
+    });
+    await post(joe, `/quotes/${quote.id}/offers`, {
+      lines: line(80_000),
+      ...workTime(new Date()),
+    });
+    await rest.ok(
+      204,
+      rest.as(admin).delete(`/users/${leaver.id}/roles/manager?buildingId=${buildingId}`),
+    );
+
+    const page = await logIn(manager, "/app/");
+    await page.getByRole("main").getByRole("link", { name: "Answer the offer" }).click();
+    await press(page, "Accept the offer");
+    await page.locator("dialog [type=submit]").click();
+    await sees(page, "Offer accepted");
+    await sees(page, "Leaver");
+    await look(page, "building-order");
+    await speak(manager, "de");
+    await page.reload();
+    await sees(page, "Angebot angenommen");
+    await look(page, "building-order-de");
+
+    const work = await logIn(joe, "/app/");
+    await look(work, "tradesperson-start");
+    expect(await work.locator("a[href$='/posts']").count()).toBe(0);
+    await work.goto(`${rest.url}/app/conversations/new`);
+    await sees(work, "Lime-manager");
+    await look(work, "tradesperson-writes");
+  });
+});
