@@ -1,0 +1,12 @@
+/** More careers than test/e2e/careers.test.ts plays. `CAREER_SEEDS=7,8` plays others. */
+import { expect, it } from "@jest/globals";
+import { openCareers, playCareers } from "../support/careers/play.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const STEPS = 50;
+const seeds = (process.env.CAREER_SEEDS ?? "2,3,4,5,6,7").split(",").map(Number);
+const product = await setUp(openCareers);
+
+it.each(seeds)("rights and debts are those of the model with seed %i", async (seed) => {
+  expect(await playCareers(product, seed, STEPS)).toHaveLength(STEPS);
+});
