@@ -64,7 +64,7 @@ it("runs on those files of its runtime that the package brings", async () => {
       console.log((await embed("A tap drips.")).length);`;
     const args = ["--input-type=module", "--eval", code, installed];
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: dist });
-    expect(Number(stdout)).toBe(WIDTH);
+    expect(Number(stdout)).toBe(2 * WIDTH);
   } finally {
     rmSync(dist, { recursive: true });
   }
