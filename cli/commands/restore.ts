@@ -15,6 +15,7 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { SetupError } from "#backbone";
 import { VERSION } from "#shared/node/version";
+import { forgetBackupFailure } from "../../services/ops/backups.ts";
 import { readEnv } from "../../services/settings.ts";
 import { filledServices } from "../backup/catalog.ts";
 import { chooseBackup } from "../backup/choose.ts";
@@ -68,7 +69,11 @@ async function restore(
     // Includes services that were added after the backup.
     const since = only ? [] : await filledServices(target.client, target.prefix);
     const all = [...new Set([...chosen.services, ...since])];
-    const lastly = async () => void (!only && (await takeMessages(target, all)));
+    const lastly = async (): Promise<void> => {
+      if (all.includes("ops"))
+        await forgetBackupFailure(target.client.db(`${target.prefix}_ops`));
+      if (!only) await takeMessages(target, all);
+    };
     const options = { ...target, ...chosen, services: all, lastly };
     if (target.how === "given") await refuseWhileWorking(options);
     if (target.how === "given" && !only) await refuseOthersQueues(target);

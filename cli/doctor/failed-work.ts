@@ -2,7 +2,6 @@
 import {
   DEAD_LETTERS,
   FAILED_ROWS,
-  type JobsOfKind,
   jobsState,
   OUTBOX,
   type OutboxRow,
@@ -31,11 +30,7 @@ export async function countFailedWork({
   for (const { service } of contracts) {
     const db = client.db(`${prefix}_${service}`);
     const letters = await db.collection(DEAD_LETTERS).countDocuments({ status: "open" });
-    const jobs: (JobsOfKind & { failed?: number })[] = await jobsState(
-      db,
-      service,
-      new Date(),
-    );
+    const jobs = await jobsState(db, service, new Date());
     const givenUp = jobs.reduce((sum, { failed = 0 }) => sum + failed, 0);
     const events = await db.collection<OutboxRow>(OUTBOX).countDocuments(FAILED_ROWS);
     all.push(

@@ -156,7 +156,11 @@ export class SelfCheck {
   /** A client whose first connection has failed stays closed, so the next round makes another. */
   async #connect(url: string | undefined): Promise<Databases> {
     if (!url) throw new Error("MongoDB has not been started yet.");
-    const options = { appName: "self-check", socketTimeoutMS: CHECK_MS, ...mongoFilesOf(url) };
+    const options = {
+      appName: "self-check",
+      socketTimeoutMS: CHECK_MS,
+      ...mongoFilesOf(url),
+    };
     this.#client ??= MongoClient.connect(url, {
       serverSelectionTimeoutMS: MONGO_MS,
       ...options,

@@ -37,22 +37,13 @@ export async function findMongod(bin: string, dbPath?: string): Promise<string> 
   if (series)
     return (
       (await findOfSeries(bin, series)) ??
-      downloadSeries(bin, series, asked ? undefined : data)
+      downloadMongod(bin, join(bin, `mongod-${series}`), series, asked ? undefined : data)
     );
   const link = join(bin, "mongod");
   const own = existsSync(link) ? link : undefined;
   // There is a download only if PATH had no mongod, so that one has written the data.
   const present = data ? (own ?? which("mongod")) : (which("mongod") ?? own);
   return present ?? downloadMongod(bin, link, getDefaultSeries("MongoDB"));
-}
-
-function downloadSeries(bin: string, series: string, data?: string): Promise<string> {
-  if (series === getDefaultSeries("MongoDB") || which("micromamba"))
-    return downloadMongod(bin, join(bin, `mongod-${series}`), series);
-  throw new StartError(
-    `MongoDB ${series}${data ? `, which wrote ${data},` : ""} was not found`,
-    "put its mongod first in PATH, or install micromamba, which can download it; docs/upgrades.md says how to change the series",
-  );
 }
 
 function readAskedSeries(): string | undefined {

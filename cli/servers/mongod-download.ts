@@ -19,25 +19,32 @@ const RESPONSE_MS = 7_000;
 const INSTALL =
   process.platform === "darwin"
     ? "brew install mongodb/brew/mongodb-community"
-    : "install MongoDB 7 or 8 (or micromamba, which can download it)";
+    : "install it (or micromamba, which can download it)";
 
-/** With the link, later starts do not depend on the download. @throws StartError */
+/**
+ * With the link, later starts do not depend on the download.
+ * @param data the folder that needs this series
+ * @throws StartError
+ */
 export const downloadMongod = (
   bin: string,
   link: string,
   series: string,
+  data?: string,
 ): Promise<string> =>
   installAlone(bin, async () => {
     if (existsSync(link)) return link;
     const reason =
       series === getDefaultSeries("MongoDB")
         ? await trySite(link)
-        : `only conda-forge is asked for ${series}`;
+        : "MongoDB's download site is not asked for that series";
     if (reason === undefined) return link;
     if (!which("micromamba"))
       throw new StartError(
-        `mongod was not found, and ${reason}`,
-        `${INSTALL}, or set MONGO_URL to a replica set`,
+        `MongoDB ${series}${data ? `, which wrote ${data},` : ""} was not found, and ${reason}`,
+        data
+          ? "put its mongod first in PATH, or install micromamba, which can download it; docs/upgrades.md says how to change the series"
+          : `${INSTALL}, or set MONGO_URL to a replica set`,
       );
     say(`mongod: getting ${series} from conda-forge (about 150 MB), because ${reason}`);
     await fromCondaForge(link, `mongodb=${series}`);
@@ -70,7 +77,7 @@ export async function findMongodUpdates(bin: string): Promise<Update[]> {
 /** @returns the reason if that failed */
 async function trySite(link: string): Promise<string | undefined> {
   const [version] = CURRENT.MongoDB;
-  say(`mongod: not on PATH, asking MongoDB's download site for ${version}`);
+  say(`mongod: asking MongoDB's download site for ${version}`);
   try {
     await fromSite(link, version);
     return undefined;

@@ -149,13 +149,18 @@ export interface Ended {
 export function runToEnd(
   file: string,
   args: readonly string[],
-  options: { env?: NodeJS.ProcessEnv; cwd?: string; timeout?: number } = {},
+  {
+    timeout,
+    ...options
+  }: { env?: NodeJS.ProcessEnv; cwd?: string; timeout?: number } = {},
 ): Promise<Ended> {
   return new Promise((resolve) => {
     const child = spawn(file, [...args], {
       ...options,
       stdio: ["ignore", "pipe", "pipe"],
     });
+    // The timer of spawn's own option keeps this process alive if the program is missing.
+    if (timeout) setTimeout(() => child.kill("SIGKILL"), timeout).unref();
     const chunks: Buffer[] = [];
     for (const stream of [child.stdout, child.stderr])
       stream.on("data", (chunk: Buffer) => chunks.push(chunk));

@@ -36,6 +36,11 @@ export async function recordBackupFailure(
   await backups(db).updateOne(LATEST, { $set: { failure } });
 }
 
+/** A backup holds the failure of the attempt before it, which it has ended itself. */
+export async function forgetBackupFailure(db: Db): Promise<void> {
+  await backups(db).updateOne(LATEST, { $unset: { failure: true } });
+}
+
 export async function sampleBackupAge(backbone: Backbone): Promise<void> {
   const { metrics, clock } = backbone;
   const db = backbone.database("ops");

@@ -4,6 +4,7 @@ import { MINUTE_MS } from "#backbone/basics";
 import { DEAD_LETTERS } from "#backbone/operations";
 import { SelfCheck } from "../../cli/self-check/self-check.ts";
 import { randomPort } from "../../cli/system/ports.ts";
+import { FAILED_JOBS } from "../../mixins/jobs/failed-jobs.ts";
 import { recordBackup, recordBackupFailure } from "../../services/ops/backups.ts";
 import { newFolder } from "../support/fixtures/package.ts";
 import { openProduct } from "../support/fixtures/product.ts";
@@ -60,6 +61,8 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
   await recordBackupFailure(database("ops"), { at: new Date(), reason: "No room" });
   const letters = database("search").collection(DEAD_LETTERS);
   await letters.insertOne({ status: "open" });
+  const jobs = database("ai").collection(FAILED_JOBS);
+  await jobs.insertOne({ status: "open", service: "ai", kind: "classify" });
   expect(await checkIn(2)).toEqual([
     expect.stringMatching(
       `^${admin.email} (?=[^]*Datensicherung[^]*No room)[^]*search konnte 1`,
@@ -72,6 +75,7 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
         detail: "No room",
       }),
       expect.objectContaining({ code: "dead_letters", subject: "search" }),
+      expect.objectContaining({ message: "The service ai has given up 1 job." }),
     ]),
   );
   selfCheck = create();
@@ -79,6 +83,7 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
 
   await recordBackup(database("ops"), { at: new Date(), place: null });
   await letters.deleteMany();
+  await jobs.deleteMany();
   expect(await checkIn(2)).toEqual([]);
   expect(await listFaults()).toEqual([]);
   expect(await checkIn(10)).toEqual([expect.stringContaining("nicht mehr zu")]);

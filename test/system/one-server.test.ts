@@ -133,6 +133,13 @@ it(
     await expect(stranger.db("app_iam").collection("users").findOne()).rejects.toThrow(
       "authentication",
     );
+    const own = new MongoClient(running().mongoUrl);
+    defer(() => own.close());
+    await own
+      .db("app_iam")
+      .collection("users")
+      .findOne({ displayName: { $ne: "Slow Sue" }, $where: "sleep(200) || true" });
+    expect(read(".data/mongod.log")).not.toContain("Slow Sue");
     admin = await rest.login(ADMIN, String(parseEnv(read(".env")).ADMIN_PASSWORD));
     await moveIn();
   },
@@ -175,6 +182,14 @@ it.each([
     expect(smtp.mails.map(({ to }) => to)).toContain(`${name}@example.com`);
   },
 );
+
+it("mails its administrator that a backup has failed", async () => {
+  expect((await residents("backup --to .env/backups")).code).toBe(1);
+  await waitFor(
+    () => smtp.to(ADMIN).some(({ raw }) => raw.includes("The last backup has failed")),
+    { message: "the self-check's mail", deadlineMs: 120_000 },
+  );
+});
 
 it(
   "takes the nightly backup, which passes a drill beside the running service",

@@ -121,7 +121,7 @@ describe("the mongod of a start", () => {
   it("is of another series than the data only if MONGODB_VERSION says so", async () => {
     const inPath = mongod("path/mongod", "8.0.9");
     await expect(findMongod(bin, dataOf("7.0.1"))).rejects.toThrow(
-      /MongoDB 7.0, which wrote .+, was not found; remedy/,
+      /MongoDB 7.0, which wrote .+, was not found, .+; remedy/,
     );
     setEnv({ MONGODB_VERSION: "8.0" });
     expect(await findMongod(bin, dataOf("7.0.1"))).toBe(inPath);
