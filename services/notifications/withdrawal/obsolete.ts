@@ -54,3 +54,14 @@ async function findUnreadable(
   for (const doc of docs) if (!(await isAllowed(doc))) unreadable.push(doc);
   return unreadable;
 }
+
+/** A message may have waited through quiet hours or an outage. */
+function hasLapsed(
+  { template, subject, variables = {} }: NotificationDoc,
+  now: Date,
+): boolean {
+  const { expiresAt, until } = variables as { expiresAt?: string; until?: string };
+  const end =
+    subject?.type === "post" ? expiresAt : template === "booking_offered" && until;
+  return !!end && new Date(end) <= now;
+}
