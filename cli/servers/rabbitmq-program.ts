@@ -2,6 +2,8 @@
 import { existsSync, mkdtempDisposableSync, readdirSync, realpathSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { holds, stopLeftOver } from "../system/left-over.ts";
+import { randomPort } from "../system/ports.ts";
 import { describeEnd, runToEnd } from "../system/processes.ts";
 import { StartError } from "../terminal/say.ts";
 import { seriesOf } from "./versions.ts";
@@ -14,6 +16,7 @@ export interface Rabbit {
   env: NodeJS.ProcessEnv;
 }
 
+const STOP_MS = 2_000;
 const ANSWER_MS = 120_000;
 
 /** The end of every remedy for a missing RabbitMQ. */
@@ -40,9 +43,19 @@ export const findRabbitmqctl = ({ server }: Rabbit): string =>
 export async function readRabbitVersion(rabbit: Rabbit): Promise<string> {
   using home = mkdtempDisposableSync(join(tmpdir(), "residents-rabbitmq-"));
   const ended = await runToEnd(findRabbitmqctl(rabbit), ["version"], {
-    env: { ...process.env, ...rabbit.env, HOME: home.path, ERL_CRASH_DUMP: "/dev/null" },
+    env: {
+      ...process.env,
+      ...rabbit.env,
+      ...holds(home.path),
+      HOME: home.path,
+      ERL_CRASH_DUMP: "/dev/null",
+      // Even this command starts an epmd, which would stay and listen on all addresses.
+      ERL_EPMD_ADDRESS: "127.0.0.1",
+      ERL_EPMD_PORT: String(await randomPort()),
+    },
     timeout: ANSWER_MS,
   });
+  await stopLeftOver(home.path, STOP_MS);
   const version = /^\d+\.\d+\S*$/m.exec(ended.output)?.[0];
   if (ended.code === 0 && version) return version;
   throw new StartError(

@@ -16,13 +16,13 @@ import { readMongodVersion } from "../../cli/servers/mongod-program.ts";
 import { rabbitAt, readRabbitVersion } from "../../cli/servers/rabbitmq-program.ts";
 import { findUpdates, updatePrograms } from "../../cli/servers/updates.ts";
 import { CURRENT } from "../../cli/servers/versions.ts";
-import { which } from "../../cli/system/processes.ts";
+import { isAlive, which } from "../../cli/system/processes.ts";
 import { newFolder } from "../support/fixtures/package.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
 const [[MONGODB], [RABBITMQ], [ERLANG]] = Object.values(CURRENT);
-const TOOLS = ["sh", "cp", "sync"].map((name) => [name, which(name)]);
+const TOOLS = ["sh", "cp", "sleep", "sync"].map((name) => [name, which(name)]);
 
 const site = await setUp(async (defer) => {
   const site = { url: "", status: 403 };
@@ -152,6 +152,15 @@ describe("a program that does not run here", () => {
     const rabbit = rabbitAt(script("sbin/rabbitmq-server"));
     await expect(readRabbitVersion(rabbit)).rejects.toThrow("(escript: not found)");
   });
+});
+
+it("a trial of RabbitMQ leaves no daemon behind", async () => {
+  script(
+    "sbin/rabbitmqctl",
+    `sleep 60 >/dev/null 2>&1 & echo $! > ${home}/pid; echo 4.2.1`,
+  );
+  expect(await readRabbitVersion(rabbitAt(script("sbin/rabbitmq-server")))).toBe("4.2.1");
+  expect(isAlive(Number(readFileSync(join(home, "pid"), "utf8")))).toBe(false);
 });
 
 describe("an update", () => {
