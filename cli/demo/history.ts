@@ -13,6 +13,8 @@ import { PENDING_FILE } from "./pending.ts";
 import { seedTickets } from "./tickets.ts";
 import { type People, reportToday } from "./today.ts";
 
+const BUILT_ON = "2015-01-01";
+
 interface HistoryOptions {
   url: string;
   password: string;
@@ -71,7 +73,13 @@ async function importOwners(
       email: `${name.toLowerCase().replace(" ", ".")}@example.com`,
     }),
   }));
-  await manager.call("POST", `/buildings/${buildingId}/import`, { rows });
+  const building = `/buildings/${buildingId}`;
+  // Without a first day, a flat would be owed for only from the day on which it was entered.
+  for (const { id, firstDay } of (
+    await manager.call("GET", `${building}/units?limit=100`)
+  ).items)
+    if (!firstDay) await manager.call("PATCH", `/units/${id}`, { firstDay: BUILT_ON });
+  await manager.call("POST", `${building}/import?validFrom=${BUILT_ON}`, { rows });
 }
 
 /** People would have read them when they came. It ends when no more have come for a while. */
