@@ -117,6 +117,12 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "The balance of a day is the sum of the building's days up to it.",
   },
   {
+    asked: /^\/buildings\/\{id\}\/debtors\?date /,
+    reads: "billing.",
+    growsWith: ["years"],
+    why: "What was owed on a day is the sum of the payers' postings up to it.",
+  },
+  {
     asked: /^\/buildings\/\{id\}\/fee-corrections\b/,
     reads: "billing.",
     growsWith: ["years"],

@@ -48,14 +48,12 @@ export async function standingsOn(
   day: string,
   timeZone: string,
 ): Promise<Standing[]> {
-  const all = await sumPostings(
-    db,
-    { buildingId, account: { $regex: "^receivable:" } },
-    day,
-  );
+  const payers = await accounts(db).find({ buildingId }).toArray();
+  const ledgers = payers.flatMap((one) => one.ledgers.map((name) => receivable(name)));
+  const all = await sumPostings(db, { buildingId, account: { $in: ledgers } }, day);
   const byLedger = Map.groupBy(all, ({ _id }) => _id.account);
   const balances = [];
-  for (const account of await accounts(db).find({ buildingId }).toArray()) {
+  for (const account of payers) {
     const own = hasExceptions(account)
       ? await sumPostings(db, postingsOf(account), day)
       : account.ledgers.flatMap((ledger) => byLedger.get(receivable(ledger)) ?? []);
