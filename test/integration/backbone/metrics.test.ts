@@ -65,7 +65,8 @@ describe("metrics", () => {
       { message: "an empty outbox" },
     );
     const missing = Object.keys(metrics.table).filter(
-      (name) => !page.has(metrics.prometheusName(name)),
+      // It has a line only once there has been a problem, such as a lease that lapsed on a busy machine.
+      (name) => name !== "health.problems" && !page.has(metrics.prometheusName(name)),
     );
     expect(missing).toEqual([
       "consumer.foreign.total",
