@@ -48,7 +48,15 @@ export function archiveBatch(
 ): Promise<ArchiveCounts> {
   const { backbone, service } = archive;
   const now = backbone.clock();
-  const letters = messages.map((one) => incomingOf(one, service, backbone.registry, now));
+  const letters = messages.map((one) =>
+    incomingOf(
+      one,
+      service,
+      backbone.registry,
+      now,
+      backbone.settings.queues.main(service),
+    ),
+  );
   return archiveAll(archive, letters, now);
 }
 
@@ -60,7 +68,13 @@ export async function archivePlain(
 ): Promise<void> {
   const { backbone, service } = archive;
   const now = backbone.clock();
-  const whole = incomingOf(message, service, backbone.registry, now);
+  const whole = incomingOf(
+    message,
+    service,
+    backbone.registry,
+    now,
+    backbone.settings.queues.main(service),
+  );
   const plain = {
     ...whole,
     properties: {},

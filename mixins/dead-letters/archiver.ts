@@ -167,7 +167,7 @@ export class DeadLetterArchiver {
 
   #toEnd({ message }: Delivery): Promise<void> {
     const { service, backbone } = this.#options;
-    const added = brokerCauseHeaders(message, service);
+    const added = brokerCauseHeaders(message, backbone.settings.queues.main(service));
     return this.#sender.send(
       backbone.settings.queues.deadLetters(service),
       message,

@@ -52,7 +52,7 @@ export interface DeadLetter {
   /** Other event ids used for replays, because the operator asked for a new one or repaired the envelope. */
   replayedAs: string[];
   eventType: string;
-  /** The code of a refusal or error, `delivery_limit`, or `unknown`. */
+  /** The code of a refusal or error, RabbitMQ's reason such as `delivery_limit` or `maxlen`, or `unknown`. */
   code: RefusalCode | "delivery_limit" | "unknown" | (string & {});
   message: string;
   /** Where in the program the error arose. */

@@ -4,9 +4,10 @@ import { createHash } from "node:crypto";
 import type { ConsumeMessage } from "amqplib";
 import { textOf } from "../amqp/body-text.ts";
 import { decode } from "../amqp/envelope.ts";
-import { DELIVERY_LIMIT, HEADER } from "../amqp/names.ts";
+import { DELIVERY_LIMIT, HEADER, queueOf } from "../amqp/names.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../util/values/ids.ts";
+import { partOf } from "../util/values/part-of.ts";
 import { consumerOf, deadLetterId } from "./dead-letter.ts";
 import { jsonSafe, type SafeHeaders } from "./json-safe.ts";
 import { type Tenant, tenantOf } from "./tenant.ts";
@@ -59,11 +60,13 @@ export function readable(content: Buffer): Readable {
   }
 }
 
+/** @param queue the consumer's main queue */
 export function incomingOf(
   message: ConsumeMessage,
   consumer: string,
   registry: Registry,
   now: Date,
+  queue = queueOf(consumer),
 ): Incoming {
   const { content } = message;
   const properties = jsonSafe(message.properties) as Record<string, unknown> & {
@@ -71,7 +74,7 @@ export function incomingOf(
   };
   const headers = properties.headers ?? {};
   const known = readable(content);
-  const cause = causeOf(message, headers, consumer, registry);
+  const cause = causeOf(message, headers, queue, registry);
   return {
     id: idOf(headers[HEADER.deadLetter], consumer, known.eventId, content),
     consumer,
@@ -102,37 +105,66 @@ function idOf(
 
 type Cause = Pick<Incoming, "code" | "message" | "place" | "attempts">;
 
-/** The attempts are not taken from the header, which also counts deliveries from the dead-letter queue. */
-const LIMIT_CAUSE: Cause = {
-  code: "delivery_limit",
-  message: `Delivered ${DELIVERY_LIMIT} times without a result: the process died or lost its channel each time.`,
-  attempts: DELIVERY_LIMIT,
-};
+/** By the reason in `x-death`. Our own queues limit only the deliveries, so the others come from a policy or a sender. */
+const BROKER_REASONS = new Map([
+  [
+    "delivery_limit",
+    `Delivered ${DELIVERY_LIMIT} times without a result: the process died or lost its channel each time.`,
+  ],
+  [
+    "maxlen",
+    "RabbitMQ has dropped it from the full queue, whose length a policy limits. Raise or remove that limit, and replay it.",
+  ],
+  [
+    "expired",
+    "It has waited in the queue for longer than a policy's message-ttl or its own expiration allows. Replay it if it is still wanted.",
+  ],
+  ["rejected", "Another consumer of the queue has rejected it."],
+]);
+
+/** If RabbitMQ has dead-lettered it from this queue. It also notes every wait in a retry queue. */
+function findBrokerCause(headers: SafeHeaders, queue: string): Cause | undefined {
+  const deaths = headers["x-death"];
+  const death = Array.isArray(deaths)
+    ? deaths.find((one) => partOf(one, "queue") === queue)
+    : undefined;
+  const code = text(partOf(death, "reason"));
+  if (!code) return undefined;
+  return {
+    code,
+    message: BROKER_REASONS.get(code) ?? `RabbitMQ has dead-lettered it (${code}).`,
+    // The header with the deliveries also counts those from the dead-letter queue.
+    attempts:
+      code === "delivery_limit" ? DELIVERY_LIMIT : (count(headers[HEADER.attempt]) ?? 0),
+  };
+}
 
 /**
  * A copy loses `x-death`, so it needs the broker's cause in our own headers. RabbitMQ 4 keeps the delivery count when it
  * dead-letters a message, so the archiver copies every such letter.
  */
-export const brokerCauseHeaders = (
+export function brokerCauseHeaders(
   { properties }: ConsumeMessage,
-  consumer: string,
-): Record<string, unknown> =>
-  hitDeliveryLimit(properties.headers ?? {}, consumer)
-    ? {
-        [HEADER.errorCode]: LIMIT_CAUSE.code,
-        [HEADER.errorMessage]: LIMIT_CAUSE.message,
-        [HEADER.attempt]: LIMIT_CAUSE.attempts,
-      }
-    : {};
+  queue: string,
+): Record<string, unknown> {
+  const cause = findBrokerCause(properties.headers ?? {}, queue);
+  if (!cause) return {};
+  return {
+    [HEADER.errorCode]: cause.code,
+    [HEADER.errorMessage]: cause.message,
+    [HEADER.attempt]: cause.attempts,
+  };
+}
 
-/** In this order: the broker's delivery limit, the consumer's headers, the content, unknown. */
+/** In this order: the broker's reason, the consumer's headers, the content, unknown. */
 function causeOf(
   message: ConsumeMessage,
   headers: SafeHeaders,
-  consumer: string,
+  queue: string,
   registry: Registry,
 ): Cause {
-  if (hitDeliveryLimit(headers, consumer)) return LIMIT_CAUSE;
+  const brokers = findBrokerCause(headers, queue);
+  if (brokers) return brokers;
   const attempts = count(headers[HEADER.attempt]) ?? 1;
   const code = text(headers[HEADER.errorCode]);
   if (code)
@@ -154,15 +186,6 @@ function causeOf(
     message: "The message was dead-lettered without a reason.",
     attempts,
   };
-}
-
-function hitDeliveryLimit(headers: SafeHeaders, consumer: string): boolean {
-  const deaths = headers["x-death"];
-  if (!Array.isArray(deaths)) return false;
-  return deaths.some(
-    (death: { reason?: unknown; queue?: unknown } | null) =>
-      death?.reason === "delivery_limit" && death.queue === `${consumer}.q`,
-  );
 }
 
 const text = (value: unknown): string | undefined =>

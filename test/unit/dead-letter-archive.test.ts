@@ -6,7 +6,11 @@ import { defineContract, event } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { archiveDecision } from "../../mixins/dead-letters/archive.ts";
 import { storedForm } from "../../mixins/dead-letters/body.ts";
-import { type Incoming, incomingOf } from "../../mixins/dead-letters/incoming.ts";
+import {
+  brokerCauseHeaders,
+  type Incoming,
+  incomingOf,
+} from "../../mixins/dead-letters/incoming.ts";
 import { jsonSafe } from "../../mixins/dead-letters/json-safe.ts";
 
 const thing = defineContract({
@@ -97,6 +101,26 @@ describe("a message on a dead-letter queue", () => {
       }),
     ).toMatchObject({ code: "BROKEN" });
   });
+
+  it.each([
+    ["delivery_limit", /20 times/, 20],
+    ["maxlen", /policy limits/, 0],
+    ["expired", /message-ttl/, 0],
+    ["a later reason", /a later reason/, 0],
+  ])(
+    "keeps the broker's reason %s, with a queuePrefix and in a copy",
+    (reason, words, attempts) => {
+      const queue = "trial.lab.q";
+      const dead = message(body, { "x-death": [{ reason, queue }] });
+      const copy = message(body, brokerCauseHeaders(dead, queue));
+      for (const one of [dead, copy])
+        expect(incomingOf(one, "lab", registry, now, queue)).toMatchObject({
+          code: reason,
+          message: expect.stringMatching(words),
+          attempts,
+        });
+    },
+  );
 
   it("believes no header that names another service's letter, or nonsense", () => {
     expect(read(body, { "x-dead-letter": "other:1" }).id).toBe(`lab:${eventId}`);
