@@ -170,6 +170,7 @@ export function createBackbone(
     declarations,
     record,
     reports: new NodeReports(
+      client,
       client.db(settings.databaseOf("relay")),
       broker.nodeID,
       activity,

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
+import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Settings } from "../options.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
@@ -22,14 +23,17 @@ const GRACE_BEATS = 4;
 const FORGET_MS = DAY_MS;
 /** Whoever needs the record for every event reads it again after this many milliseconds. */
 const STALE_MS = 1_000;
-const DEADLINE = { timeoutMS: 5_000 };
+/** It also ends the wait for a majority. A start on a busy machine must not fail by it. */
+const DEADLINE_MS = 30_000;
 const IS_RUNNING = { $gt: ["$runsUntil", "$$NOW"] };
 
 /** @param db the relay's */
 export const readReleases = (db: Db): Promise<Release[]> =>
-  ownCollection(db, RELEASES)
-    .aggregate<Release>([{ $set: { isRunning: IS_RUNNING } }], DEADLINE)
-    .toArray();
+  withDeadline(DEADLINE_MS, (deadline) =>
+    ownCollection(db, RELEASES)
+      .aggregate<Release>([{ $set: { isRunning: IS_RUNNING } }], deadline)
+      .toArray(),
+  );
 
 /** Its queues are not declared any more, so an operator can delete them. @throws InvalidInputError while it runs */
 export async function retireService(db: Db, service: string): Promise<boolean> {
@@ -111,12 +115,14 @@ export class InstallationRecord {
   /** Records the releases of this node, and keeps them running until `leave` or `stop`. */
   async join(services: readonly Subscriber[]): Promise<void> {
     this.#own = new Map(services.map((one) => [one.service, this.#toRelease(one)]));
-    await this.#collection.deleteMany(
-      {
-        service: { $in: [...this.#own.keys()] },
-        $expr: { $lt: ["$runsUntil", { $subtract: ["$$NOW", FORGET_MS] }] },
-      },
-      DEADLINE,
+    await withDeadline(DEADLINE_MS, (deadline) =>
+      this.#collection.deleteMany(
+        {
+          service: { $in: [...this.#own.keys()] },
+          $expr: { $lt: ["$runsUntil", { $subtract: ["$$NOW", FORGET_MS] }] },
+        },
+        deadline,
+      ),
     );
     await this.#beat({ isStart: true });
     // After the start, no other node may still give an event of ours to its wildcard.
@@ -155,7 +161,10 @@ export class InstallationRecord {
         upsert: true,
       },
     }));
-    if (writes.length > 0) await this.#collection.bulkWrite(writes, DEADLINE);
+    if (writes.length > 0)
+      await withDeadline(DEADLINE_MS, (deadline) =>
+        this.#collection.bulkWrite(writes, deadline),
+      );
     await this.refresh();
   }
 

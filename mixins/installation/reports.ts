@@ -1,5 +1,7 @@
 /** What the workers of each node tell the others, with a heartbeat in the relay's database. */
-import type { Collection, Db } from "mongodb";
+import type { Collection, Db, MongoClient, ServerHeartbeatSucceededEvent } from "mongodb";
+import { MAX_TIME_MS } from "../mongo/client.ts";
+import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Activity, WorkerReport } from "../util/process/activity.ts";
 import { newId } from "../util/values/ids.ts";
@@ -10,7 +12,8 @@ export const REPORTS = "node_reports";
 const GRACE_BEATS = 4;
 /** A majority confirms a write within this many milliseconds, even on a busy machine. */
 const CONFIRM_MS = 3_000;
-const DEADLINE = { timeoutMS: 5_000 };
+/** The driver hears from each server at least every 10 s. */
+const HEARD_MS = 12_000;
 
 export interface NodeReport {
   /** Of this run of the process. */
@@ -33,9 +36,22 @@ export class NodeReports {
   #beating: Promise<void> | undefined;
   /** When the first heartbeat since the last confirmed one began, in monotonic milliseconds. */
   #unconfirmedSince: number | undefined;
+  #primaryHeardAt = Number.NEGATIVE_INFINITY;
+  readonly #client: MongoClient;
+  readonly #hear = ({ reply }: ServerHeartbeatSucceededEvent): void => {
+    if (reply.isWritablePrimary || reply.ismaster)
+      this.#primaryHeardAt = performance.now();
+  };
 
   /** @param db the relay's */
-  constructor(db: Db, node: string, activity: Activity, leaseMs: number) {
+  constructor(
+    client: MongoClient,
+    db: Db,
+    node: string,
+    activity: Activity,
+    leaseMs: number,
+  ) {
+    this.#client = client;
     this.#collection = ownCollection(db, REPORTS);
     this.#own = { _id: newId(), node };
     this.#activity = activity;
@@ -44,12 +60,23 @@ export class NodeReports {
 
   /** Of the nodes that run. Those of releases before 1.2.0 report nothing. */
   read(): Promise<NodeReport[]> {
-    return this.#collection.find({ $expr: IS_RUNNING }, DEADLINE).toArray();
+    return withDeadline(MAX_TIME_MS, (deadline) =>
+      this.#collection.find({ $expr: IS_RUNNING }, deadline).toArray(),
+    );
   }
 
   /** MongoDB answers pings and reads while no majority confirms its writes. */
   get isUnconfirmed(): boolean {
     return performance.now() - (this.#unconfirmedSince ?? Number.NaN) >= CONFIRM_MS;
+  }
+
+  /**
+   * The primary has answered the driver's monitor since the writes have stopped. A ping can't tell, because commits that wait
+   * for a majority soon take all connections.
+   */
+  get isPrimaryAlive(): boolean {
+    const since = Math.max(this.#unconfirmedSince ?? 0, performance.now() - HEARD_MS);
+    return this.#primaryHeardAt > since;
   }
 
   /** Simultaneous callers share one write. Never rejects. */
@@ -68,13 +95,16 @@ export class NodeReports {
   }
 
   start(): void {
-    this.#heartbeat ??= setInterval(() => void this.beat(), this.#beatMs).unref();
-    void this.#collection
-      .deleteMany({ $expr: { $not: IS_RUNNING } }, DEADLINE)
-      .catch(() => {});
+    if (this.#heartbeat) return;
+    this.#client.on("serverHeartbeatSucceeded", this.#hear);
+    this.#heartbeat = setInterval(() => void this.beat(), this.#beatMs).unref();
+    void withDeadline(MAX_TIME_MS, (deadline) =>
+      this.#collection.deleteMany({ $expr: { $not: IS_RUNNING } }, deadline),
+    ).catch(() => {});
   }
 
   stop(): void {
+    this.#client.off("serverHeartbeatSucceeded", this.#hear);
     clearInterval(this.#heartbeat);
     this.#heartbeat = undefined;
   }
@@ -85,16 +115,18 @@ export class NodeReports {
       at: "$$NOW",
       runsUntil: { $add: ["$$NOW", GRACE_BEATS * this.#beatMs] },
     };
-    await this.#collection.updateOne(
-      { _id: this.#own._id },
-      [
-        {
-          $replaceWith: {
-            $mergeObjects: [{ $literal: { ...this.#own, workers } }, times],
+    await withDeadline(MAX_TIME_MS, (deadline) =>
+      this.#collection.updateOne(
+        { _id: this.#own._id },
+        [
+          {
+            $replaceWith: {
+              $mergeObjects: [{ $literal: { ...this.#own, workers } }, times],
+            },
           },
-        },
-      ],
-      { upsert: true, ...DEADLINE },
+        ],
+        { upsert: true, ...deadline },
+      ),
     );
   }
 }

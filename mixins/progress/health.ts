@@ -10,7 +10,7 @@ import { CURRENT_PROBLEMS, type LeaseWithProblems } from "./monitor.ts";
 import { type Dependencies, type DependencyState, findOutages } from "./outages.ts";
 import { classify, type Problem, toProblemKey } from "./problem.ts";
 
-const PROBE_MS = 1_000;
+const ANSWER_MS = 1_500;
 
 export interface Health {
   /**
@@ -34,18 +34,19 @@ export async function checkHealth(
       "checkHealth() needs a broker with a backbone",
       "add backbone() to its middlewares, or call operations.health",
     );
-  const deadline = delay(PROBE_MS * 1.5, undefined, { ref: false });
+  const deadline = delay(ANSWER_MS, undefined, { ref: false });
   const within = <T>(probe: Promise<T>): Promise<T | undefined> =>
     Promise.race([probe.catch(() => undefined), deadline]);
+  const { client, reports } = backbone;
   const [pong, lease] = await Promise.all([
-    within(backbone.client.db("admin").command({ ping: 1 }, { timeoutMS: PROBE_MS })),
+    within(client.db("admin").command({ ping: 1 })),
     within(readLease(backbone)),
   ]);
   // A lease that is held proves that a majority has just confirmed a write.
-  if (pong && !lease) await within(backbone.reports.beat());
-  const isStalled = !lease && backbone.reports.isUnconfirmed;
+  if (!lease) await within(reports.beat());
+  const isStalled = !lease && reports.isUnconfirmed && (pong || reports.isPrimaryAlive);
   const dependencies: Dependencies = {
-    mongodb: { state: !pong ? "down" : isStalled ? "stalled" : "up" },
+    mongodb: { state: isStalled ? "stalled" : pong ? "up" : "down" },
     rabbitmq: { state: rabbitState(backbone) },
     relay: toRelayState(lease),
     services: serviceStates(broker),
@@ -104,7 +105,7 @@ function rabbitState({ connection, consuming, settings }: Backbone): DependencyS
 const readLease = (backbone: Backbone): Promise<LeaseWithProblems | null> =>
   ownCollection<LeaseWithProblems>(backbone.database("relay"), "leases").findOne(
     { _id: LEASE_ID, $expr: { $gt: ["$expiresAt", "$$NOW"] } },
-    { projection: { holder: 1, report: 1, ...CURRENT_PROBLEMS }, timeoutMS: PROBE_MS },
+    { projection: { holder: 1, report: 1, ...CURRENT_PROBLEMS } },
   );
 
 function toRelayState(

@@ -2,12 +2,14 @@
 import type { Db, Filter } from "mongodb";
 import type { NodeReport } from "../installation/reports.ts";
 import { LEASE_MS } from "../jobs/job.ts";
+import { MAX_TIME_MS } from "../mongo/client.ts";
+import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
 import type { Symptom } from "./watch.ts";
 
-const READ = { projection: { kind: 1, lane: 1, leasedUntil: 1 }, timeoutMS: 5_000 };
+const projection = { kind: 1, lane: 1, leasedUntil: 1 };
 /** A node that lives has renewed its leases by then. */
 const IS_ABANDONED = { $lte: ["$leasedUntil", { $add: ["$$NOW", LEASE_MS / 2] }] };
 
@@ -23,13 +25,13 @@ export async function findJobSymptoms(
       "database" in one && one.database === db.databaseName ? one : [],
     ),
   );
-  const jobs = ownCollection<JobDoc>(db, JOBS);
+  const findJob = (filter: Filter<JobDoc>): Promise<JobDoc | null> =>
+    withDeadline(MAX_TIME_MS, (deadline) =>
+      ownCollection<JobDoc>(db, JOBS).findOne(filter, { projection, ...deadline }),
+    );
   // Without a runner, a collection of that name may be the application's own.
-  if (runners.length === 0 && !(await jobs.findOne({}, READ))?.leasedUntil) return [];
-  const job = await jobs.findOne(
-    { $or: selectUnserved(runners, now), $expr: IS_ABANDONED },
-    READ,
-  );
+  if (runners.length === 0 && !(await findJob({}))?.leasedUntil) return [];
+  const job = await findJob({ $or: selectUnserved(runners, now), $expr: IS_ABANDONED });
   if (!job) return [];
   const [cause, remedy] = explain(job, runners);
   return [

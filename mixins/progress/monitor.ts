@@ -7,6 +7,8 @@ import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { readDatabases } from "../installation/databases.ts";
 import type { NodeReport } from "../installation/reports.ts";
+import { MAX_TIME_MS } from "../mongo/client.ts";
+import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import type { Relay } from "../relay/relay.ts";
@@ -26,7 +28,6 @@ const QUIET_LOOK_EVERY = 6;
 const MEMBERS_EVERY = 6;
 /** Problems that no look has confirmed for this long are forgotten. */
 const VALID_FOR = 12;
-const DEADLINE = { timeoutMS: 5_000 };
 
 export interface LeaseWithProblems extends LeaseDoc {
   problems?: Problem[];
@@ -93,9 +94,11 @@ export class ProgressMonitor {
   }
 
   async #takeOver(): Promise<void> {
-    const lease = await this.#leases.findOne(
-      { _id: LEASE_ID },
-      { projection: CURRENT_PROBLEMS, ...DEADLINE },
+    const lease = await withDeadline(MAX_TIME_MS, (deadline) =>
+      this.#leases.findOne(
+        { _id: LEASE_ID },
+        { projection: CURRENT_PROBLEMS, ...deadline },
+      ),
     );
     this.#problems = lease?.problems ?? [];
     this.#watch = new Watch(this.#problems);
@@ -169,7 +172,9 @@ export class ProgressMonitor {
       problems: { $literal: problems },
       problemsUntil: { $add: ["$$NOW", validMs] },
     };
-    await this.#leases.updateOne({ _id: LEASE_ID, epoch }, [{ $set: fields }], DEADLINE);
+    await withDeadline(MAX_TIME_MS, (deadline) =>
+      this.#leases.updateOne({ _id: LEASE_ID, epoch }, [{ $set: fields }], deadline),
+    );
     for (const { message, remedy } of without(problems, this.#problems))
       this.#logger.warn(`${message}; remedy: ${remedy}.`);
     for (const { code, subject } of without(this.#problems, problems))

@@ -4,7 +4,7 @@ import type { Problem } from "./problem.ts";
 export type DependencyState = "up" | "down" | "blocked" | "stalled" | "unused";
 
 export interface Dependencies {
-  /** `stalled`: it answers reads, but confirms no write. */
+  /** `stalled`: it has a primary, but confirms no write. */
   mongodb: { state: DependencyState };
   /** `stalled`: connected, but a request has had no reply for some seconds. `unused`: `amqpUrl` is false. */
   rabbitmq: { state: DependencyState };
@@ -40,7 +40,7 @@ const MONGODB: Partial<Record<DependencyState, Problem>> = {
     subject: "mongodb",
     message: "MongoDB answers, but no majority of its members confirms a write",
     remedy:
-      "bring back the members that hold data (rs.status()), since an arbiter confirms nothing; if all run, check their disks",
+      "bring back the members that hold data (rs.status()), since an arbiter confirms nothing; if all run, check their disks and their load",
   },
 };
 

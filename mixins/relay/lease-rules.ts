@@ -70,7 +70,7 @@ export const FORGOTTEN_TOKEN = { $unset: { token: "" as const } };
 export const RELEASED = [{ $set: { expiresAt: "$$NOW" } }];
 
 /** A longer lease would delay the takeover from a dead relay too much. Milliseconds. */
-const LONGEST_LEASE_MS = 30_000;
+export const LONGEST_LEASE_MS = 30_000;
 /** After a tenure of this length, the next lease is as short as usual. Milliseconds. */
 const STEADY_MS = 60_000;
 

@@ -4,6 +4,7 @@
  * monotonic clock, which also works after the process was suspended.
  */
 import type { Collection, MongoClient, ResumeToken } from "mongodb";
+import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 import type { RelayReport } from "./backlog-monitor.ts";
@@ -15,6 +16,7 @@ import {
   LEASE_ID,
   type LeaseDoc,
   LeaseLength,
+  LONGEST_LEASE_MS,
   RELEASED,
   renewed,
   Tenancy,
@@ -60,23 +62,17 @@ export class Lease {
     return this.#length.ms;
   }
 
-  /** No call takes longer than the lease, so that the holder notices a hanging server before it loses the lease. */
-  get #deadline(): { timeoutMS: number } {
-    return { timeoutMS: this.ms };
-  }
-
   /** Takes the lease if it is free, expired or ours. @returns the saved resume token, or false */
   async acquire(): Promise<{ token: ResumeToken | undefined } | false> {
     const { holder } = this.#options;
     await this.#ensureDocument();
     const asked = performance.now();
-    const doc = await this.#collection.findOneAndUpdate(
-      grantable(holder),
-      granted(holder, this.ms),
-      {
+    // On a slow server the lease must be granted and lapse, so that the next one is longer.
+    const doc = await withDeadline(Math.max(this.ms, LONGEST_LEASE_MS), (deadline) =>
+      this.#collection.findOneAndUpdate(grantable(holder), granted(holder, this.ms), {
         returnDocument: "after",
-        ...this.#deadline,
-      },
+        ...deadline,
+      }),
     );
     if (!doc) return false;
     this.#length.began(asked);
@@ -88,15 +84,15 @@ export class Lease {
   async #ensureDocument(): Promise<void> {
     if (this.#exists) return;
     const nobody = { holder: "", epoch: 0, expiresAt: new Date(0) };
-    await this.#collection
-      .updateOne(
+    await withDeadline(this.ms, (deadline) =>
+      this.#collection.updateOne(
         { _id: LEASE_ID },
         { $setOnInsert: nobody },
-        { upsert: true, ...this.#deadline },
-      )
-      .catch((error: unknown) => {
-        if (!isDuplicateKey(error)) throw error;
-      });
+        { upsert: true, ...deadline },
+      ),
+    ).catch((error: unknown) => {
+      if (!isDuplicateKey(error)) throw error;
+    });
     this.#exists = true;
   }
 
@@ -104,10 +100,12 @@ export class Lease {
   async renew(token: ResumeToken | undefined, report?: RelayReport): Promise<boolean> {
     const { holder } = this.#options;
     const asked = performance.now();
-    const { matchedCount } = await this.#collection.updateOne(
-      heldBy(holder, this.epoch),
-      renewed(this.ms, token, report),
-      this.#deadline,
+    const { matchedCount } = await withDeadline(this.ms, (deadline) =>
+      this.#collection.updateOne(
+        heldBy(holder, this.epoch),
+        renewed(this.ms, token, report),
+        deadline,
+      ),
     );
     if (matchedCount === 1) this.#tenancy.renewed(asked, performance.now(), this.ms);
     else this.#tenancy.lost();
@@ -116,10 +114,12 @@ export class Lease {
 
   /** Deletes a token from which the stream can't resume. */
   async forgetToken(): Promise<void> {
-    await this.#collection.updateOne(
-      heldBy(this.#options.holder, this.epoch),
-      FORGOTTEN_TOKEN,
-      this.#deadline,
+    await withDeadline(this.ms, (deadline) =>
+      this.#collection.updateOne(
+        heldBy(this.#options.holder, this.epoch),
+        FORGOTTEN_TOKEN,
+        deadline,
+      ),
     );
   }
 
@@ -127,10 +127,12 @@ export class Lease {
   async release(): Promise<void> {
     this.#length.ended(performance.now(), !this.valid);
     this.#tenancy.lost();
-    await this.#collection.updateOne(
-      heldBy(this.#options.holder, this.epoch),
-      RELEASED,
-      this.#deadline,
+    await withDeadline(this.ms, (deadline) =>
+      this.#collection.updateOne(
+        heldBy(this.#options.holder, this.epoch),
+        RELEASED,
+        deadline,
+      ),
     );
   }
 

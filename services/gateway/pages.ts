@@ -33,7 +33,7 @@ const SCRIPT = "text/javascript; charset=utf-8";
 
 /**
  * 503 removes this node from the load balancer, so it is used only if the node can't serve requests. While MongoDB only
- * confirms no writes, all nodes are alike, and still serve reads.
+ * confirms no writes, all nodes are alike, so the others could do no better.
  */
 const isServing = ({ status, dependencies: { mongodb, services } }: Health): boolean =>
   status === "unavailable"

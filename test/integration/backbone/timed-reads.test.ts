@@ -3,6 +3,9 @@ import { afterAll, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { MAX_TIME_MS } from "../../../mixins/mongo/client.ts";
 import { withTimedReads } from "../../../mixins/mongo/timed-reads.ts";
+import { Lease } from "../../../mixins/relay/lease.ts";
+import { isServerOutOfReach } from "../../../mixins/util/errors/failure.ts";
+import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 
 describe("reads of a service's database", () => {
@@ -41,4 +44,19 @@ describe("reads of a service's database", () => {
       maxTimeMS: 5,
     });
   });
+});
+
+it("a deadline also ends while the server is silent", async () => {
+  const proxy = await TcpProxy.to(testServers().mongoUrl);
+  const client = await MongoClient.connect(proxy.through(testServers().mongoUrl), {
+    directConnection: true,
+  });
+  const lease = new Lease({ client, database: uniquePrefix(), holder: "a", leaseMs: 50 });
+  proxy.swallow();
+  const error = await lease.renew(undefined).catch((error) => error);
+  proxy.restore();
+  await client.close();
+  await proxy.close();
+  expect(error.message).toBe("MongoDB has not answered within 50 ms");
+  expect(isServerOutOfReach(error)).toBe(true);
 });
