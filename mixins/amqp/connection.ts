@@ -13,6 +13,7 @@ import { Pause } from "../util/time/pause.ts";
 import { type Deferred, deferred } from "../util/values/deferred.ts";
 import { CLOSE_TIMEOUT_MS } from "./close-channel.ts";
 import { Deadlines, destroyConnection, REPLY_TIMEOUT_MS } from "./deadlines.ts";
+import { watchMajority } from "./majority.ts";
 import { targetOf } from "./url.ts";
 import { writeTogether } from "./write-together.ts";
 
@@ -114,7 +115,8 @@ export class EventConnection {
   /** Connects, and resolves when that connection has ended. @throws if it was never ready */
   async #serve(run: Run, url: string): Promise<void> {
     const { name, logger, setup, replyTimeoutMs = REPLY_TIMEOUT_MS } = this.#options;
-    const [first = url] = amqpUrls(this.#options.url);
+    const urls = amqpUrls(this.#options.url);
+    const [first = url] = urls;
     const model = await connect(targetOf(url) as never, {
       noDelay: true,
       timeout: CONNECT_TIMEOUT_MS,
@@ -145,6 +147,7 @@ export class EventConnection {
       throw error;
     }
     writeTogether(model);
+    watchMajority(model, urls.length);
     this.#model = model;
     run.next.resolve(model);
     logger.info(`RabbitMQ: connected${setup ? ", topology asserted" : ""}.`);

@@ -1,5 +1,8 @@
 /** For frameworks on top of the backbone: its parts for MongoDB, metrics, tracing, erasure and idempotent commands. */
 
+export { destroyConnection } from "../amqp/deadlines.ts";
+export { askMajority, repeatWhileOpen } from "../amqp/majority.ts";
+export { onOwnChannel } from "../amqp/own-channel.ts";
 export {
   forgetOnceMore,
   ONCE_MORE_AFTER_MS,

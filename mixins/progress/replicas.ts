@@ -6,18 +6,18 @@ import type { Symptom } from "./watch.ts";
 const WANTED = 3;
 
 export interface Membership {
-  /** The members of the cluster, running or not. */
-  brokers: readonly string[];
+  /** How many members of the cluster run. */
+  brokers: number;
   queues: readonly { name: string; members?: string[]; online?: string[] }[];
 }
 
-/** Needs only the tag `management`, which may not list the nodes, but sees them in the state of its vhosts. */
+/** Needs only the tag `management`, which may not list the nodes, but sees the running ones in the state of its vhosts. */
 export async function readMembership(api: ManagementApi): Promise<Membership> {
   const vhosts = await api.get<{ name: string; cluster_state?: object }[]>(["vhosts"]);
   const own = vhosts?.find(({ name }) => name === api.vhost);
-  const brokers = Object.keys(own?.cluster_state ?? {});
+  const brokers = Object.keys(own?.cluster_state ?? {}).length;
   const queues =
-    brokers.length > 1 &&
+    brokers > 1 &&
     (await api.get<Membership["queues"]>(["queues", api.vhost], "name,members,online"));
   return { brokers, queues: queues || [] };
 }
@@ -27,34 +27,30 @@ export function findReplicaSymptoms(
   { brokers, queues }: Membership,
   names: readonly string[],
 ): Symptom[] {
-  const wanted = Math.min(WANTED, brokers.length);
   const own = queues.filter(({ name }) => names.includes(name));
-  const findShort = (list: "members" | "online"): string | undefined => {
-    const counts = own.flatMap(({ name, [list]: members }) => {
-      const count = members?.filter((one) => brokers.includes(one)).length ?? wanted;
-      return count < wanted ? { name, count } : [];
-    });
-    const [least] = counts.sort((a, b) => a.count - b.count);
-    return (
-      least &&
-      `${counts.length} of ${own.length} queues have fewer than ${wanted} ${list === "online" ? "running members" : list} (${least.name} has ${least.count})`
-    );
-  };
+  const count = (list: readonly string[] | undefined): number => list?.length ?? WANTED;
+  const short = own.filter(({ members }) => count(members) < WANTED);
+  const partly = own.filter(({ online }) => count(online) < WANTED);
   const symptom = { code: "too_few_replicas", subject: "rabbitmq" } as const;
-  const short = findShort("members");
-  if (short)
+  if (short.length > 0) {
+    const fewest = Math.min(...short.map(({ members }) => count(members)));
+    const grow = "for each broker, run rabbitmq-queues grow <its node name> all";
     return [
       {
         ...symptom,
         patience: 0,
-        message: `${short}, so the loss of one broker can stop them`,
-        remedy: "for each broker, run rabbitmq-queues grow <its node name> all",
+        message: `${short.length} of ${own.length} queues have fewer than ${WANTED} members, some only ${fewest}, so the loss of one broker can stop them`,
+        remedy: brokers < WANTED ? `run ${WANTED} brokers, and then, ${grow}` : grow,
       },
     ];
-  const down = findShort("online");
-  if (!down) return [];
-  const remedy = "start the broker that is down, or replace it";
+  }
+  if (partly.length === 0) return [];
   return [
-    { ...symptom, message: `${down}, because a broker is down or cut off`, remedy },
+    {
+      ...symptom,
+      message: `${partly.length} of ${own.length} queues have a member that is down or cut off, so the loss of another one stops them`,
+      remedy:
+        "start the broker that is missing; if its data are lost, run rabbitmqctl forget_cluster_node <its node name> before you replace it",
+    },
   ];
 }

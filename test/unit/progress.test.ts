@@ -115,7 +115,7 @@ describe("replicas", () => {
   const find = (brokers, members, online = members) =>
     findReplicaSymptoms(
       {
-        brokers: [...brokers],
+        brokers: brokers.length,
         queues: [
           { name: "shop.q", members: [...members], online: [...online] },
           { name: "foreign.q", members: ["a"], online: [] },
@@ -124,16 +124,16 @@ describe("replicas", () => {
       ["shop.q"],
     ).map(({ message, remedy }) => `${message}; ${remedy}`);
 
-  it("are enough on a single broker, and with three of five", () => {
-    expect([...find("a", "a"), ...find("abcde", "abc")]).toEqual([]);
+  it("are enough with three of five", () => {
+    expect(find("abcde", "abc")).toEqual([]);
   });
 
   it("are too few after brokers have joined, been replaced, or stopped", () => {
     expect(find("abc", "a")).toEqual([
-      expect.stringMatching(/shop.q has 1.*queues grow/),
+      expect.stringMatching(/only 1.*; for each broker/),
     ]);
-    expect(find("abd", "abc")).toEqual([expect.stringMatching(/has 2.*queues grow/)]);
-    expect(find("abc", "abc", "ab")).toEqual([expect.stringMatching(/start the broker/)]);
+    expect(find("ab", "ab")).toEqual([expect.stringMatching(/only 2.*run 3 brokers/)]);
+    expect(find("ab", "abc", "ab")).toEqual([expect.stringMatching(/start the broker/)]);
   });
 });
 

@@ -9,8 +9,15 @@ import type { Channel, ChannelModel, Message, Options } from "amqplib";
 import { type ServiceBroker, Transporters } from "moleculer";
 import type { Logger } from "#backbone";
 import { closeChannel } from "#backbone/operations";
-import { AMQP_TLS, classOf, tlsFault, tlsFilesOf } from "#backbone/support";
+import {
+  AMQP_TLS,
+  classOf,
+  destroyConnection,
+  tlsFault,
+  tlsFilesOf,
+} from "#backbone/support";
 import { parseLogin } from "./amqp-login.ts";
+import { findBetterMember, watchQueues } from "./partitions.ts";
 
 interface Topic {
   cmd: string;
@@ -28,6 +35,7 @@ interface Base {
   /** Moleculer chooses the next URL by it. */
   connectAttempt?: number;
   opts: { url: string[]; socketOptions: object; queueOptions: Options.AssertQueue };
+  init(...given: unknown[]): void;
   connect(onError: (error: Error) => void): Promise<void>;
   getTopicName(command: string, nodeID: string): string;
   makeSubscriptions(topics: Topic[]): Promise<unknown>;
@@ -46,6 +54,7 @@ const TAKEN_CODES = new Set<unknown>([405, 406]);
 export class RequestsOnce extends AmqpTransporter {
   /** Another connection still holds this node's queues. A restart would not help. */
   waitsForQueues = false;
+  #isComparing = false;
 
   constructor(options: {
     url: string[];
@@ -57,6 +66,45 @@ export class RequestsOnce extends AmqpTransporter {
       // The hosts of a cluster are tried in turn with the same TLS files.
       socketOptions: { ...options.socketOptions, ...tlsFilesOf(options.url[0] ?? "") },
     });
+  }
+
+  /** A node that disappears is the sign that the cluster may have split. */
+  override init(...given: unknown[]): void {
+    super.init(...given);
+    if (this.opts.url.length > 1)
+      this.broker.localBus.on("$node.disconnected", () => void this.#leaveMinority());
+  }
+
+  async #leaveMinority(): Promise<void> {
+    const { connection, opts } = this;
+    if (!connection || this.#isComparing) return;
+    this.#isComparing = true;
+    const current = opts.url[this.#hostIndex] as string;
+    const better = await findBetterMember(
+      current,
+      opts.url,
+      this.getTopicName("PROBE", this.nodeID),
+    );
+    this.#isComparing = false;
+    if (better)
+      this.#reconnect(
+        connection,
+        opts.url.indexOf(better),
+        "its broker has lost the majority",
+      );
+  }
+
+  get #hostIndex(): number {
+    return ((this.connectAttempt ?? 1) - 1) % this.opts.url.length;
+  }
+
+  #reconnect(connection: ChannelModel, hostIndex: number, reason: string): void {
+    if (connection !== this.connection) return;
+    this.connectAttempt = hostIndex;
+    destroyConnection(
+      connection,
+      new Error(`The connection is replaced, because ${reason}.`),
+    );
   }
 
   /** Tries every host once before Moleculer's pause of 5 s. A TLS error ends the start with an explanation. */
@@ -94,7 +142,12 @@ export class RequestsOnce extends AmqpTransporter {
     this.channel
       ?.removeAllListeners("return")
       .on("return", (message: Message) => this.#onReturn(message));
-    return super.makeSubscriptions(topics);
+    const made = await super.makeSubscriptions(topics);
+    if (this.opts.url.length > 1)
+      watchQueues(connection, queues, () =>
+        this.#reconnect(connection, this.#hostIndex, "its queues were deleted"),
+      );
+    return made;
   }
 
   /**

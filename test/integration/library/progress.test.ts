@@ -102,24 +102,31 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   expect(await readGauge()).toBe(0);
 });
 
-it("is unavailable while MongoDB answers but confirms no write", async () => {
+it.each([
+  ["refuses writes", "", { errorCode: 64 }],
+  [
+    "keeps writes waiting, so that they take all connections",
+    "&maxPoolSize=1&heartbeatFrequencyMS=500",
+    { blockConnection: true, blockTimeMS: 8_000 },
+  ],
+])("is unavailable with that cause while MongoDB %s", async (_, options, fault) => {
   const ground = await libraryGround(defer);
-  const node = await ground.start([{ name: "orders", mixins: [outboxMixin()] }], QUICK);
-  const becomes = (status) =>
+  const node = await ground.start([], {
+    ...QUICK,
+    amqpUrl: false,
+    mongoUrl: ground.options.mongoUrl + options,
+  });
+  const becomes = (name) =>
     waitFor(
       async () => {
         const health = await checkHealth(node);
-        return health.status === status && health;
+        return toNames(health).join() === name && health.status;
       },
-      { message: status },
+      { message: name },
     );
-  const failing = {
-    failCommands: ["update", "findAndModify"],
-    errorCode: 64,
-    appName: node.nodeID,
-  };
+  const failing = { failCommands: ["update"], appName: node.nodeID, ...fault };
   await withFailCommand(ground.client, "alwaysOn", failing, async () => {
-    expect(toNames(await becomes("unavailable"))).toEqual(["writes_unconfirmed mongodb"]);
+    expect(await becomes("writes_unconfirmed mongodb")).toBe("unavailable");
   });
-  await becomes("ready");
+  expect(await becomes("no_relay relay")).toBe("degraded");
 });
