@@ -71,8 +71,8 @@ function made() {
       tls: "enable",
     },
     "mongodb-root": { password: passwords.mongoRoot },
-    // The format of the Cluster Operator.
-    "rabbitmq-root": {
+    // The name and the format that the Cluster Operator expects.
+    "rabbitmq-default-user": {
       "default_user.conf": `default_user = root\ndefault_pass = ${passwords.rabbitRoot}\n`,
       username: "root",
       password: passwords.rabbitRoot,

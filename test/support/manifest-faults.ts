@@ -75,11 +75,12 @@ function selections(one: Manifest): { selector: Selector; ports: (string | numbe
   if (one.kind !== "NetworkPolicy") return [];
   const incoming: {
     ports: { port: string | number }[];
-    from?: { podSelector?: Selector }[];
+    from?: { podSelector?: Selector; namespaceSelector?: Selector }[];
   }[] = spec.ingress ?? [];
   const callers = incoming.flatMap(({ from = [] }) =>
-    from.flatMap(({ podSelector }) =>
-      podSelector ? [{ selector: podSelector, ports: [] }] : [],
+    // The pods of other namespaces are not in these manifests.
+    from.flatMap(({ podSelector, namespaceSelector }) =>
+      podSelector && !namespaceSelector ? [{ selector: podSelector, ports: [] }] : [],
     ),
   );
   const ports = incoming.flatMap((rule) => rule.ports.map(({ port }) => port));

@@ -57,8 +57,10 @@ metadata:
   name: setup
 spec:
   podSelector:
-    matchLabels: { app.kubernetes.io/name: residents, app.kubernetes.io/component: setup }
+    matchExpressions:
+      - { key: app.kubernetes.io/name, operator: In, values: [residents] }
+      - { key: app.kubernetes.io/component, operator: In, values: [setup, relay] }
   policyTypes: [Egress]
   egress:
-    # RabbitMQ's management.
+    # RabbitMQ's management: setup makes the users there, and the relay counts the members of the queues.
     - ports: [{ port: 15671 }, { port: 15672 }]

@@ -2,7 +2,7 @@
 # that you have already is a line to leave out. See docs/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-# Also in the names of certificates.yaml, and in the addresses that secrets.mjs writes.
+# Also in the names of certificates.yaml and relay.yaml, and in the addresses that secrets.mjs writes.
 namespace: residents
 resources:
   - ../base
@@ -13,6 +13,8 @@ resources:
   - backup.yaml
   - scaling.yaml
   - monitoring.yaml
+patches:
+  - path: relay.yaml
 images:
   - name: residents
     newName: registry.example.com/residents

@@ -85,6 +85,7 @@ describe("the nodes", () => {
       ...Object.keys(readEnv({})),
       "NODE_OPTIONS",
       "MALLOC_ARENA_MAX",
+      "NODE_EXTRA_CA_CERTS",
     ]);
     const strange = deployments.flatMap((one) =>
       Object.keys(environment(one)).filter(
@@ -194,5 +195,34 @@ describe("three members of each server", () => {
     const { members, automationConfig } = only("MongoDBCommunity").spec;
     expect(automationConfig.replicaSet.settings).toEqual(Object.fromEntries(advised));
     expect([members, only("RabbitmqCluster").spec.replicas]).toEqual([3, 3]);
+  });
+
+  it("with the settings of RabbitMQ that the library's manual names", () => {
+    const [, advised = ""] =
+      /```ini\n(.+?)\n```/s.exec(read("mixins/docs/clusters.md")) ?? [];
+    expect(only("RabbitmqCluster").spec.rabbitmq.additionalConfig.split("\n")).toEqual(
+      expect.arrayContaining(advised.split("\n")),
+    );
+  });
+
+  // internal/rabbitmqclient/client.go of the Cluster Operator 2.22.
+  it("and RabbitMQ's operator can reach its management port, trust it, and log in", () => {
+    const { metadata, spec } = only("RabbitmqCluster");
+    const secret = `${metadata.name}-default-user`;
+    expect(spec.secretBackend.externalSecret.name).toBe(secret);
+    expect(secretOf(secret)).toMatchObject({
+      username: "root",
+      password: expect.any(String),
+    });
+    expect(spec.tls.caSecretName).toBe(spec.tls.secretName);
+    const { from } = only("NetworkPolicy", "rabbitmq").spec.ingress.find(
+      ({ ports }) => ports[0].port === 15671,
+    );
+    const component = (peer) =>
+      peer.podSelector.matchLabels["app.kubernetes.io/component"];
+    expect(from.map(component)).toEqual(["setup", "relay", "rabbitmq-operator"]);
+    expect(environment(only("Deployment", "relay")).RABBITMQ_MANAGEMENT_URL).toBe(
+      new URL(secretOf("residents-setup").RABBITMQ_ROOT_URL).origin,
+    );
   });
 });
