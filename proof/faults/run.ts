@@ -10,8 +10,7 @@
  *   npm run faults -- --no-report   leaves results.json and docs/faults.md as they are
  *   npm run faults -- --page        runs nothing, and writes docs/faults.md from results.json
  *
- * A run of all scenarios drops the results of other commits. A run of some replaces only their rows, each of which
- * names its commit. With --short or --alone, nothing is kept.
+ * A run of all scenarios drops the results of other commits. A run of some replaces only their rows. With --short or --alone, nothing is kept.
  */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
@@ -30,6 +29,7 @@ import {
 } from "./lib/run-scenario.ts";
 import type { Result, Scenario } from "./lib/scenario.ts";
 import { startFaultServers } from "./lib/servers.ts";
+import { findObstacle, runIsolated } from "./partitions/isolation.ts";
 
 const options = {
   short: { type: "boolean", default: false },
@@ -127,6 +127,7 @@ async function runAll(
   },
 ): Promise<Result[]> {
   const results: Result[] = [];
+  let skipped = 0;
   const starting = startFaultServers();
   const clear = async (): Promise<void> => {
     const closing = [...openLabs].map(async (opening) => (await opening).close());
@@ -135,7 +136,8 @@ async function runAll(
   };
   const sum = (): void => {
     const passed = results.filter((result) => result.passed).length;
-    console.log(`${passed} passed, ${results.length - passed} failed`);
+    const more = skipped > 0 ? `, ${skipped} skipped` : "";
+    console.log(`${passed} passed, ${results.length - passed} failed${more}`);
   };
   let interrupted = false;
   onInterrupt(async () => {
@@ -148,7 +150,15 @@ async function runAll(
   if (keep) say(`logs and data: ${servers.dataDir}`);
   try {
     for (const scenario of wanted) {
-      const result = await runScenario(scenario, servers, conditionsOf(scenario));
+      const obstacle = scenario.needsNamespaces && findObstacle();
+      if (obstacle) {
+        console.log(`- ${scenario.row} ${scenario.name}: skipped, because ${obstacle}`);
+        skipped++;
+        continue;
+      }
+      const result = scenario.needsNamespaces
+        ? await runIsolated(scenario.name, servers.dataDir)
+        : await runScenario(scenario, servers, conditionsOf(scenario));
       // Results after an interruption are meaningless. The interrupt handler exits after cleaning up.
       if (interrupted) await new Promise(() => {});
       results.push(result);

@@ -1,4 +1,5 @@
-/** A MongoDB replica set of several members on loopback, each of which can be killed, stopped and started again. */
+/** A MongoDB replica set of several members, each of which can be killed, stopped and started again. */
+import type { ChildProcess } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -6,7 +7,8 @@ import { MongoClient } from "mongodb";
 import { type MongodSpec, spawnMongod } from "../../cli/servers/mongod.ts";
 import { findMongod } from "../../cli/servers/mongod-binary.ts";
 import { randomPort } from "../../cli/system/ports.ts";
-import { isAlive, pidOf, stopProcess } from "../../cli/system/processes.ts";
+import { isAlive, pidOf, startServer, stopProcess } from "../../cli/system/processes.ts";
+import { commandOn, type Machine } from "./machine.ts";
 import { signal } from "./signals.ts";
 import { waitFor } from "./waits.ts";
 
@@ -18,6 +20,10 @@ export interface MongoSetOptions {
   /** Default: `rs0`. */
   name?: string;
   members?: number;
+  /** One member on each. Default: all on loopback. */
+  machines?: readonly Machine[];
+  /** The last member is an arbiter, and only the first can be the primary. */
+  hasArbiter?: boolean;
   /** Default: true. */
   forTests?: boolean;
   /** Further arguments of each mongod. */
@@ -38,20 +44,36 @@ const SETTINGS = {
 /** One mongod of the set. Its data stays over a kill. */
 export class MongoMember {
   readonly spec: MongodSpec;
+  readonly machine: Machine | undefined;
   #pid = 0;
-  constructor(spec: MongodSpec) {
+  constructor(spec: MongodSpec, machine?: Machine) {
     this.spec = spec;
+    this.machine = machine;
   }
 
   get host(): string {
-    return `127.0.0.1:${this.spec.port}`;
+    return `${this.machine?.address ?? "127.0.0.1"}:${this.spec.port}`;
   }
   get pid(): number {
     return this.#pid;
   }
 
   start(): void {
-    if (!isAlive(this.#pid) || this.#pid === 0) this.#pid = pidOf(spawnMongod(this.spec));
+    if (!isAlive(this.#pid) || this.#pid === 0) this.#pid = pidOf(this.#spawn());
+  }
+  #spawn(): ChildProcess {
+    if (!this.machine) return spawnMongod(this.spec);
+    const { binary, setName, port, dbPath, cacheGb, log } = this.spec;
+    const args = [
+      `--replSet=${setName}`,
+      `--bind_ip=${this.machine.address}`,
+      `--port=${port}`,
+      `--dbpath=${dbPath}`,
+      `--wiredTigerCacheSizeGB=${cacheGb}`,
+      "--quiet",
+      "--nounixsocket",
+    ];
+    return startServer({ ...commandOn(this.machine, binary, args), log });
   }
   /** SIGKILL; resolves when it is gone. */
   async kill(): Promise<void> {
@@ -100,7 +122,9 @@ export class MongoSet {
     dataDir,
     binDir,
     name = "rs0",
-    members: count = 3,
+    machines,
+    members: count = machines?.length ?? 3,
+    hasArbiter = false,
     forTests = true,
     extra = [],
   }: MongoSetOptions): Promise<MongoSet> {
@@ -113,21 +137,24 @@ export class MongoSet {
         const dbPath = join(dataDir, `mongo-${at}`);
         mkdirSync(dbPath, { recursive: true });
         const log = join(dataDir, `mongo-${at}.log`);
-        return new MongoMember({
-          binary,
-          dbPath,
-          port,
-          log,
-          cacheGb: 0.25,
-          forTests,
-          setName: name,
-          extra,
-        });
+        return new MongoMember(
+          {
+            binary,
+            dbPath,
+            port,
+            log,
+            cacheGb: 0.25,
+            forTests,
+            setName: name,
+            extra,
+          },
+          machines?.[at],
+        );
       }),
     );
     try {
       for (const member of set.members) member.start();
-      await set.#initiate();
+      await set.#initiate(hasArbiter);
       await set.healthy();
     } catch (error) {
       await set.stop();
@@ -171,8 +198,8 @@ export class MongoSet {
       const states = (status.members as { stateStr: string }[]).map(
         ({ stateStr }) => stateStr,
       );
-      const secondaries = states.filter((state) => state === "SECONDARY").length;
-      return secondaries === this.members.length - 1 && states.includes("PRIMARY");
+      const others = states.filter((state) => ["SECONDARY", "ARBITER"].includes(state));
+      return others.length === this.members.length - 1 && states.includes("PRIMARY");
     };
     const message = "a complete replica set; see its logs";
     await waitFor(isComplete, { deadlineMs: READY_MS, message, everyMs: 100 });
@@ -183,8 +210,13 @@ export class MongoSet {
     await Promise.all(this.members.map((member) => member.kill()));
   }
 
-  async #initiate(): Promise<void> {
-    const members = this.members.map(({ host }, _id) => ({ _id, host }));
+  async #initiate(hasArbiter: boolean): Promise<void> {
+    const members = this.members.map(({ host }, _id) => ({
+      _id,
+      host,
+      ...(hasArbiter &&
+        _id > 0 && { priority: 0, arbiterOnly: _id === this.members.length - 1 }),
+    }));
     const config = { _id: this.#name, members, settings: SETTINGS };
     const deadline = performance.now() + READY_MS;
     const [first] = this.members;

@@ -110,7 +110,7 @@ describe("the suite's own pieces", () => {
       mutants: [{ name: "m", what: "w", caughtBy: null, how: "h" }],
     };
     const page = asPage(report);
-    expect(page).toContain("| 5 | x | f\\|g | 1.5 s | **FAILED**: gone |");
+    expect(page).toContain("| 5 | x | f\\|g | 1.5 s | **FAILED** |");
     expect(page).toContain("0 of 1 passed");
     expect(page).toContain("- 5 x: one machine");
     expect(page).toContain("0 of 1 were caught");
@@ -142,7 +142,7 @@ describe("the kept results", () => {
       ...old,
       mutants: [{ ...mutant("a", "new"), commit: "two" }],
     });
-    expect(asPage(report)).toContain("1 of 1 were caught at commit two");
+    expect(asPage(report)).toContain("1 of 1 were caught.");
   });
 
   it("a partial run replaces only its rows, which name their commit", () => {

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { compileCacheOf } from "../../../cli/supervisor/nodes.ts";
 import { randomPort } from "../../../cli/system/ports.ts";
+import { commandOn, type Machine } from "../../world/machine.ts";
 import { READY_MS } from "../../world/node-process.ts";
 import { ROOT } from "../../world/root.ts";
 import { signal } from "../../world/signals.ts";
@@ -21,6 +22,8 @@ export interface NodeOptions {
   /** Restart it without the crash point whenever it dies, as a supervisor would. */
   restart?: boolean;
   env?: Readonly<Record<string, string>>;
+  /** Default: this one. */
+  machine?: Machine;
 }
 
 export interface Exit {
@@ -69,7 +72,10 @@ export class FaultNode {
   }
   /** The REST API's address, where the node runs the gateway. */
   get url(): string {
-    return `http://127.0.0.1:${this.#port}`;
+    return `http://${this.#address}:${this.#port}`;
+  }
+  get #address(): string {
+    return this.#options.machine?.address ?? "127.0.0.1";
   }
   /** Resolves when its broker has started; rejects when it died before. */
   get ready(): Promise<void> {
@@ -94,25 +100,27 @@ export class FaultNode {
       ...this.#env,
       SERVICES: services.join(","),
       NODE_ID: `${this.#env.DB_PREFIX}-${this.name}`,
+      HOST: this.#address,
+      METRICS_HOST: this.#address,
       PORT: String(this.#port),
       METRICS_PORT: String(this.#metricsPort),
       ...(crashAt !== undefined && { CRASH_AT: crashAt }),
       ...env,
     };
     if (this.#ended) return;
-    const child = spawn(
-      process.execPath,
-      ["--disable-warning=ExperimentalWarning", program],
-      {
-        cwd: ROOT,
-        env: {
-          PATH: process.env.PATH ?? "",
-          NODE_COMPILE_CACHE: compileCacheOf(ROOT),
-          ...settings,
-        },
-        stdio: ["ignore", "pipe", "pipe", "ipc"],
+    const { file, args } = commandOn(this.#options.machine, process.execPath, [
+      "--disable-warning=ExperimentalWarning",
+      program,
+    ]);
+    const child = spawn(file, args, {
+      cwd: ROOT,
+      env: {
+        PATH: process.env.PATH ?? "",
+        NODE_COMPILE_CACHE: compileCacheOf(ROOT),
+        ...settings,
       },
-    );
+      stdio: ["ignore", "pipe", "pipe", "ipc"],
+    });
     this.#watch(child);
     await this.#ready;
   }
@@ -198,7 +206,7 @@ export class FaultNode {
     labels: Readonly<Record<string, string>> = {},
   ): Promise<number> {
     try {
-      const answer = await fetch(`http://127.0.0.1:${this.#metricsPort}/metrics`, {
+      const answer = await fetch(`http://${this.#address}:${this.#metricsPort}/metrics`, {
         signal: AbortSignal.timeout(2_000),
       });
       return sumOf(await answer.text(), name, labels);

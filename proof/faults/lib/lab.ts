@@ -273,8 +273,8 @@ export class Lab {
   }
 
   /** Starts a sandbox payment provider until the lab closes. `paidAt` configures a node to use it. */
-  async openSandbox(): Promise<Sandbox> {
-    this.#sandbox = await startSandbox({ secret: SECRET, lateMs: 500 });
+  async openSandbox(host = "127.0.0.1"): Promise<Sandbox> {
+    this.#sandbox = await startSandbox({ host, secret: SECRET, lateMs: 500 });
     // Caps the webhook backoff, which would otherwise reach a minute after an outage.
     this.#sandbox.webhooks.longestPauseMs = 2_000;
     return this.#sandbox;

@@ -109,7 +109,7 @@ export function asPage({ machine, results, chaos, mutants }: FaultReport): strin
     "Real processes and servers are killed, hung and starved while they work. Every accepted write is noted outside the system. When the faults\n" +
       "have stopped, a checker compares these notes with outboxes, inboxes, effects, dead letters, queues and jobs ([invariants](testing.md#invariants)).\n" +
       "In most scenarios the whole product runs too: people report tickets, book, pay and hire providers, and the ledger must account for every cent.",
-    `Measured on ${machine.cpu}, ${machine.memory}, Node ${machine.node}. \`proof/faults/results.json\` has the details of each result.`,
+    `Measured on ${machine.cpu}, ${machine.memory}, Node ${machine.node}. \`proof/faults/results.json\` has the limits and measurements of each result, and the commit at which it was measured.`,
     ...scenarios(results),
     ...approximations(results),
     ...chaosRuns(chaos),
@@ -122,38 +122,36 @@ const cell = (text: string): string => text.replaceAll("|", "\\|").replaceAll("\
 const line = (cells: readonly string[]): string => `| ${cells.map(cell).join(" | ")} |`;
 const table = (head: readonly string[], rows: readonly string[][]): string =>
   [line(head), `|${"---|".repeat(head.length)}`, ...rows.map(line)].join("\n");
+const toVerdict = (passed: boolean): string => (passed ? "passed" : "**FAILED**");
 const count = (value: number): string => value.toLocaleString("en-US");
 
 function seconds(ms: number | null): string {
-  if (ms === null) return "-";
+  if (ms === null) return "";
   if (ms < 100) return "< 0.1 s";
   return `${(ms / 1_000).toFixed(ms < 9_950 ? 1 : 0)} s`;
 }
 
-function commitOf(results: readonly Dated<unknown>[]): string {
-  const commits = [...new Set(results.map(({ commit }) => commit ?? "unknown"))];
-  return `at commit ${commits.join(" or ")}`;
-}
-
-function scenarios(results: readonly Dated<Result>[]): string[] {
+function scenarios(results: readonly Result[]): string[] {
   const total = (
     of: "accepted" | "events" | "lost" | "doubled" | "phantom" | "pending",
   ) => count(results.reduce((sum, { verdict }) => sum + (verdict?.[of] ?? 0), 0));
   const passed = results.filter((result) => result.passed).length;
+  const minutes = Math.round(results.reduce((sum, one) => sum + one.seconds, 0) / 60);
   return [
     "## Scenarios",
-    "`npm run faults` runs all in 60 to 90 minutes, and writes this table; `npm run faults -- broker-restart` runs one, by its name or row.",
-    `${passed} of ${results.length} passed ${commitOf(results)}, with ${total("accepted")} accepted writes and ${total("events")} events: ` +
+    "`npm run faults` runs all, and writes this table; `npm run faults -- broker-restart` runs one, by its name or row. The scenarios on several machines put\n" +
+      "servers and nodes into network namespaces, and drop the packets between them. They need root, iproute2 and nftables, and are skipped otherwise.",
+    `${passed} of ${results.length} passed in ${minutes} minutes, with ${total("accepted")} accepted writes and ${total("events")} events: ` +
       `${total("lost")} lost, ${total("doubled")} doubled, ${total("phantom")} effects without an event, ${total("pending")} left pending.`,
+    "*Healed after* is the time from the fault, or from its end, until work is normal again, in one run. It is empty where nothing has to heal or the time is not measured.",
     table(
-      ["Row", "Scenario", "Fault", "Healed after", "Result", "Commit"],
-      results.map(({ row, name, fault, healedMs, passed, error, commit }) => [
+      ["Row", "Scenario", "Fault", "Healed after", "Result"],
+      results.map(({ row, name, fault, healedMs, passed }) => [
         String(row),
         name,
         fault,
         seconds(healedMs),
-        passed ? "passed" : `**FAILED**: ${error ?? ""}`,
-        commit ?? "unknown",
+        toVerdict(passed),
       ]),
     ),
   ];
@@ -179,17 +177,13 @@ function approximations(results: readonly Result[]): string[] {
   ];
 }
 
-function chaosRuns(chaos: readonly Dated<ChaosResult>[]): string[] {
+function chaosRuns(chaos: readonly ChaosResult[]): string[] {
   if (chaos.length === 0) return [];
-  const outcome = ({ verdict, byStatus }: ChaosResult): string => {
-    const [sums] = verdict.split("\n");
-    return `${sums}${byStatus["500"] ? `; ${byStatus["500"]} x status 500` : ""}`;
-  };
   return [
     "## Chaos",
     "`npm run chaos -- --minutes 10 --seed 1 --every 8000` kills or hangs nodes, kills servers and closes connections at random, under load. Every service runs twice. A simulated manager charges fees, records cash, imports statements with reversals and closes periods, while debits bounce; the money is checked at the end.\n" +
-      "`--every` is the mean time between two faults in milliseconds. At its default of 1500, the nodes with the domains are rarely up on two cores, so nearly all writes are those of the probe services.\n" +
-      `Measured ${commitOf(chaos)}.`,
+      "`--every` is the mean time between two faults in milliseconds. At its default of 1500, the nodes with the domains are rarely up on two cores, so nearly all writes are those of the probe services.",
+    "A run passes if the checker finds nothing lost, doubled, invented or pending, and no request has met a bug. *Quiet after* is the time from the last fault until all work is done.",
     table(
       [
         "Seed",
@@ -206,22 +200,18 @@ function chaosRuns(chaos: readonly Dated<ChaosResult>[]): string[] {
         seconds(one.everyMs),
         ...[one.minutes, one.kills, one.accepted, one.events].map(count),
         seconds(one.healedMs),
-        `${one.passed ? "" : "**FAILED**: "}${outcome(one)}`,
+        toVerdict(one.passed),
       ]),
-    ),
-    ...chaos.map(
-      ({ seed, tickets }) =>
-        `With seed ${seed}, the simulated people got through: ${tickets}.`,
     ),
   ];
 }
 
-function mutantRuns(mutants: readonly Dated<MutantResult>[]): string[] {
+function mutantRuns(mutants: readonly MutantResult[]): string[] {
   if (mutants.length === 0) return [];
   const caught = mutants.filter(({ caughtBy }) => caughtBy !== null).length;
   return [
     "## Mutants",
-    `\`npm run faults -- --mutants\` checks the checks: it makes each mistake in a copy of the code. ${caught} of ${mutants.length} were caught ${commitOf(mutants)}.`,
+    `\`npm run faults -- --mutants\` checks the checks: it makes each mistake in a copy of the code. ${caught} of ${mutants.length} were caught.`,
     table(
       ["Mistake", "Caught by"],
       mutants.map(({ what, caughtBy }) => [what, caughtBy ?? "**NOT CAUGHT**"]),

@@ -35,6 +35,8 @@ export interface Scenario {
   readonly alone?: string;
   /** Starts dedicated servers that replace the corresponding ones of the run. They stop with the scenario. */
   own?(dataDir: string): Promise<OwnServers>;
+  /** It runs in a process with its own network, and is skipped where that can't be made. It needs `own`. */
+  readonly needsNamespaces?: boolean;
   /** Consumers that share one database: an inbox key has to tell them apart. */
   readonly sharedDatabase?: readonly string[];
   /** The timeout; defaults to 120,000. */

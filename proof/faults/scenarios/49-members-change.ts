@@ -1,0 +1,67 @@
+/** The steps of mixins/docs/clusters.md, under load: a single broker becomes a cluster, and a member is replaced. */
+import type { Health } from "#backbone/operations";
+import { waitFor } from "../../world/waits.ts";
+import { ALL } from "../lib/lab.ts";
+import { effectTimes, longestGap } from "../lib/measure.ts";
+import { readAdvisedSettings } from "../partitions/broker.ts";
+import {
+  partitionScenario,
+  startOn,
+  waitForHealth,
+  waitUntilWell,
+} from "../partitions/site.ts";
+
+const advises = (words: string) => (health: Health) =>
+  health.problems.some(
+    ({ code, remedy }) => code === "too_few_replicas" && remedy.includes(words),
+  );
+
+export default partitionScenario({
+  row: 49,
+  name: "members-change",
+  fault:
+    "the queues are declared on a single broker; two more join, then the first is lost with its data and replaced",
+  layout: { brokers: 1, settings: "default", mongo: "one" },
+  async run(lab, { machines, brokers: [first, second, third] }) {
+    const node = await startOn(lab, machines[1], ALL, {
+      RABBITMQ_MANAGEMENT_URL: second.urls.managementUrl,
+    });
+    const load = lab.load(5, () => lab.rest.write(node.url));
+    const settings = readAdvisedSettings();
+
+    // The first broker leads the queues, and without the settings it adds no members.
+    for (const one of [second, third]) await one.start(settings, first);
+    await waitForHealth(node, "the advice to grow", advises("rabbitmq-queues grow"));
+    for (const { name } of [second, third])
+      await second.run("rabbitmq-queues", "grow", name, "all");
+    await waitUntilWell(node);
+
+    const lostAt = Date.now();
+    await first.kill();
+    await waitForHealth(node, "the missing broker", advises("start the broker"));
+    lab.promise("health named the loss after", (Date.now() - lostAt) / 1_000, "s", {
+      atMost: 120,
+    });
+    const healedMs = longestGap(await effectTimes(lab, "beta"), lostAt, Date.now());
+    lab.promise("longest time without an effect", healedMs / 1_000, "s", { atMost: 30 });
+
+    await second.run("rabbitmqctl", "forget_cluster_node", first.name);
+    await first.start(settings, second);
+    const path = `/api/queues/${lab.vhost}?columns=name,online`;
+    const hasThree = async (): Promise<boolean> =>
+      (await second.get<{ name: string; online?: string[] }[]>(path)).every(
+        ({ name, online }) => name.startsWith("MOL") || online?.length === 3,
+      );
+    await waitFor(hasThree, {
+      deadlineMs: 180_000,
+      message: "three members of every queue",
+    });
+    await waitUntilWell(node);
+    await load.stop();
+    return {
+      happened:
+        "health named the missing members, and the new broker joined every queue by itself",
+      healedMs,
+    };
+  },
+});
