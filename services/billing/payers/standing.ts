@@ -1,6 +1,7 @@
 /** Sums what accounts owe and have as credit. */
 import type { ClientSession, Db, Filter } from "mongodb";
 import type { Static } from "typebox";
+import { PIECE } from "#backbone/basics";
 import { viewOf } from "#shared/view";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
@@ -26,6 +27,9 @@ export interface Standing {
   reminders: number;
 }
 
+export const worstFirst = (a: Standing, b: Standing): number =>
+  b.overdue - a.overdue || b.open - a.open || (a.accountId < b.accountId ? -1 : 1);
+
 export const REST = { $subtract: ["$total", { $add: ["$paid", "$credited"] }] };
 const KEY = { accountId: "$accountId", currency: "$currency" };
 const FLAT = { $set: { accountId: "$_id.accountId", currency: "$_id.currency" } };
@@ -45,7 +49,7 @@ const OF_INVOICES = {
 /** Only accounts with something open have one. A debt that is no invoice has no term, so it is overdue at once. */
 export async function standingsOf(
   { db, session }: Reading,
-  of: { buildingId: string } | { accountId: { $in: string[] } },
+  of: { buildingId?: string | { $in: string[] } } | { accountId: { $in: string[] } },
 ): Promise<Standing[]> {
   const options = session ? { session } : {};
   const charged = await invoices(db)
@@ -105,30 +109,107 @@ export const postingsOf = ({
   }),
 });
 
-async function balancesOf(
-  reading: Reading,
-  account: AccountDoc,
-  standings: readonly Standing[],
-): Promise<Static<typeof BalanceSchema>[]> {
-  const { db, session } = reading;
-  const posted = await db
-    .collection<PostingDoc>(POSTINGS)
-    .aggregate<{ _id: string; balance: number }>(
-      [
-        { $match: postingsOf(account) },
-        { $group: { _id: "$currency", balance: { $sum: "$amount" } } },
-        { $sort: { _id: 1 } },
-      ],
-      session ? { session } : {},
-    )
-    .toArray();
-  return posted.map(({ _id: currency, balance }) => {
-    const own = standings.find(
-      (one) => one.accountId === account._id && one.currency === currency,
-    );
-    const { open = 0, overdue = 0, credit = 0 } = own ?? {};
-    return { currency, balance, open, overdue, credit, prepaid: open - credit - balance };
-  });
+/** After an upgrade or an undone link, the names in the ledger don't say which postings are an account's. */
+export const hasExceptions = ({
+  earlier,
+  addedPostings = [],
+  removedPostings = [],
+}: AccountDoc): boolean =>
+  earlier.length + addedPostings.length + removedPostings.length > 0;
+
+type Posted = Pick<PostingDoc, "_id" | "account" | "currency" | "amount" | "subject"> & {
+  buildingId: string | null;
+};
+
+/** `postingsOf`, for a posting that has been read. */
+function isPostingOf(account: AccountDoc, posting: Posted): boolean {
+  const {
+    buildingId,
+    ledgers,
+    earlier,
+    formerLedgers = [],
+    addedPostings = [],
+    removedPostings = [],
+  } = account;
+  const isOn = (names: readonly string[]): boolean =>
+    names.map(receivable).includes(posting.account);
+  if (addedPostings.includes(posting._id)) return true;
+  if (removedPostings.includes(posting._id)) return false;
+  return (
+    (isOn(ledgers) && posting.buildingId === buildingId) ||
+    (earlier.includes(posting.subject.id) &&
+      posting.account.startsWith("receivable:") &&
+      !isOn(formerLedgers))
+  );
+}
+
+/** @returns for each account its postings, or sums of them. It takes at most two queries. */
+async function loadPosted(
+  { db, session }: Reading,
+  accounts: readonly AccountDoc[],
+): Promise<(account: AccountDoc) => Pick<Posted, "currency" | "amount">[]> {
+  const options = session ? { session } : {};
+  const postings = db.collection<PostingDoc>(POSTINGS);
+  const { plain = [], others = [] } = Object.groupBy(accounts, (one) =>
+    hasExceptions(one) ? "others" : "plain",
+  );
+  const $match = {
+    account: { $in: plain.flatMap(({ ledgers }) => ledgers.map(receivable)) },
+    buildingId: { $in: [...new Set(plain.map(({ buildingId }) => buildingId))] },
+  };
+  const _id = { account: "$account", buildingId: "$buildingId", currency: "$currency" };
+  const sums =
+    plain.length === 0
+      ? []
+      : await postings
+          .aggregate<{ _id: Record<keyof typeof _id, string>; amount: number }>(
+            [{ $match }, { $group: { _id, amount: { $sum: "$amount" } } }],
+            { ...options, batchSize: PIECE },
+          )
+          .toArray();
+  const byLedger = Map.groupBy(sums, ({ _id }) => `${_id.buildingId} ${_id.account}`);
+  const projection = { account: 1, buildingId: 1, currency: 1, amount: 1, subject: 1 };
+  const single =
+    others.length === 0
+      ? []
+      : await postings
+          .find<Posted>(
+            { $or: others.map(postingsOf) },
+            { ...options, projection, batchSize: PIECE },
+          )
+          .toArray();
+  return (account) =>
+    hasExceptions(account)
+      ? single.filter((posting) => isPostingOf(account, posting))
+      : account.ledgers
+          .flatMap(
+            (ledger) => byLedger.get(`${account.buildingId} ${receivable(ledger)}`) ?? [],
+          )
+          .map(({ _id: { currency }, amount }) => ({ currency, amount }));
+}
+
+function listBalances(
+  posted: readonly Pick<Posted, "currency" | "amount">[],
+  standings: readonly Standing[] = [],
+): Static<typeof BalanceSchema>[] {
+  return [...Map.groupBy(posted, ({ currency }) => currency)]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([currency, own]) => {
+      const balance = own.reduce((sum, { amount }) => sum + amount, 0);
+      const {
+        open = 0,
+        overdue = 0,
+        credit = 0,
+      } = standings.find((one) => one.currency === currency) ?? {};
+      return {
+        currency,
+        balance,
+        open,
+        overdue,
+        credit,
+        prepaid: open - credit - balance,
+      };
+    });
 }
 
 const view = viewOf(
@@ -144,11 +225,14 @@ export async function viewAccounts(
   accounts: readonly AccountDoc[],
 ): Promise<Static<typeof AccountSchema>[]> {
   const accountId = { $in: accounts.map(({ _id }) => _id) };
-  const standings = await standingsOf(reading, { accountId });
-  const views = [];
-  for (const account of accounts)
-    views.push(view(account, await balancesOf(reading, account, standings)));
-  return views;
+  const standings = Map.groupBy(
+    await standingsOf(reading, { accountId }),
+    (one) => one.accountId,
+  );
+  const findPosted = await loadPosted(reading, accounts);
+  return accounts.map((account) =>
+    view(account, listBalances(findPosted(account), standings.get(account._id))),
+  );
 }
 
 export const viewAccount = async (reading: Reading, account: AccountDoc) =>

@@ -4,9 +4,8 @@ import { endOfDay } from "../house-fees/calendar.ts";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
-import type { AccountDoc } from "../payers/account.ts";
 import { accounts } from "../payers/repository.ts";
-import { postingsOf, type Standing } from "../payers/standing.ts";
+import { hasExceptions, postingsOf, type Standing } from "../payers/standing.ts";
 
 interface Sum {
   _id: { account: string; currency: string; isJob: boolean };
@@ -30,14 +29,6 @@ const sumPostings = (db: Db, filter: Filter<PostingDoc>, day: string): Promise<S
       },
     ])
     .toArray();
-
-/** After an upgrade or an undone link, the names in the ledger don't say which postings are an account's. */
-const hasExceptions = ({
-  earlier,
-  addedPostings = [],
-  removedPostings = [],
-}: AccountDoc): boolean =>
-  earlier.length + addedPostings.length + removedPostings.length > 0;
 
 const add = (sums: readonly Sum[]): number =>
   sums.reduce((all, { amount }) => all + amount, 0);

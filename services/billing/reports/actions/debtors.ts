@@ -5,11 +5,8 @@ import { completePostingsOf } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { balancesOf } from "../../ledger/trial-balance.ts";
 import { accounts } from "../../payers/repository.ts";
-import { type Standing, standingsOf } from "../../payers/standing.ts";
+import { standingsOf, worstFirst } from "../../payers/standing.ts";
 import { standingsOn } from "../standings-on.ts";
-
-const worstFirst = (a: Standing, b: Standing): number =>
-  b.overdue - a.overdue || b.open - a.open || (a.accountId < b.accountId ? -1 : 1);
 
 export const listDebtors = implement(
   "billing.listDebtors",
