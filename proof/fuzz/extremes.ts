@@ -54,7 +54,15 @@ const COMMON_HEADERS = [
   "x-forwarded-for",
   "x-request-id",
 ];
-const FREE_TEXT = [undefined, "line", "text", "query", "password", "file-name"];
+const FREE_TEXT = [
+  undefined,
+  "line",
+  "postal-address",
+  "text",
+  "query",
+  "password",
+  "file-name",
+];
 
 type Fields = Record<string, Schema>;
 const withoutNull = (schema: Schema): Schema =>

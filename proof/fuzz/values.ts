@@ -49,6 +49,10 @@ const FORMATS: Record<string, Arbitrary<string>> = {
     "another quite long phrase",
     "noch ein ganz lan\u0308ger Satz",
   ),
+  "postal-address": fc.constantFrom(
+    "1 Elm Street, Berlin",
+    "c/o Ann\nWeg 1\n10115 Berlin",
+  ),
   "file-name": fc.constantFrom(
     "picture.png",
     "R\u00e9sum\u00e9 (2).pdf",

@@ -5,4 +5,19 @@
 export const HARMLESS: Readonly<Record<string, string>> = {
   'setting PUSH_HOSTS: default changed from ["fcm.googleapis.com","*.push.services.mozilla.com","*.push.apple.com","*.notify.windows.com"] to ["fcm.googleapis.com","jmt17.google.com","*.push.services.mozilla.com","*.push.apple.com","*.notify.windows.com"]':
     "It accepts one more host, which Chromium uses for the same push service.",
+  ...Object.fromEntries(
+    [
+      "route PUT /api/v1/buildings/{id}/fee-units: takes /body/application/json/units/*/holders/*/address",
+      "route POST /api/v1/invoices: takes /body/application/json/buyer/address",
+      "route POST /api/v1/buildings/{id}/payer-accounts: takes /body/application/json/address",
+      "route PATCH /api/v1/payer-accounts/{id}: takes /body/application/json/address",
+      "action billing.putFeeUnits: takes /units/*/holders/*/address",
+      "action billing.createInvoice: takes /buyer/address",
+      "action billing.createPayerAccount: takes /address",
+      "action billing.updatePayerAccount: takes /address",
+    ].map((field) => [
+      `${field}: format changed from "line" to "postal-address"`,
+      "It accepts every line and stores it as before, and accepts several lines too.",
+    ]),
+  ),
 };

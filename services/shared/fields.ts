@@ -26,6 +26,15 @@ export const line = (maxLength: number) =>
       "A single line of text. It must contain visible characters; control characters and characters that change the writing direction are refused. Stored trimmed and in NFC.",
   });
 
+export const PostalAddress = Type.String({
+  minLength: 1,
+  maxLength: 300,
+  format: "postal-address",
+  examples: ["12 Linden Street\n10969 Berlin"],
+  description:
+    "In lines, as on an envelope. A single line is divided at its commas when it is printed.",
+});
+
 export const Email = Type.String({
   format: "email",
   maxLength: MAX_EMAIL,

@@ -43,6 +43,7 @@ const main = (field: Field): Field =>
 /** Lenient formats need a special invalid value. Undefined means that the format accepts any text. */
 const MISFITS: Record<string, string | undefined> = {
   line: "a\u2028b",
+  "postal-address": "a\u2028b",
   text: "\u200b\u3164",
   query: "\u200b\u2800",
   "file-name": "..\\x",

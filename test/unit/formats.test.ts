@@ -44,6 +44,8 @@ describe("one form", () => {
     ["base64url", "+/+/AA==", "-_-_AA"],
     ["base64url", "-_-_AA", "-_-_AA"],
     ["line", " Ka\u0308fig\u00a0", "Käfig"],
+    ["postal-address", " Ka\u0308fig\u00a0", "Käfig"],
+    ["postal-address", "Weg 1 \r\n\n10115 Berlin", "Weg 1\n10115 Berlin"],
     ["file-name", " a.png ", "a.png"],
     ...["DE", "GB", "GR", "UA", "AQ", "XK"].map((code): [string, string, string] => [
       "country",

@@ -1,5 +1,8 @@
 /** Names of the whole world on a PDF. A character without a shape would be missing in what is read back. */
+
 import { describe, expect, it } from "@jest/globals";
+import { getDocumentProxy } from "unpdf";
+import { drawWindow, splitAddress } from "#shared/documents/envelope";
 import { loadFonts } from "#shared/documents/fonts";
 import { drawPdf } from "#shared/documents/pdf";
 import { runsOf } from "#shared/documents/runs";
@@ -37,5 +40,36 @@ describe("text on a PDF", () => {
     );
     const runs = runsOf(rare.join(""), loadFonts().regular);
     expect(new Set(runs.map(({ font }) => font)).size).toBe(21);
+  });
+});
+
+describe("a postal address", () => {
+  it.each([
+    [
+      "c/o Meier, 2. OG\nWeg 1\n10115 Berlin",
+      ["c/o Meier, 2. OG", "Weg 1", "10115 Berlin"],
+    ],
+    ["Weg 1, 10115 Berlin", ["Weg 1", "10115 Berlin"]],
+    ["вул. Шевченка, 12-А, Київ, 01001", ["вул. Шевченка, 12-А", "Київ", "01001"]],
+    ["1 Elm Street, 10969 Berlin, A 3.02", ["A 3.02", "1 Elm Street", "10969 Berlin"]],
+    ["1 Elm Street, 10969 Berlin, 7", ["Flat 7", "1 Elm Street", "10969 Berlin"]],
+  ])("has lines: %j", (address, lines) =>
+    expect(splitAddress(address, "1 Elm Street, 10969 Berlin")).toEqual(lines),
+  );
+
+  it.each([
+    [["Ida Test", "Weg 1", "10115 Berlin"]],
+    [["Erbengemeinschaft ".repeat(10), ...Array(9).fill("Lindenstraße 12, Hinterhaus")]],
+  ])("lies in the window of an envelope (%#)", async (lines) => {
+    const pdf = await drawPdf({ title: "Letter", language: "de" }, (paper) => {
+      drawWindow(paper.addPage(), { name: "Owners", address: "1 Elm Street" }, lines);
+    });
+    const page = await (await getDocumentProxy(new Uint8Array(pdf))).getPage(1);
+    const toMm = (points: number): number => (points * 25.4) / 72;
+    const isOutside = ({ transform: [, , , , x, y], width }) =>
+      toMm(x) < 22 || toMm(x + width) > 106 || 297 - toMm(y) < 50 || 297 - toMm(y) > 89;
+    const { items } = await page.getTextContent();
+    expect(items.length).toBeGreaterThan(lines.length);
+    expect(items.filter(isOutside)).toEqual([]);
   });
 });

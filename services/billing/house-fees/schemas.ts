@@ -8,6 +8,7 @@ import {
   line,
   nullable,
   oneOf,
+  PostalAddress,
   resource,
 } from "#shared/fields";
 import { BASIS_POINTS, MAX_AMOUNT } from "../basics/money.ts";
@@ -118,7 +119,7 @@ export const PlanSchema = Type.Object({
 const holderFields = {
   payerId: nullable(described(Id, "The payer's account; null: somebody without one.")),
   name: nullable(line(200)),
-  address: nullable(line(300)),
+  address: nullable(PostalAddress),
   email: nullable(
     described(Email, "Where the invoices of somebody without an account go."),
   ),
@@ -257,5 +258,9 @@ export const RunSchema = Type.Object({
     description: "How many of the issued invoices are fully credited.",
   }),
   draftTotal: described(Amount, "The sum of the drafts, in minor units."),
+  issuedTotal: described(
+    Amount,
+    "The sum of the issued invoices, less their credit notes.",
+  ),
   open: Type.Array(OpenUnitSchema),
 });

@@ -9,6 +9,7 @@ import {
   line,
   nullable,
   oneOf,
+  PostalAddress,
   patterned,
   resource,
   TaxId,
@@ -67,7 +68,7 @@ export const LineInputSchema = Type.Object(
 export const PartyInputSchema = Type.Object(
   {
     name: line(200),
-    address: line(300),
+    address: PostalAddress,
     country: Type.Optional(nullable(Country)),
     taxId: Type.Optional(nullable(TaxId)),
   },

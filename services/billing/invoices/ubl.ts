@@ -1,5 +1,6 @@
 /** Renders an electronic invoice: EN 16931 in UBL 2.1 syntax. The standard prescribes the element order. Pure. */
 import { DateTime } from "luxon";
+import { toOneLine } from "#shared/documents/envelope";
 import { exponentOf } from "#shared/formats/currency";
 import { decimal } from "#shared/money";
 import { pointed } from "../basics/decimals.ts";
@@ -99,7 +100,7 @@ function partyOf(
   return {
     "cac:PartyIdentification": id === undefined ? undefined : { "cbc:ID": id },
     "cac:PostalAddress": {
-      "cbc:StreetName": address,
+      "cbc:StreetName": toOneLine(address),
       "cac:Country": { "cbc:IdentificationCode": country ?? undefined },
     },
     "cac:PartyTaxScheme":

@@ -69,7 +69,7 @@ export async function issueAll(
   const files: NewFile[] = [];
   const done: InvoiceDoc[] = [];
   for (const invoice of await chargeAccounts(tx, unique, settings.house)) {
-    const documents = await documentsOf(invoice, timeZone);
+    const documents = await documentsOf(invoice, settings.house);
     files.push(...documents.all);
     done.push({ ...invoice, files: documents.files });
   }
@@ -88,14 +88,14 @@ export async function issueAll(
 
 async function documentsOf(
   invoice: InvoiceDoc,
-  timeZone: string,
+  { timeZone, address: houseAddress }: SettingsDoc["house"],
 ): Promise<{ all: NewFile[]; files: NonNullable<InvoiceDoc["files"]> }> {
   const file = (ending: string, content: Buffer): NewFile => ({
     id: newId(),
     name: `${invoice.number}.${ending}`,
     content,
   });
-  const pdf = file("pdf", await pdfOf({ invoice, timeZone }));
+  const pdf = file("pdf", await pdfOf({ invoice, timeZone, houseAddress }));
   const xml = isElectronic(invoice)
     ? file("xml", Buffer.from(await xmlOf(invoice, timeZone)))
     : null;

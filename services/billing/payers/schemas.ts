@@ -1,6 +1,15 @@
 /** API schemas of payer accounts. */
 import Type from "typebox";
-import { described, Email, Id, line, nullable, oneOf, resource } from "#shared/fields";
+import {
+  described,
+  Email,
+  Id,
+  line,
+  nullable,
+  oneOf,
+  PostalAddress,
+  resource,
+} from "#shared/fields";
 import { MAX_AMOUNT } from "../basics/money.ts";
 import { Amount, Currency, Day } from "../basics/schemas.ts";
 
@@ -19,7 +28,7 @@ const MAX_IBANS = 20;
 
 export const accountFields = {
   name: line(200),
-  address: line(300),
+  address: PostalAddress,
   email: nullable(Email),
   ibans: Type.Array(line(42), {
     maxItems: MAX_IBANS,

@@ -1,5 +1,6 @@
 /** Renders a statement of account on A4. Runs in a worker thread. */
 import { DateTime } from "luxon";
+import { drawWindow, splitAddress } from "#shared/documents/envelope";
 import { drawPdf } from "#shared/documents/pdf";
 import { sumText } from "#shared/money";
 import type { Language, Seller } from "../invoices/model.ts";
@@ -9,6 +10,8 @@ import { statementWords } from "./statement-words.ts";
 export interface Printed {
   statement: AccountStatement;
   seller: Seller;
+  /** The building's. */
+  houseAddress?: string;
   language: Language;
   today: string;
 }
@@ -30,7 +33,10 @@ export function renderAccount(printed: Printed): Promise<Buffer> {
   return drawPdf({ title: words.title, language }, (pdf) => {
     pdf.addPage().font("regular").fontSize(9.5);
     pdf.text([seller.name, seller.address, seller.iban].filter(Boolean).join(" · "));
-    pdf.moveDown(2).text(name).text(address).moveDown(2);
+    drawWindow(pdf, seller, [
+      name,
+      ...splitAddress(address, printed.houseAddress, language),
+    ]);
     pdf.font("bold").fontSize(15).text(words.title);
     pdf.font("regular").fontSize(9.5);
     const end = { to: day(to ?? today) };

@@ -1,5 +1,7 @@
 /** Renders reminders on A4, for an envelope with a window. Runs in a worker thread. */
+
 import { DateTime } from "luxon";
+import { drawWindow, splitAddress } from "#shared/documents/envelope";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import { messages } from "#shared/messages";
 import { sumText } from "#shared/money";
@@ -9,6 +11,8 @@ import type { Notice } from "./notice.ts";
 export interface Letter extends Notice {
   from: Pick<Party, "name" | "address">;
   to: Pick<Party, "name" | "address">;
+  /** The building's. */
+  houseAddress: string;
   language: Language;
   today: string;
 }
@@ -38,15 +42,11 @@ function draw(pdf: Pdf, letter: Letter): void {
 
   pdf.addPage().font("bold").fontSize(11).text(from.name);
   pdf.font("regular").fontSize(8).text(from.address);
-  // The window of an envelope (DIN 5008).
-  pdf
-    .fontSize(9.5)
-    .text(to.name, MARGIN, 140, { width: 240 })
-    .text(to.address, { width: 240 });
-  pdf
-    .font("bold")
-    .fontSize(15)
-    .text(words.title, MARGIN, Math.max(pdf.y, 215) + 15);
+  drawWindow(pdf, from, [
+    to.name,
+    ...splitAddress(to.address, letter.houseAddress, letter.language),
+  ]);
+  pdf.font("bold").fontSize(15).text(words.title);
   pdf
     .font("regular")
     .fontSize(9.5)

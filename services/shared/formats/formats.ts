@@ -14,6 +14,11 @@ const FILE_SEPARATOR = /[/\\]/;
 
 defineFormats({
   line: { fault: lineFault, canonical: tidyLine },
+  /** Lines without empty ones. */
+  "postal-address": {
+    fault: (text) => lineFault(text.replace(/\r?\n/g, " ")),
+    canonical: (text) => text.split(/\r?\n/).map(tidyLine).filter(Boolean).join("\n"),
+  },
   /** Search text. */
   query: { fault: blankFault },
   "file-name": {

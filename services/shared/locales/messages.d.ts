@@ -106,6 +106,7 @@ export type Messages = {
     "onBehalf": (values: { house: string | number; provider: string | number }) => string;
     "page": (values: { page: string | number; pages: string | number }) => string;
     "feeDisproved": string;
+    "flat": (values: { name: string | number }) => string;
   };
   "invoice/untaxed": {
     "Z": string;

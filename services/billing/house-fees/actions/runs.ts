@@ -2,9 +2,8 @@ import type { Db } from "mongodb";
 import type { Store, Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { viewResource } from "#shared/fields";
 import { findPage } from "#shared/mongo/find-page";
-import { checkManages, invoices, type ManagedChange } from "../../invoices/repository.ts";
+import { checkManages, type ManagedChange } from "../../invoices/repository.ts";
 import { issuingGroup } from "../../issuing/issue.ts";
 import { charge, houseFor } from "../charge.ts";
 import { RunImportedError } from "../errors.ts";
@@ -12,58 +11,7 @@ import { beginIssuing, checkDrafts } from "../issue-run.ts";
 import { findPlan, findRun, RUNS, type RunDoc, runs } from "../repository.ts";
 import { writeRun } from "../run.ts";
 import { beginCrediting, discardAll, redraft } from "../undo-run.ts";
-
-interface Count {
-  _id: string;
-  drafts: number;
-  issued: number;
-  credited: number;
-  draftTotal: number;
-}
-
-/** Adds each run's progress, counted in one query. */
-async function viewRuns(db: Db, found: readonly RunDoc[]) {
-  const isDraft = { $cond: [{ $eq: ["$status", "draft"] }, 1, 0] };
-  const isIssued = { $cond: [{ $ne: ["$number", null] }, 1, 0] };
-  const sign = { $cond: [{ $eq: ["$kind", "invoice"] }, 1, -1] };
-  const counts = await invoices(db)
-    .aggregate<Count>([
-      { $match: { runId: { $in: found.map(({ _id }) => _id) } } },
-      {
-        $group: {
-          _id: "$runId",
-          drafts: { $sum: isDraft },
-          issued: { $sum: isIssued },
-          credited: { $sum: { $cond: [{ $eq: ["$status", "void"] }, isIssued, 0] } },
-          draftTotal: { $sum: { $multiply: [isDraft, sign, "$total"] } },
-        },
-      },
-    ])
-    .toArray();
-  const byId = new Map(counts.map((count) => [count._id, count]));
-  return found.map((run) => {
-    const {
-      drafts = 0,
-      issued = 0,
-      credited = 0,
-      draftTotal = 0,
-    } = byId.get(run._id) ?? {};
-    const { planId, buildingId, period, status, open, imported = false } = run;
-    return {
-      ...viewResource(run),
-      planId,
-      buildingId,
-      period,
-      status,
-      drafts,
-      issued,
-      credited,
-      draftTotal,
-      open,
-      imported,
-    };
-  });
-}
+import { viewRuns } from "../view-runs.ts";
 
 type RunView = Awaited<ReturnType<typeof viewRuns>>[number];
 const viewRun = async (db: Db, run: RunDoc): Promise<RunView> => {

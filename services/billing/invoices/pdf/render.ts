@@ -1,5 +1,6 @@
 /** An issued invoice on A4. The same invoice gives the same bytes. */
 import { DateTime } from "luxon";
+import { drawWindow, splitAddress } from "#shared/documents/envelope";
 import { drawPdf, newPaper, type Pdf } from "#shared/documents/pdf";
 import { drawQr } from "#shared/documents/qr";
 import { sumText } from "#shared/money";
@@ -27,6 +28,8 @@ export interface Letter {
   invoice: InvoiceDoc & { previousBalance?: number | null };
   /** The building's: which day an issue is, is told by its clock. */
   timeZone: string;
+  /** The building's, to tell a flat from the rest of an address. */
+  houseAddress?: string;
 }
 
 interface Sheet extends Letter {
@@ -62,15 +65,16 @@ export async function renderPdf(letter: Letter): Promise<Buffer> {
 /** Issued invoices in one document, each from a new page. They ask for what is still to be paid. */
 export async function renderLetters(
   packed: Packed<InvoiceDoc>,
-  timeZone: string,
+  houses: Readonly<Record<string, { timeZone: string; address: string }>>,
   title: string,
 ): Promise<Buffer> {
   const invoices = await unpack(packed);
   const { locale: language } = invoiceWords(invoices[0]?.language ?? "en");
   return drawPdf({ title, language, margin: MARGIN, bufferPages: true }, (doc) => {
     for (const invoice of invoices) {
+      const { timeZone = "UTC", address = "" } = houses[invoice.buildingId] ?? {};
       doc.addPage();
-      draw(doc, { invoice, timeZone });
+      draw(doc, { invoice, timeZone, houseAddress: address });
       doc.flushPages();
     }
   });
@@ -112,23 +116,23 @@ function bytesOf(doc: PDFKit.PDFDocument): Promise<Buffer> {
   });
 }
 
-function head({ doc, invoice, words, day }: Sheet, title: string): void {
+function head({ doc, invoice, words, day, houseAddress }: Sheet, title: string): void {
   const { seller, buyer, issuedAt, dueAt, period, corrects } = invoice;
   doc.font("bold").fontSize(11).text(seller.name);
   doc.font("regular").fontSize(SMALL).fillColor(GREY).text(seller.address);
   if (seller.taxId) doc.text(`${words.taxId}: ${seller.taxId}`);
-  // The window of an envelope (DIN 5008).
-  doc.fillColor("black").fontSize(NORMAL).text(buyer.name, MARGIN, 140, { width: 240 });
-  doc.text(buyer.address, { width: 240 });
-  if (buyer.taxId) doc.text(`${words.taxId}: ${buyer.taxId}`);
+  drawWindow(doc, seller, [
+    buyer.name,
+    ...splitAddress(buyer.address, houseAddress, invoice.language),
+  ]);
   const facts: (string | false | null)[] = [
     issuedAt && `${words.date}: ${day(issuedAt)}`,
     dueAt && restOf(invoice) > 0 && `${words.due}: ${day(dueAt)}`,
     period && `${words.period}: ${day(period.from)} – ${day(period.to)}`,
     corrects && `${words.corrects}: ${corrects.number}`,
+    buyer.taxId && `${buyer.name}, ${words.taxId}: ${buyer.taxId}`,
   ];
-  const after = Math.max(doc.y, 215) + 15;
-  doc.font("bold").fontSize(15).text(title, MARGIN, after);
+  doc.font("bold").fontSize(15).text(title);
   doc.font("regular").fontSize(NORMAL).moveDown(0.4);
   for (const fact of facts) if (fact) doc.text(fact);
   doc.moveDown(1.2);

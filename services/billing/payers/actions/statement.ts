@@ -40,6 +40,7 @@ export const printAccountStatement = implement(
         statementOf(db, await findAccount(db, params.id, actor), settings, params),
       ),
       seller: sellerOf(settings),
+      houseAddress: settings.house.address,
       language: params.language ?? settings.language,
       today: dayIn(now, settings.house.timeZone),
     });

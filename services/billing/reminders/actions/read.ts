@@ -1,16 +1,11 @@
-import { Readable } from "node:stream";
 import { implement } from "#shared/domain/implement";
-import { inWorker } from "#shared/workers/pool";
-import { dayIn } from "../../basics/days.ts";
 import { knownSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
-import { sellerOf } from "../../invoices/settings.ts";
-import { NothingToRemindError } from "../../payers/errors.ts";
-import { accounts, findAccount } from "../../payers/repository.ts";
+import { accounts } from "../../payers/repository.ts";
 import { loadArrears } from "../arrears.ts";
-import type { renderReminders } from "../letter.ts";
 import { loadEmails, loadNotices } from "../notice.ts";
 import { createPlanner, findLastReminder, isLetterDue } from "../plan.ts";
+import { printLetters } from "../print.ts";
 
 export const listReminders = implement(
   "billing.listReminders",
@@ -49,30 +44,8 @@ export const listReminders = implement(
   },
 );
 
-const render = inWorker<typeof renderReminders>(
-  new URL("../letter.ts", import.meta.url),
-  "renderReminders",
-);
-
-export const printReminder = implement(
-  "billing.printReminder",
-  async ({ params, actor, store, call, now, sendFile }) => {
-    const { db } = store;
-    const account = await findAccount(db, params.id, actor);
-    checkManages(actor, account.buildingId);
-    const settings = await knownSettings({ db, call, now }, account.buildingId);
-    const notices = await store.inTransaction((tx) => loadNotices(tx, settings, account));
-    if (notices.length === 0) throw new NothingToRemindError();
-    const head = {
-      from: sellerOf(settings),
-      to: { name: account.name, address: account.address },
-      language: settings.language,
-      today: dayIn(now, settings.house.timeZone),
-    };
-    const pdf = await render(notices.map((notice) => ({ ...notice, ...head })));
-    sendFile({ name: "reminder.pdf", type: "application/pdf", bytes: pdf.length });
-    return Readable.from([pdf]);
-  },
+export const printReminder = implement("billing.printReminder", (context) =>
+  printLetters(context, [context.params.id]),
 );
 
 export const reminderNotice = implement(
