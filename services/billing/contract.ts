@@ -53,6 +53,7 @@ import {
   payoutSchemas,
   payoutStateMachines,
 } from "./payouts/contract.ts";
+import { portfolioActions } from "./portfolio/contract.ts";
 import { reminderActions, reminderEvents } from "./reminders/contract.ts";
 import { reportActions, reportSchemas } from "./reports/contract.ts";
 
@@ -138,6 +139,7 @@ export const billing = defineContract({
     ...manualActions,
     ...periodActions,
     ...reportActions,
+    ...portfolioActions,
     ...billActions,
     ...payerActions,
     ...linkActions,
@@ -159,3 +161,5 @@ declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof billing> {}
   interface ActionTypes extends ActionsOf<typeof billing> {}
 }
+
+export { FoundPayersSchema } from "./portfolio/contract.ts";

@@ -79,6 +79,22 @@ export const internalActions = {
       ),
     }),
   }),
+  findAmong: action({
+    summary:
+      "Return those of some accounts whose name, address or phone number fits a text",
+    access: "internal",
+    params: {
+      q: Type.String({ maxLength: 80 }),
+      userIds: Type.Optional(
+        Type.Array(Type.String({ maxLength: 36 }), {
+          maxItems: 100_000,
+          description: "Default: all.",
+        }),
+      ),
+      limit: Type.Integer({ minimum: 1, maximum: 100 }),
+    },
+    result: Type.Object({ userIds: Type.Array(Id) }),
+  }),
   verifiedAccounts: action({
     summary: "Return the accounts that own these verified addresses",
     access: "internal",

@@ -195,3 +195,5 @@ declare module "#shared/contract" {
   interface EventTypes extends EventsOf<typeof residency> {}
   interface ActionTypes extends ActionsOf<typeof residency> {}
 }
+
+export { FoundHouseholdsSchema } from "./residencies/contract.ts";

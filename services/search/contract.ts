@@ -13,7 +13,7 @@ const DocumentTypeSchema = oneOf(
   "document",
 );
 
-const Hit = Type.Object({
+export const Hit = Type.Object({
   type: DocumentTypeSchema,
   id: Id,
   buildingId: Id,

@@ -1,6 +1,7 @@
 import Type, { type Static } from "typebox";
 import { type ActionsOf, action, defineContract } from "#shared/contract";
-import { exportPerson, Id, nullable, oneOf, patterned, Time } from "#shared/fields";
+import { exportPerson, Id, line, nullable, oneOf, patterned, Time } from "#shared/fields";
+import { FoundSchema } from "./contract-find.ts";
 import { OverviewSchema, StartSchema, UnreadSchema } from "./start/schemas.ts";
 
 /** Broadcast that tells the gateways to read new entries. Delivery is not guaranteed, so they also poll. */
@@ -131,6 +132,14 @@ export const stream = defineContract({
       },
       result: Type.Object({ items: Type.Array(OverviewSchema) }),
       rest: { method: "GET", path: "/overview" },
+    }),
+    find: action({
+      summary:
+        "Find flats, people, payers, invoices, tickets and texts in all the caller's buildings, by a name, a number or words",
+      access: "staff",
+      params: { q: line(200) },
+      result: FoundSchema,
+      rest: { method: "GET", path: "/find" },
     }),
     since: action({
       summary:

@@ -9,7 +9,7 @@ const BILLING = "services/billing";
 /** From the top. The files beside the folders wire them, and stand above all. */
 const FOLDERS =
   `billing.service.ts contract.ts contract-metrics.ts contract-settings.ts actions
-  revisions closing manual-entries reminders imports reports personal-data ops
+  portfolio revisions closing manual-entries reminders imports reports personal-data ops
   bank-matching bookings-and-jobs card-settlement job-bills payouts connected-accounts payer-links house-fees
   issuing payers ledger
   bank-files invoices card-payments basics`.split(/\s+/);

@@ -141,6 +141,12 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "They read the unpaid invoices, those of six months, and the runs of periods that are not closed.",
   },
   {
+    asked: /^\/(debtors|fees|find|transfers)\b/,
+    reads: "",
+    growsWith: ["buildings", "years"],
+    why: "They cover all the caller's buildings, which for an administrator are all. A part of a name or number is looked for in each of their records.",
+  },
+  {
     asked: /^\/start as resident$/,
     reads: "",
     growsWith: ["years"],

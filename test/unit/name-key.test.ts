@@ -1,6 +1,7 @@
-import { expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { nameKey, unitKey } from "#shared/text/name-key";
+import { matchSpellings, parsePhoneDigits } from "#shared/text/spellings";
 
 const SAME: [what: string, a: string, b: string][] = [
   ["case", "WE 1a", "we 1A"],
@@ -69,5 +70,38 @@ it("a key's key is the key, and no form of a name has another one", () => {
       expect(nameKey(name.normalize("NFKC"))).toBe(key);
     }),
     { numRuns: 2_000 },
+  );
+});
+
+describe("a name that is looked for", () => {
+  const finds = (typed: string, name: string): boolean =>
+    matchSpellings(typed).every((word) => new RegExp(word, "iu").test(name));
+
+  it.each([
+    ["Doerfler", "Ingrid Dörfler"],
+    ["Dörfler", "DOERFLER"],
+    ["dorfler, ingrid", "Ingrid Dörfler"],
+    ["Strauss", "Strauß"],
+    ["Strauß", "Strauss"],
+    ["lukasz", "Łukasz"],
+    ["Soerensen", "Sørensen"],
+    ["O'Neil", "O’Neil"],
+    ["олена", "Олена"],
+    ["a.(b]^\\-", "a.(b]^\\-"],
+  ])("%s finds %s", (typed, name) => expect(finds(typed, name)).toBe(true));
+
+  it.each([
+    ["Doerfler", "Dürfler"],
+    ["a.b", "axb"],
+    ["Ingrid Roth", "Ingrid Dörfler"],
+  ])("%s does not find %s", (typed, name) => expect(finds(typed, name)).toBe(false));
+
+  it.each([
+    ["030 / 23125-100", "3023125100"],
+    ["+49 (0)30 23125100", "493023125100"],
+    ["12", undefined],
+    ["INV-2026-100", undefined],
+  ])("%s is the phone number %s", (typed, digits) =>
+    expect(parsePhoneDigits(typed)).toBe(digits),
   );
 });

@@ -14,5 +14,6 @@ export * from "../payer-links/actions/index.ts";
 export * from "../payers/actions/index.ts";
 export * from "../payouts/actions/index.ts";
 export * from "../personal-data/actions/index.ts";
+export * from "../portfolio/actions/index.ts";
 export * from "../reminders/actions/index.ts";
 export * from "../reports/actions/index.ts";

@@ -307,6 +307,13 @@ const importOptions = {
   }),
 };
 
+export const MAX_FILE_BYTES = 20 * 1024 * 1024;
+
+export const transferFilter = {
+  status: Type.Optional(StatusSchema),
+  direction: Type.Optional(described(oneOf("in", "out", "both"), "Default: in.")),
+};
+
 export const statementActions = {
   getBankAccount: action({
     summary: "The first day and the opening balance of a building's bank account",
@@ -331,8 +338,9 @@ export const statementActions = {
     result: StatementSchema,
     rest: creation("/buildings/{id}/statements", "/statements/{id}", {
       query: ["name", ...Object.keys(importOptions)],
-      perMinute: 10,
-      upload: { maxBytes: 20 * 1024 * 1024 },
+      // A firm previews and books the files of all its buildings in one go.
+      perMinute: 120,
+      upload: { maxBytes: MAX_FILE_BYTES },
     }),
   }),
   listStatements: action({
@@ -362,8 +370,7 @@ export const statementActions = {
     access: "manager",
     params: {
       id: Id,
-      status: Type.Optional(StatusSchema),
-      direction: Type.Optional(described(oneOf("in", "out", "both"), "Default: in.")),
+      ...transferFilter,
       ...pagingParams,
     },
     result: pageOf(TransferSchema),

@@ -1,4 +1,4 @@
-import type { Db } from "mongodb";
+import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { WithdrawalRunningError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
@@ -7,6 +7,17 @@ export const STATEMENTS = "statements";
 export const TRANSFERS = "transfers";
 export const statements = (db: Db) => db.collection<StatementDoc>(STATEMENTS);
 export const transfers = (db: Db) => db.collection<TransferDoc>(TRANSFERS);
+
+export const filterTransfers = ({
+  status,
+  direction = "in",
+}: {
+  status?: TransferDoc["status"];
+  direction?: "in" | "out" | "both";
+}): Filter<TransferDoc> => ({
+  ...(status !== undefined && { status }),
+  ...(direction !== "both" && { amount: direction === "in" ? { $gt: 0 } : { $lt: 0 } }),
+});
 
 export const BANK_ACCOUNTS = "bank_accounts";
 

@@ -130,7 +130,7 @@ export const feeActions = {
     access: "manager",
     params: forPeriod,
     result: RunSchema,
-    rest: creation("/charge-plans/{id}/runs", "/charge-runs/{id}", { perMinute: 20 }),
+    rest: creation("/charge-plans/{id}/runs", "/charge-runs/{id}", { perMinute: 120 }),
   }),
   listRuns: action({
     summary: "The runs of a building's charge plans",

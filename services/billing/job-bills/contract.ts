@@ -33,6 +33,15 @@ export const BillSchema = Type.Object(
       description:
         "For the text of the bank transfer, by which a statement settles the bill.",
     }),
+    payee: Type.Optional(
+      Type.Object(
+        { holder: Type.String(), iban: Type.String() },
+        {
+          description:
+            "Where to pay it. Only in the list, for an open bill whose provider has named an account.",
+        },
+      ),
+    ),
   },
   { description: "What a building owes for a job on account. Its id is the job's." },
 );

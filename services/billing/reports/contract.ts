@@ -40,6 +40,9 @@ export const MoneyOverviewSchema = Type.Object({
   openTransfers: Type.Integer({
     description: "Bank transfers that wait for a decision.",
   }),
+  draftRuns: Type.Integer({ description: "Runs with drafts, also of imported charges." }),
+  uploadAgain: Type.Boolean({ description: "A statement has to be uploaded again." }),
+  closedUntil: nullable(described(Day, "The last closed day.")),
 });
 export type MoneyOverview = Static<typeof MoneyOverviewSchema>;
 

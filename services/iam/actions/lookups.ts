@@ -2,6 +2,7 @@
 
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { filterByName } from "#shared/text/spellings";
 import { SessionEndedError } from "../errors.ts";
 import { actorOf, asSecured, viewUser } from "../model.ts";
 import { findUser, users } from "../repository.ts";
@@ -60,6 +61,20 @@ export const people = implement("iam.people", async ({ params: { userIds }, stor
     })),
   };
 });
+
+export const findAmong = implement(
+  "iam.findAmong",
+  async ({ params: { q, userIds, limit }, store }) => {
+    const filter = {
+      ...(userIds && { _id: { $in: userIds } }),
+      ...filterByName(q, ["displayName", "email"], "phone"),
+    };
+    const found = await users(store.db)
+      .find(filter, { projection: { _id: 1 }, sort: { _id: -1 }, limit })
+      .toArray();
+    return { userIds: found.map(({ _id }) => _id) };
+  },
+);
 
 export const verifiedAccounts = implement(
   "iam.verifiedAccounts",

@@ -42,7 +42,26 @@ export const HouseholdSchema = Type.Object({
 
 const count = (description: string) => Type.Integer({ description });
 
+export const FoundHouseholdsSchema = Type.Object({
+  items: Type.Array(
+    Type.Object({
+      buildingId: Id,
+      unitId: Id,
+      unitName: Type.String(),
+      people: Type.Array(PersonSchema),
+    }),
+  ),
+  isMore: Type.Boolean(),
+});
+
 export const peopleActions = {
+  findHouseholds: action({
+    summary:
+      "Find units of the caller's buildings by their name, or by a person's name, address or phone number",
+    access: "manager",
+    params: { q: line(80) },
+    result: FoundHouseholdsSchema,
+  }),
   listHouseholds: action({
     summary:
       "List the units of a building by name, each with the people who are listed, invited or have joined",

@@ -1,4 +1,5 @@
 export * from "./export-person.ts";
+export * from "./find.ts";
 export * from "./missed.ts";
 export * from "./overview.ts";
 export * from "./since.ts";

@@ -144,6 +144,26 @@ export const invoiceRows: Record<string, Row> = {
     asks: idOf(run, () => ({ reason: "An error." })),
   },
   "billing.printRun": { gets: MANAGER, asks: idOf(printable) },
+  "billing.printRuns": {
+    gets: MANAGER,
+    asks: async (house) => ({ runIds: [(await printable(house)).id] }),
+  },
+  "billing.listFees": {
+    gets: MANAGER,
+    asks: ({ buildingId }) => ({ buildingIds: [buildingId], month: "2026-01" }),
+  },
+  "billing.listAllDebtors": {
+    gets: MANAGER,
+    asks: ({ buildingId }) => ({ buildingIds: [buildingId] }),
+  },
+  "billing.listAllTransfers": {
+    gets: MANAGER,
+    asks: ({ buildingId }) => ({ buildingIds: [buildingId] }),
+  },
+  "billing.locateStatement": {
+    gets: MANAGER.replace("404", "ok"),
+    asks: () => ({ file: Buffer.from(camt([])) }),
+  },
   "billing.listFeeCorrections": { gets: MANAGER, asks: billed },
   "billing.correctFees": { gets: MANAGER, asks: billed },
   "billing.importCharges": {

@@ -95,6 +95,10 @@ export const payerRows: Record<string, Row> = {
   // Nothing is overdue.
   "billing.remindPayer": { gets: MANAGER.replaceAll("ok", "409"), asks: idOf(fresh) },
   "billing.printReminder": { gets: MANAGER.replaceAll("ok", "409"), asks: idOf(fresh) },
+  "billing.printReminders": {
+    gets: MANAGER.replaceAll("ok", "409"),
+    asks: async (house) => ({ accountIds: [(await fresh(house)).id] }),
+  },
   "billing.createWriteOff": {
     gets: MANAGER,
     asks: async (house) => {

@@ -11,7 +11,7 @@ import {
   TransferSettledError,
 } from "../../bank-files/errors.ts";
 import { type TransferDoc, viewTransfer } from "../../bank-files/model.ts";
-import { TRANSFERS, transfers } from "../../bank-files/repository.ts";
+import { filterTransfers, TRANSFERS, transfers } from "../../bank-files/repository.ts";
 import { NothingToPayError, NotIssuedError } from "../../invoices/errors.ts";
 import {
   checkManages,
@@ -30,15 +30,8 @@ import { suggestionsFor } from "../suggest.ts";
 export const listTransfers = implement(
   "billing.listTransfers",
   async ({ params, actor, store }) => {
-    const { id: buildingId, status, direction = "in" } = params;
-    checkManages(actor, buildingId);
-    const filter = {
-      buildingId,
-      ...(status !== undefined && { status }),
-      ...(direction !== "both" && {
-        amount: direction === "in" ? { $gt: 0 } : { $lt: 0 },
-      }),
-    };
+    checkManages(actor, params.id);
+    const filter = { buildingId: params.id, ...filterTransfers(params) };
     return findPage(transfers(store.db), filter, params, viewTransfer);
   },
 );

@@ -1,10 +1,13 @@
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
+import { mapPage } from "#backbone/contracts";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type CorrectionStep, publishCorrection } from "../../basics/audit.ts";
 import { checkManages, type ManagedChange } from "../../invoices/repository.ts";
+import { ACCOUNTS } from "../../payouts/repository.ts";
+import type { AccountDoc } from "../../payouts/run.ts";
 import { type BillDoc, viewBill } from "../model.ts";
 import { BILLS, jobBills } from "../repository.ts";
 import { reopenByHand, settleByHand } from "../settle.ts";
@@ -15,7 +18,20 @@ export const listJobBills = implement(
     const { id: buildingId, status } = params;
     checkManages(actor, buildingId);
     const filter = { buildingId, ...(status && { status }) };
-    return findPage(jobBills(store.db), filter, params, viewBill);
+    const page = await findPage(jobBills(store.db), filter, params, (bill) => bill);
+    const open = page.items.filter(({ status }) => status === "open");
+    const payees = await store.db
+      .collection<AccountDoc>(ACCOUNTS)
+      .find({ _id: { $in: open.flatMap(({ providerUserId }) => providerUserId ?? []) } })
+      .toArray();
+    return mapPage(page, (bill) => {
+      const payee =
+        open.includes(bill) && payees.find(({ _id }) => _id === bill.providerUserId);
+      return {
+        ...viewBill(bill),
+        ...(payee && { payee: { holder: payee.holder, iban: payee.iban } }),
+      };
+    });
   },
 );
 

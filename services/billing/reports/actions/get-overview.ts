@@ -2,7 +2,7 @@ import { DateTime } from "luxon";
 import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { transfers } from "../../bank-files/repository.ts";
+import { statements, transfers } from "../../bank-files/repository.ts";
 import { listPeriods } from "../../house-fees/open-periods.ts";
 import { plans, runs } from "../../house-fees/repository.ts";
 import { invoices } from "../../invoices/repository.ts";
@@ -40,15 +40,20 @@ export const getOverview = implement(
       DateTime.fromJSDate(now, { zone })
         .minus({ months: MONTHS - 1 - index })
         .toFormat("yyyy-MM");
-    const [[debts, sums], uncharged, openTransfers] = await Promise.all([
+    const drafted = await invoices(db).distinct("runId", { buildingId, status: "draft" });
+    const [[debts, sums], uncharged, openTransfers, again] = await Promise.all([
       readSnapshot(db, (db) =>
         Promise.all([
           sumDebts(db, buildingId, zone),
           sumMonths(db, buildingId, nameMonth(0), zone),
         ]),
       ),
-      findUnchargedPeriods(db, buildingId, calendar, dayIn(now, zone)),
+      findUnchargedPeriods(db, buildingId, calendar, dayIn(now, zone), drafted),
       transfers(db).countDocuments({ buildingId, status: "open" }),
+      statements(db).findOne(
+        { buildingId, uploadAgain: true },
+        { projection: { _id: 1 } },
+      ),
     ]);
     const used = new Set([...debts, ...sums].map(({ _id }) => _id.currency));
     const currencies = [...used].toSorted().map((currency) => ({
@@ -69,7 +74,14 @@ export const getOverview = implement(
         return { month, charged: found?.charged ?? 0, received: found?.received ?? 0 };
       }),
     }));
-    return { currencies, uncharged, openTransfers };
+    return {
+      currencies,
+      uncharged,
+      openTransfers,
+      draftRuns: drafted.length,
+      uploadAgain: again !== null,
+      closedUntil: calendar.closedUntil,
+    };
   },
 );
 
@@ -120,9 +132,9 @@ async function findUnchargedPeriods(
   buildingId: string,
   calendar: Calendar,
   today: string,
+  drafted: readonly unknown[],
 ): Promise<MoneyOverview["uncharged"]> {
   const found: MoneyOverview["uncharged"] = [];
-  const drafted = await invoices(db).distinct("runId", { buildingId, status: "draft" });
   const isIssued = async (runId: string): Promise<boolean> =>
     !drafted.includes(runId) &&
     (await invoices(db).findOne({ runId, ...STANDS }, { projection: { _id: 1 } })) !==

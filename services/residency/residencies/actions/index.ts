@@ -1,6 +1,7 @@
 export * from "./add-resident.ts";
 export * from "./claim.ts";
 export * from "./decide-residency.ts";
+export * from "./find-households.ts";
 export * from "./get-residency.ts";
 export * from "./list-households.ts";
 export * from "./list-residencies.ts";

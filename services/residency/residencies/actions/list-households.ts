@@ -6,15 +6,16 @@ import { isKey, isManagerOf } from "#shared/actor";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import { nameKey, unitKey } from "#shared/text/name-key";
+import { matchSpellings } from "#shared/text/spellings";
 import type { UnitFigures } from "#shared/unit-figures";
-import { idOfKey } from "../../contacts/contacts.ts";
 import { awaitedIn } from "../../contacts/invitations.ts";
 import type { UnitDoc } from "../../model.ts";
 import { contacts, findBuilding, residencies, units } from "../../repository.ts";
-import { type Occupant, peopleOf } from "../../spreadsheets/export-rows.ts";
+import { peopleOf } from "../../spreadsheets/export-rows.ts";
 import { accountsOf } from "../claimants.ts";
 import { findLostPayers } from "../lost-payers.ts";
 import { dayOf } from "../stay.ts";
+import { JOINED, viewPerson } from "../view-person.ts";
 
 type Unit = Pick<
   UnitDoc,
@@ -26,7 +27,6 @@ type Unit = Pick<
 
 const LIST = ".people";
 const PLACE = new RegExp(`^[^]{0,100} ${UUID}$`);
-const JOINED = { $in: ["verified" as const, "upcoming" as const] };
 
 export const listHouseholds = implement(
   "residency.listHouseholds",
@@ -168,11 +168,14 @@ async function matcher(
     return { unitId, name: account?.displayName, email: account?.email };
   });
   const [ofPerson, ofUnit] = [nameKey(q), unitKey(q)];
+  const words = matchSpellings(q).map((word) => new RegExp(word, "iu"));
+  const fits = (text: string): boolean =>
+    nameKey(text).includes(ofPerson) ||
+    (words.length > 0 && words.every((word) => word.test(text)));
   const found = new Set<string>();
   for await (const some of inPieces([...listed, ...joined]))
     for (const { unitId, name, email } of some)
-      if ([name, email].some((text) => nameKey(text ?? "").includes(ofPerson)))
-        found.add(unitId);
+      if ([name, email].some((text) => fits(text ?? ""))) found.add(unitId);
   return ({ _id, key }) => found.has(_id) || key.includes(ofUnit);
 }
 
@@ -187,28 +190,4 @@ async function totalsOf(db: Db, buildingId: string, today: string) {
     awaited({ email: null }),
   ]);
   return { claims, joined, invited, toInvite, withoutEmail };
-}
-
-function statusOf({ entry, residency, row: { to } }: Occupant, today: string) {
-  if (residency) return residency.status === "upcoming" ? "upcoming" : "joined";
-  if (to && to < today) return "left";
-  return entry?.invitation ? "invited" : "listed";
-}
-
-function viewPerson(person: Occupant, today: string) {
-  const { entry, residency, row } = person;
-  return {
-    status: statusOf(person, today),
-    contactId: entry ? (entry.id ?? idOfKey(entry._id)) : null,
-    residencyId: residency?._id ?? null,
-    userId: residency?.userId ?? null,
-    name: row.name ?? null,
-    email: row.email ?? null,
-    phone: row.phone ?? null,
-    relation: row.relation ?? "tenant",
-    from: row.from ?? null,
-    to: row.to ?? null,
-    invitedAt: entry?.invitation?.sentAt.toISOString() ?? null,
-    loginDeletedAt: (!residency && entry?.formerLogin?.deletedAt.toISOString()) || null,
-  } as const;
 }

@@ -1,0 +1,173 @@
+/** The part of billing's contract for a firm's work across all its buildings. */
+
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { command, described, Id, line, nullable, patterned } from "#shared/fields";
+import { FileName, Sha256 } from "#shared/files/file-links";
+import {
+  MAX_FILE_BYTES,
+  TransferSchema,
+  transferFilter,
+} from "../bank-files/contract.ts";
+import { Amount, Currency, Day } from "../basics/schemas.ts";
+import { OpenUnitSchema, RunSchema } from "../house-fees/schemas.ts";
+import { DebtorSchema } from "../reports/contract.ts";
+
+const ids = (maxItems: number) =>
+  Type.Array(Id, { minItems: 1, maxItems, uniqueItems: true });
+const scope = {
+  buildingIds: Type.Optional(
+    described(ids(100), "Default: all that the caller manages."),
+  ),
+};
+
+export const MAX_DEBTORS = 5_000;
+export const MAX_PREVIEWS = 100;
+
+const FeeSchema = Type.Object({
+  buildingId: Id,
+  planId: Id,
+  name: Type.String(),
+  period: described(Type.String(), "The plan's period in which the month lies."),
+  currency: Currency,
+  run: nullable(RunSchema),
+  preview: Type.Optional(
+    Type.Object({
+      invoices: Type.Integer({
+        description: "How many there would be to issue, with the drafts.",
+      }),
+      total: described(Amount, "Their sum."),
+      open: Type.Array(OpenUnitSchema),
+    }),
+  ),
+  refusal: Type.Optional(
+    Type.Object(
+      { code: Type.String(), message: Type.String() },
+      { description: "Why there is no preview." },
+    ),
+  ),
+});
+
+export const FoundPayersSchema = Type.Object({
+  items: Type.Array(
+    Type.Object({ id: Id, buildingId: Id, name: Type.String(), address: Type.String() }),
+  ),
+  isMore: Type.Boolean(),
+});
+
+export const portfolioActions = {
+  listAllDebtors: action({
+    summary: "The debtors of all the caller's buildings, overdue ones first",
+    access: "manager",
+    params: {
+      ...scope,
+      date: Type.Optional(
+        described(Day, "At the end of this day of the journal. Default: now."),
+      ),
+      limit: Type.Optional(
+        Type.Integer({ minimum: 1, maximum: MAX_DEBTORS, default: 50 }),
+      ),
+    },
+    result: Type.Object({
+      items: Type.Array(
+        Type.Object({
+          ...DebtorSchema.properties,
+          buildingId: Id,
+          units: Type.Array(Type.Object({ unitId: Id, unitName: Type.String() })),
+        }),
+      ),
+      count: Type.Integer({ description: "With those beyond the limit." }),
+      totals: Type.Array(
+        Type.Object({ currency: Currency, open: Amount, overdue: Amount }),
+      ),
+    }),
+    rest: { method: "GET", path: "/debtors" },
+  }),
+  listAllTransfers: action({
+    summary: "The entries of the bank accounts of all the caller's buildings",
+    access: "manager",
+    params: { ...scope, ...transferFilter, ...pagingParams },
+    result: Type.Object({
+      ...pageOf(TransferSchema).properties,
+      isMatching: Type.Boolean({
+        description: "A statement is still being matched, so more may follow.",
+      }),
+    }),
+    rest: { method: "GET", path: "/transfers" },
+  }),
+  findPayers: action({
+    summary: "Find payer accounts of the caller's buildings by name",
+    access: "manager",
+    params: { q: line(80) },
+    result: FoundPayersSchema,
+  }),
+  listFees: action({
+    summary:
+      "What the charge plans of all the caller's buildings have charged for a month",
+    access: "manager",
+    params: {
+      ...scope,
+      month: patterned(
+        "^2[0-9]{3}-(0[1-9]|1[0-2])$",
+        "must be a month, such as 2026-01",
+        { examples: ["2026-01"] },
+      ),
+      preview: Type.Optional(
+        Type.Boolean({
+          description: `true: also what is left to charge, for the first ${MAX_PREVIEWS} plans. Nothing is written.`,
+        }),
+      ),
+    },
+    result: Type.Object({ items: Type.Array(FeeSchema) }),
+    rest: { method: "GET", path: "/fees" },
+  }),
+  locateStatement: action({
+    summary:
+      "Find the caller's buildings whose accounts a bank file has. Nothing is stored",
+    access: "manager",
+    params: { name: Type.Optional(FileName), sha256: Sha256 },
+    result: Type.Object({
+      accounts: Type.Array(
+        Type.Object({
+          account: described(Type.String(), "As the file writes it."),
+          buildingIds: Type.Array(Id),
+        }),
+        { description: "Empty: the file names no account, as some exports do." },
+      ),
+    }),
+    rest: {
+      ...command("/statements/locate"),
+      query: ["name"],
+      perMinute: 120,
+      upload: { maxBytes: MAX_FILE_BYTES },
+    },
+  }),
+  printRuns: action({
+    summary:
+      "The issued invoices of several runs whose payers have no login and no e-mail address, as one PDF",
+    access: "manager",
+    params: { runIds: ids(100) },
+    result: Type.Unknown(),
+    rest: {
+      method: "GET",
+      path: "/letters.pdf",
+      download: true,
+      perMinute: 10,
+      problems: [404],
+    },
+  }),
+  printReminders: action({
+    summary: "A letter for each of these payers that is late, as one PDF",
+    access: "manager",
+    params: { accountIds: ids(100) },
+    result: Type.Unknown(),
+    rest: {
+      method: "GET",
+      path: "/reminders.pdf",
+      download: true,
+      perMinute: 10,
+      problems: [404, 409],
+    },
+  }),
+};

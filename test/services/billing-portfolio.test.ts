@@ -1,0 +1,171 @@
+/** A firm's work across its buildings. */
+import { hash } from "node:crypto";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { dayIn } from "../../services/billing/basics/days.ts";
+import { ACCOUNTS as PAYOUT_ACCOUNTS } from "../../services/billing/payouts/repository.ts";
+import { camt, IBAN } from "../support/camt.ts";
+import { textOfPdf } from "../support/documents.ts";
+import { setUpBilling } from "../support/services/billing.ts";
+
+const billing = await setUpBilling({
+  answers: { "residency.placeNames": { names: [] } },
+});
+const month = dayIn(billing.clock(), "Europe/Berlin").slice(0, 7);
+
+async function openHouse(owner: string) {
+  const house = await billing.openHouse();
+  house.addUnit("1", { name: owner });
+  const plan = await house.asManager("billing.createPlan", {
+    id: house.id,
+    name: "Fee",
+    basis: "unit",
+    amount: 10_000,
+    interval: "month",
+    from: `${month}-01`,
+  });
+  return { ...house, planId: plan.id };
+}
+const [elm, oak, foreign] = [
+  await openHouse("Ida Dörfler"),
+  await openHouse("Otto Oak"),
+  await openHouse("Udo Dörfler"),
+];
+const asFirm = billing.as({
+  ...elm.manager,
+  roles: [...elm.manager.roles, ...oak.manager.roles],
+});
+
+async function issue({ asManager, planId }) {
+  const { id } = await asManager("billing.createRun", { id: planId, period: month });
+  await asManager("billing.issueRun", { id });
+  return id;
+}
+
+it("previews the fees that are left, and prints the letters of several runs", async () => {
+  const [runId, foreignRun] = [await issue(elm), await issue(foreign)];
+  const { items } = await asFirm("billing.listFees", { month, preview: true });
+  expect(items).toHaveLength(2);
+  expect(items.find(({ buildingId }) => buildingId === elm.id)).toMatchObject({
+    run: { issuedTotal: 10_000 },
+    preview: { invoices: 0, total: 0 },
+  });
+  expect(items.find(({ buildingId }) => buildingId === oak.id)).toMatchObject({
+    run: null,
+    preview: { invoices: 1, total: 10_000 },
+  });
+  const text = await textOfPdf(
+    await buffer(
+      await asFirm("billing.printRuns", { runIds: [runId, await issue(oak)] }),
+    ),
+  );
+  expect(text).toMatch(/Ida Dörfler.*Otto Oak/s);
+  await expect(
+    asFirm("billing.printRuns", { runIds: [runId, foreignRun] }),
+  ).rejects.toMatchObject({ code: "NOT_FOUND" });
+});
+
+it("lists and finds the payers of the caller's buildings, and no others", async () => {
+  await oak.charge(500, "Otto Oak");
+  const { items, count, totals } = await asFirm("billing.listAllDebtors", { limit: 1 });
+  const own = await Promise.all(
+    [elm, oak].map(({ asManager, id }) => asManager("billing.listDebtors", { id })),
+  );
+  expect([items.length, count]).toEqual([1, own.flatMap((one) => one.items).length]);
+  expect(totals).toMatchObject([{ currency: "EUR", open: 20_500 }]);
+  expect((await asFirm("billing.listAllDebtors", { date: "2020-01-01" })).count).toBe(0);
+  expect((await asFirm("billing.findPayers", { q: "doerfler" })).items).toMatchObject([
+    { name: "Ida Dörfler" },
+  ]);
+  await expect(
+    asFirm("billing.listAllDebtors", { buildingIds: [foreign.id] }),
+  ).rejects.toMatchObject({ code: "NOT_FOUND" });
+});
+
+it("finds the buildings of a file's accounts among the caller's, and lists what waits in all", async () => {
+  const locate = async (text: string) =>
+    (
+      await asFirm(
+        "billing.locateStatement",
+        { sha256: hash("sha256", text) },
+        { stream: Readable.from([Buffer.from(text)]) },
+      )
+    ).accounts;
+  const statementOf = (iban: string): string =>
+    /<Stmt>.*<\/Stmt>/s.exec(camt([], iban))?.[0] ?? "";
+  const file = camt([]).replace(
+    statementOf(IBAN),
+    [oak.iban, foreign.iban].map(statementOf).join(""),
+  );
+  expect(await locate(file)).toEqual([
+    { account: oak.iban, buildingIds: [oak.id] },
+    { account: foreign.iban, buildingIds: [] },
+  ]);
+  const table = `day;name;text;amount\n${month}-01;Ida;Fee;10,00`;
+  expect(await locate(table)).toEqual([]);
+  expect(await locate(`IBAN;${elm.iban}\n\n${table}`)).toMatchObject([
+    { buildingIds: [elm.id] },
+  ]);
+  for (const { upload } of [elm, oak, foreign])
+    await upload([{ amount: "7.00", day: `${month}-01`, name: "Nobody" }]);
+  const { items } = await asFirm("billing.listAllTransfers", { status: "open" });
+  expect(items.map(({ buildingId }) => buildingId)).toEqual([oak.id, elm.id]);
+});
+
+it("keeps the lines of an address", async () => {
+  const { accountId: id } = await elm.charge(100, "Lea Lines");
+  const changed = await elm.asManager("billing.updatePayerAccount", {
+    id,
+    address: " Weg 1 \r\n\n10115 Berlin",
+  });
+  expect(changed.address).toBe("Weg 1\n10115 Berlin");
+});
+
+it("lists many payers with as many queries as few", async () => {
+  const { id, asManager, charge } = await billing.openHouse();
+  for (const name of ["Ann", "Bob", "Cem", "Dan"]) await charge(100, name);
+  // As after an upgrade, some accounts name postings of their own.
+  await billing.db
+    .collection("payer_accounts")
+    .updateMany(
+      { buildingId: id, name: { $in: ["Ann", "Bob"] } },
+      { $set: { earlier: [newId()] } },
+    );
+  await billing.db.command({ profile: 2 });
+  const { items } = await asManager("billing.listPayerAccounts", { id }).finally(() =>
+    billing.db.command({ profile: 0 }),
+  );
+  expect(items.map(({ balances }) => balances[0]?.balance)).toEqual([100, 100, 100, 100]);
+  expect(
+    await billing.db.collection("system.profile").countDocuments({ ns: /postings$/ }),
+  ).toBe(2);
+});
+
+it("shows where an open bill is to be paid", async () => {
+  const [providerUserId, createdAt] = [newId(), billing.clock()];
+  const stamp = { version: 1, createdAt, updatedAt: createdAt };
+  const payee = { holder: "Hugo Handy", iban: IBAN };
+  await billing.db
+    .collection(PAYOUT_ACCOUNTS)
+    .insertOne({ _id: providerUserId, ...payee, ...stamp });
+  const bill = {
+    buildingId: elm.id,
+    providerId: newId(),
+    providerUserId,
+    title: "Roof",
+    amount: 0,
+    currency: "EUR",
+    reference: "JOB00000000",
+    ...stamp,
+  };
+  await billing.db
+    .collection("job_bills")
+    .insertMany(["open", "ordered"].map((status) => ({ _id: newId(), status, ...bill })));
+  const { items } = await elm.asManager("billing.listJobBills", { id: elm.id });
+  expect(items.map((one) => [one.status, one.payee])).toEqual([
+    ["ordered", undefined],
+    ["open", payee],
+  ]);
+});
