@@ -10,6 +10,7 @@
  *   npm run bench -- --save              five rounds; writes docs/performance.md, its plots, and proof/bench/results.json
  *   npm run bench -- backlog --backlog 10000,1000000 --published 10000000    (default 10 k, 100 k, 1 M; 1 M)
  */
+
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { run } from "../../cli/terminal/say.ts";
 import { commit, machine } from "../world/figures.ts";
@@ -17,6 +18,7 @@ import { startOwnServers } from "../world/own-servers.ts";
 import { b1 } from "./b1-relay.ts";
 import { b2 } from "./b2-latency.ts";
 import { backlog } from "./backlog.ts";
+import { buildings } from "./buildings.ts";
 import { gateways } from "./gateways.ts";
 import { desk, growth, growthAtFullSize } from "./growth.ts";
 import type { Bench } from "./lib/bench.ts";
@@ -46,6 +48,7 @@ const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle]
 const ON_REQUEST: readonly Bench[] = [
   desk,
   portal,
+  buildings,
   backlog,
   nodes,
   gateways,
