@@ -69,7 +69,14 @@ async function send(
   { body, file, version, ...params }: AnyInput,
   parseAs: "json" | "blob",
 ): Promise<Exchange> {
-  const said = JSON.stringify([path, params, body, file?.name, file?.size]);
+  const said = JSON.stringify([
+    path,
+    params,
+    body,
+    file?.name,
+    file?.size,
+    file?.lastModified,
+  ]);
   const headers = {
     ...(path.startsWith("/auth/") && IN_COOKIE),
     ...(method === "post" && { "Idempotency-Key": keyOf(said) }),

@@ -1,5 +1,6 @@
 /** What views read and change. Everything that is shown is read again after an action, and after a change in the stream. */
 import {
+  keepPreviousData,
   onlineManager,
   QueryClient,
   type UseQueryResult,
@@ -32,17 +33,20 @@ export interface Options<T> {
   enabled?: boolean;
   /** Reads again every second while this holds, for work that the stream does not announce. */
   pollWhile?: (answer: T) => boolean;
+  /** The last answer stays while that to another input loads, and with it the focus. */
+  keepsPrevious?: boolean;
 }
 
 export function useApi<P extends Path<"get">>(
   path: P,
   input: Input<"get", P> = {},
-  { enabled = true, pollWhile }: Options<Answer<"get", P>> = {},
+  { enabled = true, pollWhile, keepsPrevious }: Options<Answer<"get", P>> = {},
 ): UseQueryResult<Answer<"get", P>> {
   return useQuery({
     queryKey: [path, input],
     queryFn: () => api.get(path, input),
     enabled,
+    ...(keepsPrevious && { placeholderData: keepPreviousData }),
     refetchInterval: ({ state }) =>
       state.data && pollWhile?.(state.data) ? 1_000 : false,
   }) as UseQueryResult<Answer<"get", P>>;

@@ -87,6 +87,7 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
           />
         )}
         {props.toolbar}
+        <strong class="small d-none d-print-inline">{label}</strong>
         <span class="small text-body-secondary me-auto px-1" aria-live="polite">
           {selected.length > 0 ? t.selected({ rows: selected.length }) : count}
         </span>

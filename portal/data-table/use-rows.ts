@@ -23,9 +23,14 @@ const features = tableFeatures({
   sortedRowModel: createSortedRowModel(),
 });
 
-/** "muller" finds "Müller". */
+/** "muller" and "mueller" find "Müller". */
 const fold = (text: string): string =>
-  text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
+  text
+    .normalize("NFKD")
+    .replace(/\p{M}/gu, "")
+    .toLowerCase()
+    .replaceAll("ß", "ss")
+    .replace(/([aou])e/g, "$1");
 
 interface Options<Row> {
   rows: readonly Row[];

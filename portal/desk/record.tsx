@@ -3,8 +3,8 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
-import { useBuilding } from "../shell/person.ts";
+import { useAll, useApi } from "../api/hooks.ts";
+import { useBuilding, usePerson } from "../shell/person.ts";
 import { type Places, usePlaces } from "../tickets/place-field.tsx";
 import { ProblemFields, problemOf } from "../tickets/problem-fields.tsx";
 import { priorities } from "../tickets/terms.tsx";
@@ -26,9 +26,9 @@ export default function Record(): VNode {
 }
 
 function RecordForm({ units, areas }: Places): VNode {
-  const { route } = useLocation();
+  const { route, query } = useLocation();
   const buildingId = useBuilding().id;
-  const [unitId, setUnitId] = useState("");
+  const [unitId, setUnitId] = useState(query.unit ?? "");
   const [reporterId, setReporterId] = useState("");
   const isFlat = units.some(([id]) => id === unitId);
   const members =
@@ -37,6 +37,16 @@ function RecordForm({ units, areas }: Places): VNode {
     userId,
     displayName,
   ]);
+
+  const { isManager } = usePerson();
+  const asked = { path: { id: buildingId }, query: { unitId: query.unit } };
+  const flat = useApi("/buildings/{id}/people", asked, {
+    enabled: isManager && Boolean(query.unit),
+  });
+  const [only, other] =
+    flat.data?.items[0]?.people.filter(({ status }) => status !== "left") ?? [];
+  // The search has found this flat, so its one person without a login is likely the caller.
+  const likely = unitId === query.unit && !other && !only?.userId ? only : undefined;
 
   async function record(values: Values): Promise<void> {
     const [name, phone] = [values.optional("name"), values.optional("phone")];
@@ -58,9 +68,14 @@ function RecordForm({ units, areas }: Places): VNode {
 
   return (
     <Card>
-      <Form draft={`record/${buildingId}`} submit={t.record} onSubmit={record}>
+      <Form
+        draft={`record/${buildingId}${query.unit ?? ""}`}
+        submit={t.record}
+        onSubmit={record}
+      >
         <Select
           name="unitId"
+          initial={query.unit ?? ""}
           label={ticket.place}
           choices={[["", t.choose], ...areas, ...units]}
           onChange={(id) => {
@@ -80,10 +95,11 @@ function RecordForm({ units, areas }: Places): VNode {
           />
         )}
         {!reporterId && (
-          <div class="row row-cols-1 row-cols-md-2">
+          <div key={likely?.contactId} class="row row-cols-1 row-cols-md-2">
             <Field
               name="name"
               label={t.callerName}
+              initial={likely?.name ?? undefined}
               maxLength={80}
               autocomplete="off"
               optional
@@ -91,6 +107,7 @@ function RecordForm({ units, areas }: Places): VNode {
             <Field
               name="phone"
               label={t.callerPhone}
+              initial={likely?.phone ?? undefined}
               type="tel"
               minLength={3}
               maxLength={40}

@@ -31,14 +31,21 @@ export function useFlats(): {
 export const listNames = (flats: readonly Flat[]): string =>
   flats.map(({ unitName }) => unitName).join(", ");
 
-export function FlatLinks(props: { of: readonly Flat[]; class?: string }): VNode {
+export function FlatLinks(props: {
+  of: readonly Flat[];
+  class?: string;
+  buildingId?: string;
+}): VNode {
   const { building } = usePerson();
   return (
     <>
       {props.of.map(({ unitId, unitName }, at) => (
         <Fragment key={unitId}>
           {at > 0 && ", "}
-          <a class={props.class} href={`/app/people/${building?.id}/${unitId}`}>
+          <a
+            class={props.class}
+            href={`/app/people/${props.buildingId ?? building?.id}/${unitId}`}
+          >
             {unitName}
           </a>
         </Fragment>

@@ -1,8 +1,10 @@
 /** What is around each step of the month. */
 import type { ComponentChildren, VNode } from "preact";
+import { useLocation } from "preact-iso/router";
 import type { BillingSettings } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";
 import { useBuilding } from "../shell/person.ts";
+import { useScope } from "../shell/scope.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
 import { t, tabs } from "./words.ts";
@@ -26,29 +28,74 @@ export const useSettings = (id: string | undefined): Loadable<BillingSettings> =
     { enabled: id !== undefined },
   );
 
+/** The tabs that can show all buildings. */
+const FOR_ALL = ["fees", "bank", "transfers", "payers"] as const;
+
+const toPath = (name: string): string =>
+  name === "month" ? "/app/money" : `/app/money/${name}`;
+
 /** The settings are for managers only, so anybody else sees one refusal and no form. */
 export function Frame({
   wide,
+  everywhere,
   children,
 }: {
   /** For tables. */
   wide?: boolean;
+  /** What the tab shows for all buildings. */
+  everywhere?: VNode;
   children: (settings: BillingSettings) => ComponentChildren;
 }): VNode {
-  const settings = useSettings(useBuilding().id);
+  const { isEverywhere, managed, link } = useScope();
+  const { id } = useBuilding();
+  const forAll = isEverywhere ? everywhere : undefined;
+  const settings = useSettings(forAll ? undefined : id);
   return (
-    <Page title={t.money} wide>
+    <Page
+      title={t.money}
+      wide
+      actions={
+        managed.length > 1 && (
+          <ScopeSwitch isAll={Boolean(forAll)} hasAll={Boolean(everywhere)} />
+        )
+      }
+    >
       <Tabs
         label={t.money}
-        of={TABS.map((name) => [
-          name === "month" ? "/app/money" : `/app/money/${name}`,
-          tabs[name],
-        ])}
+        of={
+          forAll
+            ? FOR_ALL.map((name) => [link(toPath(name)), tabs[name]])
+            : TABS.map((name) => [toPath(name), tabs[name]])
+        }
       />
-      <div class={wide ? "" : "page"}>
-        <Loaded from={settings}>{children}</Loaded>
-      </div>
+      {forAll ?? (
+        <div class={wide ? "" : "page"}>
+          <Loaded from={settings}>{children}</Loaded>
+        </div>
+      )}
     </Page>
+  );
+}
+
+function ScopeSwitch({ isAll, hasAll }: { isAll: boolean; hasAll: boolean }): VNode {
+  const { path } = useLocation();
+  const choices = [
+    [path, useBuilding().name, !isAll],
+    [`${hasAll ? path : toPath("fees")}?everywhere=1`, t.everywhere, isAll],
+  ] as const;
+  return (
+    <div class="btn-group d-print-none">
+      {choices.map(([href, text, isCurrent]) => (
+        <a
+          key={href}
+          href={href}
+          class={`btn btn-sm btn-secondary ${isCurrent ? "active" : ""}`}
+          aria-current={isCurrent}
+        >
+          {text}
+        </a>
+      ))}
+    </div>
   );
 }
 

@@ -1,38 +1,31 @@
 /** The month's work in order, and how far each step is. */
 
 import type { VNode } from "preact";
-import type { BillingSettings } from "../api/api.ts";
-import { type Loadable, useApi } from "../api/hooks.ts";
+import type { BankStatement, BillingSettings, ChargeRun } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
 import { today } from "../invoices/fields.tsx";
 import { day, money } from "../language/format.ts";
+import { type Figures, findWaitingSteps, sumOverdue } from "../overview/figures.ts";
 import { useBuilding } from "../shell/person.ts";
-import { Spinner } from "../ui/button.tsx";
+import { Loaded } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
-import { endOfLastMonth, findLatestPeriod, periodName } from "./calendar.ts";
+import { findLatestPeriod, periodName } from "./calendar.ts";
 import { Frame } from "./frame.tsx";
 import { t as linking } from "./payers/link-words.ts";
 import { DueLetters, WaitingReminders } from "./payers/reminders.tsx";
 import { t as fields } from "./settings/words.ts";
 import { steps, t } from "./words.ts";
 
-const COUNTED = 100;
-
 export default function Month(): VNode {
   return <Frame>{(settings) => <Steps settings={settings} />}</Frame>;
 }
 
 function Steps({ settings }: { settings: BillingSettings }): VNode {
-  const { id, timeZone } = useBuilding();
+  const { id } = useBuilding();
   const path = { id };
-  const latest = { path, query: { limit: 1 } };
+  const overview = useApi("/overview", { query: { buildingIds: [id] } });
   const runs = useApi("/buildings/{id}/charge-runs", { path });
   const statements = useApi("/buildings/{id}/statements", { path });
-  const transfers = useApi("/buildings/{id}/transfers", {
-    path,
-    query: { status: "open", direction: "both", limit: COUNTED },
-  });
-  const debtors = useApi("/buildings/{id}/debtors", { path });
-  const periods = useApi("/buildings/{id}/periods", latest);
   const links = useApi("/buildings/{id}/payer-links", { path }).data?.items ?? [];
   const corrections =
     useApi("/buildings/{id}/fee-corrections", { path }).data?.corrections ?? [];
@@ -58,90 +51,94 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
       )}
       <WaitingReminders buildingId={id} />
       <DueLetters />
-      <Rows>
-        <Step name="fees" from={runs}>
-          {({ items }) => {
-            const drafts = items.reduce((sum, run) => sum + run.drafts, 0);
-            if (drafts > 0) return [t.drafts({ count: drafts }), true];
-            if (corrections.length > 0) return [t.toCorrect, true];
-            const last = findLatestPeriod(
-              items
-                .filter(
-                  ({ imported, issued, credited }) => !imported && issued > credited,
-                )
-                .map(({ period }) => period),
-            );
-            return [last ? t.lastCharged({ period: periodName(last) }) : t.neverCharged];
-          }}
-        </Step>
-        <Step name="bank" from={statements}>
-          {({ items }) => {
-            const last = items.find(({ withdrawal }) => !withdrawal);
-            return [
-              last ? t.lastRead({ day: day(last.createdAt, timeZone) }) : t.neverRead,
-              items.some(({ uploadAgain }) => uploadAgain),
-            ];
-          }}
-        </Step>
-        <Step name="transfers" from={transfers}>
-          {({ items, nextCursor }) =>
-            items.length > 0
-              ? [t.waiting({ count: `${items.length}${nextCursor ? "+" : ""}` }), true]
-              : [t.noneWaits]
-          }
-        </Step>
-        <Step name="payers" from={debtors}>
-          {({ totals }) => {
-            const sums = totals
-              .filter(({ overdue }) => overdue > 0)
-              .map(({ overdue, currency }) => money(overdue, currency));
-            const text =
-              sums.length > 0 ? t.overdue({ sum: sums.join(", ") }) : t.noneOverdue;
-            return [
-              settings.reminderDays.length > 0 ? text : `${text} ${t.noReminders}`,
-              sums.length > 0,
-            ];
-          }}
-        </Step>
-        <Step name="books" from={periods}>
-          {({ items: [last] }) =>
-            last
-              ? [
-                  t.closedUntil({ day: day(last.until) }),
-                  last.until < endOfLastMonth(today(timeZone)),
-                ]
-              : [t.neverClosed]
-          }
-        </Step>
-      </Rows>
+      {corrections.length > 0 && (
+        <p class="alert alert-warning">
+          <a class="alert-link" href="/app/money/fees">
+            {t.toCorrect}
+          </a>
+        </p>
+      )}
+      <Loaded from={overview}>
+        {({ items: [figures] }) => (
+          <Loaded from={runs}>
+            {(made) => (
+              <Loaded from={statements}>
+                {(read) =>
+                  figures?.money ? (
+                    <StepRows
+                      figures={figures.money}
+                      runs={made.items}
+                      statements={read.items}
+                      settings={settings}
+                    />
+                  ) : (
+                    <p>{t.unknown}</p>
+                  )
+                }
+              </Loaded>
+            )}
+          </Loaded>
+        )}
+      </Loaded>
     </>
   );
 }
 
-function Step<T>(props: {
-  name: keyof typeof steps;
-  from: Loadable<T>;
-  children: (data: T) => [text: string, needsAction?: boolean];
+type Money = NonNullable<Figures["money"]>;
+
+function describeFees({ uncharged: [next] }: Money, runs: readonly ChargeRun[]): string {
+  const drafts = runs.reduce((sum, run) => sum + run.drafts, 0);
+  if (drafts > 0) return t.drafts({ count: drafts });
+  if (next) return t.uncharged({ name: next.name, period: periodName(next.period) });
+  const last = findLatestPeriod(
+    runs
+      .filter(({ imported, issued, credited }) => !imported && issued > credited)
+      .map(({ period }) => period),
+  );
+  return last ? t.lastCharged({ period: periodName(last) }) : t.neverCharged;
+}
+
+function describeArrears(
+  { currencies }: Money,
+  { reminderDays }: BillingSettings,
+): string {
+  const sums = currencies
+    .filter((one) => sumOverdue(one) > 0)
+    .map((one) => money(sumOverdue(one), one.currency));
+  const text = sums.length > 0 ? t.overdue({ sum: sums.join(", ") }) : t.noneOverdue;
+  return reminderDays.length > 0 ? text : `${text} ${t.noReminders}`;
+}
+
+function StepRows(props: {
+  figures: Money;
+  runs: readonly ChargeRun[];
+  statements: readonly BankStatement[];
+  settings: BillingSettings;
 }): VNode {
-  const {
-    name,
-    from: { data, error },
-  } = props;
-  const [text, needsAction] = data === undefined ? [] : props.children(data);
+  const { figures, runs, statements, settings } = props;
+  const { timeZone } = useBuilding();
+  const { openTransfers, closedUntil } = figures;
+  const waiting = findWaitingSteps(figures, today(timeZone));
+  const last = statements.find(({ withdrawal }) => !withdrawal);
+  const rows = [
+    ["fees", describeFees(figures, runs)],
+    ["bank", last ? t.lastRead({ day: day(last.createdAt, timeZone) }) : t.neverRead],
+    ["transfers", openTransfers > 0 ? t.waiting({ count: openTransfers }) : t.noneWaits],
+    ["payers", describeArrears(figures, settings)],
+    ["books", closedUntil ? t.closedUntil({ day: day(closedUntil) }) : t.neverClosed],
+  ] as const;
   return (
-    <Row
-      title={`${Object.keys(steps).indexOf(name) + 1}. ${steps[name]}`}
-      href={`/app/money/${name}`}
-      aside={needsAction && <Badge tone="warning">{t.toDo}</Badge>}
-    >
-      {text ??
-        (error ? (
-          t.unknown
-        ) : (
-          <span aria-busy="true">
-            <Spinner />
-          </span>
-        ))}
-    </Row>
+    <Rows>
+      {rows.map(([name, text], at) => (
+        <Row
+          key={name}
+          title={`${at + 1}. ${steps[name]}`}
+          href={`/app/money/${name}`}
+          aside={waiting[name] && <Badge tone="warning">{t.toDo}</Badge>}
+        >
+          {text}
+        </Row>
+      ))}
+    </Rows>
   );
 }

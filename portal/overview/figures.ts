@@ -1,5 +1,6 @@
 /** Adds up the figures of several buildings. Amounts of different currencies are never added. */
 import type { Answer } from "../api/api.ts";
+import { endOfLastMonth } from "../money/calendar.ts";
 
 export type Figures = Answer<"get", "/overview">["items"][number];
 export type Sums = NonNullable<Figures["money"]>["currencies"][number];
@@ -45,3 +46,19 @@ export const findNextToCharge = ({
   money,
 }: Figures): NonNullable<Figures["money"]>["uncharged"] =>
   money?.uncharged.filter(({ planId }, at, all) => planId !== all[at - 1]?.planId) ?? [];
+
+/** Which of the month's steps wait. The overview and the first tab of Money both go by this. */
+export function findWaitingSteps(money: NonNullable<Figures["money"]>, today: string) {
+  const { uncharged, draftRuns, uploadAgain, openTransfers, currencies, closedUntil } =
+    money;
+  const hasEarlierMonth = currencies.some(({ months }) =>
+    months.slice(0, -1).some(({ charged }) => charged !== 0),
+  );
+  return {
+    fees: uncharged.length + draftRuns > 0,
+    bank: uploadAgain,
+    transfers: openTransfers > 0,
+    payers: currencies.some((sums) => sumOverdue(sums) > 0),
+    books: closedUntil === null ? hasEarlierMonth : closedUntil < endOfLastMonth(today),
+  };
+}

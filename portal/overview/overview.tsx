@@ -2,10 +2,12 @@
 import { useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
+import { today } from "../invoices/fields.tsx";
 import { money } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { periodName } from "../money/calendar.ts";
 import { useBuilding } from "../shell/person.ts";
+import { useScope } from "../shell/scope.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
 import { BarChart } from "./bar-chart.tsx";
@@ -13,13 +15,13 @@ import { BuildingTable } from "./building-table.tsx";
 import {
   type Figures,
   findNextToCharge,
+  findWaitingSteps,
   type Sums,
   sum,
   sumByCurrency,
   sumOpen,
   sumOverdue,
 } from "./figures.ts";
-import { useScope } from "./scope.ts";
 import { ages, t } from "./words.ts";
 
 const BUILDINGS_PER_REQUEST = 50;
@@ -141,9 +143,19 @@ const Tile = (props: {
 );
 
 function ToDo({ of }: { of: Figures }): VNode | null {
-  const { uncharged = [], openTransfers = 0 } = of.money ?? {};
+  const { timeZone } = useBuilding();
+  if (!of.money) return null;
+  const { uncharged, openTransfers } = of.money;
   const next = findNextToCharge(of);
-  if (next.length + openTransfers === 0) return null;
+  const waiting = findWaitingSteps(of.money, today(timeZone));
+  const others = [
+    ["fees", next.length === 0 && t.draftsWait],
+    ["bank", t.uploadAgain],
+    ["transfers", t.transfersWait({ count: openTransfers })],
+    ["payers", t.payersLate],
+    ["books", t.closeDue],
+  ] as const;
+  if (!Object.values(waiting).includes(true)) return null;
   return (
     <section class="alert alert-warning d-grid gap-1">
       <h2 class="h6 mb-0">{t.dueNow}</h2>
@@ -160,10 +172,14 @@ function ToDo({ of }: { of: Figures }): VNode | null {
           })}
         </a>
       ))}
-      {openTransfers > 0 && (
-        <a class="text-reset" href="/app/money/transfers">
-          {t.transfersWait({ count: openTransfers })}
-        </a>
+      {others.map(
+        ([step, text]) =>
+          waiting[step] &&
+          text && (
+            <a key={step} class="text-reset" href={`/app/money/${step}`}>
+              {text}
+            </a>
+          ),
       )}
     </section>
   );

@@ -7,9 +7,9 @@ import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { day } from "../language/format.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { periodName } from "../money/calendar.ts";
+import { useScope } from "../shell/scope.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
-import { useScope } from "./scope.ts";
 import { ages, t } from "./words.ts";
 
 type Row = Answer<"get", "/buildings/{id}/receivables">["items"][number] & {

@@ -133,10 +133,13 @@ function Place(): VNode {
 /** On paper, in place of the menu: which building, and of when. */
 function PrintHead(): VNode | null {
   const { building } = usePerson();
+  const { everywhere } = useLocation().query;
   if (!useIsPrinting()) return null;
   return (
     <div class="print-head d-none d-print-flex justify-content-between gap-3 small border-bottom pb-1 mb-3">
-      <span>{building ? `${building.name}, ${building.address}` : SITE_NAME}</span>
+      <span>
+        {building && !everywhere ? `${building.name}, ${building.address}` : SITE_NAME}
+      </span>
       <span>{moment(new Date().toISOString())}</span>
     </div>
   );

@@ -6,7 +6,7 @@ import { useApi } from "../api/hooks.ts";
 import { periodName } from "../money/calendar.ts";
 import { findNextToCharge } from "../overview/figures.ts";
 import { inBuilding } from "../shell/address.ts";
-import { usePerson, worksIn } from "../shell/person.ts";
+import { manages, usePerson, worksIn } from "../shell/person.ts";
 import { Empty } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
 import { Section } from "./section.tsx";
@@ -25,18 +25,29 @@ const PATHS: Readonly<Record<Entry["kind"], string>> = {
   requests: "/quotes",
   jobs: "/jobs",
 };
+const MOST_BUILDINGS = 12;
 const PRESSING: readonly Entry["kind"][] = ["urgent_tickets", "overdue_tickets"];
 /** A provider's two lists are offered even if they are empty. */
 const OF_PROVIDER = ["requests", "jobs"] as const;
 
 export function Work({ of: { work, incomplete } }: { of: Start }): VNode | null {
   const { me, building, buildings, isManager, isProvider } = usePerson();
+  const managed = buildings.filter(({ id }) => manages(me, id));
+  // An administrator may have hundreds.
+  const buildingIds =
+    managed.length <= MOST_BUILDINGS ? managed.map(({ id }) => id) : [building?.id ?? ""];
   const overview = useApi(
     "/overview",
-    { query: { buildingIds: building ? [building.id] : [] } },
+    { query: { buildingIds } },
     { enabled: isManager && Boolean(building) },
   );
-  const fees = overview.data?.items.flatMap(findNextToCharge) ?? [];
+  const fees =
+    overview.data?.items.flatMap((figures) =>
+      findNextToCharge(figures).map((fee) => ({
+        ...fee,
+        buildingId: figures.buildingId,
+      })),
+    ) ?? [];
   if (!isProvider && !buildings.some(({ id }) => worksIn(me, id))) return null;
   const idle =
     isProvider && !incomplete
@@ -72,13 +83,14 @@ export function Work({ of: { work, incomplete } }: { of: Start }): VNode | null 
                 buildings.find(({ id }) => id === buildingId)?.name}
             </Row>
           ))}
-          {fees.map(({ planId, name, period }) => (
+          {fees.map(({ planId, name, period, buildingId }) => (
             <Row
               key={planId}
               title={t.charge({ name, period: periodName(period) })}
               href={`/app/money/plans/${planId}?period=${period}`}
             >
-              {buildings.length > 1 && building?.name}
+              {buildings.length > 1 &&
+                buildings.find(({ id }) => id === buildingId)?.name}
             </Row>
           ))}
         </Rows>

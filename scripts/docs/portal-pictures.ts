@@ -23,6 +23,12 @@ const PICTURES: readonly Picture[] = [
   { name: "people", path: "/people", height: 600 },
   { name: "desk", path: "/desk", height: 760 },
   { name: "fees", path: "/money/fees", press: /^House fee$/, height: 760 },
+  {
+    name: "all-fees",
+    path: "/money/fees?everywhere=1",
+    press: /^Preview what is left$/,
+    height: 480,
+  },
   { name: "transfers", path: "/money/transfers", height: 760 },
   { name: "payer", path: "/money/payers", press: /Dieter Falk/, height: 760 },
   { name: "closing", path: "/money/books", press: /^Close the month$/, height: 600 },

@@ -10,3 +10,11 @@ it.each([
   const flats = names.split(", ").map((unitName) => ({ unitName }));
   expect(findSections(flats).map(([name]) => name)).toEqual(sections);
 });
+
+it("prefers the staircase that a manager has entered", () => {
+  const flats = ["A 1", "A 2", "A 3"].map((unitName, at) => ({
+    unitName,
+    staircase: at > 0 ? "Garden side" : null,
+  }));
+  expect(findSections(flats)).toEqual([["Garden side", flats.slice(1)]]);
+});

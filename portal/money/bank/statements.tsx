@@ -2,10 +2,10 @@
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
-import { api, type BankStatement } from "../../api/api.ts";
+import { api } from "../../api/api.ts";
 import { useApi, useList } from "../../api/hooks.ts";
 import { ClosedNotice } from "../../invoices/closed-notice.tsx";
-import { day, moment, money } from "../../language/format.ts";
+import { moment } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { TableImport } from "../../tables/table-import.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
@@ -15,15 +15,15 @@ import { Badge, Heading, Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { Frame, SetUpFirst } from "../frame.tsx";
 import { t as all } from "../words.ts";
+import { AllStatements } from "./all-statements.tsx";
 import { Differences } from "./differences.tsx";
 import { Opening } from "./opening.tsx";
+import { LONGEST_NAME, Preview, type Props, Span } from "./preview.tsx";
 import { columns, explain, t } from "./words.ts";
-
-const LONGEST_NAME = 100;
 
 export default function Statements(): VNode {
   return (
-    <Frame>
+    <Frame everywhere={<AllStatements />}>
       {({ iban, currency }) =>
         iban ? <Upload currency={currency} /> : <SetUpFirst>{t.needsIban}</SetUpFirst>
       }
@@ -86,32 +86,6 @@ function Upload({ currency }: { currency: string | null }): VNode {
   );
 }
 
-interface Props {
-  of: BankStatement;
-  currency: string | null;
-}
-
-function Span({
-  of: { from, to, openingBalance, closingBalance },
-  currency,
-}: Props): VNode | null {
-  if (!from || !to) return null;
-  const balances = currency
-    ? [
-        openingBalance !== undefined && t.opens({ sum: money(openingBalance, currency) }),
-        closingBalance !== undefined &&
-          t.closes({ sum: money(closingBalance, currency) }),
-      ]
-    : [];
-  return (
-    <div class="text-body">
-      {[from === to ? day(to) : `${day(from)} – ${day(to)}`, ...balances]
-        .filter(Boolean)
-        .join(" · ")}
-    </div>
-  );
-}
-
 function Uploaded({ of, currency }: Props): VNode {
   const { timeZone } = useBuilding();
   const path = { id: of.id };
@@ -156,62 +130,5 @@ function Uploaded({ of, currency }: Props): VNode {
       {withdrawal?.reason ?? t.fresh({ credits: of.fresh, debits: of.freshDebits ?? 0 })}
       {of.uploadAgain && <div class="text-warning-emphasis">{t.uploadAgain}</div>}
     </Row>
-  );
-}
-
-function Preview({ of, currency }: Props): VNode {
-  const { transfers, debits, fresh, freshDebits = 0, reading, preview = [] } = of;
-  const { beforeFirstDay = 0, warnings } = of;
-  const known = transfers + debits - fresh - freshDebits - beforeFirstDay;
-  const skipped = [...(reading?.otherAccounts ?? []), ...(reading?.otherFiles ?? [])];
-  return (
-    <>
-      <Span of={of} currency={currency} />
-      <p>
-        {t.fresh({ credits: fresh, debits: freshDebits })}{" "}
-        {known > 0 && t.known({ count: known })}{" "}
-        {beforeFirstDay > 0 && t.beforeFirstDay({ count: beforeFirstDay })}{" "}
-        {reading?.pending ? t.pending({ count: reading.pending }) : null}
-      </p>
-      <ClosedNotice
-        on={
-          preview.length < fresh + freshDebits
-            ? of.from
-            : preview.map((one) => one.day).sort()[0]
-        }
-      />
-      {reading?.balanced === false && <p class="alert alert-warning">{t.unbalanced}</p>}
-      {warnings && currency && (
-        <div class="alert alert-warning">
-          <Differences of={warnings} currency={currency} />
-        </div>
-      )}
-      {skipped.length > 0 && (
-        <p class="alert alert-warning">{t.skipped({ names: skipped.join(", ") })}</p>
-      )}
-      {preview.length > 0 && (
-        <table class="table figures mb-0">
-          <thead>
-            <tr>
-              <th>{preview.length < fresh + freshDebits ? t.firstEntries : t.entries}</th>
-              <th class="figure-cell">{columns.amount}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {preview.map((one, at) => (
-              <tr key={at}>
-                <td>
-                  {one.name}
-                  <div class="small text-body-secondary">
-                    {day(one.day)} · {one.text}
-                  </div>
-                </td>
-                <td class="figure-cell">{money(one.amount, one.currency)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-    </>
   );
 }

@@ -1,14 +1,15 @@
 /** The entries of the bank account: those that wait, one at a time, and those that were decided. */
 
+import { useInfiniteQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
-import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type BankTransfer } from "../../api/api.ts";
-import { useAll, useApi, useList } from "../../api/hooks.ts";
+import { useAll } from "../../api/hooks.ts";
 import { ClosedNotice } from "../../invoices/closed-notice.tsx";
 import { grouped } from "../../invoices/parts.tsx";
 import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
+import { InBuilding, useBuildingNames, useScope } from "../../shell/scope.tsx";
 import { Spinner } from "../../ui/button.tsx";
 import { Choice } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
@@ -22,7 +23,17 @@ import { columns, explain, holds, statuses, t } from "./words.ts";
 type Status = keyof typeof statuses;
 
 export default function Transfers(): VNode {
-  return <Frame>{() => <List />}</Frame>;
+  return (
+    <Frame
+      everywhere={
+        <div class="page">
+          <List />
+        </div>
+      }
+    >
+      {() => <List />}
+    </Frame>
+  );
 }
 
 function List(): VNode {
@@ -30,20 +41,28 @@ function List(): VNode {
   const status = Object.hasOwn(statuses, query.status ?? "")
     ? (query.status as Status)
     : "open";
-  const path = { id: useBuilding().id };
-  const list = useList("/buildings/{id}/transfers", {
-    path,
-    query: { status, direction: "both" },
+  const { isEverywhere, link } = useScope();
+  const { id } = useBuilding();
+  const asked = {
+    status,
+    direction: "both" as const,
+    buildingIds: isEverywhere ? undefined : [id],
+  };
+  const { data, hasNextPage, fetchNextPage, ...state } = useInfiniteQuery({
+    queryKey: ["/transfers", asked],
+    queryFn: ({ pageParam: cursor }) =>
+      api.get("/transfers", { query: { ...asked, cursor } }),
+    initialPageParam: undefined as string | undefined,
+    getNextPageParam: ({ nextCursor }) => nextCursor,
+    // A statement is matched in the background, which the stream does not announce.
+    refetchInterval: ({ state }) => (state.data?.pages[0]?.isMatching ? 1_000 : false),
   });
-  const unbooked = useApi(
-    "/buildings/{id}/transfers",
-    { path, query: { status: "new", direction: "both", limit: 1 } },
-    { pollWhile: ({ items }) => items.length > 0 },
-  );
-  // A statement is matched in the background, and the list must be read after its end.
-  useEffect(() => {
-    if (unbooked.dataUpdatedAt) list.refetch();
-  }, [unbooked.dataUpdatedAt]);
+  const list = {
+    error: state.error,
+    refetch: state.refetch,
+    data: data?.pages.flatMap(({ items }) => items),
+    more: hasNextPage ? fetchNextPage : undefined,
+  };
   return (
     <>
       <div class="d-flex mb-3">
@@ -51,10 +70,10 @@ function List(): VNode {
           label={t.show}
           value={status}
           choices={Object.entries(statuses)}
-          onChange={(next) => route(`${address}?status=${next}`, true)}
+          onChange={(next) => route(link(address, { status: next }), true)}
         />
       </div>
-      {unbooked.data?.items.length ? (
+      {data?.pages[0]?.isMatching ? (
         <p class="alert alert-info" role="status">
           <Spinner /> {t.matching}
         </p>
@@ -70,57 +89,78 @@ const Amount = ({ of }: { of: BankTransfer }): VNode => (
   <strong>{money(of.amount, of.currency)}</strong>
 );
 
-function Waiting({ of }: { of: readonly BankTransfer[] }): VNode | null {
+/** With all buildings, the view opens with the list. */
+function Waiting({ of }: { of: readonly BankTransfer[] }): VNode {
   const { path, query } = useLocation();
-  const current = of.find(({ id }) => id === query.transfer) ?? of[0];
-  if (!current) return null;
+  const { isEverywhere, link } = useScope();
+  const nameBuilding = useBuildingNames();
+  const next = isEverywhere && !query.transfer ? undefined : of[0];
+  const current = of.find(({ id }) => id === query.transfer) ?? next;
   const others = of.filter((one) => one !== current);
   return (
     <>
-      <Card
-        title={`${current.name ?? t.noName}: ${money(current.amount, current.currency)}`}
-      >
-        <Facts
-          of={[
-            [columns.day, day(current.day)],
-            [columns.text, current.text],
-            ["IBAN", current.iban && grouped(current.iban)],
-          ]}
-        />
-        {current.held && <p class="alert alert-info mt-3 mb-0">{holds[current.held]}</p>}
-        <ClosedNotice on={current.day} />
-        <Decision key={current.id} of={current} />
-      </Card>
+      {current && (
+        <InBuilding id={current.buildingId}>
+          <Card
+            title={`${current.name ?? t.noName}: ${money(current.amount, current.currency)}`}
+          >
+            <Facts
+              of={[
+                [all.building, isEverywhere && nameBuilding(current.buildingId)],
+                [columns.day, day(current.day)],
+                [columns.text, current.text],
+                ["IBAN", current.iban && grouped(current.iban)],
+              ]}
+            />
+            {current.held && (
+              <p class="alert alert-info mt-3 mb-0">{holds[current.held]}</p>
+            )}
+            <ClosedNotice on={current.day} />
+            <Decision key={current.id} of={current} />
+          </Card>
+        </InBuilding>
+      )}
+      {current && others.length > 0 && <h2 class="h5">{t.next}</h2>}
       {others.length > 0 && (
-        <>
-          <h2 class="h5">{t.next}</h2>
-          <Rows>
-            {others.map((one) => (
-              <Row
-                key={one.id}
-                title={one.name ?? t.noName}
-                href={`${path}?transfer=${one.id}`}
-                onOpen={() => scrollTo(0, 0)}
-                aside={<Amount of={one} />}
-              >
-                {day(one.day)} · {one.text}
-              </Row>
-            ))}
-          </Rows>
-        </>
+        <Rows>
+          {others.map((one) => (
+            <Row
+              key={one.id}
+              title={one.name ?? t.noName}
+              href={link(path, { transfer: one.id })}
+              onOpen={() => scrollTo(0, 0)}
+              aside={<Amount of={one} />}
+            >
+              <Caption of={one} />
+            </Row>
+          ))}
+        </Rows>
       )}
     </>
   );
 }
 
-function Decided({ of }: { of: readonly BankTransfer[] }): VNode {
-  const accounts = useAll(
-    "/buildings/{id}/payer-accounts",
-    { path: { id: useBuilding().id } },
-    { enabled: of.some(({ parts }) => parts?.length) },
+function Caption({ of }: { of: BankTransfer }): VNode {
+  const building = useBuildingNames()(of.buildingId);
+  return (
+    <>
+      {[useScope().isEverywhere && building, day(of.day), of.text]
+        .filter(Boolean)
+        .join(" · ")}
+    </>
   );
-  const nameOf = (accountId: string): string =>
-    accounts.data?.find(({ id }) => id === accountId)?.name ?? t.payer;
+}
+
+function PayerLink({ id, buildingId }: { id: string; buildingId: string }): VNode {
+  const accounts = useAll("/buildings/{id}/payer-accounts", { path: { id: buildingId } });
+  return (
+    <a href={`/app/money/payers/${id}`}>
+      {accounts.data?.find((one) => one.id === id)?.name ?? t.payer}
+    </a>
+  );
+}
+
+function Decided({ of }: { of: readonly BankTransfer[] }): VNode {
   return (
     <Rows>
       {of.map((one) => (
@@ -147,20 +187,21 @@ function Decided({ of }: { of: readonly BankTransfer[] }): VNode {
                     ].join(" · ")}
                   </p>
                   <p>{t.releaseHelp}</p>
-                  <ClosedNotice on={one.day} />
+                  <InBuilding id={one.buildingId}>
+                    <ClosedNotice on={one.day} />
+                  </InBuilding>
                 </DialogButton>
               )}
             </>
           }
         >
-          {day(one.day)} · {one.text}
+          <Caption of={one} />
           {one.payoutId && <div>{t.payout}</div>}
           {one.isCash && <div>{one.amount > 0 ? t.cashIn : t.cashOut}</div>}
           {one.fee ? <div>{t.fee({ sum: money(one.fee, one.currency) })}</div> : null}
           {one.parts?.map(({ accountId, amount }) => (
             <div key={accountId}>
-              {t.bookedFor}{" "}
-              <a href={`/app/money/payers/${accountId}`}>{nameOf(accountId)}</a>:{" "}
+              {t.bookedFor} <PayerLink id={accountId} buildingId={one.buildingId} />:{" "}
               {money(amount, one.currency)}
             </div>
           ))}

@@ -1,4 +1,5 @@
 /** The plans, what they have charged, and what must be corrected. */
+
 import type { VNode } from "preact";
 import { useAll, useList } from "../../api/hooks.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -6,6 +7,7 @@ import { Listed } from "../../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../../ui/page.tsx";
 import { Frame, SetUpFirst } from "../frame.tsx";
 import { t as all } from "../words.ts";
+import { AllFees } from "./all-fees.tsx";
 import { Corrections } from "./corrections.tsx";
 import { RunStatus, runName, termsOf } from "./parts.tsx";
 import { NewPlan } from "./plan-forms.tsx";
@@ -13,7 +15,7 @@ import { t } from "./words.ts";
 
 export default function Fees(): VNode {
   return (
-    <Frame>
+    <Frame everywhere={<AllFees />}>
       {({ currency }) =>
         currency ? (
           <Lists currency={currency} />

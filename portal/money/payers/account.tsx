@@ -49,7 +49,12 @@ export default function Account({ id }: { id: string }): VNode {
                         fees.unit,
                         flats.length > 0 && <FlatLinks key="flats" of={flats} />,
                       ],
-                      [t.address, one.address],
+                      [
+                        t.address,
+                        <span key="address" class="prose">
+                          {one.address}
+                        </span>,
+                      ],
                       [
                         t.login,
                         <div

@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { type Answer, api, type PayerAccount } from "../../api/api.ts";
 import { useAll } from "../../api/hooks.ts";
 import { useBuilding } from "../../shell/person.ts";
-import { type Choices, Field, Select } from "../../ui/fields.tsx";
+import { type Choices, Field, Select, TextArea } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { t as fees } from "../fees/words.ts";
@@ -70,7 +70,8 @@ export function WithPayers({
 export const ContactFields = ({ of }: { of?: PayerAccount }): VNode => (
   <>
     <Field name="name" label={t.name} initial={of?.name} maxLength={200} />
-    <Field
+    <TextArea
+      rows={3}
       name="address"
       label={t.postalAddress}
       help={of && t.addressHelp}

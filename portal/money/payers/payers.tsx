@@ -4,23 +4,21 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { PayerAccount } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
-import { type Column, DataTable } from "../../data-table/data-table.tsx";
-import { localDay } from "../../invoices/fields.tsx";
-import { t as invoices } from "../../invoices/words.ts";
-import { day } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
+import { useScope } from "../../shell/scope.tsx";
 import { Choice } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed } from "../../ui/loaded.tsx";
-import { t as fees } from "../fees/words.ts";
-import { FlatLinks, listNames, useFlats } from "../flats.tsx";
+import { useFlats } from "../flats.tsx";
 import { Frame } from "../frame.tsx";
 import { t as sheets } from "../sheets/words.ts";
 import { tabs } from "../words.ts";
+import { AllDebtors } from "./all-debtors.tsx";
 import { UndecidedLinks } from "./links.tsx";
 import { openAccount, PayerChoice, WithPayers } from "./payer-choice.tsx";
 import { DueLetters, WaitingReminders } from "./reminders.tsx";
-import { shown, sides, t } from "./words.ts";
+import { PayerTable } from "./table.tsx";
+import { shown, t } from "./words.ts";
 
 export default function Payers(): VNode {
   const {
@@ -30,12 +28,13 @@ export default function Payers(): VNode {
   } = useLocation();
   const { id } = useBuilding();
   const has = show === "debt" || show === "credit" ? show : undefined;
-  const accounts = useAll("/buildings/{id}/payer-accounts", {
-    path: { id },
-    query: { has },
-  });
+  const accounts = useAll(
+    "/buildings/{id}/payer-accounts",
+    { path: { id }, query: { has } },
+    { enabled: !useScope().isEverywhere },
+  );
   return (
-    <Frame wide>
+    <Frame wide everywhere={<AllDebtors />}>
       {() => (
         <>
           <UndecidedLinks />
@@ -64,7 +63,7 @@ export default function Payers(): VNode {
             </a>
           </div>
           <Listed from={accounts} empty={has === "debt" ? t.noDebtors : t.nobody}>
-            {(items) => <PayerTable of={items} />}
+            {(items) => <Accounts of={items} />}
           </Listed>
         </>
       )}
@@ -74,8 +73,8 @@ export default function Payers(): VNode {
 
 const UNUSED = { currency: "", open: 0, overdue: 0, credit: 0 };
 
-function PayerTable({ of }: { of: readonly PayerAccount[] }): VNode {
-  const { id, timeZone } = useBuilding();
+function Accounts({ of }: { of: readonly PayerAccount[] }): VNode {
+  const { id } = useBuilding();
   const flats = useFlats();
   const debtors = new Map(
     useApi("/buildings/{id}/debtors", { path: { id } }).data?.items.map((one) => [
@@ -95,52 +94,5 @@ function PayerTable({ of }: { of: readonly PayerAccount[] }): VNode {
     .sort(
       (a, b) => b.overdue - a.overdue || b.open - a.open || a.name.localeCompare(b.name),
     );
-  type Row = (typeof rows)[number];
-  const sum = (field: "open" | "overdue" | "credit", header: string): Column<Row> => ({
-    id: field,
-    header,
-    value: (row) => row[field] || null,
-    currency: ({ currency }) => currency,
-  });
-  const columns: Column<Row>[] = [
-    {
-      id: "name",
-      header: t.name,
-      value: ({ name }) => name,
-      cell: (row) => <a href={`/app/money/payers/${row.id}`}>{row.name}</a>,
-    },
-    {
-      id: "flat",
-      header: fees.unit,
-      wideOnly: true,
-      value: (row) => listNames(row.flats),
-      cell: (row) => <FlatLinks of={row.flats} />,
-    },
-    { id: "address", header: t.address, wideOnly: true, value: ({ address }) => address },
-    {
-      id: "due",
-      header: invoices.due,
-      wideOnly: true,
-      value: ({ oldestDueAt: at }) => at && localDay(at, timeZone),
-      cell: ({ oldestDueAt: at }) => at && day(at, timeZone),
-    },
-    {
-      id: "reminders",
-      header: t.reminderLevel,
-      wideOnly: true,
-      numeric: true,
-      value: ({ reminders }) => reminders || null,
-    },
-    sum("open", sides.debt),
-    { ...sum("overdue", invoices.overdue), wideOnly: true },
-    sum("credit", sides.credit),
-  ];
-  return (
-    <DataTable
-      label={tabs.payers}
-      rows={rows}
-      rowId={(row) => row.id + row.currency}
-      columns={columns}
-    />
-  );
+  return <PayerTable label={tabs.payers} rows={rows} />;
 }

@@ -1,4 +1,5 @@
 /** Reminding a payer, what planned reminders wait for, and the letters that are still to be printed. */
+
 import type { VNode } from "preact";
 import { api, download, type PayerAccount } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
@@ -9,6 +10,7 @@ import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Card } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
+import { PrintDueLetters } from "./remind-many.tsx";
 
 const t = texts("money/reminders");
 const waits = texts("money/reminders/waits");
@@ -95,7 +97,8 @@ export function WaitingReminders(props: {
 }
 
 export function DueLetters(): VNode | null {
-  const letters = useReminders(useBuilding().id)?.items.filter((one) => one.isLetterDue);
+  const { id } = useBuilding();
+  const letters = useReminders(id)?.items.filter((one) => one.isLetterDue);
   if (!letters?.length) return null;
   return (
     <Card title={t.letters}>
@@ -114,6 +117,7 @@ export function DueLetters(): VNode | null {
           </ActionButton>
         </div>
       ))}
+      {letters.length > 1 && <PrintDueLetters buildingIds={[id]} />}
     </Card>
   );
 }

@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type JobBill } from "../../api/api.ts";
 import { useList } from "../../api/hooks.ts";
+import { grouped } from "../../invoices/parts.tsx";
 import { money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Choice } from "../../ui/choice.tsx";
@@ -92,6 +93,11 @@ function Bill({ of }: { of: JobBill }): VNode {
       }
     >
       {t.reference({ reference })}
+      {status === "open" && (
+        <div class="text-body">
+          {of.payee ? `${of.payee.holder} · IBAN ${grouped(of.payee.iban)}` : t.noIban}
+        </div>
+      )}
     </JobRow>
   );
 }

@@ -204,6 +204,7 @@ describeInChromium("a manager", () => {
     await rest.settled();
     const page = await open("/money/providers");
     await link(page, "Bright Windows").waitFor();
+    await page.getByText(`Pat · IBAN ${BOB.slice(0, 4)}`).waitFor();
     await look(page, "jobs-providers");
     await submit(page, "Mark as paid", {});
     await submit(page, "Pay out", {});

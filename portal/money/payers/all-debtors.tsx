@@ -1,0 +1,104 @@
+/** The debtors of all buildings. It opens with the worst, and loads the rest to sort or filter them. */
+import type { VNode } from "preact";
+import { useLocation } from "preact-iso/router";
+import { type Answer, api } from "../../api/api.ts";
+import { useApi } from "../../api/hooks.ts";
+import { saveCsv } from "../../data-table/save-csv.ts";
+import { money } from "../../language/format.ts";
+import { texts } from "../../language/texts.ts";
+import { withQuery } from "../../shell/address.ts";
+import { useScope } from "../../shell/scope.tsx";
+import { Empty, Loaded } from "../../ui/loaded.tsx";
+import { PrintDueLetters } from "./remind-many.tsx";
+import { type PayerRow, PayerTable, usePayerColumns } from "./table.tsx";
+import { t as payers } from "./words.ts";
+
+const t = texts("money/debtors");
+
+const ALL = 5_000;
+
+type Debtors = Answer<"get", "/debtors">;
+
+const toRows = ({ items }: Debtors): PayerRow[] =>
+  items.map(({ accountId, units, ...debt }) => ({
+    ...debt,
+    id: accountId,
+    flats: units,
+  }));
+
+export function AllDebtors(): VNode {
+  const { path, query, route } = useLocation();
+  const { date, q, sort, all } = query;
+  const { managed } = useScope();
+  const found = useApi(
+    "/debtors",
+    { query: { date, limit: q || sort || all ? ALL : undefined } },
+    { keepsPrevious: true },
+  );
+  const columns = usePayerColumns();
+  const loadAll = async (): Promise<PayerRow[]> =>
+    toRows(await api.get("/debtors", { query: { date, limit: ALL } }));
+  const describe = ({ items, count }: Debtors) => ({
+    count: t.first({ rows: items.length, total: count }),
+    sortable: columns.map(({ id }) => id),
+    hasFilter: true as const,
+    isPartial: true,
+    loadAll,
+    exportAll: async () => saveCsv(t.debtors, columns, await loadAll()),
+  });
+  return (
+    <>
+      <div class="d-flex flex-wrap align-items-end justify-content-between gap-2 mb-3">
+        <label class={`small ${date ? "" : "d-print-none"}`}>
+          {t.on}
+          <input
+            class="form-control mt-1"
+            type="date"
+            min="2000-01-01"
+            max="2999-12-31"
+            value={date ?? ""}
+            onChange={({ currentTarget }) =>
+              currentTarget.validity.valid &&
+              route(withQuery(path, { ...query, date: currentTarget.value }), true)
+            }
+          />
+        </label>
+        {!date && <PrintDueLetters buildingIds={managed.map(({ id }) => id)} />}
+      </div>
+      <Loaded from={found}>
+        {(debtors) =>
+          debtors.count === 0 ? (
+            <Empty>{payers.noDebtors}</Empty>
+          ) : (
+            <>
+              {debtors.totals.map(({ currency, open, overdue }) => (
+                <p key={currency}>
+                  {t.total({
+                    open: money(open, currency),
+                    overdue: money(overdue, currency),
+                  })}
+                </p>
+              ))}
+              <PayerTable
+                label={t.debtors}
+                rows={toRows(debtors)}
+                isPast={Boolean(date)}
+                {...(debtors.items.length < Math.min(debtors.count, ALL) && {
+                  remote: describe(debtors),
+                })}
+              />
+              {debtors.items.length < debtors.count && (
+                <a
+                  class="btn btn-secondary"
+                  href={withQuery(path, { ...query, all: "1" })}
+                >
+                  {t.showAll}
+                </a>
+              )}
+            </>
+          )
+        }
+      </Loaded>
+    </>
+  );
+}

@@ -1,0 +1,205 @@
+/** A firm's jobs across its buildings. */
+import { readFile } from "node:fs/promises";
+import { expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { seedFees } from "../../../proof/world/fee-house.ts";
+import type { Body } from "../../../proof/world/product.ts";
+import { camt, IBAN } from "../../support/camt.ts";
+import { textOfPdf } from "../../support/documents.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
+import {
+  button,
+  fill,
+  link,
+  row,
+  sees,
+  submitDialog,
+} from "../../support/fixtures/portal-steps.ts";
+
+const OAK_IBAN = "DE02120300000000202051";
+const { rest, admin, manager, home, buildingId, unitId, logIn } = await setUpPortal();
+const post = async (path: string, body: object, as = admin): Promise<Body> => {
+  const answer = await rest.as(as).post(path, body);
+  expect(answer.status).toBeLessThan(300);
+  return answer.body;
+};
+const build = (name: string): Promise<Body> =>
+  post("/buildings", {
+    name,
+    address: `2 ${name} Street, 10115 Berlin`,
+    timeZone: "Europe/Berlin",
+    managerId: manager.id,
+  });
+const [oak, ash] = [await build("Oak"), await build("Ash")];
+const foreign = await rest.newBuilding(admin, "Foreign");
+await rest.settled();
+await rest.renew(manager);
+await seedFees(rest, home, { flats: 2, months: 1 });
+await seedFees(rest, { buildingId: oak.id, manager }, { flats: 2, months: 1 });
+await rest.ok(
+  200,
+  rest.as(manager).patch(`/buildings/${oak.id}/billing`, { iban: OAK_IBAN }),
+);
+await rest.ok(
+  200,
+  rest
+    .as(manager)
+    .patch(`/buildings/${ash.id}/billing`, { currency: "EUR", country: "DE" }),
+);
+const today = new Date().toLocaleDateString("sv", { timeZone: "Europe/Berlin" });
+await post(`/buildings/${ash.id}/import`, {
+  rows: [
+    { unit: "7", name: "Ingrid Dörfler", phone: "+493023125100", relation: "owner" },
+  ],
+});
+await post(`/buildings/${ash.id}/charge-plans`, {
+  name: "Reserve",
+  basis: "area",
+  amount: 100,
+  interval: "month",
+  from: `${today.slice(0, 7)}-01`,
+});
+await post(`/buildings/${foreign.buildingId}/import`, {
+  rows: [{ unit: "9", name: "Udo Dörfler" }],
+});
+const resident = await rest.newPerson(admin, "Resident");
+await rest.ok(200, rest.as(resident).patch("/users/me", { displayName: "Jürgen" }));
+await rest.moveIn(resident, manager, unitId);
+await rest.settled();
+
+const openDesk = (path: string): Promise<Page> =>
+  logIn(manager, `/app/b/${buildingId}${path}`, { viewport: DESK });
+
+/** With the five of the frame. */
+async function countCalls(page: Page): Promise<number> {
+  const calls = new Set<string>();
+  const note = (one) => one.url().includes("/api/v1/") && calls.add(one.url());
+  page.on("request", note);
+  await page.reload();
+  await page.locator("#content:has(h1):not(:has([aria-busy=true]))").waitFor();
+  page.off("request", note);
+  return calls.size;
+}
+
+async function readDownload(page: Page, start: () => Promise<void>): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent("download"), start()]);
+  return textOfPdf(await readFile(await file.path()));
+}
+
+describeInChromium("across buildings", () => {
+  it("finds a caller by name, phone or flat, and records a ticket", async () => {
+    const page = await openDesk("/");
+    for (const [words, found] of [
+      ["juergen", "Lime · A1"],
+      ["030 23125100", "Ash · 7"],
+      ["oak w2", "Oak · W 2"],
+      ["Doerfler", "Ash · 7"],
+    ]) {
+      await page.getByRole("textbox", { name: "Find anything" }).fill(words);
+      await page.keyboard.press("Enter");
+      await link(page, found).waitFor();
+    }
+    expect(await page.getByText("Udo").count()).toBe(0);
+    expect(await countCalls(page)).toBeLessThanOrEqual(6);
+    await look(page, "find");
+    await link(page, "Record a ticket").click();
+    await page.waitForFunction(
+      () =>
+        document.querySelector<HTMLInputElement>("[name=name]")?.value ===
+        "Ingrid Dörfler",
+    );
+    await page.locator("[name=title]").fill("The bell is silent");
+    await button(page, "Record a ticket").click();
+    await page.waitForURL(`**/app/b/${ash.id}/tickets/*`);
+    await sees(page, "+493023125100");
+  });
+
+  it("says the same on the overview and under Money", async () => {
+    const page = await openDesk("/overview");
+    await link(page, /is not charged yet$/).waitFor();
+    const due = await page.locator("main section.alert a").count();
+    await page.goto(`${rest.url}/app/b/${buildingId}/money`);
+    await row(page, /is not charged yet.*To do/).waitFor();
+    expect(await row(page, "To do").count()).toBe(due);
+  });
+
+  it("previews and issues the month's fees, says what can't be issued, and prints the letters", async () => {
+    const page = await openDesk("/money");
+    await link(page, "All my buildings").click();
+    await row(page, /Oak.*Not charged yet/).waitFor();
+    expect(await countCalls(page)).toBeLessThanOrEqual(6);
+    await button(page, "Preview what is left").click();
+    await row(page, /Ash.*Can’t be issued.*area/).waitFor();
+    await look(page, "all-fees");
+    await button(page, "Issue all").click();
+    await sees(page, /4 invoices.*€1,000\.00/);
+    await submitDialog(page);
+    for (const name of ["Lime", "Oak"])
+      await row(page, new RegExp(`${name}.*2 issued.*€500\\.00`)).waitFor();
+    const text = await readDownload(page, () => button(page, "Letters to print").click());
+    expect(text.match(/Owner \d\s+W \d\s+\d \w+ Street/g)).toHaveLength(4);
+  });
+
+  it("books the files of all accounts, and matches what waits in one list", async () => {
+    const page = await openDesk("/money/bank?everywhere=1");
+    const entry = (name: string) => [
+      { amount: "250.00", day: today, name, text: "Money" },
+    ];
+    const files = {
+      "lime.xml": camt(entry("Aunt Anna"), IBAN),
+      "oak.xml": camt(entry("Uncle Bert"), OAK_IBAN),
+      "other.xml": camt([], "DE75512108001245126199"),
+    };
+    await page.getByLabel("Bank files").setInputFiles(
+      Object.entries(files).map(([name, text]) => ({
+        name,
+        mimeType: "text/xml",
+        buffer: Buffer.from(text),
+      })),
+    );
+    await sees(page, "None of your buildings has this account");
+    await button(page, "Book 2 statements").waitFor();
+    await look(page, "all-statements");
+    await button(page, "Book 2 statements").click();
+    await page.getByText("Booked", { exact: true }).nth(1).waitFor();
+    await rest.settled();
+    await link(page, "Transfers").click();
+    await row(page, /Aunt Anna.*Lime/).waitFor();
+    expect(await countCalls(page)).toBeLessThanOrEqual(6);
+    await link(page, "Uncle Bert").click();
+    await page.getByRole("radio", { name: /another payer/i }).check();
+    const payer = page.getByLabel("Payer", { exact: true });
+    await payer.selectOption({
+      label: await payer
+        .locator("option", { hasText: "Owner 1, 2 Oak Street" })
+        .textContent(),
+    });
+    await look(page, "all-transfers");
+    await button(page, "Book").click();
+    await page.getByRole("heading", { name: /Aunt Anna/ }).waitFor();
+  });
+
+  it("lists all debtors, and reminds the chosen ones with one PDF of letters", async () => {
+    for (const id of [buildingId, oak.id])
+      await post(
+        `/buildings/${id}/opening-balances/import?day=${today}`,
+        { rows: [{ unit: "W 2", amount: 4_200 }] },
+        manager,
+      );
+    const page = await openDesk("/money/payers?everywhere=1");
+    await row(page, /Owner 2.*Oak.*W 2/).waitFor();
+    expect(await countCalls(page)).toBeLessThanOrEqual(6);
+    await page.getByLabel("Filter").fill("owner 2 w 2 42");
+    await sees(page, /^2 of \d/);
+    await page.getByLabel("Select all").check();
+    await look(page, "all-debtors");
+    await button(page, "Remind now").click();
+    const text = await readDownload(page, () => submitDialog(page));
+    expect(text).toMatch(/Lime Street/);
+    expect(text).toMatch(/Oak Street/);
+    await sees(page, "Letters in the PDF: 2");
+    await fill(page, { "Debtors at the end of": "2020-12-31" });
+    await sees(page, "Nobody owes anything");
+  });
+});
