@@ -224,6 +224,17 @@ describe("a table with several columns of money", () => {
     );
   });
 
+  it("has no column read as money in a refusal for another reason", async () => {
+    const { sendBalances } = await openHouse();
+    const csv = "Was;Soll;Ist;Differenz\n1;3000;2750;250";
+    const refusal = await sendBalances(csv).catch(({ data }) => data);
+    expect(refusal.errors).toMatchObject([{ code: "COLUMN_MISSING" }]);
+    expect(refusal.table.columns[1]).toMatchObject({
+      readAs: null,
+      code: "COLUMN_UNCHOSEN",
+    });
+  });
+
   it("has its balance checked by debit and credit", async () => {
     const { sendBalances } = await openHouse();
     const send = (balance) =>

@@ -87,7 +87,11 @@ export async function readTable<C extends Columns>(
   const below = lines.filter(({ line }) => line > header.line);
   const missing = below.length === 0 ? required : finder.missingIn(header);
   // With a refusal, so that a screen can offer the columns for a mapping.
-  const seen = (): TableReport => reportOf(opened, below, options.country);
+  const seen = (): TableReport => {
+    const report = reportOf(opened, below, options.country);
+    const isDoubtful = money && findUnreadMoney(header, below, money).length > 0;
+    return isDoubtful ? withoutGuess(report, money, []) : report;
+  };
   refuse(header.questions, seen);
   if (missing.length > 0) throw missingColumns(header, required, missing, seen());
   const keys = required.flatMap((name) => header.places.get(name) ?? []);
@@ -244,18 +248,15 @@ function refuse(faults: readonly FieldError[], seen: () => TableReport): void {
     );
 }
 
-/** The report has none of the columns of money as read, so that a screen offers no guess either. */
-function refuseUnreadMoney(
-  header: Header,
-  data: readonly Line[],
-  rule: MoneyRule,
+/** A screen sends the report's columns back as the sender's choice, so it must not hold a guess at the amounts. */
+const withoutGuess = (
   report: TableReport,
-): void {
-  const unread = findUnreadMoney(header, data, rule);
-  if (unread.length === 0) return;
-  const letters = unread.map(letterOf);
-  const columns = report.columns.map((one) =>
-    letters.includes(one.column) || rule.names.includes(one.readAs ?? "")
+  { names }: MoneyRule,
+  rivals: readonly string[],
+): TableReport => ({
+  ...report,
+  columns: report.columns.map((one) =>
+    rivals.includes(one.column) || names.includes(one.readAs ?? "")
       ? {
           ...one,
           readAs: null,
@@ -263,11 +264,21 @@ function refuseUnreadMoney(
           reason: "it may hold the amounts",
         }
       : one,
-  );
-  refuse(
-    [{ path: `line ${header.line}`, ...askAboutMoney(header, unread, rule) }],
-    () => ({ ...report, columns }),
-  );
+  ),
+});
+
+function refuseUnreadMoney(
+  header: Header,
+  data: readonly Line[],
+  rule: MoneyRule,
+  report: TableReport,
+): void {
+  const unread = findUnreadMoney(header, data, rule);
+  if (unread.length > 0)
+    refuse(
+      [{ path: `line ${header.line}`, ...askAboutMoney(header, unread, rule) }],
+      () => withoutGuess(report, rule, unread.map(letterOf)),
+    );
 }
 
 function missingColumns(

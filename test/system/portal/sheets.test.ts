@@ -37,6 +37,16 @@ describeInChromium("spreadsheets of money in the portal", () => {
       });
 
     await page.getByRole("link", { name: "Import opening balances" }).click();
+    await choose("Was;Soll;Ist;Differenz\n11;3.000,00;2.750,00;250,00");
+    const readAs = async (heading: string, name: string) => {
+      await page.getByLabel(`Read “${heading}” as`).selectOption(name);
+      await page.getByRole("button", { name: /^Check/ }).click();
+    };
+    await readAs("Was", "unit");
+    await page.getByText("not understood: C (Ist), D (Differenz)").waitFor();
+    await look(page, "opening-undecided");
+    await readAs("Differenz", "amount");
+    await page.getByText("owe €250.00").waitFor();
     await choose("Wohnung;Saldo\n11;-1.250,00\n12;30,00");
     await page.getByText("owe €30.00").waitFor();
     await page.getByLabel("without a minus").selectOption("credit");
