@@ -21,6 +21,7 @@ const FOLDERS: Readonly<Record<string, string>> = {
 export function pathOf({ type, id }: { type: string; id: string }): string | undefined {
   // A flat that is offered is claimed on the start view.
   if (type === "unit") return "/app/";
+  if (type === "payer_account") return "/app/invoices";
   const folder = FOLDERS[type];
   return folder && `/app/${folder}/${id}`;
 }

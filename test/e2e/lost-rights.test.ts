@@ -334,6 +334,24 @@ describe("the notifications of somebody who loses a role", () => {
     expect(JSON.stringify(body)).toContain("My ladder");
   });
 
+  it("lose a series of bookings that a deputy was asked to approve", async () => {
+    const [dora, ben] = [await newPerson("Dora-approves"), await newPerson("Ben-books")];
+    await rest.moveIn(ben, manager, unitId);
+    const end = await deputise(dora);
+    await rest.settled();
+    const { id: resourceId } = await made(manager, `${house}/resources`, {
+      ...{ name: "Orangery", kind: "room", unit: "hour", needsApproval: true },
+      openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }],
+    });
+    const [from, to] = [12, 13].map(
+      (hour) => new Date(inDays(2).setUTCHours(hour, 0, 0, 0)),
+    );
+    await made(ben, "/booking-series", { resourceId, from, to, every: "day", count: 2 });
+    expect(await readEverything(dora)).toContain("Orangery");
+    await end();
+    expect(await readEverything(dora)).not.toContain("Orangery");
+  });
+
   it("lose a document that is no longer for them", async () => {
     const eve = await newPerson("Eve");
     await rest.moveIn(eve, manager, unitId);

@@ -218,6 +218,21 @@ it("the mailed link to an invoice ends when a wrong link to its account is undon
   expect(JSON.stringify(await read("/notifications", tom))).not.toContain(more.id);
 });
 
+it("the reminder of an account's old debt is withdrawn when a wrong link to it is undone", async () => {
+  const uma = await rest.newPerson(admin, "Uma");
+  await rest.moveIn(uma, manager, unitId);
+  const { id } = await post(`${building}/payer-accounts`, { name: "Otto Old" });
+  const account = `/payer-accounts/${id}`;
+  await post(`${account}/opening-balance`, { day: `${month(-2)}-01`, amount: 77_700 });
+  await ask(manager, "PATCH", account, { payerId: uma.id });
+  await post(`${account}/remind`);
+  const readAll = async () =>
+    JSON.stringify(await read("/notifications", uma)) + (await mailsTo(uma));
+  expect(await mailsTo(uma)).toContain("777.00");
+  await post(`${account}/unlink`, { payerId: uma.id, moveIds: [] });
+  expect(await readAll()).not.toContain("777.00");
+});
+
 describe("a building's order", () => {
   let hours = 48;
   const team = setUp(async () => ({

@@ -46,7 +46,7 @@ export const onInvoice = {
   },
 
   "payer_account.reminded": async ({ eventId, payload }) => {
-    const { accountId, payerId, buildingId, currency, fee, invoiceIds, way } = payload;
+    const { accountId, payerId, buildingId, currency, fee, way } = payload;
     if (way !== "account") return [];
     const notice = {
       template: "account_overdue",
@@ -57,9 +57,8 @@ export const onInvoice = {
       },
     } as const;
     if (payerId === null) return invoiceMailJob({ eventId, buildingId, ...notice });
-    const [id] = invoiceIds;
     return [
-      { to: [payerId], ...notice, ...(id && { subject: { type: "invoice", id } }) },
+      { to: [payerId], ...notice, subject: { type: "payer_account", id: accountId } },
     ];
   },
 } satisfies Partial<Rules>;

@@ -49,6 +49,7 @@ export function linksOf(base: string, home: string): Links {
     invoice: (token) =>
       `${home}/api/v1/invoices/document?token=${encodeURIComponent(token)}`,
     subject: (subject) => {
+      if (subject?.type === "payer_account") return `${base}/invoices`;
       const path = subject ? PATHS[subject.type] : undefined;
       return subject && path ? `${base}/${path}/${subject.id}` : undefined;
     },

@@ -10,7 +10,7 @@ import type { Template } from "../templates/templates.ts";
 /** The action that reads each type of subject. null: the notification is about the reader, and tells nothing of others. */
 const READS = {
   booking: "booking.get",
-  booking_series: null,
+  booking_series: "booking.getSeries",
   building: null,
   conversation: "community.getConversation",
   document: "residency.getDocument",
@@ -19,6 +19,7 @@ const READS = {
   invoice: "billing.getInvoice",
   job: "marketplace.getJob",
   moderation_case: null,
+  payer_account: "billing.getPayerAccount",
   payment: "billing.getPayment",
   post: "community.getPost",
   provider: null,
