@@ -57,12 +57,14 @@ export const story = fc.record({
     maxLength: 2,
     selector: ({ name }) => name,
   }),
+  charges: fc.array(fc.record({ delays }), { minLength: 2, maxLength: 2 }),
   sale: fc.record({ day: fc.integer({ min: 1, max: DAYS - 1 }), delays }),
   closes: fc.boolean(),
 });
 
-function listFacts({ openings, payments, punctual, writeOffs, sale }) {
+function listFacts({ openings, payments, punctual, writeOffs, charges, sale }) {
   return [
+    ...charges.map((one, at) => ({ ...one, kind: "charge", day: FEE_DAYS[at], at })),
     ...openings.flatMap((one, at) =>
       one.amount === 0
         ? []
@@ -87,20 +89,39 @@ function listFacts({ openings, payments, punctual, writeOffs, sale }) {
   ];
 }
 
-/** A write-off is a decision about known debts, so it waits for the opening balances and the sale. */
+/**
+ * A charge's day is that of its issue, so only its place within the day varies. A mistake stands for up to three weeks.
+ * A write-off is a decision about known debts, so it waits for the opening balances, the sale, and the undo of a mistake
+ * that hides a debt.
+ */
 function schedule(facts, house: number) {
-  const arrival = ({ day, delays }) =>
-    Math.min(DAYS, day + (house === 0 ? 0 : delays[house - 1]));
-  const debts = facts.filter(({ kind }) => kind === "opening" || kind === "sale");
-  const debtsKnown = Math.max(...debts.map(arrival));
-  return facts
-    .map((fact) => ({
-      ...fact,
-      arrives:
-        fact.kind === "write-off" ? Math.max(arrival(fact), debtsKnown) : arrival(fact),
-      rank: fact.kind === "write-off" ? DAYS + 1 : house && fact.delays[house - 1],
-    }))
-    .sort((a, b) => a.rank - b.rank);
+  const entries = facts.map((fact) => {
+    const delay = house && fact.delays[house - 1];
+    const arrives = Math.min(DAYS, fact.day + (fact.kind === "charge" ? 0 : delay));
+    return { ...fact, arrives, rank: delay };
+  });
+  const undos = entries
+    .filter(({ kind }) => kind.startsWith("mistaken"))
+    .map((mistake) => ({
+      kind: "undo",
+      mistake,
+      arrives: Math.min(
+        DAYS,
+        mistake.arrives + (house && mistake.delays[2 - house] % 22),
+      ),
+      rank: DAYS + 1,
+    }));
+  const debts = entries.filter(({ kind }) => kind === "opening" || kind === "sale");
+  for (const writeOff of entries.filter(({ kind }) => kind === "write-off")) {
+    const isHidden = ({ mistake, arrives }) =>
+      mistake.name === writeOff.name &&
+      mistake.arrives <= writeOff.arrives &&
+      writeOff.arrives < arrives;
+    writeOff.rank = DAYS + 2;
+    writeOff.arrives = Math.max(...[writeOff, ...debts].map(({ arrives }) => arrives));
+    while (undos.some(isHidden)) writeOff.arrives++;
+  }
+  return [...entries, ...undos].sort((a, b) => a.rank - b.rank);
 }
 
 async function open(billing, toDay) {
@@ -157,13 +178,26 @@ async function open(billing, toDay) {
       });
     return statement;
   }
+  const entered = new Map();
   const steps = {
     cash,
     bank,
-    "mistaken cash": async (fact) =>
-      call("reverseAccountItem", { id: (await cash(fact)).id, reason }),
-    "mistaken bank": async (fact) =>
-      call("withdrawStatement", { id: (await bank(fact)).id, reason }),
+    "mistaken cash": cash,
+    "mistaken bank": bank,
+    undo: ({ mistake }) =>
+      call(
+        mistake.kind === "mistaken cash" ? "reverseAccountItem" : "withdrawStatement",
+        {
+          id: entered.get(mistake).id,
+          reason,
+        },
+      ),
+    async charge({ at }) {
+      const period = periodOf("month", [toDay(0), nextBegin("month", toDay(0))][at]);
+      await call("issueRun", {
+        id: (await call("createRun", { id: plan.id, period })).id,
+      });
+    },
     opening: ({ name, day, amount }) =>
       call("createOpeningBalance", { id: accounts[name], day: toDay(day), amount }),
     "write-off": ({ name, day }) =>
@@ -179,9 +213,7 @@ async function open(billing, toDay) {
   };
   return {
     call,
-    enter: (fact) => steps[fact.kind](fact),
-    charge: async (period) =>
-      call("issueRun", { id: (await call("createRun", { id: plan.id, period })).id }),
+    enter: async (fact) => entered.set(fact, await steps[fact.kind](fact)),
     /** What moves on each open day, by payer and by the other accounts of the ledger. */
     async readBooks(firstOpenDay) {
       const sums = {};
@@ -207,13 +239,11 @@ async function open(billing, toDay) {
 export async function playInAnyOrder(billing, told): Promise<void> {
   const first = dayIn(billing.clock(), "Europe/Berlin");
   const toDay = (day: number) => dayPlus(first, day);
-  const periods = [first, nextBegin("month", first)].map((day) => periodOf("month", day));
   const facts = listFacts(told);
   const houses = [];
   for (const at of [0, 1, 2])
     houses.push({ ...(await open(billing, toDay)), facts: schedule(facts, at) });
   const days = new Set([
-    ...FEE_DAYS,
     CLOSE.on,
     ...houses.flatMap(({ facts }) => facts.map(({ arrives }) => arrives)),
   ]);
@@ -221,8 +251,7 @@ export async function playInAnyOrder(billing, told): Promise<void> {
     await billing.clock.advance(
       Math.max(0, Date.parse(`${toDay(day)}T12:00Z`) - billing.clock().getTime()),
     );
-    for (const { call, charge, enter, facts } of houses) {
-      if (FEE_DAYS.includes(day)) await charge(periods[FEE_DAYS.indexOf(day)]);
+    for (const { call, enter, facts } of houses) {
       for (const fact of facts) if (fact.arrives === day) await enter(fact);
       if (told.closes && day === CLOSE.on)
         await call("closePeriod", { until: toDay(CLOSE.until) });
