@@ -31,7 +31,7 @@ const booking = await setUpService(schema, {
 const asAnn = booking.as(ann);
 
 /** @returns an hour in a new room */
-async function openRoom(name: string, price: number) {
+async function openRoom(name: string, price: number, rules = {}) {
   const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
   const { id } = await booking.as(manager)("booking.createResource", {
     id: buildingId,
@@ -41,6 +41,7 @@ async function openRoom(name: string, price: number) {
     openingHours,
     price,
     currency: "EUR",
+    ...rules,
   });
   const noon = booking.clock().setUTCHours(12, 0, 0, 0) + 3 * DAY_MS;
   return {
@@ -83,3 +84,17 @@ it("lets an unpaid booking expire", async () => {
   await booking.clock.advance(DAY_MS);
   expect(await asAnn("booking.get", { id })).toMatchObject({ status: "expired" });
 });
+
+it.each([
+  ["no_show", HOUR_MS / 2],
+  ["completed", 30 * DAY_MS],
+])(
+  "a booking without a check-in is %s if its timer runs %i ms after its start",
+  async (status, ms) => {
+    const checkIn = { opensMinutesBefore: 15, closesMinutesAfter: 15 };
+    const hour = await openRoom(`Gym ${status}`, 0, { checkIn });
+    const { id } = await asAnn("booking.create", hour);
+    await booking.clock.advance(Date.parse(hour.from) + ms - booking.clock().getTime());
+    expect(await asAnn("booking.get", { id })).toMatchObject({ status });
+  },
+);

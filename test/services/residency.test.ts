@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { expect, it } from "@jest/globals";
+import { DAY_MS } from "#backbone/basics";
 import { drawPdf } from "#shared/documents/pdf";
 import { documents, rereadOutdated } from "../../services/residency/documents/store.ts";
 import schema from "../../services/residency/residency.service.ts";
@@ -8,7 +9,10 @@ import { newActor, newUser } from "../support/services/actors.ts";
 import { setUpService } from "../support/services/service.ts";
 
 const residency = await setUpService(schema, {
-  answers: { "iam.userExists": { exists: true, displayName: "Ann Oak", email: null } },
+  answers: {
+    "iam.userExists": { exists: true, displayName: "Ann Oak", email: null },
+    "iam.people": { people: [] },
+  },
 });
 const asAdmin = residency.as(newActor("admin"));
 const { id: buildingId } = await asAdmin("residency.createBuilding", {
@@ -80,4 +84,28 @@ it("reads documents again whose text was stored line by line", async () => {
     expect(found.slice(1)).toMatchObject([{ version: version + 1, pieces: [rule] }]);
     expect(await documents(residency.db).findOne({ _id })).toMatchObject({ updatedAt });
   }
+});
+
+it("does not begin a stay that is over before its late timer runs", async () => {
+  const inDays = (days: number) =>
+    new Date(residency.clock().getTime() + days * DAY_MS).toISOString().slice(0, 10);
+  async function plan(name: string, to: string | null) {
+    const { id: unitId } = await asAdmin("residency.createUnit", {
+      id: buildingId,
+      name,
+    });
+    const { id } = await residency.as(newUser())("residency.claim", {
+      unitId,
+      relation: "tenant",
+    });
+    return asAdmin("residency.verifyResidency", { id, from: inDays(3), to });
+  }
+  const [over, lasting] = [await plan("A3", inDays(9)), await plan("A4", null)];
+  await residency.clock.advance(35 * DAY_MS);
+  const admissions = ({ userId }) => residency.published("resident.verified", { userId });
+  expect(await admissions(over)).toEqual([]);
+  expect(await admissions(lasting)).toHaveLength(1);
+  expect(await asAdmin("residency.getResidency", { id: over.id })).toMatchObject({
+    status: "ended",
+  });
 });

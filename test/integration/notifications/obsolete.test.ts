@@ -204,6 +204,28 @@ it("a comment whose removal arrives first notifies nobody; one on a restored pos
   });
 });
 
+it("a post that has expired while its e-mail waited is not mailed", async () => {
+  const [reader] = (await neighbours(broker, 1)) as [Neighbour];
+  const buildingId = newId();
+  await moveAllIn(broker, [reader], buildingId);
+  const expiring = (ms: number) =>
+    post(buildingId, { expiresAt: new Date(Date.now() + ms).toISOString() });
+  const posts = [await expiring(-1), await expiring(3_600_000)];
+  const statuses = async () =>
+    (await Promise.all(posts.map(({ event }) => of(event, "email"))))
+      .flat()
+      .map(({ status }) => status);
+  await waitFor(async () => (await statuses()).length === 2, { message: "the e-mails" });
+  await jobs().updateMany({ kind: "digest", "data.userId": reader.id } as object, {
+    $set: { dueAt: new Date(0) },
+  });
+  await findJobs(broker);
+  await waitFor(async () => !(await statuses()).includes("queued"), {
+    message: "the digest",
+  });
+  expect(await statuses()).toEqual(["dropped", "sent"]);
+});
+
 it("a resident who has moved out gets neither the digest nor the rest of a broadcast", async () => {
   const [stays, leaves] = (await neighbours(broker, 2)) as [Neighbour, Neighbour];
   const buildingId = newId();

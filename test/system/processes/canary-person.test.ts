@@ -1,6 +1,7 @@
 /**
  * A person lives in the house, uses everything, takes their data along, and deletes the account: afterwards nothing that
- * was theirs is found in any database, queue or line of the log. What they said in public stays, under "former resident".
+ * was theirs is found in any database, queue or line of the log. What they said in public stays, under "former resident",
+ * and their name in the firm's record of the tenancy.
  */
 
 import { describe, expect, it } from "@jest/globals";
@@ -40,7 +41,14 @@ describe("a canary person", () => {
     expect(services.analytics.events.length).toBeGreaterThan(5);
   });
 
-  it("is in no database afterwards", async () => {
+  it("stays on the flat's list by name until a manager erases that, and is in no database afterwards", async () => {
+    expect(await found(own)).toEqual(["residency.contacts: the new name"]);
+    const office = node.rest.as(home.manager);
+    const { body } = await office.get(
+      `/buildings/${home.buildingId}/people?unitId=${home.unitId}`,
+    );
+    const [{ contactId }] = body.items[0].people;
+    await node.rest.ok(204, office.delete(`/contacts/${contactId}`));
     expect(await found(own)).toEqual([]);
   });
 
