@@ -131,16 +131,18 @@ export function feedFilter(
   const mine = listBuildings(actor, "visit");
   const visible = withGone ? {} : { status: "visible" as const };
   const managed = mine.filter((buildingId) => isManagerOf(actor, buildingId));
+  // An alternative without buildings would keep MongoDB from using an index for each of the others.
+  const among = (ids: readonly string[], filter: Filter<PostDoc>): Filter<PostDoc>[] =>
+    ids.length > 0 ? [{ ...filter, buildingId: { $in: [...ids] } }] : [];
   return {
     buildingId: { $in: [...mine, ...waiting] },
     $or: [
-      { ...there, buildingId: { $in: managed } },
+      ...among(managed, there),
       { ...there, buildingId: { $in: mine }, authorId: actor.userId },
-      {
+      ...among(listBuildings(actor, "community"), {
         ...visible,
-        buildingId: { $in: listBuildings(actor, "community") },
         "audience.type": "building",
-      },
+      }),
       ...homes.map(({ unitId, since }) => ({
         ...visible,
         "audience.unitIds": unitId,
@@ -151,7 +153,7 @@ export function feedFilter(
         buildingId,
         "audience.roles": { $in: rolesIn(actor, buildingId) },
       })),
-      { ...visible, buildingId: { $in: [...waiting] }, public: true },
+      ...among(waiting, { ...visible, public: true }),
     ],
   };
 }

@@ -70,6 +70,8 @@ export async function ensureIndexes(db: Db): Promise<void> {
       })),
       { key: { buildingId: 1, updatedAt: 1, _id: 1 } },
       { key: { authorId: 1, place: -1 } },
+      // A tradesperson reads only the posts to their role.
+      { key: { buildingId: 1, "audience.roles": 1, place: -1 } },
       { key: { mentions: 1 } },
       { key: { batchId: 1 }, sparse: true },
     ]),

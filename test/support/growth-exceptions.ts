@@ -39,6 +39,12 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "It counts the tickets of all buildings.",
   },
   {
+    asked: /^\/tickets as admin$/,
+    reads: "tickets.names",
+    growsWith: ["buildings"],
+    why: "It reads the names on one page, whose tickets come from more buildings.",
+  },
+  {
     asked: /^\/tickets\?(status=cancelled|priority|category|teamId|breached|text)/,
     reads: "tickets.tickets",
     growsWith: ["years"],

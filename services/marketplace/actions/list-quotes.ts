@@ -10,8 +10,11 @@ export const listQuotes = implement(
   ({ params, actor, store }) => {
     const { status, open, requestId, ticketId } = params;
     const filter: Filter<QuoteDoc> = {
-      $or: [...customerFilters(actor), { providerUserId: actor.userId }],
-      ...(status !== undefined && { status }),
+      // Outside the alternatives, the status would let MongoDB read the quotes of all buildings that have it.
+      $or: [...customerFilters(actor), { providerUserId: actor.userId }].map((whose) => ({
+        ...whose,
+        ...(status !== undefined && { status }),
+      })),
       ...(open !== undefined && {
         $and: [{ status: open ? { $in: OPEN } : { $nin: OPEN } }],
       }),
