@@ -3,7 +3,9 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { setUpBilling } from "../support/services/billing.ts";
 
-const billing = await setUpBilling();
+const billing = await setUpBilling({
+  answers: { "residency.placeNames": { names: [] } },
+});
 const day = "2026-03-01";
 const FEE = {
   name: "Fee",
@@ -309,6 +311,33 @@ it("lists the debtors of a past day, and a flat's invoices with those that name 
     [{ id: invoice.id }],
     [],
   ]);
+});
+
+it("dates a debtor by an opening balance until that is paid", async () => {
+  const { id, asManager, sendBalances, charge } = await openHouse();
+  await sendBalances("unit,amount\n1,300");
+  const [{ accountId }] = (await asManager("billing.listDebtors", { id })).items;
+  const { dueAt } = await charge(2_500, "Ann Müller", { accountId });
+  const date = new Date(billing.clock().getTime() + 86_400_000)
+    .toISOString()
+    .slice(0, 10);
+  async function listDue() {
+    const lists = [];
+    for (const when of [{}, { date }])
+      lists.push(
+        await asManager("billing.listDebtors", { id, ...when }),
+        await asManager("billing.listAllDebtors", { buildingIds: [id], ...when }),
+      );
+    return lists.map(({ items: [one] }) => [one.oldestDueAt, one.invoices]);
+  }
+  expect(await listDue()).toEqual(Array(4).fill([expect.stringMatching(`^${day}T2`), 1]));
+  await asManager("billing.createAccountReceipt", {
+    id: accountId,
+    way: "cash",
+    day: "2026-04-01",
+    amount: 30_000,
+  });
+  expect(await listDue()).toEqual(Array(4).fill([dueAt, 1]));
 });
 
 it("charges a period that waits for an area, also after the plan has got a last day", async () => {

@@ -3,6 +3,7 @@ import type { ClientSession, Db, Filter } from "mongodb";
 import type { Static } from "typebox";
 import { PIECE } from "#backbone/basics";
 import { viewOf } from "#shared/view";
+import { endOfDay } from "../house-fees/calendar.ts";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
@@ -24,11 +25,23 @@ export interface Standing {
   credit: number;
   invoices: number;
   oldestDueAt: Date | null;
+  /** The day of the oldest open debt that is no invoice, where `oldestDueAt` does not include it. */
+  oldestDebtOn?: string | null;
   reminders: number;
 }
 
 export const worstFirst = (a: Standing, b: Standing): number =>
   b.overdue - a.overdue || b.open - a.open || (a.accountId < b.accountId ? -1 : 1);
+
+/** A debt that is no invoice is due on its own day, as in a reminder. */
+export function viewStanding(
+  { oldestDueAt, oldestDebtOn, ...standing }: Standing,
+  timeZone: string,
+): Omit<Standing, "oldestDueAt" | "oldestDebtOn"> & { oldestDueAt: string | null } {
+  const other = oldestDebtOn ? endOfDay(oldestDebtOn, timeZone) : null;
+  const oldest = other && (!oldestDueAt || other < oldestDueAt) ? other : oldestDueAt;
+  return { ...standing, oldestDueAt: oldest?.toISOString() ?? null };
+}
 
 export const REST = { $subtract: ["$total", { $add: ["$paid", "$credited"] }] };
 const KEY = { accountId: "$accountId", currency: "$currency" };
@@ -63,10 +76,21 @@ export async function standingsOf(
     )
     .toArray();
   const others = await items(db)
-    .aggregate<Pick<Standing, "accountId" | "currency" | "open" | "credit">>(
+    .aggregate<
+      Pick<Standing, "accountId" | "currency" | "open" | "credit"> & {
+        day: string | null;
+      }
+    >(
       [
         { $match: { ...of, ...IS_OPEN } },
-        { $group: { _id: KEY, open: openOn("debt"), credit: openOn("credit") } },
+        {
+          $group: {
+            _id: KEY,
+            open: openOn("debt"),
+            credit: openOn("credit"),
+            day: { $min: { $cond: [{ $eq: ["$side", "debt"] }, "$day", null] } },
+          },
+        },
         FLAT,
       ],
       options,
@@ -75,13 +99,14 @@ export async function standingsOf(
   const all = new Map<string, Standing>(
     charged.map((one) => [one.accountId + one.currency, { ...one, credit: 0 }]),
   );
-  for (const { accountId, currency, open, credit } of others) {
+  for (const { accountId, currency, open, credit, day } of others) {
     const known = all.get(accountId + currency);
     all.set(accountId + currency, {
       ...(known ?? { accountId, currency, invoices: 0, oldestDueAt: null, reminders: 0 }),
       open: (known?.open ?? 0) + open,
       overdue: (known?.overdue ?? 0) + open,
       credit,
+      oldestDebtOn: day,
     });
   }
   return [...all.values()];

@@ -75,7 +75,11 @@ export const DebtorSchema = Type.Object({
   }),
   credit: Type.Integer({ description: "Minor units that are not allocated." }),
   invoices: Type.Integer({ description: "The number of open invoices." }),
-  oldestDueAt: nullable(Time),
+  oldestDueAt: nullable({
+    ...Time,
+    description:
+      "When the oldest open debt was or is due. One that is no invoice, such as an opening balance, is due on its own day.",
+  }),
   reminders: Type.Integer({
     description: "The highest number of reminders sent for one of the invoices.",
   }),

@@ -4,7 +4,7 @@ import { endOfDay } from "../house-fees/calendar.ts";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
-import { accounts } from "../payers/repository.ts";
+import { accounts, IS_OPEN, items } from "../payers/repository.ts";
 import { hasExceptions, postingsOf, type Standing } from "../payers/standing.ts";
 
 interface Sum {
@@ -54,12 +54,13 @@ export async function standingsOn(
     }
   }
   const end = endOfDay(day, timeZone);
+  const accountId = {
+    $in: balances.flatMap((one) => (one.owed > 0 ? one.accountId : [])),
+  };
   const charged = await invoices(db)
     .find(
       {
-        accountId: {
-          $in: balances.flatMap(({ accountId, owed }) => (owed > 0 ? accountId : [])),
-        },
+        accountId,
         status: { $ne: "void" },
         $or: [{ issuedAt: { $lte: end } }, { owedSince: { $lte: end } }],
         dueAt: { $ne: null },
@@ -67,8 +68,26 @@ export async function standingsOn(
       { projection: { accountId: 1, currency: 1, total: 1, dueAt: 1 } },
     )
     .toArray();
+  const others = await items(db)
+    .find({
+      accountId,
+      side: "debt",
+      day: { $lte: day },
+      // A repayment or an offset only uses up credit, unless that credit is gone.
+      $or: [{ kind: { $ne: "repayment" }, offsets: { $exists: false } }, IS_OPEN],
+    })
+    .toArray();
+  const debts = [
+    ...charged.map((one) => ({ ...one, isInvoice: true })),
+    ...others.map((one) => ({
+      ...one,
+      total: one.amount - one.takenBack,
+      dueAt: endOfDay(one.day, timeZone),
+      isInvoice: false,
+    })),
+  ].filter(({ total }) => total > 0);
   const newestFirst = Map.groupBy(
-    charged.sort((a, b) => Number(b.dueAt) - Number(a.dueAt)),
+    debts.sort((a, b) => Number(b.dueAt) - Number(a.dueAt)),
     (one) => `${one.accountId}${one.currency}`,
   );
   return balances.map(({ accountId, currency, owed }) => {
@@ -78,12 +97,14 @@ export async function standingsOn(
       ...{ invoices: 0, oldestDueAt: null, reminders: 0 },
     };
     let left = open;
-    for (const { total, dueAt } of newestFirst.get(accountId + currency) ?? []) {
+    for (const { total, dueAt, isInvoice } of newestFirst.get(accountId + currency) ??
+      []) {
       const rest = Math.min(left, total);
       if (rest === 0) break;
       left -= rest;
-      standing.invoices++;
       standing.oldestDueAt = dueAt;
+      if (!isInvoice) continue;
+      standing.invoices++;
       if (dueAt && dueAt >= end) standing.overdue -= rest;
     }
     return standing;

@@ -2,10 +2,16 @@ import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
+import { settingsOf } from "../../invoices/repository.ts";
 import { completePostingsOf } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { accounts } from "../../payers/repository.ts";
-import { type Standing, standingsOf, worstFirst } from "../../payers/standing.ts";
+import {
+  type Standing,
+  standingsOf,
+  viewStanding,
+  worstFirst,
+} from "../../payers/standing.ts";
 import { standingsOn } from "../../reports/standings-on.ts";
 import { loadScope } from "../scope.ts";
 
@@ -58,11 +64,18 @@ export const listAllDebtors = implement(
       .find({ _id: { $in: shown.map(({ accountId }) => accountId) } }, { projection })
       .toArray();
     const byId = new Map(found.map((account) => [account._id, account]));
+    const settings = await settingsOf(db)
+      .find(
+        { _id: { $in: [...new Set(found.map(({ buildingId }) => buildingId))] } },
+        { projection: { "house.timeZone": 1 } },
+      )
+      .toArray();
+    const zones = new Map(settings.map(({ _id, house }) => [_id, house.timeZone]));
     const names = await loadUnitNames(call, [
       ...new Set(found.flatMap(({ unitIds }) => unitIds)),
     ]);
     return {
-      items: shown.flatMap(({ oldestDueAt, ...debt }) => {
+      items: shown.flatMap((debt) => {
         const account = byId.get(debt.accountId);
         if (!account) return [];
         const { buildingId, payerId, name, address, unitIds } = account;
@@ -71,13 +84,12 @@ export const listAllDebtors = implement(
           unitName: names.get(unitId) ?? "",
         }));
         return {
-          ...debt,
+          ...viewStanding(debt, zones.get(buildingId) ?? "UTC"),
           buildingId,
           payerId,
           name,
           address,
           units,
-          oldestDueAt: oldestDueAt?.toISOString() ?? null,
         };
       }),
       count: debts.length,

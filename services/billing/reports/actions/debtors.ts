@@ -5,7 +5,7 @@ import { completePostingsOf } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
 import { balancesOf } from "../../ledger/trial-balance.ts";
 import { accounts } from "../../payers/repository.ts";
-import { standingsOf, worstFirst } from "../../payers/standing.ts";
+import { standingsOf, viewStanding, worstFirst } from "../../payers/standing.ts";
 import { standingsOn } from "../standings-on.ts";
 
 export const listDebtors = implement(
@@ -32,14 +32,13 @@ export const listDebtors = implement(
     const byId = new Map(found.map((account) => [account._id, account]));
     const receivables = lines.filter(({ account }) => account === "receivable");
     return {
-      items: debts.map(({ oldestDueAt, ...debt }) => {
+      items: debts.map((debt) => {
         const {
           payerId = null,
           name = "",
           address = "",
         } = byId.get(debt.accountId) ?? {};
-        const due = oldestDueAt?.toISOString() ?? null;
-        return { ...debt, payerId, name, address, oldestDueAt: due };
+        return { ...viewStanding(debt, timeZone), payerId, name, address };
       }),
       totals: receivables.map(({ currency, balance }) => {
         const sum = (field: "open" | "overdue" | "credit"): number =>
