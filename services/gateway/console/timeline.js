@@ -20,7 +20,8 @@ export function duration(ms) {
     return ms < 1_000 ? `${Math.round(ms)} ms` : `${Number(seconds.toPrecision(3))} s`;
   const [name, size, smaller, ofThese] = unit;
   const rest = Math.floor((seconds % size) / ofThese);
-  return `${Math.floor(seconds / size)} ${name}${rest > 0 ? ` ${rest} ${smaller}` : ""}`;
+  const count = Math.floor(seconds / size);
+  return `${count} ${count === 1 && name === "days" ? "day" : name}${rest > 0 ? ` ${rest} ${smaller}` : ""}`;
 }
 
 /**

@@ -34,9 +34,19 @@ export async function find({ id }) {
     consumer.</p>`;
 }
 
-/** Opens the latest event of a type. @param {{ id: string, query: Record<string, string> }} visit */
+/**
+ * Opens the latest event of a type. The demo's past is older than its accounts, and would look published days late, so
+ * it is opened only if it is asked for by id.
+ * @param {{ id: string, query: Record<string, string> }} visit
+ */
 export async function newest({ id: eventType, query }) {
-  const { items } = await api("GET", `/ops/events${queryOf({ ...query, eventType })}`);
+  const since = query.aggregateId
+    ? {}
+    : { from: (await api("GET", "/users/me")).createdAt };
+  const { items } = await api(
+    "GET",
+    `/ops/events${queryOf({ ...since, ...query, eventType })}`,
+  );
   if (items.length > 0) return go(`/events/${items[0].eventId}`);
   return html`<h1>${eventType}</h1>
     <p>The event log has no such event yet. This page opens it when it arrives.</p>`;
