@@ -21,7 +21,10 @@ export default function Conversations(): VNode {
         </a>
       }
     >
-      <Listed from={{ ...list, data: begun }} empty={t.none}>
+      <Listed
+        from={{ ...list, data: begun }}
+        empty={me.memberships.length > 0 ? t.none : t.noneYet}
+      >
         {(items) => (
           <Rows>
             {items.map((one) => (

@@ -38,12 +38,14 @@ const toPath = (name: string): string =>
 export function Frame({
   wide,
   everywhere,
+  printTitle,
   children,
 }: {
   /** For tables. */
   wide?: boolean;
   /** What the tab shows for all buildings. */
   everywhere?: VNode;
+  printTitle?: string | undefined;
   children: (settings: BillingSettings) => ComponentChildren;
 }): VNode {
   const { isEverywhere, managed, link } = useScope();
@@ -53,6 +55,7 @@ export function Frame({
   return (
     <Page
       title={t.money}
+      printTitle={printTitle}
       wide
       actions={
         managed.length > 1 && (

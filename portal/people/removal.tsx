@@ -26,6 +26,7 @@ export function RemoveFlat({ id }: { id: string }): VNode {
     <DialogButton title={t.removeFlat} kind="danger" explain={explain} onSubmit={remove}>
       <p>{t.removeFlatHelp}</p>
       <p>{t.removeFlatShare}</p>
+      <p>{t.removeFlatIssued}</p>
       <Field
         name="lastDay"
         label={t.feesUntil}

@@ -8,6 +8,8 @@ import { common } from "./words.ts";
 
 interface PageProps {
   title: string;
+  /** Replaces the title on paper, which has no tabs. */
+  printTitle?: string | undefined;
   /** The address of the view above. */
   back?: string;
   /** Buttons beside the title. */
@@ -17,7 +19,14 @@ interface PageProps {
   children?: ComponentChildren;
 }
 
-export function Page({ title, back, actions, wide, children }: PageProps): VNode {
+export function Page({
+  title,
+  printTitle,
+  back,
+  actions,
+  wide,
+  children,
+}: PageProps): VNode {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     document.title = `${title} · ${SITE_NAME}`;
@@ -35,9 +44,14 @@ export function Page({ title, back, actions, wide, children }: PageProps): VNode
         </a>
       )}
       <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mb-3">
-        <h1 class="h3 mb-0" ref={heading} tabIndex={-1}>
+        <h1
+          class={`h3 mb-0 ${printTitle ? "d-print-none" : ""}`}
+          ref={heading}
+          tabIndex={-1}
+        >
           {title}
         </h1>
+        {printTitle && <div class="h3 mb-0 d-none d-print-block">{printTitle}</div>}
         {actions && <div class="d-flex flex-wrap gap-2">{actions}</div>}
       </div>
       {children}

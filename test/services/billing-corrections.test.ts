@@ -246,6 +246,48 @@ describe("a run", () => {
     ).toEqual(["Ben Ash: House fee, A2", "Cy Elm: House fee, A1"]);
   });
 
+  it("divides a removed flat's part among the others only when it is charged again", async () => {
+    const { id, asManager, addUnit, occupancy } = await billing.openHouse();
+    for (const name of ["Ann Oak", "Ben Ash"]) addUnit(name, { name });
+    for (const unit of occupancy.units) unit.share = 500;
+    const plan = await asManager("billing.createPlan", {
+      id,
+      ...FEE,
+      basis: "share",
+      amount: 60_000,
+    });
+    const period = { id: plan.id, period: "2026-04" };
+    const run = { id: (await asManager("billing.createRun", period)).id };
+    await asManager("billing.issueRun", run);
+    const listTotals = async () =>
+      (
+        await asManager("billing.listInvoices", {
+          runId: run.id,
+          status: ["issued", "overdue"],
+        })
+      ).items
+        .map(({ total }) => total)
+        .sort();
+    const at = billing.clock().toISOString();
+    occupancy.units[0].inUse = {
+      first: true,
+      changes: [{ at, from: "2026-04-16", value: false }],
+    };
+    const { corrections } = await asManager("billing.listFeeCorrections", { id });
+    await asManager("billing.correctFees", {
+      id,
+      invoiceIds: corrections.map(({ invoiceId }) => invoiceId),
+    });
+    expect(await listTotals()).toEqual([15_000, 30_000]);
+    expect(await asManager("billing.previewPlan", period)).toMatchObject({
+      mispriced: 1,
+    });
+    await asManager("billing.creditRun", { ...run, reason });
+    await asManager("billing.redraftRun", run);
+    await asManager("billing.issueRun", run);
+    expect(await listTotals()).toEqual([15_000, 45_000]);
+  });
+
   it("keeps its amount when a new one holds from a later period", async () => {
     const { change, preview } = await openWithDrafts();
     const readTotals = () =>

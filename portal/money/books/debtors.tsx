@@ -31,7 +31,7 @@ export default function Debtors(): VNode {
       wideOnly: true,
       value: (row) => row.address,
     },
-    { id: "open", header: sides.debt, value: ({ open }) => open, currency },
+    { id: "open", header: payers.unpaid, value: ({ open }) => open, currency },
     {
       id: "overdue",
       header: invoices.overdue,
@@ -49,7 +49,7 @@ export default function Debtors(): VNode {
               <Card key={currency}>
                 <Facts
                   of={[
-                    [sides.debt, money(open, currency)],
+                    [payers.unpaid, money(open, currency)],
                     [sides.credit, money(credit + prepaid, currency)],
                     [t.receivables, money(balance, currency)],
                   ]}
@@ -58,7 +58,7 @@ export default function Debtors(): VNode {
             ))}
             {items.length > 0 ? (
               <DataTable
-                label={t.debtors}
+                label={`${t.debtors} ${date}`}
                 rows={items}
                 rowId={(row) => row.accountId + row.currency}
                 columns={columns}

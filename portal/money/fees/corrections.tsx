@@ -1,7 +1,7 @@
 /** Invoices for days that turned out to be somebody else's. */
 import type { VNode } from "preact";
 import { type Answer, api } from "../../api/api.ts";
-import { useApi } from "../../api/hooks.ts";
+import { useAll, useApi } from "../../api/hooks.ts";
 import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
@@ -14,14 +14,32 @@ type Correction = Answer<"get", "/buildings/{id}/fee-corrections">["corrections"
 type Charge = Correction["charged"];
 
 /** Warns of what is credited and charged to nobody, as when the next owner is not entered yet. */
-function Unowed({ of, currency }: { of: Correction[]; currency: string }): VNode | null {
+function Unowed({ of, currency }: { of: Correction[]; currency: string }): VNode {
+  const { data: removed = [] } = useAll("/buildings/{id}/units", {
+    path: { id: useBuilding().id },
+    query: { retired: true },
+  });
   const sum = (charges: Charge[]): number =>
     charges.reduce((all, { amount }) => all + amount, 0);
-  const unowed =
-    sum(of.map(({ charged }) => charged)) - sum(of.flatMap(({ recharges }) => recharges));
-  return unowed > 0 ? (
-    <p class="alert alert-warning">{t.unowed({ sum: money(unowed, currency) })}</p>
-  ) : null;
+  const byText = Map.groupBy(of, ({ charged }) =>
+    removed.some(({ id }) => id === charged.unitId) ? "unowedRemoved" : "unowed",
+  );
+  return (
+    <>
+      {[...byText].map(([text, some]) => {
+        const unowed =
+          sum(some.map(({ charged }) => charged)) -
+          sum(some.flatMap(({ recharges }) => recharges));
+        return (
+          unowed > 0 && (
+            <p key={text} class="alert alert-warning">
+              {t[text]({ sum: money(unowed, currency) })}
+            </p>
+          )
+        );
+      })}
+    </>
+  );
 }
 
 export function Corrections({ currency }: { currency: string }): VNode | null {

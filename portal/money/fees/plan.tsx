@@ -133,6 +133,7 @@ function Preview(props: {
     shown.reduce((so, { amount }) => so + amount, 0),
     currency,
   );
+  const describeSum = wrong + outdated + mispriced > 0 ? t.planned : t.allCharged;
   return (
     <>
       <WithoutPayer of={open} />
@@ -150,6 +151,7 @@ function Preview(props: {
               ? t.mispriced({ some: t.invoices({ count: mispriced }) })
               : explain.RUN_OUTDATED}
           </a>
+          {mispriced > 0 && <span class="d-block mt-1">{t.repriceHelp}</span>}
         </p>
       )}
       {missing.length > 0 ? (
@@ -160,7 +162,7 @@ function Preview(props: {
           </ActionButton>
         </div>
       ) : (
-        <p>{charges.length > 0 ? t.allCharged({ sum }) : t.nobodyOwes}</p>
+        <p>{charges.length > 0 ? describeSum({ sum }) : t.nobodyOwes}</p>
       )}
       {shown.length > 0 && <ChargeTable of={shown} currency={currency} />}
     </>

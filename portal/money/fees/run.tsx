@@ -11,6 +11,7 @@ import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed, Loaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
+import { t as books } from "../books/words.ts";
 import { InvoiceTable } from "../invoices/table.tsx";
 import { Blocked, findObstacle } from "./blocked.tsx";
 import { runName, WithoutPayer } from "./parts.tsx";
@@ -69,6 +70,26 @@ function describe({ status, drafts, issued, credited }: ChargeRun): string {
     : t.allCancelled;
 }
 
+function Mispriced({ of }: { of: ChargeRun }): VNode | null {
+  const { planId, period, status, issued, credited, imported } = of;
+  const enabled =
+    !imported && issued > credited && (status === "draft" || status === "issued");
+  const { data } = useApi(
+    "/charge-plans/{id}/preview",
+    { path: { id: planId }, query: { period } },
+    { enabled },
+  );
+  if (!enabled || !data?.mispriced) return null;
+  return (
+    <p class="alert alert-warning">
+      <strong class="d-block mb-1">
+        {books.mispriced({ some: t.invoices({ count: data.mispriced }) })}
+      </strong>
+      {t.repriceHelp}
+    </p>
+  );
+}
+
 function Progress({
   of,
   invoices,
@@ -97,6 +118,7 @@ function Progress({
     <Card>
       <p role="status">{describe(of)}</p>
       {isOutdated && <p class="alert alert-warning">{explain.RUN_OUTDATED}</p>}
+      <Mispriced of={of} />
       {canIssue && obstacle && <Blocked {...obstacle} buildingId={of.buildingId} />}
       {status === "issuing" && (
         <progress

@@ -4,7 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { type Answer, api } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { saveCsv } from "../../data-table/save-csv.ts";
-import { money } from "../../language/format.ts";
+import { day, money } from "../../language/format.ts";
 import { texts } from "../../language/texts.ts";
 import { withQuery } from "../../shell/address.ts";
 import { useScope } from "../../shell/scope.tsx";
@@ -36,6 +36,7 @@ export function AllDebtors(): VNode {
     { keepsPrevious: true },
   );
   const columns = usePayerColumns();
+  const label = date ? `${t.debtors} ${date}` : t.debtors;
   const loadAll = async (): Promise<PayerRow[]> =>
     toRows(await api.get("/debtors", { query: { date, limit: ALL } }));
   const describe = ({ items, count }: Debtors) => ({
@@ -44,12 +45,12 @@ export function AllDebtors(): VNode {
     hasFilter: true as const,
     isPartial: true,
     loadAll,
-    exportAll: async () => saveCsv(t.debtors, columns, await loadAll()),
+    exportAll: async () => saveCsv(label, columns, await loadAll()),
   });
   return (
     <>
-      <div class="d-flex flex-wrap align-items-end justify-content-between gap-2 mb-3">
-        <label class={`small ${date ? "" : "d-print-none"}`}>
+      <div class="d-flex flex-wrap align-items-end justify-content-between gap-2 mb-3 d-print-none">
+        <label class="small">
           {t.on}
           <input
             class="form-control mt-1"
@@ -65,6 +66,9 @@ export function AllDebtors(): VNode {
         </label>
         {!date && <PrintDueLetters buildingIds={managed.map(({ id }) => id)} />}
       </div>
+      {date && found.data && (
+        <p class="d-none d-print-block">{t.asOf({ day: day(date) })}</p>
+      )}
       <Loaded from={found}>
         {(debtors) =>
           debtors.count === 0 ? (
@@ -80,7 +84,7 @@ export function AllDebtors(): VNode {
                 </p>
               ))}
               <PayerTable
-                label={t.debtors}
+                label={label}
                 rows={toRows(debtors)}
                 isPast={Boolean(date)}
                 {...(debtors.items.length < Math.min(debtors.count, ALL) && {

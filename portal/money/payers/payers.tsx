@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { PayerAccount } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
+import { texts } from "../../language/texts.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { useScope } from "../../shell/scope.tsx";
 import { Choice } from "../../ui/choice.tsx";
@@ -20,6 +21,8 @@ import { DueLetters, WaitingReminders } from "./reminders.tsx";
 import { PayerTable } from "./table.tsx";
 import { shown, t } from "./words.ts";
 
+const debtorTexts = texts("money/debtors");
+
 export default function Payers(): VNode {
   const {
     path,
@@ -27,14 +30,19 @@ export default function Payers(): VNode {
     route,
   } = useLocation();
   const { id } = useBuilding();
+  const { isEverywhere } = useScope();
   const has = show === "debt" || show === "credit" ? show : undefined;
   const accounts = useAll(
     "/buildings/{id}/payer-accounts",
     { path: { id }, query: { has } },
-    { enabled: !useScope().isEverywhere },
+    { enabled: !isEverywhere },
   );
   return (
-    <Frame wide everywhere={<AllDebtors />}>
+    <Frame
+      wide
+      printTitle={isEverywhere ? debtorTexts.debtors : undefined}
+      everywhere={<AllDebtors />}
+    >
       {() => (
         <>
           <UndecidedLinks />

@@ -8,6 +8,7 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Check } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
 import { tell } from "../../ui/toast.tsx";
+import { UndecidedCredits } from "./undecided-credits.tsx";
 
 const t = texts("money/reminders");
 const explain: Readonly<Record<string, string>> = texts("money/reminders/explain");
@@ -66,13 +67,14 @@ export function RemindMany({
   of,
   onDone,
 }: {
-  of: readonly Payer[];
+  of: readonly (Payer & { buildingId: string })[];
   onDone: (outcome: Outcome) => void;
 }): VNode {
   const submit = async ({ text }: Values): Promise<void> =>
     onDone(await remindAll(of, text("way") === "letter"));
   return (
     <DialogButton title={t.remind} onSubmit={submit}>
+      <UndecidedCredits of={of} />
       <fieldset class="mb-3">
         <legend class="fs-6">{t.manyHelp({ count: of.length })}</legend>
         <Check type="radio" name="way" value="message" label={t.preferMessage} initial />

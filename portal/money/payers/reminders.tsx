@@ -11,6 +11,7 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Card } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { PrintDueLetters } from "./remind-many.tsx";
+import { UndecidedCredits } from "./undecided-credits.tsx";
 
 const t = texts("money/reminders");
 const waits = texts("money/reminders/waits");
@@ -47,6 +48,7 @@ export function RemindButtons({ of }: { of: PayerAccount }): VNode | null {
         }}
       >
         <p>{t.remindHelp({ name })}</p>
+        <UndecidedCredits of={[of]} />
       </DialogButton>
       <DialogButton
         title={t.byLetter}
@@ -54,6 +56,7 @@ export function RemindButtons({ of }: { of: PayerAccount }): VNode | null {
         onSubmit={() => printLetter(id, name)}
       >
         <p>{t.letterHelp({ name })}</p>
+        <UndecidedCredits of={[of]} />
       </DialogButton>
     </>
   );

@@ -96,8 +96,8 @@ export function usePayerColumns(): Column<PayerRow>[] {
       numeric: true,
       value: ({ reminders }) => reminders || null,
     },
-    sum("open", sides.debt),
-    { ...sum("overdue", invoices.overdue), wideOnly: true },
+    sum("open", t.unpaid),
+    { ...sum("overdue", invoices.overdue), ...(!isEverywhere && { wideOnly: true }) },
     { ...sum("credit", sides.credit), ...(isEverywhere && { wideOnly: true }) },
   ];
 }

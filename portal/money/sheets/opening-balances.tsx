@@ -102,6 +102,7 @@ function Import({ currency }: { currency: string }): VNode {
                 })}{" "}
                 {unchanged > 0 && t.unchanged({ count: unchanged })}
               </p>
+              {credit > debt && <p class="alert alert-warning">{t.mostlyCredit}</p>}
               {replaced > 0 && (
                 <p class="alert alert-warning">
                   {t.replaces({ count: replaced })}{" "}
