@@ -32,6 +32,7 @@ import { portal } from "./portal.ts";
 import { burst, commands, idle, memory, reads, ticket } from "./product/benches.ts";
 import { codeOf } from "./product/checkout.ts";
 import { shards } from "./shards.ts";
+import { disk, statement } from "./sizes.ts";
 import { streams } from "./streams.ts";
 import { tracing } from "./tracing.ts";
 
@@ -44,7 +45,7 @@ const LIBRARY: readonly Bench[] = [
 ];
 /** They share installations that run until the end, so nothing follows them. */
 const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle];
-/** They answer the questions of docs/scaling.md, docs/portal.md and docs/tracing.md. */
+/** They answer the questions of the other pages in docs/. */
 const ON_REQUEST: readonly Bench[] = [
   desk,
   portal,
@@ -55,6 +56,8 @@ const ON_REQUEST: readonly Bench[] = [
   streams,
   tracing,
   growthAtFullSize,
+  disk,
+  statement,
 ];
 
 /** The names in earlier releases. */
