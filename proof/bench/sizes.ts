@@ -1,5 +1,5 @@
 /** What a ticket takes on the disk, and how long the largest bank statement takes to import. */
-import { IBAN, statements } from "../fuzz/big-files.ts";
+import { IBAN, statements } from "../world/big-files.ts";
 import type { World } from "../world/cluster.ts";
 import { databasesOf } from "../world/databases.ts";
 import { type Person, type Rest, startProduct } from "../world/product.ts";

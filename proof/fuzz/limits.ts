@@ -2,8 +2,15 @@
 import fc from "fast-check";
 import { contracts } from "../../services/contracts.ts";
 import { API_PREFIX, routesOf } from "../../services/gateway/routes.ts";
+import {
+  FORM_TYPE,
+  form,
+  IBAN,
+  statements,
+  TABLES,
+  uploads,
+} from "../world/big-files.ts";
 import { PNG, Rest } from "../world/product.ts";
-import { FORM_TYPE, form, IBAN, statements, TABLES, uploads } from "./big-files.ts";
 import { Callers } from "./callers.ts";
 import { chinese, type Extreme, extremesOf } from "./extremes.ts";
 import { withHold } from "./hold.ts";

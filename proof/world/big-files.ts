@@ -8,7 +8,7 @@ import {
   MAX_TRANSFERS,
 } from "../../services/billing/bank-files/import-file.ts";
 import { MAX_CSV } from "../../services/residency/schemas.ts";
-import { PNG } from "../world/product.ts";
+import { PNG } from "./product.ts";
 
 export type Files = Record<string, () => Buffer | Promise<Buffer>>;
 
