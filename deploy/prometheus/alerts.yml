@@ -32,7 +32,7 @@ groups:
           summary: "{{ $labels.subject }} fails: {{ $labels.code }}"
           runbook: docs/operations.md#serverfailing
       - alert: ClusterAtRisk
-        expr: max by (code, subject) (residents_health_problems{kind="warning",code!="letters_parked"}) == 1
+        expr: max by (code, subject) (residents_health_problems{kind="warning",code!~"letters_parked|events_unroutable"}) == 1
         for: 10m
         labels: { severity: ticket }
         annotations:

@@ -73,6 +73,6 @@ function explain(
     ? [`no node has the lane ${lane}`, "start a node with a pool for that lane"]
     : [
         "no node runs that kind",
-        "start a node that lists it in jobsMixin({ kinds }), or delete its jobs if the kind is gone for good",
+        "start a node that lists it in jobsMixin({ kinds }), with a run that does nothing if the kind is gone for good",
       ];
 }

@@ -2,6 +2,7 @@
  * Looks for work that does not move, in the whole installation. Only the active relay does so, and it stores the problems
  * with its lease, where the health check of every node reads them.
  */
+import type { Db } from "mongodb";
 import { queueDepths } from "../amqp/queue-depths.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
@@ -16,6 +17,7 @@ import { messageOfError } from "../util/errors/failure.ts";
 import { Seldom } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { findJobSymptoms } from "./jobs.ts";
+import { findUnroutable } from "./outboxes.ts";
 import { type Problem, toProblemKey } from "./problem.ts";
 import { findParked, findQueueSymptoms } from "./queues.ts";
 import { findReplicaSymptoms, type Membership, readMembership } from "./replicas.ts";
@@ -83,7 +85,7 @@ export class ProgressMonitor {
     try {
       if (now - this.#lookedAt > VALID_FOR) await this.#takeOver();
       this.#lookedAt = now;
-      const symptoms = await this.#findSymptoms(term.oldestWaitingSeconds, now);
+      const symptoms = await this.#findSymptoms(term, now);
       await this.#save(this.#watch.update(symptoms, now), term.epoch);
       this.#dueAt = symptoms.length > 0 ? 0 : now + QUIET_LOOK_EVERY;
     } catch {
@@ -104,11 +106,16 @@ export class ProgressMonitor {
     this.#watch = new Watch(this.#problems);
   }
 
-  async #findSymptoms(waitingSeconds: number, now: number): Promise<Symptom[]> {
+  async #findSymptoms(term: NonNullable<Relay["term"]>, now: number): Promise<Symptom[]> {
+    const { oldestWaitingSeconds: waitingSeconds, returned } = term;
     const reports = await this.#backbone.reports.read();
+    const findJobs = (db: Db, subject: string): Promise<Symptom[]> =>
+      findJobSymptoms(db, subject, reports, this.#backbone.clock());
     const found = await Promise.all([
       this.#check("queues", this.#checkQueues(reports, now)),
-      this.#check("jobs", this.#checkJobs(reports)),
+      this.#check("jobs", this.#checkDatabases(findJobs)),
+      // Every sweep tries such events again, so without a return there are none.
+      returned > 0 ? this.#check("outboxes", this.#checkDatabases(findUnroutable)) : [],
       this.#check("replicas", this.#checkReplicas(now)),
     ]);
     if (this.#backlogs.isGrowing("outboxes", waitingSeconds, now))
@@ -147,12 +154,14 @@ export class ProgressMonitor {
     });
   }
 
-  async #checkJobs(reports: readonly NodeReport[]): Promise<Symptom[]> {
-    const { client, clock } = this.#backbone;
+  async #checkDatabases(
+    find: (db: Db, subject: string) => Promise<Symptom[]>,
+  ): Promise<Symptom[]> {
+    const { client } = this.#backbone;
     const all = [...(await readDatabases(this.#backbone))];
     const found = [...groupBy(all, ([, database]) => database)].map(([name, owners]) => {
       const subject = owners.map(([service]) => service).join(", ");
-      return findJobSymptoms(client.db(name), subject, reports, clock());
+      return find(client.db(name), subject);
     });
     return (await Promise.all(found)).flat();
   }

@@ -20,6 +20,7 @@ const KINDS = {
   jobs_unclaimed: "stall",
   queue_growing: "stall",
   outbox_growing: "stall",
+  events_unroutable: "warning",
   letters_parked: "warning",
   too_few_replicas: "warning",
   check_failed: "warning",

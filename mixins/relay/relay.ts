@@ -73,7 +73,9 @@ export class Relay {
   }
 
   /** undefined: this relay does not hold the lease. */
-  get term(): { epoch: number; oldestWaitingSeconds: number } | undefined {
+  get term():
+    | { epoch: number; oldestWaitingSeconds: number; returned: number }
+    | undefined {
     return this.#tenure && { epoch: this.#lease.epoch, ...this.#tenure.status() };
   }
 

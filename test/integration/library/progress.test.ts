@@ -65,6 +65,8 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   const print = (lane) => (tx, key) =>
     tx.schedule({ kind: "print", key, data: {}, lane });
   await twice(shop, "orders", (tx) => tx.publish("order.placed", {}));
+  await twice(shop, "orders", (tx) => tx.publish("order.noted", {}, { optional: true }));
+  await twice(shop, "long", (tx) => tx.publish("order.plcaed", {}));
   for (const service of ["long", "retrying"])
     await twice(shop, service, print(undefined));
   await twice(shop, "limited", print("mail"));
@@ -72,6 +74,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
 
   const stalls = [
     "events_postponed calling.q",
+    "events_unroutable long",
     "jobs_unclaimed printing",
     "no_consumer stopped.q",
   ];
@@ -85,8 +88,12 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   expect([health.status, ...toNames(health)]).toEqual(["degraded", ...stalls]);
   expect(health.problems.map(({ message }) => message).sort()).toEqual([
     "Events of calling keep waiting for something that is unavailable (ServiceNotFoundError)",
+    "Events of the type order.plcaed wait in the outbox, because no queue is bound for them",
     "Jobs of the kind print are due and nobody takes them, because no node runs that kind",
-    "stopped.q holds 2 events and has no consumer, because no node runs stopped",
+    // A relay that loses its short lease sends some of them twice.
+    expect.stringMatching(
+      /^stopped.q holds \d events and has no consumer, because no node runs stopped$/,
+    ),
   ]);
   const readGauge = async () => {
     await shop.backbone.metrics.sampleNow();
@@ -96,9 +103,12 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   await waitFor(async () => (await readGauge()) === 1, { message: "the metric" });
 
   await ground.start([consumer("stopped"), worker("printing", {})], others);
-  await waitFor(async () => toNames(await checkHealth(writer)).join() === stalls[0], {
-    message: "the end of two stalls",
-  });
+  await waitFor(
+    async () => toNames(await checkHealth(writer)).join() === stalls.slice(0, 2).join(),
+    {
+      message: "the end of two stalls",
+    },
+  );
   expect(await readGauge()).toBe(0);
 });
 

@@ -1,0 +1,26 @@
+/** Finds events that wait in their outbox because no queue is bound for them. */
+import type { Db } from "mongodb";
+import { MAX_TIME_MS } from "../mongo/client.ts";
+import { withDeadline } from "../mongo/deadline.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { OUTBOX, type OutboxRow, RETURNED } from "../outbox/row.ts";
+import type { Symptom } from "./watch.ts";
+
+export async function findUnroutable(db: Db, subject: string): Promise<Symptom[]> {
+  const row = await withDeadline(MAX_TIME_MS, (deadline) =>
+    ownCollection<OutboxRow>(db, OUTBOX).findOne(
+      { ...RETURNED, optional: { $exists: false } },
+      { projection: { eventType: 1 }, ...deadline },
+    ),
+  );
+  if (!row) return [];
+  return [
+    {
+      code: "events_unroutable",
+      subject,
+      message: `Events of the type ${row.eventType} wait in the outbox, because no queue is bound for them`,
+      remedy:
+        "start the service that consumes them; if there is none, check the type's spelling, or publish it as optional",
+    },
+  ];
+}
