@@ -57,7 +57,8 @@ export async function runHandlers(
       abort.signal.throwIfAborted();
       attempt.batch?.beginMember(first.handler);
       const arrivals = group.map(open) as Arrivals;
-      await runHandler(context, first, arrivals, abort.signal).catch(rethrowFromProgram);
+      const run = () => runHandler(context, first, arrivals, abort.signal);
+      await (attempt.batch?.run(run) ?? run()).catch(rethrowFromProgram);
       for (const personId of group.flatMap((work) => findGone(work) ?? []))
         await erasePerson(arrivals[0].tx, registry, personId);
       if (isShared) await attempt.endMember();

@@ -121,6 +121,10 @@ export class TransactionAttempt {
     this.#hasCalleeCommit = true;
   }
 
+  stopDeferring(): void {
+    this.#mayDefer = false;
+  }
+
   noteWrite(): void {
     this.#writes++;
   }

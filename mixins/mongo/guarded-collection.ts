@@ -8,7 +8,13 @@ import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { partOf } from "../util/values/part-of.ts";
 import { refusePromises } from "../util/values/promises.ts";
 import { findAttempt, type TransactionAttempt } from "./attempt.ts";
-import { type Batch, type Ids, listInsertedIds, listMatchedIds } from "./batch.ts";
+import {
+  type Batch,
+  findBatch,
+  type Ids,
+  listInsertedIds,
+  listMatchedIds,
+} from "./batch.ts";
 import { isOrdinary } from "./catalog.ts";
 import {
   keepBulkFilters,
@@ -75,12 +81,21 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
       for (const one of args.slice(0, prepare.length - 1))
         refusePromises(one, `${name} on ${collectionName}`);
       if (!isRead) attempt.noteWrite();
-      if (attempt.batch) noteInBatch(attempt.batch, collection as never, name, args);
+    };
+    /** @returns the batch that the operation belongs to */
+    const note = (
+      attempt: TransactionAttempt | undefined,
+      args: readonly unknown[],
+    ): Batch | undefined => {
+      const batch = isRead && !attempt ? findBatch() : attempt?.batch;
+      if (batch) noteInBatch(batch, collection as never, name, args);
+      return batch;
     };
     define(guarded, name, (...given) => {
       const args = given.map((one, place) => prepare[place]?.(one, collectionName));
       const attempt = findAttempt(partOf(args[prepare.length - 1], "session"));
       if (attempt) admit(attempt, args);
+      const batch = note(attempt, args);
       const call = <R>(): R => Reflect.get(collection, name).apply(collection, args);
       if (!builder)
         return attempt
@@ -89,7 +104,7 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
       const cursor: AbstractCursor = call();
       const build: Method = Reflect.get(cursor, builder);
       define(cursor, builder, (one) => {
-        attempt?.batch?.read(namespace);
+        batch?.read(namespace);
         return build.call(cursor, prepare[0]?.(one, collectionName));
       });
       return attempt

@@ -3,6 +3,7 @@
 import type { ClientSession, Db, Document, Filter, WithId } from "mongodb";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { findAttempt } from "./attempt.ts";
+import { findBatch } from "./batch.ts";
 import { MAX_TIME_MS } from "./client.ts";
 import { keepConditions } from "./filters.ts";
 
@@ -51,7 +52,8 @@ export async function readTogether<Q extends Queries>(
       .toArray();
   const namespaces = all.map(([, { from }]) => `${db.databaseName}.${from}`);
   const attempt = findAttempt(session);
-  for (const namespace of namespaces) attempt?.batch?.read(namespace);
+  const batch = attempt ? attempt.batch : findBatch();
+  for (const namespace of namespaces) batch?.read(namespace);
   const [found] = await (attempt?.run(namespaces, read) ??
     read().catch(rethrowFromBackbone));
   return found as Found<Q>;

@@ -3,9 +3,10 @@
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import type { TransactionAttempt } from "../mongo/attempt.ts";
+import { isCopyable } from "../mongo/snapshot.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import { withSameInput } from "../util/values/checkpoint.ts";
+import { Checkpoint } from "../util/values/checkpoint.ts";
 import { getScope, inScope, isCall } from "./scope.ts";
 import {
   findTxAttempt,
@@ -51,17 +52,33 @@ async function runOwn<R>(
   const { ctx: running, callerTx } = getScope();
   const call = ctx ?? running;
   let last: Tx | undefined;
-  const result = await begin(
-    withSameInput(call?.params, (tx) => {
-      last = tx;
-      return inScope({ ctx: call, tx }, () => work(tx)).catch(rethrowFromProgram);
-    }),
-  );
+  let restore: (() => void) | undefined;
+  const result = await begin((tx) => {
+    if (restore) restore();
+    else if (call) restore = saveInput(call);
+    // The content of an instance can't be restored, so no deferral may cause a second run.
+    if (!isCopyable(call?.params)) findTxAttempt(tx)?.stopDeferring();
+    last = tx;
+    return inScope({ ctx: call, tx }, () => work(tx)).catch(rethrowFromProgram);
+  });
   if (findTxAttempt(last)?.hasWritten) {
     findTxAttempt(callerTx)?.noteCalleeCommit();
     noteCommit(call);
   }
   return result;
+}
+
+/** @returns what puts it back before another run */
+function saveInput({ params, meta, locals }: Context): () => void {
+  const checkpoint = new Checkpoint([params, meta]);
+  // What they refer to may be shared with other calls, such as a cache.
+  if (locals) checkpoint.saveMembers(locals);
+  return () => {
+    // A called action's commit outlives the run that has called it.
+    const { $idempotencyCommitted }: KeyedMeta = meta ?? {};
+    checkpoint.restore();
+    if ($idempotencyCommitted) Object.assign(meta, { $idempotencyCommitted });
+  };
 }
 
 function join<R>(outer: Tx, options: TransactionOptions, work: Work<R>): Promise<R> {

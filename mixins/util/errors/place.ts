@@ -4,6 +4,8 @@ import { messageOfError } from "./failure.ts";
 
 const FRAME = "    at ";
 const PACKAGED = "/@residents/backbone/";
+/** The stack of their errors may not reach the program at all. */
+const PEERS = /\/node_modules\/(mongodb|bson|mongoose|amqplib|moleculer)\//;
 const MAX_LENGTH = 300;
 
 function listPlaces(error: unknown): string[] {
@@ -35,7 +37,9 @@ const countPackages = (place: string): number => place.split("/node_modules/").l
 
 /** @returns file, line and column, such as `orders.service.js:12:7`, if the stack reaches beyond the library */
 export function findPlace(error: unknown): string | undefined {
-  const places = listPlaces(error).filter((place) => !place.includes(LIBRARY));
+  const places = listPlaces(error).filter(
+    (place) => !place.includes(LIBRARY) && !PEERS.test(place),
+  );
   // The program may be an installed package itself. Its dependencies lie deeper then.
   const depth = Math.min(...places.map(countPackages));
   return places

@@ -73,16 +73,3 @@ export class Checkpoint {
     return [];
   }
 }
-
-/** Before every run but the first, `input` gets back what it held before the first. */
-export function withSameInput<A, R>(
-  input: unknown,
-  work: (argument: A) => R,
-): (argument: A) => R {
-  let checkpoint: Checkpoint | undefined;
-  return (argument) => {
-    if (checkpoint) checkpoint.restore();
-    else checkpoint = new Checkpoint(input);
-    return work(argument);
-  };
-}

@@ -26,7 +26,22 @@ const IN_BOTH: readonly Loss[] = [
   ],
 ];
 const LOSSES: Record<Format, readonly Loss[]> = {
-  BSON: IN_BOTH,
+  BSON: [
+    ...IN_BOTH,
+    [
+      (value) =>
+        types.isMap(value) && [...value.keys()].some((key) => typeof key !== "string"),
+      "a Map whose keys are no texts",
+      "give Object.fromEntries(map)",
+    ],
+    [
+      // Such as a URL. BSON takes an object's own fields, and ignores its toJSON.
+      (value) =>
+        "toJSON" in value && !types.isDate(value) && Object.keys(value).length === 0,
+      "an object without fields of its own",
+      "give its toJSON()",
+    ],
+  ],
   JSON: [
     ...IN_BOTH,
     [types.isMap, "a Map", "give Object.fromEntries(map)"],
@@ -40,14 +55,14 @@ const LOSSES: Record<Format, readonly Loss[]> = {
 };
 
 /** Such an object says itself what travels of it. */
-const convertsItself = (value: object): boolean =>
-  typeof Reflect.get(value, "toJSON") === "function" ||
+const convertsItself = (value: object, format: Format): boolean =>
+  typeof Reflect.get(value, `to${format}`) === "function" ||
   "_bsontype" in value ||
   ArrayBuffer.isView(value);
 
 function findLoss(value: object, format: Format): Loss | undefined {
   if (Array.isArray(value) || isPlainObject(value)) return undefined;
-  if (convertsItself(value) && !types.isDate(value)) return undefined;
+  if (convertsItself(value, format) && !types.isDate(value)) return undefined;
   return LOSSES[format].find(([isIt]) => isIt(value));
 }
 
@@ -58,12 +73,16 @@ export function refuseLoss(root: unknown, format: Format, about: string): void {
       throw new TypeError(
         `${about} has ${value} as ${key}; remedy: give a finite number, or null.`,
       );
+    if (typeof value === "bigint" && format === "JSON" && !("toJSON" in Object(value)))
+      throw new TypeError(
+        `${about} has a bigint as ${key}; remedy: give a number or a text.`,
+      );
     if (typeof value !== "object" || value === null) return true;
     const loss = findLoss(value, format);
     if (loss)
       throw new TypeError(`${about} has ${loss[1]} as ${key}; remedy: ${loss[2]}.`);
     return (
-      convertsItself(value) ||
+      convertsItself(value, format) ||
       (depth < MAX_DEPTH &&
         Object.keys(value).every((name) =>
           visit(Reflect.get(value, name), name, depth + 1),

@@ -49,6 +49,7 @@ it.each([
   ["a Map as v", { v: new Map([["lamp", 2]]) }],
   ["a Set as 0", { v: [new Set(["lamp"])] }],
   ["an Error as v", { v: new Error("Lost.") }],
+  ["a bigint as v", { v: 1n }],
   ["NaN as v", { v: Number.NaN }],
   ["an invalid Date as v", { v: new Date("soon") }],
   ["an iterator as v", { v: new Map().keys() }],
@@ -64,10 +65,15 @@ it.each([
   ),
 );
 
-it("schedule refuses what BSON would empty", () =>
-  expect(
-    transact((tx) => tx.schedule({ kind: "x", data: { v: new Set([1]) } })),
-  ).rejects.toThrow("a Set as v"));
+it.each([
+  ["a Set as v", new Set([1])],
+  ["a Map whose keys are no texts as v", new Map([[1, 2]])],
+  ["an object without fields of its own as v", new URL("https://example.com")],
+])("schedule refuses: %s", (message, v) =>
+  expect(transact((tx) => tx.schedule({ kind: "x", data: { v } }))).rejects.toThrow(
+    message,
+  ),
+);
 
 it.each([
   ["3", 3],

@@ -73,3 +73,14 @@ it("two duplicates among 200 calls fail alone, without a fight over the counter"
   expect(answers.filter((one) => one === "failed: 11000")).toHaveLength(2);
   expect(parse(shop.totals)).toContainEqual({ _id: "count", n: 198 });
 });
+
+it("a read beside tx finds what the handler before has added", async () => {
+  const { shop } = await compare({ programs: crowd("handler", 4, ["addMissing"]) });
+  expect(shop.turns).toHaveLength(1);
+});
+
+it("a call whose parameters can't be restored does not run twice for a deferred insert", async () => {
+  const programs = crowd("action", 1, ["changeBytes"]);
+  programs[0].input.bytes = new Uint8Array(1);
+  expect((await compare({ programs })).answers).toEqual(["failed: 1"]);
+});

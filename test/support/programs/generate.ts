@@ -14,6 +14,7 @@ const THROUGH_TX = [
   "readById",
   "readView",
   "changeInput",
+  "changeContext",
   "changeTime",
   "publish",
   "schedule",

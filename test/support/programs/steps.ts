@@ -34,6 +34,12 @@ export const STEPS = {
     if (meta) meta.aggregateVersion++;
     log([input.amount, input.lines.shift() ?? null, meta?.aggregateVersion ?? null]);
   },
+  changeContext({ ctx, log }) {
+    for (const part of ctx ? [ctx.meta, ctx.locals] : []) {
+      part.runs = (part.runs ?? 0) + 1;
+      log(part.runs);
+    }
+  },
   changeTime({ tx, log }) {
     const year = new Date().getUTCFullYear();
     tx.now.setUTCFullYear(tx.now.getUTCFullYear() + 10);
@@ -99,6 +105,16 @@ export const STEPS = {
   async countEarlier({ tx, outside, input: { crowd }, owner, newId, log }) {
     log(await outside.collection("turns").countDocuments({ crowd }));
     await tx.collection("turns").insertOne({ _id: newId(), crowd, owner });
+  },
+  async addMissing({ tx, input: { crowd }, newId }) {
+    if (!(await tx.db.collection("turns").findOne({ crowd })))
+      await tx.collection("turns").insertOne({ _id: newId(), crowd });
+  },
+  async changeBytes(run) {
+    const code = ++run.input.bytes[0];
+    await STEPS.duplicate(run).catch(() =>
+      Promise.reject(Object.assign(new Error("Taken."), { code })),
+    );
   },
   callWriter: ({ call, owner }) => call("other.write", { owner }),
 
