@@ -62,7 +62,7 @@ export const buildings: Bench = {
     limit(nameVariant(view, SIZES[1]), "calls", 6),
   ]),
   limit:
-    "Each view makes the same number of queries for any number of buildings, but MongoDB goes through all names, unpaid invoices or invoices of the month. The preview of fees, which a button asks for, costs as much for each plan as the plan's own page, and the debtors of an earlier day are summed for each building. The time is that of all reads of a view, without the login's renewal and the stream.",
+    "No view asks for each building, but MongoDB goes through all names, unpaid invoices or invoices of the month. The preview of fees, which a button asks for, costs as much for each plan as the plan's own page, and the debtors of an earlier day are summed for each building. The time is that of all reads of a view, without the login's renewal and the stream.",
   async open() {
     const executablePath = await prepareBrowser();
     const world = await openUnlimited();

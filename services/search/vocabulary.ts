@@ -98,27 +98,33 @@ export async function sameStem(
   return asWords(found.flat());
 }
 
-/** Shortest first. */
+/** The first of each building, shortest first. */
 export async function beginningsOf(
   words: Collection<WordDoc>,
   buildings: readonly string[],
   start: string,
 ): Promise<string[]> {
+  const ranges = buildings.map((building) => ({
+    _id: { $gte: keyOf(building, start), $lt: `${keyOf(building, start)}\u{10ffff}` },
+  }));
+  if (ranges.length > 1) {
+    const limit = ranges.length * MAX_BEGINNINGS;
+    const all = await words
+      .find(
+        { $or: ranges },
+        { projection: { building: 1, word: 1 }, sort: { _id: 1 }, limit },
+      )
+      .toArray();
+    // At the limit, one building's words may have crowded out another's, so each is asked by itself.
+    if (all.length < limit) {
+      const byBuilding = Map.groupBy(all, ({ building }) => building);
+      return asWords(
+        buildings.flatMap((id) => byBuilding.get(id)?.slice(0, MAX_BEGINNINGS) ?? []),
+      );
+    }
+  }
   const found = await Promise.all(
-    buildings.map((building) =>
-      words
-        .find(
-          {
-            _id: {
-              $gte: keyOf(building, start),
-              $lt: `${keyOf(building, start)}\u{10ffff}`,
-            },
-          },
-          OPTIONS,
-        )
-        .limit(MAX_BEGINNINGS)
-        .toArray(),
-    ),
+    ranges.map((range) => words.find(range, OPTIONS).limit(MAX_BEGINNINGS).toArray()),
   );
   return asWords(found.flat());
 }

@@ -29,3 +29,15 @@ it("finds it by a mistyped word, and not by an unrelated one", async () => {
   ]);
   expect((await asManager("search.query", { q: "zeppelin" })).items).toEqual([]);
 });
+
+it("finds the beginning of a word in each of the manager's buildings", async () => {
+  const [first, second] = [await indexTicket(), await indexTicket(), await indexTicket()];
+  const [one, other] = [first, second].map(({ buildingId }) =>
+    newActor("manager", buildingId),
+  );
+  const asFirm = search.as({ ...one, roles: [...one.roles, ...other.roles] });
+  const { items } = await asFirm("search.query", { q: "kit" });
+  expect(items.map(({ id }) => id).sort()).toEqual(
+    [first.ticketId, second.ticketId].sort(),
+  );
+});
