@@ -45,7 +45,7 @@ const DEFAULT_TIMES = { RELAY_LEASE_MS: "5000", RELAY_SWEEP_MS: "30000" };
 export function partitionScenario({ layout, run, ...definition }: Definition): Scenario {
   let site: Site;
   return scenario({
-    alone: "the scenario product-partitioned has it",
+    alone: "three machines leave it no processor time",
     ...definition,
     needsNamespaces: true,
     deadlineMs: 900_000,

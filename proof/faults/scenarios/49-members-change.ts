@@ -1,7 +1,10 @@
 /** The steps of mixins/docs/clusters.md, under load: a single broker becomes a cluster, and a member is replaced. */
+import { join } from "node:path";
 import type { Health } from "#backbone/operations";
+import { runToEnd } from "../../../cli/system/processes.ts";
+import { ROOT } from "../../world/root.ts";
 import { waitFor } from "../../world/waits.ts";
-import { ALL } from "../lib/lab.ts";
+import { ALL, type Lab } from "../lib/lab.ts";
 import { effectTimes, longestGap } from "../lib/measure.ts";
 import { readAdvisedSettings } from "../partitions/broker.ts";
 import {
@@ -32,6 +35,10 @@ export default partitionScenario({
     // The first broker leads the queues, and without the settings it adds no members.
     for (const one of [second, third]) await one.start(settings, first);
     await waitForHealth(node, "the advice to grow", advises("rabbitmq-queues grow"));
+    const findings = (await runDoctor(lab, node.url)).match(/fewer than 3 members/g);
+    lab.promise("findings of doctor that count the members", findings?.length ?? 0, "", {
+      atLeast: 1,
+    });
     for (const { name } of [second, third])
       await second.run("rabbitmq-queues", "grow", name, "all");
     await waitUntilWell(node);
@@ -65,3 +72,20 @@ export default partitionScenario({
     };
   },
 });
+
+/** @returns what it has printed */
+async function runDoctor(lab: Lab, url: string): Promise<string> {
+  const { hostname: HOST, port: PORT } = new URL(url);
+  const settings = { ...lab.world.env, HOST, PORT, DATA_DIR: join(ROOT, ".data/absent") };
+  const env = Object.fromEntries(
+    Object.entries(settings).flatMap(([name, value]) =>
+      value === undefined ? [] : [[name, String(value)]],
+    ),
+  );
+  const program = join(ROOT, "cli/commands/doctor.ts");
+  const { output } = await runToEnd(process.execPath, [program], {
+    env,
+    timeout: 120_000,
+  });
+  return output;
+}
