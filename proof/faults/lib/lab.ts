@@ -133,7 +133,13 @@ export class Lab {
   static async open(servers: FaultServers, options: LabOptions): Promise<Lab> {
     const { own } = options;
     try {
-      const { stop: _, amqpHosts: __, env = {}, ...urls } = own ?? { stop: undefined };
+      const {
+        stop: _,
+        amqpHosts: __,
+        listQueues: ___,
+        env = {},
+        ...urls
+      } = own ?? { stop: undefined };
       const addresses = { ...testServers(), ...urls };
       return new Lab(await createWorld(env, addresses), servers, addresses, options);
     } catch (error) {
@@ -333,7 +339,8 @@ export class Lab {
     const found: {
       name: string;
       messages?: number;
-    }[] = await this.management("GET", `/api/queues/${this.vhost}?columns=name,messages`);
+    }[] = await (this.#options.own?.listQueues?.(this.vhost) ??
+      this.management("GET", `/api/queues/${this.vhost}?columns=name,messages`));
     return found
       .filter(({ name }) => known.includes(name))
       .map(({ name, messages = Number.NaN }) => ({ name, messages }));

@@ -18,6 +18,8 @@ export interface OwnServers extends Partial<TestServers> {
   amqpHosts?: string;
   /** The settings of a product already running on these servers. The world then uses its databases and vhost. */
   env?: Partial<Env>;
+  /** Replaces the management API as the source of the queues' lengths. */
+  listQueues?(vhost: string): Promise<{ name: string; messages: number }[]>;
   stop(): Promise<void>;
 }
 

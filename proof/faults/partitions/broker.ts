@@ -96,12 +96,21 @@ export class Broker {
     return management("GET", path, undefined, { mongoUrl: "", ...this.urls });
   }
 
-  /** Runs one of RabbitMQ's tools on its machine. */
-  async run(tool: string, ...given: string[]): Promise<void> {
+  /** Asks the queues' leaders. After a partition, the management API may still show the figures of an earlier one. */
+  async listQueues(vhost: string): Promise<{ name: string; messages: number }[]> {
+    const options = ["--quiet", "--formatter", "json", "--vhost", vhost];
+    return JSON.parse(
+      await this.run("rabbitmqctl", "list_queues", ...options, "name", "messages"),
+    );
+  }
+
+  /** Runs one of RabbitMQ's tools on its machine. @returns what it has printed */
+  async run(tool: string, ...given: string[]): Promise<string> {
     const program = join(dirname(this.#rabbit.server), tool);
     const { file, args } = commandOn(this.machine, program, given);
     const { code, output } = await runToEnd(file, args, { env: this.#env });
     if (code !== 0) throw new Error(`${tool} ${given.join(" ")}: ${output.trim()}`);
+    return output;
   }
 
   get #env(): NodeJS.ProcessEnv {
@@ -121,6 +130,8 @@ export class Broker {
       RABBITMQ_LOG_BASE: join(dir, "log"),
       RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: FEW_THREADS,
       RABBITMQ_CTL_ERL_ARGS: FEW_THREADS,
+      // The tools would print a warning about the locale before their JSON.
+      LC_ALL: "C.UTF-8",
       ERL_CRASH_DUMP: "/dev/null",
     };
   }

@@ -53,11 +53,16 @@ export function partitionScenario({ layout, run, ...definition }: Definition): S
       site = await startSite(join(dataDir, definition.name), layout);
       const amqpHosts = site.brokers.map(({ urls }) => new URL(urls.amqpUrl).host).join();
       // The runner asks a broker that stays in the majority.
-      const { urls } = site.brokers[layout.brokers === 1 ? 0 : 1];
-      const servers = { mongoUrl: site.mongo.url, ...urls };
+      const asked = site.brokers[layout.brokers === 1 ? 0 : 1];
+      const servers = { mongoUrl: site.mongo.url, ...asked.urls };
       useServers(servers);
       // The end of the namespaces ends the servers.
-      return { ...servers, amqpHosts, stop: async () => {} };
+      return {
+        ...servers,
+        amqpHosts,
+        listQueues: (vhost) => asked.listQueues(vhost),
+        stop: async () => {},
+      };
     },
     run: (lab) => run(lab, site).finally(() => site.network.heal()),
   });
