@@ -214,6 +214,13 @@ async function write({
     });
 }
 
+/** A withdrawal's first run may ask iam or tickets before they have handled the same event. Its second run is a timer. */
+const hurryWithdrawals = ({ broker: { backbone } }: Product) =>
+  backbone
+    .database("notifications")
+    .collection("jobs")
+    .updateMany({ kind: "withdraw" }, { $set: { dueAt: backbone.clock() } });
+
 /** @returns the names of the steps that were taken */
 export async function playCareers(
   product: Product,
@@ -246,6 +253,8 @@ export async function playCareers(
       taken.push(name);
       await settled();
       await write(scene);
+      await settled();
+      await hurryWithdrawals(product);
       await settled();
       for (const one of house.people) {
         expect({ [one.name]: await tryRights(scene, one) }).toEqual({
