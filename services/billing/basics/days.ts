@@ -5,6 +5,9 @@ import { DAY_MS } from "#backbone/basics";
 const dayAfter = (time: Date, days: number, zone: string): DateTime =>
   DateTime.fromJSDate(time, { zone }).plus({ days });
 
+export const endOfDay = (day: string, timeZone: string): Date =>
+  DateTime.fromISO(day, { zone: timeZone }).endOf("day").toJSDate();
+
 export const endOfDayAfter = (time: Date, days: number, zone: string): Date =>
   dayAfter(time, days, zone).endOf("day").toJSDate();
 

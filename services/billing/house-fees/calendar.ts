@@ -107,6 +107,3 @@ export const morningOf = (day: string, timeZone: string): Date =>
 /** The end of the given day of the period's first month, in the building's time zone. */
 export const dueOn = ({ from }: Span, day: number, timeZone: string): Date =>
   DateTime.fromISO(from, { zone: timeZone }).set({ day }).endOf("day").toJSDate();
-
-export const endOfDay = (day: string, timeZone: string): Date =>
-  DateTime.fromISO(day, { zone: timeZone }).endOf("day").toJSDate();

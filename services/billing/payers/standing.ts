@@ -3,7 +3,7 @@ import type { ClientSession, Db, Filter } from "mongodb";
 import type { Static } from "typebox";
 import { PIECE } from "#backbone/basics";
 import { viewOf } from "#shared/view";
-import { endOfDay } from "../house-fees/calendar.ts";
+import { endOfDay } from "../basics/days.ts";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";

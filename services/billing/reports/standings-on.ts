@@ -1,6 +1,6 @@
 /** What each account owed at the end of a day, by the journal. Its money counts for the oldest debts first. */
 import type { Db, Filter } from "mongodb";
-import { endOfDay } from "../house-fees/calendar.ts";
+import { endOfDay } from "../basics/days.ts";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";

@@ -3,7 +3,8 @@ import { inPieces, newId, PIECE } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { inWorker } from "#shared/workers/pool";
-import { endOfDay, periodOf } from "../../house-fees/calendar.ts";
+import { endOfDay } from "../../basics/days.ts";
+import { periodOf } from "../../house-fees/calendar.ts";
 import { houseFor } from "../../house-fees/charge.ts";
 import { RUNS, type RunDoc } from "../../house-fees/repository.ts";
 import {
