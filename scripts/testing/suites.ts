@@ -21,12 +21,10 @@ export const PROMOTED: readonly string[] = [
   "integration/backbone/jobs",
   "integration/dead-letters/replay",
   "integration/library/mixins",
-  // Journeys that together cross every domain.
+  // A ticket's way through the product, the demo with its money, and webhooks.
   "e2e/journey",
   "e2e/demo",
-  "e2e/three-months",
   "e2e/integrations",
-  "e2e/stream",
   // The two promises, the packed library, one start-up, and the portal's main journeys.
   "system/stored-formats",
   "system/earlier-version",
