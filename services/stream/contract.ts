@@ -133,7 +133,7 @@ export const stream = defineContract({
       result: Type.Object({ items: Type.Array(OverviewSchema) }),
       rest: { method: "GET", path: "/overview" },
     }),
-    find: action({
+    findAnything: action({
       summary:
         "Find flats, people, payers, invoices, tickets and texts in all the caller's buildings, by a name, a number or words",
       access: "staff",

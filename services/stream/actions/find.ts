@@ -20,27 +20,30 @@ async function findInvoices({ one }: Reader, q: string) {
 }
 
 /** Each part is asked in the caller's name, so it holds only what its own route would show. */
-export const find = implement("stream.find", async ({ params: { q }, actor, call }) => {
-  const reader = readerOf(call);
-  const { one } = reader;
-  const managed = buildingsOf(actor, "manage");
-  const isName = q.length <= MAX_NAME;
-  const asksManager = isName && (managed === "all" || managed.length > 0);
-  // "No. 12" and "#12" mean the ticket 12.
-  const text = q.replace(/^(?:#|№|N[or]\.?) ?(?=\d+$)/i, "");
-  const [households, payers, invoices, tickets, texts] = await Promise.all([
-    asksManager ? one("residency.findHouseholds", { q }) : null,
-    asksManager ? one("billing.findPayers", { q }) : null,
-    asksManager && /\d/.test(q) ? findInvoices(reader, q) : NOTHING,
-    isName ? one("tickets.list", { text, limit }) : null,
-    one("search.query", { q, limit: TEXTS }),
-  ]);
-  return {
-    households: households ?? NOTHING,
-    payers: payers ?? NOTHING,
-    invoices,
-    tickets: toGroup(tickets),
-    texts: toGroup(texts),
-    incomplete: reader.hasMissed(),
-  };
-});
+export const findAnything = implement(
+  "stream.findAnything",
+  async ({ params: { q }, actor, call }) => {
+    const reader = readerOf(call);
+    const { one } = reader;
+    const managed = buildingsOf(actor, "manage");
+    const isName = q.length <= MAX_NAME;
+    const asksManager = isName && (managed === "all" || managed.length > 0);
+    // "No. 12" and "#12" mean the ticket 12.
+    const text = q.replace(/^(?:#|№|N[or]\.?) ?(?=\d+$)/i, "");
+    const [households, payers, invoices, tickets, texts] = await Promise.all([
+      asksManager ? one("residency.findHouseholds", { q }) : null,
+      asksManager ? one("billing.findPayers", { q }) : null,
+      asksManager && /\d/.test(q) ? findInvoices(reader, q) : NOTHING,
+      isName ? one("tickets.list", { text, limit }) : null,
+      one("search.query", { q, limit: TEXTS }),
+    ]);
+    return {
+      households: households ?? NOTHING,
+      payers: payers ?? NOTHING,
+      invoices,
+      tickets: toGroup(tickets),
+      texts: toGroup(texts),
+      incomplete: reader.hasMissed(),
+    };
+  },
+);

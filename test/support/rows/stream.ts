@@ -3,7 +3,10 @@
 import { MANAGER, type Row, SELF } from "./row.ts";
 
 export const streamRows: Record<string, Row> = {
-  "stream.find": { gets: "401 403 403 ok ok ok 403 ok", asks: () => ({ q: "A1" }) },
+  "stream.findAnything": {
+    gets: "401 403 403 ok ok ok 403 ok",
+    asks: () => ({ q: "A1" }),
+  },
   "stream.missed": { gets: SELF },
   "stream.overview": {
     gets: MANAGER,

@@ -84,6 +84,11 @@ export const CHANGED: readonly Changed[] = [
       "The text of a PDF is read again, in paragraphs, and the search takes only a newer version.",
   },
   {
+    route: /\/debtors$/,
+    field: /^items\[\]\.oldestDueAt$/,
+    reason: "It left out opening balances, although they counted as overdue.",
+  },
+  {
     route: /^\/ops\/events$/,
     field: /^nextCursor$/,
     reason: "A cursor is tied to the name of its database, which each run chooses anew.",
