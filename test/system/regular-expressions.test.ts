@@ -23,6 +23,7 @@ const EXCUSED: Record<string, string[]> = {
   "sees only word lists in the source": [raw`\s*[|\n]\s*`],
   "is linear, with up to 64 steps a character, which recheck takes for a polynomial": [
     raw`[\p{L}\p{N}._%+-]{1,64}`,
+    raw`(?<=[^\n]{50}[\p{L},])`,
     raw`https?:\/\/[^\s)\]}>"']+|www`,
   ],
   "is a single character, in the syntax of the v flag, which recheck can't read": [

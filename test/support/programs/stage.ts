@@ -167,7 +167,10 @@ export async function openStage(defer, plain) {
 
   async function readAll(service) {
     const read = (name) => ground.all(service, name);
-    const data = await Promise.all(DATA.map(read));
+    // A run that is given up may have reached the step that injects a conflict.
+    const data = (await Promise.all(DATA.map(read))).map((all) =>
+      all.filter(({ by }) => by !== "another"),
+    );
     const sorted = (all) => all.map((one) => JSON.stringify(one, sortFields)).sort();
     const events = (await read("outbox")).map(({ body }) => JSON.parse(body));
     return {

@@ -123,13 +123,13 @@ export const STEPS = {
   throw() {
     throw Object.assign(new Error("Broken."), { code: "BROKEN" });
   },
+  /** Stray code gets the error of a failed transaction, and would end the process if it did not catch it. */
   forEach(run) {
-    run.atEnd(() =>
-      [1, 2].forEach(async () => {
-        await rows(run).findOne({ _id: "taken" });
-        await addRow(run)(run.tx);
-      }),
-    );
+    const stray = async () => {
+      await rows(run).findOne({ _id: "taken" });
+      await addRow(run)(run.tx);
+    };
+    run.atEnd(() => [1, 2].forEach(() => void stray().catch(() => {})));
   },
   /** A real one: somebody else changes a document between the snapshot and the write. */
   async conflict({ tx, outside, owner, isFirst }) {
