@@ -1,15 +1,34 @@
 /** Runs programs with the option `plain` and without it. Data, events, answers, dead letters and failed jobs must be the same. */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
+import { BatchLessons } from "../../../mixins/consumer/lessons.ts";
 import { rounds } from "./generate.ts";
 import { openStage } from "./stage.ts";
 
+/** All programs share one handler. After a call or an overlap, its consumer would make no batches in later rounds. */
+function watchLessons(defer) {
+  const learners = new Set();
+  const { ended } = BatchLessons.prototype;
+  BatchLessons.prototype.ended = function (error) {
+    learners.add(this);
+    ended.call(this, error);
+  };
+  defer(() => {
+    BatchLessons.prototype.ended = ended;
+  });
+  return () => {
+    for (const one of learners) Object.assign(one, new BatchLessons());
+  };
+}
+
 export async function openComparison(defer) {
+  const forgetLessons = watchLessons(defer);
   const [plain, usual] = await Promise.all([
     openStage(defer, true),
     openStage(defer, false),
   ]);
   async function compare({ programs, isRush }) {
+    forgetLessons();
     const [expected, seen] = await Promise.all([plain(programs), usual(programs)]);
     expect(seen.result).toEqual(expected.result);
     // Each call begins one. The shared ones must not become a fight over the counter.
