@@ -69,7 +69,10 @@ export const reading: Bench = {
     compare("with options, relative to", WITH_OPTIONS, READING_BY_HAND, 2.2),
     compare("with options, relative to", WITH_OPTIONS, IN_BULK, 0.8),
   ],
-  limit: "The number of commands to MongoDB.",
+  limit:
+    "The node's one thread. As written, the library sends the same six commands as the hand-written shop, and its guards, " +
+    "copies and envelopes come on top; the profile is flat, with about 15 % in the library's own code. With the options, each " +
+    "order still has a read of its own, which the bulk version shares.",
   warmUp: false,
   open: (options) =>
     openShops(
