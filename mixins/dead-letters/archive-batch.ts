@@ -46,17 +46,8 @@ export function archiveBatch(
   archive: Archive,
   messages: readonly ConsumeMessage[],
 ): Promise<ArchiveCounts> {
-  const { backbone, service } = archive;
-  const now = backbone.clock();
-  const letters = messages.map((one) =>
-    incomingOf(
-      one,
-      service,
-      backbone.registry,
-      now,
-      backbone.settings.queues.main(service),
-    ),
-  );
+  const now = archive.backbone.clock();
+  const letters = messages.map((one) => toIncoming(archive, one, now));
   return archiveAll(archive, letters, now);
 }
 
@@ -66,15 +57,8 @@ export async function archivePlain(
   message: ConsumeMessage,
   because: string,
 ): Promise<void> {
-  const { backbone, service } = archive;
-  const now = backbone.clock();
-  const whole = incomingOf(
-    message,
-    service,
-    backbone.registry,
-    now,
-    backbone.settings.queues.main(service),
-  );
+  const now = archive.backbone.clock();
+  const whole = toIncoming(archive, message, now);
   const plain = {
     ...whole,
     properties: {},
@@ -189,3 +173,16 @@ async function isDone(
     )) !== null
   );
 }
+
+const toIncoming = (
+  { backbone, service }: Archive,
+  message: ConsumeMessage,
+  now: Date,
+): Incoming =>
+  incomingOf(
+    message,
+    service,
+    backbone.registry,
+    now,
+    backbone.settings.queues.main(service),
+  );
