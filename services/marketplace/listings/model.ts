@@ -184,25 +184,22 @@ export function checkOpen({
 export const isJudge = ({ buildingIds }: ListingDoc, actor: Actor): boolean =>
   isAdmin(actor) || buildingIds.some((id) => isManagerOf(actor, id));
 
-const belongs = (actor: Actor, buildingId: string): boolean =>
-  belongsTo(actor, buildingId);
-
 /** Listings remain readable in buildings where they were available, because existing quotes refer to them. */
 export const canSee = (listing: ListingDoc, actor: Actor): boolean =>
   listing.userId === actor.userId ||
   isJudge(listing, actor) ||
-  (!listing.hidden && listing.everIn.some((id) => belongs(actor, id)));
+  (!listing.hidden && listing.everIn.some((id) => belongsTo(actor, id)));
 
 /** Buildings in which the caller lives or works. undefined: all. */
 export function placesOf(actor: Actor): string[] | undefined {
   const ids = buildingsOf(actor, "visit");
-  return ids === "all" ? undefined : ids.filter((id) => belongs(actor, id));
+  return ids === "all" ? undefined : ids.filter((id) => belongsTo(actor, id));
 }
 
 export const viewListing = viewOf(ListingSchema, (doc: ListingDoc, actor: Actor) => ({
   buildingIds:
     doc.userId === actor.userId
       ? doc.buildingIds
-      : doc.openIn.filter((id) => belongs(actor, id)),
+      : doc.openIn.filter((id) => belongsTo(actor, id)),
   rating: viewRating(doc.stars),
 }));
