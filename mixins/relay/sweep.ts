@@ -7,7 +7,13 @@
  */
 import type { Filter } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
-import { type OutboxRow, REFUSED, REQUESTED, RETURNED } from "../outbox/row.ts";
+import {
+  LEFT_TO_SWEEP,
+  type OutboxRow,
+  REFUSED,
+  REQUESTED,
+  RETURNED,
+} from "../outbox/row.ts";
 import { FIRST_PAUSE_MS, pauseAfter, type StillRefused, waitOf } from "./refusals.ts";
 import type { Progress } from "./verified.ts";
 
@@ -142,9 +148,10 @@ export function* sweep(given: SweepView): Sweep {
     sent += published;
     if (published === 0 || !mayGoOn()) break;
   }
-  sent += yield* retryReturned(view);
+  const databases = yield* findWaiting(view);
+  sent += yield* retryReturned({ ...view, databases });
   const refused: StillRefused[] = [];
-  for (const database of view.databases)
+  for (const database of databases)
     for (const routingKey of yield* ask<"refused keys">({
       do: "refused keys",
       database,
@@ -227,6 +234,21 @@ function* publishStill(
     }
   }
   return published;
+}
+
+/** The outboxes that hold returned or refused rows, which nearly none does. */
+function* findWaiting({ databases }: SweepView): Generator<SweepStep, string[], unknown> {
+  const waiting: string[] = [];
+  for (const database of databases) {
+    const ids = yield* ask<"ids">({
+      do: "ids",
+      database,
+      filter: LEFT_TO_SWEEP,
+      limit: 1,
+    });
+    if (ids.length > 0) waiting.push(database);
+  }
+  return waiting;
 }
 
 /** Sends one probe per event type. If it succeeds, the other rows follow. */

@@ -21,9 +21,9 @@ function sweepWith(room: number, now: number) {
     sent: true,
     outcome: ++copies > room ? { kind: "refused", routingKey } : { kind: "routed" },
   });
-  const answers: Record<string, () => unknown> = {
+  const answers: Record<string, (step) => unknown> = {
     time: () => 0n,
-    ids: () => [],
+    ids: ({ filter }) => (filter.refused ? [] : ["refused"]),
     place: () => ({ verified: 0n, read: 0n }),
     scan: () => ({ ids: [], upTo: 0n }),
     types: () => [],
@@ -34,7 +34,7 @@ function sweepWith(room: number, now: number) {
     probe: send,
   };
   let next = steps.next();
-  while (!next.done) next = steps.next(answers[next.value.do]?.());
+  while (!next.done) next = steps.next(answers[next.value.do]?.(next.value));
   return { copies, left: next.value.refused };
 }
 
