@@ -1,4 +1,4 @@
-/** Puts the state of the servers and the relay into words. Only the first cause is named, not what follows from it. */
+/** Puts the state of the servers, the services and the relay into words. Only the first cause is named, not what follows from it. */
 import type { Problem } from "./problem.ts";
 
 export type DependencyState = "up" | "down" | "blocked" | "stalled" | "unused";
@@ -21,12 +21,25 @@ export interface Dependencies {
   services: Record<string, { state: DependencyState }>;
 }
 
-export function findOutages({ mongodb, rabbitmq, relay }: Dependencies): Problem[] {
+export function findOutages(dependencies: Dependencies): Problem[] {
+  const { mongodb, rabbitmq, relay, services } = dependencies;
   const servers = [MONGODB[mongodb.state], RABBITMQ[rabbitmq.state]].filter(
     (one) => one !== undefined,
   );
-  return servers.length > 0 ? servers : findRelayOutages(relay);
+  return servers.length > 0
+    ? servers
+    : [...findMissing(services), ...findRelayOutages(relay)];
 }
+
+const findMissing = (services: Dependencies["services"]): Problem[] =>
+  Object.entries(services)
+    .filter(([, { state }]) => state !== "up")
+    .map(([subject]) => ({
+      code: "no_service",
+      subject,
+      message: `The service ${subject} runs on no node that this one hears of`,
+      remedy: "start a node with it; if there is one, see its log and its transporter",
+    }));
 
 const MONGODB: Partial<Record<DependencyState, Problem>> = {
   down: {

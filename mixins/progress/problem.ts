@@ -1,7 +1,7 @@
 /** What health reports. Anybody may read it, so it has names, numbers and error codes, but never the text of an error. */
 
 /**
- * - `outage`: a server or the relay fails now. It is reported at once, and often ends by itself within seconds.
+ * - `outage`: a server, a service or the relay fails now. It is reported at once, and often ends by itself within seconds.
  * - `stall`: work has not moved for a while, although the servers answer.
  * - `warning`: work moves, so the status stays `ready`.
  */
@@ -10,6 +10,7 @@ const KINDS = {
   writes_unconfirmed: "outage",
   rabbitmq_unavailable: "outage",
   rabbitmq_blocked: "outage",
+  no_service: "outage",
   no_relay: "outage",
   relay_stalled: "outage",
   stream_failing: "outage",

@@ -138,12 +138,16 @@ describe("replicas", () => {
 });
 
 it("an outage is named by its first cause", () => {
-  const find = (mongodb, rabbitmq, relay) =>
+  const find = (mongodb, rabbitmq, relay, services = {}) =>
     findOutages({
       mongodb: { state: mongodb },
       rabbitmq: { state: rabbitmq },
       relay,
+      services,
     }).map(({ code }) => code);
+  const services = { tickets: { state: "down" }, search: { state: "up" } };
+  expect(find("up", "up", { state: "up" }, services)).toEqual(["no_service"]);
+  expect(find("up", "down", { state: "up" }, services)).toEqual(["rabbitmq_unavailable"]);
   expect(find("stalled", "up", { state: "down" })).toEqual(["writes_unconfirmed"]);
   expect(find("up", "blocked", { state: "stalled" })).toEqual(["rabbitmq_blocked"]);
   expect(find("up", "unused", { state: "down" })).toEqual(["no_relay"]);
