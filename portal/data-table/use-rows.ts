@@ -13,6 +13,7 @@ import {
 import { useMemo } from "preact/hooks";
 import { locale } from "../language/language.ts";
 import { type Column, formatValue } from "./column.ts";
+import { toMatcher } from "./matcher.ts";
 
 const features = tableFeatures({
   columnFilteringFeature,
@@ -22,15 +23,6 @@ const features = tableFeatures({
   filteredRowModel: createFilteredRowModel(),
   sortedRowModel: createSortedRowModel(),
 });
-
-/** "muller" and "mueller" find "Müller". */
-const fold = (text: string): string =>
-  text
-    .normalize("NFKD")
-    .replace(/\p{M}/gu, "")
-    .toLowerCase()
-    .replaceAll("ß", "ss")
-    .replace(/([aou])e/g, "$1");
 
 interface Options<Row> {
   rows: readonly Row[];
@@ -50,7 +42,7 @@ export function useRows<Row extends object>({
   sort,
 }: Options<Row>): PreactTable<typeof features, Row> {
   const { compare } = new Intl.Collator(locale(), { numeric: true });
-  const words = fold(filter).split(" ");
+  const matches = toMatcher(filter);
   const sorted = columns.find(({ id }) => id === sort || `-${id}` === sort)?.id;
   return useTable<typeof features, Row>({
     features,
@@ -82,9 +74,7 @@ export function useRows<Row extends object>({
     ),
     // The words may stand in different columns, so each row is tested once as a whole.
     getColumnCanGlobalFilter: ({ id }) => id === columns[0]?.id,
-    globalFilterFn: ({ original }) => {
-      const text = fold(columns.map((column) => formatValue(column, original)).join(" "));
-      return words.every((word) => text.includes(word));
-    },
+    globalFilterFn: ({ original }) =>
+      matches(columns.map((column) => formatValue(column, original)).join(" ")),
   });
 }
