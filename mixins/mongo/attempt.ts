@@ -28,6 +28,7 @@ import {
 import { isOrdinary } from "./catalog.ts";
 import { isTransient } from "./commit.ts";
 import { Operation } from "./operation.ts";
+import type { Preloaded } from "./preloaded.ts";
 import { sendWrites, type Write, type WritesOf } from "./send-writes.ts";
 import { noteNamespaces } from "./sharding.ts";
 import { isCopyable, snapshot } from "./snapshot.ts";
@@ -66,6 +67,8 @@ interface Failure {
 export class TransactionAttempt {
   /** Set while handlers share it. */
   batch: Batch | undefined;
+  /** Set if the members of a group have announced their reads. */
+  preloaded: Preloaded | undefined;
   readonly #client: MongoClient;
   readonly #session: ClientSession;
   /** By namespace. Only the order within a collection can matter. */
@@ -168,6 +171,7 @@ export class TransactionAttempt {
     this.#isBlind = false;
     this.#mayDefer = false;
     this.batch?.writeAnything();
+    this.preloaded = undefined;
     if (!this.#deferredTo) return this.#session;
     neverDeferring.add(this.#deferredTo);
     throw this.abort(new DeferralFailed());
@@ -234,6 +238,7 @@ export class TransactionAttempt {
     this.noteWrite();
     const { namespace } = collection;
     this.batch?.write(namespace, listWrittenIds(collection, write));
+    this.preloaded?.forget(namespace, listWrittenIds(collection, write));
     const known = this.#collected.get(namespace);
     if (known) known.writes.push(write);
     else this.#collected.set(namespace, { collection, writes: [write] });

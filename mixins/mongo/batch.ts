@@ -112,7 +112,7 @@ export class Batch {
 }
 
 /** Equal ids have equal keys. undefined for other values, such as a Long, which can equal a number. */
-function toKey(id: unknown): string | undefined {
+export function toKey(id: unknown): string | undefined {
   if (typeof id === "string") return id;
   const isSimple = typeof id === "number" || partOf(id, "_bsontype") === "ObjectId";
   return isSimple ? String(id) : undefined;

@@ -80,7 +80,9 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
     const admit = (attempt: TransactionAttempt, args: readonly unknown[]): void => {
       for (const one of args.slice(0, prepare.length - 1))
         refusePromises(one, `${name} on ${collectionName}`);
-      if (!isRead) attempt.noteWrite();
+      if (isRead) return;
+      attempt.noteWrite();
+      attempt.preloaded?.forget(namespace, listWritten(collection as never, name, args));
     };
     /** @returns the batch that the operation belongs to */
     const note = (
@@ -118,6 +120,15 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
 const listIds = (args: readonly unknown[]): Ids =>
   partOf(args.at(-1), "collation") ? undefined : listMatchedIds(args[0]);
 
+function listWritten(
+  collection: Collection,
+  method: string,
+  args: readonly unknown[],
+): Ids {
+  if (method.startsWith("insert")) return listInsertedIds([args[0]].flat());
+  return isOrdinary(collection) ? listIds(args) : undefined;
+}
+
 function noteInBatch(
   batch: Batch,
   collection: Collection,
@@ -125,12 +136,10 @@ function noteInBatch(
   args: readonly unknown[],
 ): void {
   const { namespace } = collection;
-  if (method.startsWith("insert"))
-    return batch.write(namespace, listInsertedIds([args[0]].flat()));
-  const isKnown = method !== "aggregate" && isOrdinary(collection);
-  const ids = isKnown ? listIds(args) : undefined;
-  if (!READS.includes(method)) batch.write(namespace, ids);
-  else if (isKnown) batch.read(namespace, ids);
+  if (!READS.includes(method))
+    batch.write(namespace, listWritten(collection, method, args));
+  else if (method !== "aggregate" && isOrdinary(collection))
+    batch.read(namespace, listIds(args));
   else batch.readAnything();
 }
 

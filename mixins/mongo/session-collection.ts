@@ -117,8 +117,13 @@ export class SessionCollection<T extends Document> {
   bulkWrite(operations: AnyBulkWriteOperation<T>[], options: BulkWriteOptions = {}) {
     return this.#collection.bulkWrite(operations, { ...options, session: this.#session });
   }
-  findOne(filter: Filter<T>, options: FindOptions = {}): Promise<WithId<T> | null> {
-    return this.#collection.findOne(filter, { ...options, session: this.#session });
+  findOne(filter: Filter<T>, options?: FindOptions): Promise<WithId<T> | null> {
+    const attempt = this.#attempt;
+    const known =
+      !options && attempt?.preloaded?.take(this.#collection.namespace, filter);
+    return attempt && known
+      ? attempt.run([], async () => known as WithId<T>)
+      : this.#collection.findOne(filter, { ...options, session: this.#session });
   }
   find(filter: Filter<T>, options: FindOptions = {}): FindCursor<WithId<T>> {
     return this.#collection.find(filter, { ...options, session: this.#session });

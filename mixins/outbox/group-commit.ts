@@ -5,6 +5,7 @@
  * still compete for the document, but with fewer and longer transactions.
  */
 
+import { type Preload, Preloaded } from "../mongo/preloaded.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import type { BackgroundSlots } from "../util/process/background-slots.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
@@ -37,6 +38,7 @@ type RunAll = (members: readonly Member<never, unknown>[]) => Promise<readonly u
 interface QueuedWork {
   options: TransactionOptions;
   item: unknown;
+  preload?: Preload | undefined;
   /** Must be the same function for all tasks with the same key. */
   runAll: RunAll;
   /** Maximum number of such tasks in one transaction. */
@@ -62,10 +64,11 @@ export class GroupCommit {
     options: TransactionOptions,
     work: (tx: Tx<O>) => Promise<R>,
     lingerMs = 0,
+    preload?: Preload,
   ): Promise<R> {
     return this.#join<R>(
       key,
-      { options, item: work, runAll: oneByOne, most: GROUP },
+      { options, item: work, preload, runAll: oneByOne, most: GROUP },
       lingerMs,
     );
   }
@@ -152,6 +155,11 @@ async function together(
     first.options.client,
     async (session, attempt) => {
       const isShared = members.length > 1;
+      const preloads = members.flatMap(({ preload }) => (preload ? [preload] : []));
+      if (preloads.length > 1) {
+        attempt.preloaded = new Preloaded();
+        await attempt.preloaded.load(first.options.db, session, preloads);
+      }
       const open = members.map(({ options, item }) => ({
         ...openTx<never>(options, session, attempt, isShared),
         item,

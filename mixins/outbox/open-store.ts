@@ -17,13 +17,13 @@ export function openStore<O extends string>(
 ): BackgroundStore<O> {
   const transact = <R>(
     work: (tx: Tx<O>) => Promise<R>,
-    { group, lingerMs }: GroupOptions = {},
+    { group, lingerMs, preload }: GroupOptions = {},
   ): Promise<R> => {
     const options = getOptions();
     return joinOrBegin(options, ctx, work as (tx: Tx) => Promise<R>, (run) =>
       group === undefined
         ? inTransaction(options, run)
-        : groups.run(`${options.service}/${group}`, options, run, lingerMs),
+        : groups.run(`${options.service}/${group}`, options, run, lingerMs, preload),
     );
   };
   return {

@@ -1,5 +1,6 @@
 /** A service's own database: free access for reads, transactions for writes and their events. */
 import type { Db } from "mongodb";
+import type { Preload } from "../mongo/preloaded.ts";
 import type { Tx } from "./transaction.ts";
 
 export interface GroupOptions {
@@ -10,6 +11,8 @@ export interface GroupOptions {
    * one of the node's slots.
    */
   lingerMs?: number;
+  /** The documents that the task will read by `_id`. A group reads those of all its tasks at once. */
+  preload?: Preload;
 }
 
 export interface Store<O extends string> {
@@ -30,7 +33,7 @@ export interface BackgroundStore<O extends string> extends Store<O> {
   inSharedTransaction<I>(
     item: I,
     all: (members: readonly Member<O, I>[]) => Promise<void>,
-    options: Required<GroupOptions>,
+    options: Required<Pick<GroupOptions, "group" | "lingerMs">>,
   ): Promise<void>;
 }
 

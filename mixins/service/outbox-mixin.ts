@@ -29,6 +29,11 @@ export interface TransactionGroup {
    * must use nothing but `tx`, because each runs again if another one fails.
    */
   group?: string;
+  /**
+   * By collection, the ids that the function will read with `findOne({ _id })`, such as `{ customers: customerId }`. A group
+   * reads those of all its members with one command. It changes no result.
+   */
+  preload?: Readonly<Record<string, unknown>>;
 }
 
 export interface OutboxMethods {

@@ -4,7 +4,7 @@ import type { Context, Service } from "moleculer";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
-import { warnOfUnknownOptions } from "../util/process/warnings.ts";
+import { warnOfUnknownOptions, warnOnce } from "../util/process/warnings.ts";
 import { findKeyedStore } from "./idempotency-mixin.ts";
 import { backboneOf, causeOf } from "./member.ts";
 
@@ -21,10 +21,18 @@ export function transaction<R>(
         `${service.name}: call this.transaction(ctx, async (tx) => …), with null as ctx outside of calls.`,
       ),
     );
-  if (options)
-    warnOfUnknownOptions(`this.transaction of ${service.name}`, options, ["group"]);
+  if (options) checkOptions(`this.transaction of ${service.name}`, options);
   const store =
     findKeyedStore(service, ctx) ??
     backboneOf(service).store(nameOf(service), causeOf(service, ctx), ctx);
   return store.inTransaction(work, options);
+}
+
+function checkOptions(about: string, options: GroupOptions): void {
+  warnOfUnknownOptions(about, options, ["group", "preload"]);
+  if (options.preload && options.group === undefined)
+    warnOnce(
+      "BACKBONE_UNKNOWN_OPTION",
+      `${about} has preload, which has no effect without a group.`,
+    );
 }

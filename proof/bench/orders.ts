@@ -71,8 +71,8 @@ export const reading: Bench = {
   ],
   limit:
     "The node's one thread. As written, the library sends the same six commands as the hand-written shop, and its guards, " +
-    "copies and envelopes come on top; the profile is flat, with about 15 % in the library's own code. With the options, each " +
-    "order still has a read of its own, which the bulk version shares.",
+    "copies and envelopes come on top; the profile is flat, with about 15 % in the library's own code. With the options, it " +
+    "sends as few commands as the bulk version, and what remains is the work for each call and each delivery.",
   warmUp: false,
   open: (options) =>
     openShops(

@@ -43,7 +43,8 @@ function placeInGroup(ctx) {
       .findOne({ _id: findCustomerId(sku) });
     return announce(tx, placeLater(tx, sku, customer));
   };
-  return this.transaction(ctx, work, { group: "orders" });
+  const preload = { customers: findCustomerId(sku) };
+  return this.transaction(ctx, work, { group: "orders", preload });
 }
 
 broker.createService({

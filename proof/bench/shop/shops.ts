@@ -17,7 +17,8 @@ export const BY_DEBEZIUM = "Debezium Server and a batching inbox (exactly once)"
 export const POLLING = "polling outbox and a batching inbox (exactly once)";
 export const BY_HAND = "change stream by hand and a batching inbox (a restart loses)";
 export const AS_WRITTEN = "this library, as written";
-export const WITH_OPTIONS = "this library, with group, handleAll, pure and later";
+export const WITH_OPTIONS =
+  "this library, with group, preload, handleAll, pure and later";
 export const READING_BY_HAND = "by hand: a polling outbox and batching inboxes";
 export const IN_BULK = "by hand, everything in bulk";
 

@@ -9,6 +9,7 @@ import { STEPS } from "./steps.ts";
 const SERVICES = ["shop", "queue", "other"];
 const DATA = ["rows", "totals", "turns", "fences", "logs", "members"];
 const OWN = ["outbox", "inbox", "dead_letters", "failed_jobs"];
+const preload = { rows: "taken", totals: ["balance", "count"] };
 
 export async function openStage(defer, plain) {
   const ground = await libraryGround(defer);
@@ -150,7 +151,7 @@ export async function openStage(defer, plain) {
   const call = ({ way, input }) =>
     broker
       .call("shop.play", structuredClone(input), {
-        meta: { options: way === "group" ? { group: "all" } : undefined },
+        meta: { options: way === "group" ? { group: "all", preload } : undefined },
       })
       .catch((error) => `failed: ${error.code}`);
 

@@ -1,0 +1,48 @@
+/**
+ * The documents that the members of a group have announced, read with one command for each collection. Each answers one
+ * `findOne`, unless the transaction may have changed it since. So the result is always that of a read of its own.
+ */
+import type { ClientSession, Db, Document } from "mongodb";
+import { isPlainObject } from "../util/values/checkpoint.ts";
+import { groupBy } from "../util/values/tables.ts";
+import { type Ids, toKey } from "./batch.ts";
+import { isOrdinary } from "./catalog.ts";
+
+/** By collection: the `_id` of a document, or a list of them. */
+export type Preload = Readonly<Record<string, unknown>>;
+
+export class Preloaded {
+  /** By namespace and key. */
+  readonly #documents = new Map<string, Map<string | undefined, Document>>();
+
+  async load(db: Db, session: ClientSession, all: readonly Preload[]): Promise<void> {
+    const byName = groupBy(all.flatMap(Object.entries), ([name]) => name);
+    for (const [name, entries] of byName) {
+      const collection = db.collection(name);
+      const ids = entries.flatMap(([, id]) => id).filter((id) => toKey(id) !== undefined);
+      if (ids.length < 2 || !isOrdinary(collection)) continue;
+      // One more, so that the first answer also says that it is complete.
+      const options = { session, batchSize: ids.length + 1 };
+      const found = await collection.find({ _id: { $in: ids } }, options).toArray();
+      const byKey = new Map(found.map((one) => [toKey(one._id), one]));
+      this.#documents.set(collection.namespace, byKey);
+    }
+  }
+
+  /** @returns undefined: MongoDB must be asked */
+  take(namespace: string, filter: Document): Document | undefined {
+    const documents = this.#documents.get(namespace);
+    if (!documents || !filter || !isPlainObject(filter)) return undefined;
+    const key = Object.keys(filter).length === 1 ? toKey(filter._id) : undefined;
+    const found = key === undefined ? undefined : documents.get(key);
+    // A text has the same key as a number or an ObjectId.
+    if (!found || typeof found._id !== typeof filter._id) return undefined;
+    documents.delete(key);
+    return found;
+  }
+
+  forget(namespace: string, ids: Ids): void {
+    if (!ids) this.#documents.delete(namespace);
+    for (const id of ids ?? []) this.#documents.get(namespace)?.delete(id);
+  }
+}

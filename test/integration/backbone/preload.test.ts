@@ -1,0 +1,90 @@
+/** `preload` saves the reads of a group, and changes none of their results. */
+import { expect, it } from "@jest/globals";
+import { ObjectId } from "mongodb";
+import { outboxMixin } from "#backbone";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "../library/ground.ts";
+
+const { service, db } = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  const db = ground.client.db(ground.options.database("orders"));
+  await db.createCollection("accounts");
+  const broker = await ground.start([{ name: "orders", mixins: [outboxMixin()] }]);
+  return { service: broker.getLocalService("orders"), db };
+});
+
+/** The first call of a group does not wait, so another one goes ahead, and all of these share a transaction. */
+async function runGroup(documents, members) {
+  await db.collection("accounts").deleteMany();
+  await db.collection("accounts").insertMany(documents);
+  const join = ([id, work]) =>
+    service.transaction(null, (tx) => work(tx.collection("accounts"), tx), {
+      group: "all",
+      preload: { accounts: id },
+    });
+  const ahead = join([[], async () => {}]);
+  const results = await Promise.all(members.map(join));
+  await ahead;
+  return results;
+}
+const read = (_id) => [_id, async (all) => (await all.findOne({ _id }))?.n ?? null];
+const TWO = [
+  { _id: "a", n: 1 },
+  { _id: "b", n: 2 },
+];
+
+it("reads the documents of all members with one command", async () => {
+  const ids = ["a", 7, new ObjectId()];
+  await db.command({ profile: 2 });
+  const results = await runGroup(
+    ids.map((_id, n) => ({ _id, n })),
+    ids.map(read),
+  );
+  await db.command({ profile: 0 });
+  expect(results).toEqual([0, 1, 2]);
+  const finds = db.collection("system.profile", { readConcern: { level: "local" } });
+  expect(await finds.countDocuments({ "command.find": "accounts" })).toBe(1);
+});
+
+const set = { $set: { n: 5 } };
+it.each([
+  ["an update", (all) => all.updateOne({ _id: "b" }, set), 5],
+  ["a later update", (all) => all.later.updateOne({ _id: "b" }, set), 5],
+  ["an update by another field", (all) => all.updateMany({ n: 2 }, set), 5],
+  ["a later one by another field", (all) => all.later.updateOne({ n: 2 }, set), 5],
+  ["a replacement", (all) => all.replaceOne({ _id: "b" }, { n: 5 }), 5],
+  ["a bulk write", (all) => all.bulkWrite([{ deleteOne: { filter: { n: 2 } } }]), null],
+  ["a deletion", (all) => all.findOneAndDelete({ _id: "b" }), null],
+  [
+    "a write with the session",
+    (_, { db: { client, databaseName }, session }) =>
+      client.db(databaseName).collection("accounts").updateMany({}, set, { session }),
+    5,
+  ],
+  [
+    "a change of the object that was read",
+    async (all) => Object.assign(await all.findOne({ _id: "b" }), { n: 5 }),
+    2,
+  ],
+])("a member reads the right value after %s", async (_, write, n) => {
+  const first = ["a", async (all, tx) => void (await write(all, tx))];
+  expect(await runGroup(TWO, [first, read("b")])).toEqual([undefined, n]);
+});
+
+it("answers only the very read that was announced", async () => {
+  const results = await runGroup(
+    [...TWO, { _id: 1, n: 3 }, { _id: "c", n: 4 }],
+    [
+      [1, read("1")[1]],
+      ["a", (all) => all.findOne({ _id: "a", n: 9 })],
+      ["b", (all) => all.findOne({ _id: "b" }, { projection: { _id: 1 } })],
+      [
+        [undefined, "new"],
+        async (all) => void (await all.insertOne({ _id: "new", n: 6 })),
+      ],
+      read("new"),
+      ["a", read("c")[1]],
+    ],
+  );
+  expect(results).toEqual([null, null, { _id: "b" }, undefined, 6, 4]);
+});
