@@ -8,8 +8,18 @@ import { groupBy } from "../util/values/tables.ts";
 import { type Ids, toKey } from "./batch.ts";
 import { isOrdinary } from "./catalog.ts";
 
+/** Any ObjectId fits, also that of another copy of the driver. */
+type Id = string | number | { toHexString(): string };
+
 /** By collection: the `_id` of a document, or a list of them. */
-export type Preload = Readonly<Record<string, unknown>>;
+export type Preload = Readonly<Record<string, Id | readonly Id[] | null | undefined>>;
+
+/** @returns false for such slips as a filter or a `Set` in the place of an id */
+export const isPreload = (value: object): boolean =>
+  isPlainObject(value) &&
+  Object.values(value)
+    .flat()
+    .every((id) => id === undefined || id === null || toKey(id) !== undefined);
 
 export class Preloaded {
   /** By namespace and key. */

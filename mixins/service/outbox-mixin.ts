@@ -4,6 +4,7 @@ import type { Context, Service, ServiceSchema } from "moleculer";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { recordDatabase } from "../installation/databases.ts";
 import { readCatalog } from "../mongo/catalog.ts";
+import type { Preload } from "../mongo/preloaded.ts";
 import { startDelayTimer } from "../outbox/delay-timer.ts";
 import { registerKinds } from "../outbox/job-kinds.ts";
 import type { Tx } from "../outbox/transaction.ts";
@@ -33,7 +34,7 @@ export interface TransactionGroup {
    * By collection, the ids that the function will read with `findOne({ _id })`, such as `{ customers: customerId }`. A group
    * reads those of all its members with one command. It changes no result.
    */
-  preload?: Readonly<Record<string, unknown>>;
+  preload?: Preload;
 }
 
 export interface OutboxMethods {

@@ -2,6 +2,7 @@
 
 import type { Context, Service } from "moleculer";
 import { nameOf } from "../contracts/schema/checked-action.ts";
+import { isPreload } from "../mongo/preloaded.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { warnOfUnknownOptions, warnOnce } from "../util/process/warnings.ts";
@@ -30,9 +31,10 @@ export function transaction<R>(
 
 function checkOptions(about: string, options: GroupOptions): void {
   warnOfUnknownOptions(about, options, ["group", "preload"]);
-  if (options.preload && options.group === undefined)
+  const { group, preload } = options;
+  if (preload && (group === undefined || !isPreload(preload)))
     warnOnce(
       "BACKBONE_UNKNOWN_OPTION",
-      `${about} has preload, which has no effect without a group.`,
+      `${about} has a preload that saves nothing; remedy: give it a group, and ids by collection, as in { group: "orders", preload: { customers: id } }.`,
     );
 }

@@ -1,4 +1,5 @@
 /** `preload` saves the reads of a group, and changes none of their results. */
+import { once } from "node:events";
 import { expect, it } from "@jest/globals";
 import { ObjectId } from "mongodb";
 import { outboxMixin } from "#backbone";
@@ -87,4 +88,11 @@ it("answers only the very read that was announced", async () => {
     ],
   );
   expect(results).toEqual([null, null, { _id: "b" }, undefined, 6, 4]);
+});
+
+it("warns of a filter in the place of an id, and still runs the function", async () => {
+  const warning = once(process, "warning");
+  const options = { group: "all", preload: { accounts: { _id: "a" } } };
+  expect(await service.transaction(null, async () => 1, options)).toBe(1);
+  expect((await warning)[0].message).toMatch(/preload that saves nothing/);
 });
