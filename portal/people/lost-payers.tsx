@@ -1,6 +1,11 @@
 /** Flats whose owner or tenant an earlier release has removed with their login. */
 import type { VNode } from "preact";
+import { api } from "../api/api.ts";
 import { day } from "../language/format.ts";
+import { DialogButton } from "../ui/dialog.tsx";
+import { Field } from "../ui/fields.tsx";
+import { common } from "../ui/words.ts";
+import { explain } from "./explain.ts";
 import type { Households } from "./households.ts";
 import { flatHref } from "./parts.tsx";
 import { t } from "./words.ts";
@@ -22,8 +27,30 @@ export const LostPayers = ({
               {unitName}
             </a>
             : {t.lostPayer({ relation, day: day(deletedAt) })}
+            <div class="d-flex flex-wrap align-items-center gap-3 my-2">
+              <EnterName unitId={unitId} residencyId={residencyId} />
+              <a class="alert-link" href={`/app/residencies/${residencyId}`}>
+                {t.lostPayerLeft}
+              </a>
+            </div>
           </li>
         ))}
       </ul>
     </div>
   );
+
+const EnterName = (props: { unitId: string; residencyId: string }): VNode => (
+  <DialogButton
+    title={t.lostPayerName}
+    submit={common.save}
+    explain={explain}
+    onSubmit={({ text }) =>
+      api.post("/units/{id}/contacts", {
+        path: { id: props.unitId },
+        body: { name: text("name"), continues: props.residencyId },
+      })
+    }
+  >
+    <Field name="name" label={t.name} help={t.lostPayerHelp} maxLength={80} />
+  </DialogButton>
+);

@@ -172,23 +172,49 @@ describe("an owner who deletes her login", () => {
     ]);
   });
 
-  it("is shown as lost if an earlier release has removed her, until she is listed again", async () => {
-    const mia = await newOwner("Mia");
+  /** As release 1.1.0 has left her. */
+  async function lose({ id }: Body): Promise<void> {
+    await db("iam").collection("users").deleteOne({ _id: id });
+    const $set = {
+      status: "ended",
+      reason: "The account was deleted.",
+      updatedAt: clock(),
+    };
     await db("residency")
       .collection("residencies")
-      .updateOne(
-        { userId: mia.id },
-        {
-          $set: { status: "ended", reason: "The account was deleted." },
-          $unset: { live: 1 },
-        },
-      );
-    const lost = async () => (await read(`${building}/people?limit=1`)).lostPayers;
+      .updateOne({ userId: id }, { $set, $unset: { live: 1 } });
+  }
+  const lost = async () => (await read(`${building}/people?limit=1`)).lostPayers;
+
+  it("is shown as lost if an earlier release has removed her, until her place is taken", async () => {
+    const mia = await newOwner("Mia");
+    await lose(mia);
     expect(await lost()).toMatchObject([{ unitName: "Mia", relation: "owner" }]);
     await post(`/units/${mia.unitId}/contacts`, { name: "A tenant" });
     expect(await lost()).toHaveLength(1);
-    await post(`/units/${mia.unitId}/contacts`, { name: "Mia", relation: "owner" });
+    await post(`/units/${mia.unitId}/contacts`, { name: "A buyer", relation: "owner" });
     expect(await lost()).toEqual([]);
+  });
+
+  it("goes on by name, with whole months and one account, when she is listed again", async () => {
+    const nia = await newOwner("Nia");
+    await ask(manager, "PATCH", `/units/${nia.unitId}`, { firstDay: `${month(-1)}-01` });
+    await charge(-1);
+    await lose(nia);
+    const [{ residencyId: continues }] = await lost();
+    const add = async (id: string, name: string) =>
+      (await rest.as(manager).post(`/units/${id}/contacts`, { name, continues })).status;
+    expect(await add(unitId, "In another flat")).toBe(404);
+    expect([await add(nia.unitId, "Nia"), await add(nia.unitId, "Twice")]).toEqual([
+      201, 404,
+    ]);
+    expect(await lost()).toEqual([]);
+    expect(await peopleOf(nia)).toMatchObject([{ name: "Nia", relation: "owner" }]);
+    await charge(0);
+    const invoices = await invoicesOf(nia);
+    const [{ accountId }] = invoices;
+    const whole = { accountId, total: 25_000, buyer: { name: "Nia" } };
+    expect(invoices).toMatchObject([whole, whole]);
   });
 });
 

@@ -8,6 +8,7 @@ import {
   closed,
   command,
   creation,
+  described,
   Email,
   Id,
   nullable,
@@ -262,6 +263,12 @@ export const listActions = {
         Type.Boolean({ description: "Send an invitation to the e-mail address." }),
       ),
       locale: Language,
+      continues: Type.Optional(
+        described(
+          Id,
+          "The `residencyId` of one of the unit's `lostPayers`, who is this person. They keep their relation and their payer account.",
+        ),
+      ),
     },
     result: ContactSchema,
     rest: creation("/units/{id}/contacts", "/contacts/{id}", { perMinute: 60 }),

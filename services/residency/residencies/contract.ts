@@ -106,7 +106,7 @@ export const peopleActions = {
         }),
         {
           description:
-            "Units of the whole building whose owner or tenant was removed with their login under release 1.1.0 or earlier, and is not charged. Add the person again, or set the residency's last day.",
+            "Units of the whole building whose owner or tenant was removed with their login under release 1.1.0 or earlier, and is not charged. Add the person again with `continues`, or set the residency's last day.",
         },
       ),
     }),

@@ -60,6 +60,12 @@ describeInChromium("records and rights", () => {
     await page.reload();
     await sees(page, "Eigentümer, Zugang am");
     await look(page, "lost-payers");
+    await press(page, "Namen eintragen");
+    await page.getByRole("dialog").getByRole("textbox").fill("Ida Winter");
+    await look(page, "lost-payer-name");
+    await page.locator("dialog [type=submit]").click();
+    await page.getByText("Eigentümer, Zugang am").waitFor({ state: "detached" });
+    await sees(page, "Ida Winter");
     await speak(manager, "en");
   });
 

@@ -4,6 +4,7 @@ import { checkPhone } from "#shared/formats/phone";
 import { ContactEmptyError } from "../../errors.ts";
 import { publishListUpdated } from "../../facts.ts";
 import { CONTACTS, findBuilding, findOpenUnit } from "../../repository.ts";
+import { continueLostPayer } from "../../residencies/lost-payers.ts";
 import { checkStay } from "../../residencies/stay.ts";
 import {
   type ContactDoc,
@@ -33,7 +34,7 @@ export const createContact = implement(
     checkStay(stayOf(params), timeZone, now);
     const { userId: actorId } = actor;
     return store.inTransaction(async (tx) => {
-      const contact: ContactDoc = {
+      const entry: ContactDoc = {
         _id: contactKey({ unitId: unit._id, email, name }),
         id: newId(),
         buildingId: unit.buildingId,
@@ -47,6 +48,8 @@ export const createContact = implement(
         vouchedBy: actorId,
         createdAt: tx.now,
       };
+      const { continues } = params;
+      const contact = continues ? await continueLostPayer(tx, continues, entry) : entry;
       await tx.collection<ContactDoc>(CONTACTS).insertOne(contact).catch(refuseTwin);
       publishListUpdated(tx, unit.buildingId, actorId, { added: 1 });
       if (email !== null) await tx.schedule(offerJob(unit.buildingId, tx.now));
