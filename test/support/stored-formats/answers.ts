@@ -15,7 +15,9 @@ export interface Reading {
 const PREFIX = "/api/v1";
 /** These tell of running processes or of the code, not of stored data. */
 const LIVE =
-  /^\/(stream|openapi\.json|asyncapi\.json|health\/.*|ops\/(queues|relays|nodes|metrics|overview|retention))$/;
+  /^\/(stream|openapi\.json|asyncapi\.json|health\/.*|ops\/(queues|relays|nodes|metrics|overview|retention|problems|self-check))$/;
+/** These are drawn anew for each request, so their checksums tell of the layout. */
+const DRAWN = /\/(letters|reminders?)\.pdf$/;
 /** Items of one list that are also read one by one. */
 const FOLLOWED = 12;
 /** Routes whose ids come from a list of another name. */
@@ -44,7 +46,7 @@ export const storedRoutes = (operations: readonly Operation[]): Operation[] =>
   operations
     .filter(({ method, path }) => method === "GET" && path.startsWith(PREFIX))
     .map((operation) => ({ ...operation, path: operation.path.slice(PREFIX.length) }))
-    .filter(({ path }) => !LIVE.test(path));
+    .filter(({ path }) => !LIVE.test(path) && !DRAWN.test(path));
 
 /**
  * @param query values for the query parameters that a route requires

@@ -43,6 +43,7 @@ import {
   UNVERIFIED,
   writeRecording,
 } from "./recording.ts";
+import { giveUpJob, keepRecords } from "./records.ts";
 import { openRelease, type Release } from "./release.ts";
 import { RECORDING_BEGINS, travelTo } from "./time.ts";
 
@@ -78,6 +79,10 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   if (await release.load("services/billing/payers/contract.ts")) {
     const office = await keepBooks(house, sandbox.url, () => quiet(world));
     if (format >= 4) await correctBooks(office);
+    if (format >= 5) {
+      await keepRecords(office);
+      await giveUpJob(release, node.broker);
+    }
     others.push(LINKED);
   }
   const links = await mailLinks(world, house);

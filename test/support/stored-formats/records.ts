@@ -1,0 +1,69 @@
+/** What releases have from format 5 on: flats with dates, a payer without her login, a building's order, a failed job. */
+import { send } from "./activity.ts";
+import type { Office } from "./books.ts";
+import type { Release } from "./release.ts";
+
+export async function keepRecords(office: Office): Promise<void> {
+  const { building, post, list, quiet } = office;
+  await dateFlats(office);
+  await deleteOwnersLogin(office);
+  await orderForBuilding(office);
+  const [carl] = await list(`${building}/payer-accounts?q=Carl`);
+  await post(`/payer-accounts/${carl.id}/remind`, { way: "letter" });
+  await quiet();
+}
+
+async function dateFlats(office: Office): Promise<void> {
+  const { building, unitId, people, post, quiet } = office;
+  const rows = [{ unit: "B1", share: 120, area: 64.5, staircase: "B", name: "Ben Late" }];
+  await post(`${building}/import?validFrom=2080-02-01`, { rows });
+  await quiet();
+  await send(office, people.manager, `PATCH /units/${unitId}`, {
+    share: 250,
+    shareFrom: "2080-03-01",
+  });
+  await quiet();
+}
+
+async function deleteOwnersLogin(office: Office): Promise<void> {
+  const { rest, building, people, post, quiet } = office;
+  const { id: unitId } = await post(`${building}/units`, { name: "B2" });
+  const owner = await rest.newPerson(people.admin, "Olga");
+  const { code } = await post(`/units/${unitId}/codes`);
+  await send(office, owner, "POST /residencies", { unitId, code, relation: "owner" });
+  await quiet();
+  await rest.ok(204, rest.as(owner).call("DELETE", "/users/me"));
+  await quiet();
+}
+
+async function orderForBuilding(office: Office): Promise<void> {
+  const { rest, building, buildingId, people, post, quiet } = office;
+  const { id, email, password } = await rest.newPerson(people.admin, "Rolf");
+  await send(office, people.admin, `POST /users/${id}/roles`, {
+    role: "provider",
+    buildingId,
+  });
+  await quiet();
+  const request = { userId: id, title: "Roof", description: "It leaks." };
+  const quote = await post(`${building}/quotes`, request);
+  await send(
+    office,
+    await rest.login(email, password),
+    `POST /quotes/${quote.id}/offers`,
+    {
+      lines: [{ text: "Tiles", amount: 80_000 }],
+      from: "2080-01-15T08:00:00.000Z",
+      to: "2080-01-15T10:00:00.000Z",
+    },
+  );
+  await post(`/quotes/${quote.id}/accept`, { offerVersion: 1, onAccount: true });
+  await quiet();
+}
+
+/** No job of the product fails on request, so the release's own function stores one. */
+export async function giveUpJob(release: Release, { backbone }): Promise<void> {
+  const { keepFailedJob } = await release.load("mixins/jobs/failed-jobs.ts");
+  const job = { _id: "recorded/1", kind: "recorded", data: { n: 1 }, cause: {} };
+  const failure = { service: "tickets", job, failures: 6, error: new Error("Broken.") };
+  await backbone.store("tickets", {}).inTransaction((tx) => keepFailedJob(tx, failure));
+}
