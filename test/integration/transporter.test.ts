@@ -1,4 +1,5 @@
 /** Nodes that come and go on the transporter, beside each other and beside nodes of earlier releases. */
+import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, ServiceBroker } from "moleculer";
 import { queueOptionsFor, RequestsOnce } from "#shared/node/transporter";
@@ -118,6 +119,18 @@ describe("the transporter", () => {
     });
     await start(namespace, "b", ours(), "again");
     expect(await nameOf(caller, "b")).toBe("again");
+  });
+
+  it("moves a steady connection to the next host by itself, without Moleculer's reconnect", async () => {
+    const namespace = uniquePrefix();
+    const { proxy } = await proxied();
+    const url = [proxy.through(vhost.amqpUrl), vhost.amqpUrl];
+    const transporter = new RequestsOnce({ url, socketOptions: {} });
+    await start(namespace, "b", transporter);
+    await delay(5_100);
+    proxy.cut();
+    await waitFor(() => transporter.connectionCount === 2, { message: "the next host" });
+    expect(await nameOf(await start(namespace, "a", ours()), "b")).toBe("b");
   });
 
   it("lets a node return while RabbitMQ still holds its previous connection", async () => {

@@ -29,6 +29,7 @@ interface Base {
   broker: ServiceBroker;
   logger: Logger;
   nodeID: string;
+  transit: { disconnecting: boolean };
   connection: ChannelModel | null;
   channel: Channel | null;
   connectionCount: number;
@@ -48,6 +49,8 @@ const AmqpTransporter = classOf<Base>(Transporters.AMQP);
 const TAKEN_MS = 30_000;
 const ASK_AGAIN_MS = 250;
 const CLOSE_MS = 2_000;
+/** Moleculer's pause before it connects again. */
+const PAUSE_MS = 5_000;
 /** The queue is exclusive to another connection (405), or has a consumer (406). */
 const TAKEN_CODES = new Set<unknown>([405, 406]);
 
@@ -107,8 +110,18 @@ export class RequestsOnce extends AmqpTransporter {
     );
   }
 
-  /** Tries every host once before Moleculer's pause of 5 s. A TLS error ends the start with an explanation. */
+  /** In a cluster, a lost connection is replaced without Moleculer's pause, unless it has not lasted that long. */
   override async connect(onError: (error: Error) => void): Promise<void> {
+    let steadyAt = Number.POSITIVE_INFINITY;
+    await this.#tryHosts((error) => {
+      if (performance.now() < steadyAt || this.transit.disconnecting) onError(error);
+      else this.connect(onError).catch(onError);
+    });
+    if (this.opts.url.length > 1) steadyAt = performance.now() + PAUSE_MS;
+  }
+
+  /** Tries every host once. A TLS error ends the start with an explanation. */
+  async #tryHosts(onError: (error: Error) => void): Promise<void> {
     const { url: urls, socketOptions } = this.opts;
     for (let left = urls.length; ; left--) {
       const next = urls[(this.connectAttempt ?? 0) % urls.length] as string;
