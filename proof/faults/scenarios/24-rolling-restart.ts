@@ -27,6 +27,7 @@ export default scenario({
   name: "rolling-restart",
   fault:
     "rolling restart of three nodes under 50 requests/s, old and new version of an event side by side",
+  alone: "it would overload the nodes, whose health checks then go unanswered",
   // The slower the nodes start, the more dead letters there are to replay.
   deadlineMs: 300_000,
   async run(lab) {
