@@ -3,6 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { dayIn, dayPlus } from "../../services/billing/basics/days.ts";
 import { setUpBilling } from "../support/services/billing.ts";
+import { startAtNoon } from "../support/services/billing-days.ts";
 
 const billing = await setUpBilling();
 const today = () => dayIn(billing.clock(), "Europe/Berlin");
@@ -13,6 +14,8 @@ const reason = "A mistake.";
 
 /** Ida has a login, and an invoice of 250 that is due in four days. */
 async function open(settings = {}) {
+  // Reminders go out in the morning, so the tests must not depend on the hour at which they run.
+  await startAtNoon(billing.clock);
   const house = await billing.openHouse();
   const { id, asManager } = house;
   const rules = { paymentDays: 4, reminderDays: [7], reminderFees: [500], ...settings };
