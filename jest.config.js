@@ -14,7 +14,7 @@ export default {
   testSequencer: "<rootDir>/test/support/jest/sequencer.cjs",
   testMatch: ["<rootDir>/test/**/*.test.ts"],
   // The benchmarks keep a copy of the library there.
-  modulePathIgnorePatterns: ["<rootDir>/.data/"],
+  modulePathIgnorePatterns: ["<rootDir>/.data/shops/"],
   coverageProvider: "v8",
   collectCoverageFrom: [
     "{mixins,services,repl}/**/*.ts",
