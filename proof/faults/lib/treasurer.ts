@@ -139,13 +139,13 @@ export class Treasurer extends Inhabitant {
     );
   }
 
-  /** She pays too much, and gets the change. */
+  /** She pays too much, and gets the change. The amounts are the same day after day, so each says that it is other money. */
   async #inCash({ accountId }: Body, day: string): Promise<void> {
     for (const [what, amount] of [
       ["receipts", FEE + 700],
       ["repayments", -700],
     ] as const) {
-      const body = { way: "cash", day, amount: Math.abs(amount) };
+      const body = { way: "cash", day, amount: Math.abs(amount), separate: true };
       const record = (rest: Rest) =>
         rest.post(`/payer-accounts/${accountId}/${what}`, body, keyOf(`${what}-${day}`));
       if (!(await this.#ask(record))) return;
