@@ -33,7 +33,6 @@ export const PROMOTED: readonly string[] = [
   "system/library",
   "system/startup/supervisor",
   "system/portal/daily",
-  "system/portal/month",
   "system/portal/paying",
   // The real language model, with its download.
   "system/language-model",
