@@ -10,7 +10,8 @@ import {
   POLLING,
 } from "./shop/shops.ts";
 
-const LOAD = { orders: 200, perSecond: 100 };
+/** With fewer orders, a single stall decides a round's p99. */
+const LOAD = { orders: 1_000, perSecond: 100 };
 const BOUNDS = [
   [BY_DEBEZIUM, 0.3],
   [POLLING, 0.5],
