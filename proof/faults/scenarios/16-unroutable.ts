@@ -14,7 +14,6 @@ export default scenario({
   row: 16,
   name: "unroutable",
   fault: "no binding for an event; then the exchange deleted under load",
-  short: "alone",
   alone: "the event log takes every event, so that none is unroutable",
   async run(lab) {
     const relay = await lab.start("relay", { services: ["relay"] });

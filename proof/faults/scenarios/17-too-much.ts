@@ -5,7 +5,6 @@ export default scenario({
   row: 17,
   name: "too-much",
   fault: "an event of 257 KiB, a body of 17 MB, JSON nested 10,000 deep",
-  short: "alone",
   async run(lab) {
     const front = await lab.start("front", { services: ["gateway", "probe"] });
     await lab.start("relay", { services: ["relay"] });
