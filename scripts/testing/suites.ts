@@ -18,13 +18,10 @@ export const PROMOTED: readonly string[] = [
   "integration/backbone/relay",
   "integration/backbone/publisher",
   "integration/backbone/consumer",
-  "integration/backbone/jobs",
-  "integration/dead-letters/replay",
   "integration/library/mixins",
-  // A ticket's way through the product, the demo with its money, and webhooks.
+  // A ticket's way through the product, and the demo with its money.
   "e2e/journey",
   "e2e/demo",
-  "e2e/integrations",
   // The two promises, the packed library, one start-up, and the portal's main journeys.
   "system/stored-formats",
   "system/earlier-version",
