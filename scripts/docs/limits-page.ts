@@ -156,7 +156,7 @@ the detection of file types and the removal of places from videos run in a pool 
 and ends after a minute without one.
 
 An import is stored in one transaction, which MongoDB ends after 60 s; the answer is then 503, and nothing is stored. A statement of
-20 MiB with 75,000 payments takes 28 s (\`npm run bench -- statement\`, one run on two cores of an AMD EPYC) if MongoDB's cache has 2 GB. With 1 GB it can fail, and stalls other writes: import shorter periods there.
+20 MiB with 75,000 payments takes 18 s (\`npm run bench -- statement\`, one run on two cores of an AMD EPYC) if MongoDB's cache has 2 GB. With 1 GB it can fail, and stalls other writes: import shorter periods there.
 
 Pictures are converted in the threads of libvips, two at a time. Those above ${LARGE_PIXELS / 1e6} megapixels have their own queue and go one at a time,
 because each may need 4 bytes a pixel. The text of an uploaded PDF is read by a job, in a thread of its own.
