@@ -29,6 +29,7 @@ import {
   fetchReadiness,
   listProblems,
   READY_MS,
+  servesAll,
 } from "../supervisor/readiness.ts";
 import { becomesReady } from "../system/becomes-ready.ts";
 import { Advice, Report } from "../terminal/report.ts";
@@ -77,8 +78,8 @@ async function waitForStart(dataDir: string): Promise<void> {
     const age = Date.now() - (findStartTime(dataDir)?.getTime() ?? 0);
     if (age > READY_MS) return true;
     const url = findRunning(dataDir)?.url;
-    const status = url && (await fetchReadiness(url))?.status;
-    return status === "ready" || (status === "degraded" && age > CHECK_MS);
+    const readiness = url ? await fetchReadiness(url) : undefined;
+    return servesAll(readiness) && (readiness.status === "ready" || age > CHECK_MS);
   };
   if (await isOver()) return;
   say(`the service has just been started; waiting up to ${READY_MS / 1_000} s for it`);

@@ -28,9 +28,14 @@ export const listProblems = (readiness?: Health): Problem[] => readiness?.proble
 
 export const isOutage = (problem: Problem): boolean => classify(problem) === "outage";
 
+/** MongoDB takes writes, and every service runs. */
+export const servesAll = (readiness: Health | undefined): readiness is Health =>
+  ["ready", "degraded"].includes(readiness?.status ?? "") &&
+  !listProblems(readiness).some(({ code }) => code === "no_service");
+
 /** A stall, such as jobs that nobody takes, outlasts a restart, so no start waits for its end. */
 export function hasStarted(readiness: Health | undefined): boolean {
-  if (!readiness || !["ready", "degraded"].includes(readiness.status)) return false;
+  if (!servesAll(readiness)) return false;
   const { rabbitmq, relay } = readiness.dependencies;
   return rabbitmq.state === "up" && relay.state === "up";
 }
@@ -60,12 +65,11 @@ export async function waitUntilReady(
   for (;;) {
     const readiness = await fetchReadiness(url);
     const now = performance.now();
-    const status = readiness?.status ?? "unavailable";
     const reason = hasStarted(readiness)
       ? await findFault?.()
       : describeReadiness(readiness);
     if (!reason) return true;
-    if (["ready", "degraded"].includes(status)) servesSince ??= now;
+    if (servesAll(readiness)) servesSince ??= now;
     if (servesSince === undefined && now > deadline)
       throw new StartError(
         `Not ready after ${READY_MS / 1000} s (${reason})`,

@@ -14,8 +14,8 @@ const ANSWER_MS = 1_500;
 
 export interface Health {
   /**
-   * `degraded`: requests are served and events stored, but some work does not move. `unavailable`: nothing can be
-   * stored, or a service runs nowhere.
+   * `degraded`: requests are served and events stored, but a service is away or some work does not move. `unavailable`:
+   * nothing can be stored, or this node has no service to offer.
    */
   status: "ready" | "degraded" | "unavailable" | "stopping";
   /** Each with its cause and its remedy. */
@@ -52,7 +52,7 @@ export async function checkHealth(
     services: serviceStates(broker),
   };
   const problems = [...findOutages(dependencies), ...(lease?.problems ?? [])];
-  const status = stopping ? "stopping" : verdict(dependencies, problems);
+  const status = stopping ? "stopping" : verdict(broker, dependencies, problems);
   // This node does not depend on them, so they do not decide its status.
   dependencies.services = { ...recordedStates(backbone), ...dependencies.services };
   return { status, problems, dependencies };
@@ -86,11 +86,15 @@ function recordedStates({ record, registry }: Backbone): Dependencies["services"
 }
 
 function verdict(
+  { started }: ServiceBroker,
   { mongodb, services }: Dependencies,
   problems: readonly Problem[],
 ): Health["status"] {
-  if ([mongodb, ...Object.values(services)].some(({ state }) => state !== "up"))
-    return "unavailable";
+  const names = Object.keys(services).filter((name) => name !== "relay");
+  const away = names.filter((name) => services[name]?.state !== "up");
+  // A node that is still starting may be about to run the missing ones itself.
+  const offersNothing = away.length > 0 && (away.length === names.length || !started);
+  if (mongodb.state !== "up" || offersNothing) return "unavailable";
   return problems.every((one) => classify(one) === "warning") ? "ready" : "degraded";
 }
 

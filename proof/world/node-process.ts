@@ -70,10 +70,11 @@ export async function startNode(
   const exited = new Promise<number | null>((resolve) => child.once("exit", resolve));
   const rest = new Rest(`http://127.0.0.1:${port}`);
   const isUp = () =>
-    fetch(`${rest.url}/health/ready`).then(
-      ({ ok }) => ok,
-      () => false,
-    );
+    fetch(`${rest.url}/health/ready`)
+      .then(
+        async (answer) => answer.ok && !(await answer.text()).includes('"no_service"'),
+      )
+      .catch(() => false);
   return {
     child,
     rest,

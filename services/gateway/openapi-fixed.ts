@@ -154,7 +154,7 @@ export const HEALTH: Readonly<Record<string, JsonObject>> = {
     200: "Live",
   }),
   "/health/ready": healthOperation("health.ready", "State of each dependency", {
-    200: "Requests are served (`ready`; `degraded`: some work does not move; `unavailable` if MongoDB confirms no writes). `problems` names each cause and remedy",
-    503: "Requests can't be served",
+    200: "Requests are served (`ready`; `degraded`: a service is away, or some work does not move; `unavailable` if MongoDB confirms no writes). `problems` names each cause and remedy",
+    503: "No request can be served",
   }),
 };

@@ -32,13 +32,13 @@ const CSS = "text/css; charset=utf-8";
 const SCRIPT = "text/javascript; charset=utf-8";
 
 /**
- * 503 removes this node from the load balancer, so it is used only if the node can't serve requests. While MongoDB only
+ * 503 removes this node from the load balancer, so it is used only if the node can serve nothing. While MongoDB only
  * confirms no writes, all nodes are alike, so the others could do no better.
  */
 const isServing = ({ status, dependencies: { mongodb, services } }: Health): boolean =>
   status === "unavailable"
     ? mongodb.state === "stalled" &&
-      Object.values(services).every(({ state }) => state === "up")
+      Object.values(services).some(({ state }) => state === "up")
     : status !== "stopping";
 
 /** Pages by path, for GET and HEAD. */

@@ -193,7 +193,16 @@ describe("health", () => {
     }
   });
 
-  it("ready is 503 while a service is missing, whose routes are 503 with Retry-After", async () => {
+  it("ready is 503 while no service runs", async () => {
+    allowServerErrors(503);
+    const [, , gateway] = gatewayServices();
+    const broker = await world.startBroker({ contracts, services: [gateway, relay] });
+    const ready = await fetch(`${urlOf(broker)}/health/ready`);
+    expect([ready.status, (await ready.json()).status]).toEqual([503, "unavailable"]);
+    await broker.stop();
+  });
+
+  it("ready stays 200 and names a missing service, whose routes are 503 with Retry-After", async () => {
     allowServerErrors(503);
     const [iam, , gateway] = gatewayServices();
     const broker = await world.startBroker({
@@ -201,9 +210,12 @@ describe("health", () => {
       services: [iam, gateway] as never,
     });
     const ready = await fetch(`${urlOf(broker)}/health/ready`);
-    expect(ready.status).toBe(503);
+    expect(ready.status).toBe(200);
     expect(await ready.json()).toMatchObject({
-      status: "unavailable",
+      status: "degraded",
+      problems: expect.arrayContaining([
+        expect.objectContaining({ code: "no_service", subject: "things" }),
+      ]),
       dependencies: { services: { things: { state: "down" }, iam: { state: "up" } } },
     });
     const answer = await api("/things", {}, urlOf(broker));
