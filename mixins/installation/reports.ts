@@ -6,7 +6,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import type { Activity, WorkerReport } from "../util/process/activity.ts";
 import { newId } from "../util/values/ids.ts";
 
-export const REPORTS = "node_reports";
+export const REPORTS = "backbone.node_reports";
 
 /** A node counts as running for this many heartbeats after its last one. */
 const GRACE_BEATS = 4;
@@ -58,7 +58,7 @@ export class NodeReports {
     this.#beatMs = 2 * leaseMs;
   }
 
-  /** Of the nodes that run. Those of releases before 1.2.0 report nothing. */
+  /** Of the nodes that run. Those of releases before 1.3.0 are missing. */
   read(): Promise<NodeReport[]> {
     return withDeadline(MAX_TIME_MS, (deadline) =>
       this.#collection.find({ $expr: IS_RUNNING }, deadline).toArray(),

@@ -16,7 +16,7 @@ import { formatId, newId, UUID } from "../util/values/ids.ts";
 import { FailedJobStateError } from "./errors.ts";
 import type { FailedJob, ListJobs } from "./questions.ts";
 
-export const FAILED_JOBS = "failed_jobs";
+export const FAILED_JOBS = "backbone.failed_jobs";
 
 export interface FailedJobDoc {
   _id: string;

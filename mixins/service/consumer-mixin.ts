@@ -13,7 +13,7 @@ import { JobRunner } from "../jobs/runner.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { mixinOf } from "../util/process/moleculer.ts";
 import { handlersOf } from "./consumes.ts";
-import { jobActions } from "./job-actions.ts";
+import { jobActions, keepOwnActions } from "./job-actions.ts";
 import { backboneOf, toolsOf } from "./member.ts";
 import { outboxMixin } from "./outbox-mixin.ts";
 import { startStep } from "./start-step.ts";
@@ -36,6 +36,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
   return mixinOf({
     mixins: [outboxMixin()],
     actions: { ...deadLetterActions, ...jobActions },
+    merged: keepOwnActions,
     events: {
       // Actions can't be called in started(), so consuming begins when the broker is ready.
       async "$broker.started"(this: ConsumingService) {

@@ -10,6 +10,7 @@ import {
 import { IDEMPOTENCY } from "../idempotency/answer.ts";
 import { INBOX } from "../idempotency/inbox.ts";
 import { FAILED_JOBS } from "../jobs/failed-jobs.ts";
+import { moveFailedJobs } from "../jobs/upgrade.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
 import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
 import { lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
@@ -129,5 +130,5 @@ export async function ensureBackboneIndexes(
       dropUnfilteredExpiry(ownCollection<Doc>(db, name)),
     ),
   );
-  await upgradeOutbox(db);
+  await Promise.all([upgradeOutbox(db), moveFailedJobs(db)]);
 }

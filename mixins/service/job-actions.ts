@@ -1,4 +1,5 @@
 /** The actions `{service}.jobsState` and `{service}.failedJobs.<verb>`, with which operators reach the jobs of a service. */
+import type { Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import {
   type Actions,
@@ -14,6 +15,8 @@ import {
   RetryJobParams,
 } from "../jobs/questions.ts";
 import { jobsState } from "../jobs/state.ts";
+import { moveFailedJobs } from "../jobs/upgrade.ts";
+import { partOf } from "../util/values/part-of.ts";
 import { backboneOf } from "./member.ts";
 
 async function close(
@@ -33,11 +36,33 @@ export const jobActions: Actions = {
     const { database, clock } = backboneOf(self);
     return jobsState(database(service), service, clock());
   }),
-  "failedJobs.list": checkedAction(ListJobsParams, async ({ self, service, params }) => ({
-    items: await listFailedJobs(backboneOf(self).database(service), service, params),
-  })),
+  "failedJobs.list": checkedAction(ListJobsParams, async ({ self, service, params }) => {
+    const db = backboneOf(self).database(service);
+    // A node of 1.2.0 may have given up a job after this one has started.
+    await moveFailedJobs(db);
+    return { items: await listFailedJobs(db, service, params) };
+  }),
   "failedJobs.retry": checkedAction(RetryJobParams, (called) => close(called, "retried")),
   "failedJobs.discard": checkedAction(DiscardJobParams, (called) =>
     close(called, "discarded"),
   ),
 };
+
+/** The action with this name and a handler that is not ours, in a schema or its mixins. */
+function findOwnAction(schema: unknown, name: string): unknown {
+  const action = partOf(partOf(schema, "actions"), name);
+  const handler = partOf(action, "handler") ?? action;
+  if (typeof handler === "function" && handler !== partOf(jobActions[name], "handler"))
+    return action;
+  const mixins = [partOf(schema, "mixins") ?? []].flat();
+  return mixins.map((mixin) => findOwnAction(mixin, name)).find(Boolean);
+}
+
+/** For the hook `merged`. Moleculer would give an application's own `failedJobs.list` our visibility, or replace it. */
+export function keepOwnActions(this: Service, { actions = {} }: ServiceSchema): void {
+  for (const name of Object.keys(jobActions)) {
+    const own =
+      name.startsWith("failedJobs.") && findOwnAction(this.originalSchema, name);
+    if (own && actions[name]) Object.assign(actions, { [name]: own });
+  }
+}

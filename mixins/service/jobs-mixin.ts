@@ -6,7 +6,7 @@ import { completeKind, type DeclaredJobKind } from "../jobs/kinds.ts";
 import type { PoolOptions } from "../jobs/pool.ts";
 import { JobRunner } from "../jobs/runner.ts";
 import { mixinOf } from "../util/process/moleculer.ts";
-import { jobActions } from "./job-actions.ts";
+import { jobActions, keepOwnActions } from "./job-actions.ts";
 import { backboneOf, toolsOf } from "./member.ts";
 import { outboxMixin } from "./outbox-mixin.ts";
 import { startStep } from "./start-step.ts";
@@ -29,6 +29,7 @@ export const jobsMixin = ({
   mixinOf({
     mixins: [outboxMixin()],
     actions: jobActions,
+    merged: keepOwnActions,
     events: {
       // Jobs call other services, which is possible only when the broker is ready.
       "$broker.started"(this: WorkingService) {

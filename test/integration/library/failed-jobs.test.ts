@@ -5,6 +5,7 @@ import Type from "typebox";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
 import { replCommands } from "#backbone/repl";
+import { FAILED_JOBS } from "../../../mixins/jobs/failed-jobs.ts";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { newId } from "../../../mixins/util/values/ids.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -139,7 +140,7 @@ describe("a job that is given up", () => {
       "the same key",
     );
     await typed(`jobs discard ${id}`, { service: "cards", reason: "Paid in cash." });
-    const [stored] = await ground.all("cards", "failed_jobs", { _id: id });
+    const [stored] = await ground.all("cards", FAILED_JOBS, { _id: id });
     expect([stored.status, stored.reason, stored.data]).toEqual([
       "discarded",
       "Paid in cash.",
@@ -166,7 +167,7 @@ describe("a job that is given up", () => {
     await transact("orders", (tx) => tx.publish("user.deleted", { userId }));
     await ground.settled();
     const after = await giveUp("charge", "ann", { userId });
-    const stored = await ground.all("cards", "failed_jobs", {
+    const stored = await ground.all("cards", FAILED_JOBS, {
       _id: { $in: [before.id, after.id] },
     });
     expect(stored.map(({ isErased }) => isErased)).toEqual([true, true]);
@@ -236,4 +237,77 @@ it("slow jobs hold up only their own kind", async () => {
   slow.resolve();
   await ground.settled();
   expect(runs.filter((one) => one === "slow")).toHaveLength(5);
+});
+
+describe("a program that has used the library's newer names", () => {
+  const db = ground.client.db(ground.options.database("blog"));
+  const read = (name) => db.collection(name).find().toArray();
+  const own = { _id: "own", service: "mail", status: "open", closedAt: new Date(0) };
+  const storeAsIn120 = async (_id) => {
+    const { error, failedAt } = {
+      error: { code: "X", message: "" },
+      failedAt: new Date(),
+    };
+    const job = {
+      _id,
+      service: "mail",
+      kind: "charge",
+      key: _id,
+      cause: {},
+      failures: 1,
+    };
+    await db
+      .collection("failed_jobs")
+      .insertOne({ ...job, error, failedAt, status: "open" });
+  };
+  let blog: typeof broker;
+
+  it("keeps its collections, and gets the jobs that 1.2.0 has put among its documents", async () => {
+    for (const name of ["failed_jobs", "node_reports"])
+      await db.collection(name).insertOne(own);
+    await db.collection("failed_jobs").createIndexes([
+      { key: { status: 1, service: 1, _id: 1 } },
+      {
+        key: { closedAt: 1 },
+        partialFilterExpression: { closedBy: { $exists: true } },
+        expireAfterSeconds: 60,
+      },
+    ]);
+    await storeAsIn120("before");
+    const services = [
+      { name: "mail", mixins: [jobsMixin({ kinds })] },
+      {
+        name: "sms",
+        mixins: [
+          jobsMixin({ kinds: [] }),
+          { actions: { "failedJobs.retry": () => "again" } },
+        ],
+        actions: { "failedJobs.list": { handler: () => "own" } },
+      },
+    ];
+    blog = await ground.start(services, {
+      database: () => db.databaseName,
+      amqpUrl: false,
+    });
+    expect(await blog.call("mail.jobsState")).toMatchObject([{ failed: 1 }]);
+    await storeAsIn120("during");
+    expect((await blog.call("mail.failedJobs.list")).items).toMatchObject([
+      { id: "during" },
+      { id: "before" },
+    ]);
+    await blog.backbone.reports.beat();
+    expect([await read("failed_jobs"), await read("node_reports")]).toEqual([
+      [own],
+      [own],
+    ]);
+    expect(await db.collection("failed_jobs").indexExists("closedAt_1")).toBe(false);
+  });
+
+  it("keeps its actions, which a gateway may publish", async () => {
+    expect(await blog.call("sms.failedJobs.list")).toBe("own");
+    expect(await blog.call("sms.failedJobs.retry")).toBe("again");
+    const { actions } = blog.getLocalService("sms").schema;
+    expect(actions["failedJobs.list"].visibility).toBeUndefined();
+    expect(actions["failedJobs.discard"].visibility).toBe("public");
+  });
 });

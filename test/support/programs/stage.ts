@@ -8,7 +8,7 @@ import { STEPS } from "./steps.ts";
 
 const SERVICES = ["shop", "queue", "other"];
 const DATA = ["rows", "totals", "turns", "fences", "logs", "members"];
-const OWN = ["outbox", "inbox", "dead_letters", "failed_jobs"];
+const OWN = ["outbox", "inbox", "dead_letters", "backbone.failed_jobs"];
 const preload = { rows: "taken", totals: ["balance", "count"] };
 
 export async function openStage(defer, plain) {
@@ -190,7 +190,7 @@ export async function openStage(defer, plain) {
         ]),
       ),
       failedJobs: sorted(
-        (await read("failed_jobs")).map(({ data, error }) => [data, error.code]),
+        (await read("backbone.failed_jobs")).map(({ data, error }) => [data, error.code]),
       ),
     };
   }
