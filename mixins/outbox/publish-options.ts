@@ -12,7 +12,7 @@ import { formatId } from "../util/values/ids.ts";
 import { ContractViolatedError } from "./errors.ts";
 
 export interface FactOptions {
-  /** A number or an ObjectId arrives as a text. At most 8 KiB. */
+  /** A number or an ObjectId arrives as a text. At most 36 KiB, with the actor. */
   aggregateId?: string | number | { toHexString(): string };
   /** Version of the aggregate after the change. A text of digits and a Date arrive as numbers. */
   aggregateVersion?: number;
@@ -49,18 +49,15 @@ const isAggregateId = (value: unknown): boolean =>
 
 type Refuse = (name: string, fault: string) => never;
 
-/** Together with the other headers, these stay well below the 64 KiB that amqplib can encode. */
-function checkTexts(texts: Record<string, string | undefined>, refuse: Refuse): void {
-  for (const [name, text] of Object.entries(texts)) {
-    if (text === undefined) continue;
-    if (Buffer.byteLength(text) > MAX_HEADER_BYTES)
-      refuse(name, `has more than ${MAX_HEADER_BYTES} bytes; let an id travel instead`);
-    if (!text.isWellFormed()) refuse(name, "has half of a character");
-  }
-}
+/** With the other headers of a retry, this stays below the 64 KiB that amqplib can encode. */
+const MAX_ID_BYTES = 36 * 1024;
+
+const NO_VERSION: readonly unknown[] = [undefined, null, false, ""];
 
 function readVersion(given: unknown, refuse: Refuse): number | undefined {
-  if (given === undefined || given === null) return undefined;
+  if (NO_VERSION.includes(given)) return undefined;
+  // Such as a time in nanoseconds. It has been rounded already, and arrives as it is.
+  if (Number.isInteger(given)) return given as number;
   const text = isDate(given)
     ? given.getTime()
     : typeof given === "number"
@@ -111,7 +108,8 @@ export function checkOptions(
     options.headers &&
     pickOwnHeaders(options.headers, (name, fault) => refuse(`header ${name}`, fault));
   const aggregateId = formatId(options.aggregateId);
-  checkTexts({ aggregateId, actor: cause.actorId }, refuse);
+  if (Buffer.byteLength(`${aggregateId ?? ""}${cause.actorId ?? ""}`) > MAX_ID_BYTES)
+    refuse("aggregateId and actor", `have more than ${MAX_ID_BYTES} bytes; shorten them`);
   return {
     ...cause,
     ...(aggregateId !== undefined && { aggregateId }),

@@ -1,5 +1,6 @@
-/** Refuses values whose content JSON or BSON would drop without a word. */
+/** Refuses values whose content JSON or BSON would drop without a word, and warns of those that arrive changed but usable. */
 import { types } from "node:util";
+import { warnOnce } from "../process/warnings.ts";
 import { isPlainObject } from "./checkpoint.ts";
 
 /** Whatever is deeper may be circular, and is refused when it is serialised. */
@@ -9,18 +10,21 @@ type Format = "JSON" | "BSON";
 /** How to recognise it, what it is, and the remedy. */
 type Loss = readonly [(value: object) => boolean, string, string];
 
+const hasNoFields = (value: object): boolean => Object.keys(value).length === 0;
+const isInvalidDate = (value: unknown): boolean =>
+  types.isDate(value) && Number.isNaN(value.getTime());
+
 const IN_BOTH: readonly Loss[] = [
   [types.isPromise, "a promise", "await it"],
+  [(value) => types.isSet(value) && value.size > 0, "a Set", "give [...set]"],
   [
-    (value) => types.isDate(value) && Number.isNaN(value.getTime()),
-    "an invalid Date",
-    "check what it was made of",
+    (value) => types.isNativeError(value) && hasNoFields(value),
+    "an Error",
+    "give its code and message",
   ],
-  [types.isSet, "a Set", "give [...set]"],
-  [types.isNativeError, "an Error", "give its code and message"],
   [types.isAnyArrayBuffer, "an ArrayBuffer", "give its bytes as base64"],
   [
-    (value) => Symbol.iterator in value && "next" in value,
+    (value) => Symbol.iterator in value && "next" in value && hasNoFields(value),
     "an iterator",
     "give an array",
   ],
@@ -28,6 +32,8 @@ const IN_BOTH: readonly Loss[] = [
 const LOSSES: Record<Format, readonly Loss[]> = {
   BSON: [
     ...IN_BOTH,
+    // It would become 1 January 1970.
+    [isInvalidDate, "an invalid Date", "check what it was made of"],
     [
       (value) =>
         types.isMap(value) && [...value.keys()].some((key) => typeof key !== "string"),
@@ -36,18 +42,23 @@ const LOSSES: Record<Format, readonly Loss[]> = {
     ],
     [
       // Such as a URL. BSON takes an object's own fields, and ignores its toJSON.
-      (value) =>
-        "toJSON" in value && !types.isDate(value) && Object.keys(value).length === 0,
+      (value) => "toJSON" in value && !types.isDate(value) && hasNoFields(value),
       "an object without fields of its own",
       "give its toJSON()",
     ],
   ],
   JSON: [
     ...IN_BOTH,
-    [types.isMap, "a Map", "give Object.fromEntries(map)"],
+    [
+      (value) => types.isMap(value) && value.size > 0,
+      "a Map",
+      "give Object.fromEntries(map)",
+    ],
     [types.isRegExp, "a RegExp", "give its source"],
     [
-      (value) => value instanceof URLSearchParams || value instanceof Headers,
+      (value) =>
+        (value instanceof URLSearchParams || value instanceof Headers) &&
+        [...value].length > 0,
       "a list of pairs",
       "give Object.fromEntries(list)",
     ],
@@ -66,12 +77,16 @@ function findLoss(value: object, format: Format): Loss | undefined {
   return LOSSES[format].find(([isIt]) => isIt(value));
 }
 
+const becomesNull = (value: unknown): boolean =>
+  typeof value === "number" ? !Number.isFinite(value) : isInvalidDate(value);
+
 /** @throws TypeError that names the field */
 export function refuseLoss(root: unknown, format: Format, about: string): void {
   const visit = (value: unknown, key: string, depth: number): boolean => {
-    if (typeof value === "number" && format === "JSON" && !Number.isFinite(value))
-      throw new TypeError(
-        `${about} has ${value} as ${key}; remedy: give a finite number, or null.`,
+    if (format === "JSON" && becomesNull(value))
+      warnOnce(
+        "BACKBONE_VALUE_CHANGED",
+        `${about} has ${value}, which arrives as null; remedy: give a valid value, or null.`,
       );
     if (typeof value === "bigint" && format === "JSON" && !("toJSON" in Object(value)))
       throw new TypeError(

@@ -50,13 +50,10 @@ it.each([
   ["a Set as 0", { v: [new Set(["lamp"])] }],
   ["an Error as v", { v: new Error("Lost.") }],
   ["a bigint as v", { v: 1n }],
-  ["NaN as v", { v: Number.NaN }],
-  ["an invalid Date as v", { v: new Date("soon") }],
   ["an iterator as v", { v: new Map().keys() }],
   ["must be an object", new ObjectId()],
-  ["more than 8192 bytes", {}, { aggregateId: "7".repeat(70_000) }],
-  ["half of a character", {}, { aggregateId: "😀".slice(0, 1) }],
-  ["must be a number", {}, { aggregateVersion: "" }],
+  ["more than 36864 bytes", {}, { aggregateId: "7".repeat(70_000) }],
+  ["must be a number", {}, { aggregateVersion: "three" }],
   ["must be a number", {}, { aggregateVersion: 2n ** 60n }],
   ["valid Date", {}, { timestamp: new Date(8e15) }],
 ])("publish refuses: %s", (message, payload, options = {}) =>
@@ -65,7 +62,33 @@ it.each([
   ),
 );
 
+it("publish takes what arrives usable", async () => {
+  class Page {
+    next = "b";
+    *[Symbol.iterator]() {}
+  }
+  const payload = {
+    unknown: [Number.NaN, Number.POSITIVE_INFINITY, new Date("soon")],
+    empty: [new Set(), new Map(), new Headers()],
+    error: Object.assign(new Error("Declined."), { code: "DECLINED" }),
+    page: new Page(),
+  };
+  const id = "7".repeat(30_000);
+  const options = { aggregateId: `${id}😀`.slice(0, -1), aggregateVersion: "" };
+  const eventId = await transact((tx) => tx.publish("probe.sent", payload, options));
+  const event = await waitFor(() => arrived.get(eventId), { message: "the event" });
+  expect(event.payload).toEqual({
+    unknown: [null, null, null],
+    empty: [{}, {}, {}],
+    error: { code: "DECLINED" },
+    page: { next: "b" },
+  });
+  expect(event.meta.aggregateId).toBe(`${id}\ufffd`);
+  expect(event.meta.aggregateVersion).toBeUndefined();
+});
+
 it.each([
+  ["an invalid Date as v", new Date("soon")],
   ["a Set as v", new Set([1])],
   ["a Map whose keys are no texts as v", new Map([[1, 2]])],
   ["an object without fields of its own as v", new URL("https://example.com")],
@@ -80,6 +103,7 @@ it.each([
   [new Date(5_000), 5_000],
   [Long.fromNumber(4), 4],
   [0, 0],
+  [2 ** 60, 2 ** 60],
 ])("the aggregateVersion %p arrives as a number", async (aggregateVersion, number) => {
   expect((await send({ aggregateVersion })).meta.aggregateVersion).toBe(number);
 });
