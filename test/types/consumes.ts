@@ -1,0 +1,22 @@
+/** A program may write an entry of `consumes` in each form, and may call the `handle` of one that it reads. */
+import type { Consumes } from "../../mixins/index.ts";
+
+const consumes: Consumes<{ name: string }> = {
+  "a.*": (event) => event.eventId,
+  "b.*": { handle: (event, tx) => [event.eventId, tx.now], batch: false },
+  "c.*": { handleAll: ([{ event }]) => event.eventId, lingerMs: 10 },
+  "d.*": { handle: (event) => event.eventId, handleAll: (all) => all.length },
+  // @ts-expect-error: it has no handler
+  "e.*": { batch: false },
+  // @ts-expect-error: it is no option
+  "f.*": { handleAll() {}, linger: 10 },
+};
+
+export const logged: Consumes<{ name: string }> = {
+  "b.*"(event, tx, tools) {
+    const entry = consumes["b.*"];
+    if (!entry) return;
+    const handle = typeof entry === "function" ? entry : entry.handle;
+    return handle.call(this, event, tx, tools);
+  },
+};
