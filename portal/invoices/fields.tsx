@@ -80,4 +80,5 @@ export const moneyIn = ({ text, optional, has }: Values, currency: string) => ({
   day: text("day"),
   note: optional("note"),
   separate: has("separate") || undefined,
+  checkRecorded: true,
 });

@@ -202,10 +202,10 @@ it("a write-off shrinks by money that turns up, and grows back when that is reve
   });
 });
 
-it("asks before the same cash is recorded twice", async () => {
+it("asks before the same cash is recorded twice, but only on request", async () => {
   const { asManager, accountId: id, invoice, charge, end } = await open();
   await end();
-  const cash = { way: "cash", day: day(), amount: 100 };
+  const cash = { way: "cash", day: day(), amount: 100, checkRecorded: true };
   await asManager("billing.createReceipt", { id: invoice.id, ...cash });
   await refused(
     asManager("billing.createReceipt", { id: invoice.id, ...cash }),
@@ -217,4 +217,13 @@ it("asks before the same cash is recorded twice", async () => {
   );
   await asManager("billing.createReceipt", { id: (await charge(100)).id, ...cash });
   await asManager("billing.createAccountReceipt", { id, ...cash, separate: true });
+  const { checkRecorded: _, ...instalment } = cash;
+  await asManager("billing.createReceipt", { id: invoice.id, ...instalment });
+  await asManager("billing.createAccountReceipt", { id, ...instalment, amount: 99_000 });
+  for (const separate of [undefined, false])
+    await asManager("billing.createRepayment", { id, ...instalment, separate });
+  await refused(
+    asManager("billing.createRepayment", { id, ...cash }),
+    "RECEIPT_RECORDED",
+  );
 });

@@ -5,7 +5,7 @@ import { action, event } from "#shared/contract";
 import { command, described, Id } from "#shared/fields";
 import { MAX_AMOUNT } from "../basics/money.ts";
 import { Amount, Currency, Day, Reason } from "../basics/schemas.ts";
-import { ReceiptSchema, Separate, WaySchema } from "../payers/schemas.ts";
+import { CheckRecorded, ReceiptSchema, Separate, WaySchema } from "../payers/schemas.ts";
 import { receiptStates } from "../payers/states.ts";
 
 export const manualStateMachines = { "a receipt": receiptStates };
@@ -49,6 +49,7 @@ export const manualActions = {
       ),
       note: Type.Optional(Reason),
       separate: Separate,
+      checkRecorded: CheckRecorded,
     },
     result: ReceiptSchema,
     rest: { method: "POST", path: "/invoices/{id}/receipts", status: 201 },

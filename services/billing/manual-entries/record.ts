@@ -62,9 +62,13 @@ export async function checkIsNew(
   tx: Tx<"billing">,
   book: Book,
   item: ItemDoc,
+  { separate, checkRecorded }: { separate?: boolean; checkRecorded?: boolean },
   isOther: (twin: ItemDoc) => Promise<boolean> = async () => false,
 ): Promise<void> {
+  if (separate) return;
   await checkNotInStatement(tx, book, item);
+  // Equal instalments are common, so only a caller who can ask a person wants this check.
+  if (!checkRecorded) return;
   const { accountId, kind, amount, currency, way, day } = item;
   const twins = await tx
     .collection<ItemDoc>(ITEMS)

@@ -24,6 +24,12 @@ export const Separate = Type.Optional(
       "It is other money than an equal amount of the payer's within three days, recorded or in a bank statement.",
   }),
 );
+export const CheckRecorded = Type.Optional(
+  Type.Boolean({
+    description:
+      "Refuse it if the same amount was recorded in the same way for this payer within three days, so that a person can be asked. `separate` overrides it.",
+  }),
+);
 const MAX_IBANS = 20;
 
 export const accountFields = {

@@ -70,10 +70,10 @@ export const createAccountReceipt = implement(
   "billing.createAccountReceipt",
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const { way, amount, separate } = params;
+      const { way, amount } = params;
       const { book, about } = await begin(tx, { actor, ifMatch }, params);
       const item = newItem({ ...about, way, amount }, tx.now);
-      if (!separate) await checkIsNew(tx, book, item);
+      await checkIsNew(tx, book, item, params);
       return viewItem(await bookManual(tx, book, item));
     }),
 );
@@ -93,7 +93,7 @@ export const createRepayment = implement(
         throw new AboveCreditError({ amount: credit, currency });
       const repayment = { kind: "repayment", side: "debt", way, amount } as const;
       const item = newItem({ ...about, ...repayment }, tx.now);
-      if (!params.separate) await checkIsNew(tx, book, item);
+      await checkIsNew(tx, book, item, params);
       return viewItem(await bookManual(tx, book, item));
     }),
 );

@@ -18,7 +18,7 @@ import { bookManual, checkIsNew, reverseManual } from "../record.ts";
 export const createReceipt = implement(
   "billing.createReceipt",
   async ({ params, actor, ifMatch, store }) => {
-    const { id, way, day, note = null, separate } = params;
+    const { id, way, day, note = null } = params;
     return store.inTransaction(async (tx) => {
       const stored = await findManaged(tx, { id, actor, ifMatch });
       checkDay(day, await findSettings(tx, stored.buildingId), tx.now);
@@ -43,7 +43,7 @@ export const createReceipt = implement(
           .findOne({ _id: twin._id });
         return first?.recordedBy === actor.userId && first.invoiceId !== id;
       };
-      if (!separate) await checkIsNew(tx, book, item, isOther);
+      await checkIsNew(tx, book, item, params, isOther);
       await tx.collection<ReceiptDoc>(RECEIPTS).insertOne(receipt);
       await bookManual(tx, book, item, invoice);
       return viewReceipt(receipt);
