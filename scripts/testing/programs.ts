@@ -66,12 +66,13 @@ export function execute(
   file: string,
   args: readonly string[],
   env: NodeJS.ProcessEnv = process.env,
+  cwd = ROOT,
 ): Promise<number> {
   stopAllOnInterrupt();
   return new Promise((resolve) => {
     if (interrupted) return;
     const child = spawn(file, args, {
-      cwd: ROOT,
+      cwd,
       env,
       stdio: ["ignore", args.includes("--json") ? "ignore" : "inherit", "inherit"],
       detached: true,
