@@ -32,6 +32,96 @@ const DIFFERENCES: readonly Difference[] = [
     reason:
       "accepts more: an address may have several lines, and the test has no wrong value for that format.",
   },
+  {
+    since: "1.2.0",
+    file: "e2e/lost-rights",
+    tests: ["also one that ended under 1.0.0"],
+    reason:
+      "insides: it imitates the data of 1.0.0 by removing a mark that has moved from the role to the person.",
+  },
+  {
+    since: "1.2.0",
+    file: "e2e/payer-accounts",
+    tests: [
+      "reopens its invoice without a credit note, and pays it again if it comes back",
+    ],
+    reason: "insides: it calls billing's payerHooks, which are gone.",
+  },
+  {
+    since: "1.2.0",
+    file: "e2e/reminders",
+    tests: ["before they were switched on, one at a time"],
+    reason: "corrects: each of a payer's invoices had a reminder and a fee of its own.",
+  },
+  {
+    since: "1.2.0",
+    file: "e2e/spreadsheets",
+    tests: ["is imported from a workbook, as its dry run has told"],
+    reason: "corrects: a column of money was missing from the list of what is left out.",
+  },
+  {
+    since: "1.2.0",
+    file: "e2e/three-months",
+    tests: ["and Ann's debit bounces", "and no closed journal has changed"],
+    reason:
+      "corrects: a punctual payer was reminded before the statement was booked. The second test needs the month that the first one closes.",
+  },
+  {
+    since: "1.2.0",
+    file: "integration/backbone/collected-writes",
+    tests: ["and in a loop over a cursor"],
+    reason:
+      "insides: it counts commands. A read of a collection that may be a view now sends the collected writes first.",
+  },
+  {
+    since: "1.2.0",
+    file: "integration/backbone/consumer",
+    tests: ["burns no attempt, and goes on by itself"],
+    reason:
+      "insides: it counts the documents in attempts, which now also note waits, without a failure.",
+  },
+  {
+    since: "1.2.0",
+    file: "integration/backbone/jobs",
+    tests: [
+      "a conflict while a job settles is no failure: the job runs again soon, as its second attempt",
+    ],
+    reason:
+      "corrects: an error that the program threw itself counted as the backbone's, so retryAfter was ignored.",
+  },
+  {
+    since: "1.2.0",
+    file: "integration/backbone/metrics",
+    tests: ["which did not happen"],
+    reason: "insides: it lists the metrics without a value, and health.problems is new.",
+  },
+  {
+    since: "1.3.0",
+    file: "integration/library/failed-jobs",
+    tests: ["loses its data when it is discarded", "also if it fails afterwards"],
+    reason:
+      "corrects: the library wrote into a program's own failed_jobs, where these tests look for its documents.",
+  },
+  {
+    since: "1.3.0",
+    file: "integration/library/on-the-way",
+    tests: [
+      "refuses: NaN as v",
+      "refuses: an invalid Date as v",
+      "refuses: half of a character",
+      "refuses: must be a number",
+      "refuses: more than 8192 bytes",
+    ],
+    reason:
+      "accepts more: these values arrived usable in 1.1.0. The refusal of too long an id names a higher limit.",
+  },
+  {
+    since: "1.2.0",
+    file: "integration/library/failures",
+    tests: ["for a socket that is away"],
+    reason:
+      "corrects: a partner's ECONNRESET counted as our outage, so isFinal was ignored for a day.",
+  },
 ];
 
 const isLater = (a: string, b: string): boolean =>
