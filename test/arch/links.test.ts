@@ -80,6 +80,26 @@ describe("every Markdown page", () => {
   });
 });
 
+it.each([".", "mixins"])(
+  "the package in %s has the pages and pictures that its pages link to",
+  (folder) => {
+    const { files } = JSON.parse(read(join(folder, "package.json")));
+    const isPacked = (path: string): boolean =>
+      [...files, "README.md"].some((one) =>
+        `${path}/`.startsWith(`${join(folder, one)}/`),
+      );
+    const isThere = (link: string, page: string): boolean => {
+      const [path = ""] = link.split("#");
+      return (
+        !isPacked(page) ||
+        !/\.(md|png|svg)$/.test(path) ||
+        isPacked(join(dirname(page), path))
+      );
+    };
+    expect(wrong(linksOf, isThere)).toEqual([]);
+  },
+);
+
 describe("the check", () => {
   const page = [
     "# Fuzz tests: `npm run fuzz`",
