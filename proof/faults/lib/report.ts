@@ -109,7 +109,7 @@ export function asPage({ machine, results, chaos, mutants }: FaultReport): strin
     "Real processes and servers are killed, hung and starved while they work. Every accepted write is noted outside the system. When the faults\n" +
       "have stopped, a checker compares these notes with outboxes, inboxes, effects, dead letters, queues and jobs ([invariants](testing.md#invariants)).\n" +
       "In most scenarios the whole product runs too: people report tickets, book, pay and hire providers, and the ledger must account for every cent.",
-    `Measured on ${machine.cpu}, ${machine.memory}, Node ${machine.node}. \`proof/faults/results.json\` has the limits and measurements of each result, and the commit at which it was measured.`,
+    `Measured on ${machine.cpu}, ${machine.memory}, Node ${machine.node}. \`proof/faults/results.json\` has the details. A result holds for the commit on which it ran.`,
     ...scenarios(results),
     ...approximations(results),
     ...chaosRuns(chaos),
@@ -131,27 +131,43 @@ function seconds(ms: number | null): string {
   return `${(ms / 1_000).toFixed(ms < 9_950 ? 1 : 0)} s`;
 }
 
-function scenarios(results: readonly Result[]): string[] {
+const listCommits = (results: readonly Dated<object>[]): string =>
+  [...new Set(results.map(({ commit }) => commit ?? "an unknown commit"))].join(", ");
+
+function scenarios(results: readonly Dated<Result>[]): string[] {
   const total = (
     of: "accepted" | "events" | "lost" | "doubled" | "phantom" | "pending",
   ) => count(results.reduce((sum, { verdict }) => sum + (verdict?.[of] ?? 0), 0));
   const passed = results.filter((result) => result.passed).length;
   const minutes = Math.round(results.reduce((sum, one) => sum + one.seconds, 0) / 60);
+  const commits = new Set(results.map(({ commit }) => commit)).size;
+  const ranOn =
+    commits > 1
+      ? `These are the latest results, from ${commits} commits`
+      : `On ${listCommits(results)}`;
   return [
     "## Scenarios",
     "`npm run faults` runs all, and writes this table; `npm run faults -- broker-restart` runs one, by its name or row. The scenarios on several machines put\n" +
       "servers and nodes into network namespaces, and drop the packets between them. They need root, iproute2 and nftables, and are skipped otherwise.",
-    `${passed} of ${results.length} passed in ${minutes} minutes, with ${total("accepted")} accepted writes and ${total("events")} events: ` +
+    `${ranOn}: ${passed} of ${results.length} passed in ${minutes} minutes, with ${total("accepted")} accepted writes and ${total("events")} events: ` +
       `${total("lost")} lost, ${total("doubled")} doubled, ${total("phantom")} effects without an event, ${total("pending")} left pending.`,
     "*Healed after* is the time from the fault, or from its end, until work is normal again, in one run. It is empty where nothing has to heal or the time is not measured.",
     table(
-      ["Row", "Scenario", "Fault", "Healed after", "Result"],
-      results.map(({ row, name, fault, healedMs, passed }) => [
+      [
+        "Row",
+        "Scenario",
+        "Fault",
+        "Healed after",
+        "Result",
+        ...(commits > 1 ? ["Commit"] : []),
+      ],
+      results.map(({ row, name, fault, healedMs, passed, commit = "" }) => [
         String(row),
         name,
         fault,
         seconds(healedMs),
         toVerdict(passed),
+        ...(commits > 1 ? [commit] : []),
       ]),
     ),
   ];
@@ -177,7 +193,7 @@ function approximations(results: readonly Result[]): string[] {
   ];
 }
 
-function chaosRuns(chaos: readonly ChaosResult[]): string[] {
+function chaosRuns(chaos: readonly Dated<ChaosResult>[]): string[] {
   if (chaos.length === 0) return [];
   return [
     "## Chaos",
@@ -194,6 +210,7 @@ function chaosRuns(chaos: readonly ChaosResult[]): string[] {
         "Events",
         "Quiet after",
         "Result",
+        "Commit",
       ],
       chaos.map((one) => [
         String(one.seed),
@@ -201,17 +218,18 @@ function chaosRuns(chaos: readonly ChaosResult[]): string[] {
         ...[one.minutes, one.kills, one.accepted, one.events].map(count),
         seconds(one.healedMs),
         toVerdict(one.passed),
+        one.commit ?? "",
       ]),
     ),
   ];
 }
 
-function mutantRuns(mutants: readonly MutantResult[]): string[] {
+function mutantRuns(mutants: readonly Dated<MutantResult>[]): string[] {
   if (mutants.length === 0) return [];
   const caught = mutants.filter(({ caughtBy }) => caughtBy !== null).length;
   return [
     "## Mutants",
-    `\`npm run faults -- --mutants\` checks the checks: it makes each mistake in a copy of the code. ${caught} of ${mutants.length} were caught.`,
+    `\`npm run faults -- --mutants\` checks the checks: it makes each mistake in a copy of the code. On ${listCommits(mutants)}, ${caught} of ${mutants.length} were caught.`,
     table(
       ["Mistake", "Caught by"],
       mutants.map(({ what, caughtBy }) => [what, caughtBy ?? "**NOT CAUGHT**"]),
