@@ -8,7 +8,7 @@ import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
 import { homeUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
 import { needsFirstAdmin } from "../../services/iam/accounts/first-admin.ts";
-import { completeDemo, demoLoginsOf, demoOf } from "../demo/start.ts";
+import { demoSettings, runDemo } from "../demo/start.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
 import { addressOf, portOf, refuseForeignAddresses } from "../installation/listen.ts";
@@ -71,6 +71,8 @@ async function supervise(
   selfCheck: SelfCheck | undefined,
 ): Promise<void> {
   const stopped = Promise.withResolvers<void>();
+  const stopping = new AbortController();
+  void stopped.promise.then(() => stopping.abort());
   for (const signal of ["SIGINT", "SIGTERM"] as const)
     process.on(signal, () => stopped.resolve());
   const makePlan = (): string[][] =>
@@ -117,7 +119,7 @@ async function supervise(
       port,
       metricsPort: metricsPorts[index] as number,
       adminPassword,
-      more: { ...sandbox?.settings, ...demoLoginsOf(env, dataDir) },
+      more: { ...sandbox?.settings, ...demoSettings(env, dataDir) },
     }),
   }));
   const stopMs = env.DRAIN_NOTICE_MS + STOP_MS;
@@ -158,18 +160,14 @@ async function supervise(
       stopped.promise.then(() => false),
     ]);
     if (isReady) {
-      const demo = await demoOf(env, url, dataDir, adminPassword);
-      console.log(`ready ${url}`);
-      const payments = sandbox ? [["test payments", sandbox.url]] : [];
-      printLinks(
-        env.PUBLIC_URL ? homeUrl(env) : url,
-        env,
-        adminPassword,
-        [...payments, ...demo],
-        since,
-      );
       const node = { flags: [...NODE_FLAGS, ...PRELOAD], env: specs[0]?.env };
-      await completeDemo(env, url, dataDir, node, stopped.promise);
+      const demo = { env, url, dataDir, adminPassword, node, signal: stopping.signal };
+      await runDemo(demo, (accounts) => {
+        console.log(`ready ${url}`);
+        const payments = sandbox ? [["test payments", sandbox.url]] : [];
+        const home = env.PUBLIC_URL ? homeUrl(env) : url;
+        printLinks(home, env, adminPassword, [...payments, ...accounts], since);
+      });
     }
     await stopped.promise;
     say("stopping");

@@ -1,6 +1,7 @@
 /** Resources of the demo building, bookings with different statuses, a waiting list, a series and a calendar feed. */
 import { DAY_MS } from "#backbone/basics";
 import type { Account } from "./client.ts";
+import type { Stage } from "./stage.ts";
 
 const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
 const ZONE = "Europe/Berlin";
@@ -33,21 +34,6 @@ const RESOURCES = {
     noticeMinutes: 24 * 60,
     needsApproval: true,
   },
-  court: {
-    name: "Tennis court",
-    kind: "court",
-    unit: "hour",
-    openingHours: [
-      { days: [1, 2, 3, 4, 5], from: "07:00", to: "21:00" },
-      { days: [6, 7], from: "09:00", to: "20:00" },
-    ],
-    maxSlots: 2,
-    price: 600,
-    cancellation: [
-      { hoursBefore: 24, refundPercent: 100 },
-      { hoursBefore: 2, refundPercent: 50 },
-    ],
-  },
   desks: {
     name: "Desks in the library",
     kind: "desk",
@@ -58,34 +44,52 @@ const RESOURCES = {
   },
 } as const;
 
-export async function bookings(
-  { manager, resident, neighbour }: Record<"manager" | "resident" | "neighbour", Account>,
-  buildingId: string,
-): Promise<void> {
-  const made = await Promise.all(
-    Object.entries(RESOURCES).map(async ([name, rules]) => {
-      const { id } = await manager.call(
-        "POST",
-        `/buildings/${buildingId}/resources`,
-        rules,
-      );
-      return [name, id as string] as const;
-    }),
-  );
-  const { sauna, partyRoom, court, desks } = Object.fromEntries(made);
-  const book = (
-    by: Account,
-    resourceId: string | undefined,
-    from: string,
-    to: string,
-  ): Promise<{ id: string }> => by.call("POST", "/bookings", { resourceId, from, to });
+const COURT = {
+  name: "Tennis court",
+  kind: "court",
+  unit: "hour",
+  openingHours: [
+    { days: [1, 2, 3, 4, 5], from: "07:00", to: "21:00" },
+    { days: [6, 7], from: "09:00", to: "20:00" },
+  ],
+  maxSlots: 2,
+  price: 600,
+  cancellation: [
+    { hoursBefore: 24, refundPercent: 100 },
+    { hoursBefore: 2, refundPercent: 50 },
+  ],
+};
+
+const createResource = async (
+  { manager, buildingId }: Stage,
+  rules: object,
+): Promise<string> =>
+  (await manager.call("POST", `/buildings/${buildingId}/resources`, rules)).id;
+
+const book = (
+  by: Account,
+  resourceId: string,
+  from: string,
+  to: string,
+): Promise<{ id: string }> => by.call("POST", "/bookings", { resourceId, from, to });
+
+/** The only resource with a price. */
+export async function court(stage: Stage): Promise<void> {
+  const id = await createResource(stage, COURT);
+  await book(stage.neighbour, id, `${day(3)}T10:00`, `${day(3)}T11:00`);
+}
+
+export async function bookings(stage: Stage): Promise<void> {
+  const { manager, resident, neighbour } = stage;
+  const sauna = await createResource(stage, RESOURCES.sauna);
+  const partyRoom = await createResource(stage, RESOURCES.partyRoom);
+  const desks = await createResource(stage, RESOURCES.desks);
   await book(resident, sauna, `${day(1)}T18:00`, `${day(1)}T20:00`);
   const early = await book(neighbour, sauna, `${day(2)}T09:00`, `${day(2)}T10:00`);
   await neighbour.call("POST", `/bookings/${early.id}/cancel`, { reason: "Visitors." });
   await book(resident, partyRoom, `${day(5)}T15:00`, `${day(5)}T22:00`);
   const brunch = await book(neighbour, partyRoom, `${day(6)}T09:00`, `${day(6)}T15:00`);
   await manager.call("POST", `/bookings/${brunch.id}/approve`);
-  await book(neighbour, court, `${day(3)}T10:00`, `${day(3)}T11:00`);
   await book(neighbour, desks, `${day(1)}T07:00`, `${day(3)}T20:00`);
   await neighbour.call("POST", `/resources/${sauna}/waiting`, {
     from: `${day(1)}T18:00`,

@@ -1,7 +1,8 @@
 /** Notices, files, posts with comments, a report and a conversation in the demo building. */
 import { drawPdf } from "#shared/documents/pdf";
-import { type Account, eventually } from "./client.ts";
-import type { People } from "./today.ts";
+import type { Account } from "./client.ts";
+import { eventually } from "./repeat.ts";
+import type { Stage } from "./stage.ts";
 
 const HOUSE_RULES = `House rules
 
@@ -22,10 +23,13 @@ const pdf = (title: string, text: string) =>
     sheet.addPage().font("regular").text(text);
   });
 
-export async function community(
-  { manager, staff, resident, neighbour }: People,
-  buildingId: string,
-): Promise<void> {
+export async function community({
+  manager,
+  staff,
+  resident,
+  neighbour,
+  buildingId,
+}: Stage): Promise<void> {
   const write = (by: Account, fields: object): Promise<{ id: string }> =>
     by.call("POST", "/posts", { buildingId, ...fields });
   const comment = (by: Account, { id }: { id: string }, fields: object) =>

@@ -1,149 +1,105 @@
-/**
- * Creates a small demo building through the REST API when a development start finds an empty database. Its accounts
- * share a password that is generated once per data directory.
- */
-import { randomBytes } from "node:crypto";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+/** Creates the demo through the REST API when a development start finds an empty database, or continues it. */
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { bookings } from "./bookings.ts";
-import { type Account, eventually, login, register } from "./client.ts";
-import { community } from "./community.ts";
-import { desk } from "./desk.ts";
-import { BIRCH, type House, LINDEN } from "./houses.ts";
-import { market, PROVIDERS } from "./market.ts";
-import { office } from "./office.ts";
-import { reportToday } from "./today.ts";
+import { PEOPLE, PROVIDERS } from "./accounts.ts";
+import { type Account, Client } from "./client.ts";
+import type { Past } from "./past.ts";
+import { Progress, type ProgressRecord, readProgress } from "./progress.ts";
+import { repeat } from "./repeat.ts";
+import { createStage, loadStage } from "./stage.ts";
+import { FIRST_STEPS, HISTORY_STEPS, LAST_STEP, type Step } from "./steps.ts";
 
-export interface DemoAccount {
-  role: string;
-  email: string;
-}
+export const PROGRESS_FILE = "demo-progress.json";
+/** Release 1.2.0 noted the time of its first start there, until the history was complete. */
+const PENDING_FILE = "demo-pending";
+/** The name of the step that `createStage` is. */
+const STAGE = "stage";
+/** A step may be refused because a service has not yet had an event of the step before. */
+const STEP_PATIENCE_MS = 15_000;
 
-export const PEOPLE = {
-  manager: { email: "mara.manager@example.com", displayName: "Mara Manager" },
-  staff: { email: "sam.staff@example.com", displayName: "Sam Staff" },
-  resident: { email: "rita.resident@example.com", displayName: "Rita Resident" },
-  neighbour: { email: "ned.neighbour@example.com", displayName: "Ned Neighbour" },
-} as const;
-
-/** May look into the console, and change nothing. */
-export const OBSERVER = {
-  role: "observer",
-  email: "otis.observer@example.com",
-  displayName: "Otis Observer",
-} as const;
-
-export const demoAccounts: readonly DemoAccount[] = Object.entries({
+/** Those that the portal is for. */
+export const demoAccounts: readonly { role: string; email: string }[] = Object.entries({
   ...PEOPLE,
   ...PROVIDERS,
-}).map(([role, { email }]) => ({
-  role,
-  email,
-}));
-
-export function demoPassword(dataDir: string): string {
-  const file = join(dataDir, "demo-password");
-  if (!existsSync(file))
-    writeFileSync(file, randomBytes(12).toString("base64url"), { mode: 0o600 });
-  return readFileSync(file, "utf8").trim();
-}
+}).map(([role, { email }]) => ({ role, email }));
 
 export interface DemoOptions {
   url: string;
   admin: { email: string; password: string };
   password: string;
-  /** Prepares for history.ts: the second building, and the observer. */
+  /** Keeps the progress. Without it, a demo that was interrupted can't be continued. */
+  dataDir?: string;
+  /** Those that the installation has. Default: all. */
+  services?: readonly string[];
+  /** The demo gets a second building and a history. Without `past`, that history is left to a later call. */
   hasHistory?: boolean;
+  past?: Past;
+  /** Stops it after the request that is on its way. */
+  signal?: AbortSignal;
 }
 
-/** @returns true if it was created, false if the database was not empty @throws Error of the API */
-export async function seedDemo({
-  url,
-  admin,
-  password,
-  hasHistory,
-}: DemoOptions): Promise<boolean> {
-  const root = await login(url, admin.email, admin.password);
-  if ((await root.call("GET", "/buildings?limit=1")).items.length > 0) return false;
-  const join = (person: { email: string; displayName: string }) =>
-    register(url, root, { ...person, password });
-  const { role, ...observer } = OBSERVER;
-  const [managing, working, resident, neighbour, watching] = await Promise.all([
-    join(PEOPLE.manager),
-    join(PEOPLE.staff),
-    join(PEOPLE.resident),
-    join(PEOPLE.neighbour),
-    hasHistory ? join(observer) : undefined,
-  ]);
-  if (watching) await root.call("POST", `/users/${watching.id}/roles`, { role });
-  async function build({ place }: House): Promise<string> {
-    const { id: buildingId } = await root.call("POST", "/buildings", {
-      ...place,
-      managerId: managing.id,
-    });
-    await root.call("POST", `/users/${managing.id}/roles`, {
-      role: "manager",
-      buildingId,
-    });
-    await root.call("POST", `/users/${working.id}/roles`, { role: "staff", buildingId });
-    return buildingId;
-  }
-  if (hasHistory) await build(BIRCH);
-  // Last, because lists and the portal begin with the newest building.
-  const buildingId = await build(LINDEN);
-  // Changing the roles ends the session.
-  const [manager, staff] = await Promise.all([
-    login(url, PEOPLE.manager.email, password),
-    login(url, PEOPLE.staff.email, password),
-  ]);
-  await moveIn(
-    manager,
-    buildingId,
-    { name: "A 1.01", floor: 1, share: 310 },
-    resident,
-    "owner",
+const isPossible = (
+  { needs = [] }: Step<never>,
+  services: DemoOptions["services"],
+): boolean => !services || needs.every((service) => services.includes(service));
+
+/** Whether a demo with a history was begun, and has steps left that these services allow. */
+export function isUnfinished(dataDir: string, services?: readonly string[]): boolean {
+  const done = readProgress(join(dataDir, PROGRESS_FILE))?.done;
+  return [...FIRST_STEPS, ...HISTORY_STEPS, LAST_STEP].some(
+    (step) => done && isPossible(step, services) && !done.includes(step.name),
   );
-  const next = await moveIn(
-    manager,
-    buildingId,
-    { name: "A 1.02", floor: 1, share: 190 },
-    neighbour,
-    "tenant",
+}
+
+/** @returns false if there was nothing to do @throws the error of the step that failed; the next call continues there */
+export async function seedDemo(options: DemoOptions): Promise<boolean> {
+  const { url, admin, password, services, hasHistory = false, past, signal } = options;
+  const client = new Client(url, signal);
+  const root = await client.login(admin.email, admin.password);
+  const progress = await openProgress(root, options.dataDir);
+  if (!progress) return false;
+  client.progress = progress;
+  const run = (name: string, work: () => Promise<void>): Promise<void> =>
+    repeat(() => progress.runStep(name, work), { signal, forMs: STEP_PATIENCE_MS });
+
+  const registrar = { client, root, password };
+  if (!progress.isDone(STAGE)) await run(STAGE, () => createStage(registrar, hasHistory));
+  const steps = listSteps(hasHistory, past).filter(
+    (step) => isPossible(step, services) && !progress.isDone(step.name),
   );
-  // This person has no account yet. The flat is offered to whoever verifies the address.
-  await manager.call("POST", `/units/${next}/contacts`, {
-    name: "Nora Newcomer",
-    email: "nora.newcomer@example.com",
-  });
-  await desk(manager, staff, buildingId);
-  // After a history, so that they have the highest numbers.
-  if (!hasHistory) await reportToday({ manager, staff, resident, neighbour }, buildingId);
-  await bookings({ manager, resident, neighbour }, buildingId);
-  await community({ manager, staff, resident, neighbour }, buildingId);
-  await market({ url, root, password, buildingId }, { manager, resident, neighbour });
-  await office({ url, root, password, buildingId }, manager);
-  if (hasHistory) await manager.call("POST", "/notifications/read-all");
+  if (steps.length === 0) return false;
+  const stage = await loadStage(registrar, progress.begunAt);
+  for (const step of steps) await run(step.name, () => step.run(stage));
   return true;
 }
 
-async function moveIn(
-  manager: Account,
-  buildingId: string,
-  unit: { name: string; floor: number; share: number },
-  person: Account,
-  relation: string,
-): Promise<string> {
-  const { id: unitId } = await manager.call(
-    "POST",
-    `/buildings/${buildingId}/units`,
-    unit,
+function listSteps(hasHistory: boolean, past: Past | undefined): readonly Step[] {
+  if (!hasHistory) return [...FIRST_STEPS, LAST_STEP];
+  if (!past) return FIRST_STEPS;
+  const history = HISTORY_STEPS.map(
+    (step): Step => ({ ...step, run: (stage) => step.run({ ...stage, past }) }),
   );
-  const { code } = await manager.call("POST", `/units/${unitId}/codes`, {});
-  await person.call("POST", "/residencies", { relation, code });
-  // Other services learn about residents through events.
-  await eventually(
-    "The membership",
-    async () => (await person.call("GET", "/buildings")).items[0],
-  );
-  return unitId;
+  return [...FIRST_STEPS, ...history, LAST_STEP];
+}
+
+/** @returns undefined if the database has other buildings, or a demo that an earlier release has finished */
+async function openProgress(
+  root: Account,
+  dataDir: string | undefined,
+): Promise<Progress | undefined> {
+  const file = dataDir && join(dataDir, PROGRESS_FILE);
+  const known = readProgress(file);
+  if (known?.adminId === root.id) return new Progress(known, file);
+  if (file) rmSync(file, { force: true });
+  const begunAt = new Date().toISOString();
+  const record: ProgressRecord = { adminId: root.id, begunAt, done: [], commands: {} };
+  if ((await root.call("GET", "/buildings?limit=1")).items.length === 0)
+    return new Progress(record, file);
+  const pending = dataDir && join(dataDir, PENDING_FILE);
+  if (!pending || !existsSync(pending)) return undefined;
+  record.begunAt = readFileSync(pending, "utf8");
+  record.done = [STAGE, ...FIRST_STEPS.map(({ name }) => name)];
+  const progress = new Progress(record, file);
+  rmSync(pending);
+  return progress;
 }

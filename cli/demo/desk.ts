@@ -1,11 +1,7 @@
 /** Staff of the demo building: service hours, a team with its categories, a common area and a shared view. */
-import type { Account } from "./client.ts";
+import type { Stage } from "./stage.ts";
 
-export async function desk(
-  manager: Account,
-  staff: Account,
-  buildingId: string,
-): Promise<void> {
+export async function desk({ manager, staff, buildingId }: Stage): Promise<void> {
   await manager.call("PATCH", `/buildings/${buildingId}/service`, {
     week: [
       { days: [1, 2, 3, 4, 5], from: "08:00", to: "18:00" },

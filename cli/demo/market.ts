@@ -1,10 +1,8 @@
 /** Two providers in the demo building: one with an open offer, one with a completed job. */
-import { type Account, eventually, register } from "./client.ts";
-
-export const PROVIDERS = {
-  provider: { email: "clara.clean@example.com", displayName: "Clara Clean" },
-  handyman: { email: "hugo.handy@example.com", displayName: "Hugo Handy" },
-} as const;
+import { PROVIDERS, register } from "./accounts.ts";
+import { type Account, isRefusal } from "./client.ts";
+import { eventually } from "./repeat.ts";
+import type { Stage } from "./stage.ts";
 
 const FIRMS = {
   provider: {
@@ -54,22 +52,10 @@ function workTime(days: number): { from: string; to: string } {
   };
 }
 
-interface Town {
-  url: string;
-  root: Account;
-  password: string;
-  buildingId: string;
-}
-type People = Record<"manager" | "resident" | "neighbour", Account>;
-
-export async function market(
-  town: Town,
-  { manager, resident, neighbour }: People,
-): Promise<void> {
-  const [clara, hugo] = [
-    await settle(town, manager, "provider"),
-    await settle(town, manager, "handyman"),
-  ];
+export async function market(stage: Stage): Promise<void> {
+  const { resident, neighbour } = stage;
+  const clara = await settle(stage, "provider");
+  const hugo = await settle(stage, "handyman");
   const shelf = await ask(
     neighbour,
     hugo,
@@ -78,20 +64,29 @@ export async function market(
   await offer(hugo, shelf, "Shelf and lamp", 6_000, 4);
   const windows = await ask(resident, clara, "Six windows on the first floor.");
   await offer(clara, windows, "Six windows", 8_000, 2);
-  const { jobId } = await resident.call("POST", `/quotes/${windows}/accept`, {
+}
+
+/** The resident accepts the offer for her windows, and pays with a test card. */
+export async function paidJob({ client, password, resident }: Stage): Promise<void> {
+  const quote = (await resident.call("GET", "/quotes?limit=100")).items.at(-1);
+  // Where billing was added later, the offer may have been answered, or have expired.
+  if (!["offered", "accepted"].includes(quote?.status)) return;
+  const { jobId } = await resident.call("POST", `/quotes/${quote.id}/accept`, {
     offerVersion: 1,
   });
-  if (!(await pay(resident, windows))) return;
-  const isBooked = async () =>
-    (await resident.call("GET", `/jobs/${jobId}`)).status === "booked" || undefined;
-  await eventually("The job", isBooked);
-  await clara.person.call("POST", `/jobs/${jobId}/transitions`, { to: "delivered" });
+  if (!(await pay(resident, quote.id))) return;
+  await eventually("The job", async () => {
+    const { status } = await resident.call("GET", `/jobs/${jobId}`);
+    return status === "payment_pending" ? undefined : status;
+  });
+  const clara = await client.login(PROVIDERS.provider.email, password);
+  await clara.call("POST", `/jobs/${jobId}/transitions`, { to: "delivered" });
   await resident.call("POST", `/jobs/${jobId}/transitions`, { to: "completed" });
   await resident.call("POST", `/jobs/${jobId}/reviews`, {
     stars: 5,
     text: "On time, and spotless.",
   });
-  await clara.person.call("POST", `/jobs/${jobId}/reviews`, { stars: 5 });
+  await clara.call("POST", `/jobs/${jobId}/reviews`, { stars: 5 });
 }
 
 interface Firm {
@@ -100,13 +95,10 @@ interface Firm {
 }
 
 /** Registers a provider, has it verified by the manager, and publishes a service. */
-async function settle(
-  town: Town,
-  manager: Account,
-  who: keyof typeof PROVIDERS,
-): Promise<Firm> {
-  const { url, root, password, buildingId } = town;
-  const person = await register(url, root, { ...PROVIDERS[who], password });
+async function settle(stage: Stage, who: keyof typeof PROVIDERS): Promise<Firm> {
+  const { client, password, manager, buildingId } = stage;
+  await register(stage, PROVIDERS[who]);
+  const person = await client.login(PROVIDERS[who].email, password);
   const { profile, listing } = FIRMS[who];
   const { id } = await person.call("POST", "/providers", {
     ...profile,
@@ -136,17 +128,20 @@ const offer = (
     ...workTime(inDays),
   });
 
-/** Pays with a test card. @returns false if payments are disabled */
+/** @returns false if payments are disabled, or this one has expired between two starts */
 async function pay(payer: Account, quoteId: string): Promise<boolean> {
   const asked = async () =>
     (await payer.call("GET", `/payments?subjectId=${quoteId}`)).items[0];
-  const { id } = await eventually("The payment", asked);
-  const payUrl = await payer.call("POST", `/payments/${id}/confirm`).then(
-    (payment) => payment.payUrl,
-    () => null,
-  );
-  if (!payUrl) return false;
+  const { id, status } = await eventually("The payment", asked);
+  if (["succeeded", "failed", "cancelled"].includes(status))
+    return status === "succeeded";
+  const confirmed = await payer
+    .call("POST", `/payments/${id}/confirm`)
+    .catch((error: unknown) => {
+      if (!isRefusal(error)) throw error;
+    });
+  if (!confirmed?.payUrl) return false;
   const card = new URLSearchParams({ number: "4242424242424242", do: "pay" });
-  await fetch(payUrl, { method: "POST", body: card });
+  await fetch(confirmed.payUrl, { method: "POST", body: card });
   return true;
 }

@@ -1,9 +1,11 @@
 /** Three months of house fees and bank statements in a building of the demo. */
 import type { DateTime } from "luxon";
+import { PEOPLE } from "./accounts.ts";
 import type { Account } from "./client.ts";
-import { PEOPLE } from "./demo.ts";
 import type { House } from "./houses.ts";
 import type { Past } from "./past.ts";
+import { eventually } from "./repeat.ts";
+import type { Stage } from "./stage.ts";
 
 const PLAN = { name: "House fee", basis: "share", interval: "month", dueDay: 10 };
 
@@ -36,8 +38,32 @@ interface BankEntry {
   amount: number;
 }
 
+export async function seedMoney({
+  past,
+  manager,
+  buildingIds,
+  today,
+}: Stage & { past: Past }): Promise<void> {
+  for (const [house, buildingId] of buildingIds)
+    await seedBooks({ past, manager, house, buildingId }, today);
+}
+
+/** It waits for the running nodes to book the statements, so that nobody who has paid is reminded. */
+export async function startReminders({ manager, buildingIds }: Stage): Promise<void> {
+  for (const id of buildingIds.values()) {
+    await eventually("The booking of the statements", async () => {
+      const { items } = await manager.call(
+        "GET",
+        `/buildings/${id}/transfers?status=new`,
+      );
+      return items.length === 0 || undefined;
+    });
+    await manager.call("PATCH", `/buildings/${id}/billing`, { reminderDays: [7, 21] });
+  }
+}
+
 /** Adds only what is missing. */
-export async function seedMoney(books: Books, today: DateTime): Promise<void> {
+async function seedBooks(books: Books, today: DateTime): Promise<void> {
   const { past, manager, house, buildingId } = books;
   const building = `/buildings/${buildingId}`;
   const first = today.startOf("month").minus({ months: 2 });
@@ -68,8 +94,6 @@ export async function seedMoney(books: Books, today: DateTime): Promise<void> {
       name,
     });
   }
-  // Last, so that nobody is reminded whose payment was not yet entered.
-  await manager.call("PATCH", `${building}/billing`, { reminderDays: [7, 21] });
 }
 
 const formatEuros = (cents: number): string => (cents / 100).toFixed(2).replace(".", ",");
@@ -100,7 +124,7 @@ async function ensurePlan(
   ).id;
 }
 
-/** One by one, because the job that issues a whole run may be taken by a running node, whose day is today. */
+/** One by one, because the job that issues a whole run belongs to the running nodes, whose day is today. */
 async function chargeFees(
   { past, manager, buildingId }: Books,
   planId: string,

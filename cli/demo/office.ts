@@ -1,6 +1,8 @@
 /** The manager's office in the demo building: the look of e-mails, an import, invitations, a silence and an API key. */
 import { DAY_MS } from "#backbone/basics";
-import { type Account, acceptInvitation, eventually } from "./client.ts";
+import { acceptInvitation } from "./accounts.ts";
+import { eventually } from "./repeat.ts";
+import type { Stage } from "./stage.ts";
 
 /** He is not among the printed accounts, so that all of those can write. */
 const LEO = { email: "leo.loud@example.com", displayName: "Leo Loud" };
@@ -23,15 +25,8 @@ const SECOND_FLOOR = [
   },
 ];
 
-export async function office(
-  {
-    url,
-    root,
-    password,
-    buildingId,
-  }: { url: string; root: Account; password: string; buildingId: string },
-  manager: Account,
-): Promise<void> {
+export async function office(stage: Stage): Promise<void> {
+  const { manager, buildingId } = stage;
   const building = `/buildings/${buildingId}`;
   await manager.call("PUT", `${building}/mail-appearance`, {
     senderName: "Linden Property Management",
@@ -48,15 +43,15 @@ export async function office(
     buildingIds: [buildingId],
     scopes: ["resources:read", "bookings:read"],
   });
-  const leo = await acceptInvitation(url, root, { ...LEO, password });
-  await eventually("The new member", async () => {
+  await acceptInvitation(stage, LEO);
+  const leo = await eventually("The new member", async () => {
     const { items } = await manager.call(
       "GET",
       `/members?buildingId=${buildingId}&limit=100`,
     );
     return items.find(({ displayName }: typeof LEO) => displayName === LEO.displayName);
   });
-  await manager.call("PUT", `${building}/silences/${leo.id}`, {
+  await manager.call("PUT", `${building}/silences/${leo.userId}`, {
     until: new Date(Date.now() + 7 * DAY_MS).toISOString(),
     reason: "Insults in private messages, after a warning.",
   });

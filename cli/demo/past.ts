@@ -1,11 +1,12 @@
 /**
  * Runs actions at an earlier time, for the demo's past. No route and no setting can backdate anything: this hosts the
- * domains itself, on their databases and with a clock of its own. The running nodes publish and handle its events.
+ * domains itself, on their databases and with a clock of its own. The running nodes publish and handle its events,
+ * and run its jobs.
  */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import type { DateTime } from "luxon";
-import { type BrokerOptions, ServiceBroker } from "moleculer";
+import { type BrokerOptions, ServiceBroker, type ServiceSchema } from "moleculer";
 import { backbone } from "#backbone";
 import { middlewareOf } from "#backbone/support";
 import type { ActionName, ParamsOf, ResultOf } from "#shared/contract";
@@ -29,8 +30,15 @@ export interface Past extends AsyncDisposable {
   ): Promise<ResultOf<K>>;
 }
 
-/** @throws Error in production */
-export async function openPast(env: Env): Promise<Past> {
+/** Workers begin on the event `$broker.started`. Here they would take everybody's jobs, and give them the demo's time. */
+const withoutWorkers = <S extends Partial<ServiceSchema>>(schema: S): S => ({
+  ...schema,
+  events: {},
+  mixins: schema.mixins?.map(withoutWorkers) ?? [],
+});
+
+/** @param services those that the installation has; default: all @throws Error in production */
+export async function openPast(env: Env, services?: readonly string[]): Promise<Past> {
   if (env.NODE_ENV === "production") throw new Error("Production has no demo.");
   let behindMs = 0;
   const clock = (): Date => new Date(Date.now() - behindMs);
@@ -47,18 +55,23 @@ export async function openPast(env: Env): Promise<Past> {
     validator: new TypeBoxValidator(),
     middlewares: [backbone({ ...options, amqpUrl: false }), settings],
   } as BrokerOptions);
-  for (const schema of [iam, residency, tickets, billing]) broker.createService(schema);
+  for (const schema of [iam, residency, tickets, billing])
+    if (!services || services.includes(schema.name))
+      broker.createService(withoutWorkers(schema));
   await broker.start();
   return {
     async call({ at, by, file }, action, params) {
-      behindMs = 0;
       const actor = await broker.call("iam.getActor", { userId: by.id });
       behindMs = Math.max(0, Date.now() - at.toMillis());
-      return broker.call(
-        action,
-        { ...params, ...(file && { sha256: hash("sha256", file) }) },
-        { meta: { actor }, ...(file && { stream: Readable.from([file]) }) },
-      );
+      try {
+        return await broker.call(
+          action,
+          { ...params, ...(file && { sha256: hash("sha256", file) }) },
+          { meta: { actor }, ...(file && { stream: Readable.from([file]) }) },
+        );
+      } finally {
+        behindMs = 0;
+      }
     },
     [Symbol.asyncDispose]: () => broker.stop(),
   };

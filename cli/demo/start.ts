@@ -1,88 +1,112 @@
 /** The demo's part of a start. */
 import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { partOf } from "#backbone/basics";
+import { messageOfError } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 import { say, warn } from "../terminal/say.ts";
-import { demoAccounts, demoPassword, OBSERVER, seedDemo } from "./demo.ts";
-import { PENDING_FILE, scheduleHistory } from "./pending.ts";
+import { demoPassword } from "./accounts.ts";
+import { Client } from "./client.ts";
+import { isUnfinished, PROGRESS_FILE, seedDemo } from "./demo.ts";
+import { updateOffer } from "./offer.ts";
+
+const OFFER_FILE = "demo-logins.json";
 
 /** The demo accounts are verified with the stored e-mails, so there must be no mail server. */
 const hasDemo = (env: Env): boolean =>
   env.NODE_ENV === "development" && env.SEED_DEMO && !env.SMTP_URL;
 
-export function demoLoginsOf(env: Env, dataDir: string): NodeJS.ProcessEnv {
-  if (!hasDemo(env)) return {};
-  const password = demoPassword(dataDir);
-  const logins = [...demoAccounts, OBSERVER].map(
-    ({ role, email }) => `${role}:${email}:${password}`,
-  );
-  return { DEMO_LOGINS: logins.join(",") };
+/** For the nodes. */
+export const demoSettings = (env: Env, dataDir: string): NodeJS.ProcessEnv =>
+  hasDemo(env) ? { DEMO_LOGINS_PATH: join(dataDir, OFFER_FILE) } : {};
+
+export interface DemoStart {
+  env: Env;
+  url: string;
+  dataDir: string;
+  adminPassword: string;
+  /** How a node is started; its environment names the servers. */
+  node: { flags: readonly string[]; env: NodeJS.ProcessEnv | undefined };
+  /** Aborted by Ctrl-C. */
+  signal: AbortSignal;
 }
 
-export async function demoOf(
-  env: Env,
-  url: string,
-  dataDir: string,
-  adminPassword: string,
-): Promise<string[][]> {
-  if (!hasDemo(env)) return [];
+/**
+ * Makes what is missing of the demo. A failure is only reported, because the product runs without it.
+ * @param onReady called before the history is made, with the accounts that work as rows to print
+ */
+export async function runDemo(
+  start: DemoStart,
+  onReady: (accounts: string[][]) => void,
+): Promise<void> {
+  const { env, url, dataDir, signal } = start;
+  if (!hasDemo(env)) return onReady([]);
+  const report = (what: string) => (error: unknown) => {
+    // Ctrl-C reaches the process of the history too, and perhaps first.
+    if (!signal.aborted && partOf(error, "signal") !== "SIGINT")
+      warn(`${what}: ${messageOfError(partOf(error, "stderr") || error).trim()}`);
+    return undefined;
+  };
+  const offer = (isChanged: boolean) =>
+    offerAccounts(start, isChanged).catch(report("The demo accounts were not checked"));
+
+  const wasUnfinished = isUnfinished(dataDir);
+  const isBegun = await begin(start).catch(report("The demo building is not ready"));
+  const accounts = await offer(wasUnfinished || isUnfinished(dataDir));
+  if (signal.aborted) return;
+  onReady(accounts ?? []);
+  if (!isUnfinished(dataDir)) return;
+  await complete(start).catch(
+    report(
+      `The demo building is incomplete. The next start continues it, unless you delete ${join(dataDir, PROGRESS_FILE)}. The cause`,
+    ),
+  );
+  if (isUnfinished(dataDir)) return;
+  if (!isBegun || !accounts)
+    for (const row of (await offer(true)) ?? []) say(row.join(": "));
+  say("demo building: complete, with a second one and three months of history");
+  say(`the way of a ticket's event: ${url}/console?demo#/newest/ticket.created`);
+}
+
+async function begin({
+  env,
+  url,
+  dataDir,
+  adminPassword,
+  signal,
+}: DemoStart): Promise<true> {
+  const admin = { email: env.ADMIN_EMAIL, password: adminPassword };
   const password = demoPassword(dataDir);
-  try {
-    const made = await seedDemo({
-      url,
-      admin: { email: env.ADMIN_EMAIL, password: adminPassword },
-      password,
-      hasHistory: true,
-    });
-    if (made) {
-      scheduleHistory(dataDir);
-      say(
-        "demo building: created; more flats, tickets and fees follow (SEED_DEMO=false disables it)",
-      );
-    }
-  } catch (error) {
-    warn(
-      `The demo building could not be created: ${error instanceof Error ? error.message : String(error)}`,
+  if (await seedDemo({ url, admin, password, dataDir, hasHistory: true, signal }))
+    say(
+      "demo building: created; more flats, tickets and fees follow (SEED_DEMO=false disables it)",
     );
-    return [];
-  }
-  return [...demoAccounts, OBSERVER].map(({ role, email }) => [
+  return true;
+}
+
+async function complete({ url, dataDir, node, signal }: DemoStart): Promise<void> {
+  const script = fileURLToPath(new URL("./complete.ts", import.meta.url));
+  await promisify(execFile)(process.execPath, [...node.flags, script, url, dataDir], {
+    env: node.env,
+    signal,
+  });
+}
+
+async function offerAccounts(
+  { url, dataDir, signal }: DemoStart,
+  isChanged: boolean,
+): Promise<string[][]> {
+  const file = join(dataDir, OFFER_FILE);
+  const password = demoPassword(dataDir);
+  const logins = await updateOffer(new Client(url, signal), {
+    file,
+    password,
+    isChanged,
+  });
+  return logins.map(({ role, email }) => [
     `demo ${role}`,
     `${email}  password ${password}`,
   ]);
-}
-
-/** @param node how a node is started; its environment names the servers */
-export async function completeDemo(
-  env: Env,
-  url: string,
-  dataDir: string,
-  node: { flags: readonly string[]; env: NodeJS.ProcessEnv | undefined },
-  stopped: Promise<void>,
-): Promise<void> {
-  const pending = join(dataDir, PENDING_FILE);
-  if (!hasDemo(env) || !existsSync(pending)) return;
-  const stop = new AbortController();
-  void stopped.then(() => stop.abort());
-  const script = fileURLToPath(new URL("./complete.ts", import.meta.url));
-  try {
-    await promisify(execFile)(process.execPath, [...node.flags, script, url, dataDir], {
-      env: node.env,
-      signal: stop.signal,
-    });
-    say(
-      "demo building: complete, with a second one and three months of tickets, fees and payments",
-    );
-    say(`the way of a ticket's event: ${url}/console?demo#/newest/ticket.created`);
-  } catch (error) {
-    // Ctrl-C reaches that process too, and perhaps first.
-    if (stop.signal.aborted || partOf(error, "signal") === "SIGINT") return;
-    warn(
-      `The demo building is incomplete. The next start continues it, unless you delete ${pending}. ${String(partOf(error, "stderr") || error).trim()}`,
-    );
-  }
 }

@@ -5,7 +5,8 @@ import type { Account } from "./client.ts";
 import { type House, LINDEN } from "./houses.ts";
 import type { Past } from "./past.ts";
 import { REPORTS, type Report, STATUSES } from "./reports.ts";
-import { loadPlaces, type People } from "./today.ts";
+import type { People, Stage } from "./stage.ts";
+import { loadPlaces } from "./today.ts";
 
 /** Hours from the report to each status. */
 const HOURS = { in_progress: 2, resolved: 25, closed: 73 };
@@ -18,13 +19,8 @@ interface Ticket {
 }
 
 /** Adds only the tickets and steps that are missing, the oldest first. */
-export async function seedTickets(
-  past: Past,
-  people: People,
-  buildingIds: ReadonlyMap<House, string>,
-  today: DateTime,
-): Promise<void> {
-  const { manager, staff } = people;
+export async function seedTickets(stage: Stage & { past: Past }): Promise<void> {
+  const { past, manager, staff, buildingIds, today } = stage;
   const places = new Map<House, Map<string, string>>();
   for (const [house, id] of buildingIds)
     places.set(house, await ensurePlaces(manager, house, id));
@@ -47,7 +43,7 @@ export async function seedTickets(
         unitId,
         ...(caller && { caller }),
       }));
-    await advance(past, people, ticket, report, at);
+    await advance(past, stage, ticket, report, at);
   }
 }
 

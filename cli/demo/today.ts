@@ -1,9 +1,6 @@
 /** The tickets of the day on which the demo begins. */
 import type { Account } from "./client.ts";
-
-export type People = Record<"manager" | "staff" | "resident" | "neighbour", Account>;
-
-const TAP = "Leaking tap in the kitchen";
+import type { Stage } from "./stage.ts";
 
 /** @returns the ids of flats and common areas, by name */
 export async function loadPlaces(
@@ -18,12 +15,13 @@ export async function loadPlaces(
   return places;
 }
 
-export async function reportToday(
-  { manager, staff, resident, neighbour }: People,
-  buildingId: string,
-): Promise<void> {
-  const { items } = await resident.call("GET", "/tickets");
-  if (items.some(({ title }: { title: string }) => title === TAP)) return;
+export async function reportToday({
+  manager,
+  staff,
+  resident,
+  neighbour,
+  buildingId,
+}: Stage): Promise<void> {
   const places = await loadPlaces(manager, buildingId);
   const report = (by: Account, place: string, fields: object): Promise<{ id: string }> =>
     by.call("POST", "/tickets", { unitId: places.get(place), ...fields });
@@ -31,7 +29,7 @@ export async function reportToday(
     by.call("POST", `/tickets/${id}/transitions`, body);
   await report(resident, "A 1.01", {
     category: "plumbing",
-    title: TAP,
+    title: "Leaking tap in the kitchen",
     description: "Water drips under the sink, more at night.",
   });
   const radiator = await report(neighbour, "A 1.02", {

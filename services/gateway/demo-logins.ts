@@ -1,4 +1,5 @@
 /** The accounts that the login page offers, with their passwords, to a developer at this machine. */
+import { existsSync, readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import type { Env } from "#shared/settings/env";
 
@@ -20,8 +21,10 @@ const isFromThisMachine = ({ socket, headers }: Request): boolean =>
 export function listDemoLogins(env: Env, req: Request): object[] {
   const isPublic = env.PUBLIC_URL !== "" || env.TRUST_PROXY;
   if (env.NODE_ENV !== "development" || isPublic || !isFromThisMachine(req)) return [];
-  return env.DEMO_LOGINS.map((login) => {
+  const named = env.DEMO_LOGINS.map((login) => {
     const [role, email, password] = login.split(":");
     return { role, email, password };
   });
+  const file = env.DEMO_LOGINS_PATH;
+  return existsSync(file) ? [...named, ...JSON.parse(readFileSync(file, "utf8"))] : named;
 }

@@ -8,13 +8,22 @@ import { allowServerErrors } from "../support/server-errors.ts";
 // There is no payment provider, which the demo finds out by trying to pay.
 allowServerErrors(503);
 
+const services = [
+  "tickets",
+  "booking",
+  "community",
+  "marketplace",
+  "billing",
+  "integrations",
+  "ops",
+];
 const password = "a password of the demo";
 const seed = (url: string) => seedDemo({ url, admin: ADMIN, password });
 
 const { rest, seeded } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const { rest } = await startProduct(world);
+  const { rest } = await startProduct(world, { services });
   return { rest, seeded: [await seed(rest.url), await seed(rest.url)] };
 });
 

@@ -1,14 +1,16 @@
-/** What `npm start` adds to the demo building after `ready`. */
-import { mkdtempDisposableSync } from "node:fs";
+/** The demo of `npm start` with its history, on a machine where everything goes wrong. */
+import { mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, jest } from "@jest/globals";
+import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
-import { seedDemo } from "../../cli/demo/demo.ts";
-import { seedHistory } from "../../cli/demo/history.ts";
+import { Client } from "../../cli/demo/client.ts";
+import { isUnfinished, PROGRESS_FILE, seedDemo } from "../../cli/demo/demo.ts";
+import { updateOffer } from "../../cli/demo/offer.ts";
 import { openPast } from "../../cli/demo/past.ts";
-import { scheduleHistory } from "../../cli/demo/pending.ts";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 
@@ -17,31 +19,81 @@ allowServerErrors(503);
 
 const password = "a password of the demo";
 
-const { rest, env } = await setUp(async (defer) => {
-  const world = await createProductWorld();
+const { rest, env, past, dataDir } = await setUp(async (defer) => {
+  const world = await createProductWorld({ RATE_LIMIT_AUTH_PER_MINUTE: 0 });
   defer(() => world.dispose());
   const { rest } = await startProduct(world);
-  await seedDemo({ url: rest.url, admin: ADMIN, password, hasHistory: true });
-  return { rest, env: world.env };
+  const past = await openPast(world.env);
+  defer(() => past[Symbol.asyncDispose]());
+  const folder = mkdtempDisposableSync(join(tmpdir(), "residents-demo-"));
+  defer(() => folder.remove());
+  return { rest, env: world.env, past, dataDir: folder.path };
 });
 
-it("a demo gets its history only if it is new, and once, however often that is interrupted", async () => {
-  using dataDir = mkdtempDisposableSync(join(tmpdir(), "residents-demo-"));
-  const resume = () =>
-    seedHistory({ url: rest.url, password, dataDir: dataDir.path, env });
-  expect(await resume()).toBe(false);
+const seed = (more = {}) =>
+  seedDemo({
+    url: rest.url,
+    admin: ADMIN,
+    password,
+    dataDir,
+    hasHistory: true,
+    past,
+    ...more,
+  });
+const offer = async () => {
+  const options = { file: join(dataDir, "offer"), password, isChanged: true };
+  return (await updateOffer(new Client(rest.url), options)).map(({ role }) => role);
+};
+const send = fetch;
 
-  scheduleHistory(dataDir.path);
-  const send = fetch;
-  for (const last of ["/opening-balances/import", "&runId=", "/read-all"]) {
+/** The first request with this in its address takes effect, and the start ends without its answer. */
+async function crashAt(part, more = {}) {
+  const stop = new AbortController();
+  using _ = jest.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
+    const response = await send(url, init);
+    if (!`${init.method} ${url}`.match(part)) return response;
+    stop.abort();
+    throw new Error("Stopped");
+  });
+  await expect(seed({ signal: stop.signal, ...more })).rejects.toThrow("aborted");
+}
+
+it("offers an account only when it works", async () => {
+  await crashAt("/auth/verify-email");
+  expect(await offer()).toEqual([]);
+  await crashAt("POST .*/codes");
+  expect(await offer()).toEqual(["manager", "staff", "observer"]);
+});
+
+it("leaves the steps of a missing service to a start that has it", async () => {
+  for (const part of ["POST .*/bookings$", "POST .*/files", "/accept-invitation"])
+    await crashAt(part, { services: [] });
+  expect(await seed({ services: [], past: undefined })).toBe(true);
+  expect(await offer()).toEqual([
+    "manager",
+    "staff",
+    "resident",
+    "neighbour",
+    "observer",
+  ]);
+});
+
+it("makes everything once, however often it is interrupted or loses an answer", async () => {
+  for (const part of ["/offers", "/common-areas$", "/opening-balances/import", "&runId="])
+    await crashAt(part);
+  {
+    const lost = new Set();
     using _ = jest.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
       const response = await send(url, init);
-      if (String(url).includes(last)) throw new Error("Stopped");
-      return response;
+      const request = `${url} ${init.headers["idempotency-key"]}`;
+      if (lost.has(request)) return response;
+      lost.add(request);
+      return Response.json({ code: "COMMIT_UNKNOWN" }, { status: 503 });
     });
-    await expect(resume()).rejects.toThrow("Stopped");
+    expect([isUnfinished(dataDir), await seed()]).toEqual([true, true]);
   }
-  expect([await resume(), await resume()]).toEqual([true, false]);
+  expect([isUnfinished(dataDir), await seed()]).toEqual([false, false]);
+  expect(await offer()).toHaveLength(7);
 
   await rest.settled();
   const manager = rest.as(await rest.login("mara.manager@example.com", password));
@@ -50,6 +102,12 @@ it("a demo gets its history only if it is new, and once, however often that is i
   const building = `/buildings/${id}`;
   expect(await list(`${building}/units?limit=100`)).toHaveLength(20);
   expect(await list(`/buildings/${birch.id}/units`)).toHaveLength(8);
+  for (const [path, count] of [
+    ["/bookings", 9],
+    ["/posts", 4],
+    ["/api-keys", 1],
+  ])
+    expect([path, (await list(path)).length]).toEqual([path, count]);
   const reported = (await list("/tickets?limit=100")).map(({ createdAt }) => createdAt);
   expect(reported).toHaveLength(24);
   expect(reported).toEqual(reported.toSorted().toReversed());
@@ -69,6 +127,33 @@ it("a demo gets its history only if it is new, and once, however often that is i
   expect(debtor.overdue).toBeGreaterThanOrEqual(83_600);
   expect(others).toHaveLength(3);
   expect((await manager.get("/unread")).body.notifications).toBeLessThan(6);
+});
+
+it("runs no job on its clock", async () => {
+  const person = await rest.login("mara.manager@example.com", password);
+  const list = async (path) => (await rest.as(person).get(path)).body.items;
+  const [, birch] = await list("/buildings");
+  const [{ id }] = await list(`/buildings/${birch.id}/charge-plans`);
+  const now = DateTime.now().setZone(birch.timeZone);
+  const when = { at: now.minus({ days: 40 }), by: person };
+  const period = now.toFormat("yyyy-MM");
+  const run = await past.call({ ...when, at: now }, "billing.createRun", { id, period });
+  await past.call(when, "billing.issueRun", { id: run.id });
+  const issuedAt = await waitFor(
+    async () =>
+      (await list(`/invoices?buildingId=${birch.id}&runId=${run.id}`))[0].issuedAt,
+    { message: "the run to be issued" },
+  );
+  expect(Date.parse(issuedAt)).toBeGreaterThanOrEqual(now.toMillis());
+});
+
+it("leaves alone a demo that 1.2.0 has finished, and continues one that it has begun", async () => {
+  const file = join(dataDir, PROGRESS_FILE);
+  const { begunAt } = JSON.parse(readFileSync(file, "utf8"));
+  rmSync(file);
+  expect([await seed(), isUnfinished(dataDir)]).toEqual([false, false]);
+  writeFileSync(join(dataDir, "demo-pending"), begunAt);
+  expect([await seed({ past: undefined }), isUnfinished(dataDir)]).toEqual([false, true]);
 });
 
 it("has no past in production", () =>

@@ -169,7 +169,11 @@ export const SETTINGS = {
   },
   DEMO_LOGINS: {
     read: listOf((login) => login, "logins such as role:email:password"),
-    help: "Accounts that the portal's login page offers to this machine (development without PUBLIC_URL only). `npm start` sets it.",
+    help: "Accounts that the portal's login page offers to this machine (development without PUBLIC_URL only).",
+  },
+  DEMO_LOGINS_PATH: {
+    read: text(""),
+    help: "A file with more of them, which may change. `npm start` sets it, and lists the demo accounts that work there.",
   },
   APP_URL: {
     read: url("", ["https:", "http:"]),

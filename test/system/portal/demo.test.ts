@@ -1,6 +1,7 @@
 /** The first minutes in the demo. */
 import { expect, it } from "@jest/globals";
-import { OBSERVER, PEOPLE, seedDemo } from "../../../cli/demo/demo.ts";
+import { OPERATORS, PEOPLE } from "../../../cli/demo/accounts.ts";
+import { seedDemo } from "../../../cli/demo/demo.ts";
 import { ADMIN, createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
@@ -18,7 +19,7 @@ const { rest, open } = await setUp(async (defer) => {
     PUBLIC_URL: "",
     DEMO_LOGINS: [
       `manager:${PEOPLE.manager.email}:${password}`,
-      `observer:${OBSERVER.email}:${password}`,
+      `observer:${OPERATORS.observer.email}:${password}`,
     ],
   });
   defer(() => world.dispose());
