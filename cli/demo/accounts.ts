@@ -24,6 +24,7 @@ export const PROVIDERS = {
 /** The accounts of the console, by role. */
 export const OPERATORS = {
   observer: { email: "otis.observer@example.com", displayName: "Otis Observer" },
+  admin: { email: "olga.operator@example.com", displayName: "Olga Operator" },
 } as const;
 
 export const demoPassword = (dataDir: string): string =>

@@ -64,10 +64,12 @@ export async function runDemo(
     ),
   );
   if (isUnfinished(dataDir)) return;
-  if (!isBegun || !accounts)
-    for (const row of (await offer(true)) ?? []) say(row.join(": "));
+  const logins = isBegun && accounts ? accounts : await offer(true);
+  if (logins !== accounts) for (const row of logins ?? []) say(row.join(": "));
   say("demo building: complete, with a second one and three months of history");
   say(`the way of a ticket's event: ${url}/console?demo#/newest/ticket.created`);
+  if (logins?.some(([name]) => name === "demo admin"))
+    say(`retries and a dead letter: ${url}/console?demo#/failing-event`);
 }
 
 async function begin({

@@ -59,7 +59,7 @@ export async function checkRights(
   return "MongoDB's user may write all databases and follow their changes";
 }
 
-/** Publishes a real event, which only the event log consumes. */
+/** Publishes a real event, which has no effect but its entry in the event log. */
 export async function checkDelivery(databases: Databases): Promise<string> {
   const since = performance.now();
   const checkupId = newId();

@@ -5,7 +5,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Tokens } from "../api/api.ts";
 import { ApiError } from "../api/problem.ts";
 import { beginSession } from "../api/session.ts";
-import { EventLink, useDemoLogins } from "../demo/demo.tsx";
+import { EventLink, isOperator, useDemoLogins } from "../demo/demo.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Field } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
@@ -105,8 +105,7 @@ async function withPasskey(): Promise<Tokens> {
 }
 
 function Demo({ enter }: { enter: (tokens: Tokens) => void }): VNode | null {
-  // The observer's place is the console.
-  const data = useDemoLogins().filter(({ role }) => role !== "observer");
+  const data = useDemoLogins().filter((login) => !isOperator(login));
   if (data.length === 0) return null;
   return (
     <Card title={t.demo}>

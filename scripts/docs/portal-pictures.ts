@@ -1,4 +1,4 @@
-/** `npm run pictures`: takes the manual's pictures of the portal, from the demo building of a running `npm start`. */
+/** `npm run pictures`: takes the manual's pictures, from the demo of a running `npm start`. It takes an address, and then names of pictures. */
 import { join } from "node:path";
 import { chromium, type Page } from "playwright-core";
 import sharp from "sharp";
@@ -45,8 +45,33 @@ async function waitUntilLoaded(page: Page): Promise<void> {
   throw new Error(`${page.url()} does not finish loading.`);
 }
 
+async function save(page: Page, name: string, quality = 70): Promise<void> {
+  await page.mouse.move(0, 0);
+  const file = join("docs", `${name}.png`);
+  await sharp(await page.screenshot())
+    .png({ palette: true, dither: 0, quality })
+    .toFile(join(ROOT, file));
+  await page.close();
+  say(`written: ${file}`);
+}
+
+/** Goes the whole way of the demo's failing event, to its history. */
+async function replayFailingEvent(page: Page, url: string): Promise<void> {
+  await page.goto(`${url}/console?demo#/failing-event`);
+  await page.getByRole("link", { name: "the dead letter" }).click({ timeout: 60_000 });
+  const payload = page.getByLabel("Payload");
+  await payload.fill((await payload.inputValue()).replace(".con", ".com"));
+  await page.getByRole("button", { name: "Save the change" }).click();
+  await page.getByRole("cell", { name: "edited" }).waitFor();
+  await page.getByRole("button", { name: "Replay" }).click();
+  await page.getByRole("link", { name: "its history" }).click();
+  await page.getByRole("heading", { name: "What became of it" }).waitFor();
+  await page.getByRole("link", { name: "1 notification" }).waitFor();
+}
+
 run(async () => {
-  const url = process.argv[2] ?? "http://127.0.0.1:3000";
+  const [url = "http://127.0.0.1:3000", ...names] = process.argv.slice(2);
+  const isWanted = (name: string): boolean => names.length === 0 || names.includes(name);
   await fetch(`${url}/health/ready`).catch(() => {
     throw new StartError(
       `Nothing answers at ${url}`,
@@ -59,6 +84,7 @@ run(async () => {
   const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
   try {
     for (const { name, path, height, width = 1440, as = "Manager", press } of PICTURES) {
+      if (!isWanted(name)) continue;
       const page = await browser.newPage({
         viewport: { width, height },
         locale: "en-GB",
@@ -74,13 +100,13 @@ run(async () => {
           .click();
         await waitUntilLoaded(page);
       }
-      await page.mouse.move(0, 0);
-      const file = join("docs", `portal-${name}.png`);
-      await sharp(await page.screenshot())
-        .png({ palette: true, dither: 0, quality: 70 })
-        .toFile(join(ROOT, file));
-      await page.close();
-      say(`written: ${file}`);
+      await save(page, `portal-${name}`);
+    }
+    if (isWanted("failing-event")) {
+      const page = await browser.newPage({ viewport: { width: 1200, height: 1290 } });
+      await replayFailingEvent(page, url);
+      // Its small marks would lose their colours.
+      await save(page, "console-failing-event", 100);
     }
   } finally {
     await browser.close();

@@ -127,6 +127,7 @@ export const notifications = defineContract({
     "user.updated",
     "user.second_factor_changed",
     "webhook_endpoint.disabled",
+    "checkup.started",
     "user.role_changed",
     "deputy.updated",
     "deputy.ended",

@@ -13,6 +13,7 @@ import { onAccess } from "./handlers/on-access.ts";
 import { onAccount } from "./handlers/on-account.ts";
 import { onBooking } from "./handlers/on-booking.ts";
 import { onBuilding } from "./handlers/on-building.ts";
+import { onCheckup } from "./handlers/on-checkup.ts";
 import { onComment } from "./handlers/on-comment.ts";
 import { onContentStatusChanged } from "./handlers/on-content-status-changed.ts";
 import { onDanger } from "./handlers/on-danger.ts";
@@ -76,6 +77,7 @@ export default domain(notifications, {
   handlers: {
     ...onUser,
     ...onAccount,
+    ...onCheckup,
     ...onRoleChanged,
     ...onAccess,
     ...onUserDeleted,

@@ -22,7 +22,7 @@ import {
   event,
   type RestDef,
 } from "#shared/contract";
-import { byId, described, Id, nullable, Time } from "#shared/fields";
+import { byId, described, Email, Id, nullable, Time } from "#shared/fields";
 import { questions } from "#shared/operations/dead-letters";
 import { FailedDeliverySchema } from "#shared/operations/failed-deliveries";
 import { RetainedSchema, RetentionParams } from "#shared/operations/retention";
@@ -292,6 +292,14 @@ const actions = {
     result: FailedRowSchema,
     rest: post(`${failedRow}/discard`),
   }),
+  startCheckup: action({
+    summary:
+      "Publish a test event that greets an account, and fails if nobody has the address. Production answers 404",
+    access: admin,
+    params: { greet: Email },
+    result: Type.Object({ eventId: Id }),
+    rest: post("/ops/checkups"),
+  }),
 } satisfies Record<string, ActionDef<never, unknown> | ActionDef>;
 
 export const ops = defineContract({
@@ -324,7 +332,14 @@ export const ops = defineContract({
   },
   events: {
     // `residents doctor` follows it to the event log.
-    "checkup.started": event({ checkupId: Id }),
+    "checkup.started": event({
+      checkupId: Id,
+      greet: Type.Optional(
+        Type.String({
+          description: "The address of an account to greet. Never set in production.",
+        }),
+      ),
+    }),
   },
   consumes: [],
   actions,

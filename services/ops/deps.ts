@@ -13,6 +13,7 @@ declare module "#shared/contract" {
       callFor: (operation: BulkDoc) => Call;
       clock: Clock;
       health: () => Promise<Health>;
+      isProduction: boolean;
       /** Includes nodes that have left recently. */
       nodes: () => Promise<NodeView[]>;
       teams: Teams;

@@ -36,6 +36,7 @@ const service = domain(ops, {
     callFor: callForStarter(broker),
     clock: broker.backbone.clock,
     health: () => checkHealth(broker),
+    isProduction: broker.backbone.env.NODE_ENV === "production",
     nodes: () => nodesOf(broker),
     teams: new Teams(broker.backbone, broker.getLogger("TEAMS")),
   }),

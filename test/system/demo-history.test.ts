@@ -62,7 +62,7 @@ it("offers an account only when it works", async () => {
   await crashAt("/auth/verify-email");
   expect(await offer()).toEqual([]);
   await crashAt("POST .*/codes");
-  expect(await offer()).toEqual(["manager", "staff", "observer"]);
+  expect(await offer()).toEqual(["manager", "staff", "observer", "admin"]);
 });
 
 it("leaves the steps of a missing service to a start that has it", async () => {
@@ -75,6 +75,7 @@ it("leaves the steps of a missing service to a start that has it", async () => {
     "resident",
     "neighbour",
     "observer",
+    "admin",
   ]);
 });
 
@@ -93,7 +94,7 @@ it("makes everything once, however often it is interrupted or loses an answer", 
     expect([isUnfinished(dataDir), await seed()]).toEqual([true, true]);
   }
   expect([isUnfinished(dataDir), await seed()]).toEqual([false, false]);
-  expect(await offer()).toHaveLength(7);
+  expect(await offer()).toHaveLength(8);
 
   await rest.settled();
   const manager = rest.as(await rest.login("mara.manager@example.com", password));

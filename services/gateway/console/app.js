@@ -1,6 +1,7 @@
 /** The library's console with our login, API and pages. The gateway serves both folders as one. */
 import { api, command, isLoggedIn, logIn, logOut, mayChange } from "./api.js";
 import { host } from "./client.js";
+import { logInToDemo } from "./demo.js";
 import { html } from "./lit-html.js";
 import { INNER, MENU } from "./places.js";
 import { session } from "./session.js";
@@ -25,6 +26,7 @@ const loginForm = () => {
     <label>Password <input name="password" type="password" required autocomplete="current-password"></label>
     <button>Log in</button>
     <p class="hint">For administrators and observers. You stay logged in on this browser until you log out.</p>
+    <a href="/app/">To the portal</a>
   </form>`;
 };
 
@@ -51,25 +53,16 @@ const references = html`<nav aria-label="References">
     <p>All times are UTC.</p>
   </nav>`;
 
-/** A link from the demo needs no password. Only a developer's own browser is offered these accounts. */
-async function logInToDemo() {
+// A link from the demo needs no password. If that fails, the form asks for one.
+if (location.search === "?demo") {
   history.replaceState(null, "", location.pathname + location.hash);
-  // A login from an earlier demo on this address may have ended.
-  if (isLoggedIn()) await api("GET", "/users/me").catch(() => {});
-  if (isLoggedIn()) return;
-  /** @type {{ role: string, email: string, password: string }[]} */
-  const logins = await (await fetch("/app/demo.json")).json();
-  const observer = logins.find(({ role }) => role === "observer");
-  if (observer) await logIn(observer.email, observer.password);
+  await logInToDemo().catch(() => {});
 }
-
-// If it fails, the form asks for a login.
-if (location.search === "?demo") await logInToDemo().catch(() => {});
 session.onChange(visit);
 startConsole({
   menu: MENU,
   inner: INNER,
   references,
-  search,
+  search: () => html`${search()} <a class="home" href="/app/">Portal</a>`,
   login: { isDone: isLoggedIn, form: loginForm, end: leave },
 });

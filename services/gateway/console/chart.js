@@ -11,10 +11,13 @@ import Plot from "./uplot.js";
  * @property {(number | null)[]} values null: unknown
  * @property {number} least minimum height of the axis, so that small values look small
  * @property {boolean} [isWhole] the values are whole numbers
+ * @property {number[]} [steps] distances that the marks of the axis may have
  * @property {boolean} [isTrouble] any value above 0 is a problem
  */
 
 const HEIGHT = 120;
+/** At most, in the font of the axes. */
+const CHARACTER_PX = 7;
 /** Steps for an axis with whole numbers. */
 const WHOLE = [1, 10, 100, 1_000, 10_000, 100_000].flatMap((ten) => [
   ten,
@@ -105,6 +108,10 @@ class TimeChart extends HTMLElement {
 const marks = (say) => (/** @type {unknown} */ _, /** @type {number[]} */ splits) =>
   splits.map((value) => say(value));
 
+/** Room for the longest label. @param {unknown} _ @param {string[] | null} labels */
+const widthOf = (_, labels) =>
+  8 + CHARACTER_PX * Math.max(3, ...(labels ?? []).map(({ length }) => length));
+
 /** @param {Chart} chart */
 const isBad = ({ isTrouble = false, values }) =>
   isTrouble && values.some((value) => (value ?? 0) > 0);
@@ -123,7 +130,7 @@ function colours(element) {
  * @returns {ConstructorParameters<typeof Plot>[0]}
  */
 function optionsOf(chart, colour, width, onCursor) {
-  const { say, mark = say, least, isWhole } = chart;
+  const { say, mark = say, least, isWhole, steps = isWhole ? WHOLE : undefined } = chart;
   const line = colour(isBad(chart) ? "bad" : "line-of-chart");
   const axis = {
     stroke: colour("quiet"),
@@ -152,11 +159,11 @@ function optionsOf(chart, colour, width, onCursor) {
       {
         ...axis,
         grid: { stroke: colour("line"), width: 1 },
-        size: 46,
+        size: widthOf,
         gap: 4,
         space: 32,
         values: marks(mark),
-        ...(isWhole && { incrs: WHOLE }),
+        ...(steps && { incrs: steps }),
       },
     ],
     hooks: {

@@ -13,11 +13,26 @@ const tight = new Intl.NumberFormat("en", {
 const plain = (value) => tight.format(value);
 /** @param {string} unit @returns {(value: number) => string} */
 const as = (unit) => (value) => `${short.format(value)}${unit}`;
+/** @type {[string, number][]} */
+const UNITS = [
+  ["d", 86_400],
+  ["h", 3_600],
+  ["min", 60],
+  ["s", 1],
+];
 /** @param {number} seconds */
-const time = (seconds) =>
-  seconds < 1 ? `${short.format(seconds * 1000)} ms` : `${short.format(seconds)} s`;
+function time(seconds) {
+  const [unit, size] = UNITS.find(([, least]) => seconds >= least) ?? ["ms", 0.001];
+  return `${short.format(seconds / size)} ${unit}`;
+}
+/** Round times for an axis, in seconds. */
+const steps = [
+  ...[0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 30],
+  ...[1, 2, 5, 10, 30, 60, 120, 360, 720].map((minutes) => minutes * 60),
+  ...[1, 2, 5, 10, 20, 50, 100, 500].map((days) => days * 86_400),
+];
 
-/** @type {{ field: string, title: string, say: (value: number) => string, mark?: (value: number) => string, least: number, isWhole?: boolean, isTrouble?: boolean }[]} */
+/** @type {({ field: string } & Omit<import("./chart.js").Chart, "times" | "values">)[]} */
 const FIGURES = [
   {
     field: "eventsPerSecond",
@@ -26,7 +41,7 @@ const FIGURES = [
     mark: plain,
     least: 1,
   },
-  { field: "relayLagSeconds", title: "Relay lag", say: time, least: 1 },
+  { field: "relayLagSeconds", title: "Relay lag", say: time, steps, least: 1 },
   {
     field: "queued",
     title: "Messages in queues",
@@ -62,7 +77,7 @@ const FIGURES = [
     least: 5,
     isTrouble: true,
   },
-  { field: "p99Seconds", title: "Latency, p99", say: time, least: 0.1 },
+  { field: "p99Seconds", title: "Latency, p99", say: time, steps, least: 0.1 },
 ];
 
 /** Adds the minutes without data, which become gaps in the line. @param {any[]} items @param {number} minutes */

@@ -1,5 +1,6 @@
 /** All pages of the console, and its menu. */
 
+import { DEMO_MENU, withGuide } from "./demo.js";
 import { LIST_MS, PAGES } from "./pages.js";
 import { billing } from "./views/billing.js";
 import { deliveries } from "./views/deliveries.js";
@@ -20,6 +21,7 @@ const HOME = { path: "/", title: "Overview", view: overview };
 /** @type {{ title: string, places: Place[] }[]} */
 export const MENU = [
   { title: "Overview", places: [HOME] },
+  ...DEMO_MENU,
   {
     title: "Messages",
     places: [
@@ -64,7 +66,7 @@ export const MENU = [
 
 /** Pages without a menu item. @type {Place[]} */
 export const INNER = [
-  PAGES.deadLetter,
+  withGuide(PAGES.deadLetter),
   PAGES.bulk,
   { path: "/events/", title: "Event", view: event, everyMs: LIST_MS },
   { path: "/sagas/", title: "Process", view: saga, everyMs: LIST_MS },

@@ -1,4 +1,5 @@
 export * from "./bulk.ts";
+export * from "./checkup.ts";
 export * from "./dead-letters.ts";
 export * from "./failed-deliveries.ts";
 export * from "./jobs.ts";

@@ -39,6 +39,7 @@ export const opsRows: Record<string, Row> = {
   "ops.pauseBulk": { gets: ADMIN.replace("ok", "404"), asks: () => ({ id: newId() }) },
   "ops.resumeBulk": { gets: ADMIN.replace("ok", "404"), asks: () => ({ id: newId() }) },
   "ops.stopBulk": { gets: ADMIN.replace("ok", "404"), asks: () => ({ id: newId() }) },
+  "ops.startCheckup": { gets: ADMIN, asks: () => ({ greet: "admin@example.com" }) },
   "ops.audit": { gets: ADMIN },
   "ops.retention": { gets: ADMIN },
   "ops.problems": { gets: ADMIN },

@@ -19,6 +19,8 @@ const { rest, open } = await setUp(async (defer) => {
     PUBLIC_URL: "",
     DEMO_LOGINS: [
       `manager:${PEOPLE.manager.email}:${password}`,
+      `resident:${PEOPLE.resident.email}:${password}`,
+      `admin:${OPERATORS.admin.email}:${password}`,
       `observer:${OPERATORS.observer.email}:${password}`,
     ],
   });
@@ -58,5 +60,32 @@ describeInChromium("the demo", () => {
     expect(
       (await (await fetch(`${rest.url}/api/v1/openapi.json`)).json()).info.title,
     ).toBe("Residents");
+  });
+
+  it("shows the retries of a failing event, whose corrected replay has one effect", async () => {
+    const rita = rest.as(await rest.login(PEOPLE.resident.email, password));
+    const countGreetings = async () =>
+      (await rita.get("/notifications?limit=100")).body.items.filter(
+        ({ template }) => template === "welcome",
+      ).length;
+    const before = await countGreetings();
+    const portal = await open("/app/", { viewport: DESK });
+    const [page] = await Promise.all([
+      portal.context().waitForEvent("page"),
+      link(portal, /^Send an event that fails/).click(),
+    ]);
+    for (const attempt of [1, 4, 6]) await sees(page, `failed, attempt ${attempt}`);
+    await link(page, "the dead letter").click();
+    const payload = page.getByLabel("Payload");
+    await payload.fill((await payload.inputValue()).replace(".con", ".com"));
+    await button(page, "Save the change").click();
+    await page.getByRole("cell", { name: "edited" }).waitFor();
+    await button(page, "Replay").click();
+    await link(page, "its history").click();
+    await link(page, "1 notification").waitFor();
+    await rest.settled();
+    expect(await countGreetings()).toBe(before + 1);
+    await link(page, "Portal").click();
+    await button(page, "Manager").waitFor();
   });
 });

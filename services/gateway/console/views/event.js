@@ -1,9 +1,14 @@
 /** The complete history of an event. */
 import { api } from "../api.js";
+import { guideToEvent } from "../demo.js";
 import { idOf, named } from "../id.js";
 import { html, nothing } from "../lit-html.js";
 import { timeline } from "../timeline.js";
 import { badge, detailOf, facts, gaps, json, table } from "../ui.js";
+
+/** The page follows an event closely while its last step is younger than this, which outlasts the pauses between retries. */
+const LIVE_MS = 20_000;
+const LOOK_AGAIN_MS = 1_000;
 
 /** @param {any} letter */
 const linkOf = (letter) =>
@@ -11,6 +16,25 @@ const linkOf = (letter) =>
 
 /** Results of a consumer. @type {Record<string, string>} */
 const ENDS = { done: "handled it", ignored: "ignored it" };
+
+/** @param {{ path: string, from?: unknown, to?: unknown, personal?: true }} change */
+const describeChange = ({ path, from = null, to = null, personal }) =>
+  html`<div><code>${path}</code> ${personal ? "changed" : `${JSON.stringify(from)} → ${JSON.stringify(to)}`}</div>`;
+
+/**
+ * The relay writes its receipt a moment later, when a consumer may have had the event already.
+ * @param {string | null} receiptAt @param {any[]} consumers @param {string} [since] when it was committed
+ */
+const sentAt = (receiptAt, consumers, since = "") =>
+  receiptAt &&
+  consumers
+    .flatMap((way) => [
+      way.handledAt,
+      ...way.failures.map((/** @type {any} */ { at }) => at),
+    ])
+    .filter((at) => at && at >= since)
+    .concat(receiptAt)
+    .sort()[0];
 
 /** @param {any} told @returns {import("../timeline.js").Moment[]} */
 const momentsOf = ({ committed, published, consumers, replays, history }) => [
@@ -20,13 +44,7 @@ const momentsOf = ({ committed, published, consumers, replays, history }) => [
     detail: "The change and the event's row in the outbox, in one transaction.",
   },
   {
-    // The relay writes its receipt a moment later, when a consumer may be done already.
-    at:
-      published.at &&
-      [
-        published.at,
-        ...consumers.flatMap((/** @type {any} */ way) => way.handledAt ?? []),
-      ].sort()[0],
+    at: sentAt(published.at, consumers),
     what: "Published and confirmed by RabbitMQ",
     detail: "The relay has read the outbox, and each consumer's queue has got a copy.",
   },
@@ -49,7 +67,14 @@ const momentsOf = ({ committed, published, consumers, replays, history }) => [
     },
   ]),
   ...replays.map((/** @type {any} */ replay) => ({
-    at: replay.publishedAt,
+    at: sentAt(
+      replay.publishedAt,
+      consumers.filter((/** @type {any} */ way) => way.service === replay.service),
+      history.findLast(
+        (/** @type {any} */ { step, service, at }) =>
+          step === "replayed" && service === replay.service && at <= replay.publishedAt,
+      )?.at ?? replay.publishedAt,
+    ),
     what: html`Sent again to <strong>${replay.service}</strong>`,
     tone: "wait",
   })),
@@ -58,7 +83,7 @@ const momentsOf = ({ committed, published, consumers, replays, history }) => [
     .map((/** @type {any} */ step) => ({
       at: step.at,
       what: html`Dead letter of <strong>${step.service}</strong> ${step.step} by ${named(step.actorId)}`,
-      detail: detailOf(step.detail),
+      detail: step.detail.diff?.map(describeChange) ?? detailOf(step.detail),
       tone: "wait",
     })),
 ];
@@ -88,10 +113,14 @@ function nextOf({ published, consumers }) {
   return { at: null, what: html`${states}` };
 }
 
-/** @param {{ id: string }} visit */
-export async function event({ id }) {
+/** @param {import("../shell.js").Visit} visit */
+export async function event({ id, pause, reload }) {
   const told = await api("GET", `/ops/events/${encodeURIComponent(id)}`);
-  return html`<h1>${told.eventType} <small>${told.version}</small></h1>
+  const moments = momentsOf(told);
+  const guide = await guideToEvent(told);
+  if (moments.some(({ at }) => at && Date.now() - Date.parse(at) < LIVE_MS))
+    void pause(LOOK_AGAIN_MS).then((isHere) => (isHere ? reload() : undefined));
+  return html`${guide} <h1>${told.eventType} <small>${told.version}</small></h1>
     ${facts([
       ["Event", idOf(told.eventId)],
       [
@@ -107,7 +136,7 @@ export async function event({ id }) {
       ["Building", named(told.buildingId)],
     ])}
     <h2>What became of it</h2>
-    ${timeline(momentsOf(told), nextOf(told))}
+    ${timeline(moments, nextOf(told))}
     <h2>Consumers</h2>
     ${table(
       told.consumers,
