@@ -32,8 +32,6 @@ interface Report {
     name: string;
     status: string;
     message: string;
-    startTime: number;
-    endTime: number;
     assertionResults: { fullName: string; status: string; failureMessages: string[] }[];
   }[];
 }
@@ -83,10 +81,6 @@ export async function runJest({
     passed: report?.numPassedTests ?? 0,
     skipped: report?.numPendingTests ?? 0,
     failures,
-    durations: (report?.testResults ?? []).map(({ name, startTime, endTime }) => ({
-      file: relative(ROOT, name),
-      ms: endTime - startTime,
-    })),
   };
 }
 

@@ -36,6 +36,9 @@ const args = given.filter((arg) => !SUITES.has(arg) && !CHANGED.test(arg));
 const files = testFiles().filter(suite.holds);
 const hasSystemTests = files.some(isSystemTest);
 
+// The compiler is a Go program, which by default collects its garbage whenever its heap has doubled.
+process.env.GOGC ??= "300";
+
 run(async () => {
   const printCosts = measureCosts();
   const selection = await select();
@@ -44,7 +47,7 @@ run(async () => {
   const tallies = await withTestServers((servers) =>
     selection ? runSelection(servers, selection) : runSuite(servers),
   );
-  printCosts(tallies);
+  printCosts();
   process.exit(printSum(tallies) ? 0 : 1);
 });
 

@@ -4,7 +4,6 @@ export interface Tally {
   skipped?: number;
   /** One line for each. */
   failures: readonly string[];
-  durations?: readonly { file: string; ms: number }[];
 }
 
 /** Repeats the failures, because long logs are often truncated. @returns whether all passed */

@@ -2,10 +2,14 @@
 const { ModernFakeTimers } = require("@jest/fake-timers");
 const { TestEnvironment } = require("jest-environment-node");
 const { ModuleMocker } = require("jest-mock");
+const { measureFile } = require("../../../scripts/testing/costs.ts");
 
 module.exports = class NativeEnvironment extends TestEnvironment {
+  #recordCost;
+
   constructor(config, context) {
     super(config, context);
+    this.#recordCost = measureFile(context.testPath);
     this.moduleMocker = new ModuleMocker(globalThis);
     this.fakeTimersModern = new ModernFakeTimers({
       config: config.projectConfig,
@@ -17,5 +21,10 @@ module.exports = class NativeEnvironment extends TestEnvironment {
     await super.setup();
     await import("../undefined-filters.ts");
     this.handleTestEvent = (await import("../server-errors.ts")).failOnServerErrors;
+  }
+
+  async teardown() {
+    await super.teardown();
+    this.#recordCost();
   }
 };
