@@ -75,21 +75,38 @@ export async function readLibrary(folder = LIBRARY): Promise<FrozenLibrary> {
   };
 }
 
-/** @param folder the source of today's library. @returns one line for each break */
+/** @param folder the source of today's library. @returns one line for each break, which begins with its release */
 export async function libraryBreaks(
-  released: FrozenLibrary,
+  releases: readonly [string, FrozenLibrary][],
   folder = LIBRARY,
 ): Promise<string[]> {
+  if (releases.length === 0) return [];
+  const today = await librarySurface(folder);
   return [
-    ...surfaceBreaks(released.surface, await librarySurface(folder)),
-    ...typeBreaks(released, folder).filter((line) => !Object.hasOwn(HARMLESS, line)),
+    ...releases.flatMap(([release, { surface }]) =>
+      surfaceBreaks(surface, today).map((line) => `${release} ${line}`),
+    ),
+    ...typeBreaks(releases, folder),
   ];
 }
 
-function typeBreaks({ declarations, entries }: FrozenLibrary, folder: string): string[] {
-  const checks = toTypeChecks(declarations, entries);
+/** One program with a folder for each release, because most of the compiler's time goes to today's library. */
+function typeBreaks(
+  releases: readonly [string, FrozenLibrary][],
+  folder: string,
+): string[] {
+  const checks: Files = Object.fromEntries(
+    releases.flatMap(([release, { declarations, entries }]) =>
+      Object.entries(toTypeChecks(declarations, entries)).map(([file, text]) => [
+        join(release, file),
+        text,
+      ]),
+    ),
+  );
   const paths = Object.fromEntries(
-    entries.map((entry) => [toSpecifier(entry), [join(folder, toEntryFile(entry))]]),
+    releases
+      .flatMap(([, { entries }]) => entries)
+      .map((entry) => [toSpecifier(entry), [join(folder, toEntryFile(entry))]]),
   );
   const config = {
     extends: join(ROOT, "tsconfig.json"),
@@ -101,7 +118,7 @@ function typeBreaks({ declarations, entries }: FrozenLibrary, folder: string): s
   writeFiles(scratch.path, { ...checks, "tsconfig.json": JSON.stringify(config) });
   // TS2842 objects to a renamed parameter, as the compiler itself writes it into declarations.
   const errors = compile(scratch.path).filter((error) => !error.includes("TS2842"));
-  const breaks = errors.map((error) => {
+  const breaks = errors.flatMap((error) => {
     const [, file = "", line] = /^([^(]+)\((\d+),/.exec(error) ?? [];
     const name = checks[file]?.split("\n")[Number(line) - 1]?.split(LABEL)[1];
     // The last line of an error is its innermost cause.
@@ -109,7 +126,9 @@ function typeBreaks({ declarations, entries }: FrozenLibrary, folder: string): s
       .split(/\n|error TS\d+:/)
       .at(-1)
       ?.trim();
-    return name ? `type ${name}: ${cause}` : error;
+    if (!name) return error;
+    const found = `type ${name}: ${cause}`;
+    return Object.hasOwn(HARMLESS, found) ? [] : `${file.split("/")[0]} ${found}`;
   });
   return [...new Set(breaks)];
 }

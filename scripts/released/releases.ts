@@ -46,8 +46,7 @@ export async function freeze(
   const breaks = earlier.flatMap((old) =>
     surfaceBreaks(frozenSurface(old, folder), surface).map((line) => `${old} ${line}`),
   );
-  for (const [old, library] of frozenLibraries(folder))
-    breaks.push(...(await libraryBreaks(library)).map((line) => `${old} ${line}`));
+  breaks.push(...(await libraryBreaks(frozenLibraries(folder))));
   if (breaks.length > 0)
     throw new StartError(
       `${breaks.join("\n")}\nNothing was written`,

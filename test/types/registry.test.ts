@@ -1,38 +1,34 @@
 /** The registries of events and actions, checked by the compiler itself. */
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { afterAll, describe, expect, it } from "@jest/globals";
+import { afterAll, expect, it } from "@jest/globals";
 import { compile, configFor, makeScratch } from "../support/compiler.ts";
 
-const HERE = fileURLToPath(new URL(".", import.meta.url));
-const CASES = "registry.cases.ts";
+const MARK = /@ts-expect-error (TS\d+)/;
 const scratch = makeScratch();
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-describe("a wrong event, payload, action or param", () => {
-  it("does not compile, and all else does", () => {
-    expect(compile(HERE)).toBe("");
-  });
-
-  it("fails for the reason that is named", () => {
-    const source = readFileSync(join(HERE, CASES), "utf8");
-    const expected = source.split("\n").flatMap((line, index) => {
-      const code = /@ts-expect-error (TS\d+)/.exec(line)?.[1];
-      return code ? [`${index + 2} ${code}`] : [];
-    });
-    for (const name of [CASES, "probe.ts"]) {
-      const text = readFileSync(join(HERE, name), "utf8");
-      writeFileSync(
-        join(scratch, name),
-        text.replaceAll("@ts-expect-error", "expected:"),
-      );
+it("a wrong event, payload, action or param fails for the reason that is named, and all else compiles", () => {
+  const cwd = import.meta.dirname;
+  const expected: string[] = [];
+  for (const name of globSync("*.ts", { cwd, exclude: ["*.test.ts"] })) {
+    const lines = readFileSync(join(cwd, name), "utf8").split("\n");
+    for (const [index, line] of lines.entries()) {
+      const code = MARK.exec(line)?.[1];
+      if (code) expected.push(`${name}:${index + 2} ${code}`);
     }
-    writeFileSync(join(scratch, "tsconfig.json"), configFor(["./*.cases.ts"]));
-    const found = [
-      ...compile(scratch).matchAll(/cases\.ts\((\d+),\d+\): error (TS\d+)/g),
-    ].map((match) => `${match[1]} ${match[2]}`);
-    expect(expected.length).toBeGreaterThan(10);
-    expect(found).toEqual(expected);
-  });
+    writeFileSync(
+      join(scratch, name),
+      lines.map((line) => line.replace(MARK, "$1")).join("\n"),
+    );
+  }
+  writeFileSync(join(scratch, "tsconfig.json"), configFor(["./*.ts"]));
+  const found = compile(scratch)
+    .split(/\n(?! )/)
+    .filter(Boolean)
+    .map((error) =>
+      error.replace(/^\S*\/([^/(]+)\((\d+),\d+\): error (TS\d+).*/s, "$1:$2 $3"),
+    );
+  expect(expected.length).toBeGreaterThan(10);
+  expect(found.sort()).toEqual(expected.sort());
 });

@@ -13,8 +13,8 @@ import { deferPerTest } from "../support/fixtures/set-up.ts";
 const defer = deferPerTest();
 const libraries = frozenLibraries();
 
-it.each(libraries)("keeps what the library of %s offered", async (_, library) => {
-  expect(await libraryBreaks(library)).toEqual([]);
+it("keeps what the library of each release offered", async () => {
+  expect(await libraryBreaks(libraries)).toEqual([]);
 });
 
 it("reports planted breaks, and no additions", async () => {
@@ -48,8 +48,12 @@ it("reports planted breaks, and no additions", async () => {
     export const added = 1;`;
   writeFiles(planted, files);
 
-  const breaks = await libraryBreaks(new Map(libraries).get("1.0.0"), planted);
-  expect([...new Set(breaks.map((line) => line.split(":")[0]))].sort()).toEqual([
+  const breaks = await libraryBreaks(
+    libraries.filter(([release]) => release === "1.0.0"),
+    planted,
+  );
+  const subjects = breaks.map((line) => /^1\.0\.0 ([^:]+)/.exec(line)?.[1] ?? line);
+  expect([...new Set(subjects)].sort()).toEqual([
     "defaults of backbone()",
     "entry @residents/backbone/db",
     "entry @residents/backbone/repl",
