@@ -55,11 +55,17 @@ export interface Isolated {
   stop(): Promise<void>;
 }
 
-export async function isolate(
+export const isolate = (
+  schema: BackboneSchema | ServiceSchema,
+  options: IsolateOptions,
+): Promise<Isolated> => isolateIn(`test_${newId().slice(-8)}`, schema, options);
+
+/** @param prefix of the databases, which must be empty */
+export async function isolateIn(
+  prefix: string,
   schema: BackboneSchema | ServiceSchema,
   { broker: brokerOptions, ...options }: IsolateOptions,
 ): Promise<Isolated> {
-  const prefix = `test_${newId().slice(-8)}`;
   const middleware = backbone({
     ...options,
     amqpUrl: false,

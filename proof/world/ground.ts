@@ -29,6 +29,7 @@ const KEPT = "kept(\\d+)x\\d+";
 /** What this process has released. */
 const free: Ground[] = [];
 let made = 0;
+const newPrefix = (): string => `kept${process.pid}x${made++}`;
 
 /**
  * What an earlier world of this process has released, emptied; new ones where there is none. For the whole product: its 200
@@ -45,7 +46,7 @@ export const keptGround: TakeGround = async (client, servers) => {
   }
   // Another worker may be deleting the same orphans, and the next one takes what is left.
   await deleteOrphans(client, servers).catch(() => {});
-  const prefix = `kept${process.pid}x${made++}`;
+  const prefix = newPrefix();
   const { amqpUrl } = await createVhost(servers, prefix);
   const ground: Ground = {
     prefix,
@@ -55,14 +56,35 @@ export const keptGround: TakeGround = async (client, servers) => {
   return ground;
 };
 
-/** Their process has ended. */
-async function deleteOrphans(client: MongoClient, servers: TestServers): Promise<void> {
-  const isOrphan = (name: string): boolean => {
-    const pid = new RegExp(`^${KEPT}`).exec(name)?.[1];
-    return pid !== undefined && !isAlive(Number(pid));
-  };
+/** By service, the prefixes that this process has released. */
+const freePrefixes = new Map<string, string[]>();
+
+/** The same for a service by itself, which has no vhost. Billing's indexes cost more than most of its test files. */
+export async function keptDatabases(
+  client: MongoClient,
+  service: string,
+): Promise<{ prefix: string; release: () => void }> {
+  const released = freePrefixes.get(service) ?? [];
+  freePrefixes.set(service, released);
+  const kept = released.pop();
+  await (kept ? emptyDatabases(client, kept) : dropOrphans(client).catch(() => {}));
+  const prefix = kept ?? newPrefix();
+  return { prefix, release: () => void released.push(prefix) };
+}
+
+/** Its process has ended. */
+function isOrphan(name: string): boolean {
+  const pid = new RegExp(`^${KEPT}`).exec(name)?.[1];
+  return pid !== undefined && !isAlive(Number(pid));
+}
+
+async function dropOrphans(client: MongoClient): Promise<void> {
   const databases = await databasesOf(client, KEPT);
   await dropAll(databases.filter(({ databaseName }) => isOrphan(databaseName)));
+}
+
+async function deleteOrphans(client: MongoClient, servers: TestServers): Promise<void> {
+  await dropOrphans(client);
   const vhosts = await management("GET", "/api/vhosts?columns=name", undefined, servers);
   for (const { name } of vhosts as { name: string }[])
     if (isOrphan(name)) await deleteVhost(name, servers);

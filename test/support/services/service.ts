@@ -5,8 +5,10 @@ import type {
   ServiceBroker,
   ServiceSchema,
 } from "moleculer";
+import { type Db, type Filter, MongoClient } from "mongodb";
+import type { Envelope } from "#backbone";
 import { matches, middlewareOf } from "#backbone/support";
-import { type Isolated, isolate } from "#backbone/testing";
+import type { Isolated } from "#backbone/testing";
 import type { Actor } from "#shared/actor";
 import type {
   ActionName,
@@ -21,7 +23,10 @@ import { metricOptionsOf } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { backboneOptions } from "#shared/node/backbone";
 import type { Env } from "#shared/settings/env";
+import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
+import { isolateIn } from "../../../mixins/testing/isolate.ts";
 import { type TestClock, testClock } from "../../../proof/world/clock.ts";
+import { keptDatabases } from "../../../proof/world/ground.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { DEADLINE_MS } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
@@ -88,7 +93,10 @@ export const setUpService = (
         backbone.env = env;
       },
     });
-    const service = await isolate(schema, {
+    await using client = new MongoClient(env.MONGO_URL);
+    const { prefix, release } = await keptDatabases(client, schema.name);
+    defer(release);
+    const service = await isolateIn(prefix, schema, {
       ...backboneOptions({ env, registry, clock }),
       metrics: new PrometheusMetrics(undefined, metricOptionsOf(contracts)),
       broker: {
@@ -100,7 +108,7 @@ export const setUpService = (
         middlewares: [settings, answerCalls(schema.name, answers, mistakes)],
       } as BrokerOptions,
     });
-    defer(service.stop);
+    defer(() => service.broker.stop());
 
     const delivered = new Set<string>();
     const settle = async (): Promise<void> => {
@@ -126,8 +134,7 @@ export const setUpService = (
       deliver: (eventType, payload, sent) =>
         service.deliver(eventType, payload, sent).finally(settle),
       published: async (eventType, values = {}) =>
-        (await service.published())
-          .filter((event) => event.eventType === eventType)
+        (await readEvents(service.db, { eventType }))
           .map(({ payload }) => payload)
           .filter((payload) =>
             Object.entries(values).every(([field, value]) => payload[field] === value),
@@ -135,17 +142,27 @@ export const setUpService = (
     };
   });
 
+/** Oldest first. Reading the whole outbox after each call would cost the square of a file's events. */
+async function readEvents(db: Db, filter: Filter<OutboxRow>): Promise<Envelope[]> {
+  const rows = db.collection<OutboxRow>(OUTBOX).find(filter).sort({ arrived: 1, _id: 1 });
+  return (await rows.toArray()).map(({ body }) => JSON.parse(body));
+}
+
 /** Does the relay's work for the events that a service both publishes and consumes. @returns whether there were any */
 async function deliverOwnEvents(
   service: Isolated,
   name: string,
   delivered: Set<string>,
 ): Promise<boolean> {
-  const patterns = registry.contract(name)?.consumes ?? [];
-  const events = (await service.published()).filter(
-    ({ eventId, eventType }) =>
-      !delivered.has(eventId) && patterns.some((pattern) => matches(pattern, eventType)),
+  const { consumes = [], events: own = {} } = registry.contract(name) ?? {};
+  const types = Object.keys(own).filter((type) =>
+    consumes.some((pattern) => matches(pattern, type)),
   );
+  if (types.length === 0) return false;
+  const events = await readEvents(service.db, {
+    eventType: { $in: types },
+    _id: { $nin: [...delivered] },
+  });
   for (const { eventId, eventType, version, payload } of events) {
     delivered.add(eventId);
     await service.deliver(eventType, payload, { eventId, version });
