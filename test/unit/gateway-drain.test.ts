@@ -50,12 +50,12 @@ async function visitor(
 
 /** Requests from another thread, each on a connection of its own, once it is told to. Answers their statuses or errors. */
 const CLIENTS = `
-  const { parentPort, workerData: { port, count } } = require("node:worker_threads");
+  const { parentPort, workerData: { port, count, sent } } = require("node:worker_threads");
   const { request } = require("node:http");
   const one = () => new Promise((resolve) => {
     const req = request({ port, host: "127.0.0.1", agent: false }, (res) => res.resume().on("end", () => resolve(res.statusCode)));
     req.on("error", ({ code }) => resolve(code));
-    req.end();
+    req.end(() => { Atomics.add(sent, 0, 1); Atomics.notify(sent, 0); });
   });
   parentPort.once("message", async () => parentPort.postMessage(await Promise.all(Array.from({ length: count }, one))));
   parentPort.postMessage("here");
@@ -64,13 +64,16 @@ const CLIENTS = `
 describe("drain", () => {
   it("answers all who connected while the event loop was busy, and nobody who comes later", async () => {
     const { server, inFlight, port } = await serve(soon);
-    const clients = new Worker(CLIENTS, { eval: true, workerData: { port, count: 50 } });
+    const sent = new Int32Array(new SharedArrayBuffer(4));
+    const workerData = { port, count: 50, sent };
+    const clients = new Worker(CLIENTS, { eval: true, workerData });
     undo.push(() => clients.terminate());
     await once(clients, "message");
     const answers = once(clients, "message");
     clients.postMessage("go");
-    const since = performance.now();
-    while (performance.now() - since < 400);
+    // Blocks the event loop until all requests are sent.
+    for (let count = 0; count < 50; count = Atomics.load(sent, 0))
+      expect(Atomics.wait(sent, 0, count, 60_000)).not.toBe("timed-out");
     await drain(server, inFlight, { noticeMs: 0, deadlineMs: LONG_MS });
     const [statuses] = await answers;
     expect(statuses).toEqual(Array(50).fill(200));
