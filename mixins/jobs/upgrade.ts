@@ -3,7 +3,6 @@ import type { Db } from "mongodb";
 import { TRANSACTION } from "../mongo/client.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { partOf } from "../util/values/part-of.ts";
 import { FAILED_JOBS, type FailedJobDoc } from "./failed-jobs.ts";
 
 const NAMESPACE_NOT_FOUND = 26;
@@ -16,8 +15,8 @@ const OURS = { service: PRESENT, cause: PRESENT, failures: PRESENT, failedAt: PR
  */
 export async function moveFailedJobs(db: Db): Promise<void> {
   const earlier = ownCollection<FailedJobDoc>(db, "failed_jobs");
-  const indexes = await earlier.indexes().catch((error: unknown) => {
-    if (partOf(error, "code") === NAMESPACE_NOT_FOUND) return [];
+  const indexes = await earlier.indexes().catch((error: { code?: unknown }) => {
+    if (error.code === NAMESPACE_NOT_FOUND) return [];
     throw error;
   });
   if (!indexes.some(({ name }) => name === "status_1_service_1__id_1")) return;
