@@ -82,6 +82,13 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     since: "1.2.0",
+    file: "integration/library/failures",
+    tests: ["for a service that is away"],
+    reason:
+      "insides: it reads the documents in attempts, which now also note waits, without a failure.",
+  },
+  {
+    since: "1.2.0",
     file: "integration/backbone/jobs",
     tests: [
       "a conflict while a job settles is no failure: the job runs again soon, as its second attempt",
