@@ -79,9 +79,11 @@ export async function inTransaction<O extends string, R>(
   return result;
 }
 
+const attempts = new WeakMap<object, TransactionAttempt>();
+
 /** The attempt behind `tx`. It may have ended. */
 export const findTxAttempt = (tx: object | undefined): TransactionAttempt | undefined =>
-  tx && ServiceTx.findAttempt(tx);
+  tx && attempts.get(tx);
 
 export interface OpenTx<O extends string> {
   tx: Tx<O>;
@@ -90,116 +92,74 @@ export interface OpenTx<O extends string> {
 }
 
 /**
- * Creates the transaction object for a session. Events and jobs join the collected writes.
+ * Creates the transaction object for a session. Events and jobs join the collected writes. Programs spread it and take it
+ * apart, so all its members are its own, and none uses `this`.
  * @param isShared see `SessionCollection`
  */
 export function openTx<O extends string>(
-  options: TransactionOptions,
+  { db, service, registry, now, cause, wakerOf, onCommitted }: TransactionOptions,
   session: ClientSession,
   attempt: TransactionAttempt,
   isShared = false,
 ): OpenTx<O> {
   const hooks: (() => void)[] = [];
-  const tx = new ServiceTx<O>(options, session, attempt, isShared, hooks);
-  return { tx, committed: () => hooks.forEach(runHook) };
-}
-
-/**
- * A class, because a literal with a getter costs several times as much, and every event gets one. Programs take its functions
- * apart from it, so they are fields.
- */
-class ServiceTx<O extends string> implements Tx<O> {
-  readonly db: Db;
-  /** A copy, as is `cause`: other transactions and later runs have the same. */
-  readonly now: Date;
-  readonly cause: EventMeta;
-  readonly collection: Tx<O>["collection"];
-  readonly #options: TransactionOptions;
-  readonly #attempt: TransactionAttempt;
-  readonly #hooks: (() => void)[];
-
-  constructor(
-    options: TransactionOptions,
-    session: ClientSession,
-    attempt: TransactionAttempt,
-    isShared: boolean,
-    hooks: (() => void)[],
-  ) {
-    const { db, now, cause } = options;
-    this.db = db;
-    this.now = new Date(now.getTime());
-    this.cause = snapshot(cause) as EventMeta;
-    this.collection = <T extends Document>(name: string) =>
-      new SessionCollection<T>(db.collection<T>(name), session, isShared, attempt);
-    this.#options = options;
-    this.#attempt = attempt;
-    this.#hooks = hooks;
-  }
-
-  static findAttempt(tx: object): TransactionAttempt | undefined {
-    return #attempt in tx ? tx.#attempt : undefined;
-  }
-
-  get session(): ClientSession {
-    return this.#attempt.lendSession();
-  }
-
-  readonly publish: Tx<O>["publish"] = (eventType, payload, factOptions = {}) => {
-    const { db, service, now, cause, registry } = this.#options;
-    refuseLoss(payload, "JSON", `The payload of ${eventType}`);
-    const fact = { eventType, payload: payload as object, options: factOptions };
-    const row = outboxRow(fact, service, now, cause, registry);
-    const { dueAt } = factOptions;
-    if (dueAt && dueAt > now) {
-      const document = toDelayed(row, dueAt);
-      this.#attempt.add(ownCollection(db, DELAYED), { name: "insertOne", document });
-      this.#hooks.push(() => delayWakers.get(db)?.(document.dueAt));
-    } else this.enqueue(row);
-    return row.eventId;
+  const collection = <T extends Document>(name: string) =>
+    new SessionCollection<T>(db.collection<T>(name), session, isShared, attempt);
+  const enqueue = (row: OutboxRow): void => {
+    attempt.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
+    hooks.push(() => onCommitted?.(row));
   };
-
-  readonly schedule: Tx<O>["schedule"] = (...given) =>
-    this.#writeJobs((writer) =>
-      insertJobs(writer, given.map(checkJob).map(this.#announce, this)),
-    );
-
-  readonly reschedule: Tx<O>["reschedule"] = (job) =>
-    this.#writeJobs((writer) =>
-      replaceJob(writer, this.#announce(checkJob({ ...job, ...checkJobKey(job) }))),
-    );
-
-  readonly unschedule: Tx<O>["unschedule"] = (job) =>
-    this.#writeJobs((writer) => deleteJob(writer, checkJobKey(job)));
-
-  readonly enqueue: Tx<O>["enqueue"] = (row) => {
-    const { db, onCommitted } = this.#options;
-    this.#attempt.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
-    this.#hooks.push(() => onCommitted?.(row));
-  };
-
-  readonly afterCommit: Tx<O>["afterCommit"] = (hook) => {
-    this.#attempt.assertOpen();
-    this.#hooks.push(hook);
-  };
-
   /** A refusal fails the transaction even if the `await` is missing. */
-  #writeJobs(write: (writer: JobWriter) => void): Promise<void> {
-    const { db, now, cause } = this.#options;
+  const writeJobs = (write: (writer: JobWriter) => void): Promise<void> => {
     try {
-      return Promise.resolve(write({ db, now, cause, collection: this.collection }));
+      return Promise.resolve(write({ db, now, cause, collection }));
     } catch (error) {
-      return this.#attempt.track(Promise.reject(error));
+      return attempt.track(Promise.reject(error));
     }
-  }
-
+  };
   /** Tells this node's runner of the job after the commit. */
-  #announce(job: NewJob): NewJob {
-    const { now, wakerOf } = this.#options;
+  const announce = (job: NewJob): NewJob => {
     const { kind, lane = DEFAULT_LANE, dueAt = now } = job;
     const wake = wakerOf?.(lane, kind);
-    if (wake) this.#hooks.push(() => wake(dueAt, dueAt <= now));
+    if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
     return job;
-  }
+  };
+  const tx: Tx<O> = {
+    get session() {
+      return attempt.lendSession();
+    },
+    db,
+    // Copies, because other transactions and later runs have the same.
+    now: new Date(now.getTime()),
+    cause: snapshot(cause) as EventMeta,
+    collection,
+    publish(eventType, payload, factOptions = {}) {
+      refuseLoss(payload, "JSON", `The payload of ${eventType}`);
+      const fact = { eventType, payload: payload as object, options: factOptions };
+      const row = outboxRow(fact, service, now, cause, registry);
+      const { dueAt } = factOptions;
+      if (dueAt && dueAt > now) {
+        const document = toDelayed(row, dueAt);
+        attempt.add(ownCollection(db, DELAYED), { name: "insertOne", document });
+        hooks.push(() => delayWakers.get(db)?.(document.dueAt));
+      } else enqueue(row);
+      return row.eventId;
+    },
+    schedule: (...jobs) =>
+      writeJobs((writer) => insertJobs(writer, jobs.map(checkJob).map(announce))),
+    reschedule: (job) =>
+      writeJobs((writer) =>
+        replaceJob(writer, announce(checkJob({ ...job, ...checkJobKey(job) }))),
+      ),
+    unschedule: (job) => writeJobs((writer) => deleteJob(writer, checkJobKey(job))),
+    enqueue,
+    afterCommit(hook) {
+      attempt.assertOpen();
+      hooks.push(hook);
+    },
+  };
+  attempts.set(tx, attempt);
+  return { tx, committed: () => hooks.forEach(runHook) };
 }
 
 /** A failing hook must not look like a failed transaction, which would be repeated although it was committed. */

@@ -100,6 +100,24 @@ it.each([
   await expect(async () => use(tx)).rejects.toBeInstanceOf(TransactionEndedError);
 });
 
+it("a copy of tx has all its members, and they belong to the transaction", async () => {
+  const ended = inTransaction(async (tx) => {
+    const copy = { ...tx, user: "ann" };
+    const { session } = copy;
+    await copy.db.collection("stock").deleteMany({}, { session });
+    copy.publish("stock.cleared", {});
+    throw Object.keys(copy);
+  });
+  await expect(ended).rejects.toEqual(
+    expect.arrayContaining(
+      "session db now cause collection publish schedule reschedule unschedule enqueue afterCommit".split(
+        " ",
+      ),
+    ),
+  );
+  expect([await taken(), await service.published()]).toEqual([[0, 0, 0], []]);
+});
+
 describe("a caught error", () => {
   it("of a duplicate key ends the transaction at once, with the remedy", async () => {
     let runs = 0;
