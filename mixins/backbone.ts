@@ -16,8 +16,9 @@ import { withCollectionPrefix } from "./mongo/own-collection.ts";
 import { refuseSharded } from "./mongo/refuse-sharded.ts";
 import { isSharded } from "./mongo/sharding.ts";
 import { withTimedReads } from "./mongo/timed-reads.ts";
+import type { SendWrites } from "./mongo/write-buffer.ts";
 import type { BackboneOptions, Settings } from "./options.ts";
-import { BlindCommits } from "./outbox/blind-commits.ts";
+import { createBlindCommits } from "./outbox/blind-commits.ts";
 import { createHintSender } from "./outbox/commit-hints.ts";
 import { GroupCommit } from "./outbox/group-commit.ts";
 import { openStore } from "./outbox/open-store.ts";
@@ -132,9 +133,9 @@ export function createBackbone(
     databases.set(service, known);
     return known;
   };
-  const blindCommits = new Map<string, BlindCommits>();
-  const blindCommitsOf = (service: string): BlindCommits => {
-    const known = blindCommits.get(service) ?? new BlindCommits(client);
+  const blindCommits = new Map<string, SendWrites>();
+  const blindCommitsOf = (service: string): SendWrites => {
+    const known = blindCommits.get(service) ?? createBlindCommits(client);
     blindCommits.set(service, known);
     return known;
   };

@@ -35,6 +35,7 @@ import {
   messageOfError,
 } from "../util/errors/failure.ts";
 import type { Worker, WorkerReport } from "../util/process/activity.ts";
+import { detach } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { Pause } from "../util/time/pause.ts";
 import { Attempts } from "./attempts.ts";
@@ -284,7 +285,7 @@ export class Consumer implements Worker {
       }
       isOverdue = false;
       this.#running = [...this.#running, plan];
-      void this.#track(() => this.#runPlan(plan));
+      void detach(() => this.#track(() => this.#runPlan(plan)));
     }
   }
 

@@ -3,6 +3,8 @@ import type { EventName } from "../contracts/contract.ts";
 import { goneIn } from "../contracts/personal.ts";
 import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { Batch } from "../mongo/batch.ts";
+import { Run } from "../mongo/run.ts";
+import { inScope } from "../mongo/scope.ts";
 import { snapshot } from "../mongo/snapshot.ts";
 import { openTx } from "../outbox/transaction.ts";
 import {
@@ -12,6 +14,7 @@ import {
 } from "../telemetry/propagation.ts";
 import { withSpan } from "../telemetry/span.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
+import { isolateContext } from "../util/process/async-context.ts";
 import { erasePerson } from "./erase-person.ts";
 import type { Arrival, EventHandler } from "./handler.ts";
 import { TimeLimit } from "./time-limit.ts";
@@ -25,7 +28,7 @@ interface Running {
   now: Date;
 }
 
-/** @returns what to call after the commit @throws BatchEnded, or the error of a handler */
+/** @returns what to call after the commit @throws BatchEnded, RolledBack, or the error of a handler */
 export async function runHandlers(
   context: WorkContext,
   works: readonly Handled[],
@@ -37,14 +40,15 @@ export async function runHandlers(
     goneIn(registry.event(event.eventType)?.def, event.payload);
   const isShared = works.length > 1;
   const hooks: (() => void)[] = [];
-  const open = ({ event }: Handled): Arrival<EventName, string> => {
+  const open = ({ event }: Handled, run: Run): Arrival<EventName, string> => {
     const cause = continueCause(event, service, settings.metaKeys);
     const options = Object.assign(backbone.transactionOptions(service, cause), { now });
-    const { tx, committed } = openTx(options, attempt.session, attempt, isShared);
+    const { tx, committed } = openTx(options, run);
     hooks.push(committed);
     // A handler may change what it gets, and may run again.
     return { event: snapshot(event) as typeof event, tx };
   };
+  attempt.isShared = isShared;
   if (isShared) attempt.batch = new Batch();
   const limit = new TimeLimit(abort, isShared);
   try {
@@ -56,12 +60,15 @@ export async function runHandlers(
       // A handler that has passed its time limit may still return.
       abort.signal.throwIfAborted();
       attempt.batch?.beginMember(first.handler);
-      const arrivals = group.map(open) as Arrivals;
-      const run = () => runHandler(context, first, arrivals, abort.signal);
-      await (attempt.batch?.run(run) ?? run()).catch(rethrowFromProgram);
+      const run = new Run(attempt);
+      const arrivals = group.map((work) => open(work, run)) as Arrivals;
+      const [{ tx }] = arrivals;
+      const handle = () => runHandler(context, first, arrivals, abort.signal);
+      await isolateContext(() => inScope({ tx, run }, handle)).catch(rethrowFromProgram);
       for (const personId of group.flatMap((work) => findGone(work) ?? []))
-        await erasePerson(arrivals[0].tx, registry, personId);
-      if (isShared) await attempt.endMember();
+        await erasePerson(tx, registry, personId);
+      await run.end(undefined);
+      attempt.batch?.endMember();
     }
   } finally {
     limit.stop();

@@ -7,6 +7,7 @@ import {
   inboxKey,
   isAlreadyDone,
 } from "../idempotency/inbox.ts";
+import { RolledBack } from "../mongo/ending.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { bookkeeping, concernsAll, isWriteConflict } from "../util/errors/failure.ts";
@@ -29,7 +30,11 @@ export async function runTransaction<W extends Handled>(
   context.running?.add(abort);
   try {
     await withSkipping(context, works, () =>
-      claimAndHandle(context, works, attempt, abort),
+      claimAndHandle(context, works, attempt, abort).catch((error: unknown) => {
+        // A handler that aborts its transaction has handled the event, without an effect.
+        if (!(error instanceof RolledBack) || works.length > 1) throw error;
+        return transact(context, works, attempt, "only", abort);
+      }),
     );
   } finally {
     context.running?.delete(abort);
@@ -47,9 +52,9 @@ export function probeInbox({ backbone, service, db }: WorkContext): Promise<void
     eventType: "probe",
     at: backbone.clock(),
   };
-  return withTransaction(backbone.client, async (_, collected) => {
-    claim(db, collected, [{ ...about, attempt: 1, episode: 1, result: "ignored" }]);
-    collected.add(ownCollection(db, INBOX), { name: "deleteOne", filter: { _id } });
+  return withTransaction(backbone.client, async (_, run) => {
+    claim(db, run, [{ ...about, attempt: 1, episode: 1, result: "ignored" }]);
+    run.add(ownCollection(db, INBOX), { name: "deleteOne", filter: { _id } });
   });
 }
 
@@ -82,20 +87,27 @@ async function transact<W extends Handled>(
   context: WorkContext,
   works: readonly W[],
   attempt: (work: W) => number,
-  claims: "first" | "last",
+  claims: "first" | "last" | "only",
   abort: AbortController,
 ): Promise<void> {
   const { backbone, db } = context;
   const committed = await withTransaction(
     backbone.client,
-    async (_, collected) => {
+    async (_, run) => {
       const now = backbone.clock();
       const entries = works.map((work) => inboxEntry(context, work, attempt(work), now));
-      claim(db, collected, entries);
-      if (claims === "first") await bookkeeping("The inbox's claim", collected.send());
-      const hooks = await runHandlers(context, works, { attempt: collected, abort, now });
-      await collected.end();
-      await collected.send();
+      claim(db, run, entries);
+      if (claims !== "last") await bookkeeping("The inbox's claim", run.attempt.send());
+      const handled =
+        claims === "only"
+          ? works.map((work) => ({ ...work, handler: undefined }))
+          : works;
+      const hooks = await runHandlers(context, handled, {
+        attempt: run.attempt,
+        abort,
+        now,
+      });
+      await run.attempt.send();
       crashPoint("consumer.mid-handler");
       return hooks;
     },

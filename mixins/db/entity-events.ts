@@ -3,9 +3,8 @@ import type { Service } from "moleculer";
 import { BSON, type ClientSession, type Document } from "mongodb";
 import { MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
-import { enterAmbient, findAmbient } from "../mongo/ambient.ts";
+import { getScope } from "../mongo/scope.ts";
 import { findOuterTx } from "../outbox/join.ts";
-import { getScope } from "../outbox/scope.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { backboneOf } from "../service/member.ts";
@@ -53,10 +52,7 @@ export async function changeEntities<D extends Document>(
   const eventType = `${partOf(service.schema, "entity") ?? nameOf(service)}.${change}`;
   let docs: D[] = [];
   const work = async (tx: Tx): Promise<Document | Document[] | undefined> => {
-    const { session } = tx;
-    // A model must write in the transaction of the event, also in a listener that has left it.
-    const ambient = findAmbient(session);
-    docs = await (ambient ? enterAmbient(ambient, () => write(session)) : write(session));
+    docs = await write(tx.session);
     const shown: Document[] = [];
     for (const doc of docs) {
       const entity = await service.transformDocuments(ctx, {}, doc);

@@ -7,8 +7,8 @@ import type { Backbone } from "../backbone.ts";
 import { blankedBody, personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import type { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import { wasErased } from "../outbox/erased-people.ts";
 import { openTx } from "../outbox/transaction.ts";
@@ -75,7 +75,7 @@ async function archiveAll(
   const { backbone, db, isCompensated } = archive;
   const { counts, hooks } = await withTransaction(
     backbone.client,
-    async (session, attempt) => {
+    async (session, run) => {
       const counts: ArchiveCounts = { archived: 0, reopened: 0, dropped: 0, known: 0 };
       const hooks: (() => void)[] = [];
       // Sequential, because the batch may contain two copies of one event.
@@ -84,7 +84,7 @@ async function archiveAll(
         const outcome = await archiveOne(db, session, letter, now);
         counts[outcome]++;
         if (outcome === "archived" && isCompensated?.(one.eventType))
-          hooks.push(await scheduleCompensation(archive, one, attempt));
+          hooks.push(await scheduleCompensation(archive, one, run));
       }
       return { counts, hooks };
     },
@@ -97,7 +97,7 @@ async function archiveAll(
 async function scheduleCompensation(
   { backbone, service }: Archive,
   letter: Incoming,
-  attempt: TransactionAttempt,
+  run: Run,
 ): Promise<() => void> {
   const event = {
     eventId: letter.eventId,
@@ -105,7 +105,7 @@ async function scheduleCompensation(
   };
   const cause = continueCause(event, service, backbone.settings.metaKeys);
   const options = backbone.transactionOptions(service, cause);
-  const { tx, committed } = openTx(options, attempt.session, attempt);
+  const { tx, committed } = openTx(options, run);
   await tx.schedule({ kind: COMPENSATION, key: letter.id, data: { id: letter.id } });
   return committed;
 }

@@ -4,8 +4,8 @@
  * (WriteConflict, which the runner tries again).
  */
 import type { Db, Filter } from "mongodb";
-import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
+import type { Run } from "../mongo/run.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 
 export const INBOX = "inbox";
@@ -44,9 +44,9 @@ export const inboxKey = (consumer: string, eventId: string): string =>
   `${consumer}/${eventId}`;
 
 /** Sending them fails with a duplicate key if an event was already handled. */
-export function claim(db: Db, attempt: TransactionAttempt, entries: InboxEntry[]): void {
+export function claim(db: Db, run: Run, entries: InboxEntry[]): void {
   const inbox = ownCollection(db, INBOX);
-  for (const document of entries) attempt.add(inbox, { name: "insertOne", document });
+  for (const document of entries) run.add(inbox, { name: "insertOne", document });
 }
 
 /**

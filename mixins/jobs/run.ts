@@ -52,6 +52,7 @@ interface Ending<O extends string> {
   /** Of the copy of the job that they were given, which `end` may use. */
   checkpoint: Checkpoint;
   keep?: ((tx: Tx<O>) => Promise<void>) | undefined;
+  isCommitted?: boolean;
 }
 
 /** @throws JobLostError unless these runs still hold all their claims */
@@ -219,6 +220,7 @@ export class JobRun<O extends string> {
       for (const { tx, item } of members) {
         item.checkpoint.restore();
         await item.keep?.(tx);
+        tx.afterCommit(() => Object.assign(item, { isCommitted: true }));
       }
       const ends = members.map(({ tx, item }) => ({ tx, end: item.end as never }));
       // Anything but a function is what the work happened to return, such as the answer of a mail server.
@@ -228,10 +230,14 @@ export class JobRun<O extends string> {
       };
       await inTime(END_TIMEOUT_MS, settle(), endsLate);
     };
-    if (!endTogether) return store.inTransaction((tx) => endAll([{ tx, item: ending }]));
-    await store.inSharedTransaction(ending, endAll, {
-      group: `end of ${kind}`,
-      lingerMs: END_LINGER_MS,
+    const group = { group: `end of ${kind}`, lingerMs: END_LINGER_MS };
+    if (endTogether) await store.inSharedTransaction(ending, endAll, group);
+    else await store.inTransaction((tx) => endAll([{ tx, item: ending }]));
+    if (ending.isCommitted) return;
+    // A function that aborts its transaction has ended the job, without an effect.
+    await store.inTransaction(async (tx) => {
+      await deleteClaimed(tx, [ending.job]);
+      await ending.keep?.(tx);
     });
   }
 }

@@ -2,10 +2,10 @@
 import { ownCollection } from "../mongo/own-collection.ts";
 import { registerKinds, storedKind } from "../outbox/job-kinds.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
-import { inScope } from "../outbox/scope.ts";
 import { continueTrace } from "../telemetry/propagation.ts";
 import { inSpan } from "../telemetry/span.ts";
 import type { Worker, WorkerReport } from "../util/process/activity.ts";
+import { detach } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import {
   type AnyJobKind,
@@ -190,15 +190,15 @@ export class JobRunner<O extends string> implements Worker {
       traceparent: span?.traceparent ?? traceparent,
     };
     const run = new JobRun(this.#options, this.#findKind(job.kind), job);
-    // The pool may have been woken by a call, to which the job does not belong.
     const work = () =>
       withLogContext(context, () =>
-        inScope({}, () =>
-          continueTrace(backbone.settings.openTelemetry, job.cause, () => run.run()),
-        ),
+        continueTrace(backbone.settings.openTelemetry, job.cause, () => run.run()),
       );
     backbone.activity.steps++;
     this.#runs.set(run, job);
-    return (span ? inSpan(span, work) : work()).finally(() => this.#runs.delete(run));
+    // The pool may have been woken by a call, to which the job does not belong.
+    return detach(() => (span ? inSpan(span, work) : work())).finally(() =>
+      this.#runs.delete(run),
+    );
   }
 }

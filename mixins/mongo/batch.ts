@@ -3,7 +3,6 @@
  * and by any other way it would not; nor would MongoDB report a conflict between them. So a batch counts only if no handler
  * has touched what an earlier one has written. It is then the same as simultaneous transactions without a conflict.
  */
-import { AsyncLocalStorage } from "node:async_hooks";
 import { isPlainObject } from "../util/values/checkpoint.ts";
 import { partOf } from "../util/values/part-of.ts";
 
@@ -39,11 +38,6 @@ interface Member {
 
 const NOBODY = Number.POSITIVE_INFINITY;
 
-const running = new AsyncLocalStorage<Batch>();
-
-/** The batch in whose handlers the caller runs. Their reads beside `tx` have no session that would name it. */
-export const findBatch = (): Batch | undefined => running.getStore();
-
 export class Batch {
   readonly #written = new Map<string, Writers>();
   #member = -1;
@@ -51,10 +45,6 @@ export class Batch {
   #unseen = NOBODY;
   #handler: Member | undefined;
   #hasOverlap = false;
-
-  run<R>(work: () => R): R {
-    return running.run(this, work);
-  }
 
   /** @param handler undefined: the backbone's own work */
   beginMember(handler: Member | undefined): void {

@@ -1,20 +1,13 @@
 /**
  * The driver's collection as services get it. Filters keep their conditions, and an operation with a transaction's
- * session goes through that attempt. This is done here, because programs also pass `tx.session` themselves.
+ * session goes through its queue. This is done here, because programs also pass `tx.session` themselves.
  */
 
 import type { AbstractCursor, Collection, Document } from "mongodb";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { partOf } from "../util/values/part-of.ts";
 import { refusePromises } from "../util/values/promises.ts";
-import { findAttempt, type TransactionAttempt } from "./attempt.ts";
-import {
-  type Batch,
-  findBatch,
-  type Ids,
-  listInsertedIds,
-  listMatchedIds,
-} from "./batch.ts";
+import { type Batch, type Ids, listInsertedIds, listMatchedIds } from "./batch.ts";
 import { isOrdinary } from "./catalog.ts";
 import {
   keepBulkFilters,
@@ -23,6 +16,11 @@ import {
   keepMatches,
   keepPulls,
 } from "./filters.ts";
+import type { Run } from "./run.ts";
+import { findBatch, findRun } from "./scope.ts";
+
+/** Beside the session in an operation's options: which of the functions that share it makes the operation. */
+export const RUN = Symbol("run");
 
 type Prepare = (argument: unknown, collection: string) => unknown;
 type Namespaces = readonly string[] | "all";
@@ -70,38 +68,41 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
     const builder = CURSORS[name];
     const isRead = READS.includes(name);
     // A pipeline and a view can read other collections.
-    const listRead = (attempt: TransactionAttempt): Namespaces =>
+    const listRead = ({ attempt: { writes, batch } }: Run): Namespaces =>
       name === "aggregate" ||
-      (isRead && attempt.watchesReads && !isOrdinary(collection as never))
+      (isRead && (batch || !writes.isEmpty) && !isOrdinary(collection as never))
         ? "all"
         : own;
-    const seesWrites = (attempt: TransactionAttempt, args: readonly unknown[]): boolean =>
-      name !== "findOne" || attempt.mayChange(collection as never, listIds(args));
-    const admit = (attempt: TransactionAttempt, args: readonly unknown[]): void => {
+    const seesWrites = ({ attempt }: Run, args: readonly unknown[]): boolean =>
+      name !== "findOne" || attempt.writes.mayChange(collection as never, listIds(args));
+    const admit = (run: Run, args: readonly unknown[]): void => {
       for (const one of args.slice(0, prepare.length - 1))
         refusePromises(one, `${name} on ${collectionName}`);
       if (isRead) return;
-      attempt.noteWrite();
-      attempt.preloaded?.forget(namespace, listWritten(collection as never, name, args));
+      run.writes++;
+      run.attempt.preloaded?.forget(
+        namespace,
+        listWritten(collection as never, name, args),
+      );
     };
     /** @returns the batch that the operation belongs to */
-    const note = (
-      attempt: TransactionAttempt | undefined,
-      args: readonly unknown[],
-    ): Batch | undefined => {
-      const batch = isRead && !attempt ? findBatch() : attempt?.batch;
+    const note = (run: Run | undefined, args: readonly unknown[]): Batch | undefined => {
+      const batch = isRead && !run ? findBatch() : run?.attempt.batch;
       if (batch) noteInBatch(batch, collection as never, name, args);
       return batch;
     };
     define(guarded, name, (...given) => {
       const args = given.map((one, place) => prepare[place]?.(one, collectionName));
-      const attempt = findAttempt(partOf(args[prepare.length - 1], "session"));
-      if (attempt) admit(attempt, args);
-      const batch = note(attempt, args);
+      const options: { [RUN]?: Run; session?: unknown } = Object(
+        args[prepare.length - 1],
+      );
+      const run = options[RUN] ?? findRun(options.session);
+      if (run) admit(run, args);
+      const batch = note(run, args);
       const call = <R>(): R => Reflect.get(collection, name).apply(collection, args);
       if (!builder)
-        return attempt
-          ? attempt.run(listRead(attempt), call, seesWrites(attempt, args))
+        return run
+          ? run.enqueue(listRead(run), call, seesWrites(run, args))
           : call<Promise<unknown>>().catch(rethrowFromBackbone);
       const cursor: AbstractCursor = call();
       const build: Method = Reflect.get(cursor, builder);
@@ -109,9 +110,7 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
         batch?.read(namespace);
         return build.call(cursor, prepare[0]?.(one, collectionName));
       });
-      return attempt
-        ? queueReads(cursor, attempt, () => listRead(attempt))
-        : noteOrigin(cursor);
+      return run ? queueReads(cursor, run, () => listRead(run)) : noteOrigin(cursor);
     });
   }
   return guarded;
@@ -157,13 +156,13 @@ function noteOrigin(cursor: AbstractCursor): AbstractCursor {
  */
 function queueReads(
   cursor: AbstractCursor,
-  attempt: TransactionAttempt,
+  run: Run,
   listRead: () => Namespaces,
 ): AbstractCursor {
   const { hasNext, next } = cursor;
   const fetch = async (): Promise<boolean> =>
     cursor.bufferedCount() > 0 ||
-    attempt.run(cursor.id ? [] : listRead(), () => hasNext.call(cursor));
+    run.enqueue(cursor.id ? [] : listRead(), () => hasNext.call(cursor));
   const read = async (): Promise<unknown> => ((await fetch()) ? next.call(cursor) : null);
   // A cursor's other ways to read use these.
   return Object.assign(cursor, { hasNext: fetch, next: read, tryNext: read });

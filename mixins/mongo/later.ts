@@ -2,8 +2,8 @@
 import type { Collection, Document, Filter, UpdateFilter, UpdateOptions } from "mongodb";
 import { TransactionEndedError } from "../util/errors/errors.ts";
 import { refusePromises } from "../util/values/promises.ts";
-import type { TransactionAttempt } from "./attempt.ts";
 import { keepFilters } from "./filters.ts";
+import type { Run } from "./run.ts";
 import type { Write } from "./send-writes.ts";
 import { snapshot } from "./snapshot.ts";
 
@@ -16,10 +16,10 @@ type Options = Pick<UpdateOptions, "upsert" | "arrayFilters">;
  */
 export class Later<T extends Document> {
   readonly #collection: Collection;
-  readonly #attempt: TransactionAttempt | undefined;
-  constructor(collection: Collection<T>, attempt: TransactionAttempt | undefined) {
+  readonly #run: Run | undefined;
+  constructor(collection: Collection<T>, run: Run | undefined) {
     this.#collection = collection as unknown as Collection;
-    this.#attempt = attempt;
+    this.#run = run;
   }
 
   insertOne(document: T): void {
@@ -42,9 +42,9 @@ export class Later<T extends Document> {
   }
 
   #add(write: Write): void {
-    if (!this.#attempt) throw new TransactionEndedError();
+    if (!this.#run) throw new TransactionEndedError();
     refusePromises(write, `${write.name} on ${this.#collection.collectionName}`);
     const copy = snapshot(keepFilters(write, this.#collection.collectionName));
-    this.#attempt.add(this.#collection, copy as Write);
+    this.#run.add(this.#collection, copy as Write);
   }
 }

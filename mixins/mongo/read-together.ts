@@ -2,10 +2,9 @@
 
 import type { ClientSession, Db, Document, Filter, WithId } from "mongodb";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
-import { findAttempt } from "./attempt.ts";
-import { findBatch } from "./batch.ts";
 import { MAX_TIME_MS } from "./client.ts";
 import { keepConditions } from "./filters.ts";
+import { findBatch, findRun } from "./scope.ts";
 
 export interface Query<T> {
   readonly from: string;
@@ -51,10 +50,10 @@ export async function readTogether<Q extends Queries>(
       )
       .toArray();
   const namespaces = all.map(([, { from }]) => `${db.databaseName}.${from}`);
-  const attempt = findAttempt(session);
-  const batch = attempt ? attempt.batch : findBatch();
+  const run = findRun(session);
+  const batch = run ? run.attempt.batch : findBatch();
   for (const namespace of namespaces) batch?.read(namespace);
-  const [found] = await (attempt?.run(namespaces, read) ??
+  const [found] = await (run?.enqueue(namespaces, read) ??
     read().catch(rethrowFromBackbone));
   return found as Found<Q>;
 }

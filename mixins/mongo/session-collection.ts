@@ -26,45 +26,47 @@ import type {
   WithId,
   WithoutId,
 } from "mongodb";
-import { findAttempt, type TransactionAttempt } from "./attempt.ts";
-import { guard } from "./guarded-collection.ts";
+import { guard, RUN } from "./guarded-collection.ts";
 import { Later } from "./later.ts";
+import type { Run } from "./run.ts";
+import { findRun } from "./scope.ts";
 
 /** A document with a string as `_id`, usually a UUIDv7. */
 export interface Doc {
   _id: string;
 }
 
+const AFTER = { returnDocument: "after" } as const;
+
 export class SessionCollection<T extends Document> {
   readonly #collection: Collection<T>;
-  readonly #session: ClientSession;
   readonly #isShared: boolean;
-  readonly #attempt: TransactionAttempt | undefined;
+  readonly #run: Run | undefined;
+  /** Adds the transaction to an operation's options. */
+  readonly #bind: <O extends object>(options?: O) => O;
   /** @param isShared several tasks share the transaction; if it fails, each runs again in its own */
   constructor(
     collection: Collection<T>,
     session: ClientSession,
     isShared = false,
-    attempt = findAttempt(session),
+    run = findRun(session),
   ) {
     this.#collection = guard(collection);
-    this.#attempt = attempt;
-    this.#session = session;
+    this.#run = run;
+    this.#bind = (options) => ({ ...options, session, [RUN]: run }) as never;
     this.#isShared = isShared;
   }
 
   /** For writes whose result is not needed. They cost no command of their own. */
   get later(): Later<T> {
-    return new Later(this.#collection, this.#attempt);
+    return new Later(this.#collection, this.#run);
   }
 
   insertOne(document: T): Promise<InsertOneResult<T>> {
     const toResult = () => ({ acknowledged: true, insertedId: document._id });
     return (
-      this.#attempt?.defer(this.#collection as never, [document], toResult) ??
-      this.#collection.insertOne(document as OptionalUnlessRequiredId<T>, {
-        session: this.#session,
-      })
+      this.#run?.defer(this.#collection as never, [document], toResult) ??
+      this.#collection.insertOne(document as OptionalUnlessRequiredId<T>, this.#bind())
     );
   }
   insertMany(documents: T[], options?: BulkWriteOptions): Promise<InsertManyResult<T>> {
@@ -74,12 +76,11 @@ export class SessionCollection<T extends Document> {
       insertedIds: { ...documents.map(({ _id }) => _id) },
     });
     return (
-      (!options &&
-        this.#attempt?.defer(this.#collection as never, documents, toResult)) ||
-      this.#collection.insertMany(documents as OptionalUnlessRequiredId<T>[], {
-        ...options,
-        session: this.#session,
-      })
+      (!options && this.#run?.defer(this.#collection as never, documents, toResult)) ||
+      this.#collection.insertMany(
+        documents as OptionalUnlessRequiredId<T>[],
+        this.#bind(options),
+      )
     );
   }
   /**
@@ -90,7 +91,7 @@ export class SessionCollection<T extends Document> {
   async insertMissing(documents: readonly T[]): Promise<T[]> {
     if (documents.length === 0) return [];
     if (this.#isShared) {
-      if (this.#attempt) this.later.insertMany(documents);
+      if (this.#run) this.later.insertMany(documents);
       else await this.insertMany([...documents]);
       return [...documents];
     }
@@ -114,109 +115,91 @@ export class SessionCollection<T extends Document> {
     return new Set(found.map(({ _id }) => String(_id)));
   }
   /** Ordered by default, with one command. */
-  bulkWrite(operations: AnyBulkWriteOperation<T>[], options: BulkWriteOptions = {}) {
-    return this.#collection.bulkWrite(operations, { ...options, session: this.#session });
+  bulkWrite(operations: AnyBulkWriteOperation<T>[], options?: BulkWriteOptions) {
+    return this.#collection.bulkWrite(operations, this.#bind(options));
   }
   findOne(filter: Filter<T>, options?: FindOptions): Promise<WithId<T> | null> {
-    const attempt = this.#attempt;
+    const run = this.#run;
     const known =
-      !options && attempt?.preloaded?.take(this.#collection.namespace, filter);
-    return attempt && known
-      ? attempt.run([], async () => known as WithId<T>)
-      : this.#collection.findOne(filter, { ...options, session: this.#session });
+      !options && run?.attempt.preloaded?.take(this.#collection.namespace, filter);
+    return run && known
+      ? run.enqueue([], async () => known as WithId<T>)
+      : this.#collection.findOne(filter, this.#bind(options));
   }
-  find(filter: Filter<T>, options: FindOptions = {}): FindCursor<WithId<T>> {
-    return this.#collection.find(filter, { ...options, session: this.#session });
+  find(filter: Filter<T>, options?: FindOptions): FindCursor<WithId<T>> {
+    return this.#collection.find(filter, this.#bind(options));
   }
-  countDocuments(filter: Filter<T>, options: CountDocumentsOptions = {}) {
-    return this.#collection.countDocuments(filter, {
-      ...options,
-      session: this.#session,
-    });
+  countDocuments(filter: Filter<T>, options?: CountDocumentsOptions) {
+    return this.#collection.countDocuments(filter, this.#bind(options));
   }
   aggregate<R extends Document>(
     pipeline: Document[],
-    options: AggregateOptions = {},
+    options?: AggregateOptions,
   ): AggregationCursor<R> {
-    return this.#collection.aggregate<R>(pipeline, {
-      ...options,
-      session: this.#session,
-    });
+    return this.#collection.aggregate<R>(pipeline, this.#bind(options));
   }
   distinct(
     key: string,
     filter: Filter<T> = {},
-    options: DistinctOptions = {},
+    options?: DistinctOptions,
   ): Promise<unknown[]> {
-    return this.#collection.distinct(key, filter, { ...options, session: this.#session });
+    return this.#collection.distinct(key, filter, this.#bind(options));
   }
   replaceOne(
     filter: Filter<T>,
     document: WithoutId<T>,
-    options: ReplaceOptions = {},
+    options?: ReplaceOptions,
   ): Promise<UpdateResult<T>> {
-    return this.#collection.replaceOne(filter, document, {
-      ...options,
-      session: this.#session,
-    });
+    return this.#collection.replaceOne(filter, document, this.#bind(options));
   }
   updateOne(
     filter: Filter<T>,
     update: UpdateFilter<T> | UpdateFilter<T>[],
-    options: UpdateOptions = {},
+    options?: UpdateOptions,
   ) {
-    return this.#collection.updateOne(filter, update, {
-      ...options,
-      session: this.#session,
-    });
+    return this.#collection.updateOne(filter, update, this.#bind(options));
   }
   updateMany(
     filter: Filter<T>,
     update: UpdateFilter<T> | UpdateFilter<T>[],
-    options: UpdateOptions = {},
+    options?: UpdateOptions,
   ) {
-    return this.#collection.updateMany(filter, update, {
-      ...options,
-      session: this.#session,
-    });
+    return this.#collection.updateMany(filter, update, this.#bind(options));
   }
   /** Returns the document after the change by default, or null. */
   findOneAndUpdate(
     filter: Filter<T>,
     update: UpdateFilter<T>,
-    options: FindOneAndUpdateOptions = {},
+    options?: FindOneAndUpdateOptions,
   ): Promise<WithId<T> | null> {
-    return this.#collection.findOneAndUpdate(filter, update, {
-      returnDocument: "after",
-      ...options,
-      session: this.#session,
-    });
+    return this.#collection.findOneAndUpdate(
+      filter,
+      update,
+      this.#bind({ ...AFTER, ...options }),
+    );
   }
   /** Returns the new document by default, or null. */
   findOneAndReplace(
     filter: Filter<T>,
     document: WithoutId<T>,
-    options: FindOneAndReplaceOptions = {},
+    options?: FindOneAndReplaceOptions,
   ): Promise<WithId<T> | null> {
-    return this.#collection.findOneAndReplace(filter, document, {
-      returnDocument: "after",
-      ...options,
-      session: this.#session,
-    });
+    return this.#collection.findOneAndReplace(
+      filter,
+      document,
+      this.#bind({ ...AFTER, ...options }),
+    );
   }
   findOneAndDelete(
     filter: Filter<T>,
-    options: FindOneAndDeleteOptions = {},
+    options?: FindOneAndDeleteOptions,
   ): Promise<WithId<T> | null> {
-    return this.#collection.findOneAndDelete(filter, {
-      ...options,
-      session: this.#session,
-    });
+    return this.#collection.findOneAndDelete(filter, this.#bind(options));
   }
-  deleteOne(filter: Filter<T>, options: DeleteOptions = {}) {
-    return this.#collection.deleteOne(filter, { ...options, session: this.#session });
+  deleteOne(filter: Filter<T>, options?: DeleteOptions) {
+    return this.#collection.deleteOne(filter, this.#bind(options));
   }
-  deleteMany(filter: Filter<T>, options: DeleteOptions = {}) {
-    return this.#collection.deleteMany(filter, { ...options, session: this.#session });
+  deleteMany(filter: Filter<T>, options?: DeleteOptions) {
+    return this.#collection.deleteMany(filter, this.#bind(options));
   }
 }

@@ -10,19 +10,20 @@ import { isWriteConflict } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
-import { enterAmbient } from "./ambient.ts";
-import { DeferralFailed, TransactionAttempt } from "./attempt.ts";
+import { TransactionAttempt } from "./attempt.ts";
 import { TRANSACTION } from "./client.ts";
 import { commit, isTransient } from "./commit.ts";
 import { endOrphans } from "./orphans.ts";
-import type { WritesOf } from "./send-writes.ts";
+import { Run } from "./run.ts";
+import { getScope, inScope, registerRun } from "./scope.ts";
 import { createMissingCollections } from "./sharding.ts";
+import { DeferralFailed, type SendWrites } from "./write-buffer.ts";
 
 export const DEADLINE_MS = 5_000;
 /** Competing transactions of live processes have committed by then. Milliseconds. */
 const CONFLICT_MS = 100;
 
-type Work<R> = (session: ClientSession, attempt: TransactionAttempt) => Promise<R>;
+type Work<R> = (session: ClientSession, run: Run) => Promise<R>;
 
 export interface RunOptions {
   /** No new attempt starts after this many milliseconds. Default: 5,000. */
@@ -32,7 +33,7 @@ export interface RunOptions {
   /** Ends the transaction with the signal's reason, also while `work` hangs. A commit that has begun goes on. */
   signal?: AbortSignal | undefined;
   /** Commits the transactions that consist of nothing but collected writes. */
-  blindCommits?: { commit(writes: readonly WritesOf[]): Promise<void> } | undefined;
+  blindCommits?: SendWrites | undefined;
   /** Awaited inserts are sent at once. */
   isPlain?: boolean | undefined;
   /** Reached when everything is sent, and nothing committed. */
@@ -56,11 +57,10 @@ export async function withTransaction<R>(
   for (let tries = 1; ; tries++) {
     signal?.throwIfAborted();
     const session = startSession(client, seen);
-    const attempt = new TransactionAttempt(client, session, mayDefer);
+    const attempt = new TransactionAttempt(client, session);
+    attempt.writes.mayDefer = mayDefer;
     try {
-      const run = () =>
-        enterAmbient({ client, session, attempt }, () => work(session, attempt));
-      return await runAttempt(attempt, session, run, options);
+      return await runAttempt(attempt, work, options);
     } catch (error) {
       if (error instanceof DeferralFailed && mayDefer) {
         mayDefer = false;
@@ -111,20 +111,23 @@ async function prepareRetry(
 
 async function runAttempt<R>(
   attempt: TransactionAttempt,
-  session: ClientSession,
-  work: () => Promise<R>,
+  work: Work<R>,
   { signal, blindCommits, beforeCommit }: RunOptions,
 ): Promise<R> {
+  const { session } = attempt;
+  const run = new Run(attempt);
+  registerRun(session, run);
   session.startTransaction(TRANSACTION);
   try {
-    const working = work().catch(async (error: unknown) => {
-      await attempt.sendDeferred();
-      throw error;
-    });
-    const result = await abortable(working, signal);
-    await abortable(attempt.end(), signal);
-    const blind =
-      blindCommits && attempt.handOver((writes) => blindCommits.commit(writes));
+    const working = inScope({ ...getScope(), run }, () => work(session, run)).catch(
+      async (error: unknown) => {
+        // Had its inserts been immediate, one of them might have thrown first.
+        if (attempt.writes.hasDeferred && !attempt.queue.failure) await attempt.send();
+        throw error;
+      },
+    );
+    const result = await abortable(run.end(await abortable(working, signal)), signal);
+    const blind = blindCommits && attempt.handOver(blindCommits);
     await abortable(attempt.send(), signal);
     if (beforeCommit && !blind) crashPoint(beforeCommit);
     attempt.beginCommit();
@@ -136,10 +139,11 @@ async function runAttempt<R>(
   } catch (thrown) {
     const error = attempt.abort(thrown);
     // An abort must not overtake the command that begins the transaction.
-    const released = attempt.idle.then(() => session.endSession()).catch(() => {});
+    const released = attempt.queue.idle.then(() => session.endSession()).catch(() => {});
     if (!signal?.aborted && !(error instanceof CommitUnknownError)) {
       await released;
-      await attempt.runRollbackHooks();
+      await attempt.queue.drain();
+      for (const hook of attempt.rollbackHooks.toReversed()) hook();
     }
     throw error;
   }

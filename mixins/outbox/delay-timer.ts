@@ -1,9 +1,9 @@
 /** Moves delayed events into the outbox when they are due. The transaction lets only one node move each. */
 
-import { AsyncResource } from "node:async_hooks";
 import type { Logger } from "../contracts/tools.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { isPassing, messageOfError } from "../util/errors/failure.ts";
+import { detach } from "../util/process/async-context.ts";
 import type { Clock } from "../util/time/clock.ts";
 import { DELAYED, type DelayedRow, delayWakers } from "./delayed.ts";
 import { ON_ARRIVAL } from "./row.ts";
@@ -67,8 +67,7 @@ export function startDelayTimer(
     }
   };
 
-  // Bound, so that the timer does not keep the scope and the trace of the request that wakes it.
-  delayWakers.set(store.db, AsyncResource.bind(wake));
+  delayWakers.set(store.db, (dueAt) => detach(() => wake(dueAt)));
   turn = look();
   return () => {
     isStopped = true;

@@ -1,18 +1,19 @@
 /**
- * Group commit for transactions that would otherwise wait for each other, because they write to the same document.
- * While one is committing, others collect and then share a transaction. Nobody fails because of another
- * (`shared-commit.ts`). If everything is slow, a group closes early to meet its deadline. Other processes
- * still compete for the document, but with fewer and longer transactions.
+ * Group commit for transactions that would otherwise wait for each other, because they write to the same document. While one
+ * is committing, others collect and then share a transaction. If everything is slow, a group closes early to meet its
+ * deadline. Other processes still compete for the document, but with fewer and longer transactions.
  */
 
 import { type Preload, Preloaded } from "../mongo/preloaded.ts";
+import { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/transaction.ts";
+import { captureContext } from "../util/process/async-context.ts";
 import type { BackgroundSlots } from "../util/process/background-slots.ts";
-import { crashPoint } from "../util/process/crash-point.ts";
-import { commitTogether } from "./shared-commit.ts";
+import { CommitQueue } from "./shared-commit.ts";
 import type { Member } from "./store.ts";
 import {
-  findTxAttempt,
+  type Committed,
+  finish,
   openTx,
   type TransactionOptions,
   type Tx,
@@ -24,32 +25,21 @@ const GROUP = 25;
 const ITEMS = 200;
 /** No further tasks join the transaction after this, in milliseconds. */
 const CLOSES_AFTER_MS = 1_000;
-/**
- * Deadline of a group, longer than usual because other processes also hold the document for a whole group. Just below
- * the time limit of requests (10 s).
- */
+/** Longer than usual, because other processes also hold the document for a whole group. Just below a request's 10 s. */
 const DEADLINE_MS = 9_000;
-/** See `SharedCommit`. */
-const TOGETHER_MS = 3_000;
 
-/** @returns the results of the first tasks, at least one; the others must wait for the next transaction */
-type RunAll = (members: readonly Member<never, unknown>[]) => Promise<readonly unknown[]>;
-
-interface QueuedWork {
-  options: TransactionOptions;
-  item: unknown;
-  preload?: Preload | undefined;
-  /** Must be the same function for all tasks with the same key. */
-  runAll: RunAll;
-  /** Maximum number of such tasks in one transaction. */
-  most: number;
-  resolve: (value: unknown) => void;
-  reject: (error: unknown) => void;
+/** A function of its own, or an item for a function that takes all. The tasks of one key are of one kind. */
+interface Task {
+  readonly options: TransactionOptions;
+  readonly work?: (tx: Tx<never>) => Promise<unknown>;
+  readonly preload?: Preload | undefined;
+  readonly item?: unknown;
+  readonly all?: (members: readonly Member<never, never>[]) => Promise<void>;
 }
 
 export class GroupCommit {
   readonly #slots: BackgroundSlots;
-  readonly #waiting = new Map<string, QueuedWork[]>();
+  readonly #queues = new Map<string, CommitQueue<Task, Committed>>();
 
   constructor(slots: BackgroundSlots) {
     this.#slots = slots;
@@ -66,120 +56,72 @@ export class GroupCommit {
     lingerMs = 0,
     preload?: Preload,
   ): Promise<R> {
-    return this.#join<R>(
-      key,
-      { options, item: work, preload, runAll: oneByOne, most: GROUP },
-      lingerMs,
-    );
+    const inContext = captureContext();
+    const own = (tx: Tx<never>): Promise<R> => inContext(() => work(tx as Tx<O>));
+    return this.add(key, { options, work: own, preload }, lingerMs);
   }
 
-  /** The same for items that `all` writes together. */
-  async runAll<O extends string, I>(
-    key: string,
-    options: TransactionOptions,
-    item: I,
-    all: (members: readonly Member<O, I>[]) => Promise<void>,
-    lingerMs: number,
-  ): Promise<void> {
-    const runAll = async (
-      members: readonly Member<O, I>[],
-    ): Promise<readonly undefined[]> => {
-      await all(members);
-      return members.map(() => undefined);
-    };
-    return this.#join<void>(
-      key,
-      { options, item, runAll: runAll as unknown as RunAll, most: ITEMS },
-      lingerMs,
-    );
-  }
-
-  #join<R>(
-    key: string,
-    work: Omit<QueuedWork, "resolve" | "reject">,
-    lingerMs: number,
-  ): Promise<R> {
-    return new Promise<R>((resolve, reject) => {
-      const member = { ...work, resolve, reject } as QueuedWork;
-      const waiting = this.#waiting.get(key);
-      if (waiting) return void waiting.push(member);
-      const queue = [member];
-      this.#waiting.set(key, queue);
-      if (lingerMs > 0) setTimeout(() => void this.#drain(key, queue, true), lingerMs);
-      else void this.#drain(key, queue, false);
-    });
-  }
-
-  async #drain(key: string, queue: QueuedWork[], needsSlot: boolean): Promise<void> {
-    while (queue[0]) {
-      const free = needsSlot ? await this.#slots.take() : undefined;
-      const most = queue[0].options.isPlain ? 1 : queue[0].most;
-      queue.unshift(...(await commitGroup(queue.splice(0, most))));
-      free?.();
-    }
-    this.#waiting.delete(key);
+  add<R>(key: string, task: Task, lingerMs: number): Promise<R> {
+    const { client, isPlain } = task.options;
+    const queue =
+      this.#queues.get(key) ??
+      new CommitQueue<Task, Committed>({
+        client,
+        commit,
+        waitMs: (_, running) =>
+          running.length > 0 ? Number.POSITIVE_INFINITY : lingerMs,
+        most: isPlain ? 1 : task.all ? ITEMS : GROUP,
+        togetherMs: 3_000,
+        deadlineMs: DEADLINE_MS,
+        slots: lingerMs > 0 ? this.#slots : undefined,
+        onEmpty: () => this.#queues.delete(key),
+      });
+    this.#queues.set(key, queue);
+    return finish(queue.add(task));
   }
 }
 
-/** Never rejects. @returns the tasks for which there was no time */
-async function commitGroup(members: readonly QueuedWork[]): Promise<QueuedWork[]> {
-  const left: QueuedWork[] = [];
-  await commitTogether(members, {
-    client: (members[0] as QueuedWork).options.client,
-    togetherMs: TOGETHER_MS,
-    deadlineMs: DEADLINE_MS,
-    commit: async (some, conflictMs) =>
-      void left.push(...(await together(some, conflictMs))),
-  });
-  return left;
-}
-
-const oneByOne: RunAll = async (members) => {
-  const since = performance.now();
-  const results: unknown[] = [];
-  for (const { tx, item } of members) {
-    results.push(await (item as (tx: Tx<never>) => Promise<unknown>)(tx));
-    await findTxAttempt(tx)?.endMember();
-    if (performance.now() - since > CLOSES_AFTER_MS) break;
-  }
-  return results;
-};
-
-/** @returns the tasks for which there was no time */
-async function together(
-  members: readonly QueuedWork[],
-  conflictMs: number,
-): Promise<QueuedWork[]> {
-  const [first] = members as [QueuedWork];
-  const done = await withTransaction(
-    first.options.client,
-    async (session, attempt) => {
-      const isShared = members.length > 1;
-      const preloads = members.flatMap(({ preload }) => (preload ? [preload] : []));
-      if (preloads.length > 1) {
-        attempt.preloaded = new Preloaded();
-        await attempt.preloaded.load(first.options.db, session, preloads);
-      }
-      const open = members.map(({ options, item }) => ({
-        ...openTx<never>(options, session, attempt, isShared),
-        item,
+function commit(tasks: readonly Task[], conflictMs: number): Promise<Committed[]> {
+  const [{ options, all }] = tasks as [Task];
+  const { client, isPlain } = options;
+  return withTransaction(
+    client,
+    async (_, run) => {
+      run.attempt.isShared = tasks.length > 1;
+      if (!all) return runInTurn(tasks, run);
+      const members = tasks.map(({ options, item }) => ({
+        ...openTx<never>(options, run),
+        item: item as never,
       }));
-      const values = await first.runAll(open);
-      return open
-        .slice(0, values.length)
-        .map(({ committed }, index) => ({ committed, value: values[index] }));
+      await all(members);
+      return members;
     },
     {
       deadlineMs: DEADLINE_MS,
       conflictMs,
-      isPlain: first.options.isPlain,
+      isPlain,
       beforeCommit: "service.in-transaction",
     },
   );
-  crashPoint("service.after-commit");
-  done.forEach(({ value, committed }, index) => {
-    committed();
-    members[index]?.resolve(value);
-  });
-  return members.slice(done.length);
+}
+
+async function runInTurn(tasks: readonly Task[], { attempt }: Run): Promise<Committed[]> {
+  const preloads = tasks.flatMap(({ preload }) => (preload ? [preload] : []));
+  if (preloads.length > 1) {
+    attempt.preloaded = new Preloaded();
+    await attempt.preloaded.load(
+      (tasks[0] as Task).options.db,
+      attempt.session,
+      preloads,
+    );
+  }
+  const since = performance.now();
+  const done: Committed[] = [];
+  for (const { options, work } of tasks) {
+    const run = new Run(attempt);
+    const { tx, committed } = openTx<never>(options, run);
+    done.push({ committed, result: await run.end(await work?.(tx)) });
+    if (performance.now() - since > CLOSES_AFTER_MS) break;
+  }
+  return done;
 }

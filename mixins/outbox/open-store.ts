@@ -1,10 +1,10 @@
 /** The store of a service, through which actions, handlers and jobs of library and product begin their transactions. */
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
+import { getScope, inScope } from "../mongo/scope.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
 import type { GroupCommit } from "./group-commit.ts";
 import { findOuterTx, joinOrBegin } from "./join.ts";
-import { inScope } from "./scope.ts";
 import type { BackgroundStore, GroupOptions, Member } from "./store.ts";
 import { inTransaction, type TransactionOptions, type Tx } from "./transaction.ts";
 
@@ -33,10 +33,14 @@ export function openStore<O extends string>(
       if (findOuterTx(db, ctx)) return transact((tx) => all([{ tx, item }]));
       const options = getOptions();
       const run = (members: readonly Member<O, typeof item>[]): Promise<void> =>
-        inScope({ tx: members[0]?.tx as Tx }, () => all(members)).catch(
+        inScope({ ...getScope(), tx: members[0]?.tx }, () => all(members)).catch(
           rethrowFromProgram,
         );
-      return groups.runAll(`${options.service}/${group}`, options, item, run, lingerMs);
+      return groups.add(
+        `${options.service}/${group}`,
+        { options, item, all: run },
+        lingerMs,
+      );
     },
   };
 }

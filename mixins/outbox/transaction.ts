@@ -4,19 +4,20 @@
  * The function may run several times (WriteConflict, step-down), so it must have no effects outside MongoDB.
  */
 
-import type { ClientSession, Db, Document, MongoClient } from "mongodb";
+import type { Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { leaveAmbient } from "../mongo/ambient.ts";
-import type { TransactionAttempt } from "../mongo/attempt.ts";
+import { RolledBack } from "../mongo/ending.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import type { Run } from "../mongo/run.ts";
+import { leaveScope, registerRun } from "../mongo/scope.ts";
 import { SessionCollection } from "../mongo/session-collection.ts";
 import { snapshot } from "../mongo/snapshot.ts";
 import { withTransaction } from "../mongo/transaction.ts";
+import type { SendWrites } from "../mongo/write-buffer.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { refuseLoss } from "../util/values/losses.ts";
-import type { BlindCommits } from "./blind-commits.ts";
 import { checkJob, checkJobKey } from "./check-job.ts";
 import { DELAYED, delayWakers, toDelayed } from "./delayed.ts";
 import {
@@ -28,7 +29,6 @@ import {
   replaceJob,
 } from "./job-row.ts";
 import { OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
-import { leaveScope } from "./scope.ts";
 import type { Tx } from "./tx.ts";
 
 export type { Tx };
@@ -44,7 +44,7 @@ export interface TransactionOptions {
   /** Provides the function that wakes the service's job runner in this process. */
   wakerOf?: WakerOf;
   /** Those of `db`. Absent: every transaction commits by itself. */
-  blindCommits?: BlindCommits;
+  blindCommits?: SendWrites;
   /** The option `plain`: nothing is shared or deferred. */
   isPlain?: boolean | undefined;
   /** Called for each outbox row after the commit. */
@@ -57,33 +57,40 @@ export type WakerOf = (
   kind?: string,
 ) => ((dueAt: Date, isDue: boolean) => void) | undefined;
 
-/**
- * Runs `work` in a transaction with majority and journaled writes.
- */
-export async function inTransaction<O extends string, R>(
+/** Runs `work` in a transaction with majority and journaled writes. */
+export function inTransaction<O extends string, R>(
   options: TransactionOptions,
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
   const { client, isPlain } = options;
   const blindCommits = isPlain ? undefined : options.blindCommits;
-  const { result, committed } = await withTransaction(
+  const committing = withTransaction(
     client,
-    async (session, attempt) => {
-      const { tx, committed } = openTx<O>(options, session, attempt);
-      return { result: await work(tx), committed };
+    async (_, run) => {
+      const { tx, committed } = openTx<O>(options, run);
+      return { result: await run.end(await work(tx)), committed };
     },
     { blindCommits, isPlain, beforeCommit: "service.in-transaction" },
   );
-  crashPoint("service.after-commit");
-  committed();
-  return result;
+  return finish(committing);
 }
 
-const attempts = new WeakMap<object, TransactionAttempt>();
+export interface Committed extends Pick<OpenTx<string>, "committed"> {
+  readonly result?: unknown;
+}
 
-/** The attempt behind `tx`. It may have ended. */
-export const findTxAttempt = (tx: object | undefined): TransactionAttempt | undefined =>
-  tx && attempts.get(tx);
+/** Runs the hooks, in the caller's async context. @returns the function's result, also if it has aborted */
+export function finish<R>(committing: Promise<Committed>): Promise<R> {
+  return committing.then(
+    ({ result, committed }) => {
+      crashPoint("service.after-commit");
+      committed();
+      return result as R;
+    },
+    (error: unknown) =>
+      error instanceof RolledBack ? (error.result as R) : Promise.reject(error),
+  );
+}
 
 export interface OpenTx<O extends string> {
   tx: Tx<O>;
@@ -92,21 +99,19 @@ export interface OpenTx<O extends string> {
 }
 
 /**
- * Creates the transaction object for a session. Events and jobs join the collected writes. Programs spread it and take it
+ * Creates the transaction object for a run. Events and jobs join the collected writes. Programs spread it and take it
  * apart, so all its members are its own, and none uses `this`.
- * @param isShared see `SessionCollection`
  */
 export function openTx<O extends string>(
   { db, service, registry, now, cause, wakerOf, onCommitted }: TransactionOptions,
-  session: ClientSession,
-  attempt: TransactionAttempt,
-  isShared = false,
+  run: Run,
 ): OpenTx<O> {
+  const { session, isShared } = run.attempt;
   const hooks: (() => void)[] = [];
   const collection = <T extends Document>(name: string) =>
-    new SessionCollection<T>(db.collection<T>(name), session, isShared, attempt);
+    new SessionCollection<T>(db.collection<T>(name), session, isShared, run);
   const enqueue = (row: OutboxRow): void => {
-    attempt.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
+    run.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
     hooks.push(() => onCommitted?.(row));
   };
   /** A refusal fails the transaction even if the `await` is missing. */
@@ -114,7 +119,7 @@ export function openTx<O extends string>(
     try {
       return Promise.resolve(write({ db, now, cause, collection }));
     } catch (error) {
-      return attempt.track(Promise.reject(error));
+      return run.track(Promise.reject(error));
     }
   };
   /** Tells this node's runner of the job after the commit. */
@@ -126,7 +131,7 @@ export function openTx<O extends string>(
   };
   const tx: Tx<O> = {
     get session() {
-      return attempt.lendSession();
+      return run.lendSession();
     },
     db,
     // Copies, because other transactions and later runs have the same.
@@ -140,7 +145,7 @@ export function openTx<O extends string>(
       const { dueAt } = factOptions;
       if (dueAt && dueAt > now) {
         const document = toDelayed(row, dueAt);
-        attempt.add(ownCollection(db, DELAYED), { name: "insertOne", document });
+        run.add(ownCollection(db, DELAYED), { name: "insertOne", document });
         hooks.push(() => delayWakers.get(db)?.(document.dueAt));
       } else enqueue(row);
       return row.eventId;
@@ -154,11 +159,11 @@ export function openTx<O extends string>(
     unschedule: (job) => writeJobs((writer) => deleteJob(writer, checkJobKey(job))),
     enqueue,
     afterCommit(hook) {
-      attempt.assertOpen();
+      run.assertOpen();
       hooks.push(hook);
     },
   };
-  attempts.set(tx, attempt);
+  registerRun(tx, run);
   return { tx, committed: () => hooks.forEach(runHook) };
 }
 
@@ -167,7 +172,7 @@ function runHook(hook: () => unknown): void {
   const warn = (error: unknown): void =>
     process.emitWarning(`A hook after a commit has failed: ${messageOfError(error)}`);
   try {
-    const result = leaveAmbient(() => leaveScope(hook));
+    const result = leaveScope(hook);
     if (result) Promise.resolve(result).catch(warn);
   } catch (error) {
     warn(error);

@@ -1,7 +1,6 @@
 /** What the middleware does around the calls of actions, for the transaction in whose function they are made. */
 import type { CallingOptions, Context } from "moleculer";
-import { enterCall, getScope } from "../outbox/scope.ts";
-import { findTxAttempt } from "../outbox/transaction.ts";
+import { enterCall, findRun, getScope } from "../mongo/scope.ts";
 import { isServiceUnavailable } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 
@@ -11,7 +10,7 @@ type Calling = Promise<unknown> & { ctx?: Context | undefined };
 export type Call = (action: string, params: unknown, options?: CallingOptions) => Calling;
 
 const prepareCall = (): Promise<void> | undefined =>
-  findTxAttempt(getScope().tx)?.prepareCall();
+  findRun(getScope().tx)?.prepareCall();
 
 function noteOrigin(error: unknown): never {
   if (isServiceUnavailable(error)) rethrowFromBackbone(error);

@@ -12,7 +12,6 @@ import {
 import { checkHandlerOptions } from "../consumer/handler-options.ts";
 import type { EventName } from "../contracts/contract.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
-import { inScope } from "../outbox/scope.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOnce } from "../util/process/warnings.ts";
@@ -138,10 +137,10 @@ function bound(service: Service, entry: unknown, about: string): EventHandler {
   const handleAll = handler.handleAll && bindAll(service, handler.handleAll);
   return {
     ...handler,
-    handle: (event, tx, tools) =>
+    handle: async (event, tx, tools) =>
       handleAll && !handle
         ? handleAll([{ event, tx }], tools)
-        : inScope({ tx }, () => handler.handle.call(service, event, tx, tools)),
+        : handler.handle.call(service, event, tx, tools),
     ...(handleAll && { handleAll }),
     ...(onDeadLetter && { onDeadLetter: onDeadLetter.bind(service) }),
   };
@@ -153,10 +152,7 @@ const boundByService = new WeakMap<Service, Map<HandleAll, HandleAll>>();
 /** Events of several types go into one call if their handlers have the same function, so it is bound once. */
 function bindAll(service: Service, handleAll: HandleAll): HandleAll {
   const known = boundByService.get(service) ?? new Map<HandleAll, HandleAll>();
-  const own: HandleAll =
-    known.get(handleAll) ??
-    ((arrivals, tools) =>
-      inScope({ tx: arrivals[0].tx }, () => handleAll.call(service, arrivals, tools)));
+  const own = known.get(handleAll) ?? handleAll.bind(service);
   boundByService.set(service, known.set(handleAll, own));
   return own;
 }

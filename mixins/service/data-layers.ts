@@ -2,7 +2,7 @@
 import { createRequire } from "node:module";
 import type { Service, ServiceBroker } from "moleculer";
 import { BSON, MongoClient } from "mongodb";
-import { hasAmbient } from "../mongo/ambient.ts";
+import { ambientClients } from "../mongo/scope.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { partOf } from "../util/values/part-of.ts";
 
@@ -27,7 +27,7 @@ export function checkDataLayer(service: Service): void {
 
 /** Any module may use a model, so the only sign is that Mongoose is loaded. */
 export function checkMongoose(broker: ServiceBroker): void {
-  if (hasAmbient(broker.backbone.client)) return;
+  if (ambientClients.has(broker.backbone.client)) return;
   const files = Object.keys(createRequire(process.execPath).cache);
   if (
     files.some((file) =>

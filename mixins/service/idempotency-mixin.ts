@@ -17,7 +17,7 @@ import {
   KeyInUseError,
   KeyReusedError,
 } from "../idempotency/errors.ts";
-import type { KeyedMeta } from "../outbox/join.ts";
+import type { KeyedMeta } from "../outbox/call-input.ts";
 import type { Store } from "../outbox/store.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { FINGERPRINT, fingerprintUser, SYSTEM } from "../util/process/actor.ts";

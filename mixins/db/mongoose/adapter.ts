@@ -5,7 +5,7 @@
  */
 import type { Service, ServiceBroker } from "moleculer";
 import type { Document } from "mongodb";
-import { hasAmbient } from "../../mongo/ambient.ts";
+import { ambientClients } from "../../mongo/scope.ts";
 import { backboneOf } from "../../service/member.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { partOf } from "../../util/values/part-of.ts";
@@ -51,7 +51,7 @@ export class MongooseOutboxAdapter {
         `${service.name} has the MongooseOutboxAdapter, but no model`,
         "set model: mongoose.model(name, schema)",
       );
-    if (!hasAmbient(backboneOf(service).client) || !takesPart(this.model.db.base))
+    if (!ambientClients.has(backboneOf(service).client) || !takesPart(this.model.db.base))
       throw new SetupError(
         `The model of ${service.name} would not join its transactions`,
         "add mongooseTransactions(mongoose) to the broker's middlewares",

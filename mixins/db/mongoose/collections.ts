@@ -3,8 +3,9 @@
  * one client. So they are queued and fail like all others, with the errors of our copy of the driver.
  */
 import { AbstractCursor, type Db, type Document, type MongoClient } from "mongodb";
-import { type Ambient, findAmbient } from "../../mongo/ambient.ts";
 import { guard, METHODS } from "../../mongo/guarded-collection.ts";
+import type { Run } from "../../mongo/run.ts";
+import { findAmbient } from "../../mongo/scope.ts";
 import { readMembers } from "../../mongo/sharding.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { partOf } from "../../util/values/part-of.ts";
@@ -19,10 +20,10 @@ export function redirectCollections(
 ): void {
   for (const [method, { length }] of Object.entries(METHODS))
     wrapMethod(Collection.prototype, method, (collection, args, original) => {
-      const ambient = findAmbient(partOf(args[length - 1], "session"));
-      return ambient && takesPart(collection.conn.base)
+      const run = findAmbient(partOf(args[length - 1], "session"));
+      return run && takesPart(collection.conn.base)
         ? send(
-            ambient,
+            run,
             collection,
             method,
             Array.from({ length }, (_, at) => args[at]),
@@ -32,14 +33,15 @@ export function redirectCollections(
 }
 
 function send(
-  ambient: Ambient,
+  run: Run,
   { conn, name }: ModelCollection,
   method: string,
   args: readonly unknown[],
 ): unknown {
+  const { client, session } = run.attempt;
   const { BSON } = conn.base.mongo;
-  const { databaseName, bsonOptions } = checkConnection(ambient, conn);
-  const collection = guard(ambient.client.db(databaseName).collection(name, bsonOptions));
+  const { databaseName, bsonOptions } = checkConnection(run, conn);
+  const collection = guard(client.db(databaseName).collection(name, bsonOptions));
   // The driver would give the id to the copy.
   if (method.startsWith("insert"))
     for (const document of [args[0]].flat() as Document[])
@@ -47,7 +49,7 @@ function send(
   const { session: _, signal, ...options }: Document = args.at(-1) ?? {};
   const result: AbstractCursor | Promise<unknown> = Reflect.get(collection, method)(
     ...args.slice(0, -1).map((one) => importValue(one, BSON)),
-    { ...(importValue(options, BSON) as Document), signal, session: ambient.session },
+    { ...(importValue(options, BSON) as Document), signal, session },
   );
   const convert = (value: unknown): unknown => exportValue(value, BSON);
   return result instanceof AbstractCursor ? result.map(convert) : result.then(convert);
@@ -57,7 +59,8 @@ function send(
 const verified = new WeakMap<MongoClient, MongoClient>();
 
 /** The comparison of the servers is queued before the operation, and its failure ends the attempt. */
-function checkConnection({ client, attempt }: Ambient, connection: Connection): Db {
+function checkConnection(run: Run, connection: Connection): Db {
+  const { client } = run.attempt;
   const { db } = connection;
   if (!db)
     throw new SetupError(
@@ -66,8 +69,8 @@ function checkConnection({ client, attempt }: Ambient, connection: Connection): 
     );
   const theirs = connection.getClient();
   if (verified.get(theirs) !== client) {
-    attempt.assertOpen();
-    void attempt.run([], () => verify(theirs, client, db.databaseName));
+    run.assertOpen();
+    void run.enqueue([], () => verify(theirs, client, db.databaseName));
   }
   return db;
 }

@@ -2,8 +2,9 @@
  * A document may be older than the transaction that changes it. After a rollback it gets back its values and its list of
  * changes, so that the next run neither adds twice nor runs a hook on that hook's own result.
  */
-import { findAmbient } from "../../mongo/ambient.ts";
+
 import type { TransactionAttempt } from "../../mongo/attempt.ts";
+import { findAmbient } from "../../mongo/scope.ts";
 import { Checkpoint } from "../../util/values/checkpoint.ts";
 import { partOf } from "../../util/values/part-of.ts";
 import type { Entity, Mongoose } from "./types.ts";
@@ -58,7 +59,7 @@ function remember(attempt: TransactionAttempt, part: Entity, isChanged: boolean)
   known.set(entity, noted);
   const checkpoint = new Checkpoint(entity, openValue);
   // What other code has changed in a document that the function has only read must stay.
-  attempt.onRollback(() => noted.isChanged && checkpoint.restore());
+  attempt.rollbackHooks.push(() => noted.isChanged && checkpoint.restore());
 }
 
 /** `ownerDocument()` would remember its answer, also for a subdocument that gets its parent later. */

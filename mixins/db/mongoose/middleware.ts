@@ -1,7 +1,7 @@
 /** `mongooseTransactions()`: models take part in the transaction in whose function they are used. */
 
-import type { Context, Middleware, ServiceBroker } from "moleculer";
-import { enableAmbient, leaveAmbient } from "../../mongo/ambient.ts";
+import type { Middleware, ServiceBroker } from "moleculer";
+import { ambientClients } from "../../mongo/scope.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { middlewareOf } from "../../util/process/moleculer.ts";
 import { partOf } from "../../util/values/part-of.ts";
@@ -10,8 +10,6 @@ import { restoreDocuments } from "./documents.ts";
 import { warnOfDriverWrites } from "./driver-writes.ts";
 import { trackModels } from "./models.ts";
 import { CONNECTING, type Mongoose } from "./types.ts";
-
-type Handler = (ctx: Context) => unknown;
 
 const instances = new Set<Mongoose>();
 const wrapped = new WeakSet<object>();
@@ -22,12 +20,6 @@ const isTheirs = (client: unknown): boolean =>
   [...instances].some(({ connections }) =>
     connections.some((one) => one.getClient() === client),
   );
-
-/** An action or a listener must do the same whether its caller is on this node or on another. */
-const detach =
-  (next: Handler): Handler =>
-  (ctx) =>
-    leaveAmbient(() => next(ctx));
 
 /**
  * @example new ServiceBroker({ middlewares: [backbone(options), mongooseTransactions(mongoose)] })
@@ -59,13 +51,11 @@ export function mongooseTransactions(instance: { version: string }): Middleware 
           "mongooseTransactions() has found no backbone",
           "list it after backbone() in the broker's middlewares",
         );
-      enableAmbient(backbone.client);
+      ambientClients.add(backbone.client);
     },
     async starting() {
       const opening = mongoose.connections.filter((one) => one.readyState === CONNECTING);
       await Promise.allSettled(opening.map((one) => one.asPromise()));
     },
-    localAction: detach,
-    localEvent: detach,
   });
 }

@@ -1,6 +1,6 @@
 /** Tells the attempt what a model does around its operations: validation and hooks take time, and saving changes a document. */
 
-import { findAmbient } from "../../mongo/ambient.ts";
+import { findAmbient } from "../../mongo/scope.ts";
 import { partOf } from "../../util/values/part-of.ts";
 import { rememberSaved } from "./documents.ts";
 import type { Entity, Mongoose } from "./types.ts";
@@ -20,10 +20,10 @@ export function trackModels(
   ): void => {
     for (const method of methods)
       wrapMethod(target, method, (self, args, original) => {
-        const attempt = findAmbient()?.attempt;
-        if (!attempt || !takesPart(Object(findModel(self)).db?.base)) return original();
-        for (const entity of listSaved(self, args)) rememberSaved(attempt, entity);
-        return attempt.track(Promise.resolve(original()));
+        const run = findAmbient();
+        if (!run || !takesPart(Object(findModel(self)).db?.base)) return original();
+        for (const entity of listSaved(self, args)) rememberSaved(run.attempt, entity);
+        return run.track(Promise.resolve(original()));
       });
   };
   const itself = (model: object): object => model;

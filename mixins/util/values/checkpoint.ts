@@ -14,6 +14,8 @@ type Open = (value: object, checkpoint: Checkpoint) => unknown[] | undefined;
 
 export class Checkpoint {
   readonly #steps: (() => void)[] = [];
+  /** All that it has saved, in a row. */
+  readonly #values: unknown[][] = [];
 
   /** Saves plain objects, arrays, dates, maps and sets at any depth. */
   constructor(root: unknown, open?: Open) {
@@ -22,6 +24,19 @@ export class Checkpoint {
       if (typeof value === "object" && value !== null)
         for (const part of open?.(value, this) ?? this.#save(value))
           if (typeof part === "object") seen.add(part);
+  }
+
+  get size(): number {
+    return this.#values.reduce((sum, { length }) => sum + length, 0);
+  }
+
+  /** Whether nothing has changed between this checkpoint and a later one of the same objects. */
+  equals(later: Checkpoint): boolean {
+    const [before, after] = [this.#values.flat(), later.#values.flat()];
+    return (
+      before.length === after.length &&
+      before.every((value, index) => Object.is(value, after[index]))
+    );
   }
 
   restore(): void {
@@ -37,7 +52,7 @@ export class Checkpoint {
     const live = target as Members;
     const saved: Members = { ...target };
     const length = Array.isArray(target) ? target.length : undefined;
-    this.onRestore(() => {
+    return this.#keep(Object.values(saved), () => {
       for (const key of Object.keys(live))
         if (!Object.hasOwn(saved, key)) delete live[key];
       for (const [key, member] of Object.entries(saved))
@@ -45,31 +60,34 @@ export class Checkpoint {
           Reflect.set(live, key, member);
       if (length !== undefined) Reflect.set(live, "length", length);
     });
-    return Object.values(saved);
+  }
+
+  #keep(values: unknown[], restore: () => void): unknown[] {
+    this.#values.push(values);
+    this.onRestore(restore);
+    return values;
   }
 
   #save(value: object): unknown[] {
     if (Array.isArray(value) || isPlainObject(value)) return this.saveMembers(value);
     if (isDate(value)) {
       const time = value.getTime();
-      this.onRestore(() => value.setTime(time));
-    } else if (isSet(value)) {
+      return this.#keep([time], () => value.setTime(time));
+    }
+    if (isSet(value)) {
       const items = [...value];
-      this.onRestore(() => {
+      return this.#keep(items, () => {
         value.clear();
         for (const item of items) value.add(item);
       });
-      return items;
-    } else if (isMap(value)) {
-      // The methods of a subclass may do more.
-      const { clear, entries, set } = Map.prototype;
-      const pairs = [...entries.call(value)];
-      this.onRestore(() => {
-        clear.call(value);
-        for (const [key, item] of pairs) set.call(value, key, item);
-      });
-      return pairs.flat();
     }
-    return [];
+    if (!isMap(value)) return [];
+    // The methods of a subclass may do more.
+    const { clear, entries, set } = Map.prototype;
+    const pairs = [...entries.call(value)];
+    return this.#keep(pairs.flat(), () => {
+      clear.call(value);
+      for (const [key, item] of pairs) set.call(value, key, item);
+    });
   }
 }

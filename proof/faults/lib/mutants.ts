@@ -86,7 +86,7 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/consumer/transaction.ts",
-        find: "claim(db, collected, entries);",
+        find: "claim(db, run, entries);",
         replace: 'await db.collection<InboxEntry>("inbox").insertMany(entries);',
       },
     ],
@@ -97,10 +97,10 @@ export const mutants: readonly Mutant[] = [
     what: "a transaction commits after its function has caught the error of a collected write",
     edits: [
       {
-        file: "mixins/mongo/attempt.ts",
-        find: "    const { error, wasTold } = this.#failure;",
+        file: "mixins/mongo/operation-queue.ts",
+        find: "    const { error, wasTold } = this.failure;",
         replace:
-          "    const { error, wasTold } = this.#failure;\n    this.#failure = undefined;",
+          "    const { error, wasTold } = this.failure;\n    this.failure = undefined;",
       },
     ],
     noticedBy: { test: "test/integration/backbone/collected-writes.test.ts" },

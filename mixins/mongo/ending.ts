@@ -1,0 +1,41 @@
+/** A function may end its transaction through the session, as it may in the driver's `withTransaction`. */
+import type { ClientSession } from "mongodb";
+import type { TransactionAttempt } from "./attempt.ts";
+
+const ABORTED =
+  "The transaction was aborted through tx.session while other code still needed it; remedy: abort last, and in the outermost function, or throw an error instead.";
+
+/** The function has aborted its transaction, and then returned this result. Nothing was committed. */
+export class RolledBack extends Error {
+  readonly result: unknown;
+  constructor(result: unknown) {
+    super("The function has aborted its transaction.");
+    this.result = result;
+  }
+}
+
+/** Makes the collected writes share the fate of the others, and keeps one function from committing for its neighbours. */
+export function guardEnding(
+  attempt: TransactionAttempt,
+  onAbort: () => void,
+): ClientSession {
+  const { session, queue } = attempt;
+  const driver: ClientSession = Object.getPrototypeOf(session);
+  session.abortTransaction = async (options) => {
+    if (attempt.state === "open" && !queue.failure) {
+      queue.fail(new Error(ABORTED), true);
+      onAbort();
+    }
+    await queue.idle;
+    await driver.abortTransaction.call(session, options);
+  };
+  session.commitTransaction = async (options) => {
+    if (attempt.state !== "committing") {
+      if (attempt.isShared)
+        throw attempt.abort(new Error("This run is given up, and repeated by itself."));
+      await attempt.send();
+    }
+    await driver.commitTransaction.call(session, options);
+  };
+  return session;
+}

@@ -1,0 +1,114 @@
+/** Runs the operations of a transaction in the order of their calls, one at a time. After a failure, it sends nothing more. */
+import { MongoInvalidArgumentError } from "mongodb";
+import { BookkeepingError, concernsAll, isDuplicateKey } from "../util/errors/failure.ts";
+import { rethrowFromBackbone } from "../util/errors/origin.ts";
+import { inTime } from "../util/time/in-time.ts";
+import { isTransient } from "./commit.ts";
+
+const CAUGHT =
+  ". MongoDB aborts a transaction at a duplicate key, even if the error is caught; remedy: use updateOne with upsert, look first, or catch the error outside of the transaction.";
+
+/** How long code that the function has not awaited may go on, in milliseconds. */
+const STRAY_MS = 1_000;
+
+/** Resolves when all code has run that waits for nothing but settled promises. */
+export const settlePromises = (): Promise<void> =>
+  new Promise((resolve) => process.nextTick(resolve));
+
+/** The result of an operation, which knows whether any code waits for it. */
+export class Operation<T> extends Promise<T> {
+  static override readonly [Symbol.species] = Promise;
+  isAwaited = false;
+
+  // biome-ignore lint/suspicious/noThenProperty: it is a promise
+  override then<A = T, B = never>(
+    onValue?: ((value: T) => A | PromiseLike<A>) | null,
+    onError?: ((error: unknown) => B | PromiseLike<B>) | null,
+  ): Promise<A | B> {
+    this.isAwaited = true;
+    return super.then(onValue, onError);
+  }
+
+  /** The transaction reports the error, so it must not end the process as an unhandled one. */
+  markHandled(): void {
+    super.then(undefined, () => {});
+  }
+}
+
+export class OperationQueue {
+  /** Resolves when no command is on its way. */
+  idle: Promise<void> = Promise.resolve();
+  /** The first one. `wasTold`: the operation has given the function this error, which may throw one of its own instead. */
+  failure: { readonly error: unknown; readonly wasTold: boolean } | undefined;
+  readonly #pending = new Set<Operation<unknown>>();
+  readonly #tracked = new Set<Promise<unknown>>();
+
+  /** Whether code waits for an operation, as after `forEach(async …)`. */
+  get isAwaited(): boolean {
+    return this.#tracked.size > 0 || [...this.#pending].some((one) => one.isAwaited);
+  }
+
+  /** @param onEnd runs before any code gets the result */
+  add<T>(command: () => Promise<T>, onEnd?: () => void): Promise<T> {
+    const operation: Operation<T> = new Operation((resolve, reject) => {
+      this.idle = this.idle.then(async () => {
+        try {
+          this.throwFailure();
+          resolve(await command().catch(rethrowFromBackbone));
+        } catch (error) {
+          const wasTold = operation.isAwaited;
+          // The driver has sent nothing then, so a function that handles the error can go on.
+          const isHarmless = wasTold && error instanceof MongoInvalidArgumentError;
+          if (!isHarmless) this.fail(error, wasTold);
+          operation.markHandled();
+          reject(error);
+        }
+        this.#pending.delete(operation);
+        onEnd?.();
+      });
+    });
+    this.#pending.add(operation);
+    return operation;
+  }
+
+  /** Notes work that leads to operations. If nobody waits for it, its error is that of the transaction. */
+  track<T>(work: Promise<T>): Promise<T> {
+    const operation = new Operation<T>((resolve) => resolve(work));
+    operation.markHandled();
+    const ended: Promise<unknown> = work
+      .catch(async (error: unknown) => {
+        // An `await` takes a moment to subscribe.
+        if (!operation.isAwaited) await Promise.resolve();
+        if (!operation.isAwaited) this.fail(error);
+      })
+      .then(() => this.#tracked.delete(ended));
+    this.#tracked.add(ended);
+    return operation;
+  }
+
+  /** Gives all work a moment to end. */
+  async drain(): Promise<void> {
+    const deadline = performance.now() + STRAY_MS;
+    while (this.#pending.size + this.#tracked.size > 0 && performance.now() < deadline) {
+      await this.idle;
+      await inTime(STRAY_MS, Promise.all(this.#tracked), Error).catch(() => {});
+      await settlePromises();
+    }
+  }
+
+  /** @returns the error to report, which may be an earlier one */
+  fail(error: unknown, wasTold = false): unknown {
+    this.failure ??= { error, wasTold };
+    const first = this.failure.error;
+    if (isTransient(first) || concernsAll(first)) return first;
+    return this.failure.wasTold || error instanceof BookkeepingError ? error : first;
+  }
+
+  throwFailure(): void {
+    if (!this.failure) return;
+    const { error, wasTold } = this.failure;
+    if (wasTold && isDuplicateKey(error) && !error.message.endsWith(CAUGHT))
+      error.message += CAUGHT;
+    throw error;
+  }
+}

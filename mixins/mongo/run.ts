@@ -1,0 +1,188 @@
+/** One run of a function in an attempt of a transaction. It ends with that function, even if others go on in the attempt. */
+import type { ClientSession, Collection, Document } from "mongodb";
+import { TransactionEndedError } from "../util/errors/errors.ts";
+import type { TransactionAttempt } from "./attempt.ts";
+import { BatchEnded } from "./batch.ts";
+import { guardEnding, RolledBack } from "./ending.ts";
+import { Operation, settlePromises } from "./operation-queue.ts";
+import type { Write } from "./send-writes.ts";
+import { noteNamespaces } from "./sharding.ts";
+import { snapshot } from "./snapshot.ts";
+import { DeferralFailed, listWrittenIds } from "./write-buffer.ts";
+
+export class Run {
+  readonly attempt: TransactionAttempt;
+  /** Is called when the function begins to wait for MongoDB, and its result when that ends. */
+  onWait: (() => () => void) | undefined;
+  /** How many it has made. */
+  writes = 0;
+  readonly #nested = new Set<Promise<unknown>>();
+  #hasEnded = false;
+  #hasAborted = false;
+
+  constructor(attempt: TransactionAttempt) {
+    this.attempt = attempt;
+  }
+
+  /** Its function has returned, and nothing has failed. */
+  get hasSucceeded(): boolean {
+    return this.#hasEnded && !this.attempt.queue.failure;
+  }
+
+  get #isOpen(): boolean {
+    return !this.#hasEnded && this.attempt.state === "open";
+  }
+
+  /** @throws TransactionEndedError, which also prevents the commit unless that has begun */
+  assertOpen(): void {
+    if (this.#isOpen) return;
+    const error = new TransactionEndedError();
+    this.attempt.abort(error);
+    throw error;
+  }
+
+  /**
+   * The function has returned. An operation that nobody waits for still becomes part of the transaction. If code waits for
+   * one, the rest of that code would come too late, so nothing is committed.
+   * @throws RolledBack, or the attempt's first failure
+   */
+  async end<R>(result: R): Promise<R> {
+    const { queue } = this.attempt;
+    if (this.#hasEnded) return result;
+    await settlePromises();
+    while (this.#nested.size > 0)
+      await Promise.allSettled(this.#nested).then(settlePromises);
+    if (queue.isAwaited) {
+      // Nobody would catch an error in that code, which ends the process. So it may finish before the rollback.
+      await queue.drain();
+      this.attempt.abort(new TransactionEndedError());
+    }
+    this.#hasEnded = true;
+    if (this.#hasAborted) throw new RolledBack(result);
+    queue.throwFailure();
+    return result;
+  }
+
+  /**
+   * The function is about to call an action, whose effect stays. That must not happen in a run which a plain program would
+   * not have made, or would have left earlier.
+   * @returns what the call must wait for; it rejects if the call must not be made
+   */
+  prepareCall(): Promise<void> | undefined {
+    const { attempt } = this;
+    const given = attempt.queue.failure?.error;
+    if (given instanceof DeferralFailed || given instanceof BatchEnded)
+      return Promise.reject(given);
+    if (!this.#isOpen) return undefined;
+    const refusal = attempt.batch?.refuseCall();
+    if (refusal) return Promise.reject(attempt.abort(refusal));
+    attempt.writes.mayDefer = false;
+    if (!attempt.writes.isSpeculative) return undefined;
+    return attempt.send().then(() => {
+      attempt.writes.isSpeculative = false;
+    });
+  }
+
+  /** For operations that the attempt may not see. */
+  lendSession(): ClientSession {
+    const { attempt } = this;
+    this.assertOpen();
+    attempt.isBlind = false;
+    attempt.batch?.writeAnything();
+    attempt.preloaded = undefined;
+    if (!attempt.writes.stopDeferring()) throw attempt.abort(new DeferralFailed());
+    return guardEnding(attempt, () => {
+      this.#hasAborted = true;
+    });
+  }
+
+  /** Collects a write, which must not be changed afterwards. */
+  add(collection: Collection, write: Write): void {
+    const { batch, preloaded, writes } = this.attempt;
+    this.assertOpen();
+    this.writes++;
+    batch?.write(collection.namespace, listWrittenIds(collection, write));
+    preloaded?.forget(collection.namespace, listWrittenIds(collection, write));
+    writes.add(collection, write);
+  }
+
+  /**
+   * Collects inserts that the function awaits. As with the driver, a document without an id gets one.
+   * @returns undefined if they must be sent at once
+   */
+  defer<T>(
+    collection: Collection,
+    documents: readonly Document[],
+    toResult: () => T,
+  ): Promise<T> | undefined {
+    const { client, queue, writes } = this.attempt;
+    if (!this.#isOpen || !writes.admitDeferred(collection, documents)) return undefined;
+    for (const document of documents) {
+      document._id ??= client.options.pkFactory.createPk();
+      this.add(collection, {
+        name: "insertOne",
+        document: snapshot(document) as Document,
+      });
+    }
+    const result = toResult();
+    // It takes longer than the pause in `end`, so that stray code which waits for it is noticed.
+    return queue.add(() =>
+      settlePromises()
+        .then(settlePromises)
+        .then(() => result),
+    );
+  }
+
+  /**
+   * Runs an operation after all earlier ones.
+   * @param namespaces the collections that it uses
+   * @param seesWrites false: it reads other documents than those of the collected writes, which can go on waiting
+   */
+  enqueue<T>(
+    namespaces: readonly string[] | "all",
+    command: () => Promise<T>,
+    seesWrites = true,
+  ): Promise<T> {
+    const { attempt } = this;
+    try {
+      this.assertOpen();
+    } catch (error) {
+      const refused = new Operation<T>((_, reject) => reject(error));
+      if (attempt.state !== "committing") refused.markHandled();
+      return refused;
+    }
+    attempt.isBlind = false;
+    if (namespaces !== "all") noteNamespaces(attempt.client, attempt.session, namespaces);
+    if (
+      namespaces === "all" ||
+      (seesWrites && namespaces.some((name) => attempt.writes.has(name)))
+    )
+      attempt.flush();
+    return attempt.queue.add(command, this.onWait?.());
+  }
+
+  /** Notes work of a data layer that leads to operations. If the function returns before it ends, nothing is committed. */
+  track<T>(work: Promise<T>): Promise<T> {
+    return this.attempt.state === "committing" ? work : this.attempt.queue.track(work);
+  }
+
+  /**
+   * Runs an inner transaction as a part of this one, which waits for it even if the function does not. MongoDB has no
+   * savepoints, so if it fails after a write, or aborts, the whole attempt has failed.
+   */
+  nest<T>(work: () => Promise<T>): Promise<T> {
+    const { queue } = this.attempt;
+    const before = this.writes;
+    const inner = work()
+      .catch((error: unknown) => {
+        if (this.writes > before) queue.fail(error, true);
+        throw error;
+      })
+      .finally(() => {
+        this.#hasAborted = false;
+        this.#nested.delete(inner);
+      });
+    this.#nested.add(inner);
+    return this.track(inner);
+  }
+}

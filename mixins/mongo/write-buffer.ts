@@ -1,0 +1,111 @@
+/**
+ * Collects the writes whose results nobody reads, because a command costs both sides much more than a document does. Awaited
+ * inserts are deferred in the same way, because their result is known in advance. If that turns out wrong, the function runs
+ * again without it.
+ */
+import type { Collection, Db, Document } from "mongodb";
+import { concernsAll } from "../util/errors/failure.ts";
+import { rethrowFromBackbone } from "../util/errors/origin.ts";
+import { type Ids, listInsertedIds, listMatchedIds } from "./batch.ts";
+import { isOrdinary } from "./catalog.ts";
+import { isTransient } from "./commit.ts";
+import type { Write, WritesOf } from "./send-writes.ts";
+import { isCopyable } from "./snapshot.ts";
+
+/** More documents are worth a command of their own. */
+const MAX_DEFERRED = 100;
+
+/** The function must run again with immediate inserts, so that it sees what they do. */
+export class DeferralFailed extends Error {
+  constructor() {
+    super("This run is given up, and repeated with immediate inserts.");
+  }
+}
+
+/** The databases of services that take `tx.session` after an insert. Their functions would run twice every time. */
+const neverDeferring = new WeakSet<Db>();
+
+export type SendWrites = (writes: readonly WritesOf[]) => Promise<void>;
+
+export class WriteBuffer {
+  mayDefer = true;
+  /** Inserts have been deferred, and MongoDB may not have accepted them yet. */
+  isSpeculative = false;
+  /** Only the order within a collection can matter. */
+  readonly #byNamespace = new Map<string, WritesOf>();
+  /** Set while deferred inserts wait to be sent. */
+  #deferredTo: Db | undefined;
+
+  get isEmpty(): boolean {
+    return this.#byNamespace.size === 0;
+  }
+
+  get hasDeferred(): boolean {
+    return this.#deferredTo !== undefined;
+  }
+
+  has(namespace: string): boolean {
+    return this.#byNamespace.has(namespace);
+  }
+
+  /** Whether the documents with these ids may be among those that the writes change. */
+  mayChange(collection: Collection, ids: Ids): boolean {
+    const writes = this.#byNamespace.get(collection.namespace)?.writes ?? [];
+    return (
+      !ids ||
+      writes.length > MAX_DEFERRED ||
+      writes.some(
+        (write) =>
+          listWrittenIds(collection, write)?.some((id) => ids.includes(id)) ?? true,
+      )
+    );
+  }
+
+  add(collection: Collection, write: Write): void {
+    const known = this.#byNamespace.get(collection.namespace);
+    if (known) known.writes.push(write);
+    else this.#byNamespace.set(collection.namespace, { collection, writes: [write] });
+  }
+
+  /** @returns whether these awaited inserts may be added */
+  admitDeferred({ db }: Collection, documents: readonly Document[]): boolean {
+    const isPossible =
+      this.mayDefer &&
+      !neverDeferring.has(db) &&
+      documents?.length > 0 &&
+      documents.length <= MAX_DEFERRED &&
+      documents.every(
+        (one) => Object.isExtensible(one) && !Array.isArray(one) && isCopyable(one),
+      );
+    if (!isPossible) return false;
+    this.#deferredTo = db;
+    this.isSpeculative = true;
+    return true;
+  }
+
+  /** For operations that can't wait for deferred inserts. @returns false if it is too late for that */
+  stopDeferring(): boolean {
+    this.mayDefer = false;
+    if (this.#deferredTo) neverDeferring.add(this.#deferredTo);
+    return !this.#deferredTo;
+  }
+
+  /** Empties it. @returns the step that sends the writes */
+  take(send: SendWrites): () => Promise<void> {
+    const writes = [...this.#byNamespace.values()];
+    const { hasDeferred } = this;
+    this.#byNamespace.clear();
+    this.#deferredTo = undefined;
+    return () =>
+      send(writes).catch((error: unknown) => {
+        if (hasDeferred && !isTransient(error) && !concernsAll(error))
+          throw new DeferralFailed();
+        rethrowFromBackbone(error);
+      });
+  }
+}
+
+export function listWrittenIds(collection: Collection, write: Write): Ids {
+  if (write.name === "insertOne") return listInsertedIds([write.document]);
+  return isOrdinary(collection) ? listMatchedIds(write.filter) : undefined;
+}
