@@ -28,6 +28,7 @@ import {
   type NewJob,
   replaceJob,
 } from "./job-row.ts";
+import { lock } from "./lock.ts";
 import { OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
 import type { Tx } from "./tx.ts";
 
@@ -138,6 +139,7 @@ export function openTx<O extends string>(
     now: new Date(now.getTime()),
     cause: snapshot(cause) as EventMeta,
     collection,
+    lock: (key) => lock(run, db, key),
     publish(eventType, payload, factOptions = {}) {
       refuseLoss(payload, "JSON", `The payload of ${eventType}`);
       const fact = { eventType, payload: payload as object, options: factOptions };

@@ -19,6 +19,11 @@ export interface Tx<O extends string = string> {
     name: string,
   ): SessionCollection<T>;
   /**
+   * Of simultaneous transactions that lock the same key in this database, one commits and the others run again, on any node.
+   * So what this one has read, or will read, includes all that the others have written.
+   */
+  lock(key: string | number | { toHexString(): string }): Promise<unknown>;
+  /**
    * Writes an event to the outbox. The relay publishes it after the commit.
    * @returns its eventId
    * @throws NotOwnerError, ContractViolatedError, PayloadTooLargeError

@@ -1,7 +1,6 @@
 import { NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { lockDocumentsOf } from "#shared/mongo/limits";
 import { SUBSCRIPTIONS, subscriptionsOf } from "../../repository.ts";
 import {
   checkEndpoint,
@@ -25,7 +24,7 @@ export const createPushSubscription = implement(
     checkEndpoint(endpoint, deps.pushHosts);
     checkKeys(keys);
     return store.inTransaction(async (tx) => {
-      await lockDocumentsOf(tx, SUBSCRIPTIONS, userId);
+      await tx.lock(`${SUBSCRIPTIONS}/${userId}`);
       const collection = tx.collection<SubscriptionDoc>(SUBSCRIPTIONS);
       const known = await collection.findOne({ endpoint });
       if (known && known.userId !== userId)
