@@ -4,6 +4,7 @@ import type { Refusal } from "../amqp/envelope.ts";
 import { CopyRefusedError } from "../amqp/send-copy.ts";
 import type { Delivery } from "../amqp/subscription.ts";
 import type { Logger } from "../contracts/tools.ts";
+import { LetterClosed } from "../dead-letters/closed.ts";
 import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
 import {
   BookkeepingError,
@@ -161,6 +162,7 @@ export class Attempts {
       await this.#transaction([work], () => attempt);
       return { kind: "done" };
     } catch (error) {
+      if (error instanceof LetterClosed) return { kind: "duplicate" };
       if (isAlreadyDone(error, this.#options.context.db)) {
         if ((await this.#notDone([work])).length === 0) return { kind: "duplicate" };
         // The entry has not reached a majority, and may still be rolled back.

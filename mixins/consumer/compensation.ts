@@ -12,6 +12,7 @@ import { INBOX, inboxKey } from "../idempotency/inbox.ts";
 import type { AnyJobKind, JobTools } from "../jobs/job.ts";
 import { completeKind } from "../jobs/kinds.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import type { Doc } from "../mongo/session-collection.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/transaction.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
@@ -65,6 +66,10 @@ async function compensate(
   if (!handler?.onDeadLetter || !concerns(handler, event)) return;
   // This write also conflicts with a replay that begins now.
   await letters.updateOne({ _id: id }, { $set: { compensatedAt: tx.now } });
+  // These conflict with a copy of the event that is being handled.
+  const inbox = ownCollection<Doc>(tx, INBOX).later;
+  inbox.insertMany([...new Set(keys)].map((_id) => ({ _id })));
+  inbox.deleteMany({ _id: { $in: keys } });
   const { code, message, place } = letter;
   await handler.onDeadLetter(event, tx, {
     ...tools,

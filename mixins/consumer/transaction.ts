@@ -1,5 +1,6 @@
 /** The transaction that handles one or several deliveries. */
 
+import { refuseClosed } from "../dead-letters/closed.ts";
 import {
   claim,
   INBOX,
@@ -68,6 +69,7 @@ async function claimAndHandle<W extends Handled>(
     !context.backbone.settings.plain &&
     works.some(({ handler }) => handler) &&
     works.every((work) => work.handler?.pure ?? !work.handler) &&
+    works.every(({ handler }) => !handler?.onDeadLetter) &&
     works.every((work) => attempt(work) === 1);
   if (mayClaimLast) {
     try {
@@ -90,7 +92,10 @@ async function transact<W extends Handled>(
   claims: "first" | "last" | "only",
   abort: AbortController,
 ): Promise<void> {
-  const { backbone, db } = context;
+  const { backbone, db, service } = context;
+  const copies = works.flatMap(({ event: { eventId }, state: { episode }, handler }) =>
+    handler ? { eventId, episode, isCompensated: handler.onDeadLetter !== undefined } : [],
+  );
   const committed = await withTransaction(
     backbone.client,
     async (_, run) => {
@@ -98,6 +103,7 @@ async function transact<W extends Handled>(
       const entries = works.map((work) => inboxEntry(context, work, attempt(work), now));
       claim(db, run, entries);
       if (claims !== "last") await bookkeeping("The inbox's claim", run.attempt.send());
+      await refuseClosed(db, service, copies);
       const handled =
         claims === "only"
           ? works.map((work) => ({ ...work, handler: undefined }))
