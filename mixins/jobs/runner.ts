@@ -7,6 +7,7 @@ import { inSpan } from "../telemetry/span.ts";
 import type { Worker, WorkerReport } from "../util/process/activity.ts";
 import { detach } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
+import { warnOnce } from "../util/process/warnings.ts";
 import {
   type AnyJobKind,
   claimJobs,
@@ -38,7 +39,7 @@ export class JobRunner<O extends string> implements Worker {
   /** The jobs without a lane. The lanes of this pool are their kinds. */
   readonly #byKind: JobPool;
   readonly #kindWeights: Record<string, number> = Object.create(null);
-  readonly #pools: readonly JobPool[];
+  readonly #work: PoolWork;
   readonly #poolOf = new Map<string, JobPool>();
   readonly #runs = new Map<JobRun<O>, JobDoc>();
   readonly #nextDue = new NextDue(() =>
@@ -51,7 +52,7 @@ export class JobRunner<O extends string> implements Worker {
     this.#options = options;
     const { tools, backbone, pools = [] } = options;
     const isReached = (): Promise<boolean> => this.#nextDue.isReached(backbone.clock());
-    const work: PoolWork = {
+    this.#work = {
       logger: tools.logger,
       findDue: async (lanes) =>
         (await isReached()) && (await findDueJob(this.#jobs, lanes, this.#wanted()))
@@ -66,18 +67,14 @@ export class JobRunner<O extends string> implements Worker {
     this.#byKind = new JobPool(
       { concurrency: Number.POSITIVE_INFINITY, lanes: this.#kindWeights },
       {
-        ...work,
+        ...this.#work,
         limit: (kind) => this.#kinds.get(kind)?.concurrency ?? CONCURRENCY,
         findDue: async (kinds) => ((await isReached()) ? this.#findDueKinds(kinds) : []),
         claim: (kind, most) =>
           claimJobs(this.#jobs, { lane: DEFAULT_LANE, ...this.#wanted([kind]) }, most),
       },
     );
-    for (const pool of pools) {
-      const made = new JobPool(pool, work);
-      for (const lane of Object.keys(pool.lanes)) this.#poolOf.set(lane, made);
-    }
-    this.#pools = [this.#byKind, ...new Set(this.#poolOf.values())];
+    for (const pool of pools) this.addPool(pool);
     backbone.addWaker(options.service, (lane, kind = "") => {
       const pool = this.#poolOf.get(lane);
       if (!pool && lane !== DEFAULT_LANE) return undefined;
@@ -89,10 +86,25 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   /** Call it before `start`. */
+  addPool(options: PoolOptions): void {
+    const pool = new JobPool(options, this.#work);
+    for (const lane of Object.keys(options.lanes)) this.#poolOf.set(lane, pool);
+  }
+
+  /** Call it before `start`. */
   add(kind: AnyJobKind<O>): this {
+    if ((this.#kinds.get(kind.kind)?.run ?? kind.run) !== kind.run)
+      warnOnce(
+        "BACKBONE_HANDLER_REPLACED",
+        `${this.#options.service} declares the kind of job ${kind.kind} twice, and only one of them runs; remedy: give each its own name.`,
+      );
     this.#kinds.set(kind.kind, kind);
     this.#kindWeights[kind.kind] = 1;
     return this;
+  }
+
+  get #pools(): JobPool[] {
+    return [this.#byKind, ...new Set(this.#poolOf.values())];
   }
 
   get #jobs() {

@@ -38,12 +38,10 @@ export const jobsMixin = ({
     },
     created(this: WorkingService) {
       const tools = toolsOf(this);
-      this.jobs = new JobRunner({
-        service: nameOf(this),
-        backbone: backboneOf(this),
-        tools,
-        pools: pools?.(tools.deps) ?? [],
-      });
+      // The service's other mixins may have jobs too.
+      if (!(this.jobs instanceof JobRunner))
+        this.jobs = new JobRunner({ service: nameOf(this), backbone: backboneOf(this), tools });
+      for (const pool of pools?.(tools.deps) ?? []) this.jobs.addPool(pool);
       for (const kind of kinds) this.jobs.add(completeKind(kind));
     },
     async started(this: WorkingService) {
