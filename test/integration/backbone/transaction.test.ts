@@ -118,6 +118,87 @@ it("a copy of tx has all its members, and they belong to the transaction", async
   expect([await taken(), await service.published()]).toEqual([[0, 0, 0], []]);
 });
 
+describe("a function that ends the transaction through its session", () => {
+  const takeAnd = (end, options) => (line) =>
+    inTransaction(async (tx) => {
+      await take(tx, line);
+      tx.publish("line.taken", { line });
+      if (line === "washer") await tx.session[end]();
+      return line;
+    }, options);
+
+  it.each([
+    ["abortTransaction", undefined, [1, 1, 0], 2],
+    ["abortTransaction", { group: "one" }, [1, 1, 0], 2],
+    ["commitTransaction", { group: "one" }, [1, 1, 1], 3],
+  ])("with %s and %j decides for its own data and events", async (end, options, ...left) => {
+    expect(await Promise.all(LINES.map(takeAnd(end, options)))).toEqual(LINES);
+    expect([await taken(), (await service.published()).length]).toEqual(left);
+  });
+
+  it("inside another one makes that fail", async () => {
+    const outer = inTransaction(() => takeAnd("abortTransaction")("washer"));
+    await expect(outer).rejects.toThrow("in the outermost function");
+  });
+});
+
+describe("a lock", () => {
+  const book = (key, options) =>
+    inTransaction(async (tx) => {
+      const seats = tx.collection("seats");
+      const isFree = (await seats.countDocuments({ key })) < 3;
+      await tx.lock(key);
+      if (isFree) await seats.insertOne({ key });
+    }, options);
+
+  it("keeps simultaneous calls within a limit, also after their reads and in groups", async () => {
+    const groups = [undefined, { group: "a" }, { group: "b" }];
+    await Promise.all(Array.from({ length: 12 }, (_, n) => book("yoga", groups[n % 3])));
+    expect(await db.collection("seats").countDocuments({ key: "yoga" })).toBe(3);
+  });
+
+  it("needs a key", () => expect(book(null)).rejects.toThrow("needs a text"));
+});
+
+describe("the input of a call, before a second run", () => {
+  const shop = service.broker.getLocalService("shop");
+  const conflicting = (ctx, work) => {
+    let runs = 0;
+    return shop.transaction(ctx, async (tx) => {
+      const read = tx.collection("stock").findOne({});
+      work();
+      await read;
+      if (runs++ === 0) await stock.updateOne({ _id: "bolt" }, { $inc: { moved: 1 } });
+      await take(tx, "bolt");
+    });
+  };
+
+  it("is put back in each of its transactions", async () => {
+    const ctx = { params: { n: 0 } };
+    for (let left = 5; left > 0; left--) await conflicting(ctx, () => ctx.params.n++);
+    expect(ctx.params.n).toBe(5);
+  });
+
+  it.each([
+    ["at once", (change) => change()],
+    ["while the function waits", (change) => turn().then(change)],
+  ])("keeps what other code has changed %s", async (_, when) => {
+    const ctx = { params: { notes: [] } };
+    await Promise.all([conflicting(ctx, () => {}), when(() => ctx.params.notes.push("a"))]);
+    expect(ctx.params.notes).toEqual(["a"]);
+  });
+
+  it("is not copied for each of its rows", async () => {
+    const read = jest.fn();
+    const rows = Array.from({ length: 300 }, () => ({}));
+    Object.defineProperty(rows[0], "note", { enumerable: true, get: read });
+    const ctx = { params: { rows } };
+    for (const _ of rows) await shop.transaction(ctx, async () => {});
+    await Promise.all(rows.map(() => shop.transaction(ctx, async () => {})));
+    expect(read.mock.calls.length).toBeLessThan(30);
+  });
+});
+
 describe("a caught error", () => {
   it("of a duplicate key ends the transaction at once, with the remedy", async () => {
     let runs = 0;

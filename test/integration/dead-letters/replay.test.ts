@@ -132,6 +132,17 @@ describe("replay", () => {
     expect(await lab.effects(eventId)).toBe(1);
   });
 
+  it("is the only way to run a discarded event again", async () => {
+    const { id, eventId } = await lab.dead();
+    const [letter] = (await lab.letters()).filter(({ _id }) => _id === id);
+    await lab.ask("ops.discardDeadLetter", { id, reason: "Refunded." }, "dan");
+    const { counts } = lab.broker.getLocalService("lab").consumer;
+    const before = counts.duplicates;
+    await lab.put("lab.q", Buffer.from(letter?.body ?? ""));
+    await waitFor(() => counts.duplicates > before, { message: "the copy" });
+    expect(await lab.effects(eventId)).toBe(0);
+  });
+
   it("under a new id has its effect under that id, and comes back to the same letter when it fails", async () => {
     const { id, eventId } = await lab.dead();
     const { replayedAs } = await replay(lab, id, { newEventId: true });

@@ -178,7 +178,7 @@ describe("a job that is given up", () => {
   });
 });
 
-it("a dead letter names its place in the code, and is compensated once, although the hook and a replay fail", async () => {
+it("a dead letter names its place in the code, and is compensated once although the hook and a replay fail, and then runs only by a replay", async () => {
   const warn = jest.spyOn(broker.getLocalService("cards").logger, "warn");
   broken.add("max");
   hookFailures = 1;
@@ -196,6 +196,15 @@ it("a dead letter names its place in the code, and is compensated once, although
   await ground.settled();
   expect(await effects("max")).toEqual(["cards cancelled max for TypeError"]);
   expect((await deadLetter(broker, "cards")).compensatedAt).toBeDefined();
+
+  broken.delete("max");
+  const from = new Date(Date.now() - 600_000).toISOString();
+  await broker.call("orders.republishOutbox", { from, to: new Date().toISOString() });
+  await ground.settled();
+  expect(await effects("took max")).toEqual([]);
+  await broker.call("cards.deadLetters.replay", { id });
+  await ground.settled();
+  expect(await effects("took max")).toHaveLength(1);
 });
 
 it("a stop aborts the signal of a long job, which costs it no attempt", async () => {

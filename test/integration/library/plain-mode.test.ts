@@ -1,4 +1,4 @@
-/** A program behaves as if every action, handler and job ran by itself, on its own input. */
+/** No optimisation changes what a program does. */
 import { expect, it } from "@jest/globals";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { openComparison } from "../../support/programs/compare.ts";
@@ -26,7 +26,7 @@ it.each(ALL_WAYS)("every step has the plain result: %s", async (way) => {
 it("random programs have the plain result", () => search(12, 1));
 
 // Both modes could be wrong in the same way, so these know the right values.
-it.each(ALL_WAYS)("every run starts from the same input: %s", async (way) => {
+it.each(ALL_WAYS.filter((way) => way !== "siblings"))("every run starts from the same input: %s", async (way) => {
   const steps = ["changeInput", "changeTime", "saveModel"];
   const programs = crowd(way, 3, steps, { 1: [...steps, "conflict"], 2: ["throw"] });
   const result = await compare({ programs });

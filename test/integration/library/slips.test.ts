@@ -34,7 +34,12 @@ const kinds = [
 ];
 const shop = {
   name: "shop",
-  mixins: [consumerMixin(), jobsMixin({ kinds })],
+  // The jobs of all mixins add up.
+  mixins: [
+    consumerMixin(),
+    jobsMixin({ kinds: kinds.slice(0, 1) }),
+    { mixins: [jobsMixin({ kinds: kinds.slice(1) })] },
+  ],
   actions: { add: ({ params }) => run(add(params.id)) },
   consumes: { "thing.counted": ({ payload }, tx) => addTwice(payload.id)(tx) },
 };

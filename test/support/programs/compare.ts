@@ -2,6 +2,7 @@
 import { expect } from "@jest/globals";
 import fc from "fast-check";
 import { BatchLessons } from "../../../mixins/consumer/lessons.ts";
+import { checkExpected } from "./expected.ts";
 import { rounds } from "./generate.ts";
 import { openStage } from "./stage.ts";
 
@@ -30,6 +31,7 @@ export async function openComparison(defer) {
   async function compare({ programs, isRush }) {
     forgetLessons();
     const [expected, seen] = await Promise.all([plain(programs), usual(programs)]);
+    checkExpected(programs, seen.result);
     expect(seen.result).toEqual(expected.result);
     // Each call begins one. The shared ones must not become a fight over the counter.
     if (isRush) expect(seen.transactions).toBeLessThan(2 * programs.length + 10);

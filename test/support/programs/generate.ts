@@ -16,6 +16,7 @@ const THROUGH_TX = [
   "changeInput",
   "changeContext",
   "changeTime",
+  "readTenant",
   "publish",
   "schedule",
   "nest",
@@ -28,12 +29,25 @@ const THROUGH_TX = [
 /** Steps on documents that all programs share. */
 const SHARED = ["count", "countLater", "deposit"];
 const BESIDE_TX = ["depositByAction", "depositByDatabase", "depositByClient", "compare"];
-const ACCIDENTS = ["duplicate", "duplicateCaught", "throw", "forEach"];
+const ACCIDENTS = ["duplicate", "duplicateCaught", "throw", "forEach", "abort"];
 /** They make a function run again, also in the plain mode. */
 const REPEATS = ["conflict", "failOnce"];
 
 /** The first two have promised to use nothing but `tx`. */
-const WAYS = ["pure", "group", "action", "job", "handler", "handler", "ordered"];
+const WAYS = ["pure", "group", "action", "job", "handler", "handler", "ordered", "siblings"];
+
+function listSteps(way) {
+  const usesOnlyTx = way === "pure" || way === "group";
+  // Siblings share their call's input, so nothing of it is put back.
+  const isPossible = (step) => way !== "siblings" || !/^change(Input|Context)$/.test(step);
+  return [
+    ...THROUGH_TX.filter(isPossible),
+    ...SHARED,
+    ...(usesOnlyTx ? ["useLate"] : BESIDE_TX),
+    // Only there is it certain which events are earlier.
+    ...(way === "ordered" ? ["countEarlier"] : []),
+  ];
+}
 
 const steps = (names) =>
   fc.array(fc.constantFrom(...names), { minLength: 1, maxLength: 4 });
@@ -49,13 +63,11 @@ const crowd = (way, usual, accidents, size = fc.integer({ min: 2, max: 5 })) =>
     ),
   });
 
-const mixed = fc.constantFrom(...WAYS).chain((way) => {
-  const beside = way === "pure" || way === "group" ? [] : BESIDE_TX;
-  // Only there is it certain which events are earlier.
-  const inOrder = way === "ordered" ? ["countEarlier", "countEarlier"] : [];
-  const usual = steps([...THROUGH_TX, ...SHARED, ...beside, ...inOrder]);
-  return crowd(way, usual, [...ACCIDENTS, ...REPEATS, "read", "read"]);
-});
+const mixed = fc
+  .constantFrom(...WAYS)
+  .chain((way) =>
+    crowd(way, steps(listSteps(way)), [...ACCIDENTS, ...REPEATS, "read", "read"]),
+  );
 
 /** A called action commits by itself in every run, so nothing but the library may cause a second one. */
 const calling = fc
@@ -103,26 +115,21 @@ export const rounds = fc.oneof(
   },
 );
 
-export const STEP_NAMES = [...THROUGH_TX, ...SHARED, ...BESIDE_TX, "callWriter"];
-
 /** Each step by itself in every way, with the accidents that make it run again. Chance alone would need long for them. */
 export const everyStep = (way) => ({
   isRush: false,
   programs: toPrograms(
-    [...STEP_NAMES, ...(way === "ordered" ? ["countEarlier"] : [])]
-      .filter((step) => {
-        const isBeside = step === "callWriter" || BESIDE_TX.includes(step);
-        return !isBeside || (way !== "pure" && way !== "group");
-      })
-      .map((step) => ({
+    [...listSteps(way), ...(way === "pure" || way === "group" ? [] : ["callWriter"])].map(
+      (step) => ({
         way,
         size: 3,
         steps: [step.startsWith("read") ? "insert" : "publish", step],
         accidents: [
           ...(step === "callWriter" ? [] : [{ member: 1, at: 2, step: "conflict" }]),
-          { member: 2, at: 2, step: "duplicate" },
+          { member: 2, at: 2, step: /^(count|publish)/.test(step) ? "abort" : "duplicate" },
         ],
-      })),
+      }),
+    ),
   ),
 });
 export const ALL_WAYS = [...new Set(WAYS)];

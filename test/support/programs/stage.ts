@@ -4,11 +4,13 @@ import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { mongooseTransactions } from "../../../mixins/entries/mongoose.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { libraryGround } from "../../integration/library/ground.ts";
-import { STEPS } from "./steps.ts";
+import { findTenant } from "./expected.ts";
+import { STEPS, tenants } from "./steps.ts";
 
 const SERVICES = ["shop", "queue", "other"];
 const DATA = ["rows", "totals", "turns", "fences", "logs", "members"];
 const OWN = ["outbox", "inbox", "dead_letters", "backbone.failed_jobs"];
+const describeFailure = (error) => `failed: ${error.code}`;
 const preload = { rows: "taken", totals: ["balance", "count"] };
 
 export async function openStage(defer, plain) {
@@ -34,6 +36,7 @@ export async function openStage(defer, plain) {
   });
   const Member = mongoose.model("Member", schema);
   const happened = new Set();
+  const ended = [];
 
   /** @returns the function of the transaction */
   function prepare(service, { input, meta, ctx = null, call }) {
@@ -48,6 +51,7 @@ export async function openStage(defer, plain) {
       const run = {
         ...given,
         tx,
+        ended,
         outside: dbOf(service.name),
         newId: () => `${owner}/${ids++}`,
         log: (value) => seen.push(value),
@@ -55,7 +59,7 @@ export async function openStage(defer, plain) {
       };
       for (const name of input.steps) await STEPS[name](run);
       tx.collection("logs").later.insertOne({ _id: owner, seen });
-      for (const step of last) step();
+      for (const step of last) await step();
       return seen;
     };
   }
@@ -83,6 +87,20 @@ export async function openStage(defer, plain) {
         const call = (...args) => ctx.call(...args);
         const work = prepare(this, { input: ctx.params, ctx, call });
         return this.transaction(ctx, work, ctx.meta.options);
+      },
+      /** Two workers take the programs from the call's input. */
+      async playAll(ctx) {
+        const call = (...args) => ctx.call(...args);
+        const answers = [];
+        const work = async () => {
+          while (ctx.params.inputs.length > 0) {
+            const input = ctx.params.inputs.shift();
+            const running = this.transaction(ctx, prepare(this, { input, ctx, call }));
+            answers.push([input.owner, await running.catch(describeFailure)]);
+          }
+        };
+        await Promise.all([work(), work()]);
+        return answers.sort();
       },
       balance: () =>
         dbOf(name)
@@ -136,6 +154,7 @@ export async function openStage(defer, plain) {
 
   async function reset() {
     happened.clear();
+    ended.length = 0;
     for (const db of SERVICES.map(dbOf)) {
       await Promise.all(
         [...DATA, ...OWN].map((name) => db.collection(name).deleteMany()),
@@ -148,12 +167,15 @@ export async function openStage(defer, plain) {
     transactions = 0;
   }
 
-  const call = ({ way, input }) =>
-    broker
-      .call("shop.play", structuredClone(input), {
-        meta: { options: way === "group" ? { group: "all", preload } : undefined },
-      })
-      .catch((error) => `failed: ${error.code}`);
+  /** Siblings share a call. @returns an answer for each program */
+  const call = (programs) =>
+    tenants.run(findTenant(programs[0]), async () => {
+      const [{ way }] = programs;
+      const inputs = programs.map(({ input }) => structuredClone(input));
+      if (way === "siblings") return broker.call("shop.playAll", { inputs });
+      const options = way === "group" ? { group: "all", preload } : undefined;
+      return [await broker.call("shop.play", inputs[0], { meta: { options } }).catch(describeFailure)];
+    });
 
   const send = (programs) =>
     shop.transaction(null, async (tx) => {
@@ -162,7 +184,7 @@ export async function openStage(defer, plain) {
         else
           tx.publish(`${way}.wanted`, input, {
             aggregateVersion: 1,
-            ...(way === "ordered" && { aggregateId: input.crowd }),
+            ...((way === "ordered" || input.steps.includes("useLate")) && { aggregateId: input.crowd }),
           });
     });
 
@@ -201,12 +223,11 @@ export async function openStage(defer, plain) {
   /** The yardstick also makes its calls one after the other. */
   return async function play(programs) {
     await reset();
-    const isCall = ({ way }) => way === "action" || way === "group";
-    const [calls, sent] = [
-      programs.filter(isCall),
-      programs.filter((one) => !isCall(one)),
-    ];
-    const sending = sent.length > 0 && send(sent);
+    const { called = [], sent = [] } = Object.groupBy(programs, (one) =>
+      findTenant(one) ? "called" : "sent",
+    );
+    const calls = [...Map.groupBy(called, findTenant).values()];
+    const sending = sent.length > 0 && tenants.run("sender", () => send(sent));
     const answers = plain
       ? await Array.fromAsync(calls, call)
       : await Promise.all(calls.map(call));
@@ -220,7 +241,7 @@ export async function openStage(defer, plain) {
       },
     );
     const [shop, queue, other] = await Promise.all(SERVICES.map(readAll));
-    return { transactions, result: { answers, shop, queue, other } };
+    return { transactions, result: { answers: answers.flat(), shop, queue, other } };
   };
 }
 

@@ -1,5 +1,8 @@
 /** What the steps of a generated program do. Whatever a step has seen goes into the program's log. */
+import { AsyncLocalStorage } from "node:async_hooks";
 import { Context } from "moleculer";
+
+export const tenants = new AsyncLocalStorage();
 
 const rows = ({ tx }) => tx.collection("rows");
 const totals = ({ tx }) => tx.collection("totals");
@@ -44,6 +47,20 @@ export const STEPS = {
     const year = new Date().getUTCFullYear();
     tx.now.setUTCFullYear(tx.now.getUTCFullYear() + 10);
     log(Math.round((tx.now.getUTCFullYear() - year) / 10));
+  },
+  readTenant: ({ log }) => log({ tenant: tenants.getStore() ?? null }),
+  /** The programs of its crowd run one after the other, so the earlier ones have ended. */
+  useLate({ tx, input, ended, log, atEnd }) {
+    const earlier = ended.filter(({ crowd }) => crowd === input.crowd);
+    const isAccepted = (one) => {
+      try {
+        return one.tx.publish("thing.made", { owner: "late" }, { optional: true });
+      } catch {
+        return false;
+      }
+    };
+    log({ accepted: earlier.filter(isAccepted).length });
+    atEnd(() => ended.push({ crowd: input.crowd, tx }));
   },
   publish: ({ tx, owner, input }) =>
     tx.publish("thing.made", { owner, amount: input.amount }, { optional: true }),
@@ -123,6 +140,12 @@ export const STEPS = {
   throw() {
     throw Object.assign(new Error("Broken."), { code: "BROKEN" });
   },
+  /** The read sends deferred inserts. A service that takes the session before that would never defer again. */
+  abort: ({ tx, atEnd }) =>
+    atEnd(async () => {
+      await tx.collection("rows").aggregate([{ $limit: 1 }]).toArray();
+      await tx.session.abortTransaction();
+    }),
   /** Stray code gets the error of a failed transaction, and would end the process if it did not catch it. */
   forEach(run) {
     const stray = async () => {

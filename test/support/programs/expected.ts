@@ -1,0 +1,62 @@
+/** What programs must leave, by their steps alone. The comparison can't see what both modes do wrong. */
+import { expect } from "@jest/globals";
+
+const WITHOUT_EFFECT = "duplicate duplicateCaught changeBytes throw forEach abort".split(" ");
+const ADDING = "insert insertLater nest nestOwnContext nestStore compare".split(" ");
+const TAKING_IDS = [...ADDING, "nestOtherService", "schedule", "countEarlier"];
+
+const count = (steps, isIt) => steps.filter(isIt).length;
+
+/** `remove` deletes the row with the program's first id. */
+function countRows(steps) {
+  const first = steps.findIndex((step) => TAKING_IDS.includes(step));
+  const isRemoved = ADDING.includes(steps[first]) && steps.includes("remove", first);
+  const added = count(steps, (step) => [...ADDING, "nestOtherService"].includes(step));
+  return added - Number(isRemoved);
+}
+
+/** A read beside `tx` misses the program's own deposits. */
+const countDeposits = (steps) =>
+  steps
+    .filter((step) => step.startsWith("deposit"))
+    .reduce((sum, step) => (step === "deposit" ? sum + 1 : 1), 0);
+
+/** The async context in which a program is begun. Handlers and jobs have none. */
+export const findTenant = ({ way, input }) =>
+  ({ action: input.owner, group: input.owner, siblings: input.crowd })[way] ?? null;
+
+export function checkExpected(programs, { answers, shop, queue, other }) {
+  const read = (name) =>
+    [shop, queue, other].flatMap((all) => all[name].map((one) => JSON.parse(one)));
+  const [rows, events, logs, totals] = ["rows", "events", "logs", "totals"].map(read);
+  const expectedTotals = { count: 0, balance: 0 };
+  for (const program of programs) {
+    const { owner, steps: all } = program.input;
+    const hasEffect = !all.some((step) => WITHOUT_EFFECT.includes(step));
+    const steps = hasEffect ? all : [];
+    const log = logs.find(({ _id }) => _id === owner);
+    const listSeen = (field) => log?.seen.filter((one) => Object.hasOwn(one ?? {}, field)) ?? [];
+    const each = (name, value) => steps.flatMap((step) => (step === name ? value : []));
+    expect({
+      owner,
+      hasEffect: log !== undefined,
+      rows: count(rows, (row) => row.owner === owner),
+      events: count(events, ([type, body]) => type === "thing.made" && body.owner === owner),
+      tenants: listSeen("tenant"),
+      lateUses: listSeen("accepted"),
+    }).toEqual({
+      owner,
+      hasEffect,
+      rows: countRows(steps),
+      events: count(steps, (step) => step === "publish"),
+      tenants: each("readTenant", { tenant: findTenant(program) }),
+      lateUses: each("useLate", { accepted: 0 }),
+    });
+    expectedTotals.count += count(steps, (step) => /^count(Later)?$/.test(step));
+    expectedTotals.balance += countDeposits(steps);
+  }
+  for (const [name, n] of Object.entries(expectedTotals))
+    expect(totals.reduce((sum, one) => sum + (one._id === name ? one.n : 0), 0)).toBe(n);
+  // Each program that is called runs once.
+  expect(answers).toHaveLength(count(programs, (one) => findTenant(one) !== null));
+}
