@@ -7,8 +7,8 @@ import { decode } from "../amqp/envelope.ts";
 import { metaOf } from "../amqp/message.ts";
 import { type Archive, COMPENSATION } from "../dead-letters/archive-batch.ts";
 import { contentOf } from "../dead-letters/body.ts";
-import { DEAD_LETTERS, type DeadLetter } from "../dead-letters/dead-letter.ts";
-import { INBOX, inboxKey } from "../idempotency/inbox.ts";
+import { DEAD_LETTERS, type DeadLetter, listKeys } from "../dead-letters/dead-letter.ts";
+import { INBOX } from "../idempotency/inbox.ts";
 import type { AnyJobKind, JobTools } from "../jobs/job.ts";
 import { completeKind } from "../jobs/kinds.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
@@ -34,7 +34,7 @@ export const createCompensation = (
   });
 
 async function compensate(
-  { backbone, db, service }: Archive,
+  { backbone, db }: Archive,
   handlers: Handlers,
   id: string,
   tx: Tx,
@@ -43,9 +43,7 @@ async function compensate(
   const letters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
   const letter = await letters.findOne({ _id: id });
   if (!letter || letter.status === "resolved") return;
-  const keys = [letter.eventId ?? "", ...letter.replayedAs].map((one) =>
-    inboxKey(service, one),
-  );
+  const keys = listKeys(letter);
   if ((await ownCollection(tx, INBOX).idsAmong(keys)).size > 0) return;
   if (letter.status === "replaying")
     throw new UnavailableError("A replay is on its way, and may succeed.");
@@ -68,7 +66,7 @@ async function compensate(
   await letters.updateOne({ _id: id }, { $set: { compensatedAt: tx.now } });
   // These conflict with a copy of the event that is being handled.
   const inbox = ownCollection<Doc>(tx, INBOX).later;
-  inbox.insertMany([...new Set(keys)].map((_id) => ({ _id })));
+  inbox.insertMany(keys.map((_id) => ({ _id })));
   inbox.deleteMany({ _id: { $in: keys } });
   const { code, message, place } = letter;
   await handler.onDeadLetter(event, tx, {

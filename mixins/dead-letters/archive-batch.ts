@@ -6,7 +6,7 @@ import { metaOf } from "../amqp/message.ts";
 import type { Backbone } from "../backbone.ts";
 import { blankedBody, personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/transaction.ts";
@@ -21,6 +21,7 @@ import {
   DEAD_LETTER_AUDIT,
   DEAD_LETTERS,
   type DeadLetter,
+  listKeys,
 } from "./dead-letter.ts";
 import { type Incoming, incomingOf, readable } from "./incoming.ts";
 
@@ -120,7 +121,11 @@ async function archiveOne(
 ): Promise<keyof ArchiveCounts> {
   const letters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
   const existing = await letters.findOne({ _id: incoming.id }, { session });
-  const done = await isDone(db, session, existing, incoming);
+  const keys = [{ ...incoming, replayedAs: [] }, ...(existing ? [existing] : [])].flatMap(
+    listKeys,
+  );
+  const inbox = ownCollection<InboxEntry>(db, INBOX);
+  const done = (await inbox.findOne({ _id: { $in: keys } }, { session })) !== null;
   const decision = archiveDecision(
     existing,
     done,
@@ -153,27 +158,6 @@ async function withoutErased(
     ...incoming,
     content: Buffer.from(blankedBody(incoming.content.toString("utf8"), registry)),
   };
-}
-
-async function isDone(
-  db: Db,
-  session: ClientSession,
-  existing: DeadLetter | null,
-  incoming: Incoming,
-): Promise<boolean> {
-  const ids = [
-    incoming.eventId,
-    existing?.eventId,
-    ...(existing?.replayedAs ?? []),
-  ].filter((id) => typeof id === "string");
-  if (ids.length === 0) return false;
-  const keys = ids.map((id) => inboxKey(incoming.consumer, id));
-  return (
-    (await ownCollection<InboxEntry>(db, INBOX).findOne(
-      { _id: { $in: keys } },
-      { session, projection: { _id: 1 } },
-    )) !== null
-  );
 }
 
 const toIncoming = (

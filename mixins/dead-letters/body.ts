@@ -1,6 +1,6 @@
 /** Stores bodies of dead letters in the document, or in chunks if they approach MongoDB's limit of 16 MB. */
 import { Binary, type ClientSession, type Db } from "mongodb";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
 import type { Stored } from "./archive.ts";
 import {
@@ -54,7 +54,7 @@ export const deleteOrphanedChunks = (db: Db): Promise<void> =>
           { $group: { _id: "$deadLetterId" } },
           {
             $lookup: {
-              from: DEAD_LETTERS,
+              from: ownName(db, DEAD_LETTERS),
               localField: "_id",
               foreignField: "_id",
               pipeline: [{ $project: { _id: 1 } }],

@@ -4,13 +4,11 @@
  */
 import type { Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { SessionCollection } from "../mongo/session-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { codeOf, isPassing, messageOfError } from "../util/errors/failure.ts";
 import type { Archive } from "./archive-batch.ts";
 import {
   type Change,
-  changeLetter,
   type LetterChange,
   type Operator,
   type StepTx,
@@ -22,9 +20,9 @@ import {
   DEAD_LETTERS,
   type DeadLetter,
 } from "./dead-letter.ts";
-import { SentMeanwhileError } from "./errors.ts";
+import { DeadLetterNotFoundError, SentMeanwhileError } from "./errors.ts";
 import type { Answer, Asked } from "./questions.ts";
-import { find, matchOf } from "./read.ts";
+import { matchOf } from "./read.ts";
 import { resolveReplays, resolveThese } from "./resolve.ts";
 import { discarded, replayed, restored } from "./steps.ts";
 
@@ -128,7 +126,7 @@ export async function tally(
 }
 
 /**
- * Processes the letters together, and then each remaining one alone, so a refusal does not affect the others.
+ * Processes the small letters together, and then each remaining one alone.
  * @throws on an outage, so that the step is repeated
  */
 export async function bulk(
@@ -136,75 +134,75 @@ export async function bulk(
   operator: Operator,
   step: Step,
 ): Promise<Answer<"bulk">> {
-  const ids = step.letters.map(({ id }) => id);
-  await resolveThese(archive, ids);
-  const done = await together(archive, operator, step).catch((error: unknown) => {
-    if (isPassing(error)) throw error;
-    return new Set<string>();
-  });
-  const outcomes: Outcome[] = new Array(ids.length);
-  let next = 0;
+  await resolveThese(
+    archive,
+    step.letters.map(({ id }) => id),
+  );
+  const outcomes = await changeAll(archive, operator, step, {
+    bytes: { $lte: SMALL_BYTES },
+  }).catch((error: unknown) =>
+    isPassing(error) ? Promise.reject(error) : new Map<string, Outcome>(),
+  );
+  const left = step.letters.filter(({ id }) => !outcomes.has(id));
   const work = async (): Promise<void> => {
-    for (let at = next++; at < ids.length; at = next++) {
-      const frozen = step.letters[at] as Frozen;
-      outcomes[at] = done.has(frozen.id)
-        ? doneOf(frozen)
-        : await outcomeOf(archive, operator, step, frozen);
+    for (let one = left.shift(); one; one = left.shift()) {
+      const { id } = one;
+      const outcome = await changeAll(archive, operator, {
+        ...step,
+        letters: [one],
+      }).then(
+        (changed) => changed.get(id) ?? toRefusal(id, new DeadLetterNotFoundError(id)),
+        (error: unknown) => toRefusal(id, error),
+      );
+      outcomes.set(id, outcome);
     }
   };
   await Promise.all(Array.from({ length: AT_A_TIME }, work));
-  // A step considered dead may still have been running. What it has changed is not a refusal.
-  const refused = outcomes
-    .filter(({ outcome }) => outcome === "refused")
-    .map(({ id }) => id);
-  const audit = ownCollection<AuditEntry>(archive.db, DEAD_LETTER_AUDIT);
-  const late = await doneAmong(audit, step.operationId, refused);
-  return { outcomes: outcomes.map((one) => (late.has(one.id) ? doneOf(one) : one)) };
+  return { outcomes: step.letters.map(({ id }) => outcomes.get(id) as Outcome) };
 }
 
-/** Changes all small letters that are not refused in one transaction. @returns the ids that are done by now */
-function together(
+/** Changes the letters that are not refused in one transaction. @returns the outcomes of those that it has found */
+function changeAll(
   archive: Archive,
   { actorId, correlationId }: Operator,
   step: Step,
-): Promise<Set<string>> {
-  const frozen = new Map(step.letters.map((one) => [one.id, one]));
-  const ids = [...frozen.keys()];
-  const store = archive.backbone.store(archive.service, { actorId, correlationId });
-  return store.inTransaction(async (tx) => {
-    const done = await doneAmong(
-      ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT),
-      step.operationId,
-      ids,
-    );
-    const letters = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
-      .find({
-        _id: { $in: ids.filter((id) => !done.has(id)) },
-        consumer: archive.service,
-        bytes: { $lte: SMALL_BYTES },
-      })
-      .toArray();
-    letters.sort((a, b) => ids.indexOf(a._id) - ids.indexOf(b._id));
-    const changes: LetterChange[] = [];
-    for (const letter of letters) {
-      // A letter can still be refused after its row was made.
-      const rows: OutboxRow[] = [];
-      const change = await changeOf(
-        archive,
-        step,
-        frozen.get(letter._id) as Frozen,
-        letter,
-        { enqueue: (row) => void rows.push(row) },
-      ).catch(() => null);
-      if (!change) continue;
-      done.add(letter._id);
-      if (step.dryRun) continue;
-      changes.push({ letter, ...marked(change, step) });
-      for (const row of rows) tx.enqueue(row);
-    }
-    await writeChanges(tx, actorId, changes);
-    return done;
-  });
+  filter: Filter<DeadLetter> = {},
+): Promise<Map<string, Outcome>> {
+  const { backbone, service: consumer } = archive;
+  const { operationId } = step;
+  const ids = { $in: step.letters.map(({ id }) => id) };
+  return backbone
+    .store(consumer, { actorId, correlationId })
+    .inTransaction(async (tx) => {
+      // The calling job may have died while its successor processes the same letters.
+      const done = await ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).distinct(
+        "deadLetterId",
+        { deadLetterId: ids, "detail.operationId": operationId },
+      );
+      const outcomes = new Map((done as string[]).map((id) => [id, toDone(id)]));
+      const found = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
+        .find({ ...filter, _id: ids, consumer })
+        .toArray();
+      const letters = new Map(found.map((letter) => [letter._id, letter]));
+      const changes: LetterChange[] = [];
+      for (const frozen of step.letters) {
+        const letter = letters.get(frozen.id);
+        if (!letter || outcomes.has(frozen.id)) continue;
+        // A letter can still be refused after its row was made.
+        const rows: OutboxRow[] = [];
+        const enqueue = (row: OutboxRow): void => void rows.push(row);
+        const change = await changeOf(archive, step, frozen, letter, { enqueue }).catch(
+          (error: unknown) => void outcomes.set(frozen.id, toRefusal(frozen.id, error)),
+        );
+        if (!change) continue;
+        outcomes.set(frozen.id, toDone(frozen.id));
+        if (step.dryRun) continue;
+        changes.push({ letter, ...marked(change, step) });
+        for (const row of rows) tx.enqueue(row);
+      }
+      await writeChanges(tx, actorId, changes);
+      return outcomes;
+    });
 }
 
 const marked = ({ set, step, detail }: Change, { operationId }: Step): Change => ({
@@ -213,71 +211,18 @@ const marked = ({ set, step, detail }: Change, { operationId }: Step): Change =>
   detail: { ...detail, operationId },
 });
 
-const doneOf = ({ id }: Pick<Outcome, "id">): Outcome => ({
+const toDone = (id: string): Outcome => ({
   id,
   outcome: "done",
   code: null,
   message: null,
 });
-const entryOf = (operationId: string) => ({ "detail.operationId": operationId });
 
-async function doneAmong(
-  audit: Pick<SessionCollection<AuditEntry>, "find">,
-  operationId: string,
-  ids: string[],
-): Promise<Set<string>> {
-  if (ids.length === 0) return new Set();
-  const entries = await audit
-    .find(
-      { deadLetterId: { $in: ids }, ...entryOf(operationId) },
-      { projection: { deadLetterId: 1 } },
-    )
-    .toArray();
-  return new Set(entries.map(({ deadLetterId }) => deadLetterId));
-}
-
-async function outcomeOf(
-  archive: Archive,
-  operator: Operator,
-  step: Step,
-  frozen: Frozen,
-): Promise<Outcome> {
-  const { id } = frozen;
-  try {
-    // Check first without a transaction, because most letters of a large selection may be refused.
-    await changeOf(archive, step, frozen, await find(archive, id), { enqueue: () => {} });
-    if (!step.dryRun)
-      await changeLetter(archive, operator, id, (letter, tx) =>
-        onceOf(archive, step, frozen, letter, tx),
-      );
-    return doneOf(frozen);
-  } catch (error) {
-    if (isPassing(error)) throw error;
-    // An unexpected error also affects only this letter.
-    return {
-      id,
-      outcome: "refused",
-      code: codeOf(error),
-      message: messageOfError(error).slice(0, MAX_MESSAGE),
-    };
-  }
-}
-
-/** The calling job may have died while its successor processes the same letter. */
-async function onceOf(
-  archive: Archive,
-  step: Step,
-  frozen: Frozen,
-  letter: DeadLetter,
-  tx: StepTx,
-): Promise<Change | null> {
-  const { operationId } = step;
-  const own = { deadLetterId: letter._id, ...entryOf(operationId) };
-  const done = await ownCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).findOne(own, {
-    projection: { _id: 1 },
-  });
-  if (done) return null;
-  return marked(await changeOf(archive, step, frozen, letter, tx), step);
+/** An unexpected error also affects only this letter. @throws an outage */
+function toRefusal(id: string, error: unknown): Outcome {
+  if (isPassing(error)) throw error;
+  const message = messageOfError(error).slice(0, MAX_MESSAGE);
+  return { id, outcome: "refused", code: codeOf(error), message };
 }
 
 /** @throws the reason why the step is refused */

@@ -33,8 +33,7 @@ export interface Change {
 }
 
 export type StepTx = Tx<string>;
-/** null: nothing to change. */
-export type Decide = (letter: DeadLetter, tx: StepTx) => Promise<Change | null>;
+export type Decide = (letter: DeadLetter, tx: StepTx) => Promise<Change>;
 
 /** If two operators act at the same time, the second transaction conflicts, runs again and sees the new status. */
 export async function changeLetter(
@@ -51,11 +50,13 @@ export async function changeLetter(
     if (!letter) throw new DeadLetterNotFoundError(id);
     checkVersion(letter, expectedVersion);
     const change = await decide(letter, tx as unknown as StepTx);
-    if (change) await writeChanges(tx, actorId, [{ letter, ...change }]);
+    await writeChanges(tx, actorId, [{ letter, ...change }]);
   });
 }
 
-export type LetterChange = Change & { letter: DeadLetter };
+export type LetterChange = Change & {
+  letter: Pick<DeadLetter, "_id" | "version" | "consumer" | "eventId">;
+};
 
 /** The letters must have been read in the same transaction. */
 export async function writeChanges(

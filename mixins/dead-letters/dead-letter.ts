@@ -1,5 +1,6 @@
 /** Documents of the dead-letter archive, stored in the database of the owning service. */
 import type { RefusalCode } from "../amqp/envelope.ts";
+import { inboxKey } from "../idempotency/inbox.ts";
 
 export const DEAD_LETTERS = "dead_letters";
 /** Append-only record of who did what to which dead letter. */
@@ -124,6 +125,16 @@ export const fingerprintOf = (
 
 export const deadLetterId = (consumer: string, eventId: string): string =>
   `${consumer}:${eventId}`;
+
+/** The keys in `inbox` and `attempts` of all event ids that a letter has had. */
+export const listKeys = ({
+  consumer,
+  eventId,
+  replayedAs,
+}: Pick<DeadLetter, "consumer" | "eventId" | "replayedAs">): string[] =>
+  [...new Set([eventId, ...replayedAs])].flatMap((id) =>
+    id ? inboxKey(consumer, id) : [],
+  );
 
 /** Finds the owner of a dead letter by its id. undefined: the id is invalid. */
 export const consumerOf = (id: string): string | undefined =>

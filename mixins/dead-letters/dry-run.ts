@@ -1,9 +1,9 @@
-import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { AppError } from "../util/errors/errors.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
-import type { DeadLetter, DeadLetterStatus } from "./dead-letter.ts";
+import { type DeadLetter, type DeadLetterStatus, listKeys } from "./dead-letter.ts";
 import { contractVerdict } from "./edit.ts";
 import { decideReplay, isWithinRetention } from "./model.ts";
 import type { Answer, Asked } from "./questions.ts";
@@ -22,9 +22,7 @@ export async function dryRun(
   await resolveOne(archive, id);
   const letter = await find(archive, id);
   const content = await contentOf(db, letter);
-  const keys = [letter.eventId, ...letter.replayedAs]
-    .filter((eventId) => eventId !== null)
-    .map((eventId) => inboxKey(service, eventId));
+  const keys = listKeys(letter);
   const done = await ownCollection<InboxEntry>(db, INBOX).findOne({ _id: { $in: keys } });
   const refusal = refusalOf(() => decideOn(archive, letter, content, options));
   return {

@@ -1,7 +1,6 @@
 /** Queries for dead letters. Each first updates their status from the inbox. */
 import type { Filter } from "mongodb";
 import { decodeCursor } from "../contracts/schema/paging.ts";
-import { inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
 import type { Archive } from "./archive-batch.ts";
@@ -13,6 +12,7 @@ import {
   DEAD_LETTER_AUDIT,
   DEAD_LETTERS,
   type DeadLetter,
+  listKeys,
 } from "./dead-letter.ts";
 import { contractVerdict } from "./edit.ts";
 import { DeadLetterNotFoundError } from "./errors.ts";
@@ -154,14 +154,11 @@ export async function find({ db, service }: Archive, id: string): Promise<DeadLe
 export async function show(archive: Archive, { id }: Asked<"show">): Promise<DetailView> {
   await resolveOne(archive, id);
   const letter = await find(archive, id);
-  const { db, service, backbone } = archive;
-  const keys = [letter.eventId, ...letter.replayedAs]
-    .filter((eventId) => eventId !== null)
-    .map((eventId) => inboxKey(service, eventId));
+  const { db, backbone } = archive;
   const [content, attempts, audit] = await Promise.all([
     contentOf(db, letter),
     ownCollection<AttemptsEntry>(db, ATTEMPTS)
-      .find({ _id: { $in: keys } })
+      .find({ _id: { $in: listKeys(letter) } })
       .toArray(),
     ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT)
       .find({ deadLetterId: id })

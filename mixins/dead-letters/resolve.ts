@@ -5,15 +5,9 @@
 import type { Filter } from "mongodb";
 import { INBOX, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
-import { withTransaction } from "../mongo/transaction.ts";
-import { newId } from "../util/values/ids.ts";
 import type { Archive } from "./archive-batch.ts";
-import {
-  type AuditEntry,
-  DEAD_LETTER_AUDIT,
-  DEAD_LETTERS,
-  type DeadLetter,
-} from "./dead-letter.ts";
+import { type LetterChange, writeChanges } from "./change.ts";
+import { DEAD_LETTERS, type DeadLetter } from "./dead-letter.ts";
 
 /** Checks only letters that are being replayed, so it is cheap. @returns the number of resolved ones */
 export const resolveReplays = (archive: Archive): Promise<number> =>
@@ -44,7 +38,8 @@ async function resolveWhere(
   }
 }
 
-type Found = Pick<DeadLetter, "_id" | "eventId" | "version" | "status"> & {
+type Found = LetterChange["letter"] & {
+  status: DeadLetter["status"];
   done: { eventId: string; at: Date; attempt: number }[];
 };
 
@@ -62,6 +57,7 @@ function handled({ db, service }: Archive, where: Filter<DeadLetter>): Promise<F
       { $match: { ...where, consumer: service } },
       {
         $project: {
+          consumer: 1,
           eventId: 1,
           version: 1,
           status: 1,
@@ -84,60 +80,31 @@ function handled({ db, service }: Archive, where: Filter<DeadLetter>): Promise<F
 
 /** One transaction for all, because thousands may have been replayed together. */
 async function resolveAll(
-  { backbone, db, service }: Archive,
+  { backbone, service }: Archive,
   found: readonly Found[],
 ): Promise<number> {
   if (found.length === 0) return 0;
-  const at = backbone.clock();
-  return withTransaction(backbone.client, async (session) => {
-    const letters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
-    const now = await letters
-      .find(
-        { _id: { $in: found.map(({ _id }) => _id) } },
-        { session, projection: { version: 1 } },
-      )
+  const actorId = `system:${service}`;
+  return backbone.store(service, { actorId }).inTransaction(async (tx) => {
+    const current = await ownCollection<DeadLetter>(tx, DEAD_LETTERS)
+      .find({ _id: { $in: found.map(({ _id }) => _id) } }, { projection: { version: 1 } })
       .toArray();
-    const versions = new Map(now.map(({ _id, version }) => [_id, version]));
+    const versions = new Map(current.map(({ _id, version }) => [_id, version]));
     // Letters that were changed in the meantime are left for the next check.
     const same = found.filter(({ _id, version }) => versions.get(_id) === version);
-    if (same.length === 0) return 0;
-    const changes = same.map(({ _id, version }) => ({
-      updateOne: {
-        filter: { _id, version },
-        update: {
-          $set: { status: "resolved" as const, version: version + 1, updatedAt: at },
-        },
-      },
-    }));
-    await letters.bulkWrite(changes, { session });
-    const entries = same.map((letter) => resolvedEntry(letter, service, at));
-    await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertMany(entries, {
-      session,
-    });
+    await writeChanges(tx, actorId, same.map(toChange));
     return same.length;
   });
 }
 
-function resolvedEntry(
-  { _id, eventId, status, done: [entry] }: Found,
-  service: string,
-  at: Date,
-): AuditEntry {
-  const detail = {
-    from: status,
+const toChange = ({ done: [entry], ...letter }: Found): LetterChange => ({
+  letter,
+  set: { status: "resolved" },
+  step: "resolved",
+  detail: {
+    from: letter.status,
     handledAt: entry?.at,
     handledAs: entry?.eventId,
     attempt: entry?.attempt,
-  };
-  const actorId = `system:${service}`;
-  return {
-    _id: newId(),
-    deadLetterId: _id,
-    consumer: service,
-    eventId,
-    step: "resolved",
-    at,
-    actorId,
-    detail,
-  };
-}
+  },
+});

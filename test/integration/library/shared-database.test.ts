@@ -1,6 +1,7 @@
 /** All services in one database that the application had before, with prefixes for what the library adds. */
 import { describe, expect, it } from "@jest/globals";
 import { consumerMixin, jobsMixin, untilDone } from "#backbone";
+import { deleteOrphanedChunks } from "../../../mixins/dead-letters/body.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { deadLetter, libraryGround } from "./ground.ts";
 
@@ -65,6 +66,14 @@ describe("services in one database", () => {
     expect(await broker.call("mail.deadLetters.show", { id })).toMatchObject({
       status: "resolved",
     });
+  });
+
+  it("keep the chunks of a large dead letter as long as the letter", async () => {
+    const { _id } = await db.collection("lib_dead_letters").findOne();
+    const chunks = db.collection("lib_dead_letter_chunks");
+    await chunks.insertMany([{ deadLetterId: _id }, { deadLetterId: "mail:gone" }]);
+    await deleteOrphanedChunks(broker.backbone.database("mail"));
+    expect(await chunks.distinct("deadLetterId")).toEqual([_id]);
   });
 
   it("have the prefixes in every collection and queue", async () => {
