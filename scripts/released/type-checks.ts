@@ -50,7 +50,7 @@ export function toTypeChecks(declarations: Files, entries: readonly string[]): F
       return statement.specifiers.flatMap((one) =>
         one.type === "ExportSpecifier" && one.exported.type === "Identifier"
           ? {
-              file,
+              file: findOrigin(declarations, file, one.local.name),
               local: one.local.name,
               name: one.exported.name,
               from: toSpecifier(entry),
@@ -71,6 +71,16 @@ export function toTypeChecks(declarations: Files, entries: readonly string[]): F
       `import type { ${name} as _${index} } from "${from}"; ${LABEL}${name}`,
   );
   return { ...Object.fromEntries(files), "names.check.ts": names.join("\n") };
+}
+
+/** The file that declares a name, which `file` may only import and pass on. */
+function findOrigin(declarations: Files, file: string, name: string): string {
+  const imported = new RegExp(
+    `^import .*[{,] (?:type )?${name}(?:,.*| }) from "(\\..*)";`,
+    "m",
+  );
+  const source = imported.exec(declarations[file] ?? "")?.[1];
+  return source ? findOrigin(declarations, join(file, "..", source), name) : file;
 }
 
 /** The name and the type parameters of what a statement declares. */
