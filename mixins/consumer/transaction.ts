@@ -94,7 +94,9 @@ async function transact<W extends Handled>(
 ): Promise<void> {
   const { backbone, db, service } = context;
   const copies = works.flatMap(({ event: { eventId }, state: { episode }, handler }) =>
-    handler ? { eventId, episode, isCompensated: handler.onDeadLetter !== undefined } : [],
+    handler
+      ? { eventId, episode, isCompensated: handler.onDeadLetter !== undefined }
+      : [],
   );
   const committed = await withTransaction(
     backbone.client,

@@ -15,7 +15,10 @@ interface Copy {
   readonly isCompensated: boolean;
 }
 
-const looks = new WeakMap<Db, { consumer: string; at: number; isEmpty: Promise<boolean> }>();
+const looks = new WeakMap<
+  Db,
+  { consumer: string; at: number; isEmpty: Promise<boolean> }
+>();
 
 /** This node has archived a letter. */
 export const noteLetter = (db: Db): void => void looks.delete(db);
@@ -45,10 +48,16 @@ function isClosedTo({ eventId, episode }: Copy, letter: DeadLetter): boolean {
 function isEmpty(db: Db, consumer: string): Promise<boolean> {
   const [last, at] = [looks.get(db), performance.now()];
   if (last?.consumer === consumer && at - last.at < EMPTY_MS) return last.isEmpty;
-  const isEmpty = find(db, { consumer, status: { $in: ["open", "replaying", "discarded"] } })
+  const isEmpty = find(db, {
+    consumer,
+    status: { $in: ["open", "replaying", "discarded"] },
+  })
     .limit(1)
     .toArray()
-    .then(({ length }) => length === 0, () => false);
+    .then(
+      ({ length }) => length === 0,
+      () => false,
+    );
   looks.set(db, { consumer, at, isEmpty });
   return isEmpty;
 }

@@ -19,7 +19,9 @@ export function lock(run: Run, db: Db, key: unknown): Promise<unknown> {
   const name = toKey(key);
   if (!name)
     return run.track(
-      Promise.reject(new TypeError("tx.lock needs a text, a number or an ObjectId as its key.")),
+      Promise.reject(
+        new TypeError("tx.lock needs a text, a number or an ObjectId as its key."),
+      ),
     );
   if (!prepared.has(db)) void run.enqueue([], () => prepare(db));
   // A key may be long, or name a person.

@@ -40,7 +40,11 @@ export const jobsMixin = ({
       const tools = toolsOf(this);
       // The service's other mixins may have jobs too.
       if (!(this.jobs instanceof JobRunner))
-        this.jobs = new JobRunner({ service: nameOf(this), backbone: backboneOf(this), tools });
+        this.jobs = new JobRunner({
+          service: nameOf(this),
+          backbone: backboneOf(this),
+          tools,
+        });
       for (const pool of pools?.(tools.deps) ?? []) this.jobs.addPool(pool);
       for (const kind of kinds) this.jobs.add(completeKind(kind));
     },

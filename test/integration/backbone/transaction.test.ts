@@ -131,10 +131,13 @@ describe("a function that ends the transaction through its session", () => {
     ["abortTransaction", undefined, [1, 1, 0], 2],
     ["abortTransaction", { group: "one" }, [1, 1, 0], 2],
     ["commitTransaction", { group: "one" }, [1, 1, 1], 3],
-  ])("with %s and %j decides for its own data and events", async (end, options, ...left) => {
-    expect(await Promise.all(LINES.map(takeAnd(end, options)))).toEqual(LINES);
-    expect([await taken(), (await service.published()).length]).toEqual(left);
-  });
+  ])(
+    "with %s and %j decides for its own data and events",
+    async (end, options, ...left) => {
+      expect(await Promise.all(LINES.map(takeAnd(end, options)))).toEqual(LINES);
+      expect([await taken(), (await service.published()).length]).toEqual(left);
+    },
+  );
 
   it("inside another one makes that fail", async () => {
     const outer = inTransaction(() => takeAnd("abortTransaction")("washer"));
@@ -184,7 +187,10 @@ describe("the input of a call, before a second run", () => {
     ["while the function waits", (change) => turn().then(change)],
   ])("keeps what other code has changed %s", async (_, when) => {
     const ctx = { params: { notes: [] } };
-    await Promise.all([conflicting(ctx, () => {}), when(() => ctx.params.notes.push("a"))]);
+    await Promise.all([
+      conflicting(ctx, () => {}),
+      when(() => ctx.params.notes.push("a")),
+    ]);
     expect(ctx.params.notes).toEqual(["a"]);
   });
 

@@ -1,7 +1,9 @@
 /** What programs must leave, by their steps alone. The comparison can't see what both modes do wrong. */
 import { expect } from "@jest/globals";
 
-const WITHOUT_EFFECT = "duplicate duplicateCaught changeBytes throw forEach abort".split(" ");
+const WITHOUT_EFFECT = "duplicate duplicateCaught changeBytes throw forEach abort".split(
+  " ",
+);
 const ADDING = "insert insertLater nest nestOwnContext nestStore compare".split(" ");
 const TAKING_IDS = [...ADDING, "nestOtherService", "schedule", "countEarlier"];
 
@@ -35,13 +37,17 @@ export function checkExpected(programs, { answers, shop, queue, other }) {
     const hasEffect = !all.some((step) => WITHOUT_EFFECT.includes(step));
     const steps = hasEffect ? all : [];
     const log = logs.find(({ _id }) => _id === owner);
-    const listSeen = (field) => log?.seen.filter((one) => Object.hasOwn(one ?? {}, field)) ?? [];
+    const listSeen = (field) =>
+      log?.seen.filter((one) => Object.hasOwn(one ?? {}, field)) ?? [];
     const each = (name, value) => steps.flatMap((step) => (step === name ? value : []));
     expect({
       owner,
       hasEffect: log !== undefined,
       rows: count(rows, (row) => row.owner === owner),
-      events: count(events, ([type, body]) => type === "thing.made" && body.owner === owner),
+      events: count(
+        events,
+        ([type, body]) => type === "thing.made" && body.owner === owner,
+      ),
       tenants: listSeen("tenant"),
       lateUses: listSeen("accepted"),
     }).toEqual({

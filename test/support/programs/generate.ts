@@ -34,12 +34,22 @@ const ACCIDENTS = ["duplicate", "duplicateCaught", "throw", "forEach", "abort"];
 const REPEATS = ["conflict", "failOnce"];
 
 /** The first two have promised to use nothing but `tx`. */
-const WAYS = ["pure", "group", "action", "job", "handler", "handler", "ordered", "siblings"];
+const WAYS = [
+  "pure",
+  "group",
+  "action",
+  "job",
+  "handler",
+  "handler",
+  "ordered",
+  "siblings",
+];
 
 function listSteps(way) {
   const usesOnlyTx = way === "pure" || way === "group";
   // Siblings share their call's input, so nothing of it is put back.
-  const isPossible = (step) => way !== "siblings" || !/^change(Input|Context)$/.test(step);
+  const isPossible = (step) =>
+    way !== "siblings" || !/^change(Input|Context)$/.test(step);
   return [
     ...THROUGH_TX.filter(isPossible),
     ...SHARED,
@@ -126,7 +136,11 @@ export const everyStep = (way) => ({
         steps: [step.startsWith("read") ? "insert" : "publish", step],
         accidents: [
           ...(step === "callWriter" ? [] : [{ member: 1, at: 2, step: "conflict" }]),
-          { member: 2, at: 2, step: /^(count|publish)/.test(step) ? "abort" : "duplicate" },
+          {
+            member: 2,
+            at: 2,
+            step: /^(count|publish)/.test(step) ? "abort" : "duplicate",
+          },
         ],
       }),
     ),

@@ -174,7 +174,11 @@ export async function openStage(defer, plain) {
       const inputs = programs.map(({ input }) => structuredClone(input));
       if (way === "siblings") return broker.call("shop.playAll", { inputs });
       const options = way === "group" ? { group: "all", preload } : undefined;
-      return [await broker.call("shop.play", inputs[0], { meta: { options } }).catch(describeFailure)];
+      return [
+        await broker
+          .call("shop.play", inputs[0], { meta: { options } })
+          .catch(describeFailure),
+      ];
     });
 
   const send = (programs) =>
@@ -184,7 +188,9 @@ export async function openStage(defer, plain) {
         else
           tx.publish(`${way}.wanted`, input, {
             aggregateVersion: 1,
-            ...((way === "ordered" || input.steps.includes("useLate")) && { aggregateId: input.crowd }),
+            ...((way === "ordered" || input.steps.includes("useLate")) && {
+              aggregateId: input.crowd,
+            }),
           });
     });
 

@@ -141,9 +141,13 @@ export const STEPS = {
     throw Object.assign(new Error("Broken."), { code: "BROKEN" });
   },
   /** The read sends deferred inserts. A service that takes the session before that would never defer again. */
-  abort: ({ tx, atEnd }) =>
+  abort: ({ tx, owner, atEnd }) =>
     atEnd(async () => {
-      await tx.collection("rows").aggregate([{ $limit: 1 }]).toArray();
+      await tx
+        .collection("rows")
+        .aggregate([{ $limit: 1 }])
+        .toArray();
+      tx.publish("thing.made", { owner }, { optional: true });
       await tx.session.abortTransaction();
     }),
   /** Stray code gets the error of a failed transaction, and would end the process if it did not catch it. */
