@@ -6,6 +6,7 @@ import { inBuilding } from "../shell/address.ts";
 import { PlaceLink, ReporterLink } from "../tickets/links.tsx";
 import {
   categories,
+  describeDuplicate,
   isOverdue,
   Priority,
   priorities,
@@ -61,6 +62,12 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
         {row.description !== row.title && (
           <div class="d-none d-print-block">{row.description}</div>
         )}
+        {row.duplicates?.map((one) => (
+          <div key={one.id} class="small text-body-secondary">
+            + {describeDuplicate(one)}
+            <span class="d-none d-print-inline">: {one.title}</span>
+          </div>
+        ))}
         <div class="d-flex flex-wrap align-items-center gap-1 d-md-none text-body-secondary">
           {terms.numbered({ number: row.number })} ·{" "}
           {namesBuildings ? `${row.unitName}, ${row.buildingName}` : row.unitName}
@@ -141,6 +148,12 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
     id: "resolution",
     header: ticket.resolution,
     value: ({ resolution }) => resolution,
+    exportOnly: true,
+  },
+  {
+    id: "duplicates",
+    header: ticket.duplicates,
+    value: ({ duplicates }) => duplicates?.map(describeDuplicate).join("\n"),
     exportOnly: true,
   },
 ];

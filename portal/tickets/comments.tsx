@@ -3,6 +3,7 @@ import { api, type Ticket } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { Ago } from "../print/print.tsx";
+import { usePerson } from "../shell/person.ts";
 import { ThreadSummary } from "../summary/summary.tsx";
 import { Check, TextArea } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
@@ -10,6 +11,7 @@ import { Loaded } from "../ui/loaded.tsx";
 import { Badge, Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
+import { useDuplicates } from "./duplicates.tsx";
 import { hasEnded } from "./terms.tsx";
 import { explain, t } from "./words.ts";
 
@@ -24,6 +26,9 @@ export function Comments({
   const comments = useList("/tickets/{id}/comments", { path });
   const draft = `ticket/${ticket.id}/comment`;
   const photos = usePhotos(draft);
+  const isShared = useDuplicates(ticket.id, isStaff).length > 0;
+  const { me } = usePerson();
+  const isProvider = !isStaff && me.id !== ticket.reporterId;
 
   async function send({ optional, has }: Values): Promise<void> {
     const body = optional("body");
@@ -79,6 +84,7 @@ export function Comments({
           <TextArea
             name="body"
             label={t.comment}
+            help={isShared || isProvider ? t.reachesAll : undefined}
             rows={2}
             maxLength={5_000}
             optional={photos.files.length > 0}

@@ -30,3 +30,16 @@ export const hasEnded = ({ status }: Ticket): boolean =>
 
 export const isOverdue = ({ status, dueAt }: Ticket): boolean =>
   (status === "open" || status === "in_progress") && Date.parse(dueAt) < Date.now();
+
+/** Where it was reported, and by whom. */
+export const describeDuplicate = (
+  one: NonNullable<Ticket["duplicates"]>[number],
+): string =>
+  [
+    terms.numbered({ number: one.number }),
+    one.unitName,
+    one.caller?.name ?? one.reporterName,
+    one.caller?.phone,
+  ]
+    .filter(Boolean)
+    .join(" · ");

@@ -49,11 +49,11 @@ function Whole({ ticket }: { ticket: Ticket }): VNode {
             {isReporter && <ReporterSteps ticket={ticket} isStaff={isStaff} />}
           </Card>
           <Details ticket={ticket} zone={zone} isReporter={isReporter} />
+          {isStaff && <Duplicates ticket={ticket} />}
         </div>
         {isStaff && (
           <div class="ticket-side d-print-none">
             <Handling ticket={ticket} />
-            <Duplicates ticket={ticket} />
             <History ticket={ticket} zone={zone} />
           </div>
         )}

@@ -177,6 +177,12 @@ export const events = {
     reporterId: nullable(Id),
     mainId: described(Id, "The main ticket, whose status it follows from now on."),
     into: Type.Integer({ description: "Number of the main ticket." }),
+    assigneeId: Type.Optional(nullable(described(Id, "Of the main ticket."))),
+    formerAssigneeId: Type.Optional(
+      nullable(described(Id, "Of the duplicate, until now.")),
+    ),
+    watcherIds,
+    isBulk,
     actorId: Type.String(),
     version,
   }),
@@ -194,6 +200,12 @@ export const events = {
     reporterId: nullable(Id),
     assigneeId: nullable(Id),
     contractorId: Type.Optional(nullable(Id)),
+    copyOf: Type.Optional(
+      described(
+        Id,
+        "The comment on the main ticket that this one repeats for the reporter of a duplicate.",
+      ),
+    ),
     watcherIds,
   }),
   "ticket.sla_breached": event({

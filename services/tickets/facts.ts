@@ -176,7 +176,10 @@ export function publishMerged(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   main: TicketDoc,
-  actorId: string,
+  more: Pick<
+    PayloadOf<"ticket.merged">,
+    "actorId" | "formerAssigneeId" | "watcherIds" | "isBulk"
+  >,
 ): void {
   const { reporterId } = ticket;
   const about = {
@@ -184,7 +187,8 @@ export function publishMerged(
     reporterId,
     mainId: main._id,
     into: main.number,
-    actorId,
+    assigneeId: main.assigneeId,
+    ...more,
   };
   tx.publish("ticket.merged", about, aggregateOf(ticket));
 }
@@ -204,6 +208,7 @@ export function publishComment(
     assigneeId,
     contractorId: work?.isOpen ? work.contractorId : null,
     ...(watcherIds && { watcherIds }),
+    ...(comment.copyOf && { copyOf: comment.copyOf }),
   };
   tx.publish(
     "ticket_comment.created",

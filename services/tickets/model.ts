@@ -333,6 +333,8 @@ export interface CommentDoc extends ResourceDoc {
   authorId: string | null;
   body: string;
   visibility: Visibility;
+  /** On a duplicate: the comment of the main ticket that it repeats. */
+  copyOf?: string;
 }
 
 export type TicketChanges = Partial<

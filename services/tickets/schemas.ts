@@ -64,6 +64,18 @@ export const CallerSchema = Type.Object(
 );
 export type Caller = Static<typeof CallerSchema>;
 
+export const DuplicateSchema = Type.Object({
+  id: Id,
+  number: Type.Integer(),
+  title: Type.String(),
+  description: Type.String(),
+  status: StatusSchema,
+  unitName: Type.String(),
+  reporterName: PersonName,
+  caller: nullable(CallerSchema),
+  updatedAt: Time,
+});
+
 export const TicketSchema = Type.Object({
   ...resource,
   number: Type.Integer({ description: "Counted per building from 1, without gaps." }),
@@ -121,6 +133,12 @@ export const TicketSchema = Type.Object({
   reporterLeft: Type.Boolean({ description: "The reporter has moved out of the unit." }),
   jobId: nullable(
     described(Id, "The marketplace job in which a provider does the work."),
+  ),
+  duplicates: Type.Optional(
+    Type.Array(DuplicateSchema, {
+      description:
+        "What was merged into it. Only for staff, in `GET /tickets?duplicates=true`.",
+    }),
   ),
   mergedInto: nullable(
     Type.Object(

@@ -3,7 +3,7 @@ import type { Names } from "#shared/directory/names";
 import { viewOf } from "#shared/view";
 import { viewDanger } from "./danger.ts";
 import type { CommentDoc, TicketDoc } from "./model.ts";
-import { CommentSchema, TicketSchema } from "./schemas.ts";
+import { CommentSchema, DuplicateSchema, TicketSchema } from "./schemas.ts";
 import { CLOCKS } from "./sla.ts";
 
 export const viewTicket = viewOf(TicketSchema, (ticket: TicketDoc, names: Names) => ({
@@ -32,6 +32,12 @@ export const viewTicket = viewOf(TicketSchema, (ticket: TicketDoc, names: Names)
   mergedInto: ticket.mergedInto ?? null,
   incident: ticket.incident ?? null,
   danger: viewDanger(ticket, names.locale),
+}));
+
+export const viewDuplicate = viewOf(DuplicateSchema, (doc: TicketDoc, names: Names) => ({
+  unitName: names.place(doc.unitId),
+  reporterName: names.person(doc.reporterId),
+  caller: doc.caller ?? null,
 }));
 
 export const viewComment = viewOf(CommentSchema, (doc: CommentDoc, names: Names) => ({

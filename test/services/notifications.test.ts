@@ -7,6 +7,16 @@ import { setUpService } from "../support/services/service.ts";
 
 const notifications = await setUpService(schema, {
   answers: {
+    "tickets.brief": {
+      title: "A tap",
+      place: "A1",
+      priority: "normal",
+      solveBy: "2100-01-01T00:00:00.000Z",
+      deferUntil: null,
+      closesAt: null,
+      description: null,
+      comment: null,
+    },
     "iam.verificationToken": {
       alreadyVerified: false,
       token: "a-token",
@@ -48,4 +58,39 @@ it("lets only its recipient mark a notification as read", async () => {
   ).rejects.toMatchObject({ code: "NOT_FOUND" });
   await asAnn("notifications.read", { id });
   expect(await listUnread()).toEqual([]);
+});
+
+it("tells those in charge of a merge, and only the reporter of a copied comment", async () => {
+  const people = [newUser(), newUser(), newUser()];
+  const [reporterId, assigneeId, formerAssigneeId] = people.map(({ userId }) => userId);
+  for (const { userId } of people)
+    await notifications.deliver("user.created", userCreated(userId));
+  const [ticketId, mainId, actorId] = [newId(), newId(), newId()];
+  const about = { ticketId, number: 7, buildingId: newId(), reporterId, assigneeId };
+  await notifications.deliver("ticket.merged", {
+    ...about,
+    mainId,
+    into: 5,
+    formerAssigneeId,
+    actorId,
+    version: 2,
+  });
+  await notifications.deliver("ticket_comment.created", {
+    ...about,
+    commentId: newId(),
+    copyOf: newId(),
+    authorId: actorId,
+  });
+  const listTold = async (person) =>
+    (await notifications.as(person)("notifications.list", {})).items
+      .filter(({ type }) => type === "tickets")
+      .map(({ template, subject }) => [template, subject.id]);
+  expect(await Promise.all(people.map(listTold))).toEqual([
+    [
+      ["ticket_commented", ticketId],
+      ["ticket_merged", ticketId],
+    ],
+    [["ticket_duplicate_added", mainId]],
+    [["ticket_duplicate_added", mainId]],
+  ]);
 });

@@ -170,6 +170,44 @@ describe("a merge", () => {
     expect((await asManager("tickets.get", { id: alike.id })).status).toBe("open");
   });
 
+  it("gives every reporter the office's comments, and none of a neighbour's", async () => {
+    const [main, duplicate, assigneeId] = [await report(), await reportGas(), newId()];
+    const { id } = main;
+    const say = (as, body, more = {}) =>
+      as("tickets.createComment", { id, body, ...more });
+    await say(asManager, "Ann, we have your key.");
+    await merge(main, duplicate);
+    await say(asManager, "The plumber comes at 9.");
+    await say(asManager, "He is expensive.", { visibility: "internal" });
+    await say(tickets.as(ann), "I am on holiday.");
+    expect(
+      (await tickets.as(bob)("tickets.listComments", { id: duplicate.id })).items,
+    ).toMatchObject([{ body: "The plumber comes at 9." }]);
+    tickets.answers["iam.hasRole"] = { allowed: true };
+    await asManager("tickets.assign", { id, assigneeId });
+    await say(tickets.as(bob), "Nine is too early.", { id: duplicate.id });
+    expect(
+      await tickets.published("ticket_comment.created", { ticketId: duplicate.id }),
+    ).toMatchObject([
+      { reporterId: bob.userId, copyOf: expect.any(String) },
+      { authorId: bob.userId, assigneeId },
+    ]);
+  });
+
+  it("lists what was merged for staff only", async () => {
+    const [main, duplicate] = [await report(), await reportGas()];
+    await merge(main, duplicate);
+    const listFirst = async (as) =>
+      (await as("tickets.list", { duplicates: true, limit: 1 })).items[0];
+    expect((await listFirst(asManager)).duplicates).toMatchObject([
+      { id: duplicate.id, description: "It smells of gas." },
+    ]);
+    expect(await listFirst(tickets.as(ann))).toMatchObject({
+      id: main.id,
+      duplicates: [],
+    });
+  });
+
   it("shows a duplicate's photo to staff, and not to the other reporter", async () => {
     const [main, duplicate] = [await report(), await reportGas()];
     const photo = await tickets.as(bob)(

@@ -175,26 +175,45 @@ export const onTicket = {
   },
   /** Only for public comments; internal ones have no event. */
   "ticket_comment.created": async (event, tx) => {
-    const { ticketId, authorId, reporterId, contractorId, number } = event.payload;
+    const { ticketId, authorId, reporterId, contractorId, number, copyOf } =
+      event.payload;
     const name = (await namesOf(tx, [authorId]))(authorId);
     await notify(tx, event, {
       template: "ticket_commented",
       variables: { number, name, commentId: event.payload.commentId },
-      to: [reporterId, contractorId, ...(await caring(tx, event.payload))],
+      // Those who work on it have heard of the original.
+      to: copyOf
+        ? [reporterId]
+        : [reporterId, contractorId, ...(await caring(tx, event.payload))],
       except: authorId,
       subject: about(ticketId),
       namedId: authorId,
     });
   },
-  /** Tells the reporter of a duplicate which ticket continues. */
+  /** Tells the reporter of a duplicate which ticket continues, and those in charge of either ticket. */
   "ticket.merged": async (event, tx) => {
-    const { ticketId, number, reporterId, into, actorId } = event.payload;
-    await notify(tx, event, {
-      to: [reporterId],
-      except: actorId,
-      template: "ticket_merged",
-      variables: { number, into },
-      subject: about(ticketId),
-    });
+    const { ticketId, mainId, number, reporterId, into, actorId } = event.payload;
+    const { assigneeId = null, formerAssigneeId } = event.payload;
+    const staff = [
+      ...(await caring(tx, { ...event.payload, assigneeId })),
+      formerAssigneeId,
+    ];
+    const both = { except: actorId, variables: { number, into } };
+    await notify(
+      tx,
+      event,
+      {
+        ...both,
+        to: [reporterId],
+        template: "ticket_merged",
+        subject: about(ticketId),
+      },
+      {
+        ...both,
+        to: staff.filter((id) => id !== reporterId),
+        template: "ticket_duplicate_added",
+        subject: about(mainId),
+      },
+    );
   },
 } satisfies HandlersOf<"notifications">;

@@ -94,6 +94,7 @@ export const SAMPLES: TemplateVariables = {
     resolution: "The seal was replaced.",
   },
   ticket_merged: { number: 7, into: 5 },
+  ticket_duplicate_added: { number: 7, into: 5 },
   incident_resolved: { title: "Lift stands still", text: "The motor was replaced." },
   emergency: { building: "Rose House", title: "Burst pipe", text: water },
   announcement: { building: "Rose House", title: "Water turned off", text: water },

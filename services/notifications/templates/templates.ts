@@ -105,6 +105,7 @@ export interface TemplateVariables
     resolution: string | null;
   };
   ticket_merged: { number: number; into: number };
+  ticket_duplicate_added: { number: number; into: number };
   incident_resolved: { title: string; text: string };
   emergency: { building: string | null; title: string; text: string };
   announcement: {
@@ -220,6 +221,7 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   ticket_commented: { topic: "tickets", channels: CHANNELS },
   ticket_status_changed: { topic: "tickets", channels: CHANNELS },
   ticket_merged: { topic: "tickets", channels: CHANNELS },
+  ticket_duplicate_added: { topic: "tickets", channels: CHANNELS },
   incident_resolved: { topic: "announcements", channels: CHANNELS },
   emergency: { topic: "emergencies", channels: CHANNELS },
   announcement: { topic: "announcements", channels: CHANNELS },

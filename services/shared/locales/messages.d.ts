@@ -59,6 +59,7 @@ export type Messages = {
     "total": string;
     "until": (values: { to: string | number }) => string;
     "span": (values: { from: string | number; to: string | number }) => string;
+    "omitted": (values: { count: number }) => string;
   };
   "earnings/states": {
     "held": string;
@@ -495,6 +496,10 @@ export type Messages = {
     "title": (values: { number: string | number; title: string | number }) => string;
     "body": string;
   };
+  "notifications/ticket_duplicate_added": {
+    "title": (values: { number: string | number; into: string | number }) => string;
+    "body": (values: { into: string | number }) => string;
+  };
   "notifications/ticket_merged": {
     "title": (values: { number: string | number; into: string | number }) => string;
     "body": string;
@@ -542,8 +547,17 @@ export type Messages = {
   "reminder": {
     "title": string;
     "intro": string;
-    "pay": (values: { amount: string | number }) => string;
+    "pay": (values: { amount: string | number; due: string | number }) => string;
     "ignore": string;
+    "building": string;
+    "flats": (values: { count: number }) => string;
+    "greeting": (values: { name: string | number }) => string;
+    "payee": string;
+    "questions": string;
+    "closing": string;
+    "onBehalf": (values: { name: string | number }) => string;
+    "phone": string;
+    "email": string;
   };
   "selfCheck": {
     "begunSubject": (values: { host: string | number; count: number }) => string;

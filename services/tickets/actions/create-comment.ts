@@ -4,6 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
 import { publishComment } from "../facts.ts";
+import { copyToDuplicates, withPeopleInCharge } from "../merging/comments.ts";
 import {
   type CommentDoc,
   canWorkOn,
@@ -35,8 +36,11 @@ export const createComment = implement("tickets.createComment", async (context) 
     await tx.collection<CommentDoc>(COMMENTS).insertOne(doc);
     if (visibility === "public") {
       const isAnswer = isStaffOf(actor, after.buildingId);
-      const watcherIds = isAnswer ? undefined : await findStandIns(tx, after);
-      publishComment(tx, after, doc, actor.userId, watcherIds);
+      const ticket = await withPeopleInCharge(tx, after);
+      const watcherIds = isAnswer ? undefined : await findStandIns(tx, ticket);
+      publishComment(tx, ticket, doc, actor.userId, watcherIds);
+      if (isAnswer || actor.userId !== after.reporterId)
+        await copyToDuplicates(tx, doc, actor.userId);
       if (!isAnswer) await raiseFor(tx, after, dangers, names);
     }
     return viewComment(doc, names);

@@ -4,7 +4,7 @@ import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { byId, command, creation, Id, nullable } from "#shared/fields";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
-import { Reason, stepParams, TicketSchema } from "../schemas.ts";
+import { DuplicateSchema, Reason, stepParams, TicketSchema } from "../schemas.ts";
 import {
   filterParams,
   OutcomeSchema,
@@ -28,6 +28,11 @@ export const deskActions = {
       ...listParams,
       own: Type.Optional(
         Type.Boolean({ description: "true: only those reported for the own account." }),
+      ),
+      duplicates: Type.Optional(
+        Type.Boolean({
+          description: "true: staff get each ticket with what was merged into it.",
+        }),
       ),
       ...syncParams,
       sort: Type.Optional(SortSchema),
@@ -53,7 +58,7 @@ export const deskActions = {
       sort: Type.Optional(SortSchema),
       ...sheetParams,
     },
-    result: Type.Object({ csv: Type.String() }),
+    result: Type.Object({ csv: Type.String(), omitted: Type.Optional(Type.Integer()) }),
     rest: {
       method: "GET",
       path: "/tickets/export",
@@ -93,7 +98,9 @@ export const deskActions = {
     summary: "List the duplicates that were merged into a ticket",
     access: "staff",
     params: byId,
-    result: RelatedSchema,
+    result: Type.Object({
+      items: Type.Array(DuplicateSchema, { description: "By number." }),
+    }),
     rest: { method: "GET", path: "/tickets/{id}/duplicates" },
   }),
   listIncidentTickets: action({

@@ -153,6 +153,7 @@ describeInChromium("the desk", () => {
     await look(page, "desk-merge");
     await submitDialog(page);
     await link(page, "Lamp is out").waitFor({ state: "detached" });
+    await sees(page, `+ No. ${twin.number} · A1 · Ann`);
     for (const [action, label, choice] of [
       ["Assign", "Assigned to", "Lime-manager"],
       ["Change priority", "Priority", "Low"],

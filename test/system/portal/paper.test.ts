@@ -41,6 +41,13 @@ describeInChromium("paper", () => {
       201,
       rest.as(manager).call("POST", `/tickets/${id}/attachments?name=gate.png`, PNG),
     );
+    const twin = await report("The gate sticks", {
+      caller: { name: "Mr Ash", phone: "030 654321" },
+    });
+    await rest.ok(
+      200,
+      rest.as(manager).post(`/tickets/${id}/merge`, { duplicateIds: [twin.id] }),
+    );
     const page = await openDesk(`/tickets/${id}`);
     await button(page, "Correct the place").click();
     await page.getByRole("dialog").getByLabel("Where").waitFor();
@@ -50,6 +57,7 @@ describeInChromium("paper", () => {
     const { text, pages } = await print(page, "ticket", "Print");
     for (const part of ["The gate squeaks", "North 2, Lime", "030 123456", "Bring oil."])
       expect(text).toContain(part);
+    expect(text).toMatch(/The gate sticks.*A1 · Mr Ash · 030 654321/);
     expect(text).not.toMatch(SCREEN_ONLY);
     expect(pages).toBe(1);
   });

@@ -1,23 +1,22 @@
 /** The tickets that follow a main ticket or an incident. */
-import type { Db, Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
-import type { ResultOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { INCIDENTS, type IncidentDoc } from "../../incidents/incident.ts";
-import type { TicketDoc } from "../../model.ts";
+import { loadDuplicates } from "../../merging/load-duplicates.ts";
 import { tickets } from "../../repository.ts";
 import { MAX_RELATED } from "../schemas.ts";
 
-export const listDuplicates = implement(
-  "tickets.listDuplicates",
-  async ({ params: { id }, actor, store: { db } }) => {
-    const main = await tickets(db).findOne({ _id: id });
-    if (!main || !isStaffOf(actor, main.buildingId))
-      throw new NotFoundError("The ticket");
-    return listRelated(db, { "mergedInto.id": id });
-  },
-);
+export const listDuplicates = implement("tickets.listDuplicates", async (context) => {
+  const {
+    params: { id },
+    actor,
+    store,
+  } = context;
+  const main = await tickets(store.db).findOne({ _id: id });
+  if (!main || !isStaffOf(actor, main.buildingId)) throw new NotFoundError("The ticket");
+  return { items: (await loadDuplicates(context, [id]))(id) };
+});
 
 export const listIncidentTickets = implement(
   "tickets.listIncidentTickets",
@@ -25,27 +24,20 @@ export const listIncidentTickets = implement(
     const incident = await db.collection<IncidentDoc>(INCIDENTS).findOne({ _id: id });
     if (!incident || !isStaffOf(actor, incident.buildingId))
       throw new NotFoundError("The incident");
-    return listRelated(db, { "incident.id": id });
+    const projection = { number: 1, title: 1, status: 1, updatedAt: 1 };
+    const found = await tickets(db)
+      .find({ "incident.id": id }, { projection, limit: MAX_RELATED })
+      .toArray();
+    return {
+      items: found
+        .toSorted((a, b) => a.number - b.number)
+        .map(({ _id: id, number, title, status, updatedAt }) => ({
+          id,
+          number,
+          title,
+          status,
+          updatedAt: updatedAt.toISOString(),
+        })),
+    };
   },
 );
-
-async function listRelated(
-  db: Db,
-  filter: Filter<TicketDoc>,
-): Promise<ResultOf<"tickets.listDuplicates">> {
-  const projection = { number: 1, title: 1, status: 1, updatedAt: 1 };
-  const found = await tickets(db)
-    .find(filter, { projection, limit: MAX_RELATED })
-    .toArray();
-  return {
-    items: found
-      .toSorted((a, b) => a.number - b.number)
-      .map(({ _id: id, number, title, status, updatedAt }) => ({
-        id,
-        number,
-        title,
-        status,
-        updatedAt: updatedAt.toISOString(),
-      })),
-  };
-}

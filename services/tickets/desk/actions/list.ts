@@ -1,5 +1,7 @@
 import { mapPage } from "#backbone/contracts";
+import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { loadDuplicates } from "../../merging/load-duplicates.ts";
 import { namesOfTickets } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
 import { questionOf } from "../ask.ts";
@@ -21,5 +23,14 @@ export const list = implement("tickets.list", async (context) => {
     sort,
   });
   const names = await namesOfTickets(context, page.items);
-  return mapPage(page, (ticket) => viewTicket(ticket, names));
+  if (!params.duplicates) return mapPage(page, (ticket) => viewTicket(ticket, names));
+  const own = page.items.filter(({ buildingId }) => isStaffOf(actor, buildingId));
+  const listDuplicates = await loadDuplicates(
+    context,
+    own.map(({ _id }) => _id),
+  );
+  return mapPage(page, (ticket) => ({
+    ...viewTicket(ticket, names),
+    duplicates: listDuplicates(ticket._id),
+  }));
 });

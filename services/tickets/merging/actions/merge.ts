@@ -15,6 +15,7 @@ import { namesOfTickets } from "../../names.ts";
 import { saveTicket, TICKETS, tickets as ticketsIn } from "../../repository.ts";
 import { FINAL } from "../../states.ts";
 import { stepTaken } from "../../steps.ts";
+import { findStandIns } from "../../teams/team.ts";
 import { setTimers } from "../../timers.ts";
 import { viewTicket } from "../../views.ts";
 import { absorb, checkMain, follow, MOST_FOLLOWERS } from "../merge.ts";
@@ -63,10 +64,16 @@ export const merge = implement("tickets.merge", async (context) => {
       actorId: actor.userId,
       reason: `Merged duplicates: ${numbers}.`,
     });
+    const watcherIds = await findStandIns(tx, next);
     for (const before of joining) {
       const after = follow(before, next, tx.now);
       await saveTicket(tx, before, after, { actorId: actor.userId });
-      publishMerged(tx, after, next, actor.userId);
+      publishMerged(tx, after, next, {
+        actorId: actor.userId,
+        formerAssigneeId: before.assigneeId,
+        ...(watcherIds && { watcherIds }),
+        ...(joining.length > 1 && { isBulk: true }),
+      });
       if (after.status !== before.status) publishStep(tx, before, after, actor.userId);
     }
     return viewTicket(next, names);

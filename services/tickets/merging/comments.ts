@@ -1,0 +1,46 @@
+/** Comments across a merge. Answers reach every reporter, and no reporter reads what another has written. */
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { publishComment } from "../facts.ts";
+import type { CommentDoc, TicketDoc } from "../model.ts";
+import { COMMENTS, TICKETS } from "../repository.ts";
+import { FINAL } from "../states.ts";
+
+/** Each duplicate gets a copy, which stays with it if it is separated again. Who comes to the house is no business of somebody who has moved out. */
+export async function copyToDuplicates(
+  tx: Tx<"tickets">,
+  comment: CommentDoc,
+  authorId: string,
+): Promise<void> {
+  const duplicates = await tx
+    .collection<TicketDoc>(TICKETS)
+    .find({
+      "mergedInto.id": comment.ticketId,
+      status: { $nin: [...FINAL] },
+      reporterLeft: false,
+    })
+    .toArray();
+  for (const duplicate of duplicates) {
+    const copy = {
+      ...comment,
+      _id: newId(),
+      ticketId: duplicate._id,
+      copyOf: comment._id,
+    };
+    tx.collection<CommentDoc>(COMMENTS).later.insertOne(copy);
+    publishComment(tx, duplicate, copy, authorId, undefined);
+  }
+}
+
+/** A duplicate is looked after by whoever has its main ticket now. */
+export async function withPeopleInCharge(
+  tx: Tx<"tickets">,
+  ticket: TicketDoc,
+): Promise<TicketDoc> {
+  const main =
+    ticket.mergedInto &&
+    (await tx.collection<TicketDoc>(TICKETS).findOne({ _id: ticket.mergedInto.id }));
+  return main
+    ? { ...ticket, assigneeId: main.assigneeId, teamId: main.teamId ?? null }
+    : ticket;
+}
