@@ -7,6 +7,7 @@ import {
   nextReminder,
   type Reminded,
 } from "../../services/billing/reminders/next-reminder.ts";
+import { choosePayBy } from "../../services/billing/reminders/pay-by.ts";
 import { createPlanner, findWait } from "../../services/billing/reminders/plan.ts";
 import { listPaidBy } from "../../services/billing/revisions/paid-by.ts";
 import { textOfPdf } from "../support/documents.ts";
@@ -116,11 +117,30 @@ it("a letter has each debt with its whole day, their sum and the bank account", 
   const pdf = await renderReminders([
     {
       ...{ language: "de", today: "2027-01-09", from: party, to: party, currency: "EUR" },
-      ...{ total: 250_000, iban: "DE89370400440532013000", reference: "Ida Müller" },
+      ...{ total: 250_000, iban: "DE89370400440532013000", reference: "RF1801A2B3C4" },
+      ...{ house: party, flats: { a: "A 1" }, payee: "Elm", payBy: "2027-01-23" },
+      signer: { name: "Mara", firm: "Elm & Sons", phone: null, email: null },
       debts: ["2026-11-19", "2027-01-02"].map((dueOn) => ({ ...debt, dueOn })),
     },
   ]);
   const text = await textOfPdf(pdf);
-  for (const part of ["19. Nov. 2026", "2. Jan. 2027", "2.500,00", "DE89 3704"])
+  for (const part of [
+    "19. Nov. 2026",
+    "2. Jan. 2027",
+    "2.500,00",
+    "DE89 3704",
+    "23. Jan. 2027",
+    "Elm & Sons",
+  ])
     expect(text).toContain(part);
 });
+
+it.each([
+  [undefined, "2030-01-15"],
+  ["2030-03-01", "2030-01-15"],
+  ["2030-01-10", "2030-01-09"],
+  ["2030-01-02", "2030-01-06"],
+])(
+  "with the next reminder on %s, a letter of 1 January asks for the money by %s",
+  (next, payBy) => expect(choosePayBy("2030-01-01", next)).toBe(payBy),
+);

@@ -11,6 +11,7 @@ import type { Book } from "../payers/book.ts";
 import { loadAccounts, loadInto } from "../payers/load.ts";
 import { ACCOUNTS, type Writer } from "../payers/repository.ts";
 import { findNumbers, type Named, namedBy, referencesOf } from "./named.ts";
+import { loadQuotedAccounts } from "./quoted-accounts.ts";
 
 /** The accounts that have a transfer's IBAN. Pure. */
 export const accountIdsOf = (book: Book, { iban }: TransferDoc): string[] =>
@@ -60,19 +61,26 @@ export async function loadNamed(
       invoices.set(word, [...(invoices.get(word) ?? []), invoice]);
   const ibans = { $in: credits.flatMap(({ iban }) => iban ?? []) };
   await loadInto<AccountDoc>(tx, ACCOUNTS, book.accounts, { buildingId, ibans });
-  await loadAccounts(
-    tx,
-    book,
-    current.flatMap(({ accountId }) => accountId ?? []),
-  );
+  const listQuoted = await loadQuotedAccounts(tx, [buildingId, ...neighbours], credits);
+  const listOwnQuoted = (credit: TransferDoc): string[] =>
+    listQuoted(credit).flatMap((one) => (one.buildingId === buildingId ? one._id : []));
+  await loadAccounts(tx, book, [
+    ...current.flatMap(({ accountId }) => accountId ?? []),
+    ...credits.flatMap(listOwnQuoted),
+  ]);
   const taken = await takenBy(tx, neighbours, credits);
   const known = { invoices, neighbours: new Set(neighbours) };
   return new Map(
     credits.map((credit) => {
       const named = namedBy(credit, { ...known, accountIds: accountIdsOf(book, credit) });
+      const quoted = listOwnQuoted(credit);
+      const isElsewhere =
+        named.isElsewhere ||
+        taken.has(credit.key) ||
+        listQuoted(credit).length > quoted.length;
       return [
         credit._id,
-        { ...named, isElsewhere: named.isElsewhere || taken.has(credit.key) },
+        { ...named, isElsewhere, ...(named.own.length === 0 && { quoted }) },
       ];
     }),
   );

@@ -84,7 +84,7 @@ export async function loadEvidence(
   const byRest = Map.groupBy(fitting, ({ rest }) => rest);
   const byAccount = Map.groupBy(fitting, ({ accountId }) => accountId);
   const debts = Map.groupBy(book.debts(), ({ accountId }) => accountId);
-  return (credit, { own, checked, joined }) => {
+  return (credit, { own, checked, joined, quoted = [] }) => {
     const { name, text, amount } = credit;
     const iban = accountIdsOf(book, credit);
     // A standing order may come before the month's invoice, so an amount that the payer was charged before fits too.
@@ -93,7 +93,7 @@ export async function loadEvidence(
       (byAccount.get(id) ?? []).some(({ total }) => total === amount);
     const paysAll = openOf(own.map(({ _id }) => book.debt(_id))) === amount;
     return {
-      reference: listAccountIds(checked),
+      reference: [...listAccountIds(checked), ...quoted],
       number: listAccountIds(own.filter((one) => !checked.includes(one))),
       joinedNumber: listAccountIds(joined),
       iban,
@@ -101,7 +101,7 @@ export async function loadEvidence(
       text: names.findInText(text),
       amount: [
         ...listAccountIds(byRest.get(amount) ?? []),
-        ...iban.filter(isUsual),
+        ...[...iban, ...quoted].filter(isUsual),
         ...listAccountIds(own).filter((id) => paysAll || isUsual(id)),
       ],
     };

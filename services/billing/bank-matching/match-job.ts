@@ -105,7 +105,10 @@ export async function matchBatch(
   await loadDebts(
     tx,
     book,
-    nameless.flatMap((credit) => accountIdsOf(book, credit)),
+    nameless.flatMap((credit) => [
+      ...accountIdsOf(book, credit),
+      ...(named.get(credit._id)?.quoted ?? []),
+    ]),
   );
   const accountIds = book.accounts.all.map(({ _id }) => _id);
   const expected = await expectedFor(tx, book, settings, all, accountIds);

@@ -41,7 +41,9 @@ export interface Named {
   checked: InvoiceDoc[];
   /** What it names instead if a blank has cut a number. */
   joined: InvoiceDoc[];
-  /** It names an invoice that only another building has. */
+  /** The accounts whose own reference it quotes, if it names no invoice. */
+  quoted?: string[];
+  /** It names an invoice or an account that only another building has. */
   isElsewhere: boolean;
 }
 

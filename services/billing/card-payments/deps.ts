@@ -24,6 +24,8 @@ export interface BillingDeps {
   storeWithoutKey: (cause: EventMeta) => Store<"billing">;
   /** Where people return to from a provider's pages, unless their client names an address. */
   homeUrl: string;
+  /** Who signs letters. Empty: not set. */
+  firmName: string;
   clock: Clock;
   metrics: Metrics;
 }
@@ -65,6 +67,7 @@ export function createDeps({ backbone }: Pick<ServiceBroker, "backbone">): Billi
     providerOf: (name) => known(providers.find((one) => one.name === name)),
     storeWithoutKey: (cause) => backbone.store("billing", cause),
     homeUrl: appUrl(env),
+    firmName: env.FIRM_NAME,
     clock,
     metrics,
   };

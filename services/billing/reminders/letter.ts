@@ -1,24 +1,31 @@
 /** Renders reminders on A4, for an envelope with a window. Runs in a worker thread. */
 
 import { DateTime } from "luxon";
-import { drawWindow, splitAddress } from "#shared/documents/envelope";
+import { drawWindow, splitAddress, toOneLine } from "#shared/documents/envelope";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
-import { messages } from "#shared/messages";
+import { type Messages, messages } from "#shared/messages";
 import { sumText } from "#shared/money";
+import { groupedReference } from "../basics/reference.ts";
 import type { Language, Party } from "../invoices/model.ts";
 import type { Notice } from "./notice.ts";
 
 export interface Letter extends Notice {
   from: Pick<Party, "name" | "address">;
   to: Pick<Party, "name" | "address">;
-  /** The building's. */
-  houseAddress: string;
+  house: Pick<Party, "name" | "address">;
+  /** The names of the flats that the debts concern, by id. */
+  flats: Readonly<Record<string, string>>;
+  /** Whoever prints the letter signs it, and answers questions. */
+  signer: { name: string; firm: string; phone: string | null; email: string | null };
+  payBy: string;
   language: Language;
   today: string;
 }
 
 const MARGIN = 56;
-const inFours = (code: string): string => code.replace(/(.{4})(?=.)/g, "$1 ");
+const NORMAL = 9.5;
+/** Points, from the request to pay to the last line. */
+const CLOSING_HEIGHT = 220;
 
 /** Each begins on a new page. */
 export function renderReminders(letters: readonly Letter[]): Promise<Buffer> {
@@ -29,31 +36,62 @@ export function renderReminders(letters: readonly Letter[]): Promise<Buffer> {
   });
 }
 
-function draw(pdf: Pdf, letter: Letter): void {
-  const { from, to, currency, total, debts, iban, reference } = letter;
-  const all = messages(letter.language);
-  const { reminder: words, invoice: labels, formats } = all;
-  const day = (text: string): string =>
-    DateTime.fromISO(text).setLocale(formats.locale).toLocaleString(DateTime.DATE_MED);
-  const sum = (amount: number): string =>
-    sumText(formats.locale, { amount, currency }, "code");
-  const bold = (texts: readonly string[]) =>
-    texts.map((text) => ({ text, font: { src: "bold", size: 9 } }));
+interface Sheet {
+  pdf: Pdf;
+  letter: Letter;
+  texts: Messages;
+  day(text: string): string;
+  sum(amount: number): string;
+}
 
+function draw(pdf: Pdf, letter: Letter): void {
+  const texts = messages(letter.language);
+  const { locale } = texts.formats;
+  const sheet: Sheet = {
+    pdf,
+    letter,
+    texts,
+    day: (text) =>
+      DateTime.fromISO(text).setLocale(locale).toLocaleString(DateTime.DATE_MED),
+    sum: (amount) => sumText(locale, { amount, currency: letter.currency }, "code"),
+  };
+  drawHead(sheet);
+  drawDebts(sheet);
+  // What to pay and who signs stay together on one page.
+  if (pdf.y + CLOSING_HEIGHT > pdf.page.maxY()) pdf.addPage();
+  drawPayment(sheet);
+  drawClosing(sheet);
+}
+
+function drawHead({ pdf, letter, texts, day }: Sheet): void {
+  const { from, to, house, language, today } = letter;
+  const { reminder: words, invoice: labels } = texts;
+  const flats = Object.values(letter.flats).filter(Boolean);
   pdf.addPage().font("bold").fontSize(11).text(from.name);
   pdf.font("regular").fontSize(8).text(from.address);
-  drawWindow(pdf, from, [
-    to.name,
-    ...splitAddress(to.address, letter.houseAddress, letter.language),
-  ]);
+  drawWindow(pdf, from, [to.name, ...splitAddress(to.address, house.address, language)]);
   pdf.font("bold").fontSize(15).text(words.title);
   pdf
     .font("regular")
-    .fontSize(9.5)
-    .text(`${labels.date}: ${day(letter.today)}`)
-    .moveDown();
-  pdf.text(all.mail.greeting({ name: to.name, hasName: true })).moveDown(0.6);
+    .fontSize(NORMAL)
+    .moveDown(0.4)
+    .text(`${labels.date}: ${day(today)}`);
+  pdf.text(`${words.building}: ${house.name}, ${toOneLine(house.address)}`);
+  if (flats.length > 0)
+    pdf.text(`${words.flats({ count: flats.length })}: ${flats.join(", ")}`);
+  pdf
+    .moveDown()
+    .text(words.greeting({ name: to.name }))
+    .moveDown(0.6);
   pdf.text(words.intro).moveDown(0.6);
+}
+
+function drawDebts({ pdf, letter, texts, day, sum }: Sheet): void {
+  const { debts, total, flats } = letter;
+  const { invoice: labels } = texts;
+  const hasSeveralFlats = Object.keys(flats).length > 1;
+  const bold = (cells: readonly string[]) =>
+    cells.map((text) => ({ text, font: { src: "bold", size: 9 } }));
   pdf.fontSize(9).table({
     columnStyles: [{ width: 80 }, { width: "*" }, { width: 100, align: { x: "right" } }],
     defaultStyle: {
@@ -63,10 +101,11 @@ function draw(pdf: Pdf, letter: Letter): void {
     },
     data: [
       bold([labels.due, labels.text, labels.amount]),
-      ...debts.map(({ kind, number, text, period, dueOn, rest }) => [
+      ...debts.map(({ kind, number, text, period, dueOn, rest, unitId }) => [
         day(dueOn),
         [
-          number ?? all["statement/kinds"][kind],
+          number ?? texts["statement/kinds"][kind],
+          hasSeveralFlats && unitId && flats[unitId],
           text,
           period && `${day(period.from)} – ${day(period.to)}`,
         ]
@@ -77,12 +116,36 @@ function draw(pdf: Pdf, letter: Letter): void {
       bold(["", labels.total, sum(total)]),
     ],
   });
-  pdf.font("regular").fontSize(9.5).moveDown();
-  pdf.text(words.pay({ amount: sum(total) }));
-  if (iban) {
-    const isCode = /^RF\d\d\w+$/.test(reference);
-    pdf.text(`${labels.iban}: ${inFours(iban)}`);
-    pdf.text(`${labels.reference}: ${isCode ? inFours(reference) : reference}`);
-  }
-  pdf.moveDown(0.6).text(words.ignore);
+  pdf.font("regular").fontSize(NORMAL).moveDown();
+}
+
+function drawPayment({ pdf, letter, texts, day, sum }: Sheet): void {
+  const { total, payBy, payee, iban, reference } = letter;
+  const { reminder: words, invoice: labels } = texts;
+  const asked = { amount: sum(total), due: day(payBy) };
+  pdf
+    .font("bold")
+    .text(iban ? labels.transfer(asked) : words.pay(asked))
+    .font("regular");
+  if (!iban) return;
+  pdf.moveDown(0.4).text(`${words.payee}: ${payee}`);
+  pdf.text(`${labels.iban}: ${groupedReference(iban)}`);
+  pdf.text(`${labels.reference}: ${groupedReference(reference)}`);
+}
+
+function drawClosing({
+  pdf,
+  letter: { signer, from },
+  texts: { reminder: words },
+}: Sheet): void {
+  const { name, firm, phone, email } = signer;
+  pdf.moveDown().text(`${words.ignore} ${words.questions}`);
+  pdf.moveDown().text(words.closing).moveDown(2);
+  const lines = [
+    name,
+    firm || words.onBehalf({ name: from.name }),
+    phone && `${words.phone}: ${phone}`,
+    email && `${words.email}: ${email}`,
+  ];
+  for (const line of lines) if (line) pdf.text(line);
 }

@@ -1,14 +1,17 @@
 /** Loads what a reminder says, and where it can be sent. */
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
+import { dayIn } from "../basics/days.ts";
 import { addressBook } from "../house-fees/addresses.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { INVOICES } from "../invoices/repository.ts";
 import { type SettingsDoc, sellerOf } from "../invoices/settings.ts";
 import type { AccountDoc } from "../payers/account.ts";
+import { toAccountReference } from "../payers/reference.ts";
 import { loadArrears } from "./arrears.ts";
 import type { NoticeSchema } from "./contract.ts";
-import { listProven } from "./plan.ts";
+import { choosePayBy } from "./pay-by.ts";
+import { createPlanner, listProven } from "./plan.ts";
 
 export type Notice = Static<typeof NoticeSchema>;
 
@@ -17,7 +20,7 @@ export async function loadNotices(
   tx: Tx<"billing">,
   settings: SettingsDoc,
   account: AccountDoc,
-): Promise<Notice[]> {
+): Promise<(Notice & { payBy: string })[]> {
   const { accounts, bank } = await loadArrears(tx, settings, account._id);
   const found = await tx
     .collection<InvoiceDoc>(INVOICES)
@@ -25,22 +28,39 @@ export async function loadNotices(
     .toArray();
   const invoices = new Map(found.map((one) => [one._id, one]));
   const { name: payee, iban } = sellerOf(settings);
+  const { timeZone } = settings.house;
+  const plan = createPlanner(settings.reminderDays, timeZone, bank);
   return accounts.flatMap((all) => {
     const debts = listProven(all, bank);
     if (debts.length === 0) return [];
     // A transfer pays the invoice that it names, and then the payer's oldest debts.
     const [reference] = debts.flatMap(({ id }) => invoices.get(id)?.reference ?? []);
+    const next = plan(all).find(({ at }) => at > tx.now);
     return {
+      payBy: choosePayBy(dayIn(tx.now, timeZone), next && dayIn(next.at, timeZone)),
       currency: all[0].currency,
       total: debts.reduce((sum, { rest }) => sum + rest, 0),
       debts: debts.map(({ id, kind, since, dueOn, rest }) => {
-        const { number = null, period = null, lines = [] } = invoices.get(id) ?? {};
+        const {
+          number = null,
+          period = null,
+          lines = [],
+          unitId,
+        } = invoices.get(id) ?? {};
         const text = lines[0]?.text ?? "";
-        return { kind, number, text, period, dueOn: number ? dueOn : since, rest };
+        return {
+          kind,
+          number,
+          text,
+          period,
+          dueOn: number ? dueOn : since,
+          rest,
+          ...(unitId && { unitId }),
+        };
       }),
       payee,
       iban,
-      reference: reference ?? account.name,
+      reference: reference ?? toAccountReference(account._id),
     };
   });
 }

@@ -8,6 +8,7 @@ import { checkManages } from "../invoices/repository.ts";
 import { sellerOf } from "../invoices/settings.ts";
 import { NothingToRemindError } from "../payers/errors.ts";
 import { findAccount } from "../payers/repository.ts";
+import { loadUnitNames } from "../payers/unit-names.ts";
 import type { Letter, renderReminders } from "./letter.ts";
 import { loadNotices } from "./notice.ts";
 
@@ -22,12 +23,16 @@ export async function printLetters(
     actor,
     store,
     call,
+    deps,
     now,
     sendFile,
   }: Omit<ActionContext<"billing.printReminder">, "params">,
   accountIds: readonly string[],
 ): Promise<Readable> {
   const { db } = store;
+  const [person] = (await call("iam.people", { userIds: [actor.userId] })).people;
+  const { displayName: name = "", phone = null, email = null } = person ?? {};
+  const signer = { name, firm: deps.firmName, phone, email };
   const letters: Letter[] = [];
   for (const id of accountIds) {
     const account = await findAccount(db, id, actor);
@@ -37,11 +42,16 @@ export async function printLetters(
     const head = {
       from: sellerOf(settings),
       to: { name: account.name, address: account.address },
-      houseAddress: settings.house.address,
+      house: settings.house,
       language: settings.language,
       today: dayIn(now, settings.house.timeZone),
     };
-    letters.push(...notices.map((notice) => ({ ...notice, ...head })));
+    for (const notice of notices) {
+      // A debt that names no flat may concern any of the payer's.
+      const unitIds = notice.debts.flatMap(({ unitId }) => unitId ?? account.unitIds);
+      const flats = Object.fromEntries(await loadUnitNames(call, unitIds));
+      letters.push({ ...notice, ...head, flats, signer });
+    }
   }
   if (letters.length === 0) throw new NothingToRemindError();
   const pdf = await render(letters);

@@ -31,6 +31,20 @@ export async function setUpBilling(options: ServiceOptions = {}) {
         email: null,
         ...users.get(userId),
       }),
+      "iam.people": ({ userIds }) => ({
+        people: userIds.map((userId) => ({
+          userId,
+          displayName: "Mara Manager",
+          email: "mara@example.com",
+          phone: "+493023125000",
+        })),
+      }),
+      "residency.placeNames": ({ unitIds = [] }) => ({
+        names: [...houses.values()]
+          .flatMap(({ units }) => units)
+          .filter(({ id }) => unitIds.includes(id))
+          .map(({ id, name }) => ({ id, name, version: 1 })),
+      }),
       "iam.hasRole": { allowed: false },
       "residency.addressOf": ELM,
       "residency.occupancy": ({ buildingId }) =>
