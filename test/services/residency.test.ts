@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
-import { expect, it } from "@jest/globals";
+import { beforeAll, describe, expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { drawPdf } from "#shared/documents/pdf";
 import { documents, rereadOutdated } from "../../services/residency/documents/store.ts";
@@ -12,6 +12,7 @@ const residency = await setUpService(schema, {
   answers: {
     "iam.userExists": { exists: true, displayName: "Ann Oak", email: null },
     "iam.people": { people: [] },
+    "iam.findAmong": { userIds: [] },
   },
 });
 const asAdmin = residency.as(newActor("admin"));
@@ -107,5 +108,53 @@ it("does not begin a stay that is over before its late timer runs", async () => 
   expect(await admissions(lasting)).toHaveLength(1);
   expect(await asAdmin("residency.getResidency", { id: over.id })).toMatchObject({
     status: "ended",
+  });
+});
+
+describe("a caller's words", () => {
+  const build = async (name, address, people) => {
+    const { id } = await asAdmin("residency.createBuilding", {
+      name,
+      address,
+      timeZone: "UTC",
+    });
+    for (const [unit, person] of Object.entries(people)) {
+      const flat = await asAdmin("residency.createUnit", { id, name: unit });
+      await asAdmin("residency.createContact", {
+        id: flat.id,
+        name: person,
+        relation: "owner",
+      });
+    }
+  };
+  beforeAll(async () => {
+    await build("Lindenhof", "Lindenstraße 12, 10115 Berlin", {
+      "W 03": "Ingrid Dörfler",
+      "W 12": "Jan Weber",
+      "W 13": "Eva Weber",
+    });
+    await build("Birch House", "2 Mühlen Road, Leeds", {
+      7: "Udo Dörfler",
+      B2: "Pia Linde",
+    });
+  });
+
+  it.each([
+    ["Frau Dr. Dörfler", ["W 03", "7"]],
+    ["Dörfler Lindenstr. 12", ["W 03"]],
+    ["I. Doerfler aus der Linden Straße", ["W 03"]],
+    ["Mr Dorfler, Muehlen Rd", ["7"]],
+    ["Dörfler 3", ["W 03"]],
+    ["Weber, Wohnung 13", ["W 13"]],
+    ["Weber Lindenstraße 12", ["W 12", "W 13"]],
+    ["flat 7", ["7"]],
+    ["birch b 2", ["B2"]],
+    ["Lindenhof w3", ["W 03"]],
+    ["Weber Birch House", []],
+    ["Weber 7", []],
+    ["( [ *", []],
+  ])("%j find %j", async (q, flats) => {
+    const { items } = await asAdmin("residency.findHouseholds", { q });
+    expect(items.map(({ unitName }) => unitName)).toEqual(flats);
   });
 });

@@ -57,7 +57,7 @@ export const FoundHouseholdsSchema = Type.Object({
 export const peopleActions = {
   findHouseholds: action({
     summary:
-      "Find units of the caller's buildings by their name, or by a person's name, address or phone number",
+      "Find units of the caller's buildings by a phone number, or by words that name a person, the building and the unit",
     access: "manager",
     params: { q: line(80) },
     result: FoundHouseholdsSchema,

@@ -1,47 +1,20 @@
-import type { Db } from "mongodb";
-import type { Call } from "#backbone";
 import { buildingsOf, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { fold } from "#shared/text/fold";
+import { parseCallerWords } from "#shared/text/caller-words";
 import { unitKey } from "#shared/text/name-key";
-import { filterByName } from "#shared/text/spellings";
+import { parsePhoneDigits } from "#shared/text/spellings";
 import { buildings, contacts, residencies, units } from "../../repository.ts";
 import { peopleOf } from "../../spreadsheets/export-rows.ts";
 import { accountsOf } from "../claimants.ts";
+import { findByPerson, findByWords, type Search } from "../find-by-words.ts";
 import { dayOf } from "../stay.ts";
 import { JOINED, viewPerson } from "../view-person.ts";
 
 const MOST = 20;
 const limit = MOST + 1;
 
-type Scope = { buildingId: { $in: string[] } };
-
-/** "Birch 3" is the flat 3 of Birch House. */
-async function findInNamedBuilding(
-  db: Db,
-  { buildingId }: Scope,
-  q: string,
-): Promise<string[]> {
-  const words = q.split(" ");
-  const [first = ""] = words;
-  if (words.length < 2 || fold(first).length < 3) return [];
-  const named = await buildings(db)
-    .find(
-      { _id: buildingId, ...filterByName(first, ["name"]) },
-      { projection: { _id: 1 }, limit },
-    )
-    .toArray();
-  if (named.length === 0) return [];
-  const keys = words.slice(1).map((_, at) => unitKey(words.slice(at + 1).join(" ")));
-  return units(db).distinct("_id", {
-    buildingId: { $in: named.map(({ _id }) => _id) },
-    nameKey: { $in: keys },
-  });
-}
-
 /** Those with exactly this name come first. */
-async function findByUnitName(db: Db, scope: Scope, q: string): Promise<string[]> {
-  const key = unitKey(q);
+async function findByUnitName({ db, scope }: Search, key: string): Promise<string[]> {
   const find = (nameKey: string | object) =>
     units(db)
       .find({ ...scope, retiredAt: null, nameKey } as object, {
@@ -57,37 +30,6 @@ async function findByUnitName(db: Db, scope: Scope, q: string): Promise<string[]
   return [...exact, ...similar].map(({ _id }) => _id);
 }
 
-/** The names of accounts are known to iam only. */
-async function findByAccount(
-  db: Db,
-  call: Call,
-  scope: Scope,
-  q: string,
-  isAdmin: boolean,
-): Promise<string[]> {
-  const joined = { ...scope, status: JOINED };
-  const among = isAdmin ? undefined : await residencies(db).distinct("userId", joined);
-  if (among?.length === 0) return [];
-  const { userIds } = await call("iam.findAmong", {
-    q,
-    limit,
-    ...(among && { userIds: among }),
-  });
-  return userIds.length > 0
-    ? residencies(db).distinct("unitId", { ...joined, userId: { $in: userIds } })
-    : [];
-}
-
-async function findByContact(db: Db, scope: Scope, q: string): Promise<string[]> {
-  const found = await contacts(db)
-    .find(
-      { ...scope, ...filterByName(q, ["name", "email"], "phone") },
-      { projection: { unitId: 1 }, limit },
-    )
-    .toArray();
-  return found.map(({ unitId }) => unitId);
-}
-
 export const findHouseholds = implement(
   "residency.findHouseholds",
   async ({ params: { q }, actor, call, now, store: { db } }) => {
@@ -96,11 +38,18 @@ export const findHouseholds = implement(
     const scope = {
       buildingId: { $in: isAdmin ? await buildings(db).distinct("_id") : own },
     };
+    const userIds = isAdmin
+      ? undefined
+      : await residencies(db).distinct("userId", { ...scope, status: JOINED });
+    const search = { db, call, scope, userIds };
+    const words = parsePhoneDigits(q) ? [q] : parseCallerWords(q);
+    const said = words.join(" ");
     const ways = await Promise.all([
-      findInNamedBuilding(db, scope, q),
-      findByUnitName(db, scope, q),
-      findByContact(db, scope, q),
-      findByAccount(db, call, scope, q, isAdmin),
+      ...[...new Set([unitKey(q), unitKey(said)])].map((key) =>
+        findByUnitName(search, key),
+      ),
+      findByPerson(search, said, limit),
+      words.length > 1 ? findByWords(search, words) : [],
     ]);
     const all = [...new Set(ways.flat())];
     const $in = all.slice(0, MOST);
