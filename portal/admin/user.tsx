@@ -6,7 +6,7 @@ import { useApi } from "../api/hooks.ts";
 import { day } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { flatHref } from "../people/parts.tsx";
-import { RevokeRole } from "../people/revoke-role.tsx";
+import { RemoveEverywhere, RevokeRole } from "../people/revoke-role.tsx";
 import { t as people, roles } from "../people/words.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
@@ -27,6 +27,7 @@ export default function OneUser({ id }: { id: string }): VNode {
     <>
       <GrantRole id={id} />
       <ResetSecondFactor of={found.data} />
+      <RemoveEverywhere of={found.data} />
     </>
   );
   return (

@@ -34,7 +34,9 @@ export const updateBuilding = implement(
       const collection = tx.collection<BuildingDoc>(BUILDINGS);
       const building = await collection.findOne({ _id: id });
       if (!building) throw new NotFoundError("The building");
-      if (building.retiredAt) throw new BuildingRetiredError();
+      // Its manager can still read it, so one who leaves the firm must be able to hand it over.
+      const isHandOver = Object.keys(changes).join() === "managerId";
+      if (building.retiredAt && !isHandOver) throw new BuildingRetiredError();
       checkVersion(building, ifMatch);
       const next = {
         ...building,
