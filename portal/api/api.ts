@@ -128,15 +128,20 @@ export const api = {
   delete: caller("delete"),
 };
 
-/** Saves the answer as a file. A plain link can't, because it carries no token. */
+/**
+ * Saves the answer as a file. A plain link can't, because it carries no token.
+ * @throws ApiError, also after saving a file that lacks entries
+ */
 export async function download<M extends "get" | "post", P extends Path<M>>(
   name: string,
   method: M,
   path: P,
   input: Input<M, P> = {},
 ): Promise<void> {
-  const { data } = await send(method, path, input, "blob");
+  const { data, response } = await send(method, path, input, "blob");
   saveBlob(name, data as Blob);
+  if (response.headers.has("Omitted-Count"))
+    throw new ApiError(response.status, { code: "FILE_INCOMPLETE" });
 }
 
 export function saveBlob(name: string, blob: Blob): void {

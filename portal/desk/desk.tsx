@@ -7,7 +7,8 @@ import { api, type Ticket } from "../api/api.ts";
 import { loadAll, useApi } from "../api/hooks.ts";
 import { DataTable } from "../data-table/data-table.tsx";
 import { saveCsv } from "../data-table/save-csv.ts";
-import { usePerson } from "../shell/person.ts";
+import { usePerson, worksIn } from "../shell/person.ts";
+import { ScopeSwitch } from "../shell/scope-switch.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { rememberDesk } from "./address.ts";
@@ -24,7 +25,7 @@ export default function Desk(): VNode {
   const { building, isStaff } = usePerson();
   const buildingId = isStaff && !query.everywhere ? building?.id : undefined;
   const { sort, cursor, ...filter } = { ...askedBy(query), buildingId };
-  const input = { query: { ...filter, sort, cursor, limit: PAGE } };
+  const input = { query: { ...filter, sort, cursor, limit: PAGE, duplicates: true } };
   // The table stays while another order loads, and with it the focus and the selection.
   const page = useQuery({
     queryKey: ["/tickets", input],
@@ -37,7 +38,7 @@ export default function Desk(): VNode {
   const [refused, setRefused] = useState<Refusal[]>([]);
   const columns = listColumns(!buildingId);
   const loadTickets = (): Promise<Ticket[]> =>
-    loadAll("/tickets", { query: { ...filter, sort } });
+    loadAll("/tickets", { query: { ...filter, sort, duplicates: true } });
   const exportAll = async (): Promise<void> =>
     saveCsv(t.desk, columns, await loadTickets());
   useEffect(() => {
@@ -57,6 +58,7 @@ export default function Desk(): VNode {
             <a class="btn btn-primary" href="/app/desk/new">
               {t.record}
             </a>
+            <ScopeSwitch belongs={worksIn} />
           </>
         )
       }

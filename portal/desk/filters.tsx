@@ -7,7 +7,7 @@ import { useLocation } from "preact-iso/router";
 import type { Input } from "../api/api.ts";
 import { useAll } from "../api/hooks.ts";
 import { withQuery } from "../shell/address.ts";
-import { usePerson, worksIn } from "../shell/person.ts";
+import { usePerson } from "../shell/person.ts";
 import { categories, priorities, statuses } from "../tickets/terms.tsx";
 import { t as ticket } from "../tickets/words.ts";
 import { Choice } from "../ui/choice.tsx";
@@ -50,7 +50,7 @@ export function askedBy({
 
 export function Filters(): VNode {
   const { query, route } = useLocation();
-  const { me, building, buildings, isStaff } = usePerson();
+  const { me, building } = usePerson();
   const staff =
     useAll("/members", { query: { buildingId: building?.id, staff: true } }).data ?? [];
   const others = staff
@@ -109,9 +109,6 @@ export function Filters(): VNode {
         </form>
         {query.unit && tick("unit", t.onlyPlace)}
         {tick("overdue", t.onlyOverdue)}
-        {isStaff &&
-          buildings.filter(({ id }) => worksIn(me, id)).length > 1 &&
-          tick("everywhere", t.everywhere)}
         <button
           type="button"
           class="btn btn-secondary btn-sm d-md-none"

@@ -1,10 +1,10 @@
 /** What is around each step of the month. */
 import type { ComponentChildren, VNode } from "preact";
-import { useLocation } from "preact-iso/router";
 import type { BillingSettings } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";
 import { useBuilding } from "../shell/person.ts";
 import { useScope } from "../shell/scope.tsx";
+import { ScopeSwitch } from "../shell/scope-switch.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
 import { t, tabs } from "./words.ts";
@@ -48,7 +48,7 @@ export function Frame({
   printTitle?: string | undefined;
   children: (settings: BillingSettings) => ComponentChildren;
 }): VNode {
-  const { isEverywhere, managed, link } = useScope();
+  const { isEverywhere, link } = useScope();
   const { id } = useBuilding();
   const forAll = isEverywhere ? everywhere : undefined;
   const settings = useSettings(forAll ? undefined : id);
@@ -57,11 +57,7 @@ export function Frame({
       title={t.money}
       printTitle={printTitle}
       wide
-      actions={
-        managed.length > 1 && (
-          <ScopeSwitch isAll={Boolean(forAll)} hasAll={Boolean(everywhere)} />
-        )
-      }
+      actions={<ScopeSwitch otherPath={everywhere ? undefined : toPath("fees")} />}
     >
       <Tabs
         label={t.money}
@@ -77,28 +73,6 @@ export function Frame({
         </div>
       )}
     </Page>
-  );
-}
-
-function ScopeSwitch({ isAll, hasAll }: { isAll: boolean; hasAll: boolean }): VNode {
-  const { path } = useLocation();
-  const choices = [
-    [path, useBuilding().name, !isAll],
-    [`${hasAll ? path : toPath("fees")}?everywhere=1`, t.everywhere, isAll],
-  ] as const;
-  return (
-    <div class="btn-group d-print-none">
-      {choices.map(([href, text, isCurrent]) => (
-        <a
-          key={href}
-          href={href}
-          class={`btn btn-sm btn-secondary ${isCurrent ? "active" : ""}`}
-          aria-current={isCurrent}
-        >
-          {text}
-        </a>
-      ))}
-    </div>
   );
 }
 

@@ -3,6 +3,7 @@ import { formatValue } from "../data-table/column.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
+import { common } from "../ui/words.ts";
 import {
   type Figures,
   type Sums,
@@ -75,7 +76,7 @@ export function BuildingTable({ figures }: { figures: Figures[] }): VNode {
   ];
   return (
     <DataTable
-      label={t.everywhere}
+      label={common.everywhere}
       rows={figures}
       rowId={({ buildingId }) => buildingId}
       columns={columns}

@@ -6,10 +6,12 @@ import { today } from "../invoices/fields.tsx";
 import { money } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { periodName } from "../money/calendar.ts";
+import { NoDebtors } from "../money/payers/no-debtors.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { useScope } from "../shell/scope.tsx";
+import { ScopeSwitch } from "../shell/scope-switch.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
-import { Page, Tabs } from "../ui/page.tsx";
+import { Page } from "../ui/page.tsx";
 import { BarChart } from "./bar-chart.tsx";
 import { BuildingTable } from "./building-table.tsx";
 import {
@@ -43,31 +45,21 @@ async function loadFigures(ids: string[]): Promise<Figures[]> {
 }
 
 export default function Overview(): VNode {
-  const { managed, shown } = useScope();
-  const { name } = useBuilding();
+  const { shown } = useScope();
   const ids = shown.map(({ id }) => id);
   const figures = useQuery({
     queryKey: ["/overview", ids],
     queryFn: () => loadFigures(ids),
   });
   return (
-    <Page title={t.overview} wide>
-      {managed.length > 1 && (
-        <Tabs
-          label={t.overview}
-          of={[
-            ["/app/overview", name],
-            ["/app/overview?everywhere=1", t.everywhere],
-          ]}
-        />
-      )}
+    <Page title={t.overview} wide actions={<ScopeSwitch />}>
       <Loaded from={figures}>{(all) => <Summary figures={all} />}</Loaded>
     </Page>
   );
 }
 
 function Summary({ figures }: { figures: Figures[] }): VNode {
-  const { link } = useScope();
+  const { link, isEverywhere, shown } = useScope();
   const hasMoney = figures.every((one) => one.money);
   const hasTickets = figures.every((one) => one.tickets);
   const currencies = hasMoney ? sumByCurrency(figures) : [];
@@ -116,10 +108,12 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
         <Charts key={sums.currency} of={sums} />
       ))}
       {hasMoney && currencies.length === 0 && (
-        <Empty>
-          <p>{t.nothingCharged}</p>
-          <a href="/app/money/fees">{t.toFees}</a>
-        </Empty>
+        <NoDebtors among={isEverywhere ? {} : { buildingIds: shown.map(({ id }) => id) }}>
+          <Empty>
+            <p>{t.nothingCharged}</p>
+            <a href="/app/money/fees">{t.toFees}</a>
+          </Empty>
+        </NoDebtors>
       )}
     </>
   );

@@ -8,6 +8,7 @@ import { day } from "../language/format.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { periodName } from "../money/calendar.ts";
 import { useScope } from "../shell/scope.tsx";
+import { ScopeSwitch } from "../shell/scope-switch.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { ages, t } from "./words.ts";
@@ -56,7 +57,7 @@ export default function Receivables(): VNode {
         .filter(Boolean)
         .join(": ");
   return (
-    <Page title={title} back={link("/app/overview")} wide>
+    <Page title={title} back={link("/app/overview")} wide actions={<ScopeSwitch />}>
       <Loaded from={found}>
         {({ rows, isCut }) => (
           <>

@@ -111,18 +111,18 @@ export function limitsPage(contracts: readonly Contract[]): string {
     [
       "Code sheet",
       `${MAX_PAGES} units`,
-      "the first ones are printed; name the others in `unitIds`",
+      "the first ones, and the header `Omitted-Count`",
     ],
     ["Journal as CSV", `${count(MAX_LINES)} lines`, "422 `JOURNAL_TOO_LONG`"],
     [
       "Tickets as CSV",
       `${count(tickets.MAX_ROWS)} tickets`,
-      "the first ones are exported",
+      "the first ones, and `Omitted-Count`",
     ],
     [
       "Earnings",
       `${count(earnings.MAX_ROWS)} jobs as CSV, ${count(earnings.MAX_PRINTED)} as PDF`,
-      "the newest are exported",
+      "the newest, and `Omitted-Count`",
     ],
     [
       "Payload of an event",

@@ -16,7 +16,8 @@ const COMMON: readonly (readonly [string, string])[] = [
   ["Content-Security-Policy", API_CSP],
   ["Cache-Control", "no-store"],
 ];
-const EXPOSED = "ETag, Location, Retry-After, X-Request-Id, Idempotency-Replayed";
+const EXPOSED =
+  "ETag, Location, Retry-After, X-Request-Id, Idempotency-Replayed, Omitted-Count";
 const ALLOWED =
   "Authorization, Content-Type, If-Match, If-None-Match, Idempotency-Key, Last-Event-ID, X-Request-Id, traceparent";
 const PREFLIGHT_AGE_S = "600";

@@ -241,6 +241,12 @@ function success(route: Route, { refer }: Components): JsonObject {
       description: "Path of the created resource.",
       schema: { type: "string" },
     };
+  if (download || file)
+    headers["Omitted-Count"] = {
+      description:
+        "The number of entries beyond the file's limit. Absent: it is complete.",
+      schema: { type: "integer" },
+    };
   if (download)
     return {
       description: "The file",

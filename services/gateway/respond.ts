@@ -89,6 +89,7 @@ function sendFile(
   result: Record<string, string>,
 ): void {
   res.setHeader("Content-Disposition", `attachment; filename="${name}"`);
+  if (result.omitted) res.setHeader("Omitted-Count", result.omitted);
   sendBody(req, res, 200, `${type}; charset=utf-8`, result[field] ?? "");
 }
 
@@ -104,7 +105,7 @@ export async function sendStream(
   req: IncomingMessage,
   res: ServerResponse,
   stream: Readable,
-  { type, name, bytes, etag, part, shared = false }: FileInfo,
+  { type, name, bytes, etag, part, omitted, shared = false }: FileInfo,
 ): Promise<void> {
   res.setHeader("Content-Security-Policy", "default-src 'none'; sandbox");
   if (shared) {
@@ -123,6 +124,7 @@ export async function sendStream(
   }
   res.setHeader("Content-Type", type);
   res.setHeader("Content-Disposition", `attachment; filename*=UTF-8''${encoded(name)}`);
+  if (omitted) res.setHeader("Omitted-Count", omitted);
   res.setHeader("Content-Length", part ? part.end - part.start : bytes);
   if (part) {
     res.statusCode = 206;

@@ -5,14 +5,13 @@ import { buffer } from "node:stream/consumers";
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { dayIn } from "../../services/billing/basics/days.ts";
+import { RUNS } from "../../services/billing/house-fees/repository.ts";
 import { ACCOUNTS as PAYOUT_ACCOUNTS } from "../../services/billing/payouts/repository.ts";
 import { camt, IBAN } from "../support/camt.ts";
 import { textOfPdf } from "../support/documents.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 
-const billing = await setUpBilling({
-  answers: { "residency.placeNames": { names: [] } },
-});
+const billing = await setUpBilling();
 const month = dayIn(billing.clock(), "Europe/Berlin").slice(0, 7);
 
 async function openHouse(owner: string) {
@@ -67,6 +66,32 @@ it("previews the fees that are left, and prints the letters of several runs", as
   ).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
+it("prints no letters and says so in the list of debtors while a run is at work", async () => {
+  const { asManager, planId, addUnit } = await openHouse("Pia Post");
+  const id = await issue({ asManager, planId });
+  addUnit("2", { name: "Leo Late" });
+  await asManager("billing.createRun", { id: planId, period: month });
+  const setStatus = (status) =>
+    billing.db.collection(RUNS).updateOne({ _id: id }, { $set: { status } });
+  for (const status of ["issuing", "crediting"]) {
+    await setStatus(status);
+    await expect(asManager("billing.printRuns", { runIds: [id] })).rejects.toMatchObject({
+      code: "RUN_BUSY",
+    });
+    expect((await asManager("billing.listAllDebtors", {})).isIssuing).toBe(
+      status === "issuing",
+    );
+  }
+  await setStatus("draft");
+  await asManager("billing.issueRun", { id });
+  // The last batch is committed, and the job has not ended yet.
+  await setStatus("issuing");
+  expect(
+    await textOfPdf(await buffer(await asManager("billing.printRun", { id }))),
+  ).toMatch(/Pia Post.*Leo Late/s);
+  await setStatus("issued");
+});
+
 it("lists and finds the payers of the caller's buildings, and no others", async () => {
   await oak.charge(500, "Otto Oak");
   const { items, count, totals } = await asFirm("billing.listAllDebtors", { limit: 1 });
@@ -76,9 +101,11 @@ it("lists and finds the payers of the caller's buildings, and no others", async 
   expect([items.length, count]).toEqual([1, own.flatMap((one) => one.items).length]);
   expect(totals).toMatchObject([{ currency: "EUR", open: 20_500 }]);
   expect((await asFirm("billing.listAllDebtors", { date: "2020-01-01" })).count).toBe(0);
-  expect((await asFirm("billing.findPayers", { q: "doerfler" })).items).toMatchObject([
-    { name: "Ida Dörfler" },
-  ]);
+  for (const q of ["doerfler", "Frau Dr. Dörfler, Elm Street 1"])
+    expect((await asFirm("billing.findPayers", { q })).items).toMatchObject([
+      { name: "Ida Dörfler" },
+    ]);
+  expect((await asFirm("billing.findPayers", { q: "Elm Street" })).items).toEqual([]);
   await expect(
     asFirm("billing.listAllDebtors", { buildingIds: [foreign.id] }),
   ).rejects.toMatchObject({ code: "NOT_FOUND" });

@@ -1,7 +1,9 @@
 /** Reminders of a whole account, and what is revised when money turns up. */
+import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { dayIn, dayPlus } from "../../services/billing/basics/days.ts";
+import { textOfPdf } from "../support/documents.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 import { startAtNoon } from "../support/services/billing-days.ts";
 
@@ -226,4 +228,41 @@ it("asks before the same cash is recorded twice, but only on request", async () 
     asManager("billing.createRepayment", { id, ...cash }),
     "RECEIPT_RECORDED",
   );
+});
+
+it("the letter for an old debt names the flat and whom to call, and its reference books the payment", async () => {
+  const {
+    id: buildingId,
+    asManager,
+    addUnit,
+    charge,
+    upload,
+  } = await billing.openHouse();
+  await charge(30_000, "Not Due");
+  const unitId = addUnit("A 1", { name: "Otto Owner" });
+  const { id } = await asManager("billing.createPayerAccount", {
+    id: buildingId,
+    name: "Otto Owner",
+    unitId,
+  });
+  await asManager("billing.createOpeningBalance", { id, day: day(-90), amount: 30_000 });
+  expect(
+    (await asManager("billing.listAllDebtors", { overdue: true })).items,
+  ).toMatchObject([{ accountId: id }]);
+  expect(
+    (await asManager("billing.listPayerAccounts", { id: buildingId, has: "overdue" }))
+      .items,
+  ).toMatchObject([{ id }]);
+  const pdf = await buffer(await asManager("billing.printReminder", { id }));
+  const text = (await textOfPdf(pdf)).replace(/\s+/g, " ");
+  expect(text).toMatch(
+    /Flat: A 1 .* by \d+ \w+ \d{4}.*sincerely, Mara Manager .*\+493023125000/,
+  );
+  const [reference] = /RF\d\d \w{4} \w{4}\b/.exec(text);
+  await upload([
+    { amount: "300.00", day: day(), name: "His Aunt", text: `Rest ${reference} thanks` },
+  ]);
+  expect(
+    (await asManager("billing.listTransfers", { id: buildingId })).items,
+  ).toMatchObject([{ status: "matched", parts: [{ accountId: id, amount: 30_000 }] }]);
 });

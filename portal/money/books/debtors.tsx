@@ -9,6 +9,7 @@ import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
+import { NoDebtors } from "../payers/no-debtors.tsx";
 import { t as payers, sides } from "../payers/words.ts";
 import { t } from "./words.ts";
 
@@ -64,7 +65,9 @@ export default function Debtors(): VNode {
                 columns={columns}
               />
             ) : (
-              <p>{payers.noDebtors}</p>
+              <NoDebtors among={{ buildingIds: [id], date }}>
+                <p>{payers.noDebtors}</p>
+              </NoDebtors>
             )}
           </>
         )}

@@ -2,7 +2,6 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { download } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { formatSum } from "../../data-table/column.ts";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
@@ -16,16 +15,22 @@ import { Choice } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Badge, type Tone } from "../../ui/page.tsx";
+import { InputError } from "../../ui/problem.tsx";
 import { firstOfMonth, periodName } from "../calendar.ts";
 import { FlatLinks } from "../flats.tsx";
 import { t as all } from "../words.ts";
-import { type Fee, issueFee, loadPreviews, type Previews } from "./issue-many.ts";
+import {
+  downloadLetters,
+  type Fee,
+  issueFee,
+  loadPreviews,
+  type Previews,
+} from "./issue-many.ts";
 import { explain, t as fees } from "./words.ts";
 
 const t = texts("money/allFees");
 
 const MONTHS = [1, 0, -1, -2, -3, -4, -5];
-const RUNS_PER_FILE = 100;
 
 export function AllFees(): VNode {
   const { path, query, route } = useLocation();
@@ -39,7 +44,7 @@ export function AllFees(): VNode {
   const found = useApi(
     "/fees",
     { query: { month } },
-    { pollWhile: ({ items }) => items.some(({ run }) => run?.status === "issuing") },
+    { pollWhile: ({ items }) => items.some(isAtWork) },
   );
   const choice = (
     <Choice
@@ -57,7 +62,13 @@ export function AllFees(): VNode {
 }
 
 const isIssuable = ({ preview }: Fee): boolean => Boolean(preview?.invoices);
+const isAtWork = ({ run }: Fee): boolean =>
+  run?.status === "issuing" || run?.status === "crediting";
 const countIssued = ({ run }: Fee): number => (run ? run.issued - run.credited : 0);
+const isUnfinished = (fee: Fee): boolean =>
+  fee.preview
+    ? isIssuable(fee)
+    : Boolean(fee.refusal || fee.run?.drafts || countIssued(fee) === 0);
 
 function Month({
   month,
@@ -75,31 +86,36 @@ function Month({
   const rows = items
     .filter(({ buildingId }) => nameBuilding(buildingId))
     .map((fee) => {
-      const { preview, refusal } = previews?.get(fee.planId) ?? {};
-      return { ...fee, ...(preview && { preview }), ...(refusal && { refusal }) };
+      const { preview, refusal, run } = previews?.get(fee.planId) ?? {};
+      // The list may be older than the preview, and not know yet who has been charged.
+      const isNewer = run && run.version > (fee.run?.version ?? 0);
+      return {
+        ...fee,
+        ...(isNewer && { run }),
+        ...(preview && { preview }),
+        ...(refusal && { refusal }),
+      };
     });
   const withoutPlan = managed.filter(
     ({ id }) => !rows.some(({ buildingId }) => buildingId === id),
   );
-  const runIds = rows.flatMap((fee) =>
-    fee.run && countIssued(fee) > 0 ? fee.run.id : [],
-  );
+  const hasLetters = rows.some((fee) => countIssued(fee) > 0);
+  const [leftOut, setLeftOut] = useState<Fee[]>([]);
   const columns = listColumns(nameBuilding, previews !== undefined);
 
   async function issue(chosen: readonly Fee[]): Promise<void> {
+    setLeftOut([]);
     for (const fee of chosen) {
-      const refusal = await issueFee(fee);
-      const preview = { invoices: 0, total: 0, open: fee.preview?.open ?? [] };
-      setPreviews((before) =>
-        new Map(before).set(fee.planId, refusal ? { refusal } : { preview }),
-      );
+      const outcome = await issueFee(fee);
+      setPreviews((before) => new Map(before).set(fee.planId, outcome));
     }
   }
   async function printLetters(): Promise<void> {
-    for (let at = 0; at < runIds.length; at += RUNS_PER_FILE)
-      await download(`${fees.letters} ${month}.pdf`, "get", "/letters.pdf", {
-        query: { runIds: runIds.slice(at, at + RUNS_PER_FILE) },
-      });
+    // Also the runs without an invoice so far, so that the API refuses while one is being issued.
+    const runIds = rows.flatMap(({ run }) => run?.id ?? []);
+    if (!(await downloadLetters(`${fees.letters} ${month}.pdf`, runIds)))
+      throw new InputError(fees.noLetters);
+    setLeftOut(rows.filter(isUnfinished));
   }
   const issueButton = (
     title: string,
@@ -146,12 +162,21 @@ function Month({
           </ActionButton>
         )}
         {issueButton(fees.issueAll, rows)}
-        {runIds.length > 0 && (
-          <ActionButton explain={{ NOT_FOUND: fees.noLetters }} onClick={printLetters}>
+        {hasLetters && (
+          <ActionButton explain={explain} onClick={printLetters}>
             {fees.letters}
           </ActionButton>
         )}
       </div>
+      {leftOut.length > 0 && (
+        <p class="alert alert-warning" role="status">
+          {t.leftOut({
+            fees: leftOut
+              .map((fee) => `${nameBuilding(fee.buildingId)} (${fee.name})`)
+              .join(", "),
+          })}
+        </p>
+      )}
       {rows.length > 0 && (
         <DataTable
           label={t.title({ month: periodName(month) })}

@@ -50,7 +50,10 @@ export default function Run({ id }: { id: string }): VNode {
             {(one.drafts + one.issued > 0 || one.status === "cancelled") && (
               <Progress of={one} invoices={invoices.data ?? []} />
             )}
-            <Listed from={invoices} empty={t.nobodyOwes}>
+            <Listed
+              from={invoices}
+              empty={one.status === "crediting" ? t.crediting : t.nobodyOwes}
+            >
               {(items) => <InvoiceTable of={items} initialSort="flat" />}
             </Listed>
           </>
@@ -153,7 +156,7 @@ function Progress({
           )}
           {standing > 0 && status !== "issuing" && (
             <ActionButton
-              explain={{ NOT_FOUND: t.noLetters }}
+              explain={{ ...explain, NOT_FOUND: t.noLetters }}
               onClick={() =>
                 download(
                   `${t.letters} ${period}.pdf`,

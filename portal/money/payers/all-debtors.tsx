@@ -8,10 +8,12 @@ import { day, money } from "../../language/format.ts";
 import { texts } from "../../language/texts.ts";
 import { withQuery } from "../../shell/address.ts";
 import { useScope } from "../../shell/scope.tsx";
+import { Choice } from "../../ui/choice.tsx";
 import { Empty, Loaded } from "../../ui/loaded.tsx";
+import { Issuing } from "./no-debtors.tsx";
 import { PrintDueLetters } from "./remind-many.tsx";
 import { type PayerRow, PayerTable, usePayerColumns } from "./table.tsx";
-import { t as payers } from "./words.ts";
+import { t as payers, shown } from "./words.ts";
 
 const t = texts("money/debtors");
 
@@ -28,17 +30,18 @@ const toRows = ({ items }: Debtors): PayerRow[] =>
 
 export function AllDebtors(): VNode {
   const { path, query, route } = useLocation();
-  const { date, q, sort, all } = query;
+  const { date, q, sort, all, show } = query;
+  const overdue = show === "overdue";
   const { managed } = useScope();
   const found = useApi(
     "/debtors",
-    { query: { date, limit: q || sort || all ? ALL : undefined } },
-    { keepsPrevious: true },
+    { query: { date, overdue, limit: q || sort || all ? ALL : undefined } },
+    { keepsPrevious: true, pollWhile: ({ isIssuing }) => isIssuing },
   );
   const columns = usePayerColumns();
   const label = date ? `${t.debtors} ${date}` : t.debtors;
   const loadAll = async (): Promise<PayerRow[]> =>
-    toRows(await api.get("/debtors", { query: { date, limit: ALL } }));
+    toRows(await api.get("/debtors", { query: { date, overdue, limit: ALL } }));
   const describe = ({ items, count }: Debtors) => ({
     count: t.first({ rows: items.length, total: count }),
     sortable: columns.map(({ id }) => id),
@@ -49,8 +52,17 @@ export function AllDebtors(): VNode {
   });
   return (
     <>
-      <div class="d-flex flex-wrap align-items-end justify-content-between gap-2 mb-3 d-print-none">
-        <label class="small">
+      <div class="d-flex flex-wrap align-items-end gap-2 mb-3 d-print-none">
+        <Choice
+          label={payers.show}
+          value={overdue ? "overdue" : "debt"}
+          choices={[
+            ["debt", shown.debt],
+            ["overdue", shown.overdue],
+          ]}
+          onChange={(next) => route(withQuery(path, { ...query, show: next }), true)}
+        />
+        <label class="small me-auto">
           {t.on}
           <input
             class="form-control mt-1"
@@ -69,20 +81,26 @@ export function AllDebtors(): VNode {
       {date && found.data && (
         <p class="d-none d-print-block">{t.asOf({ day: day(date) })}</p>
       )}
+      {found.data?.isIssuing && <Issuing />}
       <Loaded from={found}>
         {(debtors) =>
           debtors.count === 0 ? (
-            <Empty>{payers.noDebtors}</Empty>
+            !debtors.isIssuing && (
+              <Empty>{overdue ? payers.noneOverdue : payers.noDebtors}</Empty>
+            )
           ) : (
             <>
               {debtors.totals.map(({ currency, open, overdue }) => (
                 <p key={currency}>
-                  {t.total({
+                  {(overdue ? t.overdueTotal : t.total)({
                     open: money(open, currency),
                     overdue: money(overdue, currency),
                   })}
                 </p>
               ))}
+              {debtors.count > ALL && (
+                <p class="alert alert-warning">{t.cut({ rows: ALL })}</p>
+              )}
               <PayerTable
                 label={label}
                 rows={toRows(debtors)}
@@ -91,7 +109,7 @@ export function AllDebtors(): VNode {
                   remote: describe(debtors),
                 })}
               />
-              {debtors.items.length < debtors.count && (
+              {debtors.items.length < Math.min(debtors.count, ALL) && (
                 <a
                   class="btn btn-secondary"
                   href={withQuery(path, { ...query, all: "1" })}

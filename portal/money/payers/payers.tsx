@@ -16,6 +16,7 @@ import { t as sheets } from "../sheets/words.ts";
 import { tabs } from "../words.ts";
 import { AllDebtors } from "./all-debtors.tsx";
 import { UndecidedLinks } from "./links.tsx";
+import { NoDebtors } from "./no-debtors.tsx";
 import { openAccount, PayerChoice, WithPayers } from "./payer-choice.tsx";
 import { DueLetters, WaitingReminders } from "./reminders.tsx";
 import { PayerTable } from "./table.tsx";
@@ -31,12 +32,22 @@ export default function Payers(): VNode {
   } = useLocation();
   const { id } = useBuilding();
   const { isEverywhere } = useScope();
-  const has = show === "debt" || show === "credit" ? show : undefined;
+  const has =
+    show === "debt" || show === "overdue" || show === "credit" ? show : undefined;
   const accounts = useAll(
     "/buildings/{id}/payer-accounts",
     { path: { id }, query: { has } },
     { enabled: !isEverywhere },
   );
+  const overdue = has === "overdue";
+  const empty =
+    has === "debt" || overdue ? (
+      <NoDebtors among={{ buildingIds: [id], overdue }}>
+        {overdue ? t.noneOverdue : t.noDebtors}
+      </NoDebtors>
+    ) : (
+      t.nobody
+    );
   return (
     <Frame
       wide
@@ -70,7 +81,7 @@ export default function Payers(): VNode {
               {sheets.importBalances}
             </a>
           </div>
-          <Listed from={accounts} empty={has === "debt" ? t.noDebtors : t.nobody}>
+          <Listed from={accounts} empty={empty}>
             {(items) => <Accounts of={items} />}
           </Listed>
         </>

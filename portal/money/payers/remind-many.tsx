@@ -7,6 +7,7 @@ import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Check } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
+import { InputError } from "../../ui/problem.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { UndecidedCredits } from "./undecided-credits.tsx";
 
@@ -128,8 +129,12 @@ export function PrintDueLetters({
         ),
       );
     }
-    const { letterIds } = await remindAll(due, true);
-    if (letterIds.length === 0) tell(t.noneDue);
+    const { refused } = await remindAll(due, true);
+    if (refused.length > 0)
+      throw new InputError(
+        t.noLetterFor({ names: refused.map(({ name }) => name).join(", ") }),
+      );
+    if (due.length === 0) tell(t.noneDue);
   }
   return <ActionButton onClick={print}>{t.printDue}</ActionButton>;
 }

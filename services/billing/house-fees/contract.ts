@@ -187,6 +187,7 @@ export const feeActions = {
       path: "/charge-runs/{id}/letters.pdf",
       download: true,
       perMinute: 10,
+      problems: [409],
     },
   }),
   listFeeCorrections: action({

@@ -2,6 +2,7 @@
 import { Readable } from "node:stream";
 import { NotFoundError, PIECE } from "#backbone/basics";
 import type { ActionContext } from "#shared/domain/implement";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { pack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import { knownSettings } from "../invoices/load-settings.ts";
@@ -10,6 +11,7 @@ import type { renderLetters } from "../invoices/pdf/render.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { addressBook } from "./addresses.ts";
+import { RunBusyError } from "./errors.ts";
 import { findRun } from "./repository.ts";
 
 const render = inWorker<typeof renderLetters>(
@@ -17,7 +19,10 @@ const render = inWorker<typeof renderLetters>(
   "renderLetters",
 );
 
-/** @throws NotFoundError if a run is not the caller's, or nothing needs printing */
+/**
+ * @throws NotFoundError if a run is not the caller's, or nothing needs printing; RunBusyError while some of the letters
+ * are still being issued or taken back
+ */
 export async function printRuns(
   {
     actor,
@@ -32,14 +37,21 @@ export async function printRuns(
   const houses: Record<string, SettingsDoc["house"]> = {};
   let title = "";
   for (const id of runIds) {
-    const { _id: runId, buildingId, period } = await findRun(db, id, actor);
-    const issued = await invoices(db)
-      .find({ runId, status: { $nin: ["draft", "void"] }, payerId: null })
-      .sort({ _id: 1 })
-      .batchSize(PIECE)
-      .toArray();
-    const addressOf = await addressBook({ db, call }, buildingId, issued);
-    letters.push(...issued.filter((invoice) => addressOf(invoice) === undefined));
+    const { buildingId, period, status, found } = await readSnapshot(db, async (db) => ({
+      ...(await findRun(db, id, actor)),
+      found: await invoices(db)
+        .find({ runId: id, status: { $ne: "void" }, payerId: null })
+        .sort({ _id: 1 })
+        .batchSize(PIECE)
+        .toArray(),
+    }));
+    const addressOf = await addressBook({ db, call }, buildingId, found);
+    const byPost = found.filter((invoice) => addressOf(invoice) === undefined);
+    const issued = byPost.filter((invoice) => invoice.status !== "draft");
+    if (status === "issuing" && issued.length < byPost.length)
+      throw new RunBusyError(status);
+    if (status === "crediting" && issued.length > 0) throw new RunBusyError(status);
+    letters.push(...issued);
     const { house, prefix } = await knownSettings({ db, call, now }, buildingId);
     houses[buildingId] = house;
     title = runIds.length > 1 ? period : `${prefix} ${period}`;

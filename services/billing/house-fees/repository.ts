@@ -99,6 +99,7 @@ export async function ensureFeeIndexes(db: Db): Promise<void> {
     runs(db).createIndexes([
       { key: { planId: 1, period: 1 }, unique: true },
       { key: { buildingId: 1, _id: -1 } },
+      { key: { buildingId: 1 }, partialFilterExpression: { status: "issuing" } },
     ]),
     feeUnits(db).createIndex({ buildingId: 1, _id: -1 }),
   ]);

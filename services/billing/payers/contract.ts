@@ -46,7 +46,7 @@ export const payerActions = {
       q: Type.Optional(described(line(100), "Parts of name, address, e-mail or IBAN.")),
       unitId: Type.Optional(Id),
       payerId: Type.Optional(Id),
-      has: Type.Optional(oneOf("debt", "credit")),
+      has: Type.Optional(oneOf("debt", "overdue", "credit")),
       ...pagingParams,
     },
     result: pageOf(AccountSchema),

@@ -67,7 +67,7 @@ export const payoutActions = {
       "A statement of what the caller has earned, for spreadsheets: at most 10,000 jobs, the newest",
     access: "user",
     params: { from: Type.Optional(Time), to: Type.Optional(Time), ...sheetParams },
-    result: Type.Object({ csv: Type.String() }),
+    result: Type.Object({ csv: Type.String(), omitted: Type.Optional(Type.Integer()) }),
     rest: {
       method: "GET",
       headers: sheetHeaders,

@@ -11,6 +11,8 @@ export interface Statement {
   earnings: readonly EarningDoc[];
   from: Date | null;
   to: Date;
+  /** How many older ones did not fit. */
+  omitted?: number;
   language: Language;
 }
 
@@ -41,6 +43,7 @@ const RULE = "#bbbbbb";
 
 export function renderStatement({
   earnings,
+  omitted,
   from,
   to,
   language,
@@ -62,6 +65,7 @@ export function renderStatement({
           : words.until({ to: day(to) }),
       )
       .moveDown(1);
+    if (omitted) pdf.text(words.omitted({ count: omitted })).moveDown(1);
     if (earnings.length === 0) pdf.text(words.none);
     else drawTable(pdf, earnings, words, day);
   });

@@ -65,6 +65,9 @@ export const portfolioActions = {
       date: Type.Optional(
         described(Day, "At the end of this day of the journal. Default: now."),
       ),
+      overdue: Type.Optional(
+        Type.Boolean({ description: "true: only those with an overdue debt." }),
+      ),
       limit: Type.Optional(
         Type.Integer({ minimum: 1, maximum: MAX_DEBTORS, default: 50 }),
       ),
@@ -81,6 +84,9 @@ export const portfolioActions = {
       totals: Type.Array(
         Type.Object({ currency: Currency, open: Amount, overdue: Amount }),
       ),
+      isIssuing: Type.Boolean({
+        description: "A run is still issuing invoices, so more debts may follow.",
+      }),
     }),
     rest: { method: "GET", path: "/debtors" },
   }),
@@ -154,7 +160,7 @@ export const portfolioActions = {
       path: "/letters.pdf",
       download: true,
       perMinute: 10,
-      problems: [404],
+      problems: [404, 409],
     },
   }),
   printReminders: action({

@@ -17,6 +17,8 @@ export interface FileInfo {
   type: string;
   /** Size of the whole file. */
   bytes: number;
+  /** How many entries did not fit into the file. */
+  omitted?: number;
   /** Changes with the content. */
   etag?: string;
   /** Send only this part. */

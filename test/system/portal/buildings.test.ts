@@ -94,7 +94,8 @@ describeInChromium("across buildings", () => {
       ["juergen", "Lime · A1"],
       ["030 23125100", "Ash · 7"],
       ["oak w2", "Oak · W 2"],
-      ["Doerfler", "Ash · 7"],
+      ["Herr Jürgen, Lime Street", "Lime · A1"],
+      ["Frau Doerfler, Ash Street 2", "Ash · 7"],
     ]) {
       await page.getByRole("textbox", { name: "Find anything" }).fill(words);
       await page.keyboard.press("Enter");
@@ -201,5 +202,27 @@ describeInChromium("across buildings", () => {
     await sees(page, "Letters in the PDF: 2");
     await fill(page, { "Debtors at the end of": "2020-12-31" });
     await sees(page, "Nobody owes anything");
+    await fill(page, { Show: "Overdue debtors" });
+    await sees(page, "Nothing is overdue");
+  });
+
+  it("removes a manager from all buildings in one step, also from a retired one", async () => {
+    const elm = await build("Elm");
+    await post(`/buildings/${elm.id}/retire`, {});
+    await post(`/users/${manager.id}/roles`, {
+      role: "staff",
+      buildingId: foreign.buildingId,
+    });
+    await rest.settled();
+    const page = await logIn(admin, `/app/admin/users/${manager.id}`, { viewport: DESK });
+    await button(page, "Remove from all buildings").click();
+    await page.getByLabel("Who takes over").waitFor();
+    await look(page, "remove-everywhere");
+    await submitDialog(page, { "Who takes over": foreign.manager.id });
+    const { roles } = (await rest.as(admin).get(`/users/${manager.id}`)).body;
+    expect(roles.filter(({ buildingId }) => buildingId)).toEqual([]);
+    expect((await rest.as(admin).get(`/buildings/${oak.id}`)).body.managerId).toBe(
+      foreign.manager.id,
+    );
   });
 });

@@ -33,7 +33,7 @@ async function filterOf(
   { id: buildingId, q, unitId, payerId, has }: ParamsOf<"billing.listPayerAccounts">,
 ): Promise<Filter<AccountDoc>> {
   const having = (has ? await standingsOf({ db }, { buildingId }) : []).filter(
-    ({ open, credit }) => (has === "debt" ? open : credit) > 0,
+    (standing) => has && standing[has === "debt" ? "open" : has] > 0,
   );
   const contains = (word: string) => ({
     $gte: [{ $indexOfCP: ["$search", { $literal: word }] }, 0],

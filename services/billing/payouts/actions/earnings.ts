@@ -33,12 +33,12 @@ const COLUMNS = [
 ];
 
 /** The caller's earnings, newest first. */
-function earnedIn(
+async function earnedIn(
   db: Db,
   { userId }: Actor,
   { from, to }: { from?: string; to?: string },
   most: number,
-): Promise<EarningDoc[]> {
+): Promise<{ found: EarningDoc[]; omitted: number }> {
   const updatedAt = {
     ...(from !== undefined && { $gte: new Date(from) }),
     ...(to !== undefined && { $lt: new Date(to) }),
@@ -47,13 +47,21 @@ function earnedIn(
     providerUserId: userId,
     ...(Object.keys(updatedAt).length > 0 && { updatedAt }),
   };
-  return earnings(db).find(own).sort({ _id: -1 }).limit(most).batchSize(PIECE).toArray();
+  const found = await earnings(db)
+    .find(own)
+    .sort({ _id: -1 })
+    .limit(most)
+    .batchSize(PIECE)
+    .toArray();
+  const omitted =
+    found.length < most ? 0 : await earnings(db).countDocuments(own, { skip: most });
+  return { found, omitted };
 }
 
 export const exportEarnings = implement(
   "billing.exportEarnings",
   async ({ params, actor, store }) => {
-    const found = await earnedIn(store.db, actor, params, MAX_ROWS);
+    const { found, omitted } = await earnedIn(store.db, actor, params, MAX_ROWS);
     const { acceptLanguage } = params;
     const rowOf = (earning: EarningDoc) => {
       const one = viewEarning(earning);
@@ -61,7 +69,10 @@ export const exportEarnings = implement(
       const sums = { amount, commission, net };
       return { ...one, ...sheetSums(currency, sums, acceptLanguage) };
     };
-    return { csv: await longSheetOf(found, COLUMNS, rowOf, acceptLanguage) };
+    return {
+      csv: await longSheetOf(found, COLUMNS, rowOf, acceptLanguage),
+      ...(omitted > 0 && { omitted }),
+    };
   },
 );
 
@@ -73,12 +84,12 @@ const render = inWorker<typeof renderStatement>(
 export const printEarnings = implement("billing.printEarnings", async (context) => {
   const { params, actor, store, now, sendFile } = context;
   const { from, to, language = "en" } = params;
-  const found = await earnedIn(store.db, actor, params, MAX_PRINTED);
+  const { found, omitted } = await earnedIn(store.db, actor, params, MAX_PRINTED);
   const span = {
     from: from === undefined ? null : new Date(from),
     to: to === undefined ? now : new Date(to),
   };
-  const pdf = await render({ earnings: found, ...span, language });
-  sendFile({ name: "earnings.pdf", type: "application/pdf", bytes: pdf.length });
+  const pdf = await render({ earnings: found, omitted, ...span, language });
+  sendFile({ name: "earnings.pdf", type: "application/pdf", bytes: pdf.length, omitted });
   return Readable.from([pdf]);
 });

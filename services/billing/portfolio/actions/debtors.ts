@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
-import type { Call } from "#backbone";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
+import { runs } from "../../house-fees/repository.ts";
 import { settingsOf } from "../../invoices/repository.ts";
 import { completePostingsOf } from "../../ledger/complete-postings.ts";
 import { readCalendar } from "../../ledger/periods.ts";
@@ -12,10 +12,9 @@ import {
   viewStanding,
   worstFirst,
 } from "../../payers/standing.ts";
+import { loadUnitNames } from "../../payers/unit-names.ts";
 import { standingsOn } from "../../reports/standings-on.ts";
 import { loadScope } from "../scope.ts";
-
-const NAMES_AT_ONCE = 500;
 
 async function loadStandings(
   db: Db,
@@ -35,29 +34,20 @@ async function loadStandings(
   return all;
 }
 
-async function loadUnitNames(
-  call: Call,
-  ids: readonly string[],
-): Promise<Map<string, string>> {
-  const names = new Map<string, string>();
-  for (let at = 0; at < ids.length; at += NAMES_AT_ONCE) {
-    const answer = await call("residency.placeNames", {
-      unitIds: ids.slice(at, at + NAMES_AT_ONCE),
-    });
-    for (const { id, name } of answer.names) names.set(id, name ?? "");
-  }
-  return names;
-}
-
 export const listAllDebtors = implement(
   "billing.listAllDebtors",
-  async ({ params: { buildingIds, date, limit = 50 }, actor, store: { db }, call }) => {
-    const standings = await loadStandings(
-      db,
-      await loadScope(db, actor, buildingIds),
-      date,
-    );
-    const debts = standings.filter(({ open }) => open > 0).sort(worstFirst);
+  async ({ params, actor, store: { db }, call }) => {
+    const { date, overdue, limit = 50 } = params;
+    const buildingIds = await loadScope(db, actor, params.buildingIds);
+    // Before the debts, so that none is missed of a run that ends in between.
+    const issuing = await runs(db).findOne({
+      buildingId: { $in: buildingIds },
+      status: "issuing",
+    });
+    const standings = await loadStandings(db, buildingIds, date);
+    const debts = standings
+      .filter((one) => (overdue ? one.overdue : one.open) > 0)
+      .sort(worstFirst);
     const shown = debts.slice(0, limit);
     const projection = { buildingId: 1, payerId: 1, name: 1, address: 1, unitIds: 1 };
     const found = await accounts(db)
@@ -71,9 +61,10 @@ export const listAllDebtors = implement(
       )
       .toArray();
     const zones = new Map(settings.map(({ _id, house }) => [_id, house.timeZone]));
-    const names = await loadUnitNames(call, [
-      ...new Set(found.flatMap(({ unitIds }) => unitIds)),
-    ]);
+    const names = await loadUnitNames(
+      call,
+      found.flatMap(({ unitIds }) => unitIds),
+    );
     return {
       items: shown.flatMap((debt) => {
         const account = byId.get(debt.accountId);
@@ -93,6 +84,7 @@ export const listAllDebtors = implement(
         };
       }),
       count: debts.length,
+      isIssuing: issuing !== null,
       totals: [...Map.groupBy(debts, ({ currency }) => currency)].map(
         ([currency, own]) => ({
           currency,

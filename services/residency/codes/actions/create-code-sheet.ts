@@ -31,6 +31,7 @@ export const createCodeSheet = implement(
       .toArray();
     if (found.length === 0 || (unitIds && found.length < new Set(unitIds).size))
       throw new NotFoundError("The unit");
+    const omitted = await units(store.db).countDocuments(asked, { skip: MAX_PAGES });
     const made = found.map((unit) => ({
       unit,
       ...makeCode(unit._id, rules, actor.userId, now),
@@ -57,6 +58,7 @@ export const createCodeSheet = implement(
       name: `${buildingName}.pdf`,
       type: "application/pdf",
       bytes: file.length,
+      omitted,
     });
     return Readable.from([file]) as never;
   },

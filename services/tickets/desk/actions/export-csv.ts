@@ -7,6 +7,7 @@ import { namesOfTickets } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
 import { questionOf } from "../ask.ts";
 import { MAX_ROWS, pageOfTickets } from "../page.ts";
+import { totalsOf } from "../totals.ts";
 
 const COLUMNS = [
   "number",
@@ -33,12 +34,16 @@ export const exportCsv = implement("tickets.exportCsv", async (context) => {
   const { params, actor, store, now } = context;
   if (!isStaffOf(actor, params.buildingId)) throw new NotFoundError("The building");
   const { sort = "-created" } = params;
-  const { items } = await pageOfTickets(store.db, {
-    ...questionOf(actor, params, now),
+  const question = questionOf(actor, params, now);
+  const { items, nextCursor } = await pageOfTickets(store.db, {
+    ...question,
     limit: MAX_ROWS,
     sort,
   });
   const names = await namesOfTickets(context, items);
   const rowOf = (ticket: TicketDoc) => viewTicket(ticket, names);
-  return { csv: await longSheetOf(items, COLUMNS, rowOf, params.acceptLanguage) };
+  const csv = await longSheetOf(items, COLUMNS, rowOf, params.acceptLanguage);
+  if (nextCursor === null) return { csv };
+  const { total } = await totalsOf(store.db, question, now);
+  return { csv, omitted: Math.max(1, total - items.length) };
 });
