@@ -62,18 +62,18 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
         {row.description !== row.title && (
           <div class="d-none d-print-block">{row.description}</div>
         )}
-        {row.duplicates?.map((one) => (
-          <div key={one.id} class="small text-body-secondary">
-            + {describeDuplicate(one)}
-            <span class="d-none d-print-inline">: {one.title}</span>
-          </div>
-        ))}
         <div class="d-flex flex-wrap align-items-center gap-1 d-md-none text-body-secondary">
           {terms.numbered({ number: row.number })} ·{" "}
           {namesBuildings ? `${row.unitName}, ${row.buildingName}` : row.unitName}
           {row.priority !== "normal" && <Priority of={row.priority} />}
           {isOverdue(row) && <Badge tone="danger">{ticket.overdue}</Badge>}
         </div>
+        {row.duplicates?.map((one) => (
+          <div key={one.id} class="small text-body-secondary">
+            + {describeDuplicate(one)}
+            <span class="d-none d-print-inline">: {one.title}</span>
+          </div>
+        ))}
       </div>
     ),
   },

@@ -115,7 +115,7 @@ function Successor({ among, leavingId }: { among: string[]; leavingId: string })
             name="successor"
             label={t.successor}
             help={t.successorHelp}
-            choices={[...choices]}
+            choices={choices.size > 1 ? [["", ""], ...choices] : [...choices]}
           />
         );
       }}

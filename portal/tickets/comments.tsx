@@ -46,6 +46,7 @@ export function Comments({
   return (
     <Card title={t.comments}>
       <ThreadSummary type="ticket" id={ticket.id} comments={comments.data} />
+      {comments.more && <p class="d-none d-print-block">{common.notAllPrinted}</p>}
       {comments.more && (
         <button
           type="button"

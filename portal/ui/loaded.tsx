@@ -53,6 +53,7 @@ export function Listed<T>({
       {(items) => (
         <>
           {items.length === 0 && !from.more ? <Empty>{empty}</Empty> : children(items)}
+          {from.more && <p class="d-none d-print-block">{common.notAllPrinted}</p>}
           {from.more && (
             <button
               type="button"

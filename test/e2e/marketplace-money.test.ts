@@ -5,11 +5,14 @@ import { facts } from "../../proof/world/crowd.ts";
 import { workTime } from "../../proof/world/market.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { MAX_ROWS } from "../../services/billing/payouts/model.ts";
+import { copyUpTo } from "../support/copies.ts";
 import { download, textOfPdf } from "../support/documents.ts";
 import { code, DAY, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
 const {
   clock,
+  world,
   till,
   rest,
   market,
@@ -213,4 +216,17 @@ it("the provider is paid once, two days after the end, less the commission, and 
   const balance = (await rest.ok(200, rest.as(admin).get("/ops/billing/trial-balance")))
     .body;
   expect(balance).toMatchObject({ balanced: true });
+});
+
+it("an export says how many entries are beyond its limit", async () => {
+  const countOmitted = async () =>
+    (await rest.as(pat).get("/earnings.csv")).headers.get("omitted-count");
+  expect(await countOmitted()).toBeNull();
+  await copyUpTo(
+    world,
+    ["billing", "earnings"],
+    { providerUserId: pat.id },
+    MAX_ROWS + 2,
+  );
+  expect(await countOmitted()).toBe("2");
 });

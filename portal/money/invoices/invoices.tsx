@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { Input } from "../../api/api.ts";
-import { useAll, useList } from "../../api/hooks.ts";
+import { useAll } from "../../api/hooks.ts";
 import { localDay, today } from "../../invoices/fields.tsx";
 import { UNPAID } from "../../invoices/parts.tsx";
 import { withQuery } from "../../shell/address.ts";
@@ -89,9 +89,7 @@ export default function Invoices(): VNode {
 
 const Found = ({ q }: { q: string }): VNode => (
   <Listed
-    from={useList("/invoices", {
-      query: { buildingId: useBuilding().id, q, limit: 100 },
-    })}
+    from={useAll("/invoices", { query: { buildingId: useBuilding().id, q } })}
     empty={t.none}
   >
     {(items) => <InvoiceTable of={items} />}

@@ -92,7 +92,7 @@ export function AllDebtors(): VNode {
             <>
               {debtors.totals.map(({ currency, open, overdue }) => (
                 <p key={currency}>
-                  {(overdue ? t.overdueTotal : t.total)({
+                  {(show === "overdue" ? t.overdueTotal : t.total)({
                     open: money(open, currency),
                     overdue: money(overdue, currency),
                   })}

@@ -93,7 +93,7 @@ function drawDebts({ pdf, letter, texts, day, sum }: Sheet): void {
   const bold = (cells: readonly string[]) =>
     cells.map((text) => ({ text, font: { src: "bold", size: 9 } }));
   pdf.fontSize(9).table({
-    columnStyles: [{ width: 80 }, { width: "*" }, { width: 100, align: { x: "right" } }],
+    columnStyles: [{ width: 95 }, { width: "*" }, { width: 100, align: { x: "right" } }],
     defaultStyle: {
       border: { top: 0, left: 0, right: 0, bottom: 0.5 },
       borderColor: "#bbbbbb",
