@@ -28,6 +28,11 @@ export default function Search(): VNode {
     { enabled: q !== "" && !findsAll },
   );
   const hasHits = Boolean((findsAll ? found.data?.texts.items : hits.data)?.length);
+  // "Mrs Weber, Linden Street 12" has as many words as a question, but is none.
+  const mayBeCaller =
+    findsAll &&
+    !q.endsWith("?") &&
+    (found.isPending || Boolean(found.data?.households.items.length));
   return (
     <Page title={t.title}>
       <Card>
@@ -48,7 +53,9 @@ export default function Search(): VNode {
           />
         </Form>
       </Card>
-      {isQuestion(q) && <Answer question={q} buildingId={buildingId} hasHits={hasHits} />}
+      {isQuestion(q) && !mayBeCaller && (
+        <Answer question={q} buildingId={buildingId} hasHits={hasHits} />
+      )}
       {q && findsAll && (
         <Loaded from={found}>{(all) => <FoundGroups of={all} q={q} />}</Loaded>
       )}
