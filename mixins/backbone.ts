@@ -173,7 +173,13 @@ export function createBackbone(
     reports: new NodeReports(
       client,
       client.db(settings.databaseOf("relay")),
-      broker.nodeID,
+      () => ({
+        _id: broker.instanceID,
+        node: broker.nodeID,
+        lacksRabbitmq:
+          settings.hasAmqp &&
+          [connection, consuming].some((one) => !one.connected || one.stalled),
+      }),
       activity,
       settings.relay.leaseMs,
     ),

@@ -4,7 +4,7 @@ import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Activity, WorkerReport } from "../util/process/activity.ts";
-import { newId } from "../util/values/ids.ts";
+import { DAY_MS } from "../util/time/clock.ts";
 
 export const REPORTS = "backbone.node_reports";
 
@@ -16,20 +16,26 @@ const CONFIRM_MS = 3_000;
 const HEARD_MS = 12_000;
 
 export interface NodeReport {
-  /** Of this run of the process. */
+  /** The `instanceID` of its broker. */
   _id: string;
   node: string;
   /** By MongoDB's clock. */
   at: Date;
   runsUntil: Date;
   workers: WorkerReport[];
+  lacksRabbitmq: boolean;
+  /** Not stored, but computed by the read. */
+  isRunning?: boolean;
 }
 
+type DescribeNode = () => Pick<NodeReport, "_id" | "node" | "lacksRabbitmq">;
+
 const IS_RUNNING = { $gt: ["$runsUntil", "$$NOW"] };
+const IS_FORGOTTEN = { $lt: ["$runsUntil", { $subtract: ["$$NOW", DAY_MS] }] };
 
 export class NodeReports {
   readonly #collection: Collection<NodeReport>;
-  readonly #own: Pick<NodeReport, "_id" | "node">;
+  readonly #describe: DescribeNode;
   readonly #activity: Activity;
   readonly #beatMs: number;
   #heartbeat: NodeJS.Timeout | undefined;
@@ -47,21 +53,28 @@ export class NodeReports {
   constructor(
     client: MongoClient,
     db: Db,
-    node: string,
+    describe: DescribeNode,
     activity: Activity,
     leaseMs: number,
   ) {
     this.#client = client;
     this.#collection = ownCollection(db, REPORTS);
-    this.#own = { _id: newId(), node };
+    this.#describe = describe;
     this.#activity = activity;
     this.#beatMs = 2 * leaseMs;
   }
 
-  /** Of the nodes that run. Those of releases before 1.3.0 are missing. */
-  read(): Promise<NodeReport[]> {
+  /**
+   * Of the nodes that run. Those of releases before 1.3.0 are missing.
+   * @param others ids of reports that are wanted even if they have run out
+   */
+  read(others: readonly string[] = []): Promise<NodeReport[]> {
+    const pipeline = [
+      { $set: { isRunning: IS_RUNNING } },
+      { $match: { $or: [{ isRunning: true }, { _id: { $in: others } }] } },
+    ];
     return withDeadline(MAX_TIME_MS, (deadline) =>
-      this.#collection.find({ $expr: IS_RUNNING }, deadline).toArray(),
+      this.#collection.aggregate<NodeReport>(pipeline, deadline).toArray(),
     );
   }
 
@@ -98,8 +111,9 @@ export class NodeReports {
     if (this.#heartbeat) return;
     this.#client.on("serverHeartbeatSucceeded", this.#hear);
     this.#heartbeat = setInterval(() => void this.beat(), this.#beatMs).unref();
+    void this.beat();
     void withDeadline(MAX_TIME_MS, (deadline) =>
-      this.#collection.deleteMany({ $expr: { $not: IS_RUNNING } }, deadline),
+      this.#collection.deleteMany({ $expr: IS_FORGOTTEN }, deadline),
     ).catch(() => {});
   }
 
@@ -111,17 +125,18 @@ export class NodeReports {
 
   async #write(): Promise<void> {
     const workers = [...this.#activity.workers].flatMap((one) => one.report?.() ?? []);
+    const own = this.#describe();
     const times = {
       at: "$$NOW",
       runsUntil: { $add: ["$$NOW", GRACE_BEATS * this.#beatMs] },
     };
     await withDeadline(MAX_TIME_MS, (deadline) =>
       this.#collection.updateOne(
-        { _id: this.#own._id },
+        { _id: own._id },
         [
           {
             $replaceWith: {
-              $mergeObjects: [{ $literal: { ...this.#own, workers } }, times],
+              $mergeObjects: [{ $literal: { ...own, workers } }, times],
             },
           },
         ],

@@ -93,6 +93,7 @@ export {
 export { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 export { inTransaction } from "../outbox/transaction.ts";
 export { checkHealth, type Health } from "../progress/health.ts";
+export { TOO_MANY_FAILURES } from "../progress/jobs.ts";
 export { classify, type Problem } from "../progress/problem.ts";
 export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 export { jobActions } from "../service/job-actions.ts";

@@ -7,7 +7,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { LEASE_ID } from "../relay/lease-rules.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { CURRENT_PROBLEMS, type LeaseWithProblems } from "./monitor.ts";
-import { type Dependencies, type DependencyState, findOutages } from "./outages.ts";
+import { type Dependencies, type DependencyState, listProblems } from "./outages.ts";
 import { classify, type Problem, toProblemKey } from "./problem.ts";
 
 const ANSWER_MS = 1_500;
@@ -51,7 +51,7 @@ export async function checkHealth(
     relay: toRelayState(lease),
     services: serviceStates(broker),
   };
-  const problems = [...findOutages(dependencies), ...(lease?.problems ?? [])];
+  const problems = listProblems(dependencies, lease?.problems ?? []);
   const status = stopping ? "stopping" : verdict(broker, dependencies, problems);
   // This node does not depend on them, so they do not decide its status.
   dependencies.services = { ...recordedStates(backbone), ...dependencies.services };
@@ -87,7 +87,7 @@ function recordedStates({ record, registry }: Backbone): Dependencies["services"
 
 function verdict(
   { started }: ServiceBroker,
-  { mongodb, services }: Dependencies,
+  { mongodb, relay, services }: Dependencies,
   problems: readonly Problem[],
 ): Health["status"] {
   const names = Object.keys(services).filter((name) => name !== "relay");
@@ -95,7 +95,8 @@ function verdict(
   // A node that is still starting may be about to run the missing ones itself.
   const offersNothing = away.length > 0 && (away.length === names.length || !started);
   if (mongodb.state !== "up" || offersNothing) return "unavailable";
-  return problems.every((one) => classify(one) === "warning") ? "ready" : "degraded";
+  const hasOnlyWarnings = problems.every((one) => classify(one) === "warning");
+  return hasOnlyWarnings && relay.state === "up" ? "ready" : "degraded";
 }
 
 function rabbitState({ connection, consuming, settings }: Backbone): DependencyState {

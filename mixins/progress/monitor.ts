@@ -2,6 +2,8 @@
  * Looks for work that does not move, in the whole installation. Only the active relay does so, and it stores the problems
  * with its lease, where the health check of every node reads them.
  */
+import { isDeepStrictEqual } from "node:util";
+import type { ServiceBroker } from "moleculer";
 import type { Db } from "mongodb";
 import { queueDepths } from "../amqp/queue-depths.ts";
 import type { Backbone } from "../backbone.ts";
@@ -12,24 +14,39 @@ import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
-import type { Relay } from "../relay/relay.ts";
+import type { Relay, Term } from "../relay/relay.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { Seldom } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { findJobSymptoms } from "./jobs.ts";
+import { findNodeSymptoms } from "./nodes.ts";
 import { findUnroutable } from "./outboxes.ts";
-import { type Problem, toProblemKey } from "./problem.ts";
-import { findParked, findQueueSymptoms } from "./queues.ts";
+import { type Problem, type ProblemCode, toProblemKey } from "./problem.ts";
+import { findParked, findQueueSymptoms, QUEUE_CODES } from "./queues.ts";
+import { findRelaySymptoms } from "./relay.ts";
 import { findReplicaSymptoms, type Membership, readMembership } from "./replicas.ts";
-import { Backlogs, GROWTH_PATIENCE, type Symptom, Watch } from "./watch.ts";
+import { Backlogs, type Finding, isSymptom, type Symptom, Watch } from "./watch.ts";
 
-/** All of these count leases of the relay. Between two looks while there is a symptom, and otherwise: */
+/** All of these count leases of the relay. Between two looks at the servers while there is a symptom, and otherwise: */
 const LOOK_EVERY = 2;
 const QUIET_LOOK_EVERY = 6;
 /** Between two questions to the management API. */
 const MEMBERS_EVERY = 6;
-/** Problems that no look has confirmed for this long are forgotten. */
+/** A relay that has not looked for this long starts from what is stored. */
 const VALID_FOR = 12;
+/** Only a relay ends a problem. Those of 1.2.0 let their problems run out, and its nodes expect a time. */
+const NEVER = new Date("9999-01-01");
+
+/** The checks that ask a server, and the problems that each can find. */
+const CHECKS = {
+  nodes: ["node_cut_off"],
+  queues: QUEUE_CODES,
+  jobs: ["jobs_unclaimed", "jobs_growing", "jobs_failing"],
+  outboxes: ["events_unroutable"],
+  replicas: ["too_few_replicas"],
+} satisfies Record<string, readonly ProblemCode[]>;
+
+const NOT_ASKED: Finding = { unknown: ["check_failed", ...Object.values(CHECKS).flat()] };
 
 export interface LeaseWithProblems extends LeaseDoc {
   problems?: Problem[];
@@ -42,6 +59,7 @@ export const CURRENT_PROBLEMS = {
 };
 
 export class ProgressMonitor {
+  readonly #broker: ServiceBroker;
   readonly #backbone: Backbone;
   readonly #relay: Relay;
   readonly #logger: Logger;
@@ -50,21 +68,23 @@ export class ProgressMonitor {
   #watch = new Watch();
   /** As they are stored. */
   #problems: readonly Problem[] = [];
+  #savedInEpoch: number | undefined;
   #members: { at: number; reading: Promise<Membership> } | undefined;
   #lookedAt = Number.NEGATIVE_INFINITY;
   #dueAt = 0;
   #isLooking = false;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(backbone: Backbone, relay: Relay, logger: Logger) {
-    this.#backbone = backbone;
+  constructor(broker: ServiceBroker, relay: Relay, logger: Logger) {
+    this.#broker = broker;
+    this.#backbone = broker.backbone;
     this.#relay = relay;
     this.#logger = logger;
   }
 
   start(): void {
-    const everyMs = LOOK_EVERY * this.#backbone.settings.relay.leaseMs;
-    this.#timer ??= setInterval(() => void this.#lookIfDue(), everyMs).unref();
+    const { leaseMs } = this.#backbone.settings.relay;
+    this.#timer ??= setInterval(() => void this.#look(), leaseMs).unref();
   }
 
   stop(): void {
@@ -76,18 +96,24 @@ export class ProgressMonitor {
     return ownCollection<LeaseWithProblems>(this.#backbone.database("relay"), "leases");
   }
 
-  async #lookIfDue(): Promise<void> {
+  async #look(): Promise<void> {
+    const { leaseMs } = this.#backbone.settings.relay;
     // Rounded, so that a timer that is a moment early does not cost a whole interval.
-    const now = Math.round(performance.now() / this.#backbone.settings.relay.leaseMs);
+    const now = Math.round(performance.now() / leaseMs);
     const { term } = this.#relay;
-    if (!term || this.#isLooking || now < this.#dueAt) return;
+    if (!term || this.#isLooking) return;
     this.#isLooking = true;
     try {
       if (now - this.#lookedAt > VALID_FOR) await this.#takeOver();
       this.#lookedAt = now;
-      const symptoms = await this.#findSymptoms(term, now);
-      await this.#save(this.#watch.update(symptoms, now), term.epoch);
-      this.#dueAt = symptoms.length > 0 ? 0 : now + QUIET_LOOK_EVERY;
+      const trend = this.#backlogs.measure("outboxes", term.oldestWaitingSeconds, now);
+      const findings = [
+        ...findRelaySymptoms(term, trend, leaseMs),
+        ...(now < this.#dueAt ? [NOT_ASKED] : await this.#askServers(term, now)),
+      ];
+      const problems = this.#watch.update(findings, now);
+      term.backlog.isStalled = problems.some(({ code }) => code === "relay_stalled");
+      await this.#save(problems, term.epoch);
     } catch {
       // The health check notices an outage of MongoDB by itself.
     } finally {
@@ -104,26 +130,35 @@ export class ProgressMonitor {
     );
     this.#problems = lease?.problems ?? [];
     this.#watch = new Watch(this.#problems);
+    this.#dueAt = 0;
   }
 
-  async #findSymptoms(term: NonNullable<Relay["term"]>, now: number): Promise<Symptom[]> {
-    const { oldestWaitingSeconds: waitingSeconds, returned } = term;
-    const reports = await this.#backbone.reports.read();
-    const findJobs = (db: Db, subject: string): Promise<Symptom[]> =>
-      findJobSymptoms(db, subject, reports, this.#backbone.clock());
+  async #askServers({ returned }: Term, now: number): Promise<Finding[]> {
+    const heard = this.#broker.registry.getNodeList({ onlyAvailable: true });
+    const all = this.#backbone.reports.read(heard.flatMap((one) => one.instanceID ?? []));
+    const running = all.then((reports) => reports.filter((one) => one.isRunning));
     const found = await Promise.all([
-      this.#check("queues", this.#checkQueues(reports, now)),
-      this.#check("jobs", this.#checkDatabases(findJobs)),
+      this.#check("nodes", all.then(findNodeSymptoms)),
+      this.#check(
+        "queues",
+        running.then((reports) => this.#checkQueues(reports, now)),
+      ),
+      this.#check(
+        "jobs",
+        running.then((reports) => this.#checkJobs(reports, now)),
+      ),
       // Every sweep tries such events again, so without a return there are none.
       returned > 0 ? this.#check("outboxes", this.#checkDatabases(findUnroutable)) : [],
       this.#check("replicas", this.#checkReplicas(now)),
     ]);
-    if (this.#backlogs.isGrowing("outboxes", waitingSeconds, now))
-      found.push([describeOutboxGrowth(waitingSeconds)]);
+    this.#dueAt = now + (found.flat().some(isSymptom) ? LOOK_EVERY : QUIET_LOOK_EVERY);
     return found.flat();
   }
 
-  async #check(subject: string, finding: Promise<Symptom[]>): Promise<Symptom[]> {
+  async #check(
+    subject: keyof typeof CHECKS,
+    finding: Promise<Finding[]>,
+  ): Promise<Finding[]> {
     try {
       return await finding;
     } catch (error) {
@@ -131,11 +166,14 @@ export class ProgressMonitor {
         this.#logger.warn(`The ${subject} can't be checked (${messageOfError(error)}).`);
       const message = `The ${subject} can't be checked, so a problem there would go unnoticed`;
       const remedy = "see the log of the active relay";
-      return [{ code: "check_failed", subject, message, remedy }];
+      return [
+        { code: "check_failed", subject, message, remedy },
+        { unknown: CHECKS[subject] },
+      ];
     }
   }
 
-  async #checkQueues(reports: readonly NodeReport[], now: number): Promise<Symptom[]> {
+  async #checkQueues(reports: readonly NodeReport[], now: number): Promise<Finding[]> {
     const { connection, record, settings } = this.#backbone;
     const services = record.subscribers.flatMap(({ service, consumes }) =>
       consumes.length > 0 ? service : [],
@@ -145,7 +183,8 @@ export class ProgressMonitor {
     return (await queueDepths(connection, names)).flatMap((queue, at) => {
       const service = services[at];
       if (!service) return findParked(queue);
-      const isGrowing = this.#backlogs.isGrowing(queue.name, queue.messages ?? 0, now);
+      const isGrowing =
+        this.#backlogs.measure(queue.name, queue.messages ?? 0, now) === "growing";
       return findQueueSymptoms(
         { ...queue, service, isGrowing },
         reports,
@@ -154,9 +193,17 @@ export class ProgressMonitor {
     });
   }
 
+  #checkJobs(reports: readonly NodeReport[], now: number): Promise<Finding[]> {
+    return this.#checkDatabases((db, subject) =>
+      findJobSymptoms(db, subject, reports, this.#backbone.clock(), (backlog, size) =>
+        this.#backlogs.measure(backlog, size, now),
+      ),
+    );
+  }
+
   async #checkDatabases(
-    find: (db: Db, subject: string) => Promise<Symptom[]>,
-  ): Promise<Symptom[]> {
+    find: (db: Db, subject: string) => Promise<Finding[]>,
+  ): Promise<Finding[]> {
     const { client } = this.#backbone;
     const all = [...(await readDatabases(this.#backbone))];
     const found = [...groupBy(all, ([, database]) => database)].map(([name, owners]) => {
@@ -175,31 +222,20 @@ export class ProgressMonitor {
   }
 
   async #save(problems: readonly Problem[], epoch: number): Promise<void> {
-    if (problems.length + this.#problems.length === 0) return;
-    const validMs = VALID_FOR * this.#backbone.settings.relay.leaseMs;
-    const fields = {
-      problems: { $literal: problems },
-      problemsUntil: { $add: ["$$NOW", validMs] },
-    };
+    if (epoch === this.#savedInEpoch && isDeepStrictEqual(problems, this.#problems))
+      return;
+    const update = { $set: { problems: [...problems], problemsUntil: NEVER } };
     await withDeadline(MAX_TIME_MS, (deadline) =>
-      this.#leases.updateOne({ _id: LEASE_ID, epoch }, [{ $set: fields }], deadline),
+      this.#leases.updateOne({ _id: LEASE_ID, epoch }, update, deadline),
     );
     for (const { message, remedy } of without(problems, this.#problems))
       this.#logger.warn(`${message}; remedy: ${remedy}.`);
     for (const { code, subject } of without(this.#problems, problems))
       this.#logger.info(`The problem ${code} of ${subject} has ended.`);
     this.#problems = problems;
+    this.#savedInEpoch = epoch;
   }
 }
 
 const without = (all: readonly Problem[], others: readonly Problem[]): Problem[] =>
   all.filter((one) => !others.map(toProblemKey).includes(toProblemKey(one)));
-
-const describeOutboxGrowth = (seconds: number): Symptom => ({
-  code: "outbox_growing",
-  subject: "relay",
-  patience: GROWTH_PATIENCE,
-  message: `The relay keeps falling behind: the oldest event has waited in its outbox for ${seconds} s`,
-  remedy:
-    "see the relay's log: either RabbitMQ confirms too slowly, or a service's database takes no writes",
-});

@@ -1,5 +1,5 @@
 /** Puts the state of the servers, the services and the relay into words. Only the first cause is named, not what follows from it. */
-import type { Problem } from "./problem.ts";
+import { classify, type Problem } from "./problem.ts";
 
 export type DependencyState = "up" | "down" | "blocked" | "stalled" | "unused";
 
@@ -21,14 +21,18 @@ export interface Dependencies {
   services: Record<string, { state: DependencyState }>;
 }
 
-export function findOutages(dependencies: Dependencies): Problem[] {
+/** @param found by the relay */
+export function listProblems(
+  dependencies: Dependencies,
+  found: readonly Problem[],
+): Problem[] {
   const { mongodb, rabbitmq, relay, services } = dependencies;
   const servers = [MONGODB[mongodb.state], RABBITMQ[rabbitmq.state]].filter(
     (one) => one !== undefined,
   );
   return servers.length > 0
-    ? servers
-    : [...findMissing(services), ...findRelayOutages(relay)];
+    ? [...servers, ...found.filter((one) => classify(one) !== "outage")]
+    : [...findMissing(services), ...findRelayOutages(relay), ...found];
 }
 
 const findMissing = (services: Dependencies["services"]): Problem[] =>
@@ -80,7 +84,7 @@ const RABBITMQ: Partial<Record<DependencyState, Problem>> = {
 };
 
 function findRelayOutages(relay: Dependencies["relay"]): Problem[] {
-  const { state, streamFault, refusedKeys, oldestWaitingSeconds } = relay;
+  const { state, refusedKeys } = relay;
   const problems: Problem[] = [];
   const add = (code: Problem["code"], message: string, remedy: string): number =>
     problems.push({ code, subject: "relay", message, remedy });
@@ -89,17 +93,6 @@ function findRelayOutages(relay: Dependencies["relay"]): Problem[] {
       "no_relay",
       "No relay is active, so events stay in their outboxes",
       "start a node that runs the relay and reaches RabbitMQ",
-    );
-  else if (streamFault) {
-    const [message = "", remedy = "see the relay's log"] = streamFault
-      .replace(/\.$/, "")
-      .split(". Remedy: ");
-    add("stream_failing", message, remedy);
-  } else if (state === "stalled")
-    add(
-      "relay_stalled",
-      `The relay publishes nothing, and the oldest event has waited for ${oldestWaitingSeconds} s`,
-      "check RabbitMQ's alarms and members (rabbitmq-diagnostics cluster_status), and see the relay's log",
     );
   if (refusedKeys)
     add(

@@ -2,7 +2,8 @@
 import type { QueueDepth } from "../amqp/queue-depths.ts";
 import type { NodeReport } from "../installation/reports.ts";
 import type { ConsumerReport } from "../util/process/activity.ts";
-import { GROWTH_PATIENCE, PATIENCE, type Symptom } from "./watch.ts";
+import type { ProblemCode } from "./problem.ts";
+import { type Finding, GROWTH_PATIENCE, PATIENCE, type Symptom } from "./watch.ts";
 
 export interface QueueState extends QueueDepth {
   service: string;
@@ -10,6 +11,14 @@ export interface QueueState extends QueueDepth {
 }
 
 type Reported = ConsumerReport & { node: string };
+
+export const QUEUE_CODES: readonly ProblemCode[] = [
+  "no_consumer",
+  "consumer_stalled",
+  "events_postponed",
+  "queue_growing",
+  "letters_parked",
+];
 
 const PAUSED = "its database takes no writes";
 const RESTORE_WRITES =
@@ -21,15 +30,20 @@ export function findQueueSymptoms(
   queue: QueueState,
   reports: readonly NodeReport[],
   leaseMs: number,
-): Symptom[] {
+): Finding[] {
   const nodes = reports.flatMap(({ node, workers }) =>
     workers.flatMap((one) =>
       "consumer" in one && one.consumer === queue.service ? { ...one, node } : [],
     ),
   );
   const postponed = findPostponed(queue, nodes, leaseMs);
-  if (queue.consumers === 0)
-    return [...postponed, ...(queue.messages ? [describeUnconsumed(queue, nodes)] : [])];
+  // RabbitMQ also reports no consumer and no message if the queue has no leader, so that proves nothing.
+  if (!queue.consumers)
+    return [
+      { unknown: QUEUE_CODES, subject: queue.name },
+      ...postponed,
+      ...(queue.messages || nodes.length > 0 ? [describeUnconsumed(queue, nodes)] : []),
+    ];
   return [
     ...postponed,
     ...findStalled(queue, nodes),
@@ -49,9 +63,12 @@ function describeUnconsumed(
         ]
       : nodes.some(({ isPaused }) => isPaused)
         ? [PAUSED, RESTORE_WRITES]
-        : [`${service} runs, but is not subscribed`, CHECK_BROKER];
-  const message = `${name} holds ${countEvents(messages)} and has no consumer, because ${cause}`;
-  return { code: "no_consumer", subject: name, message, remedy };
+        : [`${service} is not subscribed, or the queue has no leader`, CHECK_BROKER];
+  const holds = messages ? `holds ${countEvents(messages)} and has` : "has";
+  const message = `${name} ${holds} no consumer, because ${cause}`;
+  // The report of a node that has ended still counts for a while.
+  const patience = messages ? PATIENCE : 2 * PATIENCE;
+  return { code: "no_consumer", subject: name, patience, message, remedy };
 }
 
 /** Nodes before 1.2.0 do not report, so only the growth of their queues is noticed. */

@@ -1,8 +1,9 @@
 /**
  * The one measure of progress: a symptom becomes a problem when it has lasted for some time, and its marker has not moved.
+ * It ends when a look finds it gone, never because a look can't tell.
  * Times are counted in leases of the relay, which is 5 s by default.
  */
-import { type Problem, toProblemKey } from "./problem.ts";
+import { type Problem, type ProblemCode, toProblemKey } from "./problem.ts";
 
 /** Longer than the restart of a node, or an election. */
 export const PATIENCE = 8;
@@ -22,53 +23,85 @@ export interface Symptom extends Problem {
   isExcused?: boolean;
 }
 
-interface Seen {
-  since: number;
-  marker: string | undefined;
+/** What a look can't tell. These symptoms and problems stay as they were. */
+export interface Gap {
+  unknown: readonly ProblemCode[];
+  /** Default of both: all. */
+  subject?: string;
+  source?: string;
 }
 
+export type Finding = Symptom | Gap;
+
+export const isSymptom = (finding: Finding): finding is Symptom => "code" in finding;
+
+interface Seen {
+  problem: Problem;
+  source?: string;
+  since: number;
+  marker?: string | undefined;
+  isReported: boolean;
+}
+
+const hides = (
+  gap: Gap,
+  { problem: { code, subject }, source = gap.source }: Seen,
+): boolean =>
+  gap.unknown.includes(code) &&
+  (gap.subject ?? subject) === subject &&
+  (gap.source ?? source) === source;
+
 export class Watch {
+  /** By problem and source. What is inherited has no source. */
   #seen = new Map<string, Seen>();
-  #inherited: ReadonlySet<string>;
 
   /** @param inherited what the previous relay has reported; it stays a problem if the first look finds its symptom */
   constructor(inherited: readonly Problem[] = []) {
-    this.#inherited = new Set(inherited.map(toProblemKey));
+    for (const problem of inherited)
+      this.#seen.set(toProblemKey(problem), {
+        problem,
+        since: -Infinity,
+        isReported: true,
+      });
   }
 
-  /** @param symptoms all that there are now */
-  update(symptoms: readonly Symptom[], now: number): Problem[] {
-    const seen = new Map<string, Seen>();
-    const problems = new Map<string, Problem>();
-    for (const symptom of symptoms) {
+  /** @param findings all that there are now */
+  update(findings: readonly Finding[], now: number): Problem[] {
+    const gaps = findings.filter((one) => "unknown" in one);
+    const seen = new Map(
+      [...this.#seen].filter(([, one]) => gaps.some((gap) => hides(gap, one))),
+    );
+    for (const symptom of findings.filter(isSymptom)) {
       const { marker, source = "", patience = PATIENCE, isExcused, ...problem } = symptom;
       const key = toProblemKey(problem);
       const before = this.#seen.get(`${key} ${source}`);
-      const start = this.#inherited.has(key) ? Number.NEGATIVE_INFINITY : now;
+      const start = this.#seen.get(key)?.since ?? now;
       const since = before && before.marker === marker ? before.since : start;
-      seen.set(`${key} ${source}`, { since, marker });
-      if (!isExcused && now - since >= patience) problems.set(key, problem);
+      const isReported = !isExcused && now - since >= patience;
+      seen.set(`${key} ${source}`, { problem, source, since, marker, isReported });
     }
     this.#seen = seen;
-    this.#inherited = new Set();
-    return [...problems.values()];
+    const reported = [...seen.values()].flatMap((one) =>
+      one.isReported ? one.problem : [],
+    );
+    return [...new Map(reported.map((one) => [toProblemKey(one), one])).values()];
   }
 }
+
+export type Trend = "growing" | "steady" | "shrinking";
 
 /** The recent sizes of backlogs. */
 export class Backlogs {
   readonly #samples = new Map<string, { at: number; size: number }[]>();
 
   /** Records a size. A backlog that has just appeared counts as growing. */
-  isGrowing(name: string, size: number, now: number): boolean {
-    if (size === 0) {
-      this.#samples.delete(name);
-      return false;
-    }
+  measure(name: string, size: number, now: number): Trend {
     const earlier = (this.#samples.get(name) ?? []).filter(
       ({ at }) => now - at <= GROWTH_WINDOW,
     );
-    this.#samples.set(name, [...earlier, { at: now, size }]);
-    return size > (earlier[0]?.size ?? 0);
+    this.#samples.set(name, size === 0 ? [] : [...earlier, { at: now, size }]);
+    const before = earlier[0]?.size ?? 0;
+    if (size > before) return "growing";
+    return size > 0 && size === before ? "steady" : "shrinking";
   }
 }

@@ -3,7 +3,16 @@
  * based on its monotonic clock.
  */
 import type { ResumeToken } from "mongodb";
-import type { RelayReport } from "./backlog-monitor.ts";
+
+/** Stored with the lease, for operators. */
+export interface RelayReport {
+  stalled: boolean;
+  oldestWaitingSeconds: number;
+  /** Routing keys of rows that wait because a queue refuses them. */
+  refusedKeys?: string[];
+  /** Why the change stream does not work. The sweep publishes meanwhile. */
+  streamFault?: string | undefined;
+}
 
 export interface LeaseDoc {
   _id: string;

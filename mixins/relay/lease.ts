@@ -7,7 +7,6 @@ import type { Collection, MongoClient, ResumeToken } from "mongodb";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
-import type { RelayReport } from "./backlog-monitor.ts";
 import {
   FORGOTTEN_TOKEN,
   grantable,
@@ -18,6 +17,7 @@ import {
   LeaseLength,
   LONGEST_LEASE_MS,
   RELEASED,
+  type RelayReport,
   renewed,
   Tenancy,
 } from "./lease-rules.ts";

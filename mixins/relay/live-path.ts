@@ -69,8 +69,21 @@ export const streamOf = (version: string): Document[] => [
 /** Limits for events read in advance: about one batch of the stream. */
 const READ_AHEAD = { items: 1_000, bytes: 8 * 1024 * 1024 };
 
-const RIGHTS_REMEDY =
-  " Remedy: allow its user find and changeStream on all databases, or give the relay and all services one database.";
+/** Why the stream does not work. Health checks show it to anybody, so it does not quote MongoDB. */
+export interface StreamFault {
+  message: string;
+  remedy: string;
+}
+
+const UNAUTHORIZED: StreamFault = {
+  message: "The relay may not read the change stream, so events are late",
+  remedy:
+    "allow its user find and changeStream on all databases, or give the relay and all services one database",
+};
+const FAILING: StreamFault = {
+  message: "The change stream keeps failing, so events are late",
+  remedy: "remove the cause that the relay's log names",
+};
 
 export class LivePath {
   readonly #options: LivePathOptions;
@@ -83,7 +96,7 @@ export class LivePath {
   #progressAt = performance.now();
   readonly #telling = new Seldom();
   #lostPlaces = 0;
-  #fault: string | undefined;
+  #fault: StreamFault | undefined;
   /** Set if the user may not watch the whole server, and this database has all outboxes. */
   #onlyDatabase: string | undefined;
   readonly #closing = new AbortController();
@@ -103,8 +116,7 @@ export class LivePath {
   get stalledMs(): number {
     return performance.now() - this.#progressAt;
   }
-  /** Why the stream does not work. Health checks show it to anybody, so it does not quote MongoDB. */
-  get fault(): string | undefined {
+  get fault(): StreamFault | undefined {
     return this.#fault;
   }
   /** Number of skipped positions. */
@@ -209,11 +221,8 @@ export class LivePath {
     }
     const verdict = this.#place.failed(error, this.#readToken);
     this.#tell(error, verdict);
-    if (isUnauthorized(error))
-      this.#fault = `The relay may not read the change stream, so events are late.${RIGHTS_REMEDY}`;
-    else if (this.#place.failures > 2)
-      this.#fault =
-        "The change stream keeps failing, so events are late. Remedy: remove the cause that the relay's log names.";
+    if (isUnauthorized(error)) this.#fault = UNAUTHORIZED;
+    else if (this.#place.failures > 2) this.#fault = FAILING;
     if (verdict === "lost") {
       this.#lostPlaces += 1;
       this.#readToken = undefined;
@@ -235,7 +244,7 @@ export class LivePath {
       verdict === "lost"
         ? "it can't continue there, so it restarts at the present, and the sweep publishes the gap"
         : "reopening it";
-    const remedy = isUnauthorized(error) ? RIGHTS_REMEDY : "";
+    const remedy = isUnauthorized(error) ? ` Remedy: ${UNAUTHORIZED.remedy}.` : "";
     this.#options.logger.warn(
       `Relay: change stream ended (${messageOfError(error)}), ${this.#place.failures} failures without progress; ${then}.${remedy}`,
     );

@@ -30,6 +30,8 @@ export interface RelayStatus {
   streamFault?: string;
 }
 
+export type Term = { epoch: number } & TenureStatus & Tenure["measures"];
+
 export class Relay {
   readonly #options: RelayOptions;
   readonly #lease: Lease;
@@ -73,10 +75,9 @@ export class Relay {
   }
 
   /** undefined: this relay does not hold the lease. */
-  get term():
-    | { epoch: number; oldestWaitingSeconds: number; returned: number }
-    | undefined {
-    return this.#tenure && { epoch: this.#lease.epoch, ...this.#tenure.status() };
+  get term(): Term | undefined {
+    const tenure = this.#tenure;
+    return tenure && { epoch: this.#lease.epoch, ...tenure.status(), ...tenure.measures };
   }
 
   hint(hint: Hint): void {

@@ -14,13 +14,13 @@ import { crashPoint } from "../util/process/crash-point.ts";
 import { Seldom } from "../util/process/repeats.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 import { type Deferred, deferred } from "../util/values/deferred.ts";
-import { BacklogMonitor } from "./backlog-monitor.ts";
+import { Backlog } from "./backlog.ts";
 import { listExpected } from "./delivery-check.ts";
 import { EXPIRY_MS, Expiry } from "./expiry.ts";
 import { Fences, STALLED_MS } from "./fences.ts";
 import { HintPath } from "./hint-path.ts";
 import type { Lease } from "./lease.ts";
-import { type Insert, isFromBackup, LivePath } from "./live-path.ts";
+import { type Insert, isFromBackup, LivePath, type StreamFault } from "./live-path.ts";
 import { Marker } from "./marker.ts";
 import type { MarkedRow } from "./marks-of-database.ts";
 import { type Command, Pipeline } from "./pipeline.ts";
@@ -93,7 +93,7 @@ export class Tenure {
   /** Rows whose result the sweep waits for. */
   readonly #probes = new Map<string, Deferred<Outcome>>();
   readonly #fences = new Fences(() => this.#live.stalledMs);
-  readonly #backlog: BacklogMonitor;
+  readonly #backlog: Backlog;
   readonly #unheard: UnheardTypes;
   readonly #refusals = new Refusals();
   readonly #tellingRefusals = new Seldom();
@@ -171,7 +171,7 @@ export class Tenure {
       () => performance.now(),
       token !== undefined,
     );
-    this.#backlog = new BacklogMonitor({ client, databases, clock: backbone.clock });
+    this.#backlog = new Backlog({ client, databases, clock: backbone.clock });
     this.#expiry = new Expiry({ backbone, databases, logger, mayGoOn });
     this.#recovery = new Recovery({
       backbone,
@@ -237,6 +237,10 @@ export class Tenure {
 
   sweepNow(): void {
     void this.#runSweep();
+  }
+
+  get measures(): { backlog: Backlog; streamFault: StreamFault | undefined } {
+    return { backlog: this.#backlog, streamFault: this.#live.fault };
   }
 
   status(): TenureStatus {
@@ -397,7 +401,7 @@ export class Tenure {
     outcome: Outcome,
     isOptional = false,
   ): void {
-    this.#backlog.progressed();
+    this.#backlog.answers++;
     if (outcome.kind === "refused") return;
     if (outcome.kind === "routed") this.#counts.published++;
     else if (outcome.kind === "unroutable") this.#counts.returned++;
@@ -471,10 +475,12 @@ export class Tenure {
     if (!this.#mayGoOn) return;
     const { lease, logger } = this.#options;
     const token = this.#pipeline.safeToken(this.#live.idleToken);
+    const { fault } = this.#live;
     const report = {
-      ...this.#backlog.report,
+      stalled: this.#backlog.isStalled,
+      oldestWaitingSeconds: this.#backlog.oldestSeconds,
       refusedKeys: this.#refusals.routingKeys,
-      streamFault: this.#live.fault,
+      streamFault: fault && `${fault.message}. Remedy: ${fault.remedy}.`,
     };
     try {
       if (await lease.renew(token, report)) return;

@@ -93,7 +93,7 @@ export const relayMixin = (): Partial<ServiceSchema> =>
         logger: this.logger,
         nodeId: this.broker.nodeID,
       });
-      this.monitor = new ProgressMonitor(backboneOf(this), this.relay, this.logger);
+      this.monitor = new ProgressMonitor(this.broker, this.relay, this.logger);
     },
     async started(this: RelayService) {
       this.relay.start();

@@ -7,6 +7,8 @@ export const HARMLESS: Readonly<Record<string, string>> = {
     "It accepts one more host, which Chromium uses for the same push service.",
   "type Consumes: Type 'undefined' is not assignable to type 'Consume<string, This>'.":
     "An entry with handleAll may still leave out handle. Only `handle: undefined` is refused, because programs of 1.1.0 call the handle of any entry.",
+  'type Problem: Type \'"jobs_failing"\' is not assignable to type \'"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_unclaimed" | "letters_parked" | "mongodb_unavailable" | "no_consumer" | ... 9 more ... | "writes_unconfirmed"\'.':
+    "The type has always said that later releases may add codes.",
   ...Object.fromEntries(
     [
       "route PUT /api/v1/buildings/{id}/fee-units: takes /body/application/json/units/*/holders/*/address",

@@ -1,8 +1,10 @@
 /** When work that does not move becomes a problem. Times are leases of 5 s. */
 import { describe, expect, it } from "@jest/globals";
 import { describeHeld } from "../../mixins/consumer/report.ts";
-import { findOutages } from "../../mixins/progress/outages.ts";
-import { findQueueSymptoms } from "../../mixins/progress/queues.ts";
+import { findNodeSymptoms } from "../../mixins/progress/nodes.ts";
+import { listProblems } from "../../mixins/progress/outages.ts";
+import { findQueueSymptoms, QUEUE_CODES } from "../../mixins/progress/queues.ts";
+import { findRelaySymptoms } from "../../mixins/progress/relay.ts";
 import { findReplicaSymptoms } from "../../mixins/progress/replicas.ts";
 import { Backlogs, Watch } from "../../mixins/progress/watch.ts";
 
@@ -14,14 +16,17 @@ function observe(stateAt, watch = new Watch()) {
   const changes = [];
   let [last, message] = ["", ""];
   for (let seconds = 0; seconds <= 300; seconds += 10) {
-    const { messages = 0, consumers = 1, nodes = [{}] } = stateAt(seconds);
+    const { messages = 0, consumers = 1, nodes = [{}], fails } = stateAt(seconds);
     const reports = nodes.map((one, at) => ({
       node: `node-${at}`,
       workers: [{ consumer: "shop", ...IDLE, ...one }],
     }));
-    const isGrowing = backlogs.isGrowing("shop.q", messages, seconds / 5);
+    const isGrowing = backlogs.measure("shop.q", messages, seconds / 5) === "growing";
     const queue = { name: "shop.q", service: "shop", messages, consumers, isGrowing };
-    const problems = watch.update(findQueueSymptoms(queue, reports, 5_000), seconds / 5);
+    const findings = fails
+      ? [{ unknown: QUEUE_CODES }]
+      : findQueueSymptoms(queue, reports, 5_000);
+    const problems = watch.update(findings, seconds / 5);
     const codes = problems.map(({ code }) => code).join();
     if (codes !== last) changes.push(`${seconds} ${codes || "ended"}`);
     last = codes;
@@ -35,6 +40,10 @@ const working = (seconds) => [{ holdsForMs: 1, results: seconds }];
 describe("a queue", () => {
   it.each([
     ["is empty, and has no consumer", () => ({ consumers: 0, nodes: [] })],
+    [
+      "is empty, and its node has just ended",
+      (s) => ({ consumers: 0, nodes: s <= 40 ? [{}] : [] }),
+    ],
     [
       "has no consumer during a restart",
       (s) => ({ messages: 5, consumers: +(s > 30), nodes: working(s) }),
@@ -64,7 +73,7 @@ describe("a queue", () => {
   it.each([
     ["no node runs shop", []],
     ["its database takes no writes", [{ isPaused: true }]],
-    ["shop runs, but is not subscribed", [{}]],
+    ["shop is not subscribed, or the queue has no leader", [{}]],
   ])("has no consumer, because %s", (cause, nodes) => {
     expect(observe((s) => ({ messages: s + 1, consumers: 0, nodes }))).toEqual({
       changes: ["40 no_consumer"],
@@ -97,9 +106,51 @@ describe("a queue", () => {
 
   it("keeps its problem when another relay takes over", () => {
     const watch = new Watch([{ code: "no_consumer", subject: "shop.q" }]);
-    const { changes } = observe((s) => ({ messages: +(s !== 100), consumers: 0 }), watch);
+    const { changes } = observe(
+      (s) => ({ messages: +(s !== 100), consumers: +(s === 100), fails: s === 0 }),
+      watch,
+    );
     expect(changes).toEqual(["0 no_consumer", "100 ended", "150 no_consumer"]);
   });
+
+  it.each([
+    ["a look fails", (s) => ({ fails: s % 30 === 0 })],
+    ["it has no leader, and so seems empty", (s) => (s > 60 ? { messages: 0 } : {})],
+  ])("keeps its problem while %s", (_, changeAt) => {
+    const stateAt = (s) => ({ messages: 1, consumers: 0, nodes: [], ...changeAt(s) });
+    expect(observe(stateAt).changes).toEqual([
+      expect.stringMatching(/^[45]0 no_consumer/),
+    ]);
+  });
+
+  it("has a problem if it seems empty and unconsumed while its service runs", () => {
+    expect(observe(() => ({ consumers: 0 })).changes).toEqual(["80 no_consumer"]);
+  });
+});
+
+it("the relay is stalled from 15 s after the broker's last answer until its next one", () => {
+  const watch = new Watch();
+  const isStalled = (isEmpty, answers, now) =>
+    watch.update(
+      findRelaySymptoms({ backlog: { isEmpty, answers } }, "steady", 5_000),
+      now,
+    ).length > 0;
+  expect([0, 2, 3].map((now) => isStalled(false, 7, now))).toEqual([false, false, true]);
+  expect(isStalled(undefined, 0, 4)).toBe(true);
+  expect(isStalled(false, 8, 5)).toBe(false);
+  expect(isStalled(true, 8, 50)).toBe(false);
+});
+
+it("a node is cut off if it writes no report, or says that it lacks RabbitMQ", () => {
+  const reports = [
+    { node: "a", isRunning: true, lacksRabbitmq: false },
+    { node: "b", isRunning: false, lacksRabbitmq: false },
+    { node: "c", isRunning: true, lacksRabbitmq: true },
+  ];
+  expect(findNodeSymptoms(reports).map(({ message }) => message)).toEqual([
+    "The node b runs, but does not reach MongoDB",
+    "The node c runs, but does not reach RabbitMQ",
+  ]);
 });
 
 it("a consumer is within its limits for the time of a handler, and while an event waits on purpose", () => {
@@ -138,18 +189,25 @@ describe("replicas", () => {
 });
 
 it("an outage is named by its first cause", () => {
-  const find = (mongodb, rabbitmq, relay, services = {}) =>
-    findOutages({
-      mongodb: { state: mongodb },
-      rabbitmq: { state: rabbitmq },
-      relay,
-      services,
-    }).map(({ code }) => code);
+  const find = (mongodb, rabbitmq, relay, services = {}, found = []) =>
+    listProblems(
+      {
+        mongodb: { state: mongodb },
+        rabbitmq: { state: rabbitmq },
+        relay,
+        services,
+      },
+      found,
+    ).map(({ code }) => code);
   const services = { tickets: { state: "down" }, search: { state: "up" } };
   expect(find("up", "up", { state: "up" }, services)).toEqual(["no_service"]);
   expect(find("up", "down", { state: "up" }, services)).toEqual(["rabbitmq_unavailable"]);
   expect(find("stalled", "up", { state: "down" })).toEqual(["writes_unconfirmed"]);
-  expect(find("up", "blocked", { state: "stalled" })).toEqual(["rabbitmq_blocked"]);
+  const found = [{ code: "relay_stalled" }, { code: "no_consumer" }];
+  expect(find("up", "blocked", { state: "stalled" }, {}, found)).toEqual([
+    "rabbitmq_blocked",
+    "no_consumer",
+  ]);
   expect(find("up", "unused", { state: "down" })).toEqual(["no_relay"]);
   expect(find("up", "up", { state: "up", refusedKeys: ["a.b"] })).toEqual([
     "events_refused",

@@ -6,7 +6,7 @@ import { matching, readTogether, SessionCollection } from "#backbone/support";
 import { byId } from "#shared/mongo/by-id";
 import { withTransaction } from "../../../mixins/mongo/transaction.ts";
 import { ON_ARRIVAL } from "../../../mixins/outbox/row.ts";
-import { BacklogMonitor } from "../../../mixins/relay/backlog-monitor.ts";
+import { Backlog } from "../../../mixins/relay/backlog.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -84,7 +84,7 @@ describe("reads by id", () => {
 it("the relay reads a quiet outbox only when a row came, or if it can't know", async () => {
   const sentAt = new Date(0);
   const databases = [db.databaseName];
-  const monitor = new BacklogMonitor({
+  const monitor = new Backlog({
     client,
     databases,
     clock: () => new Date(20_000),

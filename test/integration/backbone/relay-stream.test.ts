@@ -83,7 +83,6 @@ describe("the relay", () => {
       await waitFor(async () => (await lab.relay.status()).tenure?.unmarked === 0, {
         message: "the receipts",
       });
-      expect((await lab.relay.status()).tenure?.stalled ?? false).toBe(false);
     });
     const ids = await many(5, lab.create);
     await waitFor(async () => (await lab.effects(ids)) === 5, {

@@ -1,15 +1,9 @@
 /** How the gateway stays available: limits, health checks and orderly stops. */
 
 import { request } from "node:http";
-import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
-import { later, RateLimitedError } from "#backbone/basics";
-import type { Health } from "#backbone/operations";
-import { OUTBOX } from "#backbone/operations";
-import { ON_ARRIVAL } from "../../../mixins/outbox/row.ts";
-import { BacklogMonitor, STANDSTILL_MS } from "../../../mixins/relay/backlog-monitor.ts";
-import { Lease } from "../../../mixins/relay/lease.ts";
-import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
+import { RateLimitedError } from "#backbone/basics";
+import { urlOf } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { type CounterDoc, RateLimiter } from "../../../services/gateway/rate-limit.ts";
 import relay from "../../../services/relay/relay.service.ts";
@@ -131,66 +125,6 @@ describe("health", () => {
         },
       },
     });
-  });
-
-  it("the state is degraded while rows wait and the relay publishes nothing", async () => {
-    const own = await createWorld();
-    try {
-      const { client, env } = own;
-      // It holds the lease and renews it, but that is all it does.
-      const holder = "a relay that hangs";
-      const database = `${env.DB_PREFIX}_relay`;
-      const lease = new Lease({ client, database, holder, leaseMs: 100_000 });
-      expect(await lease.acquire()).not.toBe(false);
-      const base = urlOf(
-        await own.startBroker({ contracts, services: [...gatewayServices(), relay] }),
-      );
-      const becomes = (status: string) =>
-        waitFor(
-          async () => {
-            const answer = await fetch(`${base}/health/ready`);
-            const found = (await answer.json()) as Health;
-            return found.status === status && { code: answer.status, ...found };
-          },
-          { message: status },
-        );
-      await becomes("ready");
-
-      const sentAt = new Date();
-      const things = `${env.DB_PREFIX}_things`;
-      await client
-        .db(things)
-        .collection(OUTBOX)
-        .insertOne({ timestamp: sentAt, arrived: ON_ARRIVAL });
-      const clock = () => later(sentAt, 20_000);
-      const waiting = new BacklogMonitor({ client, databases: [things], clock });
-      await waiting.look();
-      const seenAt = performance.now();
-      const reportAfter = (ms: number) => {
-        const { mock: time } = mock.method(performance, "now", () => seenAt + ms);
-        try {
-          return waiting.report;
-        } finally {
-          time.restore();
-        }
-      };
-      expect(reportAfter(STANDSTILL_MS / 2).stalled).toBe(false);
-      await lease.renew(undefined, reportAfter(STANDSTILL_MS));
-      expect(await becomes("degraded")).toMatchObject({
-        code: 200,
-        problems: [{ code: "relay_stalled" }],
-        dependencies: {
-          mongodb: { state: "up" },
-          rabbitmq: { state: "up" },
-          relay: { state: "stalled", holder, oldestWaitingSeconds: 20 },
-        },
-      });
-      waiting.progressed();
-      await lease.renew(undefined, reportAfter(STANDSTILL_MS));
-      await becomes("ready");
-    } finally {
-      await own.dispose();
-    }
   });
 
   it("ready is 503 while no service runs", async () => {

@@ -40,6 +40,9 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
       consumer("calling", () => shop.call("stock.count")),
       worker("long", { run: () => slow.promise, concurrency: 1 }),
       worker("retrying", { run: fail, retryAfter: () => 600_000 }),
+      worker("failing", { run: fail, retryAfter: () => 600_000 }),
+      worker("hanging", { run: () => slow.promise, concurrency: 1 }),
+      worker("waiting", { run: (_, { call }) => call("stock.count") }),
       worker("limited", {}, () => [{ concurrency: 1, lanes: { mail: 1 }, gate }]),
     ],
     {
@@ -71,22 +74,38 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     await twice(shop, service, print(undefined));
   await twice(shop, "limited", print("mail"));
   await twice(writer, "printing", print(undefined));
+  await twice(shop, "failing", print(undefined));
+  await ground.client
+    .db(ground.options.database("failing"))
+    .collection("jobs")
+    .updateMany({}, { $set: { failures: 50 } });
 
   const stalls = [
     "events_postponed calling.q",
     "events_unroutable long",
+    "jobs_failing failing",
+    "jobs_growing hanging",
+    "jobs_growing waiting",
     "jobs_unclaimed printing",
     "no_consumer stopped.q",
   ];
   const health = await waitFor(
     async () => {
+      for (const service of ["hanging", "waiting"])
+        await shop
+          .getLocalService(service)
+          .transaction(null, async (tx) => tx.schedule({ kind: "print" }));
       const found = await checkHealth(writer);
       return stalls.every((one) => toNames(found).includes(one)) && found;
     },
-    { message: "the stalls", deadlineMs: 90_000 },
+    { message: "the stalls", deadlineMs: 90_000, everyMs: 500 },
   );
   expect([health.status, ...toNames(health)]).toEqual(["degraded", ...stalls]);
+  const piling = expect.stringMatching(/^\d+ jobs of the kind print wait/);
   expect(health.problems.map(({ message }) => message).sort()).toEqual([
+    piling,
+    piling,
+    expect.stringMatching(/^A job of the kind print has failed 5\d times$/),
     "Events of calling keep waiting for something that is unavailable (ServiceNotFoundError)",
     "Events of the type order.plcaed wait in the outbox, because no queue is bound for them",
     "Jobs of the kind print are due and nobody takes them, because no node runs that kind",
@@ -104,12 +123,28 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
 
   await ground.start([consumer("stopped"), worker("printing", {})], others);
   await waitFor(
-    async () => toNames(await checkHealth(writer)).join() === stalls.slice(0, 2).join(),
+    async () => toNames(await checkHealth(writer)).join() === stalls.slice(0, -2).join(),
     {
       message: "the end of two stalls",
     },
   );
   expect(await readGauge()).toBe(0);
+});
+
+it("names a node that has lost MongoDB on the others, until it writes again", async () => {
+  const ground = await libraryGround(defer);
+  const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
+  const relay = await ground.start([], QUICK, cluster);
+  const node = await ground.start([], { ...QUICK, relay: false }, cluster);
+  const becomes = (names) =>
+    waitFor(async () => toNames(await checkHealth(relay)).join() === names, {
+      message: names,
+    });
+  const failing = { failCommands: ["update"], appName: node.nodeID, errorCode: 64 };
+  await withFailCommand(ground.client, "alwaysOn", failing, () =>
+    becomes(`node_cut_off ${node.nodeID}`),
+  );
+  await becomes("");
 });
 
 it.each([

@@ -1,44 +1,32 @@
-/**
- * Measures how long the oldest row has waited and when something was last published. A relay can hold its lease, read
- * and renew without publishing anything.
- */
+/** Measures how long the oldest row of the outboxes has waited. `progress/` judges it. */
 import type { MongoClient } from "mongodb";
 import { REQUESTED } from "../outbox/row.ts";
 import { oldestWaiting } from "../outbox/waiting-rows.ts";
 import type { Clock } from "../util/time/clock.ts";
 
-/** The relay is stalled if rows have waited this long and nothing was published in that time. Milliseconds. */
-export const STANDSTILL_MS = 15_000;
-
 /** Rows that the change stream has not shown are noticed after this long at most. Milliseconds. */
 export const ALL_AFTER_MS = 60_000;
 
-/** Stored with the lease, for operators. */
-export interface RelayReport {
-  stalled: boolean;
-  oldestWaitingSeconds: number;
-  /** Routing keys of rows that wait because a queue refuses them. */
-  refusedKeys?: string[];
-  /** Why the change stream does not work. The sweep publishes meanwhile. */
-  streamFault?: string | undefined;
-}
-
-export interface BacklogMonitorOptions {
+export interface BacklogOptions {
   client: MongoClient;
   databases: readonly string[];
   clock: Clock;
 }
 
-export class BacklogMonitor {
-  readonly #options: BacklogMonitorOptions;
-  #progressAt = performance.now();
-  #oldest: { at: Date; seenAt: number } | undefined;
+export class Backlog {
+  readonly #options: BacklogOptions;
+  /** For how many rows the broker has answered. */
+  answers = 0;
+  /** The verdict of `progress/`. */
+  isStalled = false;
+  /** null: no row waits. undefined: no look has succeeded yet. */
+  #oldest: Date | null | undefined;
   /** Outboxes in which a row was waiting at the last look, or has arrived since. */
   readonly #busy = new Set<string>();
   readonly #noticedSinceLook = new Set<string>();
   #allReadAt = Number.NEGATIVE_INFINITY;
 
-  constructor(options: BacklogMonitorOptions) {
+  constructor(options: BacklogOptions) {
     this.#options = options;
   }
 
@@ -48,27 +36,16 @@ export class BacklogMonitor {
     this.#noticedSinceLook.add(database);
   }
 
-  /** The broker has answered for a row. */
-  progressed(): void {
-    this.#progressAt = performance.now();
-  }
-
   get oldestSeconds(): number {
     const { clock } = this.#options;
     return this.#oldest
-      ? Math.max(0, Math.round((clock().getTime() - this.#oldest.at.getTime()) / 1000))
+      ? Math.max(0, Math.round((clock().getTime() - this.#oldest.getTime()) / 1000))
       : 0;
   }
 
-  get isStalled(): boolean {
-    const now = performance.now();
-    const waits =
-      this.#oldest !== undefined && now - this.#oldest.seenAt >= STANDSTILL_MS;
-    return waits && now - this.#progressAt >= STANDSTILL_MS;
-  }
-
-  get report(): RelayReport {
-    return { stalled: this.isStalled, oldestWaitingSeconds: this.oldestSeconds };
+  /** undefined: not known yet. */
+  get isEmpty(): boolean | undefined {
+    return this.#oldest === undefined ? undefined : this.#oldest === null;
   }
 
   /**
@@ -92,9 +69,7 @@ export class BacklogMonitor {
     try {
       const found = await Promise.all((isForAll ? databases : [...this.#busy]).map(read));
       const times = found.flatMap((at) => at?.getTime() ?? []);
-      const at = new Date(Math.min(...times));
-      const seenAt = this.#oldest?.seenAt ?? performance.now();
-      this.#oldest = times.length > 0 ? { at, seenAt } : undefined;
+      this.#oldest = times.length > 0 ? new Date(Math.min(...times)) : null;
     } catch {
       // An outage of MongoDB is already reported by the lease's renewals.
     }

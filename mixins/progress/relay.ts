@@ -1,0 +1,35 @@
+/** Finds a relay that holds its lease, but publishes nothing or too little. */
+import type { Term } from "../relay/relay.ts";
+import type { ProblemCode } from "./problem.ts";
+import { type Finding, GROWTH_PATIENCE, type Symptom, type Trend } from "./watch.ts";
+
+const STANDSTILL_MS = 15_000;
+
+export function findRelaySymptoms(
+  { backlog, streamFault, oldestWaitingSeconds: seconds }: Term,
+  trend: Trend,
+  leaseMs: number,
+): Finding[] {
+  const findings: Finding[] = [];
+  const add = (code: ProblemCode, rest: Omit<Symptom, "code" | "subject">): number =>
+    findings.push({ code, subject: "relay", ...rest });
+  if (streamFault) add("stream_failing", { ...streamFault, patience: 0 });
+  if (backlog.isEmpty === undefined)
+    findings.push({ unknown: ["relay_stalled", "outbox_growing"] });
+  if (backlog.isEmpty === false)
+    add("relay_stalled", {
+      marker: String(backlog.answers),
+      patience: STANDSTILL_MS / leaseMs,
+      message: `The relay publishes nothing, and the oldest event has waited for ${seconds} s`,
+      remedy:
+        "check RabbitMQ's alarms and members (rabbitmq-diagnostics cluster_status), and see the relay's log",
+    });
+  if (trend === "growing")
+    add("outbox_growing", {
+      patience: GROWTH_PATIENCE,
+      message: `The relay keeps falling behind: the oldest event has waited in its outbox for ${seconds} s`,
+      remedy:
+        "see the relay's log: either RabbitMQ confirms too slowly, or a service's database takes no writes",
+    });
+  return findings;
+}
