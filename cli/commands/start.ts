@@ -17,6 +17,7 @@ import { refuseRoot } from "../installation/refuse-root.ts";
 import { claimDataDir, keepRunFile, removeRunFile } from "../installation/run-file.ts";
 import { ensureSecret, generatePassword } from "../installation/secrets.ts";
 import { sayIfModelIsMissing } from "../model/folder.ts";
+import { reportBadSettings } from "../self-check/bad-settings.ts";
 import { type Running, SelfCheck } from "../self-check/self-check.ts";
 import { findStreamRefusal } from "../servers/mongo-check.ts";
 import { type Servers, startServers, stopStarting } from "../servers/servers.ts";
@@ -49,8 +50,7 @@ const checksItself = ({ NODE_ENV, SERVICES }: Env): boolean =>
 
 run(async () => {
   const since = performance.now();
-  const env = loadSettings(WORK_DIR);
-  await loadFirm(env);
+  const env = await loadOrReport();
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
   if (runsProductionServers(env)) refuseRoot();
   await claimDataDir(dataDir, { stopsBackup: true });
@@ -63,6 +63,18 @@ run(async () => {
   });
   process.exit(0);
 });
+
+async function loadOrReport(): Promise<Env> {
+  try {
+    const env = loadSettings(WORK_DIR);
+    await loadFirm(env);
+    return env;
+  } catch (error) {
+    // The settings may be too broken for a mail, and then their error is what counts.
+    await reportBadSettings(WORK_DIR, error).catch(() => {});
+    throw error;
+  }
+}
 
 async function supervise(
   env: Env,

@@ -1,10 +1,12 @@
-/** Counts the work that has failed for good, and waits for an operator. */
+/** Counts the work that has failed for good or keeps failing, and waits for an operator. */
 import {
   DEAD_LETTERS,
   FAILED_ROWS,
+  JOBS,
   jobsState,
   OUTBOX,
   type OutboxRow,
+  TOO_MANY_FAILURES,
 } from "#backbone/operations";
 import { contracts } from "../../services/contracts.ts";
 import type { Databases } from "../installation/transaction.ts";
@@ -13,6 +15,7 @@ import { Advice } from "../terminal/report.ts";
 const KINDS = {
   dead_letters: "open dead letters",
   failed_jobs: "jobs that were given up",
+  failing_jobs: "jobs that keep failing",
   failed_events: "events that can't be published",
 };
 
@@ -33,9 +36,15 @@ export async function countFailedWork({
     const jobs = await jobsState(db, service, new Date());
     const givenUp = jobs.reduce((sum, { failed = 0 }) => sum + failed, 0);
     const events = await db.collection<OutboxRow>(OUTBOX).countDocuments(FAILED_ROWS);
+    const failing = jobs.some((kind) => kind.failing > 0)
+      ? await db
+          .collection(JOBS)
+          .countDocuments({ failures: { $gte: TOO_MANY_FAILURES } })
+      : 0;
     all.push(
       { code: "dead_letters", service, count: letters },
       { code: "failed_jobs", service, count: givenUp },
+      { code: "failing_jobs", service, count: failing },
       { code: "failed_events", service, count: events },
     );
   }
@@ -48,6 +57,6 @@ export function checkFailedWork(found: readonly FailedWork[]): string {
     found
       .map(({ code, service, count }) => `${service} has ${KINDS[code]}: ${count}`)
       .join(", "),
-    "retry or discard them at /console (docs/dead-letters.md)",
+    "see their errors, and retry or discard them at /console (docs/dead-letters.md)",
   );
 }

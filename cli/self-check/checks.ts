@@ -42,6 +42,9 @@ export const createChecks = ({
   binDir,
 }: Server): Record<string, Check> => ({
   service: async ({ health }) => judgeService(health),
+  servers: async ({ health }) =>
+    health && listOutages(health).filter(isOfServer).map(toOutageFault),
+  outages: async ({ health }) => health && judgeOutages(health),
   progress: async ({ health }) => health && judgeProgress(health),
   disk: async () => judgeDisk(dataDir),
   backup: async ({ connect, now }) => {
@@ -90,28 +93,40 @@ function cache(ms: number, check: Check): Check {
   };
 }
 
+const listOutages = (health: Health | undefined): Problem[] =>
+  listProblems(health).filter(isOutage);
+const isOfServer = ({ subject }: Problem): boolean =>
+  ["mongodb", "rabbitmq"].includes(subject);
+
 /** An outage often ends by itself, so it is `not_ready`, which has a grace period. The other problems have had theirs. */
-export function judgeService(health: Health | undefined): Fault[] {
-  const outages = listProblems(health).filter(isOutage).map(describeProblem);
-  if (hasStarted(health) && outages.length === 0) return [];
-  const detail = outages.join(". ") || describeReadiness(health);
-  return [{ code: "not_ready", subject: "", detail }];
+const toOutageFault = (problem: Problem): Fault => toFault("not_ready", problem);
+
+/** For a service that names no cause. */
+export const judgeService = (health: Health | undefined): Fault[] =>
+  hasStarted(health) || listOutages(health).length > 0
+    ? []
+    : [{ code: "not_ready", subject: "", detail: describeReadiness(health) }];
+
+/** While a server is away, health names no other outage. */
+export function judgeOutages(health: Health): Fault[] | undefined {
+  const outages = listOutages(health);
+  return outages.some(isOfServer) ? undefined : outages.map(toOutageFault);
 }
 
-/** Without a relay, nobody measures. */
+/** Without a relay, nobody measures. Failing jobs are told as failed work. */
 export const judgeProgress = (health: Health): Fault[] | undefined =>
   health.dependencies.relay.state === "down"
     ? undefined
     : listProblems(health)
-        .filter((problem) => !isOutage(problem))
-        .map((problem) => ({
-          code: "no_progress",
-          subject: `${problem.subject}, ${problem.code}`,
-          detail: describeProblem(problem),
-        }));
+        .filter((problem) => !isOutage(problem) && problem.code !== "jobs_failing")
+        .map((problem) => toFault("no_progress", problem));
 
-const describeProblem = ({ message, remedy }: Problem): string =>
-  `${message}; remedy: ${remedy}`;
+/** Each cause is a fault of its own, with its own history. */
+const toFault = (code: Fault["code"], problem: Problem): Fault => ({
+  code,
+  subject: `${problem.subject}, ${problem.code}`,
+  detail: `${problem.message}; remedy: ${problem.remedy}`,
+});
 
 function judgeDisk(folder: string): Fault[] {
   const space = statfsSync(folder);

@@ -28,6 +28,8 @@ import {
   track,
 } from "./tracking.ts";
 
+export const STATE_FILE = "self-check.json";
+
 const ROUND_MS = 30_000;
 const CHECK_MS = 20_000;
 const MONGO_MS = 5_000;
@@ -59,7 +61,7 @@ export class SelfCheck {
   constructor(server: Server) {
     this.#server = server;
     this.#checks = createChecks(server);
-    this.#file = join(server.dataDir, "self-check.json");
+    this.#file = join(server.dataDir, STATE_FILE);
     this.#state = readState(this.#file);
   }
 

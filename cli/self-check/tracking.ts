@@ -1,5 +1,5 @@
 /** Decides from one round of checks after another what the administrators are told. Pure; times are in milliseconds. */
-import { DAY_MS, MINUTE_MS } from "#backbone/basics";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "#backbone/basics";
 import type { Fault, FaultCode } from "../../services/ops/self-check.ts";
 
 /** These often end by themselves, as when a process is restarted. */
@@ -9,6 +9,10 @@ const GRACE_MS: Partial<Record<FaultCode, number>> = {
 };
 /** A fault has ended once it has stayed away this long. One that has returned must stay away for a day. */
 const QUIET_MS = 10 * MINUTE_MS;
+/** Meanwhile, a further return is told only if it lasts this long. */
+const RELAPSE_MS = 15 * MINUTE_MS;
+/** The short spells of a fault add up, unless it stays away this long. */
+const SPELLS_MS = HOUR_MS;
 
 /** By check. A check that is missing could not tell, so its faults stay as they were. */
 export type Results = Readonly<Record<string, readonly Fault[]>>;
@@ -22,6 +26,8 @@ export interface Tracked {
   /** What the administrators have last been told. */
   told?: "begun" | "ended";
   hasReturned?: true;
+  /** When it came back, if it had been quiet but its end was not told. */
+  relapsedAt?: number | undefined;
 }
 
 export interface News {
@@ -53,19 +59,23 @@ export function track(
   return [...known, ...added];
 }
 
-const markPresent = (
-  { absentSince: _, ...one }: Tracked,
+function markPresent(
+  { absentSince, ...one }: Tracked,
   fault: Fault,
   now: number,
-): Tracked =>
-  one.told === "ended"
-    ? { check: one.check, fault, since: now, hasReturned: true }
-    : { ...one, fault };
+): Tracked {
+  const absentMs = now - (absentSince ?? now);
+  if (one.told === "ended")
+    return { check: one.check, fault, since: now, hasReturned: true };
+  // The time of its absence does not count towards its grace period.
+  if (!one.told) return { ...one, fault, since: one.since + absentMs };
+  return { ...one, fault, ...(absentMs >= QUIET_MS && { relapsedAt: now }) };
+}
 
 /** One that has ended is remembered for a day, to know it if it returns. */
 function markAbsent({ absentSince, ...one }: Tracked, now: number): Tracked[] {
-  const isForgotten =
-    !one.told || (one.told === "ended" && now - (absentSince ?? now) > DAY_MS);
+  const absentMs = now - (absentSince ?? now);
+  const isForgotten = one.told !== "begun" && absentMs > (one.told ? DAY_MS : SPELLS_MS);
   return isForgotten ? [] : [{ ...one, absentSince: absentSince ?? now }];
 }
 
@@ -78,7 +88,8 @@ export const listPresent = (tracked: readonly Tracked[], now: number): Tracked[]
 export const findNews = (tracked: readonly Tracked[], now: number): News => ({
   // Only the portal can tell that mail does not work.
   begun: listPresent(tracked, now).filter(
-    ({ told, fault }) => !told && fault.code !== "mail_failed",
+    ({ told, fault, relapsedAt = now }) =>
+      (!told || now - relapsedAt >= RELAPSE_MS) && fault.code !== "mail_failed",
   ),
   ended: tracked.filter(
     ({ told, absentSince = now, hasReturned }) =>
@@ -91,6 +102,6 @@ export const markTold = (
   { begun, ended }: News,
 ): Tracked[] =>
   tracked.map((one) => {
-    if (begun.includes(one)) return { ...one, told: "begun" };
+    if (begun.includes(one)) return { ...one, told: "begun", relapsedAt: undefined };
     return ended.includes(one) ? { ...one, told: "ended" } : one;
   });

@@ -33,6 +33,9 @@ export async function recordSelfCheck(
   await selfChecks(db).replaceOne(LATEST, result, { upsert: true });
 }
 
+const addSubject = (sentence: string, subject: string): string =>
+  subject ? `${sentence.replace(/\.$/, "")} (${subject}).` : sentence;
+
 export function describeFault(
   { code, subject, amount = 0 }: Fault,
   locale: string | undefined,
@@ -40,7 +43,10 @@ export function describeFault(
   const texts = messages(locale);
   const message = texts["selfCheck/faults"][code];
   return {
-    message: typeof message === "string" ? message : message({ subject, amount }),
+    message:
+      typeof message === "string"
+        ? addSubject(message, subject)
+        : message({ subject, amount }),
     remedy: texts["selfCheck/remedies"][code],
   };
 }

@@ -1,14 +1,17 @@
 /** The supervisor's self-check beside a running product. The tests build on each other, and give each round its time. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { MINUTE_MS } from "#backbone/basics";
 import { DEAD_LETTERS } from "#backbone/operations";
+import { reportBadSettings } from "../../cli/self-check/bad-settings.ts";
 import { SelfCheck } from "../../cli/self-check/self-check.ts";
 import { randomPort } from "../../cli/system/ports.ts";
 import { FAILED_JOBS } from "../../mixins/jobs/failed-jobs.ts";
 import { recordBackup, recordBackupFailure } from "../../services/ops/backups.ts";
 import { newFolder } from "../support/fixtures/package.ts";
 import { openProduct } from "../support/fixtures/product.ts";
-import { setUp } from "../support/fixtures/set-up.ts";
+import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 import { SmtpPeer } from "../support/peers/smtp.ts";
 
 const { rest, admin, world, smtp, create } = await setUp(async (defer) => {
@@ -24,6 +27,7 @@ const { rest, admin, world, smtp, create } = await setUp(async (defer) => {
   };
   return { ...product, smtp, create };
 });
+const defer = deferPerTest();
 const database = (service: string) =>
   world.client.db(`${world.env.DB_PREFIX}_${service}`);
 let selfCheck = create();
@@ -63,6 +67,14 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
   await letters.insertOne({ status: "open" });
   const jobs = database("ai").collection(FAILED_JOBS);
   await jobs.insertOne({ status: "open", service: "ai", kind: "classify" });
+  const timers = database("tickets").collection("jobs");
+  const timer = {
+    kind: "sla",
+    dueAt: new Date("2999-01-01"),
+    failures: 50,
+    lastError: { code: "X" },
+  };
+  await timers.insertOne(timer);
   expect(await checkIn(2)).toEqual([
     expect.stringMatching(
       `^${admin.email} (?=[^]*Datensicherung[^]*No room)[^]*search konnte 1`,
@@ -76,6 +88,7 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
       }),
       expect.objectContaining({ code: "dead_letters", subject: "search" }),
       expect.objectContaining({ message: "The service ai has given up 1 job." }),
+      expect.objectContaining({ code: "failing_jobs", subject: "tickets" }),
     ]),
   );
   selfCheck = create();
@@ -84,6 +97,7 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
   await recordBackup(database("ops"), { at: new Date(), place: null });
   await letters.deleteMany();
   await jobs.deleteMany();
+  await timers.deleteOne(timer);
   expect(await checkIn(2)).toEqual([]);
   expect(await listFaults()).toEqual([]);
   expect(await checkIn(10)).toEqual([expect.stringContaining("nicht mehr zu")]);
@@ -112,4 +126,22 @@ it("mails once of a start that fails again and again", async () => {
       await create().reportFailedStart(new Error("No mongod"), now + seconds * 1_000);
   });
   expect(mails).toEqual([expect.stringContaining("No mongod")]);
+});
+
+it("mails of a start that fails on its settings", async () => {
+  const root = newFolder(defer);
+  const tracked = [
+    { check: "service", fault: { code: "not_ready", subject: "" }, since: 0 },
+  ];
+  const administrators = [{ email: admin.email, locale: "en" }];
+  writeFileSync(
+    join(root, "self-check.json"),
+    JSON.stringify({ tracked, administrators }),
+  );
+  writeFileSync(
+    join(root, ".env"),
+    `DATA_DIR=.\nSMTP_URL=${smtp.url}\nPUBLIC_URL=nonsense\nPROT=1`,
+  );
+  const mails = await takeMails(() => reportBadSettings(root, new Error("Misspelt")));
+  expect(mails).toEqual([expect.stringContaining("Misspelt")]);
 });

@@ -1,6 +1,11 @@
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, MINUTE_MS } from "#backbone/basics";
-import { judgeBackup, judgeProgress, judgeService } from "../../cli/self-check/checks.ts";
+import {
+  judgeBackup,
+  judgeOutages,
+  judgeProgress,
+  judgeService,
+} from "../../cli/self-check/checks.ts";
 import { composeMail } from "../../cli/self-check/mail.ts";
 import { findNews, markTold, track } from "../../cli/self-check/tracking.ts";
 
@@ -41,6 +46,19 @@ describe("the administrators", () => {
       "11 ended",
       "15 begun",
       "2866 ended",
+    ]));
+
+  it("hear of short outages that add up, unless they are hours apart", () => {
+    expect(listMails("x--x--x--", "not_ready")).toEqual(["6 begun"]);
+    expect(listMails(`x${quiet(90)}`.repeat(5), "not_ready")).toEqual([]);
+  });
+
+  it("hear of a long outage after two short ones", () =>
+    expect(listMails(`x${quiet(59)}`.repeat(2) + "x".repeat(600))).toEqual([
+      "0 begun",
+      "11 ended",
+      "60 begun",
+      "135 begun",
     ]));
 
   it("hear of a fault as a new one when it returns after days", () =>
@@ -87,7 +105,17 @@ describe("a fault", () => {
     // An outage gets the grace period of a service that is not ready.
     problem.code = "events_refused";
     expect(judgeProgress(health)).toEqual([]);
-    expect(judgeService(health)).toMatchObject([{ detail: "It stands; remedy: push" }]);
+    expect(judgeService(health)).toEqual([]);
+    expect(judgeOutages(health)).toEqual([
+      {
+        code: "not_ready",
+        subject: "ai.q, events_refused",
+        detail: "It stands; remedy: push",
+      },
+    ]);
+    // The outage of a server hides the others, which have not ended by that.
+    Object.assign(problem, { code: "mongodb_unavailable", subject: "mongodb" });
+    expect(judgeOutages(health)).toBeUndefined();
     expect(judgeService(undefined)).toMatchObject([{ code: "not_ready" }]);
   });
 });

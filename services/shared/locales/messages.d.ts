@@ -575,6 +575,7 @@ export type Messages = {
     "backup_old": (values: { amount: number }) => string;
     "dead_letters": (values: { subject: string | number; amount: number }) => string;
     "failed_jobs": (values: { subject: string | number; amount: number }) => string;
+    "failing_jobs": (values: { subject: string | number; amount: number }) => string;
     "failed_events": (values: { subject: string | number; amount: number }) => string;
     "update_due": string;
     "mail_failed": string;
@@ -588,6 +589,7 @@ export type Messages = {
     "backup_old": string;
     "dead_letters": string;
     "failed_jobs": string;
+    "failing_jobs": string;
     "failed_events": string;
     "update_due": string;
     "mail_failed": string;
