@@ -14,9 +14,11 @@ COPY . .
 RUN node --disable-warning=ExperimentalWarning scripts/build/build-product.ts
 # Operators' jobs name the tools as a checkout does: node scripts/backup.ts.
 RUN cd dist/scripts && for tool in *.js; do ln -s "$tool" "${tool%.js}.ts"; done && ln -s residents.mjs residents
+# The build keeps the modes of the checkout, which a strict umask has closed to the user node.
+RUN chmod -R a+rX dist
 
 FROM node:24-bookworm-slim
-ENV NODE_ENV=production HOST=0.0.0.0 PATH=$PATH:/app/scripts
+ENV NODE_ENV=production HOST=0.0.0.0 IN_CONTAINER=true PATH=$PATH:/app/scripts
 # These limit a node's memory (cli/supervisor/nodes.ts says why).
 ENV NODE_OPTIONS=--max-semi-space-size=16 MALLOC_ARENA_MAX=1
 WORKDIR /app

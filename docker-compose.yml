@@ -12,6 +12,8 @@ x-product: &product
   <<: *service
   image: residents
   pull_policy: never
+  # Linux lets no process 1 kill itself, which a node does when its event loop is blocked.
+  init: true
   depends_on:
     setup: { condition: service_completed_successfully }
 
@@ -49,6 +51,8 @@ x-node: &node
     TRANSPORTER_URL: amqp://residents-transporter@rabbitmq:5672/transporter
     TRANSPORTER_URL_PASSWORD: ${TRANSPORTER_PASSWORD:?}
     RABBITMQ_MANAGEMENT_URL: http://rabbitmq:15672
+    # For `residents doctor`.
+    GATEWAY_URL: http://gateway:3000
     # Needed until the first administrator exists.
     ADMIN_PASSWORD: ${ADMIN_PASSWORD:-}
   stop_grace_period: 20s
@@ -56,7 +60,7 @@ x-node: &node
 services:
   mongo:
     <<: *service
-    image: mongo:8.0
+    image: mongo:8.0.38
     stop_grace_period: 1m
     # MongoDB keeps a file open for each collection and index.
     ulimits: { nofile: 64000 }
@@ -97,7 +101,7 @@ services:
 
   rabbitmq:
     <<: *service
-    image: rabbitmq:4.2.5-management
+    image: rabbitmq:4.2.9-management
     hostname: rabbitmq
     stop_grace_period: 1m
     ulimits: { nofile: 64000 }
@@ -186,6 +190,7 @@ services:
     volumes: ["${BACKUP_FOLDER:-./backups}:/backups"]
     environment:
       DB_PREFIX: app
+      GATEWAY_URL: http://gateway:3000
       BACKUP_FOLDER: /backups
       BACKUP_KEEP: ${BACKUP_KEEP:-14}
       TZ: ${BACKUP_TIME_ZONE:-UTC}

@@ -5,9 +5,10 @@
 import { fork } from "node:child_process";
 import { foldersIn } from "../cli/backup/folder.ts";
 import { isBackupDue } from "../cli/backup/schedule.ts";
+import { fetchReadiness, servesAll } from "../cli/supervisor/readiness.ts";
 
 const MINUTE = 60_000;
-const { BACKUP_FOLDER: folder, BACKUP_KEEP: keep } = process.env;
+const { BACKUP_FOLDER: folder, BACKUP_KEEP: keep, GATEWAY_URL: gateway } = process.env;
 const wasDue = (agoMs) => isBackupDue(foldersIn(folder), new Date(Date.now() - agoMs));
 
 if (process.argv.includes("--health")) process.exit(wasDue(120 * MINUTE) ? 1 : 0);
@@ -15,8 +16,15 @@ if (process.argv.includes("--health")) process.exit(wasDue(120 * MINUTE) ? 1 : 0
 let backup;
 let notBefore = 0;
 
-function backUpIfDue() {
-  if (backup || Date.now() < notBefore || !wasDue(0)) return;
+/** Before the very first backup, the services must have made their databases. One that never starts must not prevent it. */
+const isTooEarly = async () =>
+  gateway &&
+  foldersIn(folder).length === 0 &&
+  performance.now() < 30 * MINUTE &&
+  !servesAll(await fetchReadiness(gateway));
+
+async function backUpIfDue() {
+  if ((await isTooEarly()) || backup || Date.now() < notBefore || !wasDue(0)) return;
   const script = new URL("../cli/commands/backup.ts", import.meta.url);
   backup = fork(script, ["--to", folder, "--keep", keep]).on("exit", (code) => {
     backup = undefined;
@@ -30,6 +38,7 @@ const timer = setInterval(backUpIfDue, MINUTE);
 for (const signal of ["SIGINT", "SIGTERM"])
   process.on(signal, () => {
     clearInterval(timer);
+    notBefore = Number.POSITIVE_INFINITY;
     backup?.kill(signal);
   });
-backUpIfDue();
+await backUpIfDue();

@@ -55,9 +55,11 @@ async function withRoot(name, url, work) {
   } catch (error) {
     if (error.code === "ERR_INVALID_URL" || /Parse|URI/.test(error.name)) fail(invalid);
     const cause = (error.cause?.message ?? error.message).replace(login, "");
-    fail(
-      `${name}: ${cause}; remedy: check that the server runs, and that this is an administrator's login.`,
-    );
+    const remedy =
+      error.codeName === "AuthenticationFailed" || error.status === 401
+        ? "the server keeps the root password of its first start, so set that one again; docs/deployment.md says how to change it"
+        : "check that the server runs, and that this is an administrator's login";
+    fail(`${name}: ${cause}; remedy: ${remedy}.`);
   }
 }
 
@@ -73,7 +75,10 @@ async function makeRabbitUsers(root) {
     if (answer.ok) return;
     const text = await answer.text();
     if (answer.status < 500 || triesLeft === 0)
-      throw new Error(`RabbitMQ refused ${path}: ${answer.status} ${text}`);
+      throw Object.assign(
+        new Error(`RabbitMQ refused ${path}: ${answer.status} ${text}`),
+        { status: answer.status },
+      );
     await delay(2_000);
     return put(path, body, triesLeft - 1);
   };

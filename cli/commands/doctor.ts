@@ -12,6 +12,7 @@ import { checkConsumers, checkDelivery, checkRights } from "../doctor/events.ts"
 import { checkFailedWork, countFailedWork } from "../doctor/failed-work.ts";
 import { checkMail } from "../doctor/mail.ts";
 import { checkProxy } from "../doctor/proxy.ts";
+import { REMEDIES } from "../doctor/remedies.ts";
 import { checkBackup, checkDisk } from "../doctor/storage.ts";
 import { checkVersions } from "../doctor/versions.ts";
 import { commandLine, serviceCommand } from "../installation/command-line.ts";
@@ -39,7 +40,6 @@ const CHECK_MS = 60_000;
 /** A start loads its code before it leaves any trace in the data directory. */
 const LAUNCH_MS = 5_000;
 const AT_ONCE = { waits: false };
-const LOGS = "journalctl -u residents";
 
 run(async () => {
   const mailTo = parseArgs({ options: { "mail-to": { type: "string" } } }).values[
@@ -54,9 +54,12 @@ run(async () => {
   const report = new Report(CHECK_MS);
   await report.check("settings", () => checkSettings(env, findStartTime(dataDir)));
   await report.check("disk", () => checkDisk(existsSync(dataDir) ? dataDir : WORK_DIR));
-  const url = running?.url ?? `http://${addressOf(env.HOST)}:${env.PORT}`;
+  const url =
+    process.env.GATEWAY_URL ||
+    running?.url ||
+    `http://${addressOf(env.HOST)}:${env.PORT}`;
   const readiness = await fetchReadiness(url);
-  await report.check("service", () => checkService(url, running, readiness));
+  await report.check("service", () => checkService(env, url, running, readiness));
   for (const { message, remedy } of listProblems(readiness))
     await report.check("progress", () => {
       throw new StartError(message, remedy);
@@ -111,16 +114,27 @@ function checkSettings(env: Env, startedAt: Date | undefined): string {
   return "valid for production";
 }
 
-function checkService(url: string, running?: RunFile, readiness?: Health): string {
+function checkService(
+  env: Env,
+  url: string,
+  running?: RunFile,
+  readiness?: Health,
+): string {
   if (!running && !process.env.MONGO_URL)
     throw new StartError(
       `Nothing is running in ${WORK_DIR}, so servers, events and backup are not checked`,
-      `${serviceCommand("start")}; if it does not stay up, see ${LOGS}`,
+      `${serviceCommand("start")}; if it does not stay up, see ${REMEDIES.logs}`,
     );
   if (readiness?.status === "ready") return `${url} is ready`;
+  const runsGateway = env.SERVICES.length === 0 || env.SERVICES.includes("gateway");
+  if (!readiness && !runsGateway && !process.env.GATEWAY_URL)
+    throw new Advice(
+      "No gateway runs here, so readiness and progress are not checked",
+      "run this beside a gateway, or set GATEWAY_URL to the address of one",
+    );
   throw new StartError(
     `${url} is not ready: ${describeReadiness(readiness)}`,
-    `mend the findings below, or see ${LOGS}`,
+    `mend the findings below, or see ${REMEDIES.logs}`,
   );
 }
 

@@ -10,6 +10,7 @@ import { PROXY_PROBE_PATH } from "../../services/gateway/proxy-probe.ts";
 import { LARGEST_UPLOAD, PROXY_LIMIT_MIB } from "../installation/largest-upload.ts";
 import { Advice, type Report } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";
+import { REMEDIES } from "./remedies.ts";
 
 const ANSWER_MS = 15_000;
 const RENEW_DAYS = 10;
@@ -53,7 +54,7 @@ async function checkTls({ hostname, port, origin }: URL): Promise<string> {
           `${origin} can't be reached (${error.name === "AbortError" ? "no answer" : error.message || error.code})`,
           socket.authorizationError
             ? "give the proxy a valid certificate for this name, with its chain; for a private CA, set NODE_EXTRA_CA_CERTS"
-            : "start the proxy with its file from etc/, and check its log, the DNS record and the firewall",
+            : `${REMEDIES.startProxy}, and check its log, the DNS record and the firewall`,
         );
       },
     );

@@ -7,6 +7,7 @@ import { readManifest } from "../backup/manifest.ts";
 import type { DiskSpace } from "../backup/prune.ts";
 import { Advice } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";
+import { REMEDIES } from "./remedies.ts";
 
 /** As in the alert BackupOld. */
 export const MAX_AGE_HOURS = 26;
@@ -28,12 +29,11 @@ export function checkDisk(folder: string, space: DiskSpace = statfsSync(folder))
 export function checkBackup(latest: BackupDoc | null, now: Date): string {
   const hours = (now.getTime() - (latest?.at ?? now).getTime()) / HOUR_MS;
   const isOverdue = hours > MAX_AGE_HOURS;
-  const remedy =
-    "take one (sudo systemctl start residents-backup), and check that residents-backup.timer is enabled";
+  const remedy = `take one (${REMEDIES.backUp}), and check that ${REMEDIES.backsUpNightly}`;
   if (latest?.failure)
     throw new StartError(
       `The backup of ${latest.failure.at.toISOString()} has failed (${latest.failure.reason})`,
-      "mend that, and take one (sudo systemctl start residents-backup)",
+      `mend that, and take one (${REMEDIES.backUp})`,
     );
   if (!latest?.place)
     throw new (isOverdue ? StartError : Advice)("No backup has been taken yet", remedy);
@@ -42,7 +42,7 @@ export function checkBackup(latest: BackupDoc | null, now: Date): string {
   if (isOverdue)
     throw new StartError(
       `The latest backup is ${age}`,
-      `see journalctl -u residents-backup, ${remedy}`,
+      `see ${REMEDIES.backupLogs}, ${remedy}`,
     );
   if (host === hostname()) {
     if (!readManifest(folder))

@@ -13,7 +13,7 @@ import {
   type Update,
 } from "./install.ts";
 import { ProcessorError, readMongodVersion } from "./mongod-program.ts";
-import { CURRENT, findPatch, getDefaultSeries, seriesOf } from "./versions.ts";
+import { findPatch, getDefaultSeries, seriesOf, TESTED } from "./versions.ts";
 
 const RESPONSE_MS = 7_000;
 const INSTALL =
@@ -76,7 +76,7 @@ export async function findMongodUpdates(bin: string): Promise<Update[]> {
 
 /** @returns the reason if that failed */
 async function trySite(link: string): Promise<string | undefined> {
-  const [version] = CURRENT.MongoDB;
+  const [version] = TESTED.MongoDB;
   say(`mongod: asking MongoDB's download site for ${version}`);
   try {
     await fromSite(link, version);

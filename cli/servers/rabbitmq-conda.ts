@@ -5,7 +5,7 @@ import { which } from "../system/processes.ts";
 import { describeFailure, say, warn } from "../terminal/say.ts";
 import { condaInstall, installAlone, installBeside, type Update } from "./install.ts";
 import { type Rabbit, rabbitAt, readRabbitVersion } from "./rabbitmq-program.ts";
-import { CURRENT, findPatch, getDefaultSeries, isLater } from "./versions.ts";
+import { findPatch, getDefaultSeries, isLater, TESTED } from "./versions.ts";
 
 /** Written last, so that the next start never finds an incomplete installation. */
 const COMPLETE = ".complete";
@@ -38,7 +38,7 @@ export function findCondaUpdates(binDir: string): Update[] {
   const erlang = readPackageVersion(link, "erlang");
   if (!rabbit || !erlang) return [];
   const patch = findPatch("RabbitMQ", rabbit);
-  const [currentErlang] = CURRENT.Erlang;
+  const [currentErlang] = TESTED.Erlang;
   const findings = [
     ...(patch ? [`RabbitMQ ${rabbit} is behind ${patch}`] : []),
     ...(isLater(currentErlang, erlang)

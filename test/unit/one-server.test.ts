@@ -164,6 +164,7 @@ describe("doctor", () => {
         checkVersions(new Map([["MongoDB", version]]), updates);
     expect(check("8.0.9")).toThrow(/MongoDB 8.0.9 is behind 8.0.\d+; remedy: update it/);
     expect(check("8.0.9", [{ finding: "Old" }])).toThrow("Old; remedy: restart");
+    expect(() => checkVersions(new Map([["RabbitMQ", "4.2.5"]]), [])).toThrow(Advice);
     for (const version of ["8.0.100", "8.3.1"]) expect(check(version)).not.toThrow();
   });
 });

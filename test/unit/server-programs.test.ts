@@ -15,13 +15,13 @@ import { findMongod, recordSeries } from "../../cli/servers/mongod-binary.ts";
 import { readMongodVersion } from "../../cli/servers/mongod-program.ts";
 import { rabbitAt, readRabbitVersion } from "../../cli/servers/rabbitmq-program.ts";
 import { findUpdates, updatePrograms } from "../../cli/servers/updates.ts";
-import { CURRENT } from "../../cli/servers/versions.ts";
+import { TESTED } from "../../cli/servers/versions.ts";
 import { isAlive, which } from "../../cli/system/processes.ts";
 import { newFolder } from "../support/fixtures/package.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
-const [[MONGODB], [RABBITMQ], [ERLANG]] = Object.values(CURRENT);
+const [[MONGODB], [RABBITMQ], [ERLANG]] = Object.values(TESTED);
 const TOOLS = ["sh", "cp", "sleep", "sync"].map((name) => [name, which(name)]);
 
 const site = await setUp(async (defer) => {

@@ -6,7 +6,7 @@ metadata:
 spec:
   type: ReplicaSet
   members: 3
-  version: 8.0.21
+  version: 8.0.38
   # Slow operations would be logged with their names and addresses, which outlive an erased account there.
   additionalMongodConfig:
     operationProfiling.slowOpSampleRate: 0

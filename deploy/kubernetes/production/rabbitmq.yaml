@@ -6,7 +6,7 @@ metadata:
 spec:
   replicas: 3
   # Without it, an update of the operator may change the version.
-  image: rabbitmq:4.2.5-management
+  image: rabbitmq:4.2.9-management
   secretBackend:
     # The operator logs in with the secret of this name, whatever is named here.
     externalSecret: { name: rabbitmq-default-user }

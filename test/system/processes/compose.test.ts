@@ -10,6 +10,7 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
@@ -73,6 +74,13 @@ it("all but `setup` restart, only `setup` builds, and every log has a limit", ()
   expect(findNames(({ restart }) => restart !== "unless-stopped")).toEqual(["setup"]);
   expect(findNames(({ build }) => build)).toEqual(["setup"]);
   expect(findNames(({ logging }) => !logging?.options["max-size"])).toEqual([]);
+  expect(findNames(({ init }) => init)).toEqual([
+    "backup",
+    "domains",
+    "gateway",
+    "reactions",
+    "relay",
+  ]);
   expect(findNames(({ ports }) => ports)).toEqual(["caddy"]);
 });
 
@@ -126,12 +134,26 @@ it("`setup`, a node and `backup` log in to MongoDB, and a missed backup is made 
   const server = await startMongod({ dataDir: folder, binDir: BIN_DIR, port: 28_450 });
   defer(() => server.stop());
   const backups = join(folder, "backups");
+  let isAsked = false;
+  const gateway = createServer((_, response) => {
+    isAsked = true;
+    response.end(
+      JSON.stringify({
+        status: "degraded",
+        problems: [{ code: "no_service" }],
+        dependencies: {},
+      }),
+    );
+  }).listen(0, "127.0.0.1");
+  defer(() => void gateway.close());
+  await once(gateway, "listening");
   const localize = ({ environment }: Service): Record<string, string> => ({
     ...JSON.parse(
       JSON.stringify(environment).replaceAll("mongo:27017", new URL(server.url).host),
     ),
     RABBITMQ_ROOT_URL: "",
     BACKUP_FOLDER: backups,
+    GATEWAY_URL: `http://127.0.0.1:${gateway.address().port}`,
   });
   const run = (service: Service, args: string[]) =>
     promisify(execFile)(process.execPath, args, { cwd, env: localize(service) });
@@ -144,22 +166,39 @@ it("`setup`, a node and `backup` log in to MongoDB, and a missed backup is made 
   await connect(server.url)
     .db("admin")
     .command({ createUser: "root", pwd, roles: ["root"] });
+  const changed = {
+    environment: { ...setup.environment, MONGO_ROOT_URL_PASSWORD: "new" },
+  };
+  await expect(run(changed, setup.command.slice(1))).rejects.toThrow(
+    "password of its first start",
+  );
   await run(setup, setup.command.slice(1));
   await connect(readEnv(localize(domains)).MONGO_URL)
     .db("app_iam")
     .collection("users")
     .insertOne({});
 
+  const startNightly = () => {
+    const child = spawn(process.execPath, backup.command.slice(1), {
+      cwd,
+      env: localize(backup),
+      stdio: ["ignore", "ignore", "inherit"],
+    });
+    defer(() => void child.kill());
+    return child;
+  };
+  mkdirSync(backups);
+  const early = startNightly();
+  await waitFor(() => isAsked, { message: "the first backup to ask for the services" });
+  early.kill();
+  await once(early, "exit");
+  expect(readdirSync(backups)).toEqual([]);
+
   const old = "2020-01-01T04-15-00Z";
   mkdirSync(join(backups, old), { recursive: true });
   const checkHealth = () => run(backup, backup.healthcheck.test.slice(2));
   await expect(checkHealth()).rejects.toMatchObject({ code: 1, stderr: "" });
-  const nightly = spawn(process.execPath, backup.command.slice(1), {
-    cwd,
-    env: localize(backup),
-    stdio: ["ignore", "ignore", "inherit"],
-  });
-  defer(() => void nightly.kill());
+  const nightly = startNightly();
   await waitFor(() => !readdirSync(backups).includes(old), {
     message: "the old backup's removal",
     deadlineMs: 60_000,

@@ -1,20 +1,21 @@
 /** What a container runs, with the users that `deploy/users.mjs` makes. (No container engine here: the process itself.) */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { chmodSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { LATEST } from "../../../cli/servers/versions.ts";
 import { freePort } from "../../../cli/system/ports.ts";
 import { dropDatabases } from "../../../proof/world/databases.ts";
 import { allServices, Rest } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { management, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { buildImage, dockerfile } from "../../support/fixtures/image.ts";
+import { buildImage, dockerfile, stepWith } from "../../support/fixtures/image.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const image = await setUp(buildImage);
@@ -235,6 +236,24 @@ describe("docker-compose.yml and Dockerfile", () => {
     );
     expect([...run].sort()).toEqual([...allServices].sort());
     expect(compose).toContain("replicas: 2");
+  });
+
+  it("run the latest servers that doctor knows, as the manifests do", () => {
+    const manifests = ["mongodb", "rabbitmq"].map((name) =>
+      readFileSync(join(ROOT, `deploy/kubernetes/production/${name}.yaml`), "utf8"),
+    );
+    for (const text of [compose, manifests.join()])
+      for (const [version] of [LATEST.MongoDB, LATEST.RabbitMQ])
+        expect(text).toContain(version);
+  });
+
+  it("let the user node read the files of a checkout with a strict umask", async () => {
+    const file = join(image, "deploy/node.mjs");
+    chmodSync(file, 0o600);
+    await promisify(execFile)("sh", ["-c", stepWith("chmod")], {
+      cwd: join(image, ".."),
+    });
+    expect(statSync(file).mode & 0o777).toBe(0o644);
   });
 
   it("hold no password, and copy what the tools of an operator need", async () => {
