@@ -71,11 +71,19 @@ export const REQUESTED: Filter<OutboxRow> = {
   refused: { $exists: false },
 };
 
-/** Since when it should have been published. */
-export const waitsSince = ({
+/** More than a transaction lasts, and more than the clocks of a node and of MongoDB differ. */
+const BACKDATED_MS = 10 * 60_000;
+
+/** Since when it should have been published. An event with a time in the past has only waited since it was written. */
+export function waitsSince({
   timestamp,
+  arrived,
   waits,
-}: Pick<OutboxRow, "timestamp" | "waits">): Date => waits ?? timestamp;
+}: Pick<OutboxRow, "timestamp" | "waits"> & Partial<Pick<OutboxRow, "arrived">>): Date {
+  const written = (arrived?.t ?? 0) * 1_000;
+  const isBackdated = written - timestamp.getTime() > BACKDATED_MS;
+  return waits ?? (isBackdated ? new Date(written) : timestamp);
+}
 
 export type { FactOptions };
 

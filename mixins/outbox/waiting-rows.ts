@@ -22,7 +22,7 @@ export async function countWaiting(db: Db, limit?: number): Promise<number> {
 /** Since when the oldest of them has waited. @param left which of the rows left to the sweep are considered */
 export async function oldestWaiting(db: Db, left = LEFT_TO_SWEEP): Promise<Date | null> {
   const outbox = ownCollection<OutboxRow>(db, OUTBOX);
-  const projection = { timestamp: 1, waits: 1 };
+  const projection = { timestamp: 1, arrived: 1, waits: 1 };
   const found = await Promise.all([
     outbox.findOne(await newRows(db), { sort: { arrived: 1 }, projection }),
     outbox.findOne(left, { sort: { waits: 1 }, projection }),

@@ -82,12 +82,12 @@ describe("reads by id", () => {
 });
 
 it("the relay reads a quiet outbox only when a row came, or if it can't know", async () => {
-  const sentAt = new Date(0);
+  const sentAt = new Date();
   const databases = [db.databaseName];
   const monitor = new Backlog({
     client,
     databases,
-    clock: () => new Date(20_000),
+    clock: () => new Date(sentAt.getTime() + 20_000),
   });
   const outbox = db.collection(OUTBOX);
   const send = () => outbox.insertOne({ timestamp: sentAt, arrived: ON_ARRIVAL });
@@ -108,4 +108,8 @@ it("the relay reads a quiet outbox only when a row came, or if it can't know", a
 
   await send();
   expect(await waited(false)).toBe(20);
+
+  // An event with a time in the past has waited only since it was written.
+  await outbox.updateMany({}, { $set: { timestamp: new Date(0) } });
+  expect(await waited(false)).toBeLessThanOrEqual(21);
 });
