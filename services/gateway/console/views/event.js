@@ -48,6 +48,18 @@ const momentsOf = ({ committed, published, consumers, replays, history }) => [
     what: "Published and confirmed by RabbitMQ",
     detail: "The relay has read the outbox, and each consumer's queue has got a copy.",
   },
+  ...replays.map((/** @type {any} */ replay) => ({
+    at: sentAt(
+      replay.publishedAt,
+      consumers.filter((/** @type {any} */ way) => way.service === replay.service),
+      history.findLast(
+        (/** @type {any} */ { step, service, at }) =>
+          step === "replayed" && service === replay.service && at <= replay.publishedAt,
+      )?.at ?? replay.publishedAt,
+    ),
+    what: html`Sent again to <strong>${replay.service}</strong>`,
+    tone: "wait",
+  })),
   ...consumers.flatMap((/** @type {any} */ way) => [
     ...way.failures.map((/** @type {any} */ failure) => ({
       at: failure.at,
@@ -66,18 +78,6 @@ const momentsOf = ({ committed, published, consumers, replays, history }) => [
       what: html`<strong>${way.service}</strong> ${ENDS[way.state] ?? way.state}${way.attempt > 1 ? `, at attempt ${way.attempt}` : ""}`,
     },
   ]),
-  ...replays.map((/** @type {any} */ replay) => ({
-    at: sentAt(
-      replay.publishedAt,
-      consumers.filter((/** @type {any} */ way) => way.service === replay.service),
-      history.findLast(
-        (/** @type {any} */ { step, service, at }) =>
-          step === "replayed" && service === replay.service && at <= replay.publishedAt,
-      )?.at ?? replay.publishedAt,
-    ),
-    what: html`Sent again to <strong>${replay.service}</strong>`,
-    tone: "wait",
-  })),
   ...history
     .filter((/** @type {any} */ { step }) => step !== "archived")
     .map((/** @type {any} */ step) => ({
