@@ -55,7 +55,6 @@ async function* readSkipped(
 export class Recovery {
   readonly #options: Resending;
   readonly #deliveries: DeliveryCheck;
-  #isRunning = false;
 
   constructor(options: Resending) {
     this.#options = options;
@@ -64,8 +63,6 @@ export class Recovery {
 
   /** Never rejects. A service that fails does not hold up the others. */
   async run(): Promise<void> {
-    if (this.#isRunning) return;
-    this.#isRunning = true;
     const { backbone, logger, mayGoOn } = this.#options;
     const warn = (error: unknown): undefined => {
       if (mayGoOn())
@@ -84,7 +81,6 @@ export class Recovery {
       await this.#deliveries.check(service, db, unchecked).catch(warn);
       await this.#recover(service, db, outboxes).catch(warn);
     }
-    this.#isRunning = false;
   }
 
   async #recover(service: string, db: Db, databases: string[]): Promise<void> {

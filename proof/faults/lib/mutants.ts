@@ -43,9 +43,9 @@ export const mutants: readonly Mutant[] = [
     what: "the relay writes receipts for rows as soon as it has sent them",
     edits: [
       {
-        file: "mixins/relay/tenure.ts",
-        find: "    this.#publisher.publish(message, tell);",
-        replace: `    this.#publisher.publish(message, () => {});
+        file: "mixins/relay/sender.ts",
+        find: "    this.publisher.publish(message, tell);",
+        replace: `    this.publisher.publish(message, () => {});
     tell({ kind: "routed" });`,
       },
     ],
