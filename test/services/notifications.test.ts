@@ -1,6 +1,8 @@
 import { expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
+import { NotFoundError, newId, UnavailableError } from "#backbone/basics";
+import { waitFor } from "../../proof/world/waits.ts";
 import schema from "../../services/notifications/notifications.service.ts";
+import { rightsEnded } from "../../services/notifications/withdrawal/withdraw.ts";
 import { newUser } from "../support/services/actors.ts";
 import { residentVerified, userCreated } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -93,4 +95,36 @@ it("tells those in charge of a merge, and only the reporter of a copied comment"
     [["ticket_duplicate_added", mainId]],
     [["ticket_duplicate_added", mainId]],
   ]);
+});
+
+it("withdraws what somebody may no longer read, also while billing is down", async () => {
+  const ann = newUser();
+  const fail = (error) => () => Promise.reject(error);
+  Object.assign(notifications.answers, {
+    "iam.userExists": { exists: true, displayName: "Ann", email: null },
+    "iam.getActor": ann,
+    "billing.getInvoice": fail(new UnavailableError("billing is down.")),
+    "tickets.get": fail(new NotFoundError("The ticket")),
+  });
+  const stored = notifications.db.collection("notifications");
+  const about = (type) => ({
+    _id: newId(),
+    key: newId(),
+    userId: ann.userId,
+    subject: { type, id: newId() },
+  });
+  await stored.insertMany([about("invoice"), about("ticket"), about("invoice")]);
+  const listWithdrawn = () =>
+    stored.distinct("subject.type", { userId: ann.userId, blank: true });
+
+  const store = notifications.broker.backbone.store("notifications", { actorId: "test" });
+  await store.inTransaction((tx) => rightsEnded(tx, { userId: ann.userId }));
+  await waitFor(async () => (await listWithdrawn()).length > 0, {
+    message: "a withdrawal",
+  });
+  expect(await listWithdrawn()).toEqual(["ticket"]);
+
+  notifications.answers["billing.getInvoice"] = fail(new NotFoundError("The invoice"));
+  await notifications.clock.advance(60_000);
+  expect(await listWithdrawn()).toEqual(["invoice", "ticket"]);
 });

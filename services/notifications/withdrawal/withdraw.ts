@@ -1,7 +1,7 @@
 /** When a right ends, this job withdraws the notifications about what their readers may no longer read. */
 import { type Backbone, type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { later, newId } from "#backbone/basics";
-import { ONCE_MORE_AFTER_MS } from "#backbone/support";
+import { isInfrastructureFailure, ONCE_MORE_AFTER_MS } from "#backbone/support";
 import {
   RESIDENTS,
   type ResidentDoc,
@@ -64,15 +64,25 @@ export const withdrawUnreadable: JobKind<"notifications", Scope> = {
     const filter = { ...whose, ...about, ...NOT_WITHDRAWN };
     const mayRead = createAccessCheck(tools);
     const lost: NotificationDoc[] = [];
+    // A service that is away holds up only the notifications about its own subjects.
+    const outages = new Map<string | undefined, unknown>();
     for await (const doc of notifications(store.db).find(filter, {
       batchSize: PORTION,
     })) {
-      if (!(await mayRead(doc))) lost.push(doc);
+      if (outages.has(doc.subject?.type)) continue;
+      try {
+        if (!(await mayRead(doc))) lost.push(doc);
+      } catch (error) {
+        if (!isInfrastructureFailure(error)) throw error;
+        outages.set(doc.subject?.type, error);
+      }
       if (lost.length < PORTION) continue;
       const portion = lost.splice(0);
       await store.inTransaction((tx) => withdraw(tx, portion));
     }
-    return (tx) => withdraw(tx, lost);
+    if (outages.size === 0) return (tx) => withdraw(tx, lost);
+    await store.inTransaction((tx) => withdraw(tx, lost));
+    throw [...outages.values()][0];
   },
   ...untilDone,
 };
