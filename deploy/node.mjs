@@ -41,10 +41,19 @@ function metricsHost() {
   return host.includes(":") ? `[${host}]` : host;
 }
 
-function run() {
+async function run() {
+  // Loaded only here, because the health check must be quick.
+  const { readEnv } = await import("../services/settings.ts");
+  const { listOmitted } = await import(
+    "../services/shared/installation/optional-services.ts"
+  );
+  const { OPTIONAL_SERVICES } = process.env;
+  const omitted = listOmitted(readEnv({ OPTIONAL_SERVICES }));
   // moleculer-runner also reads SERVICES, but expects other values.
   delete process.env.SERVICES;
-  const files = services.map((name) => `services/${name}/${name}.service.ts`);
+  const files = services
+    .filter((name) => !omitted.includes(name))
+    .map((name) => `services/${name}/${name}.service.ts`);
   const args = ["--config", "moleculer.config.ts", "--mask", "**/*.service.ts", ...files];
   return new moleculer.Runner().start([...process.argv.slice(0, 2), ...args]);
 }

@@ -95,7 +95,11 @@ export function createBackbone(
   broker: ServiceBroker,
 ): Omit<Backbone, keyof BackboneExtras> {
   const { clock = systemClock, mongoClient, mongoUrl = "" } = options;
-  const registry = createRegistry(options.contracts, options.tenantField);
+  const registry = createRegistry(
+    options.contracts,
+    options.tenantField,
+    options.omitServices,
+  );
   const client = withCollectionPrefix(
     mongoClient ? borrowed(mongoClient) : createMongoClient(mongoUrl, broker.nodeID),
     settings.collectionPrefix,

@@ -54,6 +54,8 @@ export interface BackboneOptions {
    * upcast, and every node declares all queues.
    */
   contracts?: readonly Contract[] | undefined;
+  /** Services in `contracts` that this installation does not have. They get no queues, and health does not expect them. */
+  omitServices?: readonly string[] | undefined;
   /**
    * Who acts in a call, for events, the audit of dead letters and idempotency keys. undefined refuses operators' steps.
    * Default: the id of `ctx.meta.user` under one of its usual names, and `system` without a user.

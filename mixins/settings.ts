@@ -78,6 +78,7 @@ const RULES: Rules<BackboneOptions> = {
       typeof partOf(one, "events") === "object" &&
       Array.isArray(partOf(one, "consumes")),
   ),
+  omitServices: listOf("a list of service names", (one) => typeof one === "string"),
   actorOf: aFunction,
   metaKeys: listOf(
     'a list of top-level keys of ctx.meta, such as ["tenantId"], without idempotencyKey and those that begin with $',

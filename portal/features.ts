@@ -1,4 +1,5 @@
-/** All features, in the order of the menu. */
+/** The features that this installation has, in the order of the menu. */
+
 import { admin } from "./admin/index.ts";
 import { desk } from "./desk/index.ts";
 import { documents } from "./documents/index.ts";
@@ -18,6 +19,7 @@ import { search } from "./search/index.ts";
 import { settings } from "./settings/index.ts";
 import { setup } from "./setup/index.ts";
 import type { Feature } from "./shell/feature.ts";
+import { installed } from "./shell/services.ts";
 import { start } from "./start/index.ts";
 import { tickets } from "./tickets/index.ts";
 
@@ -30,16 +32,16 @@ export const features: readonly Feature[] = [
   posts,
   messages,
   people,
-  money,
+  installed.billing && money,
   moderation,
   rooms,
-  marketplace,
-  invoices,
-  payments,
+  installed.marketplace && marketplace,
+  installed.billing && invoices,
+  installed.billing && payments,
   setup,
   admin,
   documents,
   search,
   notifications,
   settings,
-];
+].filter((feature) => feature !== false);

@@ -1,4 +1,5 @@
 /** `residents doctor`: checks an installation without joining its cluster, so it also works when that is broken. */
+
 import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -6,6 +7,7 @@ import { MongoClient } from "mongodb";
 import type { Health } from "#backbone/operations";
 import { mongoFilesOf } from "#backbone/support";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
+import { listOmitted } from "#shared/installation/optional-services";
 import type { Env } from "#shared/settings/env";
 import { findLatestBackup } from "../../services/ops/backups.ts";
 import { checkConsumers, checkDelivery, checkRights } from "../doctor/events.ts";
@@ -174,7 +176,9 @@ async function checkServers(
   await report.check("rights", () => checkRights(databases, runsRelay));
   if (
     hasRabbit &&
-    (await report.check("consumers", () => checkConsumers(rabbit.amqpUrl)))
+    (await report.check("consumers", () =>
+      checkConsumers(rabbit.amqpUrl, listOmitted(env)),
+    ))
   )
     await report.check("events", () => checkDelivery(databases));
   await report.check("failed work", async () =>

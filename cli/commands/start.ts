@@ -4,6 +4,7 @@ import { join, resolve } from "node:path";
 import { MongoClient } from "mongodb";
 import { mongoFilesOf } from "#backbone/support";
 import { loadFirm } from "#shared/firm";
+import { listOmitted } from "#shared/installation/optional-services";
 import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
 import { homeUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
@@ -88,7 +89,7 @@ async function supervise(
   for (const signal of ["SIGINT", "SIGTERM"] as const)
     process.on(signal, () => stopped.resolve());
   const makePlan = (): string[][] =>
-    planNodes(env.NODES, env.SERVICES, knownServices(ROOT));
+    planNodes(env.NODES, env.SERVICES, knownServices(ROOT), listOmitted(env));
   const plan = makePlan();
   const logDir = join(dataDir, "logs");
   await stopLeftOverNodes(logDir, STOP_MS);
@@ -149,7 +150,7 @@ async function supervise(
   say(
     `${specs.length === 1 ? "node" : `${specs.length} nodes`}: starting, logs in ${join(env.DATA_DIR, "logs")}`,
   );
-  sayIfModelIsMissing(env);
+  sayWhatIsMissing(env);
   servers.keep();
   keepRotating([
     join(dataDir, "mongod.log"),
@@ -192,6 +193,13 @@ async function supervise(
     note = () => {};
     removeRunFile(dataDir);
   }
+}
+
+function sayWhatIsMissing(env: Env): void {
+  const omitted = listOmitted(env);
+  if (omitted.length > 0)
+    say(`without ${omitted.join(", ")}; OPTIONAL_SERVICES adds them`);
+  if (!omitted.includes("ai")) sayIfModelIsMissing(env);
 }
 
 /** Every node checks this too. Doing it here avoids restarting them again and again. */

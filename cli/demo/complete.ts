@@ -23,7 +23,17 @@ try {
   const admin = { email: env.ADMIN_EMAIL, password: env.ADMIN_PASSWORD };
   const password = demoPassword(dataDir);
   await using past = await openPast(env);
-  await seedDemo({ url, admin, password, dataDir, hasHistory: true, past, signal });
+  const services = env.OPTIONAL_SERVICES;
+  await seedDemo({
+    url,
+    admin,
+    password,
+    dataDir,
+    services,
+    hasHistory: true,
+    past,
+    signal,
+  });
 } catch (error) {
   console.error(String(error));
   process.exit(signal.aborted ? 0 : 1);

@@ -29,7 +29,7 @@ export interface DemoOptions {
   password: string;
   /** Keeps the progress. Without it, a demo that was interrupted can't be continued. */
   dataDir?: string;
-  /** Those that the installation has. Default: all. */
+  /** The optional ones that the installation has. Default: all. */
   services?: readonly string[];
   /** The demo gets a second building and a history. Without `past`, that history is left to a later call. */
   hasHistory?: boolean;

@@ -37,8 +37,8 @@ const withoutWorkers = <S extends Partial<ServiceSchema>>(schema: S): S => ({
   mixins: schema.mixins?.map(withoutWorkers) ?? [],
 });
 
-/** @param services those that the installation has; default: all @throws Error in production */
-export async function openPast(env: Env, services?: readonly string[]): Promise<Past> {
+/** @throws Error in production */
+export async function openPast(env: Env): Promise<Past> {
   if (env.NODE_ENV === "production") throw new Error("Production has no demo.");
   let behindMs = 0;
   const clock = (): Date => new Date(Date.now() - behindMs);
@@ -56,7 +56,7 @@ export async function openPast(env: Env, services?: readonly string[]): Promise<
     middlewares: [backbone({ ...options, amqpUrl: false }), settings],
   } as BrokerOptions);
   for (const schema of [iam, residency, tickets, billing])
-    if (!services || services.includes(schema.name))
+    if (broker.backbone.registry.contract(schema.name))
       broker.createService(withoutWorkers(schema));
   await broker.start();
   return {

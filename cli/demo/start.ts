@@ -52,18 +52,19 @@ export async function runDemo(
   const offer = (isChanged: boolean) =>
     offerAccounts(start, isChanged).catch(report("The demo accounts were not checked"));
 
-  const wasUnfinished = isUnfinished(dataDir);
+  const hasStepsLeft = (): boolean => isUnfinished(dataDir, env.OPTIONAL_SERVICES);
+  const wasUnfinished = hasStepsLeft();
   const isBegun = await begin(start).catch(report("The demo building is not ready"));
-  const accounts = await offer(wasUnfinished || isUnfinished(dataDir));
+  const accounts = await offer(wasUnfinished || hasStepsLeft());
   if (signal.aborted) return;
   onReady(accounts ?? []);
-  if (!isUnfinished(dataDir)) return;
+  if (!hasStepsLeft()) return;
   await complete(start).catch(
     report(
       `The demo building is incomplete. The next start continues it, unless you delete ${join(dataDir, PROGRESS_FILE)}. The cause`,
     ),
   );
-  if (isUnfinished(dataDir)) return;
+  if (hasStepsLeft()) return;
   const logins = isBegun && accounts ? accounts : await offer(true);
   if (logins !== accounts) for (const row of logins ?? []) say(row.join(": "));
   say("demo building: complete, with a second one and three months of history");
@@ -81,10 +82,11 @@ async function begin({
 }: DemoStart): Promise<true> {
   const admin = { email: env.ADMIN_EMAIL, password: adminPassword };
   const password = demoPassword(dataDir);
-  if (await seedDemo({ url, admin, password, dataDir, hasHistory: true, signal }))
-    say(
-      "demo building: created; more flats, tickets and fees follow (SEED_DEMO=false disables it)",
-    );
+  const services = env.OPTIONAL_SERVICES;
+  if (
+    await seedDemo({ url, admin, password, dataDir, services, hasHistory: true, signal })
+  )
+    say("demo building: created; its history follows (SEED_DEMO=false disables it)");
   return true;
 }
 

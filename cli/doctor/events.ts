@@ -13,9 +13,6 @@ import { StartError, seconds } from "../terminal/say.ts";
 
 const ARRIVAL_MS = 15_000;
 const ACTIONS = ["find", "insert", "update", "remove", "createIndex", "collMod"];
-const CONSUMERS = contracts.flatMap(({ service, consumes }) =>
-  consumes.length > 0 ? service : [],
-);
 
 interface Privilege {
   resource: { db?: string; collection?: string; anyResource?: true };
@@ -86,13 +83,19 @@ export async function checkDelivery(databases: Databases): Promise<string> {
   );
 }
 
-export async function checkConsumers(amqpUrl: string): Promise<string> {
-  const consumed = await consumedAmong(amqpUrl, CONSUMERS);
-  const idle = CONSUMERS.filter((service) => !consumed.includes(service));
+export async function checkConsumers(
+  amqpUrl: string,
+  omitted: readonly string[],
+): Promise<string> {
+  const expected = contracts.flatMap(({ service, consumes }) =>
+    consumes.length > 0 && !omitted.includes(service) ? service : [],
+  );
+  const consumed = await consumedAmong(amqpUrl, expected);
+  const idle = expected.filter((service) => !consumed.includes(service));
   if (idle.length > 0)
     throw new StartError(
       `Nobody consumes the events of ${idle.join(", ")}`,
       "check SERVICES, and see the logs of the nodes",
     );
-  return `all ${CONSUMERS.length} queues are consumed`;
+  return `all ${expected.length} queues are consumed`;
 }

@@ -68,6 +68,7 @@ export function planNodes(
   count: number,
   wanted: readonly string[],
   known: readonly string[],
+  omitted: readonly string[] = [],
 ): string[][] {
   const unknown = wanted.filter((name) => !known.includes(name));
   if (unknown.length > 0)
@@ -75,7 +76,9 @@ export function planNodes(
       `SERVICES names ${unknown.join(", ")}, which does not exist`,
       `use some of ${known.join(", ")}`,
     );
-  const services = wanted.length > 0 ? [...wanted] : [...known];
+  const services = (wanted.length > 0 ? wanted : known).filter(
+    (name) => !omitted.includes(name),
+  );
   return Array.from({ length: count }, (_, index) =>
     index === 0 ? services : services.filter((name) => name !== GATEWAY),
   );

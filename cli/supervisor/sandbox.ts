@@ -12,7 +12,7 @@ export interface StartedSandbox {
   close(): Promise<void>;
 }
 
-/** @param api target of the webhooks @returns undefined in production, and if another provider is configured */
+/** @param api target of the webhooks @returns undefined in production, without billing, and if another provider is configured */
 export async function sandboxOf(
   env: Env,
   dataDir: string,
@@ -20,6 +20,7 @@ export async function sandboxOf(
 ): Promise<StartedSandbox | undefined> {
   if (
     env.NODE_ENV === "production" ||
+    !env.OPTIONAL_SERVICES.includes("billing") ||
     env.STRIPE_SECRET_KEY !== "" ||
     env.SANDBOX_PAYMENTS_URL !== ""
   )

@@ -22,6 +22,8 @@ export interface KnownEvent {
 
 export interface Registry {
   readonly contracts: readonly Contract[];
+  /** The contracts of the services that this installation does not have. Only their events are known. */
+  readonly omitted: readonly Contract[];
   event(type: string): KnownEvent | undefined;
   events(): readonly KnownEvent[];
   contract(service: string): Contract | undefined;
@@ -40,6 +42,7 @@ export const hasOutbox = ({ consumes, events }: Contract): boolean =>
 export function createRegistry(
   declared: readonly Contract[] | undefined,
   tenantField?: string,
+  omitServices: readonly string[] = [],
 ): Registry {
   const contracts = declared ?? [];
   const services = new Map<string, Contract>();
@@ -55,8 +58,10 @@ export function createRegistry(
       events.set(type, knownEvent(type, contract.service, def));
     }
   }
+  for (const service of omitServices) services.delete(service);
   return {
-    contracts,
+    contracts: [...services.values()],
+    omitted: contracts.filter(({ service }) => !services.has(service)),
     tenantField,
     event: declared ? (type) => events.get(type) : anyEvent,
     events: () => [...events.values()],

@@ -2,6 +2,7 @@ import { BadgeCheck, Hammer, HandCoins, Handshake, Inbox, Store } from "lucide-p
 import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
 import type { Person } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 
 const menu = texts("menu/marketplace");
 
@@ -80,7 +81,7 @@ export const marketplace: Feature = {
       icon: HandCoins,
       text: () => menu.earnings,
       group: "provider",
-      isFor,
+      isFor: (person) => installed.billing && isFor(person),
     },
     {
       path: "/provider",

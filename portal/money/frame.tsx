@@ -1,10 +1,12 @@
 /** What is around each step of the month. */
+
 import type { ComponentChildren, VNode } from "preact";
 import type { BillingSettings } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";
 import { useBuilding } from "../shell/person.ts";
 import { useScope } from "../shell/scope.tsx";
 import { ScopeSwitch } from "../shell/scope-switch.tsx";
+import { installed } from "../shell/services.ts";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
 import { t, tabs } from "./words.ts";
@@ -64,7 +66,9 @@ export function Frame({
         of={
           forAll
             ? FOR_ALL.map((name) => [link(toPath(name)), tabs[name]])
-            : TABS.map((name) => [toPath(name), tabs[name]])
+            : TABS.filter((name) => installed.marketplace || name !== "providers").map(
+                (name) => [toPath(name), tabs[name]],
+              )
         }
       />
       {forAll ?? (

@@ -3,6 +3,7 @@ import { formatValue } from "../data-table/column.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { common } from "../ui/words.ts";
 import {
   type Figures,
@@ -41,12 +42,7 @@ export function BuildingTable({ figures }: { figures: Figures[] }): VNode {
       }),
     );
   const count = { numeric: true, wideOnly: true } as const;
-  const columns = [
-    linked("/app/overview", {
-      id: "name",
-      header: t.building,
-      value: ({ buildingId }) => buildings.find(({ id }) => id === buildingId)?.name,
-    }),
+  const moneyColumns = [
     ...amounts("", t.unpaid, sumOpen).map((column) => ({ ...column, ...count })),
     ...amounts("overdue", t.overdue, sumOverdue),
     linked("/app/overview", {
@@ -61,6 +57,14 @@ export function BuildingTable({ figures }: { figures: Figures[] }): VNode {
       value: ({ money }) => money?.openTransfers,
       ...count,
     }),
+  ];
+  const columns = [
+    linked("/app/overview", {
+      id: "name",
+      header: t.building,
+      value: ({ buildingId }) => buildings.find(({ id }) => id === buildingId)?.name,
+    }),
+    ...(installed.billing ? moneyColumns : []),
     linked("/app/desk", {
       id: "tickets",
       header: t.openTickets,

@@ -1,4 +1,5 @@
 /** One request fills this view, because the frame around it needs five. */
+
 import { useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
@@ -10,6 +11,7 @@ import { NoDebtors } from "../money/payers/no-debtors.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { useScope } from "../shell/scope.tsx";
 import { ScopeSwitch } from "../shell/scope-switch.tsx";
+import { installed } from "../shell/services.ts";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { BarChart } from "./bar-chart.tsx";
@@ -62,10 +64,11 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
   const { link, isEverywhere, shown } = useScope();
   const hasMoney = figures.every((one) => one.money);
   const hasTickets = figures.every((one) => one.tickets);
+  const isComplete = hasTickets && (hasMoney || !installed.billing);
   const currencies = hasMoney ? sumByCurrency(figures) : [];
   return (
     <>
-      {!(hasMoney && hasTickets) && <p class="alert alert-warning">{t.incomplete}</p>}
+      {!isComplete && <p class="alert alert-warning">{t.incomplete}</p>}
       <div class="tiles mb-3">
         {currencies.map((sums) => (
           <>

@@ -5,6 +5,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Household } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { useBuilding } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
@@ -96,16 +97,18 @@ function Fields({ of }: { of?: Household }): VNode {
           optional
         />
       )}
-      <AreaField name="area" label={t.area} of={of} />
+      {installed.billing && <AreaField name="area" label={t.area} of={of} />}
       {of && <ValidFromField />}
-      <Field
-        name="firstDay"
-        label={t.feesFrom}
-        help={t.feesFromHelp}
-        type="date"
-        initial={of?.firstDay ?? undefined}
-        optional
-      />
+      {installed.billing && (
+        <Field
+          name="firstDay"
+          label={t.feesFrom}
+          help={t.feesFromHelp}
+          type="date"
+          initial={of?.firstDay ?? undefined}
+          optional
+        />
+      )}
     </>
   );
 }
@@ -173,7 +176,7 @@ export function EditFlat({
         share: readNumber(values, "share") ?? null,
         shareFrom: values.optional("validFrom"),
         staircase: values.optional("staircase") ?? null,
-        firstDay: values.optional("firstDay") ?? null,
+        ...(installed.billing && { firstDay: values.optional("firstDay") ?? null }),
       },
     });
     await saveMeasures(buildingId, of, values);

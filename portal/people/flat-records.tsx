@@ -1,7 +1,9 @@
 /** What the other parts of the portal hold about a flat. */
+
 import type { VNode } from "preact";
 import { useAll, useList } from "../api/hooks.ts";
 import { InvoiceRows, standing } from "../invoices/parts.tsx";
+import { installed } from "../shell/services.ts";
 import { TicketRows } from "../tickets/rows.tsx";
 import { Listed, Loaded } from "../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../ui/page.tsx";
@@ -13,9 +15,20 @@ export interface Place {
 }
 
 export function FlatRecords(place: Place): VNode {
-  const query = { ...place, limit: 5 };
-  const invoices = useList("/invoices", { query });
-  const tickets = useList("/tickets", { query });
+  const tickets = useList("/tickets", { query: { ...place, limit: 5 } });
+  return (
+    <>
+      {installed.billing && <MoneyRecords {...place} />}
+      <Heading text={t.tickets} />
+      <Listed from={tickets} empty={t.noTickets}>
+        {(all) => <TicketRows of={all} />}
+      </Listed>
+    </>
+  );
+}
+
+function MoneyRecords(place: Place): VNode {
+  const invoices = useList("/invoices", { query: { ...place, limit: 5 } });
   const noInvoices = (
     <>
       {t.noInvoices} <a href="/app/money/fees">{t.toFees}</a>
@@ -27,10 +40,6 @@ export function FlatRecords(place: Place): VNode {
       <Heading text={t.invoices} />
       <Listed from={invoices} empty={noInvoices}>
         {(all) => <InvoiceRows of={all} />}
-      </Listed>
-      <Heading text={t.tickets} />
-      <Listed from={tickets} empty={t.noTickets}>
-        {(all) => <TicketRows of={all} />}
       </Listed>
     </>
   );

@@ -6,6 +6,7 @@ import { useAll, useApi } from "../api/hooks.ts";
 import { standing } from "../invoices/parts.tsx";
 import { t as invoices } from "../invoices/words.ts";
 import { locale } from "../language/language.ts";
+import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Card, Heading, Page, Row, Rows } from "../ui/page.tsx";
@@ -87,11 +88,13 @@ function Figures({ of: { floor, share, staircase, billing } }: { of: Household }
   );
   const feeShare = fromHundredths(billing?.feeShare);
   const figures: [string, string | number | null | undefined][] = [
-    [t.balance, balances && (balances.join(", ") || invoices.settled)],
     [t.share, share],
-    [t.area, fromHundredths(billing?.area)],
     [t.floor, floor],
   ];
+  if (installed.billing) {
+    figures.splice(1, 0, [t.area, fromHundredths(billing?.area)]);
+    figures.unshift([t.balance, balances && (balances.join(", ") || invoices.settled)]);
+  }
   if (staircase) figures.push([t.staircase, staircase]);
   if (feeShare !== undefined) figures.push([t.feeShare, feeShare]);
   return (

@@ -7,6 +7,7 @@ import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { saveCsv } from "../data-table/save-csv.ts";
 import { withQuery } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { AddFlat, EnterAreas, fromHundredths } from "./flat-forms.tsx";
 import { type Households, loadHouseholds, useFlatRows } from "./households.ts";
@@ -25,7 +26,9 @@ const FILTERS = {
   withoutShare: ({ share }) => share === null,
   withoutArea: ({ billing }) => !billing?.area,
 } satisfies Record<string, (flat: Household) => boolean>;
-const FILTER_NAMES = Object.keys(FILTERS) as (keyof typeof FILTERS)[];
+const FILTER_NAMES = (Object.keys(FILTERS) as (keyof typeof FILTERS)[]).filter(
+  (name) => installed.billing || (name !== "owing" && name !== "withoutArea"),
+);
 
 export default function Flats(): VNode {
   const { id } = useBuilding();
@@ -112,7 +115,9 @@ function Table({ of: { items, totals, nextCursor } }: { of: Households }): VNode
   );
   return (
     <>
-      {!items[0]?.billing && <p class="alert alert-warning">{t.noBalances}</p>}
+      {installed.billing && !items[0]?.billing && (
+        <p class="alert alert-warning">{t.noBalances}</p>
+      )}
       <DataTable
         label={t.flats}
         rows={items.filter(FILTERS[show])}
@@ -122,7 +127,7 @@ function Table({ of: { items, totals, nextCursor } }: { of: Households }): VNode
         toolbar={toolbar}
         actions={(selected) => (
           <>
-            <EnterAreas of={selected} />
+            {installed.billing && <EnterAreas of={selected} />}
             <PrintCodes
               buildingId={id}
               unitIds={selected.map(({ unitId }) => unitId)}
@@ -149,9 +154,6 @@ function listColumns(
   flats: readonly Household[],
 ): Column<Household>[] {
   const href = ({ unitId }: Household): string => flatHref(buildingId, unitId);
-  const currencies = new Set(
-    flats.flatMap(({ billing }) => billing?.balances.map((one) => one.currency) ?? []),
-  );
   return [
     {
       id: "flat",
@@ -183,6 +185,15 @@ function listColumns(
       numeric: true,
       wideOnly: true,
     },
+    ...(installed.billing ? listBillingColumns(flats) : []),
+  ];
+}
+
+function listBillingColumns(flats: readonly Household[]): Column<Household>[] {
+  const currencies = new Set(
+    flats.flatMap(({ billing }) => billing?.balances.map((one) => one.currency) ?? []),
+  );
+  return [
     {
       id: "area",
       header: t.area,

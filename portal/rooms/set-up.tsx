@@ -9,6 +9,7 @@ import { patchChanges } from "../api/patch-changes.ts";
 import { ApiError } from "../api/problem.ts";
 import { minorUnits } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Loaded } from "../ui/loaded.tsx";
@@ -22,7 +23,7 @@ export default function SetUp({ id }: { id?: string }): VNode {
   const billing = useApi(
     "/buildings/{id}/billing",
     { path: { id: useBuilding().id } },
-    { enabled: !id },
+    { enabled: installed.billing && !id },
   );
   const found = useApi(
     "/resources/{id}",
@@ -38,10 +39,12 @@ export default function SetUp({ id }: { id?: string }): VNode {
         <Loaded from={found}>
           {(room) => <RoomForm room={room} currency={room.currency} />}
         </Loaded>
-      ) : (
+      ) : installed.billing ? (
         <Loaded from={billing}>
           {({ currency }) => <RoomForm currency={currency ?? "EUR"} />}
         </Loaded>
+      ) : (
+        <RoomForm currency="EUR" />
       )}
     </Page>
   );
@@ -58,7 +61,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
       name: text("name"),
       description: optional("description"),
       unit: text("unit") as Resource["unit"],
-      price: minorUnits(text("price"), currency),
+      price: installed.billing ? minorUnits(text("price"), currency) : 0,
       capacity: Number(text("capacity")),
       quotaPerWeek: Number(text("quota")) || null,
       needsApproval: has("needsApproval"),
@@ -105,13 +108,15 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           optional
         />
         <div class="row row-cols-1 row-cols-sm-2">
-          <CurrencyField
-            name="price"
-            label={t.price}
-            currency={currency}
-            min={0}
-            initial={room?.price ?? 0}
-          />
+          {installed.billing && (
+            <CurrencyField
+              name="price"
+              label={t.price}
+              currency={currency}
+              min={0}
+              initial={room?.price ?? 0}
+            />
+          )}
           <Select
             name="unit"
             label={t.unit}

@@ -1,6 +1,7 @@
 import { Search } from "lucide-preact";
 import { texts } from "../language/texts.ts";
 import type { Feature } from "../shell/feature.ts";
+import { installed } from "../shell/services.ts";
 
 const menu = texts("menu/search");
 
@@ -10,7 +11,7 @@ export const search: Feature = {
     {
       path: "/search",
       icon: Search,
-      text: () => menu.search,
+      text: () => (installed.ai ? menu.search : menu.searchOnly),
       group: "home",
       isFor: ({ isResident, isStaff }) => isResident || isStaff,
     },

@@ -4,6 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import { useApi, useList } from "../api/hooks.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { Field } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
 import { Listed, Loaded } from "../ui/loaded.tsx";
@@ -34,7 +35,7 @@ export default function Search(): VNode {
     !q.endsWith("?") &&
     (found.isPending || Boolean(found.data?.households.items.length));
   return (
-    <Page title={t.title}>
+    <Page title={installed.ai ? t.title : t.search}>
       <Card>
         <Form
           key={q}
@@ -53,7 +54,7 @@ export default function Search(): VNode {
           />
         </Form>
       </Card>
-      {isQuestion(q) && !mayBeCaller && (
+      {installed.ai && isQuestion(q) && !mayBeCaller && (
         <Answer question={q} buildingId={buildingId} hasHits={hasHits} />
       )}
       {q && findsAll && (

@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { api, type NotificationPreferences } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
 import { usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Field } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
@@ -56,7 +57,12 @@ function ThisDevice(): VNode | null {
 
 function Preferences({ now }: { now: NotificationPreferences }): VNode {
   const { isManager } = usePerson();
-  const shown = listTopics().filter((topic) => isManager || topic !== "moderation");
+  const applies: Partial<Record<Topic, boolean>> = {
+    moderation: isManager,
+    payments: installed.billing,
+    marketplace: installed.marketplace,
+  };
+  const shown = listTopics().filter((topic) => applies[topic] ?? true);
   const ways = (["in_app", "email", "push", "sms"] as const).filter(
     (way) => way !== "sms" || now.addresses.sms,
   );

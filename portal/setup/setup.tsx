@@ -1,10 +1,12 @@
 /** The steps from a new building to invited residents. What is done is read from the data, so anybody can go on anywhere. */
+
 import { Circle, CircleCheck } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { texts } from "../language/texts.ts";
 import { useBuilding } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { rememberSetup } from "./prompt.tsx";
@@ -39,7 +41,7 @@ function Steps({ of: steps }: { of: Step[] }): VNode {
           <StepRow key={step.name} of={step} isCurrent={step === current} next={next} />
         ))}
       </ol>
-      {!current && (
+      {installed.billing && !current && (
         <div class="d-flex flex-wrap gap-2">
           <a class="btn btn-primary" href="/app/money/fees">
             {t.charge}

@@ -11,6 +11,7 @@ import { InviteStaff } from "../people/invite-staff.tsx";
 import { InviteAll, PrintCodes } from "../people/joining.tsx";
 import { t as people } from "../people/words.ts";
 import { isAdmin, useBuilding, usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { BankAccount } from "./bank-account.tsx";
 
 const t = texts("setup");
@@ -27,21 +28,28 @@ export interface Step {
   followUp?: ComponentChildren;
 }
 
+async function loadMoney(id: string) {
+  const [settings, plans] = await Promise.all([
+    api.get("/buildings/{id}/billing", { path: { id } }),
+    api.get("/buildings/{id}/charge-plans", { path: { id } }),
+  ]);
+  return { settings, plans: plans.items };
+}
+type Money = Awaited<ReturnType<typeof loadMoney>>;
+
 async function loadProgress(id: string) {
   const [path, query] = [{ id }, { limit: 100 }];
-  const [staff, invited, { totals }, settings, plans] = await Promise.all([
+  const [staff, invited, { totals }, money] = await Promise.all([
     api.get("/buildings/{id}/staff", { path, query }),
     api.get("/buildings/{id}/staff-invitations", { path, query }),
     api.get("/buildings/{id}/people", { path, query: { limit: 1 } }),
-    api.get("/buildings/{id}/billing", { path }),
-    api.get("/buildings/{id}/charge-plans", { path }),
+    installed.billing && loadMoney(id),
   ]);
   return {
     managers: staff.items.filter(({ roles }) => roles.includes("manager")),
     invited: invited.items.filter(({ role }) => role === "manager"),
     totals,
-    settings,
-    plans: plans.items,
+    money,
   };
 }
 type Progress = Awaited<ReturnType<typeof loadProgress>>;
@@ -58,8 +66,7 @@ export function useSteps(): Loadable<Step[]> {
     { name: "building", result: address, href: "/app/buildings" },
     describeManager(data, step !== undefined || !isAdmin(me)),
     describeFlats(data),
-    describeBank(data),
-    describeFees(data),
+    ...(data.money ? [describeBank(data.money), describeFees(data.money)] : []),
     describeInvitations(data, id),
   ];
   return { data: steps, error, refetch };
@@ -97,7 +104,7 @@ const describeFlats = ({ totals: { units } }: Progress): Step => ({
   ),
 });
 
-const describeBank = ({ settings }: Progress): Step => ({
+const describeBank = ({ settings }: Money): Step => ({
   name: "bank",
   result:
     !!settings.ownerName &&
@@ -109,7 +116,7 @@ const describeBank = ({ settings }: Progress): Step => ({
   actions: <BankAccount of={settings} />,
 });
 
-const describeFees = ({ plans, settings: { currency } }: Progress): Step => ({
+const describeFees = ({ plans, settings: { currency } }: Money): Step => ({
   name: "fees",
   result: plans.map(({ name }) => name).join(", "),
   href: "/app/money/fees",

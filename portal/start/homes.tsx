@@ -1,9 +1,11 @@
 /** The ways into a building. */
+
 import type { VNode } from "preact";
 import { api, type Start } from "../api/api.ts";
 import { arriveIn } from "../entrance/arrive.ts";
 import { day } from "../language/format.ts";
 import { usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Row, Rows } from "../ui/page.tsx";
 import { Section } from "./section.tsx";
@@ -50,9 +52,11 @@ export const FirstSteps = (): VNode => (
       <Row title={t.join} href="/app/join">
         {t.joinHelp}
       </Row>
-      <Row title={t.provide} href="/app/provider">
-        {t.provideHelp}
-      </Row>
+      {installed.marketplace && (
+        <Row title={t.provide} href="/app/provider">
+          {t.provideHelp}
+        </Row>
+      )}
     </Rows>
   </Section>
 );

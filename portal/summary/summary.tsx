@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { texts } from "../language/texts.ts";
+import { installed } from "../shell/services.ts";
 
 const t = texts("summary");
 
@@ -16,7 +17,7 @@ interface Props {
 
 /** The subject and the latest outcome of a long thread. Without a summary, the thread is shown as it is. */
 export function ThreadSummary({ type, id, comments = [] }: Props): VNode | null {
-  const isLong = comments.length >= MIN_COMMENTS;
+  const isLong = installed.ai && comments.length >= MIN_COMMENTS;
   // Asked once for each state of the thread, because a summary may cost money.
   const { data } = useQuery({
     queryKey: ["summary", id, comments.map((one) => [one.id, one.version])],

@@ -1,7 +1,9 @@
 /** What staff do with a ticket. */
+
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
 import { manages, usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field, TextArea } from "../ui/fields.tsx";
@@ -21,14 +23,16 @@ export function Handling({ ticket }: { ticket: Ticket }): VNode | null {
         <Steps key={status} ticket={ticket} />
       </div>
       <Sorting ticket={ticket} />
-      {manages(me, ticket.buildingId) && (jobId || status !== "resolved") && (
-        <a
-          class="btn btn-secondary w-100 mt-3"
-          href={jobId ? `/app/jobs/${jobId}` : `/app/quotes/new?ticketId=${id}`}
-        >
-          {jobId ? t.toJob : t.handOver}
-        </a>
-      )}
+      {installed.marketplace &&
+        manages(me, ticket.buildingId) &&
+        (jobId || status !== "resolved") && (
+          <a
+            class="btn btn-secondary w-100 mt-3"
+            href={jobId ? `/app/jobs/${jobId}` : `/app/quotes/new?ticketId=${id}`}
+          >
+            {jobId ? t.toJob : t.handOver}
+          </a>
+        )}
     </Card>
   );
 }

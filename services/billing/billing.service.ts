@@ -29,6 +29,10 @@ import { issueRun } from "./house-fees/issue-run.ts";
 import { onAreas } from "./house-fees/measures.ts";
 import { ensureFeeIndexes } from "./house-fees/repository.ts";
 import { creditRun } from "./house-fees/undo-run.ts";
+import {
+  addEarlierBuildings,
+  planEarlierBuildings,
+} from "./invoices/earlier-buildings.ts";
 import { onBuilding } from "./invoices/handlers/on-building.ts";
 import { ensureInvoiceIndexes } from "./invoices/repository.ts";
 import { dueInvoices } from "./issuing/overdue.ts";
@@ -72,8 +76,10 @@ export default domain(billing, {
   indexes: async (db) => {
     await Promise.all(INDEXES.map((ensure) => ensure(db)));
   },
-  prepare: async ({ database }, _logger, deps) =>
-    sampleBilling(database("billing"), deps),
+  async prepare(backbone, _logger, deps) {
+    await planEarlierBuildings(backbone);
+    sampleBilling(backbone.database("billing"), deps);
+  },
   migrations: [completePostings, openAccounts, redateReversals],
   deps: createDeps,
   pools: () => [{ concurrency: 8, lanes: { [PROVIDER_LANE]: 1 } }],
@@ -83,6 +89,7 @@ export default domain(billing, {
     ...[dueInvoices, remind, remindAsEarlier, chargeReminder, reviseAccount],
     ...[issueRun, creditRun, chargeByItself, checkRuns],
     ...[matchStatement, finishWithdrawal, pairBills, joinAccount, askAgain],
+    addEarlierBuildings,
   ],
   actions,
   handlers: {

@@ -172,7 +172,9 @@ function aliasesOf(
   const handlers: [string, PathHandler][] = [
     ...pages({ broker, isStopping: () => inFlight.stopping }),
   ].map(([path, page]) => [path, pageHandler(page, gateway) as PathHandler]);
-  for (const group of pathGroups(routesOf(broker.backbone.registry.contracts))) {
+  // The routes of omitted services say why they are refused.
+  const { contracts, omitted } = broker.backbone.registry;
+  for (const group of pathGroups(routesOf([...contracts, ...omitted]))) {
     handlers.push([
       API_PREFIX + toPattern(group.path),
       pathHandler(group, { settings: gateway, limiter, streams, overview }),

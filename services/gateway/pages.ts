@@ -10,12 +10,13 @@ import type { Registry } from "#backbone/contracts";
 import { checkHealth, type Health, listConsoleFiles } from "#backbone/operations";
 import { amqpUrls, callOf } from "#backbone/support";
 import { LANGUAGE_CODES } from "#shared/languages";
+import type { Env } from "#shared/settings/env";
 import { asyncApi } from "./asyncapi.ts";
 import { MethodNotAllowedError } from "./errors.ts";
 import { eventsPage } from "./events-page.ts";
 import { answerOptions, PAGE_CSP } from "./headers.ts";
 import { openApi } from "./openapi.ts";
-import { portalPages } from "./portal.ts";
+import { portalPages, withOmitted } from "./portal.ts";
 import { PROXY_PROBE_PATH, sendProxyProbe } from "./proxy-probe.ts";
 import { HTML, sendBody, sendJson } from "./respond.ts";
 import { API_PREFIX } from "./routes.ts";
@@ -77,7 +78,7 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
     ["/docs/assets/swagger-ui-bundle.js", swagger(SCRIPT, "swagger-ui-bundle.js")],
     ["/docs/mails", mailsPage(broker)],
     ["/docs/events", fixed(HTML, () => eventsPage(registry.contracts))],
-    ...consolePages(),
+    ...consolePages(env),
     ...portalPages(env),
   ]);
 }
@@ -127,12 +128,12 @@ function fixed(
 }
 
 /** Static files of the console. It gets its data from the API with an administrator's or observer's token. */
-function consolePages(): [string, Page][] {
+function consolePages(env: Env): [string, Page][] {
   const files = [...listConsoleFiles(new URL("./console/", import.meta.url))].map(
-    ([name, { type, path }]): [string, Page] => [
-      name === "index.html" ? "/console" : `/console/${name}`,
-      fixed(type, () => readFile(path)),
-    ],
+    ([name, { type, path }]): [string, Page] =>
+      name === "index.html"
+        ? ["/console", fixed(type, async () => withOmitted(await readFile(path), env))]
+        : [`/console/${name}`, fixed(type, () => readFile(path))],
   );
   return [
     ["/console/uplot.js", packaged(SCRIPT, "uplot", "dist/uPlot.esm.js")],

@@ -1,9 +1,11 @@
 /** Serves the build of `portal/` at /app. */
+
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname } from "node:path";
 import { NotFoundError } from "#backbone/basics";
 import { loadFirm } from "#shared/firm";
+import { listOmitted } from "#shared/installation/optional-services";
 import type { Env } from "#shared/settings/env";
 import { brandFile } from "./branding.ts";
 import { listDemoLogins } from "./demo-logins.ts";
@@ -37,7 +39,7 @@ export function portalPages(env: Env): [string, Page][] {
     if (!page) throw new NotFoundError("The portal's build (`npm run portal` makes it)");
     res.setHeader("Content-Security-Policy", policy);
     res.setHeader("Cache-Control", "no-cache");
-    sendBody(req, res, 200, HTML, page);
+    sendBody(req, res, 200, HTML, withOmitted(page, env));
   };
   const asset: Page = async (req, res) => {
     const name =
@@ -64,6 +66,13 @@ export function portalPages(env: Env): [string, Page][] {
     ["/app/*view", start],
   ];
 }
+
+/** Tells the portal or the console what not to offer. */
+export const withOmitted = (page: Buffer | string, env: Env): string =>
+  String(page).replace(
+    "</head>",
+    `<meta name="omitted-services" content="${listOmitted(env).join()}"></head>`,
+  );
 
 const read = (name: string): Promise<Buffer | undefined> =>
   readFile(new URL(name, BUILT)).catch((error: NodeJS.ErrnoException) => {

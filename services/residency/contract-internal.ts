@@ -171,6 +171,12 @@ export const internalActions = {
       ),
     }),
   }),
+  buildingIds: action({
+    summary: "Return the ids of all buildings",
+    access: "internal",
+    params: {},
+    result: Type.Object({ ids: Type.Array(Id) }),
+  }),
   addressOf: action({
     summary: "Return the name, address and time zone of a building",
     access: "internal",

@@ -1,6 +1,6 @@
 /** Requests to a firm's own tradespeople, who have no listing. */
 import { expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
+import { newId, UnavailableError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { line, workTime } from "../../proof/world/market.ts";
 import schema from "../../services/marketplace/marketplace.service.ts";
@@ -84,4 +84,29 @@ it("refuses somebody who was not invited, or is suspended", async () => {
     reason: "No insurance.",
   });
   await expect(ask(pat)).rejects.toMatchObject({ code: "PROVIDER_SUSPENDED" });
+});
+
+it("takes a request while billing is down, in the currency that the building has used", async () => {
+  const id = newId();
+  const asManager = market.as(newActor("manager", id));
+  const { userId } = newActor("provider", id);
+  const request = () =>
+    asManager("marketplace.createDirectQuote", {
+      id,
+      userId,
+      title: "A leak",
+      description: "In the cellar.",
+    });
+  const down = () => Promise.reject(new UnavailableError("billing is down."));
+  const usual = market.answers["billing.currenciesOf"];
+
+  market.answers["billing.currenciesOf"] = down;
+  await expect(request()).rejects.toMatchObject({ code: "UNAVAILABLE" });
+  market.answers["billing.currenciesOf"] = {
+    currencies: [{ buildingId: id, currency: "UAH" }],
+  };
+  await request();
+  market.answers["billing.currenciesOf"] = down;
+  expect(await request()).toMatchObject({ currency: "UAH" });
+  market.answers["billing.currenciesOf"] = usual;
 });

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
 import { day, money, time } from "../../language/format.ts";
+import { installed } from "../../shell/services.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
 import { OrderHistory } from "../history.tsx";
@@ -121,7 +122,7 @@ function Papers({ of, party }: { of: Job; party: Party }): VNode {
   const invoices = useAll(
     "/invoices",
     { query: { subjectId: of.quoteId } },
-    { enabled: hasEnded },
+    { enabled: installed.billing && hasEnded },
   ).data;
   return (
     <div class="d-flex flex-wrap column-gap-4 row-gap-2 mb-3">

@@ -1,8 +1,10 @@
 /** A provider as customers see them. They themselves and the managers who decide see more. */
+
 import type { VNode } from "preact";
 import { api, type Provider } from "../../api/api.ts";
 import { useAll, useList } from "../../api/hooks.ts";
 import { manages, usePerson } from "../../shell/person.ts";
+import { installed } from "../../shell/services.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { Listed } from "../../ui/loaded.tsx";
 import { Card, Facts } from "../../ui/page.tsx";
@@ -98,9 +100,11 @@ function NextStep({ of: { id, status } }: { of: Provider }): VNode | null {
           <a class="alert-link" href="/app/jobs">
             {terms.jobs}
           </a>
-          <a class="alert-link" href="/app/earnings">
-            {terms.earnings}
-          </a>
+          {installed.billing && (
+            <a class="alert-link" href="/app/earnings">
+              {terms.earnings}
+            </a>
+          )}
         </div>
       )}
     </div>

@@ -4,6 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Quote } from "../../api/api.ts";
 import { money } from "../../language/format.ts";
 import { manages, usePerson } from "../../shell/person.ts";
+import { installed } from "../../shell/services.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Check, type Choices, Select } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
@@ -17,6 +18,8 @@ import { t } from "./words.ts";
 
 export function Accept({ of, offer }: { of: Quote; offer: Offer }): VNode {
   const { route } = useLocation();
+  const { me } = usePerson();
+  if (!installed.billing && !manages(me, of.buildingId)) return <p>{t.noPayments}</p>;
   async function accept({ text, optional }: Values): Promise<void> {
     const { jobId } = await api.post("/quotes/{id}/accept", {
       path: { id: of.id },
@@ -71,15 +74,17 @@ function Terms(props: { of: Quote; offer: Offer }): VNode {
             name="payer"
             value="building"
             label={t.onAccount}
-            initial={forBuilding}
+            initial={forBuilding || !installed.billing}
           />
-          <Check
-            type="radio"
-            name="payer"
-            value="me"
-            label={t.payMyself}
-            initial={!forBuilding}
-          />
+          {installed.billing && (
+            <Check
+              type="radio"
+              name="payer"
+              value="me"
+              label={t.payMyself}
+              initial={!forBuilding}
+            />
+          )}
         </fieldset>
       ) : (
         <p>{t.payNext}</p>

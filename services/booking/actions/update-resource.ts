@@ -1,6 +1,7 @@
 import { checkVersion, DAY_MS, later, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { requireBilling } from "#shared/installation/optional-services";
 import { askAffected, settleAffected } from "../close.ts";
 import { publishResource } from "../facts.ts";
 import { offerFreed } from "../freed.ts";
@@ -10,6 +11,7 @@ import { type BookableDoc, changeBookable, viewBookable } from "../resource.ts";
 export const updateResource = implement("booking.updateResource", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
   const { id, affected, reason, ...changes } = params;
+  if (changes.price) requireBilling(context.registry, "A price");
   if (affected === undefined) {
     const known = await resources(store.db).findOne({ _id: id });
     if (known && isManagerOf(actor, known.buildingId))

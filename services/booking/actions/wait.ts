@@ -4,6 +4,7 @@ import type { NewJob, Tx } from "#backbone";
 import { checkVersion, later, NotFoundError, newId } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
+import { requireBilling } from "#shared/installation/optional-services";
 import { findPage } from "#shared/mongo/find-page";
 import { inContest, inTurn } from "../book.ts";
 import { bookerFor } from "../booker.ts";
@@ -106,6 +107,7 @@ export const acceptOffer = implement("booking.acceptOffer", async (context) => {
   const known = await waiting(store.db).findOne({ _id: id, userId: actor.userId });
   if (!known) throw new NotFoundError("The place on the waiting list");
   const resource = await findBookable(store.db, known.resourceId, actor);
+  if (resource.price > 0) requireBilling(context.registry, "A booking with a price");
   const booker = await bookerFor(context, resource.buildingId);
   const names = await namesOfBookings(context, [
     { ...booker, buildingId: resource.buildingId },

@@ -2,6 +2,7 @@
 
 import { DEMO_MENU, withGuide } from "./demo.js";
 import { LIST_MS, PAGES } from "./pages.js";
+import { hasBilling } from "./services.js";
 import { billing } from "./views/billing.js";
 import { deliveries } from "./views/deliveries.js";
 import { event } from "./views/event.js";
@@ -41,7 +42,7 @@ export const MENU = [
     title: "Business",
     places: [
       { path: "/sagas", title: "Stuck processes", view: sagas, everyMs: LIST_MS },
-      { path: "/billing", title: "Money", view: billing },
+      ...(hasBilling ? [{ path: "/billing", title: "Money", view: billing }] : []),
       {
         path: "/deliveries",
         title: "Deliveries",

@@ -1,6 +1,7 @@
 import { newId } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { requireBilling } from "#shared/installation/optional-services";
 import { inTurn } from "../contest.ts";
 import { recordRequest, recordStep } from "../history.ts";
 import { setJobTimer, stepJob } from "../jobs/change.ts";
@@ -22,6 +23,7 @@ export const acceptQuote = implement("marketplace.acceptQuote", async (context) 
   const { providerId } = await findVisible(store.db, QUOTE, params.id, (quote) =>
     canSee(quote, actor),
   );
+  if (!params.onAccount) requireBilling(context.registry, "Paying for a job");
   const jobId = newId();
   return inTurn(store, providerId, async (tx) => {
     const { quote: before } = await readQuote(tx, context, "customer");

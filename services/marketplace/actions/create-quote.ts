@@ -4,7 +4,7 @@ import { type ActionContext, implement } from "#shared/domain/implement";
 import { inTurn } from "../contest.ts";
 import { recordRequest } from "../history.ts";
 import { OnAccountError } from "../jobs/errors.ts";
-import { currencyOf } from "../listings/currency.ts";
+import { loadCurrency } from "../listings/currency.ts";
 import { canSee, type ListingDoc } from "../listings/model.ts";
 import { standInListing } from "../listings/stand-in.ts";
 import { HIDDEN, maskContacts } from "../mask.ts";
@@ -38,6 +38,7 @@ export const createQuote = implement("marketplace.createQuote", async (context) 
     context,
     { ...place, ...(forBuilding && { forBuilding }) },
     async () => listing,
+    listing.currency,
   );
 });
 
@@ -81,9 +82,10 @@ async function request(
     | ActionContext<"marketplace.createDirectQuote">,
   place: Place & { forBuilding?: true },
   loadListing: (tx: MarketTx, currency: string) => Promise<ListingDoc>,
+  listedCurrency?: string,
 ): Promise<ReturnType<typeof viewQuote>> {
   const { commissionRate } = await findPlace(store.db, place.buildingId);
-  const currency = await currencyOf(call, place.buildingId);
+  const currency = await loadCurrency(store.db, call, place.buildingId, listedCurrency);
   const id = newId();
   const { requestId = id, ticketId = null, description } = params;
   const asked = {

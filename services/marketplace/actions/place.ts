@@ -4,7 +4,7 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { can } from "#shared/access/rights";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { currencyOf } from "../listings/currency.ts";
+import { loadCurrency } from "../listings/currency.ts";
 import {
   changePlace,
   findPlace,
@@ -18,7 +18,10 @@ export const getPlace = implement(
   "marketplace.getPlace",
   async ({ params: { id }, actor, store, call }) => {
     if (!can(actor, "visit", id)) throw new NotFoundError("The building");
-    return viewPlace(await findPlace(store.db, id), await currencyOf(call, id));
+    return viewPlace(
+      await findPlace(store.db, id),
+      await loadCurrency(store.db, call, id),
+    );
   },
 );
 
@@ -27,7 +30,7 @@ export const updatePlace = implement(
   async ({ params, actor, ifMatch, store, call }) => {
     const { id, ...changes } = params;
     if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
-    const currency = await currencyOf(call, id);
+    const currency = await loadCurrency(store.db, call, id);
     return store.inTransaction(async (tx) => {
       const places = tx.collection<PlaceDoc>(PLACES);
       const before = placeOf(id, await places.findOne({ _id: id }));

@@ -2,7 +2,9 @@
 
 import type { Call, Store, Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
+import type { Registry } from "#backbone/contracts";
 import type { Actor } from "#shared/actor";
+import { isInstalled } from "#shared/installation/optional-services";
 import { pack, unpack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import type { ContactDoc } from "../contacts/contacts.ts";
@@ -36,6 +38,7 @@ const planOf = inWorker<typeof planImport>(
 interface Caller {
   store: Store<"residency">;
   call: Call;
+  registry: Registry;
   actor: Actor & { userId: string };
 }
 
@@ -64,7 +67,7 @@ const joinedIn = (buildingId: string) => ({
  * @throws InvalidInputError, ContactsInvalidError
  */
 export async function importList<R>(
-  { store, call, actor }: Caller,
+  { store, call, registry, actor }: Caller,
   { id, partial = false, dryRun = false, ...list }: Import,
   kind: Pick<Rules, "addsUnits" | "required">,
   answer: (all: Answer) => R,
@@ -73,9 +76,10 @@ export async function importList<R>(
   const { _id: buildingId } = building;
   const userIds = await residencies(store.db).distinct("userId", joinedIn(buildingId));
   const accounts = await accountsOf(call, userIds);
+  const hasBilling = isInstalled(registry, "billing");
   return store.inTransaction(async (tx) => {
     const house = await houseOf(tx, building, accounts);
-    const plan = await planOf(list, house, { ...kind, now: tx.now, partial });
+    const plan = await planOf(list, house, { ...kind, now: tx.now, partial, hasBilling });
     if (plan.faults > 0 && !partial && !dryRun)
       throw new ContactsInvalidError(plan.told.rejected, plan.faults, plan.told.table);
     if (!dryRun) await write(tx, plan, buildingId, actor.userId, list.validFrom ?? null);

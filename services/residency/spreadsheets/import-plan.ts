@@ -1,8 +1,10 @@
 /** Reads a list and plans its import. Runs in a worker thread. */
+
 import { DateTime } from "luxon";
 import { type FieldError, InvalidInputError, newId } from "#backbone/basics";
 import { phoneReader } from "#shared/formats/phone";
 import { countryOfZone } from "#shared/tables/conventions";
+import { finding, toLeftOut } from "#shared/tables/findings";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { type Packed, pack, unpack } from "#shared/workers/packed";
@@ -55,7 +57,17 @@ export interface ImportPlan {
   };
 }
 
-type ImportRules = Pick<Rules, "now" | "addsUnits" | "required" | "partial">;
+interface ImportRules extends Pick<Rules, "now" | "addsUnits" | "required" | "partial"> {
+  hasBilling: boolean;
+}
+
+const AREAS_LEFT_OUT = toLeftOut(
+  "column area",
+  finding(
+    "AREAS_NEED_BILLING",
+    "is not imported, because areas need the service billing. Import the list again once it is added.",
+  ),
+);
 
 /** @throws InvalidInputError, MalformedBodyError, TooMuchWorkError */
 export async function planImport(
@@ -83,13 +95,14 @@ export async function planImport(
       shareFactor: list.shareFactor ?? (table ? undefined : 1),
     },
   );
-  const leftOut = [...ofFile, ...plan.leftOut];
+  const losesAreas = !rules.hasBilling && plan.areas.length > 0;
+  const leftOut = [...(losesAreas ? [AREAS_LEFT_OUT] : []), ...ofFile, ...plan.leftOut];
   return {
     units: await packed(plan.units),
     people: await packed(plan.people),
     replaced: plan.replaced,
     stays: plan.stays,
-    areas: plan.areas,
+    areas: losesAreas ? [] : plan.areas,
     faults: plan.faults.length,
     told: {
       rejected: plan.faults.slice(0, TABLE_LIMITS.maxTold),

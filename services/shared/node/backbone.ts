@@ -1,10 +1,13 @@
 /** The backbone as the application sets it up: from the settings, with its contracts, its actors and the metrics page. */
+
 import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import { armCrashPoint, middlewareOf, orderedFault } from "#backbone/support";
 import type { Actor } from "#shared/actor";
+import { omittedServicesMiddleware } from "#shared/installation/middleware";
+import { listOmitted } from "#shared/installation/optional-services";
 import { metricOptionsOf, REQUESTS_OF_PEOPLE } from "#shared/metrics/app-metrics";
 import { serveClassicMetrics } from "#shared/metrics/classic/serve";
 import { Traffic } from "#shared/metrics/classic/traffic";
@@ -77,7 +80,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       backbone.env = env;
       backbone.startChecks.push(() => refuseHalfRestored(backbone.client, env.DB_PREFIX));
       // The domains keep numbers, claims and payments unique by their ids.
-      for (const { service } of options.registry.contracts)
+      for (const { service } of backbone.registry.contracts)
         backbone.startChecks.push(() => backbone.refuseSharded(service));
       minutes = new MinuteKeeper(
         metrics,
@@ -93,7 +96,13 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       minutes?.stop();
     },
   });
-  return [serving, backbone({ ...backboneOptions(options), metrics }), application];
+  const omitted = listOmitted(env);
+  return [
+    serving,
+    backbone({ ...backboneOptions(options), metrics }),
+    application,
+    ...(omitted.length > 0 ? [omittedServicesMiddleware(omitted)] : []),
+  ];
 }
 
 export function backboneOptions({ env, registry, clock }: NodeOptions): BackboneOptions {
@@ -117,6 +126,7 @@ export function backboneOptions({ env, registry, clock }: NodeOptions): Backbone
       sweepMs: env.RELAY_SWEEP_MS,
     },
     contracts,
+    omitServices: listOmitted(env),
     tenantField,
     actorOf: ({ meta }: Context) => (meta as { actor?: Actor }).actor?.userId,
     clock,

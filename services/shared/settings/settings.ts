@@ -2,10 +2,12 @@
  * The settings that the whole application shares, with their parsers, defaults and descriptions. A domain declares its
  * own with its contract. `npm run docs` generates .env.example from all of them.
  */
+
 import { hostname } from "node:os";
 import { isAbsolute } from "node:path";
 import { originOf } from "#backbone/basics";
 import { amqpFault, mongoFault } from "#backbone/support";
+import { OPTIONAL_SERVICES } from "#shared/installation/optional-services";
 import {
   checked,
   flag,
@@ -20,6 +22,7 @@ import {
   share,
   text,
   url,
+  words,
 } from "./setting-readers.ts";
 
 export interface Setting<T = unknown> {
@@ -146,10 +149,14 @@ export const SETTINGS = {
     ),
     help: "Prefix of the databases, {DB_PREFIX}_{service}, and namespace of the transporter.",
   },
+  OPTIONAL_SERVICES: {
+    read: words([...OPTIONAL_SERVICES], [...OPTIONAL_SERVICES, "none"]),
+    begins: true,
+    help: "Which of these services the installation has besides the core, or none. The same on every node.",
+  },
   SERVICES: {
     read: list(),
-    begins: true,
-    help: "Services to run, by folder name, separated by commas. Empty: all.",
+    help: "Services to run here, by folder name, separated by commas. Empty: all that the installation has.",
   },
   NODES: {
     read: integer(1, 1, 32),

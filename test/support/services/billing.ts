@@ -47,6 +47,7 @@ export async function setUpBilling(options: ServiceOptions = {}) {
       }),
       "iam.hasRole": { allowed: false },
       "residency.addressOf": ELM,
+      "residency.buildingIds": { ids: [] },
       "residency.occupancy": ({ buildingId }) =>
         houses.get(buildingId) ?? { units: [], people: [] },
       "residency.everResident": ({ userIds }) => ({

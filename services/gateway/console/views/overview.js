@@ -1,4 +1,5 @@
 /** The state of the cluster. The gateway pushes each part separately, so a hanging one does not hide the others. */
+
 import { ApiError } from "../api.js";
 import { connection } from "../connection.js";
 import { html } from "../lit-html.js";
@@ -13,6 +14,7 @@ import {
   drawRelay,
   tile,
 } from "../sections.js";
+import { hasBilling } from "../services.js";
 import { badge } from "../ui.js";
 
 /** Also returns the response during an outage (503). @returns {Promise<any>} */
@@ -23,17 +25,17 @@ const health = () =>
 const lettersIn = ({ items }) => items.reduce((sum, group) => sum + group.count, 0);
 
 /** Everything that needs a person's action. @param {any} groups @param {any} sagas @param {any} billing */
-const drawWaiting = (
-  groups,
-  sagas,
-  { stuck, failedRefunds, imbalance },
-) => html`<div class="tiles">
+const drawWaiting = (groups, sagas, billing) => html`<div class="tiles">
     ${tile("Dead letters", troubles(lettersIn(groups), "#/dead-letters?status=open"))}
     ${tile("Stuck processes", troubles(sagas.items.length, "#/sagas"))}
+    ${billing && drawMoney(billing)}
+  </div>`;
+
+/** @param {any} billing */
+const drawMoney = ({ stuck, failedRefunds, imbalance }) => html`
     ${tile("Stuck payments", troubles(stuck, "#/billing"))}
     ${tile("Failed refunds", troubles(failedRefunds, "#/billing"))}
-    ${tile("Books", imbalance.length === 0 ? badge("balance") : html`<a href="#/billing">${badge("differ")}</a>`)}
-  </div>`;
+    ${tile("Books", imbalance.length === 0 ? badge("balance") : html`<a href="#/billing">${badge("differ")}</a>`)}`;
 
 /** @param {number} number @param {string} href page with the details */
 const troubles = (number, href) =>
@@ -45,7 +47,7 @@ const SECTIONS = [
   { title: "State", parts: ["health"], draw: drawHealth },
   {
     title: "Needs action",
-    parts: ["deadLetters", "sagas", "billing"],
+    parts: ["deadLetters", "sagas", ...(hasBilling ? ["billing"] : [])],
     draw: drawWaiting,
   },
   { title: "Dead letters by cause", parts: ["deadLetters"], draw: drawGroups },

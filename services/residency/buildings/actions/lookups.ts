@@ -12,6 +12,10 @@ export const addressOf = implement(
   },
 );
 
+export const buildingIds = implement("residency.buildingIds", async ({ store }) => ({
+  ids: await buildings(store.db).distinct("_id"),
+}));
+
 export const buildingName = implement(
   "residency.buildingName",
   async ({ params, store }) => {

@@ -5,6 +5,7 @@ import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
 import { isKey, isManagerOf } from "#shared/actor";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
+import { isNotInstalled } from "#shared/installation/optional-services";
 import { nameKey, unitKey } from "#shared/text/name-key";
 import { matchSpellings } from "#shared/text/spellings";
 import type { UnitFigures } from "#shared/unit-figures";
@@ -94,7 +95,7 @@ export const listHouseholds = implement(
   },
 );
 
-/** The people are listed without the figures while billing is unavailable. */
+/** The people are listed without the figures while billing is unavailable or not installed. */
 async function loadFigures(
   call: Call,
   buildingId: string,
@@ -111,7 +112,8 @@ async function loadFigures(
     });
     return new Map(answer.units.map((billing, at) => [unitIds[at], { billing }]));
   } catch (error) {
-    if (isAppError(error) && error.status === 503) return new Map();
+    if (isNotInstalled(error) || (isAppError(error) && error.status === 503))
+      return new Map();
     throw error;
   }
 }

@@ -1,0 +1,88 @@
+/** An installation begins with the core services. */
+
+import { expect, it } from "@jest/globals";
+import {
+  allServices,
+  createProductWorld,
+  startProduct,
+} from "../../proof/world/product.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
+
+const LATER = ["marketplace", "billing", "ai"];
+const ROOM = {
+  name: "Sauna",
+  kind: "room",
+  unit: "hour",
+  openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "08:00", to: "20:00" }],
+};
+const notInstalled = (service) => ({
+  status: 403,
+  body: { code: "SERVICE_NOT_INSTALLED", detail: expect.stringContaining(service) },
+});
+
+const { world, rest, admin, manager, ann, buildingId, unitId } = await setUp(
+  async (defer) => {
+    const world = await createProductWorld();
+    defer(() => world.dispose());
+    const { rest } = await startProduct(world, {
+      services: allServices.filter((name) => !LATER.includes(name)),
+      env: { OPTIONAL_SERVICES: ["none"] },
+    });
+    const admin = await rest.admin();
+    const home = await rest.newBuilding(admin, "Lime");
+    const ann = await rest.newPerson(admin, "Ann");
+    await rest.moveIn(ann, home.manager, home.unitId);
+    return { world, rest, admin, ann, ...home };
+  },
+);
+const house = `/buildings/${buildingId}`;
+const ticket = { unitId, category: "plumbing", title: "A tap", description: "It drips." };
+
+it("is ready with the core services, and keeps nothing for the others", async () => {
+  await rest.ok(201, rest.as(ann).post("/tickets", ticket));
+  await rest.settled();
+  const health = await (await fetch(`${rest.url}/health/ready`)).json();
+  expect(health).toMatchObject({ status: "ready", problems: [] });
+  const queues = await rest.ok(200, rest.as(admin).get("/ops/queues"));
+  const outboxes = await rest.ok(200, rest.as(admin).get("/ops/relays"));
+  const { databases } = await world.client.db().admin().listDatabases({ nameOnly: true });
+  const own = databases.filter(({ name }) => name.startsWith(`${world.env.DB_PREFIX}_`));
+  const all = JSON.stringify([health, queues.body, outboxes.body, own]);
+  expect(all).toContain("tickets.q");
+  expect(all).not.toMatch(/[_"](marketplace|billing|ai)[."]/);
+});
+
+it("shows whole views, exports and documents of what it has", async () => {
+  const get = async (who, path) => (await rest.ok(200, rest.as(who).get(path))).body;
+  expect(await get(manager, "/start")).toMatchObject({ incomplete: false });
+  expect(await get(manager, "/find?q=A1")).toMatchObject({ incomplete: false });
+  expect((await get(manager, `${house}/people?billing=true`)).items).toHaveLength(1);
+  expect(await get(admin, "/ops/dead-letters")).toMatchObject({ unavailable: [] });
+  const exported = Object.keys((await get(ann, "/users/me/export")).services);
+  expect(exported).toContain("tickets");
+  expect(exported).not.toContain("billing");
+  expect((await get(ann, "/openapi.json")).paths).not.toHaveProperty([
+    "/api/v1/invoices",
+  ]);
+  expect(await (await fetch(`${rest.url}/console`)).text()).toContain(
+    `content="${LATER}"`,
+  );
+});
+
+it("refuses what needs a missing service, with the reason", async () => {
+  const asManager = rest.as(manager);
+  expect(await asManager.get("/listings")).toMatchObject(notInstalled("marketplace"));
+  const paid = await asManager.post(`${house}/resources`, { ...ROOM, price: 500 });
+  expect(paid).toMatchObject(notInstalled("billing"));
+  const { body } = await rest.ok(201, asManager.post(`${house}/resources`, ROOM));
+  const priced = await asManager.patch(`/resources/${body.id}`, { price: 500 });
+  expect(priced).toMatchObject(notInstalled("billing"));
+  const list = await asManager.post(`${house}/import`, "flat;living area\nA2;55", {
+    "content-type": "text/csv",
+  });
+  expect(list.body).toMatchObject({
+    units: { added: 1 },
+    areas: 0,
+    leftOut: [{ code: "AREAS_NEED_BILLING" }],
+  });
+});
