@@ -16,6 +16,13 @@ it("posts an issued invoice and publishes it", async () => {
   ).toMatchObject([{ invoiceId: invoice.id, number: invoice.number }]);
 });
 
+it("numbers invoices without a gap when they are issued at once", async () => {
+  const house = await billing.openHouse();
+  const issued = await Promise.all(Array.from({ length: 6 }, () => house.charge(100)));
+  const counts = issued.map(({ number }) => Number(number.split("-").at(-1)));
+  expect(counts.sort()).toEqual([1, 2, 3, 4, 5, 6]);
+});
+
 it("hides an invoice from the manager of another building", async () => {
   const { id } = await (await billing.openHouse()).charge(25_000);
   const asStranger = billing.as(newActor("manager", newId()));

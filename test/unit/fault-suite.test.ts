@@ -1,9 +1,9 @@
 /** The parts of the fault suite other than its checker. */
 
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { selectScenarios } from "../../proof/faults/lib/catalog.ts";
+import { loadScenarios, selectScenarios } from "../../proof/faults/lib/catalog.ts";
 import { mutants, mutatedFiles } from "../../proof/faults/lib/mutants.ts";
 import {
   asPage,
@@ -15,6 +15,7 @@ import {
 import { type Scenario, withoutSpeed } from "../../proof/faults/lib/scenario.ts";
 import { hasReached } from "../../proof/faults/lib/token.ts";
 import { ROOT } from "../../proof/world/root.ts";
+import { findTier, testFiles } from "../../scripts/testing/suites.ts";
 
 describe("the suite's own pieces", () => {
   const some = [
@@ -72,16 +73,15 @@ describe("the suite's own pieces", () => {
     expect(files.size).toBeGreaterThan(0);
   });
 
-  it("has its mutants, each naming the scenario or the tests that notice it", () => {
+  it("has its mutants, each naming a scenario or tests of CI that notice it", async () => {
     expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
-    const scenarios = readdirSync(join(ROOT, "proof/faults/scenarios"));
+    const inCi = [
+      ...testFiles().filter((file) => findTier(file) < 3),
+      ...(await loadScenarios()).filter(({ short }) => short).map(({ name }) => name),
+    ];
     for (const { noticedBy, edits } of mutants) {
       expect(edits.length).toBeGreaterThan(0);
-      if ("test" in noticedBy) expect(existsSync(join(ROOT, noticedBy.test))).toBe(true);
-      else
-        expect(
-          scenarios.filter((file) => file.endsWith(`-${noticedBy.scenario}.ts`)),
-        ).toHaveLength(1);
+      expect(inCi).toContain(noticedBy.test ?? noticedBy.scenario);
     }
   });
 

@@ -66,7 +66,7 @@ export const mutants: readonly Mutant[] = [
         replace: "if (this.#stalledMs() < 0) fence.resolve();",
       },
     ],
-    noticedBy: { scenario: "stream-fails-for-ever" },
+    noticedBy: { test: "test/integration/backbone/relay-stream.test.ts" },
   },
   {
     name: "no-mandatory",
@@ -78,7 +78,7 @@ export const mutants: readonly Mutant[] = [
         replace: "mandatory: false",
       },
     ],
-    noticedBy: { scenario: "unroutable" },
+    noticedBy: { test: "test/integration/backbone/publisher.test.ts" },
   },
   {
     name: "inbox-outside-the-transaction",
@@ -141,7 +141,7 @@ export const mutants: readonly Mutant[] = [
         replace: "`${consumer && eventId}`",
       },
     ],
-    noticedBy: { scenario: "delivered-often" },
+    noticedBy: { test: "test/integration/library/shared-database.test.ts" },
   },
   {
     name: "token-before-confirm",
@@ -208,7 +208,7 @@ export const mutants: readonly Mutant[] = [
         replace: '{ upsert: true, returnDocument: "after" }',
       },
     ],
-    noticedBy: { test: "test/system/processes/invoice-numbers.test.ts" },
+    noticedBy: { test: "test/services/billing.test.ts" },
   },
   {
     name: "late-money-kept",
