@@ -150,14 +150,14 @@ async function runAll(
   if (keep) say(`logs and data: ${servers.dataDir}`);
   try {
     for (const scenario of wanted) {
-      const obstacle = scenario.needsNamespaces && findObstacle();
+      const obstacle = scenario.needsNamespaces && (await findObstacle());
       if (obstacle) {
         console.log(`- ${scenario.row} ${scenario.name}: skipped, because ${obstacle}`);
         skipped++;
         continue;
       }
       const result = scenario.needsNamespaces
-        ? await runIsolated(scenario.name, servers.dataDir)
+        ? await runIsolated(scenario.name, servers.dataDir, conditionsOf(scenario))
         : await runScenario(scenario, servers, conditionsOf(scenario));
       // Results after an interruption are meaningless. The interrupt handler exits after cleaning up.
       if (interrupted) await new Promise(() => {});

@@ -22,15 +22,19 @@ export const PROMOTED: readonly string[] = [
   // A ticket's way through the product, and the demo with its money.
   "e2e/journey",
   "e2e/demo",
-  // The two promises, the packed library, one start-up, and the portal's main journeys.
+  // The two promises, both packages, one start-up, a backup, shards, and the portal's main journeys.
   "system/stored-formats",
   "system/earlier-version",
   "system/released-domain",
   "system/released-library",
   "system/library",
+  "system/package",
   "system/startup/supervisor",
+  "system/backup/backup",
+  "system/sharded",
   "system/portal/daily",
   "system/portal/paying",
+  "system/portal/month",
   // The real language model, with its download.
   "system/language-model",
 ].map((name) => `test/${name}.test.ts`);

@@ -5,7 +5,11 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { aptInstall } from "../../../cli/system/apt.ts";
+import { which } from "../../../cli/system/processes.ts";
+import { say } from "../../../cli/terminal/say.ts";
 import { ROOT } from "../../world/root.ts";
+import type { Conditions } from "../lib/run-scenario.ts";
 import type { Result } from "../lib/scenario.ts";
 
 const UNSHARE = ["--net", "--pid", "--mount-proc", "--fork", "--kill-child"];
@@ -13,10 +17,19 @@ const UNSHARE = ["--net", "--pid", "--mount-proc", "--fork", "--kill-child"];
 const TRIAL =
   "nsenter --net=/proc/1/ns/net ip link add name near type veth peer name far && nft add table ip trial";
 
-/** @returns why partitions can't be made here; undefined if they can */
-export function findObstacle(): string | undefined {
+/** Debian's packages, by their program. */
+const PACKAGES = { ip: "iproute2", nft: "nftables" };
+
+/** Installs the programs that are missing. @returns why partitions can't be made here; undefined if they can */
+export async function findObstacle(): Promise<string | undefined> {
   if (process.platform !== "linux" || process.getuid?.() !== 0)
     return "network namespaces need root on Linux";
+  for (const [program, name] of Object.entries(PACKAGES)) {
+    if (which(program) || !which("apt-get")) continue;
+    say(`${program}: not installed, apt-get install ${name}`);
+    const reason = await aptInstall(name);
+    if (reason !== undefined) return `${name} could not be installed (${reason})`;
+  }
   const { status, stderr, error } = spawnSync(
     "unshare",
     [...UNSHARE, "sh", "-c", TRIAL],
@@ -28,12 +41,17 @@ export function findObstacle(): string | undefined {
   return `it needs namespaces, util-linux, iproute2 and nftables (${error?.message ?? stderr.trim()})`;
 }
 
-export async function runIsolated(name: string, dataDir: string): Promise<Result> {
+export async function runIsolated(
+  name: string,
+  dataDir: string,
+  conditions: Conditions,
+): Promise<Result> {
   const program = join(ROOT, "proof/faults/partitions/inside.ts");
   // The shell stays the first process, because it collects the orphans.
   const shell = ["bash", "-c", '"$@"; exit', "bash"];
   const node = [process.execPath, "--disable-warning=ExperimentalWarning", program];
-  const child = spawn("unshare", [...UNSHARE, ...shell, ...node, name, dataDir], {
+  const args = [name, dataDir, JSON.stringify(conditions)];
+  const child = spawn("unshare", [...UNSHARE, ...shell, ...node, ...args], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
   let result: Result | undefined;

@@ -33,7 +33,7 @@ interface Layout {
 }
 
 interface Definition
-  extends Pick<Scenario, "row" | "name" | "fault" | "domain" | "alone"> {
+  extends Pick<Scenario, "row" | "name" | "fault" | "short" | "domain" | "alone"> {
   layout: Layout;
   run(lab: Lab, site: Site): Promise<Outcome>;
 }

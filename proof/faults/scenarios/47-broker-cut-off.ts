@@ -18,6 +18,7 @@ export default partitionScenario({
   name: "broker-cut-off",
   fault:
     "three machines, RabbitMQ's default settings: the broker that holds all connections loses the other two, but keeps its clients",
+  short: "alone",
   layout: { brokers: 3, settings: "default", mongo: "one" },
   async run(lab, { network, machines: [first, second, third] }) {
     const front = await startOn(lab, second, ["gateway", "probe", "relay", "alpha"]);
