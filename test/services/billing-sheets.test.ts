@@ -222,8 +222,34 @@ describe("a table with several columns of money", () => {
       csv: "Wohnung;Fläche;Hausgeld;Hausgeld neu\n1;72,5;240,00;270,00",
     };
     await expect(asManager("billing.importUnitAmounts", amounts)).rejects.toThrow(
-      /in D \(Hausgeld neu\);/,
+      /in B \(Fläche\) and D \(Hausgeld neu\);/,
     );
+  });
+
+  it("is read as the building's earlier import of its layout, but not as a dry run", async () => {
+    const { sendBalances } = await openHouse();
+    const csv = "Wohnung;Soll;Ist lfd. Jahr;Offen\n1;3000,00;2750,00;250,00";
+    await sendBalances(csv, { columns: "amount:D", dryRun: true });
+    await expect(sendBalances(csv)).rejects.toThrow(/not understood/);
+    await sendBalances(csv, { columns: "amount:D" });
+    const next = csv.replace("\n1", "\n2");
+    expect((await sendBalances(next)).debt).toBe(25_000);
+    await expect((await openHouse()).sendBalances(next)).rejects.toThrow(
+      /not understood/,
+    );
+  });
+
+  it("from the bank is read as any earlier file of its layout", async () => {
+    const { upload } = await billing.openHouse();
+    const file = (head, date, last) => `Datum;${head}\n${date}.3.26;5,00;${last}`;
+    await upload(file("Betrag;Original", 1, ""));
+    await upload(file("Brutto;Netto", 2, "4,00"), { columns: "amount:C" });
+    await upload(file("Was;Wieviel", 3, "3,00"), { columns: "amount:C" });
+    const read = async (head) =>
+      (await upload(file(head, 4, "7,00"), { dryRun: true })).preview[0].amount;
+    expect([await read("Betrag;Original"), await read("Brutto;Netto")]).toEqual([
+      500, 700,
+    ]);
   });
 
   it("has no column read as money in a refusal for another reason", async () => {

@@ -151,6 +151,12 @@ describe("an export", () => {
     await expect(read([header, row])).rejects.toThrow(/Line 2.*more cells/);
   });
 
+  it("asks about a column of plus and minus, and honours it", async () => {
+    const file = ["Datum;Betrag;VZ", "2.3.26;5,00;+", "3.3.26;2,00;-"];
+    await expect(read(file)).rejects.toThrow(/Line 3.*columns=direction:C/);
+    expect((await read(file, "direction:C")).entries[1]?.amount).toBe(-200);
+  });
+
   it("asks about a direct debit without a minus, unless the balances prove it a credit", async () => {
     const rows = ["2.3.26;Gutschrift;5,00;5,00", "3.3.26;Lastschrift;2,00;7,00"];
     const unsigned = ["Datum;Umsatzart;Betrag;Other", ...rows];

@@ -140,7 +140,7 @@ describe("what an export leaves open", () => {
     ["a credit and a debit", ["Datum;Soll;Haben", "2.3.26;5,00;6,00"], /both/],
     ["no amounts", ["Datum;Haben", "2.3.26;5,00"], /columns=amount:C/],
     ["two days", ["Date,Transaction date,Amount", "2.3.26,3.3.26,5"], /columns=day:A/],
-    ["two amounts", ["Datum;Betrag;Amount", "2.3.26;5,00;6,00"], /columns=amount:B/],
+    ["two amounts", ["Datum;Betrag;Bedrag", "2.3.26;5,00;6,00"], /columns=amount:B/],
     ["day or month", ["Date,Amount", "02/03/2026,5.00"], /Line 2.*dateOrder/],
     ["decimals or thousands", ["Date,Amount", "2026-03-02,1.250"], /Line 2.*decimalMark/],
     [

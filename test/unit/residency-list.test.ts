@@ -261,3 +261,23 @@ describe("a file with an owner and a tenant in one row", () => {
     },
   );
 });
+
+it.each([
+  ["Size (sq ft)", ["750"], ["69.68"]],
+  ["Size （sq ft）", ["750"], ["69.68"]],
+  ["Size", ["750 sq ft"], [undefined]],
+  ["Größe", ["3 Zi."], [undefined]],
+  ["Größe (Zimmer)", ["3"], [undefined]],
+  ["Größe", ["72 m²", "3 Zi.", "0"], ["72", undefined, undefined]],
+  ["Größe;Fläche", ["3 Zi.;72"], ["72"]],
+  ["Nutzfläche;Fläche", ["9;72"], [undefined]],
+])("reads square metres of %s %j, and refuses nothing", async (head, cells, areas) => {
+  const csv = [`Wohnung;${head}`, ...cells.map((cell, at) => `${at + 1};${cell}`)];
+  const { rows } = await readList(csv.join("\n"), {
+    required: ["unit"],
+    now: new Date(),
+  });
+  expect(rows.map(({ row, faults }) => [row.area, faults])).toEqual(
+    areas.map((area) => [area, {}]),
+  );
+});

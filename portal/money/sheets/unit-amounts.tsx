@@ -57,7 +57,11 @@ function Import({ plan, currency }: { plan: ChargePlan; currency: string }): VNo
           })
         }
         dependsOn={period}
-        columns={{ unit: columns.unit, amount: columns.amount }}
+        columns={{
+          unit: columns.unit,
+          amount: columns.amount,
+          direction: columns.direction,
+        }}
         help={t.amountsHelp}
         submit={t.saveAmounts}
         onDone={() => {

@@ -1,25 +1,29 @@
 /** Reads spreadsheets of opening balances and of units' own amounts. Runs in a worker thread. */
 
-import { InvalidInputError } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
 import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
-import { hasSecondValue } from "#shared/tables/read-table";
 import { MAX_AMOUNT } from "../basics/money.ts";
 import { MAX_SHEET_ROWS } from "./schemas.ts";
 import {
+  applySign,
+  checkSigns,
+  DIRECTION_COLUMN,
+  parseSign,
+  UNKNOWN_SIDE,
+} from "./signs.ts";
+import {
   createUnitFinder,
   type House,
+  type Opened,
   openSheet,
+  refuseAmounts,
+  SEVERAL_AMOUNTS,
   type Sent,
   type Sheet,
   UNIT_COLUMN,
   UNKNOWN_UNIT,
   type Unit,
 } from "./unit-sheet.ts";
-
-const DEBT = /^(?:s|d|dr|soll|debit|debt|arrears|rückstand|forderung|nachzahlung|борг)$/i;
-const CREDIT = /^(?:h|c|cr|haben|credit|guthaben|переплата)$/i;
-const isDirection = (text: string): boolean => DEBT.test(text) || CREDIT.test(text);
 
 const BALANCES = {
   unit: UNIT_COLUMN,
@@ -50,10 +54,9 @@ const BALANCES = {
     unlessNamed: ["amount"],
   },
   direction: {
-    type: "text",
-    headings: "S/H, Soll/Haben, D/C, Dr/Cr, debit/credit",
+    ...DIRECTION_COLUMN,
     vague: "type, status, Art, Typ, тип",
-    fits: isDirection,
+    fits: (text) => /\p{L}/u.test(text) && parseSign(text) !== 0,
   },
 } as const satisfies Columns;
 
@@ -65,6 +68,7 @@ const AMOUNTS = {
     otherwise: `amount, fee, house fee, monthly fee, monthly amount, service charge, rent, total, Betrag, Hausgeld, Wohngeld,
       Hausgeld monatlich, Monatsbetrag, Vorauszahlung, Miete, Gesamt, Summe, сума, внесок, щомісячний внесок`,
   },
+  direction: DIRECTION_COLUMN,
 } as const satisfies Columns;
 
 interface Cells {
@@ -88,23 +92,13 @@ export interface AmountRow {
   amount: number | null;
 }
 
-function refuseAmounts({ table }: Sheet<Cells>, fault: Finding): never {
-  throw new InvalidInputError(
-    `The column of amounts ${fault.message}. Name it like this: columns=amount:C,ignore:D.`,
-    {
-      errors: [{ path: `line ${table?.headerLine}, column amount`, ...fault }],
-      table,
-    },
-  );
-}
-
+/** @param toAmount answers null for a blank, and undefined if the direction does not fit */
 function findUnits(
-  sheet: Sheet<Cells>,
+  opened: Opened<Cells>,
   { units }: House,
-  toAmount: (values: Cells["values"]) => number | null,
+  toAmount: (values: Cells["values"]) => number | null | undefined,
 ): Sheet<AmountRow> {
-  if (["amount", "debt", "credit"].some((name) => hasSecondValue(sheet.leftOut, name)))
-    refuseAmounts(sheet, finding("COLUMN_AMBIGUOUS", "may be one of several"));
+  const { lines: _, ...sheet } = opened;
   const findUnit = createUnitFinder(units);
   const rows = sheet.rows.flatMap(({ line, values, faults }) => {
     const [unit, amount] = [findUnit(values.unit), toAmount(values)];
@@ -119,12 +113,16 @@ function findUnits(
       ...(Math.abs(amount ?? 0) > MAX_AMOUNT && {
         amount: finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
       }),
+      ...(amount === undefined && { direction: UNKNOWN_SIDE }),
       ...faults,
     });
     for (const [column, fault] of wrong)
       sheet.faults.push({ path: `line ${line}, column ${column}`, ...fault });
-    return unit && wrong.length === 0 ? [{ line, unit, name: values.name, amount }] : [];
+    return unit && wrong.length === 0
+      ? [{ line, unit, name: values.name, amount: amount ?? null }]
+      : [];
   });
+  checkSigns(opened, rows);
   return { ...sheet, rows };
 }
 
@@ -137,7 +135,7 @@ function provePositive(sheet: Sheet<Cells>): "debt" | "credit" {
     );
   if (fits(1)) return "debt";
   if (fits(-1)) return "credit";
-  return refuseAmounts(sheet, finding("COLUMN_AMBIGUOUS", "may be one of several"));
+  return refuseAmounts(sheet.table, SEVERAL_AMOUNTS);
 }
 
 /** An amount above 0 is a debt. @param positive what that is in a file that does not prove it @throws as `openSheet` */
@@ -154,25 +152,18 @@ export async function readBalances(
   });
   const read = sheet.table?.columns.map(({ readAs }) => readAs) ?? ["amount"];
   if (!["amount", "debt", "credit"].some((name) => read.includes(name)))
-    refuseAmounts(sheet, finding("COLUMN_MISSING", "is missing"));
+    refuseAmounts(sheet.table, finding("COLUMN_MISSING", "is missing"));
   if (read.includes("amount") && read.includes("debt") !== read.includes("credit"))
-    refuseAmounts(sheet, finding("COLUMN_AMBIGUOUS", "may be one of several"));
-  for (const row of sheet.rows)
-    if (
-      read.includes("direction") &&
-      row.values.amount &&
-      !isDirection(row.values.direction ?? "")
-    )
-      row.faults = {
-        ...row.faults,
-        direction: finding("BALANCE_SIDE_INVALID", "must be debt or credit"),
-      };
+    refuseAmounts(sheet.table, SEVERAL_AMOUNTS);
+  const hasBothSides = read.includes("debt") && read.includes("credit");
+  const hasDirection = read.includes("direction");
   // Beside a column of debts, credit may have a minus or not. A single column needs it for debts.
   const size = read.includes("debt") ? Math.abs : (credit: number): number => credit;
-  const hasSides = read.includes("debt") && !read.includes("direction");
+  const hasSides = read.includes("debt") && !hasDirection;
   const sign = { debt: 1, credit: -1 }[hasSides ? provePositive(sheet) : positive];
   return findUnits(sheet, house, ({ amount, debt, credit, direction }) => {
-    if (amount && direction) return Math.abs(amount) * (DEBT.test(direction) ? 1 : -1);
+    const sided = hasDirection && (amount ?? (hasBothSides ? 0 : (debt ?? credit)));
+    if (sided) return Math.abs(sided) * parseSign(direction) || undefined;
     if (amount !== undefined) return sign * amount;
     return debt === undefined && credit === undefined
       ? null
@@ -191,7 +182,9 @@ export async function readAmounts(
     money: { names: ["amount"] },
     maxRows: MAX_SHEET_ROWS,
   });
-  const sheet = findUnits(opened, house, ({ amount = null }) => amount);
+  const sheet = findUnits(opened, house, ({ amount, direction }) =>
+    amount === undefined ? null : applySign(amount, direction),
+  );
   const rows = new Map<Unit, AmountRow>();
   for (const row of sheet.rows) {
     const { line, unit, amount } = row;

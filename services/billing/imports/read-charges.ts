@@ -10,6 +10,7 @@ import { MAX_AMOUNT } from "../basics/money.ts";
 import { isPlausibleDay, plausibleYears } from "../basics/plausible-days.ts";
 import { type Holder, within } from "../house-fees/holders.ts";
 import { MAX_CHARGE_TEXT, MAX_CHARGES } from "./schemas.ts";
+import { applySign, checkSigns, DIRECTION_COLUMN, UNKNOWN_SIDE } from "./signs.ts";
 import {
   createUnitFinder,
   type House,
@@ -41,6 +42,7 @@ const CHARGES = {
     otherwise: `due on, due by, pay by, payable by, fällig am, fällig bis, Fälligkeitsdatum, Fälligkeitstag, zahlbar bis,
       Zahlungsziel, термін сплати, термін оплати, строк сплати`,
   },
+  direction: DIRECTION_COLUMN,
 } as const satisfies Columns;
 const REQUIRED = ["unit", "text", "amount", "due"] as const;
 type Column = (typeof REQUIRED)[number];
@@ -64,12 +66,13 @@ export async function readCharges(
   sent: Sent<typeof CHARGES>,
   house: House,
 ): Promise<Sheet<ChargeRow>> {
-  const { rows, ...sheet } = await openSheet(sent, house, {
+  const opened = await openSheet(sent, house, {
     columns: CHARGES,
     required: REQUIRED,
     money: { names: ["amount"] },
     maxRows: MAX_CHARGES,
   });
+  const { rows, lines: _, ...sheet } = opened;
   const findUnit = createUnitFinder(house.units);
   const read: Sheet<ChargeRow> = { ...sheet, rows: [] };
   for (const row of rows) {
@@ -82,9 +85,14 @@ export async function readCharges(
     }
     const unit = findUnit(values.unit);
     const faults = faultsOf(row, unit, house.now);
+    const amount = applySign(values.amount ?? 0, values.direction);
+    if (amount === undefined)
+      faults.push({ path: `line ${line}, column direction`, ...UNKNOWN_SIDE });
     read.faults.push(...faults);
-    if (unit && faults.length === 0) read.rows.push(chargeOf(row, unit));
+    if (unit && amount && faults.length === 0)
+      read.rows.push(chargeOf(row, unit, amount));
   }
+  checkSigns(opened, read.rows);
   return read;
 }
 
@@ -126,8 +134,9 @@ const oneLine = (text: string): string => tidyLine(text.replace(/\s+/g, " "));
 function chargeOf(
   { line, values }: Row<typeof CHARGES>,
   { unitId, name: unitName, holders }: Unit,
+  amount: number,
 ): ChargeRow {
-  const { amount = 0, due = "" } = values;
+  const { due = "" } = values;
   const text = oneLine(values.text ?? "");
   const holder = within(holders, { from: due, to: due })[0]?.holder;
   const hash = createHash("sha256")

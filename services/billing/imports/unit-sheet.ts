@@ -3,9 +3,16 @@
 import { type FieldError, InvalidInputError } from "#backbone/basics";
 import type { ColumnDef, Columns } from "#shared/tables/columns";
 import { countryOfZone } from "#shared/tables/conventions";
-import { finding } from "#shared/tables/findings";
+import { type Finding, finding } from "#shared/tables/findings";
+import type { Line } from "#shared/tables/grid";
+import type { Layout } from "#shared/tables/layout";
 import type { MoneyRule } from "#shared/tables/money-columns";
-import { type Row, readTable, type TableDef } from "#shared/tables/read-table";
+import {
+  hasSecondValue,
+  type Row,
+  readTable,
+  type TableDef,
+} from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { unitKey } from "#shared/text/name-key";
 import { TooMuchWorkError } from "#shared/workers/errors";
@@ -36,6 +43,7 @@ export interface House {
   currency: string;
   timeZone: string;
   now: Date;
+  layouts?: readonly Layout[];
 }
 
 export interface Sheet<R> {
@@ -43,33 +51,54 @@ export interface Sheet<R> {
   faults: FieldError[];
   leftOut: LeftOut[];
   table?: TableReport;
+  layout?: Layout;
 }
+
+export interface Opened<R> extends Sheet<R> {
+  /** The whole file. It stays in the worker. */
+  lines: Line[];
+}
+
+export function refuseAmounts(table: TableReport | undefined, fault: Finding): never {
+  throw new InvalidInputError(
+    `The column of amounts ${fault.message}. Name it like this: columns=amount:C,ignore:D.`,
+    {
+      errors: [{ path: `line ${table?.headerLine}, column amount`, ...fault }],
+      table,
+    },
+  );
+}
+export const SEVERAL_AMOUNTS = finding("COLUMN_AMBIGUOUS", "may be one of several");
 
 /** @throws InvalidInputError, MalformedBodyError, TooMuchWorkError */
 export async function openSheet<C extends Columns>(
   { rows, csv, file, ...options }: Sent<C>,
-  { currency, timeZone, now }: House,
+  { currency, timeZone, now, layouts }: House,
   {
     maxRows,
     ...def
   }: Pick<TableDef<C>, "columns" | "required"> & { money: MoneyRule; maxRows: number },
-): Promise<Sheet<Row<C>>> {
+): Promise<Opened<Row<C>>> {
   const content = file === undefined ? csv : Buffer.from(file, "base64");
   if (content !== undefined) {
     const country = options.country ?? countryOfZone(timeZone);
     const read = await readTable(
       content,
-      { ...def, now, currency },
+      { ...def, now, currency, layouts },
       { ...options, country },
     );
     if (read.rows.length > maxRows) throw new TooMuchWorkError(`${maxRows} rows`);
-    return { rows: read.rows, faults: [], leftOut: read.leftOut, table: read.report };
+    const { leftOut, report: table, layout, lines } = read;
+    if (def.money.names.some((name) => hasSecondValue(leftOut, name)))
+      refuseAmounts(table, SEVERAL_AMOUNTS);
+    return { rows: read.rows, faults: [], leftOut, table, layout, lines };
   }
   if (rows)
     return {
       rows: rows.map((values, index) => ({ line: index + 1, values })),
       faults: [],
       leftOut: [],
+      lines: [],
     };
   throw new InvalidInputError("Send rows as JSON, or a file as text/csv or .xlsx.", {
     errors: [{ path: "/rows", message: "is required" }],

@@ -17,6 +17,11 @@ const isName = (text: string): boolean =>
 const NAMES = ["name", "firstName", "lastName"];
 const VACANT = /^(vacant|empty|leer|leerstand|leerstehend|unbewohnt|вільна|порожня)$/i;
 
+const OTHER_MEASURE =
+  /(?<!\p{L})(?:zi|zimmer|räume|(?:bed)?rooms?|beds?|кімн\p{L}*|(?:sq)?yd|yards)(?!\p{L})/iu;
+const SQUARE_FEET = /(?<!\p{L})(?:(?:sq)?ft|feet|foot|sf)(?!\p{L})/iu;
+const SQUARE_METRES_PER_FOOT = 0.09290304;
+
 const MAIL = "email, mail, email address, E-Mail-Adresse, пошта";
 const PHONE = "phone, telephone, mobile, tel, Telefon, Handy, Mobil, телефон";
 const OWNER = "owner, owner's, of owner, Eigentümer, des Eigentümers, власника";
@@ -54,13 +59,16 @@ const HOUSE = {
     type: "decimal",
     headings: "living area, Wohnfläche, площа",
     otherwise: `floor area, size, m², sqm, qm, Fläche, Größe, Wfl, Wohn-/Nutzfläche, Nutzfläche, загальна площа`,
-    // `Area` may also name a part of the estate.
-    misfits: (text) => !/^\d/.test(text),
+    // `Area` may also name a part of the estate, and `Size` may count rooms.
+    misfits: (text, heading) =>
+      !/^\d/.test(text) || OTHER_MEASURE.test(`${heading} ${text}`),
+    dispensable: true,
   },
   staircase: {
     type: "text",
     headings: "stairwell, entrance, Treppenhaus, Aufgang, Stiege, під'їзд",
     otherwise: "stair, Eingang, Hauseingang, Treppe, секція",
+    dispensable: true,
   },
   name: {
     type: "text",
@@ -160,6 +168,11 @@ export async function readList(
           finding("COLUMN_LEFT_OUT", `is not imported: ${heading}`, { heading }),
         ),
       );
+  const area = report.columns.find(({ readAs }) => readAs === "area");
+  for (const { values } of rows)
+    if (values.area === "0") delete values.area;
+    else if (values.area && SQUARE_FEET.test(area?.heading ?? ""))
+      values.area = (Number(values.area) * SQUARE_METRES_PER_FOOT).toFixed(2);
   const flats = withoutSubheadings(
     withoutFooter(rows.map(withPlainBlanks), leftOut),
     leftOut,

@@ -28,7 +28,11 @@ export interface ColumnDef {
   vague?: string;
   fits?(text: string): boolean;
   /** Whatever its heading says, a column is not this one if most of its cells pass. */
-  misfits?(text: string): boolean;
+  misfits?(text: string, heading: string): boolean;
+  /** The import does not need it, so it refuses nothing: a wrong cell is left out, and so are rival columns. */
+  dispensable?: true;
+  /** A dash is a minus here, not a blank, unless the column has words. */
+  keepsDash?: true;
   /** A table may have several, such as `Telefon 1` and `Telefon 2`. The first with a value counts. */
   several?: true;
   /** With `several`, for text: all of them count, separated by spaces. */

@@ -5,6 +5,7 @@ import { fold } from "../text/fold.ts";
 import type { ColumnDef, Columns } from "./columns.ts";
 import { type Finding, finding } from "./findings.ts";
 import { filledOf, indexOfLetter, type Line, letterOf, optionFault } from "./grid.ts";
+import { joinHeadings, type Layout } from "./layout.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 
 export interface Header extends Line {
@@ -12,8 +13,13 @@ export interface Header extends Line {
   places: Map<string, number[]>;
   /** Why a place is not read, unless its heading is simply unknown. */
   reasons: Map<number, Finding>;
-  /** The columns that the sender has named. */
+  /** The columns that the sender has named, now or for an earlier table with these headings. */
   mapped: Set<string>;
+  /** The columns of amounts whose heading is their own name, not a synonym. */
+  ownNamed: Set<string>;
+  layout: Layout;
+  /** An earlier table was imported with the same headings and mapping. */
+  isKnown: boolean;
   /** What the sender has to decide. */
   questions: FieldError[];
 }
@@ -34,7 +40,7 @@ const keyOf = (heading: string): string =>
 
 /** `Anteil (‰)` and `Fläche in m²` without their remarks. */
 const stemOf = (heading: string): string =>
-  keyOf(heading.slice(0, MAX_HEADING).split(/[([]| in /)[0] ?? "");
+  keyOf(heading.slice(0, MAX_HEADING).split(/[([（［]| in /)[0] ?? "");
 
 const keysOf = (list = ""): Set<string> =>
   new Set(list.split(",").map(keyOf).filter(Boolean));
@@ -67,6 +73,11 @@ interface Heading {
   key: string;
   stem: string;
 }
+
+/** `Amount (EUR)` is still the amount of a table in euros, which `Amount (VAT)` is not. */
+const isOwnName = ({ name, type }: Sought, heading: string, currency = ""): boolean =>
+  type === "amount" &&
+  [name, name + currency, `${name} in ${currency}`].map(keyOf).includes(keyOf(heading));
 
 function isCalled(
   { type, several, ranks }: Sought,
@@ -122,7 +133,10 @@ function choiceOf(
 
 export class HeaderFinder {
   readonly #required: readonly string[];
-  readonly #mapping: Mapping;
+  readonly #definitions: Columns;
+  readonly #mapping: string | undefined;
+  readonly #earlier: readonly Layout[];
+  readonly #currency: string | undefined;
   readonly #headerLine: number | undefined;
   readonly #columns: Sought[];
 
@@ -130,9 +144,16 @@ export class HeaderFinder {
     columns: Columns,
     required: readonly string[],
     options: { columns?: string | undefined; headerLine?: number | undefined },
+    earlier: readonly Layout[] = [],
+    currency?: string,
   ) {
     this.#required = required;
-    this.#mapping = mappingOf(options.columns, columns);
+    this.#definitions = columns;
+    // A wrong mapping is refused before the file is opened.
+    mappingOf(options.columns, columns);
+    this.#mapping = options.columns;
+    this.#earlier = earlier;
+    this.#currency = currency;
     this.#headerLine = options.headerLine;
     this.#columns = Object.entries(columns).map(([name, def]) => ({
       ...def,
@@ -175,11 +196,25 @@ export class HeaderFinder {
   }
 
   #read(line: Line, head: readonly Line[]): Header {
+    const cells = Array.from(
+      line.cells.slice(0, TABLE_LIMITS.maxColumns),
+      (cell, at) => ({
+        column: letterOf(at),
+        heading: excerpt(cell?.text ?? "", MAX_HEADING),
+      }),
+    );
+    const joined = joinHeadings(cells);
+    const earlier = this.#earlier.find((one) => joined !== "" && one.headings === joined);
+    const layout = { headings: joined, columns: this.#mapping ?? earlier?.columns };
+    const mapping = mappingOf(layout.columns, this.#definitions);
     const header: Header = {
       ...line,
       places: new Map(),
       reasons: new Map(),
-      mapped: new Set(this.#mapping.map(([name]) => name)),
+      mapped: new Set(mapping.map(([name]) => name)),
+      ownNamed: new Set(),
+      layout,
+      isKnown: earlier !== undefined && earlier.columns === layout.columns,
       questions: [],
     };
     const { places } = header;
@@ -193,28 +228,37 @@ export class HeaderFinder {
     );
     const taken = this.#map(
       header,
+      mapping,
       headings.map(({ key }) => key),
       head,
     );
     const below = head.filter((one) => one.line > line.line);
     const seek = (sought: Sought, rank: number): void => {
-      const { name, several, fits, misfits } = sought;
+      const { name, several, fits, misfits, dispensable } = sought;
+      const headingAt = (at: number): string => cells[at]?.heading ?? "";
       const isMisfit = (at: number): boolean => {
         const texts = below.flatMap(({ cells }) => cells[at]?.text ?? []);
-        return texts.filter((text) => misfits?.(text)).length > texts.length / 2;
+        return (
+          texts.filter((text) => misfits?.(text, headingAt(at))).length > texts.length / 2
+        );
       };
-      const found = headings
-        .filter((heading) => !taken.has(heading.at) && isCalled(sought, rank, heading))
+      const free = headings.filter(({ at }) => !taken.has(at));
+      const own = free.filter(
+        ({ at }) => rank === 0 && isOwnName(sought, headingAt(at), this.#currency),
+      );
+      const isOwn = own.length === 1;
+      const found = (isOwn ? own : free.filter((one) => isCalled(sought, rank, one)))
         .map(({ at }) => at)
         .filter((at) => !isMisfit(at))
         .filter(
           (at) =>
             rank < 2 || !fits || below.some(({ cells }) => fits(cells[at]?.text ?? "")),
         );
-      if (found.length === 0 || !assign(header, sought, found, header.mapped.has(name)))
-        return;
-      if (found.length > 1 && rank > 0 && !several)
-        header.questions.push(choiceOf(line, name, found));
+      const isAmbiguous = found.length > 1 && rank > 0 && !several;
+      if (found.length === 0 || (isAmbiguous && dispensable)) return;
+      if (!assign(header, sought, found, header.mapped.has(name))) return;
+      if (isAmbiguous) header.questions.push(choiceOf(line, name, found));
+      if (isOwn) header.ownNamed.add(name);
       for (const at of found) taken.add(at);
     };
     for (const rank of [0, 1, 2]) for (const sought of this.#columns) seek(sought, rank);
@@ -228,12 +272,13 @@ export class HeaderFinder {
   /** Applies the sender's mapping. @returns the places that it names */
   #map(
     { places, reasons, questions }: Header,
+    mapping: Mapping,
     keys: readonly string[],
     head: readonly Line[],
   ): Set<number> {
     const width = Math.max(0, ...head.map(({ cells }) => cells.length));
     const taken = new Set<number>();
-    for (const [name, column] of this.#mapping) {
+    for (const [name, column] of mapping) {
       const named = [...keys.keys()].filter(
         (at) => keys[at] !== "" && keys[at] === keyOf(column),
       );

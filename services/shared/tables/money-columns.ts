@@ -1,11 +1,13 @@
-/** A column of money that is not understood may be the one that matters, so the sender is asked instead of guessing. */
+/**
+ * A column of amounts is chosen by what was said: a mapping, its own name, or an earlier import of the layout. One that
+ * only a synonym names is doubted if another column holds amounts too. Only cells decide that, never a heading.
+ */
 import { excerpt } from "#backbone/basics";
-import { fold } from "../text/fold.ts";
 import { isNothing } from "./cells.ts";
 import { type Finding, finding } from "./findings.ts";
 import { type Cell, type Line, letterOf } from "./grid.ts";
 import type { Header } from "./header.ts";
-import { writtenOf } from "./numbers.ts";
+import { decimalOf, markOf, writtenOf } from "./numbers.ts";
 
 export interface MoneyRule {
   /** The columns from which the import takes its amounts. */
@@ -16,55 +18,80 @@ export interface MoneyRule {
   needsCents?: boolean;
 }
 
-/** Headings of numbers that are no money. */
-const OTHER_NUMBERS =
-  /(?:^|\P{L})(?:id|no|nr|lfd|pos|number|nummer|номер|floor|etage|stock|og|поверх|area|m2|qm|м2|площа|shares?|mea|частка|year|jahr|рік|zip|postcode|plz|індекс|rooms|zimmer|persons|people|personen|count|quantity|anzahl|menge|кількість|kwh|m3|tel|phone|telefon|handy|mobil|телефон|iban|blz|konto|staircase|aufgang|stiege|під'їзд|kurs|rate|курс|mcc)(?:$|\P{L})|(?:nummer|nr|flache|anteile?|verbrauch|zahlerstand)(?:$|\P{L})|[%‰№#]/u;
-const MEASURE = /^(?:%|‰|m2|qm|м2|\/10.*|kwh|m3)$/;
-const MAX_UNIT = 4;
+const CURRENCY =
+  /^(?:|\p{L}{0,2}\p{Sc}|[a-z]{3}|euro|грн\.?|zł|kč|kr\.?|fr\.?|[sh]|[dc]r)$/u;
 /** More digits make an account or a reference. */
 const MAX_DIGITS = 13;
+/** Floors, rooms, people and months are counted up to here. */
+const MAX_COUNT = 12;
+/** A year's sum and a month's lie closer together than this factor. */
+const FAR = 20;
 
-/** @returns undefined if it is no amount */
-function classify({ text, number, day }: Cell): "zero" | "whole" | "cents" | undefined {
+interface Figure {
+  size: number;
+  /** It has decimal places as cents do, or a currency. */
+  isLikeMoney: boolean;
+}
+
+/** @returns undefined if it can't be an amount */
+function parseFigure({ text, number, day }: Cell): Figure | undefined {
   const written = day ? undefined : writtenOf(number ?? text);
   if (!written) return undefined;
   const { digits, unit } = written;
-  const isDate = /^\d\d?\.\d\d?\.\d+$/.test(digits);
-  if (isDate || digits.length > MAX_DIGITS || unit.length > MAX_UNIT) return undefined;
-  if (MEASURE.test(unit) || /\d/.test(unit) || /^0\d/.test(digits)) return undefined;
-  if (!/[1-9]/.test(digits)) return "zero";
-  if (
-    /\p{L}/u.test(unit) &&
-    !/^(?:[a-z]{3}|euro|грн\.?|zł|kč|kr\.?|fr\.?|[sh]|[dc]r)$/.test(unit)
-  )
-    return undefined;
-  return /[.,]\d\d?$/.test(digits) || /\p{Sc}/u.test(unit) ? "cents" : "whole";
+  const value = decimalOf(
+    written,
+    markOf(written) ?? (digits.includes(",") ? "point" : "comma"),
+  );
+  if (!value || digits.length > MAX_DIGITS || /^0\d/.test(digits)) return undefined;
+  if (!CURRENCY.test(unit) || unit === "kwh") return undefined;
+  const isLikeMoney = /[.,](?:\d\d|[1-9])$/.test(digits) || /\p{Sc}/u.test(unit);
+  return { size: Math.abs(Number(value)), isLikeMoney };
+}
+
+/** @returns the figures that are not 0; none if most cells are something else */
+function listFigures(data: readonly Line[], at: number): Figure[] {
+  const cells = data
+    .flatMap(({ cells }) => cells[at] ?? [])
+    .filter((one) => !isNothing(one));
+  const figures = cells.flatMap((cell) => parseFigure(cell) ?? []);
+  return figures.length > cells.length / 2 ? figures.filter(({ size }) => size > 0) : [];
+}
+
+/** Whether whole numbers count or name something: a floor, a running number, a year, a customer. */
+function areLabels(figures: readonly Figure[], amounts: readonly Figure[]): boolean {
+  const goUpBy = (step: number, all: readonly Figure[]): boolean =>
+    all.length > 1 &&
+    all.every(({ size }, at) => size === (all[0]?.size ?? 0) + at * step);
+  const largest = amounts.reduce((most, { size }) => Math.max(most, size), 0);
+  return (
+    figures.every(({ size }) => size <= MAX_COUNT) ||
+    goUpBy(1, figures) ||
+    (goUpBy(0, figures) && !goUpBy(0, amounts)) ||
+    (amounts.some(({ isLikeMoney }) => isLikeMoney) &&
+      figures.every(({ size }) => size > largest * FAR))
+  );
 }
 
 /** @returns the places of the columns of money that nobody has decided about */
 export function findUnreadMoney(
-  { places, reasons, cells: headings, mapped }: Header,
+  { places, reasons, cells: headings, mapped, ownNamed, isKnown }: Header,
   data: readonly Line[],
   { names, provenBy = "", needsCents }: MoneyRule,
 ): number[] {
-  if (places.has(provenBy) || names.some((name) => mapped.has(name))) return [];
+  const isSaid = isKnown || names.some((name) => mapped.has(name) || ownNamed.has(name));
+  if (isSaid || places.has(provenBy)) return [];
   const read = new Set([...places.values()].flat());
-  const amounts = names.flatMap((name) => places.get(name) ?? []);
+  const chosen = names.flatMap((name) => places.get(name) ?? []);
+  const amounts = chosen.flatMap((at) => listFigures(data, at));
   return [...headings.keys()].filter((at) => {
     if (read.has(at) || reasons.get(at)?.code === "COLUMN_IGNORED") return false;
-    const heading = fold(headings[at]?.text.slice(0, 100) ?? "");
-    const kinds = data.flatMap(({ cells }) => {
-      const cell = cells[at];
-      return cell && !isNothing(cell) ? [classify(cell)] : [];
-    });
-    const counts =
-      kinds.includes("cents") ||
-      (!needsCents && heading !== "" && kinds.includes("whole"));
-    if (!counts || kinds.filter(Boolean).length <= kinds.length / 2) return false;
-    const isCopy = amounts.some((other) =>
-      data.every(({ cells }) => cells[at]?.text === cells[other]?.text),
-    );
-    return !isCopy && !OTHER_NUMBERS.test(heading);
+    const figures = listFigures(data, at);
+    const holdsAmounts =
+      figures.some(({ isLikeMoney }) => isLikeMoney) ||
+      (!needsCents && headings[at] !== undefined && !areLabels(figures, amounts));
+    const isCopyOf = (other: number): boolean =>
+      data.every(({ cells }) => cells[at]?.text === cells[other]?.text);
+    return holdsAmounts && ![...read].some(isCopyOf);
   });
 }
 

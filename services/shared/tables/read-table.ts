@@ -12,11 +12,12 @@ import {
 import { phoneReader } from "../formats/phone.ts";
 import { TooMuchWorkError } from "../workers/errors.ts";
 import { isNothing, type ReadCell, readerOf, type Setting } from "./cells.ts";
-import type { Columns, Read, Values } from "./columns.ts";
+import type { ColumnDef, Columns, Read, Values } from "./columns.ts";
 import type { FindingCode } from "./finding-codes.ts";
 import { type Finding, finding, toLeftOut } from "./findings.ts";
 import { type Cell, type Line, letterOf } from "./grid.ts";
 import { type Header, HeaderFinder } from "./header.ts";
+import type { Layout } from "./layout.ts";
 import { TABLE_LIMITS } from "./limits.ts";
 import { askAboutMoney, findUnreadMoney, type MoneyRule } from "./money-columns.ts";
 import { type Opened, openTable } from "./open.ts";
@@ -33,6 +34,8 @@ export interface TableDef<C extends Columns> {
   currency?: string;
   /** Set it if the table has amounts. */
   money?: MoneyRule;
+  /** Those that the building has imported before, the newest first. */
+  layouts?: readonly Layout[] | undefined;
   /** Lines with content. */
   maxLines?: number;
   /** The import itself judges the rows of a CSV file that have more cells than the header. */
@@ -51,6 +54,7 @@ export interface Row<C extends Columns> {
 export interface Table<C extends Columns> {
   rows: Row<C>[];
   report: TableReport;
+  layout: Layout;
   /** Sheets, lines and cells. */
   leftOut: LeftOut[];
   /** The whole file, for what stands above the header or in columns that are not read. */
@@ -76,12 +80,13 @@ export async function readTable<C extends Columns>(
     now,
     currency,
     money,
+    layouts,
     allowsLongRows,
     maxLines = TABLE_LIMITS.maxLines,
   }: TableDef<C>,
   options: TableOptions = {},
 ): Promise<Table<C>> {
-  const finder = new HeaderFinder(columns, required, options);
+  const finder = new HeaderFinder(columns, required, options, layouts, currency);
   const opened = await openTable(file, finder, options, maxLines);
   const { header, lines, leftOut, delimiter } = opened;
   const below = lines.filter(({ line }) => line > header.line);
@@ -120,6 +125,7 @@ export async function readTable<C extends Columns>(
   return {
     rows,
     report,
+    layout: header.layout,
     leftOut,
     lines,
     createReader: (type, examples) => readerOf(type, examples, setting),
@@ -136,21 +142,25 @@ function rowsOf<C extends Columns>(
   const readers = [...places].flatMap(([name, all]) =>
     all.map((at) => {
       const column = lines.flatMap(({ cells }) => cells[at] ?? []);
-      return { name, at, read: readerOf(columns[name]?.type ?? "text", column, setting) };
+      const { type = "text", keepsDash } = columns[name] ?? {};
+      const hasSigns = keepsDash && !column.some(({ text }) => /\p{L}/u.test(text));
+      return { name, at, hasSigns, read: readerOf(type, column, setting) };
     }),
   );
   const last = readers.find(({ name, at }) => at === width - 1 && columns[name]?.joined);
   const putExtra = (row: Row<Columns>, extra: Line["cells"]): void => {
     if (extra.some(Boolean)) row.extraCells = extra.length;
     for (const cell of extra)
-      if (cell && last) put(row, last.name, last.read(cell), true);
+      if (cell && last) put(row, last.name, last.read(cell), columns[last.name]);
   };
   return lines.map(({ line, cells }) => {
     const row: Row<Columns> = { line, values: {} };
-    for (const { name, at, read } of readers) {
+    for (const { name, at, hasSigns, read } of readers) {
       const cell = cells[at];
       const reason =
-        cell && !isNothing(cell) && put(row, name, read(cell), columns[name]?.joined);
+        cell &&
+        (hasSigns || !isNothing(cell)) &&
+        put(row, name, read(cell), columns[name]);
       if (reason) leftOut.push(toLeftOut(`line ${line}, column ${letterOf(at)}`, reason));
     }
     if (setting.delimiter && width > 0) putExtra(row, cells.slice(width));
@@ -169,10 +179,11 @@ function put(
   row: Row<Columns>,
   name: string,
   found: Read<string | number>,
-  isJoined = false,
+  { joined, dispensable }: Partial<ColumnDef> = {},
 ): Finding | undefined {
   if ("leftOut" in found) return found.leftOut;
-  if (isJoined && name in row.values && "value" in found) {
+  if (dispensable && "fault" in found) return found.fault;
+  if (joined && name in row.values && "value" in found) {
     row.values[name] = `${row.values[name]} ${found.value}`;
     return undefined;
   }

@@ -45,7 +45,12 @@ export function checkSigns(table: Export, movements: readonly Movement[]): void 
   for (const { column, readAs, code } of table.report.columns) {
     if (code === "COLUMN_IGNORED" || (readAs !== null && readAs !== "kind")) continue;
     const at = indexOfLetter(column);
-    const debit = movements.find(({ cells }) => suggestsDebit(cells[at]?.text));
+    // Without a plus in its column, a dash is a blank.
+    const hasPlus = movements.some(({ cells }) => cells[at]?.text === "+");
+    const debit = movements.find(
+      ({ cells }) =>
+        suggestsDebit(cells[at]?.text) || (hasPlus && cells[at]?.text === "-"),
+    );
     if (debit)
       fail(
         debit.line,

@@ -38,6 +38,7 @@ export const EXPORT = {
     type: "text",
     headings:
       "debit/credit, credit/debit, D/C, Dr/Cr, Soll/Haben, S/H, Soll/Haben-Kennzeichen, Af Bij",
+    keepsDash: true,
   },
   /** Charged on top of the amount. */
   fee: { type: "amount", headings: "" },

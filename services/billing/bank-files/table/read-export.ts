@@ -3,6 +3,7 @@
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { MalformedBodyError } from "#shared/tables/errors";
 import { type Finding, finding } from "#shared/tables/findings";
+import type { Layout } from "#shared/tables/layout";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import { readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
@@ -27,7 +28,9 @@ export interface ExportSetting {
   now: Date;
   currency?: string | null;
   options?: TableOptions;
+  /** The options of the last table that had any. */
   remembered?: Mapping | undefined;
+  layouts?: readonly Layout[];
 }
 
 export interface ExportRead {
@@ -44,12 +47,6 @@ export const MAX_EXPORT_LINES = 250_000;
 
 const IN_KEY = ["day", "name", "payer", "payee", "iban", "text"];
 
-const headingsOf = ({ columns }: TableReport): string =>
-  columns
-    .filter(({ heading }) => heading !== "")
-    .map(({ column, heading }) => `${column}:${heading}`)
-    .join();
-
 const layoutOf = ({ columns }: TableReport): string =>
   columns
     .filter(({ readAs }) => IN_KEY.includes(readAs ?? ""))
@@ -63,7 +60,7 @@ const isRefusal = (error: unknown): error is AppError =>
 /** @returns the table, and the options with which it was read */
 async function open(
   bytes: Buffer,
-  { own, now, currency, options = {}, remembered }: ExportSetting,
+  { own, now, currency, options = {}, remembered, layouts }: ExportSetting,
 ): Promise<[Export, TableOptions]> {
   const read = async (used: TableOptions): Promise<[Export, TableOptions]> => [
     await readTable(
@@ -77,6 +74,7 @@ async function open(
           provenBy: "balance",
           needsCents: true,
         },
+        layouts,
         now,
         currency: currency ?? "EUR",
         maxLines: MAX_EXPORT_LINES,
@@ -95,7 +93,7 @@ async function open(
   const plain = remembered.headings === "" ? await attempt(options) : undefined;
   if (plain) return plain;
   const asBefore = await attempt({ ...remembered.options, ...options });
-  return asBefore && headingsOf(asBefore[0].report) === remembered.headings
+  return asBefore && asBefore[0].layout.headings === remembered.headings
     ? asBefore
     : read(options);
 }
@@ -129,7 +127,7 @@ export async function readExport(
   bytes: Buffer,
   setting: ExportSetting,
 ): Promise<{ statements: Statement[]; table: ExportRead }> {
-  const [table, { sheet: _, ...options }] = await open(bytes, setting).catch(
+  const [table, { sheet: _, ...given }] = await open(bytes, setting).catch(
     (error: unknown) => {
       if (!isRefusal(error)) throw error;
       const [, line = 1] = /[Ll]ine (\d+)/.exec(error.message) ?? [];
@@ -149,6 +147,8 @@ export async function readExport(
   );
   const statements = withTable(table.report, () => statementsOf(table, setting));
   const { report, leftOut } = table;
+  const { headings, columns } = table.layout;
+  const options = { ...given, ...(columns && { columns }) };
   return {
     statements,
     table: {
@@ -157,7 +157,7 @@ export async function readExport(
       leftOutCount: leftOut.length,
       layout: layoutOf(report),
       ...(Object.keys(options).length > 0 && {
-        mapping: { headings: headingsOf(report), options },
+        mapping: { headings, options },
       }),
     },
   };

@@ -79,8 +79,8 @@ function amountOf({ line, values }: ExportRow, hasDirection: boolean): number {
     fail(line, finding("BANK_BOTH_SIDES", "It has both a credit and a debit."));
   if (credit !== 0 || debit !== 0) return credit - Math.abs(debit);
   if (!hasDirection || amount === 0) return amount;
-  if (isDebit(direction)) return -Math.abs(amount);
-  if (isCredit(direction) && amount > 0) return amount;
+  if (isDebit(direction) || direction === "-") return -Math.abs(amount);
+  if ((isCredit(direction) || direction === "+") && amount > 0) return amount;
   return fail(
     line,
     finding(

@@ -20,7 +20,7 @@ import {
   viewStatement,
 } from "../../bank-files/model.ts";
 import { STATEMENTS, statements } from "../../bank-files/repository.ts";
-import { rememberedFor } from "../../bank-files/table/remembered.ts";
+import { loadRemembered } from "../../bank-files/table/remembered.ts";
 import { knownSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { completePostingsOf } from "../../ledger/complete-postings.ts";
@@ -63,7 +63,7 @@ export const importStatement = implement("billing.importStatement", async (conte
   const forTables = {
     currency,
     options,
-    remembered: await rememberedFor(store.db, buildingId),
+    ...(await loadRemembered(store.db, buildingId)),
   };
   const { transfers, outgoing, ...read } = await readFile(
     await readAll(upload),

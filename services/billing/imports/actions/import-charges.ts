@@ -19,6 +19,7 @@ import type { InvoiceDoc } from "../../invoices/model.ts";
 import { checkManages, INVOICES } from "../../invoices/repository.ts";
 import { compare, type Imported, type NewCharge, sourceOf } from "../compare-charges.ts";
 import { ChargesInvalidError } from "../errors.ts";
+import { loadLayouts, saveLayout } from "../layouts.ts";
 import type { ChargeRow, readCharges } from "../read-charges.ts";
 
 const read = inWorker<typeof readCharges>(
@@ -48,11 +49,12 @@ export const importCharges = implement(
     );
     const { timeZone } = settings.house;
     const units = occupancy.unitsFor(payer).filter(({ isRetired }) => !isRetired);
-    const { rows, table, leftOut, ...file } = await read(sent, {
+    const { rows, table, leftOut, layout, ...file } = await read(sent, {
       units,
       currency,
       timeZone,
       now,
+      layouts: await loadLayouts(store.db, id, "charges"),
     });
     const names = await namesOf(
       call,
@@ -69,6 +71,7 @@ export const importCharges = implement(
         if (faults.length > 0 && !partial && !dryRun)
           throw new ChargesInvalidError(told(faults), faults.length);
         const writes = !dryRun && added.length > 0;
+        if (!dryRun && rows.length > 0) await saveLayout(tx, id, "charges", layout);
         return {
           dryRun,
           runId: writes

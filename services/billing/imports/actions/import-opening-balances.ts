@@ -8,6 +8,7 @@ import { namesOf } from "../../house-fees/run.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";
 import { Book } from "../../payers/book.ts";
+import { loadLayouts, saveLayout } from "../layouts.ts";
 import { findPayers } from "../opening-payers.ts";
 import { bookOpenings, loadOpenings, sumBalances } from "../openings.ts";
 import type { readBalances } from "../read-amounts.ts";
@@ -44,6 +45,7 @@ export const importOpeningBalances = implement(
         currency,
         timeZone,
         now,
+        layouts: await loadLayouts(store.db, buildingId, "balances"),
       },
       positive,
     );
@@ -76,6 +78,7 @@ export const importOpeningBalances = implement(
         { ...sheet, faults: [...sheet.faults, ...kept] },
         dryRun,
       );
+      if (!dryRun) await saveLayout(tx, buildingId, "balances", file.layout);
       if (!dryRun && changed.length > 0) {
         await bookOpenings(tx, book, about, changed);
         publishCorrection(

@@ -11,6 +11,7 @@ import { findRate } from "../../house-fees/rates.ts";
 import { findPlan, PLANS } from "../../house-fees/repository.ts";
 import { findUnitAmounts, setUnitAmounts } from "../../house-fees/unit-amounts.ts";
 import { PlanBasisError } from "../errors.ts";
+import { loadLayouts, saveLayout } from "../layouts.ts";
 import type { readAmounts } from "../read-amounts.ts";
 import { reportOrRefuse } from "../report.ts";
 
@@ -38,6 +39,7 @@ export const importUnitAmounts = implement(
       currency,
       timeZone: settings.house.timeZone,
       now,
+      layouts: await loadLayouts(store.db, found.buildingId, "amounts"),
     });
     const report = reportOrRefuse(sheet, dryRun);
     const amounts = new Map(sheet.rows.map(({ unit, amount }) => [unit.unitId, amount]));
@@ -60,6 +62,7 @@ export const importUnitAmounts = implement(
           before: before.get(unitId) ?? usual,
           amount: amount ?? usual,
         }));
+      if (!dryRun) await saveLayout(tx, plan.buildingId, "amounts", sheet.layout);
       if (!dryRun && !isDeepStrictEqual(unitAmounts, plan.unitAmounts ?? [])) {
         await plans.updateOne(
           { _id },

@@ -1,0 +1,65 @@
+/** A column may say whether an amount is a debt or credit. It is honoured if it is read, and asked about if not. Pure. */
+import { excerpt, InvalidInputError } from "#backbone/basics";
+import type { ColumnDef } from "#shared/tables/columns";
+import { finding } from "#shared/tables/findings";
+import { indexOfLetter } from "#shared/tables/grid";
+import type { Opened } from "./unit-sheet.ts";
+
+const DEBT =
+  /^(?:\+|s|d|dr|soll|debit|debt|charge|arrears|rückstand|forderung|nachzahlung|belastung|борг|дебет)$/i;
+const CREDIT =
+  /^(?:[-–−]|h|c|cr|haben|credit|credit note|refund|guthaben|gutschrift|(?:rück)?erstattung|переплата|повернення|кредит)$/i;
+
+/** @returns 1 for a debt, -1 for credit, and 0 for any other text */
+export const parseSign = (text = ""): number =>
+  Number(DEBT.test(text)) - Number(CREDIT.test(text));
+
+export const DIRECTION_COLUMN = {
+  type: "text",
+  headings: "S/H, Soll/Haben, D/C, Dr/Cr, debit/credit, Vorzeichen",
+  keepsDash: true,
+} as const satisfies ColumnDef;
+export const UNKNOWN_SIDE = finding("BALANCE_SIDE_INVALID", "must be debt or credit");
+
+/** Beside a blank, the amount keeps its own sign. @returns undefined if the direction is unknown or contradicts a minus */
+export function applySign(
+  amount: number,
+  direction: string | undefined,
+): number | undefined {
+  if (amount === 0 || direction === undefined) return amount;
+  const sign = parseSign(direction);
+  return sign === 0 || (amount < 0 && sign > 0) ? undefined : Math.abs(amount) * sign;
+}
+
+/** A letter may be a staircase, and a dash a blank. They count only in a column that has nothing but signs. */
+function listSigns(texts: readonly (string | undefined)[]): number[] {
+  const filled = texts.filter((text) => text !== undefined);
+  const isPure = filled.every(parseSign) && filled.some((text) => /[+\p{L}]/u.test(text));
+  return texts.map((text = "") => (isPure || text.length > 2 ? parseSign(text) : 0));
+}
+
+/** @param rows with their amounts as they were read @throws InvalidInputError if a column that is not read contradicts one */
+export function checkSigns(
+  { table, lines }: Opened<unknown>,
+  rows: readonly { line: number; amount: number | null }[],
+): void {
+  if (!table || table.columns.some(({ readAs }) => readAs === "direction")) return;
+  const cellsByLine = new Map(lines.map(({ line, cells }) => [line, cells]));
+  for (const { column, heading, readAs, code } of table.columns) {
+    if (readAs !== null || code === "COLUMN_IGNORED") continue;
+    const at = indexOfLetter(column);
+    const signs = listSigns(rows.map(({ line }) => cellsByLine.get(line)?.[at]?.text));
+    const row = rows.find(({ amount }, index) => (amount ?? 0) * (signs[index] ?? 0) < 0);
+    if (!row) continue;
+    const columns = `${column} (${excerpt(heading, 40)})`;
+    const fault = finding(
+      "SIGNS_UNDECIDED",
+      `may have the other sign, as column ${columns} says; send columns=direction:${column} or columns=ignore:${column}`,
+      { columns },
+    );
+    throw new InvalidInputError(`The amount in line ${row.line} ${fault.message}.`, {
+      errors: [{ path: `line ${row.line}`, ...fault }],
+      table,
+    });
+  }
+}

@@ -1,0 +1,91 @@
+/** Which column of a table has the amounts, and which their signs. */
+import { expect, it } from "@jest/globals";
+import {
+  readAmounts,
+  readBalances,
+} from "../../services/billing/imports/read-amounts.ts";
+import { readCharges } from "../../services/billing/imports/read-charges.ts";
+
+const house = {
+  units: ["1", "2"].map((name) => ({ unitId: name, name, holders: [] })),
+  currency: "EUR",
+  timeZone: "Europe/Berlin",
+  now: new Date("2026-03-01"),
+};
+const READERS = {
+  balances: (sent) => readBalances(sent, house, "debt"),
+  fees: (sent) => readAmounts(sent, house),
+  charges: ({ csv, ...options }) => {
+    const [head, ...rows] = csv.split("\n");
+    const lines = [`${head};text;due`, ...rows.map((row) => `${row};Key;2026-03-31`)];
+    return readCharges({ csv: lines.join("\n"), ...options }, house);
+  },
+};
+
+/** @returns the amounts, or the code of the first question or error */
+const read = (kind, csv, columns?) =>
+  READERS[kind]({ csv: csv.replaceAll("|", "\n"), columns }).then(
+    ({ rows, faults }) => faults[0]?.code ?? rows.map(({ amount }) => amount),
+    ({ data }) => data.errors[0].code,
+  );
+
+it.each([
+  ["charges", "unit;amount;meter|1;25,00;47,11|2;30,00;51,20"],
+  ["charges", "unit;Betrag;Amount (EUR)|1;1,00;25,00|2;2,00;30,00"],
+  ["fees", "unit;total;amount|1;300;25|2;360;30"],
+  ["balances", "unit;debt;meter|1;25;4711|2;30;5120"],
+])("takes the column with the field's own name: %s, %s", async (kind, csv) => {
+  expect(await read(kind, csv)).toEqual([2_500, 3_000]);
+});
+
+it.each([
+  ["balances", "Einheit;Soll;Ist lfd. Jahr|1;3000,00;2750,00"],
+  ["balances", "unit;owed;paid this year|1;3000,00;2750"],
+  ["fees", "Einheit;Gesamt;monatliche Rate|1;3000;250"],
+  ["fees", "Einheit;Hausgeld;neu|1;240;270|2;240;270"],
+  ["charges", "Einheit;Betrag;Kostenanteil|1;12000,00;240"],
+  ["charges", "unit;Betrag;Amount (VAT)|1;119,00;19,00"],
+  ["charges", "unit;amount (total);share|1;12.000;3.600"],
+])(
+  "doubts a synonym beside other amounts, whatever their heading: %s, %s",
+  async (kind, csv) => {
+    expect(await read(kind, csv)).toBe("COLUMN_UNDECIDED");
+  },
+);
+
+it.each([
+  ["0", "3"],
+  ["0.0", "3.0"],
+  ["41", "42"],
+  ["2026", "2026"],
+  ["10007", "10311"],
+  ["0815", "0420"],
+  ["72 m²", "51,5 m²"],
+  ["1.4.21", "2.5.22"],
+])("does not take %s and %s for amounts", async (first, second) => {
+  const csv = `Einheit;Hausgeld;X|1;250,00;${first}|2;300,00;${second}`;
+  expect(await read("fees", csv)).toEqual([25_000, 30_000]);
+});
+
+it.each([
+  ["charges", "unit;Betrag;S/H|1;250;S|2;100;H", [25_000, -10_000]],
+  ["charges", "unit;amount;Vorzeichen|1;250;|2;100;-", [25_000, -10_000]],
+  ["charges", "unit;amount;S/H|1;250;S|2;100;X", "BALANCE_SIDE_INVALID"],
+  ["charges", "unit;amount;S/H|1;-250;S", "BALANCE_SIDE_INVALID"],
+  ["charges", "unit;amount;Art|1;250;Heizung|2;100;Guthaben", "SIGNS_UNDECIDED"],
+  ["charges", "unit;amount;+/-|1;250;+|2;100;-", "SIGNS_UNDECIDED"],
+  ["charges", "unit;amount;Art|1;250;Heizung|2;-100;Guthaben", [25_000, -10_000]],
+  ["charges", "unit;amount;Haus;Notiz|1;250;A;-|2;100;C;-", [25_000, 10_000]],
+  ["charges", "unit;Betrag;Betrag|1;250;300", "COLUMN_AMBIGUOUS"],
+  ["balances", "unit;Forderung;S/H|1;250;S|2;100;H", [25_000, -10_000]],
+  ["balances", "unit;Saldo;KZ|1;250;S|2;100;H", "SIGNS_UNDECIDED"],
+  ["fees", "unit;amount;S/H|1;250;H", "AMOUNT_NEGATIVE"],
+])("honours a column of signs, or asks: %s, %s", async (kind, csv, expected) => {
+  expect(await read(kind, csv)).toEqual(expected);
+});
+
+it("takes either answer about a column of signs", async () => {
+  const csv = "unit;amount;Art|1;250;Nachzahlung|2;100;Guthaben";
+  expect(await read("charges", csv, "direction:C")).toEqual([25_000, -10_000]);
+  expect(await read("charges", csv, "ignore:C")).toEqual([25_000, 10_000]);
+});
