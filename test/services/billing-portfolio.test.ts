@@ -135,10 +135,27 @@ it("finds the buildings of a file's accounts among the caller's, and lists what 
   expect(await locate(`IBAN;${elm.iban}\n\n${table}`)).toMatchObject([
     { buildingIds: [elm.id] },
   ]);
+  const own = (day) =>
+    `Referenzkonto;${IBAN}\nIBAN;${oak.iban}\n\nWann;Wieviel\n${day};-1.000`;
+  await oak.upload(own("1.3.26"), { columns: "day:Wann,amount:Wieviel" });
+  expect(await locate(own("2.3.26"))).toMatchObject([{ buildingIds: [oak.id] }]);
   for (const { upload } of [elm, oak, foreign])
     await upload([{ amount: "7.00", day: `${month}-01`, name: "Nobody" }]);
   const { items } = await asFirm("billing.listAllTransfers", { status: "open" });
   expect(items.map(({ buildingId }) => buildingId)).toEqual([oak.id, elm.id]);
+});
+
+it("refuses a draft under reverse charge if the buyer has only a national tax number", async () => {
+  const { id: buildingId, asManager } = await billing.openHouse();
+  const lines = [{ text: "Roof", unitPrice: 100, taxRate: 0, taxCategory: "AE" }];
+  const draft = (taxId) =>
+    asManager("billing.createInvoice", {
+      buildingId,
+      buyer: { name: "Ann Lee", address: "1 Lime Street", taxId },
+      lines,
+    });
+  await expect(draft("30/123/45678")).rejects.toMatchObject({ code: "TAX_CATEGORY" });
+  expect((await draft("DE123456789")).status).toBe("draft");
 });
 
 it("keeps the lines of an address", async () => {

@@ -28,8 +28,8 @@ interface Entry {
   file: File;
   /** As the file names it. */
   account?: string;
-  /** The buildings to choose from. Absent: all. */
-  candidates?: string[];
+  /** There is no building to choose. */
+  isLocated?: boolean;
   buildingId?: string;
   preview?: BankStatement;
   error?: unknown;
@@ -61,14 +61,16 @@ async function* locate(file: File, key: string): AsyncGenerator<Entry> {
       accounts.map((one) => [one.buildingIds.join() || one.account, one]),
     );
     for (const { account, buildingIds } of distinct.values()) {
-      const entry = { key: `${key} ${account}`, file, account, candidates: buildingIds };
-      const [buildingId, other] = buildingIds;
-      yield buildingId && !other ? await tryOut({ ...entry, buildingId }) : entry;
+      const entry = { key: `${key} ${account}`, file, account, isLocated: true };
+      if (buildingIds.length === 0) yield entry;
+      // Buildings that share the account each take their own payers' money from the file.
+      for (const buildingId of buildingIds)
+        yield await tryOut({ ...entry, key: `${key} ${buildingId}`, buildingId });
     }
   } catch (error) {
-    // A table may need the columns that its building remembers.
+    // A table may be new, and get its columns in its building.
     const isTable = error instanceof ApiError && error.problem.table;
-    yield isTable ? { key, file } : { key, file, error, candidates: [] };
+    yield isTable ? { key, file } : { key, file, error, isLocated: true };
   }
 }
 
@@ -169,15 +171,14 @@ function Located({
   const { file, account, buildingId, preview, error, isBooked } = of;
   const { managed } = useScope();
   const nameBuilding = useBuildingNames();
-  const candidates = of.candidates ?? managed.map(({ id }) => id);
-  const asks = !isBooked && candidates.length > (of.candidates ? 1 : 0);
+  const asks = !isBooked && !of.isLocated;
   return (
     <Card title={buildingId ? nameBuilding(buildingId) : file.name}>
       <p class="small text-body-secondary mb-2">
         {[buildingId && file.name, account].filter(Boolean).join(" · ")}{" "}
         {isBooked && <Badge tone="success">{t.booked}</Badge>}
       </p>
-      {account && candidates.length === 0 && (
+      {account && !buildingId && (
         <p class="alert alert-warning mb-0">{t.unknownAccount}</p>
       )}
       {asks && (
@@ -187,7 +188,7 @@ function Located({
             value={buildingId ?? ""}
             choices={[
               ["", all.choose],
-              ...candidates.map((id) => [id, nameBuilding(id)] as const),
+              ...managed.map(({ id }) => [id, nameBuilding(id)] as const),
             ]}
             onChange={onChoose}
           />

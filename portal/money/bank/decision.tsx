@@ -113,7 +113,10 @@ function decide(of: BankTransfer, found: Suggestions, values: Values): Promise<u
   return api.post("/transfers/{id}/assign", { path, body: { parts } });
 }
 
-/** The API also takes less than the whole, but then a typing error would go unnoticed. */
+/** A part of it may be for another building with the same bank account. */
+const isShared = ({ held }: BankTransfer): boolean => held === "elsewhere";
+
+/** The API always takes less than the whole, but then a typing error would go unnoticed. */
 function partsIn(
   { all }: Values,
   of: BankTransfer,
@@ -124,13 +127,15 @@ function partsIn(
     accountId,
     amount: amounts[at] ?? whole,
   }));
-  if (parts.reduce((sum, { amount }) => sum + amount, 0) !== whole)
+  const total = parts.reduce((sum, { amount }) => sum + amount, 0);
+  if (isShared(of) ? total > whole : total !== whole)
     throw new InputError(explain.TRANSFER_AMOUNT);
   return parts;
 }
 
 function Parts({ of }: { of: BankTransfer }): VNode {
   const [parts, setParts] = useState(1);
+  const hasAmounts = parts > 1 || isShared(of);
   const accounts = useAll("/buildings/{id}/payer-accounts", {
     path: { id: of.buildingId },
   });
@@ -142,13 +147,13 @@ function Parts({ of }: { of: BankTransfer }): VNode {
             .map(({ id, name, address }) => [id, `${name}, ${address}`] as const)
             .sort(([, a], [, b]) => a.localeCompare(b));
           return Array.from({ length: parts }, (_, at) => (
-            <div key={at} class={parts > 1 ? "row row-cols-1 row-cols-sm-2 gx-3" : ""}>
+            <div key={at} class={hasAmounts ? "row row-cols-1 row-cols-sm-2 gx-3" : ""}>
               <Select
                 name="account"
                 label={t.payer}
                 choices={[["", all.choose], ...choices]}
               />
-              {parts > 1 && (
+              {hasAmounts && (
                 <AmountField currency={of.currency} most={Math.abs(of.amount)} />
               )}
             </div>

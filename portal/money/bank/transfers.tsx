@@ -196,6 +196,9 @@ function Decided({ of }: { of: readonly BankTransfer[] }): VNode {
           }
         >
           <Caption of={one} />
+          {one.status === "ignored" && one.held === "elsewhere" && (
+            <div>{holds.elsewhere}</div>
+          )}
           {one.payoutId && <div>{t.payout}</div>}
           {one.isCash && <div>{one.amount > 0 ? t.cashIn : t.cashOut}</div>}
           {one.fee ? <div>{t.fee({ sum: money(one.fee, one.currency) })}</div> : null}

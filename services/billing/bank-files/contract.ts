@@ -216,7 +216,7 @@ export const TransferSchema = Type.Object({
   held: Type.Optional(
     described(
       oneOf("reversal", "reversed", "batch", "recorded", "elsewhere", "conflict"),
-      "Why it was not matched automatically: it takes back another payment, its file takes it back, it is several payments whose amounts the file does not give, it may have been recorded by hand, it seems to be another building's, or its details point to different payers.",
+      "Why it was not matched automatically: it takes back another payment, its file takes it back, it is several payments whose amounts the file does not give, it may have been recorded by hand, it seems to be another building's or is booked there, or its details point to different payers.",
     ),
   ),
 });
@@ -261,7 +261,8 @@ const PartSchema = Type.Object(
       Type.Integer({
         minimum: 1,
         maximum: Number.MAX_SAFE_INTEGER,
-        description: "Minor units. Default: the whole transfer.",
+        description:
+          "Minor units. Default: the whole transfer, less what another building has booked.",
       }),
     ),
     invoiceIds: Type.Optional(

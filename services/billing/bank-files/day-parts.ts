@@ -10,8 +10,7 @@ type Part = BankDay & { statementId: string };
 /** The statements that lead up to `own` or go on from it, directly or through each other. */
 function findAdjoining(own: BankDay, parts: readonly Part[]): string[] {
   const others = parts.filter(
-    ({ day, opening, closing }) =>
-      day === own.day && opening !== own.opening && closing !== own.closing,
+    ({ opening, closing }) => opening !== own.opening && closing !== own.closing,
   );
   const follow = (near: "opening" | "closing", far: typeof near): Part[] => {
     const reached = new Set([own[far]]);
@@ -21,6 +20,24 @@ function findAdjoining(own: BankDay, parts: readonly Part[]): string[] {
   };
   return [...follow("opening", "closing"), ...follow("closing", "opening")].map(
     ({ statementId }) => statementId,
+  );
+}
+
+/** What the building's statements have of one day. */
+async function loadParts(
+  tx: Tx<"billing">,
+  buildingId: string,
+  day: string,
+): Promise<Part[]> {
+  const stored = await tx
+    .collection<StatementDoc>(STATEMENTS)
+    .find(
+      { buildingId, "bankDays.day": day, withdrawal: { $exists: false } },
+      { projection: { bankDays: 1 } },
+    )
+    .toArray();
+  return stored.flatMap(({ _id, bankDays = [] }) =>
+    bankDays.flatMap((one) => (one.day === day ? { ...one, statementId: _id } : [])),
   );
 }
 
@@ -36,19 +53,7 @@ export async function findAdjoiningKeys(
     .filter((_, at, all) => at === 0 || at === all.length - 1);
   for (const own of ends) {
     const { day } = own;
-    const stored = await tx
-      .collection<StatementDoc>(STATEMENTS)
-      .find(
-        { buildingId, "bankDays.day": day, withdrawal: { $exists: false } },
-        { projection: { bankDays: 1 } },
-      )
-      .toArray();
-    const $in = findAdjoining(
-      own,
-      stored.flatMap(({ _id, bankDays: days = [] }) =>
-        days.map((one) => ({ ...one, statementId: _id })),
-      ),
-    );
+    const $in = findAdjoining(own, await loadParts(tx, buildingId, day));
     if ($in.length === 0) continue;
     const theirs = tx
       .collection<TransferDoc>(TRANSFERS)
@@ -87,4 +92,36 @@ export async function skipKeys(
       });
     }
   return counted;
+}
+
+/**
+ * Equal payments of two files count as one, until a file between them proves that the two don't overlap. Then one of
+ * them is asked for again.
+ * @param statement it is stored
+ */
+export async function separateParts(
+  tx: Tx<"billing">,
+  { buildingId, bankDays = [] }: StatementDoc,
+): Promise<void> {
+  const [own, later] = bankDays.filter(({ entries }) => entries > 0);
+  if (!own || later) return;
+  const parts = await loadParts(tx, buildingId, own.day);
+  if (findAdjoining(own, parts).length < 2) return;
+  for (const part of parts) {
+    const [_id, $in] = [part.statementId, findAdjoining(part, parts)];
+    const $or = [{ statementId: { $in } }, { alsoIn: { $in } }];
+    const { modifiedCount } = await tx
+      .collection<TransferDoc>(TRANSFERS)
+      .updateMany(
+        { buildingId, day: own.day, statementId: { $ne: _id }, alsoIn: _id, $or },
+        { $pull: { alsoIn: _id } },
+      );
+    if (modifiedCount > 0)
+      await tx
+        .collection<StatementDoc>(STATEMENTS)
+        .updateOne(
+          { _id },
+          { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
+        );
+  }
 }

@@ -65,6 +65,10 @@ export const TransferSettledError = conflict(
   (status: string) =>
     `The transfer is ${status} already; only an open one waits for a decision.`,
 );
+export const BookedElsewhereError = conflict(
+  "TRANSFER_BOOKED_ELSEWHERE",
+  "Another building with the same bank account has booked this money. Nothing was changed.",
+);
 export const TransferOpenError = conflict(
   "TRANSFER_OPEN",
   "Nothing was decided about this transfer yet: there is nothing to take back.",

@@ -87,11 +87,11 @@ export async function separateKnown(
       bankDays,
       same.filter(isFromStatement),
     );
-    for (const key of await findRespelled(told, same, wholeDays)) paired.add(key);
-    for (const key of await findTwins(unpaired(told), other)) paired.add(key);
+    for (const [key] of await findRespelled(told, same, wholeDays)) paired.add(key);
+    for (const [key] of await findTwins(unpaired(told), other)) paired.add(key);
   }
   const misread = unpaired(others).filter(({ statementId }) => reread.has(statementId));
-  for (const key of await findByAmount(unpaired(unknown), misread)) paired.add(key);
+  for (const [key] of await findByAmount(unpaired(unknown), misread)) paired.add(key);
   const [unexplained] = unpaired(misread);
   if (unexplained) throw new OtherFormError(unexplained.day);
   for (const { key, statementId } of others)

@@ -3,6 +3,7 @@ import { excerpt } from "#backbone/basics";
 import { isAccountOf } from "./account.ts";
 import { MAX_FILE_NAME, StatementTooLargeError } from "./errors.ts";
 import { readStatements } from "./read.ts";
+import type { ExportSetting } from "./table/read-export.ts";
 
 const MAX_ACCOUNTS = 500;
 
@@ -10,10 +11,10 @@ const MAX_ACCOUNTS = 500;
 export async function locateAccounts(
   file: Buffer,
   buildings: readonly { id: string; iban: string }[],
-  now: Date,
+  setting: ExportSetting,
 ): Promise<{ account: string; buildingIds: string[] }[]> {
-  // A table needs some currency to be read, but no amount is used here.
-  const { statements } = await readStatements(file, { own: "", now, currency: "EUR" });
+  const candidates = buildings.map(({ iban }) => iban);
+  const { statements } = await readStatements(file, { ...setting, candidates });
   const accounts = new Set(statements.flatMap(({ account }) => account || []));
   if (accounts.size > MAX_ACCOUNTS)
     throw new StatementTooLargeError(`${MAX_ACCOUNTS} accounts`);

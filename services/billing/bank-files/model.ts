@@ -49,6 +49,8 @@ export interface TransferDoc extends ResourceDoc {
   rereadIn?: string[];
   /** A fingerprint of the bank's data, unique per building across all files. */
   key: string;
+  /** What it has in common with its copies in the other buildings of its account. Default: `key`. */
+  entryKey?: string;
   /** The file's format. Absent in transfers from earlier releases, which were CAMT.053. */
   form?: Form;
   /** Like `booking`, absent in transfers from earlier releases. */

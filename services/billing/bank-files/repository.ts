@@ -68,7 +68,6 @@ export async function ensureStatementIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { statementId: 1, status: 1, _id: 1 } },
       { key: { buildingId: 1, amount: 1, day: 1 } },
-      { key: { key: 1 } },
       { key: { confirms: 1 }, partialFilterExpression: { confirms: { $gt: "" } } },
     ]),
   ]);

@@ -20,6 +20,9 @@ export interface Told {
   booking?: Booking & { id: string };
 }
 
+/** For each key of both sides, a key of its twin. */
+type Pairs = Map<string, string>;
+
 /** One payment, or all of a batch. */
 interface Sum {
   keys: string[];
@@ -110,10 +113,15 @@ async function byPlace(
   return places;
 }
 
+function link(paired: Pairs, a: Sum, b: Sum): void {
+  for (const key of a.keys) paired.set(key, b.keys[0] ?? "");
+  for (const key of b.keys) paired.set(key, a.keys[0] ?? "");
+}
+
 /** Pairs sums of the same money and clue one to one, and adds the keys of both to `paired`. */
 async function pair(
   [ours, theirs]: readonly [readonly Sum[], readonly Sum[]],
-  paired: Set<string>,
+  paired: Pairs,
   clueOf: (sum: Sum) => string | null,
   fits: (a: Sum, b: Sum) => boolean,
 ): Promise<void> {
@@ -130,7 +138,7 @@ async function pair(
         .findLast((other) => fits(sum, other));
       if (!twin) continue;
       candidates.splice(candidates.lastIndexOf(twin), 1);
-      for (const key of [...sum.keys, ...twin.keys]) paired.add(key);
+      link(paired, sum, twin);
     }
 }
 
@@ -141,8 +149,8 @@ async function pair(
 export async function findTwins(
   payments: readonly Told[],
   others: readonly Told[],
-): Promise<Set<string>> {
-  const paired = new Set<string>();
+): Promise<Pairs> {
+  const paired = new Map<string, string>();
   if (others.length === 0) return paired;
   const sides = async (by: "booking" | "payment") => {
     const left = (all: readonly Told[]) => all.filter(({ key }) => !paired.has(key));
@@ -182,8 +190,8 @@ export async function findRespelled(
   payments: readonly Told[],
   others: readonly Told[],
   wholeDays: ReadonlySet<string>,
-): Promise<Set<string>> {
-  const paired = new Set<string>();
+): Promise<Pairs> {
+  const paired = new Map<string, string>();
   if (others.length === 0) return paired;
   const sums = [
     await sumsOf(payments, "payment"),
@@ -207,8 +215,8 @@ export async function findRespelled(
 export async function findByAmount(
   payments: readonly Told[],
   others: readonly Told[],
-): Promise<Set<string>> {
-  const paired = new Set<string>();
+): Promise<Pairs> {
+  const paired = new Map<string, string>();
   if (others.length === 0) return paired;
   const sums = [
     await sumsOf(payments, "payment"),

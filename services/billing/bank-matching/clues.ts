@@ -1,10 +1,8 @@
 /** Loads what tells whose money some transfers are, with the same few commands for any number of them. */
 
 import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES, SETTINGS } from "../invoices/repository.ts";
-import type { SettingsDoc } from "../invoices/settings.ts";
+import { INVOICES } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { upToDate } from "../payers/adopt.ts";
 import type { Book } from "../payers/book.ts";
@@ -13,30 +11,13 @@ import { ACCOUNTS, type Writer } from "../payers/repository.ts";
 import { findNumbers, type Named, namedBy, referencesOf } from "./named.ts";
 import { loadQuotedAccounts } from "./quoted-accounts.ts";
 
-/** The accounts that have a transfer's IBAN. Pure. */
-export const accountIdsOf = (book: Book, { iban }: TransferDoc): string[] =>
-  iban === null
-    ? []
-    : book.accounts.all.flatMap(({ _id, ibans }) => (ibans.includes(iban) ? _id : []));
-
-async function neighboursOf(tx: Writer, { _id, iban }: SettingsDoc): Promise<string[]> {
-  if (iban === null) return [];
-  const found = await tx
-    .collection<SettingsDoc>(SETTINGS)
-    .find({ iban, _id: { $ne: _id } }, { projection: { _id: 1 } })
-    .toArray();
-  return found.map((one) => one._id);
-}
-
 /** Loads the named invoices and the possible accounts into the book. @returns what each transfer names, by its id */
 export async function loadNamed(
   tx: Writer,
   book: Book,
-  settings: SettingsDoc,
+  [buildingId, ...neighbours]: readonly [own: string, ...neighbours: string[]],
   credits: readonly TransferDoc[],
 ): Promise<Map<string, Named>> {
-  const { _id: buildingId } = settings;
-  const neighbours = await neighboursOf(tx, settings);
   const found = await tx
     .collection<InvoiceDoc>(INVOICES)
     .find({
@@ -68,16 +49,16 @@ export async function loadNamed(
     ...current.flatMap(({ accountId }) => accountId ?? []),
     ...credits.flatMap(listOwnQuoted),
   ]);
-  const taken = await takenBy(tx, neighbours, credits);
-  const known = { invoices, neighbours: new Set(neighbours) };
+  const next = await loadNeighbourAccounts(tx, neighbours, ibans);
+  const accounts = [...book.accounts.all, ...next];
   return new Map(
     credits.map((credit) => {
-      const named = namedBy(credit, { ...known, accountIds: accountIdsOf(book, credit) });
+      const accountIds = accounts.flatMap((one) =>
+        credit.iban !== null && one.ibans.includes(credit.iban) ? one._id : [],
+      );
+      const named = namedBy(credit, { invoices, neighbours, accountIds });
       const quoted = listOwnQuoted(credit);
-      const isElsewhere =
-        named.isElsewhere ||
-        taken.has(credit.key) ||
-        listQuoted(credit).length > quoted.length;
+      const isElsewhere = named.isElsewhere || listQuoted(credit).length > quoted.length;
       return [
         credit._id,
         { ...named, isElsewhere, ...(named.own.length === 0 && { quoted }) },
@@ -86,21 +67,15 @@ export async function loadNamed(
   );
 }
 
-/** The keys of the transfers that have paid somebody's debt in another building with the same bank account. */
-async function takenBy(
+/** They stay out of the book, which changes what it has. */
+const loadNeighbourAccounts = async (
   tx: Writer,
   neighbours: readonly string[],
-  credits: readonly TransferDoc[],
-): Promise<Set<string>> {
-  if (neighbours.length === 0) return new Set();
-  const found = await tx
-    .collection<TransferDoc>(TRANSFERS)
-    .find(
-      { key: { $in: credits.map(({ key }) => key) }, status: "matched" },
-      { projection: { key: 1, buildingId: 1 }, hint: { key: 1 } },
-    )
-    .toArray();
-  return new Set(
-    found.flatMap((one) => (neighbours.includes(one.buildingId) ? one.key : [])),
-  );
-}
+  ibans: { $in: string[] },
+): Promise<AccountDoc[]> =>
+  neighbours.length === 0
+    ? []
+    : tx
+        .collection<AccountDoc>(ACCOUNTS)
+        .find({ buildingId: { $in: neighbours }, ibans })
+        .toArray();

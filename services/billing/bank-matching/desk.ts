@@ -3,8 +3,13 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { TRANSFERS } from "../bank-files/repository.ts";
+import {
+  loadNeighbours,
+  shareDecisions,
+  sumBooked,
+} from "../bank-files/shared-account.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { findSettings, INVOICES } from "../invoices/repository.ts";
 import { isBankDebit, pairJob } from "../job-bills/debits.ts";
 import { reopenBills } from "../job-bills/settle.ts";
 import { bank, cash, outgoing } from "../ledger/accounts.ts";
@@ -41,6 +46,8 @@ export class Desk {
   readonly transfers = new Shelf<TransferDoc>();
   readonly #tx: Tx<"billing">;
   readonly #arrivals: Entry[] = [];
+  /** How much of their money the changed transfers had booked before. */
+  readonly #booked = new Map<string, number>();
   /** An entry about an item names the first invoice that this pays, which is known only at the end. */
   readonly #decisions: { transfer: TransferDoc; decided: Decided; itemId?: string }[] =
     [];
@@ -61,6 +68,7 @@ export class Desk {
   /** Every decision begins with this, so a new transfer is posted exactly once. */
   #change(id: string, changes: Partial<TransferDoc>): TransferDoc {
     const before = this.transfers.get(id);
+    if (!this.#booked.has(id)) this.#booked.set(id, sumBooked(before));
     const stamp = { version: before.version + 1, updatedAt: this.book.now };
     const transfer = this.transfers.put({ ...before, ...changes, ...stamp });
     if (before.status === "new") this.#arrivals.push(entryOfArrival(transfer));
@@ -77,9 +85,10 @@ export class Desk {
     this.#change(id, { status: "open", ...(held && { held }) });
   }
 
-  /** It concerns no payer. */
-  ignore(id: string): void {
+  /** It concerns no payer of this building. */
+  ignore(id: string, about: Pick<TransferDoc, "held" | "payoutId"> = {}): void {
     this.#change(id, {
+      ...about,
       status: this.transfers.get(id).amount > 0 ? "ignored" : "outgoing",
     });
   }
@@ -204,8 +213,10 @@ export class Desk {
     this.#post(this.transfers.get(id), "withdrawn", bank, amount);
   }
 
+  /** @throws BookedElsewhereError */
   async close(): Promise<void> {
     const { book, transfers } = this;
+    await this.#share();
     await closeBook(this.#tx, book);
     const paid = Map.groupBy(
       book.allocations.all.filter(
@@ -237,6 +248,15 @@ export class Desk {
       );
     const spent = all.find(({ buildingId, lines }) => isBankDebit(buildingId, lines));
     if (spent) await this.#tx.schedule(pairJob(spent.buildingId, spent.cause));
+  }
+
+  async #share(): Promise<void> {
+    const changes = [...this.#booked]
+      .map(([id, before]) => ({ transfer: this.transfers.get(id), before }))
+      .filter(({ transfer, before }) => sumBooked(transfer) !== before);
+    if (!changes[0]) return;
+    const settings = await findSettings(this.#tx, changes[0].transfer.buildingId);
+    await shareDecisions(this.#tx, await loadNeighbours(this.#tx, settings), changes);
   }
 
   /** Moves an amount from `unallocated` to another account of the building. */

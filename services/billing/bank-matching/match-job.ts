@@ -2,12 +2,13 @@
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import { STATEMENTS, TRANSFERS } from "../bank-files/repository.ts";
+import { loadNeighbours, loadUnbooked } from "../bank-files/shared-account.ts";
 import { bookPayoutsOnStatement } from "../connected-accounts/on-statement.ts";
 import { findSettings } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import type { Debt } from "../payers/book.ts";
 import { loadDebts } from "../payers/load.ts";
-import { accountIdsOf, loadNamed } from "./clues.ts";
+import { loadNamed } from "./clues.ts";
 import { Desk } from "./desk.ts";
 import { type Evidence, weigh } from "./evidence.ts";
 import { type Expected, expectedFor, overlaps } from "./expected.ts";
@@ -65,9 +66,12 @@ async function bookCredit(
   const named = found.own.map((invoice) => book.debt(invoice._id));
   const currencies = named.length > 0 ? named : [settings];
   if (currencies.some((one) => one.currency !== currency)) return desk.wait(_id);
-  const verdict = weigh(batch.collectEvidence(credit, found));
-  if (verdict === "unknown") return desk.wait(_id);
+  const evidence = batch.collectEvidence(credit, found);
+  const verdict = weigh(evidence);
   if (verdict === "conflict") return desk.wait(_id, verdict);
+  const possible = verdict === "unknown" ? evidence.iban : verdict.accountIds;
+  if (possible.some((id) => !book.accounts.find(id))) return desk.wait(_id, "elsewhere");
+  if (verdict === "unknown") return desk.wait(_id);
   const { accountIds, isSure } = verdict;
   const debts = (batch.debts.get(accountIds[0]) ?? [])
     .filter((one) => one.currency === currency)
@@ -85,6 +89,12 @@ async function bookDebit(batch: Batch, debit: TransferDoc): Promise<void> {
     batch.desk.ignore(debit._id);
 }
 
+/** Another building of the account has booked all of it, or a part. */
+function follow(desk: Desk, { _id, amount }: TransferDoc, unbooked: number): void {
+  if (amount > 0 && unbooked > 0) desk.wait(_id, "elsewhere");
+  else desk.ignore(_id, { held: "elsewhere" });
+}
+
 /** @returns whether there was anything to book */
 export async function matchBatch(
   tx: Tx<"billing">,
@@ -99,28 +109,40 @@ export async function matchBatch(
   const desk = new Desk(tx);
   const { book } = desk;
   desk.transfers.load(all);
-  const credits = all.filter(({ amount }) => amount > 0);
-  const named = await loadNamed(tx, book, settings, credits);
+  const neighbours = await loadNeighbours(tx, settings);
+  const getUnbooked = await loadUnbooked(tx, neighbours, all);
+  const { whole = [], booked = [] } = Object.groupBy(all, (one) =>
+    getUnbooked(one) === Math.abs(one.amount) ? "whole" : "booked",
+  );
+  for (const transfer of booked) follow(desk, transfer, getUnbooked(transfer));
+  const credits = whole.filter(({ amount }) => amount > 0);
+  const neighbourIds = neighbours.map(({ _id }) => _id);
+  const named = await loadNamed(tx, book, [settings._id, ...neighbourIds], credits);
   const nameless = credits.filter(({ _id }) => named.get(_id)?.own.length === 0);
   await loadDebts(
     tx,
     book,
-    nameless.flatMap((credit) => [
-      ...accountIdsOf(book, credit),
-      ...(named.get(credit._id)?.quoted ?? []),
-    ]),
+    nameless
+      .flatMap(({ _id }) => named.get(_id) ?? [])
+      .flatMap(({ accountIds, quoted = [] }) => [...accountIds, ...quoted])
+      .filter((id) => book.accounts.find(id)),
   );
   const accountIds = book.accounts.all.map(({ _id }) => _id);
   const expected = await expectedFor(tx, book, settings, all, accountIds);
   const debts = Map.groupBy(book.debts(), ({ accountId }) => accountId);
-  const collectEvidence = await loadEvidence(tx, book, settings, credits, named);
+  const collectEvidence = await loadEvidence(
+    tx,
+    book,
+    [settings, ...neighbours],
+    credits,
+    named,
+  );
   const batch = { desk, settings, debts, expected, collectEvidence };
   const payouts = await bookPayoutsOnStatement(tx, credits);
-  for (const transfer of all) {
+  for (const transfer of whole) {
     const payoutId = payouts.get(transfer._id);
     if (payoutId) {
-      desk.transfers.put({ ...transfer, payoutId });
-      desk.ignore(transfer._id);
+      desk.ignore(transfer._id, { payoutId });
       continue;
     }
     const found = named.get(transfer._id);

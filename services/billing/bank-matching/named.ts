@@ -45,19 +45,38 @@ export interface Named {
   quoted?: string[];
   /** It names an invoice or an account that only another building has. */
   isElsewhere: boolean;
+  /** The accounts that have its IBAN, in all buildings of the bank account. */
+  accountIds: readonly string[];
 }
 
 export interface Known {
   /** Invoices of all buildings by reference, and by number those of this building and of the ones with its IBAN. */
   invoices: ReadonlyMap<string, readonly InvoiceDoc[]>;
   /** The other buildings with the same IBAN. */
-  neighbours: ReadonlySet<string>;
+  neighbours: readonly string[];
   /** The accounts that have the transfer's IBAN. */
   accountIds: readonly string[];
 }
 
+/** Buildings with one bank account and one prefix have the same numbers, so something else must tell their invoices apart. */
+function narrow(
+  rivals: readonly InvoiceDoc[],
+  { name, amount }: TransferDoc,
+  accountIds: readonly string[],
+): readonly InvoiceDoc[] {
+  const signs: ((invoice: InvoiceDoc) => boolean)[] = [
+    ({ buyer, accountId }) =>
+      accountIds.includes(accountId ?? "") || nameKey(name ?? "") === nameKey(buyer.name),
+    (invoice) => restOf(invoice) === amount || invoice.total === amount,
+  ];
+  return signs.reduce(
+    (left, fits) => (left.some(fits) ? left.filter(fits) : left),
+    rivals,
+  );
+}
+
 export function namedBy(transfer: TransferDoc, known: Known): Named {
-  const { buildingId, text, name, amount } = transfer;
+  const { buildingId, text } = transfer;
   const { invoices, neighbours, accountIds } = known;
   const references = meant(
     referencesOf(transfer).filter((one) => invoices.has(one)),
@@ -71,17 +90,13 @@ export function namedBy(transfer: TransferDoc, known: Known): Named {
   let isElsewhere = false;
   for (const word of [...references, ...numbers]) {
     const all = invoices.get(word) ?? [];
-    const ours = all.find((one) => one.buildingId === buildingId);
+    const near = all.filter((one) =>
+      [buildingId, ...neighbours].includes(one.buildingId),
+    );
+    const left = narrow(near, transfer, accountIds);
+    const ours = left.find((one) => one.buildingId === buildingId);
     isElsewhere ||= !ours && all.length > 0;
-    if (!ours) continue;
-    // Buildings with one bank account and one prefix have the same numbers, so something else must agree too.
-    const rivals = all.filter((one) => neighbours.has(one.buildingId));
-    const isOurs =
-      rivals.length === 0 ||
-      accountIds.includes(ours.accountId ?? "") ||
-      nameKey(name ?? "") === nameKey(ours.buyer.name) ||
-      (restOf(ours) === amount && rivals.every(({ total }) => total !== amount));
-    if (isOurs) own.add(ours);
+    if (ours && left.length === 1) own.add(ours);
   }
   const checked = [...own].filter(({ reference }) =>
     references.includes(reference ?? ""),
@@ -89,5 +104,5 @@ export function namedBy(transfer: TransferDoc, known: Known): Named {
   const joined = numbersIn(joinDigits(text))
     .flatMap((number) => invoices.get(number) ?? [])
     .filter((one) => one.buildingId === buildingId && !own.has(one));
-  return { own: [...own], checked, joined, isElsewhere };
+  return { own: [...own], checked, joined, isElsewhere, accountIds };
 }

@@ -3,9 +3,12 @@ import type { Tx } from "#backbone";
 import { inPieces } from "#backbone/basics";
 import type { TableReport } from "#shared/tables/schemas";
 import type { Difference } from "../bank-files/chain.ts";
+import { separateParts } from "../bank-files/day-parts.ts";
 import { separateKnown } from "../bank-files/known.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import { lockBankAccount, STATEMENTS, TRANSFERS } from "../bank-files/repository.ts";
+import { linkEntries, loadNeighbours } from "../bank-files/shared-account.ts";
+import { findSettings } from "../invoices/repository.ts";
 import { matchJob } from "./match-job.ts";
 import { checkChain } from "./reconcile.ts";
 
@@ -48,7 +51,8 @@ export async function storeStatement(
   if (same) await statements.deleteOne({ _id: statementId });
   await statements.insertOne(statement);
   const transfers = tx.collection<TransferDoc>(TRANSFERS);
-  for await (const some of inPieces(fresh))
+  const neighbours = await loadNeighbours(tx, await findSettings(tx, buildingId));
+  for await (const some of inPieces(await linkEntries(tx, neighbours, fresh)))
     await transfers.insertMany(some.map((one) => ({ ...one, statementId })));
   for (const [field, known] of Object.entries({
     alsoIn: knownKeys,
@@ -59,6 +63,7 @@ export async function storeStatement(
         { buildingId, key: { $in: keys } },
         { $addToSet: { [field]: statementId } },
       );
+  await separateParts(tx, statement);
   if (fresh.length > 0) await tx.reschedule(matchJob(statementId));
   return { statement, fresh, warnings };
 }

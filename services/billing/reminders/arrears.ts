@@ -2,6 +2,7 @@
 import type { Tx } from "#backbone";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { TRANSFERS } from "../bank-files/repository.ts";
+import { loadNeighbours, loadUnbooked } from "../bank-files/shared-account.ts";
 import { loadChain } from "../bank-matching/reconcile.ts";
 import { dayPlus } from "../basics/days.ts";
 import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
@@ -22,8 +23,9 @@ export interface Arrears {
 
 async function loadBankState(
   tx: Tx<"billing">,
-  { _id: buildingId, remindersWaitForBank = true }: SettingsDoc,
+  settings: SettingsDoc,
 ): Promise<BankState | null> {
+  const { _id: buildingId, remindersWaitForBank = true } = settings;
   if (!remindersWaitForBank) return null;
   const { opening, bankDays, transfers, breaks } = await loadChain(tx, buildingId);
   const lastDays = [bankDays.at(-1), transfers.at(-1)].flatMap((one) => one?.day ?? []);
@@ -34,15 +36,21 @@ async function loadBankState(
     .collection<TransferDoc>(TRANSFERS)
     .find(
       { buildingId, status: { $in: ["new", "open"] }, amount: { $gt: 0 } },
-      { projection: { day: 1 } },
+      { projection: { day: 1, amount: 1, key: 1, entryKey: 1 } },
     )
     .toArray();
+  // Earlier releases left an entry waiting that another building had booked.
+  const getUnbooked = await loadUnbooked(
+    tx,
+    await loadNeighbours(tx, settings),
+    undecided,
+  );
   return {
     bookedUntil,
     gaps: breaks.flatMap(({ kind, from, to }) =>
       kind === "gap" && from ? { from, to } : [],
     ),
-    undecidedDays: [...new Set(undecided.map(({ day }) => day))],
+    undecidedDays: [...new Set(undecided.filter(getUnbooked).map(({ day }) => day))],
   };
 }
 
@@ -94,7 +102,9 @@ export async function loadArrears(
         isProcessing: held.has(holdFor(invoice)),
       };
     }),
-  ].sort((a, b) => (a.since + a.id < b.since + b.id ? -1 : 1));
+  ]
+    .map((debt) => ({ ...debt, remindedOn: debt.remindedAt && toDay(debt.remindedAt) }))
+    .sort((a, b) => (a.since + a.id < b.since + b.id ? -1 : 1));
   const groups = Map.groupBy(debts, (one) => one.accountId + one.currency);
   return {
     accounts: [...groups.values()] as Arrears["accounts"],

@@ -68,7 +68,12 @@ export const reminderActions = {
           remindedAt: nullable(Time),
           nextAt: nullable(described(Time, "null: no further one is planned.")),
           waitsFor: nullable(WaitSchema),
-          waitingDueOn: nullable(described(Day, "The due day of the debt that waits.")),
+          waitingDueOn: nullable(
+            described(
+              Day,
+              "The due day of the debt that waits, or the day of its last reminder.",
+            ),
+          ),
           isReachable: Type.Boolean({ description: "By a login or an e-mail address." }),
           isLetterDue: Type.Boolean({
             description: "The last reminder has reached nobody, and is not printed yet.",

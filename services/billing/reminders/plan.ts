@@ -19,6 +19,8 @@ export interface Overdue extends Reminded {
   /** The days between which a punctual payment would have come. */
   since: string;
   dueOn: string;
+  /** The day of its last reminder. */
+  remindedOn?: string | undefined;
   /** Absent for a debt that is no invoice. */
   invoice?: Pick<
     InvoiceDoc,
@@ -41,14 +43,16 @@ export interface BankState {
 
 /** Why the payment may have come although the books lack it. @param bank null: statements do not count */
 export function findWait(
-  { isProcessing, since, dueOn }: Overdue,
+  { isProcessing, since, dueOn, remindedOn }: Overdue,
   bank: BankState | null,
 ): Wait | null {
   if (isProcessing) return "payment";
   if (!bank) return null;
-  if (bank.bookedUntil <= dueOn) return "statement";
-  if (bank.gaps.some(({ from, to }) => from <= dueOn && to >= since)) return "gap";
-  return bank.undecidedDays.some((day) => day >= since && day <= dueOn)
+  if (bank.bookedUntil <= (remindedOn ?? dueOn)) return "statement";
+  // A reminder is answered after its day, so any later money may be the payer's.
+  const until = remindedOn ? bank.bookedUntil : dueOn;
+  if (bank.gaps.some(({ from, to }) => from <= until && to >= since)) return "gap";
+  return bank.undecidedDays.some((day) => day >= since && day <= until)
     ? "transfers"
     : null;
 }

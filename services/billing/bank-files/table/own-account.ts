@@ -52,12 +52,12 @@ function findInColumn(table: Export, movements: readonly Movement[]): string[] {
   });
 }
 
-/** @param own the building's IBAN. A file that names no account is taken to be the building's. */
+/** @param expected IBANs, of which the file may name one beside others @returns undefined if it names none */
 export function findAccount(
   table: Export,
   movements: readonly Movement[],
-  own: string,
-): string {
+  expected: readonly string[],
+): string | undefined {
   const { lines, report } = table;
   const end = movements.at(-1)?.line ?? report.headerLine;
   // Without a label, an IBAN below the table may belong to the last payment's text.
@@ -67,7 +67,7 @@ export function findAccount(
   );
   const ibans = [...around.flatMap(findIbans), ...findInColumn(table, movements)];
   const named = ibans.length > 0 ? ibans : around.flatMap(findNumber);
-  return named.some((one) => own.includes(one.replace(/^0+/, "")))
-    ? own
-    : (named[0] ?? own);
+  const isNamed = (iban: string): boolean =>
+    named.some((one) => iban.includes(one.replace(/^0+/, "")));
+  return expected.find(isNamed) ?? named[0];
 }

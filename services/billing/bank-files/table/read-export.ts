@@ -25,6 +25,8 @@ export interface Mapping {
 export interface ExportSetting {
   /** The building's IBAN. */
   own: string;
+  /** Set while the file's building is sought: the IBANs of all that it may be. */
+  candidates?: readonly string[];
   now: Date;
   currency?: string | null;
   options?: TableOptions;
@@ -163,13 +165,18 @@ export async function readExport(
   };
 }
 
-function statementsOf(table: Export, { own, currency }: ExportSetting): Statement[] {
+function statementsOf(
+  table: Export,
+  { own, candidates, currency }: ExportSetting,
+): Statement[] {
   checkAmounts(table);
   checkRivals(table);
   if (!currency) throw new CurrencyMissingError();
   const movements = movementsOf(table, own, currency);
   checkSigns(table, movements);
-  const named = findAccount(table, movements, own);
+  // A file that names no account is taken to be the building's.
+  const named =
+    findAccount(table, movements, candidates ?? [own]) ?? (candidates ? "" : own);
   const byAccount = Map.groupBy(
     movements,
     ({ account }) => account?.replace(/^'/, "") ?? named,

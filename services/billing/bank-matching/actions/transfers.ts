@@ -5,6 +5,7 @@ import type { PayloadOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import {
+  BookedElsewhereError,
   OtherCurrencyError,
   TransferAmountError,
   TransferOpenError,
@@ -12,6 +13,7 @@ import {
 } from "../../bank-files/errors.ts";
 import { type TransferDoc, viewTransfer } from "../../bank-files/model.ts";
 import { filterTransfers, TRANSFERS, transfers } from "../../bank-files/repository.ts";
+import { loadNeighbours, loadUnbooked } from "../../bank-files/shared-account.ts";
 import { NothingToPayError, NotIssuedError } from "../../invoices/errors.ts";
 import {
   checkManages,
@@ -85,6 +87,17 @@ async function decide(
   return viewTransfer(desk.transfers.get(asked.id));
 }
 
+/** @returns how much of it no other building has booked @throws BookedElsewhereError */
+async function loadRest(tx: Tx<"billing">, transfer: TransferDoc): Promise<number> {
+  const neighbours = await loadNeighbours(
+    tx,
+    await findSettings(tx, transfer.buildingId),
+  );
+  const rest = (await loadUnbooked(tx, neighbours, [transfer]))(transfer);
+  if (rest === 0) throw new BookedElsewhereError();
+  return rest;
+}
+
 /** @returns the invoice's account @throws NotFoundError, NotIssuedError, NothingToPayError, OtherCurrencyError */
 async function loadInvoice(
   tx: Tx<"billing">,
@@ -112,7 +125,8 @@ export const matchTransfer = implement(
         const { book } = desk;
         const accountId = await loadInvoice(tx, desk, transfer, { id: invoiceId, actor });
         await loadAccounts(tx, book, [accountId]);
-        const parts = [{ accountId, amount: transfer.amount, invoiceIds: [invoiceId] }];
+        const amount = await loadRest(tx, transfer);
+        const parts = [{ accountId, amount, invoiceIds: [invoiceId] }];
         const settings = await findSettings(tx, transfer.buildingId);
         const expected = await expectedFor(tx, book, settings, [transfer], [accountId]);
         const twin = twinOfCredit(transfer, parts, [book.debt(invoiceId)], expected);
@@ -141,7 +155,7 @@ export const assignTransfer = implement(
   ({ params: { id, parts: asked }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
       decide(tx, "assign", { id, actor, ifMatch }, async (desk, transfer) => {
-        const whole = Math.abs(transfer.amount);
+        const whole = await loadRest(tx, transfer);
         const parts: Part[] = asked.map((part) => ({
           amount: whole,
           invoiceIds: [],
@@ -215,8 +229,10 @@ export const ignoreTransfer = implement(
   "billing.ignoreTransfer",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
-      decide(tx, "ignore", { id, actor, ifMatch }, async (desk, { status }) => {
-        if (status !== "open") throw new TransferSettledError(status);
+      decide(tx, "ignore", { id, actor, ifMatch }, async (desk, { status, held }) => {
+        // Another building may have booked it while it was on the screen.
+        if (status !== "open" && held !== "elsewhere")
+          throw new TransferSettledError(status);
         desk.ignore(id);
       }),
     ),

@@ -4,7 +4,7 @@ import { checkManages } from "../../invoices/repository.ts";
 import { accounts } from "../../payers/repository.ts";
 import { loadArrears } from "../arrears.ts";
 import { loadEmails, loadNotices } from "../notice.ts";
-import { createPlanner, findLastReminder, isLetterDue } from "../plan.ts";
+import { createPlanner, findLastReminder, findWait, isLetterDue } from "../plan.ts";
 import { printLetters } from "../print.ts";
 
 export const listReminders = implement(
@@ -28,6 +28,12 @@ export const listReminders = implement(
       if (!account) return [];
       const steps = plan(debts);
       const next = steps.find(({ at, wait }) => at <= now && !wait) ?? steps[0];
+      // The statement after a reminder is missed only when the next one is due.
+      const debt = next && {
+        ...next.debt,
+        ...(next.at > now && { remindedOn: undefined }),
+      };
+      const waitsFor = debt ? findWait(debt, bank) : null;
       const isReachable = account.payerId !== null || emails.has(accountId);
       return {
         ...{ accountId, name: account.name, currency, isReachable },
@@ -35,8 +41,8 @@ export const listReminders = implement(
         level: Math.max(...debts.map(({ reminders }) => reminders)),
         remindedAt: findLastReminder(debts)?.toISOString() ?? null,
         nextAt: next?.at.toISOString() ?? null,
-        waitsFor: next?.wait ?? null,
-        waitingDueOn: next?.wait ? next.debt.dueOn : null,
+        waitsFor,
+        waitingDueOn: debt && waitsFor ? (debt.remindedOn ?? debt.dueOn) : null,
         isLetterDue: !isReachable && isLetterDue(account, debts),
       };
     });

@@ -1,0 +1,250 @@
+/** Two buildings on one bank account, and a day's files in any order. */
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import { ANN, BOB, balance, entry, message, REVERSED } from "../support/bank-files.ts";
+import { IBAN } from "../support/camt.ts";
+import { newActor } from "../support/services/actors.ts";
+import { setUpBilling } from "../support/services/billing.ts";
+
+const billing = await setUpBilling();
+const call = billing.as(newActor("admin"));
+const reason = "The wrong file.";
+const sum = (amounts) => amounts.reduce((all, one) => all + one, 0);
+
+async function openHouse(shared?) {
+  const house = await billing.openHouse();
+  const { id } = house;
+  const iban = shared ?? house.iban;
+  if (shared) await call("billing.updateBillingSettings", { id, iban });
+  const files = new Map();
+  const list = async () =>
+    (await call("billing.listTransfers", { id, limit: 100 })).items.reverse();
+  return {
+    ...house,
+    iban,
+    list,
+    statuses: async () => (await list()).map(({ status }) => status),
+    /** Imports a file, and then those that the statements ask for again. */
+    async send(...elements) {
+      const file = message(53, elements).replace(IBAN, iban);
+      const statement = await house.upload(file);
+      files.set(statement.id, file);
+      for (const one of (await call("billing.listStatements", { id })).items)
+        if (one.uploadAgain) await house.upload(files.get(one.id));
+      return statement;
+    },
+  };
+}
+
+/** Stan has an invoice with the same number in each building, and pays from one IBAN. */
+async function openAccount(oakFee = 300, isKnownInOak = true) {
+  const elm = await openHouse();
+  const oak = await openHouse(elm.iban);
+  const stan = [
+    await elm.charge(25_000, "Stan Order"),
+    await oak.charge(oakFee * 100, "Stan Order"),
+  ];
+  for (const { accountId: id } of stan.slice(0, isKnownInOak ? 2 : 1))
+    await call("billing.updatePayerAccount", { id, ibans: [ANN] });
+  return { elm, oak, stan };
+}
+const byStan = (amount, text, more = {}) =>
+  entry(amount, { name: "Stan Order", iban: ANN, text, ...more });
+const rests = (invoices) =>
+  Promise.all(
+    invoices.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
+  );
+
+describe("an entry of a shared account", () => {
+  it("goes to the building whose invoice it fits, and waits in no other", async () => {
+    const { elm, oak, stan } = await openAccount();
+    expect(stan[0].number).toBe(stan[1].number);
+    const file = [byStan(250, "Fee"), byStan(300, stan[1].number)];
+    await elm.send(...file);
+    expect(await elm.list()).toMatchObject([
+      { status: "matched" },
+      { status: "open", held: "elsewhere" },
+    ]);
+    await oak.send(...file);
+    expect([await elm.statuses(), await oak.statuses()]).toEqual([
+      ["matched", "ignored"],
+      ["ignored", "matched"],
+    ]);
+    expect(await rests(stan)).toEqual([0, 0]);
+  });
+
+  it("is booked once from two forms of file, until it is released or withdrawn", async () => {
+    const { elm, oak, stan } = await openAccount();
+    const statement = await elm.send(byStan(250, "Fee for März", { reference: "B1" }));
+    await oak.upload(
+      "Datum;Name;Text;Betrag\n02.03.2026;ORDER, STAN;FEE FOR MAERZ;250,00",
+    );
+    const [[own], [{ id }]] = [await elm.list(), await oak.list()];
+    const refusal = { code: "TRANSFER_BOOKED_ELSEWHERE" };
+    await expect(
+      call("billing.matchTransfer", { id, invoiceId: stan[1].id }),
+    ).rejects.toMatchObject(refusal);
+    await expect(call("billing.bookTransferAsCash", { id })).rejects.toMatchObject(
+      refusal,
+    );
+    await call("billing.ignoreTransfer", { id });
+    await call("billing.releaseTransfer", { id: own.id });
+    expect(await oak.statuses()).toEqual(["open"]);
+    const both = await Promise.allSettled(
+      [own.id, id].map((one, at) =>
+        call("billing.matchTransfer", { id: one, invoiceId: stan[at].id }),
+      ),
+    );
+    expect(both.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected"]);
+    await call("billing.withdrawStatement", { id: statement.id, reason });
+    expect(await oak.statuses()).toEqual([
+      both[0].status === "fulfilled" ? "open" : "matched",
+    ]);
+  });
+
+  it("is divided if it pays in both", async () => {
+    const { elm, oak, stan } = await openAccount();
+    for (const house of [elm, oak])
+      await house.send(byStan(550, `${stan[0].reference} ${stan[1].reference}`));
+    const [[first], [second]] = [await elm.list(), await oak.list()];
+    await call("billing.assignTransfer", {
+      id: first.id,
+      parts: [{ accountId: stan[0].accountId, amount: 25_000 }],
+    });
+    expect(
+      await call("billing.matchTransfer", { id: second.id, invoiceId: stan[1].id }),
+    ).toMatchObject({ parts: [{ amount: 30_000 }] });
+    expect(await rests(stan)).toEqual([0, 0]);
+  });
+
+  it("that is returned reopens one invoice, and waits nowhere", async () => {
+    const { elm, oak, stan } = await openAccount();
+    for (const file of [byStan(250, "Fee"), byStan(-250, "Fee", { more: REVERSED })])
+      for (const house of [elm, oak]) await house.send(file);
+    expect([await elm.statuses(), await oak.statuses()]).toEqual([
+      ["returned"],
+      ["returned"],
+    ]);
+    expect(await rests(stan)).toEqual([25_000, 30_000]);
+  });
+});
+
+/** Divides a day's payments into files that follow each other. */
+function writeFiles(groups) {
+  let closing = 0;
+  return groups.map((payments) => {
+    const opening = closing;
+    closing += sum(payments.map(({ amount }) => amount));
+    const entries = payments.map(({ amount, name, iban, text }) =>
+      entry(amount, { name, iban, text }),
+    );
+    return [balance("OPBD", opening), balance("CLBD", closing), ...entries];
+  });
+}
+
+it.each([[[0, 2, 1]], [[2, 0, 1]], [[0, 2, 3, 1]], [[3, 0, 2, 1]]])(
+  "keeps equal payments of a day apart, with the files in the order %j",
+  async (order) => {
+    const { send, balances } = await openHouse();
+    const [ida, bob] = [
+      { amount: 250, text: "Fee" },
+      { amount: 100, text: "Garage" },
+    ];
+    const files = writeFiles([[ida], [bob], [ida]]);
+    // A fourth file has the whole day.
+    files.push(...writeFiles([[ida, bob, ida]]));
+    const ids = [];
+    for (const at of order) ids[at] = (await send(...files[at])).id;
+    expect((await balances()).bank).toBe(60_000);
+    for (const id of [ids[3], ids[0]].filter(Boolean))
+      await call("billing.withdrawStatement", { id, reason });
+    expect((await balances()).bank).toBe(35_000);
+  },
+);
+
+const story = fc.record({
+  oakFee: fc.constantFrom(300, 250),
+  isKnownInOak: fc.boolean(),
+  /** For each file, which of the possible payments it has. */
+  groups: fc.array(fc.array(fc.nat(4), { minLength: 1, maxLength: 3 }), {
+    minLength: 3,
+    maxLength: 3,
+  }),
+  /** A file and a building. */
+  imports: fc.shuffledSubarray(
+    [0, 1, 2].flatMap((file) => [
+      [file, 0],
+      [file, 1],
+    ]),
+    { minLength: 6 },
+  ),
+  steps: fc.array(fc.constantFrom("wait", "decide", "slip"), {
+    minLength: 6,
+    maxLength: 6,
+  }),
+});
+
+async function play({ oakFee, isKnownInOak, groups, imports, steps }) {
+  const { elm, oak, stan } = await openAccount(oakFee, isKnownInOak);
+  const houses = [elm, oak];
+  const bob = await oak.charge(18_000, "Bob Baker");
+  const standing = { name: "Stan Order", iban: ANN };
+  const possible = [
+    { ...standing, amount: 250, text: "Fee A", to: stan[0] },
+    { ...standing, amount: oakFee, text: "Fee B", to: stan[1] },
+    { ...standing, amount: 40, text: stan[1].reference, to: stan[1] },
+    { name: "Bob Baker", iban: BOB, amount: 180, text: bob.reference, to: bob },
+    { amount: 7, text: "Key", to: stan[0] },
+  ];
+  const payments = groups.map((some) => some.map((at) => possible[at]));
+  const findPayee = ({ text }) => possible.find((one) => one.text === text).to;
+  const assign = ({ id }, { accountId }) =>
+    call("billing.assignTransfer", { id, parts: [{ accountId }] });
+  const STEPS = {
+    wait: async () => {},
+    /** The manager knows whose money it is. */
+    async decide(house) {
+      for (const one of await house.list())
+        if (one.status === "open" && findPayee(one).buildingId === house.id)
+          await assign(one, findPayee(one));
+    },
+    /** The manager tries to book what the other building has, and releases it there. */
+    async slip(house, at) {
+      const taken = (await house.list()).find(({ status }) => status === "ignored");
+      if (!taken) return;
+      await expect(assign(taken, stan[at])).rejects.toMatchObject({
+        code: "TRANSFER_BOOKED_ELSEWHERE",
+      });
+      const { id } = (await houses[1 - at].list()).find(
+        ({ status }) => status === "matched",
+      );
+      await call("billing.releaseTransfer", { id });
+    },
+  };
+  const files = writeFiles(payments);
+  for (const [index, [file, at]] of imports.entries()) {
+    await houses[at].send(...files[file]);
+    await STEPS[steps[index]](houses[at], at);
+  }
+  for (const house of houses) await STEPS.decide(house);
+
+  const all = [...(await elm.list()), ...(await oak.list())];
+  const booked = all.filter(({ status }) => status === "matched");
+  expect(
+    booked.map(({ parts, amount }) => `${parts[0].accountId} ${amount}`).sort(),
+  ).toEqual(
+    payments
+      .flat()
+      .map(({ to, amount }) => `${to.accountId} ${amount * 100}`)
+      .sort(),
+  );
+  expect(all.filter(({ status }) => status === "open")).toEqual([]);
+  const closing = 100 * sum(payments.flat().map(({ amount }) => amount));
+  for (const { balances } of houses) expect((await balances()).bank).toBe(closing);
+}
+
+it("books each payment once and for its payer, whichever building imports which file first", () =>
+  fc.assert(fc.asyncProperty(story, play), {
+    numRuns: Number(process.env.MODEL_RUNS ?? 5),
+    endOnFailure: true,
+  }));
