@@ -1,10 +1,13 @@
 /** A manager's own spreadsheet, from the request to what is stored. */
 import { describe, expect, it } from "@jest/globals";
+import { IBAN } from "../support/camt.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { workbook } from "../support/xlsx.ts";
 
-const { rest, admin, home } = await setUp(openHouse);
+const { rest, admin, home } = await setUp((defer) =>
+  openHouse(defer, {}, { services: ["billing"] }),
+);
 const manager = rest.as(home.manager);
 const building = `/buildings/${home.buildingId}`;
 const XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
@@ -136,4 +139,31 @@ describe("a manager's spreadsheet", () => {
       people: { added: 0, changed: 0 },
     });
   });
+});
+
+it("charges and a bank's export take their options from the query, and a refusal has the table", async () => {
+  await rest.ok(
+    200,
+    manager.patch(`${building}/billing`, { iban: IBAN, currency: "EUR" }),
+  );
+  await send("import", "Wohnung;Eigentümer\nC1;Cem Test");
+  const due = `${new Date().getFullYear() + 1}-01-31`;
+  const charges = Buffer.from(`Objekt;Text;Betrag;Fällig\nC1;Key;11,90;${due}`, "latin1");
+  await send("charges/import?columns=unit:Objekt&taxRate=1900", charges);
+  expect((await manager.get("/invoices?status=draft,issued")).body.items).toMatchObject([
+    { buyer: { name: "Cem Test" }, total: 1_190, tax: 190 },
+  ]);
+  await rest.ok(422, manager.get("/invoices?status=issued,late"));
+
+  const upload = (query) =>
+    manager.call(
+      "POST",
+      `${building}/statements?name=a.csv${query}`,
+      Buffer.from("Wann;Betrag\n2.5.25;12,50"),
+      { "content-type": "text/csv" },
+    );
+  const { body } = await rest.ok(422, upload(""));
+  expect(body.table.columns[0]).toMatchObject({ samples: ["2.5.25"] });
+  await rest.ok(200, upload("&columns=day:Wann&dryRun=true"));
+  await rest.ok(201, upload("&columns=day:Wann"));
 });

@@ -4,6 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { dayIn, dayPlus } from "../../services/billing/basics/days.ts";
 import { textOfPdf } from "../support/documents.ts";
+import { newActor, newResident } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 import { startAtNoon } from "../support/services/billing-days.ts";
 
@@ -40,6 +41,11 @@ async function open(settings = {}) {
         { amount: "1.00", direction: "DBIT", day: on, text: "Water", name: "Waterworks" },
       ]),
     reminders: () => billing.published("payer_account.reminded", { buildingId: id }),
+    /** Level and fee of each reminder of the invoice. */
+    levels: async () =>
+      (await billing.published("invoice.overdue", { invoiceId: invoice.id })).map(
+        ({ level, fee }) => `${level} ${fee}`,
+      ),
     list: () => asManager("billing.listReminders", { id }),
     owed: async (on) => (await house.balances(on)).receivable ?? 0,
     /** So that its timer does not run in later tests. */
@@ -66,6 +72,78 @@ describe("a planned reminder", () => {
     await asManager("billing.ignoreTransfer", { id: items[0].id });
     await wait(1.1);
     expect(await reminders()).toMatchObject([{ level: 1, fee: 500, way: "invoice" }]);
+    await end();
+  });
+
+  it("after the first waits until the bank is booked past that one, and later money is decided", async () => {
+    const { upload, bookBank, reminders, list, end } = await open({
+      reminderDays: [3, 10],
+    });
+    await wait(6);
+    await bookBank(day());
+    await wait(1);
+    const remindedOn = day();
+    expect((await list()).items).toMatchObject([{ level: 1, waitsFor: null }]);
+    await wait(9);
+    expect((await list()).items).toMatchObject([
+      { level: 1, waitsFor: "statement", waitingDueOn: remindedOn },
+    ]);
+    await upload([{ amount: "7.77", day: dayPlus(remindedOn, 1), name: "Nobody" }]);
+    await wait(1);
+    expect((await list()).items).toMatchObject([{ waitsFor: "transfers" }]);
+    expect(await reminders()).toHaveLength(1);
+    await end();
+  });
+
+  it("reaches an invoice that was overdue before reminders were switched on, one at a time", async () => {
+    const { id, asManager, levels, end } = await open({
+      reminderDays: [],
+      reminderFees: [],
+    });
+    await wait(60);
+    await asManager("billing.updateBillingSettings", {
+      id,
+      reminderDays: [3, 10],
+      reminderFees: [0, 250],
+    });
+    await wait(5);
+    expect(await levels()).toEqual(["1 0"]);
+    await wait(3);
+    expect(await levels()).toEqual(["1 0", "2 250"]);
+    await end();
+  });
+
+  it("reaches a reopened invoice, and repeats the last one without a second fee", async () => {
+    const { asManager, invoice, levels, end } = await open();
+    const cash = { id: invoice.id, way: "cash", day: day() };
+    const pay = () => asManager("billing.createReceipt", cash);
+    const reverse = ({ id }) => asManager("billing.reverseReceipt", { id, reason });
+    const receipt = await pay();
+    await wait(30);
+    await reverse(receipt);
+    await wait(2);
+    expect(await levels()).toEqual(["1 500"]);
+    await reverse(await pay());
+    await wait(2);
+    await wait(30);
+    expect(await levels()).toEqual(["1 500", "1 0"]);
+    await end();
+  });
+
+  it("waits while a payment is processing", async () => {
+    const { invoice, levels, end } = await open();
+    const payments = billing.db.collection("payments");
+    const payment = {
+      _id: newId(),
+      holds: `invoice/${invoice.id}`,
+      status: "processing",
+    };
+    await payments.insertOne(payment);
+    await wait(20);
+    expect(await levels()).toEqual([]);
+    await payments.deleteOne(payment);
+    await wait(2);
+    expect(await levels()).toEqual(["1 500"]);
     await end();
   });
 
@@ -125,6 +203,81 @@ describe("a planned reminder", () => {
     ).toHaveLength(1);
     expect(await list()).toMatchObject([{ level: 1, isLetterDue: false }]);
   });
+});
+
+it("an invoice that an earlier release made due at noon is overdue only when that day has ended", async () => {
+  const { id: buildingId, asManager, invoice, end } = await open();
+  await end();
+  const { id, dueAt } = invoice;
+  const noon = new Date(Date.parse(dueAt) - DAY_MS / 2);
+  await billing.db
+    .collection("invoices")
+    .updateOne({ _id: id }, { $set: { dueAt: noon } });
+  await billing.broker.backbone
+    .store("billing", { actorId: "system:billing" })
+    .inTransaction((tx) =>
+      tx.schedule({
+        kind: "invoices-due",
+        key: newId(),
+        data: { buildingId },
+        dueAt: noon,
+      }),
+    );
+  await wait((noon - billing.clock()) / DAY_MS + 0.1);
+  expect(await asManager("billing.getInvoice", { id })).toMatchObject({
+    status: "issued",
+    dueAt,
+  });
+  await wait(0.5);
+  expect((await asManager("billing.getInvoice", { id })).status).toBe("overdue");
+});
+
+it("filters invoices by flat, payer, number, dates and statuses, within what one may see", async () => {
+  const {
+    id: buildingId,
+    manager,
+    asManager,
+    addUnit,
+    invoice: first,
+    end,
+  } = await open();
+  await end();
+  await billing.clock.advance(1_000);
+  const { payerId } = first;
+  const draft = (whose) =>
+    asManager("billing.createInvoice", {
+      buildingId,
+      lines: [{ text: "Key", unitPrice: 100 }],
+      ...whose,
+    });
+  const { id } = await draft({ buyer: { name: "Cem", address: "1 Elm Street" } });
+  const [second, third] = [
+    await asManager("billing.issueInvoice", { id }),
+    await draft({ payerId }),
+  ];
+  const unitId = addUnit("1", { name: "Cem" });
+  // As a run of house fees sets it.
+  await billing.db.collection("invoices").updateOne({ _id: id }, { $set: { unitId } });
+  const find = async (query, actor = manager) =>
+    (await billing.as(actor)("billing.listInvoices", query)).items.map((one) => one.id);
+  for (const [query, invoices] of [
+    [{ status: "draft" }, [third]],
+    [{ status: ["draft", "issued"] }, [third, second, first]],
+    [{ status: ["paid", "overdue"] }, []],
+    [{ unitId }, [second]],
+    [{ payerId }, [third, first]],
+    [{ payerId, status: "issued" }, [first]],
+    [{ number: first.number.toLowerCase() }, [first]],
+    [{ issuedFrom: second.issuedAt }, [second]],
+    [{ issuedTo: second.issuedAt }, [first]],
+    [{ dueFrom: first.dueAt }, [second, first]],
+    [{ dueTo: first.dueAt }, []],
+  ])
+    expect([query, await find(query)]).toEqual([query, invoices.map((one) => one.id)]);
+  const neighbour = newResident(buildingId);
+  expect(await find({ payerId }, { ...neighbour, userId: payerId })).toEqual([first.id]);
+  for (const stranger of [neighbour, newActor("manager", newId())])
+    expect(await find({ payerId, number: first.number }, stranger)).toEqual([]);
 });
 
 describe("a reminder's fee", () => {

@@ -390,3 +390,125 @@ it("charges a period that waits for an area, also after the plan has got a last 
     { draftTotal: 725_000 },
   ]);
 });
+
+describe("a list of charges", () => {
+  const year = billing.clock().getUTCFullYear() + 1;
+  async function open() {
+    const { id, asManager, addUnit, occupancy } = await billing.openHouse();
+    addUnit("A1", { name: "Sam", to: `${year}-03-31` });
+    occupancy.people.push({
+      ...occupancy.people[0],
+      name: "Bea",
+      from: `${year}-04-01`,
+      to: null,
+    });
+    occupancy.units.push({ id: newId(), name: "Empty", share: null });
+    return {
+      asManager,
+      send: (sent) => asManager("billing.importCharges", { id, ...sent }),
+      listInvoices: async () =>
+        (await asManager("billing.listInvoices", { buildingId: id })).items,
+    };
+  }
+
+  it("shows in a dry run what it then drafts, once, for the owner of the due day", async () => {
+    const { asManager, send, listInvoices } = await open();
+    const csv = [
+      "Nachzahlungen",
+      "Wohnung;Buchungstext;Betrag;Fällig am;Konto",
+      `a 1;Heizung für Mai;1.234,50 €;15.03.${year};8400`,
+      `A1;Schlüssel;15;15.04.${year};8400`,
+      `A1;Schlüssel;15;15.04.${year};8400`,
+      `A1;Wasser;0,00;15.04.${year};8400`,
+      "Summe;;1.264,50;;",
+    ].join("\r\n");
+    const file = Buffer.from(csv.replace(" €", ""), "latin1").toString("base64");
+    const dry = await send({ file, dryRun: true });
+    expect(dry).toMatchObject({
+      runId: null,
+      added: 3,
+      total: 126_450,
+      rejected: [],
+      leftOutCount: 3,
+    });
+    expect(dry.charges).toMatchObject([
+      {
+        line: 3,
+        name: "Sam",
+        text: "Heizung für Mai",
+        amount: 123_450,
+        due: `${year}-03-15`,
+      },
+      { name: "Bea" },
+      { name: "Bea" },
+    ]);
+    expect(dry.table.columns.map(({ readAs }) => readAs)).toEqual([
+      "unit",
+      "text",
+      "amount",
+      "due",
+      null,
+    ]);
+    expect(await listInvoices()).toEqual([]);
+
+    const both = await Promise.all([send({ csv }), send({ csv })]);
+    const [again, first] = both.toSorted((a, b) => a.added - b.added);
+    expect(first.charges).toEqual(dry.charges);
+    expect(again).toMatchObject({ runId: null, added: 0, unchanged: 3 });
+    const rows = [{ unit: "A1", text: "Schlüssel", amount: 1_500, due: `${year}-04-15` }];
+    expect(await send({ rows })).toMatchObject({ added: 0, unchanged: 1 });
+    await asManager("billing.issueRun", { id: first.runId });
+    expect(await asManager("billing.getRun", { id: first.runId })).toMatchObject({
+      imported: true,
+      status: "issued",
+      issued: 3,
+    });
+    const heating = (await listInvoices()).find(({ total }) => total === 123_450);
+    expect(heating).toMatchObject({
+      buyer: { name: "Sam" },
+      lines: [{ text: "Heizung für Mai, A1" }],
+      dueAt: expect.stringContaining(`${year}-03-15T`),
+    });
+
+    const corrected = { csv: csv.replace("1.234,50", "1.200,00") };
+    expect(await send(corrected).catch(({ data }) => data.errors)).toMatchObject([
+      { path: "line 3, column amount", message: expect.stringContaining(heating.number) },
+    ]);
+    await asManager("billing.creditInvoice", { id: heating.id, reason: "An error" });
+    expect(await send(corrected)).toMatchObject({
+      added: 1,
+      unchanged: 2,
+      total: 120_000,
+    });
+  });
+
+  it("names every wrong cell, and imports the other rows only if asked", async () => {
+    const { send, listInvoices } = await open();
+    const csv = [
+      "Objekt;Was;Wieviel;Wann",
+      `A1;Key;11,90;${year}-01-31`,
+      `Z9;Key;1;${year}-01-31`,
+      `A1;;five;${year}-02-30`,
+      `Empty;Key;1;${year}-01-31`,
+    ].join("\n");
+    await expect(send({ csv })).rejects.toMatchObject({ code: "INVALID_INPUT" });
+    const columns = "unit:Objekt,text:B,amount:Wieviel,due:D";
+    const { code, data } = await send({ csv, columns }).catch((error) => error);
+    expect(code).toBe("CHARGES_INVALID");
+    expect(data.errors.map(({ path }) => path)).toEqual([
+      "line 3, column unit",
+      "line 4, column text",
+      "line 4, column amount",
+      "line 4, column due",
+      "line 5, column unit",
+    ]);
+    expect(await listInvoices()).toEqual([]);
+    expect(await send({ csv, columns, partial: true, taxRate: 1900 })).toMatchObject({
+      added: 1,
+      rejected: data.errors,
+    });
+    expect(await listInvoices()).toMatchObject([
+      { status: "draft", total: 1_190, tax: 190 },
+    ]);
+  });
+});
