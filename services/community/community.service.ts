@@ -2,13 +2,13 @@ import { domain } from "#shared/domain/domain";
 import { dropOrphans } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
 import { community } from "./contract.ts";
-import { dropFileJob } from "./files.ts";
+import { dropFileJob } from "./files/files.ts";
 import { onAi } from "./handlers/on-ai.ts";
 import { onResident } from "./handlers/on-resident.ts";
 import { onUser } from "./handlers/on-user.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { lowerBlockIds, lowerRoleIds } from "./lower-ids.ts";
-import { postJob } from "./post-timers.ts";
+import { postJob } from "./notices/post-timers.ts";
 import { ensureIndexes, FILES, placePosts } from "./repository.ts";
 
 export default domain(community, {

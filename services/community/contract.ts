@@ -2,12 +2,11 @@ import Type from "typebox";
 import { type ActionsOf, defineContract, type EventsOf } from "#shared/contract";
 import { exportPerson, Id, Time } from "#shared/fields";
 import { events } from "./contract-events.ts";
-import { FilesSchema, fileActions } from "./contract-files.ts";
-import { messageActions } from "./contract-messages.ts";
-import { moderationActions } from "./contract-moderation.ts";
-import { peopleActions } from "./contract-people.ts";
-import { postActions } from "./contract-posts.ts";
-import { SilenceSchema, silenceActions } from "./contract-silence.ts";
+import { FilesSchema, fileActions } from "./files/contract.ts";
+import { messageActions } from "./messages/contract.ts";
+import { moderationActions } from "./moderation/contract.ts";
+import { peopleActions } from "./people/contract.ts";
+import { postActions } from "./posts/contract.ts";
 import {
   BlockSchema,
   CaseInQueueSchema,
@@ -22,6 +21,7 @@ import {
   RevisionSchema,
 } from "./schemas.ts";
 import { content, flag, moderationCase } from "./states.ts";
+import { SilenceSchema, silenceActions } from "./writing-limits/contract.ts";
 
 export const community = defineContract({
   service: "community",

@@ -9,10 +9,10 @@ import type {
   MessageDoc,
   PostDoc,
 } from "./model.ts";
-import type { CaseDoc, FlagDoc } from "./moderation.ts";
-import { undoUntil } from "./notices.ts";
-import { type Directory, viewAuthor } from "./people.ts";
-import type { SilenceDoc } from "./voice.ts";
+import type { CaseDoc, FlagDoc } from "./moderation/moderation.ts";
+import { undoUntil } from "./notices/notices.ts";
+import { type Directory, viewAuthor } from "./people/people.ts";
+import type { SilenceDoc } from "./writing-limits/voice.ts";
 
 type CommunityTx = Tx<"community">;
 type Change = "created" | "updated";

@@ -2,8 +2,8 @@
 
 import { type Migration, upgradeDocuments } from "#backbone/support";
 import { mergeHeld, UPPER_CASE } from "#shared/mongo/lower-ids";
-import { type BlockDoc, blockId } from "./conversations.ts";
-import type { KnownRole, PersonDoc } from "./people.ts";
+import { type BlockDoc, blockId } from "./messages/conversations.ts";
+import type { KnownRole, PersonDoc } from "./people/people.ts";
 import { blocks, PEOPLE } from "./repository.ts";
 
 export const lowerBlockIds: Migration = (db, logger) => {

@@ -1,14 +1,5 @@
 /** Types and rules for posts, comments and messages. */
 import { type Actor, isManagerOf } from "#shared/actor";
-import { type AskedAudience, audienceOf, isPublic } from "./audience.ts";
-import type {
-  ContentDoc,
-  ContentStatus,
-  ContentType,
-  PostDoc,
-  PostKind,
-  Summary,
-} from "./content.ts";
 import {
   ContentRemovedError,
   IllegalContentStepError,
@@ -16,8 +7,17 @@ import {
   NotAuthorError,
   NotPublishedError,
 } from "./errors.ts";
-import { checkKind, placeOfPost, type Times, timesOf } from "./notices.ts";
+import { checkKind, placeOfPost, type Times, timesOf } from "./notices/notices.ts";
 import { content } from "./states.ts";
+import { type AskedAudience, audienceOf, isPublic } from "./texts/audience.ts";
+import type {
+  ContentDoc,
+  ContentStatus,
+  ContentType,
+  PostDoc,
+  PostKind,
+  Summary,
+} from "./texts/content.ts";
 
 export type {
   AttachedFile,
@@ -25,7 +25,7 @@ export type {
   ContentStatus,
   ContentType,
   PostDoc,
-} from "./content.ts";
+} from "./texts/content.ts";
 
 export interface CommentDoc extends ContentDoc {
   postId: string;

@@ -3,9 +3,12 @@ import type { Call, Tx } from "#backbone";
 import { makeIndexes } from "#backbone/support";
 import { homesOrNone } from "#shared/access/homes";
 import { type Actor, isAdmin, isKey } from "#shared/actor";
-import type { Viewer } from "./audience.ts";
-import { type BlockDoc, blockId, type ConversationDoc } from "./conversations.ts";
-import type { FileDoc } from "./file-doc.ts";
+import type { FileDoc } from "./files/file-doc.ts";
+import {
+  type BlockDoc,
+  blockId,
+  type ConversationDoc,
+} from "./messages/conversations.ts";
 import type {
   CommentDoc,
   ContentDoc,
@@ -14,9 +17,10 @@ import type {
   PostDoc,
   RevisionDoc,
 } from "./model.ts";
-import type { CaseDoc, FlagDoc } from "./moderation.ts";
-import { type Directory, newPerson, type PersonDoc } from "./people.ts";
-import type { SilenceDoc, VoiceDoc } from "./voice.ts";
+import type { CaseDoc, FlagDoc } from "./moderation/moderation.ts";
+import { type Directory, newPerson, type PersonDoc } from "./people/people.ts";
+import type { Viewer } from "./texts/audience.ts";
+import type { SilenceDoc, VoiceDoc } from "./writing-limits/voice.ts";
 
 export const PEOPLE = "people";
 export const REVISIONS = "revisions";

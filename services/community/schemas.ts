@@ -1,7 +1,7 @@
 /** Schemas for what community returns and publishes. */
 import Type from "typebox";
 import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
-import { FilesSchema } from "./contract-files.ts";
+import { FilesSchema } from "./files/contract.ts";
 
 export const PostKindSchema = oneOf("post", "announcement", "emergency");
 export const ContentStatusSchema = oneOf("visible", "hidden", "removed");

@@ -3,8 +3,8 @@ import type { Static } from "typebox";
 import { viewResource } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import type { CommentDoc, ContentDoc, MessageDoc, PostDoc } from "./model.ts";
-import { undoUntil } from "./notices.ts";
-import { type Directory, viewAuthor } from "./people.ts";
+import { undoUntil } from "./notices/notices.ts";
+import { type Directory, viewAuthor } from "./people/people.ts";
 import { type PostSchema, RevisionSchema } from "./schemas.ts";
 
 export type PostView = Static<typeof PostSchema>;

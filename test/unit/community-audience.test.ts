@@ -4,22 +4,22 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Home } from "#shared/access/homes";
 import type { Actor, Role } from "#shared/actor";
-import {
-  type Audience,
-  audienceOf,
-  canSee,
-  feedFilter,
-  isPublic,
-} from "../../services/community/audience.ts";
-import { isAddressed } from "../../services/community/mentions.ts";
 import { mayRead, newPost, type PostDoc } from "../../services/community/model.ts";
 import {
   newPerson,
   type PersonDoc,
   withResidency,
   withRole,
-} from "../../services/community/people.ts";
-import { placeOf } from "../../services/community/place.ts";
+} from "../../services/community/people/people.ts";
+import {
+  type Audience,
+  audienceOf,
+  canSee,
+  feedFilter,
+  isPublic,
+} from "../../services/community/texts/audience.ts";
+import { isAddressed } from "../../services/community/texts/mentions.ts";
+import { placeOf } from "../../services/community/texts/place.ts";
 
 const now = new Date("2026-03-02T10:00:00Z");
 

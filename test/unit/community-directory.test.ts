@@ -14,7 +14,7 @@ import {
   withName,
   withResidency,
   withRole,
-} from "../../services/community/people.ts";
+} from "../../services/community/people/people.ts";
 
 describe("the directory", () => {
   const news = [

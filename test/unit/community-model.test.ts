@@ -9,7 +9,7 @@ import {
   withMessage,
   withoutPerson,
   withRead,
-} from "../../services/community/conversations.ts";
+} from "../../services/community/messages/conversations.ts";
 import {
   edit,
   newComment,
@@ -26,8 +26,8 @@ import {
   newCase,
   OUTCOMES,
   weightOf,
-} from "../../services/community/moderation.ts";
-import { FORMER, newPerson, withName } from "../../services/community/people.ts";
+} from "../../services/community/moderation/moderation.ts";
+import { FORMER, newPerson, withName } from "../../services/community/people/people.ts";
 import { content, moderationCase } from "../../services/community/states.ts";
 import { viewComment, viewPost } from "../../services/community/views.ts";
 

@@ -2,7 +2,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
-import { liesIn } from "../../services/community/audience.ts";
 import { type AskedPost, newPost, type PostDoc } from "../../services/community/model.ts";
 import {
   checkUndo,
@@ -14,7 +13,8 @@ import {
   timesOf,
   undoUntil,
   unpin,
-} from "../../services/community/notices.ts";
+} from "../../services/community/notices/notices.ts";
+import { liesIn } from "../../services/community/texts/audience.ts";
 import { codeOf } from "../support/code-of.ts";
 
 const now = new Date("2027-03-28T00:59:50Z");

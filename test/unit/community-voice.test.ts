@@ -6,7 +6,7 @@ import {
   speak,
   type VoiceDoc,
   type Words,
-} from "../../services/community/voice.ts";
+} from "../../services/community/writing-limits/voice.ts";
 
 const now = new Date("2027-10-31T00:30:00Z");
 const HOUR = 3_600_000;

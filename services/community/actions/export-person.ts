@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
-import { viewBlock, viewConversation } from "../conversations.ts";
-import { viewFlag } from "../moderation.ts";
+import { viewBlock, viewConversation } from "../messages/conversations.ts";
+import { viewFlag } from "../moderation/moderation.ts";
 import {
   blocks,
   comments,
@@ -14,8 +14,8 @@ import {
   revisions,
   silences,
 } from "../repository.ts";
-import { viewSilence } from "../silence.ts";
 import { viewComment, viewMessage, viewPost, viewRevision } from "../views.ts";
+import { viewSilence } from "../writing-limits/silence.ts";
 
 /**
  * Everything the person has written, including hidden texts. Conversations include the participants, but not their

@@ -4,7 +4,7 @@
  */
 import { type HandlersOf, SLOW } from "#backbone";
 import { type CommentDoc, type ContentType, withSummary } from "../model.ts";
-import { suspect } from "../moderation-steps.ts";
+import { suspect } from "../moderation/steps.ts";
 import { CONTENT, loadContent, save } from "../repository.ts";
 
 const isContent = (type: string): type is ContentType => type in CONTENT;

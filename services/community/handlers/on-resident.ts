@@ -1,7 +1,7 @@
 /** Updates the directory when residencies change. */
 import type { HandlersOf } from "#backbone";
-import { leaveBuilding } from "../departure.ts";
-import { isMember, withResidency } from "../people.ts";
+import { leaveBuilding } from "../people/departure.ts";
+import { isMember, withResidency } from "../people/people.ts";
 import { changePerson } from "../repository.ts";
 
 export const onResident = {

@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
-import { forget } from "../departure.ts";
-import { forgotten } from "../people.ts";
+import { forget } from "../people/departure.ts";
+import { forgotten } from "../people/people.ts";
 import { changePerson } from "../repository.ts";
 
 export const onUserDeleted = {

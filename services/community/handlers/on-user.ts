@@ -1,10 +1,10 @@
 /** Updates the directory when names change. */
 
 import type { HandlersOf } from "#backbone";
-import { leaveBuilding } from "../departure.ts";
-import { isMember, withName, withRole } from "../people.ts";
+import { withdrawScheduled } from "../notices/scheduled.ts";
+import { leaveBuilding } from "../people/departure.ts";
+import { isMember, withName, withRole } from "../people/people.ts";
 import { changePerson } from "../repository.ts";
-import { withdrawScheduled } from "../scheduled.ts";
 
 export const onUser = {
   "user.created": async ({ payload }, tx) => {

@@ -1,0 +1,65 @@
+/** Actions to report posts, comments and messages, and to decide about the reports. */
+import Type from "typebox";
+import { pageOf, pagingParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { byId, command, creation, Id, oneOf, text } from "#shared/fields";
+import {
+  CaseInQueueSchema,
+  CaseSchema,
+  CaseStatusSchema,
+  FlagReasonSchema,
+  FlagSchema,
+} from "../schemas.ts";
+
+const FlagParams = { id: Id, reason: FlagReasonSchema, note: Type.Optional(text(1_000)) };
+const flagging = (what: string) =>
+  action({
+    summary: `Report a ${what}. It is hidden until a moderator decides if the reports have enough weight`,
+    access: "user",
+    params: FlagParams,
+    result: FlagSchema,
+    rest: creation(`/${what}s/{id}/flags`, "/flags/{id}", { perMinute: 30 }),
+  });
+
+export const moderationActions = {
+  flagPost: flagging("post"),
+  flagComment: flagging("comment"),
+  flagMessage: flagging("message"),
+  listFlags: action({
+    summary: "List the caller's reports and their results",
+    access: "user",
+    params: pagingParams,
+    result: pageOf(FlagSchema),
+    rest: { method: "GET", path: "/flags" },
+  }),
+  getFlag: action({
+    summary: "Show one of the caller's reports",
+    access: "user",
+    params: byId,
+    result: FlagSchema,
+    rest: { method: "GET", path: "/flags/{id}" },
+  }),
+  listCases: action({
+    summary: "List moderation cases with their content, newest first",
+    access: "manager",
+    params: {
+      buildingId: Type.Optional(Id),
+      status: Type.Optional(CaseStatusSchema),
+      ...pagingParams,
+    },
+    result: pageOf(CaseInQueueSchema),
+    rest: { method: "GET", path: "/moderation/cases" },
+  }),
+  decideCase: action({
+    summary:
+      "Decide a moderation case: approved shows the content, rejected keeps it hidden, removed deletes it for good",
+    access: "manager",
+    params: {
+      id: Id,
+      decision: oneOf("approved", "rejected", "removed"),
+      note: Type.Optional(text(1_000)),
+    },
+    result: CaseSchema,
+    rest: command("/moderation/cases/{id}/decision"),
+  }),
+};

@@ -1,0 +1,58 @@
+/** Actions for the schedule, position and read count of posts. */
+import Type from "typebox";
+import { action } from "#shared/contract";
+import { RefusalSchema } from "#shared/domain/refusal";
+import { byId, command, described, Id, nullable, Time } from "#shared/fields";
+import { PostSchema } from "../schemas.ts";
+
+const later = (description: string) => Type.Optional(described(Time, description));
+/** Parameters that schedule a post. */
+export const times = {
+  publishAt: later(
+    "Until then it is visible only to its author and the managers, and nobody is notified.",
+  ),
+  expiresAt: later("After this time it disappears from the feed and the search."),
+  pinnedUntil: later("For managers: the post stays at the top until then."),
+};
+
+export const noticeActions = {
+  undoPost: action({
+    summary:
+      "Withdraw an announcement within 15 seconds, before e-mails and push messages are sent. A scheduled post can be withdrawn at any time before it is published",
+    access: "user",
+    params: byId,
+    result: PostSchema,
+    rest: command("/posts/{id}/undo"),
+  }),
+  undoPosts: action({
+    summary:
+      "Withdraw several posts, as one. Those that can't be withdrawn are returned with a reason",
+    access: "user",
+    params: { ids: Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true }) },
+    result: Type.Object({
+      withdrawn: Type.Array(Id),
+      refused: Type.Array(RefusalSchema),
+    }),
+    rest: command("/posts/undo"),
+  }),
+  pinPost: action({
+    summary: "Pin a post to the top of the feed, permanently or until a given time",
+    access: "manager",
+    params: { id: Id, until: Type.Optional(nullable(Time)) },
+    result: PostSchema,
+    rest: { method: "PUT", path: "/posts/{id}/pin" },
+  }),
+  unpinPost: action({
+    summary: "Unpin a post",
+    access: "manager",
+    params: byId,
+    rest: { method: "DELETE", path: "/posts/{id}/pin", status: 204 },
+  }),
+  readPost: action({
+    summary: "Mark a post as read. Its author and the managers see the number of readers",
+    access: "user",
+    params: byId,
+    result: Type.Object({ readAt: Time }),
+    rest: command("/posts/{id}/read"),
+  }),
+};

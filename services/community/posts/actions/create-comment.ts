@@ -1,0 +1,51 @@
+import { newId } from "#backbone/basics";
+import { belongsTo } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { MembersOnlyError } from "../../errors.ts";
+import { publishComment, publishMentions } from "../../facts.ts";
+import { attachFiles } from "../../files/files.ts";
+import { type CommentDoc, newComment } from "../../model.ts";
+import { CONTENT, directoryOf, viewerOf } from "../../repository.ts";
+import { findPost } from "../../texts/access.ts";
+import { resolveMentions } from "../../texts/mentions.ts";
+import { viewComment } from "../../views.ts";
+import { inVoice, raiseVoice } from "../../writing-limits/speak.ts";
+
+export const createComment = implement(
+  "community.createComment",
+  async ({ params, actor, call, store, now, deps }) => {
+    const { id, fileIds, ...asked } = params;
+    const { userId } = actor;
+    const post = await findPost(store.db, id, await viewerOf(store.db, actor, call));
+    if (!belongsTo(actor, post.buildingId)) throw new MembersOnlyError("comment");
+    const comment = newComment(newId(), post, asked, actor, now);
+    const told = await resolveMentions(
+      { db: store.db, call },
+      post,
+      userId,
+      comment.mentions,
+    );
+    const people = await directoryOf(store.db, [userId, post.authorId]);
+    return inVoice(actor, () =>
+      store.inTransaction(async (tx) => {
+        await raiseVoice(tx, { actor, ...deps }, post.buildingId, {
+          type: "comment",
+          text: comment.body,
+        });
+        const attached = await attachFiles(
+          tx,
+          { ids: fileIds, ownerId: userId },
+          { type: "comment", id: comment._id },
+        );
+        const commentDoc: CommentDoc = {
+          ...comment,
+          ...(attached.length > 0 && { files: attached }),
+        };
+        await tx.collection<CommentDoc>(CONTENT.comment).insertOne(commentDoc);
+        publishComment(tx, "created", comment, post, userId, people);
+        publishMentions(tx, comment, post, userId, told);
+        return viewComment(commentDoc, people, true);
+      }),
+    );
+  },
+);

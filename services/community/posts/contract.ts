@@ -1,0 +1,233 @@
+/** Actions for posts and their comments. */
+import Type from "typebox";
+import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
+import { action } from "#shared/contract";
+import { RefusalSchema } from "#shared/domain/refusal";
+import {
+  byId,
+  closed,
+  creation,
+  described,
+  Id,
+  line,
+  nullable,
+  oneOf,
+  Time,
+  text,
+} from "#shared/fields";
+import { FileIds } from "../files/contract.ts";
+import { noticeActions, times } from "../notices/contract.ts";
+import {
+  AudienceRoleSchema,
+  CommentSchema,
+  FeedItemSchema,
+  PostKindSchema,
+  PostSchema,
+  RevisionSchema,
+} from "../schemas.ts";
+
+const Title = line(140);
+const Body = text(10_000);
+const CommentBody = text(3_000);
+const Mentions = Type.Optional(
+  Type.Array(Id, {
+    maxItems: 20,
+    uniqueItems: true,
+    description: "Members mentioned in the text.",
+  }),
+);
+const audienceParts = {
+  roles: Type.Optional(
+    Type.Array(AudienceRoleSchema, { minItems: 1, maxItems: 4, uniqueItems: true }),
+  ),
+  floors: Type.Optional(
+    Type.Array(Type.Integer({ minimum: -20, maximum: 300 }), {
+      minItems: 1,
+      maxItems: 50,
+      uniqueItems: true,
+    }),
+  ),
+  sections: Type.Optional(
+    Type.Array(line(20), {
+      minItems: 1,
+      maxItems: 50,
+      uniqueItems: true,
+      description:
+        "Beginning of the unit names: B matches B 2.01; A 1 does not match A 10. With floors, both conditions apply.",
+    }),
+  ),
+};
+/** Fields that the type does not use are omitted. */
+const AskedAudience = Type.Object(
+  {
+    type: oneOf("building", "unit", "role", "floor"),
+    unitIds: Type.Optional(
+      Type.Array(Id, { minItems: 1, maxItems: 1_000, uniqueItems: true }),
+    ),
+    ...audienceParts,
+  },
+  closed,
+);
+/** Units belong to one building only. */
+const AudienceInEach = Type.Object(
+  { type: oneOf("building", "role", "floor"), ...audienceParts },
+  closed,
+);
+/** For posts, comments and messages. */
+export const deleting = (what: string, who: string) =>
+  action({
+    summary: `Remove a ${what}. Allowed for ${who}; a placeholder remains`,
+    access: "user",
+    params: byId,
+    rest: { method: "DELETE", path: `/${what}s/{id}`, status: 204 },
+  });
+const revisionsOf = (what: string) =>
+  action({
+    summary: `List earlier versions of a ${what}, newest first, for its author and for managers`,
+    access: "user",
+    params: { id: Id, ...pagingParams },
+    result: pageOf(RevisionSchema),
+    rest: { method: "GET", path: `/${what}s/{id}/revisions` },
+  });
+
+export const postActions = {
+  createPost: action({
+    summary:
+      "Write a post. Announcements are for managers, emergencies for managers and staff. An emergency is sent to everybody at once",
+    access: "user",
+    params: {
+      buildingId: Type.Optional(
+        described(Id, "Optional for members of only one building."),
+      ),
+      kind: Type.Optional(PostKindSchema),
+      audience: Type.Optional(AskedAudience),
+      public: Type.Optional(
+        Type.Boolean({
+          description:
+            "For notices to the whole building: also visible to people whose residency is not verified yet.",
+        }),
+      ),
+      title: Title,
+      body: Body,
+      mentions: Mentions,
+      fileIds: FileIds,
+      ...times,
+    },
+    result: PostSchema,
+    rest: creation("/posts", "/posts/{id}", { perMinute: 30 }),
+  }),
+  announce: action({
+    summary:
+      "Write the same announcement or emergency to several buildings. Those that can't receive it are returned with a reason; if none can, the request fails",
+    access: "staff",
+    params: {
+      buildingIds: Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true }),
+      kind: Type.Optional(oneOf("announcement", "emergency")),
+      audience: Type.Optional(AudienceInEach),
+      public: Type.Optional(Type.Boolean()),
+      title: Title,
+      body: Body,
+      fileIds: FileIds,
+      ...times,
+    },
+    result: Type.Object({
+      posts: Type.Array(
+        Type.Object({ id: Id, buildingId: Id, undoUntil: nullable(Time) }),
+      ),
+      refused: Type.Array(RefusalSchema, {
+        description: "`id` is that of the building.",
+      }),
+    }),
+    rest: { method: "POST", path: "/announcements", perMinute: 30 },
+  }),
+  listPosts: action({
+    summary:
+      "List the posts that the caller may see, in one building or all of theirs: pinned ones first, then the newest",
+    access: "user",
+    params: {
+      buildingId: Type.Optional(Id),
+      kind: Type.Optional(PostKindSchema),
+      authorId: Type.Optional(Id),
+      scheduled: Type.Optional(
+        Type.Boolean({
+          description: "Only scheduled posts: the caller's own, and all for managers.",
+        }),
+      ),
+      expired: Type.Optional(Type.Boolean({ description: "Only expired posts." })),
+      ...syncParams,
+      ...pagingParams,
+    },
+    result: pageOf(FeedItemSchema),
+    rest: { method: "GET", path: "/posts" },
+  }),
+  getPost: action({
+    summary: "Show a post, or a placeholder if it was removed",
+    access: "user",
+    params: byId,
+    result: PostSchema,
+    rest: { method: "GET", path: "/posts/{id}" },
+  }),
+  updatePost: action({
+    summary: "Edit one of the caller's posts; the earlier text is kept",
+    access: "user",
+    params: {
+      id: Id,
+      title: Type.Optional(Title),
+      body: Type.Optional(Body),
+      mentions: Mentions,
+      everywhere: Type.Optional(
+        Type.Boolean({
+          description:
+            "For an announcement to several buildings: change the text in all of them.",
+        }),
+      ),
+    },
+    result: PostSchema,
+    rest: { method: "PATCH", path: "/posts/{id}" },
+  }),
+  ...noticeActions,
+  deletePost: deleting("post", "its author and managers"),
+  listPostRevisions: revisionsOf("post"),
+  thread: action({
+    summary:
+      "Return a post with its comments, as far as everybody who sees the post may read them",
+    access: "internal",
+    params: byId,
+    result: Type.Object({
+      revision: Type.Integer(),
+      buildingId: Id,
+      authorId: nullable(Id),
+      title: Type.String(),
+      text: Type.String(),
+      comments: Type.Array(
+        Type.Object({ id: Id, authorId: nullable(Id), text: Type.String() }),
+      ),
+    }),
+  }),
+  createComment: action({
+    summary: "Comment on a post",
+    access: "user",
+    params: { id: Id, body: CommentBody, mentions: Mentions, fileIds: FileIds },
+    result: CommentSchema,
+    rest: creation("/posts/{id}/comments", "/posts/{postId}/comments", {
+      perMinute: 60,
+    }),
+  }),
+  listComments: action({
+    summary:
+      "List the comments of a post, newest first, with placeholders for removed and hidden ones",
+    access: "user",
+    params: { id: Id, ...pagingParams },
+    result: pageOf(CommentSchema),
+    rest: { method: "GET", path: "/posts/{id}/comments" },
+  }),
+  updateComment: action({
+    summary: "Edit one of the caller's comments; the earlier text is kept",
+    access: "user",
+    params: { id: Id, body: CommentBody, mentions: Mentions },
+    result: CommentSchema,
+    rest: { method: "PATCH", path: "/comments/{id}" },
+  }),
+  deleteComment: deleting("comment", "its author and managers"),
+  listCommentRevisions: revisionsOf("comment"),
+};

@@ -1,0 +1,2 @@
+export * from "./list-revisions.ts";
+export * from "./remove-content.ts";

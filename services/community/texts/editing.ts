@@ -1,0 +1,36 @@
+/** Edits a text and keeps the earlier version. */
+
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import type {
+  CommentDoc,
+  ContentDoc,
+  ContentType,
+  PostDoc,
+  RevisionDoc,
+} from "../model.ts";
+import { dropSummaryWith } from "../moderation/steps.ts";
+import { CONTENT, REVISIONS, save } from "../repository.ts";
+
+export async function saveEdit(
+  tx: Tx<"community">,
+  contentType: ContentType,
+  before: ContentDoc,
+  after: ContentDoc,
+): Promise<void> {
+  const { _id: contentId, authorId, revision, body } = before;
+  const { title = null } = before as Partial<PostDoc>;
+  const old: RevisionDoc = {
+    _id: newId(),
+    contentType,
+    contentId,
+    authorId,
+    revision,
+    title,
+    body,
+    replacedAt: tx.now,
+  };
+  await tx.collection<RevisionDoc>(REVISIONS).insertOne(old);
+  await save(tx, CONTENT[contentType], after);
+  if (contentType === "comment") await dropSummaryWith(tx, after as CommentDoc);
+}
