@@ -1,7 +1,7 @@
 import { followNames } from "#shared/directory/follow";
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
-import { closeJob } from "./close.ts";
+import { dueJob } from "./bookings/timers.ts";
 import { booking } from "./contract.ts";
 import { createDeps } from "./deps.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
@@ -9,10 +9,10 @@ import { onPayment } from "./handlers/on-payment.ts";
 import { onResidentUnverified } from "./handlers/on-resident-unverified.ts";
 import { onSaga } from "./handlers/on-saga.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
-import { lapseJob, offerJob } from "./offers.ts";
 import { BOOKINGS, ensureIndexes } from "./repository.ts";
-import { zoneJob } from "./time-zone.ts";
-import { dueJob } from "./timers.ts";
+import { closeJob } from "./resources/close.ts";
+import { zoneJob } from "./resources/time-zone.ts";
+import { lapseJob, offerJob } from "./waiting/offers.ts";
 
 export default domain(booking, {
   reads: BOOKINGS,

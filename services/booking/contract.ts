@@ -19,9 +19,7 @@ import {
   Time,
   text,
 } from "#shared/fields";
-import { feedActions } from "./contract-feed.ts";
-import { seriesActions } from "./contract-series.ts";
-import { WaitingSchema, waitingActions } from "./contract-waiting.ts";
+import { feedActions } from "./feeds/contract.ts";
 import {
   AffectedSchema,
   AvailabilitySchema,
@@ -37,7 +35,9 @@ import {
   rules,
   UnitSchema,
 } from "./schemas.ts";
+import { seriesActions } from "./series/contract.ts";
 import { bookingStates, waitingStates } from "./states.ts";
+import { WaitingSchema, waitingActions } from "./waiting/contract.ts";
 
 const Reason = text(500);
 const version = Type.Integer({ description: "Version of the booking after the change." });

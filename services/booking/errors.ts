@@ -1,8 +1,8 @@
 import type { Static } from "typebox";
 import { at, conflict, forbidden, invalid } from "#backbone/basics";
 import { legalText, type StateOf } from "#shared/states";
-import type { BookableDoc } from "./bookable.ts";
-import type { SeriesConflictSchema } from "./contract-series.ts";
+import type { BookableDoc } from "./resources/bookable.ts";
+import type { SeriesConflictSchema } from "./series/contract.ts";
 import { bookingStates, type waitingStates } from "./states.ts";
 
 type BookingStatus = StateOf<typeof bookingStates>;

@@ -3,8 +3,8 @@
 import type { Tx } from "#backbone";
 import { aggregateOf } from "#shared/fields";
 import { type BookingDoc, RELEASED } from "./model.ts";
-import type { BookableDoc } from "./resource.ts";
-import type { WaitingDoc } from "./waitlist-entry.ts";
+import type { BookableDoc } from "./resources/resource.ts";
+import type { WaitingDoc } from "./waiting/waitlist-entry.ts";
 
 export function publishResource(tx: Tx<"booking">, resource: BookableDoc): void {
   const { buildingId, name, kind, description, status, unit, price, currency, version } =

@@ -5,9 +5,9 @@ import { type Actor, isPerson, isStaffOf } from "#shared/actor";
 import type { Names } from "#shared/directory/names";
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
+import type { Policy } from "./bookings/policy.ts";
 import { IllegalBookingStepError } from "./errors.ts";
-import type { Policy } from "./policy.ts";
-import type { BookableDoc } from "./resource.ts";
+import type { BookableDoc } from "./resources/resource.ts";
 import { BookingSchema, type BookingStatusSchema } from "./schemas.ts";
 import { bookingStates } from "./states.ts";
 

@@ -3,13 +3,13 @@ import type { Tx } from "#backbone";
 import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
 import { type Actor, belongsTo } from "#shared/actor";
-import type { ClaimDoc } from "./claims.ts";
+import type { ClaimDoc } from "./bookings/claims.ts";
 import { CurrencyDiffersError, ResourceInactiveError } from "./errors.ts";
-import type { FeedDoc } from "./feed.ts";
-import { offerFreed, WAITING } from "./freed.ts";
+import type { FeedDoc } from "./feeds/feed.ts";
 import { type BookingDoc, canSee, RELEASED } from "./model.ts";
-import type { BookableDoc } from "./resource.ts";
-import type { WaitingDoc } from "./waitlist-entry.ts";
+import type { BookableDoc } from "./resources/resource.ts";
+import { offerFreed, WAITING } from "./waiting/freed.ts";
+import type { WaitingDoc } from "./waiting/waitlist-entry.ts";
 
 export const RESOURCES = "resources";
 export const BOOKINGS = "bookings";

@@ -1,7 +1,7 @@
 /** What an account is refused: too many passkeys or feeds, an address in use, and unsafe deputies and webhooks. */
 import { expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import { MOST_FEEDS } from "../../services/booking/feed.ts";
+import { MOST_FEEDS } from "../../services/booking/feeds/feed.ts";
 import { FEEDS } from "../../services/booking/repository.ts";
 import { MOST_PASSKEYS } from "../../services/iam/passkeys/passkeys.ts";
 import { Authenticator } from "../support/authenticator.ts";

@@ -3,7 +3,7 @@ import {
   type AskedRules,
   type BookableDoc,
   newBookable,
-} from "../../services/booking/resource.ts";
+} from "../../services/booking/resources/resource.ts";
 
 export const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
 export const ALWAYS_OPEN = [{ days: EVERY_DAY, from: "00:00", to: "24:00" }];

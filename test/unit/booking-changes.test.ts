@@ -7,8 +7,12 @@ import {
   checkMovable,
   move,
   previewCancel,
-} from "../../services/booking/decisions.ts";
-import { nextDrop, refundOf, refundPercent } from "../../services/booking/policy.ts";
+} from "../../services/booking/bookings/decisions.ts";
+import {
+  nextDrop,
+  refundOf,
+  refundPercent,
+} from "../../services/booking/bookings/policy.ts";
 import { bookable } from "../support/bookable.ts";
 import { codeOf } from "../support/code-of.ts";
 import {

@@ -1,14 +1,17 @@
 /** Claims and availability: what they say is the same, and it is what a count by hand says. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
+import { blockOf, claimBlock, newClaim } from "../../services/booking/bookings/claims.ts";
 import {
   availabilityOf,
   rangeOf,
   type Taken,
   widened,
-} from "../../services/booking/availability.ts";
-import { blockOf, claimBlock, newClaim } from "../../services/booking/claims.ts";
-import type { AskedRules, BookableDoc } from "../../services/booking/resource.ts";
+} from "../../services/booking/resources/availability.ts";
+import type {
+  AskedRules,
+  BookableDoc,
+} from "../../services/booking/resources/resource.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 
 const HOUR = 3_600_000;

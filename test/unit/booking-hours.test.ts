@@ -3,10 +3,13 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { DateTime } from "luxon";
-import { availabilityOf } from "../../services/booking/availability.ts";
-import { dayOf } from "../../services/booking/calendar.ts";
-import { checkSpan, readTime } from "../../services/booking/period.ts";
-import type { AskedRules, BookableDoc } from "../../services/booking/resource.ts";
+import { checkSpan, readTime } from "../../services/booking/bookings/period.ts";
+import { availabilityOf } from "../../services/booking/resources/availability.ts";
+import { dayOf } from "../../services/booking/resources/calendar.ts";
+import type {
+  AskedRules,
+  BookableDoc,
+} from "../../services/booking/resources/resource.ts";
 import { bookable } from "../support/bookable.ts";
 import { codeOf } from "../support/code-of.ts";
 import { now, verdict } from "../support/fixtures/booking-period.ts";

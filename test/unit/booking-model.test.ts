@@ -1,8 +1,12 @@
 /** The state machine of bookings: approval, check-in and the calendar file. */
 
 import { describe, expect, it } from "@jest/globals";
-import { checkIn, decideApproval, newBooking } from "../../services/booking/decisions.ts";
-import { icsOf } from "../../services/booking/ics.ts";
+import {
+  checkIn,
+  decideApproval,
+  newBooking,
+} from "../../services/booking/bookings/decisions.ts";
+import { icsOf } from "../../services/booking/feeds/ics.ts";
 import {
   type BookingStatus,
   bookerOf,

@@ -1,14 +1,14 @@
 /** What a payment means for its booking, and whose money goes back at which end. */
 import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
-import { newBooking } from "../../services/booking/decisions.ts";
+import { newBooking } from "../../services/booking/bookings/decisions.ts";
+import { pay, payFailed } from "../../services/booking/bookings/payment.ts";
 import { publishStep } from "../../services/booking/facts.ts";
 import {
   type BookingDoc,
   type BookingStatus,
   step,
 } from "../../services/booking/model.ts";
-import { pay, payFailed } from "../../services/booking/payment.ts";
 import { bookable } from "../support/bookable.ts";
 
 const now = new Date("2027-03-01T09:00:00Z");

@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
-import { dayOf } from "../../services/booking/calendar.ts";
-import { readTime } from "../../services/booking/period.ts";
-import type { AskedRules } from "../../services/booking/resource.ts";
+import { readTime } from "../../services/booking/bookings/period.ts";
+import { dayOf } from "../../services/booking/resources/calendar.ts";
+import type { AskedRules } from "../../services/booking/resources/resource.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 import { verdict } from "../support/fixtures/booking-period.ts";
 

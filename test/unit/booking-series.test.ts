@@ -1,11 +1,19 @@
 /** Series over clock changes, what a change of hours leaves shut out, the waiting list, and calendars to subscribe to. */
 import { describe, expect, it } from "@jest/globals";
-import { isShutOut } from "../../services/booking/closing.ts";
-import { newBooking } from "../../services/booking/decisions.ts";
-import { addressesOf, feedOf, hashOf, newToken } from "../../services/booking/feed.ts";
+import { newBooking } from "../../services/booking/bookings/decisions.ts";
+import {
+  addressesOf,
+  feedOf,
+  hashOf,
+  newToken,
+} from "../../services/booking/feeds/feed.ts";
 import type { Booker, BookingDoc } from "../../services/booking/model.ts";
-import { type AskedRules, changeBookable } from "../../services/booking/resource.ts";
-import { type DateOf, datesOf, judge } from "../../services/booking/series.ts";
+import { isShutOut } from "../../services/booking/resources/closing.ts";
+import {
+  type AskedRules,
+  changeBookable,
+} from "../../services/booking/resources/resource.ts";
+import { type DateOf, datesOf, judge } from "../../services/booking/series/series.ts";
 import {
   accept,
   lapse,
@@ -13,7 +21,7 @@ import {
   leave,
   newWaiting,
   offer,
-} from "../../services/booking/waitlist-entry.ts";
+} from "../../services/booking/waiting/waitlist-entry.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 import { codeOf } from "../support/code-of.ts";
 

@@ -1,7 +1,7 @@
 /** A corrected time zone: what people have read on the clock stays. */
 import { describe, expect, it } from "@jest/globals";
-import { newBooking } from "../../services/booking/decisions.ts";
-import { onOtherClock, shifted } from "../../services/booking/time-zone.ts";
+import { newBooking } from "../../services/booking/bookings/decisions.ts";
+import { onOtherClock, shifted } from "../../services/booking/resources/time-zone.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 
 const span = (from: string, to: string) => ({ from: new Date(from), to: new Date(to) });

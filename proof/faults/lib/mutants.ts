@@ -215,7 +215,7 @@ export const mutants: readonly Mutant[] = [
     what: "money that comes after the booking's hold has ended is kept",
     edits: [
       {
-        file: "services/booking/payment.ts",
+        file: "services/booking/bookings/payment.ts",
         find: "late: true,",
         replace: "late: false,",
       },

@@ -2,7 +2,7 @@ import { implement } from "#shared/domain/implement";
 import { viewBooking } from "../model.ts";
 import { namesOfBookings } from "../names.ts";
 import { bookings, waiting } from "../repository.ts";
-import { viewWaiting } from "../waitlist-entry.ts";
+import { viewWaiting } from "../waiting/waitlist-entry.ts";
 
 export const exportPerson = implement("booking.exportPerson", async (context) => {
   const { userId } = context.params;

@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { followNames } from "#shared/directory/follow";
-import { shiftZone } from "../time-zone.ts";
+import { shiftZone } from "../resources/time-zone.ts";
 
 const names = followNames<"booking">();
 

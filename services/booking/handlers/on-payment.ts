@@ -1,10 +1,10 @@
 /** Updates bookings when billing reports the result of their payment. */
 import type { HandlersOf, Tx } from "#backbone";
+import { pay, payFailed } from "../bookings/payment.ts";
+import { SYSTEM, setTimer } from "../bookings/timers.ts";
 import { publishRefundDue, publishStep } from "../facts.ts";
 import type { BookingDoc } from "../model.ts";
-import { pay, payFailed } from "../payment.ts";
 import { BOOKINGS, saveBooking } from "../repository.ts";
-import { SYSTEM, setTimer } from "../timers.ts";
 
 type Subject = { type: string; id: string };
 

@@ -1,8 +1,8 @@
 import type { HandlersOf } from "#backbone";
-import { cancelAll } from "../cancel-all.ts";
+import { cancelAll } from "../bookings/cancel-all.ts";
 import type { BookingDoc } from "../model.ts";
-import { waitNoMore } from "../offers.ts";
 import { BOOKINGS } from "../repository.ts";
+import { waitNoMore } from "../waiting/offers.ts";
 
 export const onResidentUnverified = {
   /** Cancels the future bookings of somebody who has moved out, unless they still live in another unit of the building. */

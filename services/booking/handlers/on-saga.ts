@@ -1,7 +1,7 @@
 /** Carries out operators' interventions in stuck bookings. */
 import type { HandlersOf } from "#backbone";
-import { cancelAll } from "../cancel-all.ts";
-import { stepIfDue } from "../timers.ts";
+import { cancelAll } from "../bookings/cancel-all.ts";
+import { stepIfDue } from "../bookings/timers.ts";
 
 export const onSaga = {
   "saga.resumed": async ({ payload: { subject } }, tx) => {

@@ -1,12 +1,12 @@
 import type { HandlersOf } from "#backbone";
 import { forgetName } from "#shared/directory/follow";
-import { cancelAll } from "../cancel-all.ts";
-import type { FeedDoc } from "../feed.ts";
-import { WAITING } from "../freed.ts";
+import { cancelAll } from "../bookings/cancel-all.ts";
+import type { FeedDoc } from "../feeds/feed.ts";
 import type { BookingDoc } from "../model.ts";
-import { waitNoMore } from "../offers.ts";
 import { BOOKINGS, FEEDS } from "../repository.ts";
-import type { WaitingDoc } from "../waitlist-entry.ts";
+import { WAITING } from "../waiting/freed.ts";
+import { waitNoMore } from "../waiting/offers.ts";
+import type { WaitingDoc } from "../waiting/waitlist-entry.ts";
 
 export const onUserDeleted = {
   /** Cancels the person's future bookings and keeps the past ones under "former resident". */

@@ -4,9 +4,9 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
 import type { Answer, Person, Rest } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { blockOf, type ClaimDoc } from "../../../services/booking/claims.ts";
+import { blockOf, type ClaimDoc } from "../../../services/booking/bookings/claims.ts";
 import { type BookingDoc, RELEASED } from "../../../services/booking/model.ts";
-import type { BookableDoc } from "../../../services/booking/resource.ts";
+import type { BookableDoc } from "../../../services/booking/resources/resource.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const HOUR = 3_600_000;

@@ -1,7 +1,0 @@
-import { implement } from "#shared/domain/implement";
-import { icsOf } from "../ics.ts";
-import { findBooking } from "../repository.ts";
-
-export const getIcs = implement("booking.getIcs", async ({ params, actor, store }) => ({
-  ics: icsOf(await findBooking(store.db, params.id, actor)),
-}));

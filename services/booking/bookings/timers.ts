@@ -1,0 +1,48 @@
+/** Timers of bookings, stored as jobs that run on any node. */
+import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { DAY_MS, later } from "#backbone/basics";
+import { publishStep } from "../facts.ts";
+import { type BookingDoc, dueOf, step } from "../model.ts";
+import { BOOKINGS, saveBooking } from "../repository.ts";
+
+const KIND = "due";
+export const SYSTEM = "system:booking";
+
+interface Data {
+  bookingId: string;
+}
+
+/** Sets the timer for the booking's current state, replacing the previous one. A booking that has ended has none. */
+export async function setTimer(tx: Tx<"booking">, booking: BookingDoc): Promise<void> {
+  const due = dueOf(booking);
+  const job = { kind: KIND, key: booking._id };
+  if (!due) return tx.unschedule(job);
+  await tx.reschedule({ ...job, data: { bookingId: booking._id }, dueAt: due.at });
+}
+
+/** Makes the automatic change of status if it is due. */
+export async function stepIfDue(tx: Tx<"booking">, bookingId: string): Promise<void> {
+  const booking = await tx.collection<BookingDoc>(BOOKINGS).findOne({ _id: bookingId });
+  const due = booking && dueOf(booking);
+  if (!due) return;
+  const isDue = due.at <= tx.now;
+  // Nobody can check in during an outage, which is what makes a timer this late.
+  const isExcused =
+    due.to === "no_show" && later(due.at, DAY_MS) < tx.now && booking.to < tx.now;
+  const { to, reason } = isExcused ? ({ to: "completed", reason: null } as const) : due;
+  const after = isDue ? step(booking, to, reason, tx.now) : booking;
+  if (isDue) {
+    await saveBooking(tx, after);
+    publishStep(tx, booking, after, SYSTEM);
+  }
+  await setTimer(tx, after);
+}
+
+export const dueJob: JobKind<"booking", Data> = {
+  kind: KIND,
+  run:
+    async ({ data }): Promise<Settle<"booking">> =>
+    (tx) =>
+      stepIfDue(tx, data.bookingId),
+  ...untilDone,
+};

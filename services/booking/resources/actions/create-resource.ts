@@ -1,0 +1,24 @@
+import { NotFoundError, newId } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { requireBilling } from "#shared/installation/optional-services";
+import { publishResource } from "../../facts.ts";
+import { checkCurrency, RESOURCES } from "../../repository.ts";
+import { type BookableDoc, newBookable, viewBookable } from "../resource.ts";
+
+export const createResource = implement(
+  "booking.createResource",
+  async ({ params, actor, call, store, registry }) => {
+    const { id: buildingId, ...asked } = params;
+    if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
+    if (asked.price) requireBilling(registry, "A price");
+    const { timeZone } = await call("residency.getBuilding", { id: buildingId });
+    return store.inTransaction(async (tx) => {
+      const resource = newBookable(newId(), asked, { buildingId, timeZone }, tx.now);
+      await checkCurrency(tx, resource);
+      await tx.collection<BookableDoc>(RESOURCES).insertOne(resource);
+      publishResource(tx, resource);
+      return viewBookable(resource);
+    });
+  },
+);

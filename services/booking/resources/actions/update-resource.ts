@@ -1,0 +1,41 @@
+import { checkVersion, DAY_MS, later, NotFoundError } from "#backbone/basics";
+import { isManagerOf } from "#shared/actor";
+import { implement } from "#shared/domain/implement";
+import { requireBilling } from "#shared/installation/optional-services";
+import { publishResource } from "../../facts.ts";
+import { checkCurrency, RESOURCES, resources } from "../../repository.ts";
+import { offerFreed } from "../../waiting/freed.ts";
+import { askAffected, settleAffected } from "../close.ts";
+import { type BookableDoc, changeBookable, viewBookable } from "../resource.ts";
+
+export const updateResource = implement("booking.updateResource", async (context) => {
+  const { params, actor, ifMatch, store, now } = context;
+  const { id, affected, reason, ...changes } = params;
+  if (changes.price) requireBilling(context.registry, "A price");
+  if (affected === undefined) {
+    const known = await resources(store.db).findOne({ _id: id });
+    if (known && isManagerOf(actor, known.buildingId))
+      await askAffected(context, known, changeBookable(known, changes, now), now);
+  }
+  return store.inTransaction(async (tx) => {
+    const collection = tx.collection<BookableDoc>(RESOURCES);
+    const old = await collection.findOne({ _id: id });
+    if (!old || !isManagerOf(actor, old.buildingId))
+      throw new NotFoundError("The resource");
+    checkVersion(old, ifMatch);
+    const next = changeBookable(old, changes, tx.now);
+    await settleAffected(tx, old, next, { affected, reason });
+    await checkCurrency(tx, next);
+    const { _id, ...fields } = next;
+    await collection.updateOne({ _id }, { $set: fields });
+    publishResource(tx, next);
+    // People on the waiting list may benefit from more places or hours.
+    const ahead = later(tx.now, next.daysAhead * DAY_MS);
+    await offerFreed(
+      tx,
+      { resourceId: id, from: tx.now, to: ahead },
+      `${id}/${next.version}`,
+    );
+    return viewBookable(next);
+  });
+});

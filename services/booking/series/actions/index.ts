@@ -1,0 +1,2 @@
+export * from "./change-series.ts";
+export * from "./create-series.ts";
