@@ -6,7 +6,7 @@ import { connect } from "node:tls";
 import { DAY_MS } from "#backbone/basics";
 import { homeUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
-import { PROXY_PROBE_PATH } from "../../services/gateway/proxy-probe.ts";
+import { PROXY_PROBE_PATH } from "../../services/gateway/pages/proxy-probe.ts";
 import { LARGEST_UPLOAD, PROXY_LIMIT_MIB } from "../installation/largest-upload.ts";
 import { Advice, type Report } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";

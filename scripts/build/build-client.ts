@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { withLock } from "../../cli/system/lock.mjs";
 import { contracts } from "../../services/contracts.ts";
-import { openApi } from "../../services/gateway/openapi.ts";
+import { openApi } from "../../services/gateway/reference/openapi.ts";
 
 const CLIENT = new URL("../../clients/typescript/", import.meta.url);
 

@@ -6,8 +6,8 @@ import { catalogue } from "#backbone/contracts";
 import { deadLetterQueueOf, queueOf } from "#backbone/operations";
 import type { Access, ActionDef, Contract } from "#shared/contract";
 import { stateDiagram } from "#shared/states";
-import { exampleOf } from "../../services/gateway/example.ts";
-import { plainSchema } from "../../services/gateway/json-schema.ts";
+import { exampleOf } from "../../services/gateway/reference/example.ts";
+import { plainSchema } from "../../services/gateway/reference/json-schema.ts";
 import { API_PREFIX, routesOf } from "../../services/gateway/routes.ts";
 
 export const WHO: Readonly<Record<Access, string>> = {

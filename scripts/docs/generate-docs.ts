@@ -12,8 +12,8 @@ import { metricOptionsOf } from "#shared/metrics/app-metrics";
 import { metricsPage } from "#shared/metrics/page";
 import { run } from "../../cli/terminal/say.ts";
 import { contracts } from "../../services/contracts.ts";
-import { asyncApi } from "../../services/gateway/asyncapi.ts";
-import { openApi } from "../../services/gateway/openapi.ts";
+import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
+import { openApi } from "../../services/gateway/reference/openapi.ts";
 import {
   PREVIEW_LOCALES,
   previewPage,

@@ -22,7 +22,7 @@ import { MAX_CHARGES, MAX_SHEET_ROWS } from "../../services/billing/imports/sche
 import { MAX_ACCOUNT_LINES } from "../../services/billing/payers/statement.ts";
 import * as earnings from "../../services/billing/payouts/model.ts";
 import { MAX_LINES } from "../../services/billing/reports/journal.ts";
-import { MAX_DEPTH } from "../../services/gateway/json-guard.ts";
+import { MAX_DEPTH } from "../../services/gateway/requests/json-guard.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
 import { FILE_REQUEST_MS, RECEIVE_MS } from "../../services/gateway/settings.ts";
 import { MAX_PAGES } from "../../services/residency/codes/codes.ts";

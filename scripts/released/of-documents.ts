@@ -1,6 +1,6 @@
 /** What the OpenAPI and AsyncAPI documents offer. */
 
-import type { JsonObject } from "../../services/gateway/json-schema.ts";
+import type { JsonObject } from "../../services/gateway/reference/json-schema.ts";
 import type { Schema } from "./compatibility.ts";
 import { bare, mapValues, type Offer, objectOf, type Surface } from "./offer.ts";
 

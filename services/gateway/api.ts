@@ -10,17 +10,22 @@ import type { Actor } from "#shared/actor";
 import type { CallMeta } from "#shared/domain/action";
 import type { FileInfo } from "#shared/domain/implement";
 import { doorOf } from "#shared/domain/validator";
-import type { ApiRequest } from "./api-request.ts";
-import { type Askers, authenticate } from "./auth.ts";
+import { type Askers, authenticate } from "./access/auth.ts";
+import { limitAddress, limitRoute } from "./access/limits.ts";
+import type { RateLimiter } from "./access/rate-limit.ts";
+import { keepInCookie, withSessionCookie } from "./access/session-cookie.ts";
 import { MethodNotAllowedError } from "./errors.ts";
-import { answerOptions } from "./headers.ts";
-import { limitAddress, limitRoute } from "./limits.ts";
-import type { RateLimiter } from "./rate-limit.ts";
-import { piecesOf, sentReader } from "./read-sent.ts";
-import { clientIpOf, idempotencyKeyOf, ifMatchOf, traceparentOf } from "./request.ts";
-import { sendResult, sendStream } from "./respond.ts";
+import type { ApiRequest } from "./requests/api-request.ts";
+import { piecesOf, sentReader } from "./requests/read-sent.ts";
+import {
+  clientIpOf,
+  idempotencyKeyOf,
+  ifMatchOf,
+  traceparentOf,
+} from "./requests/request.ts";
+import { answerOptions } from "./responses/headers.ts";
+import { sendResult, sendStream } from "./responses/respond.ts";
 import { isKeyed, type PathGroup, type Route, takesFile } from "./routes.ts";
-import { keepInCookie, withSessionCookie } from "./session-cookie.ts";
 import { FILE_REQUEST_MS, type GatewaySettings } from "./settings.ts";
 import type { StreamHub } from "./streams/hub.ts";
 import {

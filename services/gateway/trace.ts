@@ -2,8 +2,8 @@
 import type { ServerResponse } from "node:http";
 import { isId } from "#backbone/basics";
 import { type Span, type Tracer, withSpan } from "#backbone/support";
-import type { ApiRequest } from "./api-request.ts";
-import { traceparentOf } from "./request.ts";
+import type { ApiRequest } from "./requests/api-request.ts";
+import { traceparentOf } from "./requests/request.ts";
 
 /**
  * A new trace uses the request id as its id. Clients know it from `X-Request-Id`, and operators from the correlation id

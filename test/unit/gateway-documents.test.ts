@@ -6,10 +6,10 @@ import { Compile } from "typebox/compile";
 import { compileCheck } from "#backbone/contracts";
 import { defineContract, event, olderVersion, versionedEvent } from "#shared/contract";
 import { contracts } from "../../services/contracts.ts";
-import { asyncApi } from "../../services/gateway/asyncapi.ts";
-import { eventsPage } from "../../services/gateway/events-page.ts";
-import type { JsonObject } from "../../services/gateway/json-schema.ts";
-import { openApi } from "../../services/gateway/openapi.ts";
+import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
+import { eventsPage } from "../../services/gateway/reference/events-page.ts";
+import type { JsonObject } from "../../services/gateway/reference/json-schema.ts";
+import { openApi } from "../../services/gateway/reference/openapi.ts";
 import { API_PREFIX, routesOf } from "../../services/gateway/routes.ts";
 import { things } from "../support/gateway-domain.ts";
 

@@ -5,10 +5,10 @@ import fc from "fast-check";
 import Type from "typebox";
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { type Access, action, defineContract, type RestDef } from "#shared/contract";
-import { parseJson } from "../../services/gateway/body.ts";
-import { assemble } from "../../services/gateway/input.ts";
-import { guardJson } from "../../services/gateway/json-guard.ts";
-import { readForm } from "../../services/gateway/multipart.ts";
+import { parseJson } from "../../services/gateway/requests/body.ts";
+import { assemble } from "../../services/gateway/requests/input.ts";
+import { guardJson } from "../../services/gateway/requests/json-guard.ts";
+import { readForm } from "../../services/gateway/requests/multipart.ts";
 import {
   locationOf,
   pathGroups,

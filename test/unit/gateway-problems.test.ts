@@ -4,13 +4,13 @@ import { MongoNetworkError } from "mongodb";
 import { InvalidInputError, NotFoundError, RateLimitedError } from "#backbone/basics";
 import { KeyInUseError } from "../../mixins/idempotency/errors.ts";
 import { PaymentsOffError } from "../../services/billing/card-payments/errors.ts";
-import { problemOf } from "../../services/gateway/problem.ts";
 import {
   bearerOf,
   clientIpOf,
   ifMatchOf,
   traceparentOf,
-} from "../../services/gateway/request.ts";
+} from "../../services/gateway/requests/request.ts";
+import { problemOf } from "../../services/gateway/responses/problem.ts";
 
 describe("problems", () => {
   it.each<[string, unknown, number, string]>([

@@ -9,9 +9,9 @@ import { redact } from "#shared/node/log";
 import { maskOf } from "../../services/ai/http/masking.ts";
 import { isQuestion } from "../../services/ai/local/questions.ts";
 import { contracts } from "../../services/contracts.ts";
-import { bodyReader, textReader } from "../../services/gateway/body.ts";
-import { assemble } from "../../services/gateway/input.ts";
-import { plainTag } from "../../services/gateway/request.ts";
+import { bodyReader, textReader } from "../../services/gateway/requests/body.ts";
+import { assemble } from "../../services/gateway/requests/input.ts";
+import { plainTag } from "../../services/gateway/requests/request.ts";
 import { type Route, routesOf } from "../../services/gateway/routes.ts";
 
 const LONG = 1_000_000;

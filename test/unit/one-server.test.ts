@@ -22,7 +22,7 @@ import { readCommandSettings } from "../../cli/installation/load-settings.ts";
 import { appendLog, isWarning, rotateLog } from "../../cli/system/logs.ts";
 import { Advice } from "../../cli/terminal/report.ts";
 import { describeFailure } from "../../cli/terminal/say.ts";
-import { listDemoLogins } from "../../services/gateway/demo-logins.ts";
+import { listDemoLogins } from "../../services/gateway/pages/demo-logins.ts";
 import { readEnv } from "../../services/settings.ts";
 import { newFolder } from "../support/fixtures/package.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";

@@ -36,8 +36,8 @@ import {
   sources,
   todaysSurface,
 } from "../../scripts/released/today.ts";
-import { asyncApi } from "../../services/gateway/asyncapi.ts";
-import { openApi } from "../../services/gateway/openapi.ts";
+import { asyncApi } from "../../services/gateway/reference/asyncapi.ts";
+import { openApi } from "../../services/gateway/reference/openapi.ts";
 import { SETTINGS } from "../../services/settings.ts";
 import { tickets } from "../../services/tickets/contract.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";

@@ -11,8 +11,8 @@ import { compileCheck, compileDoor, MAX_ERRORS } from "#backbone/contracts";
 import { createRegistry } from "#shared/domain/registry";
 import { nullable } from "#shared/fields";
 import { contracts } from "../../services/contracts.ts";
-import { assemble } from "../../services/gateway/input.ts";
-import { guardJson } from "../../services/gateway/json-guard.ts";
+import { assemble } from "../../services/gateway/requests/input.ts";
+import { guardJson } from "../../services/gateway/requests/json-guard.ts";
 import { type Route, routesOf } from "../../services/gateway/routes.ts";
 
 /** A list that fails the test if one of its items is read. */

@@ -9,7 +9,7 @@ import type { Actor } from "#shared/actor";
 import type { ResultOf } from "#shared/contract";
 import { type OverviewPart, ops } from "../../ops/contract.ts";
 import { logUnexpected } from "../log.ts";
-import { problemOf } from "../problem.ts";
+import { problemOf } from "../responses/problem.ts";
 import { sampleFrame } from "./frames.ts";
 import { OverviewHub, type Part } from "./overview-hub.ts";
 import { SharedSampler } from "./shared-sampler.ts";

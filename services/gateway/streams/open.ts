@@ -4,7 +4,7 @@ import { decodeJwt } from "jose";
 import type { Actor } from "#shared/actor";
 import type { ParamsOf } from "#shared/contract";
 import { OVERVIEW_PARTS } from "../../ops/contract.ts";
-import { bearerOf } from "../request.ts";
+import { bearerOf } from "../requests/request.ts";
 import type { StreamHub } from "./hub.ts";
 import { lineOf } from "./line.ts";
 import type { Client } from "./open-stream.ts";

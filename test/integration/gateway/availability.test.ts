@@ -5,7 +5,10 @@ import { describe, expect, it } from "@jest/globals";
 import { RateLimitedError } from "#backbone/basics";
 import { urlOf } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { type CounterDoc, RateLimiter } from "../../../services/gateway/rate-limit.ts";
+import {
+  type CounterDoc,
+  RateLimiter,
+} from "../../../services/gateway/access/rate-limit.ts";
 import relay from "../../../services/relay/relay.service.ts";
 import { setUpGatewayLimits } from "../../support/fixtures/gateway-limits.ts";
 import { bodyOf, contracts, json } from "../../support/fixtures/gateways.ts";

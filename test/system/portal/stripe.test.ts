@@ -2,7 +2,7 @@
 import { IncomingMessage, ServerResponse } from "node:http";
 import { Socket } from "node:net";
 import { expect, it } from "@jest/globals";
-import { portalPages } from "../../../services/gateway/portal.ts";
+import { portalPages } from "../../../services/gateway/pages/portal.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, openBrowser } from "../../support/fixtures/portal.ts";
 import { openHouse } from "../../support/fixtures/product.ts";

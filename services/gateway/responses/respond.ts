@@ -5,10 +5,10 @@ import { pipeline } from "node:stream/promises";
 import { Errors } from "moleculer";
 import { CommitUnknownError } from "#backbone";
 import type { FileInfo } from "#shared/domain/implement";
+import { plainTag } from "../requests/request.ts";
+import { locationOf, type Route } from "../routes.ts";
 import { PAGE_CSP } from "./headers.ts";
 import { type Problem, problemOf } from "./problem.ts";
-import { plainTag } from "./request.ts";
-import { locationOf, type Route } from "./routes.ts";
 
 export function sendBody(
   req: IncomingMessage,

@@ -2,7 +2,7 @@
 import type { IncomingMessage } from "node:http";
 import { basename } from "node:path";
 import { Busboy, type BusboyInstance } from "@fastify/busboy";
-import { BodyTooLargeError, MalformedBodyError } from "./errors.ts";
+import { BodyTooLargeError, MalformedBodyError } from "../errors.ts";
 import { mediaTypeOf } from "./media-type.ts";
 
 export interface FormFile {

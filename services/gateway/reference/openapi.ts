@@ -1,9 +1,5 @@
 /** The OpenAPI 3.1 document of the REST API, generated from the schemas that validate requests. */
 import type { Contract } from "#shared/contract";
-import { type Components, componentsOf } from "./components.ts";
-import { exampleOf } from "./example.ts";
-import { defined, type Json, type JsonObject, plainSchema } from "./json-schema.ts";
-import { HEADER_PARAMETERS, HEALTH, PROBLEM, problemResponses } from "./openapi-fixed.ts";
 import {
   API_PREFIX,
   honoursIfMatch,
@@ -11,7 +7,11 @@ import {
   isVersioned,
   type Route,
   routesOf,
-} from "./routes.ts";
+} from "../routes.ts";
+import { type Components, componentsOf } from "./components.ts";
+import { exampleOf } from "./example.ts";
+import { defined, type Json, type JsonObject, plainSchema } from "./json-schema.ts";
+import { HEADER_PARAMETERS, HEALTH, PROBLEM, problemResponses } from "./openapi-fixed.ts";
 
 const FILE_TYPE = "application/octet-stream";
 const JSON_TYPE = "application/json";

@@ -7,13 +7,13 @@ import { NotFoundError } from "#backbone/basics";
 import { loadFirm } from "#shared/firm";
 import { listOmitted } from "#shared/installation/optional-services";
 import type { Env } from "#shared/settings/env";
+import { HTML, sendBody, sendJson } from "../responses/respond.ts";
 import { brandFile } from "./branding.ts";
 import { listDemoLogins } from "./demo-logins.ts";
-import { HTML, sendBody, sendJson } from "./respond.ts";
 
 type Page = (req: IncomingMessage, res: ServerResponse) => void | Promise<void>;
 
-const BUILT = new URL("../../portal/built/", import.meta.url);
+const BUILT = new URL("../../../portal/built/", import.meta.url);
 const TYPES: Readonly<Record<string, string>> = {
   ".js": "text/javascript; charset=utf-8",
   ".css": "text/css; charset=utf-8",

@@ -2,10 +2,10 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Actor } from "#shared/actor";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import { KEY_PREFIX, scopesFor } from "../integrations/contract.ts";
-import { ScopeMissingError } from "./errors.ts";
-import { bearerOf } from "./request.ts";
-import type { Route } from "./routes.ts";
+import { KEY_PREFIX, scopesFor } from "../../integrations/contract.ts";
+import { ScopeMissingError } from "../errors.ts";
+import { bearerOf } from "../requests/request.ts";
+import type { Route } from "../routes.ts";
 
 export interface Askers {
   token(token: string): Promise<Actor>;

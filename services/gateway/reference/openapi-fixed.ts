@@ -1,6 +1,7 @@
 /** Parts of the OpenAPI document that are the same for every route: headers, errors, health checks. */
+
+import { TITLES } from "../responses/problem.ts";
 import { defined, type JsonObject } from "./json-schema.ts";
-import { TITLES } from "./problem.ts";
 
 const JSON_TYPE = "application/json";
 const PROBLEM_TYPE = "application/problem+json";

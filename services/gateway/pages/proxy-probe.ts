@@ -1,6 +1,6 @@
 /** A stream of two events, from which `residents doctor` learns what a proxy does to streams and to the client's address. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { clientIpOf } from "./request.ts";
+import { clientIpOf } from "../requests/request.ts";
 
 export const PROXY_PROBE_PATH = "/health/proxy";
 /** A proxy that buffers delivers both events together. */

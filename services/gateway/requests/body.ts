@@ -8,7 +8,7 @@ import {
   MalformedBodyError,
   MalformedRequestError,
   UnsupportedMediaTypeError,
-} from "./errors.ts";
+} from "../errors.ts";
 import { guardJson } from "./json-guard.ts";
 import { mediaTypeOf } from "./media-type.ts";
 import { type FormFile, isForm, readForm } from "./multipart.ts";

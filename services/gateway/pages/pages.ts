@@ -11,16 +11,16 @@ import { checkHealth, type Health, listConsoleFiles } from "#backbone/operations
 import { amqpUrls, callOf } from "#backbone/support";
 import { LANGUAGE_CODES } from "#shared/languages";
 import type { Env } from "#shared/settings/env";
-import { asyncApi } from "./asyncapi.ts";
-import { MethodNotAllowedError } from "./errors.ts";
-import { eventsPage } from "./events-page.ts";
-import { answerOptions, PAGE_CSP } from "./headers.ts";
-import { openApi } from "./openapi.ts";
+import { MethodNotAllowedError } from "../errors.ts";
+import { asyncApi } from "../reference/asyncapi.ts";
+import { eventsPage } from "../reference/events-page.ts";
+import { openApi } from "../reference/openapi.ts";
+import { answerOptions, PAGE_CSP } from "../responses/headers.ts";
+import { HTML, sendBody, sendJson } from "../responses/respond.ts";
+import { API_PREFIX } from "../routes.ts";
+import type { GatewaySettings } from "../settings.ts";
 import { portalPages, withOmitted } from "./portal.ts";
 import { PROXY_PROBE_PATH, sendProxyProbe } from "./proxy-probe.ts";
-import { HTML, sendBody, sendJson } from "./respond.ts";
-import { API_PREFIX } from "./routes.ts";
-import type { GatewaySettings } from "./settings.ts";
 
 type Page = (req: IncomingMessage, res: ServerResponse) => void | Promise<void>;
 
@@ -129,7 +129,7 @@ function fixed(
 
 /** Static files of the console. It gets its data from the API with an administrator's or observer's token. */
 function consolePages(env: Env): [string, Page][] {
-  const files = [...listConsoleFiles(new URL("./console/", import.meta.url))].map(
+  const files = [...listConsoleFiles(new URL("../console/", import.meta.url))].map(
     ([name, { type, path }]): [string, Page] =>
       name === "index.html"
         ? ["/console", fixed(type, async () => withOmitted(await readFile(path), env))]
@@ -146,7 +146,7 @@ const packageFile = (name: string, file: string): string =>
   join(dirname(findPackageJSON(name, import.meta.url) as string), file);
 
 const asset = (type: string, name: string): Page =>
-  fixed(type, () => readFile(new URL(`./assets/${name}`, import.meta.url)));
+  fixed(type, () => readFile(new URL(`../assets/${name}`, import.meta.url)));
 const packaged = (type: string, name: string, file: string): Page =>
   fixed(type, () => readFile(packageFile(name, file)));
 const swagger = (type: string, name: string): Page =>

@@ -5,7 +5,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { parseCookie, stringifySetCookie } from "cookie";
 import { UnauthenticatedError } from "#backbone/basics";
-import { API_PREFIX, type Route } from "./routes.ts";
+import { API_PREFIX, type Route } from "../routes.ts";
 
 const NAME = "residents_session";
 /** The most that browsers permit. The session itself ends earlier. */

@@ -1,6 +1,6 @@
 /** Headers of all responses, and CORS. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { GatewaySettings } from "./settings.ts";
+import type { GatewaySettings } from "../settings.ts";
 
 /** API responses are never rendered. If a browser does so anyway, nothing may be loaded. */
 const API_CSP = "default-src 'none'; frame-ancestors 'none'";

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import type { Route } from "../routes.ts";
 import type { ApiRequest } from "./api-request.ts";
 import {
   bodyReader,
@@ -12,7 +13,6 @@ import {
 } from "./body.ts";
 import { assemble } from "./input.ts";
 import type { FormFile } from "./multipart.ts";
-import type { Route } from "./routes.ts";
 
 export interface Sent {
   sent: Record<string, unknown>;

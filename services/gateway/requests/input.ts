@@ -5,8 +5,8 @@
 import type { TSchema } from "typebox";
 import { excerpt, type FieldError, InvalidInputError } from "#backbone/basics";
 import { MAX_ERRORS } from "#backbone/contracts";
+import type { Route } from "../routes.ts";
 import { keyFault } from "./json-guard.ts";
-import type { Route } from "./routes.ts";
 
 export interface RawInput {
   path: Readonly<Record<string, string>>;

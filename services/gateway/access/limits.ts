@@ -1,7 +1,8 @@
 /** Rate limits by address, by account, and by route for expensive ones. */
+
+import type { Route } from "../routes.ts";
+import type { GatewaySettings } from "../settings.ts";
 import type { RateLimiter } from "./rate-limit.ts";
-import type { Route } from "./routes.ts";
-import type { GatewaySettings } from "./settings.ts";
 
 export function limitAddress(
   limiter: RateLimiter,
