@@ -1,4 +1,4 @@
-/** An installation begins with the core services. */
+/** An installation begins with the core services, and adds the others on the same data. The tests build on each other. */
 
 import { expect, it } from "@jest/globals";
 import {
@@ -6,6 +6,7 @@ import {
   createProductWorld,
   startProduct,
 } from "../../proof/world/product.ts";
+import { settingsOf } from "../../services/billing/invoices/repository.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const LATER = ["marketplace", "billing", "ai"];
@@ -20,11 +21,11 @@ const notInstalled = (service) => ({
   body: { code: "SERVICE_NOT_INSTALLED", detail: expect.stringContaining(service) },
 });
 
-const { world, rest, admin, manager, ann, buildingId, unitId } = await setUp(
+const { world, broker, rest, admin, manager, ann, buildingId, unitId } = await setUp(
   async (defer) => {
     const world = await createProductWorld();
     defer(() => world.dispose());
-    const { rest } = await startProduct(world, {
+    const { broker, rest } = await startProduct(world, {
       services: allServices.filter((name) => !LATER.includes(name)),
       env: { OPTIONAL_SERVICES: ["none"] },
     });
@@ -32,7 +33,7 @@ const { world, rest, admin, manager, ann, buildingId, unitId } = await setUp(
     const home = await rest.newBuilding(admin, "Lime");
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, home.manager, home.unitId);
-    return { world, rest, admin, ann, ...home };
+    return { world, broker, rest, admin, ann, ...home };
   },
 );
 const house = `/buildings/${buildingId}`;
@@ -85,4 +86,45 @@ it("refuses what needs a missing service, with the reason", async () => {
     areas: 0,
     leftOut: [{ code: "AREAS_NEED_BILLING" }],
   });
+});
+
+it("adds the others, which work on the buildings and people that exist", async () => {
+  await broker.stop();
+  const { rest } = await startProduct(world, { services: allServices });
+  await rest.settled();
+  const asManager = rest.as(manager);
+  // Views of all buildings, and the days of postings, rest on these.
+  const settings = settingsOf(world.client.db(`${world.env.DB_PREFIX}_billing`));
+  expect(await settings.distinct("_id")).toEqual([buildingId]);
+
+  await rest.ok(
+    200,
+    asManager.patch(`${house}/billing`, {
+      currency: "EUR",
+      ownerName: "Owners",
+      taxId: "DE123456789",
+      country: "DE",
+      iban: "DE89370400440532013000",
+    }),
+  );
+  const lines = [{ text: "Key", unitPrice: 1_000 }];
+  const draft = await rest.ok(
+    201,
+    asManager.post("/invoices", { buildingId, payerId: ann.id, lines }),
+  );
+  await rest.ok(200, asManager.post(`/invoices/${draft.body.id}/issue`));
+  expect((await rest.as(ann).get("/invoices")).body.items).toHaveLength(1);
+  await rest.ok(
+    201,
+    asManager.post(`${house}/resources`, { ...ROOM, name: "Court", price: 500 }),
+  );
+  await rest.ok(200, rest.as(ann).get("/listings"));
+
+  const { body } = await rest.ok(201, rest.as(ann).post("/tickets", ticket));
+  await rest.settled();
+  const results = await asManager.get(
+    `/ai/results?subjectType=ticket&subjectId=${body.id}`,
+  );
+  expect(results.body.items).not.toEqual([]);
+  expect((await rest.as(admin).get("/ops/dead-letters")).body.items).toEqual([]);
 });
