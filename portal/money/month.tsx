@@ -13,6 +13,7 @@ import { findLatestPeriod, periodName } from "./calendar.ts";
 import { Frame } from "./frame.tsx";
 import { t as linking } from "./payers/link-words.ts";
 import { DueLetters, WaitingReminders } from "./payers/reminders.tsx";
+import { SplitNotice } from "./payers/split-accounts.tsx";
 import { t as fields } from "./settings/words.ts";
 import { steps, t } from "./words.ts";
 
@@ -49,6 +50,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           </a>
         </p>
       )}
+      <SplitNotice />
       <WaitingReminders buildingId={id} />
       <DueLetters />
       {corrections.length > 0 && (

@@ -136,6 +136,7 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
           patchChanges("/contacts/{id}", { stored: of, path, body: personOf(values) })
         }
       >
+        <p class="form-text">{t.editHelp}</p>
         <Fields of={of} />
       </DialogButton>
       <DialogButton

@@ -15,8 +15,13 @@ const DatedUnitSchema = Type.Object({
   inUse: Type.Optional(historySchema(Type.Boolean())),
 });
 
+const RecordId = Type.Optional(
+  described(Id, "The entry of the contact list. No correction changes it."),
+);
+
 const OccupantSchema = Type.Object({
   unitId: Id,
+  recordId: RecordId,
   userId: nullable(Id),
   name: nullable(
     Type.String({
@@ -25,7 +30,8 @@ const OccupantSchema = Type.Object({
   ),
   knownAs: Type.Optional(
     Type.Array(Type.String(), {
-      description: "For people with an account: their names on the list and in it.",
+      description:
+        "Their other names: earlier ones, and those of an account and its entry.",
     }),
   ),
   isListed: Type.Optional(
@@ -74,7 +80,12 @@ export const internalActions = {
     params: { buildingId: Id, unitIds: Type.Array(Id, { maxItems: 10_000 }) },
     result: Type.Object({
       people: Type.Array(
-        Type.Object({ unitId: Id, name: Type.String(), email: Type.String() }),
+        Type.Object({
+          unitId: Id,
+          recordId: RecordId,
+          name: Type.String(),
+          email: Type.String(),
+        }),
       ),
     }),
   }),
@@ -207,6 +218,7 @@ export const internalActions = {
     },
     result: Type.Object({
       entries: Type.Array(Type.Object({ unitId: Id, name: Type.String() })),
+      recordIds: Type.Optional(Type.Array(Id)),
       formerUserIds: Type.Optional(
         Type.Array(Id, { description: "The deleted logins that had these entries." }),
       ),

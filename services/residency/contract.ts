@@ -56,7 +56,7 @@ export const residency = defineContract({
   processing: {
     purpose: "Residents get access to their unit and building.",
     afterDeletion:
-      "For owners and tenants: their name, flat and days on the contact list, without e-mail address and phone number, until a manager deletes the entry. After that, and for others: that somebody lived in a unit, and when, without the name.",
+      "For owners and tenants: their name, flat and days on the contact list, without e-mail address and phone number, until a manager deletes the entry; a retired flat keeps them. Otherwise, and for others: that somebody lived in a unit, and when, without the name.",
     expires: { code_attempts: { what: "attempts to enter codes", period: "15 minutes" } },
   },
   schemas: {

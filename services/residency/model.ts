@@ -48,6 +48,8 @@ export interface UnitDoc extends ResourceDoc {
   staircase?: string | null;
   /** The first day for which it is charged, if a manager has named one. */
   firstDay?: string | null;
+  /** Absent: when it was created. */
+  firstDaySetAt?: Date;
   /** Its removals and their undos. Absent in what earlier releases have removed. */
   useChanges?: Change<boolean>[];
   /** null or absent: the unit is in use. */
@@ -100,6 +102,8 @@ export interface ResidencyDoc extends ResourceDoc {
    * manager has erased that entry.
    */
   isContinued?: boolean;
+  /** The entry of the contact list that had the person's name or address. It stays theirs when either is corrected. */
+  contactId?: string;
   actorId: string;
 }
 

@@ -27,6 +27,8 @@ export const UNITS = "units";
 export const CODES = "codes";
 const CODE_ATTEMPTS = "code_attempts";
 export const CONTACTS = "contacts";
+/** The owners and tenants of retired units, who owe the fees up to their last days. */
+export const REMOVED_CONTACTS = "removed_contacts";
 export const RESIDENCIES = "residencies";
 
 export const units = (db: Db) => db.collection<UnitDoc>(UNITS);
@@ -34,6 +36,7 @@ export const buildings = (db: Db) => db.collection<BuildingDoc>(BUILDINGS);
 export const codes = (db: Db) => db.collection<CodeDoc>(CODES);
 export const codeAttempts = (db: Db) => db.collection<CodeAttemptDoc>(CODE_ATTEMPTS);
 export const contacts = (db: Db) => db.collection<ContactDoc>(CONTACTS);
+export const removedContacts = (db: Db) => db.collection<ContactDoc>(REMOVED_CONTACTS);
 export const residencies = (db: Db) => db.collection<ResidencyDoc>(RESIDENCIES);
 
 export const CODE_ATTEMPTS_WINDOW_S = 900;
@@ -58,6 +61,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { vouchedBy: 1 }, sparse: true },
       { key: { "invitation.sentBy": 1 }, sparse: true },
     ]),
+    removedContacts(db).createIndex({ buildingId: 1 }),
     codes(db).createIndexes([
       { key: { unitId: 1, codeHash: 1 }, unique: true },
       { key: { codeHash: 1 } },
@@ -227,7 +231,7 @@ export async function copyContacts(
 ): Promise<void> {
   const contacts = tx.collection<ContactDoc>(CONTACTS);
   const known = await contacts.find({ unitId: old.unitId, userId }).toArray();
-  for (const { _id, userId: _, invitation, ...contact } of known) {
+  for (const { _id, userId: _, invitation, listedAt, ...contact } of known) {
     const entry = { ...contact, id: newId(), unitId, from, to, createdAt: tx.now };
     await contacts.updateOne(
       { _id: contactKey(entry) },

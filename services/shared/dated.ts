@@ -10,7 +10,7 @@ export interface Change<T> {
   value: T;
 }
 
-/** The value before all changes, and the changes in the order of their days. */
+/** The value before all changes, and the changes. Each overrides those before it in the list. */
 export interface History<T> {
   first: T;
   changes: Change<T>[];
@@ -24,17 +24,31 @@ export const historySchema = <S extends TSchema>(value: S) =>
 
 const dayOf = ({ at, from }: Change<unknown>): string => from ?? at.slice(0, 10);
 
-/** Adds a change. One that is dated back corrects those that were entered since without a day. */
-export function withChange<T>(history: History<T>, change: Change<T>): History<T> {
+/**
+ * Adds a change, which holds from its day and leaves the days before it as they are. Only the last change that was entered
+ * without a day can be dated back, by sending its value again.
+ */
+export function withChange<T>(
+  { first, changes }: History<T>,
+  change: Change<T>,
+): History<T> {
   const day = dayOf(change);
-  const isCorrected = (one: Change<T>): boolean =>
+  const isOlder = ({ at }: Change<T>): boolean => at <= change.at;
+  const last = changes
+    .filter(isOlder)
+    .toSorted((a, b) => a.at.localeCompare(b.at))
+    .at(-1);
+  const isReplaced = (one: Change<T>): boolean =>
     change.from !== null &&
-    one.at <= change.at &&
-    (one.from === null ? dayOf(one) >= day : one.from === day);
-  const changes = [...history.changes.filter((one) => !isCorrected(one)), change];
+    (one.from === null
+      ? one === last && one.value === change.value && dayOf(one) >= day
+      : one.from === day && isOlder(one));
+  const isLater = (one: Change<T>): boolean =>
+    dayOf(one) + one.at > day + change.at && (one.from !== null || !isOlder(one));
+  const kept = changes.filter((one) => !isReplaced(one));
   return {
-    first: history.first,
-    changes: changes.sort((a, b) => (dayOf(a) + a.at).localeCompare(dayOf(b) + b.at)),
+    first,
+    changes: [...kept.filter((one) => !isLater(one)), change, ...kept.filter(isLater)],
   };
 }
 

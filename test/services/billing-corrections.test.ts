@@ -246,7 +246,7 @@ describe("a run", () => {
     ).toEqual(["Ben Ash: House fee, A2", "Cy Elm: House fee, A1"]);
   });
 
-  it("divides a removed flat's part among the others only when it is charged again", async () => {
+  it("divides a removed flat's part among the others", async () => {
     const { id, asManager, addUnit, occupancy } = await billing.openHouse();
     for (const name of ["Ann Oak", "Ben Ash"]) addUnit(name, { name });
     for (const unit of occupancy.units) unit.share = 500;
@@ -278,13 +278,9 @@ describe("a run", () => {
       id,
       invoiceIds: corrections.map(({ invoiceId }) => invoiceId),
     });
-    expect(await listTotals()).toEqual([15_000, 30_000]);
     expect(await asManager("billing.previewPlan", period)).toMatchObject({
-      mispriced: 1,
+      mispriced: 0,
     });
-    await asManager("billing.creditRun", { ...run, reason });
-    await asManager("billing.redraftRun", run);
-    await asManager("billing.issueRun", run);
     expect(await listTotals()).toEqual([15_000, 45_000]);
   });
 

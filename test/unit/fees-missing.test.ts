@@ -3,6 +3,10 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { daysOf } from "../../services/billing/house-fees/calendar.ts";
 import {
+  checkPayers,
+  listRecharges,
+} from "../../services/billing/house-fees/differences.ts";
+import {
   type Holder,
   holdersOf,
   type Occupant,
@@ -11,12 +15,12 @@ import {
   type Charge,
   chargesOf,
   newPlan,
+  pricePeriod,
 } from "../../services/billing/house-fees/plan.ts";
 import type {
   Standing,
   UnitFacts,
 } from "../../services/billing/house-fees/unit-history.ts";
-import { wrongAmong } from "../../services/billing/house-fees/wrong-payers.ts";
 
 const MARCH = { from: "2027-03-01", to: "2027-03-31" };
 const day = (number: number): string => `2027-03-${String(number).padStart(2, "0")}`;
@@ -50,6 +54,12 @@ const invoiceOf = ({ holder: { payerId, name }, days, amount }: Charge): Standin
   buyer: { name: name ?? "" },
   total: amount,
 });
+function wrongAmong(standing, units, amount = 100) {
+  const pricing = pricePeriod(plan(amount), "2027-03", units, standing);
+  return checkPayers(pricing, standing)
+    .filter(({ isWrong }) => isWrong)
+    .map((one) => ({ ...one, recharges: listRecharges(pricing, one) }));
+}
 const sum = (all: readonly number[]): number => all.reduce((a, b) => a + b, 0);
 /** `2027-03-05 Ann`, for every day. */
 const daily = (invoices: readonly Standing[]): string[] =>
@@ -131,13 +141,13 @@ describe("a run", () => {
         const standing = [...first, ...missing.map(invoiceOf)];
         const days = daily(standing).map((one) => one.slice(0, 10));
         expect(new Set(days).size).toBe(days.length);
-        const wrong = wrongAmong(standing, units, MARCH, new Map());
+        const wrong = wrongAmong(standing, units, amount);
         const corrected = [
           ...standing.filter((one) => !wrong.some(({ invoice }) => invoice === one)),
           ...wrong.flatMap(({ recharges }) => recharges.map(invoiceOf)),
         ];
         expect(daily(corrected)).toEqual(daily(charges.map(invoiceOf)));
-        expect(wrongAmong(corrected, units, MARCH, new Map())).toEqual([]);
+        expect(wrongAmong(corrected, units, amount)).toEqual([]);
         if (daily(corrected).length === 31)
           expect(sum(corrected.map(({ total }) => total))).toBe(amount);
       }),
@@ -155,13 +165,17 @@ describe("an invoice is not wrong", () => {
       amount: 100,
     }),
   ];
-  const joined: Holder = { ...holder(""), payerId: "olga", name: null };
-  const wrong = (units: UnitFacts[], names = ["olga  owner"]) =>
-    wrongAmong(olgas, units, MARCH, new Map([["olga", names]])).length;
+  const joined = (name) => ({
+    ...holder(""),
+    payerId: "olga",
+    name: null,
+    knownAs: [name],
+  });
+  const wrong = (units: UnitFacts[]) => wrongAmong(olgas, units).length;
 
   it("because its payer has joined", () => {
-    expect(wrong(unit([joined]))).toBe(0);
-    expect(wrong(unit([joined]), ["Bea Buyer"])).toBe(1);
+    expect(wrong(unit([joined("olga  owner")]))).toBe(0);
+    expect(wrong(unit([joined("Bea Buyer")]))).toBe(1);
   });
   it("because it went to the other joint owner", () => {
     expect(wrong(unit([holder("Otto Owner")], [holder("Olga Owner")]))).toBe(0);

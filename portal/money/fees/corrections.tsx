@@ -1,4 +1,4 @@
-/** Invoices for days that turned out to be somebody else's. */
+/** Invoices whose days turned out to be somebody else's, or to cost another amount. */
 import type { VNode } from "preact";
 import { type Answer, api } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
@@ -8,73 +8,83 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
+import { SplitNotice } from "../payers/split-accounts.tsx";
 import { explain, t } from "./words.ts";
 
 type Correction = Answer<"get", "/buildings/{id}/fee-corrections">["corrections"][number];
 type Charge = Correction["charged"];
 
-/** Warns of what is credited and charged to nobody, as when the next owner is not entered yet. */
-function Unowed({ of, currency }: { of: Correction[]; currency: string }): VNode {
+const DAY_MS = 86_400_000;
+
+/** Warns of days that are credited and charged to nobody, as when the next owner is not entered yet. */
+function Unowed({ of, currency }: { of: Correction[]; currency: string }): VNode | null {
   const { data: removed = [] } = useAll("/buildings/{id}/units", {
     path: { id: useBuilding().id },
     query: { retired: true },
   });
-  const sum = (charges: Charge[]): number =>
-    charges.reduce((all, { amount }) => all + amount, 0);
-  const byText = Map.groupBy(of, ({ charged }) =>
-    removed.some(({ id }) => id === charged.unitId) ? "unowedRemoved" : "unowed",
-  );
-  return (
-    <>
-      {[...byText].map(([text, some]) => {
-        const unowed =
-          sum(some.map(({ charged }) => charged)) -
-          sum(some.flatMap(({ recharges }) => recharges));
-        return (
-          unowed > 0 && (
-            <p key={text} class="alert alert-warning">
-              {t[text]({ sum: money(unowed, currency) })}
-            </p>
-          )
-        );
-      })}
-    </>
-  );
+  const countDays = ({ from, to }: Charge): number =>
+    (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
+  const unowed = of
+    .filter(({ charged }) => !removed.some(({ id }) => id === charged.unitId))
+    .reduce((sum, { charged, recharges }) => {
+      const kept = recharges.reduce((days, one) => days + countDays(one), 0);
+      return sum + Math.round(charged.amount * (1 - kept / countDays(charged)));
+    }, 0);
+  if (unowed === 0) return null;
+  return <p class="alert alert-warning">{t.unowed({ sum: money(unowed, currency) })}</p>;
 }
 
-export function Corrections({ currency }: { currency: string }): VNode | null {
+export function Corrections({
+  currency,
+  runId,
+}: {
+  currency: string;
+  runId?: string;
+}): VNode | null {
   const path = { id: useBuilding().id };
-  const found = useApi("/buildings/{id}/fee-corrections", { path });
+  const found = useApi("/buildings/{id}/fee-corrections", { path, query: { runId } });
   const told = ({ name, from, to, amount }: Charge): string =>
     [name, `${day(from)} – ${day(to)}`, money(amount, currency)]
       .filter(Boolean)
       .join(" · ");
-  if (!found.error && !found.data?.corrections.length) return null;
+  if (!found.error && !found.data?.corrections.length && !found.data?.unpriced.length)
+    return null;
   return (
     <Loaded from={found} explain={explain}>
-      {({ corrections, left }) => (
+      {({ corrections, left, unpriced }) => (
         <>
           <Heading text={t.corrections}>
-            <DialogButton
-              title={t.correct}
-              opener="primary"
-              explain={explain}
-              onSubmit={async () => {
-                // Only those that the manager has seen.
-                const invoiceIds = corrections.map(({ invoiceId }) => invoiceId);
-                await api.post("/buildings/{id}/fee-corrections", {
-                  path,
-                  body: { invoiceIds },
-                });
-                tell(t.corrected);
-              }}
-            >
-              <p>{t.correctHelp}</p>
-              <Unowed of={corrections} currency={currency} />
-            </DialogButton>
+            {corrections.length > 0 && (
+              <DialogButton
+                title={t.correct}
+                opener="primary"
+                explain={explain}
+                onSubmit={async () => {
+                  // Only those that the manager has seen.
+                  const invoiceIds = corrections.map(({ invoiceId }) => invoiceId);
+                  await api.post("/buildings/{id}/fee-corrections", {
+                    path,
+                    body: { invoiceIds, runId },
+                  });
+                  tell(t.corrected);
+                }}
+              >
+                <p>{t.correctHelp}</p>
+                <Unowed of={corrections} currency={currency} />
+              </DialogButton>
+            )}
           </Heading>
+          <SplitNotice />
+          {unpriced.map(({ id, code, message }) => (
+            <p key={id} class="alert alert-warning">
+              <a class="alert-link" href={`/app/money/runs/${id}`}>
+                {t.unpriced}
+              </a>{" "}
+              {explain[code as keyof typeof explain] ?? message}
+            </p>
+          ))}
           <Rows>
-            {corrections.map(({ invoiceId, number, charged, recharges }) => (
+            {corrections.map(({ invoiceId, number, charged, credited, recharges }) => (
               <Row
                 key={invoiceId}
                 title={[charged.unitName, number].filter(Boolean).join(" · ")}
@@ -82,6 +92,8 @@ export function Corrections({ currency }: { currency: string }): VNode | null {
               >
                 <div>
                   {t.charged}: {told(charged)}
+                  {credited > 0 &&
+                    ` · ${t.creditedAlready({ sum: money(credited, currency) })}`}
                 </div>
                 {recharges.map((one) => (
                   <div key={one.from}>

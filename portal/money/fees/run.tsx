@@ -11,9 +11,9 @@ import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed, Loaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
-import { t as books } from "../books/words.ts";
 import { InvoiceTable } from "../invoices/table.tsx";
 import { Blocked, findObstacle } from "./blocked.tsx";
+import { Corrections } from "./corrections.tsx";
 import { runName, WithoutPayer } from "./parts.tsx";
 import { UndoRun } from "./undo-run.tsx";
 import { explain, t } from "./words.ts";
@@ -50,6 +50,9 @@ export default function Run({ id }: { id: string }): VNode {
             {(one.drafts + one.issued > 0 || one.status === "cancelled") && (
               <Progress of={one} invoices={invoices.data ?? []} />
             )}
+            {!one.imported && invoices.data?.[0] && (
+              <Corrections currency={invoices.data[0].currency} runId={id} />
+            )}
             <Listed
               from={invoices}
               empty={one.status === "crediting" ? t.crediting : t.nobodyOwes}
@@ -71,26 +74,6 @@ function describe({ status, drafts, issued, credited }: ChargeRun): string {
   return standing > 0
     ? t.allIssued({ some: t.invoices({ count: standing }) })
     : t.allCancelled;
-}
-
-function Mispriced({ of }: { of: ChargeRun }): VNode | null {
-  const { planId, period, status, issued, credited, imported } = of;
-  const enabled =
-    !imported && issued > credited && (status === "draft" || status === "issued");
-  const { data } = useApi(
-    "/charge-plans/{id}/preview",
-    { path: { id: planId }, query: { period } },
-    { enabled },
-  );
-  if (!enabled || !data?.mispriced) return null;
-  return (
-    <p class="alert alert-warning">
-      <strong class="d-block mb-1">
-        {books.mispriced({ some: t.invoices({ count: data.mispriced }) })}
-      </strong>
-      {t.repriceHelp}
-    </p>
-  );
 }
 
 function Progress({
@@ -121,7 +104,6 @@ function Progress({
     <Card>
       <p role="status">{describe(of)}</p>
       {isOutdated && <p class="alert alert-warning">{explain.RUN_OUTDATED}</p>}
-      <Mispriced of={of} />
       {canIssue && obstacle && <Blocked {...obstacle} buildingId={of.buildingId} />}
       {status === "issuing" && (
         <progress

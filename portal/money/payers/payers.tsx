@@ -19,6 +19,7 @@ import { UndecidedLinks } from "./links.tsx";
 import { NoDebtors } from "./no-debtors.tsx";
 import { openAccount, PayerChoice, WithPayers } from "./payer-choice.tsx";
 import { DueLetters, WaitingReminders } from "./reminders.tsx";
+import { SplitAccounts } from "./split-accounts.tsx";
 import { PayerTable } from "./table.tsx";
 import { shown, t } from "./words.ts";
 
@@ -57,6 +58,7 @@ export default function Payers(): VNode {
       {() => (
         <>
           <UndecidedLinks />
+          <SplitAccounts />
           <WaitingReminders buildingId={id} />
           <DueLetters />
           <div class="d-flex flex-wrap align-items-end gap-2 mb-3">

@@ -8,12 +8,12 @@ import {
   compareRun,
   type PlanPeriod,
 } from "../house-fees/compare-run.ts";
+import { checkPayers } from "../house-fees/differences.ts";
 import { listPeriods } from "../house-fees/open-periods.ts";
-import { listUnitsIn, parsePeriod, windowOf } from "../house-fees/plan.ts";
+import { pricePeriod } from "../house-fees/plan.ts";
 import { plans, runs, standingIn } from "../house-fees/repository.ts";
 import type { Standing } from "../house-fees/unit-history.ts";
 import { occupancyOf } from "../house-fees/units.ts";
-import { wrongAmong } from "../house-fees/wrong-payers.ts";
 import type { Asking } from "../invoices/load-settings.ts";
 import { invoices } from "../invoices/repository.ts";
 import { type Calendar, dayIn } from "../ledger/calendar.ts";
@@ -96,7 +96,6 @@ export async function checkFees(
   const all = await plans(db).find({ buildingId }).toArray();
   if (all.length === 0) return { unchargedFees, mispricedFees, feeCorrections: 0 };
   const occupancy = await occupancyOf(call, db, buildingId, calendar.timeZone);
-  const { knownAs } = occupancy;
   const hasOpenDay = ({ period: { from, to } }: Standing): boolean =>
     from <= until && to > (calendar.closedUntil ?? "");
   let feeCorrections = 0;
@@ -107,18 +106,14 @@ export async function checkFees(
     // A plan may have been ended after its later periods were issued.
     const recent = listPeriods({ ...plan, to: null }, calendar, until);
     for (const period of new Set([...due, ...recent])) {
-      const span = parsePeriod(plan, period);
       const run = await runs(db).findOne({ planId, period });
       const issued = (await standingIn(invoices(db), run)).filter(isIssued);
-      const window = windowOf(plan, span);
-      feeCorrections += wrongAmong(
+      feeCorrections += checkPayers(
+        pricePeriod(plan, period, units, issued),
         issued.filter(hasOpenDay),
-        listUnitsIn(plan, span, units, issued),
-        window,
-        knownAs,
-      ).length;
+      ).filter(({ isWrong }) => isWrong).length;
       if (!due.includes(period)) continue;
-      const compared = tryToCompare({ plan, period, units, knownAs }, issued);
+      const compared = tryToCompare({ plan, period, units }, issued);
       const missing = sumMissing(compared, issued);
       if (missing.amount !== 0)
         unchargedFees.push({ planId, name, period, runId: run?._id ?? null, ...missing });

@@ -1,5 +1,5 @@
 /**
- * Finds the e-mail address of a payer without a login, by the unit and the name on the invoice, else on their account.
+ * Finds the e-mail address of a payer without a login, by their record or the name on the invoice, else on their account.
  * Invoices keep no copy of it, so a corrected address counts at once, and an erased one is gone.
  */
 import type { Db } from "mongodb";
@@ -7,6 +7,7 @@ import type { Call } from "#backbone";
 import { nameKey } from "#shared/text/name-key";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { accounts } from "../payers/repository.ts";
+import { listEntered } from "./entered-holders.ts";
 import { feeUnits } from "./repository.ts";
 
 type Charged = Pick<InvoiceDoc, "unitId" | "buyer" | "accountId">;
@@ -21,20 +22,23 @@ export async function addressBook(
   buildingId: string,
   charged: readonly Charged[],
 ): Promise<AddressOf> {
-  const listed = await listedAddresses(tools, buildingId, charged);
   const _id = { $in: charged.flatMap(({ accountId }) => accountId ?? []) };
   const found = await accounts(tools.db)
-    .find({ _id }, { projection: { email: 1 } })
+    .find({ _id }, { projection: { email: 1, recordIds: 1 } })
     .toArray();
-  const emails = new Map(found.map((account) => [account._id, account.email]));
-  return (invoice) => listed(invoice) ?? emails.get(invoice.accountId ?? "") ?? undefined;
+  const byId = new Map(found.map((account) => [account._id, account]));
+  const listed = await listedAddresses(tools, buildingId, charged);
+  return (invoice) => {
+    const { email, recordIds = [] } = byId.get(invoice.accountId ?? "") ?? {};
+    return listed(invoice, recordIds) ?? email ?? undefined;
+  };
 }
 
 async function listedAddresses(
   { db, call }: Tools,
   buildingId: string,
   charged: readonly Charged[],
-): Promise<AddressOf> {
+): Promise<(invoice: Charged, recordIds: string[]) => string | undefined> {
   const unitIds = [...new Set(charged.flatMap(({ unitId }) => unitId ?? []))];
   if (unitIds.length === 0) return () => undefined;
   const [units, { people }] = await Promise.all([
@@ -43,20 +47,25 @@ async function listedAddresses(
       .toArray(),
     call("residency.listedAddresses", { buildingId, unitIds }),
   ]);
-  const holders = units.flatMap(({ _id: unitId, holders }) =>
-    (holders ?? []).flatMap(({ name, email }) =>
-      name && email ? { unitId, name, email } : [],
+  const holders = units.flatMap((unit) =>
+    (listEntered(unit) ?? []).flatMap(({ recordId, name, email }) =>
+      name && email
+        ? { unitId: unit._id, ...(recordId && { recordId }), name, email }
+        : [],
     ),
   );
-  const keyOf = (unitId: string | undefined, name: string): string =>
-    `${unitId}/${nameKey(name)}`;
   const books = [holders, people].map((some) =>
-    Map.groupBy(some, ({ unitId, name }) => keyOf(unitId, name)),
+    Map.groupBy(some, ({ unitId }) => unitId),
   );
-  return ({ unitId, buyer }) => {
-    const found = books.map((book) => book.get(keyOf(unitId, buyer.name))).find(Boolean);
-    const [only, other] = new Set(found?.map(({ email }) => email));
+  return ({ unitId = "", buyer }, recordIds) => {
+    const found = books
+      .map((book) => book.get(unitId) ?? [])
+      .flatMap((all) => [
+        all.filter(({ recordId = "" }) => recordIds.includes(recordId)),
+        all.filter(({ name }) => nameKey(name) === nameKey(buyer.name)),
+      ])
+      .map((some) => [...new Set(some.map(({ email }) => email))]);
     // Of two people with one name, the wrong one might get it.
-    return other === undefined ? only : undefined;
+    return found.find((emails) => emails.length === 1)?.[0];
   };
 }

@@ -41,14 +41,5 @@ export async function charge(
     await standingIn(invoices(asking.db), run),
   );
   const names = await namesOf(asking.call, charges);
-  return {
-    plan,
-    period,
-    settings,
-    currency,
-    names,
-    units,
-    charges,
-    knownAs: occupancy.knownAs,
-  };
+  return { plan, period, settings, currency, names, units, charges };
 }

@@ -1,4 +1,4 @@
-/** When people move, looks for fees that went to the wrong payer, and tells the managers once of each. */
+/** When people or units change, corrects the names of accounts, and tells the managers once of each fee that is wrong. */
 import {
   type HandlersOf,
   type JobKind,
@@ -6,9 +6,12 @@ import {
   type Tx,
   untilDone,
 } from "#backbone";
-import { houseFor } from "./charge.ts";
+import { knownSettings } from "../invoices/load-settings.ts";
+import { ACCOUNTS } from "../payers/repository.ts";
 import { correctionsIn } from "./corrections.ts";
+import { renameAccounts } from "./rename-accounts.ts";
 import { RUNS, type RunDoc } from "./repository.ts";
+import { occupancyOf } from "./units.ts";
 
 const KIND = "check-runs";
 
@@ -16,14 +19,13 @@ interface Data {
   buildingId: string;
 }
 
-async function checkSoon(
+export async function checkSoon(
   { payload: { buildingId } }: { payload: Data },
   tx: Tx<"billing">,
 ): Promise<void> {
-  const run = await tx
-    .collection<RunDoc>(RUNS)
-    .findOne({ buildingId }, { projection: { _id: 1 } });
-  if (run)
+  const has = (name: string, filter: object) =>
+    tx.collection(name).findOne({ buildingId, ...filter }, { projection: { _id: 1 } });
+  if ((await has(RUNS, {})) ?? (await has(ACCOUNTS, { names: { $gt: "" } })))
     await tx.reschedule({
       kind: KIND,
       key: buildingId,
@@ -46,9 +48,11 @@ export const checkRuns: JobKind<"billing", Data> = {
     { data: { buildingId } },
     { store: { db }, call, deps },
   ): Promise<Settle<"billing">> {
-    const { occupancy } = await houseFor({ db, call, now: deps.clock() }, buildingId);
-    const found = await correctionsIn(db, buildingId, occupancy);
+    const { house } = await knownSettings({ db, call, now: deps.clock() }, buildingId);
+    const occupancy = await occupancyOf(call, db, buildingId, house.timeZone);
+    const { found } = await correctionsIn(db, { id: buildingId }, occupancy);
     return async (tx) => {
+      await renameAccounts(tx, occupancy);
       const runs = tx.collection<RunDoc>(RUNS);
       let isNew = false;
       for (const [_id, some] of Map.groupBy(found, ({ run }) => run._id)) {

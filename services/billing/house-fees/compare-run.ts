@@ -1,55 +1,59 @@
 /** Compares the invoices and drafts of a run with what its plan says. Previews, drafting and issuing all use it. Pure. */
-import { daysOf, without } from "./calendar.ts";
-import { type Charges, chargesOf, type PlanDoc, parsePeriod } from "./plan.ts";
+import { nameKey } from "#shared/text/name-key";
+import { type Checked, checkPayers, checkPrice } from "./differences.ts";
+import { hasNoLogin } from "./identity.ts";
+import { type Charges, chargesOf, type PlanDoc } from "./plan.ts";
 import type { Standing, UnitFacts } from "./unit-history.ts";
-import type { Occupancy } from "./units.ts";
-import { wrongAmong } from "./wrong-payers.ts";
 
 export interface PlanPeriod {
   plan: PlanDoc;
   period: string;
   units: readonly UnitFacts[];
-  knownAs: Occupancy["knownAs"];
 }
 
 export interface Comparison extends Charges {
   /** Invoices and drafts with days that are not their payer's. */
   wrong: Standing[];
-  /** Drafts with another amount or payer than the plan's. Their days count as missing. */
+  /** Drafts with another amount, payer or name than the plan's. Their days count as missing. */
   outdated: Standing[];
   /** Issued invoices with another amount than the plan's. */
   mispriced: Standing[];
 }
 
+const hasOldName = ({ invoice, parts }: Checked): boolean =>
+  invoice.payerId === null &&
+  parts.some(
+    ({ holder }) =>
+      hasNoLogin(holder) &&
+      holder.name &&
+      nameKey(holder.name) !== nameKey(invoice.buyer.name),
+  );
+
 /** @throws as `chargesOf` */
 export function compareRun(
-  { plan, period, units, knownAs }: PlanPeriod,
+  { plan, period, units }: PlanPeriod,
   standing: readonly Standing[],
 ): Comparison {
-  const whole = parsePeriod(plan, period);
   const all = chargesOf(plan, period, units, standing);
-  const wrong = new Set(
-    wrongAmong(standing, all.units, all.span, knownAs).map(({ invoice }) => invoice),
-  );
-  const price = ({ unitId, period: days }: Standing): number => all.priceOf(unitId, days);
-  const inUse = new Map(all.units.map((unit) => [unit.unitId, unit.inUse]));
-  // Days on which the plan or the unit was not in force make an invoice wrong instead.
-  const isInForce = ({ unitId, period: days }: Standing): boolean =>
-    without(days, [inUse.get(unitId) ?? []].flat()).length === 0;
-  const isOutdated = (one: Standing): boolean =>
-    one.number === null && (wrong.has(one) || one.total !== price(one));
-  const isMispriced = (one: Standing): boolean => {
-    // A correction after a move divides an amount that was rounded already.
-    const rounding = daysOf(one.period) < daysOf(whole) ? 1 : 0;
-    const amounts = [one.total, one.total - (one.credited ?? 0)];
-    return amounts.every((amount) => Math.abs(amount - price(one)) > rounding);
-  };
-  const outdated = standing.filter(isOutdated);
-  const kept = standing.filter((one) => !isOutdated(one));
+  const checked = checkPayers(all, standing);
+  const list = (matches: (one: Checked) => boolean): Standing[] =>
+    checked.filter(matches).map(({ invoice }) => invoice);
+  const outdated = list((one) => {
+    const { number, total, unitId, period: days } = one.invoice;
+    return (
+      number === null &&
+      (one.isWrong || hasOldName(one) || total !== all.priceOf(unitId, days))
+    );
+  });
+  const kept = [...new Set(standing).difference(new Set(outdated))];
   return {
     ...(outdated.length > 0 ? chargesOf(plan, period, units, kept) : all),
-    wrong: [...wrong],
+    wrong: list(({ isWrong }) => isWrong),
     outdated,
-    mispriced: kept.filter((one) => isInForce(one) && isMispriced(one)),
+    // Days on which the plan or the unit was not in force make an invoice wrong instead.
+    mispriced: list(
+      ({ invoice, isInForce }) =>
+        invoice.number !== null && isInForce && checkPrice(all, invoice).isMispriced,
+    ),
   };
 }

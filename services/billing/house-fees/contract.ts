@@ -51,8 +51,7 @@ export const feeEvents = {
   "charge_run.outdated": event({
     buildingId: Id,
     invoices: Type.Integer({
-      description:
-        "The number of invoices and drafts with days that are not their payer's.",
+      description: "The number of invoices and drafts that await a correction.",
     }),
   }),
   "charge_plan.blocked": event({
@@ -75,6 +74,16 @@ export const feeConsumes = [
 
 const forPeriod = { id: Id, period: Period };
 const ofBuilding = { id: Id, ...pagingParams };
+const correctionChoice = {
+  id: Id,
+  unitId: Type.Optional(Id),
+  runId: Type.Optional(
+    described(
+      Id,
+      "Only this run, and also its invoices whose plan has another amount by now.",
+    ),
+  ),
+};
 
 export const feeActions = {
   createPlan: action({
@@ -192,19 +201,18 @@ export const feeActions = {
   }),
   listFeeCorrections: action({
     summary:
-      "Fees that were charged for days that are not their payer's, and who owes them instead; nothing is written",
+      "Fees that differ from what is owed after a move or a change of a flat, and what replaces them; nothing is written",
     access: "manager",
-    params: { id: Id, unitId: Type.Optional(Id) },
+    params: correctionChoice,
     result: Type.Object(correctionFields),
     rest: { method: "GET", path: "/buildings/{id}/fee-corrections", problems: [409] },
   }),
   correctFees: action({
     summary:
-      "Credit the fees that went to the wrong payer and charge the right ones: all, those of a unit, or the named invoices",
+      "Credit the fees that differ from what is owed, and charge the right ones: all, those of a unit or a run, or the named invoices",
     access: "manager",
     params: {
-      id: Id,
-      unitId: Type.Optional(Id),
+      ...correctionChoice,
       invoiceIds: Type.Optional(Type.Array(Id, { minItems: 1, maxItems: 1_000 })),
     },
     result: Type.Object({

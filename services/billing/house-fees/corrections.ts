@@ -1,23 +1,25 @@
-/** Finds the fees of a building that went to the wrong payer, and replaces them. */
+/** Finds the fees of a building that differ from what is owed, and replaces them. */
 import type { Tx } from "#backbone";
+import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import { discard, findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { INVOICES, saveInvoice } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
-import { spanOf } from "./calendar.ts";
-import { listUnitsIn, type PlanDoc, windowOf } from "./plan.ts";
+import { type Checked, checkPayers, checkPrice, listRecharges } from "./differences.ts";
+import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
 import { type Finder, PLANS, RUNS, type RunDoc, standingIn } from "./repository.ts";
 import { type Billing, draftsOf, reviseRun } from "./run.ts";
+import type { FeeHistory, Standing } from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
-import { type Wrong, wrongAmong } from "./wrong-payers.ts";
 
 /** The newest runs of a building are checked: two years of four monthly plans. */
 export const CHECKED_RUNS = 100;
 /** Invoices per request. Each takes up to three documents, during which the building's other invoices wait. */
 export const CORRECTED_AT_ONCE = 50;
 
-export interface Correction extends Wrong {
+export interface Correction extends Checked {
+  recharges: Charge[];
   run: RunDoc;
   plan: PlanDoc;
 }
@@ -27,35 +29,51 @@ interface Reader {
   collection(name: string): unknown;
 }
 
-/** @returns those of the oldest run first */
+/** When a change of a unit was last dated to the period's days, or before them. */
+const findLastDated = ({ units, whole }: Pricing): number =>
+  units
+    .flatMap(({ history }) => Object.values(history ?? {}) as FeeHistory<unknown>[])
+    .flatMap(({ changes }) => changes.filter(({ from }) => from && from <= whole.to))
+    .reduce((last, { at }) => Math.max(last, Date.parse(at)), 0);
+
+/**
+ * Another amount of a plan alone is corrected only for a named run: release 1.0.0 kept no earlier amounts, so a raise
+ * would be charged for all past periods.
+ * @returns those of the oldest run first
+ */
 export async function correctionsIn(
   reader: Reader,
-  buildingId: string,
-  { unitsFor, knownAs }: Occupancy,
-): Promise<Correction[]> {
+  { id: buildingId, runId }: { id: string; runId?: string | undefined },
+  { unitsFor }: Occupancy,
+): Promise<{ found: Correction[]; unpriced: Refusal[] }> {
   const finder = <D>(name: string) => reader.collection(name) as Finder<D>;
   const plans = await finder<PlanDoc>(PLANS).find({ buildingId }).toArray();
   const runs = await finder<RunDoc>(RUNS)
     .find(
-      { buildingId, imported: { $ne: true } },
+      { buildingId, imported: { $ne: true }, ...(runId && { _id: runId }) },
       { sort: { _id: -1 }, limit: CHECKED_RUNS },
     )
     .toArray();
   const found: Correction[] = [];
+  const unpriced = new Map<string, Refusal>();
   for (const run of runs.toReversed()) {
     const plan = plans.find(({ _id }) => _id === run.planId);
-    const span = plan && spanOf(plan.interval, run.period);
-    if (!span) continue;
+    if (!plan) continue;
     const standing = await standingIn(finder<InvoiceDoc>(INVOICES), run);
-    const wrong = wrongAmong(
-      standing,
-      listUnitsIn(plan, span, unitsFor(plan.payer), standing),
-      windowOf(plan, span),
-      knownAs,
-    );
-    found.push(...wrong.map((one) => ({ ...one, run, plan })));
+    const pricing = pricePeriod(plan, run.period, unitsFor(plan.payer), standing);
+    const lastDated = findLastDated(pricing);
+    const isRepriced = (invoice: Standing): boolean =>
+      Boolean(invoice.issuedAt && (runId || invoice.issuedAt.getTime() <= lastDated)) &&
+      checkPrice(pricing, invoice).isMispriced;
+    for (const one of checkPayers(pricing, standing))
+      try {
+        if (one.isWrong || isRepriced(one.invoice))
+          found.push({ ...one, recharges: listRecharges(pricing, one), run, plan });
+      } catch (error) {
+        unpriced.set(run._id, refusalOf(run._id, error));
+      }
   }
-  return found;
+  return { found, unpriced: [...unpriced.values()] };
 }
 
 /**

@@ -8,6 +8,12 @@ export interface Holder {
   payerId: string | null;
   /** The login that they have deleted. Their fees stay on its payer account. */
   formerPayerId?: string;
+  /** The entry of the contact list, or of the fee unit. A corrected name leaves it as it is. */
+  recordId?: string;
+  /** Their payer accounts. Somebody without a login is charged on the first. */
+  accountIds?: string[];
+  /** Their other names, by which invoices and accounts without a record may know them. */
+  knownAs?: string[];
   /** null: use the account's display name. */
   name: string | null;
   /** null: use the unit's address. */
@@ -31,8 +37,10 @@ function lastDay({ to, until }: Occupant, timeZone: string): string | null {
 const hasJoined = ({ userId, formerUserId }: Occupant): boolean =>
   userId !== null || formerUserId !== undefined;
 
-const toPayer = ({ userId: payerId, formerUserId, name }: Occupant) => ({
-  payerId,
+const toPayer = ({ userId, formerUserId, recordId, knownAs, name }: Occupant) => ({
+  payerId: userId,
+  ...(recordId && { recordId }),
+  ...(knownAs && { knownAs }),
   ...(formerUserId && { formerPayerId: formerUserId }),
   name,
   address: null,
@@ -96,9 +104,12 @@ export const jointWith = (
 ): Holder[] =>
   people
     .filter(
-      ({ relation, userId, name }) =>
+      ({ relation, userId, recordId, name }) =>
         relation === payer &&
-        !holders.some((holder) => holder.payerId === userId && holder.name === name),
+        !holders.some(
+          (one) =>
+            one.payerId === userId && one.recordId === recordId && one.name === name,
+        ),
     )
     .map((one) => ({ ...toPayer(one), from: one.from, to: lastDay(one, timeZone) }));
 

@@ -19,7 +19,7 @@ const KIND = "issue-run";
 export async function checkDrafts(
   tx: Tx<"billing">,
   run: RunDoc,
-  { unitsFor, knownAs }: Occupancy,
+  { unitsFor }: Occupancy,
   draftId?: string,
 ): Promise<void> {
   const { planId, period, status } = run;
@@ -27,8 +27,7 @@ export async function checkDrafts(
   const plan = (await tx.collection<PlanDoc>(PLANS).findOne({ _id: planId })) as PlanDoc;
   const standing = await standingIn(tx.collection<InvoiceDoc>(INVOICES), run);
   const outdated = windowOf(plan, parsePeriod(plan, period))
-    ? compareRun({ plan, period, units: unitsFor(plan.payer), knownAs }, standing)
-        .outdated
+    ? compareRun({ plan, period, units: unitsFor(plan.payer) }, standing).outdated
     : standing.filter(({ number }) => number === null);
   if (outdated.some(({ _id }) => _id === (draftId ?? _id)))
     throw new RunOutdatedError(outdated.length);

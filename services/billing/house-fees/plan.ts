@@ -29,6 +29,7 @@ import { findUnitAmounts, type UnitAmount } from "./unit-amounts.ts";
 import {
   listStretches,
   type Standing,
+  type Stretch,
   type UnitFacts,
   withDaysInUse,
 } from "./unit-history.ts";
@@ -57,14 +58,21 @@ export interface Charge {
   holder: Holder;
   days: Span;
   amount: number;
+  /** In a correction: an earlier credit note that is taken off `amount`. */
+  rebate?: number;
 }
 
-export interface Charges {
-  span: Span;
-  /** The units, with their days in the period. */
+/** What the dated facts say about one period of a plan. */
+export interface Pricing {
+  whole: Span;
+  /** The units, with the days on which both they and the plan are in force. */
   units: UnitFacts[];
-  /** What some days of a unit cost. */
+  /** What some days of a unit cost. @throws SharesNotWholeError, ShareMissingError, AreaMissingError */
   priceOf(unitId: string, days: Span): number;
+}
+
+export interface Charges extends Pricing {
+  span: Span;
   /** Everything that is owed. */
   charges: Charge[];
   /** What of it no invoice covers yet. */
@@ -143,8 +151,47 @@ function fullAmounts(
 }
 
 /**
- * Computes what everybody owes for a period, prorated by day, and what of it is still to be invoiced. A unit's parts
- * always add up to its total. Previews and runs both use it.
+ * Prices a period by day. Previews, runs, corrections and the close all use it. A unit's parts always add up to its total.
+ * Days are priced on demand, so a share that is missing on other days is no obstacle. @throws PeriodUnknownError
+ */
+export function pricePeriod(
+  plan: PlanDoc,
+  period: string,
+  all: readonly UnitFacts[],
+  standing: readonly Standing[],
+): Pricing {
+  const span = parsePeriod(plan, period);
+  const window = windowOf(plan, span);
+  const own = findUnitAmounts(plan.unitAmounts ?? [], span.from);
+  const stretches = window
+    ? listStretches(window, all, standing, plan.basis === "share")
+    : [];
+  const known = new Map<Stretch, Map<string, number>>();
+  function priceStretch(stretch: Stretch): Map<string, number> {
+    const { units } = stretch;
+    const byPlan = units.filter(({ unitId }) => (own.get(unitId) ?? null) === null);
+    const full = fullAmounts(plan, findRate(plan, span.from), units, byPlan);
+    const prices = new Map(
+      units.map(({ unitId }, at) => [unitId, own.get(unitId) ?? full[at] ?? 0]),
+    );
+    known.set(stretch, prices);
+    return prices;
+  }
+  return {
+    whole: span,
+    units: withDaysInUse(all, stretches, standing),
+    priceOf: (unitId, asked) =>
+      stretches.reduce((sum, stretch) => {
+        const days = common(stretch.days, asked);
+        if (!days) return sum;
+        const prices = known.get(stretch) ?? priceStretch(stretch);
+        return sum + prorated(prices.get(unitId) ?? 0, span, days);
+      }, 0),
+  };
+}
+
+/**
+ * Computes what everybody owes for a period, and what of it is still to be invoiced.
  * @throws PeriodUnknownError, PlanNotDueError, PlanWithoutUnitsError, SharesNotWholeError, ShareMissingError,
  * AreaMissingError
  */
@@ -157,28 +204,16 @@ export function chargesOf(
   const span = parsePeriod(plan, period);
   const window = windowOf(plan, span);
   if (!window) throw new PlanNotDueError(plan.from, plan.to);
-  if (all.length === 0) throw new PlanWithoutUnitsError();
+  if (!all[0]) throw new PlanWithoutUnitsError();
+  const pricing = pricePeriod(plan, period, all, standing);
+  const { units, priceOf } = pricing;
+  // A missing share or area is reported even if nobody is charged yet.
+  priceOf(all[0].unitId, window);
   const own = findUnitAmounts(plan.unitAmounts ?? [], span.from);
-  const stretches = listStretches(window, all, standing, plan.basis === "share");
-  const priced = stretches.map(({ days, units }) => {
-    const byPlan = units.filter(({ unitId }) => (own.get(unitId) ?? null) === null);
-    const full = fullAmounts(plan, findRate(plan, span.from), units, byPlan);
-    const prices = units.map(
-      ({ unitId }, at) => [unitId, own.get(unitId) ?? full[at] ?? 0] as const,
-    );
-    return { days, prices: new Map(prices) };
-  });
-  const priceOf = (unitId: string, asked: Span): number =>
-    priced.reduce((sum, { days, prices }) => {
-      const some = common(days, asked);
-      return some ? sum + prorated(prices.get(unitId) ?? 0, span, some) : sum;
-    }, 0);
   const coveredIn = Map.groupBy(standing, ({ unitId }) => unitId);
-  const units = withDaysInUse(all, stretches, standing);
   const result: Charges = {
+    ...pricing,
     span: window,
-    units,
-    priceOf,
     charges: [],
     missing: [],
     open: [],
@@ -211,19 +246,6 @@ export function chargesOf(
   }
   return result;
 }
-
-/** The units with their days in a period. Unlike `chargesOf`, it needs no shares or areas. */
-export const listUnitsIn = (
-  plan: PlanDoc,
-  span: Span,
-  units: readonly UnitFacts[],
-  standing: readonly Standing[],
-): UnitFacts[] =>
-  withDaysInUse(
-    units,
-    listStretches(span, units, standing, plan.basis === "share"),
-    standing,
-  );
 
 export const viewPlan = viewOf(
   PlanSchema,

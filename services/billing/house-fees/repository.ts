@@ -5,7 +5,7 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { History } from "#shared/dated";
 import type { ResourceDoc } from "#shared/fields";
-import type { InvoiceDoc } from "../invoices/model.ts";
+import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { INVOICES } from "../invoices/repository.ts";
 import type { Holder } from "./holders.ts";
 import type { Charges, PlanDoc } from "./plan.ts";
@@ -54,17 +54,39 @@ export async function standingIn(
     number: 1,
     payerId: 1,
     account: 1,
+    accountId: 1,
+    recordId: 1,
     "buyer.name": 1,
     total: 1,
     credited: 1,
+    rebate: 1,
     issuedAt: 1,
+    owedSince: 1,
   };
   const found = await invoices
     .find({ runId: run._id, status: { $ne: "void" } }, { projection, sort: { _id: 1 } })
     .toArray();
-  return found.flatMap(({ unitId, period, ...rest }) =>
-    unitId && period ? { ...rest, unitId, period } : [],
-  );
+  const $in = found.flatMap(({ _id, credited }) => (credited > 0 ? _id : []));
+  const notes =
+    $in.length > 0
+      ? await invoices
+          .find(
+            { "subject.id": { $in }, kind: "credit_note", isMistake: { $ne: true } },
+            { projection: { corrects: 1, total: 1 } },
+          )
+          .toArray()
+      : [];
+  const byInvoice = Map.groupBy(notes, ({ corrects }) => corrects?.id);
+  return found.flatMap((invoice) => {
+    const { _id, unitId, period } = invoice;
+    const goodwill = (byInvoice.get(_id) ?? []).reduce(
+      (sum, { total }) => sum + total,
+      0,
+    );
+    return unitId && period
+      ? { ...invoice, unitId, period, goodwill, issuedAt: findOwedSince(invoice) }
+      : [];
+  });
 }
 
 /** @returns the run with its next version */

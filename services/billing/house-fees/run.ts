@@ -11,6 +11,7 @@ import { WHOLE } from "../invoices/tax.ts";
 import { dueOn, type Span } from "./calendar.ts";
 import { compareRun, type PlanPeriod } from "./compare-run.ts";
 import { RunBusyError } from "./errors.ts";
+import { toAccountKeys } from "./identity.ts";
 import type { Charge, PlanDoc } from "./plan.ts";
 import { discardDrafts, RUNS, type RunDoc, saveRun, standingIn } from "./repository.ts";
 
@@ -72,12 +73,16 @@ export function draftOf(billing: Billing, item: Item, now: Date): InvoiceDoc {
   const { settings, currency } = billing;
   const { unitId, unitName, holder, days, amount, taxRate, taxCategory } = item;
   const { payerId } = holder;
+  const { recordId, accountId } = toAccountKeys(holder);
   return newDraft(
     newId(),
     {
       buildingId: settings._id,
       payerId,
       account: payerId ?? holder.formerPayerId ?? unitId,
+      ...(recordId && { recordId }),
+      ...(accountId && { accountId }),
+      ...(item.rebate && { rebate: item.rebate }),
       unitId,
       currency,
       source: item.source,

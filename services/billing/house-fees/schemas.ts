@@ -1,5 +1,6 @@
 /** API schemas for charge plans, units and runs. */
 import Type from "typebox";
+import { RefusalSchema } from "#shared/domain/refusal";
 import {
   closed,
   described,
@@ -116,7 +117,12 @@ export const PlanSchema = Type.Object({
   automatic: nullable(Automatic),
 });
 
+const HolderId = described(
+  Id,
+  "Send it back with a corrected name. Without it, another name is another payer.",
+);
 const holderFields = {
+  id: HolderId,
   payerId: nullable(described(Id, "The payer's account; null: somebody without one.")),
   name: nullable(line(200)),
   address: nullable(PostalAddress),
@@ -174,6 +180,7 @@ export const FeeUnitSchema = Type.Object({
   holders: nullable(
     Type.Array(
       Type.Object({
+        id: Type.Optional(HolderId),
         payerId: nullable(Id),
         name: nullable(Type.String()),
         address: nullable(Type.String()),
@@ -232,10 +239,15 @@ export const correctionFields = {
       invoiceId: Id,
       number: nullable(Type.String({ description: "null: a draft." })),
       charged: ChargeSchema,
+      credited: described(Amount, "What of it has a credit note already."),
       recharges: Type.Array(ChargeSchema, { description: "What replaces it." }),
     }),
   ),
   left: Type.Integer({ description: "How many more follow when these are corrected." }),
+  unpriced: Type.Array(RefusalSchema, {
+    description:
+      "The runs that need a correction but can't be priced, as when a share is missing.",
+  }),
 };
 
 export const RunStatusSchema = oneOf(

@@ -3,8 +3,9 @@
  * first period that had neither ended nor been issued when it was made, so it never alters what was owed. Pure.
  */
 import type { Change, History } from "#shared/dated";
-import { common, dayBefore, type Span } from "./calendar.ts";
-import type { Holder } from "./holders.ts";
+import { dayBefore, type Span, without } from "./calendar.ts";
+import { type Holder, within } from "./holders.ts";
+import { type Addressed, findCharged } from "./identity.ts";
 
 export interface FeeChange<T> extends Change<T> {
   /** The building's day on which it was entered. Empty before its first fee, when a change completes the set-up. */
@@ -110,38 +111,39 @@ export function withDaysInUse(
     stretches.flatMap(({ days, units }) => units.map(({ unitId }) => ({ unitId, days }))),
     ({ unitId }) => unitId,
   );
+  const charged = Map.groupBy(standing, ({ unitId }) => unitId);
   return units.map((unit) => {
     const days = used.get(unit.unitId)?.map((one) => one.days) ?? [];
     const [first, last] = [days[0], days.at(-1)];
     const inUse = first && last ? { from: first.from, to: last.to } : null;
-    return {
-      ...unit,
-      inUse,
-      ...(unit.isRetired && { holders: listFormerHolders(unit, standing) }),
-    };
+    const deleted = listDeletedHolders(unit, charged.get(unit.unitId) ?? []);
+    return { ...unit, inUse, holders: [...deleted, ...unit.holders] };
   });
 }
 
-/** Removing a unit ends its residencies and deletes its contacts, so its invoices say who has owed their days. */
-function listFormerHolders(
-  { unitId, holders }: UnitFacts,
-  standing: readonly Standing[],
-): readonly Holder[] {
-  const own = standing.filter((one) => one.unitId === unitId && one.number !== null);
-  if (own.length === 0) return holders;
-  const isCharged = ({ from, to }: Holder): boolean =>
-    own.some(({ period }) =>
-      common(period, { from: from ?? period.from, to: to ?? period.to }),
+/**
+ * That somebody was deleted from the list does not say that they never owed anything. They keep the days of their
+ * invoices that are nobody else's. Earlier releases deleted the people of a removed unit too.
+ */
+function listDeletedHolders(
+  { holders, joint = [], isRetired }: UnitFacts,
+  own: readonly Standing[],
+): Holder[] {
+  return own.flatMap((invoice) => {
+    const { number, payerId, accountId, buyer, period } = invoice;
+    const free = without(
+      period,
+      within(holders, period).map(({ days }) => days),
     );
-  return [
-    ...own.map(({ payerId, buyer: { name }, period }) => ({
-      payerId,
-      name,
-      address: null,
-      ...period,
-    })),
-    ...holders.filter((one) => !isCharged(one)),
-  ];
+    if (free.length === 0 || (number === null && !isRetired)) return [];
+    if (findCharged(invoice, [...holders, ...joint]).length > 0) return [];
+    const payer = { payerId, name: buyer.name, address: null };
+    return free.map((days) => ({
+      ...payer,
+      ...days,
+      accountIds: accountId ? [accountId] : [],
+    }));
+  });
 }
 
 /** The data that a unit's charges depend on. */
@@ -167,16 +169,16 @@ export interface UnitFacts {
 }
 
 /** A draft or an invoice of a run that is neither discarded nor fully credited. */
-export interface Standing {
+export interface Standing extends Addressed {
   _id: string;
   unitId: string;
   period: Span;
   number: string | null;
-  payerId: string | null;
-  /** Its name in the ledger, which outlasts a login. */
-  account?: string;
-  buyer: { name: string };
   total: number;
   credited?: number;
+  /** The part of `credited` that was not for a mistake. */
+  goodwill?: number;
+  rebate?: number;
+  /** When its days were first issued, also if it replaces that invoice. */
   issuedAt?: Date | null;
 }

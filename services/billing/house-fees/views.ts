@@ -19,6 +19,7 @@ export const viewCorrection =
       invoiceId,
       number,
       charged: { unitId, unitName, payerId, name: buyer.name, ...period, amount: total },
+      credited: invoice.credited ?? 0,
       recharges: recharges.map(viewCharge(names)),
     };
   };

@@ -2,8 +2,8 @@
 import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import type { Holder } from "../house-fees/holders.ts";
 import { within } from "../house-fees/holders.ts";
+import { listNames, toAccountKeys } from "../house-fees/identity.ts";
 import { type Billing, toBuyer } from "../house-fees/run.ts";
-import type { Occupancy } from "../house-fees/units.ts";
 import type { Payer } from "../payers/account.ts";
 import { isSameName } from "../payers/name-words.ts";
 import type { AmountRow } from "./read-amounts.ts";
@@ -16,20 +16,18 @@ export interface PayerRow {
   amount: number;
 }
 
-type Known = Billing & Pick<Occupancy, "knownAs">;
-
 /** A name keeps a seller's debt from the buyer. That of a joint owner stands for the one who is charged. */
 function findHolder(
   { unit, name }: AmountRow,
   day: string,
-  { names, knownAs }: Known,
+  { names }: Billing,
 ): Holder | undefined {
   const onDay = (holders: readonly Holder[] = []): Holder[] =>
     within(holders, { from: day, to: day }).map(({ holder }) => holder);
   const [current] = onDay(unit.holders);
   if (name === undefined) return current;
-  const isNamed = ({ payerId, name: listed }: Holder): boolean =>
-    [listed, names.get(payerId ?? ""), ...(knownAs.get(payerId ?? "") ?? [])].some(
+  const isNamed = (holder: Holder): boolean =>
+    [...listNames(holder), names.get(holder.payerId ?? "")].some(
       (one) => one && isSameName(one, name),
     );
   const [only, other] = unit.holders.filter(isNamed);
@@ -40,7 +38,7 @@ function findHolder(
 export function findPayers(
   sheet: Sheet<AmountRow>,
   day: string,
-  known: Known,
+  known: Billing,
 ): Sheet<PayerRow> {
   const [faults, leftOut] = [[...sheet.faults], [...sheet.leftOut]];
   const rows = new Map<Holder, PayerRow>();
@@ -72,6 +70,7 @@ export function findPayers(
       const payer = {
         payerId,
         ledger: payerId ?? holder.formerPayerId ?? null,
+        ...toAccountKeys(holder),
         name,
         address,
         email: null,

@@ -74,6 +74,10 @@ export interface InvoiceDoc extends ResourceDoc {
   account: string;
   /** The payer account. It is found at issue, unless the draft names it. A provider's sale has none. */
   accountId?: string;
+  /** The record of an owner or tenant without a login, by which their account is found. */
+  recordId?: string;
+  /** Of a corrected fee: what was credited of the invoice that it replaces, and is left out of its total. */
+  rebate?: number;
   /** The sum of its allocations. It differs from `paid` only after a node of an earlier release has changed that. */
   allocated?: number;
   /** What the payer owed before this invoice was issued, in minor units; below 0 for credit. */
@@ -149,6 +153,8 @@ export type Content = Pick<
     Pick<
       InvoiceDoc,
       | "accountId"
+      | "recordId"
+      | "rebate"
       | "subject"
       | "source"
       | "runId"

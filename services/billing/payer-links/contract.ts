@@ -21,6 +21,16 @@ export const LinkSchema = Type.Object({
   relation: Type.String({ description: "Of the login to the flat: owner, tenant, …" }),
 });
 
+export const SplitSchema = Type.Object({
+  accountId: described(Id, "The account that none of the flat's payers has."),
+  accountName: Type.String(),
+  unitId: Id,
+  unitName: Type.String(),
+  name: Type.String({ description: "Who pays for its days by now." }),
+  payerId: nullable(described(Id, "Their login.")),
+  intoId: nullable(described(Id, "Their account. null: they have none yet.")),
+});
+
 export const MovableSchema = Type.Object({
   id: described(Id, "Of an invoice or an item."),
   kind: Type.Union([Type.Literal("invoice"), ItemSchema.properties.kind]),
@@ -51,10 +61,13 @@ export const linkEvents = {
 export const linkActions = {
   listPayerLinks: action({
     summary:
-      "Logins and payer accounts that only a name connects, for a manager to decide",
+      "For a manager to decide: logins and accounts that only a name connects, and accounts that a corrected name may have split",
     access: "manager",
     params: byId,
-    result: Type.Object({ items: Type.Array(LinkSchema) }),
+    result: Type.Object({
+      items: Type.Array(LinkSchema),
+      splitAccounts: Type.Array(SplitSchema),
+    }),
     rest: { method: "GET", path: "/buildings/{id}/payer-links" },
   }),
   previewUnlink: action({

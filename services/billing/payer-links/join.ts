@@ -78,7 +78,11 @@ export const joinAccount: JobKind<"billing", Data> = {
     const { userId, buildingId } = data;
     const { exists, email, displayName } = await call("iam.userExists", { userId });
     if (!exists) return async () => {};
-    const { entries, formerUserIds = [] } = await call("residency.listedAs", {
+    const {
+      entries,
+      recordIds = [],
+      formerUserIds = [],
+    } = await call("residency.listedAs", {
       ...data,
       email,
       displayName,
@@ -101,6 +105,7 @@ export const joinAccount: JobKind<"billing", Data> = {
           rejectedIds: { $ne: userId },
           $or: [
             theirs,
+            { recordIds: { $in: recordIds } },
             { ledgers: { $in: formerUserIds } },
             ...(email ? [{ email }] : []),
           ],

@@ -13,6 +13,10 @@ export interface AccountDoc extends ResourceDoc {
   email: string | null;
   ibans: string[];
   unitIds: string[];
+  /** The records of owners and tenants that it belongs to. Absent until one is charged or renamed. */
+  recordIds?: string[];
+  /** A manager has said that it is not the account of whoever pays for its flat. */
+  isSeparate?: boolean;
   /** The keys of the names under which it was charged without a login. Users choose their own names, so those are none. */
   names: string[];
   /** Each of `names` with a flat, an address or an e-mail address. */
@@ -51,6 +55,9 @@ export interface Payer {
   payerId: string | null;
   /** The ledger's name for somebody who has or had a login. null: they are known by name only. */
   ledger: string | null;
+  /** Of an owner or tenant without a login: their record, and the account that it is known to have. */
+  recordId?: string | undefined;
+  accountId?: string | undefined;
   name: string;
   address: string;
   email: string | null;
@@ -75,10 +82,18 @@ export function accountAmong(
   accounts: readonly AccountDoc[],
   payer: Payer,
 ): AccountDoc | undefined {
-  const { ledger, email, unitId } = payer;
+  const { ledger, recordId, accountId, email, unitId } = payer;
+  const known =
+    accounts.find(({ _id }) => _id === accountId) ??
+    (recordId && accounts.find(({ recordIds }) => recordIds?.includes(recordId)));
+  if (known) return known;
   if (ledger !== null) return accounts.find(({ ledgers }) => ledgers.includes(ledger));
   const key = nameKey(payer.name);
-  const namesakes = accounts.filter(({ names }) => names.includes(key));
+  const isOfOtherRecord = ({ recordIds, unitIds }: AccountDoc): boolean =>
+    Boolean(recordId && recordIds?.length) && unitIds.includes(unitId ?? "");
+  const namesakes = accounts.filter(
+    (one) => one.names.includes(key) && !isOfOtherRecord(one),
+  );
   for (const mark of marksOf(payer)) {
     const marked = namesakes.find(({ marks }) => marks.includes(mark));
     if (marked) return marked;
@@ -135,6 +150,7 @@ export function changed(
 export const learned = (account: AccountDoc, payer: Payer): Partial<AccountDoc> => ({
   email: account.email ?? payer.email,
   unitIds: union(account.unitIds, payer.unitId === null ? [] : [payer.unitId]),
+  ...(payer.recordId && { recordIds: union(account.recordIds ?? [], [payer.recordId]) }),
   ...(payer.ledger === null && {
     names: union(account.names, [nameKey(payer.name)]),
     marks: union(account.marks, marksOf(payer)),
@@ -154,6 +170,7 @@ export const joined = (account: AccountDoc, other: AccountDoc): Partial<AccountD
   email: account.email ?? other.email,
   ibans: union(account.ibans, other.ibans),
   unitIds: union(account.unitIds, other.unitIds),
+  recordIds: union(account.recordIds ?? [], other.recordIds ?? []),
   names: union(account.names, other.names),
   marks: union(account.marks, other.marks),
   ledgers: union(account.ledgers, other.ledgers),

@@ -90,6 +90,9 @@ export const payerActions = {
       payerId: Type.Optional(
         described(Id, "They see all its invoices until the account is unlinked."),
       ),
+      isSeparate: Type.Optional(
+        Type.Boolean({ description: "It is no longer listed among the split accounts." }),
+      ),
     },
     result: AccountSchema,
     rest: { method: "PATCH", path: ACCOUNT },

@@ -21,6 +21,8 @@ export const isByName = ({ _id, payerId, account, unitId }: InvoiceDoc): boolean
 const payerOf = (invoice: InvoiceDoc): Payer => ({
   payerId: invoice.payerId,
   ledger: isByName(invoice) ? null : (invoice.payerId ?? invoice.account),
+  recordId: invoice.recordId,
+  accountId: invoice.accountId,
   name: invoice.buyer.name,
   address: invoice.buyer.address,
   email: null,
@@ -40,6 +42,11 @@ export async function loadPayers(
     $or: [
       { buildingId, ledgers: { $in: ledgers } },
       { buildingId, names: { $in: names } },
+      {
+        buildingId,
+        recordIds: { $in: payers.flatMap(({ recordId }) => recordId ?? []) },
+      },
+      { _id: { $in: payers.flatMap(({ accountId }) => accountId ?? []) } },
     ],
   });
 }
@@ -65,15 +72,18 @@ export async function accountIdsOf(
   book: Book,
   invoices: readonly InvoiceDoc[],
 ): Promise<Map<string, string>> {
-  const unknown = invoices.filter(({ accountId }) => accountId === undefined);
+  // An account learns the record and the name under which it is charged.
+  const findNamed = ({ accountId, recordId }: InvoiceDoc) =>
+    recordId ? undefined : accountId;
+  const unknown = invoices.filter((one) => findNamed(one) === undefined);
   await loadAccounts(
     tx,
     book,
-    invoices.flatMap(({ accountId }) => accountId ?? []),
+    invoices.flatMap((one) => findNamed(one) ?? []),
   );
   await loadPayers(tx, book, unknown[0]?.buildingId ?? "", unknown.map(payerOf));
   const idOf = (invoice: InvoiceDoc): string =>
-    invoice.accountId ??
+    findNamed(invoice) ??
     // The invoice of a booking does not name the flat.
     accountOf(book, invoice.buildingId, payerOf(invoice), invoice.paymentDays !== null)
       ._id;

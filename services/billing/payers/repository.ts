@@ -34,6 +34,7 @@ export async function ensurePayerIndexes(db: Db): Promise<void> {
     accounts(db).createIndexes([
       { key: { buildingId: 1, ledgers: 1 }, unique: true },
       { key: { buildingId: 1, names: 1 } },
+      { key: { buildingId: 1, recordIds: 1 } },
       { key: { buildingId: 1, ibans: 1 } },
       { key: { buildingId: 1, _id: -1 } },
       { key: { payerId: 1, _id: -1 } },

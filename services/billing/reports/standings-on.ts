@@ -30,8 +30,24 @@ const sumPostings = (db: Db, filter: Filter<PostingDoc>, day: string): Promise<S
     ])
     .toArray();
 
-const add = (sums: readonly Sum[]): number =>
+const add = (sums: readonly { amount: number }[]): number =>
   sums.reduce((all, { amount }) => all + amount, 0);
+
+/** The invoices that the journal had not booked by that day, or had cancelled. A correction leaves closed days as they were. */
+async function findAbsent(db: Db, ids: string[], day: string): Promise<Set<string>> {
+  const cause = /^(?:invoice|credit_note)\.issued\//;
+  const booked = await db
+    .collection<PostingDoc>(POSTINGS)
+    .find({
+      "subject.id": { $in: ids },
+      cause,
+      account: /^receivable:/,
+      day: { $lte: day },
+    })
+    .toArray();
+  const byInvoice = Map.groupBy(booked, ({ subject }) => subject.id);
+  return new Set(ids.filter((id) => add(byInvoice.get(id) ?? []) <= 0));
+}
 
 export async function standingsOn(
   db: Db,
@@ -61,13 +77,25 @@ export async function standingsOn(
     .find(
       {
         accountId,
-        status: { $ne: "void" },
         $or: [{ issuedAt: { $lte: end } }, { owedSince: { $lte: end } }],
         dueAt: { $ne: null },
       },
-      { projection: { accountId: 1, currency: 1, total: 1, dueAt: 1 } },
+      {
+        projection: {
+          accountId: 1,
+          currency: 1,
+          total: 1,
+          dueAt: 1,
+          status: 1,
+          owedSince: 1,
+        },
+      },
     )
     .toArray();
+  const corrected = charged.flatMap((one) =>
+    one.status === "void" || one.owedSince ? one._id : [],
+  );
+  const absent = await findAbsent(db, corrected, day);
   const others = await items(db)
     .find({
       accountId,
@@ -78,7 +106,9 @@ export async function standingsOn(
     })
     .toArray();
   const debts = [
-    ...charged.map((one) => ({ ...one, isInvoice: true })),
+    ...charged
+      .filter(({ _id }) => !absent.has(_id))
+      .map((one) => ({ ...one, isInvoice: true })),
     ...others.map((one) => ({
       ...one,
       total: one.amount - one.takenBack,

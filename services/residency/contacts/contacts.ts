@@ -43,6 +43,12 @@ export interface ContactDoc extends ContactFields {
   invitation?: Invitation;
   /** The person has deleted their login, and the entry stays as the firm's record. */
   formerLogin?: FormerLogin;
+  /** Its names before a correction. Invoices and payer accounts of earlier releases know it by name only. */
+  formerNames?: string[];
+  /** Its first `createdAt`, which a new address resets. */
+  listedAt?: Date;
+  /** Only in the collection of removed contacts: when its unit or building was retired. */
+  removedAt?: Date;
   createdAt: Date;
 }
 

@@ -10,7 +10,7 @@ export const hasContract = ({ relation, status }: ResidencyDoc): boolean =>
   PAYING.includes(relation) && (status === "verified" || status === "upcoming");
 
 function withoutLogin(entry: ContactDoc, formerLogin: FormerLogin): ContactDoc {
-  const { invitation: _, ...rest } = entry;
+  const { invitation: _, formerNames: __, ...rest } = entry;
   const record = { ...rest, email: null, phone: null, userId: null, formerLogin };
   return { ...record, _id: contactKey(record) };
 }
@@ -40,7 +40,7 @@ export function continueResidency(
 export const keepEntry = (entry: ContactDoc, now: Date): ContactDoc | undefined =>
   entry.name && entry.userId === null && PAYING.includes(entry.relation ?? "tenant")
     ? withoutLogin(entry, {
-        since: entry.createdAt,
+        since: entry.listedAt ?? entry.createdAt,
         ...entry.formerLogin,
         deletedAt: now,
       })

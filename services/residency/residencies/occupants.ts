@@ -14,15 +14,17 @@ const OVER: readonly ResidencyStatus[] = ["ended", "revoked"];
 
 /** Somebody who has joined with a code has not claimed their entry. */
 function isEntryOf(
-  { userId, email, name, relation }: ContactDoc,
+  { id, userId, email, name, formerNames = [], relation }: ContactDoc,
   resident: ResidencyDoc,
   account: Account | undefined,
 ): boolean {
   if (userId !== null) return userId === resident.userId;
-  if (!account || (relation ?? "tenant") !== resident.relation) return false;
+  if ((relation ?? "tenant") !== resident.relation) return false;
+  if (id !== undefined && id === resident.contactId) return true;
+  if (!account) return false;
   return email !== null && account.email !== null
     ? email === account.email
-    : nameKey(name ?? "") === nameKey(account.displayName);
+    : [name ?? "", ...formerNames].map(nameKey).includes(nameKey(account.displayName));
 }
 
 /** The entry of the contact list that is the same person. @param listed those of the resident's unit */
@@ -38,8 +40,8 @@ export const findEntry = (
       isEntryOf(contact, resident, account),
   );
 
-const addedAt = ({ formerLogin, createdAt }: ContactDoc): Date =>
-  formerLogin?.since ?? createdAt;
+const addedAt = ({ formerLogin, listedAt, createdAt }: ContactDoc): Date =>
+  formerLogin?.since ?? listedAt ?? createdAt;
 
 const toFormerUser = (entry: ContactDoc | undefined): Partial<Occupant> => {
   const { userId, wasListed } = entry?.formerLogin?.residency ?? {};
@@ -54,11 +56,15 @@ export function toOccupant(
   account: Account | undefined,
 ): Occupant {
   const since = entry && addedAt(entry) < one.createdAt ? addedAt(entry) : one.createdAt;
+  const recordId = entry?.id ?? one.contactId;
   return {
     unitId: one.unitId,
     userId: one.userId,
+    ...(recordId && { recordId }),
     name: null,
-    knownAs: [entry?.name, account?.displayName].flatMap((name) => name || []),
+    knownAs: [entry?.name, entry?.formerNames, account?.displayName].flatMap(
+      (name) => name || [],
+    ),
     isListed: entry !== undefined || one.method === "contact",
     ...toFormerUser(entry),
     relation: one.relation,
@@ -69,20 +75,23 @@ export function toOccupant(
   };
 }
 
-/** @returns in the order in which they were added */
+/** @returns the people in the order in which they were added, and the entries of residencies that did not know theirs */
 export function occupantsOf(
   residents: readonly ResidencyDoc[],
   listed: readonly ContactDoc[],
   accounts: ReadonlyMap<string, Account>,
-): Occupant[] {
+): { people: Occupant[]; paired: { _id: string; contactId: string }[] } {
   const byUnit = Map.groupBy(listed, ({ unitId }) => unitId);
   const joined = new Set<ContactDoc>();
+  const paired: { _id: string; contactId: string }[] = [];
   const withLogin = residents
     .filter(({ isContinued }) => !isContinued)
     .map((one) => {
       const account = accounts.get(one.userId);
       const entry = findEntry(byUnit.get(one.unitId) ?? [], one, account);
       if (entry) joined.add(entry);
+      if (entry?.id && entry.userId === null && entry.id !== one.contactId)
+        paired.push({ _id: one._id, contactId: entry.id });
       return { id: entry?.id ?? one._id, occupant: toOccupant(one, entry, account) };
     });
   const without = listed.flatMap((one) => {
@@ -91,19 +100,22 @@ export function occupantsOf(
     const occupant: Occupant = {
       unitId,
       userId,
+      ...(one.id && { recordId: one.id }),
       name: name ?? null,
+      ...(one.formerNames && { knownAs: one.formerNames }),
       ...toFormerUser(one),
       relation: relation ?? "tenant",
       from,
       to,
       since: addedAt(one).toISOString(),
-      until: null,
+      until: one.removedAt?.toISOString() ?? null,
     };
     return { id: one.id ?? one._id, occupant };
   });
   // The rows of an import have the same time, and ascending ids.
   const keyOf = ({ id, occupant }: (typeof without)[number]) => occupant.since + id;
-  return [...withLogin, ...without]
+  const people = [...withLogin, ...without]
     .toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
     .map(({ occupant }) => occupant);
+  return { people, paired };
 }

@@ -8,6 +8,7 @@ import { publishListUpdated } from "../facts.ts";
 import type { CodeDoc, ResidencyDoc } from "../model.ts";
 import { CODES, CONTACTS, RESIDENCIES } from "../repository.ts";
 import { leaveNow } from "../residencies/decide.ts";
+import { keepLastPayers } from "./last-payers.ts";
 
 /** Number of affected objects of each kind. */
 export interface Affected {
@@ -80,11 +81,13 @@ export async function clear(
     .collection<ResidencyDoc>(RESIDENCIES)
     .find(living(where))
     .toArray();
+  const contacts = tx.collection<ContactDoc>(CONTACTS);
+  await keepLastPayers(tx, await contacts.find(where).toArray(), found);
   for (const old of found)
     await leaveNow(tx, old, old.status === "pending" ? "rejected" : "ended", { actorId });
   await tx
     .collection<CodeDoc>(CODES)
     .updateMany(usable(where, tx.now), { $set: { revokedAt: tx.now } });
-  const { deletedCount } = await tx.collection<ContactDoc>(CONTACTS).deleteMany(where);
+  const { deletedCount } = await contacts.deleteMany(where);
   publishListUpdated(tx, buildingId, actorId, { removed: deletedCount });
 }

@@ -12,6 +12,7 @@ import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey, unitKey } from "#shared/text/name-key";
 import { contactKey } from "../contacts/contact-key.ts";
 import type { ContactDoc } from "../contacts/contacts.ts";
+import { correctContact } from "../contacts/correct-contact.ts";
 import type { UnitDoc } from "../model.ts";
 import { MAX_STAIRCASE } from "../schemas.ts";
 import { changeShare } from "../units/history.ts";
@@ -349,7 +350,7 @@ class People {
     const old = this.#known.get(_id);
     if (old) {
       const other = differing<ContactDoc>(old, person);
-      this.#known.set(other ? { ...old, ...other } : old);
+      this.#known.set(other ? correctContact(old, other) : old);
       return old;
     }
     const { newId, now } = this.#rules;

@@ -1,15 +1,30 @@
 /** Since when a unit is in use, and which share it had when. Billing charges by these. Pure. */
-import { type History, newestIn, unchanged, withChange } from "#shared/dated";
+import {
+  type Change,
+  type History,
+  newestIn,
+  unchanged,
+  withChange,
+} from "#shared/dated";
 import type { UnitDoc } from "../model.ts";
 
-export function listUse(unit: UnitDoc): History<boolean> {
-  const { createdAt, firstDay = null, retiredAt } = unit;
-  const later =
-    unit.useChanges ??
-    (retiredAt ? [{ at: retiredAt.toISOString(), from: null, value: false }] : []);
+const toRemoval = (at: Date | null | undefined): Change<boolean>[] =>
+  at ? [{ at: at.toISOString(), from: null, value: false }] : [];
+
+/** @param buildingRetiredAt all its units end with a building */
+export function listUse(
+  unit: UnitDoc,
+  buildingRetiredAt?: Date | null,
+): History<boolean> {
+  const { createdAt, firstDay = null, firstDaySetAt, useChanges, retiredAt } = unit;
+  const at = ((firstDay && firstDaySetAt) || createdAt).toISOString();
   return {
     first: false,
-    changes: [{ at: createdAt.toISOString(), from: firstDay, value: true }, ...later],
+    changes: [
+      { at, from: firstDay, value: true },
+      ...(useChanges ?? toRemoval(retiredAt)),
+      ...toRemoval(buildingRetiredAt),
+    ],
   };
 }
 

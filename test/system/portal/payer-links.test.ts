@@ -2,7 +2,7 @@ import { expect, it } from "@jest/globals";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 
-const { rest, admin, manager, buildingId, unitId, logIn } = await setUpPortal();
+const { rest, broker, admin, manager, buildingId, unitId, logIn } = await setUpPortal();
 
 const office = rest.as(manager);
 const building = `/buildings/${buildingId}`;
@@ -54,5 +54,58 @@ describeInChromium("a tenant with the owner's name", () => {
         actorId: manager.id,
       })),
     );
+  });
+});
+
+describeInChromium("an account that a corrected name has split", () => {
+  it("is merged by a manager, who then corrects the plan's amount for one period", async () => {
+    await rest.ok(200, office.patch(`${building}/billing`, { currency: "EUR" }));
+    const flat = await post(`${building}/units`, { name: "A2" });
+    const anna = { name: "Anna Meier", relation: "tenant" };
+    const { id } = await post(`/units/${flat.id}/contacts`, anna);
+    const fee = { name: "Rent", basis: "unit", amount: 25_000, interval: "month" };
+    const plan = await post(`${building}/charge-plans`, {
+      ...fee,
+      payer: "tenant",
+      from: "2025-01-01",
+    });
+    const run = await post(`/charge-plans/${plan.id}/runs`, { period: "2025-03" });
+    await rest.ok(200, office.post(`/charge-runs/${run.id}/issue`));
+    await rest.settled();
+    // As release 1.2.0 has left them.
+    const { database } = broker.backbone;
+    await database("residency")
+      .collection("contacts")
+      .updateOne({ id }, { $set: { name: "Anna Mayer" } });
+    for (const name of ["invoices", "payer_accounts"])
+      await database("billing")
+        .collection(name)
+        .updateMany({}, { $unset: { recordId: "", recordIds: "" } });
+
+    const page = await logIn(manager, "/app/money/fees");
+    const confirm = async (name) => {
+      await page.getByRole("button", { name }).click();
+      await page.getByRole("dialog").getByRole("button", { name }).click();
+    };
+    await page.getByText("Instead: Anna Mayer").waitFor();
+    await look(page, "split-corrections");
+    await page.getByRole("link", { name: "may belong together" }).click();
+    await page.getByText("A2 is now charged to Anna Mayer").waitFor();
+    await look(page, "split-accounts");
+    await confirm("Merge the accounts");
+    await page.getByText("One payer with two accounts?").waitFor({ state: "detached" });
+    expect((await office.get(`${building}/fee-corrections`)).body.corrections).toEqual(
+      [],
+    );
+
+    await rest.ok(200, office.patch(`/charge-plans/${plan.id}`, { amount: 20_000 }));
+    await page.goto(new URL(`/app/money/runs/${run.id}`, page.url()).href);
+    await page.getByText("Instead: Anna Mayer").waitFor();
+    await look(page, "run-corrections");
+    await confirm("Correct these");
+    await page.getByText("Corrected.").waitFor();
+    expect(
+      (await office.get(`${building}/payer-accounts?q=Anna`)).body.items,
+    ).toMatchObject([{ name: "Anna Mayer", balances: [{ balance: 20_000 }] }]);
   });
 });

@@ -16,6 +16,7 @@ import { viewCorrection } from "../views.ts";
 interface Choice {
   id: string;
   unitId?: string;
+  runId?: string;
   invoiceIds?: string[];
 }
 
@@ -27,22 +28,23 @@ const chosenBy =
 
 async function offered(asking: Asking, choice: Choice) {
   const house = await houseFor(asking, choice.id);
-  const all = await correctionsIn(asking.db, choice.id, house.occupancy);
-  const found = all.filter(chosenBy(choice));
+  const all = await correctionsIn(asking.db, choice, house.occupancy);
+  const found = all.found.filter(chosenBy(choice));
   const next = found.slice(0, CORRECTED_AT_ONCE);
   const names = await namesOf(
     asking.call,
     next.flatMap(({ recharges }) => recharges),
   );
-  return { ...house, names, next, left: found.length - next.length };
+  const rest = { left: found.length - next.length, unpriced: all.unpriced };
+  return { ...house, names, next, rest };
 }
 
 export const listFeeCorrections = implement(
   "billing.listFeeCorrections",
   async ({ params, actor, store: { db }, call, now }) => {
     checkManages(actor, params.id);
-    const { next, names, left } = await offered({ db, call, now }, params);
-    return { corrections: next.map(viewCorrection(names)), left };
+    const { next, names, rest } = await offered({ db, call, now }, params);
+    return { corrections: next.map(viewCorrection(names)), ...rest };
   },
 );
 
@@ -50,16 +52,16 @@ export const correctFees = implement(
   "billing.correctFees",
   async ({ params, actor, store, call, now }) => {
     checkManages(actor, params.id);
-    const { next, left, ...house } = await offered({ db: store.db, call, now }, params);
+    const { next, rest, ...house } = await offered({ db: store.db, call, now }, params);
     const invoiceIds = next.map(({ invoice }) => invoice._id);
     return store.inTransaction(async (tx) => {
       // Another request may have corrected some since.
-      const still = await correctionsIn(tx, params.id, house.occupancy);
-      const chosen = still.filter(chosenBy({ id: params.id, invoiceIds }));
+      const still = await correctionsIn(tx, params, house.occupancy);
+      const chosen = still.found.filter(chosenBy({ id: params.id, invoiceIds }));
       const written = await correct(tx, house, chosen);
       return {
         corrections: chosen.map(viewCorrection(house.names)),
-        left,
+        ...rest,
         invoices: written.map(viewInvoice),
       };
     }, issuingGroup(params.id));

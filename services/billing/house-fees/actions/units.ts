@@ -7,12 +7,12 @@ import { checkPlausibleTerm } from "../../basics/plausible-days.ts";
 import { PayerUnknownError } from "../../invoices/errors.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { strangerAmong } from "../../invoices/strangers.ts";
+import { checkSoon } from "../check-runs.ts";
+import { listEntered, toEntered, viewEntered } from "../entered-holders.ts";
 import { HoldersOverlapError, UnitUnknownError } from "../errors.ts";
 import { overlap } from "../holders.ts";
 import { saveFeeUnits } from "../measures.ts";
 import { type FeeUnitDoc, feeUnits } from "../repository.ts";
-
-const NOBODY = { payerId: null, name: null, address: null, from: null, to: null };
 
 /** Payers that are stored already may stay, so that a list can be sent back as it was read. @throws PayerUnknownError */
 async function checkPayers(
@@ -47,19 +47,11 @@ export const putFeeUnits = implement(
     const known = new Set(
       [...house.units, ...(house.retiredUnits ?? [])].map(({ id }) => id),
     );
-    const withFormer = await feeUnits(store.db)
-      .find({ buildingId, "holders.formerPayerId": { $exists: true } })
-      .toArray();
-    const stored = new Map(withFormer.map(({ _id, holders }) => [_id, holders]));
+    const found = await feeUnits(store.db).find({ buildingId }).toArray();
+    const stored = new Map(found.map((unit) => [unit._id, listEntered(unit)]));
     const changes = units.map(({ unitId, holders, ...rest }, index) => {
       if (!known.has(unitId)) throw new UnitUnknownError(index);
-      // A payer who has deleted their login keeps their account when the list is saved again.
-      const former = stored.get(unitId)?.filter(({ formerPayerId }) => formerPayerId);
-      const whole = holders?.map((holder) => {
-        const { formerPayerId } =
-          former?.find(({ name }) => name && name === holder.name) ?? {};
-        return { ...NOBODY, ...holder, ...(formerPayerId && { formerPayerId }) };
-      });
+      const whole = holders && toEntered(holders, stored.get(unitId));
       for (const [at, holder] of (whole ?? []).entries())
         checkPlausibleTerm(`/units/${index}/holders/${at}`, holder, now);
       const day = whole && overlap(whole);
@@ -73,6 +65,8 @@ export const putFeeUnits = implement(
     await checkPayers({ db: store.db, call }, buildingId, units);
     return store.inTransaction(async (tx) => {
       await saveFeeUnits(tx, buildingId, changes, { at: tx.now.toISOString(), from });
+      if (changes.some(({ holders }) => holders?.some(({ knownAs }) => knownAs)))
+        await checkSoon({ payload: { buildingId } }, tx);
       return { changed: changes.length };
     });
   },
@@ -82,10 +76,10 @@ export const listFeeUnits = implement(
   "billing.listFeeUnits",
   async ({ params, actor, store }) => {
     checkManages(actor, params.id);
-    const view = ({ _id: unitId, history: _, ...rest }: FeeUnitDoc) => ({
-      unitId,
-      ...rest,
-    });
+    const view = (unit: FeeUnitDoc) => {
+      const { _id: unitId, history: _, ...rest } = unit;
+      return { unitId, ...rest, holders: listEntered(unit)?.map(viewEntered) ?? null };
+    };
     return findPage(feeUnits(store.db), { buildingId: params.id }, params, view);
   },
 );

@@ -57,7 +57,6 @@ export const importOpeningBalances = implement(
       settings,
       currency,
       names,
-      knownAs: occupancy.knownAs,
     });
     const about = { buildingId, day, currency };
 

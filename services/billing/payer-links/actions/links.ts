@@ -1,23 +1,29 @@
 import { implement } from "#shared/domain/implement";
+import { occupancyOf } from "../../house-fees/units.ts";
+import { knownSettings } from "../../invoices/load-settings.ts";
 import { checkManages, findSettings } from "../../invoices/repository.ts";
 import { residentOf } from "../../invoices/settings.ts";
 import { isLinked } from "../../payers/account.ts";
 import { accounts, findManagedAccount } from "../../payers/repository.ts";
 import { viewAccount } from "../../payers/standing.ts";
 import { listMovable } from "../divide.ts";
+import { findSplitAccounts } from "../split-accounts.ts";
 import { findUndecidedLinks } from "../undecided.ts";
 import { loadContents, unlink } from "../unlink.ts";
 
 export const listPayerLinks = implement(
   "billing.listPayerLinks",
-  async ({ params: { id: buildingId }, actor, store: { db }, call }) => {
+  async ({ params: { id: buildingId }, actor, store: { db }, call, now }) => {
     checkManages(actor, buildingId);
     const named = await accounts(db)
       .find({ buildingId, names: { $gt: "" } })
       .toArray();
-    if (named.length === 0) return { items: [] };
+    if (named.length === 0) return { items: [], splitAccounts: [] };
     const { logins } = await call("residency.listLogins", { buildingId });
-    return { items: findUndecidedLinks(named, logins) };
+    const { timeZone } = (await knownSettings({ db, call, now }, buildingId)).house;
+    const occupancy = await occupancyOf(call, db, buildingId, timeZone);
+    const splitAccounts = await findSplitAccounts(db, named, occupancy);
+    return { items: findUndecidedLinks(named, logins), splitAccounts };
   },
 );
 

@@ -3,7 +3,7 @@ import type { Call } from "#backbone";
 import type { ResultOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { refusalOf } from "#shared/domain/refusal";
-import { periodOf, spanOf } from "../../house-fees/calendar.ts";
+import { periodOf } from "../../house-fees/calendar.ts";
 import { plans, runs } from "../../house-fees/repository.ts";
 import { viewRuns } from "../../house-fees/view-runs.ts";
 import { settingsOf } from "../../invoices/repository.ts";
@@ -56,8 +56,8 @@ export const listFees = implement(
     const currencies = new Map(settings.map(({ _id, currency }) => [_id, currency]));
     const due = all.flatMap(({ _id: planId, buildingId, name, interval, from, to }) => {
       const period = periodOf(interval, `${month}-01`);
-      const [span, currency] = [spanOf(interval, period), currencies.get(buildingId)];
-      const isDue = span && from <= span.to && (to === null || to >= span.from);
+      const currency = currencies.get(buildingId);
+      const isDue = from.slice(0, 7) <= month && (to === null || to >= month);
       return isDue && currency ? { buildingId, planId, name, period, currency } : [];
     });
     const made = await runs(db)

@@ -21,6 +21,7 @@ export const listedAs = implement(
     );
     return {
       entries: toEntries(found),
+      recordIds: found.flatMap(({ id }) => id ?? []),
       ...(formerUserIds.length > 0 && { formerUserIds }),
     };
   },

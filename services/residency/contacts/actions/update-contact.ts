@@ -12,6 +12,7 @@ import {
   stayOf,
   viewContact,
 } from "../contacts.ts";
+import { correctContact } from "../correct-contact.ts";
 import { offerJob } from "../offers.ts";
 
 export const updateContact = implement(
@@ -30,7 +31,7 @@ export const updateContact = implement(
     return store.inTransaction(async (tx) => {
       const list = tx.collection<ContactDoc>(CONTACTS);
       const old = await findManagedContact(list, id, actor);
-      const next: ContactDoc = { ...old, ...changes };
+      const next = correctContact(old, changes);
       if (next.email === null && !next.name) throw new ContactEmptyError();
       // The record of a deleted login may have a key of its own, beside a namesake.
       if (contactKey(next) !== contactKey(old)) next._id = contactKey(next);
@@ -39,6 +40,7 @@ export const updateContact = implement(
       // entry.
       if (isOtherAddress) {
         delete next.invitation;
+        next.listedAt ??= old.createdAt;
         next.createdAt = tx.now;
         next.vouchedBy = actor.userId;
       }

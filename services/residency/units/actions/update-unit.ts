@@ -22,6 +22,8 @@ export const updateUnit = implement(
       const next: UnitDoc = {
         ...unit,
         ...others,
+        ...(others.firstDay &&
+          others.firstDay !== unit.firstDay && { firstDaySetAt: tx.now }),
         ...changeShare(
           unit,
           share === undefined && shareFrom ? unit.share : share,

@@ -1,0 +1,78 @@
+/** Two accounts that may be one payer's. */
+import type { VNode } from "preact";
+import { type Answer, api } from "../../api/api.ts";
+import { useApi } from "../../api/hooks.ts";
+import { useBuilding } from "../../shell/person.ts";
+import { ActionButton } from "../../ui/button.tsx";
+import { DialogButton } from "../../ui/dialog.tsx";
+import { Row, Rows } from "../../ui/page.tsx";
+import { tell } from "../../ui/toast.tsx";
+import { t } from "./link-words.ts";
+
+type Split = Answer<"get", "/buildings/{id}/payer-links">["splitAccounts"][number];
+
+const useSplitAccounts = (): Split[] =>
+  useApi("/buildings/{id}/payer-links", { path: { id: useBuilding().id } }).data
+    ?.splitAccounts ?? [];
+
+async function merge(buildingId: string, split: Split): Promise<void> {
+  const { accountId, intoId, name, unitId, payerId } = split;
+  const body = { name, unitId, payerId: payerId ?? undefined };
+  const id =
+    intoId ??
+    (await api.post("/buildings/{id}/payer-accounts", { path: { id: buildingId }, body }))
+      .id;
+  await api.post("/payer-accounts/{id}/merge", { path: { id }, body: { accountId } });
+  tell(t.merged);
+}
+
+const keepSeparate = (id: string): Promise<unknown> =>
+  api.patch("/payer-accounts/{id}", { path: { id }, body: { isSeparate: true } });
+
+export function SplitAccounts(): VNode | null {
+  const { id: buildingId } = useBuilding();
+  const items = useSplitAccounts();
+  if (items.length === 0) return null;
+  return (
+    <section class="mb-4">
+      <h2 class="h5">{t.splitTitle}</h2>
+      <p class="text-body-secondary">{t.splitHelp}</p>
+      <Rows>
+        {items.map((one) => (
+          <Row
+            key={one.accountId}
+            title={<a href={`/app/money/payers/${one.accountId}`}>{one.accountName}</a>}
+            aside={
+              <>
+                <DialogButton
+                  title={t.merge}
+                  class="btn-sm"
+                  onSubmit={() => merge(buildingId, one)}
+                >
+                  <p>{t.mergeHelp({ from: one.accountName, into: one.name })}</p>
+                </DialogButton>
+                <ActionButton class="btn-sm" onClick={() => keepSeparate(one.accountId)}>
+                  {t.other}
+                </ActionButton>
+              </>
+            }
+          >
+            {t.paysNow({ unit: one.unitName, name: one.name })}
+          </Row>
+        ))}
+      </Rows>
+    </section>
+  );
+}
+
+export function SplitNotice(): VNode | null {
+  const count = useSplitAccounts().length;
+  if (count === 0) return null;
+  return (
+    <p class="alert alert-warning">
+      <a class="alert-link" href="/app/money/payers">
+        {t.toMerge({ count })}
+      </a>
+    </p>
+  );
+}

@@ -1,0 +1,462 @@
+/** Only a sale or a move changes who pays, and a correction is what should have been charged, less what was. */
+import { describe, expect, it } from "@jest/globals";
+import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
+
+const { billing, residency, records, bill, openHouse, join } =
+  await setUpBillingWithResidency();
+const today = billing.clock().toISOString().slice(0, 10);
+const nextYear = Number(today.slice(0, 4)) + 1;
+const [MARCH, APRIL, MAY] = ["2025-03", "2025-04", "2025-05"];
+
+const rename = (id, name) => records("updateContact", { id, name });
+const line = ({ name, from, to, amount }) => `${name} ${from} ${to} ${amount}`;
+const owing = async (house, period) =>
+  (await house.preview(period)).charges.map(({ name, amount }) => `${name} ${amount}`);
+const splitIn = async ({ id }) => (await bill("listPayerLinks", { id })).splitAccounts;
+
+async function openCharged(person = { name: "Anna Meier" }, fee = {}) {
+  const house = await openHouse(fee);
+  const flat = await house.addFlat("A1", person);
+  const run = await house.charge(MARCH);
+  return { ...house, ...flat, runId: run.id };
+}
+
+/** Leaves a building's invoices and accounts as release 1.2.0 has stored them. */
+async function forgetRecords({ id: buildingId }) {
+  for (const name of ["invoices", "payer_accounts"])
+    await billing.db
+      .collection(name)
+      .updateMany({ buildingId }, { $unset: { recordId: "", recordIds: "" } });
+}
+
+describe("a corrected name", () => {
+  it.each(["today", "by release 1.2.0"])(
+    "keeps the account and the address of a fee issued %s",
+    async (when) => {
+      const house = await openCharged({ name: "Anna Meier", email: "anna@example.com" });
+      if (when !== "today") await forgetRecords(house);
+      const [{ id, accountId }] = await house.invoices();
+      await bill("createAccountReceipt", {
+        id: accountId,
+        way: "cash",
+        day: today,
+        amount: 62_000,
+      });
+      await rename(house.contactId, "Anna Maier");
+      await rename(house.contactId, "Anna Mayer");
+      expect(await house.balances()).toEqual(["Anna Mayer -31000"]);
+      expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+      expect(
+        (await billing.call("billing.invoiceAddressee", { id })).addressee?.email,
+      ).toBe("anna@example.com");
+      await house.charge(APRIL);
+      expect(await house.balances()).toEqual(["Anna Mayer 0"]);
+      const { userId } = await join(house.unitId, "Anni", { email: "anna@example.com" });
+      expect(await house.accounts()).toMatchObject([{ id: accountId, payerId: userId }]);
+    },
+  );
+
+  it("may come with an imported list, and outdates a draft", async () => {
+    const email = "anna@example.com";
+    const house = await openCharged({ name: "Anna Meier", email });
+    await forgetRecords(house);
+    const { id } = await house.draft(APRIL);
+    await records("importHouse", {
+      id: house.id,
+      rows: [{ unit: "A1", name: "Anna Mayer", email }],
+    });
+    await expect(bill("issueRun", { id })).rejects.toMatchObject({
+      code: "RUN_OUTDATED",
+    });
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(["Anna Mayer 62000"]);
+  });
+
+  it("keeps an opening balance with the fees", async () => {
+    const house = await openHouse();
+    const { unitId, contactId } = await house.addFlat("A1", { name: "Anna Meier" });
+    const { id } = await bill("createPayerAccount", {
+      id: house.id,
+      name: "Anna Meier",
+      unitId,
+    });
+    await bill("createOpeningBalance", { id, day: "2025-01-01", amount: 500 });
+    await rename(contactId, "Anna Mayer");
+    await house.charge(MARCH);
+    expect(await house.balances()).toEqual(["Anna Mayer 31500"]);
+  });
+
+  it("of a fee unit's payer needs their id", async () => {
+    const house = await openHouse();
+    const { unitId } = await house.addFlat("A1");
+    const enter = (holder) =>
+      bill("putFeeUnits", { id: house.id, units: [{ unitId, holders: [holder] }] });
+    await enter({ name: "Anna Meier" });
+    await house.charge(MARCH);
+    await forgetRecords(house);
+    const [holder] = (await bill("listFeeUnits", { id: house.id })).items[0].holders;
+    await enter({ ...holder, name: "Anna Mayer" });
+    await enter({ name: "Anna Mayer" });
+    expect(await house.corrections()).toEqual([]);
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(["Anna Mayer 62000"]);
+    const holders = [
+      { ...holder, name: "Anna Mayer", to: "2025-03-31" },
+      { ...holder, name: "Copied Buyer", from: "2025-04-01" },
+    ];
+    await bill("putFeeUnits", { id: house.id, units: [{ unitId, holders }] });
+    expect(await house.corrections()).toHaveLength(1);
+    await enter({ name: "Bert Buyer" });
+    expect(await house.corrections()).toHaveLength(2);
+  });
+});
+
+describe("the payer", () => {
+  it("stays the first joint owner, whatever details of the two are corrected", async () => {
+    const house = await openHouse();
+    const { unitId, contactId } = await house.addFlat("A1", { name: "Olga" });
+    const otto = await house.list(unitId, { name: "Otto" });
+    const { userId } = await join(unitId, "Otto");
+    await house.charge(MARCH);
+    await records("updateContact", { id: contactId, email: "olga@example.com" });
+    await records("updateContact", {
+      id: otto.id,
+      name: "Otto Oak",
+      email: "otto@example.com",
+    });
+    billing.users.set(userId, { displayName: "Otti", email: "otti@example.com" });
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(["Olga 62000"]);
+  });
+
+  it("changes with a sale to a namesake", async () => {
+    const house = await openCharged({ name: "Jan Berg", email: "senior@example.com" });
+    await records("updateContact", { id: house.contactId, to: "2025-03-10" });
+    await house.list(house.unitId, { name: "Jan Berg", email: "junior@example.com" });
+    await house.correct();
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(["Jan Berg 10000", "Jan Berg 52000"]);
+  });
+
+  it("stays if their entry is deleted and made again", async () => {
+    const house = await openCharged();
+    await records("deleteContact", { id: house.contactId });
+    expect(await house.corrections()).toEqual([]);
+    await house.list(house.unitId, { name: "Anna Meier" });
+    expect(await house.corrections()).toEqual([]);
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(["Anna Meier 62000"]);
+  });
+
+  it("keeps the days before a sale if their entry is deleted", async () => {
+    const house = await openCharged();
+    await records("deleteContact", { id: house.contactId });
+    await house.list(house.unitId, { name: "Bert Buyer", from: "2025-03-11" });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Anna Meier 10000", "Bert Buyer 21000"]);
+    expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+  });
+});
+
+describe("accounts that release 1.2.0 has split", () => {
+  async function openSplit() {
+    const house = await openCharged();
+    await forgetRecords(house);
+    await residency.db
+      .collection("contacts")
+      .updateOne({ id: house.contactId }, { $set: { name: "Anna Mayer" } });
+    return house;
+  }
+
+  it.each([false, true])(
+    "are listed until they are merged; its advice was followed: %s",
+    async (isFollowed) => {
+      const house = await openSplit();
+      expect(await splitIn(house)).toMatchObject([
+        { accountName: "Anna Meier", unitName: "A1", name: "Anna Mayer", intoId: null },
+      ]);
+      if (isFollowed) await house.correct();
+      await house.charge(APRIL);
+      const [{ accountId, intoId }] = await splitIn(house);
+      await bill("mergePayerAccounts", { id: intoId, accountId });
+      expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+      await house.charge(MAY);
+      expect(await house.balances()).toEqual(["Anna Mayer 93000"]);
+    },
+  );
+
+  it("can be kept separate", async () => {
+    const house = await openSplit();
+    const [{ accountId: id }] = await splitIn(house);
+    await bill("updatePayerAccount", { id, isSeparate: true });
+    expect(await splitIn(house)).toEqual([]);
+  });
+});
+
+describe("a removed flat", () => {
+  it("keeps its owner up to its last day, with or without a login", async () => {
+    const house = await openCharged();
+    const other = await house.addFlat("A2");
+    await records("updateUnit", { id: other.unitId, firstDay: "2025-04-01" });
+    await join(other.unitId, "Ben");
+    const lastDay = `${nextYear}-01-10`;
+    await records("retireUnit", { id: house.unitId, affected: { contacts: 1 }, lastDay });
+    await records("retireUnit", {
+      id: other.unitId,
+      affected: { residents: 1, codes: 1 },
+      lastDay,
+    });
+    expect(await owing(house, APRIL)).toEqual(["Anna Meier 31000", "Ben 31000"]);
+    expect(await owing(house, `${nextYear}-01`)).toEqual([
+      "Anna Meier 10000",
+      "Ben 10000",
+    ]);
+    expect(await house.preview(`${nextYear}-02`)).toMatchObject({
+      charges: [],
+      open: [],
+    });
+  });
+
+  it.each([
+    [{}, {}, ["Anna Meier 93000"]],
+    [{ lastDay: "2025-04-10" }, { firstDay: "2025-05-01" }, ["Anna Meier 72333"]],
+  ])(
+    "that is restored goes on with the owner who is entered again: %j",
+    async (end, start, balances) => {
+      const house = await openCharged();
+      await records("retireUnit", {
+        id: house.unitId,
+        affected: { contacts: 1 },
+        ...end,
+      });
+      await records("restoreUnit", { id: house.unitId, ...start });
+      await house.list(house.unitId, { name: "Anna Meier" });
+      expect(await house.corrections()).toEqual([]);
+      for (const period of [APRIL, MAY]) await house.charge(period);
+      expect(await house.balances()).toEqual(balances);
+    },
+  );
+
+  it("of release 1.2.0 has its owner on its invoices", async () => {
+    const house = await openCharged();
+    await records("retireUnit", {
+      id: house.unitId,
+      affected: { contacts: 1 },
+      lastDay: "2025-03-10",
+    });
+    await residency.db
+      .collection("removed_contacts")
+      .deleteMany({ buildingId: house.id });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Anna Meier 10000"]);
+  });
+
+  it("that leaves shares which don't add up is corrected, and the others wait", async () => {
+    const house = await openHouse({ basis: "share", amount: 62_000 });
+    const flats = [
+      await house.addFlat("A1", { name: "Ann" }),
+      await house.addFlat("A2", { name: "Ben" }),
+    ];
+    const [ann, ben] = flats.map(({ unitId }) => ({ unitId, share: 5_000 }));
+    await bill("putFeeUnits", { id: house.id, units: [ann, ben] });
+    const { id } = await house.charge(MARCH);
+    await records("retireUnit", {
+      id: ann.unitId,
+      affected: { contacts: 1 },
+      lastDay: "2025-03-10",
+    });
+    expect((await house.correct()).unpriced).toMatchObject([
+      { id, code: "SHARES_NOT_WHOLE" },
+    ]);
+    expect(await house.balances()).toEqual(["Ann 10000", "Ben 31000"]);
+    await bill("putFeeUnits", {
+      id: house.id,
+      from: "2025-03-11",
+      units: [{ ...ben, share: 10_000 }],
+    });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Ann 10000", "Ben 52000"]);
+  });
+});
+
+describe("a month's fees", () => {
+  const listed = async ({ id }, month) =>
+    (await bill("listFees", { buildingIds: [id], month, preview: true })).items.map(
+      (one) => one.preview,
+    );
+
+  it("leave out a plan that is not in force", async () => {
+    const house = await openHouse({
+      interval: "year",
+      from: "2025-10-01",
+      to: "2025-11-01",
+    });
+    await house.addFlat("A1", { name: "Ann" });
+    const months = ["2025-09", "2025-10", "2025-11", "2025-12"];
+    const counts = await Promise.all(
+      months.map(async (one) => (await listed(house, one)).length),
+    );
+    expect(counts).toEqual([0, 1, 1, 0]);
+  });
+
+  it("end with their building, whose past is still owed", async () => {
+    const house = await openCharged();
+    await records("retireBuilding", { id: house.id, affected: { contacts: 1 } });
+    expect(await listed(house, `${nextYear}-06`)).toEqual([
+      { invoices: 0, total: 0, open: [] },
+    ]);
+    expect(await owing(house, APRIL)).toEqual(["Anna Meier 31000"]);
+  });
+});
+
+describe("a sale that is recorded late", () => {
+  async function sell(house) {
+    await records("updateContact", { id: house.contactId, to: "2025-03-10" });
+    await house.list(house.unitId, { name: "Bert", from: "2025-03-11" });
+    await house.correct();
+    expect(await house.preview(MARCH)).toMatchObject({
+      missing: [],
+      wrong: 0,
+      mispriced: 0,
+    });
+  }
+
+  it.each([
+    [34_000, true, 10_000],
+    [34_000, false, 10_000],
+    [31_000, true, 7_000],
+    [31_000, false, 7_000],
+  ])(
+    "keeps a credit note of 30.00 on %d, unless it took back an overcharge; mistake: %s",
+    async (amount, isMistake, owed) => {
+      const house = await openCharged({ name: "Anna" }, { amount });
+      await bill("updatePlan", { id: house.planId, amount: 31_000 });
+      const [{ id }] = await house.invoices();
+      await bill("creditInvoice", { id, amount: 3_000, reason: "Agreed", isMistake });
+      await sell(house);
+      expect(await house.balances()).toEqual([`Anna ${owed}`, "Bert 21000"]);
+    },
+  );
+
+  it("is told once, and corrected once by two calls, in invoices and drafts", async () => {
+    const house = await openHouse();
+    const { unitId } = await house.addFlat("A1");
+    const { id } = await join(unitId, "Sam");
+    for (const period of ["2025-02", MARCH, APRIL]) await house.charge(period);
+    await house.draft(MAY);
+    await house.list(unitId, { name: "Bea", from: "2025-03-11" });
+    expect(await records("endResidency", { id, on: "2025-03-12" })).toMatchObject({
+      status: "ended",
+      to: "2025-03-12",
+    });
+    await records("updateResidency", { id, to: "2025-03-10" });
+    expect(
+      await billing.published("charge_run.outdated", { buildingId: house.id }),
+    ).toHaveLength(1);
+    expect(await house.preview(MARCH)).toMatchObject({ missing: [], wrong: 1 });
+    const corrections = await house.corrections();
+    expect(corrections.flatMap(({ recharges }) => recharges.map(line))).toEqual([
+      "Sam 2025-03-01 2025-03-10 10000",
+      "Bea 2025-03-11 2025-03-31 21000",
+      "Bea 2025-04-01 2025-04-30 31000",
+      "Bea 2025-05-01 2025-05-31 31000",
+    ]);
+    const answers = await Promise.all([house.correct(), house.correct()]);
+    expect(answers.flatMap((one) => one.corrections)).toEqual(corrections);
+    expect(
+      (await house.invoices()).filter(({ number }) => number === null),
+    ).toMatchObject([{ period: { from: "2025-05-01" } }]);
+    expect(await house.corrections()).toEqual([]);
+    expect(await house.balances()).toEqual(["Bea 52000", "Sam 41000"]);
+  });
+});
+
+it("corrects a plan's other amount only for a run that is named", async () => {
+  const house = await openCharged();
+  await bill("updatePlan", { id: house.planId, amount: 40_000 });
+  expect(await house.corrections()).toEqual([]);
+  await house.correct({ runId: house.runId });
+  expect(await house.balances()).toEqual(["Anna Meier 40000"]);
+});
+
+it("does not apply a change without a day to a period that is corrected afterwards", async () => {
+  const period = today.slice(0, 7);
+  const house = await openHouse({ basis: "area", amount: 100 });
+  const { unitId } = await house.addFlat("A1", { name: "Ann" });
+  const setArea = (area) =>
+    bill("putFeeUnits", { id: house.id, units: [{ unitId, area }] });
+  await setArea(5_000);
+  const { id: runId } = await house.charge(period);
+  await setArea(9_000);
+  await bill("updatePlan", { id: house.planId, amount: 200 });
+  await house.correct({ runId });
+  expect(await house.preview(period)).toMatchObject({ total: 10_000, mispriced: 0 });
+});
+
+it("keeps the earlier areas when one is dated back", async () => {
+  const house = await openHouse({ basis: "area", amount: 600 });
+  const { unitId } = await house.addFlat("A1", { name: "Ann" });
+  for (const [area, from] of [
+    [4_000],
+    [5_000],
+    [10_000, "2025-04-01"],
+    [5_000, "2025-05-01"],
+  ])
+    await bill("putFeeUnits", {
+      id: house.id,
+      ...(from && { from }),
+      units: [{ unitId, area }],
+    });
+  const totals = [MARCH, APRIL, MAY].map(async (one) => (await house.preview(one)).total);
+  expect(await Promise.all(totals)).toEqual([30_000, 60_000, 30_000]);
+});
+
+describe("a move", () => {
+  it("within the building keeps its day", async () => {
+    const house = await openHouse({ payer: "tenant" });
+    const [from, to] = [await house.addFlat("A1"), await house.addFlat("A2")];
+    const { id } = await join(from.unitId, "Max", { relation: "tenant" });
+    await records("moveResident", { id, unitId: to.unitId, on: "2025-03-10" });
+    expect((await house.preview(MARCH)).charges).toMatchObject([
+      { unitName: "A1", from: "2025-03-01", to: "2025-03-10" },
+      { unitName: "A2", from: "2025-03-10", to: "2025-03-31" },
+    ]);
+  });
+
+  it("out can't lie before the move in", async () => {
+    const { id } = await join((await (await openHouse()).addFlat("A1")).unitId, "Ida");
+    await records("updateResidency", { id, from: "2025-03-01" });
+    await expect(records("endResidency", { id, on: "2025-02-28" })).rejects.toMatchObject(
+      { code: "STAY_EMPTY" },
+    );
+  });
+});
+
+describe("somebody who joins with a code", () => {
+  it("is not charged again, and nothing needs correcting", async () => {
+    const house = await openHouse({ payer: "tenant" });
+    const email = "una@example.com";
+    const { unitId } = await house.addFlat("A1", {
+      name: "Una Listed",
+      email,
+      from: "2025-03-11",
+    });
+    await house.draft(MARCH);
+    const { userId } = await join(unitId, "Una", { email, relation: "tenant" });
+    expect(await house.preview(MARCH)).toMatchObject({
+      charges: [{ payerId: userId, from: "2025-03-11" }],
+      missing: [],
+      wrong: 0,
+    });
+  });
+
+  it("is only suggested for the account of the owner whose name they have typed", async () => {
+    const house = await openCharged({ name: "Nora" });
+    const { userId } = await join(house.unitId, "Nora", { relation: "tenant" });
+    const [{ id: accountId, payerId }] = await house.accounts();
+    expect(payerId).toBeNull();
+    expect((await bill("listPayerLinks", { id: house.id })).items).toMatchObject([
+      { status: "suggested", accountId, payerId: userId },
+    ]);
+  });
+});

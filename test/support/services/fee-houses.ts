@@ -1,0 +1,120 @@
+/** Billing beside the real residency service, for fees that follow the records of flats and owners. */
+import schema from "../../../services/residency/residency.service.ts";
+import { newActor, newUser } from "./actors.ts";
+import { setUpBilling } from "./billing.ts";
+import { setUpService } from "./service.ts";
+
+const ASKED = ["occupancy", "listedAddresses", "listedAs", "listLogins", "everResident"];
+const PASSED_ON = ["contact_list.updated", "resident.unverified", "resident.verified"];
+const ELM = { name: "Elm", address: "1 Elm Street", timeZone: "Europe/Berlin" };
+export const IBAN = "DE89370400440532013000";
+
+export async function setUpBillingWithResidency() {
+  const billing = await setUpBilling();
+  const { users } = billing;
+  const residency = await setUpService(schema, {
+    answers: {
+      "iam.userExists": billing.answers["iam.userExists"],
+      "iam.verifiedAccounts": { accounts: [] },
+      "iam.people": ({ userIds }) => ({
+        people: userIds.flatMap((userId) =>
+          users.has(userId) ? { userId, phone: null, ...users.get(userId) } : [],
+        ),
+      }),
+    },
+  });
+  for (const name of ASKED)
+    billing.answers[`residency.${name}`] = (params) =>
+      residency.broker.call(`residency.${name}`, params);
+
+  const counts = new Map();
+  /** Calls residency, and hands billing the events that follow. */
+  const asking = (actor) => async (action, params) => {
+    const answer = await residency.as(actor)(`residency.${action}`, params);
+    for (const type of PASSED_ON) {
+      const all = await residency.published(type);
+      for (const payload of all.slice(counts.get(type)))
+        await billing.deliver(type, payload);
+      counts.set(type, all.length);
+    }
+    return answer;
+  };
+  const admin = newActor("admin");
+  users.set(admin.userId, { displayName: "Admin", email: null });
+  const records = asking(admin);
+  const bill = (action, params) => billing.as(admin)(`billing.${action}`, params);
+
+  /** A building with a monthly fee of 310.00 for each flat's owner, unless `fee` says otherwise. */
+  async function openHouse(fee = {}) {
+    const { id } = await records("createBuilding", ELM);
+    await bill("updateBillingSettings", {
+      id,
+      currency: "EUR",
+      country: "DE",
+      iban: IBAN,
+    });
+    const { id: planId, payer } = await bill("createPlan", {
+      id,
+      ...{
+        name: "Fee",
+        basis: "unit",
+        amount: 31_000,
+        interval: "month",
+        from: "2020-01-01",
+      },
+      ...fee,
+    });
+    const list = (unitId, person) =>
+      records("createContact", { id: unitId, relation: payer, ...person });
+    const draft = (period) => bill("createRun", { id: planId, period });
+    const invoices = async () =>
+      (await bill("listInvoices", { buildingId: id, kind: "invoice", limit: 100 })).items
+        .filter(({ status }) => status !== "void")
+        .toReversed();
+    const accounts = async () =>
+      (await bill("listPayerAccounts", { id })).items.toReversed();
+    return {
+      id,
+      planId,
+      list,
+      draft,
+      invoices,
+      accounts,
+      /** @returns the flat, with the `contactId` of its first payer */
+      async addFlat(name, person, more = {}) {
+        const { id: unitId } = await records("createUnit", { id, name, ...more });
+        return { unitId, contactId: person && (await list(unitId, person)).id };
+      },
+      charge: async (period) => bill("issueRun", { id: (await draft(period)).id }),
+      preview: (period) => bill("previewPlan", { id: planId, period }),
+      corrections: async (more = {}) =>
+        (await bill("listFeeCorrections", { id, ...more })).corrections,
+      correct: (more = {}) => bill("correctFees", { id, ...more }),
+      /** `Ann 31000` for each account. */
+      balances: async () =>
+        (await accounts())
+          .map(({ name, balances }) => `${name} ${balances[0]?.balance ?? 0}`)
+          .sort(),
+    };
+  }
+
+  return {
+    billing,
+    residency,
+    records,
+    bill,
+    openHouse,
+    /** A new login joins a flat with a code. @returns its residency */
+    async join(unitId, displayName, { email = null, relation = "owner" } = {}) {
+      const user = newUser();
+      users.set(user.userId, { displayName, email });
+      const { code } = await records("createCode", { id: unitId });
+      return asking(user)("claim", { unitId, code, relation });
+    },
+    /** Moves both clocks to the noon of a day, if that lies ahead. */
+    async travelTo(day) {
+      const ms = Math.max(0, Date.parse(`${day}T12:00Z`) - billing.clock().getTime());
+      for (const { clock } of [residency, billing]) await clock.advance(ms);
+    },
+  };
+}
