@@ -3,11 +3,19 @@ import { it } from "@jest/globals";
 import fc from "fast-check";
 import { playInAnyOrder, story } from "../support/services/any-order.ts";
 import { setUpBilling } from "../support/services/billing.ts";
+import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
+import { feeStory, playFees } from "../support/services/fee-model.ts";
 
 const billing = await setUpBilling();
+const world = await setUpBillingWithResidency();
 const seed = Number(process.env.SEED ?? 2);
 
 it.each(fc.sample(story, { seed, numRuns: 25 }))(
   `the same facts give the same balances in any order, story %# of seed ${seed}`,
   (told) => playInAnyOrder(billing, told),
+);
+
+it.each(fc.sample(feeStory, { seed, numRuns: 25 }))(
+  "fees follow the dated facts, whenever those are entered: %j",
+  (told) => playFees(world, told),
 );

@@ -1,0 +1,12 @@
+/** Three stories that have every kind of fact between them. test/system/any-order.test.ts plays more. */
+import { it } from "@jest/globals";
+import fc from "fast-check";
+import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
+import { feeStory, playFees } from "../support/services/fee-model.ts";
+
+const world = await setUpBillingWithResidency();
+
+it.each(fc.sample(feeStory, { seed: 330, numRuns: 3 }))(
+  "fees follow the dated facts, whenever those are entered: %j",
+  (told) => playFees(world, told),
+);
