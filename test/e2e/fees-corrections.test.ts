@@ -1,137 +1,42 @@
-/** Fees when life differs from the list: late entries, late move-outs, and payers without a login. */
+/** What people are told about fees. Their rules are tested in test/services. */
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { DAY_MS } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
+import { dayIn } from "../../services/billing/basics/days.ts";
+import { nextBegin } from "../../services/billing/house-fees/calendar.ts";
 import { setUpFeeHouses } from "../support/fixtures/fee-house.ts";
+import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, admin, clock, api, get, post, issue, newHouse } = await setUpFeeHouses();
 
-const line = ({ name, from, to, amount }: Body): string =>
-  `${name} ${from} ${to} ${amount}`;
+const first = nextBegin("month", dayIn(clock(), "Europe/Berlin"));
 const mailsTo = async (email: string): Promise<Body[]> =>
   (await get(`/ops/deliveries?to=${encodeURIComponent(email)}`)).items;
 
-describe("a repeated run", () => {
-  it("drafts what its preview misses: after a late entry, a discard and a full credit", async () => {
-    const house = await newHouse("Ash", "tenant");
-    const repeat = async (...expected: string[]) => {
-      const before = await house.charged();
-      expect((await house.preview("2025-03")).missing.map(line)).toEqual(expected);
-      const [run] = await Promise.all([house.run("2025-03"), house.run("2025-03")]);
-      expect(await house.charged()).toEqual([...before, ...expected].toSorted());
-      return run;
-    };
-    const [olds, news] = [
-      "Old 2025-03-01 2025-03-10 10000",
-      "New 2025-03-21 2025-03-31 11000",
-    ];
-    const old = await house.list({ name: "Old", from: "2020-01-01" });
-    await rest.ok(200, api.patch(`/contacts/${old.id}`, { to: "2025-03-10" }));
-    expect((await repeat(olds)).open).toMatchObject([{ days: 21 }]);
-    await house.list({ name: "New", from: "2025-03-21" });
-    expect((await repeat(news)).open).toMatchObject([{ days: 10 }]);
-    await post(200, `/invoices/${(await house.invoices())[0]?.id}/discard`);
-    await issue((await repeat(olds)).id);
-    const credits = `/invoices/${(await house.invoices())[0]?.id}/credit-notes`;
-    await post(201, credits, { reason: "Goodwill", amount: 1 });
-    await repeat();
-    await post(201, credits, { reason: "An error" });
-    expect(await repeat(news)).toMatchObject({ status: "draft", drafts: 1 });
-  });
-});
-
-describe("a move-out that is recorded late", () => {
-  it("keeps its day, and one call moves the fees to the buyer at the price of then", async () => {
-    const house = await newHouse("Birch");
-    const sam = await rest.newPerson(admin, "Sam");
-    const { code } = await post(201, `/units/${house.unitId}/codes`, {
-      relation: "owner",
-    });
-    const { id } = (await rest.ok(201, rest.as(sam).post("/residencies", { code }))).body;
-    for (const period of ["2025-02", "2025-03", "2025-04"])
-      await issue((await house.run(period)).id);
-    await house.run("2025-05");
-    await rest.ok(200, api.patch(`/charge-plans/${house.planId}`, { amount: 62_000 }));
-    await house.list({ name: "Bea", from: "2025-03-11", email: "bea@example.com" });
-    expect(await post(200, `/residencies/${id}/end`, { on: "2025-03-12" })).toMatchObject(
-      { status: "ended", to: "2025-03-12" },
-    );
-    await rest.ok(200, api.patch(`/residencies/${id}`, { to: "2025-03-10" }));
-    await rest.settled();
-
-    const notices = (await rest.as(house.manager).get("/notifications")).body.items;
-    expect(
-      notices.filter(({ title }: Body) => title === "House fees need correcting"),
-    ).toHaveLength(1);
-    expect(await house.preview("2025-03")).toMatchObject({ missing: [], wrong: 1 });
-    const path = `${house.path}/fee-corrections`;
-    const right = [
-      "Sam 2025-03-01 2025-03-10 10000",
-      "Bea 2025-03-11 2025-03-31 21000",
-      "Bea 2025-04-01 2025-04-30 31000",
-      "Bea 2025-05-01 2025-05-31 31000",
-    ];
-    const { corrections } = await get(path);
-    expect(corrections.flatMap(({ recharges }: Body) => recharges.map(line))).toEqual(
-      right,
-    );
-
-    const answers = await Promise.all([post(200, path, {}), post(200, path, {})]);
-    expect(answers.flatMap((one) => one.corrections)).toEqual(corrections);
-    expect(await house.charged()).toEqual(
-      [...right, "Sam 2025-02-01 2025-02-28 31000"].toSorted(),
-    );
-    expect(
-      (await house.invoices()).filter(({ number }) => number === null),
-    ).toMatchObject([{ period: { from: "2025-05-01" } }]);
-    expect(await get(path)).toEqual({ corrections: [], left: 0 });
-    const debtors = (await get(`${house.path}/debtors`)).items;
-    expect(debtors.map(({ name, open }: Body) => `${name} ${open}`).toSorted()).toEqual([
-      "Bea 52000",
-      "Sam 41000",
-    ]);
-    await rest.settled();
-    expect(await mailsTo("bea@example.com")).toHaveLength(2);
-  });
-
-  it("keeps its day within the building too", async () => {
-    const house = await newHouse("Box", "tenant");
-    const max = await rest.newPerson(admin, "Max");
-    await rest.moveIn(max, house.manager, house.unitId);
-    const [{ id }] = (await rest.as(max).get("/residencies")).body.items;
-    const other = await post(201, `${house.path}/units`, { name: "A2" });
-    await post(200, `/residencies/${id}/move`, { unitId: other.id, on: "2025-03-10" });
-    expect((await house.preview("2025-03")).charges).toMatchObject([
-      { unitName: "A1", from: "2025-03-01", to: "2025-03-10" },
-      { unitName: "A2", from: "2025-03-10", to: "2025-03-31" },
-    ]);
-  });
-
-  it("can't lie before the move-in", async () => {
-    const house = await newHouse("Cedar");
-    const ida = await rest.newPerson(admin, "Ida");
-    await rest.moveIn(ida, house.manager, house.unitId);
-    const [{ id }] = (await rest.as(ida).get("/residencies")).body.items;
-    await rest.ok(200, api.patch(`/residencies/${id}`, { from: "2025-03-01" }));
-    expect(
-      (await api.post(`/residencies/${id}/end`, { on: "2025-02-28" })).body.code,
-    ).toBe("STAY_EMPTY");
-  });
+/** It has a late sale, and plans that charge by themselves. The tests move the clock, which ends the administrator's token. */
+const birch = await setUp(async () => {
+  const house = await newHouse("Birch");
+  const sam = await house.list({ name: "Sam" });
+  await issue((await house.run("2025-03")).id);
+  await rest.ok(200, api.patch(`/contacts/${sam.id}`, { to: "2025-03-10" }));
+  await house.list({ name: "Bea", email: "bea@example.com" });
+  await rest.settled();
+  await post(200, `${house.path}/fee-corrections`, {});
+  const fee = { amount: 100, interval: "month", from: "2026-01-01" };
+  for (const [name, basis, automatic] of [
+    ["Water", "unit", "issue"],
+    ["Heat", "unit", "draft"],
+    ["Lift", "share", "draft"],
+  ])
+    await post(201, `${house.path}/charge-plans`, { ...fee, name, basis, automatic });
+  await rest.settled();
+  return house;
 });
 
 describe("a payer without a login", () => {
-  it("who joins with a code is not charged again, and nothing needs correcting", async () => {
-    const house = await newHouse("Dogwood", "tenant");
-    const una = await rest.newPerson(admin, "Una");
-    await house.list({ name: "Una Listed", email: una.email, from: "2025-03-11" });
-    await house.run("2025-03");
-    await rest.moveIn(una, house.manager, house.unitId);
-    expect(await house.preview("2025-03")).toMatchObject({
-      charges: [{ payerId: una.id, from: "2025-03-11" }],
-      missing: [],
-      wrong: 0,
-    });
+  it("gets the invoice of a correction", async () => {
+    expect(await mailsTo("bea@example.com")).toHaveLength(1);
   });
 
   it("gets an invoice that is written by hand at the address of their account", async () => {
@@ -211,4 +116,22 @@ describe("a payer without a login", () => {
       `Reminder: invoice ${invoice?.number} is overdue`,
     ]);
   });
+});
+
+it("managers hear of fees that need correcting, that were charged by themselves, or could not be", async () => {
+  await clock.advance(Math.max(0, Date.parse(`${first}T12:00Z`) - clock().getTime()));
+  const manager = await rest.login(birch.manager.email, birch.manager.password);
+  const { items } = (await rest.as(manager).get("/notifications")).body;
+  const period = first.slice(0, 7);
+  expect(
+    items
+      .filter(({ template }) => template.startsWith("fees_"))
+      .map(({ title }) => title)
+      .sort(),
+  ).toEqual([
+    `Heat ${period}: drafts wait for you`,
+    "House fees need correcting",
+    `Lift ${period} could not be charged`,
+    `Water ${period} was charged`,
+  ]);
 });

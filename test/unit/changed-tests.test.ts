@@ -35,7 +35,7 @@ it.each(["mixins/outbox/transaction.ts", "services/gateway/gateway.service.ts"])
 
 it.each([
   ["test/e2e/names.test.ts", "test/e2e/names.test.ts"],
-  ["test/support/fixtures/fees.ts", "test/e2e/fees.test.ts"],
+  ["test/support/fixtures/fee-house.ts", "test/e2e/fees-corrections.test.ts"],
   ["README.md", "test/e2e/readme.test.ts"],
   ["docs/tour.md", "test/e2e/readme.test.ts"],
 ])("%s concerns %s, but not the matrix", async (file, test) => {

@@ -1,0 +1,205 @@
+/** Payer accounts: whose they are, what credit does, and what the statement of account says. */
+import { buffer } from "node:stream/consumers";
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { accountFaults, readAccounts } from "../../proof/world/payer-accounts.ts";
+import { ANN } from "../support/bank-files.ts";
+import { textOfPdf } from "../support/documents.ts";
+import { setUpBilling } from "../support/services/billing.ts";
+
+const billing = await setUpBilling();
+const day = "2026-03-02";
+const cash = { way: "cash", day };
+const refused = (call, code) => expect(call).rejects.toMatchObject({ code });
+
+async function open() {
+  const house = await billing.openHouse();
+  const call = (action, params = {}) =>
+    house.asManager(`billing.${action}`, { id: house.id, ...params });
+  const rests = (...invoices) =>
+    Promise.all(invoices.map(async ({ id }) => (await call("getInvoice", { id })).rest));
+  return { ...house, call, rests };
+}
+
+describe("an account", () => {
+  it("is not inherited by the buyer of a flat, and two of one payer can be merged", async () => {
+    const { call, addUnit } = await open();
+    const bea = { name: "Bea Buyer", from: "2026-02-01" };
+    const units = [
+      {
+        unitId: addUnit("1", {}),
+        holders: [{ name: "Sam Seller", to: "2026-01-31" }, bea],
+      },
+      { unitId: addUnit("2", {}), holders: [{ ...bea, name: "bea buyer" }] },
+    ];
+    await call("putFeeUnits", { units });
+    const plan = await call("createPlan", {
+      name: "Fee",
+      basis: "unit",
+      amount: 25_000,
+      interval: "month",
+      from: "2026-01-01",
+    });
+    const charge = async (period) =>
+      call("issueRun", { id: (await call("createRun", { id: plan.id, period })).id });
+    const debtors = async () =>
+      (await call("listDebtors")).items.map(({ name, open }) => `${name} ${open}`);
+    for (const period of ["2026-01", "2026-02", "2026-03"]) await charge(period);
+    expect(await debtors()).toEqual([
+      "Bea Buyer 50000",
+      "bea buyer 50000",
+      "Sam Seller 25000",
+    ]);
+    const [second, { id }] = (await call("listPayerAccounts", { q: "BUYER elm" })).items;
+    await call("createAccountReceipt", { id: second.id, ...cash, amount: 60_000 });
+    await refused(call("mergePayerAccounts", { id, accountId: id }), "ACCOUNT_SAME");
+    expect(
+      (await call("mergePayerAccounts", { id, accountId: second.id })).balances,
+    ).toMatchObject([{ balance: 40_000, credit: 0 }]);
+    await charge("2026-04");
+    expect(await debtors()).toEqual(["bea buyer 90000", "Sam Seller 25000"]);
+  });
+
+  it("survives a change of name and address, and is found by them", async () => {
+    const { id, call, charge, asManager } = await open();
+    const { accountId } = await charge(100);
+    const change = (fields) => call("updatePayerAccount", { id: accountId, ...fields });
+    await refused(change({ ibans: ["DE00"] }), "IBAN_INVALID");
+    await refused(change({ payerId: newId() }), "PAYER_UNKNOWN");
+    const buyer = { name: "Ida Größe", address: "2 Oak Street" };
+    await change({ ...buyer, ibans: [ANN] });
+    const lines = [{ text: "Fee", unitPrice: 100 }];
+    const draft = await asManager("billing.createInvoice", {
+      buildingId: id,
+      accountId,
+      lines,
+    });
+    expect(await call("issueInvoice", { id: draft.id })).toMatchObject({
+      buyer,
+      previousBalance: 100,
+    });
+    for (const name of ["Ida Test", "Ida Größe"])
+      expect((await charge(100, name)).accountId).toBe(accountId);
+    await charge(100, "Otto Other");
+    for (const q of ["grosse", ANN.slice(8), "$name"])
+      expect((await call("listPayerAccounts", { q })).items).toHaveLength(
+        q === "$name" ? 0 : 1,
+      );
+    expect((await call("listPayerAccounts", { has: "credit" })).items).toEqual([]);
+    expect((await asManager("billing.listInvoices", { accountId })).items).toHaveLength(
+      4,
+    );
+  });
+});
+
+describe("credit", () => {
+  it("comes of a credit note, pays other invoices, can be moved, and is paid back", async () => {
+    const { call, charge, rests, balances } = await open();
+    const [one, two, three] = [await charge(1_000), await charge(300), await charge(400)];
+    const id = one.accountId;
+    await call("createReceipt", { id: one.id, ...cash });
+    await call("creditInvoice", { id: one.id, amount: 300, reason: "Too much." });
+    expect(await rests(one, two, three)).toEqual([0, 0, 400]);
+    const [allocation] = (await call("listAllocations", { id, invoiceId: two.id })).items;
+    await call("undoAllocation", { id: allocation.id });
+    expect((await call("listDebtors")).totals).toMatchObject([
+      { balance: 400, open: 700, credit: 300, prepaid: 0 },
+    ]);
+    const allocate = (amount) =>
+      call("allocateCredit", { id, invoiceId: three.id, amount });
+    await refused(allocate(301), "ABOVE_CREDIT");
+    await allocate(100);
+    expect(await rests(one, two, three)).toEqual([0, 300, 300]);
+    await refused(call("createRepayment", { id, ...cash, amount: 201 }), "ABOVE_CREDIT");
+    const all = await Promise.allSettled(
+      [1, 2, 3].map(() => call("createRepayment", { id, ...cash })),
+    );
+    expect(all.map(({ reason }) => reason?.status ?? 201).sort()).toEqual([
+      201, 409, 409,
+    ]);
+    expect(await balances()).toEqual({ cash: 800, receivable: 600, revenue: -1_400 });
+  });
+
+  it("comes of a transfer that a manager matches, which can't be matched twice", async () => {
+    const { call, charge, rests, upload } = await open();
+    const [one, two] = [await charge(1_000), await charge(1_000, "Otto Other")];
+    await upload([{ amount: "77.00", text: "from a stranger" }]);
+    const [{ id, status }] = (await call("listTransfers")).items;
+    expect(status).toBe("open");
+    await call("matchTransfer", { id, invoiceId: one.id });
+    await refused(call("matchTransfer", { id, invoiceId: two.id }), "TRANSFER_SETTLED");
+    expect(await rests(one, two)).toEqual([0, 1_000]);
+  });
+});
+
+describe("an opening balance", () => {
+  it("is no revenue, is paid first, and is on the statement with its own day", async () => {
+    const { call, charge, rests, balances } = await open();
+    await refused(call("createPayerAccount"), "ACCOUNT_NAME_MISSING");
+    const { id } = await call("createPayerAccount", { name: "Ida Test" });
+    const enter = (amount, day = "2025-12-31") =>
+      call("createOpeningBalance", { id, amount, day });
+    await refused(enter(0), "OPENING_BALANCE_ZERO");
+    await refused(enter(1, "2199-01-01"), "DAY_AHEAD");
+    await enter(4_000);
+    await refused(enter(1), "OPENING_BALANCE_EXISTS");
+    const invoice = await charge(2_500);
+    await call("createAccountReceipt", { id, ...cash, amount: 5_000 });
+    expect([invoice.previousBalance, await rests(invoice)]).toEqual([4_000, [1_500]]);
+    expect(await balances()).toEqual({
+      cash: 5_000,
+      opening: -4_000,
+      receivable: 1_500,
+      revenue: -2_500,
+    });
+    expect(await call("getAccountStatement", { id, from: "2026-01-01" })).toMatchObject({
+      opening: 4_000,
+      lines: [
+        { day, kind: "payment", amount: -5_000, balance: -1_000 },
+        { kind: "invoice", number: invoice.number, text: "Fee", balance: 1_500 },
+      ],
+      closing: 1_500,
+    });
+    expect(
+      (await call("getAccountStatement", { id, to: "2026-01-01" })).lines,
+    ).toMatchObject([{ kind: "opening" }]);
+    const text = await textOfPdf(
+      await buffer(await call("printAccountStatement", { id, language: "de" })),
+    );
+    for (const part of ["Ida Test", "Anfangssaldo", invoice.number, "Zu zahlen", "15,00"])
+      expect(text).toContain(part);
+  });
+
+  it("that was entered wrongly is reversed, which reopens what it has paid", async () => {
+    const { call, charge, rests } = await open();
+    const invoice = await charge(500);
+    const enter = (amount) =>
+      call("createOpeningBalance", { id: invoice.accountId, amount, day });
+    const wrong = { id: (await enter(-800)).id, reason: "The wrong sign." };
+    expect(await rests(invoice)).toEqual([0]);
+    await call("reverseAccountItem", wrong);
+    await refused(call("reverseAccountItem", wrong), "RECEIPT_REVERSED");
+    await enter(800);
+    expect(
+      (await call("getPayerAccount", { id: invoice.accountId })).balances,
+    ).toMatchObject([{ balance: 1_300, overdue: 800 }]);
+  });
+});
+
+it("the checker of the fault runs finds a lost posting, a lost allocation and a transfer that was never booked", async () => {
+  const { call, charge } = await open();
+  await call("createOpeningBalance", {
+    id: (await charge(500)).accountId,
+    amount: -800,
+    day,
+  });
+  const all = await readAccounts(billing.db);
+  const faults = (changed) => accountFaults({ ...all, ...changed }).join();
+  const postings = all.postings.filter(({ cause }) => !cause.startsWith("opening."));
+  expect(faults({ postings })).toMatch(/more than the account/);
+  expect(faults({ allocations: all.allocations.slice(1) })).toMatch(
+    /allocations of .* are off/,
+  );
+  const transfers = [{ buildingId: "b", currency: "EUR", amount: 5, status: "open" }];
+  expect(faults({ transfers })).toMatch(/-5 more on bank:b/);
+});

@@ -1,0 +1,195 @@
+/** House fees: plan, preview, run and issue, by hand and by themselves. */
+import { describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import { dayAfter, nextBegin } from "../../services/billing/house-fees/calendar.ts";
+import { issueBatch } from "../../services/billing/house-fees/issue-run.ts";
+import { BATCH } from "../../services/billing/house-fees/run-job.ts";
+import { newResident } from "../support/services/actors.ts";
+import { setUpBilling } from "../support/services/billing.ts";
+
+const billing = await setUpBilling();
+const FEE = {
+  name: "Fee",
+  basis: "unit",
+  amount: 31_000,
+  interval: "month",
+  from: "2020-01-01",
+};
+const period = "2025-03";
+const refused = (call, code) => expect(call).rejects.toMatchObject({ code });
+
+async function open(fee = {}) {
+  const house = await billing.openHouse();
+  const call = (action, params = {}) =>
+    house.asManager(`billing.${action}`, { id: house.id, ...params });
+  const { id } = await call("createPlan", { ...FEE, ...fee });
+  return {
+    ...house,
+    call,
+    preview: () => call("previewPlan", { id, period }),
+    draft: (other = period) => call("createRun", { id, period: other }),
+    invoices: async () =>
+      (
+        await house.asManager("billing.listInvoices", {
+          buildingId: house.id,
+          kind: "invoice",
+          limit: 100,
+        })
+      ).items
+        .filter(({ status }) => status !== "void")
+        .toReversed(),
+  };
+}
+
+it("are previewed, drafted, issued and shown to their payer", async () => {
+  const { id, call, addUnit, preview, draft } = await open({ payer: "tenant" });
+  const ann = newResident(id);
+  billing.users.set(ann.userId, { displayName: "Ann", email: null });
+  addUnit("A1", { userId: ann.userId, relation: "tenant" });
+  expect(await preview()).toMatchObject({
+    total: 31_000,
+    open: [],
+    charges: [{ payerId: ann.userId, name: "Ann", amount: 31_000 }],
+  });
+  const run = await draft();
+  expect(run).toMatchObject({ status: "draft", drafts: 1, issued: 0 });
+  expect(await draft()).toMatchObject({ id: run.id, drafts: 1 });
+  await call("issueRun", { id: run.id });
+  expect((await billing.as(ann)("billing.listInvoices", {})).items).toMatchObject([
+    {
+      status: "issued",
+      rest: 31_000,
+      period: { from: "2025-03-01", to: "2025-03-31" },
+      reference: expect.stringMatching(/^RF/),
+      buyer: { name: "Ann", address: "1 Elm Street, A1" },
+    },
+  ]);
+});
+
+it("can be set up for a building that is older than billing", async () => {
+  const { id: _id, call } = await open();
+  await billing.db.collection("settings").deleteOne({ _id });
+  expect(await call("getBillingSettings")).toMatchObject({
+    prefix: "INV",
+    currency: null,
+  });
+  expect(await call("updateBillingSettings", { currency: "EUR" })).toMatchObject({
+    currency: "EUR",
+  });
+});
+
+it("refuse shares that are not 100 %, a foreign unit, two payers of one day", async () => {
+  const { call, addUnit, draft } = await open({ basis: "share" });
+  const unitId = addUnit("A1", { name: "Ann" });
+  const put = (unit) => call("putFeeUnits", { units: [{ unitId, ...unit }] });
+  await put({ share: 9_000 });
+  await refused(draft(), "SHARES_NOT_WHOLE");
+  await put({ share: 10_000 });
+  await draft();
+  await refused(put({ unitId: newId() }), "FEE_UNIT_UNKNOWN");
+  await refused(
+    put({ holders: [{ name: "A" }, { name: "B", from: "2026-12-01" }] }),
+    "HOLDERS_OVERLAP",
+  );
+  await refused(draft("2026"), "PERIOD_UNKNOWN");
+});
+
+describe("a run", () => {
+  it("drafts what its preview misses: after a late entry, a discard and a full credit", async () => {
+    const { call, addUnit, occupancy, preview, draft, invoices } = await open({
+      payer: "tenant",
+    });
+    const charged = async () =>
+      (await invoices())
+        .map(({ buyer, period, total }) => `${buyer.name} ${period.from} ${total}`)
+        .sort();
+    async function repeat(...expected) {
+      const before = await charged();
+      expect(
+        (await preview()).missing.map(
+          ({ name, from, amount }) => `${name} ${from} ${amount}`,
+        ),
+      ).toEqual(expected);
+      const [run] = await Promise.all([draft(), draft()]);
+      expect(await charged()).toEqual([...before, ...expected].sort());
+      return run;
+    }
+    const [olds, news] = ["Old 2025-03-01 10000", "New 2025-03-21 11000"];
+    addUnit("A1", { name: "Old", relation: "tenant", to: "2025-03-10" });
+    expect((await repeat(olds)).open).toMatchObject([{ days: 21 }]);
+    occupancy.people.push({
+      ...occupancy.people[0],
+      name: "New",
+      from: "2025-03-21",
+      to: null,
+    });
+    expect((await repeat(news)).open).toMatchObject([{ days: 10 }]);
+    await call("discardInvoice", { id: (await invoices())[0].id });
+    await call("issueRun", { id: (await repeat(olds)).id });
+    const [{ id }] = await invoices();
+    await call("creditInvoice", { id, reason: "Goodwill", amount: 1 });
+    await repeat();
+    await call("creditInvoice", { id, reason: "An error" });
+    expect(await repeat(news)).toMatchObject({ status: "draft", drafts: 1 });
+  });
+
+  it("is issued by two managers at once, through a crash, without a gap and none twice", async () => {
+    const { id: buildingId, call, addUnit, draft, invoices } = await open();
+    const count = BATCH + 2;
+    for (let at = 0; at < count; at++) addUnit(`A${at}`, { name: `Owner ${at}` });
+    const [{ id }, twin] = await Promise.all([draft(), draft()]);
+    expect(twin).toMatchObject({ id, drafts: count });
+    // A process issues one batch, and dies within the next.
+    const store = billing.broker.backbone.store("billing", {});
+    await store.inTransaction((tx) => issueBatch(tx, { runId: id, buildingId }));
+    const killed = store.inTransaction(async (tx) => {
+      await issueBatch(tx, { runId: id, buildingId });
+      throw new Error("killed");
+    });
+    await expect(killed).rejects.toThrow("killed");
+    await Promise.all([call("issueRun", { id }), call("issueRun", { id })]);
+    expect(await call("getRun", { id })).toMatchObject({
+      status: "issued",
+      issued: count,
+    });
+    const numbers = (await invoices()).map(({ number }) =>
+      Number(number.split("-").at(-1)),
+    );
+    expect(numbers.sort((a, b) => a - b)).toEqual(numbers.map((_, at) => at + 1));
+  });
+});
+
+it("are charged by themselves if their manager wants that, who is told once what stands in the way", async () => {
+  const { id: buildingId, call, addUnit, occupancy } = await open();
+  addUnit("A1", { name: "Ann" });
+  const plan = (name, more) => call("createPlan", { ...FEE, name, ...more });
+  await plan("Water", { automatic: "issue" });
+  await plan("Heat", { automatic: "draft" });
+  await plan("Lift", { automatic: "draft", basis: "share" });
+  await call("updatePlan", {
+    id: (await plan("Garden", { automatic: "issue" })).id,
+    automatic: null,
+  });
+  const travelTo = (day) =>
+    billing.clock.advance(Date.parse(`${day}T12:00Z`) - billing.clock().getTime());
+  const told = async (type) =>
+    (await billing.published(`charge_plan.${type}`, { buildingId }))
+      .map((one) => `${one.name} ${one.period} ${one.code ?? one.isIssued}`)
+      .sort();
+  const first = nextBegin("month", billing.clock().toISOString().slice(0, 10));
+  const month = first.slice(0, 7);
+
+  await travelTo(first);
+  expect(await told("charged")).toEqual([`Heat ${month} false`, `Water ${month} true`]);
+  expect((await call("listRuns")).items.map(({ status }) => status).sort()).toEqual([
+    "draft",
+    "issued",
+  ]);
+  await travelTo(dayAfter(first));
+  occupancy.units[0].share = 100;
+  await travelTo(dayAfter(dayAfter(first)));
+  expect(await told("blocked")).toEqual([`Lift ${month} SHARE_MISSING`]);
+  expect(await told("charged")).toContain(`Lift ${month} false`);
+  await travelTo(nextBegin("month", first));
+  expect((await call("listRuns")).items).toHaveLength(6);
+});
