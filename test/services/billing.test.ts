@@ -1,6 +1,7 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { workTime } from "../../proof/world/market.ts";
+import { nextNumbers } from "../../services/billing/invoices/number.ts";
 import { newActor } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 
@@ -16,11 +17,18 @@ it("posts an issued invoice and publishes it", async () => {
   ).toMatchObject([{ invoiceId: invoice.id, number: invoice.number }]);
 });
 
-it("numbers invoices without a gap when they are issued at once", async () => {
+it("gives the number of an issue that has failed to the next invoice", async () => {
   const house = await billing.openHouse();
-  const issued = await Promise.all(Array.from({ length: 6 }, () => house.charge(100)));
-  const counts = issued.map(({ number }) => Number(number.split("-").at(-1)));
-  expect(counts.sort()).toEqual([1, 2, 3, 4, 5, 6]);
+  const first = await house.charge(100);
+  const [prefix, year] = first.number.split("-");
+  const series = { buildingId: house.id, kind: "invoice", prefix, year: Number(year) };
+  const failing = billing.broker.backbone
+    .store("billing", {})
+    .inTransaction(async (tx) => {
+      throw new Error(`No PDF for ${await nextNumbers(tx, series, 1)}.`);
+    });
+  await expect(failing).rejects.toThrow(`No PDF for ${prefix}-${year}-2.`);
+  expect((await house.charge(100)).number).toBe(`${prefix}-${year}-2`);
 });
 
 it("hides an invoice from the manager of another building", async () => {

@@ -78,7 +78,7 @@ export const mutants: readonly Mutant[] = [
         replace: "mandatory: false",
       },
     ],
-    noticedBy: { test: "test/integration/backbone/publisher.test.ts" },
+    noticedBy: { test: "test/integration/backbone/relay.test.ts" },
   },
   {
     name: "inbox-outside-the-transaction",
