@@ -193,7 +193,7 @@ describe("a transfer", () => {
         [one.number, one.reference].map((word) => [`${word}`, [one]] as const),
       ),
     );
-    const known = { invoices, neighbours: new Set<string>(), accountIds: [] };
+    const known = { invoices, neighbours: [], accountIds: [] };
     const wrong = all.filter((invoice) =>
       [`${invoice.reference} 2026`, `${invoice.reference}`.replace(/.{4}/g, "$& ")].some(
         (text) => {

@@ -64,6 +64,7 @@ function narrow(
   { name, amount }: TransferDoc,
   accountIds: readonly string[],
 ): readonly InvoiceDoc[] {
+  if (rivals.length < 2) return rivals;
   const signs: ((invoice: InvoiceDoc) => boolean)[] = [
     ({ buyer, accountId }) =>
       accountIds.includes(accountId ?? "") || nameKey(name ?? "") === nameKey(buyer.name),
