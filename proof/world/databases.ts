@@ -20,6 +20,12 @@ export async function dropAll(databases: readonly Db[]): Promise<void> {
 export async function emptyDatabases(client: MongoClient, prefix: string): Promise<void> {
   for (const db of await databasesOf(client, prefix)) {
     const collections = await db.collections({ nameOnly: true });
-    await Promise.all(collections.map((collection) => collection.deleteMany({})));
+    await Promise.all(
+      collections.map((collection) =>
+        collection.collectionName === "system.profile"
+          ? collection.drop()
+          : collection.deleteMany({}),
+      ),
+    );
   }
 }
