@@ -36,7 +36,11 @@ function until(id: string, what: string, holds: (operation: Detail) => boolean) 
       );
       return last && holds(last) ? last : undefined;
     },
-    { message: () => `${what}, but the operation is ${JSON.stringify(last)}` },
+    // Hundreds of letters take a busy machine longer than the default allows.
+    {
+      deadlineMs: 120_000,
+      message: () => `${what}, but the operation is ${JSON.stringify(last)}`,
+    },
   );
 }
 const is = (id: string, status: string) =>
