@@ -100,6 +100,7 @@ describeInChromium("a manager's month", () => {
     await page.getByText("no payer is known: A4").waitFor();
     await look(page, "money-plan");
     await button(page, "Draft the invoices").click();
+    await page.getByText("Drafted: 3 invoices.").waitFor();
     await link(page, "Clara Conti").waitFor();
     await look(page, "money-run");
     await inDialog(page, "Issue all");
@@ -120,6 +121,8 @@ describeInChromium("a manager's month", () => {
     await page.getByText("To charge: 2 invoices, €57.50 in all.").waitFor();
     await look(page, "money-charges");
     await button(page, "Draft the invoices").click();
+    // Until then, his name is the preview's link to his account.
+    await page.getByText("Drafted: 2 invoices.").waitFor();
     await link(page, "Bernd Brandt").click();
     await inDialog(page, "Discard the draft");
     await page.goBack();
