@@ -20,7 +20,11 @@ const crowd = (way, size, steps, odd = {}) =>
 const parse = (rows) => rows.map((row) => JSON.parse(row));
 
 it.each(ALL_WAYS)("every step has the plain result: %s", async (way) => {
-  await compare(everyStep(way));
+  const { programs } = everyStep(way);
+  // Nobody repeats a call that has waited too long for a counter, as one among a hundred may on a busy machine.
+  const atOnce = ["action", "group", "siblings"].includes(way) ? 21 : programs.length;
+  for (let at = 0; at < programs.length; at += atOnce)
+    await compare({ programs: programs.slice(at, at + atOnce) });
 });
 
 it("random programs have the plain result", () => search(12, 1));
