@@ -68,6 +68,8 @@ const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
 
 it("a program that is typed by the document logs in, reports a ticket, and hears when work begins", async () => {
   const { rest, residentA, unitId } = house;
+  // Collecting the matrix has blocked the event loop. The client must first learn which idle connections have ended meanwhile.
+  await rest.settled();
   let begun: Promise<unknown> | undefined;
   const done = await client.reportAndWait(
     { url: rest.url, ...residentA, unitId },
