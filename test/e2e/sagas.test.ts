@@ -16,10 +16,7 @@ const { world, till, rest, house, market, ann, pat, listing } = await setUp(
   async (defer) => {
     const world = await createProductWorld();
     defer(() => world.dispose());
-    const till = await startTill(world, {
-      clock,
-      services: ["analytics", "billing", "booking", "marketplace", "tickets"],
-    });
+    const till = await startTill(world, { clock });
     defer(() => till.close());
     const { rest } = till;
     const house = await openCourt(till, clock);
