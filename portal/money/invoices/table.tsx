@@ -56,7 +56,7 @@ export function InvoiceTable(props: {
         <>
           <a
             href={
-              one.accountId
+              one.accountId && one.number
                 ? `/app/money/payers/${one.accountId}`
                 : `/app/invoices/${one.id}`
             }
