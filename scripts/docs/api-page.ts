@@ -1,7 +1,17 @@
 /** Generates `docs/api.md`. One line per route makes changes visible in a review. */
-import type { Contract } from "#shared/contract";
+import type { Access, Contract } from "#shared/contract";
 import { API_PREFIX, honoursIfMatch, routesOf } from "../../services/gateway/routes.ts";
-import { code, MADE, table, WHO } from "./domain-page.ts";
+import { code, MADE, table } from "./domain-page.ts";
+
+const WHO: Readonly<Record<Access, string>> = {
+  public: "anybody",
+  user: "signed in",
+  staff: "staff",
+  manager: "managers",
+  observer: "observers",
+  admin: "administrators",
+  internal: "services",
+};
 
 export function apiPage(contracts: readonly Contract[]): string {
   const sections = contracts.flatMap((contract) => {
@@ -10,12 +20,13 @@ export function apiPage(contracts: readonly Contract[]): string {
       WHO[route.def.access],
       honoursIfMatch(route) ? "yes" : "",
       route.def.summary,
+      code(route.action),
     ]);
     return routes.length === 0
       ? []
       : [
           `## ${contract.service}`,
-          table(["Route", "Who", "`If-Match`", "What it does"], routes),
+          table(["Route", "Who", "`If-Match`", "What it does", "Action"], routes),
         ];
   });
   return [

@@ -161,7 +161,7 @@ describe("npm run new:domain", () => {
     await node(copy, "scripts/docs/generate-docs.ts");
     const page = readFileSync(join(copy, "docs/domains/parcels.md"), "utf8");
     expect(page).toContain("open --> done");
-    expect(page).toContain("`POST /parcels/{id}/finish`");
+    expect(page).toContain("(../api.md#parcels)");
     expect(page).toContain("`parcel.status_changed`");
     expect(readFileSync(join(copy, "docs/api.md"), "utf8")).toContain(
       "`POST /parcels/{id}/finish`",
