@@ -223,7 +223,12 @@ export const tickets = defineContract({
       summary: "Show which provider comes for a ticket, and when",
       access: "user",
       params: { id: Id },
-      result: Type.Object({ visit: nullable(VisitSchema) }),
+      result: Type.Object({
+        visit: nullable(VisitSchema),
+        incomplete: Type.Optional(
+          Type.Boolean({ description: "The marketplace was unavailable." }),
+        ),
+      }),
       rest: { method: "GET", path: "/tickets/{id}/visit" },
     }),
     brief: action({

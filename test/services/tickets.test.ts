@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
+import { newId, UnavailableError } from "#backbone/basics";
 import { PNG } from "../../proof/world/product.ts";
 import schema from "../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../support/services/actors.ts";
@@ -61,6 +61,39 @@ it("takes a ticket from an assignee who has left the staff", async () => {
   expect(await tickets.published("ticket.unassigned", { ticketId })).toMatchObject([
     { reason: "role_ended" },
   ]);
+});
+
+it("says that a visit is unknown while the marketplace is down", async () => {
+  const { id } = await report();
+  const now = tickets.clock().toISOString();
+  await tickets.deliver("job.status_changed", {
+    jobId: newId(),
+    quoteId: newId(),
+    title: "A new tap",
+    providerId: newId(),
+    providerUserId: newId(),
+    customerId: newId(),
+    buildingId,
+    ticketId: id,
+    startsAt: now,
+    endsAt: now,
+    from: "payment_pending",
+    to: "booked",
+    reason: null,
+    amount: 5_000,
+    currency: "EUR",
+    commission: 500,
+    refundAmount: null,
+    paymentId: null,
+    actorId: "system:marketplace",
+    version: 2,
+  });
+  tickets.answers["marketplace.visitOf"] = () =>
+    Promise.reject(new UnavailableError("marketplace is down."));
+  expect(await tickets.as(ann)("tickets.getVisit", { id })).toEqual({
+    visit: null,
+    incomplete: true,
+  });
 });
 
 const findLater = (ticketId: string, writtenAt: string, danger: "medical" | "fire") =>

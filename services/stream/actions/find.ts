@@ -1,6 +1,6 @@
 import { buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { type Reader, readerOf } from "../start/reader.ts";
+import { type Reader, readerOf } from "#shared/domain/reader";
 
 const limit = 5;
 const TEXTS = 10;

@@ -2,7 +2,7 @@ import pLimit from "p-limit";
 import { NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { readerOf } from "../start/reader.ts";
+import { readerOf } from "#shared/domain/reader";
 import { BUILDINGS_AT_ONCE } from "../start/work.ts";
 
 export const overview = implement(

@@ -1,7 +1,7 @@
 import { implement } from "#shared/domain/implement";
+import { readerOf } from "#shared/domain/reader";
 import { awaitingOf } from "../start/awaiting.ts";
 import { claimsOf, offersOf, postsOf, ticketsOf } from "../start/news.ts";
-import { readerOf } from "../start/reader.ts";
 import { workOf } from "../start/work.ts";
 
 export const start = implement("stream.start", async ({ actor, call }) => {

@@ -1,5 +1,5 @@
 /** What the caller has to pay, answer or accept as a resident or customer. */
-import type { Reader } from "./reader.ts";
+import type { Reader } from "#shared/domain/reader";
 import type { Awaiting } from "./schemas.ts";
 
 type Part = (reader: Reader, userId: string) => Promise<Awaiting[]>;

@@ -1,5 +1,5 @@
 /** What is new in the caller's buildings, and the homes that they are about to get. */
-import type { Reader } from "./reader.ts";
+import type { Reader } from "#shared/domain/reader";
 import type { Start } from "./schemas.ts";
 
 const SHOWN = 5;

@@ -1,6 +1,6 @@
 /** How much waits for staff, managers and providers. */
 import { type Actor, isAdmin, isManagerOf, staffBuildingsOf } from "#shared/actor";
-import type { Reader } from "./reader.ts";
+import type { Reader } from "#shared/domain/reader";
 import type { Work } from "./schemas.ts";
 
 /** One page of each list is counted. */

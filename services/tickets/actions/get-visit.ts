@@ -1,5 +1,6 @@
 import { isPerson, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { readerOf } from "#shared/domain/reader";
 import { findVisible, tickets } from "../repository.ts";
 
 export const getVisit = implement("tickets.getVisit", async (context) => {
@@ -13,6 +14,8 @@ export const getVisit = implement("tickets.getVisit", async (context) => {
     ? await tickets(store.db).findOne({ _id: ticket.mergedInto.id })
     : ticket;
   if (!main?.work) return { visit: null };
-  const { isOff, ...visit } = await call("marketplace.visitOf", { id: main.work.jobId });
+  const job = await readerOf(call).one("marketplace.visitOf", { id: main.work.jobId });
+  if (!job) return { visit: null, incomplete: true };
+  const { isOff, ...visit } = job;
   return { visit: isOff ? null : visit };
 });

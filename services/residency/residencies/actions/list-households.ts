@@ -3,9 +3,8 @@ import type { Call } from "#backbone";
 import { ForbiddenError, inPieces, NotFoundError, PIECE, UUID } from "#backbone/basics";
 import { DEFAULT_LIMIT, decodeCursor, toPage } from "#backbone/contracts";
 import { isKey, isManagerOf } from "#shared/actor";
-import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
-import { isNotInstalled } from "#shared/installation/optional-services";
+import { readerOf } from "#shared/domain/reader";
 import { nameKey, unitKey } from "#shared/text/name-key";
 import { matchSpellings } from "#shared/text/spellings";
 import type { UnitFigures } from "#shared/unit-figures";
@@ -104,18 +103,12 @@ async function loadFigures(
 ): Promise<Map<string | undefined, { billing: UnitFigures }>> {
   const unitIds = shown.map(({ _id }) => _id);
   const inOrder = all.map(({ _id }) => _id);
-  try {
-    const answer = await call("billing.listUnitFigures", {
-      buildingId,
-      unitIds,
-      inOrder,
-    });
-    return new Map(answer.units.map((billing, at) => [unitIds[at], { billing }]));
-  } catch (error) {
-    if (isNotInstalled(error) || (isAppError(error) && error.status === 503))
-      return new Map();
-    throw error;
-  }
+  const answer = await readerOf(call).one("billing.listUnitFigures", {
+    buildingId,
+    unitIds,
+    inOrder,
+  });
+  return new Map(answer?.units.map((billing, at) => [unitIds[at], { billing }]));
 }
 
 /** `2` comes before `10`. With a collation that does this, MongoDB could not use the index of the building. */
