@@ -11,6 +11,9 @@ export interface Money {
   currency: string;
 }
 
+/** Of a building that has not set a currency. */
+export const DEFAULT_CURRENCY = "EUR";
+
 /** For programs: `12.50`, `1250`, `1.250`. */
 export function decimal({ amount, currency }: Money): string {
   const digits = exponentOf(currency);

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
+import { newId, UnavailableError } from "#backbone/basics";
 import { line, WINDOWS, workTime } from "../../proof/world/market.ts";
 import schema from "../../services/marketplace/marketplace.service.ts";
 import { newActor, newResident, newUser } from "../support/services/actors.ts";
@@ -68,4 +68,16 @@ it("books the job with the first payment, and refuses a second", async () => {
   expect(await market.published("job.refused")).toMatchObject([
     { paymentId: second.paymentId },
   ]);
+});
+
+it("takes listings while billing is down, in the currency that the building has used", async () => {
+  const usual = market.answers["billing.currenciesOf"];
+  market.answers["billing.currenciesOf"] = () =>
+    Promise.reject(new UnavailableError("billing is down."));
+  const list = (more = {}) => asPat("marketplace.createListing", { ...WINDOWS, ...more });
+  expect(await list()).toMatchObject({ currency: "EUR" });
+  await expect(list({ currency: "UAH" })).rejects.toMatchObject({
+    code: "CURRENCY_OF_ANOTHER_BUILDING",
+  });
+  market.answers["billing.currenciesOf"] = usual;
 });

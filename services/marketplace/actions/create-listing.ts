@@ -16,7 +16,7 @@ export const createListing = implement(
   async ({ params, actor, store, call }) => {
     const { status = "published", ...asked } = params;
     const { buildingIds = (await findOwn(store.db, actor)).admittedIds } = asked;
-    const currency = await commonCurrency(call, buildingIds, asked.currency);
+    const currency = await commonCurrency(store.db, call, buildingIds, asked.currency);
     return store.inTransaction(async (tx) => {
       const provider = await ownProvider(tx, actor);
       const listings = tx.collection<ListingDoc>(LISTINGS);

@@ -15,6 +15,7 @@ export const updateListing = implement("marketplace.updateListing", async (conte
   if (known.userId !== actor.userId) throw new NotProviderStepError();
   if (changes.buildingIds || changes.currency)
     await commonCurrency(
+      store.db,
       call,
       changes.buildingIds ?? known.buildingIds,
       changes.currency ?? known.currency,

@@ -4,40 +4,61 @@ import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { isInfrastructureFailure } from "#backbone/support";
 import { isNotInstalled } from "#shared/installation/optional-services";
+import { DEFAULT_CURRENCY } from "#shared/money";
 import { LISTINGS, QUOTES } from "../repository.ts";
 import { BuildingCurrencyError } from "./errors.ts";
 
-/** Billing's default too. */
-const USUAL = "EUR";
 /** A billing that hangs must not use up the request's time. */
 const PATIENCE_MS = 2_000;
 
-/**
- * While billing is down, it is the currency of the building's latest listing or quote.
- * @param listed that of the listing, which counts in an installation without billing
- * @throws UnavailableError if billing is down and the building has neither, because a guess could be wrong
- */
+/** @param listed that of the listing, which counts in an installation without billing */
 export async function loadCurrency(
   db: Db,
   call: Call,
   buildingId: string,
   listed?: string,
 ): Promise<string> {
-  const ask = async (options: CallingOptions): Promise<string> => {
-    const { currencies } = await call(
-      "billing.currenciesOf",
-      { buildingIds: [buildingId] },
-      options,
-    );
-    return currencies[0]?.currency ?? "";
+  const [currency = listed] = await loadCurrencies(db, call, [buildingId]);
+  return currency ?? (await findLatestCurrency(db, buildingId)) ?? DEFAULT_CURRENCY;
+}
+
+/**
+ * A price must be in the currency of the buildings where the service is available.
+ * @param asked default: the currency of the first building @throws BuildingCurrencyError
+ */
+export async function commonCurrency(
+  db: Db,
+  call: Call,
+  buildingIds: readonly string[],
+  asked?: string,
+): Promise<string> {
+  const currencies = await loadCurrencies(db, call, [...buildingIds]);
+  const currency = asked ?? currencies[0] ?? DEFAULT_CURRENCY;
+  const other = currencies.find((one) => one !== currency);
+  if (other) throw new BuildingCurrencyError(other);
+  return currency;
+}
+
+/**
+ * While billing is down, they are those of each building's latest listing or quote. Without billing, there are none.
+ * @throws UnavailableError if billing is down and a building has neither, because a guess could be wrong
+ */
+async function loadCurrencies(
+  db: Db,
+  call: Call,
+  buildingIds: string[],
+): Promise<string[]> {
+  const ask = async (options: CallingOptions): Promise<string[]> => {
+    const { currencies } = await call("billing.currenciesOf", { buildingIds }, options);
+    return currencies.map(({ currency }) => currency);
   };
   try {
     return await ask({ timeout: PATIENCE_MS });
   } catch (error) {
-    if (isNotInstalled(error))
-      return listed ?? (await findLatestCurrency(db, buildingId)) ?? USUAL;
+    if (isNotInstalled(error)) return [];
     if (!isInfrastructureFailure(error)) throw error;
-    return (await findLatestCurrency(db, buildingId)) ?? ask({});
+    const used = await Promise.all(buildingIds.map((id) => findLatestCurrency(db, id)));
+    return used.every((one) => one !== undefined) ? used : ask({});
   }
 }
 
@@ -51,28 +72,14 @@ async function findLatestCurrency(
       .findOne(filter, { sort: { _id: -1 }, projection: { currency: 1 } });
   const [listing, quote] = await Promise.all([
     findLatest(LISTINGS, { openIn: buildingId }),
-    findLatest(QUOTES, { buildingId }),
+    // Each of the two kinds has an index in this order.
+    findLatest(QUOTES, {
+      $or: [
+        { buildingId, ticketId: null },
+        { buildingId, forBuilding: true },
+      ],
+    }),
   ]);
   // Ids begin with their time.
   return (quote && quote._id > (listing?._id ?? "") ? quote : listing)?.currency;
-}
-
-/**
- * A price must be in the currency of the buildings where the service is available.
- * @param asked default: the currency of the first building @throws BuildingCurrencyError
- */
-export async function commonCurrency(
-  call: Call,
-  buildingIds: readonly string[],
-  asked?: string,
-): Promise<string> {
-  const { currencies } = await call("billing.currenciesOf", {
-    buildingIds: [...buildingIds],
-  }).catch((error: unknown) =>
-    isNotInstalled(error) ? { currencies: [] } : Promise.reject(error),
-  );
-  const currency = asked ?? currencies[0]?.currency ?? USUAL;
-  const other = currencies.find((one) => one.currency !== currency);
-  if (other) throw new BuildingCurrencyError(other.currency);
-  return currency;
 }

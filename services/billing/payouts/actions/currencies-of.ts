@@ -1,8 +1,6 @@
 import { implement } from "#shared/domain/implement";
+import { DEFAULT_CURRENCY } from "#shared/money";
 import { settingsOf } from "../../invoices/repository.ts";
-
-/** The default for a building that has not set a currency. */
-const USUAL = "EUR";
 
 export const currenciesOf = implement(
   "billing.currenciesOf",
@@ -14,7 +12,7 @@ export const currenciesOf = implement(
     return {
       currencies: buildingIds.map((buildingId) => ({
         buildingId,
-        currency: currencies.get(buildingId) ?? USUAL,
+        currency: currencies.get(buildingId) ?? DEFAULT_CURRENCY,
       })),
     };
   },
