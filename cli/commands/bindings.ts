@@ -7,7 +7,6 @@
  *   RABBITMQ_ROOT_URL, EVENTS_VHOST     management API with login; default: the server of `npm start`
  *   MONGO_URL, DB_PREFIX                the record of the installation; what a running release binds is kept
  */
-
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Db, MongoClient } from "mongodb";
@@ -21,7 +20,6 @@ import {
   topologyOf,
 } from "#backbone/operations";
 import { mongoFilesOf } from "#backbone/support";
-import { listOmitted } from "#shared/installation/optional-services";
 import { contracts } from "../../services/contracts.ts";
 import { readEnv } from "../../services/settings.ts";
 import { commandLine } from "../installation/command-line.ts";
@@ -57,11 +55,7 @@ async function listStale(
       "set EVENTS_VHOST to the vhost of AMQP_URL",
     );
   const releases = record ? await readReleases(record) : [];
-  const omitted = listOmitted(
-    readEnv({ OPTIONAL_SERVICES: process.env.OPTIONAL_SERVICES }),
-  );
-  const installed = contracts.filter(({ service }) => !omitted.includes(service));
-  const wanted = [...installed, ...releases.filter(({ isRunning }) => isRunning)];
+  const wanted = [...contracts, ...releases.filter(({ isRunning }) => isRunning)];
   if (remove && record) await retireOthers(record, releases, wanted);
   const stale = staleIn(
     { queues, bindings: found.bindings },
@@ -102,7 +96,6 @@ function reach(): { api: Management; record: Db | undefined } {
     "DATA_DIR",
     "MONGO_URL",
     "DB_PREFIX",
-    "OPTIONAL_SERVICES",
   ]);
   const { RABBITMQ_ROOT_URL, DATA_DIR, DB_PREFIX, MONGO_URL } = process.env;
   const env = readEnv({ DATA_DIR, DB_PREFIX });

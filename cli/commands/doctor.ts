@@ -7,7 +7,6 @@ import { MongoClient } from "mongodb";
 import type { Health } from "#backbone/operations";
 import { mongoFilesOf } from "#backbone/support";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
-import { listOmitted } from "#shared/installation/optional-services";
 import type { Env } from "#shared/settings/env";
 import { findLatestBackup } from "../../services/ops/backups.ts";
 import { checkConsumers, checkDelivery, checkRights } from "../doctor/events.ts";
@@ -176,9 +175,7 @@ async function checkServers(
   await report.check("rights", () => checkRights(databases, runsRelay));
   if (
     hasRabbit &&
-    (await report.check("consumers", () =>
-      checkConsumers(rabbit.amqpUrl, listOmitted(env)),
-    ))
+    (await report.check("consumers", () => checkConsumers(rabbit.amqpUrl, databases)))
   )
     await report.check("events", () => checkDelivery(databases));
   await report.check("failed work", async () =>

@@ -60,7 +60,7 @@ run(async () => {
   writeNew("etc/systemd/residents-backup.timer", BACKUP_TIMER);
   writeNew("etc/Caddyfile", renderCaddyfile(plan));
   writeNew("etc/nginx.conf", renderNginx(plan));
-  await offerModel(env, ask);
+  if (env.OPTIONAL_SERVICES.includes("ai")) await offerModel(env, ask);
   printNextSteps(plan, env);
   process.exit(0);
 });

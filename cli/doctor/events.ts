@@ -1,5 +1,7 @@
 /** Checks what events need: rights in MongoDB, the relay, queues and consumers. */
 import { newId } from "#backbone/basics";
+import { readReleases } from "#backbone/operations";
+import { listOmitted } from "#shared/installation/optional-services";
 import type { EventDoc } from "../../services/analytics/event-doc.ts";
 import { EVENTS } from "../../services/analytics/repository.ts";
 import { contracts } from "../../services/contracts.ts";
@@ -83,10 +85,13 @@ export async function checkDelivery(databases: Databases): Promise<string> {
   );
 }
 
+/** The record tells which optional services there are, because the nodes may have other settings than this command. */
 export async function checkConsumers(
   amqpUrl: string,
-  omitted: readonly string[],
+  { client, prefix }: Databases,
 ): Promise<string> {
+  const releases = await readReleases(client.db(`${prefix}_relay`));
+  const omitted = listOmitted({ OPTIONAL_SERVICES: releases.map((one) => one.service) });
   const expected = contracts.flatMap(({ service, consumes }) =>
     consumes.length > 0 && !omitted.includes(service) ? service : [],
   );

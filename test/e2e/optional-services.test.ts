@@ -1,12 +1,16 @@
 /** An installation begins with the core services, and adds the others on the same data. The tests build on each other. */
 
+import { execFile } from "node:child_process";
+import { parseEnv, promisify } from "node:util";
 import { expect, it } from "@jest/globals";
 import {
   allServices,
   createProductWorld,
   startProduct,
 } from "../../proof/world/product.ts";
+import { ROOT } from "../../proof/world/root.ts";
 import { settingsOf } from "../../services/billing/invoices/repository.ts";
+import { dockerfile } from "../support/fixtures/image.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const LATER = ["marketplace", "billing", "ai"];
@@ -88,6 +92,22 @@ it("refuses what needs a missing service, with the reason", async () => {
   });
 });
 
+it("has a doctor that misses none of them, and names no systemd in a container", async () => {
+  const { MONGO_URL, AMQP_URL, DB_PREFIX } = world.env;
+  const { IN_CONTAINER } = parseEnv(
+    /^ENV .*IN_CONTAINER.*/m.exec(dockerfile)[0].split(" ").slice(1).join("\n"),
+  );
+  const env = { MONGO_URL, AMQP_URL, DB_PREFIX, IN_CONTAINER, GATEWAY_URL: rest.url };
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    ["cli/commands/doctor.ts"],
+    { cwd: ROOT, env },
+  ).catch((error) => error);
+  expect(stdout).toMatch(/all \d+ queues are consumed/);
+  expect(stdout).toContain("in the container backup");
+  expect(stdout).not.toMatch(/systemctl|journalctl|\.timer/);
+});
+
 it("adds the others, which work on the buildings and people that exist", async () => {
   await broker.stop();
   const { rest } = await startProduct(world, { services: allServices });
@@ -127,4 +147,12 @@ it("adds the others, which work on the buildings and people that exist", async (
   );
   expect(results.body.items).not.toEqual([]);
   expect((await rest.as(admin).get("/ops/dead-letters")).body.items).toEqual([]);
+});
+
+it("refuses to leave out a service that it has had", async () => {
+  const start = startProduct(world, {
+    services: [],
+    env: { OPTIONAL_SERVICES: ["marketplace", "ai"] },
+  });
+  await expect(start).rejects.toThrow("OPTIONAL_SERVICES leaves out billing, which");
 });

@@ -152,7 +152,7 @@ export const SETTINGS = {
   OPTIONAL_SERVICES: {
     read: words([...OPTIONAL_SERVICES], [...OPTIONAL_SERVICES, "none"]),
     begins: true,
-    help: "Which of these services the installation has besides the core, or none. The same on every node.",
+    help: "Which of these services the installation has besides the core, or none. The same on every node. One that was added stays.",
   },
   SERVICES: {
     read: list(),
