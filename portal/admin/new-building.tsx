@@ -12,6 +12,7 @@ import { listZones } from "../people/time-zone.tsx";
 import { t as people } from "../people/words.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Select } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
@@ -45,7 +46,7 @@ export default function NewBuilding(): VNode {
       title={building ? t.addBuilding : t.firstBuilding}
       actions={!building && <OtherLanguages />}
     >
-      <p>{t.newBuildingHelp}</p>
+      <p>{t.newBuildingHelp({ hasFees: installed.billing })}</p>
       <Card>
         <Form draft="building" submit={t.createBuilding} onSubmit={create}>
           <BuildingFields />

@@ -98,7 +98,7 @@ function Fields({ of }: { of?: Household }): VNode {
         />
       )}
       {installed.billing && <AreaField name="area" label={t.area} of={of} />}
-      {of && <ValidFromField />}
+      {installed.billing && of && <ValidFromField />}
       {installed.billing && (
         <Field
           name="firstDay"

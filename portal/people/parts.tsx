@@ -3,6 +3,7 @@ import type { Household, Residency } from "../api/api.ts";
 import { day } from "../language/format.ts";
 import { LANGUAGES, language } from "../language/language.ts";
 import { usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { Field, Select } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { Empty } from "../ui/loaded.tsx";
@@ -99,7 +100,7 @@ export const LastDayField = ({ initial }: { initial: string | null }): VNode => 
   <Field
     name="to"
     label={t.lastDay}
-    help={t.lastDayHelp}
+    help={t.lastDayHelp({ hasFees: installed.billing })}
     type="date"
     initial={initial ?? ""}
   />

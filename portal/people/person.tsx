@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { day } from "../language/format.ts";
+import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Check, Field } from "../ui/fields.tsx";
@@ -136,7 +137,7 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
           patchChanges("/contacts/{id}", { stored: of, path, body: personOf(values) })
         }
       >
-        <p class="form-text">{t.editHelp}</p>
+        <p class="form-text">{t.editHelp({ hasFees: installed.billing })}</p>
         <Fields of={of} />
       </DialogButton>
       <DialogButton
@@ -157,7 +158,11 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
         kind="danger"
         onSubmit={() => api.delete("/contacts/{id}", { path })}
       >
-        <p>{(of.loginDeletedAt ? t.eraseHelp : t.removeHelp)({ name: nameOf(of) })}</p>
+        <p>
+          {(of.loginDeletedAt && installed.billing ? t.eraseHelp : t.removeHelp)({
+            name: nameOf(of),
+          })}
+        </p>
       </DialogButton>
     </div>
   );

@@ -1,10 +1,12 @@
 /** Removes a flat or a building. The form sends the numbers that it has shown, and the API refuses if they have changed. */
+
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
@@ -24,16 +26,20 @@ export function RemoveFlat({ id }: { id: string }): VNode {
     });
   return (
     <DialogButton title={t.removeFlat} kind="danger" explain={explain} onSubmit={remove}>
-      <p>{t.removeFlatHelp}</p>
-      <p>{t.removeFlatShare}</p>
-      <p>{t.removeFlatIssued}</p>
-      <Field
-        name="lastDay"
-        label={t.feesUntil}
-        help={t.feesUntilHelp}
-        type="date"
-        optional
-      />
+      <p>{t.removeFlatHelp({ hasFees: installed.billing })}</p>
+      {installed.billing && (
+        <>
+          <p>{t.removeFlatShare}</p>
+          <p>{t.removeFlatIssued}</p>
+          <Field
+            name="lastDay"
+            label={t.feesUntil}
+            help={t.feesUntilHelp}
+            type="date"
+            optional
+          />
+        </>
+      )}
       <Affected among="units" id={id} />
     </DialogButton>
   );

@@ -47,7 +47,9 @@ export default function Search(): VNode {
           <Field
             name="q"
             label={t.words}
-            help={isManager ? t.managerExample : t.example}
+            help={
+              isManager ? t.managerExample({ hasFees: installed.billing }) : t.example
+            }
             initial={q}
             type="search"
             maxLength={200}

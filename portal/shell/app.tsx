@@ -12,6 +12,7 @@ import { Inside } from "./inside.tsx";
 import { Lazy } from "./lazy.tsx";
 import { match } from "./match.ts";
 import { Router } from "./router.tsx";
+import { installed } from "./services.ts";
 import { t } from "./words.ts";
 
 /** Draws again after each of these events of the window. @returns how many have come */
@@ -53,7 +54,9 @@ function Current(): VNode {
         <Logo height={48} />
         <div>
           <div class="fs-5">{SITE_NAME}</div>
-          <div class="small fw-normal text-body-secondary">{t.tagline}</div>
+          <div class="small fw-normal text-body-secondary">
+            {t.tagline({ hasFees: installed.billing })}
+          </div>
         </div>
       </div>
       <Lazy key={`${found.view.path} ${language()}`} {...found} />
