@@ -139,14 +139,8 @@ export class ProgressMonitor {
     const running = all.then((reports) => reports.filter((one) => one.isRunning));
     const found = await Promise.all([
       this.#check("nodes", all.then(findNodeSymptoms)),
-      this.#check(
-        "queues",
-        running.then((reports) => this.#checkQueues(reports, now)),
-      ),
-      this.#check(
-        "jobs",
-        running.then((reports) => this.#checkJobs(reports, now)),
-      ),
+      this.#check("queues", this.#checkQueues(running, now)),
+      this.#check("jobs", this.#checkJobs(running, now)),
       // Every sweep tries such events again, so without a return there are none.
       returned > 0 ? this.#check("outboxes", this.#checkDatabases(findUnroutable)) : [],
       this.#check("replicas", this.#checkReplicas(now)),
@@ -173,7 +167,8 @@ export class ProgressMonitor {
     }
   }
 
-  async #checkQueues(reports: readonly NodeReport[], now: number): Promise<Finding[]> {
+  async #checkQueues(running: Promise<NodeReport[]>, now: number): Promise<Finding[]> {
+    const reports = await running;
     const { connection, record, settings } = this.#backbone;
     const services = record.subscribers.flatMap(({ service, consumes }) =>
       consumes.length > 0 ? service : [],
@@ -193,7 +188,8 @@ export class ProgressMonitor {
     });
   }
 
-  #checkJobs(reports: readonly NodeReport[], now: number): Promise<Finding[]> {
+  async #checkJobs(running: Promise<NodeReport[]>, now: number): Promise<Finding[]> {
+    const reports = await running;
     return this.#checkDatabases((db, subject) =>
       findJobSymptoms(db, subject, reports, this.#backbone.clock(), (backlog, size) =>
         this.#backlogs.measure(backlog, size, now),

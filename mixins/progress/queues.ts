@@ -83,7 +83,7 @@ function findStalled(
       ...stalled,
       source: node,
       marker: String(results),
-      isExcused: isWithinLimits,
+      patience: isWithinLimits ? Infinity : PATIENCE,
       message: `${service} on ${node} holds events and finishes none, because ${isPaused ? PAUSED : "MongoDB or RabbitMQ does not confirm their results"}`,
       remedy: isPaused
         ? RESTORE_WRITES

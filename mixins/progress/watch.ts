@@ -17,10 +17,8 @@ export interface Symptom extends Problem {
   marker?: string;
   /** Tells apart symptoms of the same problem, such as those of two nodes. */
   source?: string;
-  /** Default: `PATIENCE`. */
+  /** Default: `PATIENCE`. It is infinite while slow work is within its limits, whose time keeps counting. */
   patience?: number;
-  /** The work is slow, but within its limits. Its time keeps counting. */
-  isExcused?: boolean;
 }
 
 /** What a look can't tell. These symptoms and problems stay as they were. */
@@ -60,7 +58,7 @@ export class Watch {
     for (const problem of inherited)
       this.#seen.set(toProblemKey(problem), {
         problem,
-        since: -Infinity,
+        since: Number.MIN_SAFE_INTEGER,
         isReported: true,
       });
   }
@@ -72,12 +70,12 @@ export class Watch {
       [...this.#seen].filter(([, one]) => gaps.some((gap) => hides(gap, one))),
     );
     for (const symptom of findings.filter(isSymptom)) {
-      const { marker, source = "", patience = PATIENCE, isExcused, ...problem } = symptom;
+      const { marker, source = "", patience = PATIENCE, ...problem } = symptom;
       const key = toProblemKey(problem);
       const before = this.#seen.get(`${key} ${source}`);
       const start = this.#seen.get(key)?.since ?? now;
       const since = before && before.marker === marker ? before.since : start;
-      const isReported = !isExcused && now - since >= patience;
+      const isReported = now - since >= patience;
       seen.set(`${key} ${source}`, { problem, source, since, marker, isReported });
     }
     this.#seen = seen;
