@@ -1,6 +1,7 @@
 /** Runs a cluster node as a separate process, as a container would. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
+import { fetchReadiness, servesAll } from "../../cli/supervisor/readiness.ts";
 import { randomPort } from "../../cli/system/ports.ts";
 import type { World } from "./cluster.ts";
 import { ADMIN, allServices, Rest } from "./product.ts";
@@ -69,12 +70,7 @@ export async function startNode(
     });
   const exited = new Promise<number | null>((resolve) => child.once("exit", resolve));
   const rest = new Rest(`http://127.0.0.1:${port}`);
-  const isUp = () =>
-    fetch(`${rest.url}/health/ready`)
-      .then(
-        async (answer) => answer.ok && !(await answer.text()).includes('"no_service"'),
-      )
-      .catch(() => false);
+  const isUp = async () => servesAll(await fetchReadiness(rest.url));
   return {
     child,
     rest,
