@@ -45,16 +45,14 @@ type Options<K extends EventName, This> = Omit<
   ): unknown;
 };
 
-/** An index signature lets `handle` be left out. Unlike an optional member, it keeps `entry.handle(…)` compiling for any entry. */
-type WithoutHandle<K extends EventName, This> = Record<
-  `${string}handle`,
-  Consume<K, This>
->;
+/** Lets `handle` be left out or undefined. With any narrower type, `entry.handle(…)` would not compile for every entry. */
+// biome-ignore lint/suspicious/noExplicitAny: see above
+type WithoutHandle = { handle?: any };
 
 type Entry<K extends EventName, This> =
   | Consume<K, This>
   | (Options<K, This> & { handle: Consume<K, This>; handleAll?: ConsumeAll<K, This> })
-  | (Options<K, This> & { handleAll: ConsumeAll<K, This> } & WithoutHandle<K, This>);
+  | (Options<K, This> & { handleAll: ConsumeAll<K, This> } & WithoutHandle);
 
 /** Keys are event types, or patterns with `*` for one word and `#` for any number. The most specific one handles an event. */
 export type Consumes<This = Service> = { [K in EventName]?: Entry<K, This> } & {

@@ -5,8 +5,6 @@
 export const HARMLESS: Readonly<Record<string, string>> = {
   'setting PUSH_HOSTS: default changed from ["fcm.googleapis.com","*.push.services.mozilla.com","*.push.apple.com","*.notify.windows.com"] to ["fcm.googleapis.com","jmt17.google.com","*.push.services.mozilla.com","*.push.apple.com","*.notify.windows.com"]':
     "It accepts one more host, which Chromium uses for the same push service.",
-  "type Consumes: Type 'undefined' is not assignable to type 'Consume<string, This>'.":
-    "An entry with handleAll may still leave out handle. Only `handle: undefined` is refused, because programs of 1.1.0 call the handle of any entry.",
   'type Problem: Type \'"jobs_failing"\' is not assignable to type \'"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_unclaimed" | "letters_parked" | "mongodb_unavailable" | "no_consumer" | ... 9 more ... | "writes_unconfirmed"\'.':
     "The type has always said that later releases may add codes.",
   ...Object.fromEntries(

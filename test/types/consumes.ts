@@ -6,6 +6,11 @@ const consumes: Consumes<{ name: string }> = {
   "b.*": { handle: (event, tx) => [event.eventId, tx.now], batch: false },
   "c.*": { handleAll: ([{ event }]) => event.eventId, lingerMs: 10 },
   "d.*": { handle: (event) => event.eventId, handleAll: (all) => all.length },
+  "g.*": { handle: undefined, handleAll: (all) => all.length },
+  // @ts-expect-error: an event has no such field
+  "h.*": { handle: (event) => event.nothing },
+  // @ts-expect-error: it is no function
+  "i.*": { handle: 5 },
   // @ts-expect-error: it has no handler
   "e.*": { batch: false },
   // @ts-expect-error: it is no option
