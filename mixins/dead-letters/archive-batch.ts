@@ -15,7 +15,6 @@ import { openTx } from "../outbox/transaction.ts";
 import { continueCause } from "../telemetry/propagation.ts";
 import { archiveDecision } from "./archive.ts";
 import { storedForm, writeChunks } from "./body.ts";
-import { noteLetter } from "./closed.ts";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
@@ -91,7 +90,6 @@ async function archiveAll(
       return { counts, hooks };
     },
   );
-  noteLetter(db);
   for (const hook of hooks) hook();
   return counts;
 }

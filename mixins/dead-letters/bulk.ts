@@ -2,6 +2,7 @@
  * Processes the part of a bulk operation that belongs to this service. A step may be repeated if its job has died:
  * letters with an audit entry of the operation are left unchanged and reported as done.
  */
+
 import type { Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
@@ -14,6 +15,7 @@ import {
   type StepTx,
   writeChanges,
 } from "./change.ts";
+import { outlastLooks } from "./closed.ts";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
@@ -158,6 +160,7 @@ export async function bulk(
     }
   };
   await Promise.all(Array.from({ length: AT_A_TIME }, work));
+  if (step.verb === "discard" && !step.dryRun) await outlastLooks();
   return { outcomes: step.letters.map(({ id }) => outcomes.get(id) as Outcome) };
 }
 

@@ -1,11 +1,12 @@
 /** An event whose dead letter was compensated or discarded has ended. Only an operator's replay runs it again, and no copy. */
+import { setTimeout as delay } from "node:timers/promises";
 import type { Db, Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
 import { DEAD_LETTERS, type DeadLetter } from "./dead-letter.ts";
 
-/** A consumer without letters reads the archive only this often, unless its handler compensates. Milliseconds. */
-const EMPTY_MS = 1_000;
+/** For this many milliseconds, a consumer relies on having found no letters, unless its handler compensates. */
+const EMPTY_MS = 250;
 
 export class LetterClosed extends Error {}
 
@@ -20,8 +21,8 @@ const looks = new WeakMap<
   { consumer: string; at: number; isEmpty: Promise<boolean> }
 >();
 
-/** This node has archived a letter. */
-export const noteLetter = (db: Db): void => void looks.delete(db);
+/** Await it after a discard's commit. From then on, no node relies on a look from before the letter existed. */
+export const outlastLooks = (): Promise<void> => delay(EMPTY_MS);
 
 /** Call it while the inbox entries are claimed, which holds up a compensation. @throws LetterClosed */
 export async function refuseClosed(

@@ -1,9 +1,11 @@
 /** Operators' actions on the dead letters of a service, one method for each entry in questions.ts. */
+
 import type { Backbone } from "../backbone.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf, storedForm } from "./body.ts";
 import { bulk, count, freeze, select, statuses, tally } from "./bulk.ts";
 import { changeLetter, type Decide, type Operator } from "./change.ts";
+import { outlastLooks } from "./closed.ts";
 import { dryRun } from "./dry-run.ts";
 import { decideEdit, type Edit } from "./edit.ts";
 import { EditRefusedError } from "./errors.ts";
@@ -68,8 +70,10 @@ export class DeadLetterOperations {
   replay({ id, ...options }: Asked<"replay">): Promise<DetailView> {
     return this.#step(id, (letter, tx) => replayed(this.#archive, letter, tx, options));
   }
-  discard({ id, reason }: Asked<"discard">): Promise<DetailView> {
-    return this.#step(id, async (letter) => discarded(letter, reason));
+  async discard({ id, reason }: Asked<"discard">): Promise<DetailView> {
+    const view = await this.#step(id, async (letter) => discarded(letter, reason));
+    await outlastLooks();
+    return view;
   }
   restore({ id }: Asked<"restore">): Promise<DetailView> {
     return this.#step(id, async (letter) => restored(letter));

@@ -1,10 +1,14 @@
 /** A job holds up only its own kind, is kept when it is given up, and compensates for a dead letter. */
+
 import { once } from "node:events";
 import { describe, expect, it, jest } from "@jest/globals";
 import Type from "typebox";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
 import { replCommands } from "#backbone/repl";
+import { archiveBatch } from "../../../mixins/dead-letters/archive-batch.ts";
+import { LetterClosed, refuseClosed } from "../../../mixins/dead-letters/closed.ts";
+import { DeadLetterOperations } from "../../../mixins/dead-letters/operations.ts";
 import { FAILED_JOBS } from "../../../mixins/jobs/failed-jobs.ts";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { newId } from "../../../mixins/util/values/ids.ts";
@@ -205,6 +209,24 @@ it("a dead letter names its place in the code, and is compensated once although 
   await broker.call("cards.deadLetters.replay", { id });
   await ground.settled();
   expect(await effects("took max")).toHaveLength(1);
+});
+
+it("a discard holds at once on a node that had found no letters just before", async () => {
+  const { backbone } = broker;
+  const db = backbone.database("orders");
+  const otherNodes = ground.client.db(db.databaseName);
+  const eventId = newId();
+  const receiveCopy = () =>
+    refuseClosed(otherNodes, "orders", [{ eventId, episode: 1, isCompensated: false }]);
+  await receiveCopy();
+  const message = { content: Buffer.from(JSON.stringify({ eventId })), properties: {} };
+  await archiveBatch({ backbone, db, service: "orders" }, [message]);
+  const operator = { actorId: "kim", correlationId: newId() };
+  await new DeadLetterOperations(backbone, "orders", operator).discard({
+    id: `orders:${eventId}`,
+    reason: "A test.",
+  });
+  await expect(receiveCopy()).rejects.toThrow(LetterClosed);
 });
 
 it("a stop aborts the signal of a long job, which costs it no attempt", async () => {
