@@ -253,7 +253,9 @@ describe("the recipes", () => {
     expect(services.tickets.tickets).toMatchObject([{ room: "Scullery" }]);
     const logged = async () =>
       JSON.stringify((await rest.as(admin).get(`/ops/events?aggregateId=${id}`)).body);
-    expect(await logged()).toContain("ticket.updated");
+    await waitFor(async () => (await logged()).includes("ticket.updated"), {
+      message: "the edit in the event log",
+    });
     const rooms = async () => {
       const { items } = JSON.parse(await logged());
       const events = await Promise.all(
