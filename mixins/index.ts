@@ -9,7 +9,7 @@
  */
 
 export type { IncomingEvent } from "./amqp/envelope.ts";
-export type { HandlerTools } from "./consumer/handler.ts";
+export type { HandlersOf, HandlerTools } from "./consumer/handler.ts";
 export type { BackboneOptions } from "./options.ts";
 export type { NewJob } from "./outbox/job-row.ts";
 export type { Tx } from "./outbox/transaction.ts";
@@ -41,7 +41,6 @@ export {
   /** @deprecated */ type Handle,
   /** @deprecated */ type HandlerOf,
   /** @deprecated */ type Handlers,
-  /** @deprecated */ type HandlersOf,
   /** @deprecated */ onTogether,
   /** @deprecated */ SLOW,
 } from "./consumer/handler.ts";

@@ -1,12 +1,14 @@
-/** Helpers that release 1.0.0 exports. This entry gets nothing new. */
+/** Errors and ids for a service's actions. This entry gets nothing new. */
+
+export { checkVersion } from "../util/errors/check-version.ts";
+export { conflict, NotFoundError, notFound } from "../util/errors/errors.ts";
+export { newId } from "../util/values/ids.ts";
 
 // These keep working for the programs that use them. New programs need only what README.md lists.
 
-export { /** @deprecated */ checkVersion } from "../util/errors/check-version.ts";
 export {
   /** @deprecated */ AppError,
   /** @deprecated */ at,
-  /** @deprecated */ conflict,
   /** @deprecated */ type ErrorData,
   /** @deprecated */ errorsOf,
   /** @deprecated */ type FieldError,
@@ -16,8 +18,6 @@ export {
   /** @deprecated */ InvalidInputError,
   /** @deprecated */ invalid,
   /** @deprecated */ MalformedUploadError,
-  /** @deprecated */ NotFoundError,
-  /** @deprecated */ notFound,
   /** @deprecated */ RateLimitedError,
   /** @deprecated */ rateLimited,
   /** @deprecated */ tooLarge,
@@ -57,7 +57,6 @@ export {
   /** @deprecated */ canonicalIds,
   /** @deprecated */ firstIdAt,
   /** @deprecated */ isId,
-  /** @deprecated */ newId,
   /** @deprecated */ UUID,
 } from "../util/values/ids.ts";
 export { /** @deprecated */ partOf } from "../util/values/part-of.ts";

@@ -1,6 +1,7 @@
 /** Typed and validated events with versions. */
 
 export {
+  type ActionTypes,
   defineContract,
   type EventsOf,
   type EventTypes,
@@ -9,13 +10,14 @@ export {
   type PayloadOf,
   versionedEvent,
 } from "../contracts/contract.ts";
+export { Id, nullable, oneOf } from "../contracts/schema/fields.ts";
+export { pageOf, pagingParams } from "../contracts/schema/paging.ts";
 export { asyncApiOf } from "../operations/asyncapi/document.ts";
 
 // These keep working for the programs that use them. New programs need only what README.md lists.
 
 export type {
   /** @deprecated */ ActionName,
-  /** @deprecated */ ActionTypes,
   /** @deprecated */ Contract,
   /** @deprecated */ ContractExtras,
   /** @deprecated */ DepsOf,
@@ -45,9 +47,6 @@ export { /** @deprecated */ compileDecode } from "../contracts/schema/decode.ts"
 export {
   /** @deprecated */ closed,
   /** @deprecated */ described,
-  /** @deprecated */ Id,
-  /** @deprecated */ nullable,
-  /** @deprecated */ oneOf,
   /** @deprecated */ oneOfThese,
   /** @deprecated */ reference,
   /** @deprecated */ Time,
@@ -65,8 +64,6 @@ export {
   /** @deprecated */ mapPage,
   /** @deprecated */ type Page,
   /** @deprecated */ type PageRequest,
-  /** @deprecated */ pageOf,
-  /** @deprecated */ pagingParams,
   /** @deprecated */ syncParams,
   /** @deprecated */ toPage,
 } from "../contracts/schema/paging.ts";

@@ -1,4 +1,4 @@
-import { NotFoundError, VersionMismatchError } from "#backbone/basics";
+import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { publishStep } from "../facts.ts";
 import { canSee, step, type ThingDoc, viewThing } from "../model.ts";
@@ -10,8 +10,7 @@ export const finish = implement("things.finish", ({ params, actor, ifMatch, stor
     const things = tx.collection<ThingDoc>(THINGS);
     const before = await things.findOne({ _id: params.id });
     if (!before || !canSee(actor, before)) throw new NotFoundError("The thing");
-    if (ifMatch !== undefined && ifMatch !== before.version)
-      throw new VersionMismatchError(ifMatch, before.version);
+    checkVersion(before, ifMatch);
     const after = step(before, "done", tx.now);
     const { _id, ...fields } = after;
     await things.updateOne({ _id }, { $set: fields });

@@ -1,0 +1,49 @@
+/** What a new domain is taught is current. test/system/processes/new-domain.test.ts shows that it works. */
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { ROOT } from "../../proof/world/root.ts";
+import { codeSpansOf } from "../support/markdown.ts";
+
+const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
+const find = (...patterns: string[]): string[] => globSync(patterns, { cwd: ROOT });
+const capture = (text: string, pattern: RegExp): string[] =>
+  [...text.matchAll(pattern)].map(([, found = ""]) => found);
+
+const deprecated = new Set(
+  find("mixins/index.ts", "mixins/entries/*.ts").flatMap((file) =>
+    capture(read(file), /@deprecated \*\/ (?:type )?(\w+)/g),
+  ),
+);
+
+/** Counts by name, because `#backbone` and `#shared` pass the library's exports on without their marks. */
+function findDeprecated(text: string): string[] {
+  const names = [
+    ...capture(text, /import (?:type )?\{([^}]*)\} from "#/g),
+    ...capture(text, /interface (\w+) extends/g),
+    // In a sentence, a plain word such as `when` may be an option, and not the export of that name.
+    ...codeSpansOf(text).flatMap((span) => /^\w*[A-Z]\w*/.exec(span) ?? []),
+  ].flatMap((list) => list.split(",").map((name) => name.replace("type ", "").trim()));
+  const oldPaths = capture(text, /\b(mixins\/(?:kit|domain)\/)/g);
+  return [...names.filter((name) => deprecated.has(name)), ...oldPaths];
+}
+
+it.each(["docs/recipes.md", ...find("scripts/new-domain/template/**/*.ts")])(
+  "%s teaches no name that the library marks as deprecated, and no old path",
+  (file) => expect(findDeprecated(read(file))).toEqual([]),
+);
+
+it("finds them in imports, declarations and sentences", () => {
+  const page = [
+    '+import { type Handlers, type Tx } from "#backbone";',
+    'import { newId } from "../../mixins/kit/ids.ts";',
+    "interface ServiceDeps extends Own {}",
+    "Use `onTogether(handleAll)` or `tx.publish`.",
+  ].join("\n");
+  expect(findDeprecated(page)).toEqual([
+    "Handlers",
+    "ServiceDeps",
+    "onTogether",
+    "mixins/kit/",
+  ]);
+});
