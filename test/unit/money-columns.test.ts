@@ -43,6 +43,8 @@ it.each([
   ["balances", "unit;owed;paid this year|1;3000,00;2750"],
   ["fees", "Einheit;Gesamt;monatliche Rate|1;3000;250"],
   ["fees", "Einheit;Hausgeld;neu|1;240;270|2;240;270"],
+  ["balances", "Einheit;Soll;Ist|1;3000;2400|2;3600;2400"],
+  ["charges", "Einheit;Betrag;Vorauszahlung|1;1350,50;1200|2;1100;1200"],
   ["charges", "Einheit;Betrag;Kostenanteil|1;12000,00;240"],
   ["charges", "unit;Betrag;Amount (VAT)|1;119,00;19,00"],
   ["charges", "unit;amount (total);share|1;12.000;3.600"],
@@ -58,6 +60,7 @@ it.each([
   ["0.0", "3.0"],
   ["41", "42"],
   ["2026", "2026"],
+  ["4400", "4400"],
   ["10007", "10311"],
   ["0815", "0420"],
   ["72 m²", "51,5 m²"],
@@ -78,10 +81,21 @@ it.each([
   ["charges", "unit;amount;Haus;Notiz|1;250;A;-|2;100;C;-", [25_000, 10_000]],
   ["charges", "unit;Betrag;Betrag|1;250;300", "COLUMN_AMBIGUOUS"],
   ["balances", "unit;Forderung;S/H|1;250;S|2;100;H", [25_000, -10_000]],
+  ["balances", "unit;debt;status|1;250;arrears|2;100;reminded", [25_000, 10_000]],
+  ["balances", "unit;Guthaben;Vorzeichen|1;250;+|2;100;-", [-25_000, 10_000]],
   ["balances", "unit;Saldo;KZ|1;250;S|2;100;H", "SIGNS_UNDECIDED"],
   ["fees", "unit;amount;S/H|1;250;H", "AMOUNT_NEGATIVE"],
 ])("honours a column of signs, or asks: %s, %s", async (kind, csv, expected) => {
   expect(await read(kind, csv)).toEqual(expected);
+});
+
+it.each([
+  ["+", "-", [-25_000, 10_000]],
+  ["S", "H", [25_000, -10_000]],
+])("reads %s and %s where a positive balance is credit", async (one, other, expected) => {
+  const csv = `unit;Saldo;Vorzeichen\n1;250;${one}\n2;100;${other}`;
+  const { rows } = await readBalances({ csv }, house, "credit");
+  expect(rows.map(({ amount }) => amount)).toEqual(expected);
 });
 
 it("takes either answer about a column of signs", async () => {

@@ -25,6 +25,12 @@ import {
   type Unit,
 } from "./unit-sheet.ts";
 
+const isSideWord = (text = ""): boolean => /\p{L}/u.test(text) && parseSign(text) !== 0;
+
+/** A word names the side, but a plus only says that the number is positive. @param positive the side of such a number */
+const parseSide = (text: string | undefined, positive: number): number =>
+  parseSign(text) * (isSideWord(text) ? 1 : positive);
+
 const BALANCES = {
   unit: UNIT_COLUMN,
   name: {
@@ -56,7 +62,7 @@ const BALANCES = {
   direction: {
     ...DIRECTION_COLUMN,
     vague: "type, status, Art, Typ, тип",
-    fits: (text) => /\p{L}/u.test(text) && parseSign(text) !== 0,
+    fits: isSideWord,
   },
 } as const satisfies Columns;
 
@@ -161,13 +167,17 @@ export async function readBalances(
   const size = read.includes("debt") ? Math.abs : (credit: number): number => credit;
   const hasSides = read.includes("debt") && !hasDirection;
   const sign = { debt: 1, credit: -1 }[hasSides ? provePositive(sheet) : positive];
-  return findUnits(sheet, house, ({ amount, debt, credit, direction }) => {
-    const sided = hasDirection && (amount ?? (hasBothSides ? 0 : (debt ?? credit)));
-    if (sided) return Math.abs(sided) * parseSign(direction) || undefined;
-    if (amount !== undefined) return sign * amount;
-    return debt === undefined && credit === undefined
-      ? null
-      : (debt ?? 0) - size(credit ?? 0);
+  function sumSides({ debt, credit, direction }: Cells["values"]): number | null {
+    if (debt === undefined && credit === undefined) return null;
+    const net = (debt ?? 0) - size(credit ?? 0);
+    const side = hasBothSides ? 0 : parseSide(direction, debt === undefined ? -1 : 1);
+    return Math.abs(net) * side || net;
+  }
+  return findUnits(sheet, house, (values) => {
+    const { amount, direction } = values;
+    if (amount === undefined) return sumSides(values);
+    if (amount === 0 || !hasDirection) return sign * amount;
+    return Math.abs(amount) * parseSide(direction, sign) || undefined;
   });
 }
 

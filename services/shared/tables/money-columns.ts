@@ -59,14 +59,15 @@ function listFigures(data: readonly Line[], at: number): Figure[] {
 
 /** Whether whole numbers count or name something: a floor, a running number, a year, a customer. */
 function areLabels(figures: readonly Figure[], amounts: readonly Figure[]): boolean {
-  const goUpBy = (step: number, all: readonly Figure[]): boolean =>
-    all.length > 1 &&
-    all.every(({ size }, at) => size === (all[0]?.size ?? 0) + at * step);
+  const first = figures[0]?.size ?? 0;
+  const goUpBy = (step: number): boolean =>
+    figures.length > 1 && figures.every(({ size }, at) => size === first + at * step);
   const largest = amounts.reduce((most, { size }) => Math.max(most, size), 0);
   return (
     figures.every(({ size }) => size <= MAX_COUNT) ||
-    goUpBy(1, figures) ||
-    (goUpBy(0, figures) && !goUpBy(0, amounts)) ||
+    goUpBy(1) ||
+    // One number in all rows is a year or an account. Near the amounts, it may be an advance that everybody has paid.
+    (goUpBy(0) && ((first > 2000 && first < 2100) || first > 2 * largest)) ||
     (amounts.some(({ isLikeMoney }) => isLikeMoney) &&
       figures.every(({ size }) => size > largest * FAR))
   );

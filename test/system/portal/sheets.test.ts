@@ -47,6 +47,11 @@ describeInChromium("spreadsheets of money in the portal", () => {
     await look(page, "opening-undecided");
     await readAs("Differenz", "amount");
     await page.getByText("owe €250.00").waitFor();
+    await choose("Wohnung;Saldo;KZ\n11;70,00;S\n12;20,00;H");
+    await page.getByText("column C (KZ) may say").waitFor();
+    await look(page, "opening-signs");
+    await readAs("KZ", "direction");
+    await page.getByText("owe €70.00 and have €20.00").waitFor();
     await choose("Wohnung;Saldo\n11;-1.250,00\n12;30,00");
     await page.getByText("owe €30.00").waitFor();
     await page.getByLabel("without a minus").selectOption("credit");
