@@ -129,6 +129,18 @@ describe("the payer", () => {
     expect(await house.balances()).toEqual(["Olga 62000"]);
   });
 
+  it("has one account if a fee unit lists them twice", async () => {
+    const house = await openHouse();
+    const { unitId } = await house.addFlat("A1");
+    const holders = [
+      { name: "Anna", address: "1 Old Road", to: "2025-03-10" },
+      { name: "Anna", address: "2 New Road", from: "2025-03-11" },
+    ];
+    await bill("putFeeUnits", { id: house.id, units: [{ unitId, holders }] });
+    await house.charge(MARCH);
+    expect(await house.balances()).toEqual(["Anna 31000"]);
+  });
+
   it("changes with a sale to a namesake", async () => {
     const house = await openCharged({ name: "Jan Berg", email: "senior@example.com" });
     await records("updateContact", { id: house.contactId, to: "2025-03-10" });

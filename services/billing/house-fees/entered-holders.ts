@@ -22,27 +22,30 @@ export const listEntered = (unit: FeeUnitDoc | undefined): Entered[] | undefined
   );
 
 /** Whoever has a stored payer's name, or the id of one whose name is gone, stays that payer, with their account. */
-export const toEntered = (
+export function toEntered(
   inputs: readonly Input[],
   stored: readonly Entered[] = [],
-): Entered[] =>
-  inputs.map(({ id, ...input }) => {
+): Entered[] {
+  // Somebody who is listed twice, as with two addresses, is one payer.
+  const newIds = new Map(inputs.map(({ name }) => [name, newId()]));
+  return inputs.map(({ id, ...input }) => {
     const old =
       stored.find(({ name }) => name && name === input.name) ??
       stored.find(
         (one) =>
           id && one.recordId === id && !inputs.some(({ name }) => name === one.name),
       );
-    const { recordId = newId(), formerPayerId } = old ?? {};
+    const { recordId = newIds.get(input.name), formerPayerId } = old ?? {};
     const knownAs = (old ? listNames(old) : []).filter((name) => name !== input.name);
     return {
       ...NOBODY,
       ...input,
-      ...(input.name && { recordId }),
+      ...(input.name && recordId && { recordId }),
       ...(formerPayerId && { formerPayerId }),
       ...(knownAs.length > 0 && { knownAs }),
     };
   });
+}
 
 export function viewEntered(holder: Entered) {
   const { recordId, formerPayerId: _, knownAs: __, ...rest } = holder;
