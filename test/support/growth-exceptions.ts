@@ -111,10 +111,10 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "It reads the earnings that are due, at most 300, and the history pays none out.",
   },
   {
-    asked: /^\/buildings\/\{id\}\/payer-links /,
+    asked: /^\/(buildings|charge-plans)\/\{id\}\/(payer-links|period-check|preview)\b/,
     reads: "billing.payer_accounts",
     growsWith: ["years"],
-    why: "It compares the building's accounts with its logins, and every month of the history opens one.",
+    why: "They compare the building's accounts with its logins or payers, and every month of the history opens one.",
   },
   {
     asked: /^\/buildings\/\{id\}\/balances\?date /,
