@@ -111,6 +111,10 @@ describe("an entry of a shared account", () => {
       id: first.id,
       parts: [{ accountId: stan[0].accountId, amount: 25_000 }],
     });
+    expect(await call("billing.suggestForTransfer", { id: second.id })).toMatchObject({
+      rest: 30_000,
+      accounts: [{ reasons: expect.arrayContaining(["amount"]) }],
+    });
     expect(
       await call("billing.matchTransfer", { id: second.id, invoiceId: stan[1].id }),
     ).toMatchObject({ parts: [{ amount: 30_000 }] });

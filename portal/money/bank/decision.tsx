@@ -34,6 +34,9 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
   const namePayer = ({ name, unitIds }: Suggestions["accounts"][number]): string =>
     [name, listNames(flats.find(unitIds))].filter(Boolean).join(" · ");
   const sum = (amount: number): string => money(amount, of.currency);
+  const [otherPayer, noPayer] = isShared(of)
+    ? [t.onlyPart, t.otherBuilding]
+    : [t.otherPayer, t.noPayer];
   return (
     <Loaded from={useApi("/transfers/{id}/suggestions", { path: { id: of.id } })}>
       {(found) => (
@@ -45,6 +48,9 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
             tell(t.booked);
           }}
         >
+          {found.rest < Math.abs(of.amount) && (
+            <p class="fw-semibold mt-3">{t.rest({ sum: sum(found.rest) })}</p>
+          )}
           <fieldset class="my-3">
             <legend class="h6">{of.amount > 0 ? t.whose : t.whatFor}</legend>
             {found.credits.map((one) =>
@@ -83,10 +89,10 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
                 `${of.amount > 0 ? `${namePayer(one)} · ${t.owes({ sum: sum(one.open) })}` : t.paysBack({ name: namePayer(one) })} (${one.reasons.map((reason) => reasons[reason]).join(", ")})`,
               ),
             )}
-            {option("parts", of.amount > 0 ? t.otherPayer : t.paysBackOther)}
-            {chosen === "parts" && <Parts of={of} />}
+            {option("parts", of.amount > 0 ? otherPayer : t.paysBackOther)}
+            {chosen === "parts" && <Parts of={of} most={found.rest} />}
             {option("cash", of.amount > 0 ? t.cashIn : t.cashOut)}
-            {option("ignore", of.amount > 0 ? t.noPayer : t.expense)}
+            {option("ignore", of.amount > 0 ? noPayer : t.expense)}
           </fieldset>
         </Form>
       )}
@@ -133,7 +139,7 @@ function partsIn(
   return parts;
 }
 
-function Parts({ of }: { of: BankTransfer }): VNode {
+function Parts({ of, most }: { of: BankTransfer; most: number }): VNode {
   const [parts, setParts] = useState(1);
   const hasAmounts = parts > 1 || isShared(of);
   const accounts = useAll("/buildings/{id}/payer-accounts", {
@@ -153,9 +159,7 @@ function Parts({ of }: { of: BankTransfer }): VNode {
                 label={t.payer}
                 choices={[["", all.choose], ...choices]}
               />
-              {hasAmounts && (
-                <AmountField currency={of.currency} most={Math.abs(of.amount)} />
-              )}
+              {hasAmounts && <AmountField currency={of.currency} most={most} />}
             </div>
           ));
         }}

@@ -252,6 +252,7 @@ export const SuggestionsSchema = Type.Object({
   credits: Type.Array(TransferSchema, {
     description: "For `return`: the credits that a debit may take back.",
   }),
+  rest: described(Amount, "What no other building with this bank account has booked."),
 });
 
 const PartSchema = Type.Object(

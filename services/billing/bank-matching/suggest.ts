@@ -3,6 +3,7 @@ import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import type { SuggestionsSchema } from "../bank-files/contract.ts";
 import { type TransferDoc, viewTransfer } from "../bank-files/model.ts";
+import { loadNeighbours, loadUnbooked } from "../bank-files/shared-account.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { findSettings, INVOICES } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
@@ -92,8 +93,12 @@ export async function suggestionsFor(
   const settings = await findSettings(tx, buildingId);
   const expected = await expectedFor(tx, new Book(tx.now), settings, [transfer]);
   const credits = amount < 0 ? await suggestReturns(tx, transfer) : [];
+  const neighbours = await loadNeighbours(tx, settings);
+  const rest = (await loadUnbooked(tx, neighbours, [transfer]))(transfer);
+  const left = rest * Math.sign(amount) || amount;
   return {
-    accounts: await accountsFor(tx, transfer),
+    rest,
+    accounts: await accountsFor(tx, { ...transfer, amount: left }),
     recorded: nearTo(transfer, expected)
       .sort((a, b) => Number(b.amount === amount) - Number(a.amount === amount))
       .slice(0, MOST),

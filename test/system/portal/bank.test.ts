@@ -3,8 +3,15 @@ import { expect, it } from "@jest/globals";
 import { IBAN } from "../../support/camt.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
+import {
+  button,
+  fill,
+  link,
+  sees,
+  uploadCsv,
+} from "../../support/fixtures/portal-steps.ts";
 
-const { rest, manager, buildingId, logIn } = await setUpPortal();
+const { rest, admin, manager, buildingId, logIn } = await setUpPortal();
 const building = `/buildings/${buildingId}`;
 const office = rest.as(manager);
 
@@ -79,5 +86,55 @@ describeInChromium("the bank account in the portal", () => {
         actorName: expect.any(String),
       })),
     );
+  });
+});
+
+describeInChromium("a bank account that two buildings share", () => {
+  it("gets its file once, and a payment for both is divided", async () => {
+    const iban = "DE02120300000000202051";
+    const post = async (path, body?) => (await rest.as(admin).post(path, body)).body;
+    const invoices = [];
+    for (const [name, unitPrice] of Object.entries({ Elm: 25_000, Oak: 30_000 })) {
+      const { buildingId } = await rest.newBuilding(admin, name);
+      await rest.ok(
+        200,
+        rest
+          .as(admin)
+          .patch(`/buildings/${buildingId}/billing`, { iban, currency: "EUR" }),
+      );
+      const { id } = await post("/invoices", {
+        buildingId,
+        buyer: { name: "Stan Order", address: "9 Harbour Road" },
+        lines: [{ text: "Fee", unitPrice }],
+      });
+      invoices.push(await post(`/invoices/${id}/issue`));
+    }
+    const page = await logIn(admin, "/app/money/bank?everywhere=1", { viewport: DESK });
+    await uploadCsv(page, [
+      `IBAN;${iban}`,
+      "Datum;Name;Text;Betrag",
+      `02.03.2026;STAN ORDER;${invoices.map(({ reference }) => reference).join(" ")};550,00`,
+    ]);
+    await button(page, "Book 2 statements").waitFor();
+    await look(page, "shared-statements");
+    await button(page, "Book 2 statements").click();
+    await page.getByRole("listitem").filter({ hasText: "STAN ORDER" }).nth(1).waitFor();
+    await link(page, "STAN ORDER").click();
+    await sees(page, "another building with the same bank account");
+    await page.getByLabel("Only a part of it").check();
+    await page.getByLabel("Payer", { exact: true }).selectOption({ index: 1 });
+    const owed = await page.getByLabel("owes €300.00").count();
+    await fill(page, { Amount: owed ? "300" : "250" });
+    await look(page, "shared-divide");
+    await button(page, "Book").click();
+    await sees(page, `€${owed ? 250 : 300}.00 is left`);
+    await page.getByLabel("amount fits").check();
+    await look(page, "shared-rest");
+    await button(page, "Book").click();
+    await page.getByLabel("Show").selectOption("matched");
+    await page.getByText("Booked for").nth(1).waitFor();
+    await look(page, "shared-matched");
+    for (const { id } of invoices)
+      expect((await rest.as(admin).get(`/invoices/${id}`)).body.rest).toBe(0);
   });
 });
