@@ -1,56 +1,63 @@
 /**
- * Carries out the decisions of `Pausing`. During an outage it repeats the failed operation of one delivery, because a
- * ping can succeed too early. All other deliveries are returned to the queue once.
+ * Pauses the archiver while something it needs is unavailable. It then repeats the failed operation of one delivery, the
+ * probe, because a ping can succeed too early. All other deliveries are returned to the queue once.
  */
+import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
-import { type ConsumerState, Pausing } from "./pausing.ts";
 import type { Delivery, Subscription } from "./subscription.ts";
 
-export interface ProbingOptions<W> {
+export type ConsumerState = "stopped" | "running" | "paused";
+
+/**
+ * A single message may fail where all others would succeed, so another one becomes the probe after this time. It is
+ * well below the 30 min after which RabbitMQ closes a channel with an unacknowledged message.
+ */
+const ROUND_MS = 60_000;
+
+export interface ProbingOptions {
   subscription: Pick<Subscription, "isLive" | "giveBack" | "pause" | "resume" | "ack">;
-  prefetch: () => number;
-  /**
-   * Repeats the failed operation. @returns false if the outage continues, true if it is over, whatever the result of
-   * the probe
-   */
-  tryAgain: (probe: W) => Promise<boolean>;
+  prefetch: number;
+  /** Repeats the failed operation. @returns whether the outage is over, whatever the result of the probe */
+  tryAgain: (probe: Delivery) => Promise<boolean>;
   /** Moves the probe to the end of its queue so that others can be tried. Resolves with the confirm. */
-  toEnd: (probe: W) => Promise<void>;
+  toEnd: (probe: Delivery) => Promise<void>;
   /** The probe could not be moved. */
   onFault: (error: unknown) => void;
-  /** The consumer has resumed. */
   onResumed: () => void;
 }
 
-export class Probing<W extends { readonly delivery: Delivery }> {
-  readonly #options: ProbingOptions<W>;
-  readonly #pausing = new Pausing<W>();
+export class Probing {
+  readonly #options: ProbingOptions;
   readonly #pause = new Pause();
+  #state: ConsumerState = "stopped";
+  #probe: Delivery | undefined;
+  #heldSince = 0;
 
-  constructor(options: ProbingOptions<W>) {
+  constructor(options: ProbingOptions) {
     this.#options = options;
   }
 
   get state(): ConsumerState {
-    return this.#pausing.state;
+    return this.#state;
   }
 
   start(): void {
-    this.#pausing.start();
+    this.#state = "running";
   }
+
   /** Ends the wait; `run` then returns the probe. */
   stop(): void {
-    this.#pausing.stop();
+    this.#state = "stopped";
     this.#pause.wake();
   }
 
   /** @returns false if the caller must not handle it: it was returned, or became the next probe */
-  takes(work: W): boolean {
+  takes(delivery: Delivery): boolean {
     const { subscription } = this.#options;
-    const place = this.#pausing.receive(work);
-    if (place === "work on") return true;
-    if (place === "give back") subscription.giveBack(work.delivery);
+    if (this.#state === "running") return true;
+    if (this.#state === "stopped" || this.#probe) subscription.giveBack(delivery);
     else {
+      this.#probe = delivery;
       void subscription.pause();
       this.#pause.wake();
     }
@@ -61,14 +68,17 @@ export class Probing<W extends { readonly delivery: Delivery }> {
    * Keeps the first delivery and returns the others.
    * @returns true if this starts a pause: deliveries have stopped, and the caller must call `run`
    */
-  async begin([first, ...rest]: readonly W[]): Promise<boolean> {
+  async begin([first, ...rest]: readonly Delivery[]): Promise<boolean> {
     const { subscription } = this.#options;
-    for (const work of rest) subscription.giveBack(work.delivery);
+    for (const delivery of rest) subscription.giveBack(delivery);
     if (!first) return false;
-    if (!this.#pausing.fail(first, performance.now())) {
-      subscription.giveBack(first.delivery);
+    if (this.#state !== "running") {
+      subscription.giveBack(first);
       return false;
     }
+    this.#state = "paused";
+    this.#probe = first;
+    this.#heldSince = performance.now();
     await subscription.pause();
     return true;
   }
@@ -76,33 +86,34 @@ export class Probing<W extends { readonly delivery: Delivery }> {
   /** Resolves when the consumer has resumed or was stopped. */
   async run(): Promise<void> {
     const { subscription, prefetch, onResumed } = this.#options;
-    while (this.state === "paused") {
-      await this.#pause.wait(this.#pausing.waitMs());
-      const next = this.#pausing.next(
-        ({ delivery }) => subscription.isLive(delivery),
-        performance.now(),
-      );
-      if (next === "leave") break;
-      // The probe was lost with its channel: fetch exactly one message as the next probe.
-      if (next === "fetch") subscription.resume(1);
-      else if (await this.#gotThrough(this.#pausing.probe as W)) {
-        if (!this.#pausing.recover()) return;
+    for (let tries = 0; this.#state === "paused"; tries++) {
+      await this.#pause.wait(backOff(tries));
+      if (this.#state !== "paused") break;
+      if (!this.#probe || !subscription.isLive(this.#probe)) {
+        // The probe was moved, or lost with its channel: fetch exactly one message as the next probe.
+        this.#probe = undefined;
+        this.#heldSince = performance.now();
+        subscription.resume(1);
+      } else if (await this.#gotThrough(this.#probe)) {
+        this.#probe = undefined;
+        if (this.#state !== "paused") return;
+        this.#state = "running";
         onResumed();
-        return subscription.resume(prefetch());
+        return subscription.resume(prefetch);
       }
     }
-    const probe = this.#pausing.letGo();
-    if (probe) subscription.giveBack(probe.delivery);
+    if (this.#probe) subscription.giveBack(this.#probe);
+    this.#probe = undefined;
   }
 
-  async #gotThrough(probe: W): Promise<boolean> {
+  async #gotThrough(probe: Delivery): Promise<boolean> {
     const { tryAgain, toEnd, onFault, subscription } = this.#options;
     if (await tryAgain(probe)) return true;
-    if (!this.#pausing.isHeldTooLong(performance.now())) return false;
+    if (performance.now() - this.#heldSince <= ROUND_MS) return false;
     try {
       await toEnd(probe);
-      subscription.ack(probe.delivery);
-      this.#pausing.letGo();
+      subscription.ack(probe);
+      this.#probe = undefined;
     } catch (error) {
       // Keep trying the same probe. Giving up here would leave the consumer paused for ever.
       onFault(error);

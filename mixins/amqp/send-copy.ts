@@ -1,7 +1,9 @@
 /** Sends a copy of a delivery to one queue and waits for the confirm. The caller acks the original afterwards. */
+
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumeMessage } from "amqplib";
 import { backOff } from "../util/time/back-off.ts";
+import type { EventConnection } from "./connection.ts";
 import { type CopyStep, copySteps } from "./copy-steps.ts";
 import type { ConfirmedPublisher } from "./publisher.ts";
 
@@ -16,34 +18,30 @@ export class CopyRefusedError extends Error {
   }
 }
 
-export class CopySender {
-  readonly #publisher: ConfirmedPublisher;
-  readonly #repair: () => Promise<void>;
-  /** @param repair declares the queues again */
-  constructor(publisher: ConfirmedPublisher, repair: () => Promise<void>) {
-    this.#publisher = publisher;
-    this.#repair = repair;
-  }
+/**
+ * @param headers added to those of the message
+ * @throws CopyRefusedError, or Error if the publisher is stopped
+ */
+export type SendCopy = (
+  queue: string,
+  message: ConsumeMessage,
+  headers?: Readonly<Record<string, unknown>>,
+) => Promise<void>;
 
-  /**
-   * @param headers added to those of the message
-   * @throws CopyRefusedError, or Error if the publisher is stopped
-   */
-  async send(
-    queue: string,
-    message: ConsumeMessage,
-    headers?: Readonly<Record<string, unknown>>,
-  ): Promise<void> {
+export function createCopySender(
+  publisher: ConfirmedPublisher,
+  connection: EventConnection,
+): SendCopy {
+  const carryOut = async (step: CopyStep): Promise<unknown> => {
+    if (step.do === "publish") return publisher.published(step.copy);
+    if (step.do === "wait") return delay(backOff(step.tries));
+    await connection.repair();
+    return delay(backOff(step.tries, REPAIR_MS.first, REPAIR_MS.longest));
+  };
+  return async (queue, message, headers) => {
     const steps = copySteps(queue, message, headers);
     let next = steps.next();
-    while (!next.done) next = steps.next(await this.#carryOut(next.value));
+    while (!next.done) next = steps.next(await carryOut(next.value));
     if (next.value !== undefined) throw new CopyRefusedError(queue, next.value);
-  }
-
-  async #carryOut(step: CopyStep): Promise<unknown> {
-    if (step.do === "publish") return this.#publisher.published(step.copy);
-    if (step.do === "wait") return delay(backOff(step.tries));
-    await this.#repair();
-    return delay(backOff(step.tries, REPAIR_MS.first, REPAIR_MS.longest));
-  }
+  };
 }

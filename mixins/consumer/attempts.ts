@@ -122,7 +122,7 @@ export class Attempts {
       `${context.service}: refused ${eventType} ${eventId} (${code}); dead letter.`,
     );
     await failures.refuse(delivery.message, refusal, context.backbone.clock());
-    meter.refused();
+    meter.count("refused");
     ack(delivery);
   }
 
@@ -153,7 +153,7 @@ export class Attempts {
   }
 
   #ack({ delivery }: Work, result: Step<"ack">["result"]): void {
-    if (result === "duplicate") this.#options.meter.duplicate();
+    if (result === "duplicate") this.#options.meter.count("duplicates");
     this.#options.ack(delivery);
   }
 
@@ -184,16 +184,11 @@ export class Attempts {
     attempt: (work: Work) => number,
   ): Promise<void> {
     const { context, meter } = this.#options;
-    const { service, db } = context;
-    const { tracer } = context.backbone;
+
     const since = performance.now();
-    if (tracer) {
-      const isDone = (error: unknown): boolean => isAlreadyDone(error, db);
-      const { queues } = context.backbone.settings;
-      await traceWorks({ tracer, service, queues, works, attempt, isDone }, (traced) =>
-        runTransaction(context, traced, attempt),
-      );
-    } else await runTransaction(context, works, attempt);
+    await traceWorks(context, works, attempt, (traced) =>
+      runTransaction(context, traced, attempt),
+    );
     meter.handled(works, since);
   }
 
@@ -213,7 +208,7 @@ export class Attempts {
     Object.assign(work.state, state);
     if (state.attempts) {
       work.state.firstFailedAt ??= context.backbone.clock().toISOString();
-      meter.retried();
+      meter.count("retried");
     }
     hold(work, seconds);
   }
@@ -227,16 +222,16 @@ export class Attempts {
     logger.warn(
       `${context.service}: ${work.event.eventType} ${work.event.eventId}, next: ${next}.`,
     );
-    const { tracer, clock } = context.backbone;
-    const move = () => failures.moveOn(work, step, attempt, error, clock());
-    const moved = tracer ? traceMove(tracer, context, work, step, move) : move();
+    const moved = traceMove(context, work, step, () =>
+      failures.moveOn(work, step, attempt, error, context.backbone.clock()),
+    );
     if (step.kind === "dead-letter") {
       await moved;
-      meter.deadLettered();
+      meter.count("deadLettered");
       return undefined;
     }
     const refusal = await this.#toRetryQueue(moved);
-    if (!refusal) meter.retried();
+    if (!refusal) meter.count("retried");
     return refusal;
   }
 

@@ -2,6 +2,7 @@
 
 import { HandlerTimeoutError } from "../util/errors/errors.ts";
 import type { EventHandler } from "./handler.ts";
+import { BatchLessons } from "./lessons.ts";
 
 /** Deliveries without a result after which a message is suspected of killing its process. */
 export const SUSPECT_AFTER = 5;
@@ -48,16 +49,6 @@ export interface Limits {
   readonly singles: number;
 }
 
-/** What batches that were given up have shown about the handlers (`mongo/batch.ts`). */
-export interface Lessons {
-  /** In a batch, a handler that is not pure may only be among this many first calls. */
-  readonly calls: number;
-  /** Handlers that call actions, and so run by themselves. */
-  readonly calling: ReadonlySet<unknown>;
-}
-
-const NO_LESSONS: Lessons = { calls: Number.POSITIVE_INFINITY, calling: new Set() };
-
 /**
  * How much longer all messages can wait to form a larger batch, in milliseconds. 0: at least one is urgent. `now` is
  * monotonic.
@@ -97,7 +88,7 @@ export function takeNext<W extends Candidate>(
     random = Math.random,
     now = 0,
     isOrdered = false,
-    lessons = NO_LESSONS,
+    lessons = new BatchLessons(),
   } = {},
 ): Plan<W> | undefined {
   if (running.some(({ kind }) => kind === "suspect")) return undefined;
@@ -137,7 +128,7 @@ const findAggregate = ({ event }: Candidate, isOrdered: boolean): string | undef
 function fillBatch<W extends Candidate>(
   works: readonly W[],
   size: number,
-  lessons: Lessons,
+  lessons: BatchLessons,
   isOrdered: boolean,
 ): W[] {
   const chunk: W[] = [];
@@ -226,8 +217,10 @@ const isWatched = ({ handler }: Candidate): boolean => handler?.interactive === 
 
 const takesAll = ({ handler }: Candidate): boolean => handler?.handleAll !== undefined;
 
-const isAlone = ({ split, dueAt, handler }: Candidate, { calling }: Lessons): boolean =>
-  split !== undefined || dueAt !== undefined || calling.has(handler);
+const isAlone = (
+  { split, dueAt, handler }: Candidate,
+  { calling }: BatchLessons,
+): boolean => split !== undefined || dueAt !== undefined || calling.has(handler);
 
 /** A call to a service that is unavailable may last until its timeout. */
 function isSlow(work: Candidate): boolean {

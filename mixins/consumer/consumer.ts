@@ -20,9 +20,9 @@ import {
 } from "../amqp/envelope.ts";
 import { metaOf } from "../amqp/message.ts";
 import { misroutingOf } from "../amqp/misrouting.ts";
-import type { ConsumerState } from "../amqp/pausing.ts";
+import type { ConsumerState } from "../amqp/probing.ts";
 import { ConfirmedPublisher } from "../amqp/publisher.ts";
-import { CopySender } from "../amqp/send-copy.ts";
+import { createCopySender } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
@@ -101,16 +101,14 @@ export class Consumer implements Worker {
     this.#isOrdered = backbone.settings.ordered.includes(service);
     this.#publisher = new ConfirmedPublisher({ connection, logger });
     this.#context = { service, backbone, db, tools, running: new Set() };
-    const failures = new Failures(
-      service,
-      db,
-      new CopySender(this.#publisher, () => connection.repair()),
-      backbone.settings.queues,
-    );
+
     this.#attempts = new Attempts({
       context: this.#context,
       logger,
-      failures,
+      failures: new Failures(
+        this.#context,
+        createCopySender(this.#publisher, connection),
+      ),
       meter: this.#meter,
       ack: (delivery) => this.#subscription.ack(delivery),
       isOrdered: this.#isOrdered,
@@ -157,9 +155,10 @@ export class Consumer implements Worker {
     this.#endSamples?.();
     if (!this.#isOrdered) {
       await this.#subscription.pause();
-      this.#giveBackWaiting();
+      for (const { delivery } of this.#buffer.splice(0))
+        this.#subscription.giveBack(delivery);
     }
-    await this.#drained();
+    if (this.#active > 0) await this.#idle.wait(DRAIN_MS);
     for (const transaction of this.#context.running)
       transaction.abort(new UnavailableError("The consumer has stopped."));
     await this.#subscription.close();
@@ -419,11 +418,6 @@ export class Consumer implements Worker {
     });
   }
 
-  #giveBackWaiting(): void {
-    for (const { delivery } of this.#buffer.splice(0))
-      this.#subscription.giveBack(delivery);
-  }
-
   #fault(error: unknown): void {
     this.#options.tools.logger.error(
       `${this.#options.service}: consumer fault, ${messageOfError(error)}`,
@@ -433,10 +427,6 @@ export class Consumer implements Worker {
   #onLost(): void {
     // The broker has already returned all of it to the queue.
     this.#buffer = [];
-  }
-
-  async #drained(): Promise<void> {
-    if (this.#active > 0) await this.#idle.wait(DRAIN_MS);
   }
 }
 

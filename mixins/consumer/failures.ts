@@ -1,10 +1,11 @@
 /** Records failed attempts, and moves messages to a retry queue or the dead letters: copy, confirm, then ack. */
+
 import type { ConsumeMessage } from "amqplib";
 import type { Db, UpdateFilter } from "mongodb";
 import { type Failure, failureHeaders } from "../amqp/delivery.ts";
 import type { Refusal } from "../amqp/envelope.ts";
 import { HEADER, type QueueNames } from "../amqp/names.ts";
-import type { CopySender } from "../amqp/send-copy.ts";
+import type { SendCopy } from "../amqp/send-copy.ts";
 import {
   ATTEMPTS,
   type AttemptsEntry,
@@ -17,18 +18,18 @@ import { RecordedError, reportError } from "../util/errors/report.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import type { Recorded } from "./delivery-steps.ts";
 import type { NextStep } from "./policy.ts";
-import type { Work } from "./work.ts";
+import type { Work, WorkContext } from "./work.ts";
 
 export class Failures {
   readonly #service: string;
   readonly #db: Db;
-  readonly #sender: CopySender;
+  readonly #sendCopy: SendCopy;
   readonly #queues: QueueNames;
-  constructor(service: string, db: Db, sender: CopySender, queues: QueueNames) {
-    this.#queues = queues;
+  constructor({ service, db, backbone }: WorkContext, sendCopy: SendCopy) {
+    this.#queues = backbone.settings.queues;
     this.#service = service;
     this.#db = db;
-    this.#sender = sender;
+    this.#sendCopy = sendCopy;
   }
 
   /** Recorded attempts of this episode. There are some if a process died between an attempt and its ack. */
@@ -82,7 +83,7 @@ export class Failures {
       step.kind === "delay"
         ? this.#queues.retry(this.#service, step.seconds)
         : this.#queues.deadLetters(this.#service);
-    await this.#sender.send(queue, work.delivery.message, failureHeaders(failure));
+    await this.#sendCopy(queue, work.delivery.message, failureHeaders(failure));
     crashPoint(
       step.kind === "delay"
         ? "consumer.after-retry-confirm"
@@ -100,11 +101,8 @@ export class Failures {
       code,
       message: text,
     };
-    await this.#sender.send(
-      this.#queues.deadLetters(this.#service),
-      message,
-      failureHeaders(failure),
-    );
+    const queue = this.#queues.deadLetters(this.#service);
+    await this.#sendCopy(queue, message, failureHeaders(failure));
     crashPoint("consumer.after-dead-letter-confirm");
   }
 
@@ -123,13 +121,8 @@ export class Failures {
         { upsert: true },
       )
       .catch(() => {});
-    await this.#sender.send(
-      this.#queues.retry(this.#service, seconds),
-      delivery.message,
-      {
-        [HEADER.waitedMs]: waitedMs,
-      },
-    );
+    const queue = this.#queues.retry(this.#service, seconds);
+    await this.#sendCopy(queue, delivery.message, { [HEADER.waitedMs]: waitedMs });
   }
 
   #seen({ eventId, eventType }: Work["event"], at: Date): UpdateFilter<AttemptsEntry> {

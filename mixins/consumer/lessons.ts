@@ -1,13 +1,15 @@
 /** Keeps a consumer from giving up batch after batch. It decides only how fast events are handled, never their result. */
 import type { BatchEnded } from "../mongo/batch.ts";
-import type { Lessons } from "./buffer.ts";
 
 /** If all events overlap, one transaction in 25 is given up. If few do, batches are full again after 140. */
 const GROWTH = 1.03;
 const MOST = 1_000;
 
-export class BatchLessons implements Lessons {
+/** What batches that were given up have shown about the handlers (`mongo/batch.ts`). */
+export class BatchLessons {
+  /** In a batch, a handler that is not pure may only be among this many first calls. */
   calls = MOST;
+  /** Handlers that call actions, and so run by themselves. */
   readonly calling = new Set<unknown>();
 
   ended({ member, handler, reason }: BatchEnded): void {

@@ -7,6 +7,16 @@ import type { Work } from "./work.ts";
 /** An event that still waits is postponed again within this time: its delay, and a call that times out. */
 const WAITING_MS = 30_000;
 
+/** The label `result` of each counter. */
+const RESULTS = {
+  handled: "handled",
+  duplicates: "duplicate",
+  retried: "retried",
+  postponed: "postponed",
+  deadLettered: "dead_lettered",
+  refused: "refused",
+} as const;
+
 export class ConsumerMeter {
   readonly #backbone: Backbone;
   readonly #consumer: string;
@@ -52,33 +62,20 @@ export class ConsumerMeter {
     // Ignored events wait on purpose, and have no effect that could be late.
     for (const work of works.filter(({ handler }) => handler))
       metrics.observe("consumer.lag.seconds", ageOf(work), { consumer });
-    this.counts.handled += works.length;
-    this.#count("handled", works.length);
+    this.count("handled", works.length);
     const foreign = works.filter(({ event }) => !registry.event(event.eventType)).length;
     this.counts.foreign += foreign;
     if (foreign > 0) metrics.increment("consumer.foreign.total", { consumer }, foreign);
   }
 
-  duplicate(): void {
-    this.counts.duplicates++;
-    this.#count("duplicate");
-  }
-  refused(): void {
-    this.counts.refused++;
-    this.#count("refused");
-  }
-  retried(): void {
-    this.counts.retried++;
-    this.#count("retried");
-  }
-  deadLettered(): void {
-    this.counts.deadLettered++;
-    this.#count("dead_lettered");
+  count(counter: keyof typeof RESULTS, by = 1): void {
+    const labels = { consumer: this.#consumer, result: RESULTS[counter] };
+    this.counts[counter] += by;
+    this.#backbone.metrics.increment("consumer.messages.total", labels, by);
   }
   /** @param code of the error @param waitedMs by this event so far */
   postponed(code: string, waitedMs: number): void {
-    this.counts.postponed++;
-    this.#count("postponed");
+    this.count("postponed");
     this.#waitingUntil = performance.now() + WAITING_MS;
     if (waitedMs === 0) return;
     const latest = performance.now();
@@ -116,13 +113,5 @@ export class ConsumerMeter {
     metrics.set("consumer.oldest.seconds", Math.max(0, age), { consumer });
     const isWaiting = paused || performance.now() < this.#waitingUntil;
     metrics.set("consumer.paused", isWaiting ? 1 : 0, { consumer });
-  }
-
-  #count(result: string, by = 1): void {
-    this.#backbone.metrics.increment(
-      "consumer.messages.total",
-      { consumer: this.#consumer, result },
-      by,
-    );
   }
 }

@@ -3,10 +3,9 @@
  * one, the event waits for it. An event without any is skipped: it gets an inbox entry that yields to any later delivery
  * which finds a handler.
  */
-import type { Db } from "mongodb";
+
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import type { Subscriber } from "../amqp/topology.ts";
-import type { Backbone } from "../backbone.ts";
 import type { Registry } from "../contracts/registry.ts";
 import {
   INBOX,
@@ -25,12 +24,7 @@ import {
   matchesAny,
   rankBestMatch,
 } from "./handler.ts";
-
-interface Consuming {
-  readonly service: string;
-  readonly backbone: Backbone;
-  readonly db: Db;
-}
+import type { WorkContext } from "./work.ts";
 
 interface Received {
   readonly event: IncomingEvent;
@@ -51,14 +45,14 @@ export function listHandled(handlers: Handlers, registry: Registry): string[] {
   return [...new Set(patterns)].sort();
 }
 
-const findOwn = ({ backbone, service }: Consuming) =>
+const findOwn = ({ backbone, service }: WorkContext) =>
   backbone.services().find((one) => one.service === service);
 
-export const hasHandler = (context: Consuming, one: Received): boolean =>
+export const hasHandler = (context: WorkContext, one: Received): boolean =>
   one.handler !== undefined || matchesAny(findOwn(context)?.handles, one.event.eventType);
 
 /** Whether a running release has a more specific handler than this node, by the record as it was last read. */
-export function isForOtherRelease(context: Consuming, eventType: string): boolean {
+export function isForOtherRelease(context: WorkContext, eventType: string): boolean {
   const own = findOwn(context);
   const rank = ({
     handles,
@@ -76,7 +70,7 @@ export function isForOtherRelease(context: Consuming, eventType: string): boolea
  * @throws UnavailableError if one of them is for another release
  */
 export async function withSkipping(
-  context: Consuming,
+  context: WorkContext,
   received: readonly Received[],
   transact: () => Promise<void>,
 ): Promise<void> {
@@ -96,7 +90,7 @@ export async function withSkipping(
     backbone.metrics.increment("consumer.skipped.total", { consumer }, unhandled.length);
 }
 
-async function leaveToOtherRelease(context: Consuming, one: Received): Promise<void> {
+async function leaveToOtherRelease(context: WorkContext, one: Received): Promise<void> {
   const { backbone, service } = context;
   const { record, settings } = backbone;
   const { eventType } = one.event;
@@ -121,7 +115,7 @@ async function leaveToOtherRelease(context: Consuming, one: Received): Promise<v
 
 /** Needs no transaction: the messages are not acked yet, so they return if the process dies. @returns whether there were any */
 async function forgetSkipped(
-  { db, service }: Consuming,
+  { db, service }: WorkContext,
   handled: readonly Received[],
 ): Promise<boolean> {
   const keys = handled.map(({ event }) => inboxKey(service, event.eventId));

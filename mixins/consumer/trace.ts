@@ -1,31 +1,25 @@
-import type { QueueNames } from "../amqp/names.ts";
+import { LetterClosed } from "../dead-letters/closed.ts";
+import { isAlreadyDone } from "../idempotency/inbox.ts";
 import { copySpan, processSpan } from "../telemetry/message-spans.ts";
-import { inSpan, type Span, type Tracer, withSpan } from "../telemetry/span.ts";
+import { inSpan, type Span, withSpan } from "../telemetry/span.ts";
 import type { NextStep } from "./policy.ts";
 import type { Work, WorkContext } from "./work.ts";
-
-export interface TracedWorks {
-  tracer: Tracer;
-  service: string;
-  queues: QueueNames;
-  works: readonly Work[];
-  attempt: (work: Work) => number;
-  /** The event was already handled, which is not a failure. */
-  isDone: (error: unknown) => boolean;
-}
 
 /**
  * Creates a span for each message in its own trace. Messages in a shared transaction are linked: the first to all, all
  * to the first. If the transaction fails, the messages are tried one by one, and only those spans are kept.
  */
 export async function traceWorks(
-  { tracer, service, queues, works, attempt, isDone }: TracedWorks,
+  { backbone: { tracer, settings }, service, db }: WorkContext,
+  works: readonly Work[],
+  attempt: (work: Work) => number,
   handle: (works: readonly Work[]) => Promise<void>,
 ): Promise<void> {
-  const spans = works.map((work) => {
-    const received = { event: work.event, message: work.delivery.message };
-    return processSpan(tracer, service, queues.main(service), received, attempt(work));
-  });
+  if (!tracer) return handle(works);
+  const queue = settings.queues.main(service);
+  const spans = works.map((work) =>
+    processSpan(tracer, service, queue, work, attempt(work)),
+  );
   const [first, ...others] = spans as [Span, ...Span[]];
   for (const other of others) {
     other.link(first.traceparent);
@@ -36,7 +30,8 @@ export async function traceWorks(
     await withSpan(first, () => handle(own));
   } catch (error) {
     if (others.length > 0) throw error;
-    if (isDone(error)) first.set({ [`${tracer.namespace}.duplicate`]: true });
+    if (isAlreadyDone(error, db) || error instanceof LetterClosed)
+      first.set({ [`${tracer.namespace}.duplicate`]: true });
     else first.failed(error);
     first.end();
     throw error;
@@ -53,13 +48,13 @@ const inTrace = (work: Work, span: Span): Work => ({
 
 /** The span for moving a failed message, including the broker's confirm. */
 export function traceMove(
-  tracer: Tracer,
-  { service, backbone }: WorkContext,
+  { service, backbone: { tracer, settings } }: WorkContext,
   { event }: Work,
   step: Exclude<NextStep, { kind: "again" }>,
   move: () => Promise<void>,
 ): Promise<void> {
-  const { queues } = backbone.settings;
+  if (!tracer) return move();
+  const { queues } = settings;
   const queue =
     step.kind === "delay"
       ? queues.retry(service, step.seconds)

@@ -42,38 +42,24 @@ export interface ArchiveCounts {
   known: number;
 }
 
-/** Resolves after the majority commit. Repeating it with the same messages changes nothing. */
-export function archiveBatch(
+/**
+ * Resolves after the majority commit. Repeating it with the same messages changes nothing.
+ * @param plainBecause why they can't be stored in full; only their bytes and this reason are kept then
+ */
+export async function archiveBatch(
   archive: Archive,
   messages: readonly ConsumeMessage[],
+  plainBecause?: string,
 ): Promise<ArchiveCounts> {
-  const now = archive.backbone.clock();
-  const letters = messages.map((one) => toIncoming(archive, one, now));
-  return archiveAll(archive, letters, now);
-}
-
-/** Archives a letter that can't be stored in full: only its bytes and the reason. */
-export async function archivePlain(
-  archive: Archive,
-  message: ConsumeMessage,
-  because: string,
-): Promise<void> {
-  const now = archive.backbone.clock();
-  const whole = toIncoming(archive, message, now);
-  const plain = {
-    ...whole,
-    properties: {},
-    message: `${whole.message} Kept without its properties: ${because}`.slice(0, 500),
-  };
-  await archiveAll(archive, [plain], now);
-}
-
-async function archiveAll(
-  archive: Archive,
-  letters: readonly Incoming[],
-  now: Date,
-): Promise<ArchiveCounts> {
-  const { backbone, db, isCompensated } = archive;
+  const { backbone, db, service, isCompensated } = archive;
+  const now = backbone.clock();
+  const queue = backbone.settings.queues.main(service);
+  const letters = messages.map((one) => {
+    const whole = incomingOf(one, service, backbone.registry, now, queue);
+    if (plainBecause === undefined) return whole;
+    const message = `${whole.message} Kept without its properties: ${plainBecause}`;
+    return { ...whole, properties: {}, message: message.slice(0, 500) };
+  });
   const { counts, hooks } = await withTransaction(
     backbone.client,
     async (session, run) => {
@@ -157,16 +143,3 @@ async function withoutErased(
     content: Buffer.from(blankedBody(incoming.content.toString("utf8"), registry)),
   };
 }
-
-const toIncoming = (
-  { backbone, service }: Archive,
-  message: ConsumeMessage,
-  now: Date,
-): Incoming =>
-  incomingOf(
-    message,
-    service,
-    backbone.registry,
-    now,
-    backbone.settings.queues.main(service),
-  );

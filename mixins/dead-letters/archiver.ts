@@ -5,20 +5,27 @@
  */
 
 import { setTimeout as delay } from "node:timers/promises";
-import type { Db } from "mongodb";
+import type { ConsumeMessage } from "amqplib";
 import { deliveryCountOf } from "../amqp/delivery.ts";
 import { Probing } from "../amqp/probing.ts";
 import { ConfirmedPublisher } from "../amqp/publisher.ts";
-import { CopySender } from "../amqp/send-copy.ts";
+import { createCopySender, type SendCopy } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { blankAnswers } from "../idempotency/blank-answers.ts";
-import { concernsAll, messageOfError } from "../util/errors/failure.ts";
+import {
+  concernsAll,
+  isInfrastructureFailure,
+  messageOfError,
+} from "../util/errors/failure.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
+import { namesOf } from "../util/values/tables.ts";
 import type { Archive } from "./archive-batch.ts";
+import { archiveBatch } from "./archive-batch.ts";
 import { deleteOrphanedChunks } from "./body.ts";
 import { brokerCauseHeaders } from "./incoming.ts";
-import { type Letter, LetterWriter } from "./letter-writer.ts";
+
 import { resolveHandled, resolveReplays } from "./resolve.ts";
 
 export interface ArchiverOptions extends Pick<Archive, "isCompensated"> {
@@ -44,14 +51,12 @@ const RESOLVE_ALL_EVERY = 20;
 
 export class DeadLetterArchiver {
   readonly #options: ArchiverOptions;
-  readonly #db: Db;
+  readonly #archive: Archive;
   readonly #subscription: Subscription;
   readonly #publisher: ConfirmedPublisher;
-  readonly #sender: CopySender;
-  readonly #writer: LetterWriter;
-  readonly #probing: Probing<Letter>;
-  #waiting: Letter[] = [];
-  #running = false;
+  readonly #sendCopy: SendCopy;
+  readonly #probing: Probing;
+  #waiting: Delivery[] = [];
   #working: Promise<void> | undefined;
   #resolving: NodeJS.Timeout | undefined;
   #resolved = 0;
@@ -73,11 +78,11 @@ export class DeadLetterArchiver {
   };
 
   constructor(options: ArchiverOptions) {
-    const { service, backbone, logger } = options;
+    const { service, backbone, logger, isCompensated } = options;
     this.#options = options;
-    this.#db = backbone.database(service);
+    this.#archive = { backbone, db: backbone.database(service), service, isCompensated };
     this.#publisher = new ConfirmedPublisher({ connection: backbone.connection, logger });
-    this.#sender = new CopySender(this.#publisher, () => backbone.connection.repair());
+    this.#sendCopy = createCopySender(this.#publisher, backbone.connection);
     this.#subscription = new Subscription({
       connection: backbone.consuming,
       repair: () => backbone.connection.repair(),
@@ -89,17 +94,11 @@ export class DeadLetterArchiver {
         this.#waiting = [];
       },
     });
-    this.#writer = new LetterWriter({
-      archive: { backbone, db: this.#db, service, isCompensated: options.isCompensated },
-      logger,
-      counts: this.counts,
-      ack: ({ delivery }) => this.#subscription.ack(delivery),
-    });
-    this.#probing = new Probing<Letter>({
+    this.#probing = new Probing({
       subscription: this.#subscription,
-      prefetch: () => PREFETCH,
-      tryAgain: async (letter) => (await this.#writer.write([letter])) === undefined,
-      toEnd: ({ delivery }) => this.#toEnd(delivery),
+      prefetch: PREFETCH,
+      tryAgain: async (letter) => (await this.#write([letter])) === undefined,
+      toEnd: (letter) => this.#toEnd(letter),
       onFault: (error) =>
         logger.error(`${service}: archiver fault, ${messageOfError(error)}`),
       onResumed: () => logger.info(`${service}: dead letters are archived again.`),
@@ -107,8 +106,7 @@ export class DeadLetterArchiver {
   }
 
   async start(): Promise<void> {
-    if (this.#running) return;
-    this.#running = true;
+    if (this.#probing.state !== "stopped") return;
     this.#probing.start();
     this.#publisher.start();
     this.#subscription.resume(PREFETCH);
@@ -119,8 +117,7 @@ export class DeadLetterArchiver {
 
   /** Finishes the current batch and returns the rest. */
   async stop(): Promise<void> {
-    if (!this.#running) return;
-    this.#running = false;
+    if (this.#probing.state === "stopped") return;
     clearInterval(this.#resolving);
     this.#probing.stop();
     await this.#subscription.pause();
@@ -138,15 +135,15 @@ export class DeadLetterArchiver {
   #receive(delivery: Delivery): void {
     if (deliveryCountOf(delivery.message) >= RENEW_AFTER)
       return void this.#renew(delivery);
-    const letter = { delivery };
-    if (!this.#probing.takes(letter)) return;
-    this.#waiting.push(letter);
+    if (!this.#probing.takes(delivery)) return;
+    this.#waiting.push(delivery);
     // Letters from one read of the socket share a transaction.
     this.#working ??= new Promise((resolve) => setImmediate(resolve))
       .then(() => this.#work())
       .finally(() => {
         this.#working = undefined;
-        if (this.#isWorking && this.#waiting.length > 0) this.#receiveRest();
+        const next = this.#isWorking && this.#waiting.pop();
+        if (next) this.#receive(next);
       });
   }
 
@@ -167,28 +164,20 @@ export class DeadLetterArchiver {
 
   #toEnd({ message }: Delivery): Promise<void> {
     const { service, backbone } = this.#options;
-    const added = brokerCauseHeaders(message, backbone.settings.queues.main(service));
-    return this.#sender.send(
-      backbone.settings.queues.deadLetters(service),
-      message,
-      added,
-    );
+    const { queues } = backbone.settings;
+    const added = brokerCauseHeaders(message, queues.main(service));
+    return this.#sendCopy(queues.deadLetters(service), message, added);
   }
 
   get #isWorking(): boolean {
-    return this.#running && this.#probing.state === "running";
-  }
-
-  #receiveRest(): void {
-    const next = this.#waiting.pop();
-    if (next) this.#receive(next.delivery);
+    return this.#probing.state === "running";
   }
 
   async #work(): Promise<void> {
     while (this.#isWorking && this.#waiting.length > 0) {
       const batch = this.#takeBatch();
       if (batch.length === 0) continue;
-      const failure = await this.#writer.write(batch);
+      const failure = await this.#write(batch);
       if (!failure) continue;
       // One transaction per letter, so that a letter that can't be written does not block the others.
       if (batch.length === 1 || concernsAll(failure)) await this.#pause(batch, failure);
@@ -196,29 +185,59 @@ export class DeadLetterArchiver {
     }
   }
 
-  async #archiveAlone(letter: Letter): Promise<void> {
-    if (!this.#isWorking) return this.#subscription.giveBack(letter.delivery);
-    const failure = await this.#writer.write([letter]);
+  async #archiveAlone(letter: Delivery): Promise<void> {
+    if (!this.#isWorking) return this.#subscription.giveBack(letter);
+    const failure = await this.#write([letter]);
     if (failure) await this.#pause([letter], failure);
   }
 
-  #takeBatch(): Letter[] {
-    const batch: Letter[] = [];
+  /** Writes all letters in one transaction. @returns the error, or undefined if they are archived and acked */
+  async #write(letters: readonly Delivery[]): Promise<unknown> {
+    const messages = letters.map(({ message }) => message);
+    this.counts.tries++;
+    try {
+      await archiveBatch(this.#archive, messages).then(
+        (outcome) => {
+          for (const key of namesOf(outcome)) this.counts[key] += outcome[key];
+        },
+        (error: unknown) => this.#writePlain(messages, error),
+      );
+    } catch (error) {
+      return error;
+    }
+    crashPoint("archiver.before-ack");
+    for (const letter of letters) this.#subscription.ack(letter);
+    return undefined;
+  }
+
+  /** If something in a single letter can't be stored, its bytes still can. @throws the error otherwise */
+  async #writePlain(messages: readonly ConsumeMessage[], error: unknown): Promise<void> {
+    if (messages.length > 1 || isInfrastructureFailure(error)) throw error;
+    const { service, logger } = this.#options;
+    const because = messageOfError(error);
+    logger.error(
+      `${service}: a dead letter is kept without its properties (${because}).`,
+    );
+    await archiveBatch(this.#archive, messages, because);
+    this.counts.plain++;
+  }
+
+  #takeBatch(): Delivery[] {
+    const batch: Delivery[] = [];
     let bytes = 0;
     for (const letter of this.#waiting) {
-      bytes += letter.delivery.message.content.length;
+      bytes += letter.message.content.length;
       if (batch.length > 0 && bytes > MAX_BATCH_BYTES) break;
       batch.push(letter);
     }
     this.#waiting.splice(0, batch.length);
-    return batch.filter(({ delivery }) => this.#subscription.isLive(delivery));
+    return batch.filter((letter) => this.#subscription.isLive(letter));
   }
 
-  async #pause(letters: readonly Letter[], error: unknown): Promise<void> {
+  async #pause(letters: readonly Delivery[], error: unknown): Promise<void> {
     if (!(await this.#probing.begin(letters))) return;
     this.counts.outages++;
-    for (const { delivery } of this.#waiting.splice(0))
-      this.#subscription.giveBack(delivery);
+    for (const letter of this.#waiting.splice(0)) this.#subscription.giveBack(letter);
     this.#options.logger.warn(
       `${this.#options.service}: dead letters can't be archived (${messageOfError(error)}); trying again.`,
     );
@@ -226,13 +245,13 @@ export class DeadLetterArchiver {
   }
 
   async #resolveHandled(): Promise<void> {
-    const { backbone, service, logger } = this.#options;
+    const { service, logger } = this.#options;
     try {
-      await blankAnswers(this.#db);
+      await blankAnswers(this.#archive.db);
       const isForAll = this.#resolved++ % RESOLVE_ALL_EVERY === 0;
       const run = isForAll ? resolveHandled : resolveReplays;
-      this.counts.resolved += await run({ backbone, db: this.#db, service });
-      if (isForAll) await deleteOrphanedChunks(this.#db);
+      this.counts.resolved += await run(this.#archive);
+      if (isForAll) await deleteOrphanedChunks(this.#archive.db);
     } catch (error) {
       logger.warn(
         `${service}: replays could not be looked up in the inbox (${messageOfError(error)}); trying again in ${RESOLVE_MS / 1000} s.`,

@@ -1,4 +1,5 @@
 /** Stores bodies of dead letters in the document, or in chunks if they approach MongoDB's limit of 16 MB. */
+import { isUtf8 } from "node:buffer";
 import { Binary, type ClientSession, type Db } from "mongodb";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/transaction.ts";
@@ -9,7 +10,6 @@ import {
   type DeadLetter,
   type DeadLetterChunk,
 } from "./dead-letter.ts";
-import { storedBody } from "./incoming.ts";
 
 /** At most 5.6 MB in base64. */
 const MAX_INLINE_BYTES = 4 * 1024 * 1024;
@@ -17,10 +17,13 @@ const CHUNK_BYTES = 8 * 1024 * 1024;
 
 const needsChunks = (content: Buffer): boolean => content.length > MAX_INLINE_BYTES;
 
-export const storedForm = (content: Buffer): Stored =>
-  needsChunks(content)
-    ? { body: "", bodyEncoding: "chunks", bytes: content.length }
-    : storedBody(content);
+/** A body in the document is a text if it is valid UTF-8. */
+export function storedForm(content: Buffer): Stored {
+  const bytes = content.length;
+  if (needsChunks(content)) return { body: "", bodyEncoding: "chunks", bytes };
+  const bodyEncoding = isUtf8(content) ? "utf8" : "base64";
+  return { body: content.toString(bodyEncoding), bodyEncoding, bytes };
+}
 
 /** Replaces the chunks of a dead letter. Does nothing for a body that fits into the document. */
 export async function writeChunks(

@@ -6,15 +6,10 @@
 import type { Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
+import type { Tx } from "../outbox/transaction.ts";
 import { codeOf, isPassing, messageOfError } from "../util/errors/failure.ts";
 import type { Archive } from "./archive-batch.ts";
-import {
-  type Change,
-  type LetterChange,
-  type Operator,
-  type StepTx,
-  writeChanges,
-} from "./change.ts";
+import { type Change, type LetterChange, type Operator, writeChanges } from "./change.ts";
 import { outlastLooks } from "./closed.ts";
 import {
   type AuditEntry,
@@ -25,8 +20,9 @@ import {
 import { DeadLetterNotFoundError, SentMeanwhileError } from "./errors.ts";
 import type { Answer, Asked } from "./questions.ts";
 import { matchOf } from "./read.ts";
+import { replayed } from "./replay.ts";
 import { resolveReplays, resolveThese } from "./resolve.ts";
-import { discarded, replayed, restored } from "./steps.ts";
+import { discarded, restored } from "./steps.ts";
 
 /** Number of simultaneous transactions in a step. */
 const AT_A_TIME = 8;
@@ -234,7 +230,7 @@ async function changeOf(
   { verb, reason, newEventId, force }: Step,
   { episode }: Frozen,
   letter: DeadLetter,
-  tx: Pick<StepTx, "enqueue">,
+  tx: Pick<Tx, "enqueue">,
 ): Promise<Change> {
   if (verb === "discard") return discarded(letter, reason ?? "");
   if (verb === "restore") return restored(letter);

@@ -32,8 +32,7 @@ export interface Change {
   detail: Record<string, unknown>;
 }
 
-export type StepTx = Tx<string>;
-export type Decide = (letter: DeadLetter, tx: StepTx) => Promise<Change>;
+export type Decide = (letter: DeadLetter, tx: Tx) => Promise<Change>;
 
 /** If two operators act at the same time, the second transaction conflicts, runs again and sees the new status. */
 export async function changeLetter(
@@ -49,7 +48,7 @@ export async function changeLetter(
     });
     if (!letter) throw new DeadLetterNotFoundError(id);
     checkVersion(letter, expectedVersion);
-    const change = await decide(letter, tx as unknown as StepTx);
+    const change = await decide(letter, tx);
     await writeChanges(tx, actorId, [{ letter, ...change }]);
   });
 }
@@ -60,7 +59,7 @@ export type LetterChange = Change & {
 
 /** The letters must have been read in the same transaction. */
 export async function writeChanges(
-  tx: Pick<StepTx, "collection" | "now">,
+  tx: Pick<Tx, "collection" | "now">,
   actorId: string,
   changes: readonly LetterChange[],
 ): Promise<void> {

@@ -8,11 +8,11 @@ import { contractVerdict } from "./edit.ts";
 import { decideReplay, isWithinRetention } from "./model.ts";
 import type { Answer, Asked } from "./questions.ts";
 import { find } from "./read.ts";
-import type { ReplayOptions } from "./replay.ts";
-import { resolveOne } from "./resolve.ts";
 
-/** Limit for the shown body, in bytes. */
-const MAX_SHOWN_BYTES = 256 * 1024;
+import { resolveOne } from "./resolve.ts";
+import { MAX_SHOWN_BYTES } from "./views.ts";
+
+export type ReplayOptions = Pick<Asked<"replay">, "newEventId" | "force">;
 
 export async function dryRun(
   archive: Archive,

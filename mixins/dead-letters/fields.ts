@@ -1,9 +1,10 @@
 /** Schema pieces shared by the actions for dead letters. */
-import Type, { type TSchema } from "typebox";
-import { nullable, oneOf, reference } from "../contracts/schema/fields.ts";
 
-export const page = <S extends TSchema>(item: S) =>
-  Type.Object({ items: Type.Array(item), nextCursor: nullable(Type.String()) });
+import Type from "typebox";
+import { oneOf, reference } from "../contracts/schema/fields.ts";
+import { pageOf } from "../contracts/schema/paging.ts";
+
+export const page = pageOf;
 
 export const word = reference(1, 500);
 export const Status = oneOf("open", "replaying", "resolved", "discarded");

@@ -1,5 +1,3 @@
-/** Extracts everything known about a message from a dead-letter queue. Never throws, whatever it contains. */
-import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import type { ConsumeMessage } from "amqplib";
 import { textOf } from "../amqp/body-text.ts";
@@ -198,18 +196,4 @@ const count = (value: unknown): number | undefined =>
 function dateOf(value: unknown): Date | undefined {
   const date = typeof value === "string" ? new Date(value) : undefined;
   return date && !Number.isNaN(date.getTime()) ? date : undefined;
-}
-
-/** Stores a body as text if it is valid UTF-8. */
-export function storedBody(content: Buffer): {
-  body: string;
-  bodyEncoding: "utf8" | "base64";
-  bytes: number;
-} {
-  const bodyEncoding = isUtf8(content) ? "utf8" : "base64";
-  return {
-    body: content.toString(bodyEncoding),
-    bodyEncoding,
-    bytes: content.length,
-  };
 }

@@ -13,8 +13,9 @@ import { withoutPersonal } from "./json-diff.ts";
 import { next } from "./model.ts";
 import type { Asked } from "./questions.ts";
 import { audit, groups, list, show } from "./read.ts";
+import { replayed } from "./replay.ts";
 import { resolveOne } from "./resolve.ts";
-import { discarded, replayed, restored } from "./steps.ts";
+import { discarded, restored } from "./steps.ts";
 import type { DetailView } from "./views.ts";
 
 export class DeadLetterOperations {

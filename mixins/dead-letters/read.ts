@@ -1,6 +1,12 @@
 /** Queries for dead letters. Each first updates their status from the inbox. */
+
 import type { Filter } from "mongodb";
-import { decodeCursor } from "../contracts/schema/paging.ts";
+import {
+  DEFAULT_LIMIT,
+  decodeCursor,
+  encodeCursor,
+  type Page,
+} from "../contracts/schema/paging.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
 import type { Archive } from "./archive-batch.ts";
@@ -14,13 +20,11 @@ import {
   type DeadLetter,
   listKeys,
 } from "./dead-letter.ts";
-import { contractVerdict } from "./edit.ts";
 import { DeadLetterNotFoundError } from "./errors.ts";
 import type { Answer, Asked } from "./questions.ts";
 import { resolveOne, resolveReplays } from "./resolve.ts";
 import { auditView, type DetailView, detailView, itemView } from "./views.ts";
 
-export const DEFAULT_LIMIT = 20;
 const MAX_AUDIT_SHOWN = 200;
 const MAX_GROUPS = 200;
 
@@ -60,27 +64,23 @@ export async function list(
     .sort({ deadAt: -1, _id: -1 })
     .limit(limit + 1)
     .toArray();
-  return pageOf(
-    found.map((letter) => itemView(letter, archive.backbone.registry)),
-    limit,
-  );
+  const items = found.map((letter) => itemView(letter, archive.backbone.registry));
+  return pageOf(items, limit, toListKey);
 }
 
-type ListItem = Answer<"list">["items"][number];
+export const toListKey = ({ deadAt, id }: { deadAt: string; id: string }): string =>
+  `${deadAt}|${id}`;
 
 /** The first `limit` items and the cursor of the next page. `more`: further items exist. */
-export function pageOf<I extends ListItem>(
+export function pageOf<I>(
   sorted: I[],
   limit: number,
+  toKey: (item: I) => string,
   more = false,
-): { items: I[]; nextCursor: string | null } {
+): Page<I> {
   const items = sorted.slice(0, limit);
-  const last = items.at(-1);
-  const nextCursor =
-    (more || sorted.length > limit) && last
-      ? Buffer.from(`${last.deadAt}|${last.id}`).toString("base64url")
-      : null;
-  return { items, nextCursor };
+  const last = more || sorted.length > limit ? items.at(-1) : undefined;
+  return { items, nextCursor: last ? encodeCursor(toKey(last)) : null };
 }
 
 /** @throws InvalidInputError */
@@ -169,16 +169,7 @@ export async function show(archive: Archive, { id }: Asked<"show">): Promise<Det
   const failures = attempts
     .flatMap((entry) => entry.failures)
     .sort((a, b) => a.at.getTime() - b.at.getTime());
-  return detailView(
-    letter,
-    {
-      content,
-      failures,
-      audit,
-      contract: contractVerdict(content, backbone.registry),
-    },
-    backbone.registry,
-  );
+  return detailView(letter, content, failures, audit, backbone.registry);
 }
 
 /** Newest first. */
@@ -201,21 +192,5 @@ export async function audit(
     .sort({ _id: -1 })
     .limit(limit + 1)
     .toArray();
-  return auditPageOf(found.map(auditView), limit);
-}
-
-export function auditPageOf(
-  sorted: Answer<"audit">["items"],
-  limit: number,
-  more = false,
-): Answer<"audit"> {
-  const items = sorted.slice(0, limit);
-  const last = items.at(-1);
-  return {
-    items,
-    nextCursor:
-      (more || sorted.length > limit) && last
-        ? Buffer.from(last.id).toString("base64url")
-        : null,
-  };
+  return pageOf(found.map(auditView), limit, ({ id }) => id);
 }

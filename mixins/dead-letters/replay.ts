@@ -1,29 +1,30 @@
 /** Creates the outbox row that sends a dead letter again, only to the queue of its own consumer. */
+
 import { textOf, timeOf } from "../amqp/body-text.ts";
 import { metaOf } from "../amqp/message.ts";
-import { HEADER, type QueueNames, queueNames } from "../amqp/names.ts";
+import { HEADER } from "../amqp/names.ts";
 import type { Version } from "../contracts/contract.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../outbox/row.ts";
+import type { Tx } from "../outbox/transaction.ts";
 import { newId } from "../util/values/ids.ts";
-import { storedForm } from "./body.ts";
+import type { Archive } from "./archive-batch.ts";
+import { contentOf, storedForm } from "./body.ts";
+import type { Change } from "./change.ts";
 import type { DeadLetter } from "./dead-letter.ts";
+import { decideOn, type ReplayOptions } from "./dry-run.ts";
 import { type Readable, readable } from "./incoming.ts";
-import type { Asked } from "./questions.ts";
 
-export type ReplayOptions = Pick<Asked<"replay">, "newEventId" | "force">;
-
-export interface Replay {
-  row: OutboxRow;
-  set: Pick<DeadLetter, "episode" | "replayedAs" | "body" | "bodyEncoding" | "bytes">;
-}
-
-/** Pure except for the new ids. The caller has already validated `content`. */
-export function replayOf(
+/** @throws DeadLetterStateError, NotReplayableError, InboxExpiredError */
+export async function replayed(
+  archive: Archive,
   letter: DeadLetter,
-  content: Buffer,
-  withNewId: boolean,
-  queues: QueueNames = queueNames(),
-): Replay {
+  tx: Pick<Tx, "enqueue">,
+  options: ReplayOptions,
+): Promise<Change> {
+  const content = await contentOf(archive.db, letter);
+  const status = decideOn(archive, letter, content, options);
+  const withNewId = options.newEventId;
+  const queue = archive.backbone.settings.queues.main(letter.consumer);
   const envelope = readable(content) as Required<Readable>;
   const eventId = withNewId ? newId() : envelope.eventId;
   const body = withNewId ? JSON.stringify({ ...envelope, eventId }) : textOf(content);
@@ -38,14 +39,17 @@ export function replayOf(
     // The original cause of the event is kept. The audit names the operator.
     meta: metaOf({ properties: letter.properties as never }),
     target: {
-      queue: queues.main(letter.consumer),
+      queue,
       headers: { [HEADER.episode]: episode, [HEADER.deadLetter]: letter._id },
     },
     arrived: ON_ARRIVAL,
   };
+  tx.enqueue(row);
   const replayedAs = withNewId ? [...letter.replayedAs, eventId] : letter.replayedAs;
+  const forced = options.force && { forced: true };
   return {
-    row,
-    set: { episode, replayedAs, ...storedForm(Buffer.from(body)) },
+    set: { episode, replayedAs, ...storedForm(Buffer.from(body)), status },
+    step: "replayed",
+    detail: { outboxId: row._id, eventId, queue, episode, ...forced },
   };
 }

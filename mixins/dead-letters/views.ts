@@ -2,8 +2,9 @@
 
 import type { Registry } from "../contracts/registry.ts";
 import type { AuditEntry, DeadLetter, FailedAttempt } from "./dead-letter.ts";
+import { contractVerdict } from "./edit.ts";
 import { readable } from "./incoming.ts";
-import { legalVerbs, type Verdict } from "./model.ts";
+import { legalVerbs } from "./model.ts";
 import type { Answer } from "./questions.ts";
 import { tenantOf } from "./tenant.ts";
 
@@ -12,7 +13,7 @@ type AuditView = Answer<"audit">["items"][number];
 export type DetailView = Answer<"show">;
 
 /** Limit for the shown body, in bytes. */
-const MAX_SHOWN_BYTES = 256 * 1024;
+export const MAX_SHOWN_BYTES = 256 * 1024;
 
 export const itemView = (
   letter: Omit<DeadLetter, "body" | "properties">,
@@ -47,16 +48,11 @@ export const auditView = ({ _id, at, ...entry }: AuditEntry): AuditView => ({
   at: at.toISOString(),
 });
 
-export interface DetailParts {
-  content: Buffer;
-  failures: FailedAttempt[];
-  audit: AuditEntry[];
-  contract: Verdict;
-}
-
 export function detailView(
   letter: DeadLetter,
-  { content, failures, audit, contract }: DetailParts,
+  content: Buffer,
+  failures: FailedAttempt[],
+  audit: AuditEntry[],
   registry: Registry,
 ): DetailView {
   const bodyEncoding = letter.bodyEncoding === "chunks" ? "base64" : letter.bodyEncoding;
@@ -74,7 +70,7 @@ export function detailView(
       at: at.toISOString(),
     })),
     audit: audit.map(auditView),
-    contract,
+    contract: contractVerdict(content, registry),
     legal: legalVerbs(letter.status),
   };
 }

@@ -1,8 +1,9 @@
 /** The dead letters of a cluster. An id names its owner; lists ask all owners and merge their pages. */
+import { DEFAULT_LIMIT, type Page } from "../contracts/schema/paging.ts";
 import { consumerOf } from "../dead-letters/dead-letter.ts";
 import { DeadLetterNotFoundError } from "../dead-letters/errors.ts";
 import type { Answer, Asked, QuestionName } from "../dead-letters/questions.ts";
-import { auditPageOf, DEFAULT_LIMIT, pageOf } from "../dead-letters/read.ts";
+import { pageOf, toListKey } from "../dead-letters/read.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { type Gathered, gatherFrom } from "./gather.ts";
 
@@ -53,15 +54,10 @@ export class ClusterLetters<A extends Answers = Answers> {
   }
 
   async list(params: Asked<"list">) {
-    const { answers, unavailable } = await this.gather(params.consumer, (service) =>
+    const pages = await this.gather(params.consumer, (service) =>
       this.ask(service, "list", params),
     );
-    const key = (item: { deadAt: string; id: string }) => `${item.deadAt}|${item.id}`;
-    const sorted = answers
-      .flatMap((answer): A["list"]["items"][number][] => answer.items)
-      .sort((a, b) => (key(a) < key(b) ? 1 : -1));
-    const more = answers.some((answer) => answer.nextCursor !== null);
-    return { ...pageOf(sorted, params.limit ?? DEFAULT_LIMIT, more), unavailable };
+    return mergePages<A["list"]["items"][number]>(pages, toListKey, params.limit);
   }
 
   async groups(params: Asked<"groups">): Promise<Answer<"groups"> & Gaps> {
@@ -78,14 +74,14 @@ export class ClusterLetters<A extends Answers = Answers> {
     const only =
       params.consumer ??
       (params.deadLetterId === undefined ? undefined : consumerOf(params.deadLetterId));
-    const { answers, unavailable } = await this.gather(only, (service) =>
+    const pages = await this.gather(only, (service) =>
       this.ask(service, "audit", params),
     );
-    const sorted = answers
-      .flatMap((answer) => answer.items)
-      .sort((a, b) => (a.id < b.id ? 1 : -1));
-    const more = answers.some((answer) => answer.nextCursor !== null);
-    return { ...auditPageOf(sorted, params.limit ?? DEFAULT_LIMIT, more), unavailable };
+    return mergePages<Answer<"audit">["items"][number]>(
+      pages,
+      ({ id }) => id,
+      params.limit,
+    );
   }
 
   replay({
@@ -97,3 +93,16 @@ export class ClusterLetters<A extends Answers = Answers> {
 }
 
 type Gaps = Pick<Gathered<never>, "unavailable">;
+
+/** Each page is sorted by descending keys, and so is the result. */
+function mergePages<I>(
+  { answers, unavailable }: Gathered<Page<I>>,
+  toKey: (item: I) => string,
+  limit = DEFAULT_LIMIT,
+) {
+  const sorted = answers
+    .flatMap(({ items }) => items)
+    .sort((a, b) => (toKey(a) < toKey(b) ? 1 : -1));
+  const more = answers.some(({ nextCursor }) => nextCursor !== null);
+  return { ...pageOf(sorted, limit, toKey, more), unavailable };
+}

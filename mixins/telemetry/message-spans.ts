@@ -14,15 +14,14 @@ const destinationOf = (...parts: readonly string[]): string =>
   [...new Set(parts)].filter((part) => part !== "").join(":");
 
 interface Operation {
-  name: string;
-  type: "send" | "process";
+  name: "send" | "process";
   destination: string;
   routingKey: string;
 }
 
 function messageSpan(
   { namespace }: Tracer,
-  { name, type, destination, routingKey }: Operation,
+  { name, destination, routingKey }: Operation,
   { eventId, eventType, meta }: { eventId: string; eventType: string; meta: EventMeta },
   more: Attributes = {},
 ): Pick<TopSpanStart, "name" | "attributes"> {
@@ -31,7 +30,7 @@ function messageSpan(
     attributes: {
       "messaging.system": "rabbitmq",
       "messaging.operation.name": name,
-      "messaging.operation.type": type,
+      "messaging.operation.type": name,
       "messaging.destination.name": destination,
       "messaging.rabbitmq.destination.routing_key": routingKey,
       "messaging.message.id": eventId,
@@ -60,7 +59,7 @@ export function traceSend(
   const span = tracer.start({
     service: "relay",
     kind: "producer",
-    ...messageSpan(tracer, { name: "send", type: "send", destination, routingKey }, row),
+    ...messageSpan(tracer, { name: "send", destination, routingKey }, row),
     parent: isLate ? undefined : traceparent,
     links: isLate && traceparent ? [traceparent] : [],
   });
@@ -74,7 +73,7 @@ export function traceSend(
 
 interface Received {
   event: Pick<IncomingEvent, "eventId" | "eventType" | "meta">;
-  message: Pick<ConsumeMessage, "fields">;
+  delivery: { message: Pick<ConsumeMessage, "fields"> };
 }
 
 /** An attempt of a consumer to handle a message. @param queue where it came from */
@@ -82,22 +81,16 @@ export function processSpan(
   tracer: Tracer,
   consumer: string,
   queue: string,
-  { event, message }: Received,
+  { event, delivery }: Received,
   attempt: number,
 ): Span {
-  const { exchange, routingKey } = message.fields;
+  const { exchange, routingKey } = delivery.message.fields;
   const destination = destinationOf(exchange, routingKey, queue);
+  const more = { [`${tracer.namespace}.attempt`]: attempt };
   return tracer.start({
     service: consumer,
     kind: "consumer",
-    ...messageSpan(
-      tracer,
-      { name: "process", type: "process", destination, routingKey },
-      event,
-      {
-        [`${tracer.namespace}.attempt`]: attempt,
-      },
-    ),
+    ...messageSpan(tracer, { name: "process", destination, routingKey }, event, more),
     parent: event.meta.traceparent,
   });
 }
@@ -109,11 +102,14 @@ export function copySpan(
   queue: string,
   event: Received["event"],
 ): Span {
-  const operation = { name: "send", type: "send", destination: queue, routingKey: queue };
   return tracer.start({
     service: consumer,
     kind: "producer",
-    ...messageSpan(tracer, operation as Operation, event),
+    ...messageSpan(
+      tracer,
+      { name: "send", destination: queue, routingKey: queue },
+      event,
+    ),
     parent: event.meta.traceparent,
   });
 }

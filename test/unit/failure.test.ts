@@ -1,4 +1,4 @@
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { Errors } from "moleculer";
 import {
   MongoBulkWriteError,
@@ -9,7 +9,8 @@ import {
 } from "mongodb";
 import { UnavailableError } from "#backbone/basics";
 import { isInfrastructureFailure } from "#backbone/support";
-import { Pausing } from "../../mixins/amqp/pausing.ts";
+import { Probing } from "../../mixins/amqp/probing.ts";
+
 import {
   bookkeeping,
   concernsAll,
@@ -102,16 +103,39 @@ describe("a failure of a batch", () => {
 });
 
 describe("a pause", () => {
-  const minute = 60_001;
-  it("holds each message for a minute, and then another one", () => {
-    const pausing = new Pausing<string>();
-    pausing.start();
-    expect(pausing.fail("first", 0)).toBe(true);
-    expect(pausing.isHeldTooLong(minute)).toBe(true);
-    pausing.letGo();
-    expect(pausing.next(() => true, minute)).toBe("fetch");
-    expect(pausing.receive("second")).toBe("probe");
-    expect(pausing.isHeldTooLong(minute + 100)).toBe(false);
+  it("holds each message for a minute, and then another one", async () => {
+    jest.useFakeTimers();
+    try {
+      const [moved, fetched] = [[], []];
+      const subscription = {
+        isLive: () => true,
+        ack() {},
+        giveBack() {},
+        pause() {},
+        resume: (count) => fetched.push(count),
+      };
+      const probing = new Probing({
+        subscription,
+        tryAgain: async () => false,
+        toEnd: async (probe) => moved.push(probe),
+      });
+      probing.start();
+      await probing.begin(["first"]);
+      const running = probing.run();
+      await jest.advanceTimersByTimeAsync(59_000);
+      expect([moved, fetched]).toEqual([[], []]);
+      await jest.advanceTimersByTimeAsync(21_000);
+      expect([moved, fetched]).toEqual([["first"], [1]]);
+      probing.takes("second");
+      await jest.advanceTimersByTimeAsync(45_000);
+      expect(moved).toEqual(["first"]);
+      await jest.advanceTimersByTimeAsync(25_000);
+      expect(moved).toEqual(["first", "second"]);
+      probing.stop();
+      await running;
+    } finally {
+      jest.useRealTimers();
+    }
   });
 });
 
