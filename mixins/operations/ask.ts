@@ -7,7 +7,7 @@ import { allQueues } from "../relay/queues.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { ClusterJobs } from "./jobs.ts";
 import { ClusterLetters } from "./letters.ts";
-import { ClusterOutboxes } from "./outboxes.ts";
+import { type AskService, ClusterOutboxes } from "./outboxes.ts";
 
 /** In milliseconds. By default, Moleculer would wait for ever for a node that hangs. */
 const PATIENCE_MS = 30_000;
@@ -37,28 +37,31 @@ export const callWith =
     // A copy, because services write into it.
     broker.call(action, params, { meta: { ...meta }, timeout: PATIENCE_MS });
 
-export function findOwners(broker: ServiceBroker, call: Call): ClusterLetters {
-  const consumers = servicesWith(broker, "deadLetters.list");
-  return new ClusterLetters([...consumers.keys()], (service, question, params) =>
-    call(`${consumers.get(service) ?? service}.deadLetters.${question}`, params),
-  );
+/** The services with this action, and how to call any of their actions whose name begins with `group`. */
+function reach(
+  broker: ServiceBroker,
+  call: Call,
+  action: string,
+  group = "",
+): [string[], AskService] {
+  const prefixes = servicesWith(broker, group + action);
+  return [
+    [...prefixes.keys()],
+    (service, name, params) =>
+      call(`${prefixes.get(service) ?? service}.${group}${name}`, params),
+  ];
 }
+
+export const findOwners = (broker: ServiceBroker, call: Call): ClusterLetters =>
+  new ClusterLetters(...reach(broker, call, "list", "deadLetters."));
 
 function questionsTo(
   broker: ServiceBroker,
   call: Call,
 ): Record<string, (params: never) => Promise<unknown>> {
   const letters = findOwners(broker, call);
-  const publishers = servicesWith(broker, "outboxState");
-  const outboxes = new ClusterOutboxes(
-    [...publishers.keys()],
-    (service, action, params) =>
-      call(`${publishers.get(service) ?? service}.${action}`, params),
-  );
-  const workers = servicesWith(broker, "jobsState");
-  const jobs = new ClusterJobs([...workers.keys()], (service, action, params) =>
-    call(`${workers.get(service) ?? service}.${action}`, params),
-  );
+  const outboxes = new ClusterOutboxes(...reach(broker, call, "outboxState"));
+  const jobs = new ClusterJobs(...reach(broker, call, "jobsState"));
   return {
     ...(broker.backbone && { health: () => checkHealth(broker) }),
     queues: () =>

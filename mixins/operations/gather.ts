@@ -11,21 +11,15 @@ export async function gatherFrom<T>(
   services: string[],
   askOne: (service: string) => Promise<T>,
 ): Promise<Gathered<T>> {
-  const outcomes = await Promise.all(services.map((service) => outcome(service, askOne)));
-  return {
-    answers: outcomes.flatMap((one) => ("answer" in one ? [one.answer] : [])),
-    unavailable: outcomes.flatMap((one) => ("away" in one ? [one.away] : [])),
+  const ask = async (service: string): Promise<T[]> => {
+    try {
+      return [await askOne(service)];
+    } catch (error) {
+      if (isInfrastructureFailure(error)) return [];
+      throw error;
+    }
   };
-}
-
-async function outcome<T>(
-  service: string,
-  askOne: (service: string) => Promise<T>,
-): Promise<{ answer: T } | { away: string }> {
-  try {
-    return { answer: await askOne(service) };
-  } catch (error) {
-    if (isInfrastructureFailure(error)) return { away: service };
-    throw error;
-  }
+  const outcomes = await Promise.all(services.map(ask));
+  const unavailable = services.filter((_, at) => outcomes[at]?.length === 0);
+  return { answers: outcomes.flat(), unavailable };
 }

@@ -16,27 +16,22 @@ export const failedRowActions: Actions = {
     }),
   ),
   "failedRows.retry": checkedAction(OneFailedParams, (called) =>
-    stepOf(called, { id: called.params.id, step: "retried", reason: null }),
+    stepOf(called, "retried"),
   ),
   "failedRows.discard": checkedAction(DiscardFailedParams, (called) =>
-    stepOf(called, {
-      id: called.params.id,
-      step: "discarded",
-      reason: called.params.reason,
-    }),
+    stepOf(called, "discarded"),
   ),
 };
 
 async function stepOf(
-  { self, service, ctx }: Called<unknown>,
-  step: Pick<RowStep, "id" | "step" | "reason">,
+  { self, service, ctx, params }: Called<{ id: string; reason?: string }>,
+  step: RowStep["step"],
 ) {
+  const { id, reason = null } = params;
   const actorId = operatorOf(ctx, "Steps on failed rows require an actor.");
   const { client, clock, database } = self.broker.backbone;
-  const taken = { ...step, actorId, now: clock() };
+  const taken = { id, step, reason, actorId, now: clock() };
   const row = await takeStep(client, database(service), service, taken);
-  self.logger.info(
-    `${actorId}: ${step.step} of the failed row ${step.id} (${row.eventType}).`,
-  );
+  self.logger.info(`${actorId}: ${step} of the failed row ${id} (${row.eventType}).`);
   return row;
 }

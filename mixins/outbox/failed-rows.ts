@@ -88,10 +88,17 @@ export async function takeStep(
         : { $set: { discarded: { at, by, reason: taken.reason ?? "" } } };
     const asIs = { session, projection: { body: 0 }, returnDocument: "after" } as const;
     const after = await outbox.findOneAndUpdate({ _id: taken.id }, change, asIs);
-    await ownCollection<OutboxAuditEntry>(db, OUTBOX_AUDIT).insertOne(
-      entryOf(before, taken),
-      { session },
-    );
+    const entry: OutboxAuditEntry = {
+      _id: newId(),
+      rowId: taken.id,
+      eventType: before.eventType,
+      step: taken.step,
+      at,
+      actorId: by,
+      failure: before.failed?.reason ?? "",
+      reason: taken.reason,
+    };
+    await ownCollection<OutboxAuditEntry>(db, OUTBOX_AUDIT).insertOne(entry, { session });
     return view(service, after ?? before);
   });
 }
@@ -111,20 +118,6 @@ export function checkStep(
     );
 }
 
-const entryOf = (
-  row: Pick<OutboxRow, "eventType" | "failed">,
-  taken: RowStep,
-): OutboxAuditEntry => ({
-  _id: newId(),
-  rowId: taken.id,
-  eventType: row.eventType,
-  step: taken.step,
-  at: taken.now,
-  actorId: taken.actorId,
-  failure: row.failed?.reason ?? "",
-  reason: taken.reason,
-});
-
 const view = (service: string, row: Omit<OutboxRow, "body">): FailedRow => ({
   service,
   id: row._id,
@@ -135,10 +128,6 @@ const view = (service: string, row: Omit<OutboxRow, "body">): FailedRow => ({
   failedAt: row.failed?.at.toISOString() ?? null,
   failure: row.failed?.reason ?? null,
   discarded: row.discarded
-    ? {
-        at: row.discarded.at.toISOString(),
-        by: row.discarded.by,
-        reason: row.discarded.reason,
-      }
+    ? { ...row.discarded, at: row.discarded.at.toISOString() }
     : null,
 });

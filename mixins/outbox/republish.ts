@@ -2,7 +2,7 @@
  * Publishes events again, after the broker has lost its data or a service was restored from a backup. Their receipts are
  * taken back, and the relay's sweep sends them. Consumers recognise what they have handled by their inbox.
  */
-import type { Collection, Db } from "mongodb";
+import type { Db } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { type AppError, InvalidInputError } from "../util/errors/errors.ts";
 import { DAY_MS } from "../util/time/clock.ts";
@@ -55,7 +55,10 @@ export async function republish(
   let found = 0;
   let republished = 0;
   for await (const { _id, rows } of receipts.find(period).sort({ at: 1 })) {
-    const ids = eventType === undefined ? rows : await idsOfType(outbox, rows, eventType);
+    const ids =
+      eventType === undefined
+        ? rows
+        : await outbox.distinct("_id", { _id: { $in: rows }, eventType });
     found += ids.length;
     if (found >= MAX_COUNT) break;
     if (dryRun || republished >= AT_ONCE || ids.length === 0) continue;
@@ -66,16 +69,4 @@ export async function republish(
     republished += modifiedCount;
   }
   return { found: Math.min(found, MAX_COUNT), republished };
-}
-
-async function idsOfType(
-  outbox: Collection<OutboxRow>,
-  ids: readonly string[],
-  eventType: string,
-): Promise<string[]> {
-  const rows = outbox.find(
-    { _id: { $in: [...ids] }, eventType },
-    { projection: { _id: 1 } },
-  );
-  return (await rows.toArray()).map(({ _id }) => _id);
 }

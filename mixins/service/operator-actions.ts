@@ -1,9 +1,10 @@
 /** Actions with which operators look into the outbox of a service, and follow an event through it. */
-import type { Service } from "moleculer";
+
 import type { Db } from "mongodb";
 import Type from "typebox";
 import {
   type Actions,
+  type Called,
   checkedAction,
   operatorOf,
 } from "../contracts/schema/checked-action.ts";
@@ -49,29 +50,15 @@ export interface EventTrace {
 export const outboxActions: Actions = {
   ...failedRowActions,
   /** Returns what this service knows about an event: committed, published, handled, failed, dead, edited, replayed. */
-  traceEvent: checkedAction(
-    Type.Object({ eventId: Type.String() }),
-    ({ self, service, params }) => traceEvent(self, service, params.eventId),
-  ),
-  outboxState: checkedAction(Type.Object({}), ({ self, service }) =>
-    outboxState(self, service),
-  ),
-  republishOutbox: checkedAction(RepublishParams, ({ self, service, params, ctx }) =>
-    republishOf(
-      self,
-      service,
-      params,
-      operatorOf(ctx, "Republishing requires an actor, who is recorded."),
-    ),
-  ),
+  traceEvent: checkedAction(Type.Object({ eventId: Type.String() }), traceEvent),
+  outboxState: checkedAction(Type.Object({}), outboxState),
+  republishOutbox: checkedAction(RepublishParams, republishOf),
 };
 
-async function traceEvent(
-  { broker }: Service,
-  service: string,
-  eventId: string,
-): Promise<EventTrace> {
-  const { backbone } = broker;
+async function traceEvent(called: Called<{ eventId: string }>): Promise<EventTrace> {
+  const { self, service, params } = called;
+  const { eventId } = params;
+  const { backbone } = self.broker;
   const db = backbone.database(service);
   const key = inboxKey(service, eventId);
   const letters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
@@ -120,13 +107,10 @@ async function traceRows(db: Db, eventId: string): Promise<TracedRow[]> {
   }));
 }
 
-async function republishOf(
-  { broker, logger }: Service,
-  service: string,
-  params: Republish,
-  by: string,
-): Promise<Republished> {
-  const { backbone } = broker;
+async function republishOf(called: Called<Republish>): Promise<Republished> {
+  const { self, service, params, ctx } = called;
+  const by = operatorOf(ctx, "Republishing requires an actor, who is recorded.");
+  const { backbone } = self.broker;
   const now = backbone.clock();
   checkInterval(params, now, backbone.settings.retention.inboxDays);
   const answer = {
@@ -135,14 +119,14 @@ async function republishOf(
   };
   const { from, to, eventType = "any event" } = params;
   if (answer.republished > 0)
-    logger.info(
+    self.logger.info(
       `${by} sends again ${answer.republished} of ${answer.found} rows (${eventType}, ${from} to ${to}).`,
     );
   return answer;
 }
 
-async function outboxState({ broker }: Service, service: string): Promise<OutboxState> {
-  const db = broker.backbone.database(service);
+async function outboxState({ self, service }: Called<unknown>): Promise<OutboxState> {
+  const db = self.broker.backbone.database(service);
   const outbox = ownCollection<OutboxRow>(db, OUTBOX);
   const [pending, unroutable, failed, oldestPendingAt, last] = await Promise.all([
     countWaiting(db),

@@ -19,15 +19,11 @@ export interface StepData {
 }
 export type End = Settle<string>;
 
-interface When {
-  run?: number | undefined;
-  dueAt?: Date | undefined;
-}
-
 export const stepOf = (
   operationId: string,
   step: number,
-  { run = 0, dueAt }: When = {},
+  run = 0,
+  dueAt?: Date,
 ): NewJob<StepData> => ({
   kind: BULK_STEP,
   key: `${operationId}/${run}/${step}`,
@@ -42,20 +38,11 @@ export const isOfRun = (
 
 type Fields = Partial<BulkDoc>;
 
-/** Changes the operation as it is in this transaction, because it may have been stopped in the meantime. */
-export async function changed(
+export async function written(
   tx: Tx,
-  operationId: string,
-  change: (operation: BulkDoc) => Fields | Promise<Fields>,
+  operation: BulkDoc,
+  change: Fields,
 ): Promise<BulkDoc> {
-  const operation = await ownCollection<BulkDoc>(tx, OPERATIONS).findOne({
-    _id: operationId,
-  });
-  if (!operation) throw new Error(`The bulk operation ${operationId} no longer exists.`);
-  return written(tx, operation, await change(operation));
-}
-
-async function written(tx: Tx, operation: BulkDoc, change: Fields): Promise<BulkDoc> {
   const fields = { ...change, version: operation.version + 1, updatedAt: tx.now };
   await ownCollection<BulkDoc>(tx, OPERATIONS).updateOne(
     { _id: operation._id },
@@ -95,8 +82,7 @@ export async function ended(
 export function endOrWait(data: StepData, next: Next): End {
   if (next.kind === "end") return (tx) => ended(tx, data, next.status, next.note);
   const dueAt = next.kind === "wait" ? next.until : undefined;
-  return (tx) =>
-    tx.schedule(stepOf(data.operationId, data.step + 1, { run: data.run, dueAt }));
+  return (tx) => tx.schedule(stepOf(data.operationId, data.step + 1, data.run, dueAt));
 }
 
 /** Stores the result of a step and plans the next one, unless a later run has taken over. */
@@ -110,5 +96,5 @@ export const goOn =
     if (!operation) return;
     const after = await written(tx, operation, await change(operation, tx));
     if (isGoing(after))
-      await tx.schedule(stepOf(data.operationId, data.step + 1, { run: data.run }));
+      await tx.schedule(stepOf(data.operationId, data.step + 1, data.run));
   };

@@ -24,7 +24,7 @@ import {
   CountParams,
   ListBulkParams,
 } from "./schemas.ts";
-import { sumOf } from "./tally.ts";
+import { countMatching, sumOf } from "./tally.ts";
 import { bulkView } from "./views.ts";
 
 const KEY = /^.+#\d{5}$/;
@@ -118,14 +118,7 @@ export const countDeadLetters = defineCommand(
   async ({ params, now, owners }) => {
     const { until = now.toISOString(), status = "open", ...rest } = params;
     const filter = { ...rest, status };
-    const { answers, unavailable } = await owners.gather(
-      filter.consumer,
-      async (service) => ({
-        service,
-        count: (await owners.ask(service, "count", { filter, until })).count,
-      }),
-    );
-    const services = answers.filter(({ count }) => count > 0);
+    const { services, unavailable } = await countMatching(owners, { filter, until });
     return {
       count: services.reduce((sum, { count }) => sum + count, 0),
       until,

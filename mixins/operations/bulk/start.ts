@@ -19,41 +19,30 @@ import {
   StartRestoreParams,
   type Verb,
 } from "./schemas.ts";
+import { countMatching } from "./tally.ts";
 import { bulkView } from "./views.ts";
 
 type Options = Pick<BulkDoc, "reason" | "newEventId" | "force" | "stage">;
 
 export const startReplay = defineCommand(StartReplayParams, (context) => {
-  const {
-    newEventId = false,
-    force = false,
-    rate,
-    canary,
-    stopAfterFailures,
-    ...selection
-  } = context.params;
-  const stage = stageOf({ rate, canary, stopAfterFailures }, selection.dryRun ?? false);
-  return startBulk("replay", context, selection, {
-    newEventId,
-    force,
-    ...(stage && { stage }),
-  });
+  const { newEventId = false, force = false, dryRun = false } = context.params;
+  const stage = stageOf(context.params, dryRun);
+  const options = { newEventId, force, ...(stage && { stage }) };
+  return startBulk("replay", context, options);
 });
 
-export const startDiscard = defineCommand(StartDiscardParams, (context) => {
-  const { reason, ...selection } = context.params;
-  return startBulk("discard", context, selection, { reason });
-});
+export const startDiscard = defineCommand(StartDiscardParams, (context) =>
+  startBulk("discard", context, { reason: context.params.reason }),
+);
 
 export const startRestore = defineCommand(StartRestoreParams, (context) =>
-  startBulk("restore", context, context.params, {}),
+  startBulk("restore", context, {}),
 );
 
 /** @throws SelectionError, NothingSelectedError, OwnersAwayError */
 async function startBulk(
   verb: Verb,
-  { actorId, now, store, owners }: BulkContext,
-  selection: Selection,
+  { params: selection, actorId, now, store, owners }: BulkContext<Selection>,
   options: Partial<Options>,
 ): Promise<StartedView> {
   checkSelection(selection, now);
@@ -128,17 +117,10 @@ async function sharesOfFilter(
   filter: NonNullable<Selection["filter"]>,
   until: Date,
 ): Promise<{ shares: Share[]; unavailable: string[] }> {
-  const { answers, unavailable } = await owners.gather(
-    filter.consumer,
-    async (service) => {
-      const { count } = await owners.ask(service, "count", {
-        filter,
-        until: until.toISOString(),
-      });
-      return shareOf(service, count, null);
-    },
-  );
-  return { shares: answers.filter(({ expected }) => expected > 0), unavailable };
+  const question = { filter, until: until.toISOString() };
+  const { services, unavailable } = await countMatching(owners, question);
+  const shares = services.map(({ service, count }) => shareOf(service, count, null));
+  return { shares, unavailable };
 }
 
 /** @throws DeadLetterNotFoundError for an id without an owner */

@@ -221,12 +221,8 @@ async function gateFor(tools: Tools, operation: BulkDoc): Promise<Gate> {
   if (!stage) return OPEN_GATE;
   // Counting all resolved letters before each step would make a replay quadratic.
   const question = { operationId: _id, resolvedUpTo: stage.canary ?? 1 };
-  return gateOf(
-    stage,
-    await tallyOf(tools.owners, question, shares),
-    updatedAt,
-    tools.clock(),
-  );
+  const became = await tallyOf(tools.owners, question, shares);
+  return gateOf(stage, became, updatedAt, tools.clock());
 }
 
 const withShare = (

@@ -1,4 +1,4 @@
-/** The results of the letters last changed by an operation, as known by their owners. */
+/** Asks the owners for numbers: of the letters that match, and of the results of those last changed by an operation. */
 
 import type { Answer, Asked } from "../../dead-letters/questions.ts";
 import type { ClusterLetters } from "../letters.ts";
@@ -28,3 +28,15 @@ export const tallyOf = async (
       shares.map(({ service }) => owners.ask(service, "tally", question)),
     ),
   );
+
+/** The services that have matching letters, with their number. */
+export async function countMatching(owners: ClusterLetters, question: Asked<"count">) {
+  const { answers, unavailable } = await owners.gather(
+    question.filter.consumer,
+    async (service) => ({
+      service,
+      count: (await owners.ask(service, "count", question)).count,
+    }),
+  );
+  return { services: answers.filter(({ count }) => count > 0), unavailable };
+}

@@ -4,20 +4,6 @@ import type { BulkDoc, Share } from "./repository.ts";
 import type { BulkView } from "./schemas.ts";
 
 export function bulkView(doc: BulkDoc): BulkView {
-  const {
-    verb,
-    status,
-    filter,
-    limit,
-    reason,
-    dryRun,
-    newEventId,
-    force,
-    refusals,
-    startedBy,
-    stoppedBy,
-    note,
-  } = doc;
   const sum = (field: "expected" | "selected" | "done" | "refused") =>
     doc.shares.reduce((total, share) => total + share[field], 0);
   const [selected, done, refused] = [sum("selected"), sum("done"), sum("refused")];
@@ -26,16 +12,16 @@ export function bulkView(doc: BulkDoc): BulkView {
     version: doc.version,
     createdAt: doc.createdAt.toISOString(),
     updatedAt: doc.updatedAt.toISOString(),
-    verb,
-    status,
-    filter,
-    named: filter ? null : sum("expected"),
-    limit,
+    verb: doc.verb,
+    status: doc.status,
+    filter: doc.filter,
+    named: doc.filter ? null : sum("expected"),
+    limit: doc.limit,
     until: doc.until.toISOString(),
-    reason,
-    dryRun,
-    newEventId,
-    force,
+    reason: doc.reason,
+    dryRun: doc.dryRun,
+    newEventId: doc.newEventId,
+    force: doc.force,
     rate: doc.stage?.rate ?? null,
     canary: doc.stage?.canary ?? null,
     stopAfterFailures: doc.stage?.stopAfterFailures ?? null,
@@ -44,13 +30,13 @@ export function bulkView(doc: BulkDoc): BulkView {
     done,
     refused,
     left: selected - done - refused,
-    refusals,
+    refusals: doc.refusals,
     services: doc.shares.map(shareView),
     unavailable: doc.unavailable,
-    startedBy,
+    startedBy: doc.startedBy,
     pausedBy: doc.pausedBy ?? null,
-    stoppedBy,
-    note,
+    stoppedBy: doc.stoppedBy,
+    note: doc.note,
     endedAt: doc.endedAt?.toISOString() ?? null,
   };
 }

@@ -48,21 +48,9 @@ const progress = ({ verb, dryRun, done, refused, left, selected }: Bulk): string
   `${done} of ${selected} ${dryRun ? "would be " : ""}${DONE[verb]}, ${refused} refused, ${left} left`;
 
 export function shownBulk(operation: Bulk | BulkDetail): string {
-  const {
-    id,
-    verb,
-    status,
-    note,
-    dryRun,
-    reason,
-    startedBy,
-    stoppedBy,
-    createdAt,
-    endedAt,
-    services,
-  } = operation;
+  const { id, verb, status, note, dryRun, reason, stoppedBy, endedAt } = operation;
   const became = "became" in operation ? operation.became : null;
-  const waiting = services.flatMap(({ service, away }) =>
+  const waiting = operation.services.flatMap(({ service, away }) =>
     away ? [`${service} since ${when(away.since)}`] : [],
   );
   const head = facts([
@@ -73,7 +61,7 @@ export function shownBulk(operation: Bulk | BulkDetail): string {
     ["so far", progress(operation)],
     ...(became && verb === "replay" ? [["of these", shownBecame(became)] as const] : []),
     ...(waiting.length > 0 ? [["waits for", waiting.join(", ")] as const] : []),
-    ["started", `${when(createdAt)} by ${startedBy}`],
+    ["started", `${when(operation.createdAt)} by ${operation.startedBy}`],
     ...(endedAt
       ? [["ended", `${when(endedAt)}${stoppedBy ? ` by ${stoppedBy}` : ""}`] as const]
       : []),

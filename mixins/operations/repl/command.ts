@@ -82,21 +82,17 @@ export const stringOption = (
   return String(value);
 };
 
-export const integerOption = (args: Arguments, name: string): number | undefined => {
-  const value = stringOption(args, name);
-  if (value === undefined) return undefined;
-  if (!/^\d+$/.test(value))
-    throw new UsageError(`--${kebab(name)} must be a whole number, not ${value}.`);
-  return Number(value);
-};
-
-export const numberOption = (args: Arguments, name: string): number | undefined => {
-  const value = stringOption(args, name);
-  if (value === undefined) return undefined;
-  if (!/^\d+(\.\d+)?$/.test(value))
-    throw new UsageError(`--${kebab(name)} must be a number, not ${value}.`);
-  return Number(value);
-};
+const readNumber =
+  (form: RegExp, wanted: string) =>
+  (args: Arguments, name: string): number | undefined => {
+    const value = stringOption(args, name);
+    if (value === undefined) return undefined;
+    if (!form.test(value))
+      throw new UsageError(`--${kebab(name)} must be ${wanted}, not ${value}.`);
+    return Number(value);
+  };
+export const integerOption = readNumber(/^\d+$/, "a whole number");
+export const numberOption = readNumber(/^\d+(\.\d+)?$/, "a number");
 
 export const jsonOption = (args: Arguments, name: string): object | undefined => {
   const value = stringOption(args, name);

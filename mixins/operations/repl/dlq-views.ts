@@ -1,6 +1,7 @@
 /** Formats answers about dead letters. */
+
 import type { Answer } from "../../dead-letters/questions.ts";
-import { away, cut, facts, more, table, when } from "./table.ts";
+import { away, type Column, cut, facts, more, table, when } from "./table.ts";
 
 type Gaps = { unavailable?: string[] };
 
@@ -93,11 +94,7 @@ const shownErrors = (errors: Answer<"show">["errors"]): string =>
       ]);
 
 type AuditItem = Answer<"audit">["items"][number];
-const auditColumns: {
-  title: string;
-  value: (entry: AuditItem) => string;
-  whole?: boolean;
-}[] = [
+const auditColumns: Column<AuditItem>[] = [
   { title: "at", value: (entry) => when(entry.at), whole: true },
   { title: "step", value: (entry) => entry.step, whole: true },
   { title: "by", value: (entry) => entry.actorId },

@@ -1,8 +1,10 @@
 /** `outbox failed | retry | discard`: events that can't be published. */
+
 import type { FailedRow } from "../../outbox/questions.ts";
 import {
   type Arguments,
   type Ask,
+  asked,
   defined,
   integerOption,
   type Output,
@@ -11,11 +13,6 @@ import {
 } from "./command.ts";
 import { away, table, when } from "./table.ts";
 
-interface Listed {
-  items: FailedRow[];
-  unavailable: string[];
-}
-
 async function failed(ask: Ask, args: Arguments): Promise<Output> {
   const state = args.options.discarded === true ? "discarded" : undefined;
   const params = defined({
@@ -23,7 +20,10 @@ async function failed(ask: Ask, args: Arguments): Promise<Output> {
     limit: integerOption(args, "limit"),
     state,
   });
-  const data: Listed = await ask("listFailedRows", params);
+  const data: { items: FailedRow[]; unavailable: string[] } = await ask(
+    "listFailedRows",
+    params,
+  );
   const text = table(
     data.items,
     [
@@ -38,29 +38,38 @@ async function failed(ask: Ask, args: Arguments): Promise<Output> {
   return { data, text: text + away(data.unavailable) };
 }
 
-async function retry(ask: Ask, args: Arguments): Promise<Output> {
-  const data: FailedRow = await ask("retryFailedRow", rowOf(args, "retry"));
+/** `retry` and `discard`, for failed rows and for failed jobs. */
+export function createSteps<T extends { service: string }>(
+  command: string,
+  noun: "Row" | "Job",
+  describe: (one: T) => string,
+  retried: string,
+) {
+  const read = (args: Arguments, verb: string): { id: string; service: string } => {
+    const service = stringOption(args, "service");
+    if (typeof args.id !== "string" || service === undefined)
+      throw new UsageError(
+        `${command} ${verb} needs the ${noun.toLowerCase()}'s id and --service, both as \`${command} failed\` shows them.`,
+      );
+    return { id: args.id, service };
+  };
+  const tell = (result: string) => (one: T) =>
+    `${describe(one)} of ${one.service} ${result}.`;
   return {
-    data,
-    text: `${data.eventType} ${data.id} of ${data.service} will be sent again.`,
+    retry: async (ask: Ask, args: Arguments): Promise<Output> =>
+      asked(ask(`retryFailed${noun}`, read(args, "retry")), tell(retried)),
+    async discard(ask: Ask, args: Arguments): Promise<Output> {
+      const params = { ...read(args, "discard"), reason: stringOption(args, "reason") };
+      if (params.reason === undefined)
+        throw new UsageError(`${command} discard needs --reason "why".`);
+      return asked(ask(`discardFailed${noun}`, params), tell("was discarded"));
+    },
   };
 }
 
-async function discard(ask: Ask, args: Arguments): Promise<Output> {
-  const row = rowOf(args, "discard");
-  const reason = stringOption(args, "reason");
-  if (reason === undefined) throw new UsageError('outbox discard needs --reason "why".');
-  const data: FailedRow = await ask("discardFailedRow", { ...row, reason });
-  return { data, text: `${data.eventType} ${data.id} of ${data.service} was discarded.` };
-}
+const describeRow = ({ eventType, id }: FailedRow): string => `${eventType} ${id}`;
 
-function rowOf(args: Arguments, verb: string): { id: string; service: string } {
-  const service = stringOption(args, "service");
-  if (typeof args.id !== "string" || service === undefined)
-    throw new UsageError(
-      `outbox ${verb} needs the row's id and --service, both as \`outbox failed\` shows them.`,
-    );
-  return { id: args.id, service };
-}
-
-export const failedRowVerbs = { failed, retry, discard };
+export const failedRowVerbs = {
+  failed,
+  ...createSteps("outbox", "Row", describeRow, "will be sent again"),
+};

@@ -1,4 +1,5 @@
 /** `jobs`: background jobs and timers by kind, and those that were given up. */
+
 import type { FailedJob } from "../../jobs/questions.ts";
 import type { ClusterJobs } from "../jobs.ts";
 import {
@@ -9,9 +10,9 @@ import {
   integerOption,
   type Output,
   stringOption,
-  UsageError,
   verbOf,
 } from "./command.ts";
+import { createSteps } from "./failed-rows.ts";
 import { away, table, when } from "./table.ts";
 
 async function state(ask: Ask): Promise<Output> {
@@ -57,29 +58,9 @@ async function failed(ask: Ask, args: Arguments): Promise<Output> {
   return { data, text: text + away(data.unavailable) };
 }
 
-async function retry(ask: Ask, args: Arguments): Promise<Output> {
-  const data: FailedJob = await ask("retryFailedJob", readJob(args, "retry"));
-  return { data, text: `${data.kind}/${data.key} of ${data.service} runs again.` };
-}
+const describeJob = ({ kind, key }: FailedJob): string => `${kind}/${key}`;
 
-async function discard(ask: Ask, args: Arguments): Promise<Output> {
-  const job = readJob(args, "discard");
-  const reason = stringOption(args, "reason");
-  if (reason === undefined) throw new UsageError('jobs discard needs --reason "why".');
-  const data: FailedJob = await ask("discardFailedJob", { ...job, reason });
-  return { data, text: `${data.kind}/${data.key} of ${data.service} was discarded.` };
-}
-
-function readJob(args: Arguments, verb: string): { id: string; service: string } {
-  const service = stringOption(args, "service");
-  if (typeof args.id !== "string" || service === undefined)
-    throw new UsageError(
-      `jobs ${verb} needs the job's id and --service, both as \`jobs failed\` shows them.`,
-    );
-  return { id: args.id, service };
-}
-
-const verbs = { failed, retry, discard };
+const verbs = { failed, ...createSteps("jobs", "Job", describeJob, "runs again") };
 
 export const jobs: CommandDef = {
   command: "jobs [verb] [id]",

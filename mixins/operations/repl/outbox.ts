@@ -1,4 +1,5 @@
 /** `outbox`: unpublished events of each service, and publishing events again. */
+import type { ClusterOutboxes } from "../outboxes.ts";
 import {
   type Arguments,
   type Ask,
@@ -11,24 +12,10 @@ import {
 import { failedRowVerbs } from "./failed-rows.ts";
 import { away, table, when } from "./table.ts";
 
-interface Row {
-  service: string;
-  pending: number;
-  unroutable: number;
-  failed: number;
-  oldestPendingAt: string | null;
-  lastPublishedAt: string | null;
-}
-
-interface Republished {
-  items: { service: string; found: number; republished: number }[];
-  to: string;
-  remaining: number;
-  unavailable: string[];
-}
+type Result<M extends "states" | "republish"> = Awaited<ReturnType<ClusterOutboxes[M]>>;
 
 async function state(ask: Ask): Promise<Output> {
-  const data: { items: Row[]; unavailable: string[] } = await ask("relays");
+  const data: Result<"states"> = await ask("relays");
   const text = table(data.items, [
     { title: "service", value: (row) => row.service, whole: true },
     { title: "pending", value: (row) => row.pending, right: true },
@@ -57,7 +44,7 @@ async function republish(ask: Ask, args: Arguments): Promise<Output> {
     ...(service && { service }),
     ...(eventType && { eventType }),
   };
-  const first: Republished = await ask("republish", params);
+  const first: Result<"republish"> = await ask("republish", params);
   const sent = new Map(first.items.map((one) => [one.service, one.republished]));
   for (let last = first; last.remaining > 0; ) {
     last = await ask("republish", { ...params, to: first.to });

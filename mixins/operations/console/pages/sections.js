@@ -1,6 +1,6 @@
 /** The sections that show the state of the backbone. */
-import { queryOf } from "./client.js";
-import { html } from "./lit-html.js";
+import { command, mayChange, queryOf } from "./client.js";
+import { html, nothing } from "./lit-html.js";
 import {
   agoOf,
   badge,
@@ -121,3 +121,21 @@ export const drawQueues = ({ items }, showsAll = false) =>
     ],
     `All ${items.length} queues are empty and have consumers.`,
   );
+
+/**
+ * The buttons of a failed row or job.
+ * @param {string} list its path @param {{ service: string, id: string, isErased?: boolean }} failed
+ * @param {Pick<import("./shell.js").Visit, "reload" | "fail">} visit
+ */
+export function drawSteps(list, { service, id, isErased }, { reload, fail }) {
+  if (!mayChange()) return nothing;
+  /** @param {string} verb */
+  const act = (verb, body = {}) =>
+    command(`${list}/${service}/${id}/${verb}`, body).then(reload, fail);
+  const discard = () => {
+    const reason = prompt("Reason for discarding it:");
+    if (reason) void act("discard", { reason });
+  };
+  return html`${isErased ? nothing : html`<button @click=${() => act("retry")}>Try again</button>`}
+    <button @click=${discard}>Discard</button>`;
+}

@@ -36,18 +36,8 @@ function progressOf({ verb, dryRun, done, refused, left, selected, became }) {
 
 /** @param {any} operation */
 function drawOperation(operation) {
-  const {
-    reason,
-    createdAt,
-    startedBy,
-    endedAt,
-    stoppedBy,
-    note,
-    services,
-    refusals,
-    unavailable,
-  } = operation;
-  const away = services.filter((/** @type {any} */ one) => one.away);
+  const { reason, createdAt, startedBy, endedAt, stoppedBy, note, refusals } = operation;
+  const away = operation.services.filter((/** @type {any} */ one) => one.away);
   return html`${facts([
     ["Of", selectionOf(operation)],
     ...(reason ? [/** @type {[string, string]} */ (["Because", reason])] : []),
@@ -64,7 +54,7 @@ function drawOperation(operation) {
   ])}
   ${note ? html`<p class="trouble" role="alert">${note}</p>` : nothing}
   ${away.map((/** @type {any} */ one) => html`<p class="notice">${one.service} has not responded since ${ago(one.away.since)}; it will be asked again.</p>`)}
-  ${gaps(unavailable)}
+  ${gaps(operation.unavailable)}
   ${
     refusals.length === 0
       ? nothing

@@ -1,6 +1,8 @@
 /** Background jobs and timers. */
-import { api, command, mayChange } from "../client.js";
+
+import { api } from "../client.js";
 import { html, nothing } from "../lit-html.js";
+import { drawSteps } from "../sections.js";
 import { gaps, table, when } from "../ui.js";
 
 /** `send-email` -> `send email`. @param {string} kind */
@@ -11,23 +13,11 @@ const cause = ({ code, message, place }) =>
   html`${code}: ${message}${place ? html` <small>${place}</small>` : nothing}`;
 
 /** @param {import("../shell.js").Visit} visit */
-export async function jobs({ reload, fail }) {
+export async function jobs(visit) {
   const [{ items, unavailable }, failed] = await Promise.all([
     api("GET", "/jobs"),
     api("GET", "/jobs/failed"),
   ]);
-  /** @param {any} job @param {string} verb */
-  const act = ({ service, id }, verb, body = {}) =>
-    command(`/jobs/${service}/${id}/${verb}`, body).then(reload, fail);
-  /** @param {any} job */
-  const discard = (job) => {
-    const reason = prompt("Reason for discarding it:");
-    if (reason) void act(job, "discard", { reason });
-  };
-  /** @param {any} job */
-  const buttons = (job) =>
-    html`${job.isErased ? nothing : html`<button @click=${() => act(job, "retry")}>Try again</button>`}
-      <button @click=${() => discard(job)}>Discard</button>`;
   return html`<h1>Jobs and timers</h1>
     <p class="hint">
       A job that fails is tried again until it is given up. A few due jobs are normal; if many remain due, their service is
@@ -65,7 +55,7 @@ export async function jobs({ reload, fail }) {
           ({ error, giveUpError }) =>
             html`${cause(error)}${giveUpError ? html`<br />Giving up has failed too. ${cause(giveUpError)}` : nothing}`,
         ],
-        ["Steps", (job) => (mayChange() ? buttons(job) : nothing)],
+        ["Steps", (job) => drawSteps("/jobs", job, visit)],
       ],
       "There are none.",
     )}`;
