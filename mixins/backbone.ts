@@ -155,9 +155,9 @@ export function createBackbone(
     blindCommits: blindCommitsOf(service),
     isPlain: settings.plain,
     onCommitted: (row) => {
-      const { databaseName } = database(service);
-      activity.committed(databaseName, row);
-      if (isSharded(client)) sendHint(databaseName, row._id);
+      const db = database(service);
+      activity.committed(db.databaseName, row);
+      if (isSharded(client)) void sendHint(db, row._id);
     },
     wakerOf: (lane, kind) => {
       const runners = wakers.get(service) ?? [];

@@ -182,7 +182,7 @@ export class EventConnection {
       await this.#options.setup?.(model);
     } catch (error) {
       this.#options.logger.warn(
-        `RabbitMQ: the topology could not be mended (${error instanceof Error ? error.message : String(error)}).`,
+        `RabbitMQ: the topology could not be mended (${messageOfError(error)}).`,
       );
     }
   }

@@ -112,7 +112,21 @@ export function decode(
   const time = timeOf(envelope.timestamp);
   const missing = envelopeFault(envelope, time);
   if (missing) return refuse("NO_ENVELOPE", missing, envelope);
-  return checked(envelope as Envelope, time as Date, meta, registry, takesUnknown);
+  const { eventId, eventType, version, payload } = envelope as Envelope;
+  const known = registry.event(eventType);
+  if (!known && !takesUnknown?.(envelope as Envelope, meta))
+    return refuse("UNKNOWN_TYPE", `No contract declares ${eventType}.`, envelope);
+  const result = known?.read(version, payload) ?? { ok: true, payload };
+  if (!result.ok) return refuse(result.code, result.message, envelope);
+  const event = {
+    eventId: eventId.toLowerCase(),
+    eventType: eventType as EventName,
+    version,
+    timestamp: time as Date,
+    payload: result.payload as never,
+    meta,
+  };
+  return { ok: true, event };
 }
 
 function envelopeFault(
@@ -126,34 +140,4 @@ function envelopeFault(
   if (typeof envelope.payload !== "object" || envelope.payload === null)
     return "payload is missing.";
   return undefined;
-}
-
-function checked(
-  envelope: Envelope,
-  timestamp: Date,
-  meta: EventMeta,
-  registry: Registry,
-  takesUnknown?: TakesUnknown,
-): Decoded {
-  const known = registry.event(envelope.eventType);
-  if (!known && !takesUnknown?.(envelope, meta))
-    return refuse(
-      "UNKNOWN_TYPE",
-      `No contract declares ${envelope.eventType}.`,
-      envelope,
-    );
-  const result = known?.read(envelope.version, envelope.payload) ?? {
-    ok: true,
-    payload: envelope.payload,
-  };
-  if (!result.ok) return refuse(result.code, result.message, envelope);
-  const event = {
-    eventId: envelope.eventId.toLowerCase(),
-    eventType: envelope.eventType as EventName,
-    version: envelope.version,
-    timestamp,
-    payload: result.payload as never,
-    meta,
-  };
-  return { ok: true, event };
 }

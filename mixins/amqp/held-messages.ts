@@ -4,15 +4,13 @@
  */
 
 import type { Logger } from "../contracts/tools.ts";
-import { readVhost, request } from "./management.ts";
+import { type ManagementUrls, readVhost, request } from "./management.ts";
 
 /** Their number by queue. Never rejects: what can't be found out is missing. */
 export type HeldMessages = () => Promise<ReadonlyMap<string, number>>;
 
-export interface HeldMessagesOptions {
-  /** Without a login of its own, that of `amqpUrl` is used. Empty: nothing is asked. */
-  managementUrl: string;
-  amqpUrl: string;
+/** With an empty `managementUrl`, nothing is asked. */
+export interface HeldMessagesOptions extends ManagementUrls {
   logger: Pick<Logger, "warn">;
 }
 

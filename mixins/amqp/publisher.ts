@@ -6,6 +6,7 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConfirmChannel, Message } from "amqplib";
+import { messageOfError } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 import { closeChannel } from "./close-channel.ts";
@@ -239,9 +240,7 @@ export class ConfirmedPublisher {
       this.#sendBacklog();
     } catch (error) {
       if (!this.#stopped)
-        this.#options.logger.warn(
-          `No publishing channel: ${error instanceof Error ? error.message : String(error)}.`,
-        );
+        this.#options.logger.warn(`No publishing channel: ${messageOfError(error)}.`);
     }
   }
 

@@ -1,11 +1,11 @@
 /** Depth and consumers of each queue, requested from the broker by name. */
+
 import type { Channel } from "amqplib";
 import { inTime } from "../util/time/in-time.ts";
-import { partOf } from "../util/values/part-of.ts";
-import { closeChannel } from "./close-channel.ts";
 import type { EventConnection } from "./connection.ts";
 import { BrokerAwayError } from "./errors.ts";
 import type { HeldMessages } from "./held-messages.ts";
+import { ignoreReplies, onOwnChannel, REPLY } from "./own-channel.ts";
 
 /** Time limit in milliseconds, because a hanging broker never answers. */
 const PATIENCE_MS = 3_000;
@@ -31,63 +31,31 @@ export async function queueDepths(
   // Requesting a channel now would wait for the connection.
   if (!connection.connected)
     throw new BrokerAwayError("RabbitMQ is currently not connected.");
-  const asking = new Asking(connection);
-  try {
-    const [depths, held] = await Promise.all([
-      inTime(PATIENCE_MS, asking.depths(names), late),
-      heldMessages?.(),
-    ]);
-    return depths.map(({ name, messages, consumers }) => ({
-      name,
-      messages: messages === null ? null : messages + (held?.get(name) ?? 0),
-      consumers,
-    }));
-  } finally {
-    asking.end();
-  }
+  const [depths, held] = await Promise.all([
+    inTime(PATIENCE_MS, readDepths(connection, names), late),
+    heldMessages?.(),
+  ]);
+  return depths.map(({ name, messages, consumers }) => ({
+    name,
+    messages: messages === null ? null : messages + (held?.get(name) ?? 0),
+    consumers,
+  }));
 }
 
-/** Closes every channel, even one that opens after the time limit. */
-class Asking {
-  readonly #connection: Connection;
-  #channel: Channel | undefined;
-  #ended = false;
-
-  constructor(connection: Connection) {
-    this.#connection = connection;
-  }
-
-  async depths(names: readonly string[]): Promise<QueueDepth[]> {
-    const depths: QueueDepth[] = [];
-    while (depths.length < names.length && !this.#ended)
-      depths.push(...(await this.#untilMissing(names.slice(depths.length))));
-    return depths;
-  }
-
-  end(): void {
-    this.#ended = true;
-    if (this.#channel) void closeChannel(this.#channel);
-    this.#channel = undefined;
-  }
-
-  /** A missing queue closes the channel (404), so the remaining queues need another one. */
-  async #untilMissing(names: readonly string[]): Promise<QueueDepth[]> {
-    const channel = await this.#connection.createChannel();
-    // The pending call also gets the reason.
-    channel.on("error", () => {});
-    this.#channel = channel;
-    if (this.#ended) this.end();
-    const depths: QueueDepth[] = [];
-    for (const name of names) {
-      try {
-        const { messageCount, consumerCount } = await channel.checkQueue(name);
-        depths.push({ name, messages: messageCount, consumers: consumerCount });
-      } catch (error) {
-        if (partOf(error, "code") !== 404) throw error;
-        this.#channel = undefined;
-        return [...depths, { name, messages: null, consumers: null }];
-      }
+/** A missing queue closes the channel, so the remaining queues need another one. */
+async function readDepths(
+  connection: Connection,
+  names: readonly string[],
+): Promise<QueueDepth[]> {
+  const depths: QueueDepth[] = [];
+  const untilMissing = async (channel: Channel): Promise<void> => {
+    for (const name of names.slice(depths.length)) {
+      const found = await channel.checkQueue(name).catch(ignoreReplies(REPLY.notFound));
+      const { messageCount = null, consumerCount = null } = found ?? {};
+      depths.push({ name, messages: messageCount, consumers: consumerCount });
+      if (!found) return;
     }
-    return depths;
-  }
+  };
+  while (depths.length < names.length) await onOwnChannel(connection, untilMissing);
+  return depths;
 }

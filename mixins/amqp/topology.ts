@@ -4,6 +4,7 @@
  */
 
 import type { Channel, ChannelModel, Options } from "amqplib";
+import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import {
   DEAD_LETTER_LIMIT,
@@ -257,7 +258,7 @@ const asOptions = (queue: QueueSpec): Options.AssertQueue => ({
  * RabbitMQ's message: PRECONDITION_FAILED - inequivalent arg 'x-message-ttl' for queue 'a' in vhost 'b': received ...
  */
 function mismatch(name: string, error: unknown): unknown {
-  const text = error instanceof Error ? error.message : String(error);
+  const text = messageOfError(error);
   const found =
     /inequivalent arg '([^']+)' for (?:queue|exchange) '([^']+)'.*?: (received .*?current is .*?)(?:"|$)/.exec(
       text,

@@ -1,6 +1,8 @@
 /** Converts documents in batches, for a migration (migrations.ts). `write` must change only outdated documents. */
+
 import type { FindCursor } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
+import { inPages } from "../util/time/turns.ts";
 
 const BATCH = 1_000;
 
@@ -11,17 +13,10 @@ export async function upgradeDocuments<D>(
   logger: Pick<Logger, "info">,
 ): Promise<void> {
   let upgraded = 0;
-  let batch: D[] = [];
-  const flush = async (): Promise<void> => {
+  for await (const batch of inPages(old, BATCH)) {
     await write(batch);
     upgraded += batch.length;
-    batch = [];
-  };
-  for await (const document of old) {
-    batch.push(document);
-    if (batch.length === BATCH) await flush();
   }
-  if (batch.length > 0) await flush();
   if (upgraded > 0)
     logger.info(
       `${old.namespace}: ${upgraded} documents of an earlier version converted`,

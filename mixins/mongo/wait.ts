@@ -6,6 +6,7 @@ import {
   type ServerHeartbeatSucceededEvent,
 } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
+import { messageOfError } from "../util/errors/failure.ts";
 import { MONGO_TLS, tlsFault } from "../util/servers/tls-fault.ts";
 import { isRouter, noteSharded } from "./sharding.ts";
 
@@ -32,37 +33,30 @@ export async function waitForMongo(
   };
   client.on("serverHeartbeatSucceeded", look);
   try {
-    await untilPrimary(client, logger, () => foreign, signal);
+    for (;;) {
+      try {
+        return await findPrimary(client);
+      } catch (error) {
+        signal?.throwIfAborted();
+        const final = foreign ?? finalErrorOf(error);
+        if (final) throw final;
+        logger.warn(`MongoDB is not ready (${messageOfError(error)}); trying again.`);
+        await delay(RETRY_MS, undefined, { signal }).catch(() =>
+          signal?.throwIfAborted(),
+        );
+      }
+    }
   } finally {
     client.off("serverHeartbeatSucceeded", look);
   }
 }
 
-async function untilPrimary(
-  client: MongoClient,
-  logger: Logger,
-  foreign: () => Error | undefined,
-  signal?: AbortSignal,
-): Promise<void> {
-  for (;;) {
-    try {
-      await client.connect();
-      const hello = await client.db("admin").command({ hello: 1 });
-      if (hello.setName) return;
-      if (isRouter(hello)) return noteSharded(client);
-      throw (
-        refusalOf(hello, client) ?? new Error("its replica set waits for rs.initiate()")
-      );
-    } catch (error) {
-      signal?.throwIfAborted();
-      const final = foreign() ?? finalErrorOf(error);
-      if (final) throw final;
-      logger.warn(
-        `MongoDB is not ready (${error instanceof Error ? error.message : String(error)}); trying again.`,
-      );
-      await delay(RETRY_MS, undefined, { signal }).catch(() => signal?.throwIfAborted());
-    }
-  }
+async function findPrimary(client: MongoClient): Promise<void> {
+  await client.connect();
+  const hello = await client.db("admin").command({ hello: 1 });
+  if (hello.setName) return;
+  if (isRouter(hello)) return noteSharded(client);
+  throw refusalOf(hello, client) ?? new Error("its replica set waits for rs.initiate()");
 }
 
 /** `isreplicaset`: the server waits for rs.initiate(). */

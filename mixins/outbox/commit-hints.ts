@@ -2,7 +2,9 @@
  * Through a router, a change stream holds an event back until every shard has passed its time, which an idle one does only
  * every 10 s. So the node that has committed tells the relay. A hint may be lost: the stream still brings every row.
  */
+
 import type { ServiceBroker } from "moleculer";
+import { oncePerTurn } from "../mongo/per-turn.ts";
 
 export const HINT_EVENT = "relay.committed";
 /** Keeps hints from services that listen to all events. */
@@ -15,21 +17,9 @@ export interface Hint {
 }
 
 /** Rows that are committed together share a hint. */
-export function createHintSender(
-  broker: ServiceBroker,
-): (database: string, id: string) => void {
-  const waiting = new Map<string, string[]>();
-  const send = (): void => {
-    for (const [database, ids] of waiting)
-      broker
-        .broadcast(HINT_EVENT, { database, ids } satisfies Hint, { groups: [HINT_GROUP] })
-        .catch(() => {});
-    waiting.clear();
-  };
-  return (database, id) => {
-    if (waiting.size === 0) setImmediate(send);
-    const ids = waiting.get(database);
-    if (ids) ids.push(id);
-    else waiting.set(database, [id]);
-  };
-}
+export const createHintSender = (broker: ServiceBroker) =>
+  oncePerTurn(({ databaseName: database }, ids: string[]) =>
+    broker
+      .broadcast(HINT_EVENT, { database, ids } satisfies Hint, { groups: [HINT_GROUP] })
+      .catch(() => {}),
+  );

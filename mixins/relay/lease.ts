@@ -3,7 +3,15 @@
  * losing the lease. The server's clock decides when it expires. The holder has its own, earlier deadline on the
  * monotonic clock, which also works after the process was suspended.
  */
-import type { Collection, MongoClient, ResumeToken } from "mongodb";
+
+import type {
+  Collection,
+  Document,
+  MongoClient,
+  ResumeToken,
+  UpdateFilter,
+  UpdateResult,
+} from "mongodb";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
@@ -98,15 +106,8 @@ export class Lease {
 
   /** Renews the lease and saves the token, if there is one. @returns false if somebody else holds the lease */
   async renew(token: ResumeToken | undefined, report?: RelayReport): Promise<boolean> {
-    const { holder } = this.#options;
     const asked = performance.now();
-    const { matchedCount } = await withDeadline(this.ms, (deadline) =>
-      this.#collection.updateOne(
-        heldBy(holder, this.epoch),
-        renewed(this.ms, token, report),
-        deadline,
-      ),
-    );
+    const { matchedCount } = await this.#updateHeld(renewed(this.ms, token, report));
     if (matchedCount === 1) this.#tenancy.renewed(asked, performance.now(), this.ms);
     else this.#tenancy.lost();
     return matchedCount === 1;
@@ -114,25 +115,20 @@ export class Lease {
 
   /** Deletes a token from which the stream can't resume. */
   async forgetToken(): Promise<void> {
-    await withDeadline(this.ms, (deadline) =>
-      this.#collection.updateOne(
-        heldBy(this.#options.holder, this.epoch),
-        FORGOTTEN_TOKEN,
-        deadline,
-      ),
-    );
+    await this.#updateHeld(FORGOTTEN_TOKEN);
   }
 
   /** Ends the tenure and releases the lease, so that the next relay need not wait for its expiry. */
   async release(): Promise<void> {
     this.#length.ended(performance.now(), !this.valid);
     this.#tenancy.lost();
-    await withDeadline(this.ms, (deadline) =>
-      this.#collection.updateOne(
-        heldBy(this.#options.holder, this.epoch),
-        RELEASED,
-        deadline,
-      ),
+    await this.#updateHeld(RELEASED);
+  }
+
+  #updateHeld(update: UpdateFilter<LeaseDoc> | Document[]): Promise<UpdateResult> {
+    const held = heldBy(this.#options.holder, this.epoch);
+    return withDeadline(this.ms, (deadline) =>
+      this.#collection.updateOne(held, update, deadline),
     );
   }
 

@@ -1,15 +1,17 @@
 /** Pending marks for one database. A database that refuses writes does not delay the others. */
+
 import { setTimeout as delay } from "node:timers/promises";
-import type { Db, Timestamp } from "mongodb";
+import type { Db, MongoClient, Timestamp } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
 import { Seldom } from "../util/process/repeats.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 import { newId } from "../util/values/ids.ts";
-import { inBulk, notPublished, nowPublished } from "./queries.ts";
+import { notPublished, nowPublished } from "./queries.ts";
 
 /** Maximum batch size. */
 const BATCH = 1_000;
@@ -37,26 +39,28 @@ export type MarkedRow = Pick<
 >;
 
 export interface MarksOptions {
-  db: Db;
+  client: MongoClient;
   epoch: () => number;
+  /** Whether marks may still be written. Checked before each batch. */
   mayWrite: () => boolean;
-  mayLinger: () => boolean;
-  listExpected?: ((rows: readonly MarkedRow[]) => Promise<Expected[]>) | undefined;
-  /** Called when writes start to fail, and then once a minute. */
-  onError: (error: unknown) => void;
-  beforeWrite: () => void;
-  afterWrite: () => void;
+  /** Whether nothing waits for the marks, so that they may form larger batches. Default: no. */
+  mayLinger?: () => boolean;
+  listExpected?: (rows: readonly MarkedRow[]) => Promise<Expected[]>;
+  /** Called when a database starts to refuse marks, and then once a minute. */
+  onError: (error: unknown, database: string) => void;
 }
 
 export class MarksOfDatabase {
   readonly #options: MarksOptions;
+  readonly #db: Db;
   #pending: Mark[] = [];
   #running = false;
   #failures = 0;
   readonly #telling = new Seldom();
   readonly #company = new Pause();
 
-  constructor(options: MarksOptions) {
+  constructor(database: string, options: MarksOptions) {
+    this.#db = options.client.db(database);
     this.#options = options;
   }
 
@@ -83,7 +87,7 @@ export class MarksOfDatabase {
     this.#running = true;
     while (this.#pending.length > 0) {
       if (this.#pending.length < ENOUGH) await this.#company.wait(LINGER_MS);
-      if (this.#pending.length < ENOUGH && this.#options.mayLinger())
+      if (this.#pending.length < ENOUGH && this.#options.mayLinger?.())
         await this.#company.wait(UNHURRIED_MS);
       if (!this.#options.mayWrite()) break;
       await this.#write(this.#pending.slice(0, BATCH));
@@ -95,13 +99,13 @@ export class MarksOfDatabase {
 
   /** The whole batch is repeated after a failure. A second receipt for the same rows does no harm. */
   async #write(batch: Mark[]): Promise<void> {
-    this.#options.beforeWrite();
+    crashPoint("relay.before-mark");
     try {
       await this.#send(batch);
     } catch (error) {
       return this.#failed(error);
     }
-    this.#options.afterWrite();
+    crashPoint("relay.after-mark");
     this.#failures = 0;
     // If `clear` was called in the meantime, nothing is left to remove.
     if (this.#pending[0] === batch[0]) this.#pending.splice(0, batch.length);
@@ -111,11 +115,10 @@ export class MarksOfDatabase {
   #failed(error: unknown): void {
     const isDue = this.#telling.isDue(!this.isStuck);
     this.#failures++;
-    if (isDue) this.#options.onError(error);
+    if (isDue) this.#options.onError(error, this.#db.databaseName);
   }
 
   async #send(marks: Mark[]): Promise<void> {
-    const { db } = this.#options;
     const published = marks
       .filter(({ outcome }) => outcome.kind === "routed")
       .map(({ row }) => row);
@@ -127,9 +130,10 @@ export class MarksOfDatabase {
       ),
     ];
     if (changes.length > 0)
-      await ownCollection<OutboxRow>(db, OUTBOX).bulkWrite(changes.map(inBulk), {
-        ordered: false,
-      });
+      await ownCollection<OutboxRow>(this.#db, OUTBOX).bulkWrite(
+        changes.map((updateOne) => ({ updateOne })),
+        { ordered: false },
+      );
   }
 
   async #writeReceipt(rows: readonly MarkedRow[]): Promise<void> {
@@ -141,7 +145,7 @@ export class MarksOfDatabase {
       ...(expected.length > 0 && { expected }),
     };
     // An upsert, because only updates can use the server's clock.
-    await ownCollection<Receipt>(this.#options.db, RECEIPTS).updateOne(
+    await ownCollection<Receipt>(this.#db, RECEIPTS).updateOne(
       { _id: newId() },
       { $set: fields, $currentDate: { at: true } },
       { upsert: true },

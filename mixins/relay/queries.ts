@@ -1,5 +1,5 @@
 /** How the relay records the results of rows. The simulation uses the same filters and updates. */
-import type { AnyBulkWriteOperation, Filter, UpdateFilter } from "mongodb";
+import type { Filter, UpdateFilter } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 
@@ -50,10 +50,3 @@ function markOf(outcome: Exclude<Outcome, { kind: "routed" }>, now: Date): objec
       };
   }
 }
-
-export const inBulk = ({
-  filter,
-  update,
-}: RowChange): AnyBulkWriteOperation<OutboxRow> => ({
-  updateOne: { filter, update },
-});

@@ -4,6 +4,7 @@
  * what remains, so a copy that reaches the wrong node is sent again in the next run. Each run also checks for events
  * that have not reached the service at all.
  */
+
 import type { Collection, Db, Filter } from "mongodb";
 import { onOwnChannel } from "../amqp/own-channel.ts";
 import { matches } from "../consumer/handler.ts";
@@ -12,6 +13,7 @@ import { readDatabases } from "../installation/databases.ts";
 import { findHandled } from "../installation/releases.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { messageOfError } from "../util/errors/failure.ts";
+import { inPages } from "../util/time/turns.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { DeliveryCheck } from "./delivery-check.ts";
 import { type Resending, resend } from "./resend.ts";
@@ -32,8 +34,7 @@ async function* readSkipped(
   inbox: Collection<InboxEntry>,
   consumer: string,
   handled: ReadonlyMap<string, Date>,
-): AsyncGenerator<InboxEntry[]> {
-  let page: InboxEntry[] = [];
+): AsyncGenerator<InboxEntry> {
   for (const [since, group] of groupBy([...handled], ([, date]) => date.getTime())) {
     const patterns = group.map(([pattern]) => pattern);
     const filter: Filter<InboxEntry> = {
@@ -42,14 +43,9 @@ async function* readSkipped(
       eventType: { $in: patterns.map(toTypeFilter) },
       at: { $gte: new Date(since - CLOCKS_DIFFER_MS) },
     };
-    for await (const entry of inbox.find(filter)) {
-      if (patterns.some((pattern) => matches(pattern, entry.eventType))) page.push(entry);
-      if (page.length < PAGE) continue;
-      yield page;
-      page = [];
-    }
+    for await (const entry of inbox.find(filter))
+      if (patterns.some((pattern) => matches(pattern, entry.eventType))) yield entry;
   }
-  if (page.length > 0) yield page;
 }
 
 export class Recovery {
@@ -88,12 +84,9 @@ export class Recovery {
     const { record, settings } = backbone;
     const inbox = ownCollection<InboxEntry>(db, INBOX);
     const queue = settings.queues.main(service);
+    const skipped = readSkipped(inbox, service, findHandled(record.releases, service));
     let sent = 0;
-    for await (const page of readSkipped(
-      inbox,
-      service,
-      findHandled(record.releases, service),
-    )) {
+    for await (const page of inPages(skipped, PAGE)) {
       if (!mayGoOn() || (sent === 0 && (await this.#hasBacklog(queue)))) break;
       const eventIds = page.map(({ eventId }) => eventId);
       const found = await resend({ ...this.#options, databases }, eventIds, queue);

@@ -5,6 +5,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { publicationTimes } from "../outbox/receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
+import { inPages } from "../util/time/turns.ts";
 import type { Place, Scan, Scanned } from "./sweep.ts";
 import { settledUpTo } from "./verified.ts";
 
@@ -48,9 +49,16 @@ export async function savePlace(db: Db, place: Partial<Place>): Promise<void> {
 }
 
 export async function scan(db: Db, { after, until, limit }: Scan): Promise<Scanned> {
+  const arrived = {
+    $gt: new Timestamp(after),
+    ...(until !== undefined && { $lte: new Timestamp(until) }),
+  };
+  const rows = ownCollection<OutboxRow>(db, OUTBOX)
+    .find<Id>({ arrived }, { projection: { arrived: 1 }, batchSize: PAGE })
+    .sort({ arrived: 1 });
   const ids: string[] = [];
   let upTo = after;
-  for await (const page of pagesOf(db, after, until)) {
+  for await (const page of inPages(rows, PAGE)) {
     const open = await withoutResult(db, page);
     if (ids.length === 0)
       upTo = settledUpTo(
@@ -66,28 +74,6 @@ export async function scan(db: Db, { after, until, limit }: Scan): Promise<Scann
   return { ids, upTo };
 }
 
-async function* pagesOf(
-  db: Db,
-  after: bigint,
-  until: bigint | undefined,
-): AsyncGenerator<Id[]> {
-  const arrived = {
-    $gt: new Timestamp(after),
-    ...(until !== undefined && { $lte: new Timestamp(until) }),
-  };
-  const rows = ownCollection<OutboxRow>(db, OUTBOX)
-    .find<Id>({ arrived }, { projection: { arrived: 1 }, batchSize: PAGE })
-    .sort({ arrived: 1 });
-  let page: Id[] = [];
-  for await (const row of rows) {
-    page.push(row);
-    if (page.length < PAGE) continue;
-    yield page;
-    page = [];
-  }
-  if (page.length > 0) yield page;
-}
-
 /** In the order of the page. */
 async function withoutResult(db: Db, page: readonly Id[]): Promise<ReadonlySet<string>> {
   const published = await publicationTimes(
@@ -97,9 +83,6 @@ async function withoutResult(db: Db, page: readonly Id[]): Promise<ReadonlySet<s
   const rest = page.flatMap(({ _id }) => (published.has(_id) ? [] : _id));
   if (rest.length === 0) return new Set();
   const isNew = { _id: { $in: rest }, ...NEW };
-  const rows = ownCollection<OutboxRow>(db, OUTBOX).find(isNew, {
-    projection: { _id: 1 },
-  });
-  const open = new Set((await rows.toArray()).map(({ _id }) => _id));
+  const open = new Set(await ownCollection<OutboxRow>(db, OUTBOX).distinct("_id", isNew));
   return new Set(rest.filter((id) => open.has(id)));
 }

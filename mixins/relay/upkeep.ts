@@ -1,14 +1,13 @@
 /** What the holder of the lease does besides publishing, because one node is enough for it. */
+
 import { refuseSharded } from "../mongo/refuse-sharded.ts";
 import { expirePublished } from "../outbox/expire.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import { DAY_MS } from "../util/time/clock.ts";
+import { DAY_MS, MINUTE_MS } from "../util/time/clock.ts";
 import { Recovery } from "./recovery.ts";
 import type { Resending } from "./resend.ts";
 import { UNSHARDED } from "./unsharded.ts";
-
-const MINUTE_MS = 60_000;
 
 export function startUpkeep(options: Resending): NodeJS.Timeout[] {
   const { settings, connection } = options.backbone;

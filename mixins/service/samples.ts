@@ -1,13 +1,11 @@
 /** Metrics of every service: outbox, queues, dead letters. */
 
 import type { Channel } from "amqplib";
-import type { Db } from "mongodb";
-import { closeChannel } from "../amqp/close-channel.ts";
+import { onOwnChannel } from "../amqp/own-channel.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
-import type { Metrics } from "../telemetry/metrics.ts";
 
 /** Counting stops here, to limit its cost. */
 const MAX_COUNT = 100_000;
@@ -19,10 +17,7 @@ export function sampleService(
   consumes: boolean,
 ): () => void {
   const { metrics } = backbone;
-  const db = backbone.database(service);
-  const ends = [
-    metrics.sampleForReaders(() => sampleOutbox(metrics, db, service, backbone.clock())),
-  ];
+  const ends = [metrics.sampleForReaders(() => sampleOutbox(backbone, service))];
   if (consumes) {
     const { queues } = backbone.settings;
     const retries = backbone.declarations
@@ -32,7 +27,7 @@ export function sampleService(
     ends.push(
       sampleBacklog(backbone, queues.main(service)),
       metrics.sampleForReaders(() => sampleQueues(backbone, others)),
-      metrics.sampleForReaders(() => sampleDeadLetters(metrics, db, service)),
+      metrics.sampleForReaders(() => sampleDeadLetters(backbone, service)),
     );
   }
   return () => {
@@ -40,12 +35,9 @@ export function sampleService(
   };
 }
 
-async function sampleOutbox(
-  metrics: Metrics,
-  db: Db,
-  service: string,
-  now: Date,
-): Promise<void> {
+async function sampleOutbox(backbone: Backbone, service: string): Promise<void> {
+  const { metrics, database, clock } = backbone;
+  const [db, now] = [database(service), clock()];
   const [count, oldest] = await Promise.all([
     countWaiting(db, MAX_COUNT),
     oldestWaiting(db),
@@ -87,26 +79,17 @@ async function sampleQueues(
 ): Promise<void> {
   if (!connection.connected) return;
   const held = await heldMessages();
-  const channel = await connection.createChannel();
   // A missing queue closes the channel. The next sample opens a new one.
-  channel.on("error", () => {});
-  for (const queue of queues) {
-    const { messageCount } = await channel.checkQueue(queue);
-    metrics.set("queue.messages", messageCount + (held.get(queue) ?? 0), {
-      queue,
-    });
-  }
-  await closeChannel(channel);
+  await onOwnChannel(connection, async (channel) => {
+    for (const queue of queues) {
+      const { messageCount } = await channel.checkQueue(queue);
+      metrics.set("queue.messages", messageCount + (held.get(queue) ?? 0), { queue });
+    }
+  });
 }
 
-async function sampleDeadLetters(
-  metrics: Metrics,
-  db: Db,
-  consumer: string,
-): Promise<void> {
-  const open = await ownCollection(db, DEAD_LETTERS).countDocuments({
-    status: "open",
-    consumer,
-  });
-  metrics.set("deadletters.open", open, { consumer });
+async function sampleDeadLetters(backbone: Backbone, consumer: string): Promise<void> {
+  const letters = ownCollection(backbone.database(consumer), DEAD_LETTERS);
+  const open = await letters.countDocuments({ status: "open", consumer });
+  backbone.metrics.set("deadletters.open", open, { consumer });
 }

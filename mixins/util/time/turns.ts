@@ -14,3 +14,17 @@ export async function* inPieces<T>(
     yield items.slice(at, at + size);
   }
 }
+
+/** The same for a cursor, which gives others their turn itself. */
+export async function* inPages<T>(
+  items: AsyncIterable<T>,
+  size: number,
+): AsyncGenerator<T[]> {
+  let page: T[] = [];
+  for await (const item of items) {
+    if (page.push(item) < size) continue;
+    yield page;
+    page = [];
+  }
+  if (page.length > 0) yield page;
+}
