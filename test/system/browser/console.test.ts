@@ -3,6 +3,7 @@
 import { mock } from "node:test";
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { FAILED_JOBS } from "#backbone/operations";
 import { unpublished } from "../../../proof/world/outbox.ts";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -205,6 +206,35 @@ describeInChromium("in Chromium", () => {
     expect(await outbox.countDocuments({ "republish.by": admin.id })).toBeGreaterThan(0);
     await waitFor(async () => (await unpublished(db)).length === 0, {
       message: "all sent again",
+    });
+    expect(faults).toEqual([]);
+  });
+
+  it("an operator discards a job that was given up", async () => {
+    const failed = world.client
+      .db(`${world.env.DB_PREFIX}_notifications`)
+      .collection(FAILED_JOBS);
+    const _id = newId();
+    const job = { _id, service: "notifications", kind: "mail", key: "1", cause: {} };
+    const error = { code: "REFUSED", message: "No." };
+    await failed.insertOne({
+      ...job,
+      failures: 1,
+      error,
+      failedAt: new Date(),
+      status: "open",
+    });
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    page.on("dialog", (dialog) => void dialog.accept("Too late."));
+    await page.getByRole("link", { name: "Outboxes" }).click();
+    await page.getByRole("heading", { name: "Events that can't be published" }).waitFor();
+    await page.getByRole("link", { name: "Jobs and timers" }).click();
+    await page.getByRole("button", { name: "Try again" }).waitFor();
+    await page.getByRole("button", { name: "Discard" }).click();
+    await page.getByRole("button", { name: "Discard" }).waitFor({ state: "detached" });
+    expect(await failed.findOne({ _id })).toMatchObject({
+      status: "discarded",
+      reason: "Too late.",
     });
     expect(faults).toEqual([]);
   });
