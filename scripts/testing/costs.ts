@@ -7,12 +7,12 @@ import {
   writeFileSync,
 } from "node:fs";
 import { cpus } from "node:os";
-import { dirname, join, relative } from "node:path";
+import { join, relative } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { say, seconds } from "../../cli/terminal/say.ts";
 
 const SHOWN_FILES = 10;
-const COSTS_FILE = join(ROOT, ".data", "test-costs.tsv");
+const FOLDER = join(ROOT, ".data", "test-costs");
 const HEADING = "processor seconds\tseconds\tfile\n";
 const STAT = "/proc/self/stat";
 
@@ -47,17 +47,18 @@ export function measureFile(path: string): () => void {
 }
 
 /** Starts to measure a run. @returns a function that prints the costliest files and the time used since */
-export function measureCosts(): () => void {
+export function measureCosts(suite: string): () => void {
+  const path = join(FOLDER, `${suite}.tsv`);
   const since = performance.now();
   const usedBefore = readMachineMs();
-  mkdirSync(dirname(COSTS_FILE), { recursive: true });
-  writeFileSync(COSTS_FILE, HEADING);
-  process.env.TEST_COSTS_FILE = COSTS_FILE;
+  mkdirSync(FOLDER, { recursive: true });
+  writeFileSync(path, HEADING);
+  process.env.TEST_COSTS_FILE = path;
   return () => {
-    const [, ...rows] = readFileSync(COSTS_FILE, "utf8").trim().split("\n");
+    const [, ...rows] = readFileSync(path, "utf8").trim().split("\n");
     rows.sort((a, b) => Number.parseFloat(b) - Number.parseFloat(a));
     if (rows.length > 1) {
-      say(`the costliest files, without the shared servers (all are in ${COSTS_FILE}):`);
+      say(`the costliest files, without the shared servers (all are in ${path}):`);
       for (const row of rows.slice(0, SHOWN_FILES)) {
         const [used = "", clock = "", file] = row.split("\t");
         console.log(`${used.padStart(8)} s in ${clock.padStart(5)} s  ${file}`);

@@ -30,7 +30,8 @@ const WORKERS = 3;
 const SYSTEM_WORKERS = 2;
 
 const given = process.argv.slice(2);
-const suite = given.map((arg) => SUITES.get(arg)).find(Boolean) ?? QUICK;
+const flag = given.find((arg) => SUITES.has(arg)) ?? "--quick";
+const suite = SUITES.get(flag) ?? QUICK;
 const changed = given.map((arg) => CHANGED.exec(arg)).find(Boolean);
 const args = given.filter((arg) => !SUITES.has(arg) && !CHANGED.test(arg));
 const files = testFiles().filter(suite.holds);
@@ -40,7 +41,7 @@ const hasSystemTests = files.some(isSystemTest);
 process.env.GOGC ??= "300";
 
 run(async () => {
-  const printCosts = measureCosts();
+  const printCosts = measureCosts(flag.slice(2));
   const selection = await select();
   if (hasSystemTests) await ensureChromium();
   // Nothing else starts before the servers: the fault runs would install the same programs a second time.
