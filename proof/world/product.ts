@@ -21,8 +21,11 @@ const schemas: NodeOptions["services"] = await Promise.all(
 const CALM_RELAY = { RELAY_LEASE_MS: 5_000, RELAY_SWEEP_MS: 10_000 };
 
 /** A world for the whole product. `overrides`: settings that differ from the defaults. */
-export const createProductWorld = (overrides?: Partial<Env>): Promise<World> =>
-  createWorld({ ...CALM_RELAY, ...overrides }, testServers(), keptGround);
+export const createProductWorld = (
+  overrides?: Partial<Env>,
+  takeGround = keptGround,
+): Promise<World> =>
+  createWorld({ ...CALM_RELAY, ...overrides }, testServers(), takeGround);
 
 /** Every test needs these to register people and let them move in. */
 const BASE_SERVICES = ["gateway", "relay", "iam", "notifications", "residency"];

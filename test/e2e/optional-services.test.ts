@@ -3,6 +3,7 @@
 import { execFile } from "node:child_process";
 import { parseEnv, promisify } from "node:util";
 import { expect, it } from "@jest/globals";
+import { newGround } from "../../proof/world/ground.ts";
 import {
   allServices,
   createProductWorld,
@@ -27,7 +28,8 @@ const notInstalled = (service) => ({
 
 const { world, broker, rest, admin, manager, ann, buildingId, unitId } = await setUp(
   async (defer) => {
-    const world = await createProductWorld();
+    // On new databases: those that a worker keeps have the collections of all services.
+    const world = await createProductWorld({}, newGround);
     defer(() => world.dispose());
     const { broker, rest } = await startProduct(world, {
       services: allServices.filter((name) => !LATER.includes(name)),
