@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
+import { allServices } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { HOUR, setUpBookings, span } from "../support/fixtures/bookings.ts";
 
@@ -24,7 +25,7 @@ const {
   command,
   told,
   becomes,
-} = await setUpBookings();
+} = await setUpBookings(allServices);
 
 describe("approval", () => {
   it("is up to a manager: approving confirms, rejecting frees the time and says why", async () => {

@@ -9,7 +9,7 @@ import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
-  const { rest, admin, home } = await openHouse(defer);
+  const { rest, admin, home } = await openHouse(defer, {}, { services: ["billing"] });
   const buildingId = home.buildingId;
   const manager = rest.as(home.manager);
   const ann = await rest.newPerson(admin, "Ann");

@@ -8,7 +8,7 @@ import { setUp } from "../support/fixtures/set-up.ts";
 const { all, rest, ann, bob, cleo, manager } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const all = await neighbours(world);
+  const all = await neighbours(world, { services: ["analytics", "community"] });
   const { rest, ann, bob, manager } = all;
   const cleo = await all.moveIn("Cleo");
   return { all, rest, ann, bob, cleo, manager };

@@ -11,7 +11,11 @@ const { rest, admin, buildingId, unitId, manager, carl, sue, ann } = await setUp
     defer(() => server.stop());
     server.behave = () => fault(400, "The model has been retired.");
     const env = { AI_BASE_URL: server.url, AI_API_KEY: "sk-test", AI_MODEL: "old" };
-    const house = await openHouse(defer, {}, { env });
+    const house = await openHouse(
+      defer,
+      {},
+      { env, services: ["ai", "community", "tickets"] },
+    );
     const { rest, admin, buildingId, unitId, manager } = house;
     const carl = await newStaff(rest, admin, "Carl", buildingId);
     const sue = await newStaff(rest, admin, "Sue", buildingId);

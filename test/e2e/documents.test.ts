@@ -19,7 +19,11 @@ const pdf = (...pages: string[]): Promise<Buffer> =>
 
 const { world, rest, manager, owner, tenant, stranger, buildingId } = await setUp(
   async (defer) => {
-    const { world, rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+    const { world, rest, admin, buildingId, unitId, manager } = await openHouse(
+      defer,
+      {},
+      { services: ["ai", "community", "search", "tickets"] },
+    );
     const [owner, tenant, stranger] = await Promise.all(
       ["Olga", "Tom", "Sam"].map((name) => rest.newPerson(admin, name)) as [
         Promise<Person>,

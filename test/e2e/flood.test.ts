@@ -7,10 +7,14 @@ import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
   // Limits are off in other tests.
-  const { rest, admin, buildingId, unitId, manager } = await openHouse(defer, {
-    RATE_LIMIT_PER_MINUTE: 100_000,
-    RATE_LIMIT_AUTH_PER_MINUTE: 100_000,
-  });
+  const { rest, admin, buildingId, unitId, manager } = await openHouse(
+    defer,
+    {
+      RATE_LIMIT_PER_MINUTE: 100_000,
+      RATE_LIMIT_AUTH_PER_MINUTE: 100_000,
+    },
+    { services: ["community"] },
+  );
   const ann = await rest.newPerson(admin, "Ann");
   await rest.moveIn(ann, manager, unitId);
   return { rest, manager, ann, buildingId };

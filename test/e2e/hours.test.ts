@@ -21,7 +21,7 @@ const { rest, admin, manager, resident, buildingId, unitId } = await setUp(
     const world = await createProductWorld();
     defer(() => world.dispose());
     clock.jump(BEGIN - Date.now());
-    const { rest } = await startProduct(world, { clock });
+    const { rest } = await startProduct(world, { clock, services: ["tickets"] });
     const admin = await rest.admin();
     const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
     const resident = await rest.newPerson(admin, "Ann");

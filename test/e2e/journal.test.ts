@@ -8,7 +8,7 @@ import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, manager, buildingId, ann, unit } = await setUp(async (defer) => {
-  const { rest, admin, home } = await openHouse(defer);
+  const { rest, admin, home } = await openHouse(defer, {}, { services: ["billing"] });
   const { buildingId } = home;
   const manager = rest.as(home.manager);
   const ann = await rest.newPerson(admin, "Ann");

@@ -13,11 +13,17 @@ const AT_ONCE = 5;
 
 const { clock, world, rest, admin, buildingId, unitId, manager, ann, providerId } =
   await setUp(async (defer) => {
-    const house = await openHouse(defer, {
-      APP_URL: ORIGIN,
-      PUSH_HOSTS: ["push.invalid"],
-      RATE_LIMIT_AUTH_PER_MINUTE: 10_000,
-    });
+    const house = await openHouse(
+      defer,
+      {
+        APP_URL: ORIGIN,
+        PUSH_HOSTS: ["push.invalid"],
+        RATE_LIMIT_AUTH_PER_MINUTE: 10_000,
+      },
+      {
+        services: ["billing", "booking", "community", "marketplace", "stream", "tickets"],
+      },
+    );
     const { rest, admin, manager, buildingId, unitId } = house;
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, manager, unitId);

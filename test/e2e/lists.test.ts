@@ -5,7 +5,11 @@ import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, admin, manager, resident, unitId, buildingId } = await setUp(
   async (defer) => {
-    const { rest, admin, buildingId, unitId, manager } = await openHouse(defer);
+    const { rest, admin, buildingId, unitId, manager } = await openHouse(
+      defer,
+      {},
+      { services: ["booking", "community", "tickets"] },
+    );
     const resident = await rest.newPerson(admin, "Ann");
     await rest.moveIn(resident, manager, unitId);
     return { rest, admin, manager, resident, unitId, buildingId };

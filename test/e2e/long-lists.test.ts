@@ -7,7 +7,7 @@ import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, manager, building } = await setUp(async (defer) => {
-  const { rest, home } = await openHouse(defer);
+  const { rest, home } = await openHouse(defer, {}, { services: ["billing"] });
   return {
     rest,
     manager: rest.as(home.manager),

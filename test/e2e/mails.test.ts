@@ -18,7 +18,7 @@ const { rest, peer, manager, buildingId } = await setUp(async (defer) => {
     APP_URL: "https://app.example.com",
   });
   defer(() => world.dispose());
-  const { rest } = await startProduct(world);
+  const { rest } = await startProduct(world, { services: ["booking"] });
   const manager = await rest.login(ADMIN.email, ADMIN.password);
   const house = {
     name: "Rose House",

@@ -2,10 +2,11 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
+import { allServices } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
-const { clock, rest, admin, home, manager } = await setUpOnboarding();
+const { clock, rest, admin, home, manager } = await setUpOnboarding(allServices);
 
 const path = (rest: string): string => `/buildings/${home.buildingId}/${rest}`;
 const grant = (person: Person, role: string, buildingId = home.buildingId) =>

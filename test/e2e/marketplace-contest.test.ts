@@ -24,12 +24,23 @@ const { world, till, market, nodes, olga, pat, listing } = await setUp(async (de
   // The timeout is long, because the tests check who wins, not how fast a busy machine is.
   const world = await createProductWorld({ REQUEST_TIMEOUT_MS: 60_000 });
   defer(() => world.dispose());
-  const till = await startTill(world, { clock });
+  const till = await startTill(world, {
+    clock,
+    services: ["billing", "marketplace", "tickets"],
+  });
   defer(() => till.close());
   const { env } = till;
   const others = [
-    await startProduct(world, { clock, env }),
-    await startProduct(world, { clock, env }),
+    await startProduct(world, {
+      clock,
+      env,
+      services: ["billing", "marketplace", "tickets"],
+    }),
+    await startProduct(world, {
+      clock,
+      env,
+      services: ["billing", "marketplace", "tickets"],
+    }),
   ];
   const nodes: Rest[] = [till.rest, ...others.map(({ rest }) => rest)];
   const market = new Market(till);

@@ -5,7 +5,11 @@ import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const scene = await setUp(async (defer) => {
-  const house = await openHouse(defer);
+  const house = await openHouse(
+    defer,
+    {},
+    { services: ["ai", "community", "search", "tickets"] },
+  );
   const { rest, admin, manager, buildingId, unitId } = house;
   const [old, mate, next] = (await Promise.all(
     ["Olga", "Mate", "Nina"].map((name) => rest.newPerson(admin, name)),

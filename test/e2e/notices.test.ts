@@ -18,7 +18,10 @@ const clock = testClock();
 const { rest, admin, manager, ann, bob, buildingId } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const { rest } = await startProduct(world, { clock });
+  const { rest } = await startProduct(world, {
+    clock,
+    services: ["community", "search"],
+  });
   const admin = await rest.admin();
   const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
   const upstairs = { name: "B 2.01", floor: 2 };

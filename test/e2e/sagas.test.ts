@@ -16,7 +16,10 @@ const { world, till, rest, house, market, ann, pat, listing } = await setUp(
   async (defer) => {
     const world = await createProductWorld();
     defer(() => world.dispose());
-    const till = await startTill(world, { clock });
+    const till = await startTill(world, {
+      clock,
+      services: ["analytics", "billing", "booking", "marketplace", "tickets"],
+    });
     defer(() => till.close());
     const { rest } = till;
     const house = await openCourt(till, clock);

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { line } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
+import { allServices } from "../../proof/world/product.ts";
 import { DAY, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 import { newStaff } from "../support/fixtures/product.ts";
 
@@ -19,7 +20,7 @@ const {
   listing,
   time,
   wait,
-} = await setUpMarketplace();
+} = await setUpMarketplace(allServices);
 const carl = await newStaff(rest, admin, "Carl", buildingId);
 
 const get = (person: Person, path: string): Promise<Body> =>

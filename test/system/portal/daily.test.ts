@@ -6,6 +6,7 @@ import { newId } from "#backbone/basics";
 import { MAX_LOGO_BYTES } from "#shared/firm";
 import { line } from "../../../proof/world/market.ts";
 import type { Body, Person } from "../../../proof/world/product.ts";
+import { allServices } from "../../../proof/world/product.ts";
 import { tickets } from "../../../services/tickets/repository.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
@@ -27,7 +28,7 @@ const {
   provider,
   listing,
   time,
-} = await setUpMarketplace();
+} = await setUpMarketplace(allServices);
 const { open, logIn } = await setUp((defer) => openBrowser(defer, rest.url));
 const carl = await newStaff(rest, admin, "Carl", buildingId);
 

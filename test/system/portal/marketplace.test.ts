@@ -2,7 +2,7 @@ import { expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { wallClock } from "../../../portal/marketplace/wall-clock.ts";
 import { line, WINDOWS } from "../../../proof/world/market.ts";
-import { PNG } from "../../../proof/world/product.ts";
+import { allServices, PNG } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
@@ -10,7 +10,7 @@ import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { rest, market, till, admin, buildingId, manager, olga, bob, pat, listing, time } =
-  await setUpMarketplace();
+  await setUpMarketplace(allServices);
 const { logIn } = await setUp((defer) => openBrowser(defer, rest.url));
 const { timeZone } = await market.ok(
   200,

@@ -2,6 +2,7 @@
 
 import { expect, it } from "@jest/globals";
 import { line } from "../../../proof/world/market.ts";
+import { allServices } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { dayIn } from "../../../services/billing/ledger/calendar.ts";
 import { BOB, balance, entry, message } from "../../support/bank-files.ts";
@@ -31,7 +32,7 @@ const {
   time,
   wait,
   isTold,
-} = await setUpMarketplace();
+} = await setUpMarketplace(allServices);
 const { logIn } = await setUp((defer) => openBrowser(defer, rest.url));
 const building = `/buildings/${buildingId}`;
 const get = (path) => market.ok(200, rest.as(manager).get(path));
