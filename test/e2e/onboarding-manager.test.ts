@@ -3,10 +3,12 @@
 import { describe, expect, it } from "@jest/globals";
 import type { Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
+import { MAX_PAGES } from "../../services/residency/codes/codes.ts";
+import { copyUpTo } from "../support/copies.ts";
 import { textOfPdf } from "../support/documents.ts";
 import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
-const { clock, rest, admin, home, travel, manager, newUnit, newCode } =
+const { clock, world, rest, admin, home, travel, manager, newUnit, newCode } =
   await setUpOnboarding();
 
 const day = (days: number): string =>
@@ -177,6 +179,21 @@ describe("the manager", () => {
         body: { status: "verified", unitName },
       });
     expect((await manager().post(path, { unitIds: [home.buildingId] })).status).toBe(404);
+  });
+
+  it("says how many units are beyond the limit of a sheet", async () => {
+    const { buildingId, manager: own } = await rest.newBuilding(admin, "Block");
+    await copyUpTo(
+      world,
+      ["residency", "units"],
+      { buildingId },
+      MAX_PAGES + 2,
+      (at) => ({
+        nameKey: `b${at}`,
+      }),
+    );
+    const sheet = rest.as(own).post(`/buildings/${buildingId}/code-sheet`);
+    expect((await rest.ok(200, sheet)).headers.get("omitted-count")).toBe("2");
   });
 
   it("brings in 400 units and 700 people in one go, after a look at what would happen", async () => {

@@ -3,6 +3,7 @@ import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
 import { PNG } from "../../proof/world/product.ts";
+import { MAX_ROWS } from "../../services/tickets/desk/page.ts";
 import schema from "../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../support/services/actors.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -259,4 +260,22 @@ describe("a merge", () => {
       tickets.as(ann)("tickets.getAttachment", { id, attachmentId: photo.id }),
     ).rejects.toMatchObject({ code: "NOT_FOUND" });
   });
+});
+
+it("says how many tickets are beyond the limit of an export", async () => {
+  const exportCsv = () =>
+    tickets.as(newActor("manager", buildingId))("tickets.exportCsv", { buildingId });
+  const { id } = await report();
+  expect(await exportCsv()).not.toHaveProperty("omitted");
+  const all = tickets.db.collection("tickets");
+  const original = await all.findOne({ _id: id });
+  const length = MAX_ROWS + 2 - (await all.countDocuments({ buildingId }));
+  await all.insertMany(
+    Array.from({ length }, (_, at) => ({
+      ...original,
+      _id: newId(),
+      number: 1_000 + at,
+    })),
+  );
+  expect((await exportCsv()).omitted).toBe(2);
 });
