@@ -50,6 +50,13 @@ export async function deadLetter({ id, reload, fail, pause }) {
   };
   const editable =
     letter.payload === null ? letter.body : JSON.stringify(letter.payload, null, 2);
+  const replay = () => {
+    const typed = document.querySelector("textarea")?.value;
+    // A text field has only one kind of line break.
+    if (typed === undefined || typed === editable.replace(/\r\n?/g, "\n"))
+      return act("replay", {});
+    fail(new Error("Save the change first, or reload the page to drop it."));
+  };
   return html`<h1>${letter.eventType} in ${letter.consumer} ${badge(letter.status)}</h1>
     ${facts([
       ["Id", idOf(letter.id)],
@@ -81,7 +88,7 @@ export async function deadLetter({ id, reload, fail, pause }) {
         : []),
     ])}
     <p class="verbs">
-      ${may("replay") ? html`<button @click=${tryOut}>Dry run</button><button @click=${() => act("replay", {})}>Replay</button>` : nothing}
+      ${may("replay") ? html`<button @click=${tryOut}>Dry run</button><button @click=${replay}>Replay</button>` : nothing}
       ${may("discard") ? html`<button @click=${discard}>Discard</button>` : nothing}
       ${may("restore") ? html`<button @click=${() => act("restore", {})}>Restore</button>` : nothing}
     </p>
