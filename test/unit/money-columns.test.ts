@@ -55,6 +55,13 @@ it.each([
   },
 );
 
+it("advises to subtract what was paid from what was due", async () => {
+  const csv = "Wohnung;Soll;Ist lfd. Jahr\n1;3.720,00;3.410,00\n2;3.720,00;3.800,00";
+  const { message } = await READERS.balances({ csv }).catch((error) => error);
+  const [, advice] = /subtract it with columns=([\w:,]+)/.exec(message);
+  expect(await read("balances", csv, advice)).toEqual([31_000, -8_000]);
+});
+
 it.each([
   ["0", "3"],
   ["0.0", "3.0"],

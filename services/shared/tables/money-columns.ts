@@ -97,7 +97,7 @@ export function findUnreadMoney(
 }
 
 export function askAboutMoney(
-  { cells }: Header,
+  { cells, places }: Header,
   unread: readonly number[],
   { names: [name] }: MoneyRule,
 ): Finding {
@@ -105,9 +105,14 @@ export function askAboutMoney(
     .slice(0, 10)
     .map((at) => `${letterOf(at)} (${excerpt(cells[at]?.text ?? "", 40)})`);
   const letter = letterOf(unread[0] ?? 0);
+  const [debt] = places.has("credit") ? [] : (places.get("debt") ?? []);
+  const asPaid =
+    debt === undefined
+      ? ""
+      : `; if it holds what was paid, subtract it with columns=debt:${letterOf(debt)},credit:${letter}`;
   return finding(
     "COLUMN_UNDECIDED",
-    `has amounts that are not understood in ${columns.join(" and ")}; name the column that counts with columns=${name}:${letter}, or leave the others out with columns=ignore:${letter}`,
+    `has amounts that are not understood in ${columns.join(" and ")}; name the column that counts with columns=${name}:${letter}, or leave the others out with columns=ignore:${letter}${asPaid}`,
     { columns: columns.join(", ") },
   );
 }
