@@ -73,6 +73,17 @@ describe("an entry of a shared account", () => {
     expect(await rests(stan)).toEqual([0, 0]);
   });
 
+  it("says so if its sender has the name of a payer in the other building only", async () => {
+    const { elm, oak } = await openAccount();
+    await oak.charge(31_000, "Lena Holz");
+    for (const house of [elm, oak])
+      await house.send(entry(310, { name: "Lena Holz", iban: BOB, text: "Fee" }));
+    expect([...(await elm.list()), ...(await oak.list())]).toMatchObject([
+      { status: "open", held: "elsewhere" },
+      expect.not.objectContaining({ held: "elsewhere" }),
+    ]);
+  });
+
   it("is booked once from two forms of file, until it is released or withdrawn", async () => {
     const { elm, oak, stan } = await openAccount();
     const statement = await elm.send(byStan(250, "Fee for März", { reference: "B1" }));

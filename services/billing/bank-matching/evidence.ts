@@ -12,6 +12,8 @@ export interface Evidence {
   joinedNumber: AccountIds;
   iban: AccountIds;
   sender: AccountIds;
+  /** Only payers of other buildings with this bank account have the sender's name. */
+  isSenderNextDoor: boolean;
   /** One list for each name in the text. */
   text: readonly AccountIds[];
   amount: AccountIds;

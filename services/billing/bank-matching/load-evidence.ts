@@ -79,7 +79,7 @@ export async function loadEvidence(
     ...[...named.values()].flatMap((one) => one.accountIds),
   ]);
   const [payers, fitting] =
-    amounts.length > 0 && accountIds.size > 0
+    amounts.length > 0 && (accountIds.size > 0 || buildings.length > 1)
       ? [
           await loadPayers(tx, buildingIds),
           await loadFitting(tx, buildingIds, [...accountIds], amounts),
@@ -113,6 +113,7 @@ export async function loadEvidence(
       joinedNumber: listAccountIds(joined),
       iban,
       sender,
+      isSenderNextDoor: sender.length > 0 && sender.every((id) => nextDoor.has(id)),
       text: names.findInText(text),
       amount: [
         ...listAccountIds(byRest.get(amount) ?? []),

@@ -71,7 +71,8 @@ async function bookCredit(
   if (verdict === "conflict") return desk.wait(_id, verdict);
   const possible = verdict === "unknown" ? evidence.iban : verdict.accountIds;
   if (possible.some((id) => !book.accounts.find(id))) return desk.wait(_id, "elsewhere");
-  if (verdict === "unknown") return desk.wait(_id);
+  if (verdict === "unknown")
+    return desk.wait(_id, evidence.isSenderNextDoor ? "elsewhere" : undefined);
   const { accountIds, isSure } = verdict;
   const debts = (batch.debts.get(accountIds[0]) ?? [])
     .filter((one) => one.currency === currency)
