@@ -9,9 +9,9 @@ import type { Run } from "../mongo/run.ts";
 import { isCopyable } from "../mongo/snapshot.ts";
 import { Checkpoint } from "../util/values/checkpoint.ts";
 
-/** An input with more values is saved for the first transactions of its call only, because an import has one for each row. */
+/** An import has a transaction for each row. So larger `params` are no longer saved once three of them have overwritten nothing. */
 const SMALL = 200;
-const FIRST = 3;
+const PROOFS = 3;
 /** A transaction stops looking for changes when it has compared this many values. */
 const MAX_COMPARED = 20_000;
 
@@ -27,7 +27,8 @@ export interface KeyedMeta {
 interface Usage {
   begun: number;
   running: number;
-  size: number;
+  /** How many have left large `params` as they were. */
+  proofs: number;
   isCopyable: boolean;
 }
 
@@ -40,6 +41,8 @@ export class CallInput {
   readonly #number: number;
   /** undefined: nothing is put back. */
   #saved: Checkpoint | undefined;
+  /** Large `params` as they were at its beginning. */
+  #large: Checkpoint | undefined;
   #compared = 0;
   /** The input as it was when the function began to wait. */
   #atRest: Checkpoint | undefined;
@@ -47,7 +50,12 @@ export class CallInput {
   #hasRun = false;
 
   constructor(ctx: Context) {
-    const usage = usages.get(ctx) ?? { begun: 0, running: 0, size: 0, isCopyable: true };
+    const usage = usages.get(ctx) ?? {
+      begun: 0,
+      running: 0,
+      proofs: 0,
+      isCopyable: true,
+    };
     usages.set(ctx, usage);
     usage.begun++;
     this.#number = usage.running++ === 0 ? usage.begun : 0;
@@ -76,13 +84,16 @@ export class CallInput {
   close(): void {
     this.#usage.running--;
     this.#saved = undefined;
+    if (this.#large) this.#usage.proofs += this.#large.isOverwritten ? -Infinity : 1;
   }
 
   #save(): void {
-    if (this.#number > FIRST && this.#usage.size > SMALL) return;
+    const { params } = this.#ctx;
     this.#saved = this.#copy();
-    this.#usage.size = this.#saved.size;
-    this.#usage.isCopyable = isCopyable(this.#ctx.params);
+    if (this.#usage.proofs >= PROOFS) return;
+    this.#usage.isCopyable = isCopyable(params);
+    const own = this.#saved.size > SMALL ? new Checkpoint(params) : undefined;
+    if (own && own.size > SMALL) this.#large = own;
   }
 
   #restore(): void {
@@ -107,7 +118,7 @@ export class CallInput {
   }
 
   #look(): void {
-    this.#compared += this.#usage.size;
+    this.#compared += this.#saved?.size ?? 0;
     if (this.#saved && this.#compared <= MAX_COMPARED) this.#atRest = this.#copy();
   }
 
@@ -118,7 +129,7 @@ export class CallInput {
 
   #copy(): Checkpoint {
     const { params, meta, locals } = this.#ctx;
-    const checkpoint = new Checkpoint([params, meta]);
+    const checkpoint = new Checkpoint([this.#usage.proofs < PROOFS && params, meta]);
     // What they refer to may be shared with other calls, such as a cache.
     if (locals) checkpoint.saveMembers(locals);
     return checkpoint;

@@ -16,6 +16,7 @@ export class Checkpoint {
   readonly #steps: (() => void)[] = [];
   /** All that it has saved, in a row. */
   readonly #values: unknown[][] = [];
+  readonly #members: [live: Members, saved: Members, length: number | undefined][] = [];
 
   /** Saves plain objects, arrays, dates, maps and sets at any depth. */
   constructor(root: unknown, open?: Open) {
@@ -28,6 +29,15 @@ export class Checkpoint {
 
   get size(): number {
     return this.#values.reduce((sum, { length }) => sum + length, 0);
+  }
+
+  /** Whether a member has another value by now, or an array another length. A new member, such as an `_id`, does not count. */
+  get isOverwritten(): boolean {
+    return this.#members.some(
+      ([live, saved, length]) =>
+        (length !== undefined && live.length !== length) ||
+        Object.entries(saved).some(([key, member]) => !Object.is(live[key], member)),
+    );
   }
 
   /** Whether nothing has changed between this checkpoint and a later one of the same objects. */
@@ -52,6 +62,7 @@ export class Checkpoint {
     const live = target as Members;
     const saved: Members = { ...target };
     const length = Array.isArray(target) ? target.length : undefined;
+    this.#members.push([live, saved, length]);
     return this.#keep(Object.values(saved), () => {
       for (const key of Object.keys(live))
         if (!Object.hasOwn(saved, key)) delete live[key];

@@ -182,6 +182,19 @@ describe("the input of a call, before a second run", () => {
     expect(ctx.params.n).toBe(5);
   });
 
+  it("is put back for each row of a large import that changes its rows or its meta", async () => {
+    const createRows = () => Array.from({ length: 300 }, () => ({ cents: 5 }));
+    const ctx = { params: { rows: createRows() } };
+    const counting = { params: { rows: createRows() }, meta: { n: 0 } };
+    const rows = ctx.params.rows.slice(0, 6);
+    for (const row of rows) {
+      await conflicting(ctx, () => (row.cents *= 100));
+      await conflicting(counting, () => counting.meta.n++);
+    }
+    expect(rows.map(({ cents }) => cents)).toEqual(Array(6).fill(500));
+    expect(counting.meta.n).toBe(6);
+  });
+
   it.each([
     ["at once", (change) => change()],
     ["while the function waits", (change) => turn().then(change)],
@@ -198,10 +211,11 @@ describe("the input of a call, before a second run", () => {
     const read = jest.fn();
     const rows = Array.from({ length: 300 }, () => ({}));
     Object.defineProperty(rows[0], "note", { enumerable: true, get: read });
-    const ctx = { params: { rows } };
-    for (const _ of rows) await shop.transaction(ctx, async () => {});
+    const ctx = { params: { rows }, meta: { n: 0 } };
+    for (const row of rows)
+      await shop.transaction(ctx, async () => (row._id = ctx.meta.n++));
     await Promise.all(rows.map(() => shop.transaction(ctx, async () => {})));
-    expect(read.mock.calls.length).toBeLessThan(30);
+    expect(read.mock.calls.length).toBeLessThan(40);
   });
 });
 
