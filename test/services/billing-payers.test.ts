@@ -391,6 +391,17 @@ it("corrects a plan's other amount only for a run that is named", async () => {
   expect(await house.balances()).toEqual(["Anna Meier 40000"]);
 });
 
+it("lets a late buyer take over the days at the price of then, until the run is named", async () => {
+  const house = await openCharged({ name: "Anna" });
+  await bill("updatePlan", { id: house.planId, amount: 62_000 });
+  await records("updateContact", { id: house.contactId, to: "2025-03-10" });
+  await house.list(house.unitId, { name: "Bert", from: "2025-03-11" });
+  await house.correct();
+  expect(await house.balances()).toEqual(["Anna 10000", "Bert 21000"]);
+  await house.correct({ runId: house.runId });
+  expect(await house.balances()).toEqual(["Anna 20000", "Bert 42000"]);
+});
+
 it("does not apply a change without a day to a period that is corrected afterwards", async () => {
   const period = today.slice(0, 7);
   const house = await openHouse({ basis: "area", amount: 100 });

@@ -47,11 +47,11 @@ export function Corrections({
     [name, `${day(from)} – ${day(to)}`, money(amount, currency)]
       .filter(Boolean)
       .join(" · ");
-  if (!found.error && !found.data?.corrections.length && !found.data?.unpriced.length)
+  if (!found.error && !found.data?.corrections.length && !found.data?.unpriced)
     return null;
   return (
     <Loaded from={found} explain={explain}>
-      {({ corrections, left, unpriced }) => (
+      {({ corrections, left, unpriced = [] }) => (
         <>
           <Heading text={t.corrections}>
             {corrections.length > 0 && (

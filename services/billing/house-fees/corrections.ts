@@ -10,7 +10,7 @@ import { type Checked, checkPayers, checkPrice, listRecharges } from "./differen
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
 import { type Finder, PLANS, RUNS, type RunDoc, standingIn } from "./repository.ts";
 import { type Billing, draftsOf, reviseRun } from "./run.ts";
-import type { FeeHistory, Standing } from "./unit-history.ts";
+import type { FeeHistory, Standing, UnitFacts } from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
 
 /** The newest runs of a building are checked: two years of four monthly plans. */
@@ -22,6 +22,11 @@ export interface Correction extends Checked {
   recharges: Charge[];
   run: RunDoc;
   plan: PlanDoc;
+}
+
+interface Findings {
+  found: Correction[];
+  unpriced: Refusal[];
 }
 
 /** A database or a transaction. */
@@ -36,16 +41,22 @@ const findLastDated = ({ units, whole }: Pricing): number =>
     .flatMap(({ changes }) => changes.filter(({ from }) => from && from <= whole.to))
     .reduce((last, { at }) => Math.max(last, Date.parse(at)), 0);
 
+/** The pricing that explains an invoice's total. @throws as `priceOf` */
+function findFitting(invoice: Standing, today: Pricing, former: Pricing[]): Pricing {
+  const fits = (one: Pricing): boolean => !checkPrice(one, invoice).isMispriced;
+  return former.length === 0 || fits(today) ? today : (former.find(fits) ?? today);
+}
+
 /**
  * Another amount of a plan alone is corrected only for a named run: release 1.0.0 kept no earlier amounts, so a raise
- * would be charged for all past periods.
+ * would be charged for all past periods. Until then, another payer takes over an invoice's days at its price.
  * @returns those of the oldest run first
  */
 export async function correctionsIn(
   reader: Reader,
   { id: buildingId, runId }: { id: string; runId?: string | undefined },
   { unitsFor }: Occupancy,
-): Promise<{ found: Correction[]; unpriced: Refusal[] }> {
+): Promise<Findings> {
   const finder = <D>(name: string) => reader.collection(name) as Finder<D>;
   const plans = await finder<PlanDoc>(PLANS).find({ buildingId }).toArray();
   const runs = await finder<RunDoc>(RUNS)
@@ -55,25 +66,47 @@ export async function correctionsIn(
     )
     .toArray();
   const found: Correction[] = [];
-  const unpriced = new Map<string, Refusal>();
+  const unpriced: Refusal[] = [];
   for (const run of runs.toReversed()) {
     const plan = plans.find(({ _id }) => _id === run.planId);
     if (!plan) continue;
     const standing = await standingIn(finder<InvoiceDoc>(INVOICES), run);
-    const pricing = pricePeriod(plan, run.period, unitsFor(plan.payer), standing);
-    const lastDated = findLastDated(pricing);
-    const isRepriced = (invoice: Standing): boolean =>
-      Boolean(invoice.issuedAt && (runId || invoice.issuedAt.getTime() <= lastDated)) &&
-      checkPrice(pricing, invoice).isMispriced;
-    for (const one of checkPayers(pricing, standing))
-      try {
-        if (one.isWrong || isRepriced(one.invoice))
-          found.push({ ...one, recharges: listRecharges(pricing, one), run, plan });
-      } catch (error) {
-        unpriced.set(run._id, refusalOf(run._id, error));
-      }
+    const checked = checkRun({ run, plan }, unitsFor(plan.payer), standing, !!runId);
+    found.push(...checked.found);
+    unpriced.push(...checked.unpriced);
   }
-  return { found, unpriced: [...unpriced.values()] };
+  return { found, unpriced };
+}
+
+function checkRun(
+  { run, plan }: Pick<Correction, "run" | "plan">,
+  units: readonly UnitFacts[],
+  standing: readonly Standing[],
+  isNamed: boolean,
+): Findings {
+  const priceAt = (amount: number): Pricing =>
+    pricePeriod({ ...plan, amount }, run.period, units, standing);
+  const pricing = priceAt(plan.amount);
+  const former = isNamed ? [] : (plan.formerAmounts ?? []).map(priceAt);
+  const lastDated = findLastDated(pricing);
+  const findings: Findings = { found: [], unpriced: [] };
+  for (const one of checkPayers(pricing, standing))
+    try {
+      const { issuedAt } = one.invoice;
+      const mayBeRepriced = issuedAt && (isNamed || issuedAt.getTime() <= lastDated);
+      if (!one.isWrong && !mayBeRepriced) continue;
+      const fitting = findFitting(one.invoice, pricing, former);
+      if (one.isWrong || checkPrice(fitting, one.invoice).isMispriced)
+        findings.found.push({
+          ...one,
+          recharges: listRecharges(fitting, one),
+          run,
+          plan,
+        });
+    } catch (error) {
+      findings.unpriced = [refusalOf(run._id, error)];
+    }
+  return findings;
 }
 
 /**

@@ -8,6 +8,18 @@ export interface Rate {
 export interface Rates extends Rate {
   /** Oldest first, each with its last day, which ends a period. */
   earlierRates?: (Rate & { until: string })[];
+  /** The amounts that were replaced without a day, the latest first. Invoices may still have them. */
+  formerAmounts?: number[];
+}
+
+const MAX_FORMER_AMOUNTS = 20;
+
+export function keepFormerAmount(
+  { amount, formerAmounts = [] }: Rates,
+  next = amount,
+): Pick<Rates, "formerAmounts"> {
+  if (next === amount) return {};
+  return { formerAmounts: [amount, ...formerAmounts].slice(0, MAX_FORMER_AMOUNTS) };
 }
 
 const toRate = ({ amount }: Rate): Rate => ({ amount });

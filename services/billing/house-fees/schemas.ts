@@ -244,10 +244,12 @@ export const correctionFields = {
     }),
   ),
   left: Type.Integer({ description: "How many more follow when these are corrected." }),
-  unpriced: Type.Array(RefusalSchema, {
-    description:
-      "The runs that need a correction but can't be priced, as when a share is missing.",
-  }),
+  unpriced: Type.Optional(
+    Type.Array(RefusalSchema, {
+      description:
+        "The runs that need a correction but can't be priced, as when a share is missing.",
+    }),
+  ),
 };
 
 export const RunStatusSchema = oneOf(

@@ -35,7 +35,11 @@ async function offered(asking: Asking, choice: Choice) {
     asking.call,
     next.flatMap(({ recharges }) => recharges),
   );
-  const rest = { left: found.length - next.length, unpriced: all.unpriced };
+  const { unpriced } = all;
+  const rest = {
+    left: found.length - next.length,
+    ...(unpriced.length > 0 && { unpriced }),
+  };
   return { ...house, names, next, rest };
 }
 

@@ -10,7 +10,7 @@ import { charge, settingsFor } from "../charge.ts";
 import { compareRun } from "../compare-run.ts";
 import { AmountMissingError } from "../errors.ts";
 import { newPlan, type PlanDoc, parsePeriod, viewPlan } from "../plan.ts";
-import { keepRatesBefore } from "../rates.ts";
+import { keepFormerAmount, keepRatesBefore } from "../rates.ts";
 import { findPlan, PLANS, plans, runs, standingIn } from "../repository.ts";
 import { viewCharge } from "../views.ts";
 
@@ -61,7 +61,9 @@ export const updatePlan = implement(
       const after = {
         ...plan,
         ...changes,
-        ...(day && { earlierRates: keepRatesBefore(plan, day) }),
+        ...(day
+          ? { earlierRates: keepRatesBefore(plan, day) }
+          : keepFormerAmount(plan, changes.amount)),
         version: plan.version + 1,
         updatedAt: tx.now,
       };
