@@ -1,5 +1,4 @@
 /** The features that this installation has, in the order of the menu. */
-
 import { admin } from "./admin/index.ts";
 import { desk } from "./desk/index.ts";
 import { documents } from "./documents/index.ts";

@@ -1,5 +1,4 @@
 /** `residents doctor`: checks an installation without joining its cluster, so it also works when that is broken. */
-
 import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";

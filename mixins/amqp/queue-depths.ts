@@ -1,5 +1,4 @@
 /** Depth and consumers of each queue, requested from the broker by name. */
-
 import type { Channel } from "amqplib";
 import { inTime } from "../util/time/in-time.ts";
 import type { EventConnection } from "./connection.ts";

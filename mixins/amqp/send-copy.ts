@@ -1,5 +1,4 @@
 /** Sends a copy of a delivery to one queue and waits for the confirm. The caller acks the original afterwards. */
-
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumeMessage } from "amqplib";
 import { backOff } from "../util/time/back-off.ts";

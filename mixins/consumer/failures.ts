@@ -1,5 +1,4 @@
 /** Records failed attempts, and moves messages to a retry queue or the dead letters: copy, confirm, then ack. */
-
 import type { ConsumeMessage } from "amqplib";
 import type { Db, UpdateFilter } from "mongodb";
 import { type Failure, failureHeaders } from "../amqp/delivery.ts";

@@ -3,7 +3,6 @@
  * one, the event waits for it. An event without any is skipped: it gets an inbox entry that yields to any later delivery
  * which finds a handler.
  */
-
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import type { Subscriber } from "../amqp/topology.ts";
 import type { Registry } from "../contracts/registry.ts";

@@ -25,7 +25,6 @@ import type { Archive } from "./archive-batch.ts";
 import { archiveBatch } from "./archive-batch.ts";
 import { deleteOrphanedChunks } from "./body.ts";
 import { brokerCauseHeaders } from "./incoming.ts";
-
 import { resolveHandled, resolveReplays } from "./resolve.ts";
 
 export interface ArchiverOptions extends Pick<Archive, "isCompensated"> {

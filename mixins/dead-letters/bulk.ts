@@ -2,7 +2,6 @@
  * Processes the part of a bulk operation that belongs to this service. A step may be repeated if its job has died:
  * letters with an audit entry of the operation are left unchanged and reported as done.
  */
-
 import type { Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";

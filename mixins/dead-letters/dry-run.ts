@@ -8,7 +8,6 @@ import { contractVerdict } from "./edit.ts";
 import { decideReplay, isWithinRetention } from "./model.ts";
 import type { Answer, Asked } from "./questions.ts";
 import { find } from "./read.ts";
-
 import { resolveOne } from "./resolve.ts";
 import { MAX_SHOWN_BYTES } from "./views.ts";
 

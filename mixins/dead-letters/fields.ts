@@ -1,5 +1,4 @@
 /** Schema pieces shared by the actions for dead letters. */
-
 import Type from "typebox";
 import { oneOf, reference } from "../contracts/schema/fields.ts";
 import { pageOf } from "../contracts/schema/paging.ts";

@@ -1,3 +1,4 @@
+/** Extracts everything known about a message from a dead-letter queue. Never throws, whatever it contains. */
 import { createHash } from "node:crypto";
 import type { ConsumeMessage } from "amqplib";
 import { textOf } from "../amqp/body-text.ts";

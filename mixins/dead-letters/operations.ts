@@ -1,5 +1,4 @@
 /** Operators' actions on the dead letters of a service, one method for each entry in questions.ts. */
-
 import type { Backbone } from "../backbone.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf, storedForm } from "./body.ts";

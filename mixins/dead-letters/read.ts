@@ -1,5 +1,4 @@
 /** Queries for dead letters. Each first updates their status from the inbox. */
-
 import type { Filter } from "mongodb";
 import {
   DEFAULT_LIMIT,

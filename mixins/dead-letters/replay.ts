@@ -1,5 +1,4 @@
 /** Creates the outbox row that sends a dead letter again, only to the queue of its own consumer. */
-
 import { textOf, timeOf } from "../amqp/body-text.ts";
 import { metaOf } from "../amqp/message.ts";
 import { HEADER } from "../amqp/names.ts";

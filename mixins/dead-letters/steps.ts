@@ -1,3 +1,4 @@
+/** How a discard and a restore change a letter. Used for single letters and bulk operations. */
 import type { Change } from "./change.ts";
 import type { DeadLetter } from "./dead-letter.ts";
 import { next } from "./model.ts";

@@ -1,5 +1,4 @@
 /** Converts documents in batches, for a migration (migrations.ts). `write` must change only outdated documents. */
-
 import type { FindCursor } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
 import { inPages } from "../util/time/turns.ts";

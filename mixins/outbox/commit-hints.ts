@@ -2,7 +2,6 @@
  * Through a router, a change stream holds an event back until every shard has passed its time, which an idle one does only
  * every 10 s. So the node that has committed tells the relay. A hint may be lost: the stream still brings every row.
  */
-
 import type { ServiceBroker } from "moleculer";
 import { oncePerTurn } from "../mongo/per-turn.ts";
 

@@ -3,7 +3,6 @@
  * losing the lease. The server's clock decides when it expires. The holder has its own, earlier deadline on the
  * monotonic clock, which also works after the process was suspended.
  */
-
 import type {
   Collection,
   Document,

@@ -1,3 +1,7 @@
+/**
+ * Records the results of rows in batches, separately from publishing: one receipt for all published rows, a mark in each
+ * row that is unroutable, was refused or has failed. Databases are independent of each other.
+ */
 import { type Mark, MarksOfDatabase, type MarksOptions } from "./marks-of-database.ts";
 
 export class Marker {

@@ -1,5 +1,4 @@
 /** Pending marks for one database. A database that refuses writes does not delay the others. */
-
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, MongoClient, Timestamp } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";

@@ -4,7 +4,6 @@
  * what remains, so a copy that reaches the wrong node is sent again in the next run. Each run also checks for events
  * that have not reached the service at all.
  */
-
 import type { Collection, Db, Filter } from "mongodb";
 import { onOwnChannel } from "../amqp/own-channel.ts";
 import { matches } from "../consumer/handler.ts";

@@ -1,5 +1,4 @@
 /** Actions with which operators look into the outbox of a service, and follow an event through it. */
-
 import type { Db } from "mongodb";
 import Type from "typebox";
 import {

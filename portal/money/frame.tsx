@@ -1,5 +1,4 @@
 /** What is around each step of the month. */
-
 import type { ComponentChildren, VNode } from "preact";
 import type { BillingSettings } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";

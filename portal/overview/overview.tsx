@@ -1,5 +1,4 @@
 /** One request fills this view, because the frame around it needs five. */
-
 import { useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";

@@ -1,5 +1,4 @@
 /** What the other parts of the portal hold about a flat. */
-
 import type { VNode } from "preact";
 import { useAll, useList } from "../api/hooks.ts";
 import { InvoiceRows, standing } from "../invoices/parts.tsx";

@@ -1,5 +1,4 @@
 /** Removes a flat or a building. The form sends the numbers that it has shown, and the API refuses if they have changed. */
-
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";

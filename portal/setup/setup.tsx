@@ -1,5 +1,4 @@
 /** The steps from a new building to invited residents. What is done is read from the data, so anybody can go on anywhere. */
-
 import { Circle, CircleCheck } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";

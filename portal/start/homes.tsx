@@ -1,5 +1,4 @@
 /** The ways into a building. */
-
 import type { VNode } from "preact";
 import { api, type Start } from "../api/api.ts";
 import { arriveIn } from "../entrance/arrive.ts";

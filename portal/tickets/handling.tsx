@@ -1,5 +1,4 @@
 /** What staff do with a ticket. */
-
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
 import { manages, usePerson } from "../shell/person.ts";

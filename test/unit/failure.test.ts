@@ -10,7 +10,6 @@ import {
 import { UnavailableError } from "#backbone/basics";
 import { isInfrastructureFailure } from "#backbone/support";
 import { Probing } from "../../mixins/amqp/probing.ts";
-
 import {
   bookkeeping,
   concernsAll,

@@ -1,5 +1,4 @@
 /** Pauses, resumes and stops a bulk operation. */
-
 import { ownCollection } from "../../mongo/own-collection.ts";
 import { checkVersion } from "../../util/errors/check-version.ts";
 import { type BulkContext, defineCommand } from "./command.ts";

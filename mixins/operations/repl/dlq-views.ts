@@ -1,5 +1,4 @@
 /** Formats answers about dead letters. */
-
 import type { Answer } from "../../dead-letters/questions.ts";
 import { away, type Column, cut, facts, more, table, when } from "./table.ts";
 

@@ -1,5 +1,4 @@
 /** `outbox failed | retry | discard`: events that can't be published. */
-
 import type { FailedRow } from "../../outbox/questions.ts";
 import {
   type Arguments,

@@ -1,5 +1,4 @@
 /** `jobs`: background jobs and timers by kind, and those that were given up. */
-
 import type { FailedJob } from "../../jobs/questions.ts";
 import type { ClusterJobs } from "../jobs.ts";
 import {

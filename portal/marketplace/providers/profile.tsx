@@ -1,5 +1,4 @@
 /** A provider as customers see them. They themselves and the managers who decide see more. */
-
 import type { VNode } from "preact";
 import { api, type Provider } from "../../api/api.ts";
 import { useAll, useList } from "../../api/hooks.ts";

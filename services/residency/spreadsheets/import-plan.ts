@@ -1,5 +1,4 @@
 /** Reads a list and plans its import. Runs in a worker thread. */
-
 import { DateTime } from "luxon";
 import { type FieldError, InvalidInputError, newId } from "#backbone/basics";
 import { phoneReader } from "#shared/formats/phone";

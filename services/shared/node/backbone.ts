@@ -1,5 +1,4 @@
 /** The backbone as the application sets it up: from the settings, with its contracts, its actors and the metrics page. */
-
 import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";

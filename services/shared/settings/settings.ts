@@ -2,7 +2,6 @@
  * The settings that the whole application shares, with their parsers, defaults and descriptions. A domain declares its
  * own with its contract. `npm run docs` generates .env.example from all of them.
  */
-
 import { hostname } from "node:os";
 import { isAbsolute } from "node:path";
 import { originOf } from "#backbone/basics";

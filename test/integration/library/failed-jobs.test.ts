@@ -1,5 +1,4 @@
 /** A job holds up only its own kind, is kept when it is given up, and compensates for a dead letter. */
-
 import { once } from "node:events";
 import { describe, expect, it, jest } from "@jest/globals";
 import Type from "typebox";

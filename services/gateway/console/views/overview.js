@@ -1,5 +1,4 @@
 /** The state of the cluster. The gateway pushes each part separately, so a hanging one does not hide the others. */
-
 import { ApiError } from "../api.js";
 import { connection } from "../connection.js";
 import { html } from "../lit-html.js";

@@ -1,5 +1,4 @@
 /** Background jobs and timers. */
-
 import { api } from "../client.js";
 import { html, nothing } from "../lit-html.js";
 import { drawSteps } from "../sections.js";

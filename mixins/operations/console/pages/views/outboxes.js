@@ -1,5 +1,4 @@
 /** What each service has yet to publish, and the events that can't be published. */
-
 import { api } from "../client.js";
 import { idOf } from "../id.js";
 import { html } from "../lit-html.js";
