@@ -80,6 +80,7 @@ export { operationsService } from "../operations/service.ts";
 export { publishedBefore } from "../outbox/expire.ts";
 export { OPEN as FAILED_ROWS } from "../outbox/failed-rows.ts";
 export { JOBS, type JobDoc } from "../outbox/job-row.ts";
+export { LOCKS } from "../outbox/lock.ts";
 export {
   discardFields,
   type FailedRow,

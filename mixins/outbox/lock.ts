@@ -10,7 +10,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 
-const LOCKS = "backbone.locks";
+export const LOCKS = "backbone.locks";
 
 /** The databases whose collection is ready. It is made at the first lock, so other programs may use its name. */
 const prepared = new WeakSet<Db>();

@@ -104,6 +104,13 @@ const DIFFERENCES: readonly Difference[] = [
   },
   {
     since: "1.3.0",
+    file: "e2e/journey",
+    tests: ["no invoice, no ledger, no audit, nothing that waits"],
+    reason:
+      "insides: it lists the collections whose documents expire, and backbone.locks is one once a key was locked.",
+  },
+  {
+    since: "1.3.0",
     file: "integration/library/failed-jobs",
     tests: ["loses its data when it is discarded", "also if it fails afterwards"],
     reason:

@@ -60,10 +60,11 @@ describe("one ticket on its way through the house", () => {
 
   it("years later only what a contract names has gone: no invoice, no ledger, no audit, nothing that waits", async () => {
     await broker.stop();
-    const gone = await goneWithYears(world.client, world.env.DB_PREFIX, {
+    const all = await goneWithYears(world.client, world.env.DB_PREFIX, {
       "billing/dead_letters": { status: "open" },
       "notifications/notifications": { settledAt: null },
     });
+    const gone = all.filter((path) => !path.endsWith("/backbone.locks"));
     // The relay deletes published events (test/integration/retention.test.ts).
     const ofAll = Object.keys(BACKBONE_EXPIRES).filter((name) => name !== OUTBOX);
     const named = contracts

@@ -9,6 +9,7 @@ import {
   DEAD_LETTERS,
   FAILED_JOBS,
   INBOX,
+  LOCKS,
   OUTBOX,
   publishedBefore,
 } from "#backbone/operations";
@@ -39,6 +40,9 @@ export const BACKBONE_EXPIRES: Readonly<Record<string, Expiring>> = {
   [IDEMPOTENCY]: { what: "responses stored for repeated requests", period: "1 day" },
 };
 
+/** Only in the databases in which a key has been locked. */
+const LOCKS_EXPIRE = { [LOCKS]: { what: "hashes of locked keys", period: "1 hour" } };
+
 type Counts = Pick<Retained, "documents" | "oldestAt" | "goes">;
 
 /** A collection whose documents expire. */
@@ -63,7 +67,11 @@ export async function readRetention(
   { setting: only, days }: RetentionQuestion,
   now: Date,
 ): Promise<Retained[]> {
-  const known: Readonly<Record<string, Expiring>> = { ...expires, ...BACKBONE_EXPIRES };
+  const known: Readonly<Record<string, Expiring>> = {
+    ...expires,
+    ...BACKBONE_EXPIRES,
+    ...LOCKS_EXPIRE,
+  };
   const lives = [publishedEvents(db, outboxDays), ...(await ttlIndexes(db))];
   const found: Retained[] = [];
   for (const { name, seconds, count } of lives.sort((a, b) =>
