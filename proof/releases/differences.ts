@@ -14,6 +14,32 @@ interface Difference {
 const DIFFERENCES: readonly Difference[] = [
   {
     since: "1.2.0",
+    file: "e2e/authorization",
+    tests: [
+      "POST /posts provider: ok",
+      "GET /posts/{id} provider: ok",
+      "PATCH /posts/{id} provider: 403",
+      "POST /posts/{id}/undo provider: 403",
+      "POST /posts/{id}/read provider: ok",
+      "DELETE /posts/{id} provider: 403",
+      "GET /posts/{id}/revisions provider: 403",
+      "POST /posts/{id}/comments provider: ok",
+      "GET /posts/{id}/comments provider: ok",
+      "PATCH /comments/{id} provider: 403",
+      "DELETE /comments/{id} provider: 403",
+      "GET /comments/{id}/revisions provider: 403",
+      "POST /posts/{id}/flags provider: ok",
+      "POST /comments/{id}/flags provider: ok",
+      "POST /ai/questions provider: ok",
+      "GET /buildings/{id}/documents provider: ok",
+      "GET /documents/{id} provider: ok",
+      "GET /documents/{id}/revisions provider: ok",
+    ],
+    reason:
+      "corrects: a tradesperson could read and answer the neighbours' posts, and read the building's documents.",
+  },
+  {
+    since: "1.2.0",
     file: "e2e/charges-import",
     tests: ["names every wrong cell, and imports the other rows only if asked"],
     reason: "accepts more: a negative charge was refused, and now becomes a credit note.",
@@ -101,6 +127,18 @@ const DIFFERENCES: readonly Difference[] = [
     file: "integration/backbone/metrics",
     tests: ["which did not happen"],
     reason: "insides: it lists the metrics without a value, and health.problems is new.",
+  },
+  {
+    since: "1.3.0",
+    file: "e2e/authorization",
+    tests: ["has a row for every route, and no row without one"],
+    reason: "accepts more: there are new routes.",
+  },
+  {
+    since: "1.3.0",
+    file: "integration/backbone/fewer-reads",
+    tests: ["the relay reads a quiet outbox only when a row came, or if it can't know"],
+    reason: "insides: it builds the relay's BacklogMonitor, which is gone.",
   },
   {
     since: "1.3.0",
