@@ -263,19 +263,19 @@ describe("a merge", () => {
 });
 
 it("says how many tickets are beyond the limit of an export", async () => {
-  const exportCsv = () =>
+  const exportCsv = (buildingId) =>
     tickets.as(newActor("manager", buildingId))("tickets.exportCsv", { buildingId });
-  const { id } = await report();
-  expect(await exportCsv()).not.toHaveProperty("omitted");
   const all = tickets.db.collection("tickets");
-  const original = await all.findOne({ _id: id });
-  const length = MAX_ROWS + 2 - (await all.countDocuments({ buildingId }));
+  const original = await all.findOne({ _id: (await report()).id });
+  const tower = newId();
   await all.insertMany(
-    Array.from({ length }, (_, at) => ({
+    Array.from({ length: MAX_ROWS + 2 }, (_, number) => ({
       ...original,
       _id: newId(),
-      number: 1_000 + at,
+      buildingId: tower,
+      number,
     })),
   );
-  expect((await exportCsv()).omitted).toBe(2);
+  expect((await exportCsv(tower)).omitted).toBe(2);
+  expect(await exportCsv(buildingId)).not.toHaveProperty("omitted");
 });
