@@ -7,7 +7,7 @@ import { waitFor } from "../../proof/world/waits.ts";
 import { setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
 const { rest, market, admin, buildingId, manager, olga, pat, provider, listing, time } =
-  await setUpMarketplace();
+  await setUpMarketplace(["ai", "billing", "marketplace", "search", "tickets"]);
 const other = await rest.newBuilding(admin, "Oak");
 
 const ids = async (person: Person, path: string): Promise<string[]> =>

@@ -21,7 +21,7 @@ const {
   time,
   isTold,
   wait,
-} = await setUpMarketplace();
+} = await setUpMarketplace(["ai", "billing", "marketplace", "search", "tickets"]);
 
 describe("the marketplace", () => {
   it("grants the role provider only in the buildings that have admitted the provider", async () => {

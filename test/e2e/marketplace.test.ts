@@ -21,7 +21,7 @@ const {
   listing,
   time,
   isTold,
-} = await setUpMarketplace();
+} = await setUpMarketplace(["billing", "marketplace", "search", "tickets"]);
 
 describe("the marketplace", () => {
   it("takes Olga from a search hit to a reviewed job", async () => {
