@@ -215,7 +215,7 @@ describe("the input of a call, before a second run", () => {
     for (const row of rows)
       await shop.transaction(ctx, async () => (row._id = ctx.meta.n++));
     await Promise.all(rows.map(() => shop.transaction(ctx, async () => {})));
-    expect(read.mock.calls.length).toBeLessThan(40);
+    expect(read.mock.calls.length).toBeLessThan(30);
   });
 });
 
