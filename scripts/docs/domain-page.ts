@@ -112,7 +112,7 @@ function published({ service }: Contract, contracts: Contracts): string {
     ),
     consumers.filter((name) => name !== "analytics").join(", ") || "-",
   ]);
-  return `${table(["Event", "Version", "Fields", "Consumers"], rows)}\n\nThe event log in analytics also stores all of them. Their schemas are in [contracts](../../test/released/events), and at \`/api/v1/asyncapi.json?service=${service}\` on a running gateway.`;
+  return `${table(["Event", "Version", "Fields", "Consumers"], rows)}\n\nThe event log in analytics also stores all of them. Their schemas are in \`test/released/events\`, and at \`/api/v1/asyncapi.json?service=${service}\` on a running gateway.`;
 }
 
 function handled({ service, consumes }: Contract, contracts: Contracts): string {

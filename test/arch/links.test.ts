@@ -81,7 +81,7 @@ describe("every Markdown page", () => {
 });
 
 it.each([".", "mixins"])(
-  "the package in %s has the pages and pictures that its pages link to",
+  "the package in %s has everything that its pages link to",
   (folder) => {
     const { files } = JSON.parse(read(join(folder, "package.json")));
     const isPacked = (path: string): boolean =>
@@ -90,11 +90,7 @@ it.each([".", "mixins"])(
       );
     const isThere = (link: string, page: string): boolean => {
       const [path = ""] = link.split("#");
-      return (
-        !isPacked(page) ||
-        !/\.(md|png|svg)$/.test(path) ||
-        isPacked(join(dirname(page), path))
-      );
+      return !isPacked(page) || path === "" || isPacked(join(dirname(page), path));
     };
     expect(wrong(linksOf, isThere)).toEqual([]);
   },

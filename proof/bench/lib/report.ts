@@ -81,7 +81,7 @@ const table = (head: string[], rows: string[][]): string =>
 const METHOD = `## Method
 
 Everything runs on one machine, the load too, so compare figures only within one table. The variants of a benchmark take
-turns, and a figure is the median of the rounds. [results.json](../proof/bench/results.json) has every round, and the commands
+turns, and a figure is the median of the rounds. \`proof/bench/results.json\` has every round, and the commands
 to MongoDB by collection.
 
 The product runs as one node with every service and the default settings, on a MongoDB and a RabbitMQ of its own. Processor time is that
