@@ -74,6 +74,14 @@ it("the formats are recorded without a gap", () => {
   expect(formats).toEqual(formats.map((_, index) => index + 1));
 });
 
+it("the latest format has answers about money across buildings", () => {
+  const { readings } = readRecording(recordedFormats().length);
+  const filled = readings.filter(({ body }) => body.items?.length > 1);
+  expect(filled.map(({ route }) => route)).toEqual(
+    expect.arrayContaining(["/fees", "/overview"]),
+  );
+});
+
 // The tests of a format are the steps of one upgrade, in order.
 describe.each(recordedFormats())("the data of format %i", (format) => {
   const recording = readRecording(format);

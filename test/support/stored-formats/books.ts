@@ -5,7 +5,7 @@ import { camt } from "../camt.ts";
 import { type House, send } from "./activity.ts";
 import { LINKED, PASSWORD } from "./recording.ts";
 
-const IBAN = "DE75512108001245126199";
+export const IBAN = "DE75512108001245126199";
 
 export interface Office extends House {
   /** `/buildings/{id}` */

@@ -89,7 +89,7 @@ export const CHANGED: readonly Changed[] = [
     reason: "It left out opening balances, although they counted as overdue.",
   },
   {
-    route: /^\/ops\/events$/,
+    route: /^\/ops\/(events|deliveries)$/,
     field: /^nextCursor$/,
     reason: "A cursor is tied to the name of its database, which each run chooses anew.",
   },

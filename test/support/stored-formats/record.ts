@@ -27,6 +27,7 @@ import { keepBooks } from "./books.ts";
 import { correctBooks } from "./corrections.ts";
 import { dumpDatabases, movePublicationTimes } from "./databases.ts";
 import { effectsOf, replayAll } from "./effects.ts";
+import { keepIdentities } from "./identities.ts";
 import { putMessages, takeMessages, topologyAt, withChannel } from "./queues.ts";
 import {
   API_KEY,
@@ -83,6 +84,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
       await keepRecords(office);
       await giveUpJob(release, node.broker);
     }
+    if (format >= 6) await keepIdentities(house, office);
     others.push(LINKED);
   }
   const links = await mailLinks(world, house);
@@ -251,12 +253,16 @@ async function readAll(
     to: `${year}-01-31`,
     until: `${year - 1}-12-31`,
     period: `${year}-02`,
+    month: `${year - 1}-12`,
     year: String(year),
     timeZone: "Europe/Lisbon",
   };
   const readings: Reading[] = [];
-  for (const [as, { token }] of Object.entries(sessions))
-    readings.push(...(await readEverything(rest.url, { as, token }, routes, query)));
+  for (const [as, { token }] of Object.entries(sessions)) {
+    const { body } = await rest.ok(200, rest.as({ token }).get("/buildings"));
+    const own = { ...query, buildingIds: body.items.map(({ id }) => id).join() };
+    readings.push(...(await readEverything(rest.url, { as, token }, routes, own)));
+  }
   if (secrets) {
     const { apiKey: token, calendarPath: path } = secrets;
     readings.push(
