@@ -121,7 +121,11 @@ describeInChromium("paying with Stripe", () => {
     "a gateway without the secret key and with the publishable key %j allows the script: %s",
     async (key, isAllowed) => {
       const pages = new Map(
-        portalPages({ STRIPE_SECRET_KEY: "", STRIPE_PUBLISHABLE_KEY: key }),
+        portalPages({
+          STRIPE_SECRET_KEY: "",
+          STRIPE_PUBLISHABLE_KEY: key,
+          OPTIONAL_SERVICES: ["billing"],
+        }),
       );
       const req = Object.assign(new IncomingMessage(new Socket()), { method: "GET" });
       const res = new ServerResponse(req);
