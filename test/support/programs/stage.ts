@@ -2,7 +2,8 @@
 import { Mongoose } from "mongoose";
 import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { mongooseTransactions } from "../../../mixins/entries/mongoose.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { JOBS } from "../../../mixins/outbox/job-row.ts";
+import { DEADLINE_MS, waitFor } from "../../../proof/world/waits.ts";
 import { libraryGround } from "../../integration/library/ground.ts";
 import { findTenant } from "./expected.ts";
 import { STEPS, tenants } from "./steps.ts";
@@ -238,14 +239,16 @@ export async function openStage(defer, plain) {
       ? await Array.fromAsync(calls, call)
       : await Promise.all(calls.map(call));
     await sending;
-    await ground.settled();
     const events = sent.filter(({ way }) => way !== "job").length;
+    // On a busy machine, a fight over a counter outlasts its deadline. Then an event waits for 10 s, and a job for a timer,
+    // which `settled` does not see.
     await waitFor(
-      async () => (await count("inbox")) + (await count("dead_letters")) === events,
-      {
-        message: "the dead letters",
-      },
+      async () =>
+        (await count("inbox")) + (await count("dead_letters")) === events &&
+        (await count(JOBS)) === 0,
+      { message: "the end of all events and jobs", deadlineMs: 4 * DEADLINE_MS },
     );
+    await ground.settled();
     const [shop, queue, other] = await Promise.all(SERVICES.map(readAll));
     return { transactions, result: { answers: answers.flat(), shop, queue, other } };
   };

@@ -140,13 +140,17 @@ export const STEPS = {
   throw() {
     throw Object.assign(new Error("Broken."), { code: "BROKEN" });
   },
-  /** The read sends deferred inserts. A service that takes the session before that would never defer again. */
+  /**
+   * The first read sends deferred inserts, and the second those that stray code has made meanwhile. A service that takes the
+   * session before that would never defer again, in any later round.
+   */
   abort: ({ tx, owner, atEnd }) =>
     atEnd(async () => {
-      await tx
-        .collection("rows")
-        .aggregate([{ $limit: 1 }])
-        .toArray();
+      for (let reads = 0; reads < 2; reads++)
+        await tx
+          .collection("rows")
+          .aggregate([{ $limit: 1 }])
+          .toArray();
       tx.publish("thing.made", { owner }, { optional: true });
       await tx.session.abortTransaction();
     }),
