@@ -1,11 +1,14 @@
-/** The memory settings in `docker-compose.yml` for nodes whose memory could grow with a backlog. */
+/** The memory settings in `docker-compose.yml` and the image for nodes whose memory could grow with a backlog. */
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 
-const compose = readFileSync(
-  fileURLToPath(new URL("../../docker-compose.yml", import.meta.url)),
-  "utf8",
-);
+const read = (file: string): string =>
+  readFileSync(new URL(`../../${file}`, import.meta.url), "utf8");
+
+const compose = read("docker-compose.yml");
+
+/** The options for Node.js in the image's command. */
+export const IMAGE_FLAGS: readonly string[] =
+  /^CMD .*/m.exec(read("Dockerfile"))?.[0].match(/--[^"]+/g) ?? [];
 
 /** A node's NODE_OPTIONS and MALLOC_* settings. @throws Error if it has none */
 export function memoryOf(node: "relay" | "reactions"): Record<string, string> {

@@ -22,6 +22,8 @@ export interface NodeOptions {
   /** Restart it without the crash point whenever it dies, as a supervisor would. */
   restart?: boolean;
   env?: Readonly<Record<string, string>>;
+  /** Options for Node.js that `NODE_OPTIONS` does not take. */
+  flags?: readonly string[];
   /** Default: this one. */
   machine?: Machine;
 }
@@ -110,6 +112,7 @@ export class FaultNode {
     if (this.#ended) return;
     const { file, args } = commandOn(this.#options.machine, process.execPath, [
       "--disable-warning=ExperimentalWarning",
+      ...(this.#options.flags ?? []),
       program,
     ]);
     const child = spawn(file, args, {

@@ -1,6 +1,6 @@
 /** Handlers that take 10 s in front of a backlog of 100,000: memory stays small, and the API does not notice. */
 import { setTimeout as delay } from "node:timers/promises";
-import { memoryOf } from "../../world/deployed.ts";
+import { IMAGE_FLAGS, memoryOf } from "../../world/deployed.ts";
 import { percentile } from "../../world/figures.ts";
 import { waitFor } from "../../world/waits.ts";
 import { BULK_DOMAIN, drained, fill } from "../lib/bulk.ts";
@@ -34,6 +34,7 @@ export default scenario({
     const gamma = await lab.start("gamma", {
       services: ["gamma"],
       env: memoryOf("reactions"),
+      flags: IMAGE_FLAGS,
     });
     const memory = watchMemory(() => gamma.pid);
     await waitFor(async () => (await drained(lab)) >= BACKLOG + SLOW_ONES, {
