@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import type { Finding } from "#shared/danger/kinds";
 import type { Names } from "#shared/directory/names";
 import { raise, toldDanger } from "./danger.ts";
-import { publishDanger, publishUpdated } from "./facts.ts";
+import { publishDanger, publishUpdated } from "./events.ts";
 import type { TicketDoc } from "./model.ts";
 import { saveTicket } from "./repository.ts";
 import { findOnDuty } from "./teams/team.ts";

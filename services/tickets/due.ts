@@ -1,7 +1,7 @@
 /** The actions of a ticket's timers, which run on any node. */
 import type { Db } from "mongodb";
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
-import { publishBreach } from "./facts.ts";
+import { publishBreach } from "./events.ts";
 import {
   ESCALATE,
   type EscalationTimer,

@@ -1,7 +1,7 @@
 /** Unassigns open tickets of people who no longer work in the building, because nobody else would notice. */
 import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
-import { publishUnassigned, type UnassignedBecause } from "./facts.ts";
+import { publishUnassigned, type UnassignedBecause } from "./events.ts";
 import { assign, type TicketDoc } from "./model.ts";
 import { saveTicket, TICKETS } from "./repository.ts";
 import { FINAL } from "./states.ts";

@@ -1,6 +1,6 @@
 /** The effects of a change of status in the same transaction: events, timers, and the same change for all duplicates. */
 import type { Tx } from "#backbone";
-import { publishStep } from "./facts.ts";
+import { publishStep } from "./events.ts";
 import { dueStep, type TicketDoc } from "./model.ts";
 import { saveTicket, TICKETS } from "./repository.ts";
 import { FINAL } from "./states.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
 import { newBooking } from "../../services/booking/bookings/decisions.ts";
 import { pay, payFailed } from "../../services/booking/bookings/payment.ts";
-import { publishStep } from "../../services/booking/facts.ts";
+import { publishStep } from "../../services/booking/events.ts";
 import {
   type BookingDoc,
   type BookingStatus,

@@ -4,7 +4,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { ended } from "./decisions.ts";
 import { AmountTooSmallError } from "./errors.ts";
-import { publishFailed, publishInitiated } from "./facts.ts";
+import { publishFailed, publishInitiated } from "./events.ts";
 import { lookAt } from "./look.ts";
 import { missedMinimum } from "./minimum.ts";
 import { type Charge, holdOf, newPayment, type PaymentDoc } from "./model.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Tx } from "#backbone";
-import { publishDisputed, publishReturned } from "../card-payments/facts.ts";
+import { publishDisputed, publishReturned } from "../card-payments/events.ts";
 import type { Chargeback, PaymentDoc, Purse, RefundDoc } from "../card-payments/model.ts";
 import type { SeenDispute } from "../card-payments/provider.ts";
 import { PAYMENTS, REFUNDS } from "../card-payments/repository.ts";

@@ -2,7 +2,7 @@
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
 import { later } from "#backbone/basics";
 import { ProviderRefusedError } from "../card-payments/errors.ts";
-import { publishRefunded } from "../card-payments/facts.ts";
+import { publishRefunded } from "../card-payments/events.ts";
 import { causeOf, lookAt, PROVIDER_LANE } from "../card-payments/look.ts";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import type { RefundOutcome } from "../card-payments/provider.ts";

@@ -2,7 +2,7 @@
 import type { Tx } from "#backbone";
 import { isOver } from "../card-payments/decisions.ts";
 import type { BillingDeps } from "../card-payments/deps.ts";
-import { publishFailed, publishSucceeded } from "../card-payments/facts.ts";
+import { publishFailed, publishSucceeded } from "../card-payments/events.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
 import { PAYMENTS } from "../card-payments/repository.ts";
 import { fees, receivable } from "../ledger/accounts.ts";

@@ -3,7 +3,7 @@ import { DateTime } from "luxon";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { inWorker } from "#shared/workers/pool";
-import { publishIssued } from "../invoices/facts.ts";
+import { publishIssued } from "../invoices/events.ts";
 import { type NewFile, storedFile, storeFiles } from "../invoices/files.ts";
 import { type InvoiceDoc, issue } from "../invoices/model.ts";
 import { type Kind, nextNumbers } from "../invoices/number.ts";

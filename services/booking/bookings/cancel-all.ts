@@ -1,7 +1,7 @@
 /** Cancels bookings automatically. */
 import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
-import { publishStep } from "../facts.ts";
+import { publishStep } from "../events.ts";
 import { type BookingDoc, LIVE } from "../model.ts";
 import { BOOKINGS, saveBooking } from "../repository.ts";
 import { drop } from "./decisions.ts";

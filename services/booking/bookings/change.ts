@@ -3,7 +3,7 @@
 import type { Store } from "#backbone";
 import type { Actor } from "#shared/actor";
 import type { Asking } from "#shared/directory/names";
-import { publishStep } from "../facts.ts";
+import { publishStep } from "../events.ts";
 import { type BookingDoc, viewBooking } from "../model.ts";
 import { namesBefore } from "../names.ts";
 import { readForChange, saveBooking } from "../repository.ts";

@@ -1,6 +1,6 @@
 /** Creates a booking with its events and timers in the transaction that claims the time. */
 import type { Tx } from "#backbone";
-import { publishCreated } from "../facts.ts";
+import { publishCreated } from "../events.ts";
 import type { Booker, BookingDoc } from "../model.ts";
 import { BOOKINGS } from "../repository.ts";
 import type { BookableDoc } from "../resources/resource.ts";

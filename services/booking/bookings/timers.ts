@@ -1,7 +1,7 @@
 /** Timers of bookings, stored as jobs that run on any node. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { DAY_MS, later } from "#backbone/basics";
-import { publishStep } from "../facts.ts";
+import { publishStep } from "../events.ts";
 import { type BookingDoc, dueOf, step } from "../model.ts";
 import { BOOKINGS, saveBooking } from "../repository.ts";
 

@@ -2,7 +2,7 @@
 import type { HandlersOf, Tx } from "#backbone";
 import { pay, payFailed } from "../bookings/payment.ts";
 import { SYSTEM, setTimer } from "../bookings/timers.ts";
-import { publishRefundDue, publishStep } from "../facts.ts";
+import { publishRefundDue, publishStep } from "../events.ts";
 import type { BookingDoc } from "../model.ts";
 import { BOOKINGS, saveBooking } from "../repository.ts";
 

@@ -5,7 +5,7 @@ import type { Asking } from "#shared/directory/names";
 import { drop } from "../bookings/decisions.ts";
 import { setTimer } from "../bookings/timers.ts";
 import { BookingsAffectedError, CancelReasonMissingError } from "../errors.ts";
-import { publishStep } from "../facts.ts";
+import { publishStep } from "../events.ts";
 import { type BookingDoc, LIVE } from "../model.ts";
 import { namesOfBookings } from "../names.ts";
 import { BOOKINGS, bookings, saveBooking } from "../repository.ts";

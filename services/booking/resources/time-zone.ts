@@ -10,7 +10,7 @@ import { type ClaimDoc, movedClaim } from "../bookings/claims.ts";
 import { drop } from "../bookings/decisions.ts";
 import type { Span } from "../bookings/period.ts";
 import { SYSTEM, setTimer } from "../bookings/timers.ts";
-import { publishMoved, publishResource, publishStep } from "../facts.ts";
+import { publishMoved, publishResource, publishStep } from "../events.ts";
 import { type BookingDoc, LIVE } from "../model.ts";
 import { BOOKINGS, CLAIMS, RESOURCES, resources, saveBooking } from "../repository.ts";
 import { WAITING } from "../waiting/freed.ts";

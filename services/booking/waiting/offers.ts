@@ -4,7 +4,7 @@ import { AppError } from "#backbone/basics";
 import { claimSpan, takeQuota } from "../bookings/book.ts";
 import type { ClaimDoc } from "../bookings/claims.ts";
 import { checkSpan } from "../bookings/period.ts";
-import { publishOffer } from "../facts.ts";
+import { publishOffer } from "../events.ts";
 import { CLAIMS, RESOURCES } from "../repository.ts";
 import type { BookableDoc } from "../resources/resource.ts";
 import { type Freed, hopeful, OFFER, offerFreed, WAITING } from "./freed.ts";

@@ -2,7 +2,7 @@
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { publishCase, publishStatus } from "../facts.ts";
+import { publishCase, publishStatus } from "../events.ts";
 import {
   type CommentDoc,
   type ContentDoc,

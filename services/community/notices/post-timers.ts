@@ -1,7 +1,7 @@
 /** Timers of posts for publishing, unpinning and expiry, stored as jobs. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
-import { publishExpired, publishMentions, publishPost } from "../facts.ts";
+import { publishExpired, publishMentions, publishPost } from "../events.ts";
 import type { PostDoc } from "../model.ts";
 import { CONTENT, posts } from "../repository.ts";
 import { resolveMentions } from "../texts/mentions.ts";

@@ -6,7 +6,7 @@ import { MAX_LIMIT } from "#backbone/contracts";
 import { type Actor, isStaffOf } from "#shared/actor";
 import type { ResultOf } from "#shared/contract";
 import { FloorEmptyError, ManagersOnlyError, UnitUnknownError } from "../errors.ts";
-import { publishMentions, publishPost } from "../facts.ts";
+import { publishMentions, publishPost } from "../events.ts";
 import type { FileSubject } from "../files/files.ts";
 import { type AskedPost, type AttachedFile, newPost, type PostDoc } from "../model.ts";
 import { setPostTimer } from "../notices/post-timers.ts";

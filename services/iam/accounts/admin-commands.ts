@@ -4,7 +4,7 @@ import {
   publishEmailVerified,
   publishRoleChanged,
   publishSecondFactor,
-} from "../facts.ts";
+} from "../events.ts";
 import { isAdminGrant, roleGrant, type UserDoc, withPassword } from "../model.ts";
 import type { PasskeyDoc } from "../passkeys/passkeys.ts";
 import { changeUser, endSessions } from "../repository.ts";

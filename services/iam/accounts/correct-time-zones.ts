@@ -3,7 +3,7 @@
  * People who also live or work elsewhere keep it.
  */
 import { type JobKind, untilDone } from "#backbone";
-import { publishUpdated } from "../facts.ts";
+import { publishUpdated } from "../events.ts";
 import { membershipsOf, type UserDoc } from "../model.ts";
 import { changeUser, users } from "../repository.ts";
 

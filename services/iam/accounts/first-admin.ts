@@ -5,7 +5,7 @@ import { newId } from "#backbone/basics";
 import { canonicalEmail } from "#shared/formats/email";
 import { type Env, SettingsError } from "#shared/settings/env";
 import { EmailTakenError, WeakPasswordError } from "../errors.ts";
-import { publishCreated } from "../facts.ts";
+import { publishCreated } from "../events.ts";
 import { newUser, type UserDoc } from "../model.ts";
 import { hashPassword } from "../passwords/hash.ts";
 import { checkPassword } from "../passwords/strength.ts";

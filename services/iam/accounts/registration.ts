@@ -11,7 +11,7 @@ import {
   publishEmailVerified,
   publishRepeated,
   publishUpdated,
-} from "../facts.ts";
+} from "../events.ts";
 import { newUser, type Registration, type UserDoc } from "../model.ts";
 import { changeUser, endSessions, insertUser } from "../repository.ts";
 

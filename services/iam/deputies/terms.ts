@@ -3,7 +3,7 @@
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { isManagerOf } from "#shared/actor";
 import type { IamDeps } from "../deps.ts";
-import { publishDeputy } from "../facts.ts";
+import { publishDeputy } from "../events.ts";
 import { roleGrant, type UserDoc } from "../model.ts";
 import { changeRole } from "../roles/change-role.ts";
 import { DEPUTIES, type DeputyDoc } from "./deputy.ts";

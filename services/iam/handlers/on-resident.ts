@@ -1,7 +1,7 @@
 /** Updates memberships when residencies change. */
 import type { HandlersOf, Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
-import { publishUpdated } from "../facts.ts";
+import { publishUpdated } from "../events.ts";
 import { type KnownResidency, type UserDoc, withResidency } from "../model.ts";
 import { changeUser } from "../repository.ts";
 

@@ -2,7 +2,7 @@
 
 import type { Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
-import { publishRoleChanged } from "../facts.ts";
+import { publishRoleChanged } from "../events.ts";
 import { endInvitations } from "../invitations/staff-invitations.ts";
 import { type RoleChange, sameGrant, type UserDoc } from "../model.ts";
 import { changeUser, endSessions } from "../repository.ts";

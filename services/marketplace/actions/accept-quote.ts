@@ -13,7 +13,7 @@ import { checkProvider } from "../providers/check.ts";
 import { readQuote } from "../quotes/act.ts";
 import { closeRivals, saveQuote } from "../quotes/change.ts";
 import { accept } from "../quotes/decisions.ts";
-import { publishAccepted } from "../quotes/facts.ts";
+import { publishAccepted } from "../quotes/events.ts";
 import { canSee, type QuoteDoc, viewQuote } from "../quotes/model.ts";
 import { findVisible, JOBS, QUOTE } from "../repository.ts";
 

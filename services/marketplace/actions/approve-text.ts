@@ -2,12 +2,12 @@
 
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { publishListing, publishVisibility } from "../listings/facts.ts";
+import { publishListing, publishVisibility } from "../listings/events.ts";
 import { approve, isJudge, viewListing } from "../listings/model.ts";
 import { ProviderElsewhereError } from "../providers/errors.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import { LISTING, PROVIDERS, REVIEW, readForChange, save } from "../repository.ts";
-import { publishReviewVisibility } from "../reviews/facts.ts";
+import { publishReviewVisibility } from "../reviews/events.ts";
 import { approve as approveText, viewReview } from "../reviews/model.ts";
 import { refreshStars } from "../reviews/stars.ts";
 

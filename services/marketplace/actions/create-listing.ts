@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { hasRoom } from "#shared/mongo/limits";
 import { commonCurrency } from "../listings/currency.ts";
 import { TooManyListingsError } from "../listings/errors.ts";
-import { publishListing } from "../listings/facts.ts";
+import { publishListing } from "../listings/events.ts";
 import { type ListingDoc, newListing, viewListing } from "../listings/model.ts";
 import { findOwn, ownProvider } from "../providers/change.ts";
 import { LISTINGS } from "../repository.ts";

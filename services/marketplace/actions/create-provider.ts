@@ -3,7 +3,7 @@ import { isDuplicateKey } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import { ProviderExistsError } from "../providers/errors.ts";
-import { publishCreated } from "../providers/facts.ts";
+import { publishCreated } from "../providers/events.ts";
 import { newProvider, viewProvider } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import { PROVIDERS } from "../repository.ts";

@@ -13,7 +13,7 @@ import { enrolProvider } from "../providers/enrol.ts";
 import { OwnProviderError, ProviderNotAdmittedError } from "../providers/errors.ts";
 import { setQuoteTimer } from "../quotes/change.ts";
 import { OwnListingError } from "../quotes/errors.ts";
-import { publishRequested } from "../quotes/facts.ts";
+import { publishRequested } from "../quotes/events.ts";
 import { newQuote, type QuoteDoc, viewQuote } from "../quotes/model.ts";
 import { buildingOfTicket, checkHome, type Place, placeFor } from "../quotes/place.ts";
 import { takeSeat } from "../quotes/seats.ts";

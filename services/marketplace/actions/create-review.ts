@@ -6,7 +6,7 @@ import { OtherSideError } from "../quotes/errors.ts";
 import { JOB, REVIEWS, readForChange } from "../repository.ts";
 import { revealAt, showReviews } from "../reviews/change.ts";
 import { ReviewTwiceError } from "../reviews/errors.ts";
-import { publishReview } from "../reviews/facts.ts";
+import { publishReview } from "../reviews/events.ts";
 import { blindUntil, newReview, type ReviewDoc, viewReview } from "../reviews/model.ts";
 
 export const createReview = implement(

@@ -2,7 +2,7 @@
 import { implement } from "#shared/domain/implement";
 import { changeQuote } from "../quotes/act.ts";
 import { decline, withdraw } from "../quotes/decisions.ts";
-import { publishQuoteStep } from "../quotes/facts.ts";
+import { publishQuoteStep } from "../quotes/events.ts";
 
 export const declineQuote = implement("marketplace.declineQuote", (context) =>
   changeQuote(context, {

@@ -2,7 +2,7 @@ import { implement } from "#shared/domain/implement";
 import { checkProvider } from "../providers/check.ts";
 import { changeQuote } from "../quotes/act.ts";
 import { makeCounter, makeOffer as offer } from "../quotes/decisions.ts";
-import { publishCountered, publishOffered } from "../quotes/facts.ts";
+import { publishCountered, publishOffered } from "../quotes/events.ts";
 
 export const makeOffer = implement("marketplace.makeOffer", (context) =>
   changeQuote(context, {

@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { commonCurrency } from "../listings/currency.ts";
-import { publishListing } from "../listings/facts.ts";
+import { publishListing } from "../listings/events.ts";
 import { canSee, changeListing, viewListing } from "../listings/model.ts";
 import { ownProvider } from "../providers/change.ts";
 import { NotProviderStepError } from "../providers/errors.ts";

@@ -1,6 +1,6 @@
 /** Reminds providers 30 days before a document expires, and suspends them on expiry unless there is a newer one. */
 import { type JobKind, untilDone } from "#backbone";
-import { saveProvider } from "../providers/facts.ts";
+import { saveProvider } from "../providers/events.ts";
 import { object } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import { DOCUMENTS, type MarketTx, PROVIDERS } from "../repository.ts";

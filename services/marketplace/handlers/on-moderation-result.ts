@@ -1,5 +1,5 @@
 import { type HandlersOf, SLOW } from "#backbone";
-import { publishListing, publishVisibility } from "../listings/facts.ts";
+import { publishListing, publishVisibility } from "../listings/events.ts";
 import { doubt, type ListingDoc } from "../listings/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import {
@@ -11,7 +11,7 @@ import {
   REVIEWS,
   save,
 } from "../repository.ts";
-import { publishReviewVisibility } from "../reviews/facts.ts";
+import { publishReviewVisibility } from "../reviews/events.ts";
 import { doubt as doubtReview, type ReviewDoc } from "../reviews/model.ts";
 import { refreshStars } from "../reviews/stars.ts";
 import { SYSTEM } from "../system.ts";

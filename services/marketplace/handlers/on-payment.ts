@@ -4,7 +4,7 @@ import type { HandlersOf } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { stepJob } from "../jobs/change.ts";
 import { book, cancel } from "../jobs/decisions.ts";
-import { publishRefused } from "../jobs/facts.ts";
+import { publishRefused } from "../jobs/events.ts";
 import type { JobDoc } from "../jobs/model.ts";
 import { objectionIn } from "../providers/objections.ts";
 import type { ProviderDoc } from "../providers/provider.ts";

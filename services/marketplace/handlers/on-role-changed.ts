@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { saveProvider } from "../providers/facts.ts";
+import { saveProvider } from "../providers/events.ts";
 import { dismiss } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import { PROVIDERS } from "../repository.ts";

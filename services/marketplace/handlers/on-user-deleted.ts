@@ -5,7 +5,7 @@ import { HISTORY, type StepDoc } from "../history.ts";
 import type { JobDoc } from "../jobs/model.ts";
 import { endAffairs, handOver, PRIVATE } from "../leaving.ts";
 import { deletePhotos } from "../listings/photos.ts";
-import { saveProvider } from "../providers/facts.ts";
+import { saveProvider } from "../providers/events.ts";
 import { close } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import type { QuoteDoc } from "../quotes/model.ts";

@@ -8,7 +8,7 @@ import { JOB, JOBS, type MarketTx, QUOTES, save } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import { claimHours, freeHours } from "./claims.ts";
 import { cancel } from "./decisions.ts";
-import { publishJobStep, publishMove } from "./facts.ts";
+import { publishJobStep, publishMove } from "./events.ts";
 import { dueOf, type JobDoc, step } from "./model.ts";
 
 const KIND = "work";

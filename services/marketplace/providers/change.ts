@@ -4,7 +4,7 @@ import type { Store } from "#backbone";
 import type { Actor } from "#shared/actor";
 import { type MarketTx, PROVIDER, PROVIDERS, readForChange } from "../repository.ts";
 import { NoProviderError } from "./errors.ts";
-import { saveProvider } from "./facts.ts";
+import { saveProvider } from "./events.ts";
 import { canSee, viewProvider } from "./model.ts";
 import type { ProviderDoc } from "./provider.ts";
 

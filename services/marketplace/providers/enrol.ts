@@ -3,7 +3,7 @@ import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { type MarketTx, PROVIDERS } from "../repository.ts";
 import { ProviderNotAdmittedError, ProviderSuspendedError } from "./errors.ts";
-import { publishCreated, saveProvider } from "./facts.ts";
+import { publishCreated, saveProvider } from "./events.ts";
 import { admit, changeProfile, newProvider, step, worksIn } from "./model.ts";
 import { objectionIn } from "./objections.ts";
 import type { ProviderDoc } from "./provider.ts";

@@ -6,7 +6,7 @@ import type { MarketTx } from "../repository.ts";
 import { QUOTE, QUOTES, save } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import { closeRival, dueOf, expire, release, reopenRival } from "./decisions.ts";
-import { publishQuoteStep } from "./facts.ts";
+import { publishQuoteStep } from "./events.ts";
 import { OPEN, type QuoteDoc } from "./model.ts";
 
 const KIND = "quote";

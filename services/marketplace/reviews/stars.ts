@@ -1,4 +1,4 @@
-import { saveProvider } from "../providers/facts.ts";
+import { saveProvider } from "../providers/events.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
 import { type MarketTx, PROVIDERS, REVIEWS } from "../repository.ts";
 import { SYSTEM } from "../system.ts";

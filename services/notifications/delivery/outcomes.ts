@@ -3,7 +3,7 @@ import type { EndTogether, NewJob, Settle, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { fieldOf, isPersonal, type OutsideChannel } from "../channels/schemas.ts";
 import type { PersonDoc } from "../directory/people.ts";
-import { publishFailed, publishSent } from "../facts.ts";
+import { publishFailed, publishSent } from "../events.ts";
 import type { DeliveryDoc, NotificationDoc } from "../model.ts";
 import type { SubscriptionDoc } from "../preferences/push-subscription.ts";
 import { DELIVERIES, NOTIFICATIONS, PEOPLE, SUBSCRIPTIONS } from "../repository.ts";

@@ -6,7 +6,7 @@ import { matching, readTogether } from "#backbone/support";
 import { DELIVER, type DeliverData } from "../delivery/deliver.ts";
 import { digestJob } from "../delivery/digest.ts";
 import type { PersonDoc } from "../directory/people.ts";
-import { publishSent } from "../facts.ts";
+import { publishSent } from "../events.ts";
 import { type NotificationDoc, notificationKey, type Subject } from "../model.ts";
 import { type PreferencesDoc, wants } from "../preferences/preferences.ts";
 import type { SubscriptionDoc } from "../preferences/push-subscription.ts";

@@ -3,7 +3,7 @@ import { type JobKind, type Tx, untilDone } from "#backbone";
 import { later, MINUTE_MS, newId } from "#backbone/basics";
 import { blankAnswersWith } from "#backbone/support";
 import { placesOf } from "../buildings/places.ts";
-import { publishUnverified } from "../facts.ts";
+import { publishUnverified } from "../events.ts";
 import { ACCOUNT_DELETED, type ResidencyDoc, step } from "../model.ts";
 import { CONTACTS, RESIDENCIES, saveResidency } from "../repository.ts";
 import { type Account, findEntry } from "../residencies/occupants.ts";

@@ -3,7 +3,7 @@
  * right. Those who have moved in stay, and so do the entries' data.
  */
 import type { Tx } from "#backbone";
-import { publishCodeRevoked, publishListUpdated } from "../facts.ts";
+import { publishCodeRevoked, publishListUpdated } from "../events.ts";
 import type { CodeDoc, UnitDoc } from "../model.ts";
 import { CODES, CONTACTS, UNITS } from "../repository.ts";
 import type { ContactDoc } from "./contacts.ts";

@@ -8,7 +8,7 @@ import type { Actor } from "#shared/actor";
 import { textOfPdf } from "#shared/documents/text-of-pdf";
 import { dropFile, openFile } from "#shared/files/file";
 import { fileSecret, linksOf } from "#shared/files/links";
-import { publishDocumentStep } from "./facts.ts";
+import { publishDocumentStep } from "./events.ts";
 import {
   canRead,
   changed,

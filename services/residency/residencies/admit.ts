@@ -1,7 +1,7 @@
 /** Moves somebody into a unit, by a code, the contact list or a manager's decision. */
 import type { Tx } from "#backbone";
 import { BuildingRetiredError, UnitRetiredError } from "../errors.ts";
-import { publishAdmitted, publishCreated } from "../facts.ts";
+import { publishAdmitted, publishCreated } from "../events.ts";
 import {
   type BuildingDoc,
   type Method,

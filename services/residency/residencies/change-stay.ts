@@ -2,7 +2,7 @@
 import type { Tx } from "#backbone";
 import { showResidency } from "../buildings/places.ts";
 import { IllegalResidencyStepError, StayBegunError } from "../errors.ts";
-import { publishStayUpdated } from "../facts.ts";
+import { publishStayUpdated } from "../events.ts";
 import { legalSteps, type Relation, type ResidencyDoc } from "../model.ts";
 import { saveResidency, zoneOf } from "../repository.ts";
 import { decidable, leaveNow, type Right } from "./decide.ts";

@@ -6,7 +6,7 @@ import { hasRoom } from "#shared/mongo/limits";
 import { showResidency } from "../buildings/places.ts";
 import { type ContactDoc, contactKey, stayOf, VOUCHED } from "../contacts/contacts.ts";
 import { AlreadyClaimedError, TooManyClaimsError } from "../errors.ts";
-import { publishCreated } from "../facts.ts";
+import { publishCreated } from "../events.ts";
 import {
   type CodeDoc,
   checkCode,

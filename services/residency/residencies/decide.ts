@@ -4,7 +4,7 @@ import type { Store, Tx } from "#backbone";
 import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { showResidency } from "../buildings/places.ts";
-import { publishUnverified } from "../facts.ts";
+import { publishUnverified } from "../events.ts";
 import { canSee, type ResidencyDoc, step, type UnitDoc } from "../model.ts";
 import { dropContacts, RESIDENCIES, saveResidency, UNITS } from "../repository.ts";
 import { admit } from "./admit.ts";

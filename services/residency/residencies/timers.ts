@@ -1,7 +1,7 @@
 /** Starts and ends residencies automatically on their first and last day, and reminds managers of waiting claims. */
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
-import { publishAdmitted, publishUnverified, publishWaiting } from "../facts.ts";
+import { publishAdmitted, publishUnverified, publishWaiting } from "../events.ts";
 import { type ResidencyDoc, step, type UnitDoc } from "../model.ts";
 import {
   dropContacts,

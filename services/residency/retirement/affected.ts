@@ -4,7 +4,7 @@ import type { Call, Tx } from "#backbone";
 import { namesOf } from "#backbone/basics";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import { RetirementUnconfirmedError } from "../errors.ts";
-import { publishListUpdated } from "../facts.ts";
+import { publishListUpdated } from "../events.ts";
 import type { CodeDoc, ResidencyDoc } from "../model.ts";
 import { CODES, CONTACTS, RESIDENCIES } from "../repository.ts";
 import { leaveNow } from "../residencies/decide.ts";

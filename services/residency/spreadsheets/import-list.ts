@@ -10,7 +10,7 @@ import { inWorker } from "#shared/workers/pool";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import { offerJob } from "../contacts/offers.ts";
 import { ContactsInvalidError } from "../errors.ts";
-import { publishListUpdated, publishUnitStep, publishUnitUpdated } from "../facts.ts";
+import { publishListUpdated, publishUnitStep, publishUnitUpdated } from "../events.ts";
 import type { BuildingDoc, ResidencyDoc, UnitDoc } from "../model.ts";
 import {
   CONTACTS,

@@ -2,7 +2,7 @@ import { NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { AssigneeNotStaffError } from "../errors.ts";
-import { publishAssigned, publishUnassigned } from "../facts.ts";
+import { publishAssigned, publishUnassigned } from "../events.ts";
 import { assign as decide, type TicketDoc } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
 import { changeTicket } from "../repository.ts";

@@ -3,7 +3,7 @@ import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
-import { publishComment } from "../facts.ts";
+import { publishComment } from "../events.ts";
 import { copyToDuplicates, withPeopleInCharge } from "../merging/comments.ts";
 import {
   type CommentDoc,

@@ -7,7 +7,7 @@ import { implement } from "#shared/domain/implement";
 import { alertStaff } from "../alarm.ts";
 import { dangersOf, noteDangers } from "../danger.ts";
 import { NotYourStepError, ReporterNotResidentError } from "../errors.ts";
-import { publishAssigned, publishCreated } from "../facts.ts";
+import { publishAssigned, publishCreated } from "../events.ts";
 import {
   calendarOf,
   SERVICES,

@@ -2,7 +2,7 @@ import { NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
-import { publishUpdated } from "../facts.ts";
+import { publishUpdated } from "../events.ts";
 import { update as decide } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
 import { changeTicket, findVisible } from "../repository.ts";

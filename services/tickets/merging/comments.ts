@@ -1,7 +1,7 @@
 /** Comments across a merge. Answers reach every reporter, and no reporter reads what another has written. */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { publishComment } from "../facts.ts";
+import { publishComment } from "../events.ts";
 import type { CommentDoc, TicketDoc } from "../model.ts";
 import { COMMENTS, TICKETS } from "../repository.ts";
 import { FINAL } from "../states.ts";

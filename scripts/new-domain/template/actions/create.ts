@@ -1,7 +1,7 @@
 import { NotFoundError, newId } from "#backbone/basics";
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { publishCreated } from "../facts.ts";
+import { publishCreated } from "../events.ts";
 import { newThing, type ThingDoc, viewThing } from "../model.ts";
 import { THINGS } from "../repository.ts";
 

@@ -1,6 +1,6 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { publishStep } from "../facts.ts";
+import { publishStep } from "../events.ts";
 import { canSee, step, type ThingDoc, viewThing } from "../model.ts";
 import { THINGS } from "../repository.ts";
 

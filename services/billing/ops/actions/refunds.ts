@@ -5,7 +5,7 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { RefundNotFailedError } from "../../card-payments/errors.ts";
-import { publishRefunded } from "../../card-payments/facts.ts";
+import { publishRefunded } from "../../card-payments/events.ts";
 import {
   type PaymentDoc,
   type RefundDoc,

@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { ResourceInactiveError } from "../../errors.ts";
-import { publishMoved } from "../../facts.ts";
+import { publishMoved } from "../../events.ts";
 import { viewBooking } from "../../model.ts";
 import { namesOfBookings } from "../../names.ts";
 import {

@@ -2,7 +2,7 @@ import { NotFoundError, newId } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
-import { publishResource } from "../../facts.ts";
+import { publishResource } from "../../events.ts";
 import { checkCurrency, RESOURCES } from "../../repository.ts";
 import { type BookableDoc, newBookable, viewBookable } from "../resource.ts";
 

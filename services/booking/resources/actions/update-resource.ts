@@ -2,7 +2,7 @@ import { checkVersion, DAY_MS, later, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
-import { publishResource } from "../../facts.ts";
+import { publishResource } from "../../events.ts";
 import { checkCurrency, RESOURCES, resources } from "../../repository.ts";
 import { offerFreed } from "../../waiting/freed.ts";
 import { askAffected, settleAffected } from "../close.ts";

@@ -9,7 +9,7 @@ import { inContest } from "../../bookings/book.ts";
 import { cancel, decideApproval } from "../../bookings/decisions.ts";
 import { setTimer } from "../../bookings/timers.ts";
 import { SeriesOverError } from "../../errors.ts";
-import { publishStep } from "../../facts.ts";
+import { publishStep } from "../../events.ts";
 import { type BookingDoc, canSee, LIVE, viewBooking } from "../../model.ts";
 import { namesOfBookings } from "../../names.ts";
 import { BOOKINGS, bookings, saveBooking } from "../../repository.ts";

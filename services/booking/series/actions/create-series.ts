@@ -11,7 +11,7 @@ import {
   SeriesConflictsError,
   SeriesNotFreeError,
 } from "../../errors.ts";
-import { publishSeries } from "../../facts.ts";
+import { publishSeries } from "../../events.ts";
 import { type BookingDoc, viewBooking } from "../../model.ts";
 import { namesOfBookings } from "../../names.ts";
 import { CLAIMS, findBookable } from "../../repository.ts";

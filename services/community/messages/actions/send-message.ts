@@ -1,7 +1,7 @@
 import type { Tx } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { publishMessage } from "../../facts.ts";
+import { publishMessage } from "../../events.ts";
 import { attachFiles } from "../../files/files.ts";
 import { type MessageDoc, newMessage } from "../../model.ts";
 import {

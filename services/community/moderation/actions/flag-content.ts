@@ -9,7 +9,7 @@ import {
   ContentRemovedError,
   OwnContentError,
 } from "../../errors.ts";
-import { publishFlag } from "../../facts.ts";
+import { publishFlag } from "../../events.ts";
 import type { ContentType } from "../../model.ts";
 import { CONTENT, FLAGS, flags, loadContent, save } from "../../repository.ts";
 import { findContent } from "../../texts/access.ts";

@@ -2,7 +2,7 @@ import { newId } from "#backbone/basics";
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { MembersOnlyError } from "../../errors.ts";
-import { publishComment, publishMentions } from "../../facts.ts";
+import { publishComment, publishMentions } from "../../events.ts";
 import { attachFiles } from "../../files/files.ts";
 import { type CommentDoc, newComment } from "../../model.ts";
 import { CONTENT, directoryOf, viewerOf } from "../../repository.ts";

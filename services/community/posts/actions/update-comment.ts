@@ -1,6 +1,6 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { publishComment, publishMentions } from "../../facts.ts";
+import { publishComment, publishMentions } from "../../events.ts";
 import { edit } from "../../model.ts";
 import { reconsider } from "../../moderation/steps.ts";
 import { directoryOf, loadContent, viewerOf } from "../../repository.ts";

@@ -2,7 +2,7 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { publishMentions, publishPost } from "../../facts.ts";
+import { publishMentions, publishPost } from "../../events.ts";
 import { edit, type PostDoc, type Text } from "../../model.ts";
 import { reconsider } from "../../moderation/steps.ts";
 import { checkKind } from "../../notices/notices.ts";

@@ -5,7 +5,7 @@ import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { StaffNotSilencedError, TimeOrderError } from "../../errors.ts";
-import { publishSilence } from "../../facts.ts";
+import { publishSilence } from "../../events.ts";
 import { isMember, rolesOf } from "../../people/people.ts";
 import { directoryOf, SILENCES, silences } from "../../repository.ts";
 import { viewSilence } from "../silence.ts";

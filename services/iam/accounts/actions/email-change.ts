@@ -3,7 +3,7 @@ import { later, newId } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
 import { EmailTakenError, EmailTokenError, SameEmailError } from "../../errors.ts";
-import { publishEmailVerified, publishRepeated, publishUpdated } from "../../facts.ts";
+import { publishEmailVerified, publishRepeated, publishUpdated } from "../../events.ts";
 import type { EmailChange, UserDoc } from "../../model.ts";
 import { changeUser, findUser } from "../../repository.ts";
 import { countTry, emailChangeLimit } from "../../sessions/attempt-limits.ts";

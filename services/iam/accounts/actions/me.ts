@@ -4,7 +4,7 @@ import { compileCheckChanged } from "#shared/domain/or-stored";
 import { checkPhone } from "#shared/formats/phone";
 import { iam } from "../../contract.ts";
 import { SessionEndedError } from "../../errors.ts";
-import { publishUpdated } from "../../facts.ts";
+import { publishUpdated } from "../../events.ts";
 import { viewUser } from "../../model.ts";
 import { changeUser, findUser } from "../../repository.ts";
 import { deleteAccount } from "../delete-account.ts";

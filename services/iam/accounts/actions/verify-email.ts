@@ -1,7 +1,7 @@
 import { later, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { AlreadyVerifiedError, VerificationTokenError } from "../../errors.ts";
-import { publishEmailVerified } from "../../facts.ts";
+import { publishEmailVerified } from "../../events.ts";
 import { viewUser } from "../../model.ts";
 import { changeUser, findUser } from "../../repository.ts";
 import { VERIFICATION_LIFE_S } from "../../sessions/tokens.ts";

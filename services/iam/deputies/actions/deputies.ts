@@ -12,7 +12,7 @@ import {
   OwnRoleError,
   SecondFactorMissingError,
 } from "../../errors.ts";
-import { publishDeputy } from "../../facts.ts";
+import { publishDeputy } from "../../events.ts";
 import { checkManages, findKnown } from "../../invitations/staff-invitations.ts";
 import { users } from "../../repository.ts";
 import {

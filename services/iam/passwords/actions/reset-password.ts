@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { ResetTokenError } from "../../errors.ts";
-import { publishEmailVerified } from "../../facts.ts";
+import { publishEmailVerified } from "../../events.ts";
 import { withPassword } from "../../model.ts";
 import { changeUser, endSessions, findUser } from "../../repository.ts";
 import { fingerprintOf, hashPassword } from "../hash.ts";

@@ -5,7 +5,7 @@ import {
   SecondFactorWrongError,
   SessionEndedError,
 } from "../../errors.ts";
-import { publishSecondFactor } from "../../facts.ts";
+import { publishSecondFactor } from "../../events.ts";
 import { needsSecondFactor, type SecondFactor, type UserDoc } from "../../model.ts";
 import { changeUser, endSessions, findUser } from "../../repository.ts";
 import { codeLimits, guess } from "../../sessions/attempt-limits.ts";

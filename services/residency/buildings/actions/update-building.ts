@@ -4,7 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { compileCheckChanged } from "#shared/domain/or-stored";
 import { residency } from "../../contract.ts";
 import { BuildingRetiredError } from "../../errors.ts";
-import { publishBuildingUpdated } from "../../facts.ts";
+import { publishBuildingUpdated } from "../../events.ts";
 import { type BuildingDoc, checkHours, viewBuilding } from "../../model.ts";
 import { BUILDINGS } from "../../repository.ts";
 import { checkManager } from "../check-manager.ts";

@@ -2,7 +2,7 @@ import { Readable } from "node:stream";
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { inWorker } from "#shared/workers/pool";
-import { publishCodeCreated } from "../../facts.ts";
+import { publishCodeCreated } from "../../events.ts";
 import type { CodeDoc } from "../../model.ts";
 import { CODES, findManagedBuilding, units } from "../../repository.ts";
 import type { drawSheet } from "../code-sheet.ts";

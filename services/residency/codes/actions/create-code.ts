@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { publishCodeCreated } from "../../facts.ts";
+import { publishCodeCreated } from "../../events.ts";
 import type { CodeDoc } from "../../model.ts";
 import { CODES, findOpenUnit } from "../../repository.ts";
 import { makeCode } from "../codes.ts";

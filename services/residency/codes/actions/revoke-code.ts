@@ -1,6 +1,6 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { publishCodeRevoked } from "../../facts.ts";
+import { publishCodeRevoked } from "../../events.ts";
 import type { CodeDoc } from "../../model.ts";
 import { CODES, findManagedUnit } from "../../repository.ts";
 

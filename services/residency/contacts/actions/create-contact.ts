@@ -2,7 +2,7 @@ import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import { ContactEmptyError } from "../../errors.ts";
-import { publishListUpdated } from "../../facts.ts";
+import { publishListUpdated } from "../../events.ts";
 import { CONTACTS, findBuilding, findOpenUnit } from "../../repository.ts";
 import { continueLostPayer } from "../../residencies/lost-payers.ts";
 import { checkStay } from "../../residencies/stay.ts";

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { publishListUpdated } from "../../facts.ts";
+import { publishListUpdated } from "../../events.ts";
 import { CONTACTS, findManagedContact } from "../../repository.ts";
 import type { ContactDoc } from "../contacts.ts";
 import { eraseRecord } from "../erase-login.ts";

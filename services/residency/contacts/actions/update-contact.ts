@@ -2,7 +2,7 @@ import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import { placesOf } from "../../buildings/places.ts";
 import { ContactEmptyError } from "../../errors.ts";
-import { publishListUpdated } from "../../facts.ts";
+import { publishListUpdated } from "../../events.ts";
 import { CONTACTS, contacts, findManagedContact } from "../../repository.ts";
 import { checkOrder } from "../../residencies/stay.ts";
 import {

@@ -23,7 +23,7 @@ import {
   publishDocument,
   publishDocumentDeleted,
   publishDocumentStep,
-} from "../facts.ts";
+} from "../events.ts";
 import {
   audiencesOf,
   changed,

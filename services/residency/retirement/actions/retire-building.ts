@@ -5,7 +5,7 @@ import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { isAdmin } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { BuildingRetiredError, NotRetiredError } from "../../errors.ts";
-import { publishBuildingStep } from "../../facts.ts";
+import { publishBuildingStep } from "../../events.ts";
 import { type BuildingDoc, type UnitDoc, viewBuilding } from "../../model.ts";
 import { BUILDINGS, findManagedBuilding, UNITS } from "../../repository.ts";
 import { affectedBy, checkConfirmed, clear, openTickets } from "../affected.ts";

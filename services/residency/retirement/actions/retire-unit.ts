@@ -5,7 +5,7 @@ import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { unitKey } from "#shared/text/name-key";
 import { BuildingRetiredError, NotRetiredError, UnitRetiredError } from "../../errors.ts";
-import { publishUnitStep } from "../../facts.ts";
+import { publishUnitStep } from "../../events.ts";
 import { type UnitDoc, viewUnit } from "../../model.ts";
 import {
   findBuilding,

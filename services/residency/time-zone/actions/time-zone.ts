@@ -6,7 +6,7 @@ import type { Call } from "#backbone";
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { BuildingRetiredError, TimeZoneUnconfirmedError } from "../../errors.ts";
-import { publishBuildingUpdated } from "../../facts.ts";
+import { publishBuildingUpdated } from "../../events.ts";
 import { type BuildingDoc, type ResidencyDoc, viewBuilding } from "../../model.ts";
 import {
   BUILDINGS,

@@ -1,7 +1,7 @@
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { unitKey } from "#shared/text/name-key";
-import { publishUnitStep } from "../../facts.ts";
+import { publishUnitStep } from "../../events.ts";
 import { type UnitDoc, viewUnit } from "../../model.ts";
 import { findManagedBuilding, insertUnit } from "../../repository.ts";
 

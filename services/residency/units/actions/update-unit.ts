@@ -1,7 +1,7 @@
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { unitKey } from "#shared/text/name-key";
-import { publishUnitUpdated } from "../../facts.ts";
+import { publishUnitUpdated } from "../../events.ts";
 import { type UnitDoc, viewUnit } from "../../model.ts";
 import { findOpenUnit, replaceUnit } from "../../repository.ts";
 import { unitOf } from "../../residencies/decide.ts";

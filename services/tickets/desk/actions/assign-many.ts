@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { AssigneeNotStaffError } from "../../errors.ts";
-import { publishAssigned, publishUnassigned } from "../../facts.ts";
+import { publishAssigned, publishUnassigned } from "../../events.ts";
 import { assign } from "../../model.ts";
 import { tickets } from "../../repository.ts";
 import { setTimers } from "../../timers.ts";

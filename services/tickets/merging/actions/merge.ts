@@ -8,7 +8,7 @@ import {
   publishMerged,
   publishStep,
   publishUpdated,
-} from "../../facts.ts";
+} from "../../events.ts";
 import type { By } from "../../history.ts";
 import type { TicketDoc } from "../../model.ts";
 import { namesOfTickets } from "../../names.ts";

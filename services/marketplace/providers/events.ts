@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { aggregateOf } from "#shared/fields";
-import { publishListing } from "../listings/facts.ts";
+import { publishListing } from "../listings/events.ts";
 import { type ListingDoc, placed } from "../listings/model.ts";
 import type { MarketTx } from "../repository.ts";
 import { LISTING, LISTINGS, PROVIDER, save } from "../repository.ts";
