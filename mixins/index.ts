@@ -9,18 +9,18 @@
  */
 
 export type { IncomingEvent } from "./amqp/envelope.ts";
+export { backbone } from "./backbone.middleware.ts";
 export type { HandlersOf, HandlerTools } from "./consumer/handler.ts";
+export { consumerMixin } from "./consumer.mixin.ts";
+export { type IdempotencyMeta, idempotencyMixin } from "./idempotency.mixin.ts";
+export { type JobsOptions, jobsMixin } from "./jobs.mixin.ts";
 export type { BackboneOptions } from "./options.ts";
+export type { Tx } from "./outbox/begin-or-join.ts";
 export type { NewJob } from "./outbox/job-row.ts";
-export type { Tx } from "./outbox/transaction.ts";
-export { consumerMixin } from "./service/consumer-mixin.ts";
+export { outboxMixin } from "./outbox.mixin.ts";
+export { relayMixin } from "./relay.mixin.ts";
 export type { ConsumeAll, Consumes } from "./service/consumes.ts";
-export { type IdempotencyMeta, idempotencyMixin } from "./service/idempotency-mixin.ts";
-export { type JobsOptions, jobsMixin } from "./service/jobs-mixin.ts";
 export { idempotencyKeys } from "./service/key-scope.ts";
-export { backbone } from "./service/middleware.ts";
-export { outboxMixin } from "./service/outbox-mixin.ts";
-export { relayMixin } from "./service/relay-mixin.ts";
 export type { BackboneSchema, BackboneService } from "./service/schema-types.ts";
 export { CommitUnknownError, TransactionEndedError } from "./util/errors/errors.ts";
 export { SetupError } from "./util/errors/setup-error.ts";
@@ -70,8 +70,8 @@ export type {
   /** @deprecated */ BackgroundStore,
   /** @deprecated */ Store,
 } from "./outbox/store.ts";
-export type { /** @deprecated */ Consume } from "./service/consumes.ts";
 export type {
   /** @deprecated */ OutboxMethods,
   /** @deprecated */ OutboxOptions,
-} from "./service/outbox-mixin.ts";
+} from "./outbox.mixin.ts";
+export type { /** @deprecated */ Consume } from "./service/consumes.ts";

@@ -4,7 +4,7 @@
  */
 import type { DeliveryState } from "../amqp/delivery.ts";
 import { RETRY_DELAYS_S } from "../amqp/names.ts";
-import { attemptsWith, type NextStep, nextStep, nextWait } from "./policy.ts";
+import { attemptsWith, type NextStep, nextStep, nextWait } from "./retry-policy.ts";
 
 export type DeliveryStep =
   /** Reads the recorded attempts of this episode. The answer is `Recorded`. */

@@ -3,8 +3,8 @@ import { isAsyncFunction } from "node:util/types";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOfUnknownOptions } from "../util/process/warnings.ts";
 import type { EventHandler, Handlers } from "./handler.ts";
-import { selectWaitDelays } from "./policy.ts";
-import { HANDLER_TIMEOUT_MS } from "./time-limit.ts";
+import { HANDLER_TIMEOUT_MS } from "./handler-timeout.ts";
+import { selectWaitDelays } from "./retry-policy.ts";
 
 /** An ordered service holds a waiting message, which RabbitMQ takes back after 30 minutes. */
 const MAX_HELD_S = 900;

@@ -6,7 +6,7 @@ import { Batch } from "../mongo/batch.ts";
 import { Run } from "../mongo/run.ts";
 import { inScope } from "../mongo/scope.ts";
 import { snapshot } from "../mongo/snapshot.ts";
-import { openTx } from "../outbox/transaction.ts";
+import { openTx } from "../outbox/begin-or-join.ts";
 import {
   continueCause,
   continueRequest,
@@ -17,8 +17,8 @@ import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { isolateContext } from "../util/process/async-context.ts";
 import { erasePerson } from "./erase-person.ts";
 import type { Arrival, EventHandler } from "./handler.ts";
-import { TimeLimit } from "./time-limit.ts";
-import type { Handled, WorkContext } from "./work.ts";
+import { TimeLimit } from "./handler-timeout.ts";
+import type { Handled, WorkContext } from "./work-item.ts";
 
 type Arrivals = [Arrival<EventName, string>, ...Arrival<EventName, string>[]];
 

@@ -18,7 +18,7 @@ import {
 } from "mongodb";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { findOuterTx } from "../outbox/join.ts";
-import { backboneOf } from "../service/member.ts";
+import { backboneOf } from "../service/backbone-of-service.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { partOf } from "../util/values/part-of.ts";
 import {

@@ -8,8 +8,8 @@ import {
 } from "../contracts/schema/checked-action.ts";
 import { closed } from "../contracts/schema/fields.ts";
 import { namesOf } from "../util/values/tables.ts";
+import { type QuestionName, questions } from "./action-schemas.ts";
 import { DeadLetterOperations } from "./operations.ts";
-import { type QuestionName, questions } from "./questions.ts";
 
 const answerTo = (name: QuestionName): ActionSchema =>
   checkedAction(

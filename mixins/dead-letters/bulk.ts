@@ -4,9 +4,10 @@
  */
 import type { Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
+import type { Tx } from "../outbox/begin-or-join.ts";
 import type { OutboxRow } from "../outbox/row.ts";
-import type { Tx } from "../outbox/transaction.ts";
 import { codeOf, isPassing, messageOfError } from "../util/errors/failure.ts";
+import type { Answer, Asked } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { type Change, type LetterChange, type Operator, writeChanges } from "./change.ts";
 import { outlastLooks } from "./closed.ts";
@@ -17,7 +18,6 @@ import {
   type DeadLetter,
 } from "./dead-letter.ts";
 import { DeadLetterNotFoundError, SentMeanwhileError } from "./errors.ts";
-import type { Answer, Asked } from "./questions.ts";
 import { matchOf } from "./read.ts";
 import { replayed } from "./replay.ts";
 import { resolveReplays, resolveThese } from "./resolve.ts";

@@ -1,12 +1,12 @@
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { AppError } from "../util/errors/errors.ts";
+import type { Answer, Asked } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
 import { type DeadLetter, type DeadLetterStatus, listKeys } from "./dead-letter.ts";
 import { contractVerdict } from "./edit.ts";
 import { decideReplay, isWithinRetention } from "./model.ts";
-import type { Answer, Asked } from "./questions.ts";
 import { find } from "./read.ts";
 import { resolveOne } from "./resolve.ts";
 import { MAX_SHOWN_BYTES } from "./views.ts";

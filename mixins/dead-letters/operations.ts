@@ -1,5 +1,6 @@
 /** Operators' actions on the dead letters of a service, one method for each entry in questions.ts. */
 import type { Backbone } from "../backbone.ts";
+import type { Asked } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf, storedForm } from "./body.ts";
 import { bulk, count, freeze, select, statuses, tally } from "./bulk.ts";
@@ -10,7 +11,6 @@ import { decideEdit, type Edit } from "./edit.ts";
 import { EditRefusedError } from "./errors.ts";
 import { withoutPersonal } from "./json-diff.ts";
 import { next } from "./model.ts";
-import type { Asked } from "./questions.ts";
 import { audit, groups, list, show } from "./read.ts";
 import { replayed } from "./replay.ts";
 import { resolveOne } from "./resolve.ts";

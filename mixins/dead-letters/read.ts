@@ -8,6 +8,7 @@ import {
 } from "../contracts/schema/paging.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
+import type { Answer, Asked } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
 import {
@@ -20,7 +21,6 @@ import {
   listKeys,
 } from "./dead-letter.ts";
 import { DeadLetterNotFoundError } from "./errors.ts";
-import type { Answer, Asked } from "./questions.ts";
 import { resolveOne, resolveReplays } from "./resolve.ts";
 import { auditView, type DetailView, detailView, itemView } from "./views.ts";
 

@@ -1,11 +1,11 @@
 /** Converts documents to what operators see. Lists contain no bodies, because these hold personal data. */
 
 import type { Registry } from "../contracts/registry.ts";
+import type { Answer } from "./action-schemas.ts";
 import type { AuditEntry, DeadLetter, FailedAttempt } from "./dead-letter.ts";
 import { contractVerdict } from "./edit.ts";
 import { readable } from "./incoming.ts";
 import { legalVerbs } from "./model.ts";
-import type { Answer } from "./questions.ts";
 import { tenantOf } from "./tenant.ts";
 
 type ItemView = Answer<"list">["items"][number];

@@ -1,9 +1,9 @@
 /** The health check, the console, and the service behind it. */
 
+export { checkHealth, type Health } from "../health/health.ts";
+export type { Problem } from "../health/problem.ts";
 export { type ConsoleOptions, consoleRoute } from "../operations/console/route.ts";
 export { operationsService } from "../operations/service.ts";
-export { checkHealth, type Health } from "../progress/health.ts";
-export type { Problem } from "../progress/problem.ts";
 
 // These keep working for the programs that use them. New programs need only what README.md lists.
 
@@ -43,6 +43,13 @@ export {
   /** @deprecated */ topologyOf,
 } from "../amqp/topology.ts";
 export { /** @deprecated */ withHeartbeat } from "../amqp/url.ts";
+export {
+  /** @deprecated */ type Asked,
+  /** @deprecated */ Detail,
+  /** @deprecated */ Item,
+  /** @deprecated */ type QuestionName,
+  /** @deprecated */ questions,
+} from "../dead-letters/action-schemas.ts";
 export { /** @deprecated */ deadLetterActions } from "../dead-letters/actions.ts";
 export { /** @deprecated */ DeadLetterArchiver } from "../dead-letters/archiver.ts";
 export {
@@ -50,7 +57,7 @@ export {
   /** @deprecated */ Filter,
   /** @deprecated */ MOST_IN_STEP,
   /** @deprecated */ MOST_SELECTED,
-} from "../dead-letters/bulk-questions.ts";
+} from "../dead-letters/bulk-action-schemas.ts";
 export {
   /** @deprecated */ ATTEMPTS,
   /** @deprecated */ consumerOf,
@@ -68,13 +75,6 @@ export {
 export { /** @deprecated */ readable } from "../dead-letters/incoming.ts";
 export { /** @deprecated */ DeadLetterOperations } from "../dead-letters/operations.ts";
 export {
-  /** @deprecated */ type Asked,
-  /** @deprecated */ Detail,
-  /** @deprecated */ Item,
-  /** @deprecated */ type QuestionName,
-  /** @deprecated */ questions,
-} from "../dead-letters/questions.ts";
-export {
   /** @deprecated */ INBOX,
   /** @deprecated */ type InboxEntry,
   /** @deprecated */ inboxKey,
@@ -86,11 +86,6 @@ export {
 } from "../operations/gather.ts";
 export { /** @deprecated */ ClusterLetters } from "../operations/letters.ts";
 export { /** @deprecated */ ClusterOutboxes } from "../operations/outboxes.ts";
-export { /** @deprecated */ publishedBefore } from "../outbox/expire.ts";
-export {
-  /** @deprecated */ JOBS,
-  /** @deprecated */ type JobDoc,
-} from "../outbox/job-row.ts";
 export {
   /** @deprecated */ discardFields,
   /** @deprecated */ type FailedRow,
@@ -100,9 +95,14 @@ export {
   /** @deprecated */ type Republished,
   /** @deprecated */ RepublishedSchema,
   /** @deprecated */ RepublishParams,
-} from "../outbox/questions.ts";
+} from "../outbox/action-schemas.ts";
+export { /** @deprecated */ inTransaction } from "../outbox/begin-or-join.ts";
+export {
+  /** @deprecated */ JOBS,
+  /** @deprecated */ type JobDoc,
+} from "../outbox/job-row.ts";
+export { /** @deprecated */ publishedBefore } from "../outbox/retention.ts";
 export { /** @deprecated */ OUTBOX } from "../outbox/row.ts";
-export { /** @deprecated */ inTransaction } from "../outbox/transaction.ts";
 export {
   /** @deprecated */ FORGOTTEN_TOKEN,
   /** @deprecated */ LEASE_ID,

@@ -2,8 +2,9 @@
  * Importing this entry adds `consumes` and `transaction` to Moleculer's own types. The main entry does not, because a
  * service without the mixins may use these names for something else.
  */
+
+import type { OutboxMethods } from "../outbox.mixin.ts";
 import type { Consumes } from "../service/consumes.ts";
-import type { OutboxMethods } from "../service/outbox-mixin.ts";
 import type { BackboneService } from "../service/schema-types.ts";
 
 declare module "moleculer" {

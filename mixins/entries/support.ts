@@ -4,12 +4,12 @@ export { Metrics } from "../telemetry/metrics.ts";
 
 // These keep working for the programs that use them. New programs need only what README.md lists.
 
+export { /** @deprecated */ erasePerson } from "../consumer/erase-person.ts";
 export {
   /** @deprecated */ forgetOnceMore,
   /** @deprecated */ ONCE_MORE_AFTER_MS,
   /** @deprecated */ onceMoreJob,
-} from "../consumer/erase-once-more.ts";
-export { /** @deprecated */ erasePerson } from "../consumer/erase-person.ts";
+} from "../consumer/erase-person-again.ts";
 export { /** @deprecated */ matches } from "../consumer/handler.ts";
 export {
   /** @deprecated */ askInside,
@@ -53,7 +53,7 @@ export {
   /** @deprecated */ isErased,
   /** @deprecated */ whoHasLeft,
 } from "../outbox/erased-people.ts";
-export { /** @deprecated */ toolsOf } from "../service/member.ts";
+export { /** @deprecated */ toolsOf } from "../service/backbone-of-service.ts";
 export { /** @deprecated */ startStep } from "../service/start-step.ts";
 export { /** @deprecated */ orderedFault } from "../settings.ts";
 export {

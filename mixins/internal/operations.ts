@@ -25,6 +25,13 @@ export {
   topologyOf,
 } from "../amqp/topology.ts";
 export { withHeartbeat } from "../amqp/url.ts";
+export {
+  type Asked,
+  Detail,
+  Item,
+  type QuestionName,
+  questions,
+} from "../dead-letters/action-schemas.ts";
 export { deadLetterActions } from "../dead-letters/actions.ts";
 export { DeadLetterArchiver } from "../dead-letters/archiver.ts";
 export {
@@ -32,7 +39,7 @@ export {
   Filter,
   MOST_IN_STEP,
   MOST_SELECTED,
-} from "../dead-letters/bulk-questions.ts";
+} from "../dead-letters/bulk-action-schemas.ts";
 export {
   ATTEMPTS,
   consumerOf,
@@ -49,18 +56,18 @@ export {
 } from "../dead-letters/fields.ts";
 export { readable } from "../dead-letters/incoming.ts";
 export { DeadLetterOperations } from "../dead-letters/operations.ts";
-export {
-  type Asked,
-  Detail,
-  Item,
-  type QuestionName,
-  questions,
-} from "../dead-letters/questions.ts";
+export { checkHealth, type Health } from "../health/health.ts";
+export { TOO_MANY_FAILURES } from "../health/jobs.ts";
+export { classify, type Problem } from "../health/problem.ts";
 export { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 export { readIdentity } from "../installation/identity.ts";
 export { readReleases, retireService } from "../installation/record.ts";
+export {
+  DiscardJobParams,
+  FailedJobSchema,
+  ListJobsParams,
+} from "../jobs/action-schemas.ts";
 export { FAILED_JOBS } from "../jobs/failed-jobs.ts";
-export { DiscardJobParams, FailedJobSchema, ListJobsParams } from "../jobs/questions.ts";
 export { type JobsOfKind, jobsState } from "../jobs/state.ts";
 export type { BulkCommand } from "../operations/bulk/command.ts";
 export * as bulk from "../operations/bulk/commands.ts";
@@ -77,10 +84,6 @@ export { ClusterJobs } from "../operations/jobs.ts";
 export { ClusterLetters } from "../operations/letters.ts";
 export { ClusterOutboxes } from "../operations/outboxes.ts";
 export { operationsService } from "../operations/service.ts";
-export { publishedBefore } from "../outbox/expire.ts";
-export { OPEN as FAILED_ROWS } from "../outbox/failed-rows.ts";
-export { JOBS, type JobDoc } from "../outbox/job-row.ts";
-export { LOCKS } from "../outbox/lock.ts";
 export {
   discardFields,
   type FailedRow,
@@ -90,12 +93,13 @@ export {
   type Republished,
   RepublishedSchema,
   RepublishParams,
-} from "../outbox/questions.ts";
+} from "../outbox/action-schemas.ts";
+export { inTransaction } from "../outbox/begin-or-join.ts";
+export { OPEN as FAILED_ROWS } from "../outbox/failed-rows.ts";
+export { JOBS, type JobDoc } from "../outbox/job-row.ts";
+export { LOCKS } from "../outbox/lock.ts";
+export { publishedBefore } from "../outbox/retention.ts";
 export { OUTBOX, type OutboxRow } from "../outbox/row.ts";
-export { inTransaction } from "../outbox/transaction.ts";
-export { checkHealth, type Health } from "../progress/health.ts";
-export { TOO_MANY_FAILURES } from "../progress/jobs.ts";
-export { classify, type Problem } from "../progress/problem.ts";
 export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 export { jobActions } from "../service/job-actions.ts";
 export {

@@ -3,12 +3,12 @@
 export { destroyConnection } from "../amqp/deadlines.ts";
 export { askMajority, repeatWhileOpen } from "../amqp/majority.ts";
 export { onOwnChannel } from "../amqp/own-channel.ts";
+export { erasePerson } from "../consumer/erase-person.ts";
 export {
   forgetOnceMore,
   ONCE_MORE_AFTER_MS,
   onceMoreJob,
-} from "../consumer/erase-once-more.ts";
-export { erasePerson } from "../consumer/erase-person.ts";
+} from "../consumer/erase-person-again.ts";
 export { matches } from "../consumer/handler.ts";
 export { askInside, callOf } from "../contracts/call.ts";
 export {
@@ -27,7 +27,7 @@ export { FOR_EVER_S, lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
 export { type Migration, Migrations } from "../mongo/migrations.ts";
 export { matching, readTogether } from "../mongo/read-together.ts";
 export { type Doc, SessionCollection } from "../mongo/session-collection.ts";
-export { withTransaction } from "../mongo/transaction.ts";
+export { withTransaction } from "../mongo/transaction-runner.ts";
 export { upgradeDocuments } from "../mongo/upgrade.ts";
 export {
   ERASED,
@@ -35,7 +35,7 @@ export {
   isErased,
   whoHasLeft,
 } from "../outbox/erased-people.ts";
-export { toolsOf } from "../service/member.ts";
+export { toolsOf } from "../service/backbone-of-service.ts";
 export { startStep } from "../service/start-step.ts";
 export { orderedFault } from "../settings.ts";
 export {

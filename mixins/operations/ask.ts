@@ -2,8 +2,8 @@
 
 import type { ServiceBroker } from "moleculer";
 import { nameOf } from "../contracts/schema/checked-action.ts";
-import { checkHealth } from "../progress/health.ts";
-import { allQueues } from "../relay/queues.ts";
+import { checkHealth } from "../health/health.ts";
+import { allQueues } from "../relay/list-queues.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { ClusterJobs } from "./jobs.ts";
 import { ClusterLetters } from "./letters.ts";

@@ -1,5 +1,5 @@
 /** The jobs of a cluster: their state, and those that were given up. */
-import type { FailedJob, ListJobs } from "../jobs/questions.ts";
+import type { FailedJob, ListJobs } from "../jobs/action-schemas.ts";
 import type { JobsOfKind } from "../jobs/state.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { gatherFrom } from "./gather.ts";

@@ -1,8 +1,8 @@
 /** The dead letters of a cluster. An id names its owner; lists ask all owners and merge their pages. */
 import { DEFAULT_LIMIT, type Page } from "../contracts/schema/paging.ts";
+import type { Answer, Asked, QuestionName } from "../dead-letters/action-schemas.ts";
 import { consumerOf } from "../dead-letters/dead-letter.ts";
 import { DeadLetterNotFoundError } from "../dead-letters/errors.ts";
-import type { Answer, Asked, QuestionName } from "../dead-letters/questions.ts";
 import { pageOf, toListKey } from "../dead-letters/read.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { type Gathered, gatherFrom } from "./gather.ts";

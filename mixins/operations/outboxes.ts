@@ -8,7 +8,7 @@ import type {
   OutboxState,
   Republish,
   Republished,
-} from "../outbox/questions.ts";
+} from "../outbox/action-schemas.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { type Gathered, gatherFrom } from "./gather.ts";

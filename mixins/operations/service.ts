@@ -8,9 +8,9 @@ import {
   operatorOf,
 } from "../contracts/schema/checked-action.ts";
 import { closed } from "../contracts/schema/fields.ts";
-import { checkHealth } from "../progress/health.ts";
-import { jobsMixin } from "../service/jobs-mixin.ts";
-import { backboneOf } from "../service/member.ts";
+import { checkHealth } from "../health/health.ts";
+import { jobsMixin } from "../jobs.mixin.ts";
+import { backboneOf } from "../service/backbone-of-service.ts";
 import { startStep } from "../service/start-step.ts";
 import { mixinOf, serviceOf } from "../util/process/moleculer.ts";
 import { callWith, findOwners } from "./ask.ts";

@@ -5,8 +5,12 @@ import {
   checkedAction,
   operatorOf,
 } from "../contracts/schema/checked-action.ts";
+import {
+  DiscardFailedParams,
+  ListFailedParams,
+  OneFailedParams,
+} from "./action-schemas.ts";
 import { listFailed, type RowStep, takeStep } from "./failed-rows.ts";
-import { DiscardFailedParams, ListFailedParams, OneFailedParams } from "./questions.ts";
 
 export const failedRowActions: Actions = {
   "failedRows.list": checkedAction(

@@ -4,11 +4,11 @@
  */
 import type { Db, Filter, MongoClient } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { withTransaction } from "../mongo/transaction.ts";
+import { withTransaction } from "../mongo/transaction-runner.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { newId } from "../util/values/ids.ts";
+import type { FailedRow, ListFailed } from "./action-schemas.ts";
 import { OutboxRowStateError } from "./errors.ts";
-import type { FailedRow, ListFailed } from "./questions.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
 /** Append-only record of who did what to which failed row. */

@@ -6,18 +6,18 @@
 
 import { type Preload, Preloaded } from "../mongo/preloaded.ts";
 import { Run } from "../mongo/run.ts";
-import { withTransaction } from "../mongo/transaction.ts";
+import { withTransaction } from "../mongo/transaction-runner.ts";
 import { captureContext } from "../util/process/async-context.ts";
 import type { BackgroundSlots } from "../util/process/background-slots.ts";
-import { CommitQueue } from "./shared-commit.ts";
-import type { Member } from "./store.ts";
 import {
   type Committed,
   finish,
   openTx,
   type TransactionOptions,
   type Tx,
-} from "./transaction.ts";
+} from "./begin-or-join.ts";
+import { CommitQueue } from "./commit-queue.ts";
+import type { Member } from "./store.ts";
 
 /** Maximum number of tasks in one transaction. Each has a few writes, so this is well below MongoDB's limits. */
 const GROUP = 25;

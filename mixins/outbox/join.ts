@@ -6,8 +6,8 @@ import type { Run } from "../mongo/run.ts";
 import { findRun, getScope, inScope, isCall, type Scope } from "../mongo/scope.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import { CallInput, type KeyedMeta } from "./call-input.ts";
-import { openTx, type TransactionOptions, type Tx } from "./transaction.ts";
+import { openTx, type TransactionOptions, type Tx } from "./begin-or-join.ts";
+import { CallInput, type KeyedMeta } from "./restore-input.ts";
 
 type Work<R> = (tx: Tx) => Promise<R>;
 

@@ -3,10 +3,10 @@ import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import { getScope, inScope } from "../mongo/scope.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
+import { inTransaction, type TransactionOptions, type Tx } from "./begin-or-join.ts";
 import type { GroupCommit } from "./group-commit.ts";
 import { findOuterTx, joinOrBegin } from "./join.ts";
 import type { BackgroundStore, GroupOptions, Member } from "./store.ts";
-import { inTransaction, type TransactionOptions, type Tx } from "./transaction.ts";
 
 /** @param getOptions with the present time */
 export function openStore<O extends string>(

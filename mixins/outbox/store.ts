@@ -1,7 +1,7 @@
 /** A service's own database: free access for reads, transactions for writes and their events. */
 import type { Db } from "mongodb";
 import type { Preload } from "../mongo/preloaded.ts";
-import type { Tx } from "./transaction.ts";
+import type { Tx } from "./begin-or-join.ts";
 
 export interface GroupOptions {
   /** Tasks with the same group run one after the other within a process, and share a commit if several are waiting. */

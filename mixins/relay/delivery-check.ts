@@ -15,10 +15,10 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { doneOf, INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
+import { type Expected, RECEIPTS, type Receipt } from "../outbox/publish-receipts.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { DAY_MS } from "../util/time/clock.ts";
-import { type Resending, resend } from "./resend.ts";
+import { type Resending, resend } from "./resend-to-queue.ts";
 
 /** The least time that consumers get for what they have taken from the queue. Nodes before 1.2.0 do not report what they hold. */
 const GRACE_LEASES = 8;

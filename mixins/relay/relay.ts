@@ -9,8 +9,8 @@ import type { Hint } from "../outbox/commit-hints.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { Pause } from "../util/time/pause.ts";
 import { newId } from "../util/values/ids.ts";
+import { Tenure, type TenureStatus } from "./leader-term.ts";
 import { Lease } from "./lease.ts";
-import { Tenure, type TenureStatus } from "./tenure.ts";
 
 export interface RelayOptions {
   backbone: Backbone;

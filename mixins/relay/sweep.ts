@@ -14,8 +14,13 @@ import {
   REQUESTED,
   RETURNED,
 } from "../outbox/row.ts";
-import { FIRST_PAUSE_MS, pauseAfter, type StillRefused, waitOf } from "./refusals.ts";
-import type { Progress } from "./verified.ts";
+import {
+  FIRST_PAUSE_MS,
+  pauseAfter,
+  type StillRefused,
+  waitOf,
+} from "./refusal-backoff.ts";
+import type { Progress } from "./sweep-range.ts";
 
 /** A row that shows the sweep how far the live path has read. Stored in the relay's own database. */
 export interface FenceRow {

@@ -12,11 +12,11 @@ import {
 import { checkHandlerOptions } from "../consumer/handler-options.ts";
 import type { EventName } from "../contracts/contract.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
-import type { Tx } from "../outbox/transaction.ts";
+import type { Tx } from "../outbox/begin-or-join.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { partOf } from "../util/values/part-of.ts";
-import { backboneOf } from "./member.ts";
+import { backboneOf } from "./backbone-of-service.ts";
 
 /** Runs in the transaction of the inbox entry, and maybe several times. It must write through `tx` only. */
 export type Consume<K extends EventName = EventName, This = Service> = (

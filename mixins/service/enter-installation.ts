@@ -11,10 +11,10 @@ import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.
 import { ownCollection } from "../mongo/own-collection.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
-import { UNSHARDED } from "../relay/unsharded.ts";
+import { UNSHARDED } from "../relay/unsharded-collections.ts";
 import { partOf } from "../util/values/part-of.ts";
+import { backboneOf } from "./backbone-of-service.ts";
 import { checkCollectionNames } from "./indexes.ts";
-import { backboneOf } from "./member.ts";
 
 const FOREIGN = {
   [SERVICES]: { ...lacking("home"), $jsonSchema: { minProperties: 2 } },

@@ -18,9 +18,9 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { Retention } from "../options.ts";
 import { ERASED } from "../outbox/erased-people.ts";
-import { RECEIPTS } from "../outbox/receipts.ts";
+import { upgradeOutbox } from "../outbox/migrate-old-rows.ts";
+import { RECEIPTS } from "../outbox/publish-receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
-import { upgradeOutbox } from "../outbox/upgrade.ts";
 import { DAY_S } from "../util/time/clock.ts";
 
 /** The names that an application is likely to have. */

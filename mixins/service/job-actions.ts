@@ -7,17 +7,17 @@ import {
   checkedAction,
   operatorOf,
 } from "../contracts/schema/checked-action.ts";
-import { closeFailedJob, listFailedJobs } from "../jobs/failed-jobs.ts";
 import {
   DiscardJobParams,
   type FailedJob,
   ListJobsParams,
   RetryJobParams,
-} from "../jobs/questions.ts";
+} from "../jobs/action-schemas.ts";
+import { closeFailedJob, listFailedJobs } from "../jobs/failed-jobs.ts";
 import { jobsState } from "../jobs/state.ts";
 import { moveFailedJobs } from "../jobs/upgrade.ts";
 import { partOf } from "../util/values/part-of.ts";
-import { backboneOf } from "./member.ts";
+import { backboneOf } from "./backbone-of-service.ts";
 
 async function close(
   { self, service, ctx, params: { id, reason } }: Called<{ id: string; reason?: string }>,

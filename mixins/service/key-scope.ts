@@ -1,8 +1,8 @@
 /** Keeps an idempotency key with the call that it was given to. */
 import type { Middleware } from "moleculer";
+import type { IdempotencyMeta } from "../idempotency.mixin.ts";
 import { middlewareOf } from "../util/process/moleculer.ts";
 import type { Call } from "./calls.ts";
-import type { IdempotencyMeta } from "./idempotency-mixin.ts";
 
 /** `ctx.call` merges the `meta` of a finished call into the caller's, whose next call would then have the same key. */
 export const scopeKeys =

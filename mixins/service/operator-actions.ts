@@ -18,15 +18,15 @@ import {
 import { resolveOne } from "../dead-letters/resolve.ts";
 import { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { failedRowActions } from "../outbox/failed-row-actions.ts";
-import { OPEN } from "../outbox/failed-rows.ts";
 import {
   type OutboxState,
   type Republish,
   type Republished,
   RepublishParams,
-} from "../outbox/questions.ts";
-import { publicationTimes, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
+} from "../outbox/action-schemas.ts";
+import { failedRowActions } from "../outbox/failed-row-actions.ts";
+import { OPEN } from "../outbox/failed-rows.ts";
+import { publicationTimes, RECEIPTS, type Receipt } from "../outbox/publish-receipts.ts";
 import { checkInterval, republish } from "../outbox/republish.ts";
 import { OUTBOX, type OutboxRow, RETURNED } from "../outbox/row.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";

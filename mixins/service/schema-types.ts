@@ -1,8 +1,8 @@
 /** Types for services with `consumes` and `this.transaction`. They fit Moleculer 0.14 and 0.15, whose own types differ. */
 import type { Context, Service } from "moleculer";
 import type { Untyped } from "../contracts/contract.ts";
+import type { OutboxMethods } from "../outbox.mixin.ts";
 import type { Consumes } from "./consumes.ts";
-import type { OutboxMethods } from "./outbox-mixin.ts";
 
 /** `this` in a service with one of the mixins. */
 export type BackboneService = Service<Untyped> & OutboxMethods & Untyped;

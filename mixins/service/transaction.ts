@@ -2,12 +2,12 @@
 
 import type { Context, Service } from "moleculer";
 import { nameOf } from "../contracts/schema/checked-action.ts";
+import { findKeyedStore } from "../idempotency.mixin.ts";
 import { isPreload } from "../mongo/preloaded.ts";
+import type { Tx } from "../outbox/begin-or-join.ts";
 import type { GroupOptions } from "../outbox/store.ts";
-import type { Tx } from "../outbox/transaction.ts";
 import { warnOfUnknownOptions, warnOnce } from "../util/process/warnings.ts";
-import { findKeyedStore } from "./idempotency-mixin.ts";
-import { backboneOf, causeOf } from "./member.ts";
+import { backboneOf, causeOf } from "./backbone-of-service.ts";
 
 /** It returns the promise of an inner transaction as it is, which knows whether anybody waits for it. */
 export function transaction<R>(

@@ -4,7 +4,7 @@
  */
 import type { Backbone } from "../backbone.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { publicationTimes } from "../outbox/receipts.ts";
+import { publicationTimes } from "../outbox/publish-receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 
 /** The relay never publishes its own fence rows. */

@@ -4,11 +4,11 @@ import { deadLetterQueueOf, HEADER, queueOf } from "#backbone/operations";
 import { stateOf } from "../../mixins/amqp/delivery.ts";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
 import { RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
-import { type Candidate, type Plan, takeNext } from "../../mixins/consumer/buffer.ts";
 import type {
   DeliveryStep,
   DeliverySteps,
 } from "../../mixins/consumer/delivery-steps.ts";
+import { type Candidate, type Plan, takeNext } from "../../mixins/consumer/next-batch.ts";
 import type { Stored } from "./broker.ts";
 import { kindOf } from "./facts.ts";
 import { Violation } from "./ledger.ts";

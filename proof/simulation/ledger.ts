@@ -2,7 +2,7 @@
 
 import { HEADER, queueOf } from "#backbone/operations";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
-import { MAX_ATTEMPTS } from "../../mixins/consumer/policy.ts";
+import { MAX_ATTEMPTS } from "../../mixins/consumer/retry-policy.ts";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import { isRow } from "./store.ts";
 import type { World } from "./world.ts";

@@ -15,11 +15,11 @@ import {
   deliverySteps,
   waitingSteps,
 } from "../../mixins/consumer/delivery-steps.ts";
-import { type Command, Pipeline } from "../../mixins/relay/pipeline.ts";
-import { Place, type Verdict } from "../../mixins/relay/place.ts";
-import { notPublished, nowPublished } from "../../mixins/relay/queries.ts";
+import { notPublished, nowPublished } from "../../mixins/relay/result-updates.ts";
+import { type Command, Pipeline } from "../../mixins/relay/rows-in-flight.ts";
+import { Place, type Verdict } from "../../mixins/relay/stream-position.ts";
 import { type Sweep, sweep } from "../../mixins/relay/sweep.ts";
-import { Horizon } from "../../mixins/relay/verified.ts";
+import { Horizon } from "../../mixins/relay/sweep-range.ts";
 
 /** A position in the change stream, which models a resume token. */
 export type Position = number;

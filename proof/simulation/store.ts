@@ -11,9 +11,9 @@ import { Query } from "mingo/query";
 import { update } from "mingo/updater";
 import { LEASE_ID } from "#backbone/operations";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
-import type { RowChange } from "../../mixins/relay/queries.ts";
+import type { RowChange } from "../../mixins/relay/result-updates.ts";
 import type { Scan, Scanned } from "../../mixins/relay/sweep.ts";
-import { settledUpTo } from "../../mixins/relay/verified.ts";
+import { settledUpTo } from "../../mixins/relay/sweep-range.ts";
 
 /** Registers only the operators in use, because mingo copies its operator table for every query. */
 const options = {

@@ -9,11 +9,11 @@ import {
   renewed,
   type Tenancy,
 } from "../../mixins/relay/lease-rules.ts";
-import type { Command, Pipeline } from "../../mixins/relay/pipeline.ts";
-import type { Place } from "../../mixins/relay/place.ts";
-import type { RowChange } from "../../mixins/relay/queries.ts";
+import type { RowChange } from "../../mixins/relay/result-updates.ts";
+import type { Command, Pipeline } from "../../mixins/relay/rows-in-flight.ts";
+import type { Place } from "../../mixins/relay/stream-position.ts";
 import type { Sweep, SweepStep, Swept } from "../../mixins/relay/sweep.ts";
-import { Progress } from "../../mixins/relay/verified.ts";
+import { Progress } from "../../mixins/relay/sweep-range.ts";
 import type { Action, Caller } from "./network.ts";
 import type { Position } from "./parts.ts";
 import { Publishing } from "./publishing.ts";

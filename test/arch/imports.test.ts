@@ -47,10 +47,12 @@ const crossDomain = (all: readonly Import[]): Import[] =>
 /** The library's rooms, from the bottom. */
 const ROOMS =
   `util contracts mongo amqp telemetry outbox idempotency options.ts settings.ts installation backbone.ts
-  jobs dead-letters consumer relay progress service db operations testing index.ts entries internal`.split(
+  jobs dead-letters consumer relay health service db operations testing index.ts entries internal`.split(
     /\s+/,
   );
-const levelOf = (file: string): number => ROOMS.indexOf(file.split("/")[1]);
+/** The mixins and the middleware lie at the top, and their parts in `service/`. */
+const levelOf = (file: string): number =>
+  ROOMS.indexOf(file.split("/")[1].replace(/^\w+\.(mixin|middleware)\.ts$/, "service"));
 
 /** A circle of places that import each other, as text; undefined: none. */
 function circleOf(

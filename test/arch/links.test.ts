@@ -51,7 +51,7 @@ function isPath(span: string): boolean {
   return (rest.length > 0 && known.has(first)) || /\w\.(ts|mjs|py|md|ya?ml)$/.test(span);
 }
 
-/** A page may leave out the first folders (`consumer/work.ts`), and use `*` within a name. */
+/** A page may leave out the first folders (`consumer/work-item.ts`), and use `*` within a name. */
 function exists(path: string): boolean {
   const parts = withoutSlash(path).split("*").map(RegExp.escape);
   const pattern = new RegExp(`(^|/)${parts.join("[^/]*")}$`);

@@ -5,6 +5,7 @@ import fc from "fast-check";
 import type { EventHandler, Handlers } from "#backbone";
 import { backOff } from "#backbone/basics";
 import { matches } from "#backbone/support";
+import { handlerFor } from "../../mixins/consumer/handler.ts";
 import {
   type Candidate,
   IGNORED_LINGER_MS,
@@ -12,16 +13,15 @@ import {
   type Plan,
   SUSPECT_AFTER,
   takeNext,
-} from "../../mixins/consumer/buffer.ts";
-import { handlerFor } from "../../mixins/consumer/handler.ts";
+} from "../../mixins/consumer/next-batch.ts";
 import {
   MAX_ATTEMPTS,
   mayWait,
   nextStep,
   nextWait,
-} from "../../mixins/consumer/policy.ts";
+} from "../../mixins/consumer/retry-policy.ts";
 import { groupsOf } from "../../mixins/consumer/run-handlers.ts";
-import type { Work } from "../../mixins/consumer/work.ts";
+import type { Work } from "../../mixins/consumer/work-item.ts";
 
 describe("the consumer", () => {
   const handleAll = async () => {};

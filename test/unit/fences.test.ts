@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { Fences, STALLED_MS } from "../../mixins/relay/fences.ts";
+import { Fences, STALLED_MS } from "../../mixins/relay/sweep-barriers.ts";
 
 describe("fences", () => {
   it("let the sweep go on when the live path has read them", async () => {

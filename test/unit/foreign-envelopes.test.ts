@@ -4,7 +4,7 @@ import { decode, readable } from "#backbone/operations";
 import { defineContract, event } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { Id } from "#shared/fields";
-import { foreignEventsOf } from "../../mixins/consumer/foreign.ts";
+import { foreignEventsOf } from "../../mixins/consumer/foreign-events.ts";
 import { decideEdit } from "../../mixins/dead-letters/edit.ts";
 
 const registry = createRegistry([

@@ -1,12 +1,12 @@
 /** When work that does not move becomes a problem. Times are leases of 5 s. */
 import { describe, expect, it } from "@jest/globals";
-import { describeHeld } from "../../mixins/consumer/report.ts";
-import { findNodeSymptoms } from "../../mixins/progress/nodes.ts";
-import { listProblems } from "../../mixins/progress/outages.ts";
-import { findQueueSymptoms, QUEUE_CODES } from "../../mixins/progress/queues.ts";
-import { findRelaySymptoms } from "../../mixins/progress/relay.ts";
-import { findReplicaSymptoms } from "../../mixins/progress/replicas.ts";
-import { Backlogs, Watch } from "../../mixins/progress/watch.ts";
+import { describeHeld } from "../../mixins/consumer/heartbeat-report.ts";
+import { findNodeSymptoms } from "../../mixins/health/nodes.ts";
+import { listProblems } from "../../mixins/health/outages.ts";
+import { findQueueSymptoms, QUEUE_CODES } from "../../mixins/health/queues.ts";
+import { findRelaySymptoms } from "../../mixins/health/relay.ts";
+import { findReplicaSymptoms } from "../../mixins/health/replicas.ts";
+import { Backlogs, Watch } from "../../mixins/health/watch.ts";
 
 const IDLE = { holdsForMs: 0, results: 0, isWithinLimits: false, isPaused: false };
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { ReadAhead } from "../../mixins/relay/read-ahead.ts";
+import { ReadAhead } from "../../mixins/relay/read-ahead-buffer.ts";
 
 const isSettled = async (promise: Promise<void>): Promise<boolean> => {
   let settled = false;

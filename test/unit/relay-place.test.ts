@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { MongoNetworkError, MongoServerError } from "mongodb";
-import { isRowOf, streamOf } from "../../mixins/relay/live-path.ts";
-import { Place } from "../../mixins/relay/place.ts";
+import { isRowOf, streamOf } from "../../mixins/relay/change-stream.ts";
+import { Place } from "../../mixins/relay/stream-position.ts";
 
 const error = (code: number) => new MongoServerError({ ok: 0, code, errmsg: "no" });
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
-import { Refusals, waitOf } from "../../mixins/relay/refusals.ts";
+import { Refusals, waitOf } from "../../mixins/relay/refusal-backoff.ts";
 import { sweep } from "../../mixins/relay/sweep.ts";
-import { Horizon, Progress } from "../../mixins/relay/verified.ts";
+import { Horizon, Progress } from "../../mixins/relay/sweep-range.ts";
 
 const routingKey = "thing.made";
 const refused = (count: number) =>

@@ -5,7 +5,7 @@ import {
   LONGEST_TRANSACTION_MS,
   Progress,
   settledUpTo,
-} from "../../mixins/relay/verified.ts";
+} from "../../mixins/relay/sweep-range.ts";
 
 const settled = (arrived: bigint) => ({ arrived, hasResult: true });
 const open = (arrived: bigint) => ({ arrived, hasResult: false });

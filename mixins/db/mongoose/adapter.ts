@@ -6,7 +6,7 @@
 import type { Service, ServiceBroker } from "moleculer";
 import type { Document } from "mongodb";
 import { ambientClients } from "../../mongo/scope.ts";
-import { backboneOf } from "../../service/member.ts";
+import { backboneOf } from "../../service/backbone-of-service.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { partOf } from "../../util/values/part-of.ts";
 import {

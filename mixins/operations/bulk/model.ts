@@ -1,6 +1,6 @@
 /** Rules for bulk operations. */
 
-import type { Answer } from "../../dead-letters/questions.ts";
+import type { Answer } from "../../dead-letters/action-schemas.ts";
 import { later } from "../../util/time/clock.ts";
 import { BulkStateError, SelectionError } from "./errors.ts";
 import type { BulkDoc, Refusal, Share } from "./repository.ts";

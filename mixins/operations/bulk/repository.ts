@@ -3,8 +3,8 @@
  * grow with the selection.
  */
 import type { Db } from "mongodb";
-import { MOST_IN_STEP } from "../../dead-letters/bulk-questions.ts";
-import type { Answer } from "../../dead-letters/questions.ts";
+import type { Answer } from "../../dead-letters/action-schemas.ts";
+import { MOST_IN_STEP } from "../../dead-letters/bulk-action-schemas.ts";
 import { makeIndexes } from "../../mongo/make-indexes.ts";
 import { ownCollection } from "../../mongo/own-collection.ts";
 import { BulkNotFoundError } from "./errors.ts";

@@ -9,7 +9,7 @@ import {
   text,
 } from "../../contracts/schema/fields.ts";
 import { pagingParams } from "../../contracts/schema/paging.ts";
-import { BulkVerb, Filter } from "../../dead-letters/bulk-questions.ts";
+import { BulkVerb, Filter } from "../../dead-letters/bulk-action-schemas.ts";
 import {
   DeadLetterId,
   filterFields,

@@ -1,7 +1,7 @@
 /** Controls a cautious bulk replay: canary first, limited rate, automatic pause after failures. */
 
-import { MOST_IN_STEP } from "../../dead-letters/bulk-questions.ts";
-import type { Answer } from "../../dead-letters/questions.ts";
+import type { Answer } from "../../dead-letters/action-schemas.ts";
+import { MOST_IN_STEP } from "../../dead-letters/bulk-action-schemas.ts";
 import { later } from "../../util/time/clock.ts";
 
 export interface Stage {

@@ -4,8 +4,8 @@
  * changed (mixins/dead-letters/bulk.ts).
  */
 
-import { MOST_SELECTED } from "../../dead-letters/bulk-questions.ts";
-import type { Answer } from "../../dead-letters/questions.ts";
+import type { Answer } from "../../dead-letters/action-schemas.ts";
+import { MOST_SELECTED } from "../../dead-letters/bulk-action-schemas.ts";
 import type { JobKind, JobTools } from "../../jobs/job.ts";
 import { ownCollection } from "../../mongo/own-collection.ts";
 import type { Store } from "../../outbox/store.ts";

@@ -1,6 +1,6 @@
 /** Asks the owners for numbers: of the letters that match, and of the results of those last changed by an operation. */
 
-import type { Answer, Asked } from "../../dead-letters/questions.ts";
+import type { Answer, Asked } from "../../dead-letters/action-schemas.ts";
 import type { ClusterLetters } from "../letters.ts";
 import type { Share } from "./repository.ts";
 

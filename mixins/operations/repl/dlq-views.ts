@@ -1,5 +1,5 @@
 /** Formats answers about dead letters. */
-import type { Answer } from "../../dead-letters/questions.ts";
+import type { Answer } from "../../dead-letters/action-schemas.ts";
 import { away, type Column, cut, facts, more, table, when } from "./table.ts";
 
 type Gaps = { unavailable?: string[] };

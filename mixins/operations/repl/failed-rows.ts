@@ -1,5 +1,5 @@
 /** `outbox failed | retry | discard`: events that can't be published. */
-import type { FailedRow } from "../../outbox/questions.ts";
+import type { FailedRow } from "../../outbox/action-schemas.ts";
 import {
   type Arguments,
   type Ask,

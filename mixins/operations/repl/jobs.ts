@@ -1,5 +1,5 @@
 /** `jobs`: background jobs and timers by kind, and those that were given up. */
-import type { FailedJob } from "../../jobs/questions.ts";
+import type { FailedJob } from "../../jobs/action-schemas.ts";
 import type { ClusterJobs } from "../jobs.ts";
 import {
   type Arguments,

@@ -1,6 +1,6 @@
 /** What is logged and stored of a failed handler or job. */
 import { codeOf, messageOfError } from "./failure.ts";
-import { findPlace } from "./place.ts";
+import { findPlace } from "./source-location.ts";
 
 const MAX_MESSAGE = 500;
 

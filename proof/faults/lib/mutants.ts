@@ -14,18 +14,18 @@ export const mutants: readonly Mutant[] = [
     what: "the consumer acks first and commits then",
     edits: [
       {
-        file: "mixins/consumer/attempts.ts",
+        file: "mixins/consumer/run-attempts.ts",
         find: "      await this.#transaction([...firsts], (work) => work.state.attempts + 1);",
         replace: `      for (const work of works) this.#options.ack(work.delivery);
       await this.#transaction([...firsts], (work) => work.state.attempts + 1);`,
       },
       {
-        file: "mixins/consumer/attempts.ts",
+        file: "mixins/consumer/run-attempts.ts",
         find: `    for (const work of works) this.#ack(work, firsts.has(work) ? "handled" : "duplicate");`,
         replace: "",
       },
       {
-        file: "mixins/consumer/attempts.ts",
+        file: "mixins/consumer/run-attempts.ts",
         find: `      for (const work of works) if (!left.includes(work)) this.#ack(work, "duplicate");`,
         replace: "",
       },
@@ -43,7 +43,7 @@ export const mutants: readonly Mutant[] = [
     what: "the relay writes receipts for rows as soon as it has sent them",
     edits: [
       {
-        file: "mixins/relay/sender.ts",
+        file: "mixins/relay/publish-rows.ts",
         find: "    this.publisher.publish(message, tell);",
         replace: `    this.publisher.publish(message, () => {});
     tell({ kind: "routed" });`,
@@ -56,12 +56,12 @@ export const mutants: readonly Mutant[] = [
     what: "a change stream that fails again at its place is only opened again, and the sweep waits for it",
     edits: [
       {
-        file: "mixins/relay/place.ts",
+        file: "mixins/relay/stream-position.ts",
         find: 'return isSecond ? "lost" : "open again";',
         replace: 'return isSecond ? "open again" : "open again";',
       },
       {
-        file: "mixins/relay/fences.ts",
+        file: "mixins/relay/sweep-barriers.ts",
         find: "if (this.#stalledMs() >= STALLED_MS) fence.resolve();",
         replace: "if (this.#stalledMs() < 0) fence.resolve();",
       },
@@ -85,7 +85,7 @@ export const mutants: readonly Mutant[] = [
     what: "the inbox entry is written beside the handler's transaction",
     edits: [
       {
-        file: "mixins/consumer/transaction.ts",
+        file: "mixins/consumer/inbox-transaction.ts",
         find: "claim(db, run, entries);",
         replace: 'await db.collection<InboxEntry>("inbox").insertMany(entries);',
       },
@@ -110,7 +110,7 @@ export const mutants: readonly Mutant[] = [
     what: "the transactions of a shared commit whose result is unknown are committed again, in halves",
     edits: [
       {
-        file: "mixins/outbox/shared-commit.ts",
+        file: "mixins/outbox/commit-queue.ts",
         find: "if (part.length > 1 && !concernsAll(error))",
         replace: "if (part.length > 1)",
       },
@@ -148,7 +148,7 @@ export const mutants: readonly Mutant[] = [
     what: "the saved resume token is that of the last event read, confirmed or not",
     edits: [
       {
-        file: "mixins/relay/pipeline.ts",
+        file: "mixins/relay/rows-in-flight.ts",
         find: "return this.#watermark.pending > 0",
         replace: "return false",
       },
@@ -160,7 +160,7 @@ export const mutants: readonly Mutant[] = [
     what: "an ordered service handles later events of an aggregate while an earlier one waits",
     edits: [
       {
-        file: "mixins/consumer/buffer.ts",
+        file: "mixins/consumer/next-batch.ts",
         find: "if (mustWait(work)) heldUp.add(aggregate);",
         replace: "if (mustWait(work)) continue;",
       },

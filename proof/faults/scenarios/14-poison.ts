@@ -1,7 +1,7 @@
 /** Poison messages: one always throws, and one always exits the process. Other events keep flowing. */
 
 import { ATTEMPTS } from "#backbone/operations";
-import { MAX_ATTEMPTS } from "../../../mixins/consumer/policy.ts";
+import { MAX_ATTEMPTS } from "../../../mixins/consumer/retry-policy.ts";
 import type { AttemptsEntry } from "../../../mixins/dead-letters/dead-letter.ts";
 import type { Lab } from "../lib/lab.ts";
 import { deadLetterOf, slowestNeighbour } from "../lib/poison.ts";

@@ -1,7 +1,7 @@
 /** Failing messages of another login, with properties that a copy can't keep. Each must go through the retries and end. */
 import amqp, { type Options } from "amqplib";
 import { newId } from "#backbone/basics";
-import { MAX_ATTEMPTS } from "../../../mixins/consumer/policy.ts";
+import { MAX_ATTEMPTS } from "../../../mixins/consumer/retry-policy.ts";
 import type { Lab } from "../lib/lab.ts";
 import { deadLetterOf } from "../lib/poison.ts";
 import { scenario } from "../lib/scenario.ts";

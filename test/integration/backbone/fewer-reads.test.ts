@@ -4,9 +4,9 @@ import { MongoClient } from "mongodb";
 import { OUTBOX } from "#backbone/operations";
 import { matching, readTogether, SessionCollection } from "#backbone/support";
 import { byId } from "#shared/mongo/by-id";
-import { withTransaction } from "../../../mixins/mongo/transaction.ts";
+import { withTransaction } from "../../../mixins/mongo/transaction-runner.ts";
 import { ON_ARRIVAL } from "../../../mixins/outbox/row.ts";
-import { Backlog } from "../../../mixins/relay/backlog.ts";
+import { Backlog } from "../../../mixins/relay/backlog-age.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

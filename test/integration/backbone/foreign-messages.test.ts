@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import amqp, { type Options } from "amqplib";
 import { newId } from "#backbone/basics";
-import type { ConsumingService } from "../../../mixins/service/consumer-mixin.ts";
+import type { ConsumingService } from "../../../mixins/consumer.mixin.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,

@@ -5,7 +5,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
-import { Marker } from "../../../mixins/relay/marker.ts";
+import { Marker } from "../../../mixins/relay/result-writer.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, LEASE_MS, many, setUpRelay } from "../../support/fixtures/relay.ts";
 

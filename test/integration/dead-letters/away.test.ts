@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
+import type { Answer } from "../../../mixins/dead-letters/action-schemas.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { startLab } from "./lab.ts";
 

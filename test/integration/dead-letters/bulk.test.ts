@@ -1,7 +1,7 @@
 /** Bulk operations: one verb over all that a filter matches, frozen at the start, carried on by jobs. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
+import type { Answer } from "../../../mixins/dead-letters/action-schemas.ts";
 import {
   type BulkDoc,
   CHUNKS,

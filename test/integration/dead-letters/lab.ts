@@ -16,12 +16,12 @@ import {
 } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import type { Env } from "#shared/settings/env";
+import type { Answer } from "../../../mixins/dead-letters/action-schemas.ts";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
   deadLetterId,
 } from "../../../mixins/dead-letters/dead-letter.ts";
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
 import {
   createWorld,
   type NodeOptions,

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from "@jest/globals";
-import type { Answer } from "../../../mixins/dead-letters/questions.ts";
+import type { Answer } from "../../../mixins/dead-letters/action-schemas.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { envelope, startLab } from "./lab.ts";

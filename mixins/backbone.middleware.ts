@@ -1,0 +1,120 @@
+/** `backbone()`: the middleware that connects before the first service starts, and disconnects after the last has stopped. */
+import type {
+  ActionSchema,
+  Context,
+  Middleware,
+  Service,
+  ServiceBroker,
+} from "moleculer";
+import { type Backbone, createBackbone } from "./backbone.ts";
+import { sampleProblems } from "./health/health.ts";
+import { flushFinished } from "./idempotency/finished.ts";
+import { withIdempotency } from "./idempotency.mixin.ts";
+import { endOrphans } from "./mongo/orphans.ts";
+import { waitForMongo } from "./mongo/wait.ts";
+import type { BackboneOptions } from "./options.ts";
+import { relayMixin } from "./relay.mixin.ts";
+import { type Call, guardCalls, scopeAction, scopeListener } from "./service/calls.ts";
+import { checkClient, checkMongoose } from "./service/data-layers.ts";
+import { enterInstallation } from "./service/enter-installation.ts";
+import { scopeKeys } from "./service/key-scope.ts";
+import { beginStart, endStart, startStep } from "./service/start-step.ts";
+import { settingsOf } from "./settings.ts";
+import { SetupError } from "./util/errors/setup-error.ts";
+import { middlewareOf, serviceOf } from "./util/process/moleculer.ts";
+import { partOf } from "./util/values/part-of.ts";
+
+type Handler = (ctx: Context) => Promise<unknown>;
+
+/**
+ * Connections, topology and relay of a broker. `broker.start()` waits until MongoDB and RabbitMQ answer.
+ * @example new ServiceBroker({ middlewares: [backbone({ mongoUrl, amqpUrl })] })
+ * @throws SetupError that names every wrong option
+ */
+export function backbone(options: BackboneOptions): Middleware {
+  const settings = settingsOf(options);
+  return middlewareOf({
+    name: "Backbone",
+    created(broker: ServiceBroker) {
+      if (broker.backbone)
+        throw new SetupError(
+          "The broker has two backbones",
+          "list backbone() once in its middlewares",
+        );
+      broker.backbone = createBackbone(options, settings, broker) as Backbone;
+      sampleProblems(broker);
+      if (options.relay ?? settings.hasAmqp)
+        broker.createService(serviceOf("relay", { mixins: [relayMixin()] }));
+    },
+    async starting(broker: ServiceBroker) {
+      try {
+        if (options.mongoClient) checkClient(broker, options.mongoClient);
+        checkMongoose(broker);
+        await connect(broker, beginStart(broker));
+      } catch (error) {
+        // Open sockets would keep a process alive whose start has failed.
+        await disconnect(broker);
+        throw error;
+      }
+    },
+    started: warnOfUnknownOrdered,
+    stopping: endStart,
+    stopped: disconnect,
+    serviceCreated(service: Service) {
+      const handlers = Object.keys(partOf(service.schema, "consumes") ?? {});
+      if (handlers.length > 0 && !("consumer" in service))
+        throw new SetupError(
+          `${service.name} has \`consumes\`, but no queue`,
+          "add consumerMixin() to its mixins",
+        );
+    },
+    call: (next: Call): Call => guardCalls(scopeKeys(next)),
+    localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
+      return scopeAction(withIdempotency(next, action));
+    },
+    localEvent: scopeListener,
+  });
+}
+
+/** No error, because the list is the same on all nodes, and the service may start later on another one. */
+function warnOfUnknownOrdered(broker: ServiceBroker): void {
+  const { settings, record, services } = broker.backbone;
+  const known = [...services(), ...record.subscribers].flatMap(({ service, consumes }) =>
+    consumes.length > 0 ? service : [],
+  );
+  for (const name of settings.hasAmqp ? settings.ordered : [])
+    if (!known.includes(name))
+      broker
+        .getLogger("EVENTS")
+        .warn(
+          `The option ordered names ${name}, but no consumer of that name has started, so it orders nothing; remedy: name one of ${[...new Set(known)].join(", ") || "the consumers"}, without its version.`,
+        );
+}
+
+async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void> {
+  const { client, connection, consuming, metrics, record, settings } = broker.backbone;
+  await waitForMongo(client, broker.getLogger("MONGO"), signal);
+  await startStep(broker, () => enterInstallation(broker.backbone));
+  // Transactions left open by an earlier process of this node would block jobs and requests.
+  await endOrphans(client);
+  if (settings.hasAmqp) {
+    for (const one of [connection, consuming]) {
+      signal.throwIfAborted();
+      await one.start();
+    }
+  }
+  signal.throwIfAborted();
+  if (settings.hasAmqp) record.start();
+  broker.backbone.reports.start();
+  metrics.start();
+}
+
+async function disconnect({ backbone }: ServiceBroker): Promise<void> {
+  backbone.metrics.stop();
+  backbone.record.stop();
+  backbone.reports.stop();
+  await backbone.consuming.stop();
+  await backbone.connection.stop();
+  await flushFinished();
+  await backbone.client.close();
+}

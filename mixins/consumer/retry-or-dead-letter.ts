@@ -1,0 +1,140 @@
+/** Records failed attempts, and moves messages to a retry queue or the dead letters: copy, confirm, then ack. */
+import type { ConsumeMessage } from "amqplib";
+import type { Db, UpdateFilter } from "mongodb";
+import { type Failure, failureHeaders } from "../amqp/delivery.ts";
+import type { Refusal } from "../amqp/envelope.ts";
+import { HEADER, type QueueNames } from "../amqp/names.ts";
+import type { SendCopy } from "../amqp/send-copy.ts";
+import {
+  ATTEMPTS,
+  type AttemptsEntry,
+  type FailedAttempt,
+} from "../dead-letters/dead-letter.ts";
+import { inboxKey } from "../idempotency/inbox.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { bookkeeping } from "../util/errors/failure.ts";
+import { RecordedError, reportError } from "../util/errors/report.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
+import type { Recorded } from "./delivery-steps.ts";
+import type { NextStep } from "./retry-policy.ts";
+import type { Work, WorkContext } from "./work-item.ts";
+
+export class Failures {
+  readonly #service: string;
+  readonly #db: Db;
+  readonly #sendCopy: SendCopy;
+  readonly #queues: QueueNames;
+  constructor({ service, db, backbone }: WorkContext, sendCopy: SendCopy) {
+    this.#queues = backbone.settings.queues;
+    this.#service = service;
+    this.#db = db;
+    this.#sendCopy = sendCopy;
+  }
+
+  /** Recorded attempts of this episode. There are some if a process died between an attempt and its ack. */
+  async recorded({ event, state }: Work): Promise<Recorded> {
+    const _id = inboxKey(this.#service, event.eventId);
+    const entry = await bookkeeping(
+      "Reading the attempts",
+      this.#attempts().findOne({ _id }),
+    );
+    const failures = ofEpisode(entry, state.episode);
+    const last = failures.at(-1);
+    return { attempts: failures.length, error: last && new RecordedError(last) };
+  }
+
+  /**
+   * Records the attempt for the event's history. The count covers all copies of the event, so duplicates do not get
+   * additional attempts.
+   * @returns failures of this episode, including this one
+   */
+  async record(
+    { event, state }: Work,
+    attempt: number,
+    error: unknown,
+    at: Date,
+  ): Promise<number> {
+    const failure = { attempt, episode: state.episode, at, ...reportError(error) };
+    const update = this.#attempts().findOneAndUpdate(
+      { _id: inboxKey(this.#service, event.eventId) },
+      { ...this.#seen(event, at), $push: { failures: failure } },
+      { upsert: true, returnDocument: "after", projection: { "failures.episode": 1 } },
+    );
+    const entry = await bookkeeping("Recording the attempt", update);
+    return ofEpisode(entry, state.episode).length;
+  }
+
+  /** Sends the copy and waits for its confirm. */
+  async moveOn(
+    work: Work,
+    step: Exclude<NextStep, { kind: "again" }>,
+    attempt: number,
+    error: unknown,
+    at: Date,
+  ): Promise<void> {
+    const failure: Failure = {
+      consumer: this.#service,
+      attempt,
+      firstFailedAt: work.state.firstFailedAt ?? at.toISOString(),
+      ...reportError(error),
+    };
+    const queue =
+      step.kind === "delay"
+        ? this.#queues.retry(this.#service, step.seconds)
+        : this.#queues.deadLetters(this.#service);
+    await this.#sendCopy(queue, work.delivery.message, failureHeaders(failure));
+    crashPoint(
+      step.kind === "delay"
+        ? "consumer.after-retry-confirm"
+        : "consumer.after-dead-letter-confirm",
+    );
+  }
+
+  /** Moves an unreadable message to the dead letters. */
+  async refuse(message: ConsumeMessage, refusal: Refusal, at: Date): Promise<void> {
+    const { code, message: text } = refusal;
+    const failure = {
+      consumer: this.#service,
+      attempt: 1,
+      firstFailedAt: at.toISOString(),
+      code,
+      message: text,
+    };
+    const queue = this.#queues.deadLetters(this.#service);
+    await this.#sendCopy(queue, message, failureHeaders(failure));
+    crashPoint("consumer.after-dead-letter-confirm");
+  }
+
+  /** Sends a copy to a retry queue. It has a new delivery count, and the attempts that it had. */
+  async postpone(
+    { event, delivery }: Work,
+    seconds: number,
+    waitedMs: number,
+    at: Date,
+  ): Promise<void> {
+    // Without the note, the relay may send a copy, which the inbox absorbs.
+    void this.#attempts()
+      .updateOne(
+        { _id: inboxKey(this.#service, event.eventId) },
+        { ...this.#seen(event, at), $setOnInsert: { failures: [] } },
+        { upsert: true },
+      )
+      .catch(() => {});
+    const queue = this.#queues.retry(this.#service, seconds);
+    await this.#sendCopy(queue, delivery.message, { [HEADER.waitedMs]: waitedMs });
+  }
+
+  #seen({ eventId, eventType }: Work["event"], at: Date): UpdateFilter<AttemptsEntry> {
+    return {
+      $set: { consumer: this.#service, eventId, eventType, at },
+      $currentDate: { seenAt: true },
+    };
+  }
+
+  #attempts() {
+    return ownCollection<AttemptsEntry>(this.#db, ATTEMPTS);
+  }
+}
+
+const ofEpisode = (entry: AttemptsEntry | null, episode: number): FailedAttempt[] =>
+  entry?.failures.filter((failure) => failure.episode === episode) ?? [];

@@ -1,0 +1,59 @@
+/** `jobsMixin()`: work outside MongoDB, and timers, which a transaction schedules. */
+import type { Service, ServiceSchema } from "moleculer";
+import { nameOf } from "./contracts/schema/checked-action.ts";
+import type { AnyJobKind } from "./jobs/job.ts";
+import { completeKind, type DeclaredJobKind } from "./jobs/kinds.ts";
+import type { PoolOptions } from "./jobs/pool.ts";
+import { JobRunner } from "./jobs/runner.ts";
+import { outboxMixin } from "./outbox.mixin.ts";
+import { backboneOf, toolsOf } from "./service/backbone-of-service.ts";
+import { jobActions, keepOwnActions } from "./service/job-actions.ts";
+import { startStep } from "./service/start-step.ts";
+import { mixinOf } from "./util/process/moleculer.ts";
+
+interface WorkingService extends Service {
+  jobs: JobRunner<string>;
+}
+
+export interface JobsOptions<K = AnyJobKind<never>> {
+  kinds: readonly K[];
+  /** Pools in addition to the default one. */
+  pools?: ((deps: never) => readonly PoolOptions[]) | undefined;
+}
+
+/** Runs the jobs that `tx.schedule` has written. It includes `outboxMixin()`. */
+export const jobsMixin = ({
+  kinds,
+  pools,
+}: JobsOptions<DeclaredJobKind>): Partial<ServiceSchema> =>
+  mixinOf({
+    mixins: [outboxMixin()],
+    actions: jobActions,
+    merged: keepOwnActions,
+    events: {
+      // Jobs call other services, which is possible only when the broker is ready.
+      "$broker.started"(this: WorkingService) {
+        return this.jobs.start();
+      },
+    },
+    created(this: WorkingService) {
+      const tools = toolsOf(this);
+      // The service's other mixins may have jobs too.
+      if (!(this.jobs instanceof JobRunner))
+        this.jobs = new JobRunner({
+          service: nameOf(this),
+          backbone: backboneOf(this),
+          tools,
+        });
+      for (const pool of pools?.(tools.deps) ?? []) this.jobs.addPool(pool);
+      for (const kind of kinds) this.jobs.add(completeKind(kind));
+    },
+    async started(this: WorkingService) {
+      // Here, because a failure in an event handler would only be logged.
+      await startStep(this.broker, () => this.jobs.makeIndexes());
+      if (this.broker.started) await this.jobs.start();
+    },
+    async stopped(this: WorkingService) {
+      await this.jobs.stop();
+    },
+  });

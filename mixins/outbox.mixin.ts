@@ -1,0 +1,127 @@
+/** `outboxMixin()`: a database of its own for a service, with transactions that publish events. */
+
+import type { Context, Service, ServiceSchema } from "moleculer";
+import { nameOf } from "./contracts/schema/checked-action.ts";
+import { recordDatabase } from "./installation/databases.ts";
+import { readCatalog } from "./mongo/catalog.ts";
+import type { Preload } from "./mongo/preloaded.ts";
+import type { Tx } from "./outbox/begin-or-join.ts";
+import { startDelayTimer } from "./outbox/delayed-events-timer.ts";
+import { registerKinds } from "./outbox/job-kinds.ts";
+import { backboneOf } from "./service/backbone-of-service.ts";
+import { checkDataLayer } from "./service/data-layers.ts";
+import { checkCollections } from "./service/enter-installation.ts";
+import { ensureBackboneIndexes } from "./service/indexes.ts";
+import { sampleService } from "./service/metrics.ts";
+import { outboxActions } from "./service/operator-actions.ts";
+import { startStep } from "./service/start-step.ts";
+import { transaction } from "./service/transaction.ts";
+import { SetupError } from "./util/errors/setup-error.ts";
+import { mixinOf } from "./util/process/moleculer.ts";
+
+export interface OutboxOptions {
+  /** With moleculer-db: its events are `{entity}.created`, `.updated` and `.removed`. Default: the service's name. */
+  entity?: string;
+}
+
+export interface TransactionGroup {
+  /**
+   * Simultaneous transactions of this service with the same group take turns on a node, and share a commit. Their functions
+   * must use nothing but `tx`, because each runs again if another one fails.
+   */
+  group?: string;
+  /**
+   * By collection, the ids that the function will read with `findOne({ _id })`, such as `{ customers: customerId }`. A group
+   * reads those of all its members with one command. It changes no result.
+   */
+  preload?: Preload;
+}
+
+export interface OutboxMethods {
+  /**
+   * Commits the writes and the events of `work` together, or neither. `work` may run several times, so it must have no
+   * effect outside MongoDB. Inside a transaction or a handler of this service, it joins that transaction.
+   * @param ctx the call, whose request id and actor the events carry; null outside of calls
+   */
+  transaction<R>(
+    ctx: Context | null,
+    work: (tx: Tx) => Promise<R>,
+    options?: TransactionGroup,
+  ): Promise<R>;
+}
+
+/** Ends the timers of a started service. A mixin that is reached twice runs twice, but starts once. */
+const running = new WeakMap<Service, (() => void)[]>();
+
+const created = new WeakSet<Service>();
+
+export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema> {
+  const { entity, ...others } = options;
+  if (
+    Object.keys(others).length > 0 ||
+    (entity !== undefined && !/^[\w-]+$/.test(entity))
+  )
+    throw new SetupError(
+      "outboxMixin() has wrong options",
+      'its only option is one word, such as { entity: "order" }',
+    );
+  return mixinOf({
+    ...(entity && { entity }),
+    actions: outboxActions,
+    methods: {
+      transaction<R>(
+        this: Service,
+        ctx: Context | null,
+        work: (tx: Tx) => Promise<R>,
+        options?: TransactionGroup,
+      ): Promise<R> {
+        return transaction(this, ctx, work, options);
+      },
+    },
+    created(this: Service) {
+      const { declarations, startChecks } = backboneOf(this);
+      checkService(this);
+      if (!created.has(this)) startChecks.push(() => checkCollections(this));
+      created.add(this);
+      const service = nameOf(this);
+      if (!declarations.services.some((known) => known.service === service))
+        declarations.add({ service, consumes: [] });
+    },
+    async started(this: Service) {
+      if (running.has(this)) return;
+      const backbone = backboneOf(this);
+      const service = nameOf(this);
+      await startStep(this.broker, async () => {
+        await checkCollections(this);
+        await recordDatabase(backbone, service);
+        await ensureBackboneIndexes(
+          backbone.database(service),
+          backbone.settings.retention,
+        );
+        await registerKinds(backbone.database(service), service);
+        await readCatalog(backbone.database(service));
+      });
+      const consumes = backbone
+        .services()
+        .some((known) => known.service === service && known.consumes.length > 0);
+      running.set(this, [
+        sampleService(backbone, service, consumes),
+        startDelayTimer(backbone.store(service, {}), backbone.clock, this.logger),
+      ]);
+    },
+    async stopped(this: Service) {
+      for (const stop of running.get(this) ?? []) stop();
+      running.delete(this);
+    },
+  });
+}
+
+function checkService(service: Service): void {
+  const name = nameOf(service);
+  if (!/^[a-z][\w-]{0,47}$/i.test(name) || name === "relay")
+    throw new SetupError(
+      `${service.name} can't name a database and a queue`,
+      'name the service with at most 48 letters, digits, _ and -, and not "relay"',
+    );
+  if (!created.has(service)) checkDataLayer(service);
+}

@@ -1,0 +1,111 @@
+/** `relayMixin()`: the relay as a service, with its state for operators. */
+import type { Context, Service, ServiceSchema } from "moleculer";
+import Type from "typebox";
+import { checkedAction } from "./contracts/schema/checked-action.ts";
+import { ProgressMonitor } from "./health/monitor.ts";
+import { readDatabases } from "./installation/databases.ts";
+import { retireService } from "./installation/record.ts";
+import { HINT_EVENT, HINT_GROUP, type Hint } from "./outbox/commit-hints.ts";
+import { allQueues } from "./relay/list-queues.ts";
+import { Relay, type RelayStatus } from "./relay/relay.ts";
+import { backboneOf } from "./service/backbone-of-service.ts";
+import type { Metrics } from "./telemetry/metrics.ts";
+import { mixinOf } from "./util/process/moleculer.ts";
+
+interface RelayService extends Service {
+  relay: Relay;
+  monitor: ProgressMonitor;
+  endSamples?: () => void;
+}
+
+function sampleRelay(metrics: Metrics, { state, epoch, tenure }: RelayStatus): void {
+  metrics.set("relay.holder", state === "holder" ? 1 : 0, {});
+  metrics.set("relay.epoch", epoch ?? 0, {});
+  metrics.set("relay.confirms.inflight", tenure?.inFlight ?? 0, {});
+  metrics.set("relay.published", tenure?.published ?? 0, {});
+  metrics.set("relay.lost.places", tenure?.lostPlaces ?? 0, {});
+  metrics.set("relay.stream.stalled.seconds", tenure?.streamStalledSeconds ?? 0, {});
+  metrics.set("relay.waiting.seconds", tenure?.oldestWaitingSeconds ?? 0, {});
+  metrics.set("relay.refused.keys", tenure?.refusedKeys.length ?? 0, {});
+  metrics.set("relay.stalled", tenure?.stalled ? 1 : 0, {});
+}
+
+/** `backbone()` creates a service `relay` with it, unless its option `relay` is false. */
+export const relayMixin = (): Partial<ServiceSchema> =>
+  mixinOf({
+    actions: {
+      status: {
+        visibility: "public",
+        async handler(this: RelayService) {
+          return { nodeId: this.broker.nodeID, ...(await this.relay.status()) };
+        },
+      },
+      queues: {
+        visibility: "public",
+        handler(this: RelayService) {
+          return allQueues(this.broker.backbone);
+        },
+      },
+      installation: {
+        visibility: "public",
+        async handler(this: RelayService) {
+          const { backbone } = this.broker;
+          await backbone.record.refresh();
+          const items = [...(await readDatabases(backbone))].map(
+            ([service, database]) => ({
+              service,
+              database,
+              releases: backbone.record.releases.filter((one) => one.service === service),
+            }),
+          );
+          return { items };
+        },
+      },
+      retire: checkedAction(
+        Type.Object({ service: Type.String() }),
+        async ({ self, params }) => ({
+          retired: await retireService(
+            backboneOf(self).database("relay"),
+            params.service,
+          ),
+        }),
+      ),
+      sweep: {
+        visibility: "public",
+        handler(this: RelayService) {
+          return { started: this.relay.sweepNow() };
+        },
+      },
+    },
+    events: {
+      [HINT_EVENT]: {
+        group: HINT_GROUP,
+        context: true,
+        tracing: false,
+        handler(this: RelayService, ctx: Context<Hint>) {
+          this.relay.hint(ctx.params);
+        },
+      },
+    },
+    created(this: RelayService) {
+      this.relay = new Relay({
+        backbone: backboneOf(this),
+        logger: this.logger,
+        nodeId: this.broker.nodeID,
+      });
+      this.monitor = new ProgressMonitor(this.broker, this.relay, this.logger);
+    },
+    async started(this: RelayService) {
+      this.relay.start();
+      this.monitor.start();
+      const { metrics } = this.broker.backbone;
+      this.endSamples = metrics.sample(async () =>
+        sampleRelay(metrics, await this.relay.status()),
+      );
+    },
+    async stopped(this: RelayService) {
+      this.endSamples?.();
+      this.monitor.stop();
+      await this.relay.stop();
+    },
+  });

@@ -1,0 +1,77 @@
+/** Measures how long the oldest row of the outboxes has waited. `health/` judges it. */
+import type { MongoClient } from "mongodb";
+import { REQUESTED } from "../outbox/row.ts";
+import { oldestWaiting } from "../outbox/waiting-rows.ts";
+import type { Clock } from "../util/time/clock.ts";
+
+/** Rows that the change stream has not shown are noticed after this long at most. Milliseconds. */
+export const ALL_AFTER_MS = 60_000;
+
+export interface BacklogOptions {
+  client: MongoClient;
+  databases: readonly string[];
+  clock: Clock;
+}
+
+export class Backlog {
+  readonly #options: BacklogOptions;
+  /** For how many rows the broker has answered. */
+  answers = 0;
+  /** The verdict of `health/`. */
+  isStalled = false;
+  /** null: no row waits. undefined: no look has succeeded yet. */
+  #oldest: Date | null | undefined;
+  /** Outboxes in which a row was waiting at the last look, or has arrived since. */
+  readonly #busy = new Set<string>();
+  readonly #noticedSinceLook = new Set<string>();
+  #allReadAt = Number.NEGATIVE_INFINITY;
+
+  constructor(options: BacklogOptions) {
+    this.#options = options;
+  }
+
+  /** The relay has come across a row. */
+  noticed(database: string): void {
+    this.#busy.add(database);
+    this.#noticedSinceLook.add(database);
+  }
+
+  get oldestSeconds(): number {
+    const { clock } = this.#options;
+    return this.#oldest
+      ? Math.max(0, Math.round((clock().getTime() - this.#oldest.getTime()) / 1000))
+      : 0;
+  }
+
+  /** undefined: not known yet. */
+  get isEmpty(): boolean | undefined {
+    return this.#oldest === undefined ? undefined : this.#oldest === null;
+  }
+
+  /**
+   * Reads the oldest row of the outboxes. If one can't be read, the previous result is kept.
+   * @param hasNoticedAll the change stream is up to date, so quiet outboxes are read less often
+   */
+  async look(hasNoticedAll = false): Promise<void> {
+    const { client, databases } = this.#options;
+    const isForAll =
+      !hasNoticedAll || performance.now() - this.#allReadAt >= ALL_AFTER_MS;
+    if (isForAll) this.#allReadAt = performance.now();
+    const read = async (database: string): Promise<Date | null> => {
+      // It stays busy if the read fails or hangs.
+      this.#busy.add(database);
+      const at = await oldestWaiting(client.db(database), REQUESTED);
+      if (at === null && !this.#noticedSinceLook.has(database))
+        this.#busy.delete(database);
+      return at;
+    };
+    this.#noticedSinceLook.clear();
+    try {
+      const found = await Promise.all((isForAll ? databases : [...this.#busy]).map(read));
+      const times = found.flatMap((at) => at?.getTime() ?? []);
+      this.#oldest = times.length > 0 ? new Date(Math.min(...times)) : null;
+    } catch {
+      // An outage of MongoDB is already reported by the lease's renewals.
+    }
+  }
+}

@@ -1,0 +1,225 @@
+/** Publishes rows and marks them, within a window. */
+
+import type { ResumeToken } from "mongodb";
+import { messageOf, type OutgoingMessage } from "../amqp/message.ts";
+import { ConfirmedPublisher, type Outcome } from "../amqp/publisher.ts";
+import type { Backbone } from "../backbone.ts";
+import type { Logger } from "../contracts/tools.ts";
+import type { OutboxRow } from "../outbox/row.ts";
+import { traceSend } from "../telemetry/message-spans.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { crashPoint } from "../util/process/crash-point.ts";
+import { Seldom } from "../util/process/repeats.ts";
+import { DAY_MS } from "../util/time/clock.ts";
+import { type Deferred, deferred } from "../util/values/deferred.ts";
+import type { Backlog } from "./backlog-age.ts";
+import { listExpected } from "./delivery-check.ts";
+import type { Lease } from "./lease.ts";
+import { UnheardTypes } from "./optional-events.ts";
+import { isRefusedTooLong, Refusals } from "./refusal-backoff.ts";
+import type { MarkedRow } from "./result-batches.ts";
+import { Marker } from "./result-writer.ts";
+import { type Command, Pipeline } from "./rows-in-flight.ts";
+
+/** For this many milliseconds, no mark waits for others. */
+const YOUNG_MS = 1_000;
+
+const REFUSED_TOO_LONG =
+  "A queue has refused it for so long that consumers which have handled it may not recognise another copy.";
+
+interface SenderOptions {
+  backbone: Backbone;
+  logger: Logger;
+  lease: Lease;
+}
+
+export class Sender {
+  readonly publisher: ConfirmedPublisher;
+  readonly marker: Marker;
+  readonly pipeline = new Pipeline<ResumeToken>();
+  readonly refusals = new Refusals();
+  readonly counts = { published: 0, returned: 0, failed: 0, swept: 0 };
+  readonly #options: SenderOptions;
+  readonly #backlog: Backlog;
+  /** Rows whose result the sweep waits for. */
+  readonly #probes = new Map<string, Deferred<Outcome>>();
+  readonly #unheard: UnheardTypes;
+  readonly #tellingRefusals = new Seldom();
+  /** Waiting until more rows are marked. */
+  readonly #markWaiters: (() => void)[] = [];
+  #ended = false;
+
+  constructor(options: SenderOptions, backlog: Backlog) {
+    const { backbone, logger, lease } = options;
+    const { client, connection, settings } = backbone;
+    this.#backlog = backlog;
+    this.#options = options;
+    this.#unheard = new UnheardTypes(backbone.clock, logger);
+    this.publisher = new ConfirmedPublisher({
+      connection,
+      logger,
+      window: settings.relay.window,
+    });
+    const since = performance.now();
+    this.marker = new Marker({
+      client,
+      epoch: () => lease.epoch,
+      // Also at the end of the tenure, so that confirmed rows are marked.
+      mayWrite: () => lease.valid,
+      // A short tenure has to get on, a small window fills up, and `settled()` waits for the marks.
+      mayLinger: () =>
+        !this.#ended &&
+        performance.now() - since > YOUNG_MS &&
+        this.marker.pending < settings.relay.window / 8 &&
+        !backbone.activity.rows,
+      listExpected: async (rows) => {
+        await backbone.record.refreshIfStale();
+        return listExpected(backbone.record.subscribers, rows);
+      },
+      onError: (error, database) => {
+        logger.warn(
+          `Relay: marks of ${database} are tried again (${messageOfError(error)}).`,
+        );
+        // Its marks no longer count towards the window, so there may be room.
+        this.#wake();
+      },
+    });
+  }
+
+  /** Nobody waits for room any more. */
+  end(): void {
+    this.#ended = true;
+    this.publisher.wake();
+    this.#wake();
+  }
+
+  /**
+   * Limits both unconfirmed rows and confirmed ones without a mark, because both are sent again after a crash. Marks of
+   * a database that refuses writes have their own window, so that others continue.
+   */
+  get hasRoom(): boolean {
+    const unmarked = this.pipeline.size - this.publisher.inFlight - this.marker.held;
+    return (
+      this.publisher.hasRoom && unmarked < this.#options.backbone.settings.relay.window
+    );
+  }
+
+  /** If a window of marks is waiting for a database that refuses them, its further rows are left to a later sweep. */
+  isHeldBack(database: string): boolean {
+    return (
+      this.marker.isStuck(database) &&
+      this.marker.held >= this.#options.backbone.settings.relay.window
+    );
+  }
+
+  /** Resolves when there may be room, or at the end. Callers must check again. */
+  room(): Promise<void> {
+    if (this.hasRoom || this.#ended) return Promise.resolve();
+    if (!this.publisher.hasRoom) return this.publisher.room();
+    return new Promise((resolve) => this.#markWaiters.push(resolve));
+  }
+
+  #wake(): void {
+    for (const resolve of this.#markWaiters.splice(0)) resolve();
+  }
+
+  /** @returns undefined if it is known already */
+  publishSwept(
+    database: string,
+    row: OutboxRow,
+  ): { outcome: Promise<Outcome> } | undefined {
+    const commands = this.pipeline.swept(row._id);
+    if (commands.length === 0) return undefined;
+    const probe = deferred<Outcome>();
+    this.#probes.set(row._id, probe);
+    this.carryOut(commands, database, row);
+    return { outcome: probe.promise };
+  }
+
+  carryOut(commands: readonly Command[], database: string, row: OutboxRow): void {
+    for (const command of commands) {
+      if (command.do === "publish") this.#publish(database, row);
+      else this.#mark(database, row, command.outcome);
+    }
+  }
+
+  #publish(database: string, row: OutboxRow): void {
+    // Keeps only these fields, because thousands of rows may be in progress, and the message already contains the body.
+    const { _id: id, eventType, eventId, arrived, waits, optional, unroutable } = row;
+    const marked = {
+      _id: id,
+      eventType,
+      arrived,
+      ...(waits && { waits }),
+      ...(row.target && { target: row.target }),
+    };
+    const { settings } = this.#options.backbone;
+    const dropsAll = settings.relay.unrouted === "drop" && !row.target;
+    const onSettled = (answer: Outcome): void => {
+      const mayGoUnheard =
+        dropsAll ||
+        (optional && this.#unheard.mayDrop(eventType, answer, unroutable?.since));
+      const outcome: Outcome =
+        mayGoUnheard && answer.kind === "unroutable" ? { kind: "routed" } : answer;
+      crashPoint("relay.after-confirm");
+      this.#count({ eventType, eventId }, outcome, optional);
+      // Before the mark is written: a database that refuses marks would otherwise delay the sweep of all databases.
+      this.#probes.get(id)?.resolve(outcome);
+      this.#probes.delete(id);
+      for (const command of this.pipeline.settled(id, outcome))
+        this.#mark(database, marked, command.outcome);
+    };
+    const retentionMs = this.#options.backbone.settings.retention.inboxDays * DAY_MS;
+    if (isRefusedTooLong(row, Date.now(), retentionMs))
+      return onSettled({ kind: "failed", reason: REFUSED_TOO_LONG });
+    let message: OutgoingMessage;
+    try {
+      message = messageOf(row, settings.exchange);
+    } catch (error) {
+      return onSettled({ kind: "failed", reason: messageOfError(error) });
+    }
+    crashPoint("relay.before-publish");
+    const { tracer } = this.#options.backbone;
+    const tell = tracer ? traceSend(tracer, row, message, onSettled) : onSettled;
+    this.publisher.publish(message, tell);
+  }
+
+  #mark(database: string, row: MarkedRow, outcome: Outcome): void {
+    const onMarked = (): void => {
+      this.pipeline.marked(row._id);
+      if (outcome.kind === "refused") this.#onRefused(outcome.routingKey);
+      this.#options.backbone.activity.rows?.marked(database, row._id);
+      if (this.#markWaiters.length > 0 && this.hasRoom) this.#wake();
+    };
+    this.marker.add({ database, row, outcome, onMarked });
+  }
+
+  #count(
+    { eventType, eventId }: Pick<OutboxRow, "eventType" | "eventId">,
+    outcome: Outcome,
+    isOptional = false,
+  ): void {
+    this.#backlog.answers++;
+    if (outcome.kind === "refused") return;
+    if (outcome.kind === "routed") this.counts.published++;
+    else if (outcome.kind === "unroutable") this.counts.returned++;
+    else this.counts.failed++;
+    if (outcome.kind === "routed" || (isOptional && outcome.kind === "unroutable"))
+      return;
+    const reason = outcome.kind === "failed" ? ` (${outcome.reason})` : "";
+    this.#options.logger.warn(
+      `Relay: ${eventType} ${eventId} is ${outcome.kind}${reason}.`,
+    );
+  }
+
+  #onRefused(routingKey: string): void {
+    const isNew = !this.refusals.routingKeys.includes(routingKey);
+    this.refusals.marked(routingKey, performance.now());
+    if (!this.#tellingRefusals.isDue(isNew)) return;
+    this.#options.logger.warn(
+      `Relay: RabbitMQ refuses ${this.refusals.routingKeys.join(", ")}: a queue that receives it is full ` +
+        "(x-overflow reject-publish) or has no leader. These events wait in their outbox and are tried again; others " +
+        "are not delayed. See OutboxOld in docs/operations.md.",
+    );
+  }
+}

@@ -1,0 +1,88 @@
+/** Reads an outbox in order of arrival and finds the rows without a result. */
+
+import { type Db, type MongoClient, Timestamp } from "mongodb";
+import { ownCollection } from "../mongo/own-collection.ts";
+import { publicationTimes } from "../outbox/publish-receipts.ts";
+import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import { UnavailableError } from "../util/errors/errors.ts";
+import { inPages } from "../util/time/turns.ts";
+import type { Place, Scan, Scanned } from "./sweep.ts";
+import { settledUpTo } from "./sweep-range.ts";
+
+/** Holds one document, in the outbox's own database, so that a backup contains both. */
+const PLACES = "outbox_places";
+const ID = "sweep";
+const PAGE = 1_000;
+
+interface PlaceDoc {
+  _id: string;
+  verified?: Timestamp;
+  read?: Timestamp;
+}
+
+type Id = Pick<OutboxRow, "_id" | "arrived">;
+
+/** A shard may be behind a router's time, but the next command carries that time to it, so later rows arrive after it. */
+export async function clusterTime(client: MongoClient): Promise<bigint> {
+  const { operationTime } = await client.db("admin").command({ ping: 1 });
+  // A member that is starting answers pings before it has a time.
+  if (!operationTime) throw new UnavailableError("MongoDB is still starting.");
+  return (operationTime as Timestamp).toBigInt();
+}
+
+export async function readPlace(db: Db): Promise<Place> {
+  const place = await ownCollection<PlaceDoc>(db, PLACES).findOne({ _id: ID });
+  return {
+    verified: place?.verified?.toBigInt() ?? 0n,
+    read: place?.read?.toBigInt() ?? 0n,
+  };
+}
+
+/** Only saves time, so a database that refuses writes must not end the sweep of the others. */
+export async function savePlace(db: Db, place: Partial<Place>): Promise<void> {
+  const times = Object.fromEntries(
+    Object.entries(place).map(([name, time]) => [name, new Timestamp(time)]),
+  );
+  await ownCollection<PlaceDoc>(db, PLACES)
+    .updateOne({ _id: ID }, { $set: times }, { upsert: true })
+    .catch(() => {});
+}
+
+export async function scan(db: Db, { after, until, limit }: Scan): Promise<Scanned> {
+  const arrived = {
+    $gt: new Timestamp(after),
+    ...(until !== undefined && { $lte: new Timestamp(until) }),
+  };
+  const rows = ownCollection<OutboxRow>(db, OUTBOX)
+    .find<Id>({ arrived }, { projection: { arrived: 1 }, batchSize: PAGE })
+    .sort({ arrived: 1 });
+  const ids: string[] = [];
+  let upTo = after;
+  for await (const page of inPages(rows, PAGE)) {
+    const open = await withoutResult(db, page);
+    if (ids.length === 0)
+      upTo = settledUpTo(
+        upTo,
+        page.map(({ _id: id, arrived }) => ({
+          arrived: arrived.toBigInt(),
+          hasResult: !open.has(id),
+        })),
+      );
+    ids.push(...open);
+    if (ids.length >= limit) break;
+  }
+  return { ids, upTo };
+}
+
+/** In the order of the page. */
+async function withoutResult(db: Db, page: readonly Id[]): Promise<ReadonlySet<string>> {
+  const published = await publicationTimes(
+    db,
+    page.map(({ _id }) => _id),
+  );
+  const rest = page.flatMap(({ _id }) => (published.has(_id) ? [] : _id));
+  if (rest.length === 0) return new Set();
+  const isNew = { _id: { $in: rest }, ...NEW };
+  const open = new Set(await ownCollection<OutboxRow>(db, OUTBOX).distinct("_id", isNew));
+  return new Set(rest.filter((id) => open.has(id)));
+}

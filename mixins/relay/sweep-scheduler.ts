@@ -1,0 +1,82 @@
+/** Runs one sweep at a time: regularly, when the change stream has stalled, and when refused rows are due. */
+import type { Logger } from "../contracts/tools.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import type { Sender } from "./publish-rows.ts";
+import { STALLED_MS } from "./sweep-barriers.ts";
+import { SweepRun, type SweepRunOptions } from "./sweep-runner.ts";
+
+/** Interval for checking whether refused rows are due. */
+const REFUSED_MS = 500;
+
+interface SweeperOptions
+  extends Omit<SweepRunOptions, "isKnown" | "publishing" | "publish"> {
+  sender: Sender;
+  logger: Logger;
+  onRow(database: string): void;
+}
+
+export class Sweeper {
+  readonly #options: SweeperOptions;
+  readonly #sweep: SweepRun;
+  #sweeping: Promise<void> | undefined;
+  /** The current sweep has skipped some rows. */
+  #hasLeftOut = false;
+
+  constructor(options: SweeperOptions) {
+    const { sender, onRow } = options;
+    this.#options = options;
+    this.#sweep = new SweepRun({
+      ...options,
+      isKnown: (id) => sender.pipeline.isKnown(id),
+      publishing: (on) => sender.pipeline.sweepPublishes(on),
+      publish: async (database, row) => {
+        onRow(database);
+        await sender.room();
+        if (!sender.isHeldBack(database)) return sender.publishSwept(database, row);
+        this.#hasLeftOut = true;
+        return undefined;
+      },
+    });
+  }
+
+  startTimers(sweepMs: number, stalledMs: () => number): NodeJS.Timeout[] {
+    const { refusals } = this.#options.sender;
+    return [
+      setInterval(() => this.run(), sweepMs),
+      setInterval(() => stalledMs() >= STALLED_MS && this.run(), STALLED_MS / 2),
+      setInterval(() => refusals.isDue(performance.now()) && this.run(), REFUSED_MS),
+    ];
+  }
+
+  /** Does nothing while a sweep runs. */
+  run(): void {
+    if (this.#sweeping || !this.#options.mayGoOn()) return;
+    this.#sweeping = this.#sweepOnce().finally(() => {
+      this.#sweeping = undefined;
+    });
+  }
+
+  /** Begins a sweep after the present one. */
+  async runNext(): Promise<void> {
+    await this.#sweeping;
+    this.run();
+  }
+
+  async #sweepOnce(): Promise<void> {
+    const { sender, logger, mayGoOn } = this.#options;
+    const { pipeline, refusals, counts } = sender;
+    try {
+      const gaps = pipeline.sweepBegins();
+      this.#hasLeftOut = false;
+      refusals.sweepBegins();
+      const { sent, isComplete, refused } = await this.#sweep.run();
+      refusals.sweepEnds(refused, performance.now());
+      if (isComplete && !this.#hasLeftOut) pipeline.sweepEnds(gaps);
+      counts.swept += sent;
+      if (sent > 0) logger.info(`Relay: the sweep published ${sent} rows.`);
+    } catch (error) {
+      refusals.sweepFailed(performance.now());
+      if (mayGoOn()) logger.warn(`Relay: sweep not finished (${messageOfError(error)}).`);
+    }
+  }
+}
