@@ -2,22 +2,23 @@
 
 import type { Context, Service, ServiceSchema } from "moleculer";
 import { nameOf } from "./contracts/schema/checked-action.ts";
+import { findKeyedStore } from "./idempotency.mixin.ts";
 import { recordDatabase } from "./installation/databases.ts";
 import { readCatalog } from "./mongo/catalog.ts";
-import type { Preload } from "./mongo/preloaded.ts";
-import type { Tx } from "./outbox/begin-or-join.ts";
+import { isPreload, type Preload } from "./mongo/preloaded.ts";
 import { startDelayTimer } from "./outbox/delayed-events-timer.ts";
 import { registerKinds } from "./outbox/job-kinds.ts";
-import { backboneOf } from "./service/backbone-of-service.ts";
+import type { Tx } from "./outbox/tx.ts";
+import { backboneOf, causeOf } from "./service/backbone-of-service.ts";
 import { checkDataLayer } from "./service/data-layers.ts";
 import { checkCollections } from "./service/enter-installation.ts";
 import { ensureBackboneIndexes } from "./service/indexes.ts";
 import { sampleService } from "./service/metrics.ts";
 import { outboxActions } from "./service/operator-actions.ts";
 import { startStep } from "./service/start-step.ts";
-import { transaction } from "./service/transaction.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { mixinOf } from "./util/process/moleculer.ts";
+import { warnOfUnknownOptions, warnOnce } from "./util/process/warnings.ts";
 
 export interface OutboxOptions {
   /** With moleculer-db: its events are `{entity}.created`, `.updated` and `.removed`. Default: the service's name. */
@@ -68,16 +69,7 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
   return mixinOf({
     ...(entity && { entity }),
     actions: outboxActions,
-    methods: {
-      transaction<R>(
-        this: Service,
-        ctx: Context | null,
-        work: (tx: Tx) => Promise<R>,
-        options?: TransactionGroup,
-      ): Promise<R> {
-        return transaction(this, ctx, work, options);
-      },
-    },
+    methods: { transaction },
     created(this: Service) {
       const { declarations, startChecks } = backboneOf(this);
       checkService(this);
@@ -114,6 +106,36 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
       running.delete(this);
     },
   });
+}
+
+/** It returns the promise of an inner transaction as it is, which knows whether anybody waits for it. */
+function transaction<R>(
+  this: Service,
+  ctx: Context | null | undefined,
+  work: (tx: Tx) => Promise<R>,
+  options?: TransactionGroup,
+): Promise<R> {
+  if (typeof work !== "function")
+    return Promise.reject(
+      new TypeError(
+        `${this.name}: call this.transaction(ctx, async (tx) => …), with null as ctx outside of calls.`,
+      ),
+    );
+  if (options) checkOptions(`this.transaction of ${this.name}`, options);
+  const store =
+    findKeyedStore(this, ctx) ??
+    backboneOf(this).store(nameOf(this), causeOf(this, ctx), ctx);
+  return store.inTransaction(work, options);
+}
+
+function checkOptions(about: string, options: TransactionGroup): void {
+  warnOfUnknownOptions(about, options, ["group", "preload"]);
+  const { group, preload } = options;
+  if (preload && (group === undefined || !isPreload(preload)))
+    warnOnce(
+      "BACKBONE_UNKNOWN_OPTION",
+      `${about} has a preload that saves nothing; remedy: give it a group, and ids by collection, as in { group: "orders", preload: { customers: id } }.`,
+    );
 }
 
 function checkService(service: Service): void {

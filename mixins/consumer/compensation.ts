@@ -13,8 +13,8 @@ import type { AnyJobKind, JobTools } from "../jobs/job.ts";
 import { completeKind } from "../jobs/kinds.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
 import { concerns, type Handlers, handlerFor } from "./handler.ts";
 

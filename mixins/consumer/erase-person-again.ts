@@ -4,8 +4,8 @@
  * changes.
  */
 import { type JobKind, untilDone } from "../jobs/job.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
 import type { NewJob } from "../outbox/job-row.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { later } from "../util/time/clock.ts";
 
 /** Longer than a MongoDB transaction can last (60 s), and than the lease of a job that is sending a message. */

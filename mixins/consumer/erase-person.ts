@@ -15,10 +15,10 @@ import {
 import { blankAnswers } from "../idempotency/blank-answers.ts";
 import { eraseFailedJobs } from "../jobs/failed-jobs.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
 import { DELAYED, type DelayedRow } from "../outbox/delayed-events.ts";
 import { rememberErased } from "../outbox/erased-people.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
+import type { Tx } from "../outbox/tx.ts";
 
 export async function erasePerson(
   tx: Tx,

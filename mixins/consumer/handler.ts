@@ -5,7 +5,7 @@ import { isWildcard } from "../amqp/names.ts";
 import type { EventName, PayloadOf } from "../contracts/contract.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { snapshot } from "../mongo/snapshot.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
+import type { Tx } from "../outbox/tx.ts";
 import type { ErrorReport } from "../util/errors/report.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 

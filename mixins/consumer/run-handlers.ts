@@ -6,7 +6,7 @@ import { Batch } from "../mongo/batch.ts";
 import { Run } from "../mongo/run.ts";
 import { inScope } from "../mongo/scope.ts";
 import { snapshot } from "../mongo/snapshot.ts";
-import { openTx } from "../outbox/begin-or-join.ts";
+import { openTx } from "../outbox/tx.ts";
 import {
   continueCause,
   continueRequest,

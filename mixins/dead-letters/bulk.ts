@@ -4,8 +4,8 @@
  */
 import type { Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
 import type { OutboxRow } from "../outbox/row.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { codeOf, isPassing, messageOfError } from "../util/errors/failure.ts";
 import type { Answer, Asked } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";

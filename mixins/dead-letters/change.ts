@@ -4,7 +4,7 @@
  */
 
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { checkVersion } from "../util/errors/check-version.ts";
 import { newId } from "../util/values/ids.ts";
 import type { Archive } from "./archive-batch.ts";

@@ -4,8 +4,8 @@
  */
 import type { Db } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
 import { ERASED, type ErasedDoc } from "../outbox/erased-people.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { type AnswerDoc, ERASED_ANSWER, IDEMPOTENCY } from "./answer.ts";
 
 const WAITING = { answersWait: true } as const;

@@ -9,10 +9,10 @@ import { createHash } from "node:crypto";
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
-import { findOuterTx } from "../outbox/join.ts";
+import { findOuterTx } from "../outbox/begin-or-join.ts";
 import type { KeyedMeta } from "../outbox/restore-input.ts";
 import type { Store } from "../outbox/store.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { concernsAll, isDuplicateKey } from "../util/errors/failure.ts";
 import { canonicalJson } from "../util/values/canonical.ts";
 import {

@@ -31,10 +31,10 @@ export {
 export type { PoolOptions } from "../jobs/pool.ts";
 export { type JobsOptions, jobsMixin } from "../jobs.mixin.ts";
 export type { BackboneOptions, RelayLimits, Retention } from "../options.ts";
-export type { Tx } from "../outbox/begin-or-join.ts";
 export type { NewJob } from "../outbox/job-row.ts";
 export type { FactOptions } from "../outbox/row.ts";
 export type { BackgroundStore, Store } from "../outbox/store.ts";
+export type { Tx } from "../outbox/tx.ts";
 export {
   type OutboxMethods,
   type OutboxOptions,

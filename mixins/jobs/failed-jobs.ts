@@ -5,10 +5,10 @@
 import type { Db, UpdateFilter } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
 import { whoHasLeft } from "../outbox/erased-people.ts";
 import { storedKind } from "../outbox/job-kinds.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { type ErrorReport, reportError } from "../util/errors/report.ts";
 import { isPlainObject } from "../util/values/checkpoint.ts";

@@ -11,9 +11,9 @@ import type { Tools } from "../contracts/tools.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
 import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { BackgroundStore } from "../outbox/store.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 

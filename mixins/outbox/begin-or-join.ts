@@ -1,62 +1,88 @@
 /**
- * A transaction that commits business data and outbox rows together.
- *
- * The function may run several times (WriteConflict, step-down), so it must have no effects outside MongoDB.
+ * The one way into a transaction that commits business data and outbox rows together: inside another one it joins, and
+ * otherwise it begins its own. The function may run several times, so it must have no effects outside MongoDB.
  */
 
-import type { Db, Document, MongoClient } from "mongodb";
-import type { EventMeta } from "../amqp/envelope.ts";
-import type { Registry } from "../contracts/registry.ts";
+import type { Context } from "moleculer";
+import type { Db } from "mongodb";
 import { RolledBack } from "../mongo/ending.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
-import { leaveScope, registerRun } from "../mongo/scope.ts";
-import { SessionCollection } from "../mongo/session-collection.ts";
-import { snapshot } from "../mongo/snapshot.ts";
+import { findRun, getScope, inScope, isCall, type Scope } from "../mongo/scope.ts";
 import { withTransaction } from "../mongo/transaction-runner.ts";
-import type { SendWrites } from "../mongo/write-buffer.ts";
-import { messageOfError } from "../util/errors/failure.ts";
+import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
-import { refuseLoss } from "../util/values/losses.ts";
-import { checkJob, checkJobKey } from "./check-job.ts";
-import { DELAYED, delayWakers, toDelayed } from "./delayed-events.ts";
-import {
-  DEFAULT_LANE,
-  deleteJob,
-  insertJobs,
-  type JobWriter,
-  type NewJob,
-  replaceJob,
-} from "./job-row.ts";
-import { lock } from "./lock.ts";
-import { OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
-import type { Tx } from "./tx.ts";
+import { warnOnce } from "../util/process/warnings.ts";
+import { CallInput, type KeyedMeta } from "./restore-input.ts";
+import { type OpenTx, openTx, type TransactionOptions, type Tx } from "./tx.ts";
 
-export type { Tx };
+type Work<R> = (tx: Tx) => Promise<R>;
 
-export interface TransactionOptions {
-  client: MongoClient;
-  db: Db;
-  service: string;
-  registry: Registry;
-  now: Date;
-  /** Correlation, causation, actor and trace of the current work, copied to every event. */
-  cause: EventMeta;
-  /** Provides the function that wakes the service's job runner in this process. */
-  wakerOf?: WakerOf;
-  /** Those of `db`. Absent: every transaction commits by itself. */
-  blindCommits?: SendWrites;
-  /** The option `plain`: nothing is shared or deferred. */
-  isPlain?: boolean | undefined;
-  /** Called for each outbox row after the commit. */
-  onCommitted?: (row: OutboxRow) => void;
+/** The transaction that work on this database is a part of, if any. @param ctx the call that the work belongs to */
+export function findOuterTx(db: Db, ctx?: Context | null): Tx | undefined {
+  const { tx, ctx: running } = getScope() as Scope & { tx?: Tx };
+  // A branch that outlives a failed attempt must fail too, because the next attempt repeats it.
+  if (!tx || findRun(tx)?.hasSucceeded) return undefined;
+  // A queue or a lock of the application may run one call's code in the scope of another.
+  const isOtherCall = ctx && ctx !== running && isCall(ctx);
+  if (!isOtherCall && tx.db.client === db.client) return tx;
+  warnOnce(
+    "BACKBONE_SEPARATE_TRANSACTION",
+    `A transaction on ${db.databaseName} has begun inside one of another ${isOtherCall ? "call" : "broker"}, and commits by itself; remedy: ${isOtherCall ? "to join, pass null as its ctx" : "begin it afterwards"}.`,
+  );
+  return undefined;
 }
 
-/** Returns a function that tells the runner of a job in this lane, or undefined if the lane does not exist. */
-export type WakerOf = (
-  lane: string,
-  kind?: string,
-) => ((dueAt: Date, isDue: boolean) => void) | undefined;
+/** @param begin runs the function in a new transaction, maybe several times */
+export function joinOrBegin<R>(
+  options: TransactionOptions,
+  ctx: Context | null | undefined,
+  work: Work<R>,
+  begin: (work: Work<R>) => Promise<R>,
+): Promise<R> {
+  const outer = findOuterTx(options.db, ctx);
+  return outer ? join(outer, options, work) : runOwn(ctx, work, begin);
+}
+
+async function runOwn<R>(
+  ctx: Context | null | undefined,
+  work: Work<R>,
+  begin: (work: Work<R>) => Promise<R>,
+): Promise<R> {
+  const { ctx: running, caller } = getScope();
+  const call = ctx ?? running;
+  const input = call && new CallInput(call);
+  let last: Run | undefined;
+  const result = await begin((tx) => {
+    const run = findRun(tx) as Run;
+    const enter = () => inScope({ ctx: call, tx, run }, () => work(tx));
+    last = run;
+    return (input ? input.run(run, enter) : enter()).catch(rethrowFromProgram);
+  }).finally(() => input?.close());
+  if (last?.hasSucceeded && last.writes > 0) {
+    if (caller) caller.attempt.hasCalleeCommit = true;
+    noteCommit(call);
+  }
+  return result;
+}
+
+function join<R>(outer: Tx, options: TransactionOptions, work: Work<R>): Promise<R> {
+  const run = findRun(outer) as Run;
+  const enter = (tx: Tx): Promise<R> =>
+    inScope({ ...getScope(), tx, run }, () => work(tx));
+  return run.nest(async () => {
+    if (outer.db === options.db) return enter(outer);
+    // Another service has its own database, outbox and jobs.
+    const { tx, committed } = openTx({ ...options, cause: outer.cause }, run);
+    outer.afterCommit(committed);
+    return enter(tx);
+  });
+}
+
+/** Moleculer returns `meta` to the caller, so this also reaches an action with a key on another node. */
+function noteCommit(ctx: Context | null | undefined): void {
+  const meta: KeyedMeta | undefined = ctx?.meta;
+  if (meta?.$idempotencyOf) meta.$idempotencyCommitted = meta.$idempotencyOf.key;
+}
 
 /** Runs `work` in a transaction with majority and journaled writes. */
 export function inTransaction<O extends string, R>(
@@ -91,92 +117,4 @@ export function finish<R>(committing: Promise<Committed>): Promise<R> {
     (error: unknown) =>
       error instanceof RolledBack ? (error.result as R) : Promise.reject(error),
   );
-}
-
-export interface OpenTx<O extends string> {
-  tx: Tx<O>;
-  /** Runs the hooks. Call it after the commit. */
-  committed: () => void;
-}
-
-/**
- * Creates the transaction object for a run. Events and jobs join the collected writes. Programs spread it and take it
- * apart, so all its members are its own, and none uses `this`.
- */
-export function openTx<O extends string>(
-  { db, service, registry, now, cause, wakerOf, onCommitted }: TransactionOptions,
-  run: Run,
-): OpenTx<O> {
-  const { session, isShared } = run.attempt;
-  const hooks: (() => void)[] = [];
-  const collection = <T extends Document>(name: string) =>
-    new SessionCollection<T>(db.collection<T>(name), session, isShared, run);
-  const enqueue = (row: OutboxRow): void => {
-    run.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
-    hooks.push(() => onCommitted?.(row));
-  };
-  /** A refusal fails the transaction even if the `await` is missing. */
-  const writeJobs = (write: (writer: JobWriter) => void): Promise<void> => {
-    try {
-      return Promise.resolve(write({ db, now, cause, collection }));
-    } catch (error) {
-      return run.track(Promise.reject(error));
-    }
-  };
-  /** Tells this node's runner of the job after the commit. */
-  const announce = (job: NewJob): NewJob => {
-    const { kind, lane = DEFAULT_LANE, dueAt = now } = job;
-    const wake = wakerOf?.(lane, kind);
-    if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
-    return job;
-  };
-  const tx: Tx<O> = {
-    get session() {
-      return run.lendSession();
-    },
-    db,
-    // Copies, because other transactions and later runs have the same.
-    now: new Date(now.getTime()),
-    cause: snapshot(cause) as EventMeta,
-    collection,
-    lock: (key) => lock(run, db, key),
-    publish(eventType, payload, factOptions = {}) {
-      refuseLoss(payload, "JSON", `The payload of ${eventType}`);
-      const fact = { eventType, payload: payload as object, options: factOptions };
-      const row = outboxRow(fact, service, now, cause, registry);
-      const { dueAt } = factOptions;
-      if (dueAt && dueAt > now) {
-        const document = toDelayed(row, dueAt);
-        run.add(ownCollection(db, DELAYED), { name: "insertOne", document });
-        hooks.push(() => delayWakers.get(db)?.(document.dueAt));
-      } else enqueue(row);
-      return row.eventId;
-    },
-    schedule: (...jobs) =>
-      writeJobs((writer) => insertJobs(writer, jobs.map(checkJob).map(announce))),
-    reschedule: (job) =>
-      writeJobs((writer) =>
-        replaceJob(writer, announce(checkJob({ ...job, ...checkJobKey(job) }))),
-      ),
-    unschedule: (job) => writeJobs((writer) => deleteJob(writer, checkJobKey(job))),
-    enqueue,
-    afterCommit(hook) {
-      run.assertOpen();
-      hooks.push(hook);
-    },
-  };
-  registerRun(tx, run);
-  return { tx, committed: () => hooks.forEach(runHook) };
-}
-
-/** A failing hook must not look like a failed transaction, which would be repeated although it was committed. */
-function runHook(hook: () => unknown): void {
-  const warn = (error: unknown): void =>
-    process.emitWarning(`A hook after a commit has failed: ${messageOfError(error)}`);
-  try {
-    const result = leaveScope(hook);
-    if (result) Promise.resolve(result).catch(warn);
-  } catch (error) {
-    warn(error);
-  }
 }

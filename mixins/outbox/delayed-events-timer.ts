@@ -5,10 +5,10 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { isPassing, messageOfError } from "../util/errors/failure.ts";
 import { detach } from "../util/process/async-context.ts";
 import type { Clock } from "../util/time/clock.ts";
-import type { Tx } from "./begin-or-join.ts";
 import { DELAYED, type DelayedRow, delayWakers } from "./delayed-events.ts";
 import { ON_ARRIVAL } from "./row.ts";
 import type { Store } from "./store.ts";
+import type { Tx } from "./tx.ts";
 
 /** Events of other nodes are noticed after this time at the latest. */
 const POLL_MS = 10_000;

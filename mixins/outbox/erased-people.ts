@@ -4,7 +4,7 @@
  */
 import type { ClientSession, Db, UpdateFilter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { Tx } from "./begin-or-join.ts";
+import type { Tx } from "./tx.ts";
 
 export const ERASED = "erased_people";
 export interface ErasedDoc {

@@ -9,15 +9,9 @@ import { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/transaction-runner.ts";
 import { captureContext } from "../util/process/async-context.ts";
 import type { BackgroundSlots } from "../util/process/background-slots.ts";
-import {
-  type Committed,
-  finish,
-  openTx,
-  type TransactionOptions,
-  type Tx,
-} from "./begin-or-join.ts";
+import { type Committed, finish } from "./begin-or-join.ts";
 import { CommitQueue } from "./commit-queue.ts";
-import type { Member } from "./store.ts";
+import { openTx, type TransactionOptions, type Tx } from "./tx.ts";
 
 /** Maximum number of tasks in one transaction. Each has a few writes, so this is well below MongoDB's limits. */
 const GROUP = 25;
@@ -27,6 +21,12 @@ const ITEMS = 200;
 const CLOSES_AFTER_MS = 1_000;
 /** Longer than usual, because other processes also hold the document for a whole group. Just below a request's 10 s. */
 const DEADLINE_MS = 9_000;
+
+/** An item in a shared transaction. Its events must be published through its own `tx`. */
+export interface Member<O extends string, I> {
+  readonly tx: Tx<O>;
+  readonly item: I;
+}
 
 /** A function of its own, or an item for a function that takes all. The tasks of one key are of one kind. */
 interface Task {

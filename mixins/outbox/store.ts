@@ -1,7 +1,13 @@
-/** A service's own database: free access for reads, transactions for writes and their events. */
+/** A service's own database, through which actions, handlers and jobs read, and begin their transactions. */
+
+import type { Context } from "moleculer";
 import type { Db } from "mongodb";
 import type { Preload } from "../mongo/preloaded.ts";
-import type { Tx } from "./begin-or-join.ts";
+import { getScope, inScope } from "../mongo/scope.ts";
+import { rethrowFromProgram } from "../util/errors/origin.ts";
+import { findOuterTx, inTransaction, joinOrBegin } from "./begin-or-join.ts";
+import type { GroupCommit, Member } from "./group-commit.ts";
+import type { TransactionOptions, Tx } from "./tx.ts";
 
 export interface GroupOptions {
   /** Tasks with the same group run one after the other within a process, and share a commit if several are waiting. */
@@ -37,8 +43,39 @@ export interface BackgroundStore<O extends string> extends Store<O> {
   ): Promise<void>;
 }
 
-/** An item in a shared transaction. Its events must be published through its own `tx`. */
-export interface Member<O extends string, I> {
-  readonly tx: Tx<O>;
-  readonly item: I;
+/** @param getOptions with the present time */
+export function openStore<O extends string>(
+  db: Db,
+  getOptions: () => TransactionOptions,
+  groups: GroupCommit,
+  ctx?: Context | null,
+): BackgroundStore<O> {
+  const transact = <R>(
+    work: (tx: Tx<O>) => Promise<R>,
+    { group, lingerMs, preload }: GroupOptions = {},
+  ): Promise<R> => {
+    const options = getOptions();
+    return joinOrBegin(options, ctx, work as (tx: Tx) => Promise<R>, (run) =>
+      group === undefined
+        ? inTransaction(options, run)
+        : groups.run(`${options.service}/${group}`, options, run, lingerMs, preload),
+    );
+  };
+  return {
+    db,
+    inTransaction: transact,
+    inSharedTransaction(item, all, { group, lingerMs }) {
+      if (findOuterTx(db, ctx)) return transact((tx) => all([{ tx, item }]));
+      const options = getOptions();
+      const run = (members: readonly Member<O, typeof item>[]): Promise<void> =>
+        inScope({ ...getScope(), tx: members[0]?.tx }, () => all(members)).catch(
+          rethrowFromProgram,
+        );
+      return groups.add(
+        `${options.service}/${group}`,
+        { options, item, all: run },
+        lingerMs,
+      );
+    },
+  };
 }

@@ -1,10 +1,30 @@
-/** What the function of a transaction gets. */
-import type { ClientSession, Db, Document } from "mongodb";
+/** `tx`, which the function of a transaction gets. `tx.publish` adds an outbox row to the writes of the transaction. */
+
+import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
-import type { Doc, SessionCollection } from "../mongo/session-collection.ts";
-import type { JobKey, NewJob } from "./job-row.ts";
-import type { FactOptions, OutboxRow } from "./row.ts";
+import type { Registry } from "../contracts/registry.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import type { Run } from "../mongo/run.ts";
+import { leaveScope, registerRun } from "../mongo/scope.ts";
+import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
+import { snapshot } from "../mongo/snapshot.ts";
+import type { SendWrites } from "../mongo/write-buffer.ts";
+import { messageOfError } from "../util/errors/failure.ts";
+import { refuseLoss } from "../util/values/losses.ts";
+import { checkJob, checkJobKey } from "./check-job.ts";
+import { DELAYED, delayWakers, toDelayed } from "./delayed-events.ts";
+import {
+  DEFAULT_LANE,
+  deleteJob,
+  insertJobs,
+  type JobKey,
+  type JobWriter,
+  type NewJob,
+  replaceJob,
+} from "./job-row.ts";
+import { lock } from "./lock.ts";
+import { type FactOptions, OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
 
 /** A transaction of service `O`. */
 export interface Tx<O extends string = string> {
@@ -47,4 +67,116 @@ export interface Tx<O extends string = string> {
   enqueue(row: OutboxRow): void;
   /** Runs after the commit, unless the process dies. Use it only for optimisations. Must not throw. */
   afterCommit(hook: () => void): void;
+}
+
+export interface TransactionOptions {
+  client: MongoClient;
+  db: Db;
+  service: string;
+  registry: Registry;
+  now: Date;
+  /** Correlation, causation, actor and trace of the current work, copied to every event. */
+  cause: EventMeta;
+  /** Provides the function that wakes the service's job runner in this process. */
+  wakerOf?: WakerOf;
+  /** Those of `db`. Absent: every transaction commits by itself. */
+  blindCommits?: SendWrites;
+  /** The option `plain`: nothing is shared or deferred. */
+  isPlain?: boolean | undefined;
+  /** Called for each outbox row after the commit. */
+  onCommitted?: (row: OutboxRow) => void;
+}
+
+/** Returns a function that tells the runner of a job in this lane, or undefined if the lane does not exist. */
+export type WakerOf = (
+  lane: string,
+  kind?: string,
+) => ((dueAt: Date, isDue: boolean) => void) | undefined;
+
+export interface OpenTx<O extends string> {
+  tx: Tx<O>;
+  /** Runs the hooks. Call it after the commit. */
+  committed: () => void;
+}
+
+/**
+ * Creates the transaction object for a run. Events and jobs join the collected writes. Programs spread it and take it
+ * apart, so all its members are its own, and none uses `this`.
+ */
+export function openTx<O extends string>(
+  { db, service, registry, now, cause, wakerOf, onCommitted }: TransactionOptions,
+  run: Run,
+): OpenTx<O> {
+  const { session, isShared } = run.attempt;
+  const hooks: (() => void)[] = [];
+  const collection = <T extends Document>(name: string) =>
+    new SessionCollection<T>(db.collection<T>(name), session, isShared, run);
+  const enqueue = (row: OutboxRow): void => {
+    run.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
+    hooks.push(() => onCommitted?.(row));
+  };
+  /** A refusal fails the transaction even if the `await` is missing. */
+  const writeJobs = (write: (writer: JobWriter) => void): Promise<void> => {
+    try {
+      return Promise.resolve(write({ db, now, cause, collection }));
+    } catch (error) {
+      return run.track(Promise.reject(error));
+    }
+  };
+  /** Tells this node's runner of the job after the commit. */
+  const announce = (job: NewJob): NewJob => {
+    const { kind, lane = DEFAULT_LANE, dueAt = now } = job;
+    const wake = wakerOf?.(lane, kind);
+    if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
+    return job;
+  };
+  const tx: Tx<O> = {
+    get session() {
+      return run.lendSession();
+    },
+    db,
+    // Copies, because other transactions and later runs have the same.
+    now: new Date(now.getTime()),
+    cause: snapshot(cause) as EventMeta,
+    collection,
+    lock: (key) => lock(run, db, key),
+    publish(eventType, payload, factOptions = {}) {
+      refuseLoss(payload, "JSON", `The payload of ${eventType}`);
+      const fact = { eventType, payload: payload as object, options: factOptions };
+      const row = outboxRow(fact, service, now, cause, registry);
+      const { dueAt } = factOptions;
+      if (dueAt && dueAt > now) {
+        const document = toDelayed(row, dueAt);
+        run.add(ownCollection(db, DELAYED), { name: "insertOne", document });
+        hooks.push(() => delayWakers.get(db)?.(document.dueAt));
+      } else enqueue(row);
+      return row.eventId;
+    },
+    schedule: (...jobs) =>
+      writeJobs((writer) => insertJobs(writer, jobs.map(checkJob).map(announce))),
+    reschedule: (job) =>
+      writeJobs((writer) =>
+        replaceJob(writer, announce(checkJob({ ...job, ...checkJobKey(job) }))),
+      ),
+    unschedule: (job) => writeJobs((writer) => deleteJob(writer, checkJobKey(job))),
+    enqueue,
+    afterCommit(hook) {
+      run.assertOpen();
+      hooks.push(hook);
+    },
+  };
+  registerRun(tx, run);
+  return { tx, committed: () => hooks.forEach(runHook) };
+}
+
+/** A failing hook must not look like a failed transaction, which would be repeated although it was committed. */
+function runHook(hook: () => unknown): void {
+  const warn = (error: unknown): void =>
+    process.emitWarning(`A hook after a commit has failed: ${messageOfError(error)}`);
+  try {
+    const result = leaveScope(hook);
+    if (result) Promise.resolve(result).catch(warn);
+  } catch (error) {
+    warn(error);
+  }
 }

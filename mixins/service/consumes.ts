@@ -12,7 +12,7 @@ import {
 import { checkHandlerOptions } from "../consumer/handler-options.ts";
 import type { EventName } from "../contracts/contract.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
-import type { Tx } from "../outbox/begin-or-join.ts";
+import type { Tx } from "../outbox/tx.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { partOf } from "../util/values/part-of.ts";

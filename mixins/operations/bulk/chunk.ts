@@ -1,7 +1,7 @@
 /** Changes the letters of a chunk during a step. Each keeps its position in the selection. */
 
 import { ownCollection } from "../../mongo/own-collection.ts";
-import type { Tx } from "../../outbox/begin-or-join.ts";
+import type { Tx } from "../../outbox/tx.ts";
 import { CHUNKS, type ChunkDoc, type ChunkLetter } from "./repository.ts";
 
 const chunksIn = (tx: Tx) => ownCollection<ChunkDoc>(tx, CHUNKS);

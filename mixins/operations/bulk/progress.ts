@@ -5,8 +5,8 @@
 
 import type { Settle } from "../../jobs/job.ts";
 import { ownCollection } from "../../mongo/own-collection.ts";
-import type { Tx } from "../../outbox/begin-or-join.ts";
 import type { NewJob } from "../../outbox/job-row.ts";
+import type { Tx } from "../../outbox/tx.ts";
 import { isGoing, type Next } from "./model.ts";
 import { type BulkDoc, OPERATIONS } from "./repository.ts";
 

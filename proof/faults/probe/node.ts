@@ -8,7 +8,7 @@ import type { Db } from "mongodb";
 import type { EventMeta } from "#backbone";
 import { brokerOptions } from "#shared/node/broker-options";
 import { readSettings } from "#shared/settings/env";
-import type { TransactionOptions } from "../../../mixins/outbox/begin-or-join.ts";
+import type { TransactionOptions } from "../../../mixins/outbox/tx.ts";
 import { SHARED } from "./documents.ts";
 import { contractsOf, type Domain } from "./domains.ts";
 import { answerForMemory } from "./live-memory.ts";
