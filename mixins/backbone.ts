@@ -23,7 +23,7 @@ import { GroupCommit } from "./outbox/group-commit.ts";
 import type { BackgroundStore } from "./outbox/store.ts";
 import { openStore } from "./outbox/store.ts";
 import type { TransactionOptions, WakerOf } from "./outbox/tx.ts";
-import { createBlindCommits } from "./outbox/write-only-commits.ts";
+import { createWriteOnlyCommits } from "./outbox/write-only-commits.ts";
 import type { Metrics } from "./telemetry/metrics.ts";
 import { metricsOf } from "./telemetry/of-broker.ts";
 import { samplePool } from "./telemetry/pool.ts";
@@ -137,10 +137,10 @@ export function createBackbone(
     databases.set(service, known);
     return known;
   };
-  const blindCommits = new Map<string, SendWrites>();
-  const blindCommitsOf = (service: string): SendWrites => {
-    const known = blindCommits.get(service) ?? createBlindCommits(client);
-    blindCommits.set(service, known);
+  const writeOnlyCommits = new Map<string, SendWrites>();
+  const getWriteOnlyCommits = (service: string): SendWrites => {
+    const known = writeOnlyCommits.get(service) ?? createWriteOnlyCommits(client);
+    writeOnlyCommits.set(service, known);
     return known;
   };
   const sendHint = createHintSender(broker);
@@ -152,7 +152,7 @@ export function createBackbone(
     registry,
     now: clock(),
     cause,
-    blindCommits: blindCommitsOf(service),
+    writeOnlyCommits: getWriteOnlyCommits(service),
     isPlain: settings.plain,
     onCommitted: (row) => {
       const db = database(service);

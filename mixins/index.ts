@@ -1,5 +1,5 @@
 /**
- * The front door: the middleware, the mixins, and the types of transactions, handlers and jobs. README.md explains them.
+ * The main entry: the middleware, the mixins, and the types of transactions, handlers and jobs. README.md explains them.
  *
  *   outbox       events stored in the transaction of their change, until the relay has published them
  *   relay        publishes all outboxes to the exchange; one is active among the nodes
@@ -25,7 +25,7 @@ export type { BackboneSchema, BackboneService } from "./service/schema-types.ts"
 export { CommitUnknownError, TransactionEndedError } from "./util/errors/errors.ts";
 export { SetupError } from "./util/errors/setup-error.ts";
 
-// These keep working for the programs that use them. New programs need only what README.md lists.
+// These keep working for the programs that use them. New programs need only what docs/options.md lists.
 
 export type {
   /** @deprecated */ Envelope,
@@ -51,13 +51,13 @@ export type {
 } from "./contracts/tools.ts";
 export {
   /** @deprecated */ type AnyJobKind,
-  /** @deprecated */ type Away,
   /** @deprecated */ type EndTogether,
-  /** @deprecated */ isAwayTooLong,
+  /** @deprecated */ isUnavailableTooLong as isAwayTooLong,
   /** @deprecated */ type JobKind,
   /** @deprecated */ type JobTools,
   /** @deprecated */ type Retry,
   /** @deprecated */ type Settle,
+  /** @deprecated */ type Unavailability as Away,
   /** @deprecated */ untilDone,
 } from "./jobs/job.ts";
 export type { /** @deprecated */ PoolOptions } from "./jobs/pool.ts";
@@ -65,7 +65,7 @@ export type {
   /** @deprecated */ RelayLimits,
   /** @deprecated */ Retention,
 } from "./options.ts";
-export type { /** @deprecated */ FactOptions } from "./outbox/row.ts";
+export type { /** @deprecated */ PublishOptions as FactOptions } from "./outbox/row.ts";
 export type {
   /** @deprecated */ BackgroundStore,
   /** @deprecated */ Store,

@@ -4,7 +4,7 @@ import type { OutgoingMessage } from "./message.ts";
 import { HEADER } from "./names.ts";
 
 export interface DeliveryState {
-  /** Earlier attempts in this episode. */
+  /** Earlier attempts in this retry cycle. */
   attempts: number;
   episode: number;
   /** Deliveries without a result, because the process died or the channel was lost. */

@@ -57,7 +57,7 @@ export const HEADER = {
   context: "x-moleculer-meta",
   /** JSON: the span of Moleculer's tracer that has caused the event. */
   parentSpan: "x-moleculer-span",
-  /** Earlier attempts in this episode (in retry copies and dead letters). */
+  /** Earlier attempts in this retry cycle (in retry copies and dead letters). */
   attempt: "x-attempt",
   firstFailedAt: "x-first-failed-at",
   errorCode: "x-error-code",
@@ -66,7 +66,7 @@ export const HEADER = {
   errorPlace: "x-error-place",
   /** The service whose consumer failed. */
   consumer: "x-consumer",
-  /** 1 for the first episode, increased with every replay of the dead letter. */
+  /** 1 for the first retry cycle, increased with every replay of the dead letter. */
   episode: "x-episode",
   /** Set on replays: id of the dead letter, so that another failure updates the same document. */
   deadLetter: "x-dead-letter",

@@ -2,7 +2,7 @@
 import type { Channel } from "amqplib";
 import { inTime } from "../util/time/in-time.ts";
 import type { EventConnection } from "./connection.ts";
-import { BrokerAwayError } from "./errors.ts";
+import { BrokerUnavailableError } from "./errors.ts";
 import type { HeldMessages } from "./held-messages.ts";
 import { ignoreReplies, onOwnChannel, REPLY } from "./own-channel.ts";
 
@@ -19,9 +19,11 @@ export interface QueueDepth {
 }
 
 const late = () =>
-  new BrokerAwayError(`RabbitMQ did not respond within ${PATIENCE_MS / 1000} seconds.`);
+  new BrokerUnavailableError(
+    `RabbitMQ did not respond within ${PATIENCE_MS / 1000} seconds.`,
+  );
 
-/** @throws BrokerAwayError if the broker does not respond in time */
+/** @throws BrokerUnavailableError if the broker does not respond in time */
 export async function queueDepths(
   connection: Connection,
   names: readonly string[],
@@ -29,7 +31,7 @@ export async function queueDepths(
 ): Promise<QueueDepth[]> {
   // Requesting a channel now would wait for the connection.
   if (!connection.connected)
-    throw new BrokerAwayError("RabbitMQ is currently not connected.");
+    throw new BrokerUnavailableError("RabbitMQ is currently not connected.");
   const [depths, held] = await Promise.all([
     inTime(PATIENCE_MS, readDepths(connection, names), late),
     heldMessages?.(),

@@ -6,7 +6,7 @@
  */
 import type { Channel, ConsumeMessage } from "amqplib";
 import { messageOfError } from "../util/errors/failure.ts";
-import { Seldom } from "../util/process/repeats.ts";
+import { LogThrottle } from "../util/process/repeats.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { Acks } from "./acks.ts";
 import { closeChannel } from "./close-channel.ts";
@@ -45,7 +45,7 @@ export class Subscription {
   #failures = 0;
   /** Monotonic milliseconds. NaN: not consuming. */
   #consumingSince = Number.NaN;
-  readonly #telling = new Seldom();
+  readonly #errorLog = new LogThrottle();
 
   constructor(options: SubscriptionOptions) {
     this.#options = options;
@@ -153,7 +153,7 @@ export class Subscription {
   }
 
   #tell(what: string): void {
-    if (!this.#telling.isDue(this.#failures === 0)) return;
+    if (!this.#errorLog.isDue(this.#failures === 0)) return;
     this.#options.logger.warn(`${this.#options.queue}: ${what}; trying again.`);
   }
 

@@ -6,7 +6,7 @@ const GROWTH = 1.03;
 const MOST = 1_000;
 
 /** What batches that were given up have shown about the handlers (`mongo/batch.ts`). */
-export class BatchLessons {
+export class BatchBackoff {
   /** In a batch, a handler that is not pure may only be among this many first calls. */
   calls = MOST;
   /** Handlers that call actions, and so run by themselves. */

@@ -30,15 +30,15 @@ import { BatchEnded } from "../mongo/batch.ts";
 import { HandlerTimeoutError, UnavailableError } from "../util/errors/errors.ts";
 import {
   isInfrastructureFailure,
-  isPassing,
   isServiceUnavailable,
+  isTransient,
   messageOfError,
 } from "../util/errors/failure.ts";
 import type { Worker, WorkerReport } from "../util/process/activity.ts";
 import { detach } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { Pause } from "../util/time/pause.ts";
-import { BatchLessons } from "./batch-backoff.ts";
+import { BatchBackoff } from "./batch-backoff.ts";
 import { foreignEventsOf } from "./foreign-events.ts";
 import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
 import { describeHeld } from "./heartbeat-report.ts";
@@ -84,7 +84,7 @@ export class Consumer implements Worker {
   readonly #pumpWithSlot = (overdue: boolean): void => this.#pump(overdue);
   /** undefined: the consumer is stopped. */
   #outage: Outage | undefined;
-  readonly #lessons = new BatchLessons();
+  readonly #backoff = new BatchBackoff();
   readonly #idle = new Pause();
   #endSamples: (() => void) | undefined;
   readonly #meter: ConsumerMeter;
@@ -275,7 +275,7 @@ export class Consumer implements Worker {
         taken,
         now,
         isOrdered: this.#isOrdered,
-        lessons: this.#lessons,
+        backoff: this.#backoff,
       });
       if (!plan) {
         // Work that waits for one of our own transactions is reconsidered when that ends.
@@ -335,14 +335,14 @@ export class Consumer implements Worker {
     try {
       while (left.length > 1) left = await this.#attempts.together(left);
     } catch (error) {
-      if (error instanceof BatchEnded) this.#lessons.ended(error);
+      if (error instanceof BatchEnded) this.#backoff.ended(error);
       else if (!(await this.#isOutage(error))) {
         this.#meter.counts.fallbacks++;
         for (const work of left) work.split = toSplitReason(error);
       }
       return this.#putBack(left);
     }
-    this.#lessons.committed();
+    this.#backoff.committed();
     for (const work of left) await this.#runOne(work);
   }
 
@@ -363,7 +363,7 @@ export class Consumer implements Worker {
 
   /** Decides who waits: the whole consumer, or this event. @throws the error, if waiting can't help */
   async #waitAfter(error: unknown, work: Work): Promise<void> {
-    if (!isPassing(error)) throw error;
+    if (!isTransient(error)) throw error;
     if ((await this.#isOutage(error)) || this.state === "stopped") this.#hold(work, 0);
     else if (this.#isLive(work)) await this.#attempts.wait(work, error);
   }

@@ -7,11 +7,11 @@ import { RETRY_DELAYS_S } from "../amqp/names.ts";
 import { attemptsWith, type NextStep, nextStep, nextWait } from "./retry-policy.ts";
 
 export type DeliveryStep =
-  /** Reads the recorded attempts of this episode. The answer is `Recorded`. */
+  /** Reads the recorded attempts of this retry cycle. The answer is `Recorded`. */
   | { do: "look up" }
   /** Runs inbox entry, handler and events in one transaction. The answer is an `AttemptResult`. */
   | { do: "attempt"; attempt: number }
-  /** Records the failed attempt. The answer is the number of recorded failures in this episode. */
+  /** Records the failed attempt. The answer is the number of recorded failures in this retry cycle. */
   | { do: "record"; attempt: number; error: unknown }
   /**
    * Sends a copy to a retry queue or the dead letters and waits for its confirm. The answer is "refused" if a retry

@@ -1,7 +1,7 @@
 /** Selects what a consumer handles next. Pure, except that it removes items from the given buffer. */
 
 import { HandlerTimeoutError } from "../util/errors/errors.ts";
-import { BatchLessons } from "./batch-backoff.ts";
+import { BatchBackoff } from "./batch-backoff.ts";
 import type { EventHandler } from "./handler.ts";
 
 /** Deliveries without a result after which a message is suspected of killing its process. */
@@ -88,7 +88,7 @@ export function takeNext<W extends Candidate>(
     random = Math.random,
     now = 0,
     isOrdered = false,
-    lessons = new BatchLessons(),
+    backoff = new BatchBackoff(),
   } = {},
 ): Plan<W> | undefined {
   if (running.some(({ kind }) => kind === "suspect")) return undefined;
@@ -104,16 +104,16 @@ export function takeNext<W extends Candidate>(
   if (isSlow(head)) return take(buffer, [head], "single");
   const shared = running.filter(({ kind }) => kind === "shared");
   // One after the other, because the events of a batch often write to the same documents.
-  if (isAlone(head, lessons))
+  if (isAlone(head, backoff))
     return shared.length === 0 ? take(buffer, [head], "shared") : undefined;
   if (shared.length >= limits.shared || shared.some(({ chunk }) => chunk.some(takesAll)))
     return undefined;
   const end = healthy.findIndex(
     (work) =>
-      isSlow(work) || isAlone(work, lessons) || (shared.length > 0 && takesAll(work)),
+      isSlow(work) || isAlone(work, backoff) || (shared.length > 0 && takesAll(work)),
   );
   const fitting = end === -1 ? healthy : healthy.slice(0, end);
-  const chunk = fillBatch(fitting, limits.batch, lessons, isOrdered);
+  const chunk = fillBatch(fitting, limits.batch, backoff, isOrdered);
   const isFirst = shared.length === 0 && !taken;
   return isFirst || chunk.length >= limits.beside || chunk.some(isWatched)
     ? take(buffer, chunk, "shared")
@@ -128,7 +128,7 @@ const findAggregate = ({ event }: Candidate, isOrdered: boolean): string | undef
 function fillBatch<W extends Candidate>(
   works: readonly W[],
   size: number,
-  lessons: BatchLessons,
+  backoff: BatchBackoff,
   isOrdered: boolean,
 ): W[] {
   const chunk: W[] = [];
@@ -137,7 +137,7 @@ function fillBatch<W extends Candidate>(
   for (const work of works) {
     const aggregate = findAggregate(work, isOrdered);
     if (heldUp.has(aggregate)) continue;
-    if (chunk.length === size || calls.exceeds(work, lessons.calls)) break;
+    if (chunk.length === size || calls.exceeds(work, backoff.calls)) break;
     if (calls.add(work, aggregate)) chunk.push(work);
     else heldUp.add(aggregate);
   }
@@ -219,7 +219,7 @@ const takesAll = ({ handler }: Candidate): boolean => handler?.handleAll !== und
 
 const isAlone = (
   { split, dueAt, handler }: Candidate,
-  { calling }: BatchLessons,
+  { calling }: BatchBackoff,
 ): boolean => split !== undefined || dueAt !== undefined || calling.has(handler);
 
 /** A call to a service that is unavailable may last until its timeout. */

@@ -31,14 +31,14 @@ export class Failures {
     this.#sendCopy = sendCopy;
   }
 
-  /** Recorded attempts of this episode. There are some if a process died between an attempt and its ack. */
+  /** Recorded attempts of this retry cycle. There are some if a process died between an attempt and its ack. */
   async recorded({ event, state }: Work): Promise<Recorded> {
     const _id = inboxKey(this.#service, event.eventId);
     const entry = await bookkeeping(
       "Reading the attempts",
       this.#attempts().findOne({ _id }),
     );
-    const failures = ofEpisode(entry, state.episode);
+    const failures = filterByRetryCycle(entry, state.episode);
     const last = failures.at(-1);
     return { attempts: failures.length, error: last && new RecordedError(last) };
   }
@@ -46,7 +46,7 @@ export class Failures {
   /**
    * Records the attempt for the event's history. The count covers all copies of the event, so duplicates do not get
    * additional attempts.
-   * @returns failures of this episode, including this one
+   * @returns failures of this retry cycle, including this one
    */
   async record(
     { event, state }: Work,
@@ -61,7 +61,7 @@ export class Failures {
       { upsert: true, returnDocument: "after", projection: { "failures.episode": 1 } },
     );
     const entry = await bookkeeping("Recording the attempt", update);
-    return ofEpisode(entry, state.episode).length;
+    return filterByRetryCycle(entry, state.episode).length;
   }
 
   /** Sends the copy and waits for its confirm. */
@@ -136,5 +136,8 @@ export class Failures {
   }
 }
 
-const ofEpisode = (entry: AttemptsEntry | null, episode: number): FailedAttempt[] =>
+const filterByRetryCycle = (
+  entry: AttemptsEntry | null,
+  episode: number,
+): FailedAttempt[] =>
   entry?.failures.filter((failure) => failure.episode === episode) ?? [];

@@ -14,7 +14,7 @@ import {
   messageOfError,
 } from "../util/errors/failure.ts";
 import { describeError } from "../util/errors/report.ts";
-import { Seldom } from "../util/process/repeats.ts";
+import { LogThrottle } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
 import {
   type AttemptResult,
@@ -46,7 +46,7 @@ type Step<K extends DeliveryStep["do"]> = Extract<DeliveryStep, { do: K }>;
 
 export class Attempts {
   readonly #options: AttemptsOptions;
-  readonly #tellingWaits = new Seldom();
+  readonly #waitsLog = new LogThrottle();
   constructor(options: AttemptsOptions) {
     this.#options = options;
   }
@@ -67,7 +67,7 @@ export class Attempts {
   wait(work: Work, error: unknown): Promise<void> {
     const { context, logger, meter, isOrdered } = this.#options;
     const { eventType, eventId } = work.event;
-    if (this.#tellingWaits.isDue(false))
+    if (this.#waitsLog.isDue(false))
       logger.warn(
         `${context.service}: ${eventType} ${eventId} waits, ${messageOfError(error)}`,
       );

@@ -28,7 +28,7 @@ export function callOf(caller: Context | ServiceBroker): Call {
  * Calls one of the backbone's internal actions. They are in no contract, so the caller must know the type of the
  * result.
  */
-export async function askInside<R>(
+export async function callInternal<R>(
   call: Call,
   action: string,
   params: object,

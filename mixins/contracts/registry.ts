@@ -2,7 +2,7 @@
 
 import { describeError } from "../util/errors/report.ts";
 import type { Contract, EventDef, Version } from "./contract.ts";
-import { compileDoor } from "./schema/schema.ts";
+import { compileValidator } from "./schema/schema.ts";
 
 export type Reading =
   | { ok: true; payload: unknown }
@@ -77,20 +77,20 @@ const anyEvent = (type: string): KnownEvent => ({
 });
 
 function knownEvent(type: string, owner: string, def: EventDef): KnownEvent {
-  const doors = new Map(
+  const validators = new Map(
     Object.entries(def.versions).map(
-      ([version, { schema }]) => [version, compileDoor(schema)] as const,
+      ([version, { schema }]) => [version, compileValidator(schema)] as const,
     ),
   );
   const read = (version: Version, payload: unknown): Reading => {
-    const open = doors.get(version);
-    if (!open)
+    const validate = validators.get(version);
+    if (!validate)
       return {
         ok: false,
         code: "UNKNOWN_VERSION",
         message: `${type} has no version ${version}.`,
       };
-    const { value, errors } = open(payload);
+    const { value, errors } = validate(payload);
     if (errors.length > 0) {
       const violations = errors.map(({ path, message }) => `${path || "/"} ${message}`);
       return {

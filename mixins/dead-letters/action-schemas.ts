@@ -5,7 +5,7 @@
 import Type, { type Static } from "typebox";
 import type { FieldsOf } from "../contracts/contract.ts";
 import { nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
-import { bulkQuestions } from "./bulk-action-schemas.ts";
+import { bulkActionSchemas } from "./bulk-action-schemas.ts";
 import {
   DeadLetterId,
   filterFields,
@@ -116,7 +116,7 @@ const DryRun = Type.Object({
 });
 
 /** Parameters and result of each action. */
-export const questions = {
+export const deadLetterSchemas = {
   list: { params: { ...filterFields, ...paging }, result: page(Item) },
   groups: { params: filterFields, result: Type.Object({ items: Type.Array(Group) }) },
   show: { params: target, result: Detail },
@@ -152,9 +152,11 @@ export const questions = {
     },
     result: page(AuditItem),
   },
-  ...bulkQuestions,
+  ...bulkActionSchemas,
 } as const;
-export type Questions = typeof questions;
-export type QuestionName = keyof Questions;
-export type Asked<Q extends QuestionName> = FieldsOf<Questions[Q]["params"]>;
-export type Answer<Q extends QuestionName> = Static<Questions[Q]["result"]>;
+export type DeadLetterSchemas = typeof deadLetterSchemas;
+export type DeadLetterAction = keyof DeadLetterSchemas;
+export type DeadLetterParams<Q extends DeadLetterAction> = FieldsOf<
+  DeadLetterSchemas[Q]["params"]
+>;
+export type Answer<Q extends DeadLetterAction> = Static<DeadLetterSchemas[Q]["result"]>;

@@ -8,12 +8,12 @@ import {
 } from "../contracts/schema/checked-action.ts";
 import { closed } from "../contracts/schema/fields.ts";
 import { namesOf } from "../util/values/tables.ts";
-import { type QuestionName, questions } from "./action-schemas.ts";
+import { type DeadLetterAction, deadLetterSchemas } from "./action-schemas.ts";
 import { DeadLetterOperations } from "./operations.ts";
 
-const answerTo = (name: QuestionName): ActionSchema =>
+const answerTo = (name: DeadLetterAction): ActionSchema =>
   checkedAction(
-    Type.Object(questions[name].params, closed),
+    Type.Object(deadLetterSchemas[name].params, closed),
     ({ self, service, params, ctx }) => {
       const operator = {
         actorId: operatorOf(ctx, "Steps on dead letters require an actor."),
@@ -30,5 +30,5 @@ const answerTo = (name: QuestionName): ActionSchema =>
   );
 
 export const deadLetterActions: Actions = Object.fromEntries(
-  namesOf(questions).map((name) => [`deadLetters.${name}`, answerTo(name)]),
+  namesOf(deadLetterSchemas).map((name) => [`deadLetters.${name}`, answerTo(name)]),
 );

@@ -31,7 +31,7 @@ export function archiveDecision(
     };
   const isReplay =
     existing.status === "replaying" && incoming.episode >= existing.episode;
-  // A second copy of an archived episode, after a crash between write and ack or a duplicate message.
+  // A second copy of an archived retry cycle, after a crash between write and ack or a duplicate message.
   if (!isReplay && incoming.episode <= existing.episode)
     return { kind: "drop", because: "known" };
   return {

@@ -35,7 +35,7 @@ const Selected = Type.Object({
   after: nullable(Type.String()),
 });
 const ids = Type.Array(DeadLetterId, { maxItems: MOST_SELECTED });
-export const bulkQuestions = {
+export const bulkActionSchemas = {
   count: { params: selection, result: Type.Object({ count: Type.Integer() }) },
   select: {
     params: {

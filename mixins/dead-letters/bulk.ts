@@ -6,8 +6,8 @@ import type { Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { codeOf, isPassing, messageOfError } from "../util/errors/failure.ts";
-import type { Answer, Asked } from "./action-schemas.ts";
+import { codeOf, isTransient, messageOfError } from "../util/errors/failure.ts";
+import type { Answer, DeadLetterParams } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { type Change, type LetterChange, type Operator, writeChanges } from "./change.ts";
 import { outlastLooks } from "./closed.ts";
@@ -29,13 +29,13 @@ const AT_A_TIME = 8;
 const SMALL_BYTES = 16_384;
 const MAX_MESSAGE = 500;
 
-type Step = Asked<"bulk">;
+type Step = DeadLetterParams<"bulk">;
 type Frozen = Step["letters"][number];
 type Outcome = Answer<"bulk">["outcomes"][number];
 
 const untilOf = (
   { service }: Archive,
-  { filter, until }: Asked<"count">,
+  { filter, until }: DeadLetterParams<"count">,
 ): Filter<DeadLetter> => ({
   ...matchOf({ ...filter, consumer: service }),
   ...(until !== undefined && { deadAt: { $lte: new Date(until) } }),
@@ -43,7 +43,7 @@ const untilOf = (
 
 export async function count(
   archive: Archive,
-  params: Asked<"count">,
+  params: DeadLetterParams<"count">,
 ): Promise<Answer<"count">> {
   await resolveReplays(archive);
   const letters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
@@ -53,7 +53,7 @@ export async function count(
 /** Returns a page of the matching letters, oldest first. */
 export async function select(
   archive: Archive,
-  { after, limit = 1_000, ...params }: Asked<"select">,
+  { after, limit = 1_000, ...params }: DeadLetterParams<"select">,
 ): Promise<Answer<"select">> {
   if (!after) await resolveReplays(archive);
   const place = after ? placeOf(after) : undefined;
@@ -83,7 +83,7 @@ const placeOf = (after: string): { at: Date; id: string } => {
 /** Ids without a letter keep their place, and are refused when they are processed. */
 export async function freeze(
   { db }: Archive,
-  { ids }: Asked<"freeze">,
+  { ids }: DeadLetterParams<"freeze">,
 ): Promise<Answer<"freeze">> {
   const found = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
     .find({ _id: { $in: ids } }, { projection: { episode: 1 } })
@@ -94,7 +94,7 @@ export async function freeze(
 
 export async function statuses(
   { db }: Archive,
-  { ids }: Asked<"statuses">,
+  { ids }: DeadLetterParams<"statuses">,
 ): Promise<Answer<"statuses">> {
   const found = await ownCollection<DeadLetter>(db, DEAD_LETTERS)
     .find({ _id: { $in: ids } }, { projection: { status: 1 } })
@@ -104,7 +104,7 @@ export async function statuses(
 
 export async function tally(
   archive: Archive,
-  { operationId, resolvedUpTo }: Asked<"tally">,
+  { operationId, resolvedUpTo }: DeadLetterParams<"tally">,
 ): Promise<Answer<"tally">> {
   await resolveReplays(archive);
   const letters = ownCollection<DeadLetter>(archive.db, DEAD_LETTERS);
@@ -138,7 +138,7 @@ export async function bulk(
   const outcomes = await changeAll(archive, operator, step, {
     bytes: { $lte: SMALL_BYTES },
   }).catch((error: unknown) =>
-    isPassing(error) ? Promise.reject(error) : new Map<string, Outcome>(),
+    isTransient(error) ? Promise.reject(error) : new Map<string, Outcome>(),
   );
   const left = step.letters.filter(({ id }) => !outcomes.has(id));
   const work = async (): Promise<void> => {
@@ -218,7 +218,7 @@ const toDone = (id: string): Outcome => ({
 
 /** An unexpected error also affects only this letter. @throws an outage */
 function toRefusal(id: string, error: unknown): Outcome {
-  if (isPassing(error)) throw error;
+  if (isTransient(error)) throw error;
   const message = messageOfError(error).slice(0, MAX_MESSAGE);
   return { id, outcome: "refused", code: codeOf(error), message };
 }

@@ -11,7 +11,7 @@ export const DEAD_LETTER_CHUNKS = "dead_letter_chunks";
 export const ATTEMPTS = "attempts";
 
 export interface FailedAttempt {
-  /** Number of the attempt within its episode, from 1. */
+  /** Number of the attempt within its retry cycle, from 1. */
   attempt: number;
   episode: number;
   at: Date;
@@ -70,7 +70,7 @@ export interface DeadLetter {
   /** AMQP properties and headers as received, converted to plain JSON. */
   properties: Record<string, unknown>;
   attempts: number;
-  /** The current episode while replaying, otherwise the one that failed. */
+  /** The current retry cycle while replaying, otherwise the one that failed. */
   episode: number;
   firstFailedAt: Date;
   deadAt: Date;

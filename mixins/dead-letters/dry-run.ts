@@ -1,7 +1,7 @@
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { AppError } from "../util/errors/errors.ts";
-import type { Answer, Asked } from "./action-schemas.ts";
+import type { Answer, DeadLetterParams } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
 import { type DeadLetter, type DeadLetterStatus, listKeys } from "./dead-letter.ts";
@@ -11,11 +11,11 @@ import { find } from "./read.ts";
 import { resolveOne } from "./resolve.ts";
 import { MAX_SHOWN_BYTES } from "./views.ts";
 
-export type ReplayOptions = Pick<Asked<"replay">, "newEventId" | "force">;
+export type ReplayOptions = Pick<DeadLetterParams<"replay">, "newEventId" | "force">;
 
 export async function dryRun(
   archive: Archive,
-  { id, ...options }: Asked<"dryRun">,
+  { id, ...options }: DeadLetterParams<"dryRun">,
 ): Promise<Answer<"dryRun">> {
   const { db, backbone, service } = archive;
   await resolveOne(archive, id);

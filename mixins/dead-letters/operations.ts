@@ -1,6 +1,6 @@
-/** Operators' actions on the dead letters of a service, one method for each entry in questions.ts. */
+/** Operators' actions on the dead letters of a service, one method for each entry in action-schemas.ts. */
 import type { Backbone } from "../backbone.ts";
-import type { Asked } from "./action-schemas.ts";
+import type { DeadLetterParams } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf, storedForm } from "./body.ts";
 import { bulk, count, freeze, select, statuses, tally } from "./bulk.ts";
@@ -26,21 +26,21 @@ export class DeadLetterOperations {
     this.#operator = operator;
   }
 
-  list(params: Asked<"list">) {
+  list(params: DeadLetterParams<"list">) {
     return list(this.#archive, params);
   }
-  groups(params: Asked<"groups">) {
+  groups(params: DeadLetterParams<"groups">) {
     return groups(this.#archive, params);
   }
-  show(params: Asked<"show">) {
+  show(params: DeadLetterParams<"show">) {
     return show(this.#archive, params);
   }
-  audit(params: Asked<"audit">) {
+  audit(params: DeadLetterParams<"audit">) {
     return audit(this.#archive, params);
   }
 
   /** @throws DeadLetterStateError, EditRefusedError */
-  edit({ id, payload, body }: Asked<"edit">): Promise<DetailView> {
+  edit({ id, payload, body }: DeadLetterParams<"edit">): Promise<DetailView> {
     if ((payload === undefined) === (body === undefined))
       throw new EditRefusedError("Send either payload or body.", "");
     const edit: Edit = payload !== undefined ? { payload } : { body: body as object };
@@ -67,37 +67,37 @@ export class DeadLetterOperations {
   }
 
   /** @throws DeadLetterStateError, NotReplayableError, InboxExpiredError */
-  replay({ id, ...options }: Asked<"replay">): Promise<DetailView> {
+  replay({ id, ...options }: DeadLetterParams<"replay">): Promise<DetailView> {
     return this.#step(id, (letter, tx) => replayed(this.#archive, letter, tx, options));
   }
-  async discard({ id, reason }: Asked<"discard">): Promise<DetailView> {
+  async discard({ id, reason }: DeadLetterParams<"discard">): Promise<DetailView> {
     const view = await this.#step(id, async (letter) => discarded(letter, reason));
     await outlastLooks();
     return view;
   }
-  restore({ id }: Asked<"restore">): Promise<DetailView> {
+  restore({ id }: DeadLetterParams<"restore">): Promise<DetailView> {
     return this.#step(id, async (letter) => restored(letter));
   }
-  dryRun(params: Asked<"dryRun">) {
+  dryRun(params: DeadLetterParams<"dryRun">) {
     return dryRun(this.#archive, params);
   }
 
-  count(params: Asked<"count">) {
+  count(params: DeadLetterParams<"count">) {
     return count(this.#archive, params);
   }
-  select(params: Asked<"select">) {
+  select(params: DeadLetterParams<"select">) {
     return select(this.#archive, params);
   }
-  freeze(params: Asked<"freeze">) {
+  freeze(params: DeadLetterParams<"freeze">) {
     return freeze(this.#archive, params);
   }
-  bulk(params: Asked<"bulk">) {
+  bulk(params: DeadLetterParams<"bulk">) {
     return bulk(this.#archive, this.#operator, params);
   }
-  tally(params: Asked<"tally">) {
+  tally(params: DeadLetterParams<"tally">) {
     return tally(this.#archive, params);
   }
-  statuses(params: Asked<"statuses">) {
+  statuses(params: DeadLetterParams<"statuses">) {
     return statuses(this.#archive, params);
   }
 

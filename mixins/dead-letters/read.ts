@@ -8,7 +8,7 @@ import {
 } from "../contracts/schema/paging.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
-import type { Answer, Asked } from "./action-schemas.ts";
+import type { Answer, DeadLetterParams } from "./action-schemas.ts";
 import type { Archive } from "./archive-batch.ts";
 import { contentOf } from "./body.ts";
 import {
@@ -28,7 +28,7 @@ const MAX_AUDIT_SHOWN = 200;
 const MAX_GROUPS = 200;
 
 export type LetterFilter = Pick<
-  Asked<"list">,
+  DeadLetterParams<"list">,
   "consumer" | "eventType" | "fingerprint" | "status"
 >;
 
@@ -47,7 +47,7 @@ export const matchOf = ({
 /** Newest first by time and id. All services use this order, so that their pages can be merged. */
 export async function list(
   archive: Archive,
-  { cursor, limit = DEFAULT_LIMIT, ...filter }: Asked<"list">,
+  { cursor, limit = DEFAULT_LIMIT, ...filter }: DeadLetterParams<"list">,
 ): Promise<Answer<"list">> {
   await resolveReplays(archive);
   const after = cursor === undefined ? undefined : cursorOf(cursor);
@@ -99,7 +99,7 @@ function cursorOf(cursor: string): { at: Date; id: string } {
 /** By default only open ones. */
 export async function groups(
   archive: Archive,
-  filter: Asked<"groups">,
+  filter: DeadLetterParams<"groups">,
 ): Promise<Answer<"groups">> {
   await resolveReplays(archive);
   type Row = Omit<Answer<"groups">["items"][number], "firstSeen" | "lastSeen"> & {
@@ -150,7 +150,10 @@ export async function find({ db, service }: Archive, id: string): Promise<DeadLe
 }
 
 /** Returns a letter with its error chain, its audit and the result of contract validation. */
-export async function show(archive: Archive, { id }: Asked<"show">): Promise<DetailView> {
+export async function show(
+  archive: Archive,
+  { id }: DeadLetterParams<"show">,
+): Promise<DetailView> {
   await resolveOne(archive, id);
   const letter = await find(archive, id);
   const { db, backbone } = archive;
@@ -174,7 +177,7 @@ export async function show(archive: Archive, { id }: Asked<"show">): Promise<Det
 /** Newest first. */
 export async function audit(
   { db, service }: Archive,
-  params: Asked<"audit">,
+  params: DeadLetterParams<"audit">,
 ): Promise<Answer<"audit">> {
   const { cursor, limit = DEFAULT_LIMIT, deadLetterId, actorId, step } = params;
   const match: Filter<AuditEntry> = {

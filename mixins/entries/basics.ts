@@ -4,7 +4,7 @@ export { checkVersion } from "../util/errors/check-version.ts";
 export { conflict, NotFoundError, notFound } from "../util/errors/errors.ts";
 export { newId } from "../util/values/ids.ts";
 
-// These keep working for the programs that use them. New programs need only what README.md lists.
+// These keep working for the programs that use them. New programs need only what docs/options.md lists.
 
 export {
   /** @deprecated */ AppError,

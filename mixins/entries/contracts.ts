@@ -14,7 +14,7 @@ export { Id, nullable, oneOf } from "../contracts/schema/fields.ts";
 export { pageOf, pagingParams } from "../contracts/schema/paging.ts";
 export { asyncApiOf } from "../operations/asyncapi/document.ts";
 
-// These keep working for the programs that use them. New programs need only what README.md lists.
+// These keep working for the programs that use them. New programs need only what docs/options.md lists.
 
 export type {
   /** @deprecated */ ActionName,
@@ -54,12 +54,12 @@ export {
 } from "../contracts/schema/fields.ts";
 export { /** @deprecated */ defineFormats } from "../contracts/schema/formats.ts";
 export {
-  /** @deprecated */ asItIs,
   /** @deprecated */ DEFAULT_LIMIT,
   /** @deprecated */ decodeChange,
   /** @deprecated */ decodeCursor,
   /** @deprecated */ encodeChange,
   /** @deprecated */ encodeCursor,
+  /** @deprecated */ identity as asItIs,
   /** @deprecated */ MAX_LIMIT,
   /** @deprecated */ mapPage,
   /** @deprecated */ type Page,
@@ -69,8 +69,8 @@ export {
 } from "../contracts/schema/paging.ts";
 export {
   /** @deprecated */ compileCheck,
-  /** @deprecated */ compileDoor,
   /** @deprecated */ compileLater,
+  /** @deprecated */ compileValidator as compileDoor,
   /** @deprecated */ invalidInput,
 } from "../contracts/schema/schema.ts";
 export { /** @deprecated */ MAX_ERRORS } from "../contracts/schema/schema-errors.ts";

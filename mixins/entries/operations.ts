@@ -5,7 +5,7 @@ export type { Problem } from "../health/problem.ts";
 export { type ConsoleOptions, consoleRoute } from "../operations/console/route.ts";
 export { operationsService } from "../operations/service.ts";
 
-// These keep working for the programs that use them. New programs need only what README.md lists.
+// These keep working for the programs that use them. New programs need only what docs/options.md lists.
 
 export {
   /** @deprecated */ type FoundQueue,
@@ -44,11 +44,11 @@ export {
 } from "../amqp/topology.ts";
 export { /** @deprecated */ withHeartbeat } from "../amqp/url.ts";
 export {
-  /** @deprecated */ type Asked,
+  /** @deprecated */ type DeadLetterAction as QuestionName,
+  /** @deprecated */ type DeadLetterParams as Asked,
   /** @deprecated */ Detail,
+  /** @deprecated */ deadLetterSchemas as questions,
   /** @deprecated */ Item,
-  /** @deprecated */ type QuestionName,
-  /** @deprecated */ questions,
 } from "../dead-letters/action-schemas.ts";
 export { /** @deprecated */ deadLetterActions } from "../dead-letters/actions.ts";
 export { /** @deprecated */ DeadLetterArchiver } from "../dead-letters/archiver.ts";

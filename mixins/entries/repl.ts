@@ -2,7 +2,7 @@
 
 export { type ReplOptions, replCommands } from "../operations/repl/commands.ts";
 
-// These keep working for the programs that use them. New programs need only what README.md lists.
+// These keep working for the programs that use them. New programs need only what docs/options.md lists.
 
 export {
   /** @deprecated */ type Arguments,

@@ -2,7 +2,7 @@
 
 export { Metrics } from "../telemetry/metrics.ts";
 
-// These keep working for the programs that use them. New programs need only what README.md lists.
+// These keep working for the programs that use them. New programs need only what docs/options.md lists.
 
 export { /** @deprecated */ erasePerson } from "../consumer/erase-person.ts";
 export {
@@ -12,7 +12,7 @@ export {
 } from "../consumer/erase-person-again.ts";
 export { /** @deprecated */ matches } from "../consumer/handler.ts";
 export {
-  /** @deprecated */ askInside,
+  /** @deprecated */ callInternal as askInside,
   /** @deprecated */ callOf,
 } from "../contracts/call.ts";
 export {
@@ -83,7 +83,7 @@ export {
   /** @deprecated */ isAllDuplicateKeys,
   /** @deprecated */ isDuplicateKey,
   /** @deprecated */ isInfrastructureFailure,
-  /** @deprecated */ isPassing,
+  /** @deprecated */ isTransient as isPassing,
   /** @deprecated */ isWriteConflict,
   /** @deprecated */ messageOfError,
 } from "../util/errors/failure.ts";

@@ -16,7 +16,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import type { Relay, Term } from "../relay/relay.ts";
 import { messageOfError } from "../util/errors/failure.ts";
-import { Seldom } from "../util/process/repeats.ts";
+import { LogThrottle } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { findJobSymptoms } from "./jobs.ts";
 import { findNodeSymptoms } from "./nodes.ts";
@@ -64,7 +64,7 @@ export class ProgressMonitor {
   readonly #relay: Relay;
   readonly #logger: Logger;
   readonly #backlogs = new Backlogs();
-  readonly #tellingFailures = new Seldom();
+  readonly #failuresLog = new LogThrottle();
   #watch = new Watch();
   /** As they are stored. */
   #problems: readonly Problem[] = [];
@@ -156,7 +156,7 @@ export class ProgressMonitor {
     try {
       return await finding;
     } catch (error) {
-      if (this.#timer && this.#tellingFailures.isDue(false))
+      if (this.#timer && this.#failuresLog.isDue(false))
         this.#logger.warn(`The ${subject} can't be checked (${messageOfError(error)}).`);
       const message = `The ${subject} can't be checked, so a problem there would go unnoticed`;
       const remedy = "see the log of the active relay";

@@ -41,12 +41,13 @@ export {
 } from "../contracts/schema/fields.ts";
 export { defineFormats } from "../contracts/schema/formats.ts";
 export {
-  asItIs,
   DEFAULT_LIMIT,
   decodeChange,
   decodeCursor,
   encodeChange,
   encodeCursor,
+  identity,
+  /** @deprecated */ identity as asItIs,
   MAX_LIMIT,
   mapPage,
   type Page,
@@ -58,8 +59,9 @@ export {
 } from "../contracts/schema/paging.ts";
 export {
   compileCheck,
-  compileDoor,
   compileLater,
+  compileValidator,
+  /** @deprecated */ compileValidator as compileDoor,
   invalidInput,
 } from "../contracts/schema/schema.ts";
 export { MAX_ERRORS } from "../contracts/schema/schema-errors.ts";

@@ -19,20 +19,25 @@ export type { Call, Logger, Tools } from "../contracts/tools.ts";
 export { type IdempotencyMeta, idempotencyMixin } from "../idempotency.mixin.ts";
 export {
   type AnyJobKind,
-  type Away,
   type EndTogether,
-  isAwayTooLong,
+  isUnavailableTooLong,
+  /** @deprecated */ isUnavailableTooLong as isAwayTooLong,
   type JobKind,
   type JobTools,
   type Retry,
   type Settle,
+  type Unavailability,
+  /** @deprecated */ type Unavailability as Away,
   untilDone,
 } from "../jobs/job.ts";
 export type { PoolOptions } from "../jobs/pool.ts";
 export { type JobsOptions, jobsMixin } from "../jobs.mixin.ts";
 export type { BackboneOptions, RelayLimits, Retention } from "../options.ts";
 export type { NewJob } from "../outbox/job-row.ts";
-export type { FactOptions } from "../outbox/row.ts";
+export type {
+  PublishOptions,
+  /** @deprecated */ PublishOptions as FactOptions,
+} from "../outbox/row.ts";
 export type { BackgroundStore, Store } from "../outbox/store.ts";
 export type { Tx } from "../outbox/tx.ts";
 export {

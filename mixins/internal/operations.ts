@@ -1,4 +1,4 @@
-/** For programs that operate a cluster: names of queues, and the questions and answers of the operators' actions. */
+/** For programs that operate a cluster: names of queues, and the schemas of the operators' actions. */
 
 export { type FoundQueue, readBindings, staleIn } from "../amqp/bindings.ts";
 export { closeChannel } from "../amqp/close-channel.ts";
@@ -26,11 +26,14 @@ export {
 } from "../amqp/topology.ts";
 export { withHeartbeat } from "../amqp/url.ts";
 export {
-  type Asked,
+  type DeadLetterAction,
+  /** @deprecated */ type DeadLetterAction as QuestionName,
+  type DeadLetterParams,
+  /** @deprecated */ type DeadLetterParams as Asked,
   Detail,
+  deadLetterSchemas,
+  /** @deprecated */ deadLetterSchemas as questions,
   Item,
-  type QuestionName,
-  questions,
 } from "../dead-letters/action-schemas.ts";
 export { deadLetterActions } from "../dead-letters/actions.ts";
 export { DeadLetterArchiver } from "../dead-letters/archiver.ts";

@@ -10,7 +10,11 @@ export {
   onceMoreJob,
 } from "../consumer/erase-person-again.ts";
 export { matches } from "../consumer/handler.ts";
-export { askInside, callOf } from "../contracts/call.ts";
+export {
+  callInternal,
+  /** @deprecated */ callInternal as askInside,
+  callOf,
+} from "../contracts/call.ts";
 export {
   type Actions,
   checkedAction,
@@ -62,7 +66,8 @@ export {
   isAllDuplicateKeys,
   isDuplicateKey,
   isInfrastructureFailure,
-  isPassing,
+  isTransient,
+  /** @deprecated */ isTransient as isPassing,
   isWriteConflict,
   messageOfError,
 } from "../util/errors/failure.ts";

@@ -27,16 +27,16 @@ export interface JobTools<O extends string> extends Tools<O> {
 export type Retry = number | { inMs: number; free: true };
 
 /** After an outage of this length, the problem is probably specific to the job. Milliseconds. */
-const AWAY_MS = DAY_MS;
+const LONGEST_OUTAGE_MS = DAY_MS;
 
-export type Away = Pick<JobDoc, "awaySince">;
+export type Unavailability = Pick<JobDoc, "awaySince">;
 
 /** From then on, failures caused by outages count too, so that every job ends. */
-export const isAwayTooLong = ({ awaySince }: Away, now: Date): boolean =>
-  awaySince !== undefined && now.getTime() - awaySince.getTime() > AWAY_MS;
+export const isUnavailableTooLong = ({ awaySince }: Unavailability, now: Date): boolean =>
+  awaySince !== undefined && now.getTime() - awaySince.getTime() > LONGEST_OUTAGE_MS;
 
 /** The delay before the next attempt: as long as the outage has lasted, but between a second and a minute. */
-export const awayPauseMs = ({ awaySince }: Away, now: Date): number =>
+export const unavailablePauseMs = ({ awaySince }: Unavailability, now: Date): number =>
   Math.min(60_000, Math.max(1_000, awaySince ? now.getTime() - awaySince.getTime() : 0));
 
 /** Stores the results of a job in the transaction that ends it. May run several times. */

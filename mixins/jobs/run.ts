@@ -10,7 +10,7 @@ import type { Tx } from "../outbox/tx.ts";
 import { continueRequest } from "../telemetry/propagation.ts";
 import { activeSpan } from "../telemetry/span.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
-import { codeOf, isPassing } from "../util/errors/failure.ts";
+import { codeOf, isTransient } from "../util/errors/failure.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { describeError, reportError } from "../util/errors/report.ts";
 import { later } from "../util/time/clock.ts";
@@ -21,11 +21,11 @@ import { keepFailedJob } from "./failed-jobs.ts";
 import {
   ACCIDENTS,
   type AnyJobKind,
-  awayPauseMs,
-  isAwayTooLong,
+  isUnavailableTooLong,
   type JobTools,
   type Retry,
   type Settle,
+  unavailablePauseMs,
 } from "./job.ts";
 import { planRetry } from "./kinds.ts";
 import { JobLostError, JobStoppedError, runLeased } from "./run-limits.ts";
@@ -147,8 +147,8 @@ export class JobRun<O extends string> {
     const failures = (job.failures ?? 0) + 1;
     // Outages and write conflicts do not count as failures.
     const retry: Retry | null =
-      isPassing(error) && !isAwayTooLong(job, now)
-        ? { inMs: awayPauseMs(job, now), free: true }
+      isTransient(error) && !isUnavailableTooLong(job, now)
+        ? { inMs: unavailablePauseMs(job, now), free: true }
         : await planRetry(
             this.#kind,
             failures,
@@ -173,7 +173,7 @@ export class JobRun<O extends string> {
           lastError: { ...reportError(error), at: now },
           ...(free && { awaySince: job.awaySince ?? now }),
         },
-        ...(!free && !isPassing(error) && { $unset: { awaySince: 1 } }),
+        ...(!free && !isTransient(error) && { $unset: { awaySince: 1 } }),
         $inc: { failures: free ? 0 : 1, attempts: free && !done ? -1 : 0 },
       },
     );
@@ -198,7 +198,7 @@ export class JobRun<O extends string> {
     } catch (again) {
       if (again instanceof JobLostError) return;
       // The lease expires, and the job gets another run and another end.
-      if (isPassing(again) && (job.lapses ?? 0) < ACCIDENTS) throw again;
+      if (isTransient(again) && (job.lapses ?? 0) < ACCIDENTS) throw again;
       logger.warn(`job ${job._id}: giveUp has failed too (${describeError(again)})`);
       await store.inTransaction(async (tx) => {
         await deleteClaimed(tx, [job]);

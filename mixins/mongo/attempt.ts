@@ -15,7 +15,7 @@ export class TransactionAttempt {
   readonly rollbackHooks: (() => void)[] = [];
   state: "open" | "aborted" | "committing" = "open";
   /** Nothing has been sent. */
-  isBlind = true;
+  isWriteOnly = true;
   /** Several callers share it. If it fails, each gets a transaction of its own. */
   isShared = false;
   /** An action that a function has called has committed a transaction of its own. */
@@ -33,7 +33,7 @@ export class TransactionAttempt {
   /** Queues the collected writes. */
   flush(): void {
     if (this.writes.isEmpty) return;
-    this.isBlind = false;
+    this.isWriteOnly = false;
     void this.queue.add(
       this.writes.take((writes) => sendWrites(this.client, this.session, writes)),
     );
@@ -48,7 +48,9 @@ export class TransactionAttempt {
 
   /** If the collected writes are the whole transaction, returns the step that commits them elsewhere. */
   handOver(commit: SendWrites): (() => Promise<void>) | undefined {
-    return this.isBlind && !this.writes.isEmpty ? this.writes.take(commit) : undefined;
+    return this.isWriteOnly && !this.writes.isEmpty
+      ? this.writes.take(commit)
+      : undefined;
   }
 
   /** From here on, a late use can't stop the transaction. @throws the attempt's first failure */

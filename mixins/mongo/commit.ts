@@ -8,7 +8,7 @@ import {
   MongoWriteConcernError,
 } from "mongodb";
 import { CommitUnknownError } from "../util/errors/errors.ts";
-import { isPassing } from "../util/errors/failure.ts";
+import { isTransient } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { inTime } from "../util/time/in-time.ts";
 
@@ -18,14 +18,14 @@ const ELECTION_MS = 20_000;
 const UNCONFIRMABLE: readonly unknown[] = [79, 100];
 
 /** The attempt has left nothing behind, and another one may succeed. */
-export const isTransient = (error: unknown): boolean =>
+export const isTransientTransactionError = (error: unknown): boolean =>
   error instanceof MongoError && error.hasErrorLabel("TransientTransactionError");
 
 /** Only a server can say so, and only with the majority behind it. The labels that the driver adds prove nothing. */
 const isAborted = (error: unknown): boolean =>
   error instanceof MongoServerError &&
   !(error instanceof MongoWriteConcernError) &&
-  isTransient(error);
+  isTransientTransactionError(error);
 
 const isHopeless = (error: unknown): boolean =>
   error instanceof MongoAPIError ||
@@ -50,7 +50,7 @@ export async function commit(
     } catch (error) {
       cause ??= error;
       // A commit that was refused for its data would be refused in the next attempt too.
-      if (isAborted(error)) throw isPassing(cause) ? error : cause;
+      if (isAborted(error)) throw isTransient(cause) ? error : cause;
       const pauseMs = backOff(tries, 25, 500);
       if (isHopeless(error) || signal?.aborted || performance.now() + pauseMs > deadline)
         throw Object.assign(new CommitUnknownError(), { cause });

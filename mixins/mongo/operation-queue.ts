@@ -3,7 +3,7 @@ import { MongoInvalidArgumentError } from "mongodb";
 import { BookkeepingError, concernsAll, isDuplicateKey } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { inTime } from "../util/time/in-time.ts";
-import { isTransient } from "./commit.ts";
+import { isTransientTransactionError } from "./commit.ts";
 
 const CAUGHT =
   ". MongoDB aborts a transaction at a duplicate key, even if the error is caught; remedy: use updateOne with upsert, look first, or catch the error outside of the transaction.";
@@ -100,7 +100,7 @@ export class OperationQueue {
   fail(error: unknown, wasTold = false): unknown {
     this.failure ??= { error, wasTold };
     const first = this.failure.error;
-    if (isTransient(first) || concernsAll(first)) return first;
+    if (isTransientTransactionError(first) || concernsAll(first)) return first;
     return this.failure.wasTold || error instanceof BookkeepingError ? error : first;
   }
 

@@ -87,7 +87,7 @@ export class Run {
   lendSession(): ClientSession {
     const { attempt } = this;
     this.assertOpen();
-    attempt.isBlind = false;
+    attempt.isWriteOnly = false;
     attempt.batch?.writeAnything();
     attempt.preloaded = undefined;
     if (!attempt.writes.stopDeferring()) throw attempt.abort(new DeferralFailed());
@@ -151,7 +151,7 @@ export class Run {
       if (attempt.state !== "committing") refused.markHandled();
       return refused;
     }
-    attempt.isBlind = false;
+    attempt.isWriteOnly = false;
     if (namespaces !== "all") noteNamespaces(attempt.client, attempt.session, namespaces);
     if (
       namespaces === "all" ||

@@ -12,7 +12,7 @@ import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
 import { TransactionAttempt } from "./attempt.ts";
 import { TRANSACTION } from "./client.ts";
-import { commit, isTransient } from "./commit.ts";
+import { commit, isTransientTransactionError } from "./commit.ts";
 import { endOrphans } from "./orphans.ts";
 import { Run } from "./run.ts";
 import { getScope, inScope, registerRun } from "./scope.ts";
@@ -33,7 +33,7 @@ export interface RunOptions {
   /** Ends the transaction with the signal's reason, also while `work` hangs. A commit that has begun goes on. */
   signal?: AbortSignal | undefined;
   /** Commits the transactions that consist of nothing but collected writes. */
-  blindCommits?: SendWrites | undefined;
+  writeOnlyCommits?: SendWrites | undefined;
   /** Awaited inserts are sent at once. */
   isPlain?: boolean | undefined;
   /** Reached when everything is sent, and nothing committed. */
@@ -84,7 +84,8 @@ const mayRetry = (
   spentMs: number,
   { deadlineMs = DEADLINE_MS, conflictMs = deadlineMs }: RunOptions,
 ): boolean =>
-  isTransient(error) && spentMs < (isWriteConflict(error) ? conflictMs : deadlineMs);
+  isTransientTransactionError(error) &&
+  spentMs < (isWriteConflict(error) ? conflictMs : deadlineMs);
 
 /** Unlike a conflict, a SelfConflictError counts as a failure, so that handlers and jobs do not try for a day. */
 const explain = (error: unknown, attempt: TransactionAttempt): unknown =>
@@ -112,7 +113,7 @@ async function prepareRetry(
 async function runAttempt<R>(
   attempt: TransactionAttempt,
   work: Work<R>,
-  { signal, blindCommits, beforeCommit }: RunOptions,
+  { signal, writeOnlyCommits, beforeCommit }: RunOptions,
 ): Promise<R> {
   const { session } = attempt;
   const run = new Run(attempt);
@@ -127,11 +128,11 @@ async function runAttempt<R>(
       },
     );
     const result = await abortable(run.end(await abortable(working, signal)), signal);
-    const blind = blindCommits && attempt.handOver(blindCommits);
+    const writeOnly = writeOnlyCommits && attempt.handOver(writeOnlyCommits);
     await abortable(attempt.send(), signal);
-    if (beforeCommit && !blind) crashPoint(beforeCommit);
+    if (beforeCommit && !writeOnly) crashPoint(beforeCommit);
     attempt.beginCommit();
-    if (blind) await blind();
+    if (writeOnly) await writeOnly();
     // A function may end the transaction itself, as with the driver's `withTransaction`.
     else if (session.inTransaction()) await commit(session, signal);
     await session.endSession();

@@ -8,7 +8,7 @@ import { concernsAll } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { type Ids, listInsertedIds, listMatchedIds } from "./batch.ts";
 import { isOrdinary } from "./catalog.ts";
-import { isTransient } from "./commit.ts";
+import { isTransientTransactionError } from "./commit.ts";
 import type { Write, WritesOf } from "./send-writes.ts";
 import { isCopyable } from "./snapshot.ts";
 
@@ -98,7 +98,7 @@ export class WriteBuffer {
     this.#deferredTo = undefined;
     return () =>
       send(writes).catch((error: unknown) => {
-        if (hasDeferred && !isTransient(error) && !concernsAll(error))
+        if (hasDeferred && !isTransientTransactionError(error) && !concernsAll(error))
           throw new DeferralFailed();
         rethrowFromBackbone(error);
       });

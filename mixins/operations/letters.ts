@@ -1,46 +1,50 @@
 /** The dead letters of a cluster. An id names its owner; lists ask all owners and merge their pages. */
 import { DEFAULT_LIMIT, type Page } from "../contracts/schema/paging.ts";
-import type { Answer, Asked, QuestionName } from "../dead-letters/action-schemas.ts";
+import type {
+  Answer,
+  DeadLetterAction,
+  DeadLetterParams,
+} from "../dead-letters/action-schemas.ts";
 import { consumerOf } from "../dead-letters/dead-letter.ts";
 import { DeadLetterNotFoundError } from "../dead-letters/errors.ts";
 import { pageOf, toListKey } from "../dead-letters/read.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { type Gathered, gatherFrom } from "./gather.ts";
 
-type Answers = { [Q in QuestionName]: Answer<Q> };
+type Answers = { [Q in DeadLetterAction]: Answer<Q> };
 
 /** `A`: the answers, if letters have the field of a tenant. */
 export class ClusterLetters<A extends Answers = Answers> {
   /** The services with dead letters. */
   readonly names: readonly string[];
-  readonly #ask: (service: string, question: QuestionName, params: object) => unknown;
+  readonly #ask: (service: string, action: DeadLetterAction, params: object) => unknown;
 
-  /** @param ask calls the action `deadLetters.{question}` of an owner */
+  /** @param ask calls the action `deadLetters.{action}` of an owner */
   constructor(
     owners: readonly string[],
-    ask: (service: string, question: QuestionName, params: object) => Promise<unknown>,
+    ask: (service: string, action: DeadLetterAction, params: object) => Promise<unknown>,
   ) {
     this.names = owners;
     this.#ask = ask;
   }
 
-  ask<Q extends QuestionName>(
+  ask<Q extends DeadLetterAction>(
     service: string,
-    question: Q,
-    params: Asked<Q>,
+    action: Q,
+    params: DeadLetterParams<Q>,
   ): Promise<A[Q]> {
-    return this.#ask(service, question, params as object) as Promise<A[Q]>;
+    return this.#ask(service, action, params as object) as Promise<A[Q]>;
   }
 
   /** @throws DeadLetterNotFoundError if the id does not belong to a service with dead letters */
-  async askOwner<Q extends QuestionName>(
-    question: Q,
-    params: Asked<Q> & { id: string },
+  async askOwner<Q extends DeadLetterAction>(
+    action: Q,
+    params: DeadLetterParams<Q> & { id: string },
   ): Promise<A[Q]> {
     const service = consumerOf(params.id);
     if (!service || !this.names.includes(service))
       throw new DeadLetterNotFoundError(params.id);
-    return this.ask(service, question, params);
+    return this.ask(service, action, params);
   }
 
   /** @param only restricts the result to one service @throws NotFoundError if it has no dead letters */
@@ -53,14 +57,14 @@ export class ClusterLetters<A extends Answers = Answers> {
     return gatherFrom(only === undefined ? [...this.names] : [only], askOne);
   }
 
-  async list(params: Asked<"list">) {
+  async list(params: DeadLetterParams<"list">) {
     const pages = await this.gather(params.consumer, (service) =>
       this.ask(service, "list", params),
     );
     return mergePages<A["list"]["items"][number]>(pages, toListKey, params.limit);
   }
 
-  async groups(params: Asked<"groups">): Promise<Answer<"groups"> & Gaps> {
+  async groups(params: DeadLetterParams<"groups">): Promise<Answer<"groups"> & Gaps> {
     const { answers, unavailable } = await this.gather(params.consumer, (service) =>
       this.ask(service, "groups", params),
     );
@@ -70,7 +74,7 @@ export class ClusterLetters<A extends Answers = Answers> {
     return { items, unavailable };
   }
 
-  async audit(params: Asked<"audit">): Promise<Answer<"audit"> & Gaps> {
+  async audit(params: DeadLetterParams<"audit">): Promise<Answer<"audit"> & Gaps> {
     const only =
       params.consumer ??
       (params.deadLetterId === undefined ? undefined : consumerOf(params.deadLetterId));
@@ -87,7 +91,9 @@ export class ClusterLetters<A extends Answers = Answers> {
   replay({
     dryRun,
     ...params
-  }: Asked<"replay"> & { dryRun?: boolean }): Promise<A["dryRun"] | A["replay"]> {
+  }: DeadLetterParams<"replay"> & { dryRun?: boolean }): Promise<
+    A["dryRun"] | A["replay"]
+  > {
     return dryRun ? this.askOwner("dryRun", params) : this.askOwner("replay", params);
   }
 }

@@ -90,14 +90,14 @@ export function inTransaction<O extends string, R>(
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
   const { client, isPlain } = options;
-  const blindCommits = isPlain ? undefined : options.blindCommits;
+  const writeOnlyCommits = isPlain ? undefined : options.writeOnlyCommits;
   const committing = withTransaction(
     client,
     async (_, run) => {
       const { tx, committed } = openTx<O>(options, run);
       return { result: await run.end(await work(tx)), committed };
     },
-    { blindCommits, isPlain, beforeCommit: "service.in-transaction" },
+    { writeOnlyCommits, isPlain, beforeCommit: "service.in-transaction" },
   );
   return finish(committing);
 }

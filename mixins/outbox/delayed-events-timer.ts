@@ -2,7 +2,7 @@
 
 import type { Logger } from "../contracts/tools.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { isPassing, messageOfError } from "../util/errors/failure.ts";
+import { isTransient, messageOfError } from "../util/errors/failure.ts";
 import { detach } from "../util/process/async-context.ts";
 import type { Clock } from "../util/time/clock.ts";
 import { DELAYED, type DelayedRow, delayWakers } from "./delayed-events.ts";
@@ -61,7 +61,7 @@ export function startDelayTimer(
       wake(first?.dueAt);
     } catch (error) {
       // The relay and the consumers report an outage of MongoDB.
-      if (!isStopped && !isPassing(error))
+      if (!isStopped && !isTransient(error))
         logger.warn(`Delayed events wait for another try (${messageOfError(error)}).`);
       wake();
     }

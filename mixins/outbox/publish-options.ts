@@ -11,7 +11,7 @@ import { warnOfUnknownOptions } from "../util/process/warnings.ts";
 import { formatId } from "../util/values/ids.ts";
 import { ContractViolatedError } from "./errors.ts";
 
-export interface FactOptions {
+export interface PublishOptions {
   /** A number or an ObjectId arrives as a text. At most 36 KiB, with the actor. */
   aggregateId?: string | number | { toHexString(): string };
   /** Version of the aggregate after the change. A text of digits and a Date arrive as numbers. */
@@ -28,7 +28,7 @@ export interface FactOptions {
   dueAt?: Date;
 }
 
-const NAMES: readonly (keyof FactOptions)[] = [
+const NAMES: readonly (keyof PublishOptions)[] = [
   "aggregateId",
   "aggregateVersion",
   "timestamp",
@@ -73,7 +73,7 @@ function readVersion(given: unknown, refuse: Refuse): number | undefined {
       );
 }
 
-function checkValues(options: FactOptions, refuse: Refuse): void {
+function checkValues(options: PublishOptions, refuse: Refuse): void {
   if (!isAggregateId(options.aggregateId ?? ""))
     refuse("aggregateId", "must be a text, a number or an ObjectId, such as order._id");
   if (options.dueAt !== undefined && options.dueAt !== null && !isTime(options.dueAt))
@@ -85,7 +85,7 @@ function checkValues(options: FactOptions, refuse: Refuse): void {
 /** @returns the event's metadata @throws ContractViolatedError */
 export function checkOptions(
   eventType: string,
-  options: FactOptions,
+  options: PublishOptions,
   cause: EventMeta,
 ): EventMeta {
   const refuse = (name: string, fault: string): never => {

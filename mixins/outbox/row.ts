@@ -10,7 +10,7 @@ import { personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { newId } from "../util/values/ids.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
-import { checkOptions, type FactOptions } from "./publish-options.ts";
+import { checkOptions, type PublishOptions } from "./publish-options.ts";
 
 export const OUTBOX = "outbox";
 
@@ -24,7 +24,7 @@ export interface OutboxRow extends Sendable {
   waits?: Date;
   /** There was no queue for it at the last attempt. The sweep tries again. */
   unroutable?: { since: Date; lastTriedAt: Date; count: number };
-  /** See `FactOptions`. */
+  /** See `PublishOptions`. */
   optional?: true;
   /** A queue did not take it at the last attempt; other queues may have it. The sweep tries again. */
   refused?: { routingKey: string; lastTriedAt: Date; count: number };
@@ -85,12 +85,12 @@ export function waitsSince({
   return waits ?? (isBackdated ? new Date(written) : timestamp);
 }
 
-export type { FactOptions };
+export type { PublishOptions };
 
-export interface Fact {
+export interface NewEvent {
   eventType: string;
   payload: object;
-  options: FactOptions;
+  options: PublishOptions;
 }
 
 /** At most 255 bytes, the limit of a routing key. */
@@ -101,7 +101,7 @@ function undeclaredVersion({
   eventType,
   payload,
   options: { version = "v1" },
-}: Fact): Version {
+}: NewEvent): Version {
   if (typeof eventType !== "string" || !EVENT_TYPE.test(eventType))
     throw new ContractViolatedError(
       "An event type must be words with dots between them, such as order.placed.",
@@ -117,20 +117,20 @@ function undeclaredVersion({
 
 /** Creates the outbox row of an event. Throws if it is invalid. */
 export function outboxRow(
-  fact: Fact,
+  event: NewEvent,
   service: string,
   now: Date,
   cause: EventMeta,
   registry: Registry,
 ): OutboxRow {
-  const { eventType, payload, options } = fact;
+  const { eventType, payload, options } = event;
   const known = registry.event(eventType);
   if (!known || (known.owner !== "" && known.owner !== service)) {
     throw new NotOwnerError(
       `${service} may not publish ${eventType}: ${known ? `${known.owner} owns it` : "no contract declares it"}.`,
     );
   }
-  const version = known.owner === "" ? undeclaredVersion(fact) : known.def.current;
+  const version = known.owner === "" ? undeclaredVersion(event) : known.def.current;
   const json = JSON.stringify(payload);
   // An id or a date is an object too, but its JSON is a text.
   if (json?.[0] !== "{" && known.owner === "")

@@ -24,7 +24,7 @@ import {
   replaceJob,
 } from "./job-row.ts";
 import { lock } from "./lock.ts";
-import { type FactOptions, OUTBOX, type OutboxRow, outboxRow } from "./row.ts";
+import { OUTBOX, type OutboxRow, outboxRow, type PublishOptions } from "./row.ts";
 
 /** A transaction of service `O`. */
 export interface Tx<O extends string = string> {
@@ -51,7 +51,7 @@ export interface Tx<O extends string = string> {
   publish<K extends OwnEvent<O>>(
     eventType: K,
     payload: PayloadOf<K>,
-    options?: FactOptions,
+    options?: PublishOptions,
   ): string;
   /**
    * Schedules jobs. They exist only if this transaction commits, and start afterwards or when they
@@ -80,7 +80,7 @@ export interface TransactionOptions {
   /** Provides the function that wakes the service's job runner in this process. */
   wakerOf?: WakerOf;
   /** Those of `db`. Absent: every transaction commits by itself. */
-  blindCommits?: SendWrites;
+  writeOnlyCommits?: SendWrites;
   /** The option `plain`: nothing is shared or deferred. */
   isPlain?: boolean | undefined;
   /** Called for each outbox row after the commit. */
@@ -140,11 +140,11 @@ export function openTx<O extends string>(
     cause: snapshot(cause) as EventMeta,
     collection,
     lock: (key) => lock(run, db, key),
-    publish(eventType, payload, factOptions = {}) {
+    publish(eventType, payload, publishOptions = {}) {
       refuseLoss(payload, "JSON", `The payload of ${eventType}`);
-      const fact = { eventType, payload: payload as object, options: factOptions };
-      const row = outboxRow(fact, service, now, cause, registry);
-      const { dueAt } = factOptions;
+      const event = { eventType, payload: payload as object, options: publishOptions };
+      const row = outboxRow(event, service, now, cause, registry);
+      const { dueAt } = publishOptions;
       if (dueAt && dueAt > now) {
         const document = toDelayed(row, dueAt);
         run.add(ownCollection(db, DELAYED), { name: "insertOne", document });

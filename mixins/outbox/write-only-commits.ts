@@ -1,5 +1,5 @@
 /**
- * Commits blind transactions: those that have only collected writes, and so have neither read nor sent anything. Several
+ * Commits write-only transactions: those that have only collected writes, and so have neither read nor sent anything. Several
  * of them in one transaction have the same effect as one after the other. So under load they share their two commands and
  * their wait for the disk; otherwise none waits.
  */
@@ -19,15 +19,15 @@ const LONGEST_WAIT_MS = 50;
 /** The same for a group that changes a document of a running commit, with which it would only conflict. */
 const CONTENDED_WAIT_MS = 1_000;
 
-interface Blind {
+interface WriteOnly {
   readonly writes: readonly WritesOf[];
   readonly size: number;
   readonly targets: readonly string[];
 }
 
 /** Make one for each database, so that a database that refuses writes does not delay others. */
-export function createBlindCommits(client: MongoClient): SendWrites {
-  const queue = new CommitQueue<Blind, void>({
+export function createWriteOnlyCommits(client: MongoClient): SendWrites {
+  const queue = new CommitQueue<WriteOnly, void>({
     client,
     waitMs,
     most: Number.POSITIVE_INFINITY,
@@ -51,8 +51,8 @@ export function createBlindCommits(client: MongoClient): SendWrites {
 }
 
 function waitMs(
-  waiting: readonly Blind[],
-  running: readonly (readonly Blind[])[],
+  waiting: readonly WriteOnly[],
+  running: readonly (readonly WriteOnly[])[],
 ): number {
   const size = waiting.reduce((sum, one) => sum + one.size, 0);
   const taken = new Set(running.flat().flatMap(({ targets }) => targets));
@@ -69,7 +69,7 @@ const listTargets = ({ collection, writes }: WritesOf): string[] =>
       : `${collection.namespace} ${formatId(write.filter?._id)}`,
   );
 
-function merge(members: readonly Blind[]): WritesOf[] {
+function merge(members: readonly WriteOnly[]): WritesOf[] {
   const all = members.flatMap(({ writes }) => writes);
   return [...groupBy(all, ({ collection }) => collection.namespace).values()].map(
     (same) => ({

@@ -15,15 +15,15 @@ import type { Logger } from "../contracts/tools.ts";
 import { ownName } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { isUnauthorized, messageOfError } from "../util/errors/failure.ts";
-import { Seldom } from "../util/process/repeats.ts";
+import { LogThrottle } from "../util/process/repeats.ts";
 import { ReadAhead } from "./read-ahead-buffer.ts";
-import { isSamePlace, Place, type Verdict } from "./stream-position.ts";
-import type { FenceRow } from "./sweep.ts";
+import { isSamePosition, StreamPosition, type Verdict } from "./stream-position.ts";
+import type { BarrierRow } from "./sweep.ts";
 import { LONGEST_TRANSACTION_MS } from "./sweep-range.ts";
 
-export type Insert = ChangeStreamInsertDocument<OutboxRow & Partial<FenceRow>>;
+export type Insert = ChangeStreamInsertDocument<OutboxRow & Partial<BarrierRow>>;
 
-export interface LivePathOptions {
+export interface ChangeStreamReaderOptions {
   client: MongoClient;
   logger: Logger;
   /** All databases whose `outbox` is watched, including the relay's own. */
@@ -85,24 +85,24 @@ const FAILING: StreamFault = {
   remedy: "remove the cause that the relay's log names",
 };
 
-export class LivePath {
-  readonly #options: LivePathOptions;
+export class ChangeStreamReader {
+  readonly #options: ChangeStreamReaderOptions;
   readonly #ahead = new ReadAhead<Insert>(READ_AHEAD);
   #stream: ChangeStream<OutboxRow, Insert> | undefined;
   /** Position of the stream: the last event, or what the server has scanned since. */
   #readToken: ResumeToken | undefined;
-  readonly #place = new Place<ResumeToken>();
+  readonly #position = new StreamPosition<ResumeToken>();
   #pipeline: Document[] = [];
   #progressAt = performance.now();
-  readonly #telling = new Seldom();
-  #lostPlaces = 0;
+  readonly #errorLog = new LogThrottle();
+  #lostPositions = 0;
   #fault: StreamFault | undefined;
   /** Set if the user may not watch the whole server, and this database has all outboxes. */
   #onlyDatabase: string | undefined;
   readonly #closing = new AbortController();
   #from: { resumeAfter: ResumeToken } | { startAtOperationTime: Timestamp } | undefined;
 
-  constructor(options: LivePathOptions) {
+  constructor(options: ChangeStreamReaderOptions) {
     this.#options = options;
     this.#readToken = options.token;
   }
@@ -121,7 +121,7 @@ export class LivePath {
   }
   /** Number of skipped positions. */
   get lostPlaces(): number {
-    return this.#lostPlaces;
+    return this.#lostPositions;
   }
 
   /** Determines the starting point: everything committed afterwards will be read. */
@@ -197,9 +197,9 @@ export class LivePath {
    * A response without events counts as progress if the server has scanned further, or if there was nothing to fail at.
    */
   #gotTo(token: ResumeToken | undefined, isEvent: boolean): void {
-    if (isEvent || !isSamePlace(token, this.#readToken)) this.#place.progressed();
+    if (isEvent || !isSamePosition(token, this.#readToken)) this.#position.progressed();
     this.#fault = undefined;
-    if (this.#place.failures === 0) this.#progressAt = performance.now();
+    if (this.#position.failures === 0) this.#progressAt = performance.now();
     this.#readToken = token ?? this.#readToken;
   }
 
@@ -219,17 +219,17 @@ export class LivePath {
       this.#onlyDatabase = first;
       return;
     }
-    const verdict = this.#place.failed(error, this.#readToken);
+    const verdict = this.#position.failed(error, this.#readToken);
     this.#tell(error, verdict);
     if (isUnauthorized(error)) this.#fault = UNAUTHORIZED;
-    else if (this.#place.failures > 2) this.#fault = FAILING;
+    else if (this.#position.failures > 2) this.#fault = FAILING;
     if (verdict === "lost") {
-      this.#lostPlaces += 1;
+      this.#lostPositions += 1;
       this.#readToken = undefined;
     }
-    await delay(this.#place.pauseMs, undefined, { signal: this.#closing.signal }).catch(
-      () => {},
-    );
+    await delay(this.#position.pauseMs, undefined, {
+      signal: this.#closing.signal,
+    }).catch(() => {});
     if (!this.#options.mayGoOn()) return;
     if (verdict === "lost") {
       this.#from = { startAtOperationTime: await this.#operationTime() };
@@ -239,14 +239,14 @@ export class LivePath {
 
   /** Logged once, then once a minute, because the error may persist until somebody fixes its cause. */
   #tell(error: unknown, verdict: Verdict): void {
-    if (!this.#telling.isDue(this.#place.failures <= 2)) return;
+    if (!this.#errorLog.isDue(this.#position.failures <= 2)) return;
     const then =
       verdict === "lost"
         ? "it can't continue there, so it restarts at the present, and the sweep publishes the gap"
         : "reopening it";
     const remedy = isUnauthorized(error) ? ` Remedy: ${UNAUTHORIZED.remedy}.` : "";
     this.#options.logger.warn(
-      `Relay: change stream ended (${messageOfError(error)}), ${this.#place.failures} failures without progress; ${then}.${remedy}`,
+      `Relay: change stream ended (${messageOfError(error)}), ${this.#position.failures} failures without progress; ${then}.${remedy}`,
     );
   }
 

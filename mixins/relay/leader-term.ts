@@ -10,20 +10,20 @@ import { messageOfError } from "../util/errors/failure.ts";
 import { deferred } from "../util/values/deferred.ts";
 import { Backlog } from "./backlog-age.ts";
 import {
+  ChangeStreamReader,
   type Insert,
   isFromBackup,
-  LivePath,
   type StreamFault,
 } from "./change-stream.ts";
 import type { Lease } from "./lease.ts";
-import { startUpkeep } from "./maintenance.ts";
+import { startMaintenance } from "./maintenance.ts";
 import { HintPath } from "./publish-hinted-rows.ts";
 import { Sender } from "./publish-rows.ts";
-import { Fences, STALLED_MS } from "./sweep-barriers.ts";
-import { Horizon, Progress } from "./sweep-range.ts";
+import { STALLED_MS, SweepBarriers } from "./sweep-barriers.ts";
+import { Horizon, SweepRange } from "./sweep-range.ts";
 import { Sweeper } from "./sweep-scheduler.ts";
 
-export interface TenureOptions {
+export interface LeaderTermOptions {
   backbone: Backbone;
   logger: Logger;
   lease: Lease;
@@ -32,7 +32,7 @@ export interface TenureOptions {
   token: ResumeToken | undefined;
 }
 
-export interface TenureStatus {
+export interface LeaderTermStatus {
   /** Published, but not confirmed. */
   inFlight: number;
   /** Confirmed, but without a receipt. */
@@ -60,25 +60,25 @@ export interface TenureStatus {
 const SAVE_MS = 250;
 /** Interval for checking waiting rows. */
 const WAITING_MS = 5_000;
-/** Maximum wait for confirms and marks at the end of a tenure. Shorter than the lease. */
+/** Maximum wait for confirms and marks at the end of a term. Shorter than the lease. */
 const FINISH_MS = 3_000;
 
-export class Tenure {
+export class LeaderTerm {
   /** Only on a sharded cluster. */
   readonly hints: HintPath | undefined;
-  readonly #options: TenureOptions;
+  readonly #options: LeaderTermOptions;
   readonly #sender: Sender;
   readonly #sweeper: Sweeper;
-  readonly #fences = new Fences(() => this.#live.stalledMs);
+  readonly #barriers = new SweepBarriers(() => this.#stream.stalledMs);
   readonly #backlog: Backlog;
-  readonly #live: LivePath;
+  readonly #stream: ChangeStreamReader;
   #ended = false;
   readonly #end = deferred<void>();
   /** The last saved watermark. */
   #savedAt: ResumeToken | undefined;
-  readonly #progress: Progress;
+  readonly #range: SweepRange;
 
-  constructor(options: TenureOptions) {
+  constructor(options: LeaderTermOptions) {
     const { backbone, logger, databases, token } = options;
     const { client } = backbone;
     this.#options = options;
@@ -87,7 +87,7 @@ export class Tenure {
     this.#sender = sender;
     const mayGoOn = (): boolean => this.#mayGoOn;
     const relayDatabase = backbone.database("relay").databaseName;
-    this.#live = new LivePath({
+    this.#stream = new ChangeStreamReader({
       client,
       logger,
       databases: [...databases, relayDatabase],
@@ -106,7 +106,7 @@ export class Tenure {
         publish: (database, row) =>
           sender.carryOut(sender.pipeline.swept(row._id), database, row),
       });
-    this.#progress = new Progress(
+    this.#range = new SweepRange(
       new Horizon(),
       () => performance.now(),
       token !== undefined,
@@ -117,9 +117,9 @@ export class Tenure {
       relayDatabase,
       sender,
       logger,
-      progress: this.#progress,
+      range: this.#range,
       onRow: (database) => this.#backlog.noticed(database),
-      fencePassed: (id) => this.#fences.wait(id),
+      barrierPassed: (id) => this.#barriers.wait(id),
       mayGoOn,
     });
   }
@@ -135,20 +135,20 @@ export class Tenure {
       setInterval(() => void this.#backlog.look(this.#isUpToDate), WAITING_MS),
       ...this.#sweeper.startTimers(
         backbone.settings.relay.sweepMs,
-        () => this.#live.stalledMs,
+        () => this.#stream.stalledMs,
       ),
-      ...startUpkeep({ ...this.#options, publisher, mayGoOn: () => this.#mayGoOn }),
+      ...startMaintenance({ ...this.#options, publisher, mayGoOn: () => this.#mayGoOn }),
     ];
     if (this.#options.token === undefined) this.#sender.pipeline.beginAnew();
     try {
-      await this.#live.begin();
+      await this.#stream.begin();
       // The sweep starts only when the stream has its starting point, so that every row is seen by one of them.
       this.#sweeper.run();
       // Does not wait for a read on a hanging server.
-      await Promise.race([this.#live.read(), this.#end.promise]);
+      await Promise.race([this.#stream.read(), this.#end.promise]);
     } finally {
       for (const timer of timers) clearInterval(timer);
-      this.#live.close();
+      this.#stream.close();
       await this.#finish();
     }
   }
@@ -156,8 +156,8 @@ export class Tenure {
   end(): void {
     this.#ended = true;
     this.#end.resolve();
-    this.#fences.close("the tenure ended");
-    this.#live.close();
+    this.#barriers.close("the term ended");
+    this.#stream.close();
     this.#sender.end();
   }
 
@@ -166,25 +166,25 @@ export class Tenure {
   }
 
   get measures(): { backlog: Backlog; streamFault: StreamFault | undefined } {
-    return { backlog: this.#backlog, streamFault: this.#live.fault };
+    return { backlog: this.#backlog, streamFault: this.#stream.fault };
   }
 
-  status(): TenureStatus {
+  status(): LeaderTermStatus {
     return {
       inFlight: this.#sender.publisher.inFlight,
-      unmarked: this.#sender.marker.pending,
+      unmarked: this.#sender.results.pending,
       pending: this.#sender.pipeline.pending,
       ...this.#sender.counts,
       refusedKeys: this.#sender.refusals.routingKeys,
-      lostPlaces: this.#live.lostPlaces,
-      streamStalledSeconds: Math.round(this.#live.stalledMs / 1000),
+      lostPlaces: this.#stream.lostPlaces,
+      streamStalledSeconds: Math.round(this.#stream.stalledMs / 1000),
       oldestWaitingSeconds: this.#backlog.oldestSeconds,
       stalled: this.#backlog.isStalled,
       blocked: this.#options.backbone.connection.blocked,
     };
   }
 
-  /** Ends the tenure if the lease has lapsed. */
+  /** Ends the term if the lease has lapsed. */
   get #mayGoOn(): boolean {
     if (!this.#ended && !this.#options.lease.valid) this.end();
     return !this.#ended;
@@ -192,17 +192,19 @@ export class Tenure {
 
   /** The change stream has handed over every row that was committed. */
   get #isUpToDate(): boolean {
-    return this.#live.idleToken !== undefined && this.#live.stalledMs < STALLED_MS / 2;
+    return (
+      this.#stream.idleToken !== undefined && this.#stream.stalledMs < STALLED_MS / 2
+    );
   }
 
   #onInsert(change: Insert): void {
     const { _id: token, fullDocument: row, ns } = change;
     if (row.fence) {
-      this.#fences.passed(row._id);
+      this.#barriers.passed(row._id);
       return this.#sender.pipeline.passed(token);
     }
     // Most of its rows were published. The sweep finds the others.
-    if (isFromBackup(change)) this.#progress.startOver();
+    if (isFromBackup(change)) this.#range.startOver();
     else if (!row.failed) return this.#onRow(token, ns.db, row);
     this.#sender.pipeline.passed(token);
   }
@@ -218,18 +220,18 @@ export class Tenure {
 
   async #onLost(): Promise<void> {
     this.#sender.pipeline.beginAnew();
-    this.#progress.startOver();
+    this.#range.startOver();
     await this.#options.lease.forgetToken();
-    // Fences sent before this moment will never arrive.
-    this.#fences.cut("the change stream starts again");
+    // Barriers sent before this moment will never arrive.
+    this.#barriers.cut("the change stream starts again");
     void this.#sweeper.runNext();
   }
 
   async #renew(): Promise<void> {
     if (!this.#mayGoOn) return;
     const { lease, logger } = this.#options;
-    const token = this.#sender.pipeline.safeToken(this.#live.idleToken);
-    const { fault } = this.#live;
+    const token = this.#sender.pipeline.safeToken(this.#stream.idleToken);
+    const { fault } = this.#stream;
     const report = {
       stalled: this.#backlog.isStalled,
       oldestWaitingSeconds: this.#backlog.oldestSeconds,
@@ -272,6 +274,6 @@ export class Tenure {
     if (lease.valid && passed && passed !== this.#savedAt)
       await lease.renew(passed).catch(() => {});
     await this.#sender.publisher.stop();
-    this.#sender.marker.clear();
+    this.#sender.results.clear();
   }
 }

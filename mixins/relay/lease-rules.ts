@@ -80,12 +80,12 @@ export const RELEASED = [{ $set: { expiresAt: "$$NOW" } }];
 
 /** A longer lease would delay the takeover from a dead relay too much. Milliseconds. */
 export const LONGEST_LEASE_MS = 30_000;
-/** After a tenure of this length, the next lease is as short as usual. Milliseconds. */
+/** After a term of this length, the next lease is as short as usual. Milliseconds. */
 const STEADY_MS = 60_000;
 
 /**
- * The length of the next lease. On a machine that is too busy, renewals come too late. Each new tenure first has to find
- * its place in the change stream, so very short ones would never publish anything. Therefore a lease that has lapsed
+ * The length of the next lease. On a machine that is too busy, renewals come too late. Each new term first has to find
+ * its position in the change stream, so very short ones would never publish anything. Therefore a lease that has lapsed
  * doubles the next one.
  */
 export class LeaseLength {
@@ -126,7 +126,7 @@ export class Tenancy {
     this.#validUntil = asked + leaseMs;
   }
   /**
-   * A lapse is final, because parts of the tenure may have seen it and stopped. Answers can arrive out of order.
+   * A lapse is final, because parts of the term may have seen it and stopped. Answers can arrive out of order.
    * @param now when the answer arrived
    */
   renewed(asked: number, now: number, leaseMs: number): void {

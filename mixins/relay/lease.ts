@@ -55,7 +55,7 @@ export class Lease {
     );
   }
 
-  /** Fencing token of the current or last tenure. */
+  /** Fencing token of the current or last term. */
   get epoch(): number {
     return this.#tenancy.epoch;
   }
@@ -117,7 +117,7 @@ export class Lease {
     await this.#updateHeld(FORGOTTEN_TOKEN);
   }
 
-  /** Ends the tenure and releases the lease, so that the next relay need not wait for its expiry. */
+  /** Ends the term and releases the lease, so that the next relay need not wait for its expiry. */
   async release(): Promise<void> {
     this.#length.ended(performance.now(), !this.valid);
     this.#tenancy.lost();

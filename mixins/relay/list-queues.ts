@@ -3,7 +3,7 @@ import { queuesOf } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
 import { readDatabases } from "../installation/databases.ts";
 
-/** @throws BrokerAwayError */
+/** @throws BrokerUnavailableError */
 export async function allQueues(backbone: Backbone): Promise<{ items: QueueDepth[] }> {
   const { connection, heldMessages, declarations, settings } = backbone;
   const consumers = await consumersOf(backbone);

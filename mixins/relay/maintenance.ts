@@ -9,7 +9,7 @@ import { Recovery } from "./resend-skipped.ts";
 import type { Resending } from "./resend-to-queue.ts";
 import { UNSHARDED } from "./unsharded-collections.ts";
 
-export function startUpkeep(options: Resending): NodeJS.Timeout[] {
+export function startMaintenance(options: Resending): NodeJS.Timeout[] {
   const { settings, connection } = options.backbone;
   const recovery = new Recovery(options);
   return [

@@ -5,7 +5,7 @@ import type { Clock } from "../util/time/clock.ts";
 
 const PATIENCE_MS = 3_600_000;
 
-export class UnheardTypes {
+export class OptionalEvents {
   readonly #clock: Clock;
   readonly #logger: Logger;
   /** By event type: since when no queue is bound for it, in milliseconds. */

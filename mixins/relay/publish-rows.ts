@@ -9,16 +9,16 @@ import type { OutboxRow } from "../outbox/row.ts";
 import { traceSend } from "../telemetry/message-spans.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
-import { Seldom } from "../util/process/repeats.ts";
+import { LogThrottle } from "../util/process/repeats.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 import { type Deferred, deferred } from "../util/values/deferred.ts";
 import type { Backlog } from "./backlog-age.ts";
 import { listExpected } from "./delivery-check.ts";
 import type { Lease } from "./lease.ts";
-import { UnheardTypes } from "./optional-events.ts";
+import { OptionalEvents } from "./optional-events.ts";
 import { isRefusedTooLong, Refusals } from "./refusal-backoff.ts";
 import type { MarkedRow } from "./result-batches.ts";
-import { Marker } from "./result-writer.ts";
+import { ResultWriter } from "./result-writer.ts";
 import { type Command, Pipeline } from "./rows-in-flight.ts";
 
 /** For this many milliseconds, no mark waits for others. */
@@ -35,7 +35,7 @@ interface SenderOptions {
 
 export class Sender {
   readonly publisher: ConfirmedPublisher;
-  readonly marker: Marker;
+  readonly results: ResultWriter;
   readonly pipeline = new Pipeline<ResumeToken>();
   readonly refusals = new Refusals();
   readonly counts = { published: 0, returned: 0, failed: 0, swept: 0 };
@@ -43,8 +43,8 @@ export class Sender {
   readonly #backlog: Backlog;
   /** Rows whose result the sweep waits for. */
   readonly #probes = new Map<string, Deferred<Outcome>>();
-  readonly #unheard: UnheardTypes;
-  readonly #tellingRefusals = new Seldom();
+  readonly #optionalEvents: OptionalEvents;
+  readonly #refusalsLog = new LogThrottle();
   /** Waiting until more rows are marked. */
   readonly #markWaiters: (() => void)[] = [];
   #ended = false;
@@ -54,23 +54,23 @@ export class Sender {
     const { client, connection, settings } = backbone;
     this.#backlog = backlog;
     this.#options = options;
-    this.#unheard = new UnheardTypes(backbone.clock, logger);
+    this.#optionalEvents = new OptionalEvents(backbone.clock, logger);
     this.publisher = new ConfirmedPublisher({
       connection,
       logger,
       window: settings.relay.window,
     });
     const since = performance.now();
-    this.marker = new Marker({
+    this.results = new ResultWriter({
       client,
       epoch: () => lease.epoch,
-      // Also at the end of the tenure, so that confirmed rows are marked.
+      // Also at the end of the term, so that confirmed rows are marked.
       mayWrite: () => lease.valid,
-      // A short tenure has to get on, a small window fills up, and `settled()` waits for the marks.
+      // A short term has to get on, a small window fills up, and `settled()` waits for the marks.
       mayLinger: () =>
         !this.#ended &&
         performance.now() - since > YOUNG_MS &&
-        this.marker.pending < settings.relay.window / 8 &&
+        this.results.pending < settings.relay.window / 8 &&
         !backbone.activity.rows,
       listExpected: async (rows) => {
         await backbone.record.refreshIfStale();
@@ -98,7 +98,7 @@ export class Sender {
    * a database that refuses writes have their own window, so that others continue.
    */
   get hasRoom(): boolean {
-    const unmarked = this.pipeline.size - this.publisher.inFlight - this.marker.held;
+    const unmarked = this.pipeline.size - this.publisher.inFlight - this.results.held;
     return (
       this.publisher.hasRoom && unmarked < this.#options.backbone.settings.relay.window
     );
@@ -107,8 +107,8 @@ export class Sender {
   /** If a window of marks is waiting for a database that refuses them, its further rows are left to a later sweep. */
   isHeldBack(database: string): boolean {
     return (
-      this.marker.isStuck(database) &&
-      this.marker.held >= this.#options.backbone.settings.relay.window
+      this.results.isStuck(database) &&
+      this.results.held >= this.#options.backbone.settings.relay.window
     );
   }
 
@@ -156,11 +156,11 @@ export class Sender {
     const { settings } = this.#options.backbone;
     const dropsAll = settings.relay.unrouted === "drop" && !row.target;
     const onSettled = (answer: Outcome): void => {
-      const mayGoUnheard =
+      const mayDrop =
         dropsAll ||
-        (optional && this.#unheard.mayDrop(eventType, answer, unroutable?.since));
+        (optional && this.#optionalEvents.mayDrop(eventType, answer, unroutable?.since));
       const outcome: Outcome =
-        mayGoUnheard && answer.kind === "unroutable" ? { kind: "routed" } : answer;
+        mayDrop && answer.kind === "unroutable" ? { kind: "routed" } : answer;
       crashPoint("relay.after-confirm");
       this.#count({ eventType, eventId }, outcome, optional);
       // Before the mark is written: a database that refuses marks would otherwise delay the sweep of all databases.
@@ -191,7 +191,7 @@ export class Sender {
       this.#options.backbone.activity.rows?.marked(database, row._id);
       if (this.#markWaiters.length > 0 && this.hasRoom) this.#wake();
     };
-    this.marker.add({ database, row, outcome, onMarked });
+    this.results.add({ database, row, outcome, onMarked });
   }
 
   #count(
@@ -215,7 +215,7 @@ export class Sender {
   #onRefused(routingKey: string): void {
     const isNew = !this.refusals.routingKeys.includes(routingKey);
     this.refusals.marked(routingKey, performance.now());
-    if (!this.#tellingRefusals.isDue(isNew)) return;
+    if (!this.#refusalsLog.isDue(isNew)) return;
     this.#options.logger.warn(
       `Relay: RabbitMQ refuses ${this.refusals.routingKeys.join(", ")}: a queue that receives it is full ` +
         "(x-overflow reject-publish) or has no leader. These events wait in their outbox and are tried again; others " +

@@ -1,6 +1,6 @@
 /**
  * The relay publishes the outbox rows of a MongoDB deployment to `app.events` with confirms. Several relays compete for
- * a lease. Its holder runs a tenure: change stream, sweep, marks and checkpoint.
+ * a lease. Its holder runs a term: change stream, sweep, marks and checkpoint.
  */
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
@@ -9,7 +9,7 @@ import type { Hint } from "../outbox/commit-hints.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { Pause } from "../util/time/pause.ts";
 import { newId } from "../util/values/ids.ts";
-import { Tenure, type TenureStatus } from "./leader-term.ts";
+import { LeaderTerm, type LeaderTermStatus } from "./leader-term.ts";
 import { Lease } from "./lease.ts";
 
 export interface RelayOptions {
@@ -25,19 +25,19 @@ export interface RelayStatus {
   state: "stopped" | "standby" | "holder";
   holder: string | null;
   epoch: number | null;
-  tenure: TenureStatus | null;
+  tenure: LeaderTermStatus | null;
   /** Why the holder's change stream does not work. */
   streamFault?: string;
 }
 
-export type Term = { epoch: number } & TenureStatus & Tenure["measures"];
+export type Term = { epoch: number } & LeaderTermStatus & LeaderTerm["measures"];
 
 export class Relay {
   readonly #options: RelayOptions;
   readonly #lease: Lease;
   #running = false;
   #loop: Promise<void> = Promise.resolve();
-  #tenure: Tenure | undefined;
+  #term: LeaderTerm | undefined;
   readonly #pause = new Pause();
 
   constructor(options: RelayOptions) {
@@ -60,38 +60,38 @@ export class Relay {
     this.#loop = this.#loop.then(() => this.#run());
   }
 
-  /** Ends the tenure cleanly and releases the lease. */
+  /** Ends the term cleanly and releases the lease. */
   async stop(): Promise<void> {
     this.#running = false;
-    this.#tenure?.end();
+    this.#term?.end();
     this.#pause.wake();
     await this.#loop;
   }
 
   /** @returns false if this relay does not hold the lease */
   sweepNow(): boolean {
-    this.#tenure?.sweepNow();
-    return this.#tenure !== undefined;
+    this.#term?.sweepNow();
+    return this.#term !== undefined;
   }
 
   /** undefined: this relay does not hold the lease. */
   get term(): Term | undefined {
-    const tenure = this.#tenure;
-    return tenure && { epoch: this.#lease.epoch, ...tenure.status(), ...tenure.measures };
+    const term = this.#term;
+    return term && { epoch: this.#lease.epoch, ...term.status(), ...term.measures };
   }
 
   hint(hint: Hint): void {
-    this.#tenure?.hints?.add(hint);
+    this.#term?.hints?.add(hint);
   }
 
   async status(): Promise<RelayStatus> {
     const lease = await this.#lease.read();
-    const state = !this.#running ? "stopped" : this.#tenure ? "holder" : "standby";
+    const state = !this.#running ? "stopped" : this.#term ? "holder" : "standby";
     return {
       state,
       holder: lease?.holder ?? null,
       epoch: lease?.epoch ?? null,
-      tenure: this.#tenure?.status() ?? null,
+      tenure: this.#term?.status() ?? null,
       ...(lease?.report?.streamFault && { streamFault: lease.report.streamFault }),
     };
   }
@@ -114,26 +114,26 @@ export class Relay {
     return databases ?? [...new Set((await readDatabases(backbone)).values())];
   }
 
-  /** A tenure has a fixed list of outboxes. The next one sweeps what a new service has written until then. */
-  async #endIfMore(tenure: Tenure, known: readonly string[]): Promise<void> {
+  /** A term has a fixed list of outboxes. The next one sweeps what a new service has written until then. */
+  async #endIfMore(term: LeaderTerm, known: readonly string[]): Promise<void> {
     const all = await this.#databases().catch(() => known);
     const added = all.filter((database) => !known.includes(database));
     if (added.length === 0) return;
     this.#options.logger.info(
       `Relay: starts again, with the outbox of ${added.join(", ")}.`,
     );
-    tenure.end();
+    term.end();
   }
 
   /** Another node may still reach RabbitMQ. It takes two checks in a row, so that a quick reconnect keeps the lease. */
-  #watchConnection(tenure: Tenure): NodeJS.Timeout {
+  #watchConnection(term: LeaderTerm): NodeJS.Timeout {
     const { backbone, logger } = this.#options;
     let misses = 0;
     return setInterval(() => {
       misses = backbone.connection.connected ? 0 : misses + 1;
       if (misses !== 2) return;
       logger.warn("Relay: gives up the lease, because RabbitMQ is not reachable.");
-      tenure.end();
+      term.end();
     }, backbone.settings.relay.leaseMs / 2);
   }
 
@@ -143,33 +143,33 @@ export class Relay {
     let connectionWatch: NodeJS.Timeout | undefined;
     try {
       const databases = await this.#databases();
-      const tenure = new Tenure({
+      const term = new LeaderTerm({
         backbone,
         logger,
         lease: this.#lease,
         databases,
         token,
       });
-      this.#tenure = tenure;
+      this.#term = term;
       logger.info(`Relay: holds the lease, epoch ${this.#lease.epoch}.`);
       watching = setInterval(
-        () => void this.#endIfMore(tenure, databases),
+        () => void this.#endIfMore(term, databases),
         backbone.settings.relay.leaseMs / 2,
       );
-      connectionWatch = this.#watchConnection(tenure);
-      if (this.#running) await tenure.run();
+      connectionWatch = this.#watchConnection(term);
+      if (this.#running) await term.run();
     } finally {
       clearInterval(watching);
       clearInterval(connectionWatch);
-      this.#tenure = undefined;
+      this.#term = undefined;
       const hasLapsed = !this.#lease.valid;
       const releasing = this.#lease.release().catch(() => {});
-      // After a lapse, MongoDB is probably slow. A late release names the old epoch, so it can't end the next tenure.
+      // After a lapse, MongoDB is probably slow. A late release names the old epoch, so it can't end the next term.
       if (!hasLapsed) await releasing;
       logger.info(
         hasLapsed
-          ? `Relay: tenure ended, because the lease was not renewed in time. The next one lasts ${this.#lease.ms} ms.`
-          : "Relay: tenure ended.",
+          ? `Relay: its term ended, because the lease was not renewed in time. The next one lasts ${this.#lease.ms} ms.`
+          : "Relay: its term ended.",
       );
     }
   }

@@ -67,7 +67,7 @@ export class Recovery {
     };
     const byService =
       (await readDatabases(backbone).catch(warn)) ?? new Map<string, string>();
-    // A service may have started after the tenure, and what is in none of these outboxes is given up.
+    // A service may have started after the term, and what is in none of these outboxes is given up.
     const outboxes = [...new Set(byService.values())];
     const unchecked = await this.#deliveries.findOpen(warn);
     for (const [service, database] of byService) {

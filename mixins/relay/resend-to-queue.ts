@@ -34,7 +34,7 @@ export async function resend(
       const rows = await ownCollection<OutboxRow>(backbone.client.db(database), OUTBOX)
         .find({ _id: { $in: eventIds.slice(at, at + PAGE) } })
         .toArray();
-      if (!mayGoOn()) throw new Error("the tenure ended");
+      if (!mayGoOn()) throw new Error("the term ended");
       const outcomes = await Promise.all(
         rows.map((row) => publisher.published(messageOf({ ...row, target }))),
       );

@@ -6,7 +6,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { type Expected, RECEIPTS, type Receipt } from "../outbox/publish-receipts.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
-import { Seldom } from "../util/process/repeats.ts";
+import { LogThrottle } from "../util/process/repeats.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 import { newId } from "../util/values/ids.ts";
@@ -37,7 +37,7 @@ export type MarkedRow = Pick<
   "_id" | "arrived" | "waits" | "eventType" | "target"
 >;
 
-export interface MarksOptions {
+export interface ResultWriterOptions {
   client: MongoClient;
   epoch: () => number;
   /** Whether marks may still be written. Checked before each batch. */
@@ -49,16 +49,16 @@ export interface MarksOptions {
   onError: (error: unknown, database: string) => void;
 }
 
-export class MarksOfDatabase {
-  readonly #options: MarksOptions;
+export class ResultBatches {
+  readonly #options: ResultWriterOptions;
   readonly #db: Db;
   #pending: Mark[] = [];
   #running = false;
   #failures = 0;
-  readonly #telling = new Seldom();
+  readonly #errorLog = new LogThrottle();
   readonly #company = new Pause();
 
-  constructor(database: string, options: MarksOptions) {
+  constructor(database: string, options: ResultWriterOptions) {
     this.#db = options.client.db(database);
     this.#options = options;
   }
@@ -112,7 +112,7 @@ export class MarksOfDatabase {
   }
 
   #failed(error: unknown): void {
-    const isDue = this.#telling.isDue(!this.isStuck);
+    const isDue = this.#errorLog.isDue(!this.isStuck);
     this.#failures++;
     if (isDue) this.#options.onError(error, this.#db.databaseName);
   }

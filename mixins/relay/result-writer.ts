@@ -2,13 +2,13 @@
  * Records the results of rows in batches, separately from publishing: one receipt for all published rows, a mark in each
  * row that is unroutable, was refused or has failed. Databases are independent of each other.
  */
-import { type Mark, MarksOfDatabase, type MarksOptions } from "./result-batches.ts";
+import { type Mark, ResultBatches, type ResultWriterOptions } from "./result-batches.ts";
 
-export class Marker {
-  readonly #options: MarksOptions;
-  readonly #databases = new Map<string, MarksOfDatabase>();
+export class ResultWriter {
+  readonly #options: ResultWriterOptions;
+  readonly #databases = new Map<string, ResultBatches>();
 
-  constructor(options: MarksOptions) {
+  constructor(options: ResultWriterOptions) {
     this.#options = options;
   }
 
@@ -27,7 +27,7 @@ export class Marker {
   add(mark: Mark): void {
     const { database } = mark;
     const marks =
-      this.#databases.get(database) ?? new MarksOfDatabase(database, this.#options);
+      this.#databases.get(database) ?? new ResultBatches(database, this.#options);
     this.#databases.set(database, marks);
     marks.add(mark);
   }
@@ -37,7 +37,7 @@ export class Marker {
     for (const marks of this.#databases.values()) marks.clear();
   }
 
-  #sum(counts: (marks: MarksOfDatabase) => boolean): number {
+  #sum(counts: (marks: ResultBatches) => boolean): number {
     let sum = 0;
     for (const marks of this.#databases.values()) if (counts(marks)) sum += marks.pending;
     return sum;

@@ -1,6 +1,6 @@
 /**
  * Decides which rows are published, when they are marked, and how far the checkpoint can advance. It returns commands
- * that the tenure carries out, and is informed of the results.
+ * that the term carries out, and is informed of the results.
  */
 import type { Outcome } from "../amqp/publisher.ts";
 import { type Entry, Watermark } from "./watermark.ts";
@@ -19,7 +19,7 @@ const NOTHING: readonly Command[] = [];
 const PUBLISH: readonly Command[] = [{ do: "publish" }];
 
 /**
- * The live path started without a token. Older rows are left to the sweep, and the checkpoint must not advance before
+ * The change stream started without a token. Older rows are left to the sweep, and the checkpoint must not advance before
  * it has finished.
  */
 interface Gap<T> {
@@ -33,14 +33,14 @@ interface Gap<T> {
 export class Pipeline<T> {
   readonly #watermark = new Watermark<T | undefined>();
   #gaps: Gap<T>[] = [];
-  /** Row id -> its watermark entries. A row can arrive through the live path, the sweep, or both. */
+  /** Row id -> its watermark entries. A row can arrive through the change stream, the sweep, or both. */
   readonly #onTheWay = new Map<string, Entry<T | undefined>[]>();
   /** Rows marked while the sweep publishes what it has read before. */
   readonly #markedMeanwhile = new Set<string>();
   #sweepPublishes = false;
 
   /**
-   * Call it before the live path starts without a token. If nothing was read since the last time, the same gap is swept
+   * Call it before the change stream starts without a token. If nothing was read since the last time, the same gap is swept
    * again.
    */
   beginAnew(): void {
@@ -52,7 +52,7 @@ export class Pipeline<T> {
   }
 
   /**
-   * The live path skips a row. The checkpoint must not pass it until a later sweep has finished. All such rows share
+   * The change stream skips a row. The checkpoint must not pass it until a later sweep has finished. All such rows share
    * one gap.
    */
   leaveToSweep(): void {
@@ -75,7 +75,7 @@ export class Pipeline<T> {
     this.#gaps = this.#gaps.filter((gap) => !isClosed(gap));
   }
 
-  /** The live path has read a row. If it is already in progress, it is not sent again. */
+  /** The change stream has read a row. If it is already in progress, it is not sent again. */
   read(token: T, id: string): readonly Command[] {
     const handle = this.#watermark.add(token);
     const handles = this.#onTheWay.get(id);
@@ -87,7 +87,7 @@ export class Pipeline<T> {
     return PUBLISH;
   }
 
-  /** The live path has read something that is not published. */
+  /** The change stream has read something that is not published. */
   passed(token: T): void {
     this.#watermark.done(this.#watermark.add(token));
   }

@@ -6,15 +6,15 @@ import { publicationTimes } from "../outbox/publish-receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
 import { inPages } from "../util/time/turns.ts";
-import type { Place, Scan, Scanned } from "./sweep.ts";
+import type { Scan, Scanned, SweepPosition } from "./sweep.ts";
 import { settledUpTo } from "./sweep-range.ts";
 
 /** Holds one document, in the outbox's own database, so that a backup contains both. */
-const PLACES = "outbox_places";
+const POSITIONS = "outbox_places";
 const ID = "sweep";
 const PAGE = 1_000;
 
-interface PlaceDoc {
+interface PositionDoc {
   _id: string;
   verified?: Timestamp;
   read?: Timestamp;
@@ -30,20 +30,23 @@ export async function clusterTime(client: MongoClient): Promise<bigint> {
   return (operationTime as Timestamp).toBigInt();
 }
 
-export async function readPlace(db: Db): Promise<Place> {
-  const place = await ownCollection<PlaceDoc>(db, PLACES).findOne({ _id: ID });
+export async function readPosition(db: Db): Promise<SweepPosition> {
+  const position = await ownCollection<PositionDoc>(db, POSITIONS).findOne({ _id: ID });
   return {
-    verified: place?.verified?.toBigInt() ?? 0n,
-    read: place?.read?.toBigInt() ?? 0n,
+    verified: position?.verified?.toBigInt() ?? 0n,
+    read: position?.read?.toBigInt() ?? 0n,
   };
 }
 
 /** Only saves time, so a database that refuses writes must not end the sweep of the others. */
-export async function savePlace(db: Db, place: Partial<Place>): Promise<void> {
+export async function savePosition(
+  db: Db,
+  position: Partial<SweepPosition>,
+): Promise<void> {
   const times = Object.fromEntries(
-    Object.entries(place).map(([name, time]) => [name, new Timestamp(time)]),
+    Object.entries(position).map(([name, time]) => [name, new Timestamp(time)]),
   );
-  await ownCollection<PlaceDoc>(db, PLACES)
+  await ownCollection<PositionDoc>(db, POSITIONS)
     .updateOne({ _id: ID }, { $set: times }, { upsert: true })
     .catch(() => {});
 }

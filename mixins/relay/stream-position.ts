@@ -21,7 +21,7 @@ export const isTokenLost = (error: unknown): boolean =>
   error instanceof MongoServerError && TOKEN_LOST.has(error.code);
 
 /** `T`: a resume token, or its equivalent in the simulation. */
-export class Place<T> {
+export class StreamPosition<T> {
   #failedAt: { token: T | undefined } | undefined;
   #failures = 0;
 
@@ -48,11 +48,11 @@ export class Place<T> {
     // An unreachable server says nothing about the position.
     if (isServerOutOfReach(error)) return "open again";
     const isSecond =
-      this.#failedAt !== undefined && isSamePlace(this.#failedAt.token, token);
+      this.#failedAt !== undefined && isSamePosition(this.#failedAt.token, token);
     this.#failedAt = { token };
     return isSecond ? "lost" : "open again";
   }
 }
 
-export const isSamePlace = (a: unknown, b: unknown): boolean =>
+export const isSamePosition = (a: unknown, b: unknown): boolean =>
   JSON.stringify(a) === JSON.stringify(b);

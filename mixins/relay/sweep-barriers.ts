@@ -1,16 +1,16 @@
-/** Fence rows sent by the sweep that the live path has not read yet. */
+/** Barrier rows sent by the sweep that the change stream has not read yet. */
 import { type Deferred, deferred } from "../util/values/deferred.ts";
 
 /**
- * The sweep stops waiting for a live path without progress after this time, in milliseconds. Some events may then be
+ * The sweep stops waiting for a change stream without progress after this time, in milliseconds. Some events may then be
  * sent twice, but none are lost.
  */
 export const STALLED_MS = 5_000;
 const CHECK_MS = 250;
 
-export class Fences {
+export class SweepBarriers {
   readonly #waiting = new Map<string, Deferred<void>>();
-  /** Milliseconds since the live path last made progress. */
+  /** Milliseconds since the change stream last made progress. */
   readonly #stalledMs: () => number;
   #closedBecause: string | undefined;
 
@@ -18,16 +18,16 @@ export class Fences {
     this.#stalledMs = stalledMs;
   }
 
-  /** Resolves when the live path has read the fence or has stalled. Rejects if the fence will never arrive. */
+  /** Resolves when the change stream has read the barrier or has stalled. Rejects if the barrier will never arrive. */
   wait(id: string): Promise<void> {
     if (this.#closedBecause !== undefined)
       return Promise.reject(new Error(this.#closedBecause));
-    const fence = deferred<void>();
+    const barrier = deferred<void>();
     const timer = setInterval(() => {
-      if (this.#stalledMs() >= STALLED_MS) fence.resolve();
+      if (this.#stalledMs() >= STALLED_MS) barrier.resolve();
     }, CHECK_MS);
-    this.#waiting.set(id, fence);
-    return fence.promise.finally(() => {
+    this.#waiting.set(id, barrier);
+    return barrier.promise.finally(() => {
       clearInterval(timer);
       this.#waiting.delete(id);
     });
@@ -37,7 +37,7 @@ export class Fences {
     this.#waiting.get(id)?.resolve();
   }
 
-  /** The live path has ended: rejects current and future waits. */
+  /** The change stream has ended: rejects current and future waits. */
   close(reason: string): void {
     this.#closedBecause = reason;
     this.cut(reason);
@@ -45,6 +45,6 @@ export class Fences {
 
   /** Rejects current waits. */
   cut(reason: string): void {
-    for (const fence of this.#waiting.values()) fence.reject(new Error(reason));
+    for (const barrier of this.#waiting.values()) barrier.reject(new Error(reason));
   }
 }

@@ -42,13 +42,13 @@ interface Reading {
 }
 
 /** Whether the sweep goes on where the last one has stopped. */
-export class Progress {
+export class SweepRange {
   readonly #horizon: Horizon;
   readonly #monotonic: () => number;
   /** Outboxes that were read since the last start over. undefined: there was none. */
   #readSince: Set<string> | undefined;
 
-  /** @param continues the live path goes on where that of the last relay has stopped, and so does the sweep */
+  /** @param continues the change stream goes on where that of the last relay has stopped, and so does the sweep */
   constructor(horizon: Horizon, monotonic: () => number, continues: boolean) {
     this.#horizon = horizon;
     this.#monotonic = monotonic;
@@ -56,7 +56,7 @@ export class Progress {
   }
 
   /**
-   * Everything after the stored time is read again: the live path has lost its place and may have missed transactions
+   * Everything after the stored time is read again: the change stream has lost its position and may have missed transactions
    * that were open, or a backup was restored.
    */
   startOver(): void {

@@ -5,9 +5,9 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { publicationTimes } from "../outbox/publish-receipts.ts";
 import { OUTBOX, type OutboxRow, REFUSED } from "../outbox/row.ts";
 import { newId } from "../util/values/ids.ts";
-import { clusterTime, readPlace, savePlace, scan } from "./scan-outbox.ts";
+import { clusterTime, readPosition, savePosition, scan } from "./scan-outbox.ts";
 import {
-  type FenceRow,
+  type BarrierRow,
   type SweepStep,
   type SweepView,
   type Swept,
@@ -24,8 +24,8 @@ export interface SweepRunOptions extends SweepView {
     database: string,
     row: OutboxRow,
   ) => Promise<{ outcome: Promise<Outcome> } | undefined>;
-  /** Resolves when the live path has read the fence or has stalled. */
-  fencePassed: (id: string) => Promise<void>;
+  /** Resolves when the change stream has read the barrier or has stalled. */
+  barrierPassed: (id: string) => Promise<void>;
 }
 
 export class SweepRun {
@@ -60,12 +60,12 @@ export class SweepRun {
       }
       case "time":
         return clusterTime(this.#options.client);
-      case "place":
-        return readPlace(this.#db(step.database));
+      case "position":
+        return readPosition(this.#db(step.database));
       case "scan":
         return scan(this.#db(step.database), step);
       case "save":
-        return savePlace(this.#db(step.database), step.place);
+        return savePosition(this.#db(step.database), step.position);
       case "rows":
         return this.#rows(step.database, step.ids);
       case "types":
@@ -74,8 +74,8 @@ export class SweepRun {
         return this.#outbox(step.database).distinct("refused.routingKey", REFUSED);
       case "now":
         return Date.now();
-      case "fence":
-        return this.#fence();
+      case "barrier":
+        return this.#barrier();
       case "publishing":
         return publishing(step.on);
       case "publish":
@@ -89,17 +89,17 @@ export class SweepRun {
     }
   }
 
-  async #fence(): Promise<void> {
-    const { client, relayDatabase, fencePassed } = this.#options;
+  async #barrier(): Promise<void> {
+    const { client, relayDatabase, barrierPassed } = this.#options;
     const id = newId();
-    const passed = fencePassed(id);
-    // If the insert fails, nobody waits for the fence.
+    const passed = barrierPassed(id);
+    // If the insert fails, nobody waits for the barrier.
     passed.catch(() => {});
-    const fences = ownCollection<FenceRow>(client.db(relayDatabase), OUTBOX);
-    // The previous fence is no longer needed, whether it was read or not.
-    await fences.deleteMany({ fence: true });
+    const barriers = ownCollection<BarrierRow>(client.db(relayDatabase), OUTBOX);
+    // The previous barrier is no longer needed, whether it was read or not.
+    await barriers.deleteMany({ fence: true });
     // The fields by which the stream recognises a row.
-    await fences.insertOne({ _id: id, fence: true, eventId: "", meta: {}, body: "" });
+    await barriers.insertOne({ _id: id, fence: true, eventId: "", meta: {}, body: "" });
     await passed;
   }
 

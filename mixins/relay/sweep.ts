@@ -1,7 +1,7 @@
 /**
- * The safety path, which finds rows that the live path has not published. The sweep notes its candidates and sends a
- * fence row through the change stream. When the live path has read the fence, the sweep publishes those candidates that
- * are still unpublished. This needs no clock, and it never overtakes a slow live path; a stalled one is not waited for.
+ * The safety path, which finds rows that the change stream has not published. The sweep notes its candidates and sends a
+ * barrier row through the change stream. When the change stream has read the barrier, the sweep publishes those candidates that
+ * are still unpublished. This needs no clock, and it never overtakes a slow change stream; a stalled one is not waited for.
  *
  * It is a generator of steps. `SweepRun` carries them out on MongoDB, and the simulation on its own store.
  */
@@ -20,10 +20,10 @@ import {
   type StillRefused,
   waitOf,
 } from "./refusal-backoff.ts";
-import type { Progress } from "./sweep-range.ts";
+import type { SweepRange } from "./sweep-range.ts";
 
-/** A row that shows the sweep how far the live path has read. Stored in the relay's own database. */
-export interface FenceRow {
+/** A row that shows the sweep how far the change stream has read. Stored in the relay's own database. */
+export interface BarrierRow {
   _id: string;
   fence: true;
   eventId: "";
@@ -42,13 +42,13 @@ const CHUNK = 50;
 const BURST = 64;
 
 /** How far an outbox has been read, by the cluster's time. */
-export interface Place {
+export interface SweepPosition {
   /** Every row that has arrived up to then has a result, and no more can arrive. */
   verified: bigint;
   /** How far the last sweep came. */
   read: bigint;
 }
-const NOWHERE: Place = { verified: 0n, read: 0n };
+const NOWHERE: SweepPosition = { verified: 0n, read: 0n };
 /** A part of an outbox, by time of arrival. */
 export interface Scan {
   after: bigint;
@@ -68,9 +68,9 @@ export interface Scanned {
 interface Answers {
   /** The cluster's time. */
   time: bigint;
-  place: Place;
+  position: SweepPosition;
   scan: Scanned;
-  /** Stores a new place. */
+  /** Stores a new position. */
   save: undefined;
   /** Ids, at most `limit`. */
   ids: string[];
@@ -82,8 +82,8 @@ interface Answers {
   "refused keys": string[];
   /** The time by the clock that dates the marks, in milliseconds. */
   now: number;
-  /** Inserts a fence and waits until the live path has read it or has stalled. */
-  fence: undefined;
+  /** Inserts a barrier and waits until the change stream has read it or has stalled. */
+  barrier: undefined;
   /** Marks the start or end of publishing. Rows marked in between must not be sent again. */
   publishing: undefined;
   /** Waits for room and publishes the row. `sent` is false if that is no longer necessary. */
@@ -96,15 +96,15 @@ interface Answers {
 
 export type SweepStep =
   | { do: "time" }
-  | { do: "place"; database: string }
+  | { do: "position"; database: string }
   | ({ do: "scan"; database: string } & Scan)
-  | { do: "save"; database: string; place: Partial<Place> }
+  | { do: "save"; database: string; position: Partial<SweepPosition> }
   | { do: "ids"; database: string; filter: Filter<OutboxRow>; limit: number }
   | { do: "rows"; database: string; ids: readonly string[] }
   | { do: "types"; database: string; filter: Filter<OutboxRow> }
   | { do: "refused keys"; database: string }
   | { do: "now" }
-  | { do: "fence" }
+  | { do: "barrier" }
   | { do: "publishing"; on: boolean }
   | { do: "publish"; database: string; row: OutboxRow }
   | { do: "probe"; database: string; row: OutboxRow }
@@ -112,7 +112,7 @@ export type SweepStep =
 
 export interface SweepView {
   databases: readonly string[];
-  progress: Progress;
+  range: SweepRange;
   /** The row is in progress, or was marked since the sweep started publishing. */
   isKnown: (id: string) => boolean;
   mayGoOn: () => boolean;
@@ -146,7 +146,7 @@ export function* sweep(given: SweepView): Sweep {
   for (;;) {
     const candidates = yield* findCandidates(view);
     if (candidates.length === 0) break;
-    yield* ask<"fence">({ do: "fence" });
+    yield* ask<"barrier">({ do: "barrier" });
     yield* ask<"publishing">({ do: "publishing", on: true });
     const published = yield* publishStill(view, candidates);
     yield* ask<"publishing">({ do: "publishing", on: false });
@@ -175,12 +175,12 @@ interface Candidates {
 
 function* findCandidates({
   databases,
-  progress,
+  range,
   isKnown,
 }: SweepView): Generator<SweepStep, Candidates[], unknown> {
   const found: Candidates[] = [];
   const time = yield* ask<"time">({ do: "time" });
-  const horizon = progress.horizon(time);
+  const horizon = range.horizon(time);
   for (const database of databases) {
     const requested = yield* ask<"ids">({
       do: "ids",
@@ -188,38 +188,38 @@ function* findCandidates({
       filter: REQUESTED,
       limit: ROUND,
     });
-    const missed = yield* missedRows(progress, database, time, horizon);
+    const missed = yield* missedRows(range, database, time, horizon);
     const unknown = [...requested, ...missed].filter((id) => !isKnown(id));
     if (unknown.length > 0) found.push({ database, ids: unknown });
   }
   return found;
 }
 
-/** New rows without a result: the live path has not read them yet, or never will. */
+/** New rows without a result: the change stream has not read them yet, or never will. */
 function* missedRows(
-  progress: Progress,
+  range: SweepRange,
   database: string,
   time: bigint,
   horizon: bigint | undefined,
 ): Generator<SweepStep, string[], unknown> {
-  const place = yield* ask<"place">({ do: "place", database });
-  // A place in the future comes from another cluster, whose clock was ahead: the data were moved here by a backup.
-  const { verified, read } = place.verified > time ? NOWHERE : place;
+  const position = yield* ask<"position">({ do: "position", database });
+  // A position in the future comes from another cluster, whose clock was ahead: the data were moved here by a backup.
+  const { verified, read } = position.verified > time ? NOWHERE : position;
   const old: string[] = [];
   if (horizon !== undefined && horizon > verified) {
     const part = { after: verified, until: horizon, limit: ROUND };
     const { ids, upTo } = yield* ask<"scan">({ do: "scan", database, ...part });
     if (upTo > verified)
-      yield* ask<"save">({ do: "save", database, place: { verified: upTo } });
+      yield* ask<"save">({ do: "save", database, position: { verified: upTo } });
     if (ids.length >= ROUND) return ids;
     old.push(...ids);
   }
-  const { after, done } = progress.begin(database, read, horizon ?? verified);
+  const { after, done } = range.begin(database, read, horizon ?? verified);
   const rest = { after, limit: ROUND };
   const { ids, upTo } = yield* ask<"scan">({ do: "scan", database, ...rest });
   // An idle outbox is not written to.
   if (upTo > after || upTo < read)
-    yield* ask<"save">({ do: "save", database, place: { read: upTo } });
+    yield* ask<"save">({ do: "save", database, position: { read: upTo } });
   done();
   return [...old, ...ids];
 }

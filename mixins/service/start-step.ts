@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
 import { isRefusedLogin } from "../mongo/wait.ts";
-import { isPassing, messageOfError } from "../util/errors/failure.ts";
+import { isTransient, messageOfError } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
 
 /** The pauses between them add up to 16 s, which is longer than an election. */
@@ -34,7 +34,8 @@ export async function startStep(
     try {
       return await step();
     } catch (error) {
-      if (attempt === ATTEMPTS || !isPassing(error) || isRefusedLogin(error)) throw error;
+      if (attempt === ATTEMPTS || !isTransient(error) || isRefusedLogin(error))
+        throw error;
       signal?.throwIfAborted();
       broker
         .getLogger("MONGO")

@@ -7,7 +7,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { publicationTimes } from "../outbox/publish-receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 
-/** The relay never publishes its own fence rows. */
+/** The relay never publishes its own barrier rows. */
 const EVENTS = { ...NEW, fence: { $exists: false } };
 /** How long a row waits for the relay's report before its outbox is read, in milliseconds. */
 const PATIENCE_MS = 250;

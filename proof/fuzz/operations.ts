@@ -1,6 +1,6 @@
 /** The operations of an OpenAPI 3.1 document, references resolved, with compiled checks. */
 import type { TSchema } from "typebox";
-import { compileDoor } from "#backbone/contracts";
+import { compileValidator } from "#backbone/contracts";
 import type { Check } from "../../mixins/contracts/schema/schema.ts";
 
 export interface Schema {
@@ -98,7 +98,7 @@ function operationOf(path: string, method: string, raw: RawOperation): Operation
 
 /** Validates like the product's own input check, which accepts text in non-canonical form. */
 function checkOf(schema: TSchema): Check {
-  const open = compileDoor(schema);
+  const open = compileValidator(schema);
   return (value) => open(value).errors;
 }
 

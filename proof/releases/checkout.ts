@@ -12,11 +12,12 @@ import {
 import { dirname, join, relative } from "node:path";
 import { BIN_DIR, ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
+import { RENAMED } from "./renamed.ts";
 
 const OF_THE_RELEASE = ["test", "proof", "scripts", "jest.config.js"];
-const PRODUCT = "{mixins,services,repl,cli,sandbox}/**/*.ts";
+const PRODUCT = ["{mixins,services,repl,cli,sandbox}/**/*.ts", "moleculer.config.ts"];
 
-const NAMED_IMPORT = /^import \{([^}]*)\} from "(\.[^"]+\.ts)";/gm;
+const NAMED_IMPORT = /^import \{([^}]*)\} from "(\.[^"]+\.ts|#shared\/[^"]+)";/gm;
 const DECLARED = /^export (?:async |abstract )?(?:const|let|function\*?|class) (\w+)/gm;
 const LISTED = /^export \{([^}]*)\}/gm;
 
@@ -69,14 +70,17 @@ function followMovedNames(folder: string): void {
   };
   for (const file of globSync(`{${OF_THE_RELEASE}}/**/*.ts`, { cwd: folder })) {
     const follow = (statement: string, list: string, specifier: string): string => {
-      const earlier = join(dirname(file), specifier);
+      const earlier = specifier.startsWith("#")
+        ? `services/${specifier.slice(1)}.ts`
+        : join(dirname(file), specifier);
       if (OF_THE_RELEASE.includes(earlier.split("/")[0] ?? "")) return statement;
       const imports = [...list.matchAll(/(type )?(\w+)(?: as (\w+))?/g)].map(
-        ([text, isType, name = "", alias = name]) => {
+        ([, isType, name = "", alias = name]) => {
           if (isType) return "";
-          const home = findHome(name, earlier);
+          const today = RENAMED[earlier]?.[name] ?? name;
+          const home = findHome(today, earlier);
           if (!home) return `const ${alias} = undefined;`;
-          return `import { ${text} } from "./${relative(dirname(file), home)}";`;
+          return `import { ${today} as ${alias} } from "./${relative(dirname(file), home)}";`;
         },
       );
       // Stack traces keep the line numbers of the release.

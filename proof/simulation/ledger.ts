@@ -23,7 +23,10 @@ export class Ledger {
   readonly #confirmed = new Set<string>();
 
   arrived(queue: string, message: OutgoingMessage): void {
-    count(this.#arrivals, `${queue}/${message.options.messageId}/${episodeOf(message)}`);
+    count(
+      this.#arrivals,
+      `${queue}/${message.options.messageId}/${readRetryCycle(message)}`,
+    );
   }
   confirmed(message: OutgoingMessage): void {
     this.#confirmed.add(keyOf(message));
@@ -109,7 +112,7 @@ export class Ledger {
   }
 }
 
-const episodeOf = ({ options }: OutgoingMessage): number =>
+const readRetryCycle = ({ options }: OutgoingMessage): number =>
   (options.headers?.[HEADER.episode] as number | undefined) ?? 1;
 const keyOf = (message: OutgoingMessage): string =>
-  `${message.routingKey}/${message.options.messageId}/${episodeOf(message)}`;
+  `${message.routingKey}/${message.options.messageId}/${readRetryCycle(message)}`;

@@ -17,7 +17,7 @@ import {
 } from "../../mixins/consumer/delivery-steps.ts";
 import { notPublished, nowPublished } from "../../mixins/relay/result-updates.ts";
 import { type Command, Pipeline } from "../../mixins/relay/rows-in-flight.ts";
-import { Place, type Verdict } from "../../mixins/relay/stream-position.ts";
+import { StreamPosition, type Verdict } from "../../mixins/relay/stream-position.ts";
 import { type Sweep, sweep } from "../../mixins/relay/sweep.ts";
 import { Horizon } from "../../mixins/relay/sweep-range.ts";
 
@@ -29,7 +29,7 @@ export const LONGEST_TRANSACTION_MS = 60;
 
 export interface Parts {
   pipeline: () => Pipeline<Position>;
-  place: () => Place<Position>;
+  position: () => StreamPosition<Position>;
   unconfirmed: () => Unconfirmed<object>;
   messageOf: typeof messageOf;
   nowPublished: typeof nowPublished;
@@ -46,7 +46,7 @@ export interface Parts {
 
 export const realParts: Parts = {
   pipeline: () => new Pipeline<Position>(),
-  place: () => new Place<Position>(),
+  position: () => new StreamPosition<Position>(),
   unconfirmed: () => new Unconfirmed<object>(),
   messageOf,
   nowPublished,
@@ -77,7 +77,7 @@ class ReceiptBeforeConfirm extends Pipeline<Position> {
   }
 }
 
-class OnlyOpenedAgain extends Place<Position> {
+class OnlyOpenedAgain extends StreamPosition<Position> {
   override failed(): Verdict {
     return "open again";
   }
@@ -107,7 +107,7 @@ class NothingSentAgain extends Unconfirmed<object> {
   }
 }
 
-class ReturnUnheard extends Unconfirmed<object> {
+class ReturnIgnored extends Unconfirmed<object> {
   override returned(): void {}
 }
 
@@ -172,10 +172,10 @@ export const mutants: Readonly<Record<string, Partial<Parts>>> = {
   "inbox outside the transaction": { inboxInTransaction: false },
   "key without consumer": { inboxKey: (_consumer, eventId) => eventId },
   "token before confirm": { pipeline: () => new TokenBeforeConfirm() },
-  "a stream that is only opened again": { place: () => new OnlyOpenedAgain() },
+  "a stream that is only opened again": { position: () => new OnlyOpenedAgain() },
   "nack taken for an ack": { unconfirmed: () => new NackTakenForAck() },
   "nothing sent again on a new channel": { unconfirmed: () => new NothingSentAgain() },
-  "a return that nobody hears": { unconfirmed: () => new ReturnUnheard() },
+  "a return that nobody hears": { unconfirmed: () => new ReturnIgnored() },
   "ack before the copy is confirmed": { deliverySteps: ackBeforeCopy },
   "retries without an end": { deliverySteps: forEver },
   "an ordered service that retries through queues": {

@@ -1,7 +1,7 @@
 /** A relay process on the simulated store and broker. All its decisions come from the production code. */
 import { grantable, granted, Tenancy } from "../../mixins/relay/lease-rules.ts";
+import { LEASE_MS, LeaderTerm } from "./leader-term.ts";
 import type { Action, Caller } from "./network.ts";
-import { LEASE_MS, Tenure } from "./tenure.ts";
 import type { World } from "./world.ts";
 
 export class SimRelay implements Caller {
@@ -14,7 +14,7 @@ export class SimRelay implements Caller {
   #isAsking = false;
   /** When it asks for the lease again. */
   #nextTry = 0;
-  #tenure: Tenure | undefined;
+  #term: LeaderTerm | undefined;
 
   constructor(world: World, name: string) {
     this.#world = world;
@@ -27,12 +27,12 @@ export class SimRelay implements Caller {
   }
 
   crash(): void {
-    this.#tenure?.publishing.stop(this.#world.roll(3));
+    this.#term?.publishing.stop(this.#world.roll(3));
     this.life++;
     this.up = false;
     this.asleep = false;
     this.#tenancy = new Tenancy();
-    this.#tenure = undefined;
+    this.#term = undefined;
     this.#isAsking = false;
     this.#nextTry = 0;
   }
@@ -47,8 +47,8 @@ export class SimRelay implements Caller {
       { name: `kill ${this.#name}`, weight: 1, fault: true, run: () => this.crash() },
       { name: `stop ${this.#name}`, weight: 1, fault: true, run: () => this.#sleep() },
     ];
-    const own = this.#tenure
-      ? this.#tenure.actions()
+    const own = this.#term
+      ? this.#term.actions()
       : this.#isAsking || this.#world.monotonic < this.#nextTry
         ? []
         : [{ name: "acquire", weight: 3, run: () => this.#acquire() }];
@@ -80,9 +80,9 @@ export class SimRelay implements Caller {
         if (!lease) return;
         this.#tenancy.granted(lease.epoch, asked, LEASE_MS);
         const onEnd = (): void => {
-          this.#tenure = undefined;
+          this.#term = undefined;
         };
-        this.#tenure = new Tenure({
+        this.#term = new LeaderTerm({
           world: this.#world,
           caller: this,
           holder,

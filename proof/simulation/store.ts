@@ -32,7 +32,7 @@ export interface LeaseState {
   token?: number;
 }
 
-export interface Fence {
+export interface Barrier {
   _id: string;
   fence: true;
 }
@@ -43,7 +43,7 @@ export interface Foreign {
   foreign: true;
 }
 
-export type OplogEntry = OutboxRow | Fence | Foreign;
+export type OplogEntry = OutboxRow | Barrier | Foreign;
 export const isRow = (entry: OplogEntry): entry is OutboxRow =>
   !("fence" in entry || "foreign" in entry);
 
@@ -56,7 +56,7 @@ export class Store {
   /** Ids of the rows that have a receipt. */
   readonly receipts = new Set<string>();
   /** Where the next sweep begins to read. */
-  place = { verified: 0n, read: 0n };
+  position = { verified: 0n, read: 0n };
   /** The cluster's time never goes back, whatever a server's clock does. */
   #time = 0;
   /** Inserts in commit order; an event's position is its index. */

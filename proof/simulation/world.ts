@@ -8,13 +8,13 @@ import { SimArchiver } from "./archiver.ts";
 import { Broker } from "./broker.ts";
 import { SimConsumer } from "./consumer.ts";
 import { type Kind, rowOf } from "./facts.ts";
+import { LEASE_MS } from "./leader-term.ts";
 import { Ledger, Violation } from "./ledger.ts";
 import { type Action, Network } from "./network.ts";
 import { LONGEST_TRANSACTION_MS, type Parts } from "./parts.ts";
 import { SimRelay } from "./relay.ts";
 import { Services } from "./services.ts";
 import { Store } from "./store.ts";
-import { LEASE_MS } from "./tenure.ts";
 
 const KINDS: readonly Kind[] = ["fine", "poison", "flaky", "chain", "signed"];
 const MAX_FACTS = 4;

@@ -1,5 +1,10 @@
 /** The job that asks the provider. It stores its results and their events in one transaction. */
-import { type Away, isAwayTooLong, type JobKind, type Retry } from "#backbone";
+import {
+  isUnavailableTooLong,
+  type JobKind,
+  type Retry,
+  type Unavailability,
+} from "#backbone";
 import { isErased } from "#backbone/support";
 import { AiAwayError } from "./errors.ts";
 import { Refusal } from "./http/dialect.ts";
@@ -23,11 +28,11 @@ const BACKOFF_MS = [1_000, 5_000, 30_000, 120_000];
 export const retryAfter = (
   failures: number,
   error: unknown,
-  job: Away,
+  job: Unavailability,
   now: Date,
 ): Retry | null => {
   if (error instanceof Refusal) return null;
-  return error instanceof AiAwayError && !isAwayTooLong(job, now)
+  return error instanceof AiAwayError && !isUnavailableTooLong(job, now)
     ? { inMs: error.retryMs, free: true }
     : (BACKOFF_MS[failures - 1] ?? null);
 };

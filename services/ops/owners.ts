@@ -2,14 +2,14 @@
 import type { Tools } from "#backbone";
 import { hasOutbox, type Registry } from "#backbone/contracts";
 import {
-  type Asked,
   ClusterJobs,
   ClusterLetters,
   ClusterOutboxes,
+  type DeadLetterAction,
+  type DeadLetterParams,
   type Gathered,
-  type QuestionName,
 } from "#backbone/operations";
-import { askInside } from "#backbone/support";
+import { callInternal } from "#backbone/support";
 import type { Answer } from "#shared/operations/dead-letters";
 
 /** The part of an action's context that is needed. */
@@ -32,7 +32,7 @@ export const outboxesIn = ({
   call,
 }: Pick<Asking, "registry" | "call">): ClusterOutboxes =>
   new ClusterOutboxes(publishersIn(registry), (service, action, params) =>
-    askInside(call, `${service}.${action}`, params),
+    callInternal(call, `${service}.${action}`, params),
   );
 
 export const jobsIn = ({
@@ -40,26 +40,26 @@ export const jobsIn = ({
   call,
 }: Pick<Asking, "registry" | "call">): ClusterJobs =>
   new ClusterJobs(publishersIn(registry), (service, action, params) =>
-    askInside(call, `${service}.${action}`, params),
+    callInternal(call, `${service}.${action}`, params),
   );
 
 export const lettersIn = (
   asking: Asking,
-): ClusterLetters<{ [Q in QuestionName]: Answer<Q> }> =>
+): ClusterLetters<{ [Q in DeadLetterAction]: Answer<Q> }> =>
   new ClusterLetters(ownersIn(asking), (service, question, params) =>
     asking.registry.contract(service)
-      ? askInside(asking.call, `${service}.deadLetters.${question}`, params)
-      : askInside(asking.call, `ops.teamLetters.${question}`, {
+      ? callInternal(asking.call, `${service}.deadLetters.${question}`, params)
+      : callInternal(asking.call, `ops.teamLetters.${question}`, {
           ...params,
           team: service,
         }),
   );
 
-export const ask = <Q extends QuestionName>(
+export const ask = <Q extends DeadLetterAction>(
   asking: Asking,
   service: string,
   question: Q,
-  params: Asked<Q>,
+  params: DeadLetterParams<Q>,
 ): Promise<Answer<Q>> => lettersIn(asking).ask(service, question, params);
 
 export const gather = <T>(

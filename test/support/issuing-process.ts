@@ -5,7 +5,7 @@
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { isPassing } from "#backbone/support";
+import { isTransient } from "#backbone/support";
 import { createRegistry } from "#shared/domain/registry";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
 import { GroupCommit } from "../../mixins/outbox/group-commit.ts";
@@ -36,7 +36,7 @@ async function inTurn<R>(work: (tx: Tx<"billing">) => Promise<R>): Promise<R> {
   try {
     return await groups.run(buildingId, options, work);
   } catch (error) {
-    if (isPassing(error)) return inTurn(work);
+    if (isTransient(error)) return inTurn(work);
     throw error;
   }
 }

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { newId } from "#backbone/basics";
-import { compileDoor } from "#backbone/contracts";
+import { compileValidator } from "#backbone/contracts";
 import { decode } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { Email, Id, line, nullable, patterned, reference, text } from "#shared/fields";
@@ -142,7 +142,7 @@ describe("a door", () => {
     },
     { additionalProperties: false },
   );
-  const open = compileDoor(schema);
+  const open = compileValidator(schema);
 
   it("puts the one form everywhere: fields, lists, what is nested, records, choices", () => {
     const sent = {
@@ -267,7 +267,7 @@ describe("the contracts", () => {
     expect(
       nodes
         .filter(([, { pattern }]) => pattern && new RegExp(pattern, "u").test(UPPER))
-        .filter(([, node]) => compileDoor(node)(UPPER).value !== ID)
+        .filter(([, node]) => compileValidator(node)(UPPER).value !== ID)
         .map(([path]) => path),
     ).toEqual([]);
   });

@@ -2,11 +2,11 @@ import { describe, expect, it } from "@jest/globals";
 import { LeaseLength, Tenancy } from "../../mixins/relay/lease-rules.ts";
 
 describe("the length of the relay's next lease", () => {
-  /** Tenures one after the other: how long each lasts, and whether its lease lapsed. */
-  const lengthAfter = (...tenures: [ms: number, hasLapsed: boolean][]): number => {
+  /** Terms one after the other: how long each lasts, and whether its lease lapsed. */
+  const lengthAfter = (...terms: [ms: number, hasLapsed: boolean][]): number => {
     const length = new LeaseLength(5_000);
     let now = 0;
-    for (const [ms, hasLapsed] of tenures) {
+    for (const [ms, hasLapsed] of terms) {
       length.began(now);
       now += ms;
       length.ended(now, hasLapsed);
@@ -20,7 +20,7 @@ describe("the length of the relay's next lease", () => {
     expect(lengthAfter(...Array(9).fill([5_000, true]))).toBe(30_000);
   });
 
-  it("stays while tenures end in order, and is as usual after a long one", () => {
+  it("stays while terms end in order, and is as usual after a long one", () => {
     expect(lengthAfter([5_000, false])).toBe(5_000);
     expect(lengthAfter([5_000, true], [9_000, false])).toBe(10_000);
     expect(lengthAfter([5_000, true], [60_000, false])).toBe(5_000);

@@ -1,55 +1,55 @@
 import { describe, expect, it } from "@jest/globals";
 import { MongoNetworkError, MongoServerError } from "mongodb";
 import { isRowOf, streamOf } from "../../mixins/relay/change-stream.ts";
-import { Place } from "../../mixins/relay/stream-position.ts";
+import { StreamPosition } from "../../mixins/relay/stream-position.ts";
 
 const error = (code: number) => new MongoServerError({ ok: 0, code, errmsg: "no" });
 
-describe("the place of a change stream", () => {
+describe("the position of a change stream", () => {
   it.each([10_334, 8, 43, 136, 11_600, 13_388, 9_999])(
     "is lost when it fails there a second time with %i",
     (code) => {
-      const place = new Place<string>();
-      expect(place.failed(error(code), "a")).toBe("open again");
-      expect(place.failed(error(code), "a")).toBe("lost");
+      const position = new StreamPosition<string>();
+      expect(position.failed(error(code), "a")).toBe("open again");
+      expect(position.failed(error(code), "a")).toBe("lost");
     },
   );
 
   it("is not lost when the stream has got on in between, or fails elsewhere", () => {
-    const place = new Place<string>();
-    expect(place.failed(error(8), "a")).toBe("open again");
-    expect(place.failed(error(8), "b")).toBe("open again");
-    place.progressed();
-    expect(place.failed(error(8), "b")).toBe("open again");
+    const position = new StreamPosition<string>();
+    expect(position.failed(error(8), "a")).toBe("open again");
+    expect(position.failed(error(8), "b")).toBe("open again");
+    position.progressed();
+    expect(position.failed(error(8), "b")).toBe("open again");
   });
 
   it("is lost also where the stream has never got anywhere", () => {
-    const place = new Place<string>();
-    expect(place.failed(error(8), undefined)).toBe("open again");
-    expect(place.failed(error(8), undefined)).toBe("lost");
+    const position = new StreamPosition<string>();
+    expect(position.failed(error(8), undefined)).toBe("open again");
+    expect(position.failed(error(8), undefined)).toBe("lost");
   });
 
   it("is lost at once where MongoDB says that it does not know the token any more", () => {
     for (const code of [286, 280, 260])
-      expect(new Place<string>().failed(error(code), "a")).toBe("lost");
+      expect(new StreamPosition<string>().failed(error(code), "a")).toBe("lost");
   });
 
   it("stays where the server can't be reached, however often", () => {
-    const place = new Place<string>();
+    const position = new StreamPosition<string>();
     for (let n = 0; n < 10; n++)
-      expect(place.failed(new MongoNetworkError("reset"), "a")).toBe("open again");
+      expect(position.failed(new MongoNetworkError("reset"), "a")).toBe("open again");
   });
 
   it("is tried again later and later, and at once after progress", () => {
-    const place = new Place<string>();
+    const position = new StreamPosition<string>();
     const pauses = Array.from({ length: 8 }, () => {
-      place.failed(error(8), "a");
-      return place.pauseMs;
+      position.failed(error(8), "a");
+      return position.pauseMs;
     });
     expect(pauses).toEqual([500, 1_000, 2_000, 4_000, 8_000, 15_000, 15_000, 15_000]);
-    place.progressed();
-    place.failed(error(8), "a");
-    expect(place.pauseMs).toBe(500);
+    position.progressed();
+    position.failed(error(8), "a");
+    expect(position.pauseMs).toBe(500);
   });
 });
 

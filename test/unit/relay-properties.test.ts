@@ -58,7 +58,7 @@ describe("the watermark", () => {
   });
 });
 
-describe("a row that the live path leaves to the sweep", () => {
+describe("a row that the change stream leaves to the sweep", () => {
   it("keeps the checkpoint back until a sweep that began later has ended", () => {
     const pipeline = new Pipeline<number>();
     pipeline.passed(1);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "@jest/globals";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import { Refusals, waitOf } from "../../mixins/relay/refusal-backoff.ts";
 import { sweep } from "../../mixins/relay/sweep.ts";
-import { Horizon, Progress } from "../../mixins/relay/sweep-range.ts";
+import { Horizon, SweepRange } from "../../mixins/relay/sweep-range.ts";
 
 const routingKey = "thing.made";
 const refused = (count: number) =>
@@ -12,7 +12,7 @@ const refused = (count: number) =>
 function sweepWith(room: number, now: number) {
   const steps = sweep({
     databases: ["a"],
-    progress: new Progress(new Horizon(), () => 0, true),
+    range: new SweepRange(new Horizon(), () => 0, true),
     isKnown: () => false,
     mayGoOn: () => true,
   });
@@ -24,7 +24,7 @@ function sweepWith(room: number, now: number) {
   const answers: Record<string, (step) => unknown> = {
     time: () => 0n,
     ids: ({ filter }) => (filter.refused ? [] : ["refused"]),
-    place: () => ({ verified: 0n, read: 0n }),
+    position: () => ({ verified: 0n, read: 0n }),
     scan: () => ({ ids: [], upTo: 0n }),
     types: () => [],
     "refused keys": () => [routingKey],

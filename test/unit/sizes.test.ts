@@ -7,7 +7,7 @@ import {
   InvalidInputError,
   partOf,
 } from "#backbone/basics";
-import { compileCheck, compileDoor, MAX_ERRORS } from "#backbone/contracts";
+import { compileCheck, compileValidator, MAX_ERRORS } from "#backbone/contracts";
 import { createRegistry } from "#shared/domain/registry";
 import { nullable } from "#shared/fields";
 import { contracts } from "../../services/contracts.ts";
@@ -68,7 +68,7 @@ describe("a list of a request or an event", () => {
     for (const { schema, path, maxItems = 0, wrap } of limited) {
       const value = wrap(unreadable(maxItems + 1));
       const errors = [{ path, message: `must not have more than ${maxItems} items` }];
-      expect(compileDoor(schema)(value).errors).toEqual(errors);
+      expect(compileValidator(schema)(value).errors).toEqual(errors);
       expect(compileCheck(schema)(value)).toEqual(errors);
     }
   });
@@ -90,7 +90,7 @@ describe("a list of a request or an event", () => {
 });
 
 describe("a text", () => {
-  const open = compileDoor(nullable(Type.String({ format: "line", maxLength: 3 })));
+  const open = compileValidator(nullable(Type.String({ format: "line", maxLength: 3 })));
 
   it("is measured in its canonical form", () => {
     expect(open("  a\u0308o\u0308u\u0308  ")).toEqual({ value: "äöü", errors: [] });

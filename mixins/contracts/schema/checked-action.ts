@@ -3,7 +3,7 @@ import type { ActionSchema, Context, Service } from "moleculer";
 import type { Static, TSchema } from "typebox";
 import { UnauthenticatedError } from "../../util/errors/errors.ts";
 import { partOf } from "../../util/values/part-of.ts";
-import { compileDoor, invalidInput } from "./schema.ts";
+import { compileValidator, invalidInput } from "./schema.ts";
 
 export type Actions = Record<string, ActionSchema>;
 
@@ -25,7 +25,7 @@ export function checkedAction<S extends TSchema>(
   schema: S,
   run: (called: Called<Static<S>>) => unknown,
 ): ActionSchema {
-  const open = compileDoor(schema);
+  const open = compileValidator(schema);
   return {
     visibility: "public",
     jsonParams: schema,

@@ -116,4 +116,4 @@ export const mapPage = <D, T>(
   items: items.map(view),
   nextCursor,
 });
-export const asItIs = <D>(row: D): D => row;
+export const identity = <D>(row: D): D => row;

@@ -19,16 +19,16 @@ export function compileLater(schema: TSchema): () => ReturnType<typeof Compile> 
   };
 }
 
-/** Compiles a schema at the first call. Values must already be in canonical form (`compileDoor`). */
+/** Compiles a schema at the first call. Values must already be in canonical form (`compileValidator`). */
 export function compileCheck(schema: TSchema): Check {
   const open = compileSteps(schema, () => (value) => value);
   return (value) => open(value).errors;
 }
 
-export type Opened = { errors: FieldError[]; value: unknown };
+export type Validated = { errors: FieldError[]; value: unknown };
 
 /** For external values: converts texts to their canonical form and validates them. */
-export function compileDoor(schema: TSchema): (value: unknown) => Opened {
+export function compileValidator(schema: TSchema): (value: unknown) => Validated {
   return compileSteps(schema, compileDecode);
 }
 
@@ -36,7 +36,7 @@ export function compileDoor(schema: TSchema): (value: unknown) => Opened {
 function compileSteps(
   schema: TSchema,
   decodeOf: (schema: TSchema) => Decode,
-): (value: unknown) => Opened {
+): (value: unknown) => Validated {
   const validator = compileLater(schema);
   let measure: Measure | undefined;
   let decode: Decode | undefined;
@@ -52,7 +52,7 @@ function compileSteps(
 }
 
 /** The error that names every invalid field. */
-export const invalidInput = (errors: Opened["errors"]): Error =>
+export const invalidInput = (errors: Validated["errors"]): Error =>
   new InvalidInputError(
     `The input is invalid: ${errors[0]?.path || "/"} ${errors[0]?.message}.`,
     { errors },

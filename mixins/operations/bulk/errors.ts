@@ -40,7 +40,7 @@ export const BulkStateError = conflict(
 );
 
 /** Some services did not answer, and the others have no matching letters. */
-export const OwnersAwayError = unavailable(
+export const OwnersUnavailableError = unavailable(
   "OWNERS_AWAY",
   (away: readonly string[]) =>
     `No matching dead letters in the services that answered; ${away.join(", ")} did not. Try again when they are available.`,

@@ -7,7 +7,7 @@ import { newId } from "../../util/values/ids.ts";
 import { groupBy } from "../../util/values/tables.ts";
 import type { ClusterLetters } from "../letters.ts";
 import { type BulkContext, defineCommand } from "./command.ts";
-import { NothingSelectedError, OwnersAwayError } from "./errors.ts";
+import { NothingSelectedError, OwnersUnavailableError } from "./errors.ts";
 import { checkSelection, stageOf, statusFor } from "./model.ts";
 import { stepOf } from "./progress.ts";
 import { type BulkDoc, OPERATIONS, type Share } from "./repository.ts";
@@ -39,7 +39,7 @@ export const startRestore = defineCommand(StartRestoreParams, (context) =>
   startBulk("restore", context, {}),
 );
 
-/** @throws SelectionError, NothingSelectedError, OwnersAwayError */
+/** @throws SelectionError, NothingSelectedError, OwnersUnavailableError */
 async function startBulk(
   verb: Verb,
   { params: selection, actorId, now, store, owners }: BulkContext<Selection>,
@@ -98,7 +98,7 @@ const nothing = (
 ): Error =>
   unavailable.length === 0
     ? new NothingSelectedError(String(status), filter)
-    : new OwnersAwayError(unavailable);
+    : new OwnersUnavailableError(unavailable);
 
 const shareOf = (service: string, expected: number, ids: string[] | null): Share => ({
   service,

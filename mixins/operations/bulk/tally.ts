@@ -1,6 +1,6 @@
 /** Asks the owners for numbers: of the letters that match, and of the results of those last changed by an operation. */
 
-import type { Answer, Asked } from "../../dead-letters/action-schemas.ts";
+import type { Answer, DeadLetterParams } from "../../dead-letters/action-schemas.ts";
 import type { ClusterLetters } from "../letters.ts";
 import type { Share } from "./repository.ts";
 
@@ -20,22 +20,23 @@ export const sumOf = (answers: readonly Tally[]): Tally =>
 /** @throws UnavailableError if one of them is unavailable */
 export const tallyOf = async (
   owners: ClusterLetters,
-  question: Asked<"tally">,
+  params: DeadLetterParams<"tally">,
   shares: readonly Share[],
 ): Promise<Tally> =>
   sumOf(
-    await Promise.all(
-      shares.map(({ service }) => owners.ask(service, "tally", question)),
-    ),
+    await Promise.all(shares.map(({ service }) => owners.ask(service, "tally", params))),
   );
 
 /** The services that have matching letters, with their number. */
-export async function countMatching(owners: ClusterLetters, question: Asked<"count">) {
+export async function countMatching(
+  owners: ClusterLetters,
+  params: DeadLetterParams<"count">,
+) {
   const { answers, unavailable } = await owners.gather(
-    question.filter.consumer,
+    params.filter.consumer,
     async (service) => ({
       service,
-      count: (await owners.ask(service, "count", question)).count,
+      count: (await owners.ask(service, "count", params)).count,
     }),
   );
   return { services: answers.filter(({ count }) => count > 0), unavailable };

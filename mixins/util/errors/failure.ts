@@ -45,7 +45,7 @@ export const isAllDuplicateKeys = (error: unknown): boolean =>
  * Only errors caused by the operation itself are listed. Everything else (blocked writes, missing permissions, full
  * disk, unknown codes) depends on the server's state, so the same operation may succeed later.
  */
-function isMongoAway(error: MongoError): boolean {
+function isMongoUnavailable(error: MongoError): boolean {
   if (isWriteConflict(error)) return false;
   if (hasRetryLabel(error)) return true;
   if (error instanceof MongoServerError) return !codesOf(error).every(isOfTheData);
@@ -98,7 +98,7 @@ export async function bookkeeping<T>(what: string, work: Promise<T>): Promise<T>
   try {
     return await work;
   } catch (error) {
-    const isPlain = isPassing(error) || isDuplicateKey(error);
+    const isPlain = isTransient(error) || isDuplicateKey(error);
     return rethrowFromBackbone(isPlain ? error : new BookkeepingError(what, error));
   }
 }
@@ -109,7 +109,7 @@ export async function bookkeeping<T>(what: string, work: Promise<T>): Promise<T>
  */
 export function isInfrastructureFailure(error: unknown): boolean {
   if (isFromProgram(error)) return false;
-  if (error instanceof MongoError) return isMongoAway(error);
+  if (error instanceof MongoError) return isMongoUnavailable(error);
   return (
     error instanceof BookkeepingError ||
     isServiceUnavailable(error) ||
@@ -133,7 +133,7 @@ export const isServiceUnavailable = (error: unknown): boolean =>
 export const isServerOutOfReach = (error: unknown): boolean =>
   !isFromProgram(error) &&
   (error instanceof MongoError
-    ? !(error instanceof MongoServerError) && isMongoAway(error)
+    ? !(error instanceof MongoServerError) && isMongoUnavailable(error)
     : error instanceof CommitUnknownError ||
       SOCKET_ENDED.includes(partOf(error, "code")));
 
@@ -150,7 +150,7 @@ export const concernsAll = (error: unknown): boolean =>
     !isFromProgram(error));
 
 /** An outage or a conflict. The work itself is not to blame and can be repeated. */
-export const isPassing = (error: unknown): boolean =>
+export const isTransient = (error: unknown): boolean =>
   isInfrastructureFailure(error) || (isWriteConflict(error) && !isFromProgram(error));
 
 /** MongoDB is overloaded: it has timed out on a lock or a pool, is short of cache, or limits the rate. */
@@ -161,7 +161,7 @@ const OVERLOADED: readonly unknown[] = [24, 202, 262, 365, 462];
  * counts. If it is the server's state after all, recording the attempt fails too, and nothing is counted.
  */
 export function countsAsAttempt(error: unknown): boolean {
-  if (!isPassing(error)) return true;
+  if (!isTransient(error)) return true;
   return (
     error instanceof MongoServerError &&
     typeof error.code === "number" &&

@@ -1,6 +1,6 @@
 /** What is logged and stored of a failed handler or job. */
 import { codeOf, messageOfError } from "./failure.ts";
-import { findPlace } from "./source-location.ts";
+import { findSourceLocation } from "./source-location.ts";
 
 const MAX_MESSAGE = 500;
 
@@ -23,7 +23,7 @@ export class RecordedError extends Error {
 }
 
 export function reportError(error: unknown): ErrorReport {
-  const place = error instanceof RecordedError ? error.place : findPlace(error);
+  const place = error instanceof RecordedError ? error.place : findSourceLocation(error);
   return {
     code: codeOf(error).slice(0, MAX_MESSAGE),
     message: messageOfError(error).slice(0, MAX_MESSAGE),

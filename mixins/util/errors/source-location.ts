@@ -8,7 +8,7 @@ const PACKAGED = "/@residents/backbone/";
 const PEERS = /\/node_modules\/(mongodb|bson|mongoose|amqplib|moleculer)\//;
 const MAX_LENGTH = 300;
 
-function listPlaces(error: unknown): string[] {
+function listLocations(error: unknown): string[] {
   const stack = partOf(error, "stack");
   if (typeof stack !== "string") return [];
   const message = messageOfError(error);
@@ -22,28 +22,30 @@ function listPlaces(error: unknown): string[] {
         ? line.slice(line.indexOf("(") + 1, -1)
         : line.slice(FRAME.length).replace(/^async /, ""),
     )
-    .map((place) => place.replace(/^file:\/\//, "").replaceAll("\\", "/"))
+    .map((location) => location.replace(/^file:\/\//, "").replaceAll("\\", "/"))
     .filter(
-      (place) => /\d$/.test(place) && place.includes("/") && !place.startsWith("node:"),
+      (location) =>
+        /\d$/.test(location) && location.includes("/") && !location.startsWith("node:"),
     );
 }
 
-const [HERE = ""] = listPlaces(new Error());
+const [HERE = ""] = listLocations(new Error());
 const LIBRARY = HERE.includes("/util/errors/")
   ? HERE.slice(0, HERE.lastIndexOf("util/errors/"))
   : PACKAGED;
 
-const countPackages = (place: string): number => place.split("/node_modules/").length;
+const countPackages = (location: string): number =>
+  location.split("/node_modules/").length;
 
 /** @returns file, line and column, such as `orders.service.js:12:7`, if the stack reaches beyond the library */
-export function findPlace(error: unknown): string | undefined {
-  const places = listPlaces(error).filter(
-    (place) => !place.includes(LIBRARY) && !PEERS.test(place),
+export function findSourceLocation(error: unknown): string | undefined {
+  const locations = listLocations(error).filter(
+    (location) => !location.includes(LIBRARY) && !PEERS.test(location),
   );
   // The program may be an installed package itself. Its dependencies lie deeper then.
-  const depth = Math.min(...places.map(countPackages));
-  return places
-    .find((place) => countPackages(place) === depth)
+  const depth = Math.min(...locations.map(countPackages));
+  return locations
+    .find((location) => countPackages(location) === depth)
     ?.replace(`${process.cwd().replaceAll("\\", "/")}/`, "")
     .slice(-MAX_LENGTH);
 }

@@ -46,7 +46,7 @@ export class Repeats {
 }
 
 /** For callers that know whether a problem is new: reports the first occurrence, and repetitions once a minute. */
-export class Seldom {
+export class LogThrottle {
   #toldAt = Number.NEGATIVE_INFINITY;
 
   /** Whether to report it now. @param isFirst first of a series */

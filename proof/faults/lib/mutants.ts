@@ -62,8 +62,8 @@ export const mutants: readonly Mutant[] = [
       },
       {
         file: "mixins/relay/sweep-barriers.ts",
-        find: "if (this.#stalledMs() >= STALLED_MS) fence.resolve();",
-        replace: "if (this.#stalledMs() < 0) fence.resolve();",
+        find: "if (this.#stalledMs() >= STALLED_MS) barrier.resolve();",
+        replace: "if (this.#stalledMs() < 0) barrier.resolve();",
       },
     ],
     noticedBy: { test: "test/integration/backbone/relay-stream.test.ts" },

@@ -47,7 +47,7 @@ export default scenario({
     await lab.checkToken();
     const wokenAt = await serverTime(lab);
     holder?.wake();
-    await waitFor(() => /tenure ended/i.test(holder?.log ?? ""), {
+    await waitFor(() => /term ended/i.test(holder?.log ?? ""), {
       deadlineMs: 20_000,
       message: "the woken one to see that it lost",
     });

@@ -22,7 +22,7 @@ export default scenario({
     await lab.start("work", { services: ["alpha", "beta"] });
     await lab.start("relay", {
       services: ["relay"],
-      // The lab's short lease may lapse on a busy machine, and each new tenure sends the window again.
+      // The lab's short lease may lapse on a busy machine, and each new term sends the window again.
       env: { AMQP_URL: proxy.through(lab.world.env.AMQP_URL), RELAY_LEASE_MS: "10000" },
     });
     proxy.slow({ bytesPerSecond: 64 * 1024 });

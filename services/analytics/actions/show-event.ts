@@ -2,7 +2,7 @@ import type { Call } from "#backbone";
 import { NotFoundError, UnavailableError } from "#backbone/basics";
 import { hasOutbox } from "#backbone/contracts";
 import type { EventTrace } from "#backbone/operations";
-import { askInside } from "#backbone/support";
+import { callInternal } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import { biography } from "../biography.ts";
@@ -38,7 +38,7 @@ async function traceIn(
 ): Promise<EventTrace | string> {
   try {
     // A backbone action that is in no contract (services/shared/domain/backbone-actions.ts).
-    return await askInside<EventTrace>(call, `${service}.traceEvent`, { eventId });
+    return await callInternal<EventTrace>(call, `${service}.traceEvent`, { eventId });
   } catch (error) {
     if (isAppError(error) && error.status === 503) return service;
     throw error;

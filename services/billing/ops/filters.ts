@@ -1,7 +1,7 @@
 /** The filters that the operators' lists share. Pure. */
 import { DAY_MS, firstIdAt, later } from "#backbone/basics";
 
-interface Asked<S> {
+interface DeadLetterParams<S> {
   buildingId?: string;
   status?: S;
   from?: string;
@@ -10,7 +10,7 @@ interface Asked<S> {
 
 /** Ids begin with their time of creation, so their index serves the days. @param key the field with the id */
 export function filterOf<S extends string>(
-  { buildingId, status, from, to }: Asked<S>,
+  { buildingId, status, from, to }: DeadLetterParams<S>,
   key = "_id",
 ) {
   const days = {

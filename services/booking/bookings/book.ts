@@ -91,7 +91,7 @@ export const inTurn = <R>(
   serial.run(`${_id}/${from.getTime()}`, async () => {
     for (let attempt = 1; attempt <= TRIES; attempt++) {
       try {
-        return await inContest(store, work);
+        return await retryOnConflict(store, work);
       } catch (error) {
         if (!isOutrun(error)) throw error;
       }
@@ -100,7 +100,7 @@ export const inTurn = <R>(
   });
 
 /** Retries a transaction that conflicts with others until its deadline. */
-export async function inContest<R>(
+export async function retryOnConflict<R>(
   store: Store<"booking">,
   work: (tx: Tx<"booking">) => Promise<R>,
 ): Promise<R> {

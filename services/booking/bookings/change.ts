@@ -7,7 +7,7 @@ import { publishStep } from "../events.ts";
 import { type BookingDoc, viewBooking } from "../model.ts";
 import { namesBefore } from "../names.ts";
 import { readForChange, saveBooking } from "../repository.ts";
-import { inContest } from "./book.ts";
+import { retryOnConflict } from "./book.ts";
 import { setTimer } from "./timers.ts";
 
 interface Caller extends Asking {
@@ -27,7 +27,7 @@ export interface Change {
 export async function changeBooking(caller: Caller, { id, allowed, decide }: Change) {
   const { actor, store, ifMatch } = caller;
   const names = await namesBefore(caller, id);
-  return inContest(store, async (tx) => {
+  return retryOnConflict(store, async (tx) => {
     const before = await readForChange(tx, { id, actor, ifMatch }, allowed);
     const after = decide(before, tx.now);
     await saveBooking(tx, after);

@@ -5,7 +5,7 @@
 import { DateTime } from "luxon";
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { AppError } from "#backbone/basics";
-import { claimSpan, inContest } from "../bookings/book.ts";
+import { claimSpan, retryOnConflict } from "../bookings/book.ts";
 import { type ClaimDoc, movedClaim } from "../bookings/claims.ts";
 import { drop } from "../bookings/decisions.ts";
 import type { Span } from "../bookings/period.ts";
@@ -160,7 +160,7 @@ export const zoneJob: JobKind<"booking", { buildingId: string }> = {
     const { timeZone } = await call("residency.hoursOf", { buildingId });
     const other = { buildingId, timeZone: { $ne: timeZone } };
     for (const { _id } of await resources(store.db).find(other).toArray())
-      await inContest(store, (tx) => shiftResource(tx, _id, timeZone));
+      await retryOnConflict(store, (tx) => shiftResource(tx, _id, timeZone));
     return async () => {};
   },
   ...untilDone,

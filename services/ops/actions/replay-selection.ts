@@ -1,4 +1,4 @@
-import type { Asked } from "#backbone/operations";
+import type { DeadLetterParams } from "#backbone/operations";
 import { checkSelection, gatherFrom, sharesOfIds } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
@@ -48,7 +48,7 @@ export const replaySelection = implement(
 async function oldest(
   asking: Asking,
   service: string,
-  asked: Asked<"select">["filter"],
+  asked: DeadLetterParams<"select">["filter"],
   limit: number,
 ): Promise<Chosen> {
   const filter = { ...asked, status: asked.status ?? "open" };
@@ -65,7 +65,7 @@ async function replayEach(
   asking: Asking,
   service: string,
   ids: readonly string[],
-  options: Omit<Asked<"replay">, "id">,
+  options: Omit<DeadLetterParams<"replay">, "id">,
 ): Promise<Refused[]> {
   const refused: Refused[] = [];
   for (const id of ids) {

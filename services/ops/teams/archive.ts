@@ -4,7 +4,7 @@ import Type from "typebox";
 import type { Backbone } from "#backbone";
 import { namesOf } from "#backbone/basics";
 import { closed, createRegistry, type Registry } from "#backbone/contracts";
-import { DeadLetterOperations, type QuestionName } from "#backbone/operations";
+import { type DeadLetterAction, DeadLetterOperations } from "#backbone/operations";
 import { type Actions, checkedAction, operatorOf } from "#backbone/support";
 import { questions } from "#shared/operations/dead-letters";
 
@@ -24,7 +24,7 @@ const withForeignEvents = (registry: Registry): Registry => ({
   event: (type) => registry.event(type) ?? WITHOUT_CONTRACTS.event(type),
 });
 
-const answerTo = (name: QuestionName): ActionSchema =>
+const answerTo = (name: DeadLetterAction): ActionSchema =>
   checkedAction(
     Type.Object({ ...questions[name].params, team: Type.String() }, closed),
     ({ self, params: { team, ...params }, ctx }) => {

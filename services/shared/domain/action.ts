@@ -9,7 +9,7 @@ import { UnauthenticatedError, UnavailableError } from "#backbone/basics";
 import {
   callOf,
   commandKey,
-  isPassing,
+  isTransient,
   paramsOf,
   runOnce,
   toolsOf,
@@ -81,7 +81,7 @@ export function actionSchema(
           return await withLogContext({ requestId, traceparent }, () => run(this, ctx));
         } catch (error) {
           // Errors of the driver lose their class on the way to another node.
-          throw isPassing(error) ? awayError(error) : error;
+          throw isTransient(error) ? awayError(error) : error;
         }
       });
     },

@@ -5,7 +5,7 @@
 import { type Context, type Middleware, Validators } from "moleculer";
 import type { TSchema } from "typebox";
 import { type AppError, InvalidInputError } from "#backbone/basics";
-import { compileCheck, compileDoor, invalidInput } from "#backbone/contracts";
+import { compileCheck, compileValidator, invalidInput } from "#backbone/contracts";
 import { middlewareOf } from "#backbone/support";
 import { isLetIn } from "#shared/access/let-in";
 import { withoutStoredFormats } from "./or-stored.ts";
@@ -28,7 +28,7 @@ export type Door = <T>(value: T) => T;
 
 /** Throws InvalidInputError naming every invalid field. */
 export function doorOf(schema: TSchema): Door {
-  const open = compileDoor(schema);
+  const open = compileValidator(schema);
   const lenient = withoutStoredFormats(schema);
   const checkLenient = lenient && compileCheck(lenient);
   return <T>(sent: T): T => {
@@ -47,9 +47,9 @@ export class TypeBoxValidator extends Validators.Base {
 
   override compile(schema: Params): Checker {
     if (!isJsonSchema(schema)) return this.#fastest.compile(schema);
-    const door = doorOf(schema);
+    const validator = doorOf(schema);
     return ((params: Params) => {
-      door(params);
+      validator(params);
       return true;
     }) as Checker;
   }
@@ -85,9 +85,9 @@ export class TypeBoxValidator extends Validators.Base {
 
 /** The handler with validation. */
 const behind =
-  (door: Door, handler: Handler, name: string | undefined): Handler =>
+  (validator: Door, handler: Handler, name: string | undefined): Handler =>
   async (ctx) => {
-    if (!isLetIn(ctx.params, name)) ctx.params = door(ctx.params ?? {});
+    if (!isLetIn(ctx.params, name)) ctx.params = validator(ctx.params ?? {});
     return handler(ctx);
   };
 

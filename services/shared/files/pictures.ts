@@ -139,13 +139,13 @@ export async function withoutTraces(content: Buffer, type: string): Promise<Buff
   if (!notes?.exif && !notes?.xmp && !notes?.iptc) return content;
   // The orientation is stored elsewhere.
   if (isHeif) return overwritten(content, notes);
-  const asItIs = () => overwritten(content, notes, held(notes.orientation ?? 1));
+  const identity = () => overwritten(content, notes, held(notes.orientation ?? 1));
   // Re-encoding would keep only the first picture of an animation.
-  if ((notes.pages ?? 1) > 1) return asItIs();
+  if ((notes.pages ?? 1) > 1) return identity();
   const clean = await converted(content, (picture) =>
     // Re-encoding with this quality has no visible effect.
     (type === "image/jpeg" ? picture.jpeg({ quality: 92 }) : picture).keepIccProfile(),
   );
   // The file may be incomplete, or have more pixels than we decompress.
-  return clean ?? asItIs();
+  return clean ?? identity();
 }

@@ -1,4 +1,4 @@
-import { asItIs, mapPage } from "#backbone/contracts";
+import { identity, mapPage } from "#backbone/contracts";
 import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { fileSecret, linksOf } from "#shared/files/links";
@@ -9,7 +9,7 @@ import { attachments, filterAttachments } from "../repository.ts";
 export const listAttachments = implement("tickets.listAttachments", async (context) => {
   const { params, actor, store, now } = context;
   const filter = await filterAttachments(store.db, params.id, actor);
-  const page = await findPage(attachments(store.db), filter, params, asItIs);
+  const page = await findPage(attachments(store.db), filter, params, identity);
   const names = await namesOf(context, {
     people: page.items.map(({ uploaderId }) => uploaderId),
   });

@@ -1,4 +1,4 @@
-import { asItIs, mapPage } from "#backbone/contracts";
+import { identity, mapPage } from "#backbone/contracts";
 import { isStaffOf } from "#shared/actor";
 import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
@@ -18,7 +18,7 @@ export const listComments = implement("tickets.listComments", async (context) =>
     comments(store.db),
     { ticketId: id, ...seen },
     params,
-    asItIs,
+    identity,
   );
   const names = await namesOf(context, {
     people: page.items.map(({ authorId }) => authorId),

@@ -1,4 +1,4 @@
-import { asItIs, mapPage } from "#backbone/contracts";
+import { identity, mapPage } from "#backbone/contracts";
 import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -13,7 +13,7 @@ export const listHistory = implement("tickets.listHistory", async (context) => {
     history,
     { ticketId: params.id },
     params,
-    asItIs<HistoryDoc>,
+    identity<HistoryDoc>,
   );
   const names = await namesOf(context, namedIn(page.items));
   return mapPage(page, (entry) => viewEntry(entry, names));

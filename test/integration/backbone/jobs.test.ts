@@ -3,7 +3,7 @@
 import { expect, it } from "@jest/globals";
 import { MongoServerError } from "mongodb";
 import { UnavailableError } from "#backbone/basics";
-import { awayPauseMs } from "../../../mixins/jobs/job.ts";
+import { unavailablePauseMs } from "../../../mixins/jobs/job.ts";
 import { POLL_MS } from "../../../mixins/jobs/pool.ts";
 import { rethrowFromBackbone } from "../../../mixins/util/errors/origin.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -182,8 +182,8 @@ it("what has been away for a day costs attempts, so that a question that is neve
 it("an unavailable dependency is asked less and less often, finally once a minute", () => {
   const now = new Date();
   const pauseAfter = (ms: number) =>
-    awayPauseMs({ awaySince: new Date(now.getTime() - ms) }, now);
-  expect(awayPauseMs({}, now)).toBe(1_000);
+    unavailablePauseMs({ awaySince: new Date(now.getTime() - ms) }, now);
+  expect(unavailablePauseMs({}, now)).toBe(1_000);
   expect([0, 5_000, 20_000, 3_600_000].map(pauseAfter)).toEqual([
     1_000, 5_000, 20_000, 60_000,
   ]);

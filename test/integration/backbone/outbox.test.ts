@@ -99,7 +99,7 @@ describe("the outbox and its relay", () => {
     );
   });
 
-  it("sends a row that the live path never saw, by the sweep", async () => {
+  it("sends a row that the change stream never saw, by the sweep", async () => {
     const { id } = (await broker.call("tickets.create", { n: 7 })) as { id: string };
     await waitFor(() => effects().findOne({ _id: id }), { message: "the first effect" });
     await waitFor(() => isPublished(id), { message: "the receipt" });

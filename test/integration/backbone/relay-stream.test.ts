@@ -10,7 +10,7 @@ import { unpublished } from "../../../proof/world/outbox.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
-/** The tests compare counters of one tenure, so the lease must outlast a stall. */
+/** The tests compare counters of one term, so the lease must outlast a stall. */
 const LEASE_MS = 4_000;
 
 const { lab, isHolder, published } = await setUpRelay(LEASE_MS);
@@ -241,7 +241,7 @@ describe("the relay", () => {
       });
       const next = await lab.create(21);
       await waitFor(async () => (await lab.effects([next])) === 1, {
-        message: "the live path, again",
+        message: "the change stream, again",
       });
     },
   );

@@ -5,7 +5,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
-import { Marker } from "../../../mixins/relay/result-writer.ts";
+import { ResultWriter } from "../../../mixins/relay/result-writer.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, LEASE_MS, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
@@ -72,17 +72,17 @@ describe("the relay", () => {
     const requested = new Date(2);
     await lab.outbox().insertOne({ ...known, waits: requested } as OutboxRow);
     expect(await sleeper.renew({ _data: "a stale token" })).toBe(false);
-    // Even a marker that does not know yet that its lease has gone.
+    // Even a writer that does not know yet that its lease has gone.
     const marked = await new Promise<boolean>((resolve) => {
       const { client } = lab.world;
-      const marker = new Marker({
+      const writer = new ResultWriter({
         client,
         epoch: () => sleeper.epoch,
         mayWrite: () => true,
         onError: () => {},
       });
       const outcome = { kind: "routed" } as const;
-      marker.add({
+      writer.add({
         database: lab.outbox().dbName,
         row: known,
         outcome,
@@ -130,11 +130,11 @@ describe("the relay", () => {
   });
 
   it("writes the receipt that was due while its lease had lapsed, although no other row follows", async () => {
-    // In a new tenure, the lapse falls between two sweeps, which would notice it.
+    // In a new term, the lapse falls between two sweeps, which would notice it.
     await lab.relay.stop();
     lab.relay.start();
     await waitFor(isHolder, { message: "the lease" });
-    // Receipts wait for company only in a tenure that has lasted a second.
+    // Receipts wait for company only in a term that has lasted a second.
     await delay(1_500);
     const id = await withLateRenewals(async (fromLapse) => {
       // The receipt is due 250 ms after the confirm.

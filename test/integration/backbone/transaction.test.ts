@@ -3,7 +3,7 @@ import { setImmediate as turn } from "node:timers/promises";
 import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { CommitUnknownError, outboxMixin, TransactionEndedError } from "#backbone";
-import { isPassing, matching, readTogether } from "#backbone/support";
+import { isTransient, matching, readTogether } from "#backbone/support";
 import { isolate } from "#backbone/testing";
 import { withTransaction } from "../../../mixins/mongo/transaction-runner.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
@@ -352,7 +352,7 @@ describe("a commit that fails", () => {
       expect([
         error instanceof CommitUnknownError,
         error.cause.code,
-        isPassing(error),
+        isTransient(error),
       ]).toEqual([true, 100, true]);
     await place();
     expect(await taken()).toEqual([4, 0, 0]);

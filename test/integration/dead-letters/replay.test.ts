@@ -55,7 +55,7 @@ describe("replay", () => {
     expect(await annex.collection("inbox").countDocuments({ eventId })).toBe(0);
   });
 
-  it("that fails again opens the same letter again, with both episodes in its error chain", async () => {
+  it("that fails again opens the same letter again, with both retry cycles in its error chain", async () => {
     lab.fail.code = "STILL_BROKEN";
     const body = envelope({ size: 1 });
     await lab.put("lab.q", body, { headers: { "x-attempt": 5 } });

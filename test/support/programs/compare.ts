@@ -1,35 +1,35 @@
 /** Runs programs with the option `plain` and without it. Data, events, answers, dead letters and failed jobs must be the same. */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
-import { BatchLessons } from "../../../mixins/consumer/batch-backoff.ts";
+import { BatchBackoff } from "../../../mixins/consumer/batch-backoff.ts";
 import { checkExpected } from "./expected.ts";
 import { rounds } from "./generate.ts";
 import { openStage } from "./stage.ts";
 
 /** All programs share one handler. After a call or an overlap, its consumer would make no batches in later rounds. */
-function watchLessons(defer) {
+function watchBackoff(defer) {
   const learners = new Set();
-  const { ended } = BatchLessons.prototype;
-  BatchLessons.prototype.ended = function (error) {
+  const { ended } = BatchBackoff.prototype;
+  BatchBackoff.prototype.ended = function (error) {
     learners.add(this);
     ended.call(this, error);
   };
   defer(() => {
-    BatchLessons.prototype.ended = ended;
+    BatchBackoff.prototype.ended = ended;
   });
   return () => {
-    for (const one of learners) Object.assign(one, new BatchLessons());
+    for (const one of learners) Object.assign(one, new BatchBackoff());
   };
 }
 
 export async function openComparison(defer) {
-  const forgetLessons = watchLessons(defer);
+  const resetBackoff = watchBackoff(defer);
   const [plain, usual] = await Promise.all([
     openStage(defer, true),
     openStage(defer, false),
   ]);
   async function compare({ programs, isRush }) {
-    forgetLessons();
+    resetBackoff();
     const [expected, seen] = await Promise.all([plain(programs), usual(programs)]);
     checkExpected(programs, seen.result);
     expect(seen.result).toEqual(expected.result);

@@ -1,6 +1,6 @@
 import type { Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
-import { asItIs, mapPage } from "#backbone/contracts";
+import { identity, mapPage } from "#backbone/contracts";
 import { type Actor, isResidentOf, isStaffOf, visibleTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { type BookingDoc, viewBooking } from "../../model.ts";
@@ -16,7 +16,7 @@ export const list = implement("booking.list", async (context) => {
     ...(from !== undefined && { to: { $gt: new Date(from) } }),
     ...(to !== undefined && { from: { $lt: new Date(to) } }),
   };
-  const page = await reads.page(filter, params, asItIs<BookingDoc>);
+  const page = await reads.page(filter, params, identity<BookingDoc>);
   const names = await namesOfBookings(context, page.items);
   return mapPage(page, (booking) => viewBooking(booking, names));
 });

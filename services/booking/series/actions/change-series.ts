@@ -5,7 +5,7 @@ import type { Actor } from "#shared/actor";
 import { isManagerOf } from "#shared/actor";
 import type { Names } from "#shared/directory/names";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { inContest } from "../../bookings/book.ts";
+import { retryOnConflict } from "../../bookings/book.ts";
 import { cancel, decideApproval } from "../../bookings/decisions.ts";
 import { setTimer } from "../../bookings/timers.ts";
 import { SeriesOverError } from "../../errors.ts";
@@ -64,7 +64,7 @@ async function changeSeries(context: Context, { allowed, applies, decide }: Step
     context,
     visible(await findSeries(store.db, id), allowed),
   );
-  return inContest(store, async (tx) => {
+  return retryOnConflict(store, async (tx) => {
     const found = await tx
       .collection<BookingDoc>(BOOKINGS)
       .find({ seriesId: id }, { sort: { from: 1 } })

@@ -6,7 +6,7 @@ import { isDuplicateKey } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
 import { findPage } from "#shared/mongo/find-page";
-import { inContest, inTurn } from "../../bookings/book.ts";
+import { inTurn, retryOnConflict } from "../../bookings/book.ts";
 import { bookerFor } from "../../bookings/booker.ts";
 import { blockOf, type ClaimDoc, claimBlock } from "../../bookings/claims.ts";
 import { makeBooking } from "../../bookings/make.ts";
@@ -127,7 +127,7 @@ export const acceptOffer = implement("booking.acceptOffer", async (context) => {
 export const leaveWaiting = implement(
   "booking.leaveWaiting",
   ({ params, actor, ifMatch, store }) =>
-    inContest(store, async (tx) => {
+    retryOnConflict(store, async (tx) => {
       const before = await readOwn(tx, params.id, actor.userId, ifMatch);
       await saveWaiting(tx, leave(before, tx.now));
       await release(tx, before);

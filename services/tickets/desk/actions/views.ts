@@ -1,6 +1,6 @@
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
-import { asItIs } from "#backbone/contracts";
+import { identity } from "#backbone/contracts";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -50,7 +50,12 @@ export const createView = implement(
 export const listViews = implement(
   "tickets.listViews",
   async ({ params, actor, store, now }) => {
-    const page = await findPage(views(store.db), seenBy(actor), params, asItIs<ViewDoc>);
+    const page = await findPage(
+      views(store.db),
+      seenBy(actor),
+      params,
+      identity<ViewDoc>,
+    );
     const items = await Promise.all(
       page.items.map((view) => showView(store.db, view, actor, now)),
     );

@@ -1,5 +1,5 @@
 import { InvalidInputError, NotFoundError, newId } from "#backbone/basics";
-import { asItIs, mapPage } from "#backbone/contracts";
+import { identity, mapPage } from "#backbone/contracts";
 import { isStaffOf } from "#shared/actor";
 import { type Asking, type Names, namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
@@ -99,7 +99,7 @@ export const listIncidents = implement("tickets.listIncidents", async (context) 
     ...(await seenIncidents(context, id)),
     ...(status !== undefined && { status }),
   };
-  const page = await findPage(incidents(store.db), filter, params, asItIs<IncidentDoc>);
+  const page = await findPage(incidents(store.db), filter, params, identity<IncidentDoc>);
   const names = await buildingNames(context, id);
   return mapPage(page, (incident) => viewIncident(incident, names));
 });

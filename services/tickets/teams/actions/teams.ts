@@ -1,7 +1,7 @@
 import type { Filter } from "mongodb";
 import type { Call, Tx } from "#backbone";
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
-import { asItIs, mapPage } from "#backbone/contracts";
+import { identity, mapPage } from "#backbone/contracts";
 import { isDuplicateKey } from "#backbone/support";
 import { type Actor, isManagerOf, isStaffOf } from "#shared/actor";
 import { keepName } from "#shared/directory/follow";
@@ -78,7 +78,7 @@ export const listTeams = implement("tickets.listTeams", async (context) => {
     teams(store.db),
     { buildingId: params.id },
     params,
-    asItIs<TeamDoc>,
+    identity<TeamDoc>,
   );
   const names = await namesOf(context, peopleIn(page.items));
   return mapPage(page, (team) => viewTeam(team, names));

@@ -1,4 +1,4 @@
-/** One tenure of a simulated relay: what it reads, publishes, marks, sweeps and saves while it holds the lease. */
+/** One term of a simulated relay: what it reads, publishes, marks, sweeps and saves while it holds the lease. */
 
 import { FORGOTTEN_TOKEN } from "#backbone/operations";
 import type { Outcome } from "../../mixins/amqp/unconfirmed.ts";
@@ -11,9 +11,9 @@ import {
 } from "../../mixins/relay/lease-rules.ts";
 import type { RowChange } from "../../mixins/relay/result-updates.ts";
 import type { Command, Pipeline } from "../../mixins/relay/rows-in-flight.ts";
-import type { Place } from "../../mixins/relay/stream-position.ts";
+import type { StreamPosition } from "../../mixins/relay/stream-position.ts";
 import type { Sweep, SweepStep, Swept } from "../../mixins/relay/sweep.ts";
-import { Progress } from "../../mixins/relay/sweep-range.ts";
+import { SweepRange } from "../../mixins/relay/sweep-range.ts";
 import type { Action, Caller } from "./network.ts";
 import type { Position } from "./parts.ts";
 import { Publishing } from "./publishing.ts";
@@ -30,7 +30,7 @@ interface Mark {
   outcome: Outcome;
 }
 
-interface TenureOptions {
+interface LeaderTermOptions {
   world: World;
   caller: Caller;
   holder: string;
@@ -39,12 +39,12 @@ interface TenureOptions {
   onEnd: () => void;
 }
 
-export class Tenure {
+export class LeaderTerm {
   readonly publishing: Publishing;
-  readonly #options: TenureOptions;
+  readonly #options: LeaderTermOptions;
   readonly #pipeline: Pipeline<Position>;
-  readonly #place: Place<Position>;
-  readonly #progress: Progress;
+  readonly #position: StreamPosition<Position>;
+  readonly #range: SweepRange;
   /** The next position to read; undefined until it is fetched from the server. */
   #next: Position | undefined;
   #isBegun = false;
@@ -58,17 +58,17 @@ export class Tenure {
   /** What the sweep wants done; undefined while it waits for an answer. */
   #step: SweepStep | undefined;
   #isStepSent = false;
-  #fence: string | undefined;
+  #barrier: string | undefined;
   #probe: string | undefined;
   #iterators = new Map<object, OutboxRow[]>();
-  #fences = 0;
+  #barriers = 0;
 
-  constructor(options: TenureOptions) {
+  constructor(options: LeaderTermOptions) {
     this.#options = options;
     const { world, token } = options;
     this.#pipeline = world.parts.pipeline();
-    this.#place = world.parts.place();
-    this.#progress = new Progress(
+    this.#position = world.parts.position();
+    this.#range = new SweepRange(
       world.parts.horizon(),
       () => world.monotonic,
       token !== undefined,
@@ -90,7 +90,7 @@ export class Tenure {
     if (this.#marks.length > 0 && !this.#isMarking && this.#isValid)
       found.push({ name: "write marks", weight: 6, run: () => this.#writeMarks() });
     if (!this.#mayGoOn)
-      return [...found, { name: "end tenure", weight: 3, run: () => this.#finish() }];
+      return [...found, { name: "end term", weight: 3, run: () => this.#finish() }];
     if (!this.#isBegun) {
       if (!this.#isAskingTime)
         found.push({ name: "ask time", weight: 4, run: () => this.#askTime() });
@@ -156,10 +156,10 @@ export class Tenure {
     const entry = store.oplog[position] as (typeof store.oplog)[number];
     if ("foreign" in entry) return this.#stumble(position - 1);
     this.#next = position + 1;
-    this.#place.progressed();
+    this.#position.progressed();
     if ("fence" in entry) {
       this.#pipeline.passed(position);
-      if (entry._id === this.#fence) this.#answerSweep(undefined);
+      if (entry._id === this.#barrier) this.#answerSweep(undefined);
       return;
     }
     this.#carryOut(this.#pipeline.read(position, entry._id), entry);
@@ -167,7 +167,7 @@ export class Tenure {
 
   /** Handles a change stream error that occurred after this position. */
   #stumble(position: Position): void {
-    if (this.#place.failed(new Error("BSONObjectTooLarge"), position) === "lost")
+    if (this.#position.failed(new Error("BSONObjectTooLarge"), position) === "lost")
       this.#beginAnew();
   }
 
@@ -175,7 +175,7 @@ export class Tenure {
   #beginAnew(): void {
     const { world, caller, holder, tenancy } = this.#options;
     this.#pipeline.beginAnew();
-    this.#progress.startOver();
+    this.#range.startOver();
     this.#isBegun = false;
     this.#next = undefined;
     world.network.request(
@@ -183,7 +183,7 @@ export class Tenure {
       () => world.store.changeLease(heldBy(holder, tenancy.epoch), FORGOTTEN_TOKEN),
       () => {},
     );
-    if (this.#fence !== undefined) this.#endSweep();
+    if (this.#barrier !== undefined) this.#endSweep();
   }
 
   #carryOut(commands: readonly Command[], row: OutboxRow): void {
@@ -299,7 +299,7 @@ export class Tenure {
     this.#gaps = this.#pipeline.sweepBegins();
     this.#sweep = this.#options.world.parts.sweep({
       databases: ["lab"],
-      progress: this.#progress,
+      range: this.#range,
       isKnown: (id) => this.#pipeline.isKnown(id),
       mayGoOn: () => this.#mayGoOn,
     });
@@ -319,14 +319,14 @@ export class Tenure {
     this.#sweep = undefined;
     this.#step = undefined;
     this.#isStepSent = false;
-    this.#fence = undefined;
+    this.#barrier = undefined;
     this.#probe = undefined;
     this.#iterators.clear();
     this.#pipeline.sweepPublishes(false);
   }
 
   #answerSweep(answer: unknown): void {
-    this.#fence = undefined;
+    this.#barrier = undefined;
     if (this.#sweep) this.#advance(this.#sweep.next(answer));
   }
 
@@ -349,13 +349,13 @@ export class Tenure {
         );
       case "time":
         return this.#ask(() => BigInt(store.time));
-      case "place":
-        return this.#ask(() => store.place);
+      case "position":
+        return this.#ask(() => store.position);
       case "scan":
         return this.#ask(() => store.scan(step));
       case "save":
         return this.#ask(() => {
-          store.place = { ...store.place, ...step.place };
+          store.position = { ...store.position, ...step.position };
         });
       case "rows":
         return this.#ask(() =>
@@ -377,8 +377,8 @@ export class Tenure {
         ]);
       case "now":
         return this.#answerSweep(this.#markTime);
-      case "fence":
-        return this.#sendFence();
+      case "barrier":
+        return this.#sendBarrier();
       case "publishing":
         this.#pipeline.sweepPublishes(step.on);
         return this.#answerSweep(undefined);
@@ -405,17 +405,17 @@ export class Tenure {
     );
   }
 
-  #sendFence(): void {
+  #sendBarrier(): void {
     const { world, caller, holder } = this.#options;
-    const id = `fence ${holder} ${this.#fences++}`;
-    this.#fence = id;
+    const id = `barrier ${holder} ${this.#barriers++}`;
+    this.#barrier = id;
     const sweep = this.#sweep;
     world.network.request(
       caller,
       () => world.store.insert({ _id: id, fence: true }),
       () => {},
       () => {
-        if (this.#sweep === sweep && this.#fence === id) this.#endSweep();
+        if (this.#sweep === sweep && this.#barrier === id) this.#endSweep();
       },
     );
   }

@@ -3,7 +3,7 @@ import { sweep } from "../../mixins/relay/sweep.ts";
 import {
   Horizon,
   LONGEST_TRANSACTION_MS,
-  Progress,
+  SweepRange,
   settledUpTo,
 } from "../../mixins/relay/sweep-range.ts";
 
@@ -38,11 +38,11 @@ describe("the horizon", () => {
   });
 });
 
-describe("the sweep's place", () => {
-  const progress = () => new Progress(new Horizon(), () => 0, true);
+describe("the sweep's position", () => {
+  const range = () => new SweepRange(new Horizon(), () => 0, true);
 
   it("is where the last sweep has stopped, until everything has to be read again", () => {
-    const reading = progress();
+    const reading = range();
     expect(reading.begin("a", 5n, 1n).after).toBe(5n);
     reading.startOver();
     const again = reading.begin("a", 5n, 1n);
@@ -51,8 +51,8 @@ describe("the sweep's place", () => {
     expect(reading.begin("a", 5n, 1n).after).toBe(5n);
   });
 
-  it("does not count a reading during which the live path has lost its place", () => {
-    const reading = progress();
+  it("does not count a reading during which the change stream has lost its position", () => {
+    const reading = range();
     const { done } = reading.begin("a", 5n, 1n);
     reading.startOver();
     done();
@@ -61,11 +61,11 @@ describe("the sweep's place", () => {
 
   it.each([
     ["goes on there", 100n, 30n],
-    ["begins anew if the place is in the future: it was another cluster's", 10n, 0n],
+    ["begins anew if the position is in the future: it was another cluster's", 10n, 0n],
   ])("%s", (_, time, after) => {
     const steps = sweep({
       databases: ["a"],
-      progress: progress(),
+      range: range(),
       isKnown: () => false,
       mayGoOn: () => true,
     });

@@ -1,0 +1,38 @@
+import { describe, expect, it } from "@jest/globals";
+import { STALLED_MS, SweepBarriers } from "../../mixins/relay/sweep-barriers.ts";
+
+describe("barriers", () => {
+  it("let the sweep go on when the change stream has read them", async () => {
+    const barriers = new SweepBarriers(() => 0);
+    const waiting = barriers.wait("a");
+    barriers.passed("another");
+    barriers.passed("a");
+    await expect(waiting).resolves.toBeUndefined();
+  });
+
+  it("of a change stream that stands still are not waited for", async () => {
+    let stalledMs = 0;
+    const barriers = new SweepBarriers(() => stalledMs);
+    const waiting = barriers.wait("a");
+    stalledMs = STALLED_MS;
+    await expect(waiting).resolves.toBeUndefined();
+  });
+
+  it("that are cut fail, and later ones are read again", async () => {
+    const barriers = new SweepBarriers(() => 0);
+    const waiting = barriers.wait("a");
+    barriers.cut("the change stream starts again");
+    await expect(waiting).rejects.toThrow("starts again");
+    const next = barriers.wait("b");
+    barriers.passed("b");
+    await expect(next).resolves.toBeUndefined();
+  });
+
+  it("of a term that has ended fail at once: a sweep that was just about to wait would wait for a minute", async () => {
+    const barriers = new SweepBarriers(() => 0);
+    const waiting = barriers.wait("a");
+    barriers.close("the term ended");
+    await expect(waiting).rejects.toThrow("the term ended");
+    await expect(barriers.wait("b")).rejects.toThrow("the term ended");
+  });
+});
