@@ -109,7 +109,7 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
 }
 
 /** It returns the promise of an inner transaction as it is, which knows whether anybody waits for it. */
-function transaction<R>(
+export function transaction<R>(
   this: Service,
   ctx: Context | null | undefined,
   work: (tx: Tx) => Promise<R>,

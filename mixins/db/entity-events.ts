@@ -7,8 +7,8 @@ import { getScope } from "../mongo/scope.ts";
 import { findOuterTx } from "../outbox/begin-or-join.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
+import { transaction } from "../outbox.mixin.ts";
 import { backboneOf } from "../service/backbone-of-service.ts";
-import { transaction } from "../service/transaction.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { partOf } from "../util/values/part-of.ts";
 
@@ -66,16 +66,13 @@ export async function changeEntities<D extends Document>(
     return shown.length > 1 ? shown : shown[0];
   };
   if (running) {
-    await transaction(service, ctx, work);
+    await transaction.call(service, ctx, work);
     // moleculer-db clears its cache before this commit, and a read in between would fill it with the old state.
     running.afterCommit(() => void service.clearCache().catch(() => {}));
   } else
-    await transaction(
-      service,
-      ctx,
-      async (tx) => (await work(tx)) ?? nothingChanged(),
-      options,
-    ).catch(unlessUnchanged);
+    await transaction
+      .call(service, ctx, async (tx) => (await work(tx)) ?? nothingChanged(), options)
+      .catch(unlessUnchanged);
   return docs;
 }
 

@@ -1,7 +1,7 @@
 /** GET /stream: who hears what, and that nothing is missed or heard twice, whatever happens to connections and nodes. */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import type { BrokerOptions } from "moleculer";
-import { brokerOptions } from "#shared/node/broker-options";
+import { createTransporter } from "#shared/node/transporter";
 import { Listener } from "../../proof/world/listener.ts";
 import { neighbours } from "../../proof/world/neighbours.ts";
 import { startNode } from "../../proof/world/node-process.ts";
@@ -18,7 +18,7 @@ const { world, all, rest } = await setUp(async (defer) => {
     for (const stop of stops) stop();
   });
   // The transporter lets a second node call the services of this one.
-  const { transporter } = brokerOptions(world.env, []);
+  const transporter = createTransporter(world.env);
   const all = await neighbours(world, { broker: { transporter } as BrokerOptions });
   const { rest } = all;
   return { world, all, rest };

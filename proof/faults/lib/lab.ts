@@ -8,7 +8,7 @@ import type { Registry } from "#backbone/contracts";
 import { JOBS, OUTBOX, topologyOf } from "#backbone/operations";
 import type { Contract } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
-import { brokerOptions } from "#shared/node/broker-options";
+import { createTransporter } from "#shared/node/transporter";
 import { type Sandbox, startSandbox } from "../../../sandbox/server.ts";
 import { readBooks } from "../../world/books.ts";
 import { createWorld, type World } from "../../world/cluster.ts";
@@ -195,7 +195,7 @@ export class Lab {
 
   /** Joins the cluster as a node without services, like the operators' shell, until the lab closes. */
   operator(): Promise<ServiceBroker> {
-    const { transporter } = brokerOptions(this.world.env, this.contracts);
+    const transporter = createTransporter(this.world.env) as never;
     return this.world.startBroker({
       contracts: this.contracts,
       services: [],

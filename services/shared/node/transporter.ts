@@ -8,14 +8,16 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Channel, ChannelModel, Message, Options } from "amqplib";
 import { type ServiceBroker, Transporters } from "moleculer";
 import type { Logger } from "#backbone";
-import { closeChannel } from "#backbone/operations";
+import { closeChannel, withHeartbeat } from "#backbone/operations";
 import {
   AMQP_TLS,
+  amqpUrls,
   classOf,
   destroyConnection,
   tlsFault,
   tlsFilesOf,
 } from "#backbone/support";
+import type { Env } from "#shared/settings/env";
 import { parseLogin } from "./amqp-login.ts";
 import { findBetterMember, watchQueues } from "./partitions.ts";
 
@@ -53,6 +55,18 @@ const CLOSE_MS = 2_000;
 const PAUSE_MS = 5_000;
 /** The queue is exclusive to another connection (405), or has a consumer (406). */
 const TAKEN_CODES = new Set<unknown>([405, 406]);
+
+export const createTransporter = (env: Env): RequestsOnce =>
+  new RequestsOnce({
+    url: amqpUrls(env.TRANSPORTER_URL).map(withHeartbeat),
+    // The default of 1 gave 2 calls/s instead of 6,800 (measured).
+    prefetch: 1_000,
+    socketOptions: {
+      noDelay: true,
+      timeout: 5_000,
+      clientProperties: { connection_name: `transporter ${env.NODE_ID}` },
+    },
+  });
 
 export class RequestsOnce extends AmqpTransporter {
   /** Another connection still holds this node's queues. A restart would not help. */

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { type Migration, Migrations } from "#backbone/support";
 import { domainOf, fewestMigrations } from "#shared/domain/domain";
-import { brokerOptions } from "#shared/node/broker-options";
+import { createTransporter } from "#shared/node/transporter";
 import { MIGRATIONS, type MigrationState } from "../../../mixins/mongo/migrations.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { consumerContract } from "../../../proof/world/probe-domain.ts";
@@ -94,7 +94,7 @@ describe("migrations", () => {
       world.startBroker({
         contracts,
         services: [domainOf(contract, { migrations })],
-        broker: { nodeID, transporter: brokerOptions(world.env, contracts).transporter },
+        broker: { nodeID, transporter: createTransporter(world.env) },
       });
     const old = await node("old", [a]);
     const next = await node("next", [a, b]);

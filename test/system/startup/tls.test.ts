@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
 import { EventConnection } from "#backbone/operations";
-import { brokerOptions } from "#shared/node/broker-options";
+import { createTransporter } from "#shared/node/transporter";
 import { checkMongo } from "../../../cli/servers/mongo-check.ts";
 import { checkRabbit } from "../../../cli/servers/rabbit-check.ts";
 import { createMongoClient } from "../../../mixins/mongo/client.ts";
@@ -73,7 +73,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
         `?cacertfile=${ca()}`,
       ),
     });
-    const { transporter } = brokerOptions(env, []);
+    const transporter = createTransporter(env);
     const broker = new ServiceBroker({
       nodeID: "tls",
       namespace: "tls",
