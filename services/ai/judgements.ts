@@ -16,7 +16,7 @@ import {
   type Task,
 } from "./model.ts";
 import type { Moderation, Summary, Triage } from "./provider.ts";
-import { insertOnce, publishDanger, publishSummary, RESULTS } from "./repository.ts";
+import { insertOnce, publishDanger, publishSummary, results } from "./repository.ts";
 
 /** The analysis of a text, and who made it. */
 export interface Judgement {
@@ -83,15 +83,14 @@ function rateSeverity({ moderation }: ResultDoc): number {
 }
 
 async function addTo(tx: Tx<"ai">, added: ResultDoc): Promise<void> {
-  const results = tx.collection<ResultDoc>(RESULTS);
-  const stored = await results.findOne({ _id: added._id });
+  const stored = await results(tx).findOne({ _id: added._id });
   if (!stored) return;
   const merged =
     stored.provider === localProvider.provider
       ? merge(added, stored)
       : merge(stored, added);
   const { _id, moderation, triage, provider, model } = merged;
-  await results.updateOne({ _id }, { $set: { moderation, triage, provider, model } });
+  await results(tx).updateOne({ _id }, { $set: { moderation, triage, provider, model } });
   // The same verdict again would reopen a case that a moderator has decided meanwhile.
   if (rateSeverity(merged) > rateSeverity(stored)) publishModeration(tx, merged);
 }

@@ -1,6 +1,7 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
+import { declareCollection } from "#shared/mongo/collection";
 import {
   type Analysis,
   hashOf,
@@ -20,7 +21,8 @@ export interface ThreadDoc {
   comments: number;
 }
 
-export const results = (db: Db) => db.collection<ResultDoc>(RESULTS);
+export const results = declareCollection<ResultDoc>(RESULTS);
+export const threads = declareCollection<ThreadDoc>(THREADS);
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await results(db).createIndexes([
@@ -75,5 +77,5 @@ export async function dropSummaries(tx: Tx<"ai">, subject: Subject): Promise<voi
     "subject.id": subject.id,
     task: "summary" as const,
   };
-  await tx.collection<ResultDoc>(RESULTS).deleteMany(about);
+  await results(tx).deleteMany(about);
 }

@@ -2,6 +2,7 @@
 import type { Db } from "mongodb";
 import { DAY_S } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
+import { declareCollection } from "#shared/mongo/collection";
 import type { AuditDoc } from "./audit.ts";
 import type { EventDoc } from "./event-doc.ts";
 import { ensureSagaIndexes } from "./saga/stories.ts";
@@ -9,7 +10,9 @@ import { ensureSagaIndexes } from "./saga/stories.ts";
 export const EVENTS = "events";
 export const COUNTS = "daily_counts";
 export const AUDIT = "audit_of_buildings";
-export const audit = (db: Db) => db.collection<AuditDoc>(AUDIT);
+export const audit = declareCollection<AuditDoc>(AUDIT);
+export const events = declareCollection<EventDoc>(EVENTS);
+export const counts = declareCollection<CountDoc>(COUNTS);
 
 export interface CountDoc {
   /** `{day}|{buildingId}|{eventType}`, which sorts by day. */
@@ -22,7 +25,7 @@ export interface CountDoc {
 
 export async function ensureIndexes(db: Db, retentionDays: number): Promise<void> {
   await Promise.all([
-    makeIndexes(db.collection<EventDoc>(EVENTS), [
+    makeIndexes(events(db), [
       { key: { eventType: 1, _id: 1 } },
       { key: { correlationId: 1, _id: 1 } },
       { key: { aggregateId: 1, _id: 1 } },
@@ -41,6 +44,6 @@ export async function ensureIndexes(db: Db, retentionDays: number): Promise<void
       { key: { buildingId: 1, _id: -1 } },
       { key: { buildingId: 1, eventType: 1, _id: -1 } },
     ]),
-    makeIndexes(db.collection<CountDoc>(COUNTS), [{ key: { buildingId: 1, _id: 1 } }]),
+    makeIndexes(counts(db), [{ key: { buildingId: 1, _id: 1 } }]),
   ]);
 }

@@ -3,23 +3,22 @@ import type { Tx } from "#backbone";
 import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
 import { type Actor, belongsTo } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import type { ClaimDoc } from "./bookings/claims.ts";
 import { CurrencyDiffersError, ResourceInactiveError } from "./errors.ts";
 import type { FeedDoc } from "./feeds/feed.ts";
 import { type BookingDoc, canSee, RELEASED } from "./model.ts";
 import type { BookableDoc } from "./resources/resource.ts";
-import { offerFreed, WAITING } from "./waiting/freed.ts";
-import type { WaitingDoc } from "./waiting/waitlist-entry.ts";
+import { offerFreed, waiting } from "./waiting/freed.ts";
 
 export const RESOURCES = "resources";
 export const BOOKINGS = "bookings";
 export const CLAIMS = "claims";
 export const FEEDS = "feeds";
-export const resources = (db: Db) => db.collection<BookableDoc>(RESOURCES);
-export const bookings = (db: Db) => db.collection<BookingDoc>(BOOKINGS);
-export const claims = (db: Db) => db.collection<ClaimDoc>(CLAIMS);
-export const waiting = (db: Db) => db.collection<WaitingDoc>(WAITING);
-export const feeds = (db: Db) => db.collection<FeedDoc>(FEEDS);
+export const resources = declareCollection<BookableDoc>(RESOURCES);
+export const bookings = declareCollection<BookingDoc>(BOOKINGS);
+export const claims = declareCollection<ClaimDoc>(CLAIMS);
+export const feeds = declareCollection<FeedDoc>(FEEDS);
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -105,9 +104,7 @@ export async function checkCurrency(
     currency: { $ne: currency },
     _id: { $ne: _id },
   };
-  const other = await tx
-    .collection<BookableDoc>(RESOURCES)
-    .findOne(others, { projection: { currency: 1 } });
+  const other = await resources(tx).findOne(others, { projection: { currency: 1 } });
   if (other) throw new CurrencyDiffersError(other.currency);
 }
 
@@ -128,11 +125,9 @@ export async function saveBooking(
   { _id, ...fields }: BookingDoc,
 ): Promise<void> {
   const freed = fields.quota === undefined && { $unset: { quota: "" as const } };
-  await tx
-    .collection<BookingDoc>(BOOKINGS)
-    .updateOne({ _id }, { $set: fields, ...freed });
+  await bookings(tx).updateOne({ _id }, { $set: fields, ...freed });
   if (!RELEASED.includes(fields.status)) return;
-  await tx.collection<ClaimDoc>(CLAIMS).deleteOne({ _id });
+  await claims(tx).deleteOne({ _id });
   await offerFreed(tx, fields, `${_id}/${fields.version}`);
 }
 
@@ -149,7 +144,7 @@ export async function readForChange(
   { id, actor, ifMatch }: ChangeRequest,
   allowed: (booking: BookingDoc) => boolean = (booking) => canSee(actor, booking),
 ): Promise<BookingDoc> {
-  const booking = await tx.collection<BookingDoc>(BOOKINGS).findOne({ _id: id });
+  const booking = await bookings(tx).findOne({ _id: id });
   if (!booking || !allowed(booking)) throw new NotFoundError("The booking");
   checkVersion(booking, ifMatch);
   return booking;

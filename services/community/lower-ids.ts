@@ -3,8 +3,8 @@
 import { type Migration, upgradeDocuments } from "#backbone/support";
 import { mergeHeld, UPPER_CASE } from "#shared/mongo/lower-ids";
 import { type BlockDoc, blockId } from "./messages/conversations.ts";
-import type { KnownRole, PersonDoc } from "./people/people.ts";
-import { blocks, PEOPLE } from "./repository.ts";
+import type { KnownRole } from "./people/people.ts";
+import { blocks, people } from "./repository.ts";
 
 export const lowerBlockIds: Migration = (db, logger) => {
   const lower = async ({ _id, ...block }: BlockDoc): Promise<void> => {
@@ -28,11 +28,10 @@ export const lowerBlockIds: Migration = (db, logger) => {
 };
 
 export const lowerRoleIds: Migration = (db, logger) => {
-  const people = db.collection<PersonDoc>(PEOPLE);
   return upgradeDocuments(
-    people.find({ "roles.buildingId": UPPER_CASE }),
+    people(db).find({ "roles.buildingId": UPPER_CASE }),
     (batch) =>
-      people.bulkWrite(
+      people(db).bulkWrite(
         batch.map(({ _id, roles }) => ({
           // The filter keeps a change of roles that happens meanwhile.
           updateOne: {

@@ -3,6 +3,7 @@ import type { Call, Tx } from "#backbone";
 import { makeIndexes } from "#backbone/support";
 import { homesOrNone } from "#shared/access/homes";
 import { type Actor, isAdmin, isKey } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import type { FileDoc } from "./files/file-doc.ts";
 import {
   type BlockDoc,
@@ -38,18 +39,19 @@ export const CONTENT: Readonly<Record<ContentType, string>> = {
   message: "messages",
 };
 
-export const posts = (db: Db) => db.collection<PostDoc>(CONTENT.post);
-export const comments = (db: Db) => db.collection<CommentDoc>(CONTENT.comment);
-export const messages = (db: Db) => db.collection<MessageDoc>(CONTENT.message);
-export const people = (db: Db) => db.collection<PersonDoc>(PEOPLE);
-export const revisions = (db: Db) => db.collection<RevisionDoc>(REVISIONS);
-export const flags = (db: Db) => db.collection<FlagDoc>(FLAGS);
-export const cases = (db: Db) => db.collection<CaseDoc>(CASES);
-export const silences = (db: Db) => db.collection<SilenceDoc>(SILENCES);
-export const files = (db: Db) => db.collection<FileDoc>(FILES);
-export const reads = (db: Db) => db.collection<ReadDoc>(READS);
-export const conversations = (db: Db) => db.collection<ConversationDoc>(CONVERSATIONS);
-export const blocks = (db: Db) => db.collection<BlockDoc>(BLOCKS);
+export const posts = declareCollection<PostDoc>(CONTENT.post);
+export const comments = declareCollection<CommentDoc>(CONTENT.comment);
+export const messages = declareCollection<MessageDoc>(CONTENT.message);
+export const people = declareCollection<PersonDoc>(PEOPLE);
+export const revisions = declareCollection<RevisionDoc>(REVISIONS);
+export const flags = declareCollection<FlagDoc>(FLAGS);
+export const cases = declareCollection<CaseDoc>(CASES);
+export const silences = declareCollection<SilenceDoc>(SILENCES);
+export const files = declareCollection<FileDoc>(FILES);
+export const reads = declareCollection<ReadDoc>(READS);
+export const conversations = declareCollection<ConversationDoc>(CONVERSATIONS);
+export const blocks = declareCollection<BlockDoc>(BLOCKS);
+export const voices = declareCollection<VoiceDoc>(VOICES);
 
 /** Records that somebody has read a post. */
 export interface ReadDoc {
@@ -90,9 +92,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { contentId: 1 }, sparse: true },
     ]),
     // Created at the start, because creating a collection in a transaction blocks all others.
-    makeIndexes(db.collection<VoiceDoc>(VOICES), [
-      { key: { lastAt: 1 }, expireAfterSeconds: 86_400 },
-    ]),
+    makeIndexes(voices(db), [{ key: { lastAt: 1 }, expireAfterSeconds: 86_400 }]),
     reads(db).createIndexes([{ key: { postId: 1 } }, { key: { userId: 1 } }]),
     comments(db).createIndexes([
       { key: { postId: 1, _id: -1 } },
@@ -223,7 +223,7 @@ export async function changePerson(
   userId: string,
   change: (person: PersonDoc) => PersonDoc,
 ): Promise<PersonDoc> {
-  const collection = tx.collection<PersonDoc>(PEOPLE);
+  const collection = people(tx);
   const before = (await collection.findOne({ _id: userId })) ?? newPerson(userId);
   const after = change(before);
   if (after === before) return before;

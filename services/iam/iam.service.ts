@@ -10,9 +10,9 @@ import { deputyTimer } from "./deputies/terms.ts";
 import { onBuilding } from "./handlers/on-building.ts";
 import { onProviderUpdated } from "./handlers/on-provider-updated.ts";
 import { onResident } from "./handlers/on-resident.ts";
+import { ensureIndexes } from "./indexes.ts";
 import { dropUnbackedInvitations } from "./invitations/staff-invitations.ts";
 import { resetJob } from "./passwords/reset.ts";
-import { ensureIndexes } from "./repository.ts";
 import { lowerRoleIds } from "./roles/lower-role-ids.ts";
 
 export default domain(iam, {

@@ -3,15 +3,9 @@
 import type { JobKind, NewJob } from "#backbone";
 import { whyUnbacked } from "./backing.ts";
 import { NotTakenError } from "./errors.ts";
-import {
-  type DeliveryDoc,
-  type EndpointDoc,
-  isFailing,
-  pauseAfter,
-  signedMessage,
-} from "./model.ts";
+import { type DeliveryDoc, isFailing, pauseAfter, signedMessage } from "./model.ts";
 import { post, type Sent } from "./post.ts";
-import { DELIVERIES, deliveries, disable, ENDPOINTS, endpoints } from "./repository.ts";
+import { deliveries, disable, endpoints } from "./repository.ts";
 
 export interface DeliverData {
   deliveryId: string;
@@ -71,14 +65,12 @@ export const deliver: JobKind<"integrations", DeliverData> = {
   giveUp:
     ({ data: { deliveryId } }) =>
     async (tx) => {
-      const delivery = await tx
-        .collection<DeliveryDoc>(DELIVERIES)
-        .findOneAndUpdate({ _id: deliveryId }, { $set: { status: "failed" } });
+      const delivery = await deliveries(tx).findOneAndUpdate(
+        { _id: deliveryId },
+        { $set: { status: "failed" } },
+      );
       const endpoint =
-        delivery &&
-        (await tx
-          .collection<EndpointDoc>(ENDPOINTS)
-          .findOne({ _id: delivery.endpointId }));
+        delivery && (await endpoints(tx).findOne({ _id: delivery.endpointId }));
       if (endpoint && isFailing(endpoint, delivery.createdAt))
         await disable(tx, endpoint._id, "failing");
     },
@@ -89,18 +81,12 @@ type Settled = Awaited<ReturnType<typeof deliver.run>>;
 const drop =
   (deliveryId: string): Settled =>
   async (tx) => {
-    await tx
-      .collection<DeliveryDoc>(DELIVERIES)
-      .updateOne({ _id: deliveryId }, { $set: { status: "dropped" } });
+    await deliveries(tx).updateOne({ _id: deliveryId }, { $set: { status: "dropped" } });
   };
 
 const delivered =
   ({ _id, endpointId }: DeliveryDoc): Settled =>
   async (tx) => {
-    await tx
-      .collection<DeliveryDoc>(DELIVERIES)
-      .updateOne({ _id }, { $set: { status: "delivered" } });
-    await tx
-      .collection<EndpointDoc>(ENDPOINTS)
-      .updateOne({ _id: endpointId }, { $set: { deliveredAt: tx.now } });
+    await deliveries(tx).updateOne({ _id }, { $set: { status: "delivered" } });
+    await endpoints(tx).updateOne({ _id: endpointId }, { $set: { deliveredAt: tx.now } });
   };

@@ -2,22 +2,19 @@
 
 import type { Tx } from "#backbone";
 import { blanked, type Registry } from "#backbone/contracts";
-import type { ApiKeyDoc, DeliveryDoc, EndpointDoc } from "./model.ts";
-import { DELIVERIES, disableAll, ENDPOINTS, KEYS } from "./repository.ts";
+import { deliveries, disableAll, endpoints, keys } from "./repository.ts";
 
 export async function forgetPerson(
   tx: Tx<"integrations">,
   userId: string,
   registry: Registry,
 ): Promise<void> {
-  await tx.collection<ApiKeyDoc>(KEYS).deleteMany({ ownerId: userId });
-  await tx.collection<EndpointDoc>(ENDPOINTS).deleteMany({ ownerId: userId });
+  await keys(tx).deleteMany({ ownerId: userId });
+  await endpoints(tx).deleteMany({ ownerId: userId });
   const shown = { "secretBy.userId": userId };
   await disableAll(tx, shown, "secret_exposed");
-  await tx
-    .collection<EndpointDoc>(ENDPOINTS)
-    .updateMany(shown, { $set: { secretBy: null } });
-  const sent = tx.collection<DeliveryDoc>(DELIVERIES);
+  await endpoints(tx).updateMany(shown, { $set: { secretBy: null } });
+  const sent = deliveries(tx);
   for (const { _id, eventType, payload } of await sent
     .find({ person: userId })
     .toArray()) {

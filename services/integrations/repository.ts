@@ -3,6 +3,7 @@ import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
 import type { Actor } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import {
   type ApiKeyDoc,
   type DeliveryDoc,
@@ -16,9 +17,9 @@ export const ENDPOINTS = "webhook_endpoints";
 export const DELIVERIES = "webhook_deliveries";
 const LOG_DAYS = 14;
 
-export const keys = (db: Db) => db.collection<ApiKeyDoc>(KEYS);
-export const endpoints = (db: Db) => db.collection<EndpointDoc>(ENDPOINTS);
-export const deliveries = (db: Db) => db.collection<DeliveryDoc>(DELIVERIES);
+export const keys = declareCollection<ApiKeyDoc>(KEYS);
+export const endpoints = declareCollection<EndpointDoc>(ENDPOINTS);
+export const deliveries = declareCollection<DeliveryDoc>(DELIVERIES);
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -65,9 +66,10 @@ export async function disable(
     $set: { status: "disabled", disabledBecause: reason, updatedAt: tx.now },
     $inc: { version: 1 },
   } as const;
-  const endpoint = await tx
-    .collection<EndpointDoc>(ENDPOINTS)
-    .findOneAndUpdate({ _id: id, status: "active" }, change);
+  const endpoint = await endpoints(tx).findOneAndUpdate(
+    { _id: id, status: "active" },
+    change,
+  );
   if (!endpoint) return;
   const { buildingIds, ownerId, version, url } = endpoint;
   // Only the host, because the rest of the URL may contain a secret.
@@ -83,6 +85,6 @@ export async function disableAll(
   filter: Filter<EndpointDoc>,
   reason: DisabledBecause,
 ): Promise<void> {
-  const found = await tx.collection<EndpointDoc>(ENDPOINTS).find(filter).toArray();
+  const found = await endpoints(tx).find(filter).toArray();
   for (const { _id } of found) await disable(tx, _id, reason);
 }

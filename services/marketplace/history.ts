@@ -3,10 +3,12 @@ import type { Db } from "mongodb";
 import type { Call, Tx } from "#backbone";
 import { isId, newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import type { JobDoc } from "./jobs/model.ts";
 import { type QuoteDoc, sideOf } from "./quotes/model.ts";
 
 export const HISTORY = "order_history";
+export const history = declareCollection<StepDoc>(HISTORY);
 
 export interface StepDoc {
   _id: string;
@@ -23,9 +25,7 @@ const toQuoteId = (order: Order): string =>
   "quoteId" in order ? order.quoteId : order._id;
 
 export const ensureHistoryIndexes = (db: Db): Promise<string[]> =>
-  db
-    .collection<StepDoc>(HISTORY)
-    .createIndexes([{ key: { quoteId: 1, _id: 1 } }, { key: { actorId: 1 } }]);
+  history(db).createIndexes([{ key: { quoteId: 1, _id: 1 } }, { key: { actorId: 1 } }]);
 
 /** It has the quote's id, so it comes first, also if the order became the building's only when it was accepted. */
 export const toRequestStep = ({ _id, createdAt, customerId }: QuoteDoc): StepDoc => ({
@@ -40,7 +40,7 @@ export async function recordRequest(
   tx: Tx<"marketplace">,
   quote: QuoteDoc,
 ): Promise<void> {
-  await tx.collection<StepDoc>(HISTORY).insertOne(toRequestStep(quote));
+  await history(tx).insertOne(toRequestStep(quote));
 }
 
 /** A person's own order has one customer, and needs no history. */
@@ -52,7 +52,7 @@ export async function recordStep(
 ): Promise<void> {
   if (!order.forBuilding) return;
   const doc = { _id: newId(), quoteId: toQuoteId(order), at: tx.now, step, actorId };
-  await tx.collection<StepDoc>(HISTORY).insertOne(doc);
+  await history(tx).insertOne(doc);
 }
 
 /** The latest steps that are shown. */
@@ -60,8 +60,7 @@ const MOST = 200;
 
 export async function loadHistory(db: Db, call: Call, order: Order, actor: Actor) {
   if (!order.forBuilding || sideOf(order, actor) !== "customer") return {};
-  const steps = await db
-    .collection<StepDoc>(HISTORY)
+  const steps = await history(db)
     .find({ quoteId: toQuoteId(order) }, { sort: { _id: -1 }, limit: MOST })
     .toArray();
   const people = [...new Set(steps.map(({ actorId }) => actorId))].filter(isId);
@@ -69,7 +68,7 @@ export async function loadHistory(db: Db, call: Call, order: Order, actor: Actor
     people.length > 0
       ? await call("iam.displayNames", { userIds: people })
       : { names: [] };
-  const history = steps.reverse().map(({ at, step, actorId }) => {
+  const entries = steps.reverse().map(({ at, step, actorId }) => {
     const person = names.find(({ id }) => id === actorId);
     const nobody = actorId?.startsWith("system:") ? "System" : FORMER;
     return {
@@ -79,7 +78,7 @@ export async function loadHistory(db: Db, call: Call, order: Order, actor: Actor
       actorName: person?.name ?? nobody,
     };
   });
-  return { history };
+  return { history: entries };
 }
 
 const FORMER = "Deleted account";

@@ -6,7 +6,7 @@ import { type JobDoc, type JobStatus, type Party, step } from "./jobs/model.ts";
 import { stepQuote } from "./quotes/change.ts";
 import { abandon } from "./quotes/decisions.ts";
 import { OPEN, type QuoteDoc } from "./quotes/model.ts";
-import { JOBS, type MarketTx, QUOTES } from "./repository.ts";
+import { jobs, type MarketTx, quotes } from "./repository.ts";
 import { SYSTEM } from "./system.ts";
 
 /** The orders of a building go on, whoever leaves. */
@@ -22,11 +22,11 @@ export async function endAffairs(
   reason: string,
 ): Promise<void> {
   // Jobs come first, because unpaid ones reopen their quotes, which are then ended.
-  const jobs = { ...whose, status: { $in: [...UNBEGUN] } } as Filter<JobDoc>;
-  for (const job of await tx.collection<JobDoc>(JOBS).find(jobs).toArray())
+  const unbegun = { ...whose, status: { $in: [...UNBEGUN] } } as Filter<JobDoc>;
+  for (const job of await jobs(tx).find(unbegun).toArray())
     await stepJob(tx, job, cancel(job, side, reason, tx.now), SYSTEM);
-  const quotes = { ...whose, status: { $in: [...OPEN, "closed"] } } as Filter<QuoteDoc>;
-  for (const quote of await tx.collection<QuoteDoc>(QUOTES).find(quotes).toArray())
+  const open = { ...whose, status: { $in: [...OPEN, "closed"] } } as Filter<QuoteDoc>;
+  for (const quote of await quotes(tx).find(open).toArray())
     await stepQuote(tx, quote, abandon(quote, reason, tx.now), SYSTEM);
 }
 
@@ -40,6 +40,6 @@ export async function handOver(
     ...whose,
     status: { $in: ["in_progress", "changes_requested"] as JobStatus[] },
   };
-  for (const job of await tx.collection<JobDoc>(JOBS).find(begun).toArray())
+  for (const job of await jobs(tx).find(begun).toArray())
     await stepJob(tx, job, step(job, "disputed", { reason }, tx.now), SYSTEM);
 }

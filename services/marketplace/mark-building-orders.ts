@@ -1,10 +1,10 @@
 /** Migration: releases up to 1.1.0 kept a building's orders as those of whoever had placed them. */
 import { type Migration, upgradeDocuments } from "#backbone/support";
-import { HISTORY, type StepDoc, toRequestStep } from "./history.ts";
+import { history, type StepDoc, toRequestStep } from "./history.ts";
 import type { JobDoc } from "./jobs/model.ts";
 import { PRIVATE } from "./leaving.ts";
 import type { QuoteDoc } from "./quotes/model.ts";
-import { JOBS, QUOTES } from "./repository.ts";
+import { jobs, quotes } from "./repository.ts";
 
 /** A request to the firm's tradesperson is the building's, unless the manager has paid it and got the invoice. */
 const isBuildingOrder = (
@@ -15,10 +15,9 @@ const isBuildingOrder = (
   (job ? job.onAccount === true : quote.listingId === quote.providerId);
 
 export const markBuildingOrders: Migration = async (db, logger) => {
-  const [quotes, jobs] = [db.collection<QuoteDoc>(QUOTES), db.collection<JobDoc>(JOBS)];
   const mark = { $set: { forBuilding: true as const } };
   async function upgrade(batch: readonly QuoteDoc[]): Promise<void> {
-    const made = await jobs
+    const made = await jobs(db)
       .find({ _id: { $in: batch.flatMap(({ jobId }) => jobId ?? []) } })
       .toArray();
     const byQuote = new Map(made.map((job) => [job.quoteId, job]));
@@ -32,7 +31,7 @@ export const markBuildingOrders: Migration = async (db, logger) => {
         ? [request, { ...request, _id: job._id, at: job.createdAt, step: "accepted" }]
         : [request];
     });
-    await db.collection<StepDoc>(HISTORY).bulkWrite(
+    await history(db).bulkWrite(
       steps.map(({ _id, ...step }) => ({
         updateOne: { filter: { _id }, update: { $setOnInsert: step }, upsert: true },
       })),
@@ -42,15 +41,18 @@ export const markBuildingOrders: Migration = async (db, logger) => {
     const open = orders.flatMap(({ _id, listingId, providerId }) =>
       listingId === providerId || byQuote.get(_id)?.onAccount ? [] : _id,
     );
-    await jobs.updateMany({ quoteId: { $in: open } }, { $set: { byCaretaker: true } });
-    await quotes.updateMany({ _id: { $in: open } }, { $set: { byCaretaker: true } });
+    await jobs(db).updateMany(
+      { quoteId: { $in: open } },
+      { $set: { byCaretaker: true } },
+    );
+    await quotes(db).updateMany({ _id: { $in: open } }, { $set: { byCaretaker: true } });
     // The quotes come last, so that an interrupted batch is found again.
-    await jobs.updateMany({ quoteId: ids }, mark);
-    await quotes.updateMany({ _id: ids }, mark);
+    await jobs(db).updateMany({ quoteId: ids }, mark);
+    await quotes(db).updateMany({ _id: ids }, mark);
   }
-  await upgradeDocuments(quotes.find(PRIVATE), upgrade, logger);
+  await upgradeDocuments(quotes(db).find(PRIVATE), upgrade, logger);
   // An old node makes an unmarked job of a marked quote.
-  await jobs.updateMany(
+  await jobs(db).updateMany(
     { ...PRIVATE, $or: [{ onAccount: true }, { ticketId: { $ne: null } }] },
     mark,
   );

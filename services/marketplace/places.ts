@@ -2,10 +2,12 @@
 
 import type { Db } from "mongodb";
 import type { ResourceDoc } from "#shared/fields";
+import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import { PlaceSchema } from "./providers/contract.ts";
 
 export const PLACES = "places";
+export const places = declareCollection<PlaceDoc>(PLACES);
 
 /** The `_id` is that of the building. */
 export interface PlaceDoc extends ResourceDoc {
@@ -24,7 +26,7 @@ export const placeOf = (buildingId: string, known: PlaceDoc | null): PlaceDoc =>
   };
 
 export const findPlace = async (db: Db, buildingId: string): Promise<PlaceDoc> =>
-  placeOf(buildingId, await db.collection<PlaceDoc>(PLACES).findOne({ _id: buildingId }));
+  placeOf(buildingId, await places(db).findOne({ _id: buildingId }));
 
 /** Existing jobs keep their commission. */
 export const changePlace = (

@@ -4,9 +4,10 @@ import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
 import { type Doc, makeIndexes } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { storedFiles } from "#shared/files/stored-files";
+import { declareCollection } from "#shared/mongo/collection";
 import type { DocumentDoc } from "./documents/model.ts";
 import { ensureHistoryIndexes } from "./history.ts";
-import { CLAIMS, type ClaimDoc } from "./jobs/claims.ts";
+import { claims } from "./jobs/claims.ts";
 import type { JobDoc } from "./jobs/model.ts";
 import type { ListingDoc } from "./listings/model.ts";
 import { photos } from "./listings/photos.ts";
@@ -21,6 +22,12 @@ export const JOBS = "work";
 export const REVIEWS = "reviews";
 
 export const DOCUMENTS = "documents";
+export const documents = declareCollection<DocumentDoc>(DOCUMENTS);
+export const reviews = declareCollection<ReviewDoc>(REVIEWS);
+export const quotes = declareCollection<QuoteDoc>(QUOTES);
+export const listings = declareCollection<ListingDoc>(LISTINGS);
+export const providers = declareCollection<ProviderDoc>(PROVIDERS);
+export const jobs = declareCollection<JobDoc>(JOBS);
 export const documentFiles = storedFiles("document_files");
 
 export type MarketTx = Tx<"marketplace">;
@@ -38,7 +45,7 @@ const ORDER_INDEXES = [
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
-    db.collection<ProviderDoc>(PROVIDERS).createIndexes([
+    providers(db).createIndexes([
       {
         key: { userId: 1 },
         unique: true,
@@ -47,16 +54,14 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { buildingIds: 1, _id: -1 } },
       { key: { admittedIds: 1, _id: -1 } },
     ]),
-    db
-      .collection<ListingDoc>(LISTINGS)
-      .createIndexes([
-        { key: { openIn: 1, category: 1, _id: -1 } },
-        { key: { openIn: 1, _id: -1 } },
-        { key: { providerId: 1, _id: -1 } },
-        { key: { hidden: 1, _id: -1 }, partialFilterExpression: { hidden: true } },
-        { key: { userId: 1, _id: -1 } },
-      ]),
-    db.collection<QuoteDoc>(QUOTES).createIndexes([
+    listings(db).createIndexes([
+      { key: { openIn: 1, category: 1, _id: -1 } },
+      { key: { openIn: 1, _id: -1 } },
+      { key: { providerId: 1, _id: -1 } },
+      { key: { hidden: 1, _id: -1 }, partialFilterExpression: { hidden: true } },
+      { key: { userId: 1, _id: -1 } },
+    ]),
+    quotes(db).createIndexes([
       // Ensures that a request goes to a limited number of providers.
       { key: { requestId: 1, seat: 1 }, unique: true },
       { key: { requestId: 1, providerId: 1 }, unique: true },
@@ -70,32 +75,28 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, ticketId: 1, _id: -1 } },
       ...ORDER_INDEXES,
     ]),
-    db
-      .collection<JobDoc>(JOBS)
-      .createIndexes([
-        { key: { customerId: 1, _id: -1 } },
-        { key: { providerUserId: 1, _id: -1 } },
-        { key: { buildingId: 1, _id: -1 } },
-        { key: { buildingId: 1, status: 1, _id: -1 } },
-        { key: { quoteId: 1 } },
-        ...ORDER_INDEXES,
-        { key: { status: 1, stepAt: 1 } },
-      ]),
-    db
-      .collection<ReviewDoc>(REVIEWS)
-      .createIndexes([
-        { key: { jobId: 1, side: 1 }, unique: true },
-        { key: { providerId: 1, side: 1, status: 1, _id: -1 } },
-        { key: { authorId: 1, _id: -1 } },
-      ]),
-    db.collection<DocumentDoc>(DOCUMENTS).createIndex({ providerId: 1, _id: -1 }),
+    jobs(db).createIndexes([
+      { key: { customerId: 1, _id: -1 } },
+      { key: { providerUserId: 1, _id: -1 } },
+      { key: { buildingId: 1, _id: -1 } },
+      { key: { buildingId: 1, status: 1, _id: -1 } },
+      { key: { quoteId: 1 } },
+      ...ORDER_INDEXES,
+      { key: { status: 1, stepAt: 1 } },
+    ]),
+    reviews(db).createIndexes([
+      { key: { jobId: 1, side: 1 }, unique: true },
+      { key: { providerId: 1, side: 1, status: 1, _id: -1 } },
+      { key: { authorId: 1, _id: -1 } },
+    ]),
+    documents(db).createIndex({ providerId: 1, _id: -1 }),
     photos(db).createIndexes([
       { key: { listingId: 1, _id: -1 } },
       { key: { providerId: 1 } },
     ]),
     documentFiles.ensureIndexes(db),
     ensureHistoryIndexes(db),
-    makeIndexes(db.collection<ClaimDoc>(CLAIMS), [
+    makeIndexes(claims(db), [
       // Ensures that no quarter of an hour of a provider is claimed twice.
       { key: { providerId: 1, slots: 1 }, unique: true },
       { key: { to: 1 }, expireAfterSeconds: DAY_S },

@@ -3,15 +3,12 @@ import type { Tx } from "#backbone";
 import { checkVersion } from "#backbone/basics";
 import { dropIndexes, lifeOf, makeIndexes } from "#backbone/support";
 import { byId } from "#shared/mongo/by-id";
+import { declareCollection } from "#shared/mongo/collection";
 import { PERSONAL } from "./channels/schemas.ts";
 import { ensureFailureIndexes } from "./delivery/failures.ts";
-import {
-  BUILDINGS,
-  type BuildingDoc,
-  ensureDirectoryIndexes,
-} from "./directory/directory.ts";
+import { buildings, ensureDirectoryIndexes } from "./directory/directory.ts";
 import type { PersonDoc } from "./directory/people.ts";
-import { APPEARANCES, type AppearanceDoc } from "./mail/appearance.ts";
+import { appearances } from "./mail/appearance.ts";
 import type { DeliveryDoc, NotificationDoc, Reading } from "./model.ts";
 import { defaultPreferences, type PreferencesDoc } from "./preferences/preferences.ts";
 import type { SubscriptionDoc } from "./preferences/push-subscription.ts";
@@ -21,25 +18,24 @@ const EVER = new Date(0);
 
 export const NOTIFICATIONS = "notifications";
 export const PEOPLE = "people";
-export const CONTENTS = "contents";
 export const DELIVERIES = "deliveries";
 export const PREFERENCES = "preferences";
 export const SUBSCRIPTIONS = "push_subscriptions";
 
-export const notifications = (db: Db) => db.collection<NotificationDoc>(NOTIFICATIONS);
-export const people = (db: Db) => db.collection<PersonDoc>(PEOPLE);
-export const deliveries = (db: Db) => db.collection<DeliveryDoc>(DELIVERIES);
-export const preferencesOf = (db: Db) => db.collection<PreferencesDoc>(PREFERENCES);
+export const notifications = declareCollection<NotificationDoc>(NOTIFICATIONS);
+export const people = declareCollection<PersonDoc>(PEOPLE);
+export const deliveries = declareCollection<DeliveryDoc>(DELIVERIES);
+export const preferencesOf = declareCollection<PreferencesDoc>(PREFERENCES);
 /** Combines reads by `_id` of jobs that start together. */
 export const readsOf = (db: Db) => ({
   notification: byId(notifications(db)),
   person: byId(people(db)),
   preferences: byId(preferencesOf(db)),
-  building: byId(db.collection<BuildingDoc>(BUILDINGS)),
-  appearance: byId(db.collection<AppearanceDoc>(APPEARANCES)),
+  building: byId(buildings(db)),
+  appearance: byId(appearances(db)),
 });
 export type Reads = ReturnType<typeof readsOf>;
-export const subscriptionsOf = (db: Db) => db.collection<SubscriptionDoc>(SUBSCRIPTIONS);
+export const subscriptionsOf = declareCollection<SubscriptionDoc>(SUBSCRIPTIONS);
 
 export async function ensureIndexes(db: Db, days: number): Promise<void> {
   const expireAfterSeconds = lifeOf(days);
@@ -139,15 +135,14 @@ export async function ensureIndexes(db: Db, days: number): Promise<void> {
 }
 
 export const findPerson = (tx: Tx<"notifications">, userId: string) =>
-  tx.collection<PersonDoc>(PEOPLE).findOne({ _id: userId });
+  people(tx).findOne({ _id: userId });
 
 /** null: unknown, or the account was deleted. */
 export async function namesOf(
   tx: Tx<"notifications">,
   userIds: readonly string[],
 ): Promise<(userId: string) => string | null> {
-  const found = await tx
-    .collection<PersonDoc>(PEOPLE)
+  const found = await people(tx)
     .find({ _id: { $in: [...new Set(userIds)] } }, { projection: { displayName: 1 } })
     .toArray();
   const names = new Map(found.map(({ _id, displayName }) => [_id, displayName]));
@@ -172,7 +167,7 @@ export async function changePreferences(
   change: (before: PreferencesDoc) => Choices,
   expected?: number,
 ): Promise<PreferencesDoc> {
-  const collection = tx.collection<PreferencesDoc>(PREFERENCES);
+  const collection = preferencesOf(tx);
   const before =
     (await collection.findOne({ _id: userId })) ?? defaultPreferences(userId, tx.now);
   checkVersion(before, expected);

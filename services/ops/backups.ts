@@ -1,6 +1,7 @@
 /** When the latest backup was taken. The command `backup` records it; a metric and `doctor` report its age. */
 import type { Db } from "mongodb";
 import type { Backbone } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 
 export interface BackupDoc {
   _id: "latest";
@@ -13,7 +14,7 @@ export interface BackupDoc {
 }
 
 const LATEST = { _id: "latest" } as const;
-const backups = (db: Db) => db.collection<BackupDoc>("backups");
+const backups = declareCollection<BackupDoc>("backups");
 
 export const findLatestBackup = (db: Db): Promise<BackupDoc | null> =>
   backups(db).findOne(LATEST);

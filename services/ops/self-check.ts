@@ -1,6 +1,7 @@
 /** What the supervisor's self-check has found. It stores the faults here for the portal, and mails them in the same words. */
 import type { Db } from "mongodb";
 import { messages } from "#shared/messages";
+import { declareCollection } from "#shared/mongo/collection";
 
 export type FaultCode = keyof ReturnType<typeof messages>["selfCheck/remedies"];
 
@@ -21,7 +22,7 @@ export interface SelfCheckDoc {
 }
 
 const LATEST = { _id: "latest" } as const;
-const selfChecks = (db: Db) => db.collection<SelfCheckDoc>("self_check");
+const selfChecks = declareCollection<SelfCheckDoc>("self_check");
 
 export const findSelfCheck = (db: Db): Promise<SelfCheckDoc | null> =>
   selfChecks(db).findOne(LATEST);

@@ -3,7 +3,7 @@
 import type { Tx } from "#backbone";
 import { aggregateOf } from "#shared/fields";
 import type { BuildingDoc, CodeDoc, ResidencyDoc, UnitDoc } from "./model.ts";
-import { RESIDENCIES, UNITS } from "./repository.ts";
+import { residencies, units } from "./repository.ts";
 
 type Facts = Tx<"residency">;
 
@@ -202,11 +202,9 @@ export async function publishUnverified(
   reason: "rejected" | "ended" | "revoked",
 ): Promise<void> {
   const { userId, unitId, buildingId, reason: explanation } = residency;
-  const unit = await tx.collection<UnitDoc>(UNITS).findOne({ _id: unitId });
+  const unit = await units(tx).findOne({ _id: unitId });
   const elsewhere = { userId, buildingId, unitId: { $ne: unitId } };
-  const home = await tx
-    .collection<ResidencyDoc>(RESIDENCIES)
-    .findOne({ ...elsewhere, status: "verified" });
+  const home = await residencies(tx).findOne({ ...elsewhere, status: "verified" });
   const told = {
     reason,
     explanation,

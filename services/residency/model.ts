@@ -54,6 +54,8 @@ export interface UnitDoc extends ResourceDoc {
   useChanges?: Change<boolean>[];
   /** null or absent: the unit is in use. */
   retiredAt?: Date | null;
+  /** Counts up, so that moving in and retiring the building conflict. Never read. */
+  entries?: number;
 }
 
 export interface CodeDoc {

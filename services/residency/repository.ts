@@ -3,6 +3,7 @@ import type { Tx } from "#backbone";
 import { earlier, NotFoundError, newId, VersionMismatchError } from "#backbone/basics";
 import { isDuplicateKey, makeIndexes } from "#backbone/support";
 import { type Actor, isManagerOf } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import { type ContactDoc, contactKey, VOUCHED } from "./contacts/contacts.ts";
 import { ensureDocumentIndexes } from "./documents/store.ts";
 import {
@@ -31,13 +32,13 @@ export const CONTACTS = "contacts";
 export const REMOVED_CONTACTS = "removed_contacts";
 export const RESIDENCIES = "residencies";
 
-export const units = (db: Db) => db.collection<UnitDoc>(UNITS);
-export const buildings = (db: Db) => db.collection<BuildingDoc>(BUILDINGS);
-export const codes = (db: Db) => db.collection<CodeDoc>(CODES);
-export const codeAttempts = (db: Db) => db.collection<CodeAttemptDoc>(CODE_ATTEMPTS);
-export const contacts = (db: Db) => db.collection<ContactDoc>(CONTACTS);
-export const removedContacts = (db: Db) => db.collection<ContactDoc>(REMOVED_CONTACTS);
-export const residencies = (db: Db) => db.collection<ResidencyDoc>(RESIDENCIES);
+export const units = declareCollection<UnitDoc>(UNITS);
+export const buildings = declareCollection<BuildingDoc>(BUILDINGS);
+export const codes = declareCollection<CodeDoc>(CODES);
+export const codeAttempts = declareCollection<CodeAttemptDoc>(CODE_ATTEMPTS);
+export const contacts = declareCollection<ContactDoc>(CONTACTS);
+export const removedContacts = declareCollection<ContactDoc>(REMOVED_CONTACTS);
+export const residencies = declareCollection<ResidencyDoc>(RESIDENCIES);
 
 export const CODE_ATTEMPTS_WINDOW_S = 900;
 
@@ -46,7 +47,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
     ensureDocumentIndexes(db),
     buildings(db).createIndexes([{ key: { words: 1 } }]),
     // The index of names is a partial one, which a question for all units can't use.
-    db.collection("units").createIndex({ buildingId: 1, _id: -1 }),
+    units(db).createIndex({ buildingId: 1, _id: -1 }),
     contacts(db).createIndexes([
       { key: { buildingId: 1, _id: -1 } },
       { key: { userId: 1 }, sparse: true },
@@ -170,7 +171,7 @@ export function openContacts(email: string, now: Date): Filter<ContactDoc> {
 /** @throws UnitNameTakenError */
 export async function insertUnit(tx: Tx<"residency">, unit: UnitDoc): Promise<void> {
   try {
-    await tx.collection<UnitDoc>(UNITS).insertOne(unit);
+    await units(tx).insertOne(unit);
   } catch (error) {
     throw isDuplicateKey(error) ? new UnitNameTakenError(unit.name) : error;
   }
@@ -182,7 +183,7 @@ export async function replaceUnit(
   { _id, ...fields }: UnitDoc,
 ): Promise<void> {
   try {
-    await tx.collection<UnitDoc>(UNITS).updateOne({ _id }, { $set: fields });
+    await units(tx).updateOne({ _id }, { $set: fields });
   } catch (error) {
     throw isDuplicateKey(error) ? new UnitNameTakenError(fields.name) : error;
   }
@@ -194,7 +195,7 @@ export async function saveResidency(
   next: ResidencyDoc,
   old: ResidencyDoc | null,
 ): Promise<void> {
-  const collection = tx.collection<ResidencyDoc>(RESIDENCIES);
+  const collection = residencies(tx);
   try {
     if (!old) {
       await collection.insertOne(next);
@@ -220,7 +221,7 @@ export async function dropContacts(
   tx: Tx<"residency">,
   { unitId, userId }: Pick<ResidencyDoc, "unitId" | "userId">,
 ): Promise<void> {
-  await tx.collection<ContactDoc>(CONTACTS).deleteMany({ unitId, userId });
+  await contacts(tx).deleteMany({ unitId, userId });
 }
 
 /** Copies name and phone number to the new unit when somebody moves, because the old contact is deleted. */
@@ -229,11 +230,10 @@ export async function copyContacts(
   old: Pick<ResidencyDoc, "unitId" | "userId">,
   { unitId, userId, from = null, to = null }: ResidencyDoc,
 ): Promise<void> {
-  const contacts = tx.collection<ContactDoc>(CONTACTS);
-  const known = await contacts.find({ unitId: old.unitId, userId }).toArray();
+  const known = await contacts(tx).find({ unitId: old.unitId, userId }).toArray();
   for (const { _id, userId: _, invitation, listedAt, ...contact } of known) {
     const entry = { ...contact, id: newId(), unitId, from, to, createdAt: tx.now };
-    await contacts.updateOne(
+    await contacts(tx).updateOne(
       { _id: contactKey(entry) },
       { $set: { userId }, $setOnInsert: entry },
       { upsert: true },
@@ -245,5 +245,4 @@ export const zoneOf = async (
   tx: Tx<"residency">,
   { buildingId }: ResidencyDoc,
 ): Promise<string> =>
-  (await tx.collection<BuildingDoc>(BUILDINGS).findOne({ _id: buildingId }))?.timeZone ??
-  "UTC";
+  (await buildings(tx).findOne({ _id: buildingId }))?.timeZone ?? "UTC";

@@ -4,6 +4,7 @@
  */
 import type { Collection, Db } from "mongodb";
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import { WORD_RULES } from "#shared/text/words";
 import type { SearchDoc } from "./model.ts";
 import { ensureVocabularyIndexes, type WordDoc } from "./vocabulary.ts";
@@ -47,7 +48,7 @@ interface EndedRebuild {
 export const documentsName = (generation: number): string => `documents_${generation}`;
 export const vocabularyName = (generation: number): string => `vocabulary_${generation}`;
 
-export const indexes = (db: Db) => db.collection<IndexDoc>(INDEX);
+export const indexes = declareCollection<IndexDoc>(INDEX);
 export const documentsOf = (db: Db, generation: number): Collection<SearchDoc> =>
   db.collection<SearchDoc>(documentsName(generation));
 export const vocabularyOf = (db: Db, generation: number): Collection<WordDoc> =>
@@ -95,7 +96,7 @@ export async function readIndex(db: Db): Promise<IndexDoc> {
 }
 
 export const indexIn = async (tx: Tx<"search">): Promise<IndexDoc> =>
-  (await tx.collection<IndexDoc>(INDEX).findOne({ _id: INDEX_ID })) as IndexDoc;
+  (await indexes(tx).findOne({ _id: INDEX_ID })) as IndexDoc;
 
 export const saveIndex = (tx: Tx<"search">, change: Partial<Omit<IndexDoc, "_id">>) =>
-  tx.collection<IndexDoc>(INDEX).updateOne({ _id: INDEX_ID }, { $set: change });
+  indexes(tx).updateOne({ _id: INDEX_ID }, { $set: change });

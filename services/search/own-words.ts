@@ -1,8 +1,10 @@
 /** The words that managers add to the thesaurus of their building. They are no part of the index, and outlast a rebuild. */
 import type { Db } from "mongodb";
+import { declareCollection } from "#shared/mongo/collection";
 import { fold } from "#shared/text/fold";
 
 export const OWN_WORDS = "own_words";
+export const ownWords = declareCollection<OwnWordsDoc>(OWN_WORDS);
 
 export interface OwnWordsDoc {
   /** The building. */
@@ -29,8 +31,7 @@ export async function ownWordsOf(
   db: Db,
   buildings: readonly string[],
 ): Promise<string[][]> {
-  const docs = await db
-    .collection<OwnWordsDoc>(OWN_WORDS)
+  const docs = await ownWords(db)
     .find({ _id: { $in: [...buildings] } }, { projection: { keys: 1 } })
     .sort({ _id: 1 })
     .limit(MAX_BUILDINGS)

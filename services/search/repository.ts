@@ -1,5 +1,6 @@
 /** Writes documents to the live generation and, during a rebuild, to the next one. */
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import { documentsName, indexIn, vocabularyName } from "./generation.ts";
 import { type Change, docId, newerOf, type SearchDoc, withChange } from "./model.ts";
 import { pruning } from "./prune.ts";
@@ -7,6 +8,7 @@ import { addWords } from "./vocabulary.ts";
 
 /** Deleted accounts, whose events may still arrive. */
 export const GONE = "gone";
+const gone = declareCollection<GoneDoc>(GONE);
 interface GoneDoc {
   _id: string;
   at: Date;
@@ -76,11 +78,9 @@ async function write(
   languages: Languages,
 ): Promise<void> {
   if (docs.length === 0) return;
-  const gone = await tx
-    .collection<GoneDoc>(GONE)
-    .idsAmong(docs.flatMap(({ ownerId }) => ownerId ?? []));
+  const found = await gone(tx).idsAmong(docs.flatMap(({ ownerId }) => ownerId ?? []));
   const owned = docs.map((doc) =>
-    doc.ownerId !== null && gone.has(doc.ownerId) ? { ...doc, ownerId: null } : doc,
+    doc.ownerId !== null && found.has(doc.ownerId) ? { ...doc, ownerId: null } : doc,
   );
   const { later } = tx.collection<SearchDoc>(documentsName(generation));
   for (const doc of owned) {
@@ -95,9 +95,11 @@ async function write(
 
 /** Removes the owner from documents, and from later events. The content remains. */
 export async function forgetOwner(tx: Tx<"search">, userId: string): Promise<void> {
-  await tx
-    .collection<GoneDoc>(GONE)
-    .updateOne({ _id: userId }, { $setOnInsert: { at: tx.now } }, { upsert: true });
+  await gone(tx).updateOne(
+    { _id: userId },
+    { $setOnInsert: { at: tx.now } },
+    { upsert: true },
+  );
   const { live, rebuild } = await indexIn(tx);
   for (const generation of [live, ...(rebuild ? [rebuild.generation] : [])])
     await tx

@@ -8,6 +8,7 @@ import type { Tx } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
 import type { Hearing } from "#shared/access/audience";
+import { declareCollection } from "#shared/mongo/collection";
 import type { Entry } from "./model.ts";
 
 export interface EntryDoc extends Entry {
@@ -33,8 +34,8 @@ export const placeOf = (position: number): string =>
 /** More than the number of positions assigned between a backup and its restore. */
 const SKIPPED = 1_000_000_000;
 
-const entries = (db: Db) => db.collection<EntryDoc>("entries");
-const counters = (db: Db) => db.collection<CounterDoc>("counters");
+const entries = declareCollection<EntryDoc>("entries");
+const counters = declareCollection<CounterDoc>("counters");
 
 export const ensureIndexes = (db: Db): Promise<void> =>
   makeIndexes(entries(db), [
@@ -47,20 +48,18 @@ export async function addEntries(
   tx: Tx<"stream">,
   added: readonly Entry[],
 ): Promise<void> {
-  const counter = await tx
-    .collection<CounterDoc>("counters")
-    .findOneAndUpdate(
-      { _id: COUNTER },
-      { $inc: { last: added.length } },
-      { upsert: true },
-    );
+  const counter = await counters(tx).findOneAndUpdate(
+    { _id: COUNTER },
+    { $inc: { last: added.length } },
+    { upsert: true },
+  );
   const first = (counter?.last ?? added.length) - added.length + 1;
   const docs = added.map((entry, index) => ({
     _id: placeOf(first + index),
     ...entry,
     storedAt: tx.now,
   }));
-  tx.collection<EntryDoc>("entries").later.insertMany(docs);
+  entries(tx).later.insertMany(docs);
 }
 
 export async function lastPosition(db: Db): Promise<string> {
@@ -130,7 +129,5 @@ export async function isKept(
 /** The entries remain without the person, because a missing one would look like a gap. */
 export async function forgetPerson(tx: Tx<"stream">, userId: string): Promise<void> {
   const key = `user:${userId}`;
-  await tx
-    .collection<EntryDoc>("entries")
-    .updateMany({ audience: key }, { $pull: { audience: key } });
+  await entries(tx).updateMany({ audience: key }, { $pull: { audience: key } });
 }

@@ -3,6 +3,7 @@ import type { Names } from "#shared/directory/names";
 import type { ResourceDoc } from "#shared/fields";
 import type { FileFacts } from "#shared/files/file";
 import type { linksOf } from "#shared/files/links";
+import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import { AttachmentSchema } from "./schemas.ts";
 
@@ -17,6 +18,7 @@ export interface AttachmentDoc extends ResourceDoc, FileFacts {
 export const ATTACHMENTS = "attachments";
 /** Path of the links. */
 export const LINKS = "/ticket-files";
+export const attachments = declareCollection<AttachmentDoc>(ATTACHMENTS);
 
 export const viewAttachment = viewOf(
   AttachmentSchema,

@@ -8,9 +8,9 @@ import {
   escalate,
   escalationsOf,
 } from "./hours/escalate.ts";
-import { SERVICES, type ServiceDoc, usualService } from "./hours/service.ts";
+import { services, usualService } from "./hours/service.ts";
 import { AUTO_CLOSE_DAYS, dueStep, type Step, type TicketDoc } from "./model.ts";
-import { saveTicket, TICKETS } from "./repository.ts";
+import { saveTicket, tickets } from "./repository.ts";
 import { isRunning } from "./sla.ts";
 import { stepTaken } from "./steps.ts";
 import type { SlaTimer, StepTimer } from "./timers.ts";
@@ -27,9 +27,7 @@ function timer<D extends { ticketId: string }>(
     run:
       async ({ data }): Promise<Settle<"tickets">> =>
       async (tx) => {
-        const ticket = await tx
-          .collection<TicketDoc>(TICKETS)
-          .findOne({ _id: data.ticketId });
+        const ticket = await tickets(tx).findOne({ _id: data.ticketId });
         if (ticket) await settle(tx, ticket, data);
       },
     ...untilDone,
@@ -70,7 +68,7 @@ export const ticketTimers = [
     };
     await saveTicket(tx, ticket, after, { actorId: SYSTEM });
     const { escalation } =
-      (await tx.collection<ServiceDoc>(SERVICES).findOne({ _id: ticket.buildingId })) ??
+      (await services(tx).findOne({ _id: ticket.buildingId })) ??
       usualService(ticket.buildingId);
     publishBreach(tx, after, clock, escalation.length > 0);
     await tx.schedule(...escalationsOf(after, clock, escalation));
@@ -81,7 +79,7 @@ export const ticketTimers = [
 /** Adds clocks to older tickets, once. */
 export async function upgradeTickets(db: Db): Promise<void> {
   const clock = { leftMs: null, metAt: null, breachedAt: null };
-  await db.collection<TicketDoc>(TICKETS).updateMany({ sla: { $exists: false } }, [
+  await tickets(db).updateMany({ sla: { $exists: false } }, [
     {
       $set: {
         calendar: {

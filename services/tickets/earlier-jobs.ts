@@ -3,8 +3,7 @@
 import { type Backbone, type JobKind, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import type { TicketDoc } from "./model.ts";
-import { TICKETS, tickets } from "./repository.ts";
+import { tickets } from "./repository.ts";
 
 const KIND = "check-earlier-jobs";
 const PORTION = 100;
@@ -36,9 +35,10 @@ export const checkEarlierJobs: JobKind<"tickets", object> = {
     }
     return async (tx) => {
       for (const [_id, isOpen] of answers)
-        await tx
-          .collection<TicketDoc>(TICKETS)
-          .updateOne({ _id, ...UNKNOWN }, { $set: { "work.isOpen": isOpen } });
+        await tickets(tx).updateOne(
+          { _id, ...UNKNOWN },
+          { $set: { "work.isOpen": isOpen } },
+        );
       if (found.length === PORTION) await tx.schedule({ ...JOB, key: newId() });
     };
   },

@@ -6,12 +6,14 @@
 import type { Tx } from "#backbone";
 import { namesOf, newId } from "#backbone/basics";
 import type { Names } from "#shared/directory/names";
+import { declareCollection } from "#shared/mongo/collection";
 import type { TicketChanges, TicketDoc } from "./model.ts";
 
 export const HISTORY = "history";
 
 /** Replaces the id of an assignee who has deleted the account. */
 const GONE = "former";
+export const history = declareCollection<HistoryDoc>(HISTORY);
 
 const EDITABLE = namesOf({
   category: true,
@@ -149,9 +151,8 @@ export async function forgetInHistory(
   tx: Pick<Tx, "collection">,
   userId: string,
 ): Promise<void> {
-  const history = tx.collection<HistoryDoc>(HISTORY);
-  await history.updateMany({ actorId: userId }, { $set: { actorId: null } });
-  for (const { _id, changes, peopleIds } of await history
+  await history(tx).updateMany({ actorId: userId }, { $set: { actorId: null } });
+  for (const { _id, changes, peopleIds } of await history(tx)
     .find({ peopleIds: userId })
     .toArray()) {
     const blank = (value: string | null): string | null =>
@@ -161,7 +162,7 @@ export async function forgetInHistory(
       from: blank(change.from),
       to: blank(change.to),
     }));
-    await history.updateOne(
+    await history(tx).updateOne(
       { _id },
       { $set: { changes: rest, peopleIds: peopleIds.filter((id) => id !== userId) } },
     );

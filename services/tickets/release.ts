@@ -3,7 +3,7 @@ import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { publishUnassigned, type UnassignedBecause } from "./events.ts";
 import { assign, type TicketDoc } from "./model.ts";
-import { saveTicket, TICKETS } from "./repository.ts";
+import { saveTicket, tickets } from "./repository.ts";
 import { FINAL } from "./states.ts";
 
 const REASONS: Readonly<Record<UnassignedBecause, string | undefined>> = {
@@ -19,7 +19,7 @@ export async function releaseTickets(
   because: { actorId: string; reason: UnassignedBecause },
 ): Promise<void> {
   const open = { ...where, assigneeId: userId, status: { $nin: [...FINAL] } };
-  for (const ticket of await tx.collection<TicketDoc>(TICKETS).find(open).toArray()) {
+  for (const ticket of await tickets(tx).find(open).toArray()) {
     const after = assign(ticket, null, tx.now);
     await saveTicket(tx, ticket, after, {
       actorId: because.actorId,

@@ -1,56 +1,24 @@
 import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
-import { dropIndexes } from "#backbone/support";
 import { type Actor, isStaffOf } from "#shared/actor";
-import { ATTACHMENTS, type AttachmentDoc } from "./attachments.ts";
+import { declareCollection } from "#shared/mongo/collection";
+import type { AttachmentDoc } from "./attachments.ts";
 import { deskOf } from "./desk/desk.ts";
-import { deskIndexes } from "./desk/indexes.ts";
-import { type By, entryOf, HISTORY, type HistoryDoc } from "./history.ts";
+import { type By, entryOf, history } from "./history.ts";
 import { type CommentDoc, canSee, canWorkOn, type TicketDoc } from "./model.ts";
 
 export const TICKETS = "tickets";
 export const COMMENTS = "comments";
 const COUNTERS = "counters";
 
-export const attachments = (db: Db) => db.collection<AttachmentDoc>(ATTACHMENTS);
-export const comments = (db: Db) => db.collection<CommentDoc>(COMMENTS);
-export const tickets = (db: Db) => db.collection<TicketDoc>(TICKETS);
+export const comments = declareCollection<CommentDoc>(COMMENTS);
+export const tickets = declareCollection<TicketDoc>(TICKETS);
+const counters = declareCollection<CounterDoc>(COUNTERS);
 
 interface CounterDoc {
   _id: string;
   value: number;
-}
-
-/** Replaced by the desk's indexes. */
-const OLD_INDEXES = ["buildingId_1_status_1__id_-1"];
-
-export async function ensureIndexes(db: Db): Promise<void> {
-  await Promise.all([
-    tickets(db).createIndexes([
-      { key: { buildingId: 1, number: 1 }, unique: true },
-      { key: { assigneeId: 1, status: 1, _id: -1 } },
-      { key: { "mergedInto.id": 1 }, sparse: true },
-      { key: { "incident.id": 1 }, sparse: true },
-      ...deskIndexes,
-    ]),
-    db
-      .collection<HistoryDoc>(HISTORY)
-      .createIndexes([
-        { key: { ticketId: 1, _id: -1 } },
-        { key: { actorId: 1 } },
-        { key: { peopleIds: 1 } },
-      ]),
-    attachments(db).createIndexes([
-      { key: { ticketId: 1, _id: -1 } },
-      { key: { uploaderId: 1 } },
-    ]),
-    comments(db).createIndexes([
-      { key: { ticketId: 1, _id: -1 } },
-      { key: { authorId: 1 } },
-    ]),
-  ]);
-  await dropIndexes(tickets(db), OLD_INDEXES);
 }
 
 /** The last number of each building in a transaction, which simultaneous tickets share. */
@@ -61,14 +29,13 @@ const lastNumbers = new WeakMap<object, Map<string, number>>();
  * duplicates.
  */
 export async function nextNumber(tx: Tx<"tickets">, buildingId: string): Promise<number> {
-  const counters = tx.collection<CounterDoc>(COUNTERS);
   const known = lastNumbers.get(tx.session) ?? new Map<string, number>();
   const last = known.get(buildingId);
   const count = [{ _id: buildingId }, { $inc: { value: 1 } }, { upsert: true }] as const;
-  if (last !== undefined) counters.later.updateOne(...count);
+  if (last !== undefined) counters(tx).later.updateOne(...count);
   const next =
     last === undefined
-      ? ((await counters.findOneAndUpdate(...count)) as CounterDoc).value
+      ? ((await counters(tx).findOneAndUpdate(...count)) as CounterDoc).value
       : last + 1;
   lastNumbers.set(tx.session, known.set(buildingId, next));
   return next;
@@ -83,11 +50,11 @@ async function remember(
   by: By,
 ): Promise<void> {
   const entry = entryOf(before, after, by, tx.now);
-  if (entry) await tx.collection<HistoryDoc>(HISTORY).insertOne(entry);
+  if (entry) await history(tx).insertOne(entry);
 }
 
 export function insertTicket(tx: Tx<"tickets">, ticket: TicketDoc): void {
-  tx.collection<TicketDoc>(TICKETS).later.insertOne(stored(ticket));
+  tickets(tx).later.insertOne(stored(ticket));
 }
 
 /** Every change must use this function, which also updates the search fields and the history. */
@@ -98,7 +65,7 @@ export async function saveTicket(
   by: By,
 ): Promise<void> {
   const { _id, ...fields } = stored(after);
-  await tx.collection<TicketDoc>(TICKETS).updateOne({ _id }, { $set: fields });
+  await tickets(tx).updateOne({ _id }, { $set: fields });
   await remember(tx, before, after, by);
 }
 
@@ -148,8 +115,7 @@ export async function changeTicket(
   change: (ticket: TicketDoc) => TicketDoc,
   allowed: (actor: Actor, ticket: TicketDoc) => boolean = canSee,
 ): Promise<{ before: TicketDoc; after: TicketDoc }> {
-  const tickets = tx.collection<TicketDoc>(TICKETS);
-  const before = await tickets.findOne({ _id: id });
+  const before = await tickets(tx).findOne({ _id: id });
   if (!before || !allowed(actor, before)) throw new NotFoundError("The ticket");
   checkVersion(before, ifMatch);
   const after = change(before);

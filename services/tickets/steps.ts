@@ -2,7 +2,7 @@
 import type { Tx } from "#backbone";
 import { publishStep } from "./events.ts";
 import { dueStep, type TicketDoc } from "./model.ts";
-import { saveTicket, TICKETS } from "./repository.ts";
+import { saveTicket, tickets } from "./repository.ts";
 import { FINAL } from "./states.ts";
 import { findStandIns } from "./teams/team.ts";
 import { setTimers } from "./timers.ts";
@@ -20,10 +20,7 @@ export async function stepTaken(
   publishStep(tx, before, after, actorId, watcherIds, isBulk);
   await setTimers(tx, after);
   const followers = { "mergedInto.id": after._id, status: { $nin: [...FINAL] } };
-  for (const follower of await tx
-    .collection<TicketDoc>(TICKETS)
-    .find(followers)
-    .toArray()) {
+  for (const follower of await tickets(tx).find(followers).toArray()) {
     const { status: to, reason, resolution, deferUntil } = after;
     const step = {
       to,

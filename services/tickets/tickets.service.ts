@@ -18,7 +18,8 @@ import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { recalculateTickets } from "./hours/recalculate.ts";
 import { ensureIncidentIndexes } from "./incidents/incident.ts";
-import { ensureIndexes, TICKETS } from "./repository.ts";
+import { ensureIndexes } from "./indexes.ts";
+import { TICKETS } from "./repository.ts";
 import { ensureTeamIndexes } from "./teams/team.ts";
 
 export default domain(tickets, {

@@ -1,8 +1,9 @@
 import type { Db } from "mongodb";
+import { declareCollection } from "#shared/mongo/collection";
 import type { ThingDoc } from "./model.ts";
 
 export const THINGS = "things";
-export const things = (db: Db) => db.collection<ThingDoc>(THINGS);
+export const things = declareCollection<ThingDoc>(THINGS);
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await things(db).createIndexes([

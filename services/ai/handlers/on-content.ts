@@ -17,7 +17,7 @@ import { CLASSIFY, CLASSIFY_COMMENT, LANES, type TicketComment } from "../classi
 import { asInterim, keepAll } from "../judgements.ts";
 import { localProvider } from "../local/provider.ts";
 import { type Analysis, isLong, keyOf } from "../model.ts";
-import { dropSummaries, isJudged, THREADS, type ThreadDoc } from "../repository.ts";
+import { dropSummaries, isJudged, threads } from "../repository.ts";
 import { type LongThread, SUMMARISE } from "../summarise.ts";
 
 type Reading<K extends EventName> = (payload: PayloadOf<K>, at: Date) => Analysis;
@@ -149,7 +149,7 @@ export const onContent = {
   "comment.created": async ({ payload }, tx, tools) => {
     await judgeAll([{ tx, data: comment(payload) }], tools);
     const { postId } = payload;
-    const counted = tx.collection<ThreadDoc>(THREADS);
+    const counted = threads(tx);
     const thread = await counted.findOneAndUpdate(
       { _id: postId },
       { $inc: { comments: 1 } },

@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { dropSummaries, THREADS, type ThreadDoc } from "../repository.ts";
+import { dropSummaries, threads } from "../repository.ts";
 
 export const onPostStatusChanged = {
   /** Deletes the summary of a post that was removed or hidden. */
@@ -7,6 +7,6 @@ export const onPostStatusChanged = {
     if (payload.to === "visible") return;
     await dropSummaries(tx, { type: "post", id: payload.postId });
     if (payload.to !== "removed") return;
-    await tx.collection<ThreadDoc>(THREADS).deleteOne({ _id: payload.postId });
+    await threads(tx).deleteOne({ _id: payload.postId });
   },
 } satisfies HandlersOf<"ai">;

@@ -5,9 +5,11 @@
 import type { Db } from "mongodb";
 import { type Clock, DAY_MS } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
+import { declareCollection } from "#shared/mongo/collection";
 import { AiAwayError } from "../errors.ts";
 
 const BUDGET = "budget";
+const budget = declareCollection<BudgetDoc>(BUDGET);
 export interface BudgetDoc {
   /** `2030-01-31` */
   _id: string;
@@ -24,7 +26,7 @@ const dayOf = (now: Date): string => now.toISOString().slice(0, 10);
 
 /** @param limit 0: no limit, only counted */
 export function budgetOf(db: Db, limit: number, clock: Clock): Budget {
-  const days = db.collection<BudgetDoc>(BUDGET);
+  const days = budget(db);
   const add = async (tokens: number): Promise<boolean> => {
     const room = limit === 0 ? {} : { tokens: { $lte: limit - tokens } };
     try {

@@ -3,7 +3,7 @@ import { NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { COUNTS, type CountDoc } from "../repository.ts";
+import { type CountDoc, counts } from "../repository.ts";
 
 /** `{day}|{buildingId}|{eventType}` */
 const KEY = /^\d{4}-\d{2}-\d{2}\|[^|]*\|.+$/;
@@ -30,15 +30,9 @@ const countsOf = ({ buildingId, eventType, from, to }: Asked): Filter<CountDoc> 
 });
 
 export const dailyCounts = implement("analytics.dailyCounts", ({ params, store }) =>
-  findPage(
-    store.db.collection<CountDoc>(COUNTS),
-    countsOf(params),
-    params,
-    ({ _id, ...count }) => count,
-    {
-      form: KEY,
-    },
-  ),
+  findPage(counts(store.db), countsOf(params), params, ({ _id, ...count }) => count, {
+    form: KEY,
+  }),
 );
 
 export const buildingCounts = implement(
@@ -48,7 +42,7 @@ export const buildingCounts = implement(
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     const filter = countsOf({ buildingId, ...range });
     const view = ({ day, eventType, count }: CountDoc) => ({ day, eventType, count });
-    return findPage(store.db.collection<CountDoc>(COUNTS), filter, params, view, {
+    return findPage(counts(store.db), filter, params, view, {
       form: KEY,
     });
   },

@@ -1,6 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import type { EventDoc } from "../event-doc.ts";
-import { EVENTS } from "../repository.ts";
+import { events } from "../repository.ts";
 import { loggedEvent } from "../views.ts";
 
 /** Only the latest events, because an export is a single response. */
@@ -10,8 +9,7 @@ const MAX_EVENTS = 5_000;
 export const exportPerson = implement(
   "analytics.exportPerson",
   async ({ params: { userId }, store }) => {
-    const found = await store.db
-      .collection<EventDoc>(EVENTS)
+    const found = await events(store.db)
       .find({ actorId: userId }, { projection: { payload: 0 } })
       .sort({ _id: -1 })
       .limit(MAX_EVENTS)

@@ -7,7 +7,7 @@ import { implement } from "#shared/domain/implement";
 import { partsOf, SUBJECTS } from "../saga/chapters.ts";
 import { findSaga } from "../saga/find.ts";
 import { intervene } from "../saga/intervention.ts";
-import { type Intervention, SAGAS, type SagaDoc, viewSaga } from "../saga/stories.ts";
+import { type Intervention, sagas, viewSaga } from "../saga/stories.ts";
 
 interface Caller {
   params: { correlationId: string; reason: string };
@@ -20,11 +20,10 @@ async function stepIn({ params, actor, store }: Caller, step: Intervention["step
   if (sagaId === null) throw new NotFoundError("The booking, job or house fee");
   const { reason } = params;
   return store.inTransaction(async (tx) => {
-    const sagas = tx.collection<SagaDoc>(SAGAS);
-    const before = await sagas.findOne({ _id: sagaId });
+    const before = await sagas(tx).findOne({ _id: sagaId });
     if (!before) throw new NotFoundError("The booking, job or house fee");
     const after = intervene(before, { step, at: tx.now, actorId: actor.userId, reason });
-    await sagas.updateOne(
+    await sagas(tx).updateOne(
       { _id: sagaId },
       { $set: { intervention: after.intervention } },
     );

@@ -3,7 +3,7 @@ import { firstIdAt } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import type { EventDoc } from "../event-doc.ts";
-import { EVENTS } from "../repository.ts";
+import { events } from "../repository.ts";
 import { loggedEvent } from "../views.ts";
 
 /** Maximum difference between the time in an event's id and its timestamp, including clock differences. Milliseconds. */
@@ -29,7 +29,7 @@ export const listEvents = implement("analytics.listEvents", ({ params, store }) 
       },
     }),
   };
-  return findPage(store.db.collection<EventDoc>(EVENTS), filter, params, loggedEvent, {
+  return findPage(events(store.db), filter, params, loggedEvent, {
     projection: { payload: 0 },
   });
 });

@@ -3,16 +3,15 @@ import type { Registry } from "#backbone/contracts";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import type { EventDoc } from "../event-doc.ts";
-import { EVENTS } from "../repository.ts";
+import { events } from "../repository.ts";
 
 export const readLog = implement(
   "analytics.readLog",
   async ({ params, store, registry, logger }) => {
     const { eventTypes, ...request } = params;
-    const events = store.db.collection<EventDoc>(EVENTS);
     const filter = { eventType: { $in: eventTypes } };
     const page = await findPage(
-      events,
+      events(store.db),
       filter,
       request,
       (doc) => current(doc, registry, logger),

@@ -6,8 +6,7 @@ import { callInternal } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
 import { biography } from "../biography.ts";
-import type { EventDoc } from "../event-doc.ts";
-import { EVENTS } from "../repository.ts";
+import { events } from "../repository.ts";
 
 /** Asks every service that publishes or consumes events, and reports those that are unavailable. */
 export const showEvent = implement(
@@ -15,7 +14,7 @@ export const showEvent = implement(
   async ({ params: { eventId }, store, call, registry }) => {
     const services = registry.contracts.filter(hasOutbox);
     const [logged, ...answers] = await Promise.all([
-      store.db.collection<EventDoc>(EVENTS).findOne({ _id: eventId }),
+      events(store.db).findOne({ _id: eventId }),
       ...services.map(({ service }) => traceIn(call, service, eventId)),
     ]);
     const traces = answers.filter((answer) => typeof answer !== "string");

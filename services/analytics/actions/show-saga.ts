@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
 import { eventsOf, findSaga, MAX_EVENTS } from "../saga/find.ts";
-import { SAGAS, type SagaDoc, viewIntervention } from "../saga/stories.ts";
+import { sagas, viewIntervention } from "../saga/stories.ts";
 import { storyOf } from "../saga/story.ts";
 import { loggedEvent } from "../views.ts";
 
@@ -19,7 +19,7 @@ export const showSaga = implement(
 async function tell(db: Db, sagaId: string, now: Date) {
   const [events, saga] = await Promise.all([
     eventsOf(db, { sagaId }),
-    db.collection<SagaDoc>(SAGAS).findOne({ _id: sagaId }),
+    sagas(db).findOne({ _id: sagaId }),
   ]);
   return { ...storyOf(sagaId, events, now), intervention: viewIntervention(saga ?? {}) };
 }

@@ -3,10 +3,10 @@ import { goneIn, type Registry } from "#backbone/contracts";
 import { whoHasLeft } from "#backbone/support";
 import type { EventName } from "#shared/contract";
 import { UNHURRIED } from "#shared/flow/lingering";
-import { type AuditDoc, auditDocs } from "../audit.ts";
+import { auditDocs } from "../audit.ts";
 import type { EventDoc } from "../event-doc.ts";
 import { type AnyEvent, countsOf, erasedPayload, eventDoc } from "../model.ts";
-import { AUDIT, COUNTS, type CountDoc, EVENTS } from "../repository.ts";
+import { audit, counts, events } from "../repository.ts";
 import { moveSagas } from "../saga/stories.ts";
 
 /** Number of events processed at once when a person's data are erased. Long-term residents have some thousands. */
@@ -28,9 +28,9 @@ export const onAny = onTogether<EventName, "analytics">(
       if (doc.personId !== null && left.has(doc.personId))
         doc.payload = erasedPayload(doc, registry);
     // A replay older than the inbox finds the event here and is not counted again.
-    const fresh = await tx.collection<EventDoc>(EVENTS).insertMissing(docs);
+    const fresh = await events(tx).insertMissing(docs);
     count(tx, fresh);
-    await tx.collection<AuditDoc>(AUDIT).insertMissing(auditDocs(fresh));
+    await audit(tx).insertMissing(auditDocs(fresh));
     await moveSagas(tx, docs);
     await forget(tx, registry, gone);
   },
@@ -38,7 +38,7 @@ export const onAny = onTogether<EventName, "analytics">(
 );
 
 function count(tx: Tx<"analytics">, docs: readonly EventDoc[]): void {
-  const { later } = tx.collection<CountDoc>(COUNTS);
+  const { later } = counts(tx);
   for (const { _id, count, ...fields } of countsOf(docs))
     later.updateOne({ _id }, { $inc: { count }, $setOnInsert: fields }, { upsert: true });
 }
@@ -49,14 +49,13 @@ async function forget(
   personIds: readonly string[],
 ): Promise<void> {
   if (personIds.length === 0) return;
-  const events = tx.collection<EventDoc>(EVENTS);
-  const theirs = events.find(
+  const theirs = events(tx).find(
     { personId: { $in: [...personIds] } },
     { batchSize: PORTION },
   );
   while (await theirs.hasNext()) {
     const portion = theirs.readBufferedDocuments();
-    await events.bulkWrite(
+    await events(tx).bulkWrite(
       portion.map((doc) => ({
         updateOne: {
           filter: { _id: doc._id },

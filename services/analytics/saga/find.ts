@@ -1,7 +1,7 @@
 /** Finds sagas by any id that operators may have. */
 import type { Db, Filter } from "mongodb";
 import type { EventDoc } from "../event-doc.ts";
-import { EVENTS } from "../repository.ts";
+import { events } from "../repository.ts";
 import { SAGA_KINDS } from "./chapters.ts";
 
 /** A saga normally has some dozen events; more than this indicates a loop. */
@@ -9,8 +9,7 @@ export const MAX_EVENTS = 500;
 
 /** Ordered, and one more than the maximum. */
 export const eventsOf = (db: Db, filter: Filter<EventDoc>): Promise<EventDoc[]> =>
-  db
-    .collection<EventDoc>(EVENTS)
+  events(db)
     .find(filter)
     .sort({ _id: 1 })
     .limit(MAX_EVENTS + 1)

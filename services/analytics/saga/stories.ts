@@ -5,6 +5,7 @@ import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { DAY_S } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
+import { declareCollection } from "#shared/mongo/collection";
 import type { EventDoc } from "../event-doc.ts";
 import { chapterOf, partsOf, type Wait } from "./chapters.ts";
 
@@ -16,6 +17,7 @@ export interface Intervention {
 }
 
 export const SAGAS = "sagas";
+export const sagas = declareCollection<SagaDoc>(SAGAS);
 
 export interface SagaDoc {
   /** `{kind}/{id}` */
@@ -31,7 +33,7 @@ export interface SagaDoc {
 }
 
 export async function ensureSagaIndexes(db: Db, retentionDays: number): Promise<void> {
-  await makeIndexes(db.collection<SagaDoc>(SAGAS), [
+  await makeIndexes(sagas(db), [
     {
       key: { until: 1, _id: 1 },
       partialFilterExpression: { until: { $gt: new Date(0) } },
@@ -64,13 +66,14 @@ export async function moveSagas(
 ): Promise<void> {
   const moved = movedBy(docs);
   if (moved.length === 0) return;
-  const sagas = tx.collection<SagaDoc>(SAGAS);
-  const known = await sagas.find({ _id: { $in: moved.map(({ _id }) => _id) } }).toArray();
+  const known = await sagas(tx)
+    .find({ _id: { $in: moved.map(({ _id }) => _id) } })
+    .toArray();
   const newer = moved.filter(
     ({ _id, at }) => (known.find((one) => one._id === _id)?.at ?? new Date(0)) <= at,
   );
   if (newer.length === 0) return;
-  await sagas.bulkWrite(
+  await sagas(tx).bulkWrite(
     newer.map(({ _id, ...fields }) => ({
       updateOne: { filter: { _id }, update: { $set: fields }, upsert: true },
     })),

@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
 import type { BankDay } from "./chain.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
-import { STATEMENTS, TRANSFERS } from "./repository.ts";
+import { statements, transfers } from "./repository.ts";
 
 type Part = BankDay & { statementId: string };
 
@@ -29,8 +29,7 @@ async function loadParts(
   buildingId: string,
   day: string,
 ): Promise<Part[]> {
-  const stored = await tx
-    .collection<StatementDoc>(STATEMENTS)
+  const stored = await statements(tx)
     .find(
       { buildingId, "bankDays.day": day, withdrawal: { $exists: false } },
       { projection: { bankDays: 1 } },
@@ -55,12 +54,10 @@ export async function findAdjoiningKeys(
     const { day } = own;
     const $in = findAdjoining(own, await loadParts(tx, buildingId, day));
     if ($in.length === 0) continue;
-    const theirs = tx
-      .collection<TransferDoc>(TRANSFERS)
-      .find(
-        { buildingId, day, $or: [{ statementId: { $in } }, { alsoIn: { $in } }] },
-        { projection: { key: 1 }, batchSize: PIECE },
-      );
+    const theirs = transfers(tx).find(
+      { buildingId, day, $or: [{ statementId: { $in } }, { alsoIn: { $in } }] },
+      { projection: { key: 1 }, batchSize: PIECE },
+    );
     for await (const { key } of theirs) keys.add(key);
   }
   return keys;
@@ -110,18 +107,14 @@ export async function separateParts(
   for (const part of parts) {
     const [_id, $in] = [part.statementId, findAdjoining(part, parts)];
     const $or = [{ statementId: { $in } }, { alsoIn: { $in } }];
-    const { modifiedCount } = await tx
-      .collection<TransferDoc>(TRANSFERS)
-      .updateMany(
-        { buildingId, day: own.day, statementId: { $ne: _id }, alsoIn: _id, $or },
-        { $pull: { alsoIn: _id } },
-      );
+    const { modifiedCount } = await transfers(tx).updateMany(
+      { buildingId, day: own.day, statementId: { $ne: _id }, alsoIn: _id, $or },
+      { $pull: { alsoIn: _id } },
+    );
     if (modifiedCount > 0)
-      await tx
-        .collection<StatementDoc>(STATEMENTS)
-        .updateOne(
-          { _id },
-          { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
-        );
+      await statements(tx).updateOne(
+        { _id },
+        { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
+      );
   }
 }

@@ -7,7 +7,7 @@ import { findAdjoiningKeys, skipKeys } from "./day-parts.ts";
 import { OtherFormError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 import { checkForm } from "./other-form.ts";
-import { TRANSFERS } from "./repository.ts";
+import { transfers } from "./repository.ts";
 import { findByAmount, findRespelled, findTwins } from "./twins.ts";
 import { findWholeDays } from "./whole-days.ts";
 
@@ -26,8 +26,7 @@ async function findKeys(
 ): Promise<Set<string>> {
   const known = new Set<string>();
   for await (const some of inPieces(all)) {
-    const found = await tx
-      .collection<TransferDoc>(TRANSFERS)
+    const found = await transfers(tx)
       .find(
         { buildingId, key: { $in: some.map(({ key }) => key) } },
         { projection: { key: 1 } },
@@ -46,12 +45,10 @@ async function loadOthers(
   except: ReadonlySet<string>,
 ): Promise<TransferDoc[]> {
   const others: TransferDoc[] = [];
-  const stored = tx
-    .collection<TransferDoc>(TRANSFERS)
-    .find(
-      { buildingId, day: { $in: [...new Set(unknown.map(({ day }) => day))] } },
-      { sort: { _id: 1 }, batchSize: PIECE },
-    );
+  const stored = transfers(tx).find(
+    { buildingId, day: { $in: [...new Set(unknown.map(({ day }) => day))] } },
+    { sort: { _id: 1 }, batchSize: PIECE },
+  );
   for await (const transfer of stored)
     if (!except.has(transfer.key)) others.push(transfer);
   return others;

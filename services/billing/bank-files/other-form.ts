@@ -3,7 +3,7 @@ import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { OtherFormError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
-import { STATEMENTS, TRANSFERS } from "./repository.ts";
+import { statements, transfers } from "./repository.ts";
 
 const listHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
   (table?.columns ?? [])
@@ -30,8 +30,7 @@ export async function checkForm(
     { form: form === "camt" ? { $in: ["mt940", "csv"] } : { $ne: form } },
   ];
   if (layout !== undefined) {
-    const tables = await tx
-      .collection<StatementDoc>(STATEMENTS)
+    const tables = await statements(tx)
       .find(
         { buildingId, layout: { $exists: true, $ne: layout } },
         { projection: { table: 1, marksOverlaps: 1 } },
@@ -45,9 +44,11 @@ export async function checkForm(
     });
   }
   const days = [...new Set(fresh.map(({ day }) => day))];
-  const other = await tx
-    .collection<TransferDoc>(TRANSFERS)
-    .findOne({ buildingId, day: { $in: days }, $or: others });
+  const other = await transfers(tx).findOne({
+    buildingId,
+    day: { $in: days },
+    $or: others,
+  });
   if (other) throw new OtherFormError(other.day);
   return reread;
 }

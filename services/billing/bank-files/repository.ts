@@ -1,12 +1,13 @@
 import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import { WithdrawalRunningError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 
 export const STATEMENTS = "statements";
 export const TRANSFERS = "transfers";
-export const statements = (db: Db) => db.collection<StatementDoc>(STATEMENTS);
-export const transfers = (db: Db) => db.collection<TransferDoc>(TRANSFERS);
+export const statements = declareCollection<StatementDoc>(STATEMENTS);
+export const transfers = declareCollection<TransferDoc>(TRANSFERS);
 
 export const filterTransfers = ({
   status,
@@ -20,6 +21,7 @@ export const filterTransfers = ({
 });
 
 export const BANK_ACCOUNTS = "bank_accounts";
+export const bankAccounts = declareCollection<BankAccountDoc>(BANK_ACCOUNTS);
 
 /** The balance at the start of the account's first day. */
 export interface BankOpening {
@@ -44,15 +46,13 @@ export async function lockBankAccount(
   tx: Tx<"billing">,
   buildingId: string,
 ): Promise<BankAccountDoc | null> {
-  if (
-    await tx
-      .collection<StatementDoc>(STATEMENTS)
-      .findOne({ buildingId, "withdrawal.isDone": false })
-  )
+  if (await statements(tx).findOne({ buildingId, "withdrawal.isDone": false }))
     throw new WithdrawalRunningError();
-  return tx
-    .collection<BankAccountDoc>(BANK_ACCOUNTS)
-    .findOneAndUpdate({ _id: buildingId }, { $inc: { turns: 1 } }, { upsert: true });
+  return bankAccounts(tx).findOneAndUpdate(
+    { _id: buildingId },
+    { $inc: { turns: 1 } },
+    { upsert: true },
+  );
 }
 
 export async function ensureStatementIndexes(db: Db): Promise<void> {

@@ -4,12 +4,12 @@
  */
 import type { Tx } from "#backbone";
 import { PIECE } from "#backbone/basics";
-import { SETTINGS } from "../invoices/repository.ts";
+import { settingsOf } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { sumOf } from "./credit.ts";
 import { BookedElsewhereError } from "./errors.ts";
 import type { TransferDoc } from "./model.ts";
-import { BANK_ACCOUNTS, type BankAccountDoc, TRANSFERS } from "./repository.ts";
+import { bankAccounts, transfers } from "./repository.ts";
 import { findRespelled } from "./twins.ts";
 
 export type Neighbour = Pick<SettingsDoc, "_id" | "house">;
@@ -20,8 +20,7 @@ export async function loadNeighbours(
   { _id, iban }: SettingsDoc,
 ): Promise<Neighbour[]> {
   if (iban === null) return [];
-  return tx
-    .collection<SettingsDoc>(SETTINGS)
+  return settingsOf(tx)
     .find({ iban, _id: { $ne: _id } }, { projection: { house: 1 } })
     .toArray();
 }
@@ -29,9 +28,7 @@ export async function loadNeighbours(
 /** All buildings of an account write the same document, so that one of two concurrent transactions runs again. */
 async function lock(tx: Tx<"billing">, buildingIds: readonly string[]): Promise<void> {
   const [_id = ""] = buildingIds.toSorted();
-  await tx
-    .collection<BankAccountDoc>(BANK_ACCOUNTS)
-    .updateOne({ _id }, { $inc: { turns: 1 } }, { upsert: true });
+  await bankAccounts(tx).updateOne({ _id }, { $inc: { turns: 1 } }, { upsert: true });
 }
 
 const getEntryKey = ({ entryKey, key }: TransferDoc): string => entryKey ?? key;
@@ -52,8 +49,7 @@ const loadAlike = (
   buildingIds: readonly string[],
   some: readonly TransferDoc[],
 ): Promise<TransferDoc[]> =>
-  tx
-    .collection<TransferDoc>(TRANSFERS)
+  transfers(tx)
     .find(
       {
         buildingId: { $in: buildingIds },
@@ -132,10 +128,10 @@ export async function shareDecisions(
   neighbours: readonly Neighbour[],
   changes: readonly { transfer: TransferDoc; before: number }[],
 ): Promise<void> {
-  const transfers = changes.map(({ transfer }) => transfer);
-  if (!transfers[0] || neighbours.length === 0) return;
-  await lock(tx, [transfers[0].buildingId, ...neighbours.map(({ _id }) => _id)]);
-  const listCopies = await loadCopies(tx, neighbours, transfers);
+  const changed = changes.map(({ transfer }) => transfer);
+  if (!changed[0] || neighbours.length === 0) return;
+  await lock(tx, [changed[0].buildingId, ...neighbours.map(({ _id }) => _id)]);
+  const listCopies = await loadCopies(tx, neighbours, changed);
   const updates = changes.flatMap(({ transfer, before }) => {
     const copies = listCopies(transfer);
     const rest = Math.abs(transfer.amount) - sumAllBooked([transfer, ...copies]);
@@ -152,5 +148,5 @@ export async function shareDecisions(
       updateOne: { filter: { _id }, update: { $set, $inc: { version: 1 } } },
     }));
   });
-  if (updates.length > 0) await tx.collection<TransferDoc>(TRANSFERS).bulkWrite(updates);
+  if (updates.length > 0) await transfers(tx).bulkWrite(updates);
 }

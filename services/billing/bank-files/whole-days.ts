@@ -1,8 +1,8 @@
 /** A file may begin and end within a day, so a day that two files share need not have the same entries in both. */
 import type { Tx } from "#backbone";
 import type { BankDay } from "./chain.ts";
-import type { StatementDoc, TransferDoc } from "./model.ts";
-import { STATEMENTS, transfers } from "./repository.ts";
+import type { TransferDoc } from "./model.ts";
+import { statements, transfers } from "./repository.ts";
 
 const dropEnds = (days: readonly string[]): string[] =>
   [...new Set(days)].sort().slice(1, -1);
@@ -30,15 +30,14 @@ export async function findWholeDays(
       { session: tx.session },
     )
     .toArray();
-  const statements = await tx
-    .collection<StatementDoc>(STATEMENTS)
+  const found = await statements(tx)
     .find({ _id: ids }, { projection: { bankDays: 1 } })
     .toArray();
   const openings = new Map(bankDays.map(({ day, opening }) => [day, opening]));
   return new Set([
     ...dropEnds(all.map(({ day }) => day)),
     ...spans.flatMap(({ days }) => dropEnds(days)),
-    ...statements
+    ...found
       .flatMap((one) => one.bankDays ?? [])
       .filter(
         ({ day, opening, closing }) =>

@@ -4,14 +4,12 @@ import type { Tx } from "#backbone";
 import type { DaySum } from "../bank-files/chain.ts";
 import type { BankAccountSchema } from "../bank-files/contract.ts";
 import { FirstDayTooLateError } from "../bank-files/errors.ts";
-import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import {
-  BANK_ACCOUNTS,
-  type BankAccountDoc,
   type BankOpening,
+  bankAccounts,
   lockBankAccount,
-  STATEMENTS,
-  TRANSFERS,
+  statements,
+  transfers,
 } from "../bank-files/repository.ts";
 import { CurrencyMissingError } from "../invoices/errors.ts";
 import { findSettings } from "../invoices/repository.ts";
@@ -65,14 +63,13 @@ export async function openBankAccount(
   const { opening: before, turns = 0 } = (await lockBankAccount(tx, buildingId)) ?? {};
   if (before?.day === day && before.amount === amount && before.currency === currency)
     return;
-  const earlier = await tx
-    .collection<TransferDoc>(TRANSFERS)
-    .findOne({ buildingId, day: { $lt: day } }, { sort: { day: 1 } });
+  const earlier = await transfers(tx).findOne(
+    { buildingId, day: { $lt: day } },
+    { sort: { day: 1 } },
+  );
   if (earlier) throw new FirstDayTooLateError(earlier.day);
   const after = { day, amount, currency };
-  await tx
-    .collection<BankAccountDoc>(BANK_ACCOUNTS)
-    .updateOne({ _id: buildingId }, { $set: { opening: after } });
+  await bankAccounts(tx).updateOne({ _id: buildingId }, { $set: { opening: after } });
   const key = `${buildingId}/${turns}`;
   await postEntries(tx, [
     ...(before
@@ -86,11 +83,9 @@ export async function openBankAccount(
     toEntry(buildingId, `opening.bank/${key}`, after),
   ]);
   if (before && day < before.day)
-    await tx
-      .collection<StatementDoc>(STATEMENTS)
-      .updateMany(
-        { buildingId, beforeFirstDay: { $gt: 0 }, withdrawal: { $exists: false } },
-        { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
-      );
+    await statements(tx).updateMany(
+      { buildingId, beforeFirstDay: { $gt: 0 }, withdrawal: { $exists: false } },
+      { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
+    );
   tx.publish("bank_account.opened", { buildingId, ...after });
 }

@@ -2,12 +2,12 @@
 
 import type { TransferDoc } from "../bank-files/model.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { upToDate } from "../payers/adopt.ts";
 import type { Book } from "../payers/book.ts";
 import { loadAccounts, loadInto } from "../payers/load.ts";
-import { ACCOUNTS, type Writer } from "../payers/repository.ts";
+import { ACCOUNTS, accounts, type Writer } from "../payers/repository.ts";
 import { findNumbers, type Named, namedBy, referencesOf } from "./named.ts";
 import { loadQuotedAccounts } from "./quoted-accounts.ts";
 
@@ -18,8 +18,7 @@ export async function loadNamed(
   [buildingId, ...neighbours]: readonly [own: string, ...neighbours: string[]],
   credits: readonly TransferDoc[],
 ): Promise<Map<string, Named>> {
-  const found = await tx
-    .collection<InvoiceDoc>(INVOICES)
+  const found = await invoices(tx)
     .find({
       $or: [
         { reference: { $in: credits.flatMap(referencesOf) } },
@@ -36,10 +35,10 @@ export async function loadNamed(
   );
   const current = await upToDate(tx, own);
   book.invoices.load(current);
-  const invoices = new Map<string, InvoiceDoc[]>();
+  const byReference = new Map<string, InvoiceDoc[]>();
   for (const invoice of [...current, ...others])
     for (const word of [invoice.reference ?? "", invoice.number ?? ""])
-      invoices.set(word, [...(invoices.get(word) ?? []), invoice]);
+      byReference.set(word, [...(byReference.get(word) ?? []), invoice]);
   const ibans = { $in: credits.flatMap(({ iban }) => iban ?? []) };
   await loadInto<AccountDoc>(tx, ACCOUNTS, book.accounts, { buildingId, ibans });
   const listQuoted = await loadQuotedAccounts(tx, [buildingId, ...neighbours], credits);
@@ -56,7 +55,7 @@ export async function loadNamed(
       const accountIds = accounts.flatMap((one) =>
         credit.iban !== null && one.ibans.includes(credit.iban) ? one._id : [],
       );
-      const named = namedBy(credit, { invoices, neighbours, accountIds });
+      const named = namedBy(credit, { invoices: byReference, neighbours, accountIds });
       const quoted = listOwnQuoted(credit);
       const isElsewhere = named.isElsewhere || listQuoted(credit).length > quoted.length;
       return [
@@ -75,7 +74,6 @@ const loadNeighbourAccounts = async (
 ): Promise<AccountDoc[]> =>
   neighbours.length === 0
     ? []
-    : tx
-        .collection<AccountDoc>(ACCOUNTS)
+    : accounts(tx)
         .find({ buildingId: { $in: neighbours }, ibans })
         .toArray();

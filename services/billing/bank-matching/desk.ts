@@ -2,14 +2,13 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
+import { TRANSFERS, transfers } from "../bank-files/repository.ts";
 import {
   loadNeighbours,
   shareDecisions,
   sumBooked,
 } from "../bank-files/shared-account.ts";
-import type { InvoiceDoc } from "../invoices/model.ts";
-import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { findSettings, INVOICES, invoices } from "../invoices/repository.ts";
 import { isBankDebit, pairJob } from "../job-bills/debits.ts";
 import { reopenBills } from "../job-bills/settle.ts";
 import { bank, cash, outgoing } from "../ledger/accounts.ts";
@@ -215,7 +214,7 @@ export class Desk {
 
   /** @throws BookedElsewhereError */
   async close(): Promise<void> {
-    const { book, transfers } = this;
+    const { book, transfers: shelf } = this;
     await this.#share();
     await closeBook(this.#tx, book);
     const paid = Map.groupBy(
@@ -227,13 +226,11 @@ export class Desk {
     const entries = this.#decisions.map(({ transfer, decided, itemId = "" }) => {
       const invoice = book.invoices.find(paid.get(itemId)?.[0]?.target.id ?? "");
       if (invoice && !decided.part)
-        transfers.put({ ...transfers.get(transfer._id), invoiceId: invoice._id });
+        shelf.put({ ...shelf.get(transfer._id), invoiceId: invoice._id });
       return entryOfDecision(transfer, { subject: invoice?.subject, ...decided });
     });
-    if (transfers.changed.length === 0) return;
-    await this.#tx
-      .collection<TransferDoc>(TRANSFERS)
-      .bulkWrite(transfers.changed.map(replacing));
+    if (shelf.changed.length === 0) return;
+    await transfers(this.#tx).bulkWrite(shelf.changed.map(replacing));
     const all = [...this.#arrivals, ...entries];
     await postEntries(this.#tx, all);
     const unspent = this.#decisions.filter(
@@ -315,8 +312,7 @@ export class Desk {
     const { invoiceId, parts, status } = this.transfers.get(transferId);
     if (status !== "matched") return [];
     if (invoiceId && !parts) {
-      const invoices = tx.collection<InvoiceDoc>(INVOICES);
-      await upToDate(tx, await invoices.find({ _id: invoiceId }).toArray());
+      await upToDate(tx, await invoices(tx).find({ _id: invoiceId }).toArray());
     }
     await loadItems(tx, book, { transferId });
     const items = book.items.all.filter(

@@ -3,17 +3,16 @@ import type { Static } from "typebox";
 import { DAY_MS } from "#backbone/basics";
 import type { ExpectedSchema } from "../bank-files/contract.ts";
 import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
 import { dayIn, dayPlus, daysFrom } from "../basics/days.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { bank } from "../ledger/accounts.ts";
-import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
+import { postings } from "../ledger/postings.ts";
 import type { Book } from "../payers/book.ts";
-import { type ItemDoc, signed } from "../payers/item.ts";
+import { signed } from "../payers/item.ts";
 import { loadAccounts } from "../payers/load.ts";
-import { ITEMS, type Writer } from "../payers/repository.ts";
-import { RUNS } from "../payouts/repository.ts";
-import type { RunDoc } from "../payouts/run.ts";
+import { items, type Writer } from "../payers/repository.ts";
+import { runs } from "../payouts/repository.ts";
 
 /** A manager's day and the bank's may differ by a weekend. */
 export const SAME_DAYS = 3;
@@ -53,8 +52,7 @@ async function recorded(
   filter: { buildingId: string; day: Span },
   accountIds: readonly string[] | undefined,
 ): Promise<Expected[]> {
-  const found = await tx
-    .collection<ItemDoc>(ITEMS)
+  const found = await items(tx)
     .find({
       ...filter,
       ...(accountIds && {
@@ -98,12 +96,10 @@ async function paidOut(
 ): Promise<Expected[]> {
   const { _id: buildingId, house } = settings;
   const since = new Date(Date.parse(days.$gte) - DAY_MS);
-  const runs = await tx
-    .collection<RunDoc>(RUNS)
+  const foundRuns = await runs(tx)
     .find({ buildingId, createdAt: { $gte: since } })
     .toArray();
-  const refunds = await tx
-    .collection<PostingDoc>(POSTINGS)
+  const refunds = await postings(tx)
     .find({
       cause: { $regex: "^refund\\.paid_otherwise/" },
       account: bank(buildingId),
@@ -112,7 +108,7 @@ async function paidOut(
     .toArray();
   const usual = { accountId: null, name: null, ibans: [], isTransfer: true };
   const all: Expected[] = [
-    ...runs.flatMap(({ _id, payouts, amount, currency, createdAt }) => {
+    ...foundRuns.flatMap(({ _id, payouts, amount, currency, createdAt }) => {
       const day = dayIn(createdAt, house.timeZone);
       const run = { ...usual, kind: "payout" as const, currency, day };
       const parts = payouts.map(({ providerId, holder: name, iban, amount }) => ({
@@ -133,8 +129,7 @@ async function paidOut(
     })),
   ];
   if (all.length === 0) return [];
-  const shown = await tx
-    .collection<TransferDoc>(TRANSFERS)
+  const shown = await transfers(tx)
     .find({ confirms: { $in: all.map(({ id }) => id) } }, { projection: { confirms: 1 } })
     .toArray();
   const ids = shown.flatMap(({ confirms = [] }) => confirms);

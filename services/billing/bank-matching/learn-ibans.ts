@@ -3,7 +3,7 @@ import { nameKey } from "#shared/text/name-key";
 import { type AccountDoc, changed } from "../payers/account.ts";
 import type { Book } from "../payers/book.ts";
 import type { ItemDoc } from "../payers/item.ts";
-import { ITEMS, type Writer } from "../payers/repository.ts";
+import { items, type Writer } from "../payers/repository.ts";
 
 /** The book has the item and its account. */
 export function learnIban(
@@ -34,7 +34,7 @@ const isKnownOtherwise = (
 /** @param item as it was before its match was undone; in the book it has no IBAN any more */
 export async function forgetIban(
   tx: Writer,
-  { items, accounts, now }: Book,
+  { items: itemShelf, accounts, now }: Book,
   item: ItemDoc,
   sender: string | null,
 ): Promise<void> {
@@ -42,12 +42,15 @@ export async function forgetIban(
   if (!iban || ibanProof !== "first") return;
   const account = accounts.get(accountId);
   if (!item.ibanProof && isKnownOtherwise(account, item, sender)) return;
-  const released = items.changed.flatMap((one) => (one.iban ? [] : one._id));
-  const next = await tx
-    .collection<ItemDoc>(ITEMS)
-    .findOne({ accountId, iban, ibanProof: { $ne: "none" }, _id: { $nin: released } });
+  const released = itemShelf.changed.flatMap((one) => (one.iban ? [] : one._id));
+  const next = await items(tx).findOne({
+    accountId,
+    iban,
+    ibanProof: { $ne: "none" },
+    _id: { $nin: released },
+  });
   if (next) {
-    items.put({ ...(items.find(next._id) ?? next), ibanProof: "first" });
+    itemShelf.put({ ...(itemShelf.find(next._id) ?? next), ibanProof: "first" });
     return;
   }
   accounts.put(

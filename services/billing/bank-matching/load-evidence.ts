@@ -7,7 +7,7 @@ import { invoices } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import type { Book } from "../payers/book.ts";
 import { isSameName } from "../payers/name-words.ts";
-import { ACCOUNTS, OWED, type Writer } from "../payers/repository.ts";
+import { accounts, OWED, type Writer } from "../payers/repository.ts";
 import { REST, type Reading } from "../payers/standing.ts";
 import type { Evidence } from "./evidence.ts";
 import { openOf } from "./matching.ts";
@@ -31,8 +31,7 @@ const isPlain = ({ name, amount }: TransferDoc, named: Named | undefined): boole
   ) === true;
 
 const loadPayers = (tx: Writer, buildingIds: readonly string[]): Promise<AccountDoc[]> =>
-  tx
-    .collection<AccountDoc>(ACCOUNTS)
+  accounts(tx)
     .find(
       { buildingId: { $in: buildingIds } },
       { projection: { name: 1, buildingId: 1 } },

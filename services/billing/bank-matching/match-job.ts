@@ -1,7 +1,7 @@
 /** Books a statement's transfers in batches, one transaction each. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
-import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
-import { STATEMENTS, TRANSFERS } from "../bank-files/repository.ts";
+import type { TransferDoc } from "../bank-files/model.ts";
+import { statements, transfers } from "../bank-files/repository.ts";
 import { loadNeighbours, loadUnbooked } from "../bank-files/shared-account.ts";
 import { bookPayoutsOnStatement } from "../connected-accounts/on-statement.ts";
 import { findSettings } from "../invoices/repository.ts";
@@ -101,8 +101,7 @@ export async function matchBatch(
   tx: Tx<"billing">,
   statementId: string,
 ): Promise<boolean> {
-  const all = await tx
-    .collection<TransferDoc>(TRANSFERS)
+  const all = await transfers(tx)
     .find({ statementId, status: "new" }, { sort: { _id: 1 }, limit: BATCH })
     .toArray();
   if (!all[0]) return false;
@@ -168,8 +167,7 @@ export async function returnBatch(
     held: "reversal",
     pairId: { $exists: false },
   } as const;
-  const debits = await tx
-    .collection<TransferDoc>(TRANSFERS)
+  const debits = await transfers(tx)
     .find(
       { buildingId, ...waiting, amount: { $lt: 0 }, _id: { $gt: after } },
       { sort: { _id: 1 }, limit: BATCH },
@@ -195,9 +193,7 @@ export const matchStatement: JobKind<"billing", Data> = {
   run:
     async ({ data: { statementId, part, after } }): Promise<Settle<"billing">> =>
     async (tx) => {
-      const statement = await tx
-        .collection<StatementDoc>(STATEMENTS)
-        .findOne({ _id: statementId });
+      const statement = await statements(tx).findOne({ _id: statementId });
       if (statement?.withdrawal) return;
       if (after === undefined && (await matchBatch(tx, statementId)))
         return tx.schedule(matchJob(statementId, part + 1));

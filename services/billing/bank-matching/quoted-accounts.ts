@@ -2,7 +2,7 @@
 import type { TransferDoc } from "../bank-files/model.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { parseAccountReferences } from "../payers/reference.ts";
-import { ACCOUNTS, type Writer } from "../payers/repository.ts";
+import { accounts, type Writer } from "../payers/repository.ts";
 import { referencesOf } from "./named.ts";
 
 const listEnds = (credit: TransferDoc): string[] =>
@@ -15,8 +15,7 @@ export async function loadQuotedAccounts(
   credits: readonly TransferDoc[],
 ): Promise<(credit: TransferDoc) => Pick<AccountDoc, "_id" | "buildingId">[]> {
   if (credits.flatMap(listEnds).length === 0) return () => [];
-  const all = await tx
-    .collection<AccountDoc>(ACCOUNTS)
+  const all = await accounts(tx)
     .find(
       { buildingId: { $in: [...buildingIds] } },
       { projection: { buildingId: 1, ledgers: 1 } },

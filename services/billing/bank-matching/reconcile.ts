@@ -14,12 +14,7 @@ import {
 import type { ReconciliationSchema } from "../bank-files/contract.ts";
 import { sumOf } from "../bank-files/credit.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
-import {
-  BANK_ACCOUNTS,
-  type BankAccountDoc,
-  STATEMENTS,
-  TRANSFERS,
-} from "../bank-files/repository.ts";
+import { bankAccounts, statements, TRANSFERS } from "../bank-files/repository.ts";
 import { findSettings } from "../invoices/repository.ts";
 import { bank } from "../ledger/accounts.ts";
 import { POSTINGS } from "../ledger/postings.ts";
@@ -67,18 +62,15 @@ export async function loadChain(
   },
 ): Promise<Chain> {
   const { currency } = await findSettings(tx, buildingId);
-  const { opening } =
-    (await tx.collection<BankAccountDoc>(BANK_ACCOUNTS).findOne({ _id: buildingId })) ??
-    {};
-  const statements = await tx
-    .collection<StatementDoc>(STATEMENTS)
+  const { opening } = (await bankAccounts(tx).findOne({ _id: buildingId })) ?? {};
+  const found = await statements(tx)
     .find(
       { buildingId, withdrawal: { $exists: false } },
       { projection: { bankDays: 1 }, sort: { _id: 1 } },
     )
     .toArray();
   const bankDays = mergeBankDays(
-    [...statements, unsaved]
+    [...found, unsaved]
       .flatMap((one) => one.bankDays ?? [])
       .filter(({ day }) => currency !== null && day >= (opening?.day ?? "")),
   );

@@ -1,7 +1,7 @@
 /** Finds the credit that a debit takes back. The bank may have added its fee to the debit. */
 
 import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
 import type { Writer } from "../payers/repository.ts";
 
 /** Bounds the work for a reversal of an amount that thousands have paid. */
@@ -71,8 +71,7 @@ export function findReturnable(
     ...(text ? [{ text, amount: -amount }] : []),
     ...(booking?.reference ? [{ "booking.reference": booking.reference }] : []),
   ];
-  return tx
-    .collection<TransferDoc>(TRANSFERS)
+  return transfers(tx)
     .find(
       {
         ...{ buildingId, currency, day: { $lte: day } },

@@ -6,7 +6,7 @@ import type { Difference } from "../bank-files/chain.ts";
 import { separateParts } from "../bank-files/day-parts.ts";
 import { separateKnown } from "../bank-files/known.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
-import { lockBankAccount, STATEMENTS, TRANSFERS } from "../bank-files/repository.ts";
+import { lockBankAccount, statements, transfers } from "../bank-files/repository.ts";
 import { linkEntries, loadNeighbours } from "../bank-files/shared-account.ts";
 import { findSettings } from "../invoices/repository.ts";
 import { matchJob } from "./match-job.ts";
@@ -27,8 +27,7 @@ export async function storeStatement(
 ): Promise<{ statement: StatementDoc; fresh: TransferDoc[]; warnings: Difference[] }> {
   const { buildingId, sha256 } = read;
   const firstDay = (await lockBankAccount(tx, buildingId))?.opening?.day ?? "";
-  const statements = tx.collection<StatementDoc>(STATEMENTS);
-  const same = await statements.findOne({ buildingId, sha256 });
+  const same = await statements(tx).findOne({ buildingId, sha256 });
   if (same && !same.uploadAgain)
     return { statement: { ...same, fresh: 0, freshDebits: 0 }, fresh: [], warnings: [] };
   const counted = all.filter(({ day }) => day >= firstDay);
@@ -48,18 +47,17 @@ export async function storeStatement(
   const warnings = await checkChain(tx, statement, fresh);
   if (dryRun) return { statement, fresh, warnings };
   if (statement.table) statement.table = withoutSamples(statement.table);
-  if (same) await statements.deleteOne({ _id: statementId });
-  await statements.insertOne(statement);
-  const transfers = tx.collection<TransferDoc>(TRANSFERS);
+  if (same) await statements(tx).deleteOne({ _id: statementId });
+  await statements(tx).insertOne(statement);
   const neighbours = await loadNeighbours(tx, await findSettings(tx, buildingId));
   for await (const some of inPieces(await linkEntries(tx, neighbours, fresh)))
-    await transfers.insertMany(some.map((one) => ({ ...one, statementId })));
+    await transfers(tx).insertMany(some.map((one) => ({ ...one, statementId })));
   for (const [field, known] of Object.entries({
     alsoIn: knownKeys,
     rereadIn: misreadKeys,
   }))
     for await (const keys of inPieces(known))
-      await transfers.updateMany(
+      await transfers(tx).updateMany(
         { buildingId, key: { $in: keys } },
         { $addToSet: { [field]: statementId } },
       );

@@ -4,12 +4,10 @@ import type { Tx } from "#backbone";
 import type { SuggestionsSchema } from "../bank-files/contract.ts";
 import { type TransferDoc, viewTransfer } from "../bank-files/model.ts";
 import { loadNeighbours, loadUnbooked } from "../bank-files/shared-account.ts";
-import type { InvoiceDoc } from "../invoices/model.ts";
-import { findSettings, INVOICES } from "../invoices/repository.ts";
-import type { AccountDoc } from "../payers/account.ts";
+import { findSettings, invoices } from "../invoices/repository.ts";
 import { Book } from "../payers/book.ts";
 import { splitName } from "../payers/name-words.ts";
-import { ACCOUNTS, OWED } from "../payers/repository.ts";
+import { accounts, OWED } from "../payers/repository.ts";
 import { standingsOf } from "../payers/standing.ts";
 import { expectedFor, nearTo } from "./expected.ts";
 import { findNumbers, referencesOf } from "./named.ts";
@@ -31,12 +29,10 @@ async function accountsFor(
   transfer: TransferDoc,
 ): Promise<Suggestions["accounts"]> {
   const { buildingId, amount, currency, iban, text } = transfer;
-  const accounts = await tx
-    .collection<AccountDoc>(ACCOUNTS)
+  const found = await accounts(tx)
     .find({ buildingId }, { projection: { name: 1, ibans: 1, unitIds: 1 } })
     .toArray();
   const standings = await standingsOf(tx, { buildingId });
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
   // Monthly fees are equal, and a payment is for the oldest of them.
   const options = {
     projection: { accountId: 1 },
@@ -48,8 +44,8 @@ async function accountsFor(
   ];
   const rest = { $eq: ["$total", { $add: ["$paid", "$credited", amount] }] };
   const [named, fitting] = [
-    await invoices.find({ buildingId, $or: words }, options).toArray(),
-    await invoices
+    await invoices(tx).find({ buildingId, $or: words }, options).toArray(),
+    await invoices(tx)
       .find({ buildingId, currency, ...OWED, $expr: rest }, options)
       .toArray(),
   ].map((some) => Map.groupBy(some, ({ accountId }) => accountId));
@@ -57,7 +53,7 @@ async function accountsFor(
     standings.flatMap((one) => (one.currency === currency ? [[one.accountId, one]] : [])),
   );
   const written = new Set(splitName(`${transfer.name ?? ""} ${text}`));
-  const scored = accounts.map(({ _id: accountId, name, ibans, unitIds }) => {
+  const scored = found.map(({ _id: accountId, name, ibans, unitIds }) => {
     const { open = 0, credit = 0 } = standingOf.get(accountId) ?? {};
     const shared = splitName(name).filter((word) => written.has(word)).length;
     const holds: Record<Reason, boolean | undefined> = {

@@ -2,7 +2,7 @@
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { StatementWithdrawnError } from "../bank-files/errors.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
-import { lockBankAccount, STATEMENTS, TRANSFERS } from "../bank-files/repository.ts";
+import { lockBankAccount, statements, transfers } from "../bank-files/repository.ts";
 import { releasePayout } from "../connected-accounts/on-statement.ts";
 import { Desk } from "./desk.ts";
 import { matchJob } from "./match-job.ts";
@@ -25,8 +25,7 @@ export async function withdraw(
   const { _id: statementId, buildingId, sha256 } = statement;
   if (statement.withdrawal) throw new StatementWithdrawnError();
   await lockBankAccount(tx, buildingId);
-  const statements = tx.collection<StatementDoc>(STATEMENTS);
-  await statements.updateOne(
+  await statements(tx).updateOne(
     { _id: statementId },
     {
       $set: {
@@ -40,7 +39,7 @@ export async function withdraw(
     },
   );
   // Earlier releases did not note which entries a file shared with the files before it.
-  await statements.updateMany(
+  await statements(tx).updateMany(
     {
       ...{ buildingId, _id: { $gt: statementId }, ...STANDING },
       marksOverlaps: { $exists: false },
@@ -62,8 +61,7 @@ async function handOver(
   tx: Tx<"billing">,
   all: readonly TransferDoc[],
 ): Promise<TransferDoc[]> {
-  const statements = tx.collection<StatementDoc>(STATEMENTS);
-  const others = await statements
+  const others = await statements(tx)
     .find(
       { _id: { $in: all.flatMap(({ alsoIn = [] }) => alsoIn) }, ...STANDING },
       { projection: { _id: 1 } },
@@ -73,14 +71,12 @@ async function handOver(
   const groups = Map.groupBy(all, ({ alsoIn }) => alsoIn?.find((id) => standing.has(id)));
   for (const [statementId, some] of groups) {
     if (statementId === undefined) continue;
-    await tx
-      .collection<TransferDoc>(TRANSFERS)
-      .updateMany(
-        { _id: { $in: some.map(({ _id }) => _id) } },
-        { $set: { statementId, updatedAt: tx.now }, $inc: { version: 1 } },
-      );
+    await transfers(tx).updateMany(
+      { _id: { $in: some.map(({ _id }) => _id) } },
+      { $set: { statementId, updatedAt: tx.now }, $inc: { version: 1 } },
+    );
     const fresh = some.filter(({ amount }) => amount > 0).length;
-    await statements.updateOne(
+    await statements(tx).updateOne(
       { _id: statementId },
       {
         $set: { updatedAt: tx.now },
@@ -95,15 +91,12 @@ async function handOver(
 
 async function withdrawBatch(tx: Tx<"billing">, data: Data): Promise<void> {
   const { statementId } = data;
-  const transfers = tx.collection<TransferDoc>(TRANSFERS);
-  const batch = await transfers.find({ statementId }, { limit: BATCH }).toArray();
+  const batch = await transfers(tx).find({ statementId }, { limit: BATCH }).toArray();
   const own = await handOver(tx, batch);
-  await tx
-    .collection<StatementDoc>(STATEMENTS)
-    .updateMany(
-      { _id: { $in: own.flatMap(({ rereadIn = [] }) => rereadIn) }, ...STANDING },
-      { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
-    );
+  await statements(tx).updateMany(
+    { _id: { $in: own.flatMap(({ rereadIn = [] }) => rereadIn) }, ...STANDING },
+    { $set: { uploadAgain: true, updatedAt: tx.now }, $inc: { version: 1 } },
+  );
   const desk = new Desk(tx);
   desk.transfers.load(own);
   for (const transfer of own) {
@@ -112,15 +105,13 @@ async function withdrawBatch(tx: Tx<"billing">, data: Data): Promise<void> {
   }
   await desk.close();
   const ids = own.map(({ _id }) => _id);
-  await transfers.deleteMany({ _id: { $in: ids } });
+  await transfers(tx).deleteMany({ _id: { $in: ids } });
   const last = batch[BATCH - 1];
   if (last) return tx.schedule({ kind: KIND, key: `${statementId}/${last._id}`, data });
-  await tx
-    .collection<StatementDoc>(STATEMENTS)
-    .updateOne(
-      { _id: statementId },
-      { $set: { "withdrawal.isDone": true, updatedAt: tx.now }, $inc: { version: 1 } },
-    );
+  await statements(tx).updateOne(
+    { _id: statementId },
+    { $set: { "withdrawal.isDone": true, updatedAt: tx.now }, $inc: { version: 1 } },
+  );
 }
 
 export const finishWithdrawal: JobKind<"billing", Data> = {

@@ -1,8 +1,8 @@
 /** Charges and refunds bookings. The booking service decides the amounts, from the terms copied into each booking. */
 import type { HandlersOf } from "#backbone";
 import { whoHasLeft } from "#backbone/support";
-import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import { holdOf } from "../card-payments/model.ts";
+import { payments } from "../card-payments/repository.ts";
 import { startPayment } from "../card-payments/start.ts";
 import { withdrawPayment } from "../card-payments/withdraw.ts";
 import { refundAsPromised } from "../card-settlement/refund.ts";
@@ -30,16 +30,17 @@ export const onBooking = {
   "booking.cancelled": async ({ payload }, tx) => {
     const { bookingId, refundAmount } = payload;
     const subject = about(bookingId);
-    const paid = await tx
-      .collection<PaymentDoc>(PAYMENTS)
-      .findOne({ "subject.id": bookingId, status: "succeeded" });
+    const paid = await payments(tx).findOne({
+      "subject.id": bookingId,
+      status: "succeeded",
+    });
     if (!paid) return withdrawPayment(tx, holdOf(subject));
     if (refundAmount > 0)
       await refundAsPromised(tx, paid, `booking/${bookingId}/${paid._id}`, refundAmount);
   },
   "booking.refund_due": async ({ payload }, tx) => {
     const { bookingId, paymentId, amount, isLate } = payload;
-    const paid = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
+    const paid = await payments(tx).findOne({ _id: paymentId });
     const key = isLate ? `refused/${paymentId}` : `booking/${bookingId}/${paymentId}`;
     if (paid) await refundAsPromised(tx, paid, key, amount);
   },

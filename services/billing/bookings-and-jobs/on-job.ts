@@ -1,32 +1,25 @@
 /** A customer's payment goes to the provider, less commission, when the job is done; otherwise it is refunded. */
 import type { HandlersOf, Tx } from "#backbone";
-import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import { holdOf } from "../card-payments/model.ts";
+import { payments } from "../card-payments/repository.ts";
 import { withdrawPayment } from "../card-payments/withdraw.ts";
 import { invoiceJob } from "../card-settlement/invoice-payment.ts";
 import { refundAsPromised } from "../card-settlement/refund.ts";
 import { followBill } from "../job-bills/follow.ts";
 import { postEarned, postReversed } from "../payouts/entries.ts";
-import {
-  afterRefunds,
-  type EarningDoc,
-  earningAfter,
-  type JobStep,
-} from "../payouts/model.ts";
-import { EARNINGS } from "../payouts/repository.ts";
+import { afterRefunds, earningAfter, type JobStep } from "../payouts/model.ts";
+import { earnings } from "../payouts/repository.ts";
 
-const paymentOf = (tx: Tx<"billing">, _id: string) =>
-  tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id });
+const paymentOf = (tx: Tx<"billing">, _id: string) => payments(tx).findOne({ _id });
 
 async function follow(tx: Tx<"billing">, step: JobStep): Promise<void> {
-  const earnings = tx.collection<EarningDoc>(EARNINGS);
-  const before = await earnings.findOne({ _id: step.jobId });
+  const before = await earnings(tx).findOne({ _id: step.jobId });
   const next = earningAfter(before, step, tx.now);
   if (!next) return;
   const payment = await paymentOf(tx, next.paymentId);
   const after = payment ? afterRefunds(next, payment, tx.now) : next;
   const { _id, ...fields } = after;
-  await earnings.updateOne({ _id }, { $set: fields }, { upsert: true });
+  await earnings(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
   if (before?.status === "payable") await postReversed(tx, before);
   if (after.status !== "payable") return;
   await postEarned(tx, after);

@@ -1,12 +1,13 @@
 import type { Db, Filter } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import { canSee, type PaymentDoc, type RefundDoc } from "./model.ts";
 
 export const PAYMENTS = "payments";
 export const REFUNDS = "refunds";
-export const payments = (db: Db) => db.collection<PaymentDoc>(PAYMENTS);
-export const refunds = (db: Db) => db.collection<RefundDoc>(REFUNDS);
+export const payments = declareCollection<PaymentDoc>(PAYMENTS);
+export const refunds = declareCollection<RefundDoc>(REFUNDS);
 
 export async function ensurePaymentIndexes(db: Db): Promise<void> {
   await Promise.all([

@@ -8,7 +8,7 @@ import { publishFailed, publishInitiated } from "./events.ts";
 import { lookAt } from "./look.ts";
 import { missedMinimum } from "./minimum.ts";
 import { type Charge, holdOf, newPayment, type PaymentDoc } from "./model.ts";
-import { PAYMENTS } from "./repository.ts";
+import { payments } from "./repository.ts";
 
 /**
  * Runs in the caller's transaction. A subject that has a pending payment, or is paid, keeps that payment.
@@ -20,13 +20,12 @@ export async function startPayment(
   tx: Tx<"billing">,
   charge: Charge,
 ): Promise<PaymentDoc> {
-  const payments = tx.collection<PaymentDoc>(PAYMENTS);
-  const running = await payments.findOne({ holds: holdOf(charge.subject) });
+  const running = await payments(tx).findOne({ holds: holdOf(charge.subject) });
   if (running) return running;
   const payment = newPayment(newId(), charge, tx.cause.correlationId ?? null, tx.now);
   const least = missedMinimum(charge);
   if (least) return refuse(tx, payment, new AmountTooSmallError(least));
-  await payments.insertOne(payment);
+  await payments(tx).insertOne(payment);
   publishInitiated(tx, payment);
   if (payment.expiresAt) await tx.reschedule(lookAt(payment, payment.expiresAt));
   return payment;
@@ -44,7 +43,7 @@ async function refuse(
     failure.code,
     failure.reason,
   );
-  await tx.collection<PaymentDoc>(PAYMENTS).insertOne(over);
+  await payments(tx).insertOne(over);
   publishInitiated(tx, payment);
   publishFailed(tx, over, failure);
   return over;

@@ -2,6 +2,7 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { declareCollection } from "#shared/mongo/collection";
 import { dayOf } from "../basics/days.ts";
 import type { ProviderName } from "./model.ts";
 import type { Notice } from "./provider.ts";
@@ -36,17 +37,16 @@ interface RefusalDoc {
   /** This field has a TTL index. */
   at: Date;
 }
-const refusals = (db: Db) => db.collection<RefusalDoc>("webhook_refusals");
+const refusals = declareCollection<RefusalDoc>("webhook_refusals");
+export const webhooks = declareCollection<WebhookDoc>(WEBHOOKS);
 
 export async function ensureWebhookIndexes(db: Db): Promise<void> {
   await Promise.all([
-    db
-      .collection<WebhookDoc>(WEBHOOKS)
-      .createIndexes([
-        { key: { receivedAt: 1 }, expireAfterSeconds: KEPT_S },
-        { key: { id: 1 }, unique: true },
-        { key: { status: 1, id: 1 } },
-      ]),
+    webhooks(db).createIndexes([
+      { key: { receivedAt: 1 }, expireAfterSeconds: KEPT_S },
+      { key: { id: 1 }, unique: true },
+      { key: { status: 1, id: 1 } },
+    ]),
     refusals(db).createIndexes([
       { key: { day: 1 } },
       { key: { at: 1 }, expireAfterSeconds: KEPT_S },
@@ -83,7 +83,6 @@ export async function keepWebhook(
   provider: ProviderName,
   notice: Notice,
 ): Promise<boolean> {
-  const webhooks = tx.collection<WebhookDoc>(WEBHOOKS);
   const { id, type, createdAt, paymentId, ref, account } = notice;
   const _id = `${provider}/${id}`;
   const webhook = {
@@ -97,7 +96,7 @@ export async function keepWebhook(
     createdAt,
     receivedAt: tx.now,
   };
-  const [isNew] = await webhooks.insertMissing([webhook]);
+  const [isNew] = await webhooks(tx).insertMissing([webhook]);
   if (isNew)
     tx.publish("webhook.received", {
       webhookId: _id,

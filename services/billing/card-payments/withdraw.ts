@@ -3,17 +3,14 @@ import type { Tx } from "#backbone";
 import { isOver } from "./decisions.ts";
 import { lookAt } from "./look.ts";
 import type { PaymentDoc } from "./model.ts";
-import { PAYMENTS } from "./repository.ts";
+import { payments } from "./repository.ts";
 
 export async function withdrawPayment(tx: Tx<"billing">, holds: string): Promise<void> {
-  const payments = tx.collection<PaymentDoc>(PAYMENTS);
-  const payment = await payments.findOne({ holds });
+  const payment = await payments(tx).findOne({ holds });
   if (payment && !isOver(payment)) await withdraw(tx, payment);
 }
 
 export async function withdraw(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
-  await tx
-    .collection<PaymentDoc>(PAYMENTS)
-    .updateOne({ _id: payment._id }, { $set: { withdrawn: true } });
+  await payments(tx).updateOne({ _id: payment._id }, { $set: { withdrawn: true } });
   await tx.reschedule(lookAt(payment, tx.now));
 }

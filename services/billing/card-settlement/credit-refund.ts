@@ -3,12 +3,12 @@ import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
-import { PAYMENTS, REFUNDS } from "../card-payments/repository.ts";
+import { payments, refunds } from "../card-payments/repository.ts";
 import { newCreditNote } from "../invoices/credit-note.ts";
 import { InvoiceComingError } from "../invoices/errors.ts";
 import { type InvoiceDoc, receive, restOf } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { findSettings, invoices } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import type { Book } from "../payers/book.ts";
 import { closeBook } from "../payers/close.ts";
@@ -54,9 +54,9 @@ async function takeRefund(
     return Math.min(Math.max(0, amount - tooMuch), total - credited);
   }
   const taken = receipt ? book.takeBack(receipt._id, amount, _id) : 0;
-  const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
+  const payment = await payments(tx).findOne({ _id: paymentId });
   if (payment) await addReturn(tx, book, payment, amount - taken);
-  const refund = await tx.collection<RefundDoc>(REFUNDS).findOne({ _id: refundId });
+  const refund = await refunds(tx).findOne({ _id: refundId });
   // A cancelled booking is not owed, whichever money has paid its invoice by now.
   if (refund?.subject.type === "booking" && refund.reason === "cancellation")
     return Math.min(amount, total - credited);
@@ -76,9 +76,8 @@ export const creditRefund: JobKind<"billing", RefundJob> = {
 
 async function creditOnce(tx: Tx<"billing">, job: RefundJob): Promise<void> {
   const { refundId, paymentId, invoiceId } = job;
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
   const source = `refund/${refundId}`;
-  const stored = await invoices.findOne(
+  const stored = await invoices(tx).findOne(
     invoiceId ? { _id: invoiceId } : { source: sourceOfPayment(paymentId) },
   );
   if (!stored) {
@@ -88,7 +87,7 @@ async function creditOnce(tx: Tx<"billing">, job: RefundJob): Promise<void> {
     return;
   }
   if (stored.refundIds?.includes(refundId)) return;
-  if (await invoices.findOne({ source }, { projection: { _id: 1 } })) return;
+  if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
   const { book, invoice } = await bookOf(tx, stored);
   const back = await takeRefund(tx, book, invoice, job);
   if (back > 0) book.credit(invoice._id, back);

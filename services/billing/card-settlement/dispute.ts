@@ -5,9 +5,9 @@
 
 import type { Tx } from "#backbone";
 import { publishDisputed, publishReturned } from "../card-payments/events.ts";
-import type { Chargeback, PaymentDoc, Purse, RefundDoc } from "../card-payments/model.ts";
+import type { Chargeback, PaymentDoc, Purse } from "../card-payments/model.ts";
 import type { SeenDispute } from "../card-payments/provider.ts";
-import { PAYMENTS, REFUNDS } from "../card-payments/repository.ts";
+import { payments, refunds } from "../card-payments/repository.ts";
 import { disputeReserve, fees, receivable, refundsPending } from "../ledger/accounts.ts";
 import { clearingOf, entryOf } from "../ledger/card-entries.ts";
 import { credit, debit, postEntries, postEntry } from "../ledger/postings.ts";
@@ -67,7 +67,7 @@ export async function settleDispute(
   now = await decide(tx, now, seen);
   if (now.promised)
     await refundAsPromised(tx, now, now.promised.key, now.promised.amount);
-  const after = (await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id })) ?? now;
+  const after = (await payments(tx).findOne({ _id })) ?? now;
   publishReturned(tx, after, (after.returnedAmount ?? 0) - owed, kind);
   return after;
 }
@@ -152,12 +152,11 @@ async function decide(
 
 /** The money is back, so the refunds for which the dispute stood in are due. */
 async function sendOffsets(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
-  const refunds = tx.collection<RefundDoc>(REFUNDS);
-  const unsent = await refunds
+  const unsent = await refunds(tx)
     .find({ paymentId: payment._id, status: "succeeded", ref: null })
     .toArray();
   for (const refund of unsent.filter(({ key }) => key.endsWith(OFFSET))) {
-    await refunds.updateOne(
+    await refunds(tx).updateOne(
       { _id: refund._id },
       { $set: { status: "pending", updatedAt: tx.now }, $inc: { version: 1 } },
     );

@@ -14,16 +14,14 @@ import {
 import type { BillingDeps } from "../card-payments/deps.ts";
 import { isUnknownThere } from "../card-payments/errors.ts";
 import { FOLLOW, type FollowData, lookAt } from "../card-payments/look.ts";
-import type { PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS, payments } from "../card-payments/repository.ts";
+import { payments } from "../card-payments/repository.ts";
 import { untilRefused } from "../card-payments/retries.ts";
 import { watchBalance } from "../connected-accounts/read-balance.ts";
 import { settleDispute } from "./dispute.ts";
 import { settleRefunds } from "./seen-refunds.ts";
 import { settle, settleFee } from "./settle.ts";
 
-const read = (tx: Tx<"billing">, _id: string) =>
-  tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id });
+const read = (tx: Tx<"billing">, _id: string) => payments(tx).findOne({ _id });
 
 export const followPayment: JobKind<"billing", FollowData> = {
   kind: FOLLOW,

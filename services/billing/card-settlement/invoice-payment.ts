@@ -1,12 +1,12 @@
 /** Issues an invoice, already paid, for a successful payment. For a marketplace job, this happens on completion. */
 import { type JobKind, type JobTools, type Settle, type Tx, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
-import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
-import { PAYMENTS, REFUNDS } from "../card-payments/repository.ts";
+import type { PaymentDoc } from "../card-payments/model.ts";
+import { payments, refunds } from "../card-payments/repository.ts";
 import { knownSettings } from "../invoices/load-settings.ts";
 import { type InvoiceDoc, newDraft, receive } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { issueAll, issuingGroup } from "../issuing/issue.ts";
 import { stillOwed } from "../payers/sales.ts";
@@ -45,7 +45,7 @@ export const invoicePayment: JobKind<"billing", PaymentJob> = {
   kind: KIND,
   async run({ data: { paymentId } }, tools): Promise<Settle<"billing">> {
     const { db } = tools.store;
-    const payment = await db.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
+    const payment = await payments(db).findOne({ _id: paymentId });
     if (!payment) return async () => {};
     const settings = await knownSettings(
       { db, call: tools.call, now: tools.deps.clock() },
@@ -67,19 +67,13 @@ async function issuePaid(
   { lines, ...sale }: Sale,
 ): Promise<void> {
   const source = sourceOfPayment(paymentId);
-  const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
+  const payment = await payments(tx).findOne({ _id: paymentId });
   if (!payment) return;
   const left = payment.amount - payment.refundedAmount;
   // The payment was fully refunded meanwhile, for example after an expired hold, so nothing was sold.
   if (left === 0) return;
-  if (
-    await tx
-      .collection<InvoiceDoc>(INVOICES)
-      .findOne({ source }, { projection: { _id: 1 } })
-  )
-    return;
-  const refunds = await tx
-    .collection<RefundDoc>(REFUNDS)
+  if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
+  const found = await refunds(tx)
     .find({ paymentId }, { projection: { _id: 1 } })
     .toArray();
   const { payerId, account, buildingId, subject, currency } = payment;
@@ -93,7 +87,7 @@ async function issuePaid(
       source,
       currency,
       ...sale,
-      refundIds: refunds.map(({ _id }) => _id),
+      refundIds: found.map(({ _id }) => _id),
       language: settings.language,
       lines: linesOf({ lines }, left),
       paymentDays: null,

@@ -1,8 +1,8 @@
 /** Names an account that a returned payment has opened. A transaction can't ask who the payer is. */
 import { type JobKind, type NewJob, type Settle, untilDone } from "#backbone";
-import { type AccountDoc, changed } from "../payers/account.ts";
+import { changed } from "../payers/account.ts";
 import { replacing } from "../payers/load.ts";
-import { ACCOUNTS } from "../payers/repository.ts";
+import { accounts } from "../payers/repository.ts";
 
 const KIND = "name-account";
 
@@ -25,10 +25,13 @@ export const nameAccount: JobKind<"billing", Data> = {
     const { accountId: _id, userId, placeholder } = data;
     const { displayName: name } = await call("iam.userExists", { userId });
     return async (tx) => {
-      const accounts = tx.collection<AccountDoc>(ACCOUNTS);
-      const account = await accounts.findOne({ _id, payerId: userId, name: placeholder });
+      const account = await accounts(tx).findOne({
+        _id,
+        payerId: userId,
+        name: placeholder,
+      });
       if (account && name)
-        await accounts.bulkWrite([replacing(changed(account, { name }, tx.now))]);
+        await accounts(tx).bulkWrite([replacing(changed(account, { name }, tx.now))]);
     };
   },
   ...untilDone,

@@ -6,8 +6,7 @@ import { dayIn } from "../basics/days.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { INVOICES, SETTINGS } from "../invoices/repository.ts";
-import type { SettingsDoc } from "../invoices/settings.ts";
+import { invoices, settingsOf } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { Book } from "../payers/book.ts";
 import { closeBook } from "../payers/close.ts";
@@ -19,15 +18,13 @@ import { ACCOUNTS } from "../payers/repository.ts";
 import { debtsOf } from "../payers/sales.ts";
 import { nameJob } from "./name-account.ts";
 
-const settingsOf = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>
-  tx.collection<SettingsDoc>(SETTINGS).findOne({ _id: buildingId });
+const loadSettings = (tx: Tx<"billing">, { buildingId }: PaymentDoc) =>
+  settingsOf(tx).findOne({ _id: buildingId });
 
 const invoiceOf = (tx: Tx<"billing">, { _id, subject }: PaymentDoc) =>
-  tx
-    .collection<InvoiceDoc>(INVOICES)
-    .findOne(
-      subject.type === "invoice" ? { _id: subject.id } : { source: `payment/${_id}` },
-    );
+  invoices(tx).findOne(
+    subject.type === "invoice" ? { _id: subject.id } : { source: `payment/${_id}` },
+  );
 
 /** Pays the invoice. If that was paid in another way meanwhile, the money is credit. */
 export async function receiveCard(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
@@ -45,7 +42,7 @@ export async function receiveCard(tx: Tx<"billing">, payment: PaymentDoc): Promi
       })
     : [];
   const accountId = own?._id ?? charged;
-  const timeZone = (await settingsOf(tx, payment))?.house.timeZone ?? "UTC";
+  const timeZone = (await loadSettings(tx, payment))?.house.timeZone ?? "UTC";
   const day = dayIn(paidAt ?? tx.now, timeZone);
   const about = { buildingId, accountId, currency, amount, day };
   book.add(newItem({ _id, way: "card", paymentId: _id, ...about }, tx.now), debtIds);
@@ -82,7 +79,7 @@ export async function addReturn(
 ): Promise<void> {
   if (amount <= 0) return;
   const { _id: paymentId, payerId, account: ledger, buildingId, currency } = payment;
-  const settings = await settingsOf(tx, payment);
+  const settings = await loadSettings(tx, payment);
   const placeholder = invoiceWords(settings?.language ?? "en").formerResident;
   const { name = placeholder, address = "" } =
     (await invoiceOf(tx, payment))?.buyer ?? {};

@@ -8,7 +8,7 @@ import {
   RefundTooHighError,
 } from "../card-payments/errors.ts";
 import type { PaymentDoc, RefundDoc, RefundReason } from "../card-payments/model.ts";
-import { PAYMENTS, REFUNDS } from "../card-payments/repository.ts";
+import { payments, refunds } from "../card-payments/repository.ts";
 import { receivable, refundsPending } from "../ledger/accounts.ts";
 import { entryOf } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
@@ -79,7 +79,7 @@ export async function claimRefund(
   payment: PaymentDoc,
   asked: RefundAsked,
 ): Promise<RefundDoc> {
-  const known = await tx.collection<RefundDoc>(REFUNDS).findOne({ key: asked.key });
+  const known = await refunds(tx).findOne({ key: asked.key });
   if (known) return known;
   const refund = newRefund(newId(), payment, asked, tx.now);
   await acceptRefund(tx, payment, refund);
@@ -101,7 +101,7 @@ export async function acceptRefund(
     updatedAt: tx.now,
   };
   await savePayment(tx, after);
-  await tx.collection<RefundDoc>(REFUNDS).insertOne(refund);
+  await refunds(tx).insertOne(refund);
   const lines = [
     debit(receivable(payment.account), amount),
     credit(refundsPending, amount),
@@ -165,11 +165,12 @@ export async function refundAsPromised(
 ): Promise<void> {
   const amount = Math.min(promised, payment.amount - payment.refundedAmount);
   const keys = { key: { $in: [key, key + OFFSET] } };
-  if (amount === 0 || (await tx.collection<RefundDoc>(REFUNDS).findOne(keys))) return;
+  if (amount === 0 || (await refunds(tx).findOne(keys))) return;
   if (isWithheld(payment)) {
-    await tx
-      .collection<PaymentDoc>(PAYMENTS)
-      .updateOne({ _id: payment._id }, { $set: { promised: { key, amount } } });
+    await payments(tx).updateOne(
+      { _id: payment._id },
+      { $set: { promised: { key, amount } } },
+    );
     return;
   }
   const offset = Math.min(amount, payment.returnedAmount ?? 0);

@@ -2,7 +2,7 @@
 import type { Tx } from "#backbone";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { madeBefore, type SeenRefund } from "../card-payments/provider.ts";
-import { PAYMENTS, REFUNDS } from "../card-payments/repository.ts";
+import { payments, refunds } from "../card-payments/repository.ts";
 import { recordRefund, restOf } from "./refund.ts";
 import { settleRefund } from "./send-refund.ts";
 
@@ -13,10 +13,7 @@ export async function settleRefunds(
   seen: readonly SeenRefund[],
 ): Promise<PaymentDoc> {
   if (seen.length === 0 || payment.status !== "succeeded") return payment;
-  const known = await tx
-    .collection<RefundDoc>(REFUNDS)
-    .find({ paymentId: payment._id })
-    .toArray();
+  const known = await refunds(tx).find({ paymentId: payment._id }).toArray();
   for (const { _id, ref, status, attempt } of known) {
     const there =
       ref === null && status === "pending"
@@ -30,9 +27,7 @@ export async function settleRefunds(
   );
   for (const one of foreign) await adopt(tx, payment._id, one);
   if (foreign.length === 0) return payment;
-  return (
-    (await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: payment._id })) ?? payment
-  );
+  return (await payments(tx).findOne({ _id: payment._id })) ?? payment;
 }
 
 /**
@@ -44,9 +39,8 @@ async function adopt(
   paymentId: string,
   made: SeenRefund,
 ): Promise<void> {
-  const refunds = tx.collection<RefundDoc>(REFUNDS);
-  const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
-  const failed = await refunds
+  const payment = await payments(tx).findOne({ _id: paymentId });
+  const failed = await refunds(tx)
     .find({ paymentId, status: "failed" }, { sort: { amount: -1 } })
     .toArray();
   let amount = made.amount;
@@ -59,7 +53,7 @@ async function adopt(
   if (!payment || amount > restOf(payment)) return;
   for (const { _id } of replaced) {
     const again = { status: "pending" as const, ref: null };
-    await refunds.updateOne({ _id }, { $set: again, $inc: { attempt: 1 } });
+    await refunds(tx).updateOne({ _id }, { $set: again, $inc: { attempt: 1 } });
     await settleRefund(tx, _id, made);
   }
   if (amount === 0) return;

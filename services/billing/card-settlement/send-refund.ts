@@ -6,7 +6,7 @@ import { publishRefunded } from "../card-payments/events.ts";
 import { causeOf, lookAt, PROVIDER_LANE } from "../card-payments/look.ts";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import type { RefundOutcome } from "../card-payments/provider.ts";
-import { PAYMENTS, payments, REFUNDS, refunds } from "../card-payments/repository.ts";
+import { payments, refunds } from "../card-payments/repository.ts";
 import { refundsPending } from "../ledger/accounts.ts";
 import { clearingOf, entryOf } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
@@ -57,11 +57,8 @@ export async function settleRefund(
   refundId: string,
   sent: RefundOutcome,
 ): Promise<void> {
-  const refunds = tx.collection<RefundDoc>(REFUNDS);
-  const before = await refunds.findOne({ _id: refundId });
-  const payment =
-    before &&
-    (await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: before.paymentId }));
+  const before = await refunds(tx).findOne({ _id: refundId });
+  const payment = before && (await payments(tx).findOne({ _id: before.paymentId }));
   if (!payment?.provider || !before) return;
   const { _id, amount, attempt, version, status } = before;
   const hasChanged = sent.status !== status && status !== "failed";
@@ -72,7 +69,7 @@ export async function settleRefund(
     updatedAt: tx.now,
   };
   if (hasChanged || before.ref === null)
-    await refunds.updateOne({ _id }, { $set: { ...changes, version: version + 1 } });
+    await refunds(tx).updateOne({ _id }, { $set: { ...changes, version: version + 1 } });
   // Poll later, since no webhook may announce its completion.
   if (sent.status === "pending")
     return tx.schedule(lookAt(payment, later(tx.now, 3_600_000)));

@@ -4,7 +4,7 @@ import { isOver } from "../card-payments/decisions.ts";
 import type { BillingDeps } from "../card-payments/deps.ts";
 import { publishFailed, publishSucceeded } from "../card-payments/events.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import { payments } from "../card-payments/repository.ts";
 import { fees, receivable } from "../ledger/accounts.ts";
 import { clearingOf, entryOf, feeCause } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
@@ -24,9 +24,7 @@ export async function savePayment(tx: Tx<"billing">, payment: PaymentDoc): Promi
   const { _id, holds: held, ...fields } = payment;
   const freed = held !== undefined &&
     !holds(payment) && { $unset: { holds: "" as const } };
-  await tx
-    .collection<PaymentDoc>(PAYMENTS)
-    .updateOne({ _id }, { $set: fields, ...freed });
+  await payments(tx).updateOne({ _id }, { $set: fields, ...freed });
 }
 
 /** @param after the new state of `before` */

@@ -1,10 +1,9 @@
 /** What a manager should know before closing the books. None of it prevents the close. */
 import type { Tx } from "#backbone";
-import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
 import { reconcile } from "../bank-matching/reconcile.ts";
 import { findSettings } from "../invoices/repository.ts";
-import { PERIODS, type PeriodDoc } from "../ledger/periods.ts";
+import { periods } from "../ledger/periods.ts";
 import type { FeeCheck } from "./check-fees.ts";
 import type { PeriodCheck } from "./contract.ts";
 
@@ -16,11 +15,12 @@ export async function checkUntil(
   fees: FeeCheck,
 ): Promise<PeriodCheck> {
   const { iban } = await findSettings(tx, buildingId);
-  const last = await tx
-    .collection<PeriodDoc>(PERIODS)
-    .findOne({ buildingId, until: { $lt: until } }, { sort: { until: -1 } });
+  const last = await periods(tx).findOne(
+    { buildingId, until: { $lt: until } },
+    { sort: { until: -1 } },
+  );
   const bank = iban ? await reconcile(tx, buildingId, until, last?.until ?? "") : null;
-  const waitingTransfers = await tx.collection<TransferDoc>(TRANSFERS).countDocuments({
+  const waitingTransfers = await transfers(tx).countDocuments({
     buildingId,
     status: { $in: ["new", "open"] },
     day: { $lte: until },

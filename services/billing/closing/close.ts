@@ -1,11 +1,10 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import type { TransferDoc } from "../bank-files/model.ts";
-import { lockBankAccount, TRANSFERS } from "../bank-files/repository.ts";
+import { lockBankAccount, transfers } from "../bank-files/repository.ts";
 import { checkPlausibleDay } from "../basics/plausible-days.ts";
 import { findSettings } from "../invoices/repository.ts";
 import { dayAfter, dayIn } from "../ledger/calendar.ts";
-import { PERIODS, type PeriodDoc, savePeriod } from "../ledger/periods.ts";
+import { type PeriodDoc, periods, savePeriod } from "../ledger/periods.ts";
 import { freezePaidDocuments } from "../reports/paid-documents.ts";
 import { checkUntil } from "./check.ts";
 import type { FeeCheck } from "./check-fees.ts";
@@ -23,15 +22,15 @@ export async function closeUntil(
   const today = dayIn(tx.now, house.timeZone);
   if (until >= today) throw new PeriodNotOverError(today);
   checkPlausibleDay("/until", until, tx.now);
-  const last = await tx
-    .collection<PeriodDoc>(PERIODS)
-    .findOne({ buildingId }, { sort: { until: -1 } });
+  const last = await periods(tx).findOne({ buildingId }, { sort: { until: -1 } });
   if (last && until <= last.until) throw new PeriodClosedError(last.until);
   await lockBankAccount(tx, buildingId);
   // A manager who uploads the month's statement and closes at once expects it in that month.
-  const unbooked = await tx
-    .collection<TransferDoc>(TRANSFERS)
-    .findOne({ buildingId, status: "new", day: { $lte: until } });
+  const unbooked = await transfers(tx).findOne({
+    buildingId,
+    status: "new",
+    day: { $lte: until },
+  });
   if (unbooked) throw new PeriodUnbookedError();
   const check = await checkUntil(tx, buildingId, until, fees);
   const period: PeriodDoc & PeriodCheck = {

@@ -5,7 +5,7 @@ import type { PaymentDoc, ProviderName } from "../card-payments/model.ts";
 import type { AccountRef } from "../card-payments/provider.ts";
 import { AccountRestrictedError } from "./errors.ts";
 import type { ConnectedDoc } from "./model.ts";
-import { CONNECTED, connected } from "./repository.ts";
+import { connected } from "./repository.ts";
 
 /**
  * Once a building has had an active account, its money never goes to the installation's, where it would be pooled with
@@ -28,7 +28,6 @@ export const activeAccounts = (
   tx: Tx<"billing">,
   userIds: readonly (string | null)[],
 ): Promise<ConnectedDoc[]> =>
-  tx
-    .collection<ConnectedDoc>(CONNECTED)
+  connected(tx)
     .find({ _id: { $in: userIds.flatMap((id) => id ?? []) }, status: "active" })
     .toArray();

@@ -1,8 +1,7 @@
 /** Looks for a payout on the bank statements that were imported before it was known. */
 import { type JobKind, type NewJob, type Settle, untilDone } from "#backbone";
 import { later, MINUTE_MS } from "#backbone/basics";
-import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS, transfers } from "../bank-files/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
 import { bookPayoutsOnStatement, daysOf } from "./on-statement.ts";
 import { providerPayouts } from "./repository.ts";
 
@@ -38,7 +37,7 @@ export const findPayout: JobKind<"billing", Data> = {
       buildingId === null ? await transfers(db).distinct("buildingId") : [buildingId];
     const [first, last] = daysOf(payout);
     return async (tx) => {
-      const known = tx.collection<TransferDoc>(TRANSFERS);
+      const known = transfers(tx);
       const undecided = await known
         .find({
           buildingId: { $in: buildings },

@@ -13,9 +13,9 @@ import { payoutsInTransit } from "../ledger/accounts.ts";
 import { clearingOf } from "../ledger/card-entries.ts";
 import { credit, debit, postEntries } from "../ledger/postings.ts";
 import { arrivalJob } from "./arrival.ts";
-import type { ProviderPayoutDoc, Share } from "./model.ts";
+import type { Share } from "./model.ts";
 import { withOwners } from "./movements.ts";
-import { PROVIDER_PAYOUTS } from "./repository.ts";
+import { providerPayouts } from "./repository.ts";
 
 const KIND = "book-payout";
 
@@ -80,8 +80,7 @@ export const bookPayout: JobKind<"billing", Data> = {
 };
 
 async function sharesOf(tx: Tx<"billing">, items: readonly Movement[]): Promise<Share[]> {
-  const failed = await tx
-    .collection<ProviderPayoutDoc>(PROVIDER_PAYOUTS)
+  const failed = await providerPayouts(tx)
     .find({
       ref: {
         $in: items.flatMap(({ payout, amount }) => (amount > 0 && payout?.ref) || []),
@@ -102,7 +101,7 @@ async function book(
   tx: Tx<"billing">,
   { purse, home, movement, payout, shares: found }: Data,
 ): Promise<void> {
-  const payouts = tx.collection<ProviderPayoutDoc>(PROVIDER_PAYOUTS);
+  const payouts = providerPayouts(tx);
   const { ref, arrivesAt, marks } = payout;
   const { currency, at } = movement;
   const known = await payouts.findOne({ ref });

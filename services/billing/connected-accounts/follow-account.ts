@@ -6,8 +6,8 @@ import { PROVIDER_LANE } from "../card-payments/look.ts";
 import type { Purse } from "../card-payments/model.ts";
 import type { SeenAccount } from "../card-payments/provider.ts";
 import { untilRefused } from "../card-payments/retries.ts";
-import { type ConnectedDoc, observed } from "./model.ts";
-import { CONNECTED, connected } from "./repository.ts";
+import { observed } from "./model.ts";
+import { connected } from "./repository.ts";
 
 const KIND = "follow-account";
 
@@ -32,10 +32,7 @@ export async function noticeAccount(
   tx: Tx<"billing">,
   { name: provider, account: ref }: Purse,
 ): Promise<boolean> {
-  if (
-    ref === undefined ||
-    !(await tx.collection<ConnectedDoc>(CONNECTED).findOne({ ref, provider }))
-  )
+  if (ref === undefined || !(await connected(tx).findOne({ ref, provider })))
     return false;
   await tx.reschedule(lookAtAccount(ref, tx.now, 0));
   return true;
@@ -61,7 +58,7 @@ export const followAccount: JobKind<"billing", Data> = {
         };
       });
     return async (tx) => {
-      const accounts = tx.collection<ConnectedDoc>(CONNECTED);
+      const accounts = connected(tx);
       const before = await accounts.findOne({ ref });
       if (!before) return;
       const after = observed(before, seen, tx.now);

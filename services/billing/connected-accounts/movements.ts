@@ -3,12 +3,12 @@ import type { Tx } from "#backbone";
 import { lookAt } from "../card-payments/look.ts";
 import type { PaymentDoc, Purse } from "../card-payments/model.ts";
 import type { Movement } from "../card-payments/provider.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import { payments } from "../card-payments/repository.ts";
 import { type Account, fees, providerOther } from "../ledger/accounts.ts";
 import { clearingOf, feeCause } from "../ledger/card-entries.ts";
 import { credit, debit, type Entry, postEntries } from "../ledger/postings.ts";
 import type { ProviderTransferDoc } from "./model.ts";
-import { PROVIDER_TRANSFERS } from "./repository.ts";
+import { providerTransfers } from "./repository.ts";
 
 export interface Owned {
   movement: Movement;
@@ -21,19 +21,17 @@ export async function withOwners(
   tx: Tx<"billing">,
   movements: readonly Movement[],
 ): Promise<Owned[]> {
-  const payments = await tx
-    .collection<PaymentDoc>(PAYMENTS)
+  const found = await payments(tx)
     .find({
       "provider.ref": { $in: movements.flatMap(({ paymentRef }) => paymentRef ?? []) },
     })
     .toArray();
-  const transfers = await tx
-    .collection<ProviderTransferDoc>(PROVIDER_TRANSFERS)
+  const transfers = await providerTransfers(tx)
     .find({ _id: { $in: movements.flatMap(({ transferId }) => transferId ?? []) } })
     .toArray();
   return movements.map((movement) => ({
     movement,
-    payment: payments.find(({ provider }) => provider?.ref === movement.paymentRef),
+    payment: found.find(({ provider }) => provider?.ref === movement.paymentRef),
     transfer: transfers.find(({ _id }) => _id === movement.transferId),
   }));
 }

@@ -4,7 +4,7 @@ import { DAY_MS, earlier, later } from "#backbone/basics";
 import { payoutsInTransit, unallocated } from "../ledger/accounts.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
 import type { ProviderPayoutDoc } from "./model.ts";
-import { PROVIDER_PAYOUTS } from "./repository.ts";
+import { providerPayouts } from "./repository.ts";
 
 export interface BankCredit {
   _id: string;
@@ -65,7 +65,7 @@ export async function bookPayoutsOnStatement(
   tx: Tx<"billing">,
   entries: readonly BankCredit[],
 ): Promise<Map<string, string>> {
-  const payouts = tx.collection<ProviderPayoutDoc>(PROVIDER_PAYOUTS);
+  const payouts = providerPayouts(tx);
   const waiting = await payouts
     .find(
       { status: "in_transit", amount: { $in: entries.map(({ amount }) => amount) } },
@@ -92,12 +92,10 @@ export async function releasePayout(
   payoutId: string,
   entry: BankCredit,
 ): Promise<void> {
-  await tx
-    .collection<ProviderPayoutDoc>(PROVIDER_PAYOUTS)
-    .updateOne(
-      { _id: payoutId, status: "arrived" },
-      { $set: { status: "in_transit", updatedAt: tx.now }, $inc: { version: 1 } },
-    );
+  await providerPayouts(tx).updateOne(
+    { _id: payoutId, status: "arrived" },
+    { $set: { status: "in_transit", updatedAt: tx.now }, $inc: { version: 1 } },
+  );
   await postPayout(tx, `provider.payout_withdrawn/${payoutId}`, {
     ...entry,
     amount: -entry.amount,

@@ -2,13 +2,13 @@
 import type { JobKind, NewJob, Settle, Tx } from "#backbone";
 import { DAY_MS, earlier, HOUR_MS, later } from "#backbone/basics";
 import { PROVIDER_LANE } from "../card-payments/look.ts";
-import type { PaymentDoc, Purse } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import type { Purse } from "../card-payments/model.ts";
+import { payments } from "../card-payments/repository.ts";
 import { untilRefused } from "../card-payments/retries.ts";
 import { payoutJob } from "./book-payout.ts";
-import { type ConnectedDoc, type HistoryDoc, keyOf } from "./model.ts";
+import { type HistoryDoc, keyOf } from "./model.ts";
 import { bookMovements } from "./movements.ts";
-import { CONNECTED, HISTORIES, histories } from "./repository.ts";
+import { connected, histories } from "./repository.ts";
 
 const KIND = "read-balance";
 /** Readings overlap by this much, since clocks differ and a provider may list a movement late. */
@@ -38,24 +38,23 @@ const readAt = (
 /** undefined for an account that holds no money of a building. */
 async function beginningOf(tx: Tx<"billing">, { name, account: ref }: Purse) {
   if (ref !== undefined) {
-    const account = await tx
-      .collection<ConnectedDoc>(CONNECTED)
-      .findOne({ ref, provider: name, kind: "building" });
+    const account = await connected(tx).findOne({
+      ref,
+      provider: name,
+      kind: "building",
+    });
     return account
       ? { buildingId: account._id, createdAt: account.createdAt }
       : undefined;
   }
   const own = { "provider.account": null, "provider.name": name };
-  return (
-    (await tx.collection<PaymentDoc>(PAYMENTS).findOne(own, { sort: { _id: 1 } })) ??
-    undefined
-  );
+  return (await payments(tx).findOne(own, { sort: { _id: 1 } })) ?? undefined;
 }
 
 async function watch(tx: Tx<"billing">, purse: Purse, dueAt: Date): Promise<boolean> {
   const first = await beginningOf(tx, purse);
   if (!first) return false;
-  await tx.collection<HistoryDoc>(HISTORIES).updateOne(
+  await histories(tx).updateOne(
     { _id: keyOf(purse) },
     {
       $set: { isWatched: true, movedAt: tx.now },
@@ -72,9 +71,7 @@ async function watch(tx: Tx<"billing">, purse: Purse, dueAt: Date): Promise<bool
 
 /** Starts the daily reading. If that runs already, nothing is written, so payments don't contend. */
 export async function watchBalance(tx: Tx<"billing">, purse: Purse): Promise<void> {
-  const history = await tx
-    .collection<HistoryDoc>(HISTORIES)
-    .findOne({ _id: keyOf(purse) });
+  const history = await histories(tx).findOne({ _id: keyOf(purse) });
   if (!history?.isWatched) await watch(tx, purse, later(tx.now, DAY_MS));
 }
 
@@ -87,9 +84,7 @@ const change = async (
   purse: Purse,
   fields: Partial<HistoryDoc>,
 ): Promise<void> => {
-  await tx
-    .collection<HistoryDoc>(HISTORIES)
-    .updateOne({ _id: keyOf(purse) }, { $set: fields });
+  await histories(tx).updateOne({ _id: keyOf(purse) }, { $set: fields });
 };
 
 export const readBalance: JobKind<"billing", Data> = {

@@ -1,4 +1,5 @@
 import type { Db } from "mongodb";
+import { declareCollection } from "#shared/mongo/collection";
 import type {
   ConnectedDoc,
   HistoryDoc,
@@ -10,12 +11,11 @@ export const CONNECTED = "connected_accounts";
 export const HISTORIES = "provider_histories";
 export const PROVIDER_PAYOUTS = "provider_payouts";
 export const PROVIDER_TRANSFERS = "provider_transfers";
-export const connected = (db: Db) => db.collection<ConnectedDoc>(CONNECTED);
-export const histories = (db: Db) => db.collection<HistoryDoc>(HISTORIES);
-export const providerPayouts = (db: Db) =>
-  db.collection<ProviderPayoutDoc>(PROVIDER_PAYOUTS);
-export const providerTransfers = (db: Db) =>
-  db.collection<ProviderTransferDoc>(PROVIDER_TRANSFERS);
+export const connected = declareCollection<ConnectedDoc>(CONNECTED);
+export const histories = declareCollection<HistoryDoc>(HISTORIES);
+export const providerPayouts = declareCollection<ProviderPayoutDoc>(PROVIDER_PAYOUTS);
+export const providerTransfers =
+  declareCollection<ProviderTransferDoc>(PROVIDER_TRANSFERS);
 
 export async function ensureConnectIndexes(db: Db): Promise<void> {
   await Promise.all([

@@ -6,8 +6,7 @@ import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { Asking } from "../invoices/load-settings.ts";
-import { SETTINGS } from "../invoices/repository.ts";
-import type { SettingsDoc } from "../invoices/settings.ts";
+import { settingsOf } from "../invoices/repository.ts";
 import {
   dayAfter,
   localDay,
@@ -18,9 +17,8 @@ import {
 } from "./calendar.ts";
 import { charge } from "./charge.ts";
 import { beginIssuing } from "./issue-run.ts";
-import type { PlanDoc } from "./plan.ts";
-import { windowOf } from "./plan.ts";
-import { PLANS, plans } from "./repository.ts";
+import { type PlanDoc, windowOf } from "./plan.ts";
+import { plans } from "./repository.ts";
 import { type Charging, draftsOf, writeRun } from "./run.ts";
 
 const KIND = "charge-plan";
@@ -107,15 +105,13 @@ export const chargeByItself: JobKind<"billing", Data> = {
 };
 
 async function settle(tx: Tx<"billing">, data: Data, outcome: Outcome): Promise<void> {
-  const plan = await tx.collection<PlanDoc>(PLANS).findOne({ _id: data.planId });
+  const plan = await plans(tx).findOne({ _id: data.planId });
   // Automatic charging was disabled in the meantime.
   if (!plan?.automatic) return;
   const { planId, period, isTold } = data;
   const { name, buildingId, automatic, interval } = plan;
   const about = { planId, name, buildingId, period };
-  const settings = await tx
-    .collection<SettingsDoc>(SETTINGS)
-    .findOne({ _id: buildingId });
+  const settings = await settingsOf(tx).findOne({ _id: buildingId });
   // The building's time zone may have been corrected since.
   const timeZone = settings?.house.timeZone ?? data.timeZone;
   const next = nextBegin(interval, spanOf(interval, period)?.to ?? "");

@@ -10,7 +10,7 @@ import { knownSettings } from "../invoices/load-settings.ts";
 import { ACCOUNTS } from "../payers/repository.ts";
 import { correctionsIn } from "./corrections.ts";
 import { renameAccounts } from "./rename-accounts.ts";
-import { RUNS, type RunDoc } from "./repository.ts";
+import { RUNS, runs } from "./repository.ts";
 import { occupancyOf } from "./units.ts";
 
 const KIND = "check-runs";
@@ -53,11 +53,10 @@ export const checkRuns: JobKind<"billing", Data> = {
     const { found } = await correctionsIn(db, { id: buildingId }, occupancy);
     return async (tx) => {
       await renameAccounts(tx, occupancy);
-      const runs = tx.collection<RunDoc>(RUNS);
       let isNew = false;
       for (const [_id, some] of Map.groupBy(found, ({ run }) => run._id)) {
         const ids = some.map(({ invoice }) => invoice._id);
-        const { modifiedCount } = await runs.updateOne(
+        const { modifiedCount } = await runs(tx).updateOne(
           { _id },
           { $addToSet: { told: { $each: ids } } },
         );

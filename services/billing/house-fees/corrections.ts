@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import { discard, findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { INVOICES, saveInvoice } from "../invoices/repository.ts";
+import { INVOICES, invoices, saveInvoice } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { type Checked, checkPayers, checkPrice, listRecharges } from "./differences.ts";
@@ -118,11 +118,10 @@ export async function correct(
   billing: Billing,
   corrections: readonly Correction[],
 ): Promise<InvoiceDoc[]> {
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
   const revised = new Map<string, RunDoc>();
   const written: InvoiceDoc[] = [];
   for (const { invoice, recharges, plan, run: before } of corrections) {
-    const wrong = (await invoices.findOne({ _id: invoice._id })) as InvoiceDoc;
+    const wrong = (await invoices(tx).findOne({ _id: invoice._id })) as InvoiceDoc;
     const isDraft = wrong.status === "draft";
     const run = await reviseRun(tx, revised.get(before._id) ?? before, isDraft);
     revised.set(run._id, run);
@@ -143,7 +142,7 @@ async function replaceDraft(
   drafts: InvoiceDoc[],
 ): Promise<InvoiceDoc[]> {
   await saveInvoice(tx, discard(wrong, tx.now));
-  if (drafts.length > 0) await tx.collection<InvoiceDoc>(INVOICES).insertMany(drafts);
+  if (drafts.length > 0) await invoices(tx).insertMany(drafts);
   return drafts;
 }
 

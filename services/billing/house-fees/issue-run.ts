@@ -1,12 +1,11 @@
 /** Issues the drafts of a run in the background. */
 import type { Tx } from "#backbone";
-import type { InvoiceDoc } from "../invoices/model.ts";
-import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { findSettings, invoices } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import { compareRun } from "./compare-run.ts";
 import { RunOutdatedError } from "./errors.ts";
 import { type PlanDoc, parsePeriod, windowOf } from "./plan.ts";
-import { PLANS, type RunDoc, saveRun, standingIn } from "./repository.ts";
+import { plans, type RunDoc, saveRun, standingIn } from "./repository.ts";
 import { BATCH, defineRunJob, newRunJob, type RunJobData } from "./run-job.ts";
 import type { Occupancy } from "./units.ts";
 
@@ -24,8 +23,8 @@ export async function checkDrafts(
 ): Promise<void> {
   const { planId, period, status } = run;
   if (status !== "draft") return;
-  const plan = (await tx.collection<PlanDoc>(PLANS).findOne({ _id: planId })) as PlanDoc;
-  const standing = await standingIn(tx.collection<InvoiceDoc>(INVOICES), run);
+  const plan = (await plans(tx).findOne({ _id: planId })) as PlanDoc;
+  const standing = await standingIn(invoices(tx), run);
   const outdated = windowOf(plan, parsePeriod(plan, period))
     ? compareRun({ plan, period, units: unitsFor(plan.payer) }, standing).outdated
     : standing.filter(({ number }) => number === null);
@@ -46,8 +45,7 @@ export async function issueBatch(
   tx: Tx<"billing">,
   { runId, buildingId }: Omit<RunJobData, "part">,
 ): Promise<boolean> {
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
-  const drafts = await invoices
+  const drafts = await invoices(tx)
     .find({ runId, status: "draft" }, { sort: { _id: 1 }, limit: BATCH })
     .toArray();
   if (drafts.length === 0) return false;

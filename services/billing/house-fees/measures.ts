@@ -1,7 +1,7 @@
 /** Saves the fee shares, areas and payers of units. The earlier shares and areas stay in their history. */
 import type { HandlersOf, Tx } from "#backbone";
 import { type History, newestIn, unchanged, withChange } from "#shared/dated";
-import { FEE_UNITS, type FeeUnitDoc } from "./repository.ts";
+import { type FeeUnitDoc, feeUnits } from "./repository.ts";
 
 type Measure = "share" | "area";
 export type FeeUnitChange = { unitId: string } & Partial<
@@ -24,7 +24,7 @@ export async function saveFeeUnits(
   changes: readonly FeeUnitChange[],
   when: { at: string; from: string | null },
 ): Promise<void> {
-  const collection = tx.collection<FeeUnitDoc>(FEE_UNITS);
+  const collection = feeUnits(tx);
   const stored = await collection
     .find({ _id: { $in: changes.map(({ unitId }) => unitId) } })
     .toArray();

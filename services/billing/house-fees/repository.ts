@@ -5,8 +5,9 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { History } from "#shared/dated";
 import type { ResourceDoc } from "#shared/fields";
+import { declareCollection } from "#shared/mongo/collection";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import type { Holder } from "./holders.ts";
 import type { Charges, PlanDoc } from "./plan.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
@@ -93,7 +94,7 @@ export async function standingIn(
 export async function saveRun(tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> {
   const after = { ...run, version: run.version + 1, updatedAt: tx.now };
   const { _id, ...fields } = after;
-  await tx.collection<RunDoc>(RUNS).updateOne({ _id }, { $set: fields });
+  await runs(tx).updateOne({ _id }, { $set: fields });
   return after;
 }
 
@@ -102,18 +103,16 @@ export async function discardDrafts(
   tx: Tx<"billing">,
   filter: Filter<InvoiceDoc>,
 ): Promise<number> {
-  const { modifiedCount } = await tx
-    .collection<InvoiceDoc>(INVOICES)
-    .updateMany(
-      { ...filter, status: "draft" },
-      { $set: { status: "void", updatedAt: tx.now }, $inc: { version: 1 } },
-    );
+  const { modifiedCount } = await invoices(tx).updateMany(
+    { ...filter, status: "draft" },
+    { $set: { status: "void", updatedAt: tx.now }, $inc: { version: 1 } },
+  );
   return modifiedCount;
 }
 
-export const plans = (db: Db) => db.collection<PlanDoc>(PLANS);
-export const runs = (db: Db) => db.collection<RunDoc>(RUNS);
-export const feeUnits = (db: Db) => db.collection<FeeUnitDoc>(FEE_UNITS);
+export const plans = declareCollection<PlanDoc>(PLANS);
+export const runs = declareCollection<RunDoc>(RUNS);
+export const feeUnits = declareCollection<FeeUnitDoc>(FEE_UNITS);
 
 export async function ensureFeeIndexes(db: Db): Promise<void> {
   await Promise.all([

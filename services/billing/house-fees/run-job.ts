@@ -4,7 +4,7 @@
  */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
 import { issuingGroup } from "../issuing/issue.ts";
-import { RUNS, type RunDoc, saveRun } from "./repository.ts";
+import { type RunDoc, runs, saveRun } from "./repository.ts";
 
 /** A batch takes about 0.5 s, which bounds the wait of others who need the building's invoice counter. */
 export const BATCH = 50;
@@ -46,7 +46,7 @@ export const defineRunJob = ({
   kind,
   async run({ data }, { store }): Promise<Settle<"billing">> {
     const findRunning = (tx: Tx<"billing">) =>
-      tx.collection<RunDoc>(RUNS).findOne({ _id: data.runId, status: during });
+      runs(tx).findOne({ _id: data.runId, status: during });
     const advance = async (tx: Tx<"billing">): Promise<boolean> => {
       const run = await findRunning(tx);
       if (!run) return false;

@@ -5,7 +5,7 @@ import type { Call, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { type InvoiceDoc, newDraft } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import { residentOf, type SettingsDoc, sellerOf } from "../invoices/settings.ts";
 import { WHOLE } from "../invoices/tax.ts";
 import { dueOn, type Span } from "./calendar.ts";
@@ -13,7 +13,7 @@ import { compareRun, type PlanPeriod } from "./compare-run.ts";
 import { RunBusyError } from "./errors.ts";
 import { toAccountKeys } from "./identity.ts";
 import type { Charge, PlanDoc } from "./plan.ts";
-import { discardDrafts, RUNS, type RunDoc, saveRun, standingIn } from "./repository.ts";
+import { discardDrafts, type RunDoc, runs, saveRun, standingIn } from "./repository.ts";
 
 const QUESTIONS_AT_A_TIME = 16;
 
@@ -146,11 +146,9 @@ export interface Written {
  */
 export async function writeRun(tx: Tx<"billing">, charging: Charging): Promise<Written> {
   const { plan, period } = charging;
-  const runs = tx.collection<RunDoc>(RUNS);
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
-  const known = await runs.findOne({ planId: plan._id, period });
+  const known = await runs(tx).findOne({ planId: plan._id, period });
   if (known?.status === "crediting") throw new RunBusyError(known.status);
-  const standing = await standingIn(invoices, known);
+  const standing = await standingIn(invoices(tx), known);
   const { missing, open, outdated } = compareRun(charging, standing);
   if (
     known &&
@@ -164,12 +162,12 @@ export async function writeRun(tx: Tx<"billing">, charging: Charging): Promise<W
   const run = known
     ? await reviseRun(tx, { ...known, open }, missing.length > 0)
     : newRun({ _id: newId(), ...about, open }, tx.now);
-  if (!known) await runs.insertOne(run);
+  if (!known) await runs(tx).insertOne(run);
   const added = draftsOf(charging, missing, tx.now, run.version).map((draft) => ({
     ...draft,
     runId: run._id,
   }));
-  if (added.length > 0) await invoices.insertMany(added);
+  if (added.length > 0) await invoices(tx).insertMany(added);
   return { run, added };
 }
 

@@ -3,7 +3,7 @@ import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { publishCorrection } from "../basics/audit.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { RunBusyError, RunIssuedError } from "./errors.ts";
 import { discardDrafts, type RunDoc, saveRun } from "./repository.ts";
@@ -14,7 +14,7 @@ const KIND = "credit-run";
 const CREDITABLE = { status: { $nin: ["draft", "void"] } } satisfies Filter<InvoiceDoc>;
 
 const countCreditable = (tx: Tx<"billing">, { _id: runId }: RunDoc): Promise<number> =>
-  tx.collection<InvoiceDoc>(INVOICES).countDocuments({ runId, ...CREDITABLE });
+  invoices(tx).countDocuments({ runId, ...CREDITABLE });
 
 const isTakenBack = ({ status }: RunDoc): boolean =>
   status === "crediting" || status === "cancelled";
@@ -63,11 +63,10 @@ export const creditRun = defineRunJob({
   during: "crediting",
   after: "cancelled",
   async doBatch(tx, { _id: runId, creditReason: reason = "" }) {
-    const invoices = await tx
-      .collection<InvoiceDoc>(INVOICES)
+    const issued = await invoices(tx)
       .find({ runId, ...CREDITABLE }, { limit: BATCH })
       .toArray();
-    await issueCredits(tx, invoices, { reason, isMistake: true });
-    return invoices.length > 0;
+    await issueCredits(tx, issued, { reason, isMistake: true });
+    return issued.length > 0;
   },
 });

@@ -2,9 +2,11 @@
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import type { Layout } from "#shared/tables/layout";
 
 const LAYOUTS = "table_layouts";
+const layouts = declareCollection<LayoutDoc>(LAYOUTS);
 
 type Kind = "charges" | "balances" | "amounts";
 
@@ -15,8 +17,7 @@ interface LayoutDoc extends Layout {
 
 export function loadLayouts(db: Db, buildingId: string, kind: Kind): Promise<Layout[]> {
   const prefix = `${buildingId}/${kind}/`;
-  return db
-    .collection<LayoutDoc>(LAYOUTS)
+  return layouts(db)
     .find({ _id: { $gt: prefix, $lt: `${prefix}~` } })
     .toArray();
 }
@@ -31,11 +32,9 @@ export async function saveLayout(
   if (!layout?.headings) return;
   const { headings, columns } = layout;
   const checksum = createHash("sha256").update(headings).digest("hex");
-  await tx
-    .collection<LayoutDoc>(LAYOUTS)
-    .replaceOne(
-      { _id: `${buildingId}/${kind}/${checksum}` },
-      { headings, ...(columns && { columns }) },
-      { upsert: true },
-    );
+  await layouts(tx).replaceOne(
+    { _id: `${buildingId}/${kind}/${checksum}` },
+    { headings, ...(columns && { columns }) },
+    { upsert: true },
+  );
 }

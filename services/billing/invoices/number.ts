@@ -3,11 +3,13 @@
  * separate series (`LIME-JOB-2026-5`), so that the building's own have no gaps.
  */
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import { referenceOf } from "../basics/reference.ts";
 
 export type Kind = "invoice" | "credit_note";
 
 const COUNTERS = "counters";
+const counters = declareCollection<CounterDoc>(COUNTERS);
 
 interface CounterDoc {
   _id: string;
@@ -54,9 +56,8 @@ export async function nextNumbers(
 ): Promise<string[]> {
   const { buildingId, kind, year, ofProviders } = series;
   const row = ofProviders ? `job_${kind}` : kind;
-  const counters = tx.collection<CounterDoc>(COUNTERS);
   const advance = async (by: number): Promise<number> => {
-    const counter = await counters.findOneAndUpdate(
+    const counter = await counters(tx).findOneAndUpdate(
       { _id: `${buildingId}/${row}/${year}` },
       { $inc: { value: by } },
       { upsert: true },
@@ -64,7 +65,7 @@ export async function nextNumbers(
     return (counter as CounterDoc).value;
   };
   const counted = await advance(count);
-  const floor = counted === count && (await counters.findOne({ _id: floorId(year) }));
+  const floor = counted === count && (await counters(tx).findOne({ _id: floorId(year) }));
   const last = floor ? await advance(floor.value) : counted;
   return Array.from({ length: count }, (_, index) =>
     numberOf(series, last - count + 1 + index),

@@ -2,6 +2,7 @@ import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import { ensureFileIndexes } from "./files.ts";
 import { canSee, type InvoiceDoc } from "./model.ts";
 import { ARE_FEES } from "./reminder-fee.ts";
@@ -9,8 +10,8 @@ import type { SettingsDoc } from "./settings.ts";
 
 export const INVOICES = "invoices";
 export const SETTINGS = "settings";
-export const invoices = (db: Db) => db.collection<InvoiceDoc>(INVOICES);
-export const settingsOf = (db: Db) => db.collection<SettingsDoc>(SETTINGS);
+export const invoices = declareCollection<InvoiceDoc>(INVOICES);
+export const settingsOf = declareCollection<SettingsDoc>(SETTINGS);
 
 export async function ensureInvoiceIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -90,9 +91,7 @@ export function checkManages(actor: Actor, buildingId: string): void {
 }
 
 export const saveInvoice = (tx: Tx<"billing">, { _id, ...fields }: InvoiceDoc) =>
-  tx
-    .collection<InvoiceDoc>(INVOICES)
-    .updateOne({ _id }, { $set: fields }, { upsert: true });
+  invoices(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
 
 export interface ManagedChange {
   id: string;
@@ -105,7 +104,7 @@ export async function findManaged(
   tx: Tx<"billing">,
   { id, actor, ifMatch }: ManagedChange,
 ): Promise<InvoiceDoc> {
-  const invoice = await tx.collection<InvoiceDoc>(INVOICES).findOne({ _id: id });
+  const invoice = await invoices(tx).findOne({ _id: id });
   if (!invoice || !isManagerOf(actor, invoice.buildingId))
     throw new NotFoundError("The invoice");
   checkVersion(invoice, ifMatch);
@@ -117,9 +116,7 @@ export async function findSettings(
   tx: Tx<"billing">,
   buildingId: string,
 ): Promise<SettingsDoc> {
-  const settings = await tx
-    .collection<SettingsDoc>(SETTINGS)
-    .findOne({ _id: buildingId });
+  const settings = await settingsOf(tx).findOne({ _id: buildingId });
   if (!settings) throw new NotFoundError("The building");
   return settings;
 }

@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { newCreditNote } from "../invoices/credit-note.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { matchFees } from "../invoices/reminder-fee.ts";
-import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { findSettings, invoices } from "../invoices/repository.ts";
 import { closeBook } from "../payers/close.ts";
 import { openBook } from "../payers/open.ts";
 import { issueAll } from "./issue.ts";
@@ -48,12 +48,10 @@ async function reverseRefunds(
 ): Promise<InvoiceDoc[]> {
   if (!refunds[0]) return [];
   const settings = await findSettings(tx, refunds[0].buildingId);
-  await tx
-    .collection<InvoiceDoc>(INVOICES)
-    .updateMany(
-      { _id: { $in: refunds.map(({ _id }) => _id) } },
-      { $set: { status: "void", updatedAt: tx.now }, $inc: { version: 1 } },
-    );
+  await invoices(tx).updateMany(
+    { _id: { $in: refunds.map(({ _id }) => _id) } },
+    { $set: { status: "void", updatedAt: tx.now }, $inc: { version: 1 } },
+  );
   const drafts = refunds.map((one) => draftReversal(one, settings, crediting, tx.now));
   return issueAll(tx, { settings, kind: "invoice", drafts });
 }
@@ -86,14 +84,13 @@ async function creditInvoices(
 
 async function findReminderFees(
   tx: Tx<"billing">,
-  invoices: readonly InvoiceDoc[],
+  credited: readonly InvoiceDoc[],
 ): Promise<InvoiceDoc[]> {
-  const $or = invoices.flatMap(({ _id, reminders }) =>
+  const $or = credited.flatMap(({ _id, reminders }) =>
     reminders > 0 ? matchFees(_id) : [],
   );
   if ($or.length === 0) return [];
-  return tx
-    .collection<InvoiceDoc>(INVOICES)
+  return invoices(tx)
     .find({ $or, status: { $ne: "void" } })
     .toArray();
 }

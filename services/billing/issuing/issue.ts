@@ -8,7 +8,7 @@ import { type NewFile, storedFile, storeFiles } from "../invoices/files.ts";
 import { type InvoiceDoc, issue } from "../invoices/model.ts";
 import { type Kind, nextNumbers } from "../invoices/number.ts";
 import type { renderPdf } from "../invoices/pdf/render.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { isElectronic, type ublOf } from "../invoices/ubl.ts";
 import { postEntries } from "../ledger/postings.ts";
@@ -74,7 +74,7 @@ export async function issueAll(
     done.push({ ...invoice, files: documents.files });
   }
   await storeFiles(tx, files);
-  await tx.collection<InvoiceDoc>(INVOICES).bulkWrite(
+  await invoices(tx).bulkWrite(
     done.map(({ _id, ...fields }) => ({
       updateOne: { filter: { _id }, update: { $set: fields }, upsert: true },
     })),

@@ -3,7 +3,7 @@ import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#bac
 import { endOfDayAfter } from "../basics/days.ts";
 import { aged, type InvoiceDoc, restOf } from "../invoices/model.ts";
 import { scheduleReminders } from "../invoices/reminder-timer.ts";
-import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { findSettings, invoices } from "../invoices/repository.ts";
 
 const KIND = "invoices-due";
 
@@ -38,16 +38,17 @@ export const dueInvoices: JobKind<"billing", Data> = {
   run:
     async ({ data: { buildingId } }): Promise<Settle<"billing">> =>
     async (tx) => {
-      const invoices = tx.collection<InvoiceDoc>(INVOICES);
       const open = {
         buildingId,
         status: { $in: ["issued" as const, "partly_paid" as const] },
       };
-      const due = await invoices.find({ ...open, dueAt: { $lte: tx.now } }).toArray();
+      const due = await invoices(tx)
+        .find({ ...open, dueAt: { $lte: tx.now } })
+        .toArray();
       if (due.length === 0) return;
       const { timeZone } = (await findSettings(tx, buildingId)).house;
       const after = due.map((invoice) => pastDue(invoice, timeZone, tx.now));
-      await invoices.bulkWrite(
+      await invoices(tx).bulkWrite(
         after.map(({ _id, status, dueAt, version, updatedAt }) => ({
           updateOne: {
             filter: { _id },

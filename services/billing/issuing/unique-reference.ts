@@ -3,12 +3,14 @@
  * share a bank account.
  */
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { referenceOfNumber } from "../invoices/number.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 
 const PREFIXES = "prefixes";
+const prefixes = declareCollection<PrefixDoc>(PREFIXES);
 
 /** `_id` is the prefix. */
 interface PrefixDoc {
@@ -22,10 +24,9 @@ async function placeOf(
   tx: Tx<"billing">,
   { _id: id, prefix }: SettingsDoc,
 ): Promise<number> {
-  const prefixes = tx.collection<PrefixDoc>(PREFIXES);
   const doc =
-    (await prefixes.findOne({ _id: prefix, buildingIds: id })) ??
-    (await prefixes.findOneAndUpdate(
+    (await prefixes(tx).findOne({ _id: prefix, buildingIds: id })) ??
+    (await prefixes(tx).findOneAndUpdate(
       { _id: prefix },
       { $push: { buildingIds: id } },
       { upsert: true },
@@ -48,8 +49,7 @@ export async function withUniqueReferences(
   const taken =
     place > 1
       ? issued
-      : await tx
-          .collection<InvoiceDoc>(INVOICES)
+      : await invoices(tx)
           .find({ reference: { $in: plain } }, { projection: { reference: 1 } })
           .toArray();
   const references = new Set(taken.map(({ reference }) => reference));

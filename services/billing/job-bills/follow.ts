@@ -1,12 +1,11 @@
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import { SETTINGS } from "../invoices/repository.ts";
-import type { SettingsDoc } from "../invoices/settings.ts";
+import { settingsOf } from "../invoices/repository.ts";
 import { dayIn } from "../ledger/calendar.ts";
 import { postEntry } from "../ledger/postings.ts";
 import { pairJob } from "./debits.ts";
-import { type BillDoc, billAfter, entryOfCost } from "./model.ts";
-import { BILLS, saveBill } from "./repository.ts";
+import { billAfter, entryOfCost } from "./model.ts";
+import { jobBills, saveBill } from "./repository.ts";
 
 /** Books the cost of a job on account when it ends, and corrects it when a dispute is decided. */
 export async function followBill(
@@ -14,10 +13,8 @@ export async function followBill(
   step: PayloadOf<"job.status_changed">,
 ): Promise<void> {
   const { jobId, buildingId, version } = step;
-  const before = await tx.collection<BillDoc>(BILLS).findOne({ _id: jobId });
-  const settings = await tx
-    .collection<SettingsDoc>(SETTINGS)
-    .findOne({ _id: buildingId });
+  const before = await jobBills(tx).findOne({ _id: jobId });
+  const settings = await settingsOf(tx).findOne({ _id: buildingId });
   const today = dayIn(tx.now, settings?.house.timeZone ?? "UTC");
   const bill = billAfter(before, step, tx.now, today);
   if (!bill) return;

@@ -1,9 +1,10 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import type { BillDoc } from "./model.ts";
 
 export const BILLS = "job_bills";
-export const jobBills = (db: Db) => db.collection<BillDoc>(BILLS);
+export const jobBills = declareCollection<BillDoc>(BILLS);
 
 export async function ensureBillIndexes(db: Db): Promise<void> {
   await jobBills(db).createIndexes([
@@ -15,9 +16,7 @@ export async function ensureBillIndexes(db: Db): Promise<void> {
 }
 
 export const saveBill = (tx: Tx<"billing">, { _id, ...fields }: BillDoc) =>
-  tx.collection<BillDoc>(BILLS).updateOne({ _id }, { $set: fields }, { upsert: true });
+  jobBills(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
 
 export const forgetInBills = (tx: Tx<"billing">, userId: string) =>
-  tx
-    .collection<BillDoc>(BILLS)
-    .updateMany({ providerUserId: userId }, { $set: { providerUserId: null } });
+  jobBills(tx).updateMany({ providerUserId: userId }, { $set: { providerUserId: null } });

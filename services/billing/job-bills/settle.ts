@@ -1,17 +1,15 @@
 /** Finds the payment of a bill among the debits of the building's bank account. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { sumOf } from "../bank-files/credit.ts";
-import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
 import { outgoing } from "../ledger/accounts.ts";
-import { POSTINGS, type PostingDoc, postEntry } from "../ledger/postings.ts";
+import { type PostingDoc, postEntry, postings } from "../ledger/postings.ts";
 import { replacing } from "../payers/load.ts";
-import { ACCOUNTS } from "../payouts/repository.ts";
-import type { AccountDoc } from "../payouts/run.ts";
+import { accounts } from "../payouts/repository.ts";
 import { addsUpTo, PAIR, pairJob } from "./debits.ts";
 import { BillNotDebitedError, BillNotOpenError, BillNotPaidError } from "./errors.ts";
 import { type BillDoc, entryOfReopening, entryOfSettling } from "./model.ts";
-import { BILLS, saveBill } from "./repository.ts";
+import { jobBills, saveBill } from "./repository.ts";
 
 /** Outgoing money since the order, without the costs of bills. Settled bills have taken theirs out. */
 const spentSince = ({ buildingId, currency, orderedOn }: BillDoc) => ({
@@ -23,8 +21,7 @@ const spentSince = ({ buildingId, currency, orderedOn }: BillDoc) => ({
 
 const sumSpent = async (tx: Tx<"billing">, bill: BillDoc): Promise<number> =>
   sumOf(
-    await tx
-      .collection<PostingDoc>(POSTINGS)
+    await postings(tx)
       .find(spentSince(bill), { projection: { amount: 1 } })
       .toArray(),
   );
@@ -76,8 +73,7 @@ export async function reopenBills(
   buildingId: string,
   transferIds: string[],
 ): Promise<void> {
-  const postings = tx.collection<PostingDoc>(POSTINGS);
-  const debits = await postings
+  const debits = await postings(tx)
     .find({
       "subject.id": { $in: transferIds },
       account: outgoing(buildingId),
@@ -89,8 +85,7 @@ export async function reopenBills(
     { paidBy: { $in: debits.map(({ entryId }) => entryId) } },
     { paidBy: { $exists: false } },
   ];
-  const paid = await tx
-    .collection<BillDoc>(BILLS)
+  const paid = await jobBills(tx)
     .find({ buildingId, status: "paid", $or }, { sort: { paidBy: -1, updatedAt: -1 } })
     .toArray();
   const unpaired = debits.filter(
@@ -117,10 +112,11 @@ async function reopen(tx: Tx<"billing">, bill: BillDoc): Promise<BillDoc> {
     version: version + 1,
     updatedAt: tx.now,
   };
-  await tx.collection<BillDoc>(BILLS).bulkWrite([replacing(after)]);
-  const settled = await tx
-    .collection<PostingDoc>(POSTINGS)
-    .findOne({ "subject.id": quoteId, cause: /^job\.settled\// }, { sort: { _id: -1 } });
+  await jobBills(tx).bulkWrite([replacing(after)]);
+  const settled = await postings(tx).findOne(
+    { "subject.id": quoteId, cause: /^job\.settled\// },
+    { sort: { _id: -1 } },
+  );
   await postEntry(tx, {
     ...entryOfReopening(bill),
     ...(settled && { undoes: settled.cause }),
@@ -134,8 +130,7 @@ async function debitOf(
   tx: Tx<"billing">,
   bill: BillDoc,
 ): Promise<PostingDoc | undefined> {
-  const debits = await tx
-    .collection<PostingDoc>(POSTINGS)
+  const debits = await postings(tx)
     .find(
       {
         ...spentSince(bill),
@@ -146,24 +141,16 @@ async function debitOf(
     )
     .toArray();
   if (debits.length === 0) return undefined;
-  const payee = await tx
-    .collection<AccountDoc>(ACCOUNTS)
-    .findOne({ _id: bill.providerUserId ?? "" });
+  const payee = await accounts(tx).findOne({ _id: bill.providerUserId ?? "" });
   for (const debit of debits) {
-    const transfer = await tx
-      .collection<TransferDoc>(TRANSFERS)
-      .findOne({ _id: debit.subject.id });
+    const transfer = await transfers(tx).findOne({ _id: debit.subject.id });
     if (transfer?.status !== "outgoing") continue;
     const text = transfer.text.replace(/\s/g, "").toUpperCase();
     // The provider's account proves nothing for a transfer that names another job.
     const isNamed = /JOB[0-9A-F]{8}/.test(text)
       ? text.includes(bill.reference)
       : payee !== null && transfer.iban === payee.iban;
-    if (
-      isNamed &&
-      !(await tx.collection<BillDoc>(BILLS).findOne({ paidBy: debit.entryId }))
-    )
-      return debit;
+    if (isNamed && !(await jobBills(tx).findOne({ paidBy: debit.entryId }))) return debit;
   }
   return undefined;
 }
@@ -174,8 +161,7 @@ export const pairBills: JobKind<"billing", { buildingId: string }> = {
   run:
     async ({ data: { buildingId } }): Promise<Settle<"billing">> =>
     async (tx) => {
-      const open = await tx
-        .collection<BillDoc>(BILLS)
+      const open = await jobBills(tx)
         .find({ buildingId, status: "open" }, { sort: { _id: 1 } })
         .toArray();
       for (const bill of open) {

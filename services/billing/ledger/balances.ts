@@ -5,9 +5,11 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { WITHOUT_DEADLINE } from "#backbone/support";
+import { declareCollection } from "#shared/mongo/collection";
 import { groupOf, type Line } from "./accounts.ts";
 
 export const BALANCES = "balances";
+export const balances = declareCollection<BalanceDoc>(BALANCES);
 export const SLOTS = 16;
 
 export const slotOf = (entryId: string): number =>
@@ -59,7 +61,7 @@ export async function addToBalances(
         sums.set(_id, { ...sum, amount: sum.amount + line.amount });
       }
   }
-  await tx.collection<BalanceDoc>(BALANCES).bulkWrite(
+  await balances(tx).bulkWrite(
     [...sums.values()].map(({ _id, amount, ...about }) => ({
       updateOne: {
         filter: { _id },
@@ -71,10 +73,12 @@ export async function addToBalances(
 }
 
 export async function ensureBalanceIndexes(db: Db): Promise<void> {
-  const balances = db.collection<BalanceDoc>(BALANCES);
-  await balances.createIndexes([{ key: { buildingId: 1, day: 1 } }, { key: { day: 1 } }]);
-  if ((await balances.findOne({ day: ALWAYS })) === null)
-    await balances.aggregate(SUMMED_UP, WITHOUT_DEADLINE).toArray();
+  await balances(db).createIndexes([
+    { key: { buildingId: 1, day: 1 } },
+    { key: { day: 1 } },
+  ]);
+  if ((await balances(db).findOne({ day: ALWAYS })) === null)
+    await balances(db).aggregate(SUMMED_UP, WITHOUT_DEADLINE).toArray();
 }
 
 /** Backfills all-time balances in a database that has only daily ones. */

@@ -5,7 +5,7 @@ import { upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
 import { dated, dayIn } from "./calendar.ts";
 import { captionsOf } from "./captions.ts";
 import { readCalendar } from "./periods.ts";
-import { POSTINGS, type PostingDoc } from "./postings.ts";
+import { type PostingDoc, postings } from "./postings.ts";
 
 const INCOMPLETE = { day: { $exists: false } };
 
@@ -15,7 +15,7 @@ async function complete(db: Db, old: readonly PostingDoc[]): Promise<void> {
     // Without its account, so that all postings of an entry get the same caption.
     const entryOf = ({ cause, subject }: PostingDoc) => ({ cause, subject, lines: [] });
     const captionOf = await captionsOf({ db }, buildingId, some.map(entryOf));
-    await db.collection<PostingDoc>(POSTINGS).bulkWrite(
+    await postings(db).bulkWrite(
       some.map((posting) => {
         const days = dated(posting.at, calendar);
         const countedOn = dayIn(posting.at, "UTC");
@@ -38,9 +38,7 @@ export async function completePostings(
   only: Filter<PostingDoc> = {},
 ): Promise<void> {
   await upgradeDocuments(
-    db
-      .collection<PostingDoc>(POSTINGS)
-      .find({ ...only, ...INCOMPLETE }, WITHOUT_DEADLINE),
+    postings(db).find({ ...only, ...INCOMPLETE }, WITHOUT_DEADLINE),
     (old) => complete(db, old),
     logger,
   );

@@ -7,7 +7,8 @@ import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import type { ResourceDoc } from "#shared/fields";
-import { readSettings, SETTINGS } from "../invoices/repository.ts";
+import { declareCollection } from "#shared/mongo/collection";
+import { readSettings, settingsOf } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { SLOTS } from "./balances.ts";
 import type { Calendar } from "./calendar.ts";
@@ -33,7 +34,8 @@ interface GateDoc {
   passes: number;
 }
 
-export const periods = (db: Db) => db.collection<PeriodDoc>(PERIODS);
+export const periods = declareCollection<PeriodDoc>(PERIODS);
+const gates = declareCollection<GateDoc>(GATES);
 
 export async function ensurePeriodIndexes(db: Db): Promise<void> {
   await periods(db).createIndexes([
@@ -53,27 +55,23 @@ export async function holdCalendar(
   buildingId: string,
   slot: number,
 ): Promise<Calendar> {
-  const gate = await tx
-    .collection<GateDoc>(GATES)
-    .findOneAndUpdate(
-      { _id: `${buildingId}/${slot}` },
-      { $inc: { passes: 1 } },
-      { upsert: true },
-    );
-  const settings = await tx
-    .collection<SettingsDoc>(SETTINGS)
-    .findOne({ _id: buildingId });
+  const gate = await gates(tx).findOneAndUpdate(
+    { _id: `${buildingId}/${slot}` },
+    { $inc: { passes: 1 } },
+    { upsert: true },
+  );
+  const settings = await settingsOf(tx).findOne({ _id: buildingId });
   return calendarOf(settings, gate);
 }
 
 export const readCalendar = async (db: Db, buildingId: string): Promise<Calendar> =>
   calendarOf(
     await readSettings(db, buildingId),
-    await db.collection<GateDoc>(GATES).findOne({ _id: `${buildingId}/0` }),
+    await gates(db).findOne({ _id: `${buildingId}/0` }),
   );
 
 export async function savePeriod(tx: Tx<"billing">, period: PeriodDoc): Promise<void> {
-  await tx.collection<GateDoc>(GATES).bulkWrite(
+  await gates(tx).bulkWrite(
     Array.from({ length: SLOTS }, (_, slot) => ({
       updateOne: {
         filter: { _id: `${period.buildingId}/${slot}` },
@@ -82,5 +80,5 @@ export async function savePeriod(tx: Tx<"billing">, period: PeriodDoc): Promise<
       },
     })),
   );
-  await tx.collection<PeriodDoc>(PERIODS).insertOne(period);
+  await periods(tx).insertOne(period);
 }

@@ -7,6 +7,7 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { declareCollection } from "#shared/mongo/collection";
 import type { Subject } from "../card-payments/model.ts";
 import type { Account, Line } from "./accounts.ts";
 import { addToBalances, ensureBalanceIndexes, slotOf } from "./balances.ts";
@@ -15,6 +16,7 @@ import { type Caption, captionsOf, ensureCaptionIndexes } from "./captions.ts";
 import { holdCalendar } from "./periods.ts";
 
 export const POSTINGS = "postings";
+export const postings = declareCollection<PostingDoc>(POSTINGS);
 
 /** The subject of an entry. It is the bank transfer itself until that is matched to an invoice. */
 export interface About {
@@ -110,11 +112,10 @@ export async function postEntries(
     entryId: newId(),
     lines: balanced(entry),
   }));
-  const postings = tx.collection<PostingDoc>(POSTINGS);
   const causes = entries.flatMap(({ cause, undoes }) =>
     undoes ? [cause, undoes] : cause,
   );
-  const there = await postings
+  const there = await postings(tx)
     .find(
       { cause: { $in: causes } },
       { projection: { cause: 1, movedOn: 1, day: 1, at: 1 } },
@@ -142,7 +143,7 @@ export async function postEntries(
         calendar,
       ),
     }));
-    await postings.insertMany(
+    await postings(tx).insertMany(
       posted.flatMap(({ entry, lines, ...stamp }) => {
         const { cause, subject, currency, undoes } = entry;
         const about = { cause, subject, currency, buildingId, correlationId };
@@ -165,7 +166,7 @@ export async function postEntries(
 
 export async function ensureLedgerIndexes(db: Db): Promise<void> {
   await Promise.all([
-    db.collection<PostingDoc>(POSTINGS).createIndexes([
+    postings(db).createIndexes([
       { key: { cause: 1, account: 1 }, unique: true },
       { key: { account: 1, currency: 1, _id: 1 } },
       { key: { "subject.id": 1, _id: 1 } },

@@ -1,5 +1,5 @@
 import type { Tx } from "#backbone";
-import { BALANCES, type BalanceDoc } from "./balances.ts";
+import { balances } from "./balances.ts";
 import { addedUp, keptBalances } from "./trial-balance.ts";
 
 /**
@@ -7,17 +7,17 @@ import { addedUp, keptBalances } from "./trial-balance.ts";
  * entry posted meanwhile is no difference. Two rebuilds at once conflict, so only one of them corrects.
  */
 export async function correctBalances(tx: Tx<"billing">, buildingId: string) {
-  const { postings, balances } = await addedUp(
+  const { postings, balances: sums } = await addedUp(
     tx.db,
     { buildingId },
     { session: tx.session },
   );
   const kept = await keptBalances(tx.db, { buildingId }, { session: tx.session });
-  const wrong = [...new Map([...kept, ...balances])]
+  const wrong = [...new Map([...kept, ...sums])]
     .map(([key, one]) => ({
       ...one,
       key,
-      balance: balances.get(key)?.balance ?? 0,
+      balance: sums.get(key)?.balance ?? 0,
       was: kept.get(key)?.balance ?? 0,
     }))
     .filter(({ balance, was }) => balance !== was);
@@ -28,7 +28,6 @@ export async function correctBalances(tx: Tx<"billing">, buildingId: string) {
       upsert: true,
     },
   }));
-  if (corrections.length > 0)
-    await tx.collection<BalanceDoc>(BALANCES).bulkWrite(corrections);
+  if (corrections.length > 0) await balances(tx).bulkWrite(corrections);
   return { postings, corrected: wrong.map(({ key, day, ...correction }) => correction) };
 }

@@ -6,7 +6,7 @@ import { type Migration, WITHOUT_DEADLINE } from "#backbone/support";
 import { type Dated, dated } from "./calendar.ts";
 import type { Caption } from "./captions.ts";
 import { inTransaction } from "./migration-transaction.ts";
-import { holdCalendar, PERIODS, type PeriodDoc } from "./periods.ts";
+import { holdCalendar, periods } from "./periods.ts";
 import {
   type Entry,
   type LedgerWriter,
@@ -67,7 +67,6 @@ async function redate(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
   }
 
   // A period that was closed before the reversal was made would not have had it anyway.
-  const periods = tx.collection<PeriodDoc>(PERIODS);
   const affected = {
     buildingId,
     createdAt: { $gte: at },
@@ -82,8 +81,8 @@ async function redate(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
     amount,
     currency,
   };
-  await periods.updateMany(affected, { $addToSet: { misdated: note } });
-  return (await periods.find(affected).toArray()).map(({ until }) => until);
+  await periods(tx).updateMany(affected, { $addToSet: { misdated: note } });
+  return (await periods(tx).find(affected).toArray()).map(({ until }) => until);
 }
 
 export const redateReversals: Migration = async (db, logger) => {

@@ -1,8 +1,8 @@
 /** Computes the trial balance from the balances projection, and recomputes that projection from the postings. */
 import type { ClientSession, Db } from "mongodb";
 import { groupOf } from "./accounts.ts";
-import { ALWAYS, BALANCES, type BalanceDoc } from "./balances.ts";
-import { POSTINGS, type PostingDoc } from "./postings.ts";
+import { ALWAYS, balances } from "./balances.ts";
+import { type PostingDoc, postings } from "./postings.ts";
 
 export interface AccountBalance {
   account: string;
@@ -16,8 +16,7 @@ export const balancesOf = (
   buildingId?: string,
   day?: string,
 ): Promise<AccountBalance[]> =>
-  db
-    .collection<BalanceDoc>(BALANCES)
+  balances(db)
     .aggregate<AccountBalance>([
       {
         $match: {
@@ -75,7 +74,7 @@ export async function addedUp(
 ): Promise<{ postings: number; balances: Map<string, DayBalance> }> {
   const inUtc = { $dateToString: { date: "$at", format: "%Y-%m-%d" } };
   const day = { $ifNull: ["$countedOn", "$day", inUtc] };
-  const sums = db.collection<PostingDoc>(POSTINGS).aggregate<{
+  const sums = postings(db).aggregate<{
     _id: Pick<PostingDoc, "buildingId" | "account" | "currency"> & { day: string };
     balance: number;
     count: number;
@@ -98,16 +97,16 @@ export async function addedUp(
     options,
   );
   const balances = new Map<string, DayBalance>();
-  let postings = 0;
+  let postingCount = 0;
   for await (const { _id, balance, count } of sums) {
-    postings += count;
+    postingCount += count;
     for (const day of [ALWAYS, _id.day]) {
       const one = { ..._id, day, account: groupOf(_id.account), balance };
       const known = balances.get(keyOf(one));
       balances.set(keyOf(one), { ...one, balance: balance + (known?.balance ?? 0) });
     }
   }
-  return { postings, balances };
+  return { postings: postingCount, balances };
 }
 
 /** The projection's stored balances, keyed as in `addedUp`. */
@@ -116,14 +115,14 @@ export async function keptBalances(
   only: { buildingId?: string } = {},
   options: { session?: ClientSession } = {},
 ): Promise<Map<string, DayBalance>> {
-  const balances = new Map<string, DayBalance>();
-  const all = db.collection<BalanceDoc>(BALANCES).find(only, options);
+  const sums = new Map<string, DayBalance>();
+  const all = balances(db).find(only, options);
   for await (const { amount, buildingId, account, currency, day } of all) {
     const one = { buildingId, account, currency, day, balance: amount };
-    balances.set(keyOf(one), {
+    sums.set(keyOf(one), {
       ...one,
-      balance: amount + (balances.get(keyOf(one))?.balance ?? 0),
+      balance: amount + (sums.get(keyOf(one))?.balance ?? 0),
     });
   }
-  return balances;
+  return sums;
 }

@@ -1,7 +1,6 @@
 /** Books and reverses what a manager records: receipts, repayments, opening balances and write-offs. */
 import type { Tx } from "#backbone";
-import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
 import { Desk } from "../bank-matching/desk.ts";
 import { SAME_DAYS } from "../bank-matching/expected.ts";
 import { publishCorrection } from "../basics/audit.ts";
@@ -19,7 +18,7 @@ import {
 import { entryOfManual, type ItemDoc, netOf, signed } from "../payers/item.ts";
 import { loadAccounts, loadAllocations, loadItems } from "../payers/load.ts";
 import { reverseReceipts } from "../payers/receipts.ts";
-import { ITEMS } from "../payers/repository.ts";
+import { items } from "../payers/repository.ts";
 import { debtsOf } from "../payers/sales.ts";
 
 /** @throws InStatementError if a bank statement has brought the same money, or has it as outgoing to the payer's IBAN */
@@ -33,7 +32,7 @@ async function checkNotInStatement(
   const day = daysAround(item.day, SAME_DAYS);
   const iban = { $in: book.accounts.get(accountId).ibans };
   const twin =
-    (await tx.collection<ItemDoc>(ITEMS).findOne({
+    (await items(tx).findOne({
       accountId,
       side,
       amount,
@@ -43,7 +42,7 @@ async function checkNotInStatement(
       isManual: false,
       takenBack: 0,
     })) ??
-    (await tx.collection<TransferDoc>(TRANSFERS).findOne({
+    (await transfers(tx).findOne({
       buildingId,
       amount: signed(item),
       currency,
@@ -70,8 +69,7 @@ export async function checkIsNew(
   // Equal instalments are common, so only a caller who can ask a person wants this check.
   if (!checkRecorded) return;
   const { accountId, kind, amount, currency, way, day } = item;
-  const twins = await tx
-    .collection<ItemDoc>(ITEMS)
+  const twins = await items(tx)
     .find({
       accountId,
       kind,

@@ -2,25 +2,16 @@
 import type { HandlersOf, Tx } from "#backbone";
 import { isOver } from "../card-payments/decisions.ts";
 import { lookAt } from "../card-payments/look.ts";
-import {
-  holdOf,
-  type PaymentDoc,
-  type RefundDoc,
-  type Subject,
-} from "../card-payments/model.ts";
-import { PAYMENTS, REFUNDS } from "../card-payments/repository.ts";
+import { holdOf, type Subject } from "../card-payments/model.ts";
+import { payments, refunds } from "../card-payments/repository.ts";
 import { withdrawPayment } from "../card-payments/withdraw.ts";
 import { sendAgain } from "./refunds.ts";
 
 /** Polls pending payments immediately and retries failed refunds. */
 async function moveMoney(tx: Tx<"billing">, { id }: Subject): Promise<void> {
-  const refunds = tx.collection<RefundDoc>(REFUNDS);
-  for (const payment of await tx
-    .collection<PaymentDoc>(PAYMENTS)
-    .find({ "subject.id": id })
-    .toArray()) {
+  for (const payment of await payments(tx).find({ "subject.id": id }).toArray()) {
     if (!isOver(payment)) await tx.reschedule(lookAt(payment, tx.now));
-    for (const refund of await refunds
+    for (const refund of await refunds(tx)
       .find({ paymentId: payment._id, status: "failed" })
       .toArray())
       await sendAgain(tx, payment, refund);

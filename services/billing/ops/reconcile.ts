@@ -3,9 +3,9 @@ import type { Db } from "mongodb";
 import pLimit from "p-limit";
 import type { BillingDeps } from "../card-payments/deps.ts";
 import { PaymentsOffError, ProviderRefusedError } from "../card-payments/errors.ts";
-import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
+import type { PaymentDoc } from "../card-payments/model.ts";
 import type { Seen } from "../card-payments/provider.ts";
-import { REFUNDS } from "../card-payments/repository.ts";
+import { refunds } from "../card-payments/repository.ts";
 
 /** The maximum number of concurrent requests to the provider. */
 const AT_A_TIME = 5;
@@ -41,8 +41,7 @@ export function differencesOf(
  * refunds.
  */
 async function sentBack(db: Db, ids: readonly string[]): Promise<Map<string, number>> {
-  const sums = await db
-    .collection<RefundDoc>(REFUNDS)
+  const sums = await refunds(db)
     .aggregate<{ _id: string; sum: number }>([
       { $match: { paymentId: { $in: ids }, status: "succeeded", ref: { $ne: null } } },
       { $group: { _id: "$paymentId", sum: { $sum: "$amount" } } },

@@ -1,7 +1,7 @@
 /** The next step of a refund that has failed. */
 import type { Tx } from "#backbone";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
-import { REFUNDS } from "../card-payments/repository.ts";
+import { refunds } from "../card-payments/repository.ts";
 import { refundJob } from "../card-settlement/send-refund.ts";
 
 /** Updates a refund, clearing the provider's reference and error from the failed attempt. */
@@ -19,7 +19,7 @@ export async function changed(
     updatedAt: tx.now,
   };
   const { _id, ...fields } = after;
-  await tx.collection<RefundDoc>(REFUNDS).updateOne({ _id }, { $set: fields });
+  await refunds(tx).updateOne({ _id }, { $set: fields });
   return after;
 }
 

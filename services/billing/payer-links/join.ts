@@ -8,14 +8,13 @@ import {
 } from "#backbone";
 import { nameKey } from "#shared/text/name-key";
 import { FEE_UNITS } from "../house-fees/repository.ts";
-import type { InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
-import { type AccountDoc, markOf } from "../payers/account.ts";
+import { invoices } from "../invoices/repository.ts";
+import { markOf } from "../payers/account.ts";
 import { Book } from "../payers/book.ts";
 import { accountIdsOf } from "../payers/find.ts";
 import { saveBook } from "../payers/load.ts";
 import { link } from "../payers/merge.ts";
-import { ACCOUNTS } from "../payers/repository.ts";
+import { accounts } from "../payers/repository.ts";
 
 const KIND = "join-account";
 
@@ -55,8 +54,7 @@ async function openForDrafts(
   listed: readonly Listed[],
 ): Promise<void> {
   const marks = new Set(listed.map(({ name, unitId }) => markOf(name, unitId)));
-  const drafts = await tx
-    .collection<InvoiceDoc>(INVOICES)
+  const drafts = await invoices(tx)
     .find({
       unitId: { $in: listed.map(({ unitId }) => unitId) },
       status: "draft",
@@ -93,12 +91,11 @@ export const joinAccount: JobKind<"billing", Data> = {
         ...(email ? await holdersWith(tx, buildingId, email) : []),
       ];
       if (listed.length > 0) await openForDrafts(tx, listed);
-      const accounts = tx.collection<AccountDoc>(ACCOUNTS);
       const theirs = {
         names: { $in: listed.map(({ name }) => nameKey(name)) },
         marks: { $in: listed.map(({ name, unitId }) => markOf(name, unitId)) },
       };
-      const found = await accounts
+      const found = await accounts(tx)
         .find({
           buildingId,
           payerId: null,
@@ -122,10 +119,8 @@ export const onResident = {
   "resident.verified": async ({ payload: { userId, buildingId, unitId } }, tx) => {
     const unlinked = { buildingId, payerId: null };
     const isNeeded =
-      (await tx.collection<AccountDoc>(ACCOUNTS).findOne(unlinked)) ??
-      (await tx
-        .collection<InvoiceDoc>(INVOICES)
-        .findOne({ ...unlinked, status: "draft" }));
+      (await accounts(tx).findOne(unlinked)) ??
+      (await invoices(tx).findOne({ ...unlinked, status: "draft" }));
     const data = { userId, buildingId, unitId };
     if (isNeeded) await tx.schedule({ kind: KIND, key: `${userId}/${unitId}`, data });
   },

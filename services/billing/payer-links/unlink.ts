@@ -5,10 +5,9 @@
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import type { InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
-import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
+import { type PostingDoc, postings } from "../ledger/postings.ts";
 import {
   type AccountDoc,
   changed,
@@ -20,10 +19,9 @@ import { Book } from "../payers/book.ts";
 import { closeBook } from "../payers/close.ts";
 import { offsetEarlierMoney } from "../payers/earlier-money.ts";
 import { NotLinkedError } from "../payers/errors.ts";
-import type { AllocationDoc, ItemDoc } from "../payers/item.ts";
 import { loadAllocations } from "../payers/load.ts";
 import { moveDocuments, saveWithInvoices } from "../payers/merge.ts";
-import { ALLOCATIONS, ITEMS, type Writer } from "../payers/repository.ts";
+import { allocations, items, type Writer } from "../payers/repository.ts";
 import { postingsOf } from "../payers/standing.ts";
 import { type Contents, findLoginsShare, type Share } from "./divide.ts";
 
@@ -45,16 +43,12 @@ export async function loadContents(
   return {
     account,
     userId,
-    invoices: await tx
-      .collection<InvoiceDoc>(INVOICES)
+    invoices: await invoices(tx)
       .find({ ...own, number: { $ne: null } }, { sort: { issuedAt: 1 } })
       .toArray(),
-    items: await tx.collection<ItemDoc>(ITEMS).find(own).toArray(),
-    allocations: await tx.collection<AllocationDoc>(ALLOCATIONS).find(own).toArray(),
-    postings: await tx
-      .collection<PostingDoc>(POSTINGS)
-      .find(postingsOf(account))
-      .toArray(),
+    items: await items(tx).find(own).toArray(),
+    allocations: await allocations(tx).find(own).toArray(),
+    postings: await postings(tx).find(postingsOf(account)).toArray(),
   };
 }
 

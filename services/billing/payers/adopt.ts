@@ -3,23 +3,19 @@
  * that money already.
  */
 import { type Migration, upgradeDocuments, WITHOUT_DEADLINE } from "#backbone/support";
-import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
 import { dayIn } from "../basics/days.ts";
-import type { PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import { payments } from "../card-payments/repository.ts";
 import { type InvoiceDoc, paymentIdOf, receive, restOf } from "../invoices/model.ts";
-import { INVOICES, invoices, SETTINGS } from "../invoices/repository.ts";
-import type { SettingsDoc } from "../invoices/settings.ts";
+import { INVOICES, invoices, settingsOf } from "../invoices/repository.ts";
 import { inTransaction } from "../ledger/migration-transaction.ts";
 import { changed, union } from "./account.ts";
 import { Book } from "./book.ts";
 import { accountIdsOf, isByName } from "./find.ts";
 import { type AllocationDoc, type ItemDoc, type NewItem, newItem } from "./item.ts";
 import { loadAccounts, loadAllocations, loadInto, replacing, saveBook } from "./load.ts";
-import type { ReceiptDoc } from "./receipt.ts";
-import { RECEIPTS } from "./receipts.ts";
-import { ITEMS, type Writer } from "./repository.ts";
+import { receipts } from "./receipts.ts";
+import { items, type Writer } from "./repository.ts";
 
 /** Issued by an earlier release, or paid or credited by one of its nodes during an upgrade. */
 const isOutdated = (invoice: InvoiceDoc): boolean =>
@@ -75,33 +71,30 @@ async function sourcesOf(
   const invoiceId = { $in: old.map(({ _id }) => _id) };
   const bySource = new Map(old.map(({ _id, source }) => [source, _id]));
   const ahead = old.flatMap((invoice) => paymentIdOf(invoice) ?? []);
-  const receipts = await tx
-    .collection<ReceiptDoc>(RECEIPTS)
+  const foundReceipts = await receipts(tx)
     .find({ invoiceId, status: "booked" })
     .toArray();
-  const transfers = await tx
-    .collection<TransferDoc>(TRANSFERS)
+  const foundTransfers = await transfers(tx)
     .find({ invoiceId, status: "matched", parts: { $exists: false } })
     .toArray();
-  const payments = await tx
-    .collection<PaymentDoc>(PAYMENTS)
+  const foundPayments = await payments(tx)
     .find({
       $or: [{ "subject.id": invoiceId }, { _id: { $in: ahead } }],
       status: "succeeded",
     })
     .toArray();
   const all = [
-    ...receipts.map(({ _id, invoiceId, amount, day, way, note }) => ({
+    ...foundReceipts.map(({ _id, invoiceId, amount, day, way, note }) => ({
       ...{ _id, invoiceId, amount, day, way, note },
       isManual: true,
     })),
-    ...transfers.map(({ _id, invoiceId, amount, day, iban }) => ({
+    ...foundTransfers.map(({ _id, invoiceId, amount, day, iban }) => ({
       ...{ _id, invoiceId, amount, day, iban },
       way: "transfer" as const,
       transferId: _id,
     })),
     // The ones with refunds last: they get what the others leave of `paid`.
-    ...payments
+    ...foundPayments
       .sort((a, b) => a.refundedAmount - b.refundedAmount)
       .map(({ _id, subject, amount, paidAt, createdAt }) => ({
         _id,
@@ -112,7 +105,7 @@ async function sourcesOf(
         paymentId: _id,
       })),
   ];
-  const known = await tx.collection<ItemDoc>(ITEMS).idsAmong(all.map(({ _id }) => _id));
+  const known = await items(tx).idsAmong(all.map(({ _id }) => _id));
   return Map.groupBy(
     all.filter(({ _id }) => !known.has(_id)),
     (source) => source.invoiceId,
@@ -122,12 +115,10 @@ async function sourcesOf(
 /** The ids of the items in the book whose receipt an old node has reversed, or whose transfer it has released. */
 async function goneAmong(tx: Writer, items: readonly ItemDoc[]): Promise<Set<string>> {
   if (items.length === 0) return new Set();
-  const reversed = await tx
-    .collection<ReceiptDoc>(RECEIPTS)
+  const reversed = await receipts(tx)
     .find({ _id: { $in: items.map(({ _id }) => _id) }, status: "reversed" })
     .toArray();
-  const released = await tx
-    .collection<TransferDoc>(TRANSFERS)
+  const released = await transfers(tx)
     .find({
       _id: { $in: items.flatMap(({ transferId }) => transferId ?? []) },
       status: { $ne: "matched" },
@@ -205,9 +196,7 @@ async function adopt(tx: Writer, ids: readonly string[]): Promise<void> {
     .sort((a, b) => (a._id < b._id ? -1 : 1));
   const [first] = old;
   if (!first) return;
-  const settings = await tx
-    .collection<SettingsDoc>(SETTINGS)
-    .findOne({ _id: first.buildingId });
+  const settings = await settingsOf(tx).findOne({ _id: first.buildingId });
   await place(tx, book, old);
   const sources = await sourcesOf(tx, old, settings?.house.timeZone ?? "UTC");
   const allocated = old.flatMap((one) => (one.allocated ? one._id : []));
@@ -216,9 +205,7 @@ async function adopt(tx: Writer, ids: readonly string[]): Promise<void> {
   for (const { _id } of old)
     fill(book, book.invoices.get(_id), sources.get(_id) ?? [], gone);
   await saveBook(tx, book);
-  await tx
-    .collection<InvoiceDoc>(INVOICES)
-    .bulkWrite(book.invoices.changed.map(replacing));
+  await invoices(tx).bulkWrite(book.invoices.changed.map(replacing));
 }
 
 /** For code that may meet an invoice of an old node before the migration has. @returns the invoices, up to date */
@@ -233,7 +220,7 @@ export async function upToDate(
     old.map(({ _id }) => _id),
   );
   const _id = { $in: some.map((one) => one._id) };
-  return tx.collection<InvoiceDoc>(INVOICES).find({ _id }).toArray();
+  return invoices(tx).find({ _id }).toArray();
 }
 
 export const openAccounts: Migration = (db, logger) =>

@@ -6,8 +6,7 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { dayIn } from "../basics/days.ts";
-import type { InvoiceDoc } from "../invoices/model.ts";
-import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { findSettings, invoices } from "../invoices/repository.ts";
 import { type Entry, postEntries } from "../ledger/postings.ts";
 import type { Book } from "./book.ts";
 import { entryOfManual, type ItemDoc, netOf, newItem } from "./item.ts";
@@ -31,15 +30,14 @@ async function dropInvoiced(
 ): Promise<ItemDoc[]> {
   if (!items[0]) return [];
   const { house } = await findSettings(tx, items[0].buildingId);
-  const invoices = await tx
-    .collection<InvoiceDoc>(INVOICES)
+  const found = await invoices(tx)
     .find(
       { accountId: { $in: listAccountIds(items) }, number: { $ne: null } },
       { projection: { accountId: 1, issuedAt: 1 }, sort: { issuedAt: -1 } },
     )
     .toArray();
   const firstIssued = new Map(
-    invoices.map(({ accountId, issuedAt }) => [accountId, issuedAt]),
+    found.map(({ accountId, issuedAt }) => [accountId, issuedAt]),
   );
   return items.filter(({ accountId, day }) => {
     const issuedAt = firstIssued.get(accountId);

@@ -1,18 +1,15 @@
 /** Joins accounts with each other and with logins. No posting moves: an account lists its names in the ledger. */
 
 import type { Tx } from "#backbone";
-import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
-import type { InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import { type AccountDoc, changed, isUnconfirmed, joined, union } from "./account.ts";
 import { Book } from "./book.ts";
 import { closeBook } from "./close.ts";
 import { offsetEarlierMoney } from "./earlier-money.ts";
 import { OtherLoginError } from "./errors.ts";
-import type { AllocationDoc, ItemDoc } from "./item.ts";
 import { loadCredits, replacing } from "./load.ts";
-import { ACCOUNTS, ALLOCATIONS, ITEMS } from "./repository.ts";
+import { accounts, allocations, items } from "./repository.ts";
 import { scheduleRevisions } from "./revision-timer.ts";
 
 /** Saves the account, and shows its invoices to its login. */
@@ -21,13 +18,11 @@ export async function saveWithInvoices(
   account: AccountDoc,
 ): Promise<AccountDoc> {
   const { _id: accountId, payerId } = account;
-  await tx.collection<AccountDoc>(ACCOUNTS).bulkWrite([replacing(account)]);
-  await tx
-    .collection<InvoiceDoc>(INVOICES)
-    .updateMany(
-      { accountId, payerId: { $ne: payerId } },
-      { $set: { payerId, updatedAt: tx.now }, $inc: { version: 1 } },
-    );
+  await accounts(tx).bulkWrite([replacing(account)]);
+  await invoices(tx).updateMany(
+    { accountId, payerId: { $ne: payerId } },
+    { $set: { payerId, updatedAt: tx.now }, $inc: { version: 1 } },
+  );
   return account;
 }
 
@@ -40,13 +35,14 @@ export async function moveDocuments(
 ): Promise<void> {
   const from = { accountId: fromId, ...(ids && { _id: { $in: ids } }) };
   const moved = { $set: { accountId: toId, updatedAt: tx.now }, $inc: { version: 1 } };
-  const shown = await tx.collection<ItemDoc>(ITEMS).find(from).toArray();
-  await tx.collection<InvoiceDoc>(INVOICES).updateMany(from, moved);
-  await tx.collection<ItemDoc>(ITEMS).updateMany(from, moved);
-  await tx
-    .collection<AllocationDoc>(ALLOCATIONS)
-    .updateMany({ accountId: fromId, ...(ids && { itemId: { $in: ids } }) }, moved);
-  await tx.collection<TransferDoc>(TRANSFERS).updateMany(
+  const shown = await items(tx).find(from).toArray();
+  await invoices(tx).updateMany(from, moved);
+  await items(tx).updateMany(from, moved);
+  await allocations(tx).updateMany(
+    { accountId: fromId, ...(ids && { itemId: { $in: ids } }) },
+    moved,
+  );
+  await transfers(tx).updateMany(
     {
       _id: { $in: shown.flatMap(({ transferId }) => transferId ?? []) },
       "parts.accountId": fromId,
@@ -63,7 +59,7 @@ export async function merge(
   other: AccountDoc,
 ): Promise<AccountDoc> {
   if (account.payerId !== null && other.payerId !== null) throw new OtherLoginError();
-  await tx.collection<AccountDoc>(ACCOUNTS).deleteOne({ _id: other._id });
+  await accounts(tx).deleteOne({ _id: other._id });
   await moveDocuments(tx, other._id, account._id);
   const after = await saveWithInvoices(
     tx,
@@ -89,9 +85,7 @@ export async function link(
   if (account.payerId !== null && account.payerId !== userId) throw new OtherLoginError();
   const { _id: accountId, buildingId } = account;
   tx.publish("payer_account.linked", { buildingId, accountId, userId, by });
-  const own = await tx
-    .collection<AccountDoc>(ACCOUNTS)
-    .findOne({ buildingId, ledgers: userId });
+  const own = await accounts(tx).findOne({ buildingId, ledgers: userId });
   if (own && own._id !== account._id) return merge(tx, account, own);
   const ledgers = union(account.ledgers, [userId]);
   return saveWithInvoices(

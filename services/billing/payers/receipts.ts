@@ -1,9 +1,10 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import type { ReceiptDoc } from "./receipt.ts";
 
 export const RECEIPTS = "receipts";
-export const receipts = (db: Db) => db.collection<ReceiptDoc>(RECEIPTS);
+export const receipts = declareCollection<ReceiptDoc>(RECEIPTS);
 
 export const ensureBookIndexes = async (db: Db): Promise<void> => {
   await receipts(db).createIndexes([
@@ -18,7 +19,7 @@ export const reverseReceipts = (
   ids: readonly string[],
   changes: Partial<Pick<ReceiptDoc, "note">> = {},
 ) =>
-  tx.collection<ReceiptDoc>(RECEIPTS).updateMany(
+  receipts(tx).updateMany(
     { _id: { $in: [...ids] } },
     {
       $set: { status: "reversed", updatedAt: tx.now, ...changes },
@@ -28,9 +29,7 @@ export const reverseReceipts = (
 
 /** For receipts whose return by the bank was a mistake. */
 export const restoreReceipts = (tx: Tx<"billing">, ids: readonly string[]) =>
-  tx
-    .collection<ReceiptDoc>(RECEIPTS)
-    .updateMany(
-      { _id: { $in: [...ids] } },
-      { $set: { status: "booked", updatedAt: tx.now }, $inc: { version: 1 } },
-    );
+  receipts(tx).updateMany(
+    { _id: { $in: [...ids] } },
+    { $set: { status: "booked", updatedAt: tx.now }, $inc: { version: 1 } },
+  );

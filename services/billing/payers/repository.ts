@@ -2,6 +2,7 @@ import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import type { ManagedChange } from "../invoices/repository.ts";
 import type { AccountDoc } from "./account.ts";
@@ -10,9 +11,9 @@ import type { AllocationDoc, ItemDoc } from "./item.ts";
 export const ACCOUNTS = "payer_accounts";
 export const ITEMS = "account_items";
 export const ALLOCATIONS = "allocations";
-export const accounts = (db: Db) => db.collection<AccountDoc>(ACCOUNTS);
-export const items = (db: Db) => db.collection<ItemDoc>(ITEMS);
-export const allocations = (db: Db) => db.collection<AllocationDoc>(ALLOCATIONS);
+export const accounts = declareCollection<AccountDoc>(ACCOUNTS);
+export const items = declareCollection<ItemDoc>(ITEMS);
+export const allocations = declareCollection<AllocationDoc>(ALLOCATIONS);
 
 /** As much of a transaction as a migration has. */
 export type Writer = Pick<Tx<"billing">, "collection" | "now">;
@@ -74,7 +75,7 @@ export async function findManagedAccount(
   tx: Writer,
   { id, actor, ifMatch }: Omit<ManagedChange, "ifMatch"> & Partial<ManagedChange>,
 ): Promise<AccountDoc> {
-  const account = await tx.collection<AccountDoc>(ACCOUNTS).findOne({ _id: id });
+  const account = await accounts(tx).findOne({ _id: id });
   if (!account || !isManagerOf(actor, account.buildingId))
     throw new NotFoundError("The account");
   checkVersion(account, ifMatch);

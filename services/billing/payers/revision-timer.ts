@@ -1,11 +1,10 @@
 /** Has the reminder fees and write-offs of an account looked at again, after its money has changed. */
 import type { Tx } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
-import type { InvoiceDoc } from "../invoices/model.ts";
 import { ARE_FEES } from "../invoices/reminder-fee.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import type { ItemDoc } from "./item.ts";
-import { ITEMS } from "./repository.ts";
+import { items } from "./repository.ts";
 
 export const REVISE = "revise-account";
 
@@ -28,12 +27,10 @@ export async function scheduleRevisions(
   const options = { projection: { buildingId: 1, accountId: 1 } };
   // A day earlier, for any time zone.
   const issuedAt = { $gte: new Date(Date.parse(firstDay) - DAY_MS) };
-  const fees = await tx
-    .collection<InvoiceDoc>(INVOICES)
+  const fees = await invoices(tx)
     .find({ accountId, ...ARE_FEES, $or: [{ issuedAt }, UNREVISED] }, options)
     .toArray();
-  const writeOffs = await tx
-    .collection<ItemDoc>(ITEMS)
+  const writeOffs = await items(tx)
     .find({ accountId, kind: "write_off" }, options)
     .toArray();
   const found = new Map(

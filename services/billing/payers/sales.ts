@@ -7,7 +7,7 @@ import { INVOICES } from "../invoices/repository.ts";
 import type { Book } from "./book.ts";
 import type { ItemDoc } from "./item.ts";
 import { loadAccounts, loadInto, loadItems } from "./load.ts";
-import { ITEMS, type Writer } from "./repository.ts";
+import { items, type Writer } from "./repository.ts";
 
 const returnsOf = (paymentId: string) => ({ paymentId, kind: "return" as const });
 const openOf = (items: readonly ItemDoc[]): number =>
@@ -15,7 +15,7 @@ const openOf = (items: readonly ItemDoc[]): number =>
 
 /** What the payer still owes of a payment's returns, apart from reopened invoices of the building. */
 export const stillOwed = async (tx: Writer, paymentId: string): Promise<number> =>
-  openOf(await tx.collection<ItemDoc>(ITEMS).find(returnsOf(paymentId)).toArray());
+  openOf(await items(tx).find(returnsOf(paymentId)).toArray());
 
 /** @returns the account that takes money for the invoice, and the debts that it pays; the book has them */
 export async function debtsOf(

@@ -1,25 +1,25 @@
 /** Saves invoices after a payment or credit note, and withdraws card payments that are now outdated. */
 import type { Tx } from "#backbone";
-import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import { holdOf } from "../card-payments/model.ts";
+import { payments } from "../card-payments/repository.ts";
 import { withdraw } from "../card-payments/withdraw.ts";
 import { type InvoiceDoc, restOf } from "../invoices/model.ts";
 import { scheduleReminders } from "../invoices/reminder-timer.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 
 export async function saveSettled(
   tx: Tx<"billing">,
-  ...invoices: readonly InvoiceDoc[]
+  ...settled: readonly InvoiceDoc[]
 ): Promise<void> {
-  if (invoices.length === 0) return;
-  await tx.collection<InvoiceDoc>(INVOICES).bulkWrite(
-    invoices.map(({ _id, ...fields }) => ({
+  if (settled.length === 0) return;
+  await invoices(tx).bulkWrite(
+    settled.map(({ _id, ...fields }) => ({
       updateOne: { filter: { _id }, update: { $set: fields } },
     })),
   );
-  await withdrawOutdated(tx, invoices);
+  await withdrawOutdated(tx, settled);
   // A reopened invoice is overdue without a timer having made it so.
-  const overdue = invoices.filter(({ status }) => status === "overdue");
+  const overdue = settled.filter(({ status }) => status === "overdue");
   for (const id of new Set(overdue.map(({ buildingId }) => buildingId)))
     await scheduleReminders(tx, id);
 }
@@ -38,8 +38,7 @@ async function withdrawOutdated(
       restOf(invoice),
     ]),
   );
-  const begun = await tx
-    .collection<PaymentDoc>(PAYMENTS)
+  const begun = await payments(tx)
     .find({ holds: { $in: [...rests.keys()] } })
     .toArray();
   for (const payment of begun)

@@ -6,7 +6,7 @@ import { viewOf } from "#shared/view";
 import { endOfDay } from "../basics/days.ts";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
-import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
+import { type PostingDoc, postings } from "../ledger/postings.ts";
 import { type AccountDoc, isLinked } from "./account.ts";
 import { IS_OPEN, items, OWED } from "./repository.ts";
 import { AccountSchema, type BalanceSchema } from "./schemas.ts";
@@ -174,7 +174,6 @@ async function loadPosted(
   accounts: readonly AccountDoc[],
 ): Promise<(account: AccountDoc) => Pick<Posted, "currency" | "amount">[]> {
   const options = session ? { session } : {};
-  const postings = db.collection<PostingDoc>(POSTINGS);
   const { plain = [], others = [] } = Object.groupBy(accounts, (one) =>
     hasExceptions(one) ? "others" : "plain",
   );
@@ -186,7 +185,7 @@ async function loadPosted(
   const sums =
     plain.length === 0
       ? []
-      : await postings
+      : await postings(db)
           .aggregate<{ _id: Record<keyof typeof _id, string>; amount: number }>(
             [{ $match }, { $group: { _id, amount: { $sum: "$amount" } } }],
             { ...options, batchSize: PIECE },
@@ -197,7 +196,7 @@ async function loadPosted(
   const single =
     others.length === 0
       ? []
-      : await postings
+      : await postings(db)
           .find<Posted>(
             { $or: others.map(postingsOf) },
             { ...options, projection, batchSize: PIECE },

@@ -7,7 +7,7 @@ import { dayIn } from "../basics/days.ts";
 import { PeriodBackwardsError } from "../invoices/errors.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
+import { type PostingDoc, postings } from "../ledger/postings.ts";
 import type { AccountDoc } from "./account.ts";
 import { findCorrectedKind, loadReasons } from "./corrected-lines.ts";
 import { AccountStatementTooLongError } from "./errors.ts";
@@ -66,13 +66,17 @@ export async function statementOf(
 ): Promise<AccountStatement> {
   const { from = null, to = null } = asked;
   if (from && to && to < from) throw new PeriodBackwardsError();
-  const postings = db.collection<PostingDoc>(POSTINGS);
   const own = postingsOf(account);
   const currency =
-    asked.currency ?? settings.currency ?? (await postings.findOne(own))?.currency ?? "";
+    asked.currency ??
+    settings.currency ??
+    (await postings(db).findOne(own))?.currency ??
+    "";
   const within: (PostingDoc & { day: string })[] = [];
   let opening = 0;
-  for await (const posting of postings.find({ ...own, currency }).batchSize(PIECE)) {
+  for await (const posting of postings(db)
+    .find({ ...own, currency })
+    .batchSize(PIECE)) {
     const day = posting.day ?? dayIn(posting.at, settings.house.timeZone);
     if (from && day < from) opening += posting.amount;
     else if (!to || day <= to) within.push({ ...posting, day });

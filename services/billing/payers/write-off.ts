@@ -5,7 +5,7 @@ import { sumByDay } from "../bank-files/chain.ts";
 import { sumOf } from "../bank-files/credit.ts";
 import { dayIn } from "../basics/days.ts";
 import { findOwedSince } from "../invoices/model.ts";
-import { POSTINGS, type PostingDoc, postEntries } from "../ledger/postings.ts";
+import { postEntries, postings } from "../ledger/postings.ts";
 import type { Book, Debt } from "./book.ts";
 import { WriteOffAboveDebtError } from "./errors.ts";
 import {
@@ -24,8 +24,7 @@ export async function findLowestDebt(
   book: Book,
   { accountId, currency, day }: Pick<ItemDoc, "accountId" | "currency" | "day">,
 ): Promise<number> {
-  const later = await tx
-    .collection<PostingDoc>(POSTINGS)
+  const later = await postings(tx)
     .find({
       ...postingsOf(book.accounts.get(accountId)),
       currency,

@@ -1,7 +1,6 @@
 /** Ledger entries for jobs: a customer's payment is split between the provider and the platform. */
 import type { Tx } from "#backbone";
-import type { PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import { payments } from "../card-payments/repository.ts";
 import { commission, payable, receivable } from "../ledger/accounts.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { type EarningDoc, netOf } from "./model.ts";
@@ -28,7 +27,7 @@ async function post(
   parts: Parts,
   sign: 1 | -1,
 ): Promise<void> {
-  const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: paymentId });
+  const payment = await payments(tx).findOne({ _id: paymentId });
   // An unknown payment is posted to an account under its own id, which shows up in reconciliation.
   const customer = receivable(payment?.account ?? paymentId);
   const lines = [

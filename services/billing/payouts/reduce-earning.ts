@@ -1,20 +1,19 @@
 import type { Tx } from "#backbone";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { postReturned } from "./entries.ts";
-import { afterRefunds, type EarningDoc } from "./model.ts";
-import { EARNINGS } from "./repository.ts";
+import { afterRefunds } from "./model.ts";
+import { earnings } from "./repository.ts";
 
 export async function reduceEarning(
   tx: Tx<"billing">,
   payment: PaymentDoc,
   refund: RefundDoc,
 ): Promise<void> {
-  const earnings = tx.collection<EarningDoc>(EARNINGS);
-  const before = await earnings.findOne({ paymentId: payment._id });
+  const before = await earnings(tx).findOne({ paymentId: payment._id });
   const after = before && afterRefunds(before, payment, tx.now);
   if (!after || after === before) return;
   const { _id, ...fields } = after;
-  await earnings.updateOne({ _id }, { $set: fields });
+  await earnings(tx).updateOne({ _id }, { $set: fields });
   if (before.status !== "payable" && before.status !== "paid_out") return;
   const back = {
     amount: before.amount - after.amount,

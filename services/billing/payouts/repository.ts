@@ -1,13 +1,14 @@
 import type { Db } from "mongodb";
+import { declareCollection } from "#shared/mongo/collection";
 import type { EarningDoc } from "./model.ts";
 import type { AccountDoc, RunDoc } from "./run.ts";
 
 export const EARNINGS = "earnings";
 export const ACCOUNTS = "payout_accounts";
 export const RUNS = "payout_runs";
-export const earnings = (db: Db) => db.collection<EarningDoc>(EARNINGS);
-export const accounts = (db: Db) => db.collection<AccountDoc>(ACCOUNTS);
-export const runs = (db: Db) => db.collection<RunDoc>(RUNS);
+export const earnings = declareCollection<EarningDoc>(EARNINGS);
+export const accounts = declareCollection<AccountDoc>(ACCOUNTS);
+export const runs = declareCollection<RunDoc>(RUNS);
 
 export async function ensurePayoutIndexes(db: Db): Promise<void> {
   await Promise.all([

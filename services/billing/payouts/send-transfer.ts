@@ -4,15 +4,11 @@ import { ProviderRefusedError } from "../card-payments/errors.ts";
 import { PROVIDER_LANE } from "../card-payments/look.ts";
 import { payments } from "../card-payments/repository.ts";
 import type { ProviderTransferDoc } from "../connected-accounts/model.ts";
-import {
-  PROVIDER_TRANSFERS,
-  providerTransfers,
-} from "../connected-accounts/repository.ts";
+import { providerTransfers } from "../connected-accounts/repository.ts";
 import { payable } from "../ledger/accounts.ts";
 import { clearingOf, entryOf } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
-import type { EarningDoc } from "./model.ts";
-import { EARNINGS } from "./repository.ts";
+import { earnings } from "./repository.ts";
 
 const KIND = "send-transfer";
 
@@ -29,7 +25,7 @@ export const transferJob = ({ _id }: ProviderTransferDoc): NewJob<Data> => ({
 });
 
 const end = (tx: Tx<"billing">, _id: string, failure: string | null) =>
-  tx.collection<ProviderTransferDoc>(PROVIDER_TRANSFERS).updateOne(
+  providerTransfers(tx).updateOne(
     { _id },
     {
       $set: {
@@ -64,10 +60,9 @@ export const sendTransfer: JobKind<"billing", Data> = {
         throw error;
       });
     return async (tx) => {
-      const earnings = tx.collection<EarningDoc>(EARNINGS);
       if ("failure" in sent) {
         await end(tx, transferId, sent.failure);
-        await earnings.updateOne(
+        await earnings(tx).updateOne(
           { _id: jobId, status: "paid_out" },
           { $set: { status: "payable", runId: null, updatedAt: tx.now } },
         );
@@ -79,7 +74,7 @@ export const sendTransfer: JobKind<"billing", Data> = {
         credit(clearingOf(purse), amount),
       ];
       await postEntry(tx, entryOf(payment, `payout/${jobId}`, lines, sent.at));
-      const userId = (await earnings.findOne({ _id: jobId }))?.providerUserId ?? null;
+      const userId = (await earnings(tx).findOne({ _id: jobId }))?.providerUserId ?? null;
       const told = { runId, providerId, userId, buildingId, amount, currency, jobs: 1 };
       tx.publish("payout.created", told, { aggregateId: runId });
     };

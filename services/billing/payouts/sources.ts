@@ -1,7 +1,6 @@
 /** Decides from where each earning is paid: from where the customer's money is. */
 import type { Tx } from "#backbone";
-import type { PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import { payments } from "../card-payments/repository.ts";
 import { activeAccounts } from "../connected-accounts/accounts.ts";
 import { stillOwed } from "../payers/sales.ts";
 import { type EarningDoc, netOf } from "./model.ts";
@@ -20,8 +19,7 @@ export async function bySource(
   tx: Tx<"billing">,
   due: readonly EarningDoc[],
 ): Promise<Sources> {
-  const payments = await tx
-    .collection<PaymentDoc>(PAYMENTS)
+  const found = await payments(tx)
     .find({ _id: { $in: due.map(({ paymentId }) => paymentId) } })
     .toArray();
   const accounts = await activeAccounts(
@@ -30,7 +28,7 @@ export async function bySource(
   );
   const sources: Sources = { byBank: [], byTransfer: [] };
   for (const earning of due) {
-    const payment = payments.find(({ _id }) => _id === earning.paymentId);
+    const payment = found.find(({ _id }) => _id === earning.paymentId);
     const account = accounts.find(
       ({ _id, provider }) =>
         _id === earning.providerUserId && provider === payment?.provider?.name,

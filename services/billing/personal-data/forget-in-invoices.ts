@@ -1,9 +1,8 @@
 /** A payer or a provider has deleted their account. */
 
 import type { Tx } from "#backbone";
-import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { findSettings, invoices } from "../invoices/repository.ts";
 import { residentOf } from "../invoices/settings.ts";
 import type { OwesIn } from "./keep-payers.ts";
 
@@ -14,12 +13,11 @@ export async function forgetInInvoices(
   owesIn: OwesIn,
 ): Promise<void> {
   await forgetInDrafts(tx, userId, owesIn);
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
-  await invoices.updateMany(
+  await invoices(tx).updateMany(
     { payerId: userId },
     { $set: { payerId: null }, $inc: { version: 1 } },
   );
-  await invoices.updateMany(
+  await invoices(tx).updateMany(
     { "soldBy.userId": userId },
     { $set: { "soldBy.userId": null }, $inc: { version: 1 } },
   );
@@ -31,12 +29,14 @@ async function forgetInDrafts(
   userId: string,
   owesIn: OwesIn,
 ): Promise<void> {
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
-  const drafts = await invoices.find({ payerId: userId, number: null }).toArray();
+  const drafts = await invoices(tx).find({ payerId: userId, number: null }).toArray();
   for (const { _id, buildingId, language, runId, status } of drafts) {
     if (runId && status === "draft" && (await owesIn(buildingId))) continue;
     const settings = await findSettings(tx, buildingId);
     const buyer = residentOf(settings, invoiceWords(language).formerResident);
-    await invoices.updateOne({ _id }, { $set: { buyer, note: null, updatedAt: tx.now } });
+    await invoices(tx).updateOne(
+      { _id },
+      { $set: { buyer, note: null, updatedAt: tx.now } },
+    );
   }
 }

@@ -1,9 +1,8 @@
 /** An owner or tenant who deletes their login goes on owing the fees. */
 import type { Call, Tx } from "#backbone";
 import type { Holder } from "../house-fees/holders.ts";
-import { FEE_UNITS, type FeeUnitDoc } from "../house-fees/repository.ts";
-import type { AccountDoc } from "../payers/account.ts";
-import { ACCOUNTS } from "../payers/repository.ts";
+import { feeUnits } from "../house-fees/repository.ts";
+import { accounts } from "../payers/repository.ts";
 
 /** Whether the person still has a flat in the building. */
 export type OwesIn = (buildingId: string) => Promise<boolean>;
@@ -14,15 +13,13 @@ export async function keepPayers(
   call: Call,
   userId: string,
 ): Promise<OwesIn> {
-  const units = tx.collection<FeeUnitDoc>(FEE_UNITS);
+  const units = feeUnits(tx);
   const today = tx.now.toISOString().slice(0, 10);
   const lasts = ({ to }: Holder): boolean => to === null || to >= today;
   const entered = new Set<string>();
   for (const unit of await units.find({ "holders.payerId": userId }).toArray()) {
     const { _id, buildingId } = unit;
-    const account = await tx
-      .collection<AccountDoc>(ACCOUNTS)
-      .findOne({ buildingId, payerId: userId });
+    const account = await accounts(tx).findOne({ buildingId, payerId: userId });
     const holders = (unit.holders ?? []).map((holder): Holder => {
       if (holder.payerId !== userId) return holder;
       const { from, to, name, address } = holder;

@@ -1,18 +1,16 @@
 /** Loads what payers are late with, and how far the bank is booked. */
 import type { Tx } from "#backbone";
-import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS } from "../bank-files/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
 import { loadNeighbours, loadUnbooked } from "../bank-files/shared-account.ts";
 import { loadChain } from "../bank-matching/reconcile.ts";
 import { dayPlus } from "../basics/days.ts";
-import { holdOf, type PaymentDoc } from "../card-payments/model.ts";
-import { PAYMENTS } from "../card-payments/repository.ts";
+import { holdOf } from "../card-payments/model.ts";
+import { payments } from "../card-payments/repository.ts";
 import { type InvoiceDoc, restOf } from "../invoices/model.ts";
 import { isReminderFee } from "../invoices/reminder-fee.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
-import type { ItemDoc } from "../payers/item.ts";
-import { IS_OPEN, ITEMS } from "../payers/repository.ts";
+import { IS_OPEN, items } from "../payers/repository.ts";
 import type { BankState, Overdue } from "./plan.ts";
 
 export interface Arrears {
@@ -27,13 +25,17 @@ async function loadBankState(
 ): Promise<BankState | null> {
   const { _id: buildingId, remindersWaitForBank = true } = settings;
   if (!remindersWaitForBank) return null;
-  const { opening, bankDays, transfers, breaks } = await loadChain(tx, buildingId);
-  const lastDays = [bankDays.at(-1), transfers.at(-1)].flatMap((one) => one?.day ?? []);
+  const {
+    opening,
+    bankDays,
+    transfers: chained,
+    breaks,
+  } = await loadChain(tx, buildingId);
+  const lastDays = [bankDays.at(-1), chained.at(-1)].flatMap((one) => one?.day ?? []);
   // Whoever has set the first day of the bank account is going to import its statements.
   const bookedUntil = lastDays.sort().at(-1) ?? (opening && dayPlus(opening.day, -1));
   if (!bookedUntil) return null;
-  const undecided = await tx
-    .collection<TransferDoc>(TRANSFERS)
+  const undecided = await transfers(tx)
     .find(
       { buildingId, status: { $in: ["new", "open"] }, amount: { $gt: 0 } },
       { projection: { day: 1, amount: 1, key: 1, entryKey: 1 } },
@@ -63,34 +65,31 @@ export async function loadArrears(
   accountId?: string,
 ): Promise<Arrears> {
   const whose = accountId ? { accountId } : { buildingId: settings._id };
-  const invoices = await tx
-    .collection<InvoiceDoc>(INVOICES)
+  const foundInvoices = await invoices(tx)
     .find(
       { ...whose, status: "overdue" },
       { projection: { lines: 0, taxes: 0, seller: 0, files: 0 } },
     )
     .toArray();
-  const items = await tx
-    .collection<ItemDoc>(ITEMS)
+  const foundItems = await items(tx)
     .find({ ...whose, side: "debt", ...IS_OPEN })
     .toArray();
-  if (invoices.length + items.length === 0) return { accounts: [], bank: null };
-  const processing = await tx
-    .collection<PaymentDoc>(PAYMENTS)
-    .find({ holds: { $in: invoices.map(holdFor) }, status: "processing" })
+  if (foundInvoices.length + foundItems.length === 0) return { accounts: [], bank: null };
+  const processing = await payments(tx)
+    .find({ holds: { $in: foundInvoices.map(holdFor) }, status: "processing" })
     .toArray();
   const held = new Set(processing.map(({ holds }) => holds));
   const toDay = new Intl.DateTimeFormat("sv", { timeZone: settings.house.timeZone })
     .format;
   const debts: Overdue[] = [
     // Such a debt has no term. Its reminders count from its entry, so that the payments since can be entered too.
-    ...items.map(({ _id, createdAt, reminders = 0, ...item }) => ({
+    ...foundItems.map(({ _id, createdAt, reminders = 0, ...item }) => ({
       ...item,
       kind: item.kind as Overdue["kind"],
       ...{ id: _id, rest: item.open, reminders, isFee: false, isProcessing: false },
       ...{ dueAt: createdAt, since: item.day, dueOn: toDay(createdAt) },
     })),
-    ...invoices.flatMap((invoice) => {
+    ...foundInvoices.flatMap((invoice) => {
       const { _id: id, accountId, issuedAt, dueAt } = invoice;
       if (!accountId || !issuedAt || !dueAt) return [];
       return {

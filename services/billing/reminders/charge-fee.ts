@@ -9,7 +9,7 @@ import {
   type ReminderFee,
   sourceOfFee,
 } from "../invoices/reminder-fee.ts";
-import { findSettings, INVOICES } from "../invoices/repository.ts";
+import { findSettings, invoices } from "../invoices/repository.ts";
 import { sellerOf } from "../invoices/settings.ts";
 import { WHOLE } from "../invoices/tax.ts";
 import { issueAll, issuingGroup } from "../issuing/issue.ts";
@@ -32,15 +32,14 @@ async function charge(
   tx: Tx<"billing">,
   { invoiceId, invoiceIds = [invoiceId], buildingId, level, amount }: ReminderFee,
 ): Promise<void> {
-  const invoices = tx.collection<InvoiceDoc>(INVOICES);
   const source = sourceOfFee(invoiceId, level);
-  const late = await invoices.findOne({ _id: invoiceId });
+  const late = await invoices(tx).findOne({ _id: invoiceId });
   if (!late || late.status === "void") return;
-  if (await invoices.findOne({ source }, { projection: { _id: 1 } })) return;
+  if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
   const settings = await findSettings(tx, buildingId);
   const [{ accountId } = late] = await upToDate(tx, [late]);
   const { payerId, account, currency, buyer } = late;
-  const all = await invoices
+  const all = await invoices(tx)
     .find({ _id: { $in: invoiceIds } }, { projection: { number: 1 }, sort: { _id: 1 } })
     .toArray();
   const invoice = excerpt(all.map(({ number }) => number).join(", "), MAX_NUMBERS);
@@ -73,9 +72,10 @@ export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<v
   const { buildingId, payerId, account, accountId, currency, language, buyer, lines } =
     fee;
   const settings = await findSettings(tx, buildingId);
-  const note = await tx
-    .collection<InvoiceDoc>(INVOICES)
-    .findOne({ "subject.id": fee._id, kind: "credit_note" }, { sort: { _id: -1 } });
+  const note = await invoices(tx).findOne(
+    { "subject.id": fee._id, kind: "credit_note" },
+    { sort: { _id: -1 } },
+  );
   const draft = newDraft(
     newId(),
     {

@@ -3,8 +3,7 @@ import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import { dayIn } from "../basics/days.ts";
 import { addressBook } from "../house-fees/addresses.ts";
-import type { InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import { type SettingsDoc, sellerOf } from "../invoices/settings.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { toAccountReference } from "../payers/reference.ts";
@@ -22,11 +21,10 @@ export async function loadNotices(
   account: AccountDoc,
 ): Promise<(Notice & { payBy: string })[]> {
   const { accounts, bank } = await loadArrears(tx, settings, account._id);
-  const found = await tx
-    .collection<InvoiceDoc>(INVOICES)
+  const found = await invoices(tx)
     .find({ accountId: account._id, status: "overdue" })
     .toArray();
-  const invoices = new Map(found.map((one) => [one._id, one]));
+  const invoicesById = new Map(found.map((one) => [one._id, one]));
   const { name: payee, iban } = sellerOf(settings);
   const { timeZone } = settings.house;
   const plan = createPlanner(settings.reminderDays, timeZone, bank);
@@ -34,7 +32,7 @@ export async function loadNotices(
     const debts = listProven(all, bank);
     if (debts.length === 0) return [];
     // A transfer pays the invoice that it names, and then the payer's oldest debts.
-    const [reference] = debts.flatMap(({ id }) => invoices.get(id)?.reference ?? []);
+    const [reference] = debts.flatMap(({ id }) => invoicesById.get(id)?.reference ?? []);
     const next = plan(all).find(({ at }) => at > tx.now);
     return {
       payBy: choosePayBy(dayIn(tx.now, timeZone), next && dayIn(next.at, timeZone)),
@@ -46,7 +44,7 @@ export async function loadNotices(
           period = null,
           lines = [],
           unitId,
-        } = invoices.get(id) ?? {};
+        } = invoicesById.get(id) ?? {};
         const text = lines[0]?.text ?? "";
         return {
           kind,

@@ -7,7 +7,7 @@ import { REMINDERS_DUE, scheduleReminders } from "../invoices/reminder-timer.ts"
 import { findSettings, INVOICES } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import type { AccountDoc } from "../payers/account.ts";
-import { ACCOUNTS, ITEMS } from "../payers/repository.ts";
+import { accounts, ITEMS } from "../payers/repository.ts";
 import { loadArrears } from "./arrears.ts";
 import { createPlanner, listProven, type Overdue, type Step } from "./plan.ts";
 
@@ -72,12 +72,11 @@ export async function sendReminders(
   all: readonly Sending[],
 ): Promise<void> {
   const steps = all.flatMap((one) => one.steps);
-  const accounts = await tx
-    .collection<AccountDoc>(ACCOUNTS)
+  const found = await accounts(tx)
     .find({ _id: { $in: steps.map(({ debt }) => debt.accountId) } })
     .toArray();
   for (const sending of all) {
-    const account = accounts.find(({ _id }) => _id === sending.debts[0]?.accountId);
+    const account = found.find(({ _id }) => _id === sending.debts[0]?.accountId);
     if (account) await publishReminder(tx, settings, account, sending);
   }
   const byCollection = Map.groupBy(steps, ({ debt }) =>

@@ -6,14 +6,16 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
+import { declareCollection } from "#shared/mongo/collection";
 import { transfers } from "../bank-files/repository.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { PeriodDoc } from "../ledger/periods.ts";
-import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
+import { type PostingDoc, postings } from "../ledger/postings.ts";
 import { allocations, items } from "../payers/repository.ts";
 import type { Reading } from "../payers/standing.ts";
 
 const PERIOD_DOCUMENTS = "period_documents";
+const periodDocuments = declareCollection<PeriodDocumentsDoc>(PERIOD_DOCUMENTS);
 
 type Posting = Pick<PostingDoc, "entryId" | "cause" | "subject" | "document">;
 type Paid = [entryId: string, document: string];
@@ -111,8 +113,7 @@ export async function freezePaidDocuments(
   tx: Tx<"billing">,
   { _id, buildingId, from, until }: PeriodDoc,
 ): Promise<void> {
-  const postings = await tx
-    .collection<PostingDoc>(POSTINGS)
+  const found = await postings(tx)
     .find(
       {
         buildingId,
@@ -123,11 +124,12 @@ export async function freezePaidDocuments(
       { projection: { entryId: 1, cause: 1, subject: 1, document: 1 }, batchSize: PIECE },
     )
     .toArray();
-  for await (const documents of lookUpInPieces(tx, postings))
+  for await (const documents of lookUpInPieces(tx, found))
     if (documents[0])
-      await tx
-        .collection<PeriodDocumentsDoc>(PERIOD_DOCUMENTS)
-        .insertOne({ _id: `${_id}/${documents[0][0]}`, documents });
+      await periodDocuments(tx).insertOne({
+        _id: `${_id}/${documents[0][0]}`,
+        documents,
+      });
 }
 
 /** @param postings and `closed`, the periods from their first day on, are sorted by day @returns by the entry's id */
@@ -141,9 +143,7 @@ export async function loadPaidDocuments(
   const prefixes = closed
     .filter(({ from }) => (from ?? "") <= lastDay)
     .map(({ _id }) => new RegExp(`^${_id}/`));
-  const stored = db
-    .collection<PeriodDocumentsDoc>(PERIOD_DOCUMENTS)
-    .find({ _id: { $in: prefixes } });
+  const stored = periodDocuments(db).find({ _id: { $in: prefixes } });
   for await (const { documents } of stored) pieces.push(documents);
   const open = postings.filter(({ day = "" }) => day > (closed.at(-1)?.until ?? ""));
   for await (const documents of lookUpInPieces({ db }, open)) pieces.push(documents);

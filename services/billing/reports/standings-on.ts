@@ -3,7 +3,7 @@ import type { Db, Filter } from "mongodb";
 import { endOfDay } from "../basics/days.ts";
 import { invoices } from "../invoices/repository.ts";
 import { receivable } from "../ledger/accounts.ts";
-import { POSTINGS, type PostingDoc } from "../ledger/postings.ts";
+import { type PostingDoc, postings } from "../ledger/postings.ts";
 import { accounts, IS_OPEN, items } from "../payers/repository.ts";
 import { hasExceptions, postingsOf, type Standing } from "../payers/standing.ts";
 
@@ -13,8 +13,7 @@ interface Sum {
 }
 
 const sumPostings = (db: Db, filter: Filter<PostingDoc>, day: string): Promise<Sum[]> =>
-  db
-    .collection<PostingDoc>(POSTINGS)
+  postings(db)
     .aggregate<Sum>([
       { $match: { ...filter, day: { $lte: day } } },
       {
@@ -36,8 +35,7 @@ const add = (sums: readonly { amount: number }[]): number =>
 /** The invoices that the journal had not booked by that day, or had cancelled. A correction leaves closed days as they were. */
 async function findAbsent(db: Db, ids: string[], day: string): Promise<Set<string>> {
   const cause = /^(?:invoice|credit_note)\.issued\//;
-  const booked = await db
-    .collection<PostingDoc>(POSTINGS)
+  const booked = await postings(db)
     .find({
       "subject.id": { $in: ids },
       cause,

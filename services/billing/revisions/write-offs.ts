@@ -8,17 +8,16 @@ import { findSettings } from "../invoices/repository.ts";
 import { postEntry } from "../ledger/postings.ts";
 import { Book } from "../payers/book.ts";
 import { closeBook } from "../payers/close.ts";
-import { entryOfManual, type ItemDoc, netOf } from "../payers/item.ts";
+import { entryOfManual, netOf } from "../payers/item.ts";
 import { loadAccounts, loadAllocations, loadCredits, loadDebts } from "../payers/load.ts";
-import { ITEMS } from "../payers/repository.ts";
+import { items } from "../payers/repository.ts";
 import { coverDebts, findLowestDebt, loadDebtsOn } from "../payers/write-off.ts";
 
 export async function reviseWriteOffs(
   tx: Tx<"billing">,
   accountId: string,
 ): Promise<void> {
-  const all = await tx
-    .collection<ItemDoc>(ITEMS)
+  const all = await items(tx)
     .find({ accountId, kind: "write_off" }, { sort: { day: -1, _id: -1 } })
     .toArray();
   // The newest gives way first, and the oldest grows back first.
@@ -32,7 +31,7 @@ async function revise(
   _id: string,
   way: "shrink" | "grow",
 ): Promise<void> {
-  const item = await tx.collection<ItemDoc>(ITEMS).findOne({ _id });
+  const item = await items(tx).findOne({ _id });
   if (!item) return;
   const { accountId, buildingId, currency, day, recovered = 0 } = item;
   const book = new Book(tx.now);

@@ -1,7 +1,8 @@
 import { implement } from "#shared/domain/implement";
 import { viewBooking } from "../model.ts";
 import { namesOfBookings } from "../names.ts";
-import { bookings, waiting } from "../repository.ts";
+import { bookings } from "../repository.ts";
+import { waiting } from "../waiting/freed.ts";
 import { viewWaiting } from "../waiting/waitlist-entry.ts";
 
 export const exportPerson = implement("booking.exportPerson", async (context) => {

@@ -5,9 +5,9 @@ import { isDuplicateKey, isWriteConflict } from "#backbone/support";
 import { Serial } from "#shared/flow/serial";
 import { BookingContestedError, QuotaReachedError, SlotTakenError } from "../errors.ts";
 import { type BookingDoc, quotaWeek } from "../model.ts";
-import { BOOKINGS, CLAIMS, claimsWithin } from "../repository.ts";
+import { bookings, claims, claimsWithin } from "../repository.ts";
 import type { BookableDoc } from "../resources/resource.ts";
-import { blockOf, type ClaimDoc, claimBlock, newClaim } from "./claims.ts";
+import { blockOf, claimBlock, newClaim } from "./claims.ts";
 import type { Span } from "./period.ts";
 
 /**
@@ -20,13 +20,14 @@ export async function claimSpan(
   resource: BookableDoc,
   span: Span,
 ): Promise<void> {
-  const claims = tx.collection<ClaimDoc>(CLAIMS);
   const block = blockOf(resource, span);
   const within = {
     ...claimsWithin(resource._id, block.from, block.to),
     _id: { $ne: id },
   };
-  const others = await claims.find(within, { projection: { slots: 1 } }).toArray();
+  const others = await claims(tx)
+    .find(within, { projection: { slots: 1 } })
+    .toArray();
   const slots = claimBlock(
     block,
     resource.capacity,
@@ -34,7 +35,7 @@ export async function claimSpan(
   );
   if (!slots) throw new SlotTakenError();
   const { _id, ...fields } = newClaim(id, resource._id, span, block, slots);
-  await claims.updateOne({ _id }, { $set: fields }, { upsert: true });
+  await claims(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
 }
 
 /** Takes the first free number of the resident's or household's quota. @throws QuotaReachedError */
@@ -47,8 +48,7 @@ export async function takeQuota(
   const { week, prefix } = quotaWeek(resource, booking, booking.from);
   // Moving a booking within its week does not use more of the quota.
   if (booking.quota?.startsWith(prefix)) return booking.quota;
-  const used = await tx
-    .collection<BookingDoc>(BOOKINGS)
+  const used = await bookings(tx)
     .find(
       { quota: startingWith(prefix), _id: { $ne: booking._id } },
       { projection: { quota: 1 } },

@@ -3,7 +3,7 @@ import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { publishStep } from "../events.ts";
 import { type BookingDoc, LIVE } from "../model.ts";
-import { BOOKINGS, saveBooking } from "../repository.ts";
+import { bookings, saveBooking } from "../repository.ts";
 import { drop } from "./decisions.ts";
 import { SYSTEM, setTimer } from "./timers.ts";
 
@@ -18,7 +18,7 @@ export async function cancelAll(
   byHouse = false,
 ): Promise<void> {
   const live = { ...filter, status: { $in: [...LIVE] } };
-  const found = await tx.collection<BookingDoc>(BOOKINGS).find(live).toArray();
+  const found = await bookings(tx).find(live).toArray();
   for (const before of found) {
     const after = drop(before, reason, byHouse, tx.now);
     await saveBooking(tx, after);

@@ -2,7 +2,7 @@
 import type { Tx } from "#backbone";
 import { publishCreated } from "../events.ts";
 import type { Booker, BookingDoc } from "../model.ts";
-import { BOOKINGS } from "../repository.ts";
+import { bookings } from "../repository.ts";
 import type { BookableDoc } from "../resources/resource.ts";
 import { claimSpan, takeQuota } from "./book.ts";
 import { newBooking } from "./decisions.ts";
@@ -33,7 +33,7 @@ export async function makeBooking(
     ...made,
     ...(counts && { quota: await takeQuota(tx, resource, made) }),
   };
-  await tx.collection<BookingDoc>(BOOKINGS).insertOne(booking);
+  await bookings(tx).insertOne(booking);
   publishCreated(tx, booking, booker.userId);
   await setTimer(tx, booking);
   return booking;

@@ -3,7 +3,7 @@ import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { DAY_MS, later } from "#backbone/basics";
 import { publishStep } from "../events.ts";
 import { type BookingDoc, dueOf, step } from "../model.ts";
-import { BOOKINGS, saveBooking } from "../repository.ts";
+import { bookings, saveBooking } from "../repository.ts";
 
 const KIND = "due";
 export const SYSTEM = "system:booking";
@@ -22,7 +22,7 @@ export async function setTimer(tx: Tx<"booking">, booking: BookingDoc): Promise<
 
 /** Makes the automatic change of status if it is due. */
 export async function stepIfDue(tx: Tx<"booking">, bookingId: string): Promise<void> {
-  const booking = await tx.collection<BookingDoc>(BOOKINGS).findOne({ _id: bookingId });
+  const booking = await bookings(tx).findOne({ _id: bookingId });
   const due = booking && dueOf(booking);
   if (!due) return;
   const isDue = due.at <= tx.now;

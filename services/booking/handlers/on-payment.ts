@@ -4,7 +4,7 @@ import { pay, payFailed } from "../bookings/payment.ts";
 import { SYSTEM, setTimer } from "../bookings/timers.ts";
 import { publishRefundDue, publishStep } from "../events.ts";
 import type { BookingDoc } from "../model.ts";
-import { BOOKINGS, saveBooking } from "../repository.ts";
+import { bookings, saveBooking } from "../repository.ts";
 
 type Subject = { type: string; id: string };
 
@@ -12,7 +12,7 @@ const bookingOf = async (
   tx: Tx<"booking">,
   { type, id }: Subject,
 ): Promise<BookingDoc | null> =>
-  type === "booking" ? tx.collection<BookingDoc>(BOOKINGS).findOne({ _id: id }) : null;
+  type === "booking" ? bookings(tx).findOne({ _id: id }) : null;
 
 async function change(
   tx: Tx<"booking">,
@@ -30,7 +30,7 @@ async function show(
   incoming: Pick<BookingDoc, "refundedAmount" | "dispute">,
 ): Promise<void> {
   const changes = { ...incoming, version: version + 1, updatedAt: tx.now };
-  await tx.collection<BookingDoc>(BOOKINGS).updateOne({ _id }, { $set: changes });
+  await bookings(tx).updateOne({ _id }, { $set: changes });
 }
 
 export const onPayment = {

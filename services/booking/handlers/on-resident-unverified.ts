@@ -1,7 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { cancelAll } from "../bookings/cancel-all.ts";
-import type { BookingDoc } from "../model.ts";
-import { BOOKINGS } from "../repository.ts";
+import { bookings } from "../repository.ts";
 import { waitNoMore } from "../waiting/offers.ts";
 
 export const onResidentUnverified = {
@@ -21,10 +20,7 @@ export const onResidentUnverified = {
       if (other === undefined) {
         await cancelAll(tx, toCome, "The residency used for the booking has ended.");
         await waitNoMore(tx, { userId, buildingId });
-      } else
-        await tx
-          .collection<BookingDoc>(BOOKINGS)
-          .updateMany(toCome, { $set: { unitId: other } });
+      } else await bookings(tx).updateMany(toCome, { $set: { unitId: other } });
     },
     batch: false,
   },

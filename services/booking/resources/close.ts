@@ -8,7 +8,7 @@ import { BookingsAffectedError, CancelReasonMissingError } from "../errors.ts";
 import { publishStep } from "../events.ts";
 import { type BookingDoc, LIVE } from "../model.ts";
 import { namesOfBookings } from "../names.ts";
-import { BOOKINGS, bookings, saveBooking } from "../repository.ts";
+import { bookings, saveBooking } from "../repository.ts";
 import { isShutOut, viewAffected } from "./closing.ts";
 import type { BookableDoc } from "./resource.ts";
 
@@ -65,10 +65,7 @@ export async function settleAffected(
   { affected, reason }: Decision,
 ): Promise<void> {
   if (affected !== "cancel") return;
-  const booked = await tx
-    .collection<BookingDoc>(BOOKINGS)
-    .find(toCome(after, tx.now))
-    .toArray();
+  const booked = await bookings(tx).find(toCome(after, tx.now)).toArray();
   const shutOut = findShutOut(booked, before, after);
   if (shutOut.length === 0) return;
   if (reason === undefined) throw new CancelReasonMissingError();
@@ -95,10 +92,7 @@ export const closeJob: JobKind<"booking", CloseData> = {
         status: { $in: [...LIVE] },
         from: { $gt: tx.now },
       };
-      for (const before of await tx
-        .collection<BookingDoc>(BOOKINGS)
-        .find(live)
-        .toArray()) {
+      for (const before of await bookings(tx).find(live).toArray()) {
         const after = drop(before, reason, true, tx.now);
         await saveBooking(tx, after);
         publishStep(tx, before, after, tx.cause.actorId ?? "system:booking", true);

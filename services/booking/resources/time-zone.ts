@@ -12,10 +12,10 @@ import type { Span } from "../bookings/period.ts";
 import { SYSTEM, setTimer } from "../bookings/timers.ts";
 import { publishMoved, publishResource, publishStep } from "../events.ts";
 import { type BookingDoc, LIVE } from "../model.ts";
-import { BOOKINGS, CLAIMS, RESOURCES, resources, saveBooking } from "../repository.ts";
-import { WAITING } from "../waiting/freed.ts";
+import { bookings, claims, resources, saveBooking } from "../repository.ts";
+import { waiting } from "../waiting/freed.ts";
 import { saveWaiting } from "../waiting/offers.ts";
-import { openKey, type WaitingDoc } from "../waiting/waitlist-entry.ts";
+import { openKey } from "../waiting/waitlist-entry.ts";
 import type { BookableDoc } from "./resource.ts";
 
 const KIND = "time-zone";
@@ -71,12 +71,12 @@ interface Move {
  */
 async function reclaim(
   tx: Tx<"booking">,
-  { resource, claims }: Move,
+  { resource, claims: movedClaims }: Move,
   id: string,
   span: Span,
 ): Promise<void> {
-  const all = tx.collection<ClaimDoc>(CLAIMS);
-  const old = claims.get(id);
+  const all = claims(tx);
+  const old = movedClaims.get(id);
   const moved = old && movedClaim(old, span.from.getTime() - old.startsAt.getTime());
   const taken = moved && { resourceId: resource._id, slots: { $in: moved.slots } };
   if (taken && !(await all.findOne(taken))) await all.insertOne(moved);
@@ -88,7 +88,7 @@ async function shiftResource(
   resourceId: string,
   timeZone: string,
 ): Promise<void> {
-  const all = tx.collection<BookableDoc>(RESOURCES);
+  const all = resources(tx);
   const old = await all.findOne({ _id: resourceId });
   if (!old || old.timeZone === timeZone) return;
   const resource = { ...old, timeZone, version: old.version + 1, updatedAt: tx.now };
@@ -96,17 +96,16 @@ async function shiftResource(
   await all.updateOne({ _id }, { $set: fields });
   publishResource(tx, resource);
   const shift = (span: Span): Span => onOtherClock(span, old.timeZone, timeZone);
-  const booked = await tx
-    .collection<BookingDoc>(BOOKINGS)
+  const booked = await bookings(tx)
     .find({ resourceId, ...toShift(tx.now) }, { sort: { from: 1 } })
     .toArray();
-  const claimed = tx.collection<ClaimDoc>(CLAIMS);
-  const claims = new Map(
+  const claimed = claims(tx);
+  const movedClaims = new Map(
     (await claimed.find({ resourceId }).toArray()).map((claim) => [claim._id, claim]),
   );
   // Released first, because each booking may move to the time of the next or previous one.
   await claimed.deleteMany({ resourceId });
-  const move: Move = { resource, shift, claims };
+  const move: Move = { resource, shift, claims: movedClaims };
   for (const before of booked) await shiftBooking(tx, move, before);
   await shiftWaiting(tx, move);
 }
@@ -135,7 +134,7 @@ async function shiftBooking(
 
 async function shiftWaiting(tx: Tx<"booking">, move: Move): Promise<void> {
   const { resource, shift } = move;
-  const all = tx.collection<WaitingDoc>(WAITING);
+  const all = waiting(tx);
   const open = { resourceId: resource._id, open: { $exists: true } };
   const entries = await all.find(open).toArray();
   // Released first, like the claims: somebody may wait for several hours in a row.

@@ -2,11 +2,13 @@
 
 import type { Tx } from "#backbone";
 import { DAY_MS, earlier, later } from "#backbone/basics";
+import { declareCollection } from "#shared/mongo/collection";
 import type { Span } from "../bookings/period.ts";
 import type { WaitingDoc } from "./waitlist-entry.ts";
 
 export const WAITING = "waiting";
 export const OFFER = "offer";
+export const waiting = declareCollection<WaitingDoc>(WAITING);
 
 export interface Freed extends Span {
   resourceId: string;
@@ -30,6 +32,6 @@ export async function offerFreed(
   key: string,
 ): Promise<void> {
   const { resourceId, from, to } = freed;
-  const somebody = await tx.collection<WaitingDoc>(WAITING).findOne(hopeful(freed));
+  const somebody = await waiting(tx).findOne(hopeful(freed));
   if (somebody) await tx.schedule({ kind: OFFER, key, data: { resourceId, from, to } });
 }

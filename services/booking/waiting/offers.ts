@@ -2,12 +2,11 @@
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { AppError } from "#backbone/basics";
 import { claimSpan, takeQuota } from "../bookings/book.ts";
-import type { ClaimDoc } from "../bookings/claims.ts";
 import { checkSpan } from "../bookings/period.ts";
 import { publishOffer } from "../events.ts";
-import { CLAIMS, RESOURCES } from "../repository.ts";
+import { claims, resources } from "../repository.ts";
 import type { BookableDoc } from "../resources/resource.ts";
-import { type Freed, hopeful, OFFER, offerFreed, WAITING } from "./freed.ts";
+import { type Freed, hopeful, OFFER, offerFreed, waiting } from "./freed.ts";
 import { lapse, lapsesAt, leave, offer, type WaitingDoc } from "./waitlist-entry.ts";
 
 const LAPSE = "waiting";
@@ -19,9 +18,7 @@ export async function saveWaiting(
   { _id, ...fields }: WaitingDoc,
 ): Promise<void> {
   const closed = fields.open === undefined && { $unset: { open: "" as const } };
-  await tx
-    .collection<WaitingDoc>(WAITING)
-    .updateOne({ _id }, { $set: fields, ...closed });
+  await waiting(tx).updateOne({ _id }, { $set: fields, ...closed });
   await setLapse(tx, { _id, ...fields });
 }
 
@@ -35,9 +32,7 @@ export async function setLapse(tx: Tx<"booking">, entry: WaitingDoc): Promise<vo
 
 /** Releases the time that was held for the entry. */
 export async function release(tx: Tx<"booking">, entry: WaitingDoc): Promise<void> {
-  const { deletedCount } = await tx
-    .collection<ClaimDoc>(CLAIMS)
-    .deleteOne({ _id: entry._id });
+  const { deletedCount } = await claims(tx).deleteOne({ _id: entry._id });
   if (deletedCount > 0) await offerFreed(tx, entry, `${entry._id}/${entry.version}`);
 }
 
@@ -47,7 +42,7 @@ export async function waitNoMore(
   who: { userId: string; buildingId?: string },
 ): Promise<void> {
   const open = { ...who, status: { $in: ["waiting" as const, "offered" as const] } };
-  for (const entry of await tx.collection<WaitingDoc>(WAITING).find(open).toArray()) {
+  for (const entry of await waiting(tx).find(open).toArray()) {
     await saveWaiting(tx, leave(entry, tx.now));
     await release(tx, entry);
   }
@@ -58,15 +53,10 @@ export const offerJob: JobKind<"booking", Freed> = {
   run:
     async ({ data }): Promise<Settle<"booking">> =>
     async (tx) => {
-      const resource = await tx
-        .collection<BookableDoc>(RESOURCES)
-        .findOne({ _id: data.resourceId });
+      const resource = await resources(tx).findOne({ _id: data.resourceId });
       if (resource?.status !== "active") return;
       const first = { sort: { _id: 1 }, limit: MOST } as const;
-      for (const entry of await tx
-        .collection<WaitingDoc>(WAITING)
-        .find(hopeful(data), first)
-        .toArray())
+      for (const entry of await waiting(tx).find(hopeful(data), first).toArray())
         await tryOffer(tx, resource, entry);
     },
   ...untilDone,
@@ -96,9 +86,7 @@ export const lapseJob: JobKind<"booking", { waitingId: string }> = {
   run:
     async ({ data }): Promise<Settle<"booking">> =>
     async (tx) => {
-      const entry = await tx
-        .collection<WaitingDoc>(WAITING)
-        .findOne({ _id: data.waitingId });
+      const entry = await waiting(tx).findOne({ _id: data.waitingId });
       const dueAt = entry && lapsesAt(entry);
       if (!dueAt) return;
       if (dueAt > tx.now) return setLapse(tx, entry);

@@ -5,7 +5,7 @@ import { DAY_MS, later, newId } from "#backbone/basics";
 import { dropFile } from "#shared/files/file";
 import { FileUnknownError } from "../errors.ts";
 import type { AttachedFile, ContentDoc } from "../model.ts";
-import { CONTENT, FILES, files } from "../repository.ts";
+import { CONTENT, files } from "../repository.ts";
 import type { FileDoc, FileSubject } from "./file-doc.ts";
 
 export type { FileDoc, FileSubject } from "./file-doc.ts";
@@ -23,9 +23,7 @@ export async function attachFiles(
   const attached: AttachedFile[] = [];
   for (const [index, _id] of ids.entries()) {
     const free = { _id, ownerId, subject: null };
-    const file = await tx
-      .collection<FileDoc>(FILES)
-      .findOneAndUpdate(free, { $set: { subject } });
+    const file = await files(tx).findOneAndUpdate(free, { $set: { subject } });
     if (!file) throw new FileUnknownError(index);
     attached.push({ id: _id, name: file.name, type: file.type, bytes: file.bytes });
   }
@@ -38,7 +36,7 @@ export async function shareFiles(
   shared: AttachedFile[],
   subject: FileSubject,
 ): Promise<AttachedFile[]> {
-  const all = tx.collection<FileDoc>(FILES);
+  const all = files(tx);
   const copies: AttachedFile[] = [];
   for (const one of shared) {
     const file = await all.findOne({ _id: one.id });
@@ -66,7 +64,7 @@ export const dropUnused = (id: string, now: Date): NewJob =>
 /** Removes the file from the text. The content is deleted after the commit, unless another post shares it. */
 export async function deleteFile(tx: Tx<"community">, file: FileDoc): Promise<void> {
   const { _id, subject } = file;
-  await tx.collection<FileDoc>(FILES).deleteOne({ _id });
+  await files(tx).deleteOne({ _id });
   if (subject) {
     const change = {
       $pull: { files: { id: _id } },
@@ -83,9 +81,7 @@ export async function deleteFile(tx: Tx<"community">, file: FileDoc): Promise<vo
 export const dropFileJob: JobKind<"community", { id: string }> = {
   kind: DROP,
   async run({ data: { id } }, { store }) {
-    await store.inTransaction((tx) =>
-      tx.collection<FileDoc>(FILES).deleteOne({ _id: id, subject: null }),
-    );
+    await store.inTransaction((tx) => files(tx).deleteOne({ _id: id, subject: null }));
     const using = { $or: [{ _id: id }, { contentId: id }] };
     if (!(await files(store.db).findOne(using))) await dropFile(store.db, id);
     return async () => {};

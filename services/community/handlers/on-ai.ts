@@ -3,9 +3,9 @@
  * versions of a text are ignored.
  */
 import { type HandlersOf, SLOW } from "#backbone";
-import { type CommentDoc, type ContentType, withSummary } from "../model.ts";
+import { type ContentType, withSummary } from "../model.ts";
 import { suspect } from "../moderation/steps.ts";
-import { CONTENT, loadContent, save } from "../repository.ts";
+import { CONTENT, comments, loadContent, save } from "../repository.ts";
 
 const isContent = (type: string): type is ContentType => type in CONTENT;
 
@@ -39,8 +39,7 @@ export const onAi = {
       // One of the summarised texts may have been removed in the meantime.
       const ids = sources.map(({ id }) => id);
       const gone = { _id: { $in: ids }, status: { $ne: "visible" as const } };
-      if ((await tx.collection<CommentDoc>(CONTENT.comment).countDocuments(gone)) > 0)
-        return;
+      if ((await comments(tx).countDocuments(gone)) > 0) return;
       await save(
         tx,
         CONTENT.post,

@@ -8,15 +8,13 @@ import {
   type ContentDoc,
   type ContentStatus,
   type ContentType,
-  type PostDoc,
   step,
 } from "../model.ts";
-import { CASES, CONTENT, FLAGS, save } from "../repository.ts";
+import { CASES, CONTENT, cases, flags, posts, save } from "../repository.ts";
 import {
   type CaseDoc,
   caseKey,
   decide,
-  type FlagDoc,
   type FlagStatus,
   HIDE_AT,
   mayHide,
@@ -59,12 +57,10 @@ export async function dropSummaryWith(
   tx: CommunityTx,
   { postId, _id }: CommentDoc,
 ): Promise<void> {
-  await tx
-    .collection<PostDoc>(CONTENT.post)
-    .updateOne(
-      { _id: postId, "summary.sources.id": _id },
-      { $set: { summary: null }, $inc: { version: 1 } },
-    );
+  await posts(tx).updateOne(
+    { _id: postId, "summary.sources.id": _id },
+    { $set: { summary: null }, $inc: { version: 1 } },
+  );
 }
 
 /**
@@ -78,11 +74,11 @@ export async function suspect<D extends ContentDoc>(
   { source, reasons, hides }: Suspicion,
 ): Promise<D> {
   const subject = { contentType, contentId: doc._id };
-  const old = await tx.collection<CaseDoc>(CASES).findOne({ open: caseKey(subject) });
+  const old = await cases(tx).findOne({ open: caseKey(subject) });
   if (old) await save(tx, CASES, moreOf(old, doc, reasons, tx.now));
   else {
     const fresh = newCase(newId(), subject, doc, { source, reasons }, tx.now);
-    await tx.collection<CaseDoc>(CASES).insertOne(fresh);
+    await cases(tx).insertOne(fresh);
     publishCase(tx, fresh);
   }
   const grave = hides || doc.flagScore >= HIDE_AT;
@@ -96,12 +92,10 @@ export async function closeFlags(
   { contentId }: Subject,
   status: FlagStatus,
 ): Promise<void> {
-  await tx
-    .collection<FlagDoc>(FLAGS)
-    .updateMany(
-      { contentId, status: "open" },
-      { $set: { status, updatedAt: tx.now }, $inc: { version: 1 }, $unset: { open: "" } },
-    );
+  await flags(tx).updateMany(
+    { contentId, status: "open" },
+    { $set: { status, updatedAt: tx.now }, $inc: { version: 1 }, $unset: { open: "" } },
+  );
 }
 
 /** Removing a text also decides its case. */
@@ -111,7 +105,7 @@ export async function closeCase(
   by: { actorId: string; note: string },
   flags: FlagStatus,
 ): Promise<void> {
-  const old = await tx.collection<CaseDoc>(CASES).findOne({ open: caseKey(subject) });
+  const old = await cases(tx).findOne({ open: caseKey(subject) });
   if (old) await saveDecided(tx, decide(old, "removed", by, tx.now));
   await closeFlags(tx, subject, flags);
 }
@@ -120,9 +114,7 @@ export async function saveDecided(
   tx: CommunityTx,
   { _id, ...fields }: CaseDoc,
 ): Promise<void> {
-  await tx
-    .collection<CaseDoc>(CASES)
-    .updateOne({ _id }, { $set: fields, $unset: { open: "" } });
+  await cases(tx).updateOne({ _id }, { $set: fields, $unset: { open: "" } });
 }
 
 /**
@@ -134,9 +126,7 @@ export async function reconsider<D extends ContentDoc>(
   contentType: ContentType,
   after: D,
 ): Promise<D> {
-  const open = await tx
-    .collection<CaseDoc>(CASES)
-    .findOne({ open: `${contentType}/${after._id}` });
+  const open = await cases(tx).findOne({ open: `${contentType}/${after._id}` });
   if (!open && after.status !== "hidden") return after;
   return suspect(tx, contentType, after, { source: "revision", reasons: [] });
 }

@@ -3,7 +3,7 @@ import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
 import { publishExpired, publishMentions, publishPost } from "../events.ts";
 import type { PostDoc } from "../model.ts";
-import { CONTENT, posts } from "../repository.ts";
+import { posts } from "../repository.ts";
 import { resolveMentions } from "../texts/mentions.ts";
 import { dueOf, expire, isOver, publish, unpin } from "./notices.ts";
 
@@ -19,7 +19,7 @@ export async function savePost(
     ...(fields.pinnedUntil === undefined && { pinnedUntil: "" as const }),
   };
   const change = { $set: fields, ...(Object.keys(gone).length > 0 && { $unset: gone }) };
-  await tx.collection<PostDoc>(CONTENT.post).updateOne({ _id }, change);
+  await posts(tx).updateOne({ _id }, change);
 }
 
 /** Sets the timer for the post's current state, replacing the previous one. */
@@ -44,7 +44,7 @@ export const postJob: JobKind<"community", { postId: string }> = {
         ? await resolveMentions({ db, call }, known, authorId, mentions).catch(() => [])
         : [];
     return async (tx) => {
-      const post = await tx.collection<PostDoc>(CONTENT.post).findOne({ _id: postId });
+      const post = await posts(tx).findOne({ _id: postId });
       const due = post && dueOf(post);
       if (!due) return;
       if (due.at > tx.now) return setPostTimer(tx, post);

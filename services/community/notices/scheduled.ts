@@ -2,10 +2,10 @@
 
 import type { Tx } from "#backbone";
 import type { Role } from "#shared/actor";
-import { type PostDoc, step } from "../model.ts";
+import { step } from "../model.ts";
 import { saveStep } from "../moderation/steps.ts";
 import { type PersonDoc, rolesOf } from "../people/people.ts";
-import { CONTENT } from "../repository.ts";
+import { posts } from "../repository.ts";
 import type { PostKind } from "../texts/content.ts";
 import { setPostTimer } from "./post-timers.ts";
 
@@ -21,8 +21,7 @@ export async function withdrawScheduled(
   buildingId: string | null,
   actorId: string,
 ): Promise<void> {
-  const scheduled = await tx
-    .collection<PostDoc>(CONTENT.post)
+  const scheduled = await posts(tx)
     .find({
       authorId: person._id,
       ...(buildingId !== null && { buildingId }),

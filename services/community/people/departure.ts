@@ -1,28 +1,22 @@
 /** Handles people who leave a building or delete their account. */
 import type { Tx } from "#backbone";
-import { deleteFile, type FileDoc } from "../files/files.ts";
+import { deleteFile } from "../files/files.ts";
+import { withoutPerson } from "../messages/conversations.ts";
+import type { ContentDoc } from "../model.ts";
 import {
-  type BlockDoc,
-  type ConversationDoc,
-  withoutPerson,
-} from "../messages/conversations.ts";
-import type { ContentDoc, MessageDoc, RevisionDoc } from "../model.ts";
-import type { CaseDoc, FlagDoc } from "../moderation/moderation.ts";
-import {
-  BLOCKS,
-  CASES,
+  blocks,
   CONTENT,
-  CONVERSATIONS,
-  FILES,
-  FLAGS,
+  cases,
+  conversations,
+  files,
+  flags,
   loadContent,
-  READS,
-  REVISIONS,
-  type ReadDoc,
-  SILENCES,
-  VOICES,
+  messages,
+  reads,
+  revisions,
+  silences,
+  voices,
 } from "../repository.ts";
-import type { SilenceDoc, VoiceDoc } from "../writing-limits/voice.ts";
 
 type CommunityTx = Tx<"community">;
 
@@ -33,13 +27,12 @@ async function leave(
   where: { buildingId?: string },
   forget: boolean,
 ): Promise<void> {
-  const conversations = tx.collection<ConversationDoc>(CONVERSATIONS);
-  const found = await conversations
+  const found = await conversations(tx)
     .find({ ...where, "participants.userId": userId })
     .toArray();
   for (const old of found) {
     const { _id, ...fields } = withoutPerson(old, userId, tx.now, { forget });
-    await conversations.updateOne({ _id }, { $set: fields, $unset: { pair: "" } });
+    await conversations(tx).updateOne({ _id }, { $set: fields, $unset: { pair: "" } });
   }
 }
 
@@ -51,13 +44,12 @@ export const leaveBuilding = (
 
 /** Keeps files of visible texts. Deletes unused files and those of removed texts. */
 async function forgetFiles(tx: CommunityTx, userId: string): Promise<void> {
-  const files = tx.collection<FileDoc>(FILES);
-  for (const file of await files.find({ ownerId: userId }).toArray()) {
+  for (const file of await files(tx).find({ ownerId: userId }).toArray()) {
     const shown =
       file.subject && (await loadContent(tx, file.subject.type, file.subject.id));
     if (!shown || shown.status === "removed") await deleteFile(tx, file);
   }
-  await files.updateMany({ ownerId: userId }, { $set: { ownerId: null } });
+  await files(tx).updateMany({ ownerId: userId }, { $set: { ownerId: null } });
 }
 
 /** Texts remain under "former resident". Removed texts and personal data are deleted. */
@@ -81,25 +73,19 @@ export async function forget(tx: CommunityTx, userId: string): Promise<void> {
         { $pull: { mentions: userId }, $inc: { version: 1 } },
       );
   }
-  await tx
-    .collection<MessageDoc>(CONTENT.message)
-    .updateMany({ recipientIds: userId }, { $pull: { recipientIds: userId } });
-  await tx.collection<RevisionDoc>(REVISIONS).deleteMany(written);
-  await tx.collection<ReadDoc>(READS).deleteMany({ userId });
-  await tx.collection<VoiceDoc>(VOICES).deleteOne({ _id: userId });
-  const silences = tx.collection<SilenceDoc>(SILENCES);
-  await silences.deleteMany({ userId });
-  await silences.updateMany({ byId: userId }, { $set: { byId: null } });
-  await tx
-    .collection<FlagDoc>(FLAGS)
-    .updateMany(
-      { reporterId: userId },
-      { $set: { reporterId: null }, $unset: { open: "" } },
-    );
-  await tx
-    .collection<CaseDoc>(CASES)
-    .updateMany({ decidedBy: userId }, { $set: { decidedBy: null } });
-  await tx
-    .collection<BlockDoc>(BLOCKS)
-    .deleteMany({ $or: [{ blockerId: userId }, { blockedId: userId }] });
+  await messages(tx).updateMany(
+    { recipientIds: userId },
+    { $pull: { recipientIds: userId } },
+  );
+  await revisions(tx).deleteMany(written);
+  await reads(tx).deleteMany({ userId });
+  await voices(tx).deleteOne({ _id: userId });
+  await silences(tx).deleteMany({ userId });
+  await silences(tx).updateMany({ byId: userId }, { $set: { byId: null } });
+  await flags(tx).updateMany(
+    { reporterId: userId },
+    { $set: { reporterId: null }, $unset: { open: "" } },
+  );
+  await cases(tx).updateMany({ decidedBy: userId }, { $set: { decidedBy: null } });
+  await blocks(tx).deleteMany({ $or: [{ blockerId: userId }, { blockedId: userId }] });
 }

@@ -10,7 +10,7 @@ import { publishMentions, publishPost } from "../events.ts";
 import type { FileSubject } from "../files/files.ts";
 import { type AskedPost, type AttachedFile, newPost, type PostDoc } from "../model.ts";
 import { setPostTimer } from "../notices/post-timers.ts";
-import { CONTENT } from "../repository.ts";
+import { posts } from "../repository.ts";
 import { liesIn, type Place } from "../texts/audience.ts";
 import { resolveMentions } from "../texts/mentions.ts";
 import { raiseVoice, type Speaker } from "../writing-limits/speak.ts";
@@ -60,7 +60,7 @@ export async function writePost(
   await raiseVoice(tx, speaker, post.buildingId, words);
   const files = await attach({ type: "post", id: post._id });
   const written: PostDoc = { ...post, ...(files.length > 0 && { files }) };
-  await tx.collection<PostDoc>(CONTENT.post).insertOne(written);
+  await posts(tx).insertOne(written);
   await setPostTimer(tx, written);
   if (written.publishAt) return written;
   publishPost(tx, "created", written, userId);

@@ -10,7 +10,7 @@ import type {
   RevisionDoc,
 } from "../model.ts";
 import { dropSummaryWith } from "../moderation/steps.ts";
-import { CONTENT, REVISIONS, save } from "../repository.ts";
+import { CONTENT, revisions, save } from "../repository.ts";
 
 export async function saveEdit(
   tx: Tx<"community">,
@@ -30,7 +30,7 @@ export async function saveEdit(
     body,
     replacedAt: tx.now,
   };
-  await tx.collection<RevisionDoc>(REVISIONS).insertOne(old);
+  await revisions(tx).insertOne(old);
   await save(tx, CONTENT[contentType], after);
   if (contentType === "comment") await dropSummaryWith(tx, after as CommentDoc);
 }

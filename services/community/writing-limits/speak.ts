@@ -3,15 +3,8 @@
 import type { Tx } from "#backbone";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { Serial } from "#shared/flow/serial";
-import { SILENCES, VOICES } from "../repository.ts";
-import {
-  checkSilence,
-  type SilenceDoc,
-  silenceId,
-  speak,
-  type VoiceDoc,
-  type Words,
-} from "./voice.ts";
+import { silences, voices } from "../repository.ts";
+import { checkSilence, silenceId, speak, type Words } from "./voice.ts";
 
 export interface Speaker {
   actor: Actor;
@@ -31,9 +24,9 @@ export async function checkVoice(
   actor: Actor,
   buildingId: string,
 ): Promise<void> {
-  const silence = await tx
-    .collection<SilenceDoc>(SILENCES)
-    .findOne({ _id: silenceId(buildingId, actor.userId) });
+  const silence = await silences(tx).findOne({
+    _id: silenceId(buildingId, actor.userId),
+  });
   checkSilence(silence, tx.now);
 }
 
@@ -46,11 +39,13 @@ export async function raiseVoice(
 ): Promise<void> {
   await checkVoice(tx, actor, buildingId);
   if (!isLimited || isStaffOf(actor, buildingId)) return;
-  const voices = tx.collection<VoiceDoc>(VOICES);
   const { userId } = actor;
-  const voice = (await voices.findOne({ _id: userId })) ?? { _id: userId, written: [] };
+  const voice = (await voices(tx).findOne({ _id: userId })) ?? {
+    _id: userId,
+    written: [],
+  };
   const { written } = speak(voice, words, tx.now);
-  await voices.updateOne(
+  await voices(tx).updateOne(
     { _id: userId },
     { $set: { written, lastAt: tx.now } },
     { upsert: true },

@@ -5,9 +5,9 @@ import {
   publishRoleChanged,
   publishSecondFactor,
 } from "../events.ts";
-import { isAdminGrant, roleGrant, type UserDoc, withPassword } from "../model.ts";
-import type { PasskeyDoc } from "../passkeys/passkeys.ts";
-import { changeUser, endSessions } from "../repository.ts";
+import { isAdminGrant, roleGrant, withPassword } from "../model.ts";
+import { passkeys } from "../passkeys/passkeys.ts";
+import { changeUser, endSessions, users } from "../repository.ts";
 import { forgetTries } from "../sessions/attempt-limits.ts";
 import { ADMIN_PROFILE } from "./first-admin.ts";
 import { registerInvited } from "./registration.ts";
@@ -23,7 +23,7 @@ export async function makeAdmin(
   login: Login,
   actorId: string,
 ): Promise<"created" | "promoted" | "unchanged"> {
-  const known = await tx.collection<UserDoc>("users").findOne({ email: login.email });
+  const known = await users(tx).findOne({ email: login.email });
   if (known?.roles.some(isAdminGrant)) return "unchanged";
   const userId = await registerInvited(tx, { ...ADMIN_PROFILE, ...login });
   const grant = roleGrant("admin", undefined);
@@ -43,7 +43,7 @@ export async function resetLogin(
   tx: Tx<"iam">,
   { email, passwordHash }: Login,
 ): Promise<"reset" | "unknown"> {
-  const known = await tx.collection<UserDoc>("users").findOne({ email });
+  const known = await users(tx).findOne({ email });
   if (!known) return "unknown";
   const changed = await changeUser(tx, known._id, (user) => ({
     ...withPassword(user, passwordHash),
@@ -51,7 +51,7 @@ export async function resetLogin(
     secondFactor: null,
     secondFactorBegun: null,
   }));
-  await tx.collection<PasskeyDoc>("passkeys").deleteMany({ userId: known._id });
+  await passkeys(tx).deleteMany({ userId: known._id });
   await endSessions(tx, known._id);
   await forgetTries(tx, email);
   if (!known.emailVerifiedAt) publishEmailVerified(tx, changed);

@@ -3,16 +3,13 @@
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import type { Registry } from "#backbone/contracts";
 import { blankAnswersWith, erasePerson } from "#backbone/support";
-import { AVATARS, type AvatarDoc } from "../avatars/avatars.ts";
+import { avatars } from "../avatars/avatars.ts";
 import { DELETE_AGAIN } from "../contract.ts";
-import { DEPUTIES, type DeputyDoc } from "../deputies/deputy.ts";
-import {
-  STAFF_INVITATIONS,
-  type StaffInvitationDoc,
-} from "../invitations/staff-invitations.ts";
-import { isAdminGrant, type SessionDoc, type UserDoc } from "../model.ts";
-import type { PasskeyDoc } from "../passkeys/passkeys.ts";
-import { keepAnAdmin } from "../repository.ts";
+import { deputies } from "../deputies/deputy.ts";
+import { staffInvitations } from "../invitations/staff-invitations.ts";
+import { isAdminGrant } from "../model.ts";
+import { passkeys } from "../passkeys/passkeys.ts";
+import { keepAnAdmin, sessions, users } from "../repository.ts";
 import { FORGET_ADDRESS } from "./forget-address.ts";
 
 /** @returns false if the account does not exist */
@@ -21,22 +18,20 @@ export async function deleteAccount(
   registry: Registry,
   userId: string,
 ): Promise<boolean> {
-  const users = tx.collection<UserDoc>("users");
-  const user = await users.findOne({ _id: userId });
+  const user = await users(tx).findOne({ _id: userId });
   if (!user) return false;
-  await users.deleteOne({ _id: userId });
+  await users(tx).deleteOne({ _id: userId });
   if (user.roles.some(isAdminGrant)) await keepAnAdmin(tx);
-  await tx.collection<SessionDoc>("sessions").deleteMany({ userId });
-  await tx.collection<AvatarDoc>(AVATARS).deleteOne({ _id: userId });
-  await tx.collection<PasskeyDoc>("passkeys").deleteMany({ userId });
-  await tx
-    .collection<StaffInvitationDoc>(STAFF_INVITATIONS)
-    .deleteMany({ $or: [{ email: user.email }, { invitedBy: userId }] });
+  await sessions(tx).deleteMany({ userId });
+  await avatars(tx).deleteOne({ _id: userId });
+  await passkeys(tx).deleteMany({ userId });
+  await staffInvitations(tx).deleteMany({
+    $or: [{ email: user.email }, { invitedBy: userId }],
+  });
   const version = user.version + 1;
-  const deputies = tx.collection<DeputyDoc>(DEPUTIES);
-  await deputies.deleteMany({ userId });
+  await deputies(tx).deleteMany({ userId });
   // They remain until the end of their time, because the buildings now need them.
-  await deputies.updateMany({ namedById: userId }, { $set: { namedById: null } });
+  await deputies(tx).updateMany({ namedById: userId }, { $set: { namedById: null } });
   await erasePerson(tx, registry, userId);
   await blankAnswersWith(tx, userId, [user.email]);
   await tx.schedule({

@@ -13,14 +13,14 @@ import {
   publishUpdated,
 } from "../events.ts";
 import { newUser, type Registration, type UserDoc } from "../model.ts";
-import { changeUser, endSessions, insertUser } from "../repository.ts";
+import { changeUser, endSessions, insertUser, users } from "../repository.ts";
 
 /** Minimum interval between such e-mails to the owner, in milliseconds. */
 const TELL_EVERY_MS = 10 * 60_000;
 
 /** @throws EmailTakenError if somebody else takes the address at the same moment; start again */
 export async function registerOnce(tx: Tx<"iam">, user: UserDoc): Promise<void> {
-  const known = await tx.collection<UserDoc>("users").findOne({ email: user.email });
+  const known = await users(tx).findOne({ email: user.email });
   if (!known) {
     await insertUser(tx, user);
     return publishCreated(tx, user);
@@ -51,9 +51,7 @@ export async function registerInvited(
   tx: Tx<"iam">,
   registration: Registration,
 ): Promise<string> {
-  const known = await tx
-    .collection<UserDoc>("users")
-    .findOne({ email: registration.email });
+  const known = await users(tx).findOne({ email: registration.email });
   if (known?.emailVerifiedAt) return known._id;
   const verified = { emailVerifiedAt: tx.now };
   if (!known) {

@@ -1,8 +1,9 @@
 /** Profile pictures, small enough for a document and deleted together with the account. */
 
-import type { Binary, Db } from "mongodb";
+import type { Binary } from "mongodb";
 import { canFindAnywhere } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import { membershipsOf, type UserDoc } from "../model.ts";
 
 export const AVATARS = "avatars";
@@ -15,7 +16,7 @@ export interface AvatarDoc {
   /** Changes with the picture. */
   tag: string;
 }
-export const avatars = (db: Db) => db.collection<AvatarDoc>(AVATARS);
+export const avatars = declareCollection<AvatarDoc>(AVATARS);
 
 export const isNeighbour = (
   actor: Actor,

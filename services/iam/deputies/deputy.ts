@@ -1,10 +1,6 @@
-/**
- * Deputies have the manager's role in some buildings for a limited time. A timer grants and revokes the role, so every
- * service treats them like other managers. Only current and future deputies are stored; the audit log has the others.
- */
-import type { Db } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
 import type { ResourceDoc } from "#shared/fields";
+import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import { DeputyPeriodError } from "../errors.ts";
 import { DeputySchema } from "./contract.ts";
@@ -21,7 +17,7 @@ export interface DeputyDoc extends ResourceDoc {
 }
 
 export const DEPUTIES = "deputies";
-export const deputies = (db: Db) => db.collection<DeputyDoc>(DEPUTIES);
+export const deputies = declareCollection<DeputyDoc>(DEPUTIES);
 
 export const viewDeputy = viewOf(DeputySchema, (doc: DeputyDoc, displayName: string) => ({
   displayName,

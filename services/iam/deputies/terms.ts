@@ -6,7 +6,7 @@ import type { IamDeps } from "../deps.ts";
 import { publishDeputy } from "../events.ts";
 import { roleGrant, type UserDoc } from "../model.ts";
 import { changeRole } from "../roles/change-role.ts";
-import { DEPUTIES, type DeputyDoc } from "./deputy.ts";
+import { type DeputyDoc, deputies } from "./deputy.ts";
 
 const DEPUTY_TIMER = "deputy";
 /** The actor when the time is over. */
@@ -51,7 +51,7 @@ async function begin(
     // Otherwise the end of an earlier time, which comes at the same moment, would revoke it.
     if (isNew || (await keepRole(tx, userId, id))) granted.push(id);
   }
-  await tx.collection<DeputyDoc>(DEPUTIES).updateOne({ _id }, { $set: { granted } });
+  await deputies(tx).updateOne({ _id }, { $set: { granted } });
   return { ...deputy, granted };
 }
 
@@ -70,7 +70,7 @@ export async function leaveBuildings(
       to: "revoked",
       actorId,
     });
-  const all = tx.collection<DeputyDoc>(DEPUTIES);
+  const all = deputies(tx);
   const stays = (id: string): boolean => !left.includes(id);
   if (buildingIds.some(stays)) {
     const rest = {
@@ -96,8 +96,7 @@ export async function endDeputies(
   buildingId: string,
   actorId: string,
 ): Promise<void> {
-  const found = await tx
-    .collection<DeputyDoc>(DEPUTIES)
+  const found = await deputies(tx)
     .find({ buildingIds: buildingId, $or: [{ userId }, { namedById: userId }] })
     .toArray();
   for (const one of found) await leaveBuildings(tx, deps, one, [buildingId], actorId);
@@ -110,7 +109,7 @@ export async function endNamedBy(
   namer: UserDoc,
   actorId: string,
 ): Promise<void> {
-  const all = tx.collection<DeputyDoc>(DEPUTIES);
+  const all = deputies(tx);
   for (const one of await all.find({ namedById: namer._id }).toArray()) {
     const left = one.buildingIds.filter((id) => !isManagerOf(namer, id));
     if (left.length > 0) await leaveBuildings(tx, deps, one, left, actorId);
@@ -126,9 +125,10 @@ export async function keepRole(
   userId: string,
   buildingId: string,
 ): Promise<boolean> {
-  const { modifiedCount } = await tx
-    .collection<DeputyDoc>(DEPUTIES)
-    .updateMany({ userId, granted: buildingId }, { $pull: { granted: buildingId } });
+  const { modifiedCount } = await deputies(tx).updateMany(
+    { userId, granted: buildingId },
+    { $pull: { granted: buildingId } },
+  );
   return modifiedCount > 0;
 }
 
@@ -137,7 +137,7 @@ export const deputyTimer: JobKind<"iam", { deputyId: string }> = {
   run:
     async ({ data: { deputyId } }, { deps }) =>
     async (tx) => {
-      const deputy = await tx.collection<DeputyDoc>(DEPUTIES).findOne({ _id: deputyId });
+      const deputy = await deputies(tx).findOne({ _id: deputyId });
       if (deputy) await advance(tx, deps, deputy);
     },
   ...untilDone,

@@ -2,8 +2,8 @@
 import type { HandlersOf, Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
 import { publishUpdated } from "../events.ts";
-import { type KnownResidency, type UserDoc, withResidency } from "../model.ts";
-import { changeUser } from "../repository.ts";
+import { type KnownResidency, withResidency } from "../model.ts";
+import { changeUser, users } from "../repository.ts";
 
 async function remember(
   tx: Tx<"iam">,
@@ -11,11 +11,13 @@ async function remember(
   incoming: KnownResidency,
   { sessionChanged }: IamDeps,
 ): Promise<void> {
-  const users = tx.collection<UserDoc>("users");
-  const user = await users.findOne({ _id: userId });
+  const user = await users(tx).findOne({ _id: userId });
   const residencies = user && withResidency(user.residencies, incoming);
   if (!residencies) return;
-  await users.updateOne({ _id: userId }, { $set: { residencies }, $inc: { version: 1 } });
+  await users(tx).updateOne(
+    { _id: userId },
+    { $set: { residencies }, $inc: { version: 1 } },
+  );
   tx.afterCommit(() => sessionChanged(userId));
 }
 
@@ -25,7 +27,7 @@ async function adoptTimeZone(
   userId: string,
   timeZone: string,
 ): Promise<void> {
-  const user = await tx.collection<UserDoc>("users").findOne({ _id: userId });
+  const user = await users(tx).findOne({ _id: userId });
   if (user?.timeZone !== "UTC" || timeZone === "UTC") return;
   publishUpdated(tx, await changeUser(tx, userId, () => ({ timeZone })), { timeZone });
 }

@@ -7,11 +7,7 @@ import type { IamDeps } from "../deps.ts";
 import { InvitationInvalidError, OwnRoleError } from "../errors.ts";
 import { roleGrant } from "../model.ts";
 import { appoint } from "../roles/appointments.ts";
-import {
-  STAFF_INVITATIONS,
-  type StaffInvitationDoc,
-  staffInvitations,
-} from "./staff-invitations.ts";
+import { staffInvitations } from "./staff-invitations.ts";
 
 export interface Opened {
   email: string;
@@ -79,7 +75,7 @@ export async function takeWork(
   id: string,
   userId: string,
 ): Promise<Accepted> {
-  const invitations = tx.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
+  const invitations = staffInvitations(tx);
   const found = await invitations.findOne({ _id: id });
   if (!found) throw new InvitationInvalidError();
   // They may have moved their account to the invited address.

@@ -3,8 +3,10 @@ import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { DAY_MS, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { type Actor, isAdmin, isManagerOf, type Role } from "#shared/actor";
+import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import type { UserDoc } from "../model.ts";
+import { users } from "../repository.ts";
 import { StaffInvitationSchema } from "../roles/contract.ts";
 
 export interface StaffInvitationDoc {
@@ -20,8 +22,7 @@ export interface StaffInvitationDoc {
 }
 
 export const STAFF_INVITATIONS = "staff_invitations";
-export const staffInvitations = (db: Db) =>
-  db.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
+export const staffInvitations = declareCollection<StaffInvitationDoc>(STAFF_INVITATIONS);
 
 export const STAFF_INVITATION_LIFE_MS = 14 * DAY_MS;
 export const AGAIN_AFTER_MS = DAY_MS;
@@ -52,7 +53,7 @@ export async function findKnown(
   manager: Actor,
   userId: string,
 ): Promise<UserDoc> {
-  const user = await tx.collection<UserDoc>("users").findOne({ _id: userId });
+  const user = await users(tx).findOne({ _id: userId });
   const isKnown = [...(user?.roles ?? []), ...(user?.residencies ?? [])].some(
     ({ buildingId }) => buildingId !== null && isManagerOf(manager, buildingId),
   );
@@ -63,7 +64,7 @@ export async function findKnown(
 
 /** Call it after revoking a role. It ends the invitations that the person could not send without that role. */
 export async function endInvitations(tx: Tx<"iam">, inviter: UserDoc): Promise<void> {
-  const invitations = tx.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
+  const invitations = staffInvitations(tx);
   const sent = await invitations.find({ invitedBy: inviter._id }).toArray();
   const ended = sent.filter((invitation) => !mayInvite(inviter, invitation));
   if (ended.length > 0)
@@ -78,15 +79,15 @@ export async function dropInvitationsTo(
   roles: readonly Role[],
 ): Promise<void> {
   if (buildingId === null) return;
-  const user = await tx.collection<UserDoc>("users").findOne({ _id: userId });
+  const user = await users(tx).findOne({ _id: userId });
   const overtaken: object = { buildingId, email: user?.email, role: { $in: roles } };
-  if (user) await tx.collection(STAFF_INVITATIONS).deleteMany(overtaken);
+  if (user) await staffInvitations(tx).deleteMany(overtaken);
 }
 
 /** Migration: earlier versions kept the invitations of people who had lost the role or deleted their account. */
 export async function dropUnbackedInvitations(db: Db): Promise<void> {
   for await (const { _id, invitedBy, buildingId } of staffInvitations(db).find()) {
-    const inviter = await db.collection<UserDoc>("users").findOne({ _id: invitedBy });
+    const inviter = await users(db).findOne({ _id: invitedBy });
     if (!inviter || !isManagerOf(inviter, buildingId))
       await staffInvitations(db).deleteOne({ _id, invitedBy });
   }

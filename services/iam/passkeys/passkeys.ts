@@ -2,6 +2,7 @@
 
 import type { Db } from "mongodb";
 import { later } from "#backbone/basics";
+import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import { PasskeySchema } from "./contract.ts";
 
@@ -38,8 +39,8 @@ export const CHALLENGE_LIFE_MS = 5 * 60_000;
 /** Limit per account. */
 export const MOST_PASSKEYS = 20;
 
-export const passkeys = (db: Db) => db.collection<PasskeyDoc>("passkeys");
-export const challenges = (db: Db) => db.collection<ChallengeDoc>("challenges");
+export const passkeys = declareCollection<PasskeyDoc>("passkeys");
+export const challenges = declareCollection<ChallengeDoc>("challenges");
 
 /** Loaded on first use, because it contains certificates of all manufacturers. */
 export const webauthn = () => import("@simplewebauthn/server");

@@ -5,7 +5,7 @@ import type { IamDeps } from "../deps.ts";
 import { publishRoleChanged } from "../events.ts";
 import { endInvitations } from "../invitations/staff-invitations.ts";
 import { type RoleChange, sameGrant, type UserDoc } from "../model.ts";
-import { changeUser, endSessions } from "../repository.ts";
+import { changeUser, endSessions, users } from "../repository.ts";
 
 /**
  * For a deputy's time. Everything else calls `appoint` or `dismiss`.
@@ -18,7 +18,7 @@ export async function changeRole(
   change: RoleChange,
 ): Promise<UserDoc | undefined> {
   const { grant, to, endsSessions = to === "revoked" } = change;
-  const user = await tx.collection<UserDoc>("users").findOne({ _id: userId });
+  const user = await users(tx).findOne({ _id: userId });
   if (!user) return undefined;
   const others = user.roles.filter((role) => !sameGrant(role, grant));
   const holds = others.length < user.roles.length;

@@ -1,11 +1,13 @@
 /** The manager named by a building, and the corresponding role. */
 
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import type { IamDeps } from "../deps.ts";
 import { roleGrant } from "../model.ts";
 import { appoint, dismiss } from "./appointments.ts";
 
 export const MANAGERS = "building_managers";
+export const managers = declareCollection<ManagerDoc>(MANAGERS);
 
 /** The latest state known from residency. */
 export interface ManagerDoc {
@@ -28,10 +30,9 @@ export async function nameManager(
   { buildingId, managerId, version }: Naming,
   actorId: string,
 ): Promise<void> {
-  const managers = tx.collection<ManagerDoc>(MANAGERS);
-  const known = await managers.findOne({ _id: buildingId });
+  const known = await managers(tx).findOne({ _id: buildingId });
   if (known && known.version >= version) return;
-  await managers.updateOne(
+  await managers(tx).updateOne(
     { _id: buildingId },
     { $set: { managerId, version } },
     { upsert: true },

@@ -1,11 +1,13 @@
 /** Marketplace providers, and their roles in the buildings that have admitted them. */
 
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import type { IamDeps } from "../deps.ts";
 import { roleGrant } from "../model.ts";
 import { appoint, dismiss } from "./appointments.ts";
 
 const PROVIDERS = "provider_places";
+const providers = declareCollection<ProviderDoc>(PROVIDERS);
 
 /** The latest state known from the marketplace. */
 interface ProviderDoc {
@@ -30,10 +32,9 @@ export async function placeProvider(
   { providerId, userId, buildingIds, version }: Placing,
   actorId: string,
 ): Promise<void> {
-  const providers = tx.collection<ProviderDoc>(PROVIDERS);
-  const known = await providers.findOne({ _id: providerId });
+  const known = await providers(tx).findOne({ _id: providerId });
   if (known && known.version >= version) return;
-  await providers.updateOne(
+  await providers(tx).updateOne(
     { _id: providerId },
     { $set: { buildingIds, version } },
     { upsert: true },

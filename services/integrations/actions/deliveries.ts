@@ -3,8 +3,8 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { sendJob } from "../deliver.ts";
 import { EndpointDisabledError } from "../errors.ts";
-import { type DeliveryDoc, viewDelivery } from "../model.ts";
-import { DELIVERIES, deliveries, findEndpoint } from "../repository.ts";
+import { viewDelivery } from "../model.ts";
+import { deliveries, findEndpoint } from "../repository.ts";
 
 export const listDeliveries = implement(
   "integrations.listDeliveries",
@@ -23,9 +23,10 @@ export const resend = implement(
     if (status === "disabled") throw new EndpointDisabledError();
     return store.inTransaction(async (tx) => {
       const again = { $set: { status: "waiting" } } as const;
-      const found = await tx
-        .collection<DeliveryDoc>(DELIVERIES)
-        .findOneAndUpdate({ _id: deliveryId, endpointId: id }, again);
+      const found = await deliveries(tx).findOneAndUpdate(
+        { _id: deliveryId, endpointId: id },
+        again,
+      );
       if (!found) throw new NotFoundError("The delivery");
       await tx.reschedule(sendJob(deliveryId));
       return viewDelivery(found);

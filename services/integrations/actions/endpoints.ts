@@ -11,7 +11,7 @@ import {
   rotated,
   viewEndpoint,
 } from "../model.ts";
-import { ENDPOINTS, endpoints, findEndpoint } from "../repository.ts";
+import { endpoints, findEndpoint } from "../repository.ts";
 
 const checkUrl = (url: string | undefined, isPrivateAllowed: boolean): void => {
   if (url?.startsWith("http:") && !isPrivateAllowed) throw new WebhookUrlError();
@@ -37,9 +37,7 @@ export const createEndpoint = implement(
       disabledBecause: null,
       deliveredAt: null,
     };
-    await store.inTransaction((tx) =>
-      tx.collection<EndpointDoc>(ENDPOINTS).insertOne(doc),
-    );
+    await store.inTransaction((tx) => endpoints(tx).insertOne(doc));
     return { ...viewEndpoint(doc), secret: doc.secret };
   },
 );
@@ -64,7 +62,7 @@ export const updateEndpoint = implement(
     checkUrl(changes.url, deps.isPrivateAllowed);
     await findEndpoint(store.db, id, actor);
     return store.inTransaction(async (tx) => {
-      const before = await tx.collection<EndpointDoc>(ENDPOINTS).findOne({ _id: id });
+      const before = await endpoints(tx).findOne({ _id: id });
       if (!before) throw new NotFoundError("The webhook endpoint");
       checkVersion(before, ifMatch);
       const status = changes.status ?? before.status;
@@ -80,7 +78,7 @@ export const updateEndpoint = implement(
         version: before.version + 1,
         updatedAt: tx.now,
       };
-      await tx.collection<EndpointDoc>(ENDPOINTS).updateOne({ _id: id }, { $set: next });
+      await endpoints(tx).updateOne({ _id: id }, { $set: next });
       return viewEndpoint({ ...before, ...next });
     });
   },
@@ -91,7 +89,7 @@ export const rotateSecret = implement(
   async ({ params: { id }, actor, store, ifMatch }) => {
     await findEndpoint(store.db, id, actor);
     return store.inTransaction(async (tx) => {
-      const before = await tx.collection<EndpointDoc>(ENDPOINTS).findOne({ _id: id });
+      const before = await endpoints(tx).findOne({ _id: id });
       if (!before) throw new NotFoundError("The webhook endpoint");
       checkVersion(before, ifMatch);
       const next = {
@@ -100,7 +98,7 @@ export const rotateSecret = implement(
         version: before.version + 1,
         updatedAt: tx.now,
       };
-      await tx.collection<EndpointDoc>(ENDPOINTS).updateOne({ _id: id }, { $set: next });
+      await endpoints(tx).updateOne({ _id: id }, { $set: next });
       return { ...viewEndpoint({ ...before, ...next }), secret: next.secret };
     });
   },
@@ -110,9 +108,7 @@ export const deleteEndpoint = implement(
   "integrations.deleteEndpoint",
   async ({ params: { id }, actor, store }) => {
     await findEndpoint(store.db, id, actor);
-    await store.inTransaction((tx) =>
-      tx.collection<EndpointDoc>(ENDPOINTS).deleteOne({ _id: id }),
-    );
+    await store.inTransaction((tx) => endpoints(tx).deleteOne({ _id: id }));
     return {};
   },
 );

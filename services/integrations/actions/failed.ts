@@ -3,8 +3,8 @@ import { implement } from "#shared/domain/implement";
 import type { FailedDelivery } from "#shared/operations/failed-deliveries";
 import { sendJob } from "../deliver.ts";
 import { EndpointDisabledError } from "../errors.ts";
-import type { DeliveryDoc, EndpointDoc } from "../model.ts";
-import { DELIVERIES, deliveries, ENDPOINTS } from "../repository.ts";
+import type { DeliveryDoc } from "../model.ts";
+import { deliveries, endpoints } from "../repository.ts";
 
 function view({
   _id,
@@ -37,16 +37,12 @@ export const listFailed = implement(
 
 export const retryFailed = implement("integrations.retryFailed", ({ params, store }) =>
   store.inTransaction(async (tx) => {
-    const found = await tx
-      .collection<DeliveryDoc>(DELIVERIES)
-      .findOneAndUpdate(
-        { _id: params.id, status: "failed" },
-        { $set: { status: "waiting" } },
-      );
+    const found = await deliveries(tx).findOneAndUpdate(
+      { _id: params.id, status: "failed" },
+      { $set: { status: "waiting" } },
+    );
     if (!found) throw new NotFoundError("The failed delivery");
-    const endpoint = await tx
-      .collection<EndpointDoc>(ENDPOINTS)
-      .findOne({ _id: found.endpointId });
+    const endpoint = await endpoints(tx).findOne({ _id: found.endpointId });
     if (endpoint?.status !== "active") throw new EndpointDisabledError();
     await tx.reschedule(sendJob(found._id));
     return view(found);

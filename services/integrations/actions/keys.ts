@@ -3,7 +3,7 @@ import { DAY_MS, later, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type ApiKeyDoc, hashKey, keyOf, managesAll, viewKey } from "../model.ts";
-import { disableAll, KEYS, keys } from "../repository.ts";
+import { disableAll, keys } from "../repository.ts";
 
 export const createKey = implement(
   "integrations.createKey",
@@ -21,7 +21,7 @@ export const createKey = implement(
       expiresAt: later(now, expiresInDays * DAY_MS),
       lastUsedAt: null,
     };
-    await store.inTransaction((tx) => tx.collection<ApiKeyDoc>(KEYS).insertOne(doc));
+    await store.inTransaction((tx) => keys(tx).insertOne(doc));
     return { ...viewKey(doc), key: keyOf(doc._id, secret) };
   },
 );
@@ -37,9 +37,7 @@ export const revokeKey = implement(
   async ({ params: { id }, actor, store }) => {
     await store.inTransaction(async (tx) => {
       const { userId: ownerId } = actor;
-      const { deletedCount } = await tx
-        .collection<ApiKeyDoc>(KEYS)
-        .deleteOne({ _id: id, ownerId });
+      const { deletedCount } = await keys(tx).deleteOne({ _id: id, ownerId });
       if (deletedCount === 0) throw new NotFoundError("The API key");
       await disableAll(tx, { ownerId, keyId: id }, "key_ended");
       await disableAll(

@@ -3,16 +3,15 @@ import { newId, tableOf } from "#backbone/basics";
 import { personIn } from "#backbone/contracts";
 import { UNHURRIED } from "#shared/flow/lingering";
 import { sendJob } from "../deliver.ts";
-import type { DeliveryDoc, EndpointDoc } from "../model.ts";
-import { DELIVERIES, ENDPOINTS } from "../repository.ts";
+import type { DeliveryDoc } from "../model.ts";
+import { deliveries, endpoints } from "../repository.ts";
 import { WEBHOOK_EVENTS, type WebhookEvent } from "../schemas.ts";
 
 /** Creates a delivery with its job for each endpoint that has subscribed to the event. */
 const send = onTogether<WebhookEvent, "integrations">(async (arrivals, { registry }) => {
   const [{ tx }] = arrivals;
   const buildingIds = [...new Set(arrivals.map(({ event }) => event.payload.buildingId))];
-  const asking = await tx
-    .collection<EndpointDoc>(ENDPOINTS)
+  const asking = await endpoints(tx)
     .find({ buildingIds: { $in: buildingIds }, status: "active" })
     .toArray();
   for (const { event, tx: own } of arrivals) {
@@ -39,7 +38,7 @@ const send = onTogether<WebhookEvent, "integrations">(async (arrivals, { registr
         }),
       );
     if (made.length === 0) continue;
-    own.collection<DeliveryDoc>(DELIVERIES).later.insertMany(made);
+    deliveries(own).later.insertMany(made);
     await own.schedule(...made.map(({ _id }) => sendJob(_id)));
   }
 }, UNHURRIED);

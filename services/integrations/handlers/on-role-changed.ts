@@ -1,8 +1,7 @@
 import type { HandlersOf } from "#backbone";
 import { endsManaging, lostAmong } from "#shared/access/lost-rights";
 import { whyUnbacked } from "../backing.ts";
-import type { ApiKeyDoc, EndpointDoc } from "../model.ts";
-import { disable, ENDPOINTS, KEYS } from "../repository.ts";
+import { disable, endpoints, keys } from "../repository.ts";
 
 export const onRoleChanged = {
   /** Every use checks the owner's rights too. This keeps a later role from reviving what an earlier one has set up. */
@@ -10,19 +9,17 @@ export const onRoleChanged = {
     handle: async ({ payload }, tx, { call }) => {
       if (!endsManaging(payload)) return;
       const { userId: ownerId } = payload;
-      const keys = tx.collection<ApiKeyDoc>(KEYS);
-      const own = await keys.find({ ownerId }).toArray();
+      const own = await keys(tx).find({ ownerId }).toArray();
       const lost = await lostAmong(
         call,
         payload,
         own.flatMap((key) => key.buildingIds),
       );
       if (lost.length > 0) {
-        await keys.updateMany({ ownerId }, { $pullAll: { buildingIds: lost } });
-        await keys.deleteMany({ ownerId, buildingIds: { $size: 0 } });
+        await keys(tx).updateMany({ ownerId }, { $pullAll: { buildingIds: lost } });
+        await keys(tx).deleteMany({ ownerId, buildingIds: { $size: 0 } });
       }
-      const backed = await tx
-        .collection<EndpointDoc>(ENDPOINTS)
+      const backed = await endpoints(tx)
         .find({ status: "active", $or: [{ ownerId }, { "secretBy.userId": ownerId }] })
         .toArray();
       for (const endpoint of backed) {

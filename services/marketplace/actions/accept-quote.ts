@@ -8,14 +8,14 @@ import { setJobTimer, stepJob } from "../jobs/change.ts";
 import { claimHours } from "../jobs/claims.ts";
 import { bookOnAccount } from "../jobs/decisions.ts";
 import { OnAccountError } from "../jobs/errors.ts";
-import { type JobDoc, newJob } from "../jobs/model.ts";
+import { newJob } from "../jobs/model.ts";
 import { checkProvider } from "../providers/check.ts";
 import { readQuote } from "../quotes/act.ts";
 import { closeRivals, saveQuote } from "../quotes/change.ts";
 import { accept } from "../quotes/decisions.ts";
 import { publishAccepted } from "../quotes/events.ts";
 import { canSee, type QuoteDoc, viewQuote } from "../quotes/model.ts";
-import { findVisible, JOBS, QUOTE } from "../repository.ts";
+import { findVisible, jobs, QUOTE } from "../repository.ts";
 
 /** Claims the hours before the payment, so that nobody pays for hours that somebody else gets. */
 export const acceptQuote = implement("marketplace.acceptQuote", async (context) => {
@@ -42,7 +42,7 @@ export const acceptQuote = implement("marketplace.acceptQuote", async (context) 
     const booked = params.onAccount ? bookOnAccount(job, tx.now) : undefined;
     const after = { ...quote, booked: booked !== undefined };
     await claimHours(tx, job);
-    await tx.collection<JobDoc>(JOBS).insertOne(job);
+    await jobs(tx).insertOne(job);
     await saveQuote(tx, after);
     if (after.forBuilding && !before.forBuilding) await recordRequest(tx, before);
     await recordStep(tx, after, actor.userId);

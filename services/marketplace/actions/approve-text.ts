@@ -5,8 +5,7 @@ import { implement } from "#shared/domain/implement";
 import { publishListing, publishVisibility } from "../listings/events.ts";
 import { approve, isJudge, viewListing } from "../listings/model.ts";
 import { ProviderElsewhereError } from "../providers/errors.ts";
-import type { ProviderDoc } from "../providers/provider.ts";
-import { LISTING, PROVIDERS, REVIEW, readForChange, save } from "../repository.ts";
+import { LISTING, providers, REVIEW, readForChange, save } from "../repository.ts";
 import { publishReviewVisibility } from "../reviews/events.ts";
 import { approve as approveText, viewReview } from "../reviews/model.ts";
 import { refreshStars } from "../reviews/stars.ts";
@@ -16,9 +15,7 @@ export const approveListing = implement(
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const before = await readForChange(tx, LISTING, { id, actor, ifMatch }, isJudge);
-      const provider = await tx
-        .collection<ProviderDoc>(PROVIDERS)
-        .findOne({ _id: before.providerId });
+      const provider = await providers(tx).findOne({ _id: before.providerId });
       if (!provider || !before.hidden) return viewListing(before, actor);
       // The text would appear in all of them.
       if (!before.buildingIds.every((one) => isManagerOf(actor, one)))

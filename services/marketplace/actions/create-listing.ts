@@ -6,7 +6,7 @@ import { TooManyListingsError } from "../listings/errors.ts";
 import { publishListing } from "../listings/events.ts";
 import { type ListingDoc, newListing, viewListing } from "../listings/model.ts";
 import { findOwn, ownProvider } from "../providers/change.ts";
-import { LISTINGS } from "../repository.ts";
+import { LISTINGS, listings } from "../repository.ts";
 
 /** A change of the provider updates all of them at once. */
 const MAX_LISTINGS = 50;
@@ -19,7 +19,6 @@ export const createListing = implement(
     const currency = await commonCurrency(store.db, call, buildingIds, asked.currency);
     return store.inTransaction(async (tx) => {
       const provider = await ownProvider(tx, actor);
-      const listings = tx.collection<ListingDoc>(LISTINGS);
       const fits = await hasRoom<ListingDoc>(tx, {
         collection: LISTINGS,
         per: { providerId: provider._id },
@@ -34,7 +33,7 @@ export const createListing = implement(
         status,
         tx.now,
       );
-      await listings.insertOne(listing);
+      await listings(tx).insertOne(listing);
       publishListing(tx, null, listing);
       return viewListing(listing, actor);
     });

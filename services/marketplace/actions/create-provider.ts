@@ -5,8 +5,7 @@ import { checkPhone } from "#shared/formats/phone";
 import { ProviderExistsError } from "../providers/errors.ts";
 import { publishCreated } from "../providers/events.ts";
 import { newProvider, viewProvider } from "../providers/model.ts";
-import type { ProviderDoc } from "../providers/provider.ts";
-import { PROVIDERS } from "../repository.ts";
+import { providers } from "../repository.ts";
 
 export const createProvider = implement(
   "marketplace.createProvider",
@@ -15,10 +14,14 @@ export const createProvider = implement(
     try {
       return await store.inTransaction(async (tx) => {
         const provider = newProvider(newId(), actor.userId, params, tx.now);
-        const providers = tx.collection<ProviderDoc>(PROVIDERS);
-        if (await providers.findOne({ userId: actor.userId }, { projection: { _id: 1 } }))
+        if (
+          await providers(tx).findOne(
+            { userId: actor.userId },
+            { projection: { _id: 1 } },
+          )
+        )
           throw new ProviderExistsError();
-        await providers.insertOne(provider);
+        await providers(tx).insertOne(provider);
         publishCreated(tx, provider, actor.userId);
         return viewProvider(provider, actor);
       });

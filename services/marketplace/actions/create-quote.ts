@@ -14,10 +14,10 @@ import { OwnProviderError, ProviderNotAdmittedError } from "../providers/errors.
 import { setQuoteTimer } from "../quotes/change.ts";
 import { OwnListingError } from "../quotes/errors.ts";
 import { publishRequested } from "../quotes/events.ts";
-import { newQuote, type QuoteDoc, viewQuote } from "../quotes/model.ts";
+import { newQuote, viewQuote } from "../quotes/model.ts";
 import { buildingOfTicket, checkHome, type Place, placeFor } from "../quotes/place.ts";
 import { takeSeat } from "../quotes/seats.ts";
-import { findVisible, LISTING, type MarketTx, PROVIDER, QUOTES } from "../repository.ts";
+import { findVisible, LISTING, type MarketTx, PROVIDER, quotes } from "../repository.ts";
 
 export const createQuote = implement("marketplace.createQuote", async (context) => {
   const { params, actor, store, call } = context;
@@ -104,7 +104,7 @@ async function request(
     const seat =
       requestId === id ? 0 : await takeSeat(tx, actor, asked, listing.providerId);
     const quote = newQuote(id, listing, { ...asked, seat }, tx.now);
-    await tx.collection<QuoteDoc>(QUOTES).insertOne(quote);
+    await quotes(tx).insertOne(quote);
     if (quote.forBuilding) await recordRequest(tx, quote);
     await setQuoteTimer(tx, quote);
     publishRequested(tx, quote);

@@ -17,7 +17,13 @@ import { setDocumentTimer } from "../documents/expiry.ts";
 import { type DocumentDoc, viewDocument } from "../documents/model.ts";
 import { checkOwner, isJudge, isOwner } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
-import { DOCUMENTS, documentFiles, findVisible, PROVIDER } from "../repository.ts";
+import {
+  DOCUMENTS,
+  documentFiles,
+  documents,
+  findVisible,
+  PROVIDER,
+} from "../repository.ts";
 
 const MAX_DOCUMENTS = 20;
 /** Nothing executable, no archives. */
@@ -58,11 +64,10 @@ export const createDocument = implement("marketplace.createDocument", async (con
   const stamp = { version: 1, createdAt: now, updatedAt: now };
   const document: DocumentDoc = { _id, providerId, kind, ...file, expiresAt, ...stamp };
   return store.inTransaction(async (tx) => {
-    const documents = tx.collection<DocumentDoc>(DOCUMENTS);
     const limit = { collection: DOCUMENTS, per: { providerId }, most: MAX_DOCUMENTS };
     if (!(await hasRoom<DocumentDoc>(tx, limit)))
       throw new TooManyDocumentsError(MAX_DOCUMENTS);
-    await documents.insertOne(document);
+    await documents(tx).insertOne(document);
     await documentFiles.store(tx, [{ id: _id, name, content }]);
     await setDocumentTimer(tx, document);
     return viewDocument(document);
@@ -73,12 +78,7 @@ export const listDocuments = implement(
   "marketplace.listDocuments",
   async ({ params, actor, store: { db } }) => {
     const { _id: providerId } = await providerFor(db, params.id, actor);
-    return findPage(
-      db.collection<DocumentDoc>(DOCUMENTS),
-      { providerId },
-      params,
-      viewDocument,
-    );
+    return findPage(documents(db), { providerId }, params, viewDocument);
   },
 );
 
@@ -86,9 +86,7 @@ export const getDocument = implement(
   "marketplace.getDocument",
   async ({ params, actor, store: { db }, sendFile }) => {
     const { _id: providerId } = await providerFor(db, params.id, actor);
-    const document = await db
-      .collection<DocumentDoc>(DOCUMENTS)
-      .findOne({ _id: params.documentId, providerId });
+    const document = await documents(db).findOne({ _id: params.documentId, providerId });
     if (!document) throw new NotFoundError("The document");
     // The detected type, regardless of the name.
     sendFile({
@@ -106,9 +104,7 @@ export const deleteDocument = implement(
     const { id: providerId, documentId: _id } = params;
     checkOwner(await providerFor(store.db, providerId, actor), actor);
     return store.inTransaction(async (tx) => {
-      const { deletedCount } = await tx
-        .collection<DocumentDoc>(DOCUMENTS)
-        .deleteOne({ _id, providerId });
+      const { deletedCount } = await documents(tx).deleteOne({ _id, providerId });
       if (deletedCount === 0) throw new NotFoundError("The document");
       await documentFiles.drop(tx, _id);
       return {};

@@ -1,15 +1,15 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { canSee, type ListingDoc, viewListing } from "../listings/model.ts";
+import { canSee, viewListing } from "../listings/model.ts";
 import { coversOf } from "../listings/photos.ts";
 import { findStandIn } from "../listings/stand-in.ts";
-import { LISTINGS } from "../repository.ts";
+import { listings } from "../repository.ts";
 
 export const getListing = implement(
   "marketplace.getListing",
   async ({ params, actor, store: { db }, now }) => {
     const listing =
-      (await db.collection<ListingDoc>(LISTINGS).findOne({ _id: params.id })) ??
+      (await listings(db).findOne({ _id: params.id })) ??
       (await findStandIn(db, params.id));
     if (!listing || !canSee(listing, actor)) throw new NotFoundError("The listing");
     const cover = await coversOf(db, now, [params.id]);

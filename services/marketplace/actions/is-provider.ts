@@ -1,13 +1,10 @@
 import { implement } from "#shared/domain/implement";
-import type { ProviderDoc } from "../providers/provider.ts";
-import { PROVIDERS } from "../repository.ts";
+import { providers } from "../repository.ts";
 
 export const isProvider = implement(
   "marketplace.isProvider",
   async ({ params: { userId }, store }) => ({
     isVerified:
-      (await store.db
-        .collection<ProviderDoc>(PROVIDERS)
-        .countDocuments({ userId, status: "verified" })) > 0,
+      (await providers(store.db).countDocuments({ userId, status: "verified" })) > 0,
   }),
 );

@@ -5,7 +5,7 @@ import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { ENDED, type JobDoc, viewJob } from "../jobs/model.ts";
-import { JOBS } from "../repository.ts";
+import { jobs } from "../repository.ts";
 
 export const listJobs = implement("marketplace.listJobs", ({ params, actor, store }) => {
   const { buildingId, status, open } = params;
@@ -16,9 +16,7 @@ export const listJobs = implement("marketplace.listJobs", ({ params, actor, stor
       $and: [{ status: open ? { $nin: ENDED } : { $in: ENDED } }],
     }),
   };
-  return findPage(store.db.collection<JobDoc>(JOBS), filter, params, (job) =>
-    viewJob(job, actor),
-  );
+  return findPage(jobs(store.db), filter, params, (job) => viewJob(job, actor));
 });
 
 /** The permission filter of the query. @throws NotFoundError unless the caller manages the building */

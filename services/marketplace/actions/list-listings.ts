@@ -5,7 +5,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type ListingDoc, placesOf, viewListing } from "../listings/model.ts";
 import { coversOf } from "../listings/photos.ts";
-import { LISTINGS } from "../repository.ts";
+import { listings } from "../repository.ts";
 
 export const listListings = implement(
   "marketplace.listListings",
@@ -18,11 +18,8 @@ export const listListings = implement(
         ? toApprove(actor, buildingId)
         : visible(actor, buildingId, providerId !== undefined)),
     };
-    const { items, ...page } = await findPage(
-      db.collection<ListingDoc>(LISTINGS),
-      filter,
-      params,
-      (doc) => viewListing(doc, actor),
+    const { items, ...page } = await findPage(listings(db), filter, params, (doc) =>
+      viewListing(doc, actor),
     );
     const cover = await coversOf(
       db,

@@ -3,7 +3,7 @@ import { customerFilters } from "#shared/access/rights";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { OPEN, type QuoteDoc, viewQuote } from "../quotes/model.ts";
-import { QUOTES } from "../repository.ts";
+import { quotes } from "../repository.ts";
 
 export const listQuotes = implement(
   "marketplace.listQuotes",
@@ -21,8 +21,6 @@ export const listQuotes = implement(
       ...(requestId !== undefined && { requestId }),
       ...(ticketId !== undefined && { ticketId }),
     };
-    return findPage(store.db.collection<QuoteDoc>(QUOTES), filter, params, (doc) =>
-      viewQuote(doc, actor),
-    );
+    return findPage(quotes(store.db), filter, params, (doc) => viewQuote(doc, actor));
   },
 );

@@ -5,7 +5,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { canSee as canSeeJob } from "../jobs/model.ts";
 import { canSee as canSeeProvider } from "../providers/model.ts";
 import { sideOf } from "../quotes/model.ts";
-import { findVisible, JOB, PROVIDER, REVIEWS } from "../repository.ts";
+import { findVisible, JOB, PROVIDER, reviews } from "../repository.ts";
 import { type ReviewDoc, viewReview } from "../reviews/model.ts";
 
 export const listJobReviews = implement(
@@ -18,7 +18,7 @@ export const listJobReviews = implement(
       jobId,
       $or: [{ status: "shown" as const }, ...(side ? [{ side }] : [])],
     };
-    return findPage(db.collection<ReviewDoc>(REVIEWS), visible, params, viewReview);
+    return findPage(reviews(db), visible, params, viewReview);
   },
 );
 
@@ -33,11 +33,6 @@ export const listProviderReviews = implement(
     const wanted: Filter<ReviewDoc> = hidden
       ? { flagged: true, buildingId: { $in: managed } }
       : { side: "customer", status: "shown" };
-    return findPage(
-      db.collection<ReviewDoc>(REVIEWS),
-      { providerId, ...wanted },
-      params,
-      viewReview,
-    );
+    return findPage(reviews(db), { providerId, ...wanted }, params, viewReview);
   },
 );

@@ -64,7 +64,7 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
         version: before.version + 1,
         updatedAt: tx.now,
       });
-      const all = tx.collection<PhotoDoc>(PHOTOS);
+      const all = photos(tx);
       const limit = { collection: PHOTOS, per: { listingId }, most: MAX_PHOTOS };
       if (!(await hasRoom<PhotoDoc>(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);
       await all.insertOne(photo);
@@ -93,7 +93,7 @@ export const deletePhoto = implement(
     const { id: listingId, photoId: _id } = params;
     checkOwner(await findVisible(store.db, LISTING, listingId, seenBy(actor)), actor);
     await store.inTransaction(async (tx) => {
-      if (!(await tx.collection<PhotoDoc>(PHOTOS).findOne({ _id, listingId })))
+      if (!(await photos(tx).findOne({ _id, listingId })))
         throw new NotFoundError("The photo");
       await deletePhotos(tx, { _id });
     });

@@ -5,14 +5,7 @@ import { can } from "#shared/access/rights";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { loadCurrency } from "../listings/currency.ts";
-import {
-  changePlace,
-  findPlace,
-  PLACES,
-  type PlaceDoc,
-  placeOf,
-  viewPlace,
-} from "../places.ts";
+import { changePlace, findPlace, placeOf, places, viewPlace } from "../places.ts";
 
 export const getPlace = implement(
   "marketplace.getPlace",
@@ -32,11 +25,10 @@ export const updatePlace = implement(
     if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
     const currency = await loadCurrency(store.db, call, id);
     return store.inTransaction(async (tx) => {
-      const places = tx.collection<PlaceDoc>(PLACES);
-      const before = placeOf(id, await places.findOne({ _id: id }));
+      const before = placeOf(id, await places(tx).findOne({ _id: id }));
       checkVersion(before, ifMatch);
       const { _id, ...fields } = changePlace(before, changes, tx.now);
-      await places.updateOne({ _id }, { $set: fields }, { upsert: true });
+      await places(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
       return viewPlace({ _id, ...fields }, currency);
     });
   },

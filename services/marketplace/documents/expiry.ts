@@ -3,7 +3,7 @@ import { type JobKind, untilDone } from "#backbone";
 import { saveProvider } from "../providers/events.ts";
 import { object } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
-import { DOCUMENTS, type MarketTx, PROVIDERS } from "../repository.ts";
+import { documents, type MarketTx, providers } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import { type DocumentDoc, dueOf, isReplaced } from "./model.ts";
 
@@ -32,18 +32,11 @@ export const documentDue: JobKind<"marketplace", Data> = {
   run:
     async ({ data }) =>
     async (tx) => {
-      const document = await tx
-        .collection<DocumentDoc>(DOCUMENTS)
-        .findOne({ _id: data.documentId });
+      const document = await documents(tx).findOne({ _id: data.documentId });
       if (!document?.expiresAt) return;
       const { providerId, expiresAt } = document;
-      const all = await tx
-        .collection<DocumentDoc>(DOCUMENTS)
-        .find({ providerId })
-        .toArray();
-      const provider = await tx
-        .collection<ProviderDoc>(PROVIDERS)
-        .findOne({ _id: providerId });
+      const all = await documents(tx).find({ providerId }).toArray();
+      const provider = await providers(tx).findOne({ _id: providerId });
       if (!provider || isReplaced(document, all)) return;
       if (expiresAt > tx.now) {
         publishExpiring(tx, provider, document, expiresAt);

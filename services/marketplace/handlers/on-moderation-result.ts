@@ -1,26 +1,23 @@
 import { type HandlersOf, SLOW } from "#backbone";
 import { publishListing, publishVisibility } from "../listings/events.ts";
-import { doubt, type ListingDoc } from "../listings/model.ts";
-import type { ProviderDoc } from "../providers/provider.ts";
+import { doubt } from "../listings/model.ts";
 import {
   LISTING,
-  LISTINGS,
+  listings,
   type MarketTx,
-  PROVIDERS,
+  providers,
   REVIEW,
-  REVIEWS,
+  reviews,
   save,
 } from "../repository.ts";
 import { publishReviewVisibility } from "../reviews/events.ts";
-import { doubt as doubtReview, type ReviewDoc } from "../reviews/model.ts";
+import { doubt as doubtReview } from "../reviews/model.ts";
 import { refreshStars } from "../reviews/stars.ts";
 import { SYSTEM } from "../system.ts";
 
 async function hideListing(tx: MarketTx, _id: string, revision: number): Promise<void> {
-  const before = await tx.collection<ListingDoc>(LISTINGS).findOne({ _id });
-  const provider =
-    before &&
-    (await tx.collection<ProviderDoc>(PROVIDERS).findOne({ _id: before.providerId }));
+  const before = await listings(tx).findOne({ _id });
+  const provider = before && (await providers(tx).findOne({ _id: before.providerId }));
   const after = provider && doubt(before, provider, revision, tx.now);
   if (!after) return;
   await save(tx, LISTING, after);
@@ -29,7 +26,7 @@ async function hideListing(tx: MarketTx, _id: string, revision: number): Promise
 }
 
 async function hideReview(tx: MarketTx, _id: string): Promise<void> {
-  const before = await tx.collection<ReviewDoc>(REVIEWS).findOne({ _id });
+  const before = await reviews(tx).findOne({ _id });
   if (!before || before.flagged) return;
   const after = doubtReview(before, tx.now);
   await save(tx, REVIEW, after);

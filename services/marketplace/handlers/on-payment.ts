@@ -5,17 +5,14 @@ import type { PayloadOf } from "#shared/contract";
 import { stepJob } from "../jobs/change.ts";
 import { book, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/events.ts";
-import type { JobDoc } from "../jobs/model.ts";
 import { objectionIn } from "../providers/objections.ts";
-import type { ProviderDoc } from "../providers/provider.ts";
-import type { QuoteDoc } from "../quotes/model.ts";
 import {
   JOB,
-  JOBS,
+  jobs,
   type MarketTx,
-  PROVIDERS,
+  providers,
   QUOTE,
-  QUOTES,
+  quotes,
   save,
 } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
@@ -29,17 +26,13 @@ async function waitingFor(
   tx: MarketTx,
   { subject, paymentId }: Pick<Paid, "subject" | "paymentId">,
 ) {
-  const job = await tx
-    .collection<JobDoc>(JOBS)
-    .findOne({ quoteId: subject.id, status: "payment_pending" });
+  const job = await jobs(tx).findOne({ quoteId: subject.id, status: "payment_pending" });
   return job && (job.paymentId === null || job.paymentId === paymentId) ? job : null;
 }
 
 /** If the payment event is repeated, the first one was used. */
 async function whyNot(tx: MarketTx, { subject }: Paid): Promise<string> {
-  const booked = await tx
-    .collection<QuoteDoc>(QUOTES)
-    .findOne({ _id: subject.id, booked: true });
+  const booked = await quotes(tx).findOne({ _id: subject.id, booked: true });
   return booked
     ? "The job was already paid."
     : "The payment arrived too late, and the hours are available again.";
@@ -65,16 +58,14 @@ export const onPayment = {
       const job = await waitingFor(tx, payload);
       if (!job || job.amount !== payload.amount || job.currency !== payload.currency)
         return publishRefused(tx, payload, await whyNot(tx, payload));
-      const provider = await tx
-        .collection<ProviderDoc>(PROVIDERS)
-        .findOne({ _id: job.providerId });
+      const provider = await providers(tx).findOne({ _id: job.providerId });
       if (provider?.status !== "verified" || objectionIn(provider, job.buildingId)) {
         const reason = "The provider no longer accepts work.";
         await stepJob(tx, job, cancel(job, "provider", reason, tx.now), SYSTEM);
         return publishRefused(tx, payload, reason);
       }
       await stepJob(tx, job, book(job, payload.paymentId, tx.now), SYSTEM);
-      const quote = await tx.collection<QuoteDoc>(QUOTES).findOne({ _id: job.quoteId });
+      const quote = await quotes(tx).findOne({ _id: job.quoteId });
       if (quote)
         await save(tx, QUOTE, {
           ...quote,
@@ -97,9 +88,7 @@ export const onPayment = {
     when: isOurs,
     handle: async ({ payload }, tx) => {
       const { subject, paymentId, status: chargeback } = payload;
-      const job = await tx
-        .collection<JobDoc>(JOBS)
-        .findOne({ quoteId: subject.id, paymentId });
+      const job = await jobs(tx).findOne({ quoteId: subject.id, paymentId });
       if (job)
         await save(tx, JOB, {
           ...job,
@@ -113,9 +102,7 @@ export const onPayment = {
     when: isOurs,
     handle: async ({ payload }, tx) => {
       const { subject, paymentId, amount } = payload;
-      const job = await tx
-        .collection<JobDoc>(JOBS)
-        .findOne({ quoteId: subject.id, paymentId });
+      const job = await jobs(tx).findOne({ quoteId: subject.id, paymentId });
       if (!job) return;
       const refundedAmount = job.refundedAmount + amount;
       await save(tx, JOB, {

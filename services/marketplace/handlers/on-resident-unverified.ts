@@ -1,8 +1,6 @@
 import type { HandlersOf } from "#backbone";
-import type { JobDoc } from "../jobs/model.ts";
 import { endAffairs, PRIVATE } from "../leaving.ts";
-import type { QuoteDoc } from "../quotes/model.ts";
-import { JOBS, QUOTES } from "../repository.ts";
+import { jobs, quotes } from "../repository.ts";
 
 export const onResidentUnverified = {
   /**
@@ -21,8 +19,8 @@ export const onResidentUnverified = {
       const [other] = unitIds;
       if (other === undefined)
         return endAffairs(tx, "customer", own, "The customer has moved out.");
-      await tx.collection<QuoteDoc>(QUOTES).updateMany(own, { $set: { unitId: other } });
-      await tx.collection<JobDoc>(JOBS).updateMany(own, { $set: { unitId: other } });
+      await quotes(tx).updateMany(own, { $set: { unitId: other } });
+      await jobs(tx).updateMany(own, { $set: { unitId: other } });
     },
     batch: false,
   },

@@ -1,8 +1,7 @@
 import type { HandlersOf } from "#backbone";
 import { saveProvider } from "../providers/events.ts";
 import { dismiss } from "../providers/model.ts";
-import type { ProviderDoc } from "../providers/provider.ts";
-import { PROVIDERS } from "../repository.ts";
+import { providers } from "../repository.ts";
 
 export const onRoleChanged = {
   /** A tradesperson who is taken off the staff list gets no more requests, as if dismissed here. */
@@ -10,7 +9,7 @@ export const onRoleChanged = {
     when: ({ role, change, followsAdmission }) =>
       role === "provider" && change === "revoked" && !followsAdmission,
     handle: async ({ payload: { userId, buildingId, actorId } }, tx, { call }) => {
-      const provider = await tx.collection<ProviderDoc>(PROVIDERS).findOne({ userId });
+      const provider = await providers(tx).findOne({ userId });
       if (buildingId === null || provider?.status !== "verified") return;
       if (!provider.admittedIds.includes(buildingId)) return;
       // A late event: they have the role again.

@@ -2,15 +2,13 @@
 import type { HandlersOf } from "#backbone";
 import { stepJob, stepJobIfDue } from "../jobs/change.ts";
 import { undo } from "../jobs/decisions.ts";
-import type { JobDoc } from "../jobs/model.ts";
 import { stepQuote, stepQuoteIfDue } from "../quotes/change.ts";
 import { abandon } from "../quotes/decisions.ts";
-import { OPEN, type QuoteDoc } from "../quotes/model.ts";
-import { JOBS, type MarketTx, QUOTES } from "../repository.ts";
+import { OPEN } from "../quotes/model.ts";
+import { jobs, type MarketTx, quotes } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 
-const quoteOf = (tx: MarketTx, _id: string) =>
-  tx.collection<QuoteDoc>(QUOTES).findOne({ _id });
+const quoteOf = (tx: MarketTx, _id: string) => quotes(tx).findOne({ _id });
 
 export const onSaga = {
   "saga.resumed": async ({ payload: { subject } }, tx) => {
@@ -23,7 +21,7 @@ export const onSaga = {
     const { subject, reason } = payload;
     if (subject.type !== "quote") return;
     const { jobId } = (await quoteOf(tx, subject.id)) ?? {};
-    let job = jobId ? await tx.collection<JobDoc>(JOBS).findOne({ _id: jobId }) : null;
+    let job = jobId ? await jobs(tx).findOne({ _id: jobId }) : null;
     for (const after of job ? undo(job, reason, tx.now) : []) {
       if (job) await stepJob(tx, job, after, SYSTEM);
       job = after;

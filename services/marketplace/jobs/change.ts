@@ -3,8 +3,7 @@
 import { type JobKind, untilDone } from "#backbone";
 import { recordStep } from "../history.ts";
 import { releaseQuote } from "../quotes/change.ts";
-import type { QuoteDoc } from "../quotes/model.ts";
-import { JOB, JOBS, type MarketTx, QUOTES, save } from "../repository.ts";
+import { JOB, jobs, type MarketTx, quotes, save } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import { claimHours, freeHours } from "./claims.ts";
 import { cancel } from "./decisions.ts";
@@ -38,7 +37,7 @@ export async function stepJob(
   if (after.status !== "cancelled") return;
   await freeHours(tx, after);
   if (before.status !== "payment_pending") return;
-  const quote = await tx.collection<QuoteDoc>(QUOTES).findOne({ _id: after.quoteId });
+  const quote = await quotes(tx).findOne({ _id: after.quoteId });
   if (quote?.jobId === after._id)
     await releaseQuote(tx, quote, after.reason ?? "It was not paid.");
 }
@@ -65,7 +64,7 @@ function due(job: JobDoc, now: Date): JobDoc | undefined {
 }
 
 export async function stepJobIfDue(tx: MarketTx, jobId: string): Promise<void> {
-  const job = await tx.collection<JobDoc>(JOBS).findOne({ _id: jobId });
+  const job = await jobs(tx).findOne({ _id: jobId });
   if (!job) return;
   const after = due(job, tx.now);
   if (after) await stepJob(tx, job, after, SYSTEM);

@@ -3,11 +3,13 @@
  * index over (provider, number) refuses a second claim, whatever was checked before.
  */
 import type { Tx } from "#backbone";
+import { declareCollection } from "#shared/mongo/collection";
 import { GRID_MS, type Span } from "../quotes/decisions.ts";
 import { HoursTakenError } from "./errors.ts";
 import type { JobDoc } from "./model.ts";
 
 export const CLAIMS = "claims";
+export const claims = declareCollection<ClaimDoc>(CLAIMS);
 
 export interface ClaimDoc {
   /** Id of the job. */
@@ -29,16 +31,15 @@ export function slotsOf({ from, to }: Span): number[] {
 
 /** @throws HoursTakenError; a duplicate key if somebody else claims part of them at the same moment */
 export async function claimHours(tx: Tx<"marketplace">, job: JobDoc): Promise<void> {
-  const claims = tx.collection<ClaimDoc>(CLAIMS);
   const { _id, providerId, to } = job;
   const slots = slotsOf(job);
-  const taken = await claims.findOne(
+  const taken = await claims(tx).findOne(
     { providerId, slots: { $in: slots } },
     { projection: { _id: 1 } },
   );
   if (taken) throw new HoursTakenError();
-  await claims.insertOne({ _id, providerId, slots, to });
+  await claims(tx).insertOne({ _id, providerId, slots, to });
 }
 
 export const freeHours = (tx: Tx<"marketplace">, { _id }: JobDoc) =>
-  tx.collection<ClaimDoc>(CLAIMS).deleteOne({ _id });
+  claims(tx).deleteOne({ _id });

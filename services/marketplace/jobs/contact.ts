@@ -3,8 +3,7 @@
 import type { Call, Store } from "#backbone";
 import { can, RIGHTS } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
-import type { ProviderDoc } from "../providers/provider.ts";
-import { PROVIDERS } from "../repository.ts";
+import { providers } from "../repository.ts";
 import { type Contact, ENDED, isOn, type JobDoc } from "./model.ts";
 
 interface Asker {
@@ -55,9 +54,7 @@ async function contactOfProvider(
   call: Call,
   { db }: Store<"marketplace">,
 ): Promise<Contact | null> {
-  const provider = await db
-    .collection<ProviderDoc>(PROVIDERS)
-    .findOne({ _id: job.providerId });
+  const provider = await providers(db).findOne({ _id: job.providerId });
   if (!provider?.userId) return null;
   const { name, email, phone } = provider;
   if (email !== null || phone !== null) return { name, email, phone };

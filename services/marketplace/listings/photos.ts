@@ -5,6 +5,7 @@ import { type JobKind, type Tx, untilDone } from "#backbone";
 import type { ResourceDoc } from "#shared/fields";
 import { dropFile, type FileFacts } from "#shared/files/file";
 import { fileSecret, linksOf } from "#shared/files/links";
+import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import { PhotoSchema } from "./schemas.ts";
 
@@ -17,7 +18,7 @@ export interface PhotoDoc extends ResourceDoc, FileFacts {
   listingId: string;
   providerId: string;
 }
-export const photos = (db: Db) => db.collection<PhotoDoc>(PHOTOS);
+export const photos = declareCollection<PhotoDoc>(PHOTOS);
 
 export const viewPhoto = viewOf(
   PhotoSchema,
@@ -50,9 +51,8 @@ export async function deletePhotos(
   tx: Tx<"marketplace">,
   whose: Partial<Pick<PhotoDoc, "_id" | "providerId">>,
 ): Promise<void> {
-  const photos = tx.collection<PhotoDoc>(PHOTOS);
-  for (const { _id: id } of await photos.find(whose).toArray()) {
-    await photos.deleteOne({ _id: id });
+  for (const { _id: id } of await photos(tx).find(whose).toArray()) {
+    await photos(tx).deleteOne({ _id: id });
     await tx.schedule({ kind: DROP, key: id, data: { id } });
   }
 }

@@ -1,7 +1,6 @@
 import type { Db } from "mongodb";
 import type { ProviderDoc } from "../providers/provider.ts";
-import type { QuoteDoc } from "../quotes/model.ts";
-import { PROVIDERS, QUOTES } from "../repository.ts";
+import { providers, quotes } from "../repository.ts";
 import { type ListingDoc, newListing } from "./model.ts";
 
 /**
@@ -23,9 +22,7 @@ export function standInListing(provider: ProviderDoc, currency: string): Listing
 
 /** @returns null unless a quote names it */
 export async function findStandIn(db: Db, id: string): Promise<ListingDoc | null> {
-  const quote = await db
-    .collection<QuoteDoc>(QUOTES)
-    .findOne({ providerId: id, listingId: id });
-  const provider = await db.collection<ProviderDoc>(PROVIDERS).findOne({ _id: id });
+  const quote = await quotes(db).findOne({ providerId: id, listingId: id });
+  const provider = await providers(db).findOne({ _id: id });
   return quote && provider && standInListing(provider, quote.currency);
 }

@@ -1,9 +1,9 @@
 /** Marketplace figures for operators and metrics. */
 import type { Db } from "mongodb";
 import { DAY_MS, earlier, firstIdAt } from "#backbone/basics";
-import type { JobDoc, JobStatus } from "../jobs/model.ts";
+import type { JobStatus } from "../jobs/model.ts";
 import type { QuoteDoc, QuoteStatus } from "../quotes/model.ts";
-import { JOBS, QUOTES } from "../repository.ts";
+import { JOBS, jobs, QUOTES, quotes } from "../repository.ts";
 import { overdueAt } from "./overdue.ts";
 
 const OFFER_DAYS = 30;
@@ -36,8 +36,7 @@ function medianOf(values: readonly number[]): number | null {
 /** For quotes of the last 30 days that have an offer. */
 async function secondsToOffer(db: Db, now: Date): Promise<number | null> {
   const since = firstIdAt(earlier(now, OFFER_DAYS * DAY_MS));
-  const answered = await db
-    .collection<QuoteDoc>(QUOTES)
+  const answered = await quotes(db)
     .find({ _id: { $gte: since }, "offers.0": { $exists: true } })
     .project<Pick<QuoteDoc, "createdAt" | "offers">>({
       createdAt: 1,
@@ -53,11 +52,11 @@ async function secondsToOffer(db: Db, now: Date): Promise<number | null> {
 }
 
 export async function figuresOf(db: Db, now: Date) {
-  const [quotes, jobs, stuckJobs, firstOfferSeconds] = await Promise.all([
+  const [quotes, jobCounts, stuckJobs, firstOfferSeconds] = await Promise.all([
     countBy<QuoteStatus>(db, QUOTES),
     countBy<JobStatus>(db, JOBS),
-    db.collection<JobDoc>(JOBS).countDocuments(overdueAt(now)),
+    jobs(db).countDocuments(overdueAt(now)),
     secondsToOffer(db, now),
   ]);
-  return { quotes, jobs, stuckJobs, firstOfferSeconds };
+  return { quotes, jobs: jobCounts, stuckJobs, firstOfferSeconds };
 }

@@ -2,7 +2,7 @@
 import type { Db } from "mongodb";
 import type { Store } from "#backbone";
 import type { Actor } from "#shared/actor";
-import { type MarketTx, PROVIDER, PROVIDERS, readForChange } from "../repository.ts";
+import { type MarketTx, PROVIDER, providers, readForChange } from "../repository.ts";
 import { NoProviderError } from "./errors.ts";
 import { saveProvider } from "./events.ts";
 import { canSee, viewProvider } from "./model.ts";
@@ -33,14 +33,14 @@ export const changeProvider = (
 
 /** Returns the caller's provider profile outside of a transaction. @throws NoProviderError */
 export async function findOwn(db: Db, { userId }: Actor): Promise<ProviderDoc> {
-  const provider = await db.collection<ProviderDoc>(PROVIDERS).findOne({ userId });
+  const provider = await providers(db).findOne({ userId });
   if (!provider) throw new NoProviderError();
   return provider;
 }
 
 /** Returns the caller's provider profile. @throws NoProviderError */
 export async function ownProvider(tx: MarketTx, { userId }: Actor): Promise<ProviderDoc> {
-  const provider = await tx.collection<ProviderDoc>(PROVIDERS).findOne({ userId });
+  const provider = await providers(tx).findOne({ userId });
   if (!provider) throw new NoProviderError();
   return provider;
 }

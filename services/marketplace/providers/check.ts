@@ -1,8 +1,7 @@
 import type { QuoteDoc } from "../quotes/model.ts";
-import { type MarketTx, PROVIDERS } from "../repository.ts";
+import { type MarketTx, providers } from "../repository.ts";
 import { ProviderNotAdmittedError } from "./errors.ts";
 import { checkWorking, worksIn } from "./model.ts";
-import type { ProviderDoc } from "./provider.ts";
 
 /**
  * New work requires a provider who may work in the building. @throws ProviderSuspendedError, ProviderNotVerifiedError,
@@ -12,9 +11,7 @@ export async function checkProvider(
   tx: MarketTx,
   { providerId, buildingId }: QuoteDoc,
 ): Promise<void> {
-  const provider = await tx
-    .collection<ProviderDoc>(PROVIDERS)
-    .findOne({ _id: providerId });
+  const provider = await providers(tx).findOne({ _id: providerId });
   if (!provider) return;
   checkWorking(provider);
   if (!worksIn(provider).includes(buildingId)) throw new ProviderNotAdmittedError();

@@ -1,7 +1,7 @@
 /** A firm's own tradesperson does not apply: the manager's first request admits them. */
 import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
-import { type MarketTx, PROVIDERS } from "../repository.ts";
+import { type MarketTx, providers } from "../repository.ts";
 import { ProviderNotAdmittedError, ProviderSuspendedError } from "./errors.ts";
 import { publishCreated, saveProvider } from "./events.ts";
 import { admit, changeProfile, newProvider, step, worksIn } from "./model.ts";
@@ -22,8 +22,7 @@ export async function enrolProvider(
 ): Promise<ProviderDoc> {
   const { userId, buildingId } = person;
   let provider =
-    (await tx.collection<ProviderDoc>(PROVIDERS).findOne({ userId })) ??
-    (await createProfile(tx, person));
+    (await providers(tx).findOne({ userId })) ?? (await createProfile(tx, person));
   if (worksIn(provider).includes(buildingId)) return provider;
   if (provider.status === "suspended") throw new ProviderSuspendedError();
   if (objectionIn(provider, buildingId)) throw new ProviderNotAdmittedError();
@@ -60,7 +59,7 @@ async function createProfile(
     ),
     status: "verified",
   };
-  await tx.collection<ProviderDoc>(PROVIDERS).insertOne(provider);
+  await providers(tx).insertOne(provider);
   publishCreated(tx, provider, userId);
   return provider;
 }

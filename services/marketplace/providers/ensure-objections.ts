@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
 import type { Logger } from "#backbone";
 import { upgradeDocuments } from "#backbone/support";
-import { PROVIDERS } from "../repository.ts";
+import { providers } from "../repository.ts";
 import { withObjections } from "./objections.ts";
 import type { ProviderDoc } from "./provider.ts";
 
@@ -13,7 +13,6 @@ export async function ensureObjections(
   db: Db,
   logger: Pick<Logger, "info">,
 ): Promise<void> {
-  const providers = db.collection<ProviderDoc>(PROVIDERS);
   for (const status of ["suspended", "rejected"] as const) {
     const convert = (provider: ProviderDoc) => {
       const { _id, version, admittedIds, buildingIds, reason } = provider;
@@ -27,8 +26,8 @@ export async function ensureObjections(
       };
     };
     await upgradeDocuments(
-      providers.find({ status, "objections.status": { $ne: status } }),
-      (old) => providers.bulkWrite(old.map(convert)),
+      providers(db).find({ status, "objections.status": { $ne: status } }),
+      (old) => providers(db).bulkWrite(old.map(convert)),
       logger,
     );
   }

@@ -3,9 +3,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { aggregateOf } from "#shared/fields";
 import { publishListing } from "../listings/events.ts";
-import { type ListingDoc, placed } from "../listings/model.ts";
-import type { MarketTx } from "../repository.ts";
-import { LISTING, LISTINGS, PROVIDER, save } from "../repository.ts";
+import { placed } from "../listings/model.ts";
+import { LISTING, listings, type MarketTx, PROVIDER, save } from "../repository.ts";
 import { viewRating, worksIn } from "./model.ts";
 import { objectionIn } from "./objections.ts";
 import type { ProviderDoc } from "./provider.ts";
@@ -111,7 +110,7 @@ function publishAdmission(
 /** The availability and provider name of listings follow their provider. */
 async function placeListings(tx: MarketTx, provider: ProviderDoc): Promise<void> {
   const own = { providerId: provider._id, status: { $ne: "closed" as const } };
-  for (const listing of await tx.collection<ListingDoc>(LISTINGS).find(own).toArray()) {
+  for (const listing of await listings(tx).find(own).toArray()) {
     const moved = placed(listing, provider);
     if (isDeepStrictEqual(moved, listing)) continue;
     const after = { ...moved, version: listing.version + 1, updatedAt: tx.now };

@@ -2,8 +2,7 @@
 
 import { type JobKind, untilDone } from "#backbone";
 import { recordStep } from "../history.ts";
-import type { MarketTx } from "../repository.ts";
-import { QUOTE, QUOTES, save } from "../repository.ts";
+import { type MarketTx, QUOTE, quotes, save } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import { closeRival, dueOf, expire, release, reopenRival } from "./decisions.ts";
 import { publishQuoteStep } from "./events.ts";
@@ -45,8 +44,7 @@ const rivalsOf = (
   { _id, requestId }: QuoteDoc,
   status: QuoteDoc["status"][],
 ): Promise<QuoteDoc[]> =>
-  tx
-    .collection<QuoteDoc>(QUOTES)
+  quotes(tx)
     .find({ requestId, _id: { $ne: _id }, status: { $in: status } })
     .toArray();
 
@@ -77,7 +75,7 @@ async function reopenRivals(tx: MarketTx, quote: QuoteDoc): Promise<void> {
 }
 
 export async function stepQuoteIfDue(tx: MarketTx, quoteId: string): Promise<void> {
-  const quote = await tx.collection<QuoteDoc>(QUOTES).findOne({ _id: quoteId });
+  const quote = await quotes(tx).findOne({ _id: quoteId });
   const dueAt = quote && dueOf(quote);
   if (!dueAt) return;
   if (dueAt <= tx.now) await stepQuote(tx, quote, expire(quote, tx.now), SYSTEM);

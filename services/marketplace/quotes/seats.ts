@@ -3,8 +3,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { actsForCustomer } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
-import type { MarketTx } from "../repository.ts";
-import { QUOTES } from "../repository.ts";
+import { type MarketTx, quotes } from "../repository.ts";
 import { AskedTwiceError, RequestDecidedError, TooManyRivalsError } from "./errors.ts";
 import type { QuoteDoc } from "./model.ts";
 
@@ -32,7 +31,7 @@ export async function takeSeat(
   { requestId, buildingId }: Pick<QuoteDoc, "requestId" | "buildingId">,
   providerId: string,
 ): Promise<number> {
-  const rivals = await tx.collection<QuoteDoc>(QUOTES).find({ requestId }).toArray();
+  const rivals = await quotes(tx).find({ requestId }).toArray();
   const isTheirs = rivals.every(
     (rival) => actsForCustomer(actor, rival) && rival.buildingId === buildingId,
   );

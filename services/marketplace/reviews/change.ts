@@ -1,7 +1,7 @@
 /** Publishes reviews and updates the provider's average. */
 import { type JobKind, untilDone } from "#backbone";
-import { type MarketTx, REVIEWS } from "../repository.ts";
-import { type ReviewDoc, show } from "./model.ts";
+import { type MarketTx, reviews } from "../repository.ts";
+import { show } from "./model.ts";
 import { refreshStars } from "./stars.ts";
 
 const KIND = "reviews";
@@ -12,11 +12,10 @@ interface Data {
 
 /** Both reviews become visible together. */
 export async function showReviews(tx: MarketTx, jobId: string): Promise<void> {
-  const reviews = tx.collection<ReviewDoc>(REVIEWS);
-  for (const before of await reviews.find({ jobId, status: "waiting" }).toArray()) {
+  for (const before of await reviews(tx).find({ jobId, status: "waiting" }).toArray()) {
     const after = show(before, tx.now);
     const { _id, ...fields } = after;
-    await reviews.updateOne({ _id }, { $set: fields });
+    await reviews(tx).updateOne({ _id }, { $set: fields });
     if (after.status === "shown" && after.side === "customer")
       await refreshStars(tx, after.providerId);
   }

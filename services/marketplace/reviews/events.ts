@@ -1,6 +1,6 @@
 /** Publishes events of reviews. */
 import type { JobDoc } from "../jobs/model.ts";
-import { JOBS, type MarketTx } from "../repository.ts";
+import { jobs, type MarketTx } from "../repository.ts";
 import type { ReviewDoc } from "./model.ts";
 
 export function publishReview(
@@ -44,7 +44,7 @@ export async function publishReviewVisibility(
   { _id: reviewId, jobId, providerId, buildingId, authorId, flagged, version }: ReviewDoc,
   actorId: string,
 ): Promise<void> {
-  const job = await tx.collection<JobDoc>(JOBS).findOne({ _id: jobId });
+  const job = await jobs(tx).findOne({ _id: jobId });
   const about = { reviewId, jobId, providerId, buildingId, authorId };
   const steps = flagged
     ? ({ from: "visible", to: "hidden" } as const)

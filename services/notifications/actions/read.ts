@@ -1,7 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { type NotificationDoc, viewNotification } from "../model.ts";
-import { NOTIFICATIONS, notifications, readingOf } from "../repository.ts";
+import { viewNotification } from "../model.ts";
+import { notifications, readingOf } from "../repository.ts";
 
 /** Badges show no higher number, and counting further would become slow. */
 const MOST = 999;
@@ -24,12 +24,13 @@ export const countUnread = implement(
 export const read = implement("notifications.read", async ({ params, actor, store }) => {
   const view = viewNotification(await readingOf(store.db, actor.userId));
   return store.inTransaction(async (tx) => {
-    const notifications = tx.collection<NotificationDoc>(NOTIFICATIONS);
     const own = { _id: params.id, userId: actor.userId, channel: "in_app" as const };
-    const doc = await notifications.findOne(own);
+    const doc = await notifications(tx).findOne(own);
     if (!doc) throw new NotFoundError("The notification");
     if (doc.readAt) return view(doc);
-    await notifications.updateOne(own, { $set: { readAt: tx.now, updatedAt: tx.now } });
+    await notifications(tx).updateOne(own, {
+      $set: { readAt: tx.now, updatedAt: tx.now },
+    });
     return view({ ...doc, readAt: tx.now });
   });
 });
@@ -37,9 +38,9 @@ export const read = implement("notifications.read", async ({ params, actor, stor
 export const readAll = implement("notifications.readAll", ({ actor, store }) =>
   store.inTransaction(async (tx) => {
     const unread = { userId: actor.userId, channel: "in_app" as const, readAt: null };
-    const { modifiedCount } = await tx
-      .collection<NotificationDoc>(NOTIFICATIONS)
-      .updateMany(unread, { $set: { readAt: tx.now, updatedAt: tx.now } });
+    const { modifiedCount } = await notifications(tx).updateMany(unread, {
+      $set: { readAt: tx.now, updatedAt: tx.now },
+    });
     return { updated: modifiedCount };
   }),
 );

@@ -13,7 +13,7 @@ import type { NotificationDoc } from "../model.ts";
 import { laneName } from "../planning/plan.ts";
 import { wants } from "../preferences/preferences.ts";
 import { keepQuiet } from "../preferences/quiet-hours.ts";
-import { NOTIFICATIONS, notifications } from "../repository.ts";
+import { notifications } from "../repository.ts";
 import type { Details } from "../templates/mail/details.ts";
 import { catalogueOf, render } from "../templates/render.ts";
 import { TEMPLATES } from "../templates/templates.ts";
@@ -51,10 +51,7 @@ export const digest: JobKind<"notifications", DigestData> = {
   giveUp:
     ({ data }, error) =>
     async (tx) => {
-      const docs = await tx
-        .collection<NotificationDoc>(NOTIFICATIONS)
-        .find(waiting(data))
-        .toArray();
+      const docs = await notifications(tx).find(waiting(data)).toArray();
       const ids = docs.map(({ _id }) => _id);
       await recordOutcome(ids, { status: "failed", reason: codeOf(error) })(tx);
     },
@@ -74,9 +71,7 @@ const waiting = ({ userId, digestAt }: DigestData) => ({
 const late =
   (data: DigestData): Settle<"notifications"> =>
   async (tx) => {
-    const left = await tx
-      .collection<NotificationDoc>(NOTIFICATIONS)
-      .findOne(waiting(data));
+    const left = await notifications(tx).findOne(waiting(data));
     if (left) await tx.schedule(digestJob(data.userId, data.digestAt));
   };
 
@@ -170,9 +165,7 @@ const both =
 const sendAlone =
   ({ _id }: NotificationDoc, since: Date): Settle<"notifications"> =>
   async (tx) => {
-    await tx
-      .collection<NotificationDoc>(NOTIFICATIONS)
-      .updateOne({ _id }, { $unset: { digestAt: 1 } });
+    await notifications(tx).updateOne({ _id }, { $unset: { digestAt: 1 } });
     const data: DeliverData = { notificationId: _id, since };
     await tx.schedule({
       kind: DELIVER,

@@ -4,6 +4,7 @@ import type { NewJob, Settle } from "#backbone";
 import { DAY_S, newId } from "#backbone/basics";
 import type { JobDoc } from "#backbone/operations";
 import { codeOf, makeIndexes } from "#backbone/support";
+import { declareCollection } from "#shared/mongo/collection";
 import type { OutsideChannel } from "../channels/schemas.ts";
 import type { NotificationDoc } from "../model.ts";
 
@@ -24,7 +25,7 @@ export interface FailureDoc {
   job?: NewJob;
 }
 
-export const failures = (db: Db) => db.collection<FailureDoc>(FAILURES);
+export const failures = declareCollection<FailureDoc>(FAILURES);
 
 export const ensureFailureIndexes = (db: Db) =>
   makeIndexes(failures(db), [
@@ -54,7 +55,7 @@ export const letterFailed =
     recipientId: string | null = null,
   ): Settle<"notifications"> =>
   async (tx) => {
-    await tx.collection<FailureDoc>(FAILURES).insertOne({
+    await failures(tx).insertOne({
       _id: newId(),
       channel: "email",
       what,

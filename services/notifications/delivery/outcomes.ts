@@ -2,12 +2,10 @@
 import type { EndTogether, NewJob, Settle, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { fieldOf, isPersonal, type OutsideChannel } from "../channels/schemas.ts";
-import type { PersonDoc } from "../directory/people.ts";
 import { publishFailed, publishSent } from "../events.ts";
-import type { DeliveryDoc, NotificationDoc } from "../model.ts";
-import type { SubscriptionDoc } from "../preferences/push-subscription.ts";
-import { DELIVERIES, NOTIFICATIONS, PEOPLE, SUBSCRIPTIONS } from "../repository.ts";
-import { FAILURES, type FailureDoc, failureOf } from "./failures.ts";
+import type { NotificationDoc } from "../model.ts";
+import { deliveries, notifications, people, subscriptionsOf } from "../repository.ts";
+import { failureOf, failures } from "./failures.ts";
 
 export type Outcome =
   | { status: "sent" }
@@ -39,7 +37,7 @@ export const recordOutcomes: EndTogether<"notifications", Ending> = async (ends)
   const [first] = ends;
   if (!first || ids.length === 0) return;
   const { tx } = first;
-  const collection = tx.collection<NotificationDoc>(NOTIFICATIONS);
+  const collection = notifications(tx);
   const found = await collection.find({ _id: { $in: ids } }).toArray();
   await forgetGone(tx, ids, found);
   const queued = new Map(
@@ -62,7 +60,7 @@ export const recordOutcomes: EndTogether<"notifications", Ending> = async (ends)
   const failed = each.flatMap(({ doc, outcome }) =>
     outcome.status === "failed" ? failureOf(doc, outcome.reason, tx.now) : [],
   );
-  if (failed.length > 0) await tx.collection<FailureDoc>(FAILURES).insertMany(failed);
+  if (failed.length > 0) await failures(tx).insertMany(failed);
   for (const { tx, doc, outcome } of each) {
     if (outcome.status === "sent") publishSent(tx, doc);
     if (outcome.status === "failed") publishFailed(tx, doc, outcome.reason);
@@ -95,10 +93,7 @@ async function forgetGone(
 ): Promise<void> {
   const there = new Set(found.map(({ _id }) => _id));
   const gone = ids.filter((id) => !there.has(id));
-  if (gone.length > 0)
-    await tx
-      .collection<DeliveryDoc>(DELIVERIES)
-      .deleteMany({ notificationId: { $in: gone } });
+  if (gone.length > 0) await deliveries(tx).deleteMany({ notificationId: { $in: gone } });
 }
 
 export interface DeadAddress {
@@ -144,7 +139,7 @@ export async function forgetAddress(
     createdAt: tx.now,
     settledAt: tx.now,
   };
-  await tx.collection<NotificationDoc>(NOTIFICATIONS).insertOne(doc);
+  await notifications(tx).insertOne(doc);
   publishSent(tx, doc);
 }
 
@@ -152,12 +147,10 @@ export async function forgetAddress(
 async function takeAway(tx: Tx<"notifications">, dead: DeadAddress): Promise<boolean> {
   const { userId, channel, address, subscriptionId, reason } = dead;
   if (!isPersonal(channel)) {
-    const gone = await tx
-      .collection<SubscriptionDoc>(SUBSCRIPTIONS)
-      .deleteOne({ _id: subscriptionId ?? "" });
+    const gone = await subscriptionsOf(tx).deleteOne({ _id: subscriptionId ?? "" });
     return gone.deletedCount > 0;
   }
-  const { modifiedCount } = await tx.collection<PersonDoc>(PEOPLE).updateOne(
+  const { modifiedCount } = await people(tx).updateOne(
     {
       _id: userId,
       [fieldOf(channel)]: address,

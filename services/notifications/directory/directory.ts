@@ -1,9 +1,10 @@
 /** Residents and staff of each building, based on events of residency and iam. The highest version wins. */
 
-import type { Db, Filter, WithId } from "mongodb";
+import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
-import { type Doc, matching, readTogether } from "#backbone/support";
+import { matching, readTogether } from "#backbone/support";
 import { RIGHTS } from "#shared/access/rights";
+import { type DbOrTx, declareCollection } from "#shared/mongo/collection";
 
 export interface BuildingDoc {
   _id: string;
@@ -42,26 +43,24 @@ export type Audience = {
   roles: string[];
 };
 
-/** A database or a transaction. */
-export interface Reader {
-  collection<D extends Doc>(
-    name: string,
-  ): { find(filter: Filter<D>): { toArray(): Promise<WithId<D>[]> } };
-}
-
 export const BUILDINGS = "buildings";
 export const RESIDENTS = "residents";
 export const ROLES = "roles";
 const MANAGER = "manager";
+export const buildings = declareCollection<BuildingDoc>(BUILDINGS);
+export const roles = declareCollection<RoleDoc>(ROLES);
+export const residents = declareCollection<ResidentDoc>(RESIDENTS);
 
 export async function ensureDirectoryIndexes(db: Db): Promise<void> {
   await Promise.all([
-    db
-      .collection<ResidentDoc>(RESIDENTS)
-      .createIndexes([{ key: { buildingId: 1, verified: 1 } }, { key: { userId: 1 } }]),
-    db
-      .collection<RoleDoc>(ROLES)
-      .createIndexes([{ key: { buildingId: 1, held: 1 } }, { key: { userId: 1 } }]),
+    residents(db).createIndexes([
+      { key: { buildingId: 1, verified: 1 } },
+      { key: { userId: 1 } },
+    ]),
+    roles(db).createIndexes([
+      { key: { buildingId: 1, held: 1 } },
+      { key: { userId: 1 } },
+    ]),
   ]);
 }
 
@@ -90,7 +89,7 @@ export const putRole = (tx: Tx<"notifications">, doc: RoleDoc) =>
   putNewer(tx as never, ROLES, doc);
 
 export const findBuilding = (tx: Tx<"notifications">, buildingId: string) =>
-  tx.collection<BuildingDoc>(BUILDINGS).findOne({ _id: buildingId });
+  buildings(tx).findOne({ _id: buildingId });
 
 /** People with the manager role, and the manager named when the building was created. */
 export async function managersOf(
@@ -146,31 +145,27 @@ export function managing(
  * Whether one of these people lives or works in one of these buildings. For emergencies, unverified claims count too.
  */
 export async function belonging(
-  reader: Reader,
+  reader: DbOrTx,
   userIds: readonly string[],
   buildingIds: readonly string[],
 ): Promise<(userId: string, buildingId: string, isEmergency: boolean) => boolean> {
   if (userIds.length === 0) return () => false;
   const both = { userId: { $in: [...userIds] }, buildingId: { $in: [...buildingIds] } };
-  const living = await reader
-    .collection<ResidentDoc>(RESIDENTS)
+  const living = await residents(reader)
     .find({ ...both, $or: [{ verified: true }, { pending: true }] })
     .toArray();
-  const roles = await reader.collection<RoleDoc>(ROLES).find(both).toArray();
-  const buildings = await reader
-    .collection<BuildingDoc>(BUILDINGS)
-    .find({ _id: both.buildingId })
-    .toArray();
+  const roleList = await roles(reader).find(both).toArray();
+  const found = await buildings(reader).find({ _id: both.buildingId }).toArray();
   const key = (userId: string, buildingId: string): string => `${userId}/${buildingId}`;
   const known = new Set([
     ...[
       ...living.filter(({ verified }) => verified),
-      ...roles.filter(({ held }) => held),
+      ...roleList.filter(({ held }) => held),
     ].map((one) => key(one.userId, one.buildingId)),
-    ...buildings.flatMap((building) =>
+    ...found.flatMap((building) =>
       managing(
         building,
-        roles.filter(({ buildingId }) => buildingId === building._id),
+        roleList.filter(({ buildingId }) => buildingId === building._id),
       ).map((userId) => key(userId, building._id)),
     ),
   ]);
@@ -183,11 +178,10 @@ export async function belonging(
 async function holders(
   tx: Tx<"notifications">,
   buildingId: string,
-  roles: readonly string[],
+  roleList: readonly string[],
 ): Promise<string[]> {
-  const found = await tx
-    .collection<RoleDoc>(ROLES)
-    .find({ buildingId, held: true, role: { $in: [...roles] } })
+  const found = await roles(tx)
+    .find({ buildingId, held: true, role: { $in: [...roleList] } })
     .toArray();
   return found.map(({ userId }) => userId);
 }
@@ -195,13 +189,12 @@ async function holders(
 export const staffOf = (tx: Tx<"notifications">, buildingId: string): Promise<string[]> =>
   holders(tx, buildingId, ["staff"]);
 
-async function residents(
+async function verifiedResidents(
   tx: Tx<"notifications">,
   buildingId: string,
   among: Filter<ResidentDoc> = {},
 ): Promise<string[]> {
-  const found = await tx
-    .collection<ResidentDoc>(RESIDENTS)
+  const found = await residents(tx)
     .find({
       buildingId,
       verified: true,
@@ -216,10 +209,7 @@ export async function claimantsOf(
   tx: Tx<"notifications">,
   buildingId: string,
 ): Promise<string[]> {
-  const found = await tx
-    .collection<ResidentDoc>(RESIDENTS)
-    .find({ buildingId, pending: true })
-    .toArray();
+  const found = await residents(tx).find({ buildingId, pending: true }).toArray();
   return found.map(({ userId }) => userId);
 }
 
@@ -235,11 +225,13 @@ export async function audienceOf(
 ): Promise<string[]> {
   if (type === "unit") {
     const then = { unitId: { $in: unitIds }, since: { $not: { $gt: at } } };
-    return [...new Set(await residents(tx, buildingId, then))];
+    return [...new Set(await verifiedResidents(tx, buildingId, then))];
   }
   const asked: readonly string[] = type === "building" ? RIGHTS.community : roles;
   const some = await holders(tx, buildingId, asked);
-  const living = asked.includes("resident") ? await residents(tx, buildingId) : [];
+  const living = asked.includes("resident")
+    ? await verifiedResidents(tx, buildingId)
+    : [];
   const named = asked.includes(MANAGER) ? await managersOf(tx, buildingId) : [];
   return [...new Set([...living, ...some, ...named])];
 }

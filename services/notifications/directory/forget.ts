@@ -5,18 +5,15 @@
 
 import type { Tx } from "#backbone";
 import { onceMoreJob, type SessionCollection } from "#backbone/support";
-import { FAILURES, type FailureDoc } from "../delivery/failures.ts";
-import type { DeliveryDoc, NotificationDoc } from "../model.ts";
-import type { PreferencesDoc } from "../preferences/preferences.ts";
-import type { SubscriptionDoc } from "../preferences/push-subscription.ts";
-import { DELIVERIES, NOTIFICATIONS, PREFERENCES, SUBSCRIPTIONS } from "../repository.ts";
+import { failures } from "../delivery/failures.ts";
+import type { NotificationDoc } from "../model.ts";
 import {
-  managersIn,
-  RESIDENTS,
-  type ResidentDoc,
-  ROLES,
-  type RoleDoc,
-} from "./directory.ts";
+  deliveries,
+  notifications,
+  preferencesOf,
+  subscriptionsOf,
+} from "../repository.ts";
+import { managersIn, residents, roles } from "./directory.ts";
 
 export const forget = onceMoreJob<"notifications">(forgetPerson);
 
@@ -26,21 +23,16 @@ export async function forgetPerson(
   userId: string,
   email = "",
 ): Promise<void> {
-  const notifications = tx.collection<NotificationDoc>(NOTIFICATIONS);
-  await notifications.deleteMany({ userId });
-  await forgetIn(notifications, userId);
+  await notifications(tx).deleteMany({ userId });
+  await forgetIn(notifications(tx), userId);
   const to = email === "" ? [] : [{ to: email }];
-  await tx
-    .collection<DeliveryDoc>(DELIVERIES)
-    .deleteMany({ $or: [{ userId }, { namedId: userId }, ...to] });
+  await deliveries(tx).deleteMany({ $or: [{ userId }, { namedId: userId }, ...to] });
   const failed: object = { recipientId: null, "job.data.address": email };
-  await tx
-    .collection<FailureDoc>(FAILURES)
-    .deleteMany({ $or: [{ recipientId: userId }, failed] });
-  await tx.collection<PreferencesDoc>(PREFERENCES).deleteMany({ _id: userId });
-  await tx.collection<SubscriptionDoc>(SUBSCRIPTIONS).deleteMany({ userId });
-  await tx.collection<ResidentDoc>(RESIDENTS).deleteMany({ userId });
-  await tx.collection<RoleDoc>(ROLES).deleteMany({ userId });
+  await failures(tx).deleteMany({ $or: [{ recipientId: userId }, failed] });
+  await preferencesOf(tx).deleteMany({ _id: userId });
+  await subscriptionsOf(tx).deleteMany({ userId });
+  await residents(tx).deleteMany({ userId });
+  await roles(tx).deleteMany({ userId });
 }
 
 /** Removes the person's name and texts from notifications of others, including texts withdrawn since. */
@@ -69,19 +61,18 @@ export async function forgetProvider(
   buildingIds: readonly string[],
 ): Promise<void> {
   const managersAt = await managersIn(tx, buildingIds);
-  const notifications = tx.collection<NotificationDoc>(NOTIFICATIONS);
   const applications: object = {
     userId: { $in: buildingIds.flatMap((id) => managersAt(id)) },
     template: "provider_to_review",
     "subject.id": providerId,
   };
-  const ids = (await notifications.find(applications).toArray()).map(({ _id }) => _id);
+  const ids = (await notifications(tx).find(applications).toArray()).map(
+    ({ _id }) => _id,
+  );
   const nameless: object = { "variables.name": null };
-  await notifications.updateMany(
+  await notifications(tx).updateMany(
     { _id: { $in: ids }, variables: { $exists: true } },
     { $set: nameless },
   );
-  await tx
-    .collection<DeliveryDoc>(DELIVERIES)
-    .deleteMany({ notificationId: { $in: ids } });
+  await deliveries(tx).deleteMany({ notificationId: { $in: ids } });
 }

@@ -2,16 +2,15 @@
 import type { HandlersOf } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { canonicalEmail } from "#shared/formats/email";
-import type { PersonDoc } from "../directory/people.ts";
 import { notify } from "../planning/notify.ts";
-import { PEOPLE } from "../repository.ts";
+import { people } from "../repository.ts";
 
 export const onCheckup = {
   "checkup.started": {
     when: ({ greet }) => Boolean(greet),
     async handle(event, tx) {
       const email = canonicalEmail(event.payload.greet ?? "");
-      const person = await tx.collection<PersonDoc>(PEOPLE).findOne({ email });
+      const person = await people(tx).findOne({ email });
       if (!person) throw new NotFoundError(`An account with the address ${email}`);
       const { _id, displayName } = person;
       await notify(tx, event, {

@@ -1,7 +1,7 @@
 /** Tells deputies of managers about their time, and both about its end. */
 import type { Handle, HandlersOf, Tx } from "#backbone";
 import { excerpt } from "#backbone/basics";
-import { BUILDINGS, type BuildingDoc } from "../directory/directory.ts";
+import { buildings } from "../directory/directory.ts";
 import { notify } from "../planning/notify.ts";
 import { namesOf } from "../repository.ts";
 
@@ -9,8 +9,7 @@ import { namesOf } from "../repository.ts";
 const LONGEST = 200;
 
 async function placeOf(tx: Tx<"notifications">, buildingIds: readonly string[]) {
-  const found = await tx
-    .collection<BuildingDoc>(BUILDINGS)
+  const found = await buildings(tx)
     .find({ _id: { $in: [...buildingIds] } }, { sort: { name: 1 } })
     .toArray();
   return {

@@ -1,16 +1,15 @@
 import type { HandlersOf } from "#backbone";
 import { forgetOnceMore } from "#backbone/support";
 import { forgetPerson } from "../directory/forget.ts";
-import { forgotten, type PersonDoc } from "../directory/people.ts";
-import { PEOPLE } from "../repository.ts";
+import { forgotten } from "../directory/people.ts";
+import { people } from "../repository.ts";
 
 export const onUserDeleted = {
   "user.deleted": async ({ payload }, tx) => {
     const { userId, version } = payload;
-    const people = tx.collection<PersonDoc>(PEOPLE);
-    const person = await people.findOne({ _id: userId });
-    await people.deleteOne({ _id: userId });
-    await people.insertOne(forgotten(userId, version));
+    const person = await people(tx).findOne({ _id: userId });
+    await people(tx).deleteOne({ _id: userId });
+    await people(tx).insertOne(forgotten(userId, version));
     await forgetPerson(tx, userId, person?.email);
     await tx.schedule(forgetOnceMore(userId, tx.now));
   },

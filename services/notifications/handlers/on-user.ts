@@ -1,8 +1,8 @@
 /** Updates the directory of people, and sends account-related notifications. */
 import type { HandlersOf, Tx } from "#backbone";
-import { type PersonDoc, type PersonFields, withFields } from "../directory/people.ts";
+import { type PersonFields, withFields } from "../directory/people.ts";
 import { notify } from "../planning/notify.ts";
-import { findPerson, PEOPLE } from "../repository.ts";
+import { findPerson, people } from "../repository.ts";
 
 async function remember(
   tx: Tx<"notifications">,
@@ -10,11 +10,15 @@ async function remember(
   fields: PersonFields,
   version: number,
 ): Promise<void> {
-  const people = tx.collection<PersonDoc>(PEOPLE);
-  const next = withFields(await people.findOne({ _id: userId }), userId, fields, version);
+  const next = withFields(
+    await people(tx).findOne({ _id: userId }),
+    userId,
+    fields,
+    version,
+  );
   if (!next) return;
   const { _id, ...known } = next;
-  await people.updateOne({ _id }, { $set: known }, { upsert: true });
+  await people(tx).updateOne({ _id }, { $set: known }, { upsert: true });
 }
 
 /** Secrets are requested when the e-mail is sent. */

@@ -1,8 +1,10 @@
 /** The sender name and logo that a building has chosen. */
 import type { Binary } from "mongodb";
 import type { ResourceDoc } from "#shared/fields";
+import { declareCollection } from "#shared/mongo/collection";
 
 export const APPEARANCES = "appearances";
+export const appearances = declareCollection<AppearanceDoc>(APPEARANCES);
 
 export interface AppearanceDoc extends ResourceDoc {
   /** The `_id` is that of the building. */

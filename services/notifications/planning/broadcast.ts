@@ -14,8 +14,8 @@ import { backOff } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { CHANNELS } from "../channels/schemas.ts";
 import { belonging } from "../directory/directory.ts";
-import { type NotificationDoc, notificationKey } from "../model.ts";
-import { NOTIFICATIONS } from "../repository.ts";
+import { notificationKey } from "../model.ts";
+import { notifications } from "../repository.ts";
 import { isEmergency } from "../templates/templates.ts";
 import { gatheredSince } from "./gather.ts";
 import { type Notice, notify } from "./notify.ts";
@@ -74,8 +74,7 @@ async function toldOf(
   const keys = userIds.flatMap((userId) =>
     CHANNELS.map((channel) => notificationKey(batchId, userId, channel)),
   );
-  const found = await tx
-    .collection<NotificationDoc>(NOTIFICATIONS)
+  const found = await notifications(tx)
     .find({ key: { $in: keys } }, { projection: { userId: 1 } })
     .toArray();
   return new Set(found.map(({ userId }) => userId));

@@ -10,7 +10,7 @@ import { publishSent } from "../events.ts";
 import { type NotificationDoc, notificationKey, type Subject } from "../model.ts";
 import { type PreferencesDoc, wants } from "../preferences/preferences.ts";
 import type { SubscriptionDoc } from "../preferences/push-subscription.ts";
-import { NOTIFICATIONS, PEOPLE, PREFERENCES, SUBSCRIPTIONS } from "../repository.ts";
+import { notifications, PEOPLE, PREFERENCES, SUBSCRIPTIONS } from "../repository.ts";
 import {
   TEMPLATES,
   type Template,
@@ -108,7 +108,7 @@ export async function notifyAll(announcements: readonly Announcement[]): Promise
   for (const { source, doc } of created)
     if (doc.status === "sent") publishSent(source, doc);
   const docs = created.map(({ doc }) => doc);
-  tx.collection<NotificationDoc>(NOTIFICATIONS).later.insertMany(docs);
+  notifications(tx).later.insertMany(docs);
   const jobs = created.flatMap(({ source, job }) =>
     job ? [{ ...job, cause: source.cause }] : [],
   );

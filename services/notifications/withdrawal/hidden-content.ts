@@ -7,9 +7,10 @@
 import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { later } from "#backbone/basics";
 import { ONCE_MORE_AFTER_MS } from "#backbone/support";
-import { putNewer, type Reader } from "../directory/directory.ts";
+import { type DbOrTx, declareCollection } from "#shared/mongo/collection";
+import { putNewer } from "../directory/directory.ts";
 import type { NotificationDoc } from "../model.ts";
-import { CONTENTS, NOTIFICATIONS } from "../repository.ts";
+import { notifications } from "../repository.ts";
 import type { Template } from "../templates/templates.ts";
 
 export interface ContentDoc {
@@ -19,6 +20,9 @@ export interface ContentDoc {
   visible: boolean;
   version: number;
 }
+const CONTENTS = "contents";
+const contents = declareCollection<ContentDoc>(CONTENTS);
+
 const CONCEAL = "conceal";
 
 /** The author is still informed about decisions. */
@@ -41,13 +45,12 @@ function textsOf({ template, subject, commentId, messageId }: About): string[] {
 
 /** Returns the notifications that contain hidden texts. */
 export async function hiddenOf<N extends About>(
-  reader: Reader,
+  reader: DbOrTx,
   notices: readonly N[],
 ): Promise<Set<N>> {
   const ids = notices.flatMap(textsOf);
   if (ids.length === 0) return new Set();
-  const found = await reader
-    .collection<ContentDoc>(CONTENTS)
+  const found = await contents(reader)
     .find({ _id: { $in: ids }, visible: false })
     .toArray();
   const hidden = new Set(found.map(({ _id }) => _id));
@@ -74,9 +77,8 @@ async function conceal(
   tx: Tx<"notifications">,
   { _id, type }: ContentDoc,
 ): Promise<boolean> {
-  const known = await tx.collection<ContentDoc>(CONTENTS).findOne({ _id });
+  const known = await contents(tx).findOne({ _id });
   if (known?.visible !== false) return false;
-  const notifications = tx.collection<NotificationDoc>(NOTIFICATIONS);
   const where =
     type === "post"
       ? { "subject.type": "post", "subject.id": _id }
@@ -86,16 +88,16 @@ async function conceal(
     $set: { status: "dropped", settledAt: tx.now },
     $unset: { variables: 1, reached: 1 },
   };
-  await notifications.updateMany({ ...about, status: "queued" }, dropped);
+  await notifications(tx).updateMany({ ...about, status: "queued" }, dropped);
   const texts = type === "post" ? ["title", "text"] : ["text"];
   // For comments, the notification remains without the text.
   if (type !== "comment")
-    await notifications.updateMany(about, { $set: { blank: true } });
+    await notifications(tx).updateMany(about, { $set: { blank: true } });
   // The title in notifications about comments is that of the post.
   for (const field of texts) {
     const shown: object = { ...about, [`variables.${field}`]: { $gt: "" } };
     const blank: object = { [`variables.${field}`]: "" };
-    await notifications.updateMany(shown, { $set: blank });
+    await notifications(tx).updateMany(shown, { $set: blank });
   }
   return true;
 }

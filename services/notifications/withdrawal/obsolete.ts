@@ -4,7 +4,8 @@
  */
 
 import type { JobTools } from "#backbone";
-import { belonging, type Reader } from "../directory/directory.ts";
+import type { DbOrTx } from "#shared/mongo/collection";
+import { belonging } from "../directory/directory.ts";
 import type { PersonDoc } from "../directory/people.ts";
 import type { NotificationDoc } from "../model.ts";
 import { isEmergency } from "../templates/templates.ts";
@@ -18,7 +19,7 @@ export async function obsoleteOf(
   docs: readonly NotificationDoc[],
   now: Date,
 ): Promise<Set<NotificationDoc>> {
-  const reader: Reader = tools.store.db;
+  const reader: DbOrTx = tools.store.db;
   const obsolete = await hiddenOf(reader, docs);
   for (const doc of docs) if (hasLapsed(doc, now)) obsolete.add(doc);
   const ofHouses = docs.filter(({ buildingId }) => buildingId !== undefined);

@@ -2,21 +2,9 @@
 import { type Backbone, type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { later, newId } from "#backbone/basics";
 import { isInfrastructureFailure, ONCE_MORE_AFTER_MS } from "#backbone/support";
-import {
-  RESIDENTS,
-  type ResidentDoc,
-  ROLES,
-  type RoleDoc,
-} from "../directory/directory.ts";
-import type { PersonDoc } from "../directory/people.ts";
-import type { DeliveryDoc, NotificationDoc, Subject } from "../model.ts";
-import {
-  DELIVERIES,
-  NOTIFICATIONS,
-  notifications,
-  PEOPLE,
-  people,
-} from "../repository.ts";
+import { residents, roles } from "../directory/directory.ts";
+import type { NotificationDoc, Subject } from "../model.ts";
+import { deliveries, notifications, people } from "../repository.ts";
 import { createAccessCheck } from "./subject-access.ts";
 
 const WITHDRAW = "withdraw";
@@ -39,12 +27,10 @@ export const checkJob = (data: Scope, dueAt: Date): NewJob<Scope> => ({
 /** Call it for every event that can end a right. The second run finds what was being written during the first. */
 export async function rightsEnded(tx: Tx<"notifications">, scope: Scope): Promise<void> {
   if ("userId" in scope)
-    await tx
-      .collection<PersonDoc>(PEOPLE)
-      .updateOne(
-        { _id: scope.userId, deleted: false },
-        { $set: { hasLostRights: true } },
-      );
+    await people(tx).updateOne(
+      { _id: scope.userId, deleted: false },
+      { $set: { hasLostRights: true } },
+    );
   await tx.schedule(
     checkJob(scope, tx.now),
     checkJob(scope, later(tx.now, ONCE_MORE_AFTER_MS)),
@@ -94,7 +80,7 @@ async function withdraw(
 ): Promise<void> {
   if (docs.length === 0) return;
   const ids = { $in: docs.map(({ _id }) => _id) };
-  const stored = tx.collection<NotificationDoc>(NOTIFICATIONS);
+  const stored = notifications(tx);
   await stored.updateMany(
     { _id: ids, status: "queued" },
     { $set: { status: "dropped", settledAt: tx.now } },
@@ -103,7 +89,7 @@ async function withdraw(
     { _id: ids },
     { $set: { blank: true }, $unset: { variables: 1, title: 1, body: 1, reached: 1 } },
   );
-  const copies = tx.collection<DeliveryDoc>(DELIVERIES);
+  const copies = deliveries(tx);
   await copies.deleteMany({ notificationId: ids });
   // The copy of a digest does not say which notifications it contains.
   const userIds = docs.flatMap(({ digestAt, userId }) => (digestAt ? userId : []));
@@ -120,12 +106,8 @@ export async function planMissedWithdrawals(backbone: Backbone): Promise<void> {
   const store = backbone.store("notifications", cause);
   const { db } = store;
   const concerned = await Promise.all([
-    db
-      .collection<RoleDoc>(ROLES)
-      .distinct("userId", { $or: [{ held: false }, { role: "provider" }] }),
-    db
-      .collection<ResidentDoc>(RESIDENTS)
-      .distinct("userId", { verified: false, pending: { $ne: true } }),
+    roles(db).distinct("userId", { $or: [{ held: false }, { role: "provider" }] }),
+    residents(db).distinct("userId", { verified: false, pending: { $ne: true } }),
   ]);
   const missed = await people(db).distinct("_id", {
     _id: { $in: concerned.flat() },

@@ -1,6 +1,5 @@
-/** A team runs a service outside this cluster, in any language, on the same exchange. `npm run team` registers it. */
-import type { Db } from "mongodb";
 import { queuesOf } from "#backbone/operations";
+import { declareCollection } from "#shared/mongo/collection";
 
 export interface TeamDoc {
   /** The name of its service, and so the first word of its queues. */
@@ -9,7 +8,7 @@ export interface TeamDoc {
   isActive: boolean;
 }
 
-export const teamsIn = (db: Db) => db.collection<TeamDoc>("teams");
+export const teamsIn = declareCollection<TeamDoc>("teams");
 
 /** Takes what the archive of the teams must learn: which replays they have handled, and which accounts were deleted. */
 export const TEAMS_QUEUE = "teams.q";

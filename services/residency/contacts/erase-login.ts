@@ -5,7 +5,7 @@ import { blankAnswersWith } from "#backbone/support";
 import { placesOf } from "../buildings/places.ts";
 import { publishUnverified } from "../events.ts";
 import { ACCOUNT_DELETED, type ResidencyDoc, step } from "../model.ts";
-import { CONTACTS, RESIDENCIES, saveResidency } from "../repository.ts";
+import { contacts, residencies, saveResidency } from "../repository.ts";
 import { type Account, findEntry } from "../residencies/occupants.ts";
 import { type ContactDoc, idOfKey } from "./contacts.ts";
 import { continueResidency, hasContract, keepEntry } from "./records.ts";
@@ -17,10 +17,9 @@ const KIND = "erase-login";
 const NAME_AWAITED_MS = 10 * MINUTE_MS;
 
 async function saveRecord(tx: ResidencyTx, record: ContactDoc): Promise<void> {
-  const contacts = tx.collection<ContactDoc>(CONTACTS);
   const { buildingId, unitId, id: contactId = idOfKey(record._id), formerLogin } = record;
-  const hasNamesake = await contacts.findOne({ _id: record._id });
-  await contacts.insertOne(
+  const hasNamesake = await contacts(tx).findOne({ _id: record._id });
+  await contacts(tx).insertOne(
     hasNamesake ? { ...record, _id: `${record._id} ${contactId}` } : record,
   );
   const { unitName } = (await placesOf(tx, [record]))(record);
@@ -48,14 +47,12 @@ export async function eraseLogin(
   userId: string,
   account?: Account,
 ): Promise<void> {
-  const contacts = tx.collection<ContactDoc>(CONTACTS);
-  const all = await tx
-    .collection<ResidencyDoc>(RESIDENCIES)
+  const all = await residencies(tx)
     .find({ userId }, { sort: { _id: -1 } })
     .toArray();
-  const erased = await contacts.find({ userId }).toArray();
+  const erased = await contacts(tx).find({ userId }).toArray();
   for (const residency of all) {
-    const listed = await contacts.find({ unitId: residency.unitId }).toArray();
+    const listed = await contacts(tx).find({ unitId: residency.unitId }).toArray();
     // Neither a claim nor a record that this function has made is the person's entry.
     const isOwn = residency.method !== null && residency.isContinued === undefined;
     const others = listed.filter(
@@ -64,22 +61,21 @@ export async function eraseLogin(
     const entry = isOwn ? findEntry(others, residency, account) : undefined;
     if (entry) {
       erased.push(entry);
-      await contacts.deleteOne({ _id: entry._id });
+      await contacts(tx).deleteOne({ _id: entry._id });
     }
     if (hasContract(residency))
       await saveRecord(tx, continueResidency(residency, entry, account, tx.now));
     if (residency.live !== undefined) await endResidency(tx, residency);
   }
-  await contacts.deleteMany({ userId });
+  await contacts(tx).deleteMany({ userId });
   await blankAnswersWith(tx, userId, [...new Set(erased.flatMap(({ id }) => id ?? []))]);
   await tx.unschedule({ kind: KIND, key: userId });
 }
 
 /** Removes the address from the entries that have it. */
 export async function eraseAddress(tx: ResidencyTx, email: string): Promise<void> {
-  const contacts = tx.collection<ContactDoc>(CONTACTS);
-  const found = await contacts.find({ email }).toArray();
-  await contacts.deleteMany({ email });
+  const found = await contacts(tx).find({ email }).toArray();
+  await contacts(tx).deleteMany({ email });
   for (const entry of found) {
     const record = keepEntry(entry, tx.now);
     if (record) await saveRecord(tx, record);
@@ -95,7 +91,7 @@ export async function eraseRecord(
   await blankAnswersWith(tx, residency?.userId ?? newId(), id ? [id] : []);
   // With a new login, the person has a new residency.
   if (!residency || userId !== null) return;
-  await tx.collection<ResidencyDoc>(RESIDENCIES).updateOne(
+  await residencies(tx).updateOne(
     { _id: residency.id },
     {
       $set: {
@@ -113,7 +109,7 @@ export async function eraseRecord(
 /** For the event, which has no name. An owner's or tenant's residency waits for it, so that no fee is charged to nobody. */
 export async function eraseLoginSoon(tx: ResidencyTx, userId: string): Promise<void> {
   const live = { userId, live: { $exists: true } };
-  const found = await tx.collection<ResidencyDoc>(RESIDENCIES).find(live).toArray();
+  const found = await residencies(tx).find(live).toArray();
   if (!found.some(hasContract)) return eraseLogin(tx, userId);
   const dueAt = later(tx.now, NAME_AWAITED_MS);
   await tx.schedule({ kind: KIND, key: userId, data: { userId }, dueAt });

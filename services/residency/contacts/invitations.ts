@@ -6,7 +6,7 @@
 import type { Tx } from "#backbone";
 import { DAY_MS, later, newId } from "#backbone/basics";
 import { ContactClaimedError, InvitationTooSoonError } from "../errors.ts";
-import { CONTACTS } from "../repository.ts";
+import { contacts } from "../repository.ts";
 import type { ContactDoc, Invitation } from "./contacts.ts";
 
 const LIFE_MS = 30 * DAY_MS;
@@ -65,7 +65,7 @@ export async function inviteEach(
     };
   });
   if (invited.length > 0)
-    await tx.collection<ContactDoc>(CONTACTS).bulkWrite(
+    await contacts(tx).bulkWrite(
       invited.map(({ _id, invitation, vouchedBy }) => ({
         updateOne: {
           filter: { _id },

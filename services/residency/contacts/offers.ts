@@ -4,8 +4,8 @@
  */
 import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { placesOf } from "../buildings/places.ts";
-import { liveKey, type ResidencyDoc } from "../model.ts";
-import { contacts, openContacts, RESIDENCIES } from "../repository.ts";
+import { liveKey } from "../model.ts";
+import { contacts, openContacts, residencies } from "../repository.ts";
 import type { ContactDoc } from "./contacts.ts";
 
 const OFFER = "offer";
@@ -67,10 +67,7 @@ export async function offerAll(
   userId: string,
   email: string,
 ): Promise<void> {
-  const found = await tx
-    .collection<ContactDoc>("contacts")
-    .find(openContacts(email, tx.now))
-    .toArray();
+  const found = await contacts(tx).find(openContacts(email, tx.now)).toArray();
   await publishOffers(
     tx,
     found.map((contact) => ({ userId, contact })),
@@ -84,8 +81,7 @@ async function publishOffers(
 ): Promise<void> {
   if (offers.length === 0) return;
   const keys = offers.map(({ userId, contact }) => liveKey(userId, contact.unitId));
-  const living = await tx
-    .collection<ResidencyDoc>(RESIDENCIES)
+  const living = await residencies(tx)
     .find({ live: { $in: keys } }, { projection: { live: 1 } })
     .toArray();
   const taken = new Set(living.map(({ live }) => live));

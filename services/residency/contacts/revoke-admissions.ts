@@ -4,9 +4,7 @@
  */
 import type { Tx } from "#backbone";
 import { publishCodeRevoked, publishListUpdated } from "../events.ts";
-import type { CodeDoc, UnitDoc } from "../model.ts";
-import { CODES, CONTACTS, UNITS } from "../repository.ts";
-import type { ContactDoc } from "./contacts.ts";
+import { codes, contacts, units } from "../repository.ts";
 
 type ResidencyTx = Tx<"residency">;
 
@@ -24,8 +22,7 @@ export async function endWaysIn(tx: ResidencyTx, lapse: Lapse): Promise<void> {
 }
 
 async function revokeCodes(tx: ResidencyTx, { userId, actorId, lost }: Lapse) {
-  const codes = tx.collection<CodeDoc>(CODES);
-  const usable = await codes
+  const usable = await codes(tx)
     .find({
       createdBy: userId,
       revokedAt: null,
@@ -33,16 +30,15 @@ async function revokeCodes(tx: ResidencyTx, { userId, actorId, lost }: Lapse) {
       $expr: { $lt: ["$uses", "$maxUses"] },
     })
     .toArray();
-  const units = await tx
-    .collection<UnitDoc>(UNITS)
+  const found = await units(tx)
     .find({ _id: { $in: usable.map(({ unitId }) => unitId) } })
     .toArray();
-  for (const buildingId of await lost(units.map((unit) => unit.buildingId))) {
+  for (const buildingId of await lost(found.map((unit) => unit.buildingId))) {
     const there = new Set(
-      units.flatMap((unit) => (unit.buildingId === buildingId ? unit._id : [])),
+      found.flatMap((unit) => (unit.buildingId === buildingId ? unit._id : [])),
     );
     const ended = usable.filter(({ unitId }) => there.has(unitId));
-    await codes.updateMany(
+    await codes(tx).updateMany(
       { _id: { $in: ended.map(({ _id }) => _id) } },
       { $set: { revokedAt: tx.now } },
     );
@@ -51,14 +47,19 @@ async function revokeCodes(tx: ResidencyTx, { userId, actorId, lost }: Lapse) {
 }
 
 async function lapseContacts(tx: ResidencyTx, { userId, actorId, lost }: Lapse) {
-  const contacts = tx.collection<ContactDoc>(CONTACTS);
   const [vouched, invited] = [{ vouchedBy: userId }, { "invitation.sentBy": userId }];
-  const found = await contacts
+  const found = await contacts(tx)
     .find({ $or: [vouched, invited] }, { projection: { buildingId: 1 } })
     .toArray();
   for (const buildingId of await lost(found.map((one) => one.buildingId))) {
-    await contacts.updateMany({ buildingId, ...vouched }, { $set: { vouchedBy: null } });
-    await contacts.updateMany({ buildingId, ...invited }, { $unset: { invitation: "" } });
+    await contacts(tx).updateMany(
+      { buildingId, ...vouched },
+      { $set: { vouchedBy: null } },
+    );
+    await contacts(tx).updateMany(
+      { buildingId, ...invited },
+      { $unset: { invitation: "" } },
+    );
     const changed = found.filter((one) => one.buildingId === buildingId).length;
     publishListUpdated(tx, buildingId, actorId, { changed });
   }

@@ -8,6 +8,7 @@ import type { Actor } from "#shared/actor";
 import { textOfPdf } from "#shared/documents/text-of-pdf";
 import { dropFile, openFile } from "#shared/files/file";
 import { fileSecret, linksOf } from "#shared/files/links";
+import { declareCollection } from "#shared/mongo/collection";
 import { publishDocumentStep } from "./events.ts";
 import {
   canRead,
@@ -22,8 +23,8 @@ export const DOCUMENTS = "documents";
 /** All versions, by the id of the stored file. */
 export const REVISIONS = "document_files";
 
-export const documents = (db: Db) => db.collection<DocumentDoc>(DOCUMENTS);
-export const revisions = (db: Db) => db.collection<RevisionDoc>(REVISIONS);
+export const documents = declareCollection<DocumentDoc>(DOCUMENTS);
+export const revisions = declareCollection<RevisionDoc>(REVISIONS);
 
 export async function ensureDocumentIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -50,7 +51,7 @@ export async function saveDocument(
   tx: Tx<"residency">,
   { _id, ...fields }: DocumentDoc,
 ): Promise<void> {
-  await tx.collection<DocumentDoc>(DOCUMENTS).updateOne({ _id }, { $set: fields });
+  await documents(tx).updateOne({ _id }, { $set: fields });
 }
 
 export const fileLinks = async (db: Db, now: Date) =>
@@ -80,9 +81,7 @@ export const readDocument: JobKind<"residency", OfFile> = {
     if (!facts) return async () => {};
     const pieces = await readPieces(db, fileId, facts.bytes);
     return async (tx) => {
-      const before = await tx
-        .collection<DocumentDoc>(DOCUMENTS)
-        .findOne({ _id: documentId });
+      const before = await documents(tx).findOne({ _id: documentId });
       if (before?.file.id !== fileId) return;
       const after = changed(
         before,
@@ -101,12 +100,10 @@ const REREAD = "document-paragraphs";
 
 /** One document at a time, so that other jobs do not wait for a whole archive. */
 async function scheduleReread(tx: Tx<"residency">, afterId = ""): Promise<void> {
-  const next = await tx
-    .collection<DocumentDoc>(DOCUMENTS)
-    .findOne(
-      { _id: { $gt: afterId }, text: "found", hasParagraphs: { $exists: false } },
-      { sort: { _id: 1 }, projection: { file: 1 } },
-    );
+  const next = await documents(tx).findOne(
+    { _id: { $gt: afterId }, text: "found", hasParagraphs: { $exists: false } },
+    { sort: { _id: 1 }, projection: { file: 1 } },
+  );
   if (!next) return;
   const data = { documentId: next._id, fileId: next.file.id };
   await tx.schedule({ kind: REREAD, key: data.fileId, data });
@@ -126,9 +123,7 @@ export const rereadDocument: JobKind<"residency", OfFile> = {
     const pieces = facts ? await readPieces(db, fileId, facts.bytes) : [];
     return async (tx) => {
       await scheduleReread(tx, documentId);
-      const before = await tx
-        .collection<DocumentDoc>(DOCUMENTS)
-        .findOne({ _id: documentId });
+      const before = await documents(tx).findOne({ _id: documentId });
       // If the reading has run out of time, the old text stays until the next start.
       if (before?.file.id !== fileId || pieces.length === 0) return;
       const isSame = isDeepStrictEqual(pieces, before.pieces);

@@ -10,7 +10,7 @@ import {
   step,
   type UnitDoc,
 } from "../model.ts";
-import { BUILDINGS, saveResidency, UNITS } from "../repository.ts";
+import { buildings, saveResidency, units } from "../repository.ts";
 import { checkStay, hasBegun, type Stay } from "./stay.ts";
 import { planStay } from "./timers.ts";
 
@@ -34,12 +34,12 @@ export async function openBuilding(
   tx: Tx<"residency">,
   unitId: string,
 ): Promise<BuildingDoc> {
-  const units = tx.collection<UnitDoc & { entries?: number }>(UNITS);
-  const unit = await units.findOneAndUpdate({ _id: unitId }, { $inc: { entries: 1 } });
+  const unit = await units(tx).findOneAndUpdate(
+    { _id: unitId },
+    { $inc: { entries: 1 } },
+  );
   if (!unit || unit.retiredAt) throw new UnitRetiredError();
-  const building = await tx
-    .collection<BuildingDoc>(BUILDINGS)
-    .findOne({ _id: unit.buildingId });
+  const building = await buildings(tx).findOne({ _id: unit.buildingId });
   if (!building || building.retiredAt) throw new BuildingRetiredError();
   return building;
 }

@@ -16,7 +16,13 @@ import {
   type ResidencyDoc,
   type UnitDoc,
 } from "../model.ts";
-import { CODES, CONTACTS, RESIDENCIES, saveResidency } from "../repository.ts";
+import {
+  codes,
+  contacts,
+  RESIDENCIES,
+  residencies,
+  saveResidency,
+} from "../repository.ts";
 import { admit, openBuilding } from "./admit.ts";
 import { isOver, OPEN_STAY } from "./stay.ts";
 import { remindLater } from "./timers.ts";
@@ -72,9 +78,7 @@ export async function enterByContact(
     contact,
   }: Claim & { old: ResidencyDoc | null; asked: ResidencyDoc; contact: ContactDoc },
 ): Promise<ResidencyDoc> {
-  await tx
-    .collection<ContactDoc>(CONTACTS)
-    .updateOne({ _id: contact._id }, { $set: { userId } });
+  await contacts(tx).updateOne({ _id: contact._id }, { $set: { userId } });
   const by = { method: "contact", actorId: userId, stay: stayOf(contact) } as const;
   return admit(tx, {
     unit,
@@ -91,9 +95,7 @@ export async function askedFor(
   { userId, unit, relation = USUAL }: Claim,
 ) {
   const fresh = newClaim(newId(), userId, unit, relation, tx.now);
-  const old = await tx
-    .collection<ResidencyDoc>(RESIDENCIES)
-    .findOne({ live: fresh.live as string });
+  const old = await residencies(tx).findOne({ live: fresh.live as string });
   return { old, asked: old ?? fresh };
 }
 
@@ -141,8 +143,7 @@ export async function sentAwayAt(
     status: { $in: [...SENT_AWAY] },
     actorId: { $ne: userId },
   };
-  const [last] = await tx
-    .collection<ResidencyDoc>(RESIDENCIES)
+  const [last] = await residencies(tx)
     .find(decided, { sort: { updatedAt: -1 }, limit: 1 })
     .toArray();
   return last?.updatedAt ?? NEVER;
@@ -156,9 +157,11 @@ async function findContact(
   userId: string,
 ): Promise<ContactDoc | null> {
   const createdAt = { $gt: await sentAwayAt(tx, userId, unit._id) };
-  const contact = await tx
-    .collection<ContactDoc>(CONTACTS)
-    .findOne({ _id: contactKey({ unitId: unit._id, email }), createdAt, ...VOUCHED });
+  const contact = await contacts(tx).findOne({
+    _id: contactKey({ unitId: unit._id, email }),
+    createdAt,
+    ...VOUCHED,
+  });
   if (!contact) return null;
   const { timeZone } = await openBuilding(tx, unit._id);
   return isOver(stayOf(contact), timeZone, tx.now) ? null : contact;
@@ -175,12 +178,11 @@ async function useCode(
   code: string,
   sentAway: Date,
 ): Promise<CodeDoc | undefined> {
-  const codes = tx.collection<CodeDoc>(CODES);
   const found = checkCode(
-    await codes.findOne({ unitId, codeHash: hashCode(code) }),
+    await codes(tx).findOne({ unitId, codeHash: hashCode(code) }),
     tx.now,
   );
   if (found.createdAt <= sentAway) return undefined;
-  await codes.updateOne({ _id: found._id }, { $inc: { uses: 1 } });
+  await codes(tx).updateOne({ _id: found._id }, { $inc: { uses: 1 } });
   return found;
 }

@@ -6,7 +6,7 @@ import { type Actor, isManagerOf } from "#shared/actor";
 import { showResidency } from "../buildings/places.ts";
 import { publishUnverified } from "../events.ts";
 import { canSee, type ResidencyDoc, step, type UnitDoc } from "../model.ts";
-import { dropContacts, RESIDENCIES, saveResidency, UNITS } from "../repository.ts";
+import { dropContacts, residencies, saveResidency, units } from "../repository.ts";
 import { admit } from "./admit.ts";
 import type { Stay } from "./stay.ts";
 
@@ -28,7 +28,7 @@ export async function decidable(
   { actor, ifMatch }: Omit<Caller, "store">,
   right: Right,
 ): Promise<ResidencyDoc> {
-  const old = await tx.collection<ResidencyDoc>(RESIDENCIES).findOne({ _id: id });
+  const old = await residencies(tx).findOne({ _id: id });
   if (!old || !canSee(actor, old)) throw new NotFoundError("The residency");
   const isTheirs = right === "manager or resident" && old.userId === actor.userId;
   if (!isTheirs && !isManagerOf(actor, old.buildingId))
@@ -39,7 +39,7 @@ export async function decidable(
 
 /** @throws NotFoundError */
 export async function unitOf(tx: Tx<"residency">, unitId: string): Promise<UnitDoc> {
-  const unit = await tx.collection<UnitDoc>(UNITS).findOne({ _id: unitId });
+  const unit = await units(tx).findOne({ _id: unitId });
   if (!unit) throw new NotFoundError("The unit");
   return unit;
 }

@@ -5,7 +5,7 @@ import { NotFoundError } from "#backbone/basics";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import { continueResidency, PAYING } from "../contacts/records.ts";
 import { ACCOUNT_DELETED, type ResidencyDoc } from "../model.ts";
-import { contacts, RESIDENCIES, residencies, saveResidency } from "../repository.ts";
+import { contacts, residencies, saveResidency } from "../repository.ts";
 import { checkOrder, dayOf } from "./stay.ts";
 
 const LOST: Filter<ResidencyDoc> = {
@@ -60,9 +60,11 @@ export async function continueLostPayer(
   residencyId: string,
   entry: ContactDoc,
 ): Promise<ContactDoc> {
-  const old = await tx
-    .collection<ResidencyDoc>(RESIDENCIES)
-    .findOne({ _id: residencyId, unitId: entry.unitId, ...LOST });
+  const old = await residencies(tx).findOne({
+    _id: residencyId,
+    unitId: entry.unitId,
+    ...LOST,
+  });
   if (!old) throw new NotFoundError("The lost payer");
   const record = continueResidency(old, undefined, undefined, old.updatedAt);
   const stay = { from: entry.from ?? old.from ?? null, to: entry.to ?? old.to ?? null };

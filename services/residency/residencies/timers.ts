@@ -2,12 +2,12 @@
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import { publishAdmitted, publishUnverified, publishWaiting } from "../events.ts";
-import { type ResidencyDoc, step, type UnitDoc } from "../model.ts";
+import { type ResidencyDoc, step } from "../model.ts";
 import {
   dropContacts,
-  RESIDENCIES,
+  residencies,
   saveResidency,
-  UNITS,
+  units,
   zoneOf,
 } from "../repository.ts";
 import { beginningOf, endOf } from "./stay.ts";
@@ -40,7 +40,7 @@ export async function planStay(
 }
 
 const read = (tx: Tx<"residency">, { residencyId }: StayData) =>
-  tx.collection<ResidencyDoc>(RESIDENCIES).findOne({ _id: residencyId });
+  residencies(tx).findOne({ _id: residencyId });
 
 /** Call it for every claim that a manager must decide. */
 export const remindLater = (tx: Tx<"residency">, { _id }: ResidencyDoc): Promise<void> =>
@@ -57,8 +57,7 @@ export const remind: JobKind<"residency", StayData> = {
     async ({ data }) =>
     async (tx) => {
       const claim = await read(tx, data);
-      const unit =
-        claim && (await tx.collection<UnitDoc>(UNITS).findOne({ _id: claim.unitId }));
+      const unit = claim && (await units(tx).findOne({ _id: claim.unitId }));
       if (claim?.status === "pending" && unit) publishWaiting(tx, claim, unit);
     },
   ...untilDone,
@@ -70,8 +69,7 @@ export const moveIn: JobKind<"residency", StayData> = {
     async ({ data }) =>
     async (tx) => {
       const old = await read(tx, data);
-      const unit =
-        old && (await tx.collection<UnitDoc>(UNITS).findOne({ _id: old.unitId }));
+      const unit = old && (await units(tx).findOne({ _id: old.unitId }));
       if (old?.status !== "upcoming" || !unit) return;
       const timeZone = await zoneOf(tx, old);
       // After an outage, the whole stay may be over. The other timer ends it.

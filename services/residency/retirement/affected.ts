@@ -2,11 +2,9 @@
 
 import type { Call, Tx } from "#backbone";
 import { namesOf } from "#backbone/basics";
-import type { ContactDoc } from "../contacts/contacts.ts";
 import { RetirementUnconfirmedError } from "../errors.ts";
 import { publishListUpdated } from "../events.ts";
-import type { CodeDoc, ResidencyDoc } from "../model.ts";
-import { CODES, CONTACTS, RESIDENCIES } from "../repository.ts";
+import { codes, contacts, residencies } from "../repository.ts";
 import { leaveNow } from "../residencies/decide.ts";
 import { keepLastPayers } from "./last-payers.ts";
 
@@ -29,16 +27,13 @@ const usable = (where: Where, now: Date) => ({
 });
 
 export async function affectedBy(tx: Writer, where: Where): Promise<Affected> {
-  const found = await tx
-    .collection<ResidencyDoc>(RESIDENCIES)
-    .find(living(where))
-    .toArray();
+  const found = await residencies(tx).find(living(where)).toArray();
   const claims = found.filter(({ status }) => status === "pending").length;
   return {
     residents: found.length - claims,
     claims,
-    codes: await tx.collection<CodeDoc>(CODES).countDocuments(usable(where, tx.now)),
-    contacts: await tx.collection<ContactDoc>(CONTACTS).countDocuments(where),
+    codes: await codes(tx).countDocuments(usable(where, tx.now)),
+    contacts: await contacts(tx).countDocuments(where),
   };
 }
 
@@ -77,17 +72,11 @@ export async function clear(
   buildingId: string,
   actorId: string,
 ): Promise<void> {
-  const found = await tx
-    .collection<ResidencyDoc>(RESIDENCIES)
-    .find(living(where))
-    .toArray();
-  const contacts = tx.collection<ContactDoc>(CONTACTS);
-  await keepLastPayers(tx, await contacts.find(where).toArray(), found);
+  const found = await residencies(tx).find(living(where)).toArray();
+  await keepLastPayers(tx, await contacts(tx).find(where).toArray(), found);
   for (const old of found)
     await leaveNow(tx, old, old.status === "pending" ? "rejected" : "ended", { actorId });
-  await tx
-    .collection<CodeDoc>(CODES)
-    .updateMany(usable(where, tx.now), { $set: { revokedAt: tx.now } });
-  const { deletedCount } = await contacts.deleteMany(where);
+  await codes(tx).updateMany(usable(where, tx.now), { $set: { revokedAt: tx.now } });
+  const { deletedCount } = await contacts(tx).deleteMany(where);
   publishListUpdated(tx, buildingId, actorId, { removed: deletedCount });
 }

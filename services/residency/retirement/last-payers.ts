@@ -7,7 +7,7 @@ import type { History } from "#shared/dated";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import { PAYING } from "../contacts/records.ts";
 import type { ResidencyDoc } from "../model.ts";
-import { REMOVED_CONTACTS } from "../repository.ts";
+import { removedContacts } from "../repository.ts";
 
 type Occupant = ResultOf<"residency.occupancy">["people"][number];
 
@@ -28,7 +28,7 @@ export async function keepLastPayers(
         formerNames: [],
       }),
     }));
-  if (kept.length > 0) await tx.collection<ContactDoc>(REMOVED_CONTACTS).insertMany(kept);
+  if (kept.length > 0) await removedContacts(tx).insertMany(kept);
 }
 
 /** After a restore the people are entered again, so the old entries count only for the days before a real break. Pure. */

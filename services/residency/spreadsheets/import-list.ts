@@ -14,6 +14,7 @@ import { publishListUpdated, publishUnitStep, publishUnitUpdated } from "../even
 import type { BuildingDoc, ResidencyDoc, UnitDoc } from "../model.ts";
 import {
   CONTACTS,
+  contacts,
   findManagedBuilding,
   RESIDENCIES,
   residencies,
@@ -123,7 +124,7 @@ async function write(
   const { replaced } = plan;
   const units = await put(tx, UNITS, plan.units);
   for await (const ids of inPieces(replaced))
-    await tx.collection<ContactDoc>(CONTACTS).deleteMany({ _id: { $in: ids } });
+    await contacts(tx).deleteMany({ _id: { $in: ids } });
   const people = await put(tx, CONTACTS, plan.people, { vouchedBy: actorId });
   for await (const some of inPieces(units.added))
     for (const unit of some) publishUnitStep(tx, "unit.created", unit, actorId);
@@ -133,9 +134,7 @@ async function write(
   for await (const some of inPieces(plan.areas))
     tx.publish("unit_areas.imported", { buildingId, units: [...some], from });
   for (const { residencyId, changes } of plan.stays) {
-    const old = await tx
-      .collection<ResidencyDoc>(RESIDENCIES)
-      .findOne({ _id: residencyId });
+    const old = await residencies(tx).findOne({ _id: residencyId });
     if (old) await changeStay(tx, old, changes, actorId);
   }
   publishListUpdated(tx, buildingId, actorId, {

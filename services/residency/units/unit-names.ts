@@ -7,6 +7,7 @@ import type { Logger } from "#backbone";
 import { dropIndexes, isAllDuplicateKeys, upgradeDocuments } from "#backbone/support";
 import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "../model.ts";
+import { units } from "../repository.ts";
 
 type Units = Collection<UnitDoc>;
 type OldUnit = Pick<UnitDoc, "_id" | "name" | "retiredAt"> & Partial<UnitDoc>;
@@ -32,14 +33,13 @@ export async function ensureUnitNames(
   db: Db,
   logger: Pick<Logger, "info" | "warn">,
 ): Promise<void> {
-  const units: Units = db.collection<UnitDoc>("units");
-  await dropIndexes(units, [OLD_INDEX]);
+  await dropIndexes(units(db), [OLD_INDEX]);
   await upgradeDocuments(
-    units.find<OldUnit>(
+    units(db).find<OldUnit>(
       { $or: [{ nameKey: { $exists: false } }, { nameKey: SPACED }] },
       { projection: { name: 1, nameKey: 1, retiredAt: 1 } },
     ),
-    (old) => keyAll(units, old, logger),
+    (old) => keyAll(units(db), old, logger),
     logger,
   );
 }

@@ -1,7 +1,7 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { keysOf, OWN_WORDS, type OwnWordsDoc } from "../own-words.ts";
+import { keysOf, ownWords } from "../own-words.ts";
 
 const NONE = { groups: [], version: 0 };
 
@@ -13,8 +13,7 @@ export const getSynonyms = implement(
   "search.getSynonyms",
   async ({ params: { id }, actor, store }) => {
     checkManager(actor, id);
-    const { groups, version } =
-      (await store.db.collection<OwnWordsDoc>(OWN_WORDS).findOne({ _id: id })) ?? NONE;
+    const { groups, version } = (await ownWords(store.db).findOne({ _id: id })) ?? NONE;
     return { buildingId: id, groups, version };
   },
 );
@@ -25,7 +24,7 @@ export const putSynonyms = implement(
     checkManager(actor, id);
     const keys = keysOf(groups);
     return store.inTransaction(async (tx) => {
-      const all = tx.collection<OwnWordsDoc>(OWN_WORDS);
+      const all = ownWords(tx);
       const old = (await all.findOne({ _id: id })) ?? NONE;
       checkVersion(old, ifMatch);
       const version = old.version + 1;

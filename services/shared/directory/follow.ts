@@ -2,17 +2,16 @@
 import { BRIEF, type EventHandler, onTogether, type Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import type { NAME_EVENTS } from "./events.ts";
-import { gone, NAMES, type NameDoc, putNewest } from "./name.ts";
+import { gone, type NameDoc, names, putNewest } from "./name.ts";
 
 type NameEvent = (typeof NAME_EVENTS)[number];
 type NameHandlers<O extends string> = { readonly [K in NameEvent]: EventHandler<K, O> };
 
 const keep = async (
   tx: Pick<Tx, "collection">,
-  names: readonly NameDoc[],
+  changed: readonly NameDoc[],
 ): Promise<void> => {
-  if (names.length > 0)
-    await tx.collection<NameDoc>(NAMES).bulkWrite(names.map(putNewest));
+  if (changed.length > 0) await names(tx).bulkWrite(changed.map(putNewest));
 };
 
 /**

@@ -1,7 +1,9 @@
 /** A service's copy of a name. The newest version wins, so events may arrive in any order. */
 import type { AnyBulkWriteOperation } from "mongodb";
+import { declareCollection } from "#shared/mongo/collection";
 
 export const NAMES = "names";
+export const names = declareCollection<NameDoc>(NAMES);
 
 export interface NameDoc {
   /** Id of the person, unit or building. */

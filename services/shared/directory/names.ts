@@ -9,7 +9,7 @@ import { matching } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { byId } from "#shared/mongo/by-id";
 import { messages } from "../messages.ts";
-import { NAMES, type NameDoc, putNewest } from "./name.ts";
+import { NAMES, type NameDoc, names, putNewest } from "./name.ts";
 
 type Ids = readonly (string | null | undefined)[];
 export interface Asked {
@@ -85,7 +85,7 @@ async function read(
   atHand: readonly NameDoc[] = [],
 ): Promise<Map<string, string | null>> {
   const others = ids.filter((id) => !atHand.some(({ _id }) => _id === id));
-  const found = await Promise.all(others.map(byId(db.collection<NameDoc>(NAMES))));
+  const found = await Promise.all(others.map(byId(names(db))));
   const all = [...atHand, ...found.filter((doc) => doc !== null)];
   return new Map(all.map(({ _id, name }) => [_id, name]));
 }
@@ -110,16 +110,15 @@ async function learn(
   ];
   if (questions.length === 0) return new Map();
   const answers = await Promise.allSettled(questions);
-  const names = answers.flatMap((answer) =>
+  const found = answers.flatMap((answer) =>
     answer.status === "fulfilled" ? answer.value.names : [],
   );
-  const docs = names.map(
+  const docs = found.map(
     ({ id, name, version }): NameDoc => ({ _id: id, name, version }),
   );
   // If this write fails, the next reader asks again.
   if (docs.length > 0)
-    await db
-      .collection<NameDoc>(NAMES)
+    await names(db)
       .bulkWrite(docs.map(putNewest), { ordered: false })
       .catch(() => {});
   return new Map(docs.map(({ _id, name }) => [_id, name]));

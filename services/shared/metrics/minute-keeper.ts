@@ -5,6 +5,7 @@
 import type { Collection, Db } from "mongodb";
 import { type Clock, DAY_S, MINUTE_MS } from "#backbone/basics";
 import { makeIndexes } from "#backbone/support";
+import { declareCollection } from "#shared/mongo/collection";
 import {
   type Counts,
   countedSince,
@@ -16,8 +17,7 @@ import type { PrometheusMetrics } from "./prometheus.ts";
 
 const STEP_MS = 5_000;
 
-export const minutesIn = (db: Db): Collection<MinuteDoc> =>
-  db.collection<MinuteDoc>("minutes");
+export const minutesIn = declareCollection<MinuteDoc>("minutes");
 
 export const ensureMinuteIndexes = (db: Db, days: number): Promise<void> =>
   makeIndexes(minutesIn(db), [{ key: { until: 1 }, expireAfterSeconds: days * DAY_S }]);

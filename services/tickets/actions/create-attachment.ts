@@ -9,6 +9,7 @@ import { hasRoom } from "#shared/mongo/limits";
 import {
   ATTACHMENTS,
   type AttachmentDoc,
+  attachments,
   LINKS,
   MAX_ATTACHMENTS,
   viewAttachment,
@@ -46,11 +47,10 @@ export const createAttachment = implement("tickets.createAttachment", async (con
         (ticket) => attach(ticket, tx.now),
         canWorkOn,
       );
-      const attachments = tx.collection<AttachmentDoc>(ATTACHMENTS);
       const limit = { collection: ATTACHMENTS, per: { ticketId }, most: MAX_ATTACHMENTS };
       if (!(await hasRoom<AttachmentDoc>(tx, limit)))
         throw new TooManyAttachmentsError(MAX_ATTACHMENTS);
-      await attachments.insertOne(doc);
+      await attachments(tx).insertOne(doc);
       return viewAttachment(doc, names, links);
     };
     return await store.inTransaction(insert, { group: ticketId });

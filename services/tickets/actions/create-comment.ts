@@ -12,7 +12,7 @@ import {
   type TicketDoc,
 } from "../model.ts";
 import { namesBefore } from "../names.ts";
-import { COMMENTS, changeTicket } from "../repository.ts";
+import { changeTicket, comments } from "../repository.ts";
 import { findStandIns } from "../teams/team.ts";
 import { viewComment } from "../views.ts";
 
@@ -33,7 +33,7 @@ export const createComment = implement("tickets.createComment", async (context) 
   return store.inTransaction(async (tx) => {
     const answer = (ticket: TicketDoc) => decide(ticket, visibility, actor, tx.now);
     const { after } = await changeTicket(tx, { id, actor, ifMatch }, answer, canWorkOn);
-    await tx.collection<CommentDoc>(COMMENTS).insertOne(doc);
+    await comments(tx).insertOne(doc);
     if (visibility === "public") {
       const isAnswer = isStaffOf(actor, after.buildingId);
       const ticket = await withPeopleInCharge(tx, after);

@@ -2,7 +2,7 @@ import { ForbiddenError, NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { dropFile } from "#shared/files/file";
-import { ATTACHMENTS, type AttachmentDoc } from "../attachments.ts";
+import { attachments } from "../attachments.ts";
 import { findVisible } from "../repository.ts";
 
 /** Deletes the attachment first. If the process then dies, the next start deletes the file. */
@@ -12,14 +12,13 @@ export const deleteAttachment = implement(
     const { id: ticketId, attachmentId: _id } = params;
     const { buildingId } = await findVisible(store.db, ticketId, actor);
     await store.inTransaction(async (tx) => {
-      const attachments = tx.collection<AttachmentDoc>(ATTACHMENTS);
-      const found = await attachments.findOne({ _id, ticketId });
+      const found = await attachments(tx).findOne({ _id, ticketId });
       if (!found) throw new NotFoundError("The attachment");
       if (found.uploaderId !== actor.userId && !isStaffOf(actor, buildingId))
         throw new ForbiddenError(
           "Only the person who uploaded it and the building's staff can delete an attachment.",
         );
-      await attachments.deleteOne({ _id });
+      await attachments(tx).deleteOne({ _id });
     });
     await dropFile(store.db, _id);
     return {};

@@ -1,7 +1,8 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { serveFile } from "#shared/files/serve";
-import { attachments, filterAttachments } from "../repository.ts";
+import { attachments } from "../attachments.ts";
+import { filterAttachments } from "../repository.ts";
 
 export const getAttachment = implement("tickets.getAttachment", async (context) => {
   const { params, actor, store } = context;

@@ -3,8 +3,8 @@ import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { fileSecret, linksOf } from "#shared/files/links";
 import { findPage } from "#shared/mongo/find-page";
-import { LINKS, viewAttachment } from "../attachments.ts";
-import { attachments, filterAttachments } from "../repository.ts";
+import { attachments, LINKS, viewAttachment } from "../attachments.ts";
+import { filterAttachments } from "../repository.ts";
 
 export const listAttachments = implement("tickets.listAttachments", async (context) => {
   const { params, actor, store, now } = context;

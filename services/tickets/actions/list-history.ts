@@ -2,15 +2,14 @@ import { identity, mapPage } from "#backbone/contracts";
 import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { HISTORY, type HistoryDoc, namedIn, viewEntry } from "../history.ts";
+import { type HistoryDoc, history, namedIn, viewEntry } from "../history.ts";
 import { findVisible } from "../repository.ts";
 
 export const listHistory = implement("tickets.listHistory", async (context) => {
   const { params, actor, store } = context;
   await findVisible(store.db, params.id, actor);
-  const history = store.db.collection<HistoryDoc>(HISTORY);
   const page = await findPage(
-    history,
+    history(store.db),
     { ticketId: params.id },
     params,
     identity<HistoryDoc>,

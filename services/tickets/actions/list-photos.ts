@@ -1,7 +1,7 @@
 import { implement } from "#shared/domain/implement";
 import { fileSecret, linksOf } from "#shared/files/links";
-import { LINKS } from "../attachments.ts";
-import { attachments, filterWithDuplicates } from "../repository.ts";
+import { attachments, LINKS } from "../attachments.ts";
+import { filterWithDuplicates } from "../repository.ts";
 
 export const listPhotos = implement(
   "tickets.listPhotos",

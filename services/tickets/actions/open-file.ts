@@ -2,7 +2,8 @@ import { implement } from "#shared/domain/implement";
 import { FileLinkError } from "#shared/files/errors";
 import { fileSecret, readFileToken } from "#shared/files/links";
 import { serveFile } from "#shared/files/serve";
-import { attachments } from "../repository.ts";
+
+import { attachments } from "../attachments.ts";
 
 export const openFile = implement("tickets.openFile", async (context) => {
   const { params, store, now } = context;

@@ -2,7 +2,7 @@ import { implement } from "#shared/domain/implement";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 import { FINAL } from "../states.ts";
-import { standInsOf, TEAMS, type TeamDoc } from "../teams/team.ts";
+import { standInsOf, teams } from "../teams/team.ts";
 
 /** Who comes to a flat is no business of somebody who has moved out. */
 const view = (
@@ -22,9 +22,7 @@ export const waitingFor = implement(
     const ticket = await tickets(db).findOne({ _id: id, ...open });
     if (!ticket) return { tickets: [] };
     const { teamId, assigneeId } = ticket;
-    const team = teamId
-      ? await db.collection<TeamDoc>(TEAMS).findOne({ _id: teamId })
-      : null;
+    const team = teamId ? await teams(db).findOne({ _id: teamId }) : null;
     const standIns = standInsOf(team?.members ?? [], assigneeId, now) ?? [];
     const caretakerIds = assigneeId === null ? standIns : [assigneeId, ...standIns];
     const duplicates = await tickets(db)

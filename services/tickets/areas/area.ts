@@ -3,6 +3,7 @@ import type { Tx } from "#backbone";
 import { isDuplicateKey } from "#backbone/support";
 import { keepName } from "#shared/directory/follow";
 import type { ResourceDoc } from "#shared/fields";
+import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import { AreaNameTakenError } from "../errors.ts";
 import { AreaSchema } from "./schemas.ts";
@@ -16,7 +17,7 @@ export interface AreaDoc extends ResourceDoc {
 }
 
 const AREAS = "areas";
-export const areas = (db: Db) => db.collection<AreaDoc>(AREAS);
+export const areas = declareCollection<AreaDoc>(AREAS);
 export const ensureAreaIndexes = (db: Db): Promise<string[]> =>
   areas(db).createIndexes([
     { key: { buildingId: 1, nameKey: 1 }, unique: true },
@@ -27,9 +28,7 @@ export const ensureAreaIndexes = (db: Db): Promise<string[]> =>
 export async function saveArea(tx: Tx<"tickets">, area: AreaDoc): Promise<void> {
   const { _id, ...fields } = area;
   try {
-    await tx
-      .collection<AreaDoc>(AREAS)
-      .updateOne({ _id }, { $set: fields }, { upsert: true });
+    await areas(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
   } catch (error) {
     throw isDuplicateKey(error) ? new AreaNameTakenError(area.name) : error;
   }

@@ -5,7 +5,7 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import type { TicketDoc } from "../model.ts";
-import { saveTicket, TICKETS } from "../repository.ts";
+import { saveTicket, tickets } from "../repository.ts";
 
 export interface Outcome {
   changed: string[];
@@ -25,11 +25,10 @@ export async function changeMany(
   tx: Tx<"tickets">,
   { ids, actor, reason, decide, done }: Work,
 ): Promise<Outcome> {
-  const tickets = tx.collection<TicketDoc>(TICKETS);
   const outcome: Outcome = { changed: [], refused: [] };
   for (const id of ids) {
     // Read immediately before the change, because a previous ticket may have changed this one.
-    const before = await tickets.findOne({ _id: id });
+    const before = await tickets(tx).findOne({ _id: id });
     const after = decided(id, before, actor, decide);
     if (before && "_id" in after) {
       await saveTicket(tx, before, after, { actorId: actor.userId, reason });

@@ -4,6 +4,7 @@ import type { Logger } from "#backbone";
 import { namesOf } from "#backbone/basics";
 import { upgradeDocuments } from "#backbone/support";
 import type { TicketDoc } from "../model.ts";
+import { tickets } from "../repository.ts";
 import { deskOf } from "./desk.ts";
 
 /** Sort orders with their fields. Ids sort by time of creation. */
@@ -71,12 +72,11 @@ export const deskIndexes: IndexDescription[] = [
 
 /** Adds the fields to tickets of earlier versions. A ticket that changes in the meantime gets them with that change. */
 export function upgradeDesk(db: Db, logger: Pick<Logger, "info">): Promise<void> {
-  const tickets = db.collection<TicketDoc>("tickets");
   const hint = deskIndex("priority", false);
   return upgradeDocuments(
-    tickets.find({ "desk.rank": { $exists: false } }, { hint }),
+    tickets(db).find({ "desk.rank": { $exists: false } }, { hint }),
     (old) =>
-      tickets.bulkWrite(
+      tickets(db).bulkWrite(
         old.map((ticket) => ({
           updateOne: {
             filter: { _id: ticket._id, desk: { $exists: false } },

@@ -3,6 +3,7 @@ import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { type Actor, isStaffOf, staffBuildingsOf } from "#shared/actor";
 import { type ResourceDoc, viewResource } from "#shared/fields";
+import { declareCollection } from "#shared/mongo/collection";
 import { questionOf } from "./ask.ts";
 import type { DeskFilter, Sort } from "./schemas.ts";
 import { countOf } from "./totals.ts";
@@ -19,7 +20,7 @@ export interface ViewDoc extends ResourceDoc {
 }
 
 export const VIEWS = "views";
-export const views = (db: Db) => db.collection<ViewDoc>(VIEWS);
+export const views = declareCollection<ViewDoc>(VIEWS);
 export const ensureViewIndexes = (db: Db): Promise<string[]> =>
   views(db).createIndexes([
     { key: { ownerId: 1, _id: -1 } },
@@ -65,7 +66,7 @@ export async function leaveViews(
   tx: Pick<Tx, "collection">,
   userId: string,
 ): Promise<void> {
-  const collection = tx.collection<ViewDoc>(VIEWS);
+  const collection = views(tx);
   await collection.deleteMany({ ownerId: userId, shared: false });
   await collection.updateMany({ ownerId: userId }, { $set: { ownerId: null } });
 }

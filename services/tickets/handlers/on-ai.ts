@@ -4,7 +4,7 @@
 import { type HandlersOf, onTogether, type Tx } from "#backbone";
 import { UNHURRIED } from "#shared/flow/lingering";
 import type { TicketDoc } from "../model.ts";
-import { TICKETS } from "../repository.ts";
+import { tickets } from "../repository.ts";
 
 interface Hint<H extends "flagged" | "summary"> {
   subject: { type: string; id: string };
@@ -18,7 +18,7 @@ async function keep<H extends "flagged" | "summary">(
   hints: Hint<H>[],
 ): Promise<void> {
   const known = `hintRevisions.${name}`;
-  const { later } = tx.collection<TicketDoc>(TICKETS);
+  const { later } = tickets(tx);
   for (const { subject, revision, value } of hints) {
     if (subject.type !== "ticket") continue;
     const isNewer: object = {

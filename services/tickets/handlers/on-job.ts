@@ -1,7 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { followJob } from "../contractor.ts";
-import type { TicketDoc } from "../model.ts";
-import { saveTicket, TICKETS } from "../repository.ts";
+import { saveTicket, tickets } from "../repository.ts";
 import { stepTaken } from "../steps.ts";
 
 export const onJob = {
@@ -10,7 +9,7 @@ export const onJob = {
     const { ticketId, from, actorId } = payload;
     if (ticketId === null || (from === "payment_pending" && payload.to === "cancelled"))
       return;
-    const before = await tx.collection<TicketDoc>(TICKETS).findOne({ _id: ticketId });
+    const before = await tickets(tx).findOne({ _id: ticketId });
     const after = before && followJob(before, payload, tx.now);
     if (!after) return;
     await saveTicket(tx, before, after, { actorId });

@@ -1,6 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import type { TicketDoc } from "../model.ts";
-import { TICKETS } from "../repository.ts";
+import { tickets } from "../repository.ts";
 
 export const onResidentUnverified = {
   /** Shows staff that the reporter has moved out. Former residents can still read their tickets. */
@@ -12,8 +11,9 @@ export const onResidentUnverified = {
       unitId,
       status: { $nin: ["closed" as const, "cancelled" as const] },
     };
-    await tx
-      .collection<TicketDoc>(TICKETS)
-      .updateMany(own, { $set: { reporterLeft: true }, $inc: { version: 1 } });
+    await tickets(tx).updateMany(own, {
+      $set: { reporterLeft: true },
+      $inc: { version: 1 },
+    });
   },
 } satisfies HandlersOf<"tickets">;

@@ -10,7 +10,7 @@ import {
 } from "#backbone";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import type { TicketDoc } from "../model.ts";
-import { saveTicket, TICKETS } from "../repository.ts";
+import { saveTicket, tickets } from "../repository.ts";
 import { recalculate, type Service, TARGET_H } from "../sla.ts";
 import { FINAL } from "../states.ts";
 import { setTimers } from "../timers.ts";
@@ -81,8 +81,7 @@ async function settlePortion(
   service: Service,
 ): Promise<void> {
   const open = { buildingId, _id: { $gt: after }, status: { $nin: [...FINAL] } };
-  const found = await tx
-    .collection<TicketDoc>(TICKETS)
+  const found = await tickets(tx)
     .find(open, { sort: { _id: 1 }, limit: PORTION })
     .toArray();
   for (const ticket of found) {

@@ -3,6 +3,7 @@ import { DateTime } from "luxon";
 import type { Db } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
 import type { BusinessHours, Calendar, OpenSpan } from "#shared/business-time";
+import { declareCollection } from "#shared/mongo/collection";
 import { type Service, TARGET_H } from "../sla.ts";
 import type { Holiday } from "./holiday-calendars.ts";
 import { holidaysOf } from "./holidays.ts";
@@ -14,7 +15,7 @@ export interface ServiceDoc extends ServiceSettings {
   version: number;
 }
 export const SERVICES = "services";
-export const services = (db: Db) => db.collection<ServiceDoc>(SERVICES);
+export const services = declareCollection<ServiceDoc>(SERVICES);
 
 export const usualService = (buildingId: string): ServiceDoc => ({
   _id: buildingId,

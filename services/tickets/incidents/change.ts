@@ -2,13 +2,12 @@
 
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
-import type { Actor } from "#shared/actor";
-import { isStaffOf } from "#shared/actor";
+import { type Actor, isStaffOf } from "#shared/actor";
 import { IncidentResolvedError } from "../errors.ts";
-import { dueStep, type TicketDoc } from "../model.ts";
-import { saveTicket, TICKETS } from "../repository.ts";
+import { dueStep } from "../model.ts";
+import { saveTicket, tickets } from "../repository.ts";
 import { stepTaken } from "../steps.ts";
-import { INCIDENTS, type IncidentDoc } from "./incident.ts";
+import { type IncidentDoc, incidents } from "./incident.ts";
 
 interface Request {
   id: string;
@@ -22,8 +21,7 @@ export async function changeIncident(
   { id, actor, ifMatch }: Request,
   changes: Partial<IncidentDoc>,
 ): Promise<IncidentDoc> {
-  const incidents = tx.collection<IncidentDoc>(INCIDENTS);
-  const incident = await incidents.findOne({ _id: id });
+  const incident = await incidents(tx).findOne({ _id: id });
   if (!incident || !isStaffOf(actor, incident.buildingId))
     throw new NotFoundError("The incident");
   checkVersion(incident, ifMatch);
@@ -35,7 +33,7 @@ export async function changeIncident(
     updatedAt: tx.now,
   };
   const { _id, ...fields } = next;
-  await incidents.updateOne({ _id }, { $set: fields });
+  await incidents(tx).updateOne({ _id }, { $set: fields });
   return next;
 }
 
@@ -46,8 +44,7 @@ export async function linkTo(
   ticketIds: readonly string[],
   actorId: string,
 ): Promise<void> {
-  const found = await tx
-    .collection<TicketDoc>(TICKETS)
+  const found = await tickets(tx)
     .find({ _id: { $in: [...ticketIds] }, buildingId })
     .toArray();
   if (found.length !== new Set(ticketIds).size) throw new NotFoundError("The ticket");
@@ -74,7 +71,7 @@ export async function resolveTickets(
     "desk.merged": false,
     status: { $in: ["open" as const, "in_progress" as const, "deferred" as const] },
   };
-  for (const ticket of await tx.collection<TicketDoc>(TICKETS).find(open).toArray()) {
+  for (const ticket of await tickets(tx).find(open).toArray()) {
     const after = dueStep(
       ticket,
       { to: "resolved", resolution, reason: `Incident: ${incident.title}` },

@@ -5,6 +5,7 @@ import { type Home, homesOf } from "#shared/access/homes";
 import { type Actor, isResidentOf, isStaffOf } from "#shared/actor";
 import type { Names } from "#shared/directory/names";
 import type { ResourceDoc } from "#shared/fields";
+import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import { IncidentSchema } from "./schemas.ts";
 
@@ -21,7 +22,7 @@ export interface IncidentDoc extends ResourceDoc {
 }
 
 export const INCIDENTS = "incidents";
-export const incidents = (db: Db) => db.collection<IncidentDoc>(INCIDENTS);
+export const incidents = declareCollection<IncidentDoc>(INCIDENTS);
 export const ensureIncidentIndexes = (db: Db): Promise<string[]> =>
   incidents(db).createIndexes([
     { key: { buildingId: 1, status: 1, _id: -1 } },

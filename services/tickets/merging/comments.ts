@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { publishComment } from "../events.ts";
 import type { CommentDoc, TicketDoc } from "../model.ts";
-import { COMMENTS, TICKETS } from "../repository.ts";
+import { comments, tickets } from "../repository.ts";
 import { FINAL } from "../states.ts";
 
 /** Each duplicate gets a copy, which stays with it if it is separated again. Who comes to the house is no business of somebody who has moved out. */
@@ -12,8 +12,7 @@ export async function copyToDuplicates(
   comment: CommentDoc,
   authorId: string,
 ): Promise<void> {
-  const duplicates = await tx
-    .collection<TicketDoc>(TICKETS)
+  const duplicates = await tickets(tx)
     .find({
       "mergedInto.id": comment.ticketId,
       status: { $nin: [...FINAL] },
@@ -27,7 +26,7 @@ export async function copyToDuplicates(
       ticketId: duplicate._id,
       copyOf: comment._id,
     };
-    tx.collection<CommentDoc>(COMMENTS).later.insertOne(copy);
+    comments(tx).later.insertOne(copy);
     publishComment(tx, duplicate, copy, authorId, undefined);
   }
 }
@@ -38,8 +37,7 @@ export async function withPeopleInCharge(
   ticket: TicketDoc,
 ): Promise<TicketDoc> {
   const main =
-    ticket.mergedInto &&
-    (await tx.collection<TicketDoc>(TICKETS).findOne({ _id: ticket.mergedInto.id }));
+    ticket.mergedInto && (await tickets(tx).findOne({ _id: ticket.mergedInto.id }));
   return main
     ? { ...ticket, assigneeId: main.assigneeId, teamId: main.teamId ?? null }
     : ticket;

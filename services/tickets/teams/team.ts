@@ -3,6 +3,7 @@ import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import type { Names } from "#shared/directory/names";
 import type { ResourceDoc } from "#shared/fields";
+import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";
 import type { TicketDoc } from "../model.ts";
 import type { Category } from "../schemas.ts";
@@ -68,7 +69,7 @@ export const viewTeam = viewOf(TeamSchema, (team: TeamDoc, names: Names) => ({
 }));
 
 export const TEAMS = "teams";
-export const teams = (db: Db) => db.collection<TeamDoc>(TEAMS);
+export const teams = declareCollection<TeamDoc>(TEAMS);
 export const ensureTeamIndexes = (db: Db): Promise<string[]> =>
   teams(db).createIndexes([
     // Teams without categories can't conflict.
@@ -83,7 +84,7 @@ export const ensureTeamIndexes = (db: Db): Promise<string[]> =>
 
 /** Assigns a new ticket and advances the turn. */
 export async function takeDuty(tx: Tx<"tickets">, teamId: string): Promise<Duty> {
-  const collection = tx.collection<TeamDoc>(TEAMS);
+  const collection = teams(tx);
   const team = await collection.findOne({ _id: teamId });
   if (!team) return NO_DUTY;
   const duty = dutyOf(team, tx.now);
@@ -97,8 +98,7 @@ export async function findStandIns(
   tx: Tx<"tickets">,
   { teamId = null, assigneeId }: Pick<TicketDoc, "teamId" | "assigneeId">,
 ): Promise<string[] | undefined> {
-  const team =
-    teamId === null ? null : await tx.collection<TeamDoc>(TEAMS).findOne({ _id: teamId });
+  const team = teamId === null ? null : await teams(tx).findOne({ _id: teamId });
   return standInsOf(team?.members ?? [], assigneeId, tx.now);
 }
 
@@ -107,8 +107,7 @@ export async function findOnDuty(
   tx: Tx<"tickets">,
   { teamId = null, assigneeId }: Pick<TicketDoc, "teamId" | "assigneeId">,
 ): Promise<string[]> {
-  const team =
-    teamId === null ? null : await tx.collection<TeamDoc>(TEAMS).findOne({ _id: teamId });
+  const team = teamId === null ? null : await teams(tx).findOne({ _id: teamId });
   const members = team?.members ?? [];
   const there = members.filter((one) => isThere(one, tx.now)).map(({ userId }) => userId);
   const isOutsider = !members.some(({ userId }) => userId === assigneeId);
@@ -125,7 +124,8 @@ export async function leaveTeams(
     "members.userId": userId,
     ...(buildingId !== undefined && { buildingId }),
   };
-  await tx
-    .collection<TeamDoc>(TEAMS)
-    .updateMany(theirs, { $pull: { members: { userId } }, $inc: { version: 1 } });
+  await teams(tx).updateMany(theirs, {
+    $pull: { members: { userId } },
+    $inc: { version: 1 },
+  });
 }

@@ -2,8 +2,8 @@ import { NotFoundError, newId } from "#backbone/basics";
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { publishCreated } from "../events.ts";
-import { newThing, type ThingDoc, viewThing } from "../model.ts";
-import { THINGS } from "../repository.ts";
+import { newThing, viewThing } from "../model.ts";
+import { things } from "../repository.ts";
 
 export const create = implement(
   "things.create",
@@ -11,7 +11,7 @@ export const create = implement(
     if (!belongsTo(actor, params.buildingId)) throw new NotFoundError("The building");
     const thing = newThing(newId(), params, actor.userId, now);
     return store.inTransaction(async (tx) => {
-      await tx.collection<ThingDoc>(THINGS).insertOne(thing);
+      await things(tx).insertOne(thing);
       publishCreated(tx, thing, actor.userId);
       return viewThing(thing);
     });

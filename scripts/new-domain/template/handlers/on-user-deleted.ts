@@ -1,12 +1,9 @@
 import type { HandlersOf } from "#backbone";
-import type { ThingDoc } from "../model.ts";
-import { THINGS } from "../repository.ts";
+import { things } from "../repository.ts";
 
 export const onUserDeleted = {
   /** Things remain under "former resident". All writes use `tx`, so they are committed together with the inbox entry. */
   "user.deleted": async ({ payload }, tx) => {
-    await tx
-      .collection<ThingDoc>(THINGS)
-      .updateMany({ ownerId: payload.userId }, { $set: { ownerId: null } });
+    await things(tx).updateMany({ ownerId: payload.userId }, { $set: { ownerId: null } });
   },
 } satisfies HandlersOf<"things">;

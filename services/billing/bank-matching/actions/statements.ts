@@ -19,7 +19,7 @@ import {
   type TransferDoc,
   viewStatement,
 } from "../../bank-files/model.ts";
-import { STATEMENTS, statements } from "../../bank-files/repository.ts";
+import { statements } from "../../bank-files/repository.ts";
 import { loadRemembered } from "../../bank-files/table/remembered.ts";
 import { knownSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
@@ -130,10 +130,7 @@ export const withdrawStatement = implement(
     return store.inTransaction(
       async (tx) => {
         const load = async (): Promise<StatementDoc> =>
-          checkManaged(
-            await tx.collection<StatementDoc>(STATEMENTS).findOne({ _id }),
-            actor,
-          );
+          checkManaged(await statements(tx).findOne({ _id }), actor);
         const statement = await load();
         checkVersion(statement, ifMatch);
         await withdraw(tx, statement, reason);

@@ -12,7 +12,7 @@ import {
   TransferSettledError,
 } from "../../bank-files/errors.ts";
 import { type TransferDoc, viewTransfer } from "../../bank-files/model.ts";
-import { filterTransfers, TRANSFERS, transfers } from "../../bank-files/repository.ts";
+import { filterTransfers, transfers } from "../../bank-files/repository.ts";
 import { loadNeighbours, loadUnbooked } from "../../bank-files/shared-account.ts";
 import { NothingToPayError, NotIssuedError } from "../../invoices/errors.ts";
 import {
@@ -43,7 +43,7 @@ async function findTransfer(
   tx: Tx<"billing">,
   { id, actor, ifMatch }: ManagedChange,
 ): Promise<TransferDoc> {
-  const transfer = await tx.collection<TransferDoc>(TRANSFERS).findOne({ _id: id });
+  const transfer = await transfers(tx).findOne({ _id: id });
   if (!transfer || !isManagerOf(actor, transfer.buildingId))
     throw new NotFoundError("The transfer");
   checkVersion(transfer, ifMatch);

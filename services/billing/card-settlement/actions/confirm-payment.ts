@@ -14,7 +14,7 @@ import { withFreshKey } from "../../card-payments/fresh-key.ts";
 import { lookAt } from "../../card-payments/look.ts";
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
 import type { PaymentProvider, Seen } from "../../card-payments/provider.ts";
-import { findPayment, PAYMENTS } from "../../card-payments/repository.ts";
+import { findPayment, payments } from "../../card-payments/repository.ts";
 import { accountToCharge } from "../../connected-accounts/accounts.ts";
 import { savePayment } from "../settle.ts";
 
@@ -41,9 +41,7 @@ export const confirmPayment = implement(
     if (seen.status === "processing") throw new PaymentUnderWayError();
     if (seen.status === "cancelled") throw new PaymentEndedError("cancelled");
     return store.inTransaction(async (tx) => {
-      const before =
-        (await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: payment._id })) ??
-        payment;
+      const before = (await payments(tx).findOne({ _id: payment._id })) ?? payment;
       checkPayable(before, now);
       if (before.provider && before.provider.ref !== there.ref)
         throw providerAway(provider.name);

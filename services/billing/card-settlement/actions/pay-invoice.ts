@@ -2,16 +2,15 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { viewPayment } from "../../card-payments/model.ts";
 import { startPayment } from "../../card-payments/start.ts";
-import { type InvoiceDoc, payableOf } from "../../invoices/model.ts";
-import { INVOICES } from "../../invoices/repository.ts";
+import { payableOf } from "../../invoices/model.ts";
+import { invoices } from "../../invoices/repository.ts";
 
 /** Only the payer may pay an invoice, although managers can see it. */
 export const payInvoice = implement(
   "billing.payInvoice",
   async ({ params: { id }, actor, store, ifMatch }) => {
     return store.inTransaction(async (tx) => {
-      const invoices = tx.collection<InvoiceDoc>(INVOICES);
-      const invoice = await invoices.findOne({ _id: id });
+      const invoice = await invoices(tx).findOne({ _id: id });
       if (!invoice || invoice.payerId !== actor.userId || invoice.number === null)
         throw new NotFoundError("The invoice");
       checkVersion(invoice, ifMatch);
@@ -23,7 +22,7 @@ export const payInvoice = implement(
         currency,
       };
       const amount = payableOf(invoice);
-      await invoices.updateOne({ _id: id }, { $set: { cardAt: tx.now } });
+      await invoices(tx).updateOne({ _id: id }, { $set: { cardAt: tx.now } });
       return viewPayment(await startPayment(tx, { ...charge, amount, expiresAt: null }));
     });
   },

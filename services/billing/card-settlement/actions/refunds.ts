@@ -4,8 +4,8 @@ import { implement } from "#shared/domain/implement";
 import { Serial } from "#shared/flow/serial";
 import { findPage } from "#shared/mongo/find-page";
 import { publishCorrection } from "../../basics/audit.ts";
-import { type PaymentDoc, viewRefund } from "../../card-payments/model.ts";
-import { findPayment, PAYMENTS, refunds } from "../../card-payments/repository.ts";
+import { viewRefund } from "../../card-payments/model.ts";
+import { findPayment, payments, refunds } from "../../card-payments/repository.ts";
 import { claimRefund } from "../refund.ts";
 
 const serial = new Serial();
@@ -22,7 +22,7 @@ export const createRefund = implement(
     // ensure that.
     return serial.run(id, () =>
       store.inTransaction(async (tx) => {
-        const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: id });
+        const payment = await payments(tx).findOne({ _id: id });
         if (!payment) throw new NotFoundError("The payment");
         checkVersion(payment, ifMatch);
         const refund = await claimRefund(tx, payment, { key, ...asked });

@@ -12,7 +12,7 @@ import { checkManages } from "../../invoices/repository.ts";
 import { ConnectOffError, NotAProviderError } from "../errors.ts";
 import { lookLater } from "../follow-account.ts";
 import { type ConnectedDoc, observed, viewConnected } from "../model.ts";
-import { CONNECTED, connected } from "../repository.ts";
+import { connected } from "../repository.ts";
 
 type Context = Pick<
   ActionContext<"billing.onboardProvider">,
@@ -98,7 +98,7 @@ async function onboard(
     refreshUrl,
   });
   return store.inTransaction(async (tx) => {
-    const accounts = tx.collection<ConnectedDoc>(CONNECTED);
+    const accounts = connected(tx);
     const before = await accounts.findOne(mine);
     // A concurrent call has stored another account.
     if (before && before.ref !== ref && before.ref !== known?.ref)

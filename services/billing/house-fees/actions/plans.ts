@@ -9,9 +9,9 @@ import { chargeNext, followPlan } from "../automatic-runs.ts";
 import { charge, settingsFor } from "../charge.ts";
 import { compareRun } from "../compare-run.ts";
 import { AmountMissingError } from "../errors.ts";
-import { newPlan, type PlanDoc, parsePeriod, viewPlan } from "../plan.ts";
+import { newPlan, parsePeriod, viewPlan } from "../plan.ts";
 import { keepFormerAmount, keepRatesBefore } from "../rates.ts";
-import { findPlan, PLANS, plans, runs, standingIn } from "../repository.ts";
+import { findPlan, plans, runs, standingIn } from "../repository.ts";
 import { viewCharge } from "../views.ts";
 
 export const createPlan = implement(
@@ -25,7 +25,7 @@ export const createPlan = implement(
     if (plan.to !== null && plan.to < plan.from) throw new PeriodBackwardsError();
     if ((plan.taxCategory === "S") !== plan.taxRate > 0) throw new TaxRateError();
     return store.inTransaction(async (tx) => {
-      await tx.collection<PlanDoc>(PLANS).insertOne(plan);
+      await plans(tx).insertOne(plan);
       await chargeNext(tx, plan, settings.house.timeZone);
       return viewPlan(plan);
     });
@@ -53,7 +53,7 @@ export const updatePlan = implement(
     if (amountFrom) checkPlausibleDay("/amountFrom", amountFrom, now);
     if (amountFrom && changes.amount === undefined) throw new AmountMissingError();
     return store.inTransaction(async (tx) => {
-      const collection = tx.collection<PlanDoc>(PLANS);
+      const collection = plans(tx);
       const plan = await collection.findOne({ _id: id });
       if (!plan) throw new NotFoundError("The charge plan");
       checkVersion(plan, ifMatch);

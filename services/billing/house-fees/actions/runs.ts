@@ -8,7 +8,7 @@ import { issuingGroup } from "../../issuing/issue.ts";
 import { charge, houseFor } from "../charge.ts";
 import { RunImportedError } from "../errors.ts";
 import { beginIssuing, checkDrafts } from "../issue-run.ts";
-import { findPlan, findRun, RUNS, type RunDoc, runs } from "../repository.ts";
+import { findPlan, findRun, type RunDoc, runs } from "../repository.ts";
 import { writeRun } from "../run.ts";
 import { beginCrediting, discardAll, redraft } from "../undo-run.ts";
 import { viewRuns } from "../view-runs.ts";
@@ -61,7 +61,7 @@ async function changeRun(
 ): Promise<RunView> {
   const run = await store.inTransaction(
     async (tx) => {
-      const known = await tx.collection<RunDoc>(RUNS).findOne({ _id });
+      const known = await runs(tx).findOne({ _id });
       if (!known) throw new NotFoundError("The run");
       checkVersion(known, ifMatch);
       return change(tx, known);

@@ -3,8 +3,8 @@ import { implement } from "#shared/domain/implement";
 import { publishCorrection } from "../../basics/audit.ts";
 import { checkPlausibleDay } from "../../basics/plausible-days.ts";
 import { PlanNotDueError, UnitUnknownError } from "../errors.ts";
-import { type PlanDoc, parsePeriod, viewPlan, windowOf } from "../plan.ts";
-import { findPlan, PLANS } from "../repository.ts";
+import { parsePeriod, viewPlan, windowOf } from "../plan.ts";
+import { findPlan, plans } from "../repository.ts";
 import { setUnitAmounts } from "../unit-amounts.ts";
 
 export const putUnitAmounts = implement(
@@ -18,15 +18,14 @@ export const putUnitAmounts = implement(
     if (stranger >= 0) throw new UnitUnknownError(stranger);
     const amounts = new Map(units.map(({ unitId, amount }) => [unitId, amount]));
     return store.inTransaction(async (tx) => {
-      const plans = tx.collection<PlanDoc>(PLANS);
-      const plan = await plans.findOne({ _id });
+      const plan = await plans(tx).findOne({ _id });
       if (!plan) throw new NotFoundError("The charge plan");
       checkVersion(plan, ifMatch);
       const span = parsePeriod(plan, period);
       if (!windowOf(plan, span)) throw new PlanNotDueError(plan.from, plan.to);
       const unitAmounts = setUnitAmounts(plan.unitAmounts ?? [], span.from, amounts);
       const changes = { unitAmounts, version: plan.version + 1, updatedAt: tx.now };
-      await plans.updateOne({ _id }, { $set: changes });
+      await plans(tx).updateOne({ _id }, { $set: changes });
       publishCorrection(tx, "unit_amounts_set", plan, {
         day: span.from,
         count: amounts.size,

@@ -6,7 +6,7 @@ import { inWorker } from "#shared/workers/pool";
 import { endOfDay } from "../../basics/days.ts";
 import { periodOf } from "../../house-fees/calendar.ts";
 import { houseFor } from "../../house-fees/charge.ts";
-import { RUNS, type RunDoc } from "../../house-fees/repository.ts";
+import { runs } from "../../house-fees/repository.ts";
 import {
   type Billing,
   draftOf,
@@ -15,8 +15,7 @@ import {
   newRun,
 } from "../../house-fees/run.ts";
 import { TaxRateError } from "../../invoices/errors.ts";
-import type { InvoiceDoc } from "../../invoices/model.ts";
-import { checkManages, INVOICES } from "../../invoices/repository.ts";
+import { checkManages, invoices } from "../../invoices/repository.ts";
 import { compare, type Imported, type NewCharge, sourceOf } from "../compare-charges.ts";
 import { ChargesInvalidError } from "../errors.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
@@ -110,8 +109,7 @@ async function importedBefore(
   const sources = rows.map(({ key }) => sourceOf(buildingId, key)).toSorted();
   const [first] = sources;
   if (first === undefined) return [];
-  return tx
-    .collection<InvoiceDoc>(INVOICES)
+  return invoices(tx)
     .find(
       { source: { $gte: first, $lt: `${sources.at(-1)}~` } },
       {
@@ -133,17 +131,15 @@ async function write(
   const runId = newId();
   const [firstDue = ""] = charges.map(({ due }) => due).toSorted();
   const period = periodOf("month", firstDue);
-  await tx
-    .collection<RunDoc>(RUNS)
-    .insertOne(
-      newRun(
-        { _id: runId, planId: runId, imported: true, buildingId, period, open: [] },
-        tx.now,
-      ),
-    );
+  await runs(tx).insertOne(
+    newRun(
+      { _id: runId, planId: runId, imported: true, buildingId, period, open: [] },
+      tx.now,
+    ),
+  );
   const ends = new Map<string, Date>();
   for await (const some of inPieces(charges))
-    await tx.collection<InvoiceDoc>(INVOICES).insertMany(
+    await invoices(tx).insertMany(
       some.map((charge) => {
         const dueAt = ends.get(charge.due) ?? endOfDay(charge.due, house.timeZone);
         ends.set(charge.due, dueAt);

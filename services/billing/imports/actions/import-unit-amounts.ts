@@ -6,9 +6,9 @@ import { publishCorrection } from "../../basics/audit.ts";
 import { checkPlausibleDay } from "../../basics/plausible-days.ts";
 import { houseFor } from "../../house-fees/charge.ts";
 import { PlanNotDueError } from "../../house-fees/errors.ts";
-import { type PlanDoc, parsePeriod, windowOf } from "../../house-fees/plan.ts";
+import { parsePeriod, windowOf } from "../../house-fees/plan.ts";
 import { findRate } from "../../house-fees/rates.ts";
-import { findPlan, PLANS } from "../../house-fees/repository.ts";
+import { findPlan, plans } from "../../house-fees/repository.ts";
 import { findUnitAmounts, setUnitAmounts } from "../../house-fees/unit-amounts.ts";
 import { PlanBasisError } from "../errors.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
@@ -45,8 +45,7 @@ export const importUnitAmounts = implement(
     const amounts = new Map(sheet.rows.map(({ unit, amount }) => [unit.unitId, amount]));
 
     return store.inTransaction(async (tx) => {
-      const plans = tx.collection<PlanDoc>(PLANS);
-      const plan = await plans.findOne({ _id });
+      const plan = await plans(tx).findOne({ _id });
       if (!plan) throw new NotFoundError("The charge plan");
       checkVersion(plan, ifMatch);
       const { from: day } = span;
@@ -64,7 +63,7 @@ export const importUnitAmounts = implement(
         }));
       if (!dryRun) await saveLayout(tx, plan.buildingId, "amounts", sheet.layout);
       if (!dryRun && !isDeepStrictEqual(unitAmounts, plan.unitAmounts ?? [])) {
-        await plans.updateOne(
+        await plans(tx).updateOne(
           { _id },
           { $set: { unitAmounts, version: plan.version + 1, updatedAt: tx.now } },
         );

@@ -1,10 +1,9 @@
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { knownSettings } from "../load-settings.ts";
-import type { InvoiceDoc } from "../model.ts";
 import { scheduleReminders } from "../reminder-timer.ts";
-import { checkManages, findSettings, INVOICES, SETTINGS } from "../repository.ts";
-import { changeSettings, type SettingsDoc, viewSettings } from "../settings.ts";
+import { checkManages, findSettings, invoices, settingsOf } from "../repository.ts";
+import { changeSettings, viewSettings } from "../settings.ts";
 
 export const getBillingSettings = implement(
   "billing.getBillingSettings",
@@ -22,16 +21,17 @@ export const updateBillingSettings = implement(
     return store.inTransaction(async (tx) => {
       const settings = await findSettings(tx, id);
       checkVersion(settings, ifMatch);
-      const charged = await tx
-        .collection<InvoiceDoc>(INVOICES)
-        .findOne({ buildingId: id, status: { $ne: "draft" } });
+      const charged = await invoices(tx).findOne({
+        buildingId: id,
+        status: { $ne: "draft" },
+      });
       const { _id: _, ...after } = changeSettings(
         settings,
         changes,
         charged !== null,
         now,
       );
-      await tx.collection<SettingsDoc>(SETTINGS).updateOne({ _id: id }, { $set: after });
+      await settingsOf(tx).updateOne({ _id: id }, { $set: after });
       if (changes.reminderDays) await scheduleReminders(tx, id);
       return viewSettings({ _id: id, ...after });
     });

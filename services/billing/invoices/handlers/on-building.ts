@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
-import { SETTINGS } from "../repository.ts";
-import { newSettings, type SettingsDoc } from "../settings.ts";
+import { settingsOf } from "../repository.ts";
+import { newSettings } from "../settings.ts";
 
 export const onBuilding = {
   /** Default settings let a new building bill immediately, under its own name. */
@@ -11,14 +11,13 @@ export const onBuilding = {
       { name, address, timeZone },
       tx.now,
     );
-    await tx
-      .collection<SettingsDoc>(SETTINGS)
-      .updateOne({ _id }, { $setOnInsert: fields }, { upsert: true });
+    await settingsOf(tx).updateOne({ _id }, { $setOnInsert: fields }, { upsert: true });
   },
   "building.updated": async ({ payload }, tx) => {
     const { buildingId, name, address, timeZone } = payload;
-    await tx
-      .collection<SettingsDoc>(SETTINGS)
-      .updateOne({ _id: buildingId }, { $set: { house: { name, address, timeZone } } });
+    await settingsOf(tx).updateOne(
+      { _id: buildingId },
+      { $set: { house: { name, address, timeZone } } },
+    );
   },
 } satisfies HandlersOf<"billing">;

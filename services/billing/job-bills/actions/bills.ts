@@ -6,10 +6,9 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type CorrectionStep, publishCorrection } from "../../basics/audit.ts";
 import { checkManages, type ManagedChange } from "../../invoices/repository.ts";
-import { ACCOUNTS } from "../../payouts/repository.ts";
-import type { AccountDoc } from "../../payouts/run.ts";
+import { accounts } from "../../payouts/repository.ts";
 import { type BillDoc, viewBill } from "../model.ts";
-import { BILLS, jobBills } from "../repository.ts";
+import { jobBills } from "../repository.ts";
 import { reopenByHand, settleByHand } from "../settle.ts";
 
 export const listJobBills = implement(
@@ -20,8 +19,7 @@ export const listJobBills = implement(
     const filter = { buildingId, ...(status && { status }) };
     const page = await findPage(jobBills(store.db), filter, params, (bill) => bill);
     const open = page.items.filter(({ status }) => status === "open");
-    const payees = await store.db
-      .collection<AccountDoc>(ACCOUNTS)
+    const payees = await accounts(store.db)
       .find({ _id: { $in: open.flatMap(({ providerUserId }) => providerUserId ?? []) } })
       .toArray();
     return mapPage(page, (bill) => {
@@ -41,7 +39,7 @@ async function beginStep(
   step: CorrectionStep,
   { id, actor, ifMatch }: ManagedChange,
 ): Promise<BillDoc> {
-  const bill = await tx.collection<BillDoc>(BILLS).findOne({ _id: id });
+  const bill = await jobBills(tx).findOne({ _id: id });
   if (!bill || !isManagerOf(actor, bill.buildingId)) throw new NotFoundError("The bill");
   checkVersion(bill, ifMatch);
   const { amount, currency } = bill;

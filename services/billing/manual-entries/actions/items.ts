@@ -19,20 +19,9 @@ import {
   OpeningExistsError,
   OpeningZeroError,
 } from "../../payers/errors.ts";
-import {
-  entryOfManual,
-  hideNote,
-  type ItemDoc,
-  newItem,
-  viewItem,
-} from "../../payers/item.ts";
+import { entryOfManual, hideNote, newItem, viewItem } from "../../payers/item.ts";
 import { loadCredits, loadDebts } from "../../payers/load.ts";
-import {
-  findAccount,
-  findManagedAccount,
-  ITEMS,
-  items,
-} from "../../payers/repository.ts";
+import { findAccount, findManagedAccount, items } from "../../payers/repository.ts";
 import { debtsOf } from "../../payers/sales.ts";
 import { addWriteOff, findLowestDebt, loadDebtsOn } from "../../payers/write-off.ts";
 import { bookManual, checkIsNew, reverseManual, subjectOf } from "../record.ts";
@@ -106,7 +95,7 @@ export const createOpeningBalance = implement(
       const { book, about } = await begin(tx, { actor, ifMatch }, params);
       if (amount === 0) throw new OpeningZeroError();
       const kind = "opening";
-      if (await tx.collection<ItemDoc>(ITEMS).findOne({ accountId, kind, takenBack: 0 }))
+      if (await items(tx).findOne({ accountId, kind, takenBack: 0 }))
         throw new OpeningExistsError();
       const side = amount > 0 ? "debt" : "credit";
       const item = newItem({ ...about, kind, side, amount: Math.abs(amount) }, tx.now);
@@ -162,7 +151,7 @@ export const reverseAccountItem = implement(
   "billing.reverseAccountItem",
   ({ params: { id, reason }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const item = await tx.collection<ItemDoc>(ITEMS).findOne({ _id: id });
+      const item = await items(tx).findOne({ _id: id });
       if (!item || !isManagerOf(actor, item.buildingId))
         throw new NotFoundError("The item");
       checkVersion(item, ifMatch);

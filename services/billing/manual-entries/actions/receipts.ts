@@ -10,8 +10,8 @@ import { ReceiptReversedError } from "../../payers/errors.ts";
 import { hideNote, type ItemDoc, newItem } from "../../payers/item.ts";
 import { bookOf } from "../../payers/open.ts";
 import { newReceipt, type ReceiptDoc, viewReceipt } from "../../payers/receipt.ts";
-import { RECEIPTS, receipts } from "../../payers/receipts.ts";
-import { ITEMS } from "../../payers/repository.ts";
+import { receipts } from "../../payers/receipts.ts";
+import { items } from "../../payers/repository.ts";
 import { debtsOf } from "../../payers/sales.ts";
 import { bookManual, checkIsNew, reverseManual } from "../record.ts";
 
@@ -38,13 +38,11 @@ export const createReceipt = implement(
       const item = newItem({ ...about, isManual: true }, tx.now);
       // Somebody who marks two invoices as paid knows that these are two payments.
       const isOther = async (twin: ItemDoc): Promise<boolean> => {
-        const first = await tx
-          .collection<ReceiptDoc>(RECEIPTS)
-          .findOne({ _id: twin._id });
+        const first = await receipts(tx).findOne({ _id: twin._id });
         return first?.recordedBy === actor.userId && first.invoiceId !== id;
       };
       await checkIsNew(tx, book, item, params, isOther);
-      await tx.collection<ReceiptDoc>(RECEIPTS).insertOne(receipt);
+      await receipts(tx).insertOne(receipt);
       await bookManual(tx, book, item, invoice);
       return viewReceipt(receipt);
     });
@@ -65,14 +63,14 @@ export const reverseReceipt = implement(
   "billing.reverseReceipt",
   async ({ params: { id, reason }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const read = () => tx.collection<ReceiptDoc>(RECEIPTS).findOne({ _id: id });
+      const read = () => receipts(tx).findOne({ _id: id });
       const receipt = await read();
       if (!receipt || !isManagerOf(actor, receipt.buildingId))
         throw new NotFoundError("The receipt");
       checkVersion(receipt, ifMatch);
       const about = { id: receipt.invoiceId, actor, ifMatch: undefined };
       const [invoice] = await upToDate(tx, [await findManaged(tx, about)]);
-      const item = await tx.collection<ItemDoc>(ITEMS).findOne({ _id: id });
+      const item = await items(tx).findOne({ _id: id });
       if (!item || receipt.status === "reversed") throw new ReceiptReversedError();
       await reverseManual(tx, item, reason, invoice);
       return viewReceipt((await read()) as ReceiptDoc);

@@ -8,7 +8,7 @@ import { isOver } from "../../card-payments/decisions.ts";
 import { AlreadyPaidError, PaymentEndedError } from "../../card-payments/errors.ts";
 import { lookAt } from "../../card-payments/look.ts";
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
-import { PAYMENTS, payments } from "../../card-payments/repository.ts";
+import { payments } from "../../card-payments/repository.ts";
 import { withdraw } from "../../card-payments/withdraw.ts";
 import { filterOf } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
@@ -45,7 +45,7 @@ async function known(
   id: string,
   ifMatch: number | undefined,
 ): Promise<PaymentDoc> {
-  const payment = await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: id });
+  const payment = await payments(tx).findOne({ _id: id });
   if (!payment) throw new NotFoundError("The payment");
   checkVersion(payment, ifMatch);
   return payment;

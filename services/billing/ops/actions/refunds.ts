@@ -11,7 +11,7 @@ import {
   type RefundDoc,
   viewRefund,
 } from "../../card-payments/model.ts";
-import { PAYMENTS, REFUNDS, refunds } from "../../card-payments/repository.ts";
+import { payments, refunds } from "../../card-payments/repository.ts";
 import { bank, refundsPending } from "../../ledger/accounts.ts";
 import { entryOf } from "../../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../../ledger/postings.ts";
@@ -29,10 +29,8 @@ async function failedOne(
   id: string,
   ifMatch: number | undefined,
 ): Promise<{ refund: RefundDoc; payment: PaymentDoc }> {
-  const refund = await tx.collection<RefundDoc>(REFUNDS).findOne({ _id: id });
-  const payment =
-    refund &&
-    (await tx.collection<PaymentDoc>(PAYMENTS).findOne({ _id: refund.paymentId }));
+  const refund = await refunds(tx).findOne({ _id: id });
+  const payment = refund && (await payments(tx).findOne({ _id: refund.paymentId }));
   if (!payment) throw new NotFoundError("The refund");
   checkVersion(refund, ifMatch);
   if (refund.status !== "failed") throw new RefundNotFailedError(refund.status);

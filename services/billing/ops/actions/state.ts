@@ -4,7 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { PAYMENTS, payments, refunds } from "../../card-payments/repository.ts";
-import { refusalsOf, WEBHOOKS, type WebhookDoc } from "../../card-payments/webhooks.ts";
+import { refusalsOf, WEBHOOKS, webhooks } from "../../card-payments/webhooks.ts";
 import { balancesOf, imbalanceOf } from "../../ledger/trial-balance.ts";
 import { filterOf } from "../filters.ts";
 import { stuckAt } from "../stuck.ts";
@@ -58,7 +58,7 @@ export const billingState = implement(
 
 export const listWebhooks = implement("billing.listWebhooks", ({ params, store }) =>
   findPage(
-    store.db.collection<WebhookDoc>(WEBHOOKS),
+    webhooks(store.db),
     filterOf(params, "id"),
     params,
     ({ id, provider, type, status, paymentId, createdAt, receivedAt }) => ({

@@ -20,7 +20,7 @@ import { NameMissingError, SameAccountError } from "../errors.ts";
 import { accountOf, loadPayers } from "../find.ts";
 import { replacing, saveBook } from "../load.ts";
 import { link, merge } from "../merge.ts";
-import { ACCOUNTS, accounts, findAccount, findManagedAccount } from "../repository.ts";
+import { accounts, findAccount, findManagedAccount } from "../repository.ts";
 import { standingsOf, viewAccount, viewAccounts } from "../standing.ts";
 
 async function pageOf(db: Db, filter: Filter<AccountDoc>, request: PageRequest) {
@@ -145,7 +145,7 @@ export const updatePayerAccount = implement(
         publishCorrection(tx, "payer_address_changed", before);
       }
       const after = changed(before, { ...known, ...typed, isEdited }, tx.now);
-      await tx.collection<AccountDoc>(ACCOUNTS).bulkWrite([replacing(after)]);
+      await accounts(tx).bulkWrite([replacing(after)]);
       return viewAccount(tx, payerId ? await link(tx, after, payerId, "manager") : after);
     });
   },

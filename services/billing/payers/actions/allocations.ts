@@ -9,14 +9,9 @@ import { upToDate } from "../adopt.ts";
 import { Book } from "../book.ts";
 import { closeBook } from "../close.ts";
 import { AboveCreditError } from "../errors.ts";
-import { type AllocationDoc, viewAllocation } from "../item.ts";
+import { viewAllocation } from "../item.ts";
 import { loadAllocations, loadCredits, loadDebts } from "../load.ts";
-import {
-  ALLOCATIONS,
-  allocations,
-  findAccount,
-  findManagedAccount,
-} from "../repository.ts";
+import { allocations, findAccount, findManagedAccount } from "../repository.ts";
 import { viewAccount } from "../standing.ts";
 
 export const listAllocations = implement(
@@ -79,7 +74,7 @@ export const undoAllocation = implement(
   "billing.undoAllocation",
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const found = await tx.collection<AllocationDoc>(ALLOCATIONS).findOne({ _id: id });
+      const found = await allocations(tx).findOne({ _id: id });
       if (!found) throw new NotFoundError("The allocation");
       const account = await findManagedAccount(tx, { id: found.accountId, actor }).catch(
         (error: unknown) => {

@@ -3,8 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { viewOf } from "#shared/view";
 import { isIban, plainIban } from "../../basics/iban.ts";
 import { IbanInvalidError } from "../../invoices/errors.ts";
-import { ACCOUNTS, accounts } from "../repository.ts";
-import type { AccountDoc } from "../run.ts";
+import { accounts } from "../repository.ts";
 import { AccountSchema } from "../schemas.ts";
 
 const viewAccount = viewOf(AccountSchema);
@@ -24,7 +23,7 @@ export const putPayoutAccount = implement(
     const { holder, iban } = params;
     if (!isIban(iban)) throw new IbanInvalidError();
     return store.inTransaction(async (tx) => {
-      const known = tx.collection<AccountDoc>(ACCOUNTS);
+      const known = accounts(tx);
       const before = await known.findOne({ _id: actor.userId });
       if (before) checkVersion(before, ifMatch);
       const stamp = {

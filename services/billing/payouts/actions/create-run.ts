@@ -6,14 +6,14 @@ import { implement } from "#shared/domain/implement";
 import { Serial } from "#shared/flow/serial";
 import { publishCorrection } from "../../basics/audit.ts";
 import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
-import { PROVIDER_TRANSFERS } from "../../connected-accounts/repository.ts";
+import { providerTransfers } from "../../connected-accounts/repository.ts";
 import { findSettings } from "../../invoices/repository.ts";
 import { sellerOf } from "../../invoices/settings.ts";
 import { bank, payable } from "../../ledger/accounts.ts";
 import { credit, debit, postEntry } from "../../ledger/postings.ts";
 import { NothingToPayOutError, PayoutRunBusyError } from "../errors.ts";
 import { type EarningDoc, netOf, viewEarning } from "../model.ts";
-import { ACCOUNTS, EARNINGS, RUNS } from "../repository.ts";
+import { accounts, earnings, runs } from "../repository.ts";
 import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../run.ts";
 import { transferJob } from "../send-transfer.ts";
 import { bySource, type Sources } from "../sources.ts";
@@ -74,8 +74,7 @@ const loadAccounts = (
   tx: Tx<"billing">,
   due: readonly EarningDoc[],
 ): Promise<AccountDoc[]> =>
-  tx
-    .collection<AccountDoc>(ACCOUNTS)
+  accounts(tx)
     .find({ _id: { $in: due.flatMap(({ providerUserId }) => providerUserId ?? []) } })
     .toArray();
 
@@ -87,7 +86,7 @@ async function payAll(tx: Tx<"billing">, buildingId: string) {
   const house = { buildingId, ...sellerOf(await findSettings(tx, buildingId)) };
   const sent = byTransfer.map(({ earning }) => earning);
   const run = newRun(newId(), house, due, accounts, tx.now, sent);
-  await tx.collection<RunDoc>(RUNS).insertOne(run);
+  await runs(tx).insertOne(run);
   for (const payout of run.payouts) await pay(tx, run, payout, due);
   await transfer(tx, run, byTransfer);
   publishCorrection(tx, "providers_paid", run, {
@@ -122,13 +121,11 @@ async function transfer(
       updatedAt: tx.now,
     }),
   );
-  await tx
-    .collection<EarningDoc>(EARNINGS)
-    .updateMany(
-      { _id: { $in: transfers.map(({ jobId }) => jobId) } },
-      { $set: { status: "paid_out", runId, updatedAt: tx.now } },
-    );
-  await tx.collection<ProviderTransferDoc>(PROVIDER_TRANSFERS).insertMany(transfers);
+  await earnings(tx).updateMany(
+    { _id: { $in: transfers.map(({ jobId }) => jobId) } },
+    { $set: { status: "paid_out", runId, updatedAt: tx.now } },
+  );
+  await providerTransfers(tx).insertMany(transfers);
   await tx.schedule(...transfers.map(transferJob));
 }
 
@@ -140,8 +137,7 @@ async function dueIn(tx: Tx<"billing">, buildingId: string): Promise<EarningDoc[
     dueAt: { $lte: tx.now },
     dispute: { $ne: "opened" as const },
   };
-  const due = await tx
-    .collection<EarningDoc>(EARNINGS)
+  const due = await earnings(tx)
     .find(payable)
     .sort({ dueAt: 1 })
     .limit(MAX_JOBS)
@@ -159,9 +155,7 @@ async function pay(
   const { _id: runId, buildingId, currency } = run;
   const { providerId, providerUserId: userId, amount, jobIds } = payout;
   const paid = { status: "paid_out" as const, runId, updatedAt: tx.now };
-  await tx
-    .collection<EarningDoc>(EARNINGS)
-    .updateMany({ _id: { $in: jobIds } }, { $set: paid });
+  await earnings(tx).updateMany({ _id: { $in: jobIds } }, { $set: paid });
   for (const earning of due.filter(({ _id }) => jobIds.includes(_id))) {
     const lines = [
       debit(payable(providerId), netOf(earning)),

@@ -2,13 +2,12 @@ import { implement } from "#shared/domain/implement";
 import { publishCorrection } from "../../basics/audit.ts";
 import { dayIn } from "../../basics/days.ts";
 import { checkManages, findSettings } from "../../invoices/repository.ts";
-import type { AccountDoc } from "../../payers/account.ts";
 import {
   NothingToRemindError,
   PayerUnreachableError,
   RemindedTodayError,
 } from "../../payers/errors.ts";
-import { ACCOUNTS, findAccount, findManagedAccount } from "../../payers/repository.ts";
+import { accounts, findAccount, findManagedAccount } from "../../payers/repository.ts";
 import { loadArrears } from "../arrears.ts";
 import { loadEmails } from "../notice.ts";
 import { isLetterDue, listProven } from "../plan.ts";
@@ -26,18 +25,17 @@ export const remindPayer = implement(
     return store.inTransaction(async (tx) => {
       const account = await findManagedAccount(tx, { id, actor, ifMatch });
       const settings = await findSettings(tx, buildingId);
-      const { accounts, bank } = await loadArrears(tx, settings, id);
+      const { accounts: inArrears, bank } = await loadArrears(tx, settings, id);
       const isLetter = way === "letter";
       const isReachable = account.payerId !== null || emails.has(id);
       // A planned reminder that has reached nobody only needs printing.
-      const isPlanned = isLetter && !isReachable && isLetterDue(account, accounts.flat());
-      const groups = accounts.map((all) => listProven(all, isPlanned ? bank : null));
+      const isPlanned =
+        isLetter && !isReachable && isLetterDue(account, inArrears.flat());
+      const groups = inArrears.map((all) => listProven(all, isPlanned ? bank : null));
       const debts = groups.flat();
       if (debts.length === 0) throw new NothingToRemindError();
       if (isLetter)
-        await tx
-          .collection<AccountDoc>(ACCOUNTS)
-          .updateOne({ _id: id }, { $set: { letterAt: tx.now } });
+        await accounts(tx).updateOne({ _id: id }, { $set: { letterAt: tx.now } });
       else {
         if (!isReachable) throw new PayerUnreachableError();
         const { timeZone } = settings.house;

@@ -7,7 +7,7 @@ import { knownSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { completePostingsOf } from "../../ledger/complete-postings.ts";
 import { periods } from "../../ledger/periods.ts";
-import { POSTINGS, type PostingDoc } from "../../ledger/postings.ts";
+import { type PostingDoc, postings } from "../../ledger/postings.ts";
 import { balancesOf } from "../../ledger/trial-balance.ts";
 import { JournalTooLongError } from "../errors.ts";
 import { journalRow, MAX_LINES } from "../journal.ts";
@@ -29,19 +29,26 @@ export const exportJournal = implement(
     if (to < from) throw new PeriodBackwardsError();
     const { accountNumbers = {} } = await knownSettings({ db, call, now }, buildingId);
     await completePostingsOf(db, buildingId);
-    const { closed, postings, paid } = await readSnapshot(db, async (db) => {
+    const {
+      closed,
+      postings: found,
+      paid,
+    } = await readSnapshot(db, async (db) => {
       const closed = await periods(db)
         .find({ buildingId, until: { $gte: from } }, { sort: { until: 1 } })
         .toArray();
-      const postings = await db
-        .collection<PostingDoc>(POSTINGS)
+      const found = await postings(db)
         .find({ buildingId, day: { $gte: from, $lte: to } })
         .sort({ day: 1, at: 1, _id: 1 })
         .limit(MAX_LINES + 1)
         .batchSize(PIECE)
         .toArray();
-      if (postings.length > MAX_LINES) throw new JournalTooLongError(MAX_LINES);
-      return { closed, postings, paid: await loadPaidDocuments(db, postings, closed) };
+      if (found.length > MAX_LINES) throw new JournalTooLongError(MAX_LINES);
+      return {
+        closed,
+        postings: found,
+        paid: await loadPaidDocuments(db, found, closed),
+      };
     });
     const rowOf = (posting: PostingDoc) => {
       const period = closed.find(({ until }) => until >= (posting.day ?? ""));
@@ -51,7 +58,7 @@ export const exportJournal = implement(
       );
       return { ...row, document: paid.get(row.entry) ?? row.document, debit, credit };
     };
-    return { csv: await longSheetOf(postings, COLUMNS, rowOf, acceptLanguage) };
+    return { csv: await longSheetOf(found, COLUMNS, rowOf, acceptLanguage) };
   },
 );
 

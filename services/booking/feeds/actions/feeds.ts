@@ -39,7 +39,7 @@ export const createFeed = implement(
       createdAt: now,
     };
     return store.inTransaction(async (tx) => {
-      const own = tx.collection<FeedDoc>(FEEDS);
+      const own = feeds(tx);
       const limit = { collection: FEEDS, per: { userId }, most: MOST_FEEDS };
       if (!(await hasRoom<FeedDoc>(tx, limit))) throw new TooManyFeedsError(MOST_FEEDS);
       await own.insertOne(feed);
@@ -54,9 +54,10 @@ export const listFeeds = implement("booking.listFeeds", ({ params, actor, store 
 
 export const deleteFeed = implement("booking.deleteFeed", ({ params, actor, store }) =>
   store.inTransaction(async (tx) => {
-    const { deletedCount } = await tx
-      .collection<FeedDoc>(FEEDS)
-      .deleteOne({ _id: params.id, userId: actor.userId });
+    const { deletedCount } = await feeds(tx).deleteOne({
+      _id: params.id,
+      userId: actor.userId,
+    });
     if (deletedCount === 0) throw new NotFoundError("The calendar feed");
     return {};
   }),

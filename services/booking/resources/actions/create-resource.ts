@@ -3,8 +3,8 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
 import { publishResource } from "../../events.ts";
-import { checkCurrency, RESOURCES } from "../../repository.ts";
-import { type BookableDoc, newBookable, viewBookable } from "../resource.ts";
+import { checkCurrency, resources } from "../../repository.ts";
+import { newBookable, viewBookable } from "../resource.ts";
 
 export const createResource = implement(
   "booking.createResource",
@@ -16,7 +16,7 @@ export const createResource = implement(
     return store.inTransaction(async (tx) => {
       const resource = newBookable(newId(), asked, { buildingId, timeZone }, tx.now);
       await checkCurrency(tx, resource);
-      await tx.collection<BookableDoc>(RESOURCES).insertOne(resource);
+      await resources(tx).insertOne(resource);
       publishResource(tx, resource);
       return viewBookable(resource);
     });

@@ -3,10 +3,10 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
 import { publishResource } from "../../events.ts";
-import { checkCurrency, RESOURCES, resources } from "../../repository.ts";
+import { checkCurrency, resources } from "../../repository.ts";
 import { offerFreed } from "../../waiting/freed.ts";
 import { askAffected, settleAffected } from "../close.ts";
-import { type BookableDoc, changeBookable, viewBookable } from "../resource.ts";
+import { changeBookable, viewBookable } from "../resource.ts";
 
 export const updateResource = implement("booking.updateResource", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
@@ -18,7 +18,7 @@ export const updateResource = implement("booking.updateResource", async (context
       await askAffected(context, known, changeBookable(known, changes, now), now);
   }
   return store.inTransaction(async (tx) => {
-    const collection = tx.collection<BookableDoc>(RESOURCES);
+    const collection = resources(tx);
     const old = await collection.findOne({ _id: id });
     if (!old || !isManagerOf(actor, old.buildingId))
       throw new NotFoundError("The resource");

@@ -1,8 +1,7 @@
 /** Reads a series, and changes those of its bookings that permit the change. */
 import type { Db } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
-import type { Actor } from "#shared/actor";
-import { isManagerOf } from "#shared/actor";
+import { type Actor, isManagerOf } from "#shared/actor";
 import type { Names } from "#shared/directory/names";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { retryOnConflict } from "../../bookings/book.ts";
@@ -12,7 +11,7 @@ import { SeriesOverError } from "../../errors.ts";
 import { publishStep } from "../../events.ts";
 import { type BookingDoc, canSee, LIVE, viewBooking } from "../../model.ts";
 import { namesOfBookings } from "../../names.ts";
-import { BOOKINGS, bookings, saveBooking } from "../../repository.ts";
+import { bookings, saveBooking } from "../../repository.ts";
 
 const viewSeries = (id: string, docs: readonly BookingDoc[], names: Names) => ({
   id,
@@ -65,8 +64,7 @@ async function changeSeries(context: Context, { allowed, applies, decide }: Step
     visible(await findSeries(store.db, id), allowed),
   );
   return retryOnConflict(store, async (tx) => {
-    const found = await tx
-      .collection<BookingDoc>(BOOKINGS)
+    const found = await bookings(tx)
       .find({ seriesId: id }, { sort: { from: 1 } })
       .toArray();
     const before = visible(found, allowed);

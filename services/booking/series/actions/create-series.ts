@@ -3,7 +3,6 @@ import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { inTurn } from "../../bookings/book.ts";
 import { bookerFor } from "../../bookings/booker.ts";
-import type { ClaimDoc } from "../../bookings/claims.ts";
 import { makeBooking, type Wanted } from "../../bookings/make.ts";
 import { readTime } from "../../bookings/period.ts";
 import {
@@ -14,7 +13,7 @@ import {
 import { publishSeries } from "../../events.ts";
 import { type BookingDoc, viewBooking } from "../../model.ts";
 import { namesOfBookings } from "../../names.ts";
-import { CLAIMS, findBookable } from "../../repository.ts";
+import { claims, findBookable } from "../../repository.ts";
 import { type Conflict, conflictOf, datesOf, judge } from "../series.ts";
 
 /** One transaction for all dates, so a series is created completely or not at all. */
@@ -64,7 +63,7 @@ async function tryBooking(tx: Tx<"booking">, wanted: Wanted): Promise<BookingDoc
     return await makeBooking(tx, wanted);
   } catch (error) {
     if (error instanceof QuotaReachedError)
-      await tx.collection<ClaimDoc>(CLAIMS).deleteOne({ _id: wanted.id });
+      await claims(tx).deleteOne({ _id: wanted.id });
     throw error;
   }
 }

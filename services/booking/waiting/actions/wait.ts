@@ -8,15 +8,15 @@ import { requireBilling } from "#shared/installation/optional-services";
 import { findPage } from "#shared/mongo/find-page";
 import { inTurn, retryOnConflict } from "../../bookings/book.ts";
 import { bookerFor } from "../../bookings/booker.ts";
-import { blockOf, type ClaimDoc, claimBlock } from "../../bookings/claims.ts";
+import { blockOf, claimBlock } from "../../bookings/claims.ts";
 import { makeBooking } from "../../bookings/make.ts";
 import { checkSpan, readSpan, type Span } from "../../bookings/period.ts";
 import { AlreadyWaitingError, SlotFreeError } from "../../errors.ts";
 import { viewBooking } from "../../model.ts";
 import { namesOfBookings } from "../../names.ts";
-import { CLAIMS, claimsWithin, findBookable, waiting } from "../../repository.ts";
+import { claims, claimsWithin, findBookable } from "../../repository.ts";
 import type { BookableDoc } from "../../resources/resource.ts";
-import { type Freed, OFFER, WAITING } from "../freed.ts";
+import { type Freed, OFFER, waiting } from "../freed.ts";
 import { release, saveWaiting, setLapse } from "../offers.ts";
 import {
   accept,
@@ -35,7 +35,7 @@ export const joinWaiting = implement("booking.joinWaiting", async (context) => {
   try {
     return await store.inTransaction(async (tx) => {
       if (await isFree(tx, resource, span)) throw new SlotFreeError();
-      await tx.collection<WaitingDoc>(WAITING).insertOne(entry);
+      await waiting(tx).insertOne(entry);
       await setLapse(tx, entry);
       await tx.schedule(lookAgain(entry));
       return viewWaiting(entry);
@@ -67,11 +67,10 @@ async function isFree(
   span: Span,
 ): Promise<boolean> {
   const block = blockOf(resource, span);
-  const claims = await tx
-    .collection<ClaimDoc>(CLAIMS)
+  const found = await claims(tx)
     .find(claimsWithin(resource._id, block.from, block.to))
     .toArray();
-  const taken = claims.flatMap(({ slots }) => slots);
+  const taken = found.flatMap(({ slots }) => slots);
   return claimBlock(block, resource.capacity, taken) !== undefined;
 }
 
@@ -94,7 +93,7 @@ async function readOwn(
   userId: string,
   ifMatch: number | undefined,
 ) {
-  const entry = await tx.collection<WaitingDoc>(WAITING).findOne({ _id: id, userId });
+  const entry = await waiting(tx).findOne({ _id: id, userId });
   if (!entry) throw new NotFoundError("The place on the waiting list");
   checkVersion(entry, ifMatch);
   return entry;
@@ -117,7 +116,7 @@ export const acceptOffer = implement("booking.acceptOffer", async (context) => {
     const before = await readOwn(tx, id, actor.userId, ifMatch);
     const after = accept(before, bookingId, tx.now);
     const span = checkSpan(resource, before, before.updatedAt);
-    await tx.collection<ClaimDoc>(CLAIMS).deleteOne({ _id: id });
+    await claims(tx).deleteOne({ _id: id });
     const booking = await makeBooking(tx, { id: bookingId, resource, booker, span });
     await saveWaiting(tx, after);
     return viewBooking(booking, names);

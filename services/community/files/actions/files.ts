@@ -36,7 +36,7 @@ export const createFile = implement("community.createFile", async (context) => {
     const facts = await storeFile(store.db, _id, params.name, await readAll(upload));
     const doc: FileDoc = { _id, ownerId, ...facts, subject: null, createdAt: now };
     return await store.inTransaction(async (tx) => {
-      const all = tx.collection<FileDoc>(FILES);
+      const all = files(tx);
       const limit = {
         collection: FILES,
         per: { ownerId },
@@ -120,7 +120,7 @@ export const deleteFile = implement(
     );
     if (!mayDelete(actor, file, content)) throw new NotFoundError("The file");
     await store.inTransaction(async (tx) => {
-      const current = await tx.collection<FileDoc>(FILES).findOne({ _id: id });
+      const current = await files(tx).findOne({ _id: id });
       if (current) await drop(tx, current);
     });
     return {};

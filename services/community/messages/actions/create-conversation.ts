@@ -6,13 +6,9 @@ import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { MessageBlockedError, OwnSelfError, PersonUnknownError } from "../../errors.ts";
 import { toFacts } from "../../people/people.ts";
-import { blockedAmong, CONVERSATIONS, directoryOf } from "../../repository.ts";
+import { blockedAmong, conversations, directoryOf } from "../../repository.ts";
 import { placeOf } from "../../texts/place.ts";
-import {
-  type ConversationDoc,
-  newConversation,
-  viewConversation,
-} from "../conversations.ts";
+import { newConversation, viewConversation } from "../conversations.ts";
 
 export const createConversation = implement(
   "community.createConversation",
@@ -31,10 +27,9 @@ export const createConversation = implement(
     );
     const work = () =>
       store.inTransaction(async (tx) => {
-        const conversations = tx.collection<ConversationDoc>(CONVERSATIONS);
         const { pair } = fresh;
-        const old = pair === undefined ? null : await conversations.findOne({ pair });
-        if (!old) await conversations.insertOne(fresh);
+        const old = pair === undefined ? null : await conversations(tx).findOne({ pair });
+        if (!old) await conversations(tx).insertOne(fresh);
         return viewConversation(old ?? fresh, people, userId);
       });
     // If the other person has started the same conversation at this moment, it is found now.

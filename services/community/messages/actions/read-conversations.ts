@@ -2,12 +2,11 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import type { MessageDoc } from "../../model.ts";
 import {
-  CONTENT,
   CONVERSATIONS,
   conversations,
   directoryOf,
+  messages,
   save,
 } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
@@ -56,9 +55,7 @@ export const readConversation = implement(
     const known = await findConversation(store.db, id, actor);
     const people = await directoryOf(store.db, peopleIn([known]));
     return store.inTransaction(async (tx) => {
-      const old = await tx
-        .collection<ConversationDoc>(CONVERSATIONS)
-        .findOne({ _id: id });
+      const old = await conversations(tx).findOne({ _id: id });
       if (!old) throw new NotFoundError("The conversation");
       checkVersion(old, ifMatch);
       const later = {
@@ -66,10 +63,7 @@ export const readConversation = implement(
         recipientIds: userId,
         _id: { $gt: upTo ?? "" },
       };
-      const unread =
-        upTo === undefined
-          ? 0
-          : await tx.collection<MessageDoc>(CONTENT.message).countDocuments(later);
+      const unread = upTo === undefined ? 0 : await messages(tx).countDocuments(later);
       const read = withRead(old, userId, unread, tx.now);
       await save(tx, CONVERSATIONS, read);
       return viewConversation(read, people, userId);

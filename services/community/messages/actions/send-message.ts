@@ -6,20 +6,16 @@ import { attachFiles } from "../../files/files.ts";
 import { type MessageDoc, newMessage } from "../../model.ts";
 import {
   blockedAmong,
-  CONTENT,
   CONVERSATIONS,
+  conversations,
   directoryOf,
+  messages,
   save,
 } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
 import { viewMessage } from "../../views.ts";
 import { inVoice, raiseVoice } from "../../writing-limits/speak.ts";
-import {
-  type ConversationDoc,
-  recipientsOf,
-  withMessage,
-  withoutGone,
-} from "../conversations.ts";
+import { recipientsOf, withMessage, withoutGone } from "../conversations.ts";
 
 export const sendMessage = implement(
   "community.sendMessage",
@@ -33,9 +29,7 @@ export const sendMessage = implement(
       blockedAmong(store.db, userId, others),
     ]);
     const work = async (tx: Tx<"community">) => {
-      const old = await tx
-        .collection<ConversationDoc>(CONVERSATIONS)
-        .findOne({ _id: id });
+      const old = await conversations(tx).findOne({ _id: id });
       if (!old) throw new NotFoundError("The conversation");
       await raiseVoice(tx, { actor, ...deps }, old.buildingId, {
         type: "message",
@@ -49,7 +43,7 @@ export const sendMessage = implement(
         ...written,
         ...(attached.length > 0 && { files: attached }),
       };
-      await tx.collection<MessageDoc>(CONTENT.message).insertOne(message);
+      await messages(tx).insertOne(message);
       await save(tx, CONVERSATIONS, withMessage(old, message._id, recipientIds, tx.now));
       publishMessage(tx, message, userId);
       return viewMessage(message, people, true);

@@ -2,14 +2,8 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { type ContentDoc, step } from "../../model.ts";
-import { CASES, CONTENT, loadContent, save } from "../../repository.ts";
-import {
-  type CaseDoc,
-  type Decision,
-  decide,
-  OUTCOMES,
-  viewCase,
-} from "../moderation.ts";
+import { CONTENT, cases, loadContent, save } from "../../repository.ts";
+import { type Decision, decide, OUTCOMES, viewCase } from "../moderation.ts";
 import { closeFlags, saveDecided, saveStep } from "../steps.ts";
 
 /** If two decisions are made at once, the second transaction starts again and finds the case decided. */
@@ -18,7 +12,7 @@ export const decideCase = implement(
   ({ params, actor, ifMatch, store }) => {
     const { id, decision, note } = params;
     return store.inTransaction(async (tx) => {
-      const old = await tx.collection<CaseDoc>(CASES).findOne({ _id: id });
+      const old = await cases(tx).findOne({ _id: id });
       if (!old || !isManagerOf(actor, old.buildingId))
         throw new NotFoundError("The case");
       checkVersion(old, ifMatch);

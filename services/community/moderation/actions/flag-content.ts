@@ -11,7 +11,7 @@ import {
 } from "../../errors.ts";
 import { publishFlag } from "../../events.ts";
 import type { ContentType } from "../../model.ts";
-import { CONTENT, FLAGS, flags, loadContent, save } from "../../repository.ts";
+import { CONTENT, flags, loadContent, save } from "../../repository.ts";
 import { findContent } from "../../texts/access.ts";
 import {
   type FlagDoc,
@@ -51,11 +51,11 @@ async function flagContent(
     if (!found) throw new NotFoundError(`The ${contentType}`);
     if (found.status === "removed") throw new ContentRemovedError();
     if (found.authorId === reporterId) throw new OwnContentError();
-    if (await tx.collection<FlagDoc>(FLAGS).findOne({ open: flag.open as string }))
+    if (await flags(tx).findOne({ open: flag.open as string }))
       throw new AlreadyFlaggedError();
     const flagged = { ...found, flagScore: found.flagScore + weight };
     await save(tx, CONTENT[contentType], flagged);
-    await tx.collection<FlagDoc>(FLAGS).insertOne(flag);
+    await flags(tx).insertOne(flag);
     publishFlag(tx, flag, reporterId, flagged.flagScore);
     await suspect(tx, contentType, flagged, { source: "flags", reasons: [reason] });
     return viewFlag(flag);

@@ -12,8 +12,8 @@ import { closeCase, saveStep } from "../../moderation/steps.ts";
 import {
   directoryOf,
   loadContent,
-  READS,
   type ReadDoc,
+  reads,
   viewerOf,
 } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
@@ -137,10 +137,9 @@ export const readPost = implement(
     return store.inTransaction(async (tx) => {
       const first: ReadDoc = { _id: `${id}/${userId}`, postId: id, userId, at: tx.now };
       const { _id, ...fields } = first;
-      const reads = tx.collection<ReadDoc>(READS);
       // Only the first time is stored.
       const { at } =
-        (await reads.findOneAndUpdate(
+        (await reads(tx).findOneAndUpdate(
           { _id },
           { $setOnInsert: fields },
           { upsert: true },

@@ -7,8 +7,8 @@ import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { OwnSelfError } from "../../errors.ts";
-import { type BlockDoc, blockId, viewBlock } from "../../messages/conversations.ts";
-import { BLOCKS, blocks, directoryOf } from "../../repository.ts";
+import { blockId, viewBlock } from "../../messages/conversations.ts";
+import { blocks, directoryOf } from "../../repository.ts";
 import { type Directory, toFacts } from "../people.ts";
 
 /** Only names of neighbours. Blocking somebody else must not reveal their name. */
@@ -32,9 +32,11 @@ export const block = implement("community.block", async ({ params, actor, store 
   const people = await sharedNames(store.db, actor, [blockedId]);
   return store.inTransaction(async (tx) => {
     const fields = { blockerId, blockedId, createdAt: tx.now };
-    const found = await tx
-      .collection<BlockDoc>(BLOCKS)
-      .findOneAndUpdate({ _id }, { $setOnInsert: fields }, { upsert: true });
+    const found = await blocks(tx).findOneAndUpdate(
+      { _id },
+      { $setOnInsert: fields },
+      { upsert: true },
+    );
     return viewBlock(found ?? { _id, ...fields }, people);
   });
 });
@@ -43,9 +45,7 @@ export const unblock = implement(
   "community.unblock",
   async ({ params, actor, store }) => {
     await store.inTransaction(async (tx) => {
-      await tx
-        .collection<BlockDoc>(BLOCKS)
-        .deleteOne({ _id: blockId(actor.userId, params.userId) });
+      await blocks(tx).deleteOne({ _id: blockId(actor.userId, params.userId) });
     });
     return {};
   },

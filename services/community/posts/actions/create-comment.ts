@@ -5,7 +5,7 @@ import { MembersOnlyError } from "../../errors.ts";
 import { publishComment, publishMentions } from "../../events.ts";
 import { attachFiles } from "../../files/files.ts";
 import { type CommentDoc, newComment } from "../../model.ts";
-import { CONTENT, directoryOf, viewerOf } from "../../repository.ts";
+import { comments, directoryOf, viewerOf } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
 import { viewComment } from "../../views.ts";
@@ -41,7 +41,7 @@ export const createComment = implement(
           ...comment,
           ...(attached.length > 0 && { files: attached }),
         };
-        await tx.collection<CommentDoc>(CONTENT.comment).insertOne(commentDoc);
+        await comments(tx).insertOne(commentDoc);
         publishComment(tx, "created", comment, post, userId, people);
         publishMentions(tx, comment, post, userId, told);
         return viewComment(commentDoc, people, true);

@@ -6,7 +6,14 @@ import { publishMentions, publishPost } from "../../events.ts";
 import { edit, type PostDoc, type Text } from "../../model.ts";
 import { reconsider } from "../../moderation/steps.ts";
 import { checkKind } from "../../notices/notices.ts";
-import { CONTENT, directoryOf, loadContent, save, viewerOf } from "../../repository.ts";
+import {
+  CONTENT,
+  directoryOf,
+  loadContent,
+  posts,
+  save,
+  viewerOf,
+} from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { saveEdit } from "../../texts/editing.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
@@ -41,8 +48,7 @@ const twinsOf = async (
 ): Promise<PostDoc[]> =>
   batchId === undefined
     ? []
-    : tx
-        .collection<PostDoc>(CONTENT.post)
+    : posts(tx)
         .find({ batchId, authorId, _id: { $ne: _id }, status: { $ne: "removed" } })
         .toArray();
 

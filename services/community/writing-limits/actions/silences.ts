@@ -7,7 +7,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { StaffNotSilencedError, TimeOrderError } from "../../errors.ts";
 import { publishSilence } from "../../events.ts";
 import { isMember, rolesOf } from "../../people/people.ts";
-import { directoryOf, SILENCES, silences } from "../../repository.ts";
+import { directoryOf, silences } from "../../repository.ts";
 import { viewSilence } from "../silence.ts";
 import { type SilenceDoc, silenceId } from "../voice.ts";
 
@@ -38,9 +38,7 @@ export const silence = implement(
         createdAt: tx.now,
       };
       const doc: SilenceDoc = { _id: silenceId(buildingId, userId), ...fields };
-      await tx
-        .collection<SilenceDoc>(SILENCES)
-        .updateOne({ _id: doc._id }, { $set: fields }, { upsert: true });
+      await silences(tx).updateOne({ _id: doc._id }, { $set: fields }, { upsert: true });
       publishSilence(tx, doc);
       return viewSilence(people)(doc);
     });
@@ -53,9 +51,7 @@ export const endSilence = implement(
     const { id: buildingId, userId } = params;
     checkManager(actor, buildingId);
     return store.inTransaction(async (tx) => {
-      await tx
-        .collection<SilenceDoc>(SILENCES)
-        .deleteOne({ _id: silenceId(buildingId, userId) });
+      await silences(tx).deleteOne({ _id: silenceId(buildingId, userId) });
       return {};
     });
   },

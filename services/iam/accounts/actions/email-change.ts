@@ -4,8 +4,8 @@ import { isDuplicateKey } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
 import { EmailTakenError, EmailTokenError, SameEmailError } from "../../errors.ts";
 import { publishEmailVerified, publishRepeated, publishUpdated } from "../../events.ts";
-import type { EmailChange, UserDoc } from "../../model.ts";
-import { changeUser, findUser } from "../../repository.ts";
+import type { EmailChange } from "../../model.ts";
+import { changeUser, findUser, users } from "../../repository.ts";
 import { countTry, emailChangeLimit } from "../../sessions/attempt-limits.ts";
 import { prove } from "../../sessions/reauthenticate.ts";
 import {
@@ -42,7 +42,7 @@ async function begin(
   email: string,
   confirmed: EmailChange["confirmed"],
 ): Promise<void> {
-  const taken = await tx.collection<UserDoc>("users").findOne({ email });
+  const taken = await users(tx).findOne({ email });
   const expiresAt = later(tx.now, EMAIL_CHANGE_LIFE_MS);
   const emailChange: EmailChange = { id: newId(), email, confirmed, expiresAt };
   await changeUser(tx, userId, (user) => {
@@ -66,7 +66,7 @@ export const confirmEmail = implement(
     const { userId, changeId, side } = readEmailToken(keys, params.token);
     return store
       .inTransaction(async (tx) => {
-        const user = await tx.collection<UserDoc>("users").findOne({ _id: userId });
+        const user = await users(tx).findOne({ _id: userId });
         const asked = user?.emailChange;
         if (asked?.id !== changeId || asked.expiresAt <= tx.now)
           throw new EmailTokenError();
@@ -82,12 +82,11 @@ export const confirmEmail = implement(
 );
 
 async function move(tx: Tx<"iam">, userId: string, email: string): Promise<void> {
-  const users = tx.collection<UserDoc>("users");
   // An unverified account can't keep the address from its owner.
-  const squatter = await users.findOne({ email, emailVerifiedAt: null });
+  const squatter = await users(tx).findOne({ email, emailVerifiedAt: null });
   if (squatter) {
     const { _id, version } = squatter;
-    await users.deleteOne({ _id });
+    await users(tx).deleteOne({ _id });
     tx.publish(
       "user.deleted",
       { userId: _id, version: version + 1 },

@@ -9,9 +9,8 @@ import { fileSecret, fileToken, readFileToken } from "#shared/files/links";
 import { smallPicture } from "#shared/files/pictures";
 import { readAll } from "#shared/files/stream";
 import { SessionEndedError } from "../../errors.ts";
-import type { UserDoc } from "../../model.ts";
 import { users } from "../../repository.ts";
-import { AVATARS, type AvatarDoc, avatars, isNeighbour } from "../avatars.ts";
+import { avatars, isNeighbour } from "../avatars.ts";
 
 const BOX = { width: 256, height: 256 };
 const urlOf = (secret: string, userId: string, now: Date): string =>
@@ -26,14 +25,13 @@ export const putAvatar = implement(
     const secret = await fileSecret(store.db);
     return store.inTransaction(async (tx) => {
       // Changes the account too, so that no picture remains if the account is deleted at the same moment.
-      const { matchedCount } = await tx
-        .collection<UserDoc>("users")
-        .updateOne({ _id: userId }, { $set: { updatedAt: tx.now } });
+      const { matchedCount } = await users(tx).updateOne(
+        { _id: userId },
+        { $set: { updatedAt: tx.now } },
+      );
       if (matchedCount === 0) throw new SessionEndedError();
       const change = { $set: { picture: new Binary(picture), tag } };
-      await tx
-        .collection<AvatarDoc>(AVATARS)
-        .updateOne({ _id: userId }, change, { upsert: true });
+      await avatars(tx).updateOne({ _id: userId }, change, { upsert: true });
       return { url: urlOf(secret, userId, now) };
     });
   },
@@ -42,9 +40,7 @@ export const putAvatar = implement(
 export const deleteAvatar = implement(
   "iam.deleteAvatar",
   async ({ actor: { userId }, store }) => {
-    await store.inTransaction((tx) =>
-      tx.collection<AvatarDoc>(AVATARS).deleteOne({ _id: userId }),
-    );
+    await store.inTransaction((tx) => avatars(tx).deleteOne({ _id: userId }));
     return {};
   },
 );

@@ -39,7 +39,7 @@ async function checkNaming(
 ): Promise<void> {
   for (const id of buildingIds) checkManages(actor, id);
   if (userId === actor.userId) throw new OwnRoleError();
-  const all = tx.collection<DeputyDoc>(DEPUTIES);
+  const all = deputies(tx);
   const there = { buildingIds: { $in: buildingIds } };
   if (await all.findOne({ userId: actor.userId, granted: { $in: buildingIds } }))
     throw new DeputyOfDeputyError();
@@ -73,7 +73,7 @@ export const nameDeputy = implement(
       const { displayName, secondFactor } = await findKnown(tx, actor, userId);
       if (deps.managersNeedSecondFactor && !secondFactor?.confirmedAt)
         throw new SecondFactorMissingError();
-      await tx.collection<DeputyDoc>(DEPUTIES).insertOne(deputy);
+      await deputies(tx).insertOne(deputy);
       publishDeputy(tx, "created", deputy, actor.userId);
       return viewDeputy(await advance(tx, deps, deputy), displayName);
     });
@@ -120,7 +120,7 @@ export const updateDeputy = implement(
   "iam.updateDeputy",
   ({ params: { id, to }, actor, ifMatch, store, deps }) =>
     store.inTransaction(async (tx) => {
-      const all = tx.collection<DeputyDoc>(DEPUTIES);
+      const all = deputies(tx);
       const old = await all.findOne({ _id: id });
       if (!old || !isSeenBy(actor, old)) throw new NotFoundError("The deputy");
       checkVersion(old, ifMatch);
@@ -146,7 +146,7 @@ export const endDeputy = implement(
   "iam.endDeputy",
   ({ params: { id }, actor, store, deps }) =>
     store.inTransaction(async (tx) => {
-      const deputy = await tx.collection<DeputyDoc>(DEPUTIES).findOne({ _id: id });
+      const deputy = await deputies(tx).findOne({ _id: id });
       if (!deputy || !isSeenBy(actor, deputy)) throw new NotFoundError("The deputy");
       const ended =
         deputy.userId === actor.userId

@@ -8,7 +8,6 @@ import {
   checkManages,
   checkMayInvite,
   STAFF_INVITATION_LIFE_MS,
-  STAFF_INVITATIONS,
   type StaffInvitationDoc,
   staffInvitations,
   viewStaffInvitation,
@@ -25,7 +24,7 @@ export const inviteStaff = implement(
     // Throws if an administrator names a building that does not exist.
     await call("residency.getBuilding", { id: buildingId });
     return store.inTransaction(async (tx) => {
-      const invitations = tx.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
+      const invitations = staffInvitations(tx);
       const old = await invitations.findOne({ buildingId, email });
       if (old) checkMayInvite(actor, old);
       const left = old ? old.sentAt.getTime() + AGAIN_AFTER_MS - tx.now.getTime() : 0;
@@ -70,7 +69,7 @@ export const withdrawStaffInvitation = implement(
     const { id: buildingId, invitationId: _id } = params;
     checkManages(actor, buildingId);
     await store.inTransaction(async (tx) => {
-      const invitations = tx.collection<StaffInvitationDoc>(STAFF_INVITATIONS);
+      const invitations = staffInvitations(tx);
       const found = await invitations.findOne({ _id, buildingId });
       if (!found) throw new NotFoundError("The invitation");
       checkMayInvite(actor, found);

@@ -64,7 +64,7 @@ export const createPasskey = implement(
       lastUsedAt: null,
     };
     return store.inTransaction(async (tx) => {
-      const all = tx.collection<PasskeyDoc>("passkeys");
+      const all = passkeys(tx);
       // Several passkeys may have been begun while there was room for one.
       const limit = { collection: "passkeys", per: { userId }, most: MOST_PASSKEYS };
       if (!(await hasRoom<PasskeyDoc>(tx, limit)))
@@ -87,9 +87,7 @@ export const deletePasskey = implement(
   "iam.deletePasskey",
   async ({ params: { id }, actor: { userId }, store }) => {
     await store.inTransaction(async (tx) => {
-      const { deletedCount } = await tx
-        .collection<PasskeyDoc>("passkeys")
-        .deleteOne({ id, userId });
+      const { deletedCount } = await passkeys(tx).deleteOne({ id, userId });
       if (deletedCount === 0) throw new NotFoundError("The passkey");
     });
     return {};

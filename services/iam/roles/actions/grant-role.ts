@@ -1,7 +1,8 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { OwnRoleError } from "../../errors.ts";
-import { roleGrant, type UserDoc, viewUser } from "../../model.ts";
+import { roleGrant, viewUser } from "../../model.ts";
+import { users } from "../../repository.ts";
 import { appoint } from "../appointments.ts";
 
 export const grantRole = implement(
@@ -13,7 +14,7 @@ export const grantRole = implement(
     if (grant.buildingId !== null)
       await call("residency.getBuilding", { id: grant.buildingId });
     return store.inTransaction(async (tx) => {
-      const user = await tx.collection<UserDoc>("users").findOne({ _id: params.id });
+      const user = await users(tx).findOne({ _id: params.id });
       if (!user) throw new NotFoundError("The user");
       checkVersion(user, ifMatch);
       const appointment = { grant, actorId: actor.userId, endsSessions: true } as const;

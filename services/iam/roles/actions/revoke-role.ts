@@ -4,7 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { BuildingManagerError, OwnRoleError } from "../../errors.ts";
 import { roleGrant } from "../../model.ts";
 import { dismiss } from "../appointments.ts";
-import { MANAGERS, type ManagerDoc } from "../managers.ts";
+import { managers } from "../managers.ts";
 
 export const revokeRole = implement(
   "iam.revokeRole",
@@ -30,8 +30,6 @@ async function refuseNamed(
   userId: string,
   buildingId: string,
 ): Promise<void> {
-  const named = await tx
-    .collection<ManagerDoc>(MANAGERS)
-    .findOne({ _id: buildingId, managerId: userId });
+  const named = await managers(tx).findOne({ _id: buildingId, managerId: userId });
   if (named) throw new BuildingManagerError(named._id);
 }

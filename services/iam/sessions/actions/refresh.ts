@@ -1,8 +1,8 @@
 import type { Store } from "#backbone";
 import { implement } from "#shared/domain/implement";
 import { RefreshReusedError, SessionEndedError } from "../../errors.ts";
-import { refreshVerdict, type SessionDoc } from "../../model.ts";
-import { endSession, findUser } from "../../repository.ts";
+import { refreshVerdict } from "../../model.ts";
+import { endSession, findUser, sessions } from "../../repository.ts";
 import { hashToken, sessionIdOf } from "../sessions.ts";
 
 export const refresh = implement(
@@ -39,7 +39,7 @@ export const refresh = implement(
  */
 function rotate(store: Store<"iam">, token: string, successor: string, now: Date) {
   return store.inTransaction(async (tx) => {
-    const collection = tx.collection<SessionDoc>("sessions");
+    const collection = sessions(tx);
     const session = await collection.findOne({ _id: sessionIdOf(token) });
     if (!session) throw new SessionEndedError();
     const hash = hashToken(token);

@@ -20,9 +20,7 @@ export const endSession = implement(
   "iam.endSession",
   async ({ deps: { sessionChanged }, params: { id }, actor: { userId }, store }) => {
     await store.inTransaction(async (tx) => {
-      const session = await tx
-        .collection<SessionDoc>("sessions")
-        .findOne({ _id: id, userId, endedAt: null });
+      const session = await sessions(tx).findOne({ _id: id, userId, endedAt: null });
       if (!session) throw new NotFoundError("The session");
       await end(tx, id);
     });

@@ -4,7 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { fieldOf } from "../../channels/schemas.ts";
 import type { Dead, PersonDoc } from "../../directory/people.ts";
-import { PEOPLE, people } from "../../repository.ts";
+import { people } from "../../repository.ts";
 
 const selected = ({
   channel,
@@ -30,11 +30,9 @@ export const restoreDisabledAddresses = implement(
   "notifications.restoreDisabledAddresses",
   ({ params, store }) =>
     store.inTransaction(async (tx) => {
-      const { modifiedCount } = await tx
-        .collection<PersonDoc>(PEOPLE)
-        .updateMany(selected(params), {
-          $unset: { [`dead.${params.channel}`]: 1 as const },
-        });
+      const { modifiedCount } = await people(tx).updateMany(selected(params), {
+        $unset: { [`dead.${params.channel}`]: 1 as const },
+      });
       return { restored: modifiedCount };
     }),
 );

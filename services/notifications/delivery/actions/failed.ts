@@ -4,11 +4,10 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { FailedDeliverySchema } from "#shared/operations/failed-deliveries";
 import { viewOf } from "#shared/view";
-import type { NotificationDoc } from "../../model.ts";
 import { laneName, laneOf } from "../../planning/plan.ts";
-import { NOTIFICATIONS } from "../../repository.ts";
+import { notifications } from "../../repository.ts";
 import { DELIVER, type DeliverData } from "../deliver.ts";
-import { FAILURES, type FailureDoc, failures } from "../failures.ts";
+import { type FailureDoc, failures } from "../failures.ts";
 
 const view = viewOf(FailedDeliverySchema);
 
@@ -29,7 +28,7 @@ export const retryFailed = implement(
   "notifications.retryFailed",
   ({ params: { id, channel }, store }) =>
     store.inTransaction(async (tx) => {
-      const kept = tx.collection<FailureDoc>(FAILURES);
+      const kept = failures(tx);
       const failure = await kept.findOne({ _id: id });
       if (failure?.channel !== channel) throw new NotFoundError("The failed delivery");
       await kept.deleteOne({ _id: id });
@@ -43,12 +42,10 @@ async function queueAgain(
   tx: Tx<"notifications">,
   { _id, channel }: FailureDoc,
 ): Promise<NewJob<DeliverData>> {
-  const doc = await tx
-    .collection<NotificationDoc>(NOTIFICATIONS)
-    .findOneAndUpdate(
-      { _id, status: "failed" },
-      { $set: { status: "queued", settledAt: null }, $unset: { digestAt: 1 } },
-    );
+  const doc = await notifications(tx).findOneAndUpdate(
+    { _id, status: "failed" },
+    { $set: { status: "queued", settledAt: null }, $unset: { digestAt: 1 } },
+  );
   if (!doc) throw new NotFoundError("The notification");
   return {
     kind: DELIVER,

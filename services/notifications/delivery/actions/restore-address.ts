@@ -1,10 +1,8 @@
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import type { PersonDoc } from "../../directory/people.ts";
 import { AddressNotDeadError } from "../../errors.ts";
-import type { PreferencesDoc } from "../../preferences/preferences.ts";
 import { reachOf, viewPreferences } from "../../preferences/view.ts";
-import { PEOPLE, PREFERENCES } from "../../repository.ts";
+import { people, preferencesOf } from "../../repository.ts";
 
 export const restoreAddress = implement(
   "notifications.restoreAddress",
@@ -12,16 +10,12 @@ export const restoreAddress = implement(
     const dead = `dead.${params.channel}`;
     const { devices } = await reachOf(store.db, actor.userId);
     return store.inTransaction(async (tx) => {
-      const person = await tx
-        .collection<PersonDoc>(PEOPLE)
-        .findOneAndUpdate(
-          { _id: actor.userId, [dead]: { $exists: true } },
-          { $unset: { [dead]: 1 as const } },
-        );
+      const person = await people(tx).findOneAndUpdate(
+        { _id: actor.userId, [dead]: { $exists: true } },
+        { $unset: { [dead]: 1 as const } },
+      );
       if (!person) throw new AddressNotDeadError();
-      const doc = await tx
-        .collection<PreferencesDoc>(PREFERENCES)
-        .findOne({ _id: actor.userId });
+      const doc = await preferencesOf(tx).findOne({ _id: actor.userId });
       checkVersion(doc ?? { version: 0 }, ifMatch);
       return viewPreferences(doc, { person, devices });
     });

@@ -5,7 +5,7 @@ import { isManagerOf } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { LOGO_BOX, smallPicture } from "#shared/files/pictures";
 import { readAll } from "#shared/files/stream";
-import { APPEARANCES, type AppearanceDoc } from "../appearance.ts";
+import { type AppearanceDoc, appearances } from "../appearance.ts";
 import { viewAppearance } from "../building-brand.ts";
 
 type Context = Pick<
@@ -24,7 +24,6 @@ function change(context: Context, decide: (old: AppearanceDoc) => AppearanceDoc)
   checkManager(context);
   const { params, store, ifMatch } = context;
   return store.inTransaction(async (tx) => {
-    const appearances = tx.collection<AppearanceDoc>(APPEARANCES);
     const fresh = {
       _id: params.id,
       senderName: null,
@@ -32,12 +31,12 @@ function change(context: Context, decide: (old: AppearanceDoc) => AppearanceDoc)
       createdAt: tx.now,
       updatedAt: tx.now,
     };
-    const old = (await appearances.findOne({ _id: params.id })) ?? fresh;
+    const old = (await appearances(tx).findOne({ _id: params.id })) ?? fresh;
     checkVersion(old, ifMatch);
     const next = { ...decide(old), version: old.version + 1, updatedAt: tx.now };
     const { _id, ...fields } = next;
     const gone = next.logo === undefined && { $unset: { logo: "" as const } };
-    await appearances.updateOne({ _id }, { $set: fields, ...gone }, { upsert: true });
+    await appearances(tx).updateOne({ _id }, { $set: fields, ...gone }, { upsert: true });
     return viewAppearance(_id, next);
   });
 }

@@ -25,7 +25,7 @@ export const createPushSubscription = implement(
     checkKeys(keys);
     return store.inTransaction(async (tx) => {
       await tx.lock(`${SUBSCRIPTIONS}/${userId}`);
-      const collection = tx.collection<SubscriptionDoc>(SUBSCRIPTIONS);
+      const collection = subscriptionsOf(tx);
       const known = await collection.findOne({ endpoint });
       if (known && known.userId !== userId)
         await collection.deleteOne({ _id: known._id });
@@ -63,9 +63,7 @@ export const deletePushSubscription = implement(
   ({ params, actor, store }) =>
     store.inTransaction(async (tx) => {
       const own = { _id: params.id, userId: actor.userId };
-      const { deletedCount } = await tx
-        .collection<SubscriptionDoc>(SUBSCRIPTIONS)
-        .deleteOne(own);
+      const { deletedCount } = await subscriptionsOf(tx).deleteOne(own);
       if (deletedCount === 0) throw new NotFoundError("The push subscription");
       return {};
     }),

@@ -1,7 +1,7 @@
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { type BuildingDoc, checkHours, viewBuilding } from "../../model.ts";
-import { BUILDINGS } from "../../repository.ts";
+import { buildings } from "../../repository.ts";
 import { checkManager } from "../check-manager.ts";
 import { placeWords } from "../find-building.ts";
 
@@ -27,7 +27,7 @@ export const createBuilding = implement(
       updatedAt: now,
     };
     return store.inTransaction(async (tx) => {
-      await tx.collection<BuildingDoc>(BUILDINGS).insertOne(building);
+      await buildings(tx).insertOne(building);
       const payload = { buildingId: building._id, name, address, timeZone, managerId };
       tx.publish("building.created", payload, {
         aggregateId: building._id,

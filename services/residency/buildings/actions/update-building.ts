@@ -5,8 +5,8 @@ import { compileCheckChanged } from "#shared/domain/or-stored";
 import { residency } from "../../contract.ts";
 import { BuildingRetiredError } from "../../errors.ts";
 import { publishBuildingUpdated } from "../../events.ts";
-import { type BuildingDoc, checkHours, viewBuilding } from "../../model.ts";
-import { BUILDINGS } from "../../repository.ts";
+import { checkHours, viewBuilding } from "../../model.ts";
+import { buildings } from "../../repository.ts";
 import { checkManager } from "../check-manager.ts";
 import { placeWords } from "../find-building.ts";
 
@@ -17,9 +17,7 @@ export const updateBuilding = implement(
   async ({ params, actor, call, ifMatch, store }) => {
     const { id, ...changes } = params;
     await checkChanged(params, async () =>
-      isManagerOf(actor, id)
-        ? store.db.collection<BuildingDoc>(BUILDINGS).findOne({ _id: id })
-        : null,
+      isManagerOf(actor, id) ? buildings(store.db).findOne({ _id: id }) : null,
     );
     if (changes.businessHours) checkHours(changes.businessHours);
     if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
@@ -31,7 +29,7 @@ export const updateBuilding = implement(
       await checkManager(call, changes.managerId);
     }
     return store.inTransaction(async (tx) => {
-      const collection = tx.collection<BuildingDoc>(BUILDINGS);
+      const collection = buildings(tx);
       const building = await collection.findOne({ _id: id });
       if (!building) throw new NotFoundError("The building");
       // Its manager can still read it, so one who leaves the firm must be able to hand it over.

@@ -3,8 +3,7 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { inWorker } from "#shared/workers/pool";
 import { publishCodeCreated } from "../../events.ts";
-import type { CodeDoc } from "../../model.ts";
-import { CODES, findManagedBuilding, units } from "../../repository.ts";
+import { codes, findManagedBuilding, units } from "../../repository.ts";
 import type { drawSheet } from "../code-sheet.ts";
 import { MAX_PAGES, makeCode } from "../codes.ts";
 
@@ -51,7 +50,7 @@ export const createCodeSheet = implement(
       pages,
     });
     await store.inTransaction(async (tx) => {
-      await tx.collection<CodeDoc>(CODES).insertMany(made.map(({ doc }) => doc));
+      await codes(tx).insertMany(made.map(({ doc }) => doc));
       for (const { doc } of made) publishCodeCreated(tx, doc, building._id, actor.userId);
     });
     sendFile({

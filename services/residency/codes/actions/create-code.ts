@@ -1,7 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { publishCodeCreated } from "../../events.ts";
-import type { CodeDoc } from "../../model.ts";
-import { CODES, findOpenUnit } from "../../repository.ts";
+import { codes, findOpenUnit } from "../../repository.ts";
 import { makeCode } from "../codes.ts";
 
 export const createCode = implement(
@@ -11,7 +10,7 @@ export const createCode = implement(
     const unit = await findOpenUnit(store.db, id, actor);
     const { code, doc } = makeCode(unit._id, rules, actor.userId, now);
     return store.inTransaction(async (tx) => {
-      await tx.collection<CodeDoc>(CODES).insertOne(doc);
+      await codes(tx).insertOne(doc);
       publishCodeCreated(tx, doc, unit.buildingId, actor.userId);
       return {
         id: doc._id,

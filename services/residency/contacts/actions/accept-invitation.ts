@@ -1,9 +1,8 @@
 import { implement } from "#shared/domain/implement";
 import { showResidency } from "../../buildings/places.ts";
-import { CONTACTS } from "../../repository.ts";
+import { contacts } from "../../repository.ts";
 import { askedFor, enterByContact, sentAwayAt } from "../../residencies/claims.ts";
 import { unitOf } from "../../residencies/decide.ts";
-import type { ContactDoc } from "../contacts.ts";
 import { isOpen } from "../invitations.ts";
 
 /** iam has verified that the address belongs to the user. A repeated request finds the result of the first. */
@@ -12,9 +11,7 @@ export const acceptInvitation = implement(
   ({ params, store }) =>
     store.inTransaction(async (tx) => {
       const { id, userId } = params;
-      const contact = await tx
-        .collection<ContactDoc>(CONTACTS)
-        .findOne({ "invitation.id": id });
+      const contact = await contacts(tx).findOne({ "invitation.id": id });
       const isTaken = contact?.userId != null && contact.userId !== userId;
       if (!contact?.invitation || isTaken || !isOpen(contact.invitation, tx.now))
         return { residency: null };

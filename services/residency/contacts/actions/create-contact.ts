@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import { ContactEmptyError } from "../../errors.ts";
 import { publishListUpdated } from "../../events.ts";
-import { CONTACTS, findBuilding, findOpenUnit } from "../../repository.ts";
+import { contacts, findBuilding, findOpenUnit } from "../../repository.ts";
 import { continueLostPayer } from "../../residencies/lost-payers.ts";
 import { checkStay } from "../../residencies/stay.ts";
 import {
@@ -50,7 +50,7 @@ export const createContact = implement(
       };
       const { continues } = params;
       const contact = continues ? await continueLostPayer(tx, continues, entry) : entry;
-      await tx.collection<ContactDoc>(CONTACTS).insertOne(contact).catch(refuseTwin);
+      await contacts(tx).insertOne(contact).catch(refuseTwin);
       publishListUpdated(tx, unit.buildingId, actorId, { added: 1 });
       if (email !== null) await tx.schedule(offerJob(unit.buildingId, tx.now));
       const sent =

@@ -1,7 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { publishListUpdated } from "../../events.ts";
-import { CONTACTS, findManagedContact } from "../../repository.ts";
-import type { ContactDoc } from "../contacts.ts";
+import { contacts, findManagedContact } from "../../repository.ts";
 import { eraseRecord } from "../erase-login.ts";
 
 /** Existing residencies are not affected. */
@@ -9,7 +8,7 @@ export const deleteContact = implement(
   "residency.deleteContact",
   async ({ params, actor, store }) => {
     await store.inTransaction(async (tx) => {
-      const list = tx.collection<ContactDoc>(CONTACTS);
+      const list = contacts(tx);
       const contact = await findManagedContact(list, params.id, actor);
       await list.deleteOne({ _id: contact._id });
       if (contact.formerLogin) await eraseRecord(tx, contact);

@@ -1,8 +1,7 @@
 import { earlier } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { CONTACTS, findManagedBuilding } from "../../repository.ts";
+import { contacts, findManagedBuilding } from "../../repository.ts";
 import { dayOf } from "../../residencies/stay.ts";
-import type { ContactDoc } from "../contacts.ts";
 import { AGAIN_AFTER_MS, awaitedIn, inviteEach } from "../invitations.ts";
 
 /** Maximum number of invitations per call, limited by the transaction's deadline. */
@@ -14,7 +13,7 @@ export const inviteAll = implement(
     const { id, again = false, locale = null } = params;
     const { timeZone } = await findManagedBuilding(store.db, id, actor);
     return store.inTransaction(async (tx) => {
-      const list = tx.collection<ContactDoc>(CONTACTS);
+      const list = contacts(tx);
       const rested = {
         "invitation.sentAt": { $lte: earlier(tx.now, AGAIN_AFTER_MS) },
       };

@@ -1,19 +1,15 @@
 import { implement } from "#shared/domain/implement";
 import { placesOf } from "../../buildings/places.ts";
 import { AddressMissingError } from "../../errors.ts";
-import { CONTACTS, findManagedContact } from "../../repository.ts";
-import { type ContactDoc, viewContact } from "../contacts.ts";
+import { contacts, findManagedContact } from "../../repository.ts";
+import { viewContact } from "../contacts.ts";
 import { invite } from "../invitations.ts";
 
 export const inviteContact = implement(
   "residency.inviteContact",
   ({ params, actor, store }) =>
     store.inTransaction(async (tx) => {
-      const contact = await findManagedContact(
-        tx.collection<ContactDoc>(CONTACTS),
-        params.id,
-        actor,
-      );
+      const contact = await findManagedContact(contacts(tx), params.id, actor);
       if (contact.email === null) throw new AddressMissingError();
       const invited = await invite(tx, contact, {
         actorId: actor.userId,

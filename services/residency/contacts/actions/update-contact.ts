@@ -3,15 +3,9 @@ import { checkPhone } from "#shared/formats/phone";
 import { placesOf } from "../../buildings/places.ts";
 import { ContactEmptyError } from "../../errors.ts";
 import { publishListUpdated } from "../../events.ts";
-import { CONTACTS, contacts, findManagedContact } from "../../repository.ts";
+import { contacts, findManagedContact } from "../../repository.ts";
 import { checkOrder } from "../../residencies/stay.ts";
-import {
-  type ContactDoc,
-  contactKey,
-  refuseTwin,
-  stayOf,
-  viewContact,
-} from "../contacts.ts";
+import { contactKey, refuseTwin, stayOf, viewContact } from "../contacts.ts";
 import { correctContact } from "../correct-contact.ts";
 import { offerJob } from "../offers.ts";
 
@@ -29,7 +23,7 @@ export const updateContact = implement(
     if ("from" in changes || "to" in changes)
       checkOrder(stayOf({ ...known, ...changes }));
     return store.inTransaction(async (tx) => {
-      const list = tx.collection<ContactDoc>(CONTACTS);
+      const list = contacts(tx);
       const old = await findManagedContact(list, id, actor);
       const next = correctContact(old, changes);
       if (next.email === null && !next.name) throw new ContactEmptyError();

@@ -41,7 +41,6 @@ import {
   dropLater,
   fileLinks,
   findDocument,
-  REVISIONS,
   readLater,
   revisions,
   saveDocument,
@@ -79,7 +78,7 @@ async function addRevision(
 ) {
   const file = { ...facts, revision };
   const document: RevisionDoc = { _id: id, documentId, ...file, createdAt: tx.now };
-  await tx.collection<RevisionDoc>(REVISIONS).insertOne(document);
+  await revisions(tx).insertOne(document);
   const isWaiting = isReadable(facts);
   if (isWaiting) await tx.schedule(readLater({ documentId, fileId: id }));
   return {
@@ -91,7 +90,7 @@ async function addRevision(
 
 /** Reads a document to change it in the same transaction. @throws NotFoundError */
 async function documentOf(tx: Facts, id: string, actor: Actor): Promise<DocumentDoc> {
-  const document = await tx.collection<DocumentDoc>(DOCUMENTS).findOne({ _id: id });
+  const document = await documents(tx).findOne({ _id: id });
   if (!document || !isManagerOf(actor, document.buildingId))
     throw new NotFoundError("The document");
   return document;
@@ -112,7 +111,7 @@ export const createDocument = implement(
     await findManagedBuilding(store.db, buildingId, actor);
     const links = await fileLinks(store.db, now);
     return withFile({ store, upload, name }, async (tx, fileId, facts) => {
-      const all = tx.collection<DocumentDoc>(DOCUMENTS);
+      const all = documents(tx);
       const limit = { collection: DOCUMENTS, per: { buildingId }, most: MAX_DOCUMENTS };
       if (!(await hasRoom<DocumentDoc>(tx, limit)))
         throw new DocumentsFullError(MAX_DOCUMENTS);
@@ -180,10 +179,10 @@ export const deleteDocument = implement(
     store.inTransaction(async (tx) => {
       const document = await documentOf(tx, id, actor);
       checkVersion(document, ifMatch);
-      const files = tx.collection<RevisionDoc>(REVISIONS);
+      const files = revisions(tx);
       const all = await files.find({ documentId: id }).toArray();
       await files.deleteMany({ documentId: id });
-      await tx.collection<DocumentDoc>(DOCUMENTS).deleteOne({ _id: id });
+      await documents(tx).deleteOne({ _id: id });
       await tx.schedule(...dropLater(all.map(({ _id }) => _id)));
       publishDocumentDeleted(tx, document);
       return {};

@@ -3,8 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { showResidency } from "../../buildings/places.ts";
 import { stayOf } from "../../contacts/contacts.ts";
 import { AlreadyClaimedError } from "../../errors.ts";
-import type { ResidencyDoc } from "../../model.ts";
-import { findOpenUnit, RESIDENCIES } from "../../repository.ts";
+import { findOpenUnit, residencies } from "../../repository.ts";
 import { admit } from "../admit.ts";
 import { askedFor } from "../claims.ts";
 
@@ -16,9 +15,7 @@ export const addResident = implement(
     const unit = await findOpenUnit(store.db, id, actor);
     return store.inTransaction(async (tx) => {
       const { buildingId } = unit;
-      const known = await tx
-        .collection<ResidencyDoc>(RESIDENCIES)
-        .findOne({ userId, buildingId });
+      const known = await residencies(tx).findOne({ userId, buildingId });
       if (!known) throw new NotFoundError("A person with this userId in the building");
       const { old, asked } = await askedFor(tx, { userId, unit, relation });
       if (old && old.status !== "pending") throw new AlreadyClaimedError();

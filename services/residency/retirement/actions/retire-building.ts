@@ -6,8 +6,8 @@ import { isAdmin } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { BuildingRetiredError, NotRetiredError } from "../../errors.ts";
 import { publishBuildingStep } from "../../events.ts";
-import { type BuildingDoc, type UnitDoc, viewBuilding } from "../../model.ts";
-import { BUILDINGS, findManagedBuilding, UNITS } from "../../repository.ts";
+import { type BuildingDoc, viewBuilding } from "../../model.ts";
+import { buildings, findManagedBuilding, units } from "../../repository.ts";
 import { affectedBy, checkConfirmed, clear, openTickets } from "../affected.ts";
 
 type Transaction = Tx<"residency">;
@@ -16,8 +16,7 @@ async function unitsIn(
   tx: Transaction,
   buildingId: string,
 ): Promise<{ unitId: { $in: string[] } }> {
-  const found = await tx
-    .collection<UnitDoc>(UNITS)
+  const found = await units(tx)
     .find({ buildingId }, { projection: { _id: 1 } })
     .toArray();
   return { unitId: { $in: found.map(({ _id }) => _id) } };
@@ -28,7 +27,7 @@ async function read(
   id: string,
   ifMatch: number | undefined,
 ): Promise<BuildingDoc> {
-  const building = await tx.collection<BuildingDoc>(BUILDINGS).findOne({ _id: id });
+  const building = await buildings(tx).findOne({ _id: id });
   if (!building) throw new NotFoundError("The building");
   checkVersion(building, ifMatch);
   return building;
@@ -46,7 +45,7 @@ async function write(
     updatedAt: tx.now,
   };
   const { _id, ...fields } = next;
-  await tx.collection<BuildingDoc>(BUILDINGS).updateOne({ _id }, { $set: fields });
+  await buildings(tx).updateOne({ _id }, { $set: fields });
   return next;
 }
 
@@ -69,13 +68,11 @@ export const retireBuilding = implement(
       const building = await read(tx, _id, ifMatch);
       if (building.retiredAt) throw new BuildingRetiredError();
       // This write makes the transaction conflict with somebody moving in at the same moment.
-      await tx
-        .collection<UnitDoc & { entries?: number }>(UNITS)
-        .updateMany({ buildingId: _id }, { $inc: { entries: 1 } });
-      const units = await unitsIn(tx, _id);
-      checkConfirmed(await affectedBy(tx, units), params.affected);
+      await units(tx).updateMany({ buildingId: _id }, { $inc: { entries: 1 } });
+      const found = await unitsIn(tx, _id);
+      checkConfirmed(await affectedBy(tx, found), params.affected);
       const next = await write(tx, building, tx.now);
-      await clear(tx, units, _id, actor.userId);
+      await clear(tx, found, _id, actor.userId);
       publishBuildingStep(tx, "building.retired", next, actor.userId);
       return viewBuilding(next);
     });

@@ -7,13 +7,8 @@ import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { BuildingRetiredError, TimeZoneUnconfirmedError } from "../../errors.ts";
 import { publishBuildingUpdated } from "../../events.ts";
-import { type BuildingDoc, type ResidencyDoc, viewBuilding } from "../../model.ts";
-import {
-  BUILDINGS,
-  findManagedBuilding,
-  RESIDENCIES,
-  residencies,
-} from "../../repository.ts";
+import { viewBuilding } from "../../model.ts";
+import { buildings, findManagedBuilding, residencies } from "../../repository.ts";
 import { planStay } from "../../residencies/timers.ts";
 import { isConfirmed, openTickets } from "../../retirement/affected.ts";
 
@@ -57,7 +52,7 @@ export const changeTimeZone = implement(
     await findManagedBuilding(store.db, id, actor);
     const affected = await affectedBy(store.db, call, id);
     return store.inTransaction(async (tx) => {
-      const all = tx.collection<BuildingDoc>(BUILDINGS);
+      const all = buildings(tx);
       const old = await all.findOne({ _id: id });
       if (!old || old.retiredAt) throw new BuildingRetiredError();
       checkVersion(old, ifMatch);
@@ -67,7 +62,7 @@ export const changeTimeZone = implement(
       const next = { ...old, timeZone, version: old.version + 1, updatedAt: tx.now };
       const { _id, ...fields } = next;
       await all.updateOne({ _id }, { $set: fields });
-      const stays = tx.collection<ResidencyDoc>(RESIDENCIES).find(planned(id));
+      const stays = residencies(tx).find(planned(id));
       for (const stay of await stays.toArray()) await planStay(tx, stay, timeZone);
       publishBuildingUpdated(tx, next, actor.userId, ["timeZone"], old.timeZone);
       return viewBuilding(next);

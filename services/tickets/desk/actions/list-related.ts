@@ -2,7 +2,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { INCIDENTS, type IncidentDoc } from "../../incidents/incident.ts";
+import { incidents } from "../../incidents/incident.ts";
 import { loadDuplicates } from "../../merging/load-duplicates.ts";
 import { tickets } from "../../repository.ts";
 import { MAX_RELATED } from "../schemas.ts";
@@ -21,7 +21,7 @@ export const listDuplicates = implement("tickets.listDuplicates", async (context
 export const listIncidentTickets = implement(
   "tickets.listIncidentTickets",
   async ({ params: { id }, actor, store: { db } }) => {
-    const incident = await db.collection<IncidentDoc>(INCIDENTS).findOne({ _id: id });
+    const incident = await incidents(db).findOne({ _id: id });
     if (!incident || !isStaffOf(actor, incident.buildingId))
       throw new NotFoundError("The incident");
     const projection = { number: 1, title: 1, status: 1, updatedAt: 1 };

@@ -5,7 +5,7 @@ import { type Actor, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { ViewNotSharedError } from "../../errors.ts";
-import { maySee, seenBy, showView, VIEWS, type ViewDoc, views } from "../views.ts";
+import { maySee, seenBy, showView, type ViewDoc, views } from "../views.ts";
 
 /** @throws NotFoundError, ViewNotSharedError */
 function checkPlace(
@@ -41,7 +41,7 @@ export const createView = implement(
     };
     const shown = await showView(store.db, view, actor, now);
     return store.inTransaction(async (tx) => {
-      await tx.collection<ViewDoc>(VIEWS).insertOne(view);
+      await views(tx).insertOne(view);
       return shown;
     });
   },
@@ -68,7 +68,7 @@ export const listViews = implement(
  * NotFoundError
  */
 async function own(tx: Tx<"tickets">, id: string, actor: Actor): Promise<ViewDoc> {
-  const view = await tx.collection<ViewDoc>(VIEWS).findOne({ _id: id });
+  const view = await views(tx).findOne({ _id: id });
   const isTheirs =
     view &&
     (view.ownerId === actor.userId || (view.ownerId === null && maySee(actor, view)));
@@ -86,7 +86,7 @@ export const updateView = implement(
       const next = { ...view, ...changes, version: view.version + 1, updatedAt: tx.now };
       checkPlace(actor, next);
       const { _id, ...fields } = next;
-      await tx.collection<ViewDoc>(VIEWS).updateOne({ _id }, { $set: fields });
+      await views(tx).updateOne({ _id }, { $set: fields });
       return next;
     });
     return showView(store.db, saved, actor, now);
@@ -98,7 +98,7 @@ export const deleteView = implement(
   async ({ params: { id }, actor, store }) => {
     await store.inTransaction(async (tx) => {
       const { _id } = await own(tx, id, actor);
-      await tx.collection<ViewDoc>(VIEWS).deleteOne({ _id });
+      await views(tx).deleteOne({ _id });
     });
     return {};
   },

@@ -4,9 +4,9 @@ import { implement } from "#shared/domain/implement";
 import { checkSettings } from "../check.ts";
 import { recalculation } from "../recalculate.ts";
 import {
-  SERVICES,
   type ServiceDoc,
   serviceOf,
+  services,
   specialDays,
   usualService,
 } from "../service.ts";
@@ -35,12 +35,11 @@ export const updateService = implement("tickets.updateService", async (context) 
   // Administrators manage every building, so its existence must be checked.
   await call("residency.hoursOf", { buildingId: id });
   const saved = await store.inTransaction(async (tx) => {
-    const services = tx.collection<ServiceDoc>(SERVICES);
-    const before = (await services.findOne({ _id: id })) ?? usualService(id);
+    const before = (await services(tx).findOne({ _id: id })) ?? usualService(id);
     checkVersion(before, ifMatch);
     const next = { ...before, ...changes, version: before.version + 1 };
     const { _id, ...fields } = next;
-    await services.updateOne({ _id }, { $set: fields }, { upsert: true });
+    await services(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
     await tx.reschedule(recalculation(id));
     return next;
   });

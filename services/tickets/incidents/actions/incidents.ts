@@ -8,7 +8,6 @@ import { findPage } from "#shared/mongo/find-page";
 import { changeIncident, linkTo, resolveTickets } from "../change.ts";
 import {
   findIncident,
-  INCIDENTS,
   type IncidentDoc,
   incidents,
   seenIncidents,
@@ -67,7 +66,7 @@ export const createIncident = implement("tickets.createIncident", async (context
     ...stamp,
   };
   return store.inTransaction(async (tx) => {
-    await tx.collection<IncidentDoc>(INCIDENTS).insertOne(incident);
+    await incidents(tx).insertOne(incident);
     await linkTo(tx, incident, ticketIds, actor.userId);
     tx.publish(
       "incident.created",

@@ -12,7 +12,7 @@ import {
 import type { By } from "../../history.ts";
 import type { TicketDoc } from "../../model.ts";
 import { namesOfTickets } from "../../names.ts";
-import { saveTicket, TICKETS, tickets as ticketsIn } from "../../repository.ts";
+import { saveTicket, tickets, tickets as ticketsIn } from "../../repository.ts";
 import { FINAL } from "../../states.ts";
 import { stepTaken } from "../../steps.ts";
 import { findStandIns } from "../../teams/team.ts";
@@ -32,8 +32,7 @@ export const merge = implement("tickets.merge", async (context) => {
     known.filter(({ buildingId }) => isStaffOf(actor, buildingId)),
   );
   return store.inTransaction(async (tx) => {
-    const tickets = tx.collection<TicketDoc>(TICKETS);
-    const named = await tickets.find(asked).toArray();
+    const named = await tickets(tx).find(asked).toArray();
     const seen = new Map(
       named
         .filter((one) => isStaffOf(actor, one.buildingId))
@@ -44,7 +43,7 @@ export const merge = implement("tickets.merge", async (context) => {
       throw new NotFoundError("The ticket");
     checkVersion(main, ifMatch);
     checkMain(main);
-    const theirs = await tickets
+    const theirs = await tickets(tx)
       .find({
         "mergedInto.id": { $in: [id, ...duplicateIds] },
         status: { $nin: [...FINAL] },

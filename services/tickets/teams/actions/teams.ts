@@ -11,7 +11,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { CategoryTakenError, MemberNotStaffError } from "../../errors.ts";
 import { worksFor } from "../../works-for.ts";
 import type { AskedMember } from "../schemas.ts";
-import { type Member, TEAMS, type TeamDoc, teams, viewTeam } from "../team.ts";
+import { type Member, type TeamDoc, teams, viewTeam } from "../team.ts";
 
 /** Removes duplicates. @throws MemberNotStaffError */
 async function membersOf(
@@ -35,9 +35,7 @@ async function membersOf(
 async function save(tx: Tx<"tickets">, team: TeamDoc): Promise<void> {
   const { _id, ...fields } = team;
   try {
-    await tx
-      .collection<TeamDoc>(TEAMS)
-      .updateOne({ _id }, { $set: fields }, { upsert: true });
+    await teams(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
   } catch (error) {
     throw isDuplicateKey(error) ? new CategoryTakenError() : error;
   }
@@ -105,7 +103,7 @@ export const updateTeam = implement("tickets.updateTeam", async (context) => {
   };
   const names = await namesOf(context, peopleIn([{ ...known, ...changes }]));
   return store.inTransaction(async (tx) => {
-    const team = await managed(tx.collection<TeamDoc>(TEAMS), id, actor);
+    const team = await managed(teams(tx), id, actor);
     checkVersion(team, ifMatch);
     const next = { ...team, ...changes, version: team.version + 1, updatedAt: tx.now };
     await save(tx, next);
@@ -118,7 +116,7 @@ export const deleteTeam = implement(
   async ({ params: { id }, actor, store }) => {
     await managed(teams(store.db), id, actor);
     await store.inTransaction(
-      async (tx) => void (await tx.collection<TeamDoc>(TEAMS).deleteOne({ _id: id })),
+      async (tx) => void (await teams(tx).deleteOne({ _id: id })),
     );
     return {};
   },

@@ -1,0 +1,35 @@
+import type { Db } from "mongodb";
+import { dropIndexes } from "#backbone/support";
+import { attachments } from "./attachments.ts";
+import { deskIndexes } from "./desk/indexes.ts";
+import { history } from "./history.ts";
+import { comments, tickets } from "./repository.ts";
+
+/** Replaced by the desk's indexes. */
+const OLD_INDEXES = ["buildingId_1_status_1__id_-1"];
+
+export async function ensureIndexes(db: Db): Promise<void> {
+  await Promise.all([
+    tickets(db).createIndexes([
+      { key: { buildingId: 1, number: 1 }, unique: true },
+      { key: { assigneeId: 1, status: 1, _id: -1 } },
+      { key: { "mergedInto.id": 1 }, sparse: true },
+      { key: { "incident.id": 1 }, sparse: true },
+      ...deskIndexes,
+    ]),
+    history(db).createIndexes([
+      { key: { ticketId: 1, _id: -1 } },
+      { key: { actorId: 1 } },
+      { key: { peopleIds: 1 } },
+    ]),
+    attachments(db).createIndexes([
+      { key: { ticketId: 1, _id: -1 } },
+      { key: { uploaderId: 1 } },
+    ]),
+    comments(db).createIndexes([
+      { key: { ticketId: 1, _id: -1 } },
+      { key: { authorId: 1 } },
+    ]),
+  ]);
+  await dropIndexes(tickets(db), OLD_INDEXES);
+}
