@@ -142,15 +142,12 @@ export async function placePosts(db: Db): Promise<void> {
 }
 
 /** Updates the existing fields. */
-export async function save<D extends { _id: string }>(
+export async function saveContent(
   tx: Tx<"community">,
-  name: string,
-  doc: D,
+  type: ContentType,
+  { _id, ...fields }: ContentDoc,
 ): Promise<void> {
-  const { _id, ...fields } = doc;
-  await tx
-    .collection<{ _id: string }>(name)
-    .updateOne({ _id }, { $set: fields as object });
+  await tx.collection<ContentDoc>(CONTENT[type]).updateOne({ _id }, { $set: fields });
 }
 
 interface Contents {

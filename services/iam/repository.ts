@@ -3,6 +3,7 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
+import { save } from "#shared/mongo/save";
 import { EmailTakenError, LastAdminError } from "./errors.ts";
 import type { SessionDoc, UserDoc } from "./model.ts";
 
@@ -32,15 +33,7 @@ export async function changeUser(
   const user = await users(tx).findOne({ _id: id });
   if (!user) throw new NotFoundError("The user");
   checkVersion(user, expected);
-  const next: UserDoc = {
-    ...user,
-    ...change(user),
-    version: user.version + 1,
-    updatedAt: tx.now,
-  };
-  const { _id, ...fields } = next;
-  await users(tx).updateOne({ _id: id }, { $set: fields });
-  return next;
+  return save(tx, users, user, change(user));
 }
 
 /** Stores the new hash of the same password, unless the password was changed in the meantime. */

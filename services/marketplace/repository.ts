@@ -1,10 +1,10 @@
-import type { Db } from "mongodb";
+import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, DAY_S, NotFoundError } from "#backbone/basics";
 import { type Doc, makeIndexes } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { storedFiles } from "#shared/files/stored-files";
-import { declareCollection } from "#shared/mongo/collection";
+import { type DeclaredCollection, declareCollection } from "#shared/mongo/collection";
 import type { DocumentDoc } from "./documents/model.ts";
 import { ensureHistoryIndexes } from "./history.ts";
 import { claims } from "./jobs/claims.ts";
@@ -111,26 +111,24 @@ export async function findVisible<D extends Doc>(
   id: string,
   allowed: (doc: D) => boolean,
 ): Promise<D> {
-  const doc = (await db.collection<Doc>(collection).findOne({ _id: id })) as D | null;
+  const doc = (await collection(db).findOne({ _id: id } as Filter<D>)) as D | null;
   if (!doc || !allowed(doc)) throw new NotFoundError(name);
   return doc;
 }
 
 /** A kind of document with its collection and its name in error messages. */
 export interface Kind<D extends Doc> {
-  readonly collection: string;
+  readonly collection: DeclaredCollection<D>;
   readonly name: string;
-  /** Exists only for the type of the documents. Never read. */
-  readonly doc?: D;
 }
 export const PROVIDER: Kind<ProviderDoc> = {
-  collection: PROVIDERS,
+  collection: providers,
   name: "The provider",
 };
-export const LISTING: Kind<ListingDoc> = { collection: LISTINGS, name: "The listing" };
-export const QUOTE: Kind<QuoteDoc> = { collection: QUOTES, name: "The quote" };
-export const REVIEW: Kind<ReviewDoc> = { collection: REVIEWS, name: "The review" };
-export const JOB: Kind<JobDoc> = { collection: JOBS, name: "The job" };
+export const LISTING: Kind<ListingDoc> = { collection: listings, name: "The listing" };
+export const QUOTE: Kind<QuoteDoc> = { collection: quotes, name: "The quote" };
+export const REVIEW: Kind<ReviewDoc> = { collection: reviews, name: "The review" };
+export const JOB: Kind<JobDoc> = { collection: jobs, name: "The job" };
 
 export interface ChangeRequest {
   id: string;
@@ -146,16 +144,8 @@ export async function readForChange<D extends Doc & { version: number }>(
   { id, actor, ifMatch }: ChangeRequest,
   allowed: (doc: D, actor: Actor) => boolean,
 ): Promise<D> {
-  const doc = (await tx.collection<Doc>(collection).findOne({ _id: id })) as D | null;
+  const doc = (await collection(tx).findOne({ _id: id } as Filter<D>)) as D | null;
   if (!doc || !allowed(doc, actor)) throw new NotFoundError(name);
   checkVersion(doc, ifMatch);
   return doc;
-}
-
-export async function save<D extends Doc>(
-  tx: MarketTx,
-  { collection }: Kind<D>,
-  { _id, ...fields }: D,
-): Promise<void> {
-  await tx.collection<Doc>(collection).updateOne({ _id }, { $set: fields });
 }

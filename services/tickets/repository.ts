@@ -3,6 +3,7 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
+import { overwrite } from "#shared/mongo/save";
 import type { AttachmentDoc } from "./attachments.ts";
 import { deskOf } from "./desk/desk.ts";
 import { type By, entryOf, history } from "./history.ts";
@@ -64,8 +65,7 @@ export async function saveTicket(
   after: TicketDoc,
   by: By,
 ): Promise<void> {
-  const { _id, ...fields } = stored(after);
-  await tickets(tx).updateOne({ _id }, { $set: fields });
+  await overwrite(tx, tickets, stored(after));
   await remember(tx, before, after, by);
 }
 

@@ -43,10 +43,9 @@ export const canSee = (
 ): boolean => thing.ownerId === actor.userId || isStaffOf(actor, thing.buildingId);
 
 /** @throws IllegalThingStepError */
-export function step(thing: ThingDoc, to: ThingStatus, now: Date): ThingDoc {
+export function checkStep(thing: ThingDoc, to: ThingStatus): void {
   const legal = thingStates.steps[thing.status];
   if (!legal.includes(to)) throw new IllegalThingStepError(thing.status, to, legal);
-  return { ...thing, status: to, version: thing.version + 1, updatedAt: now };
 }
 
 export const viewThing = viewOf(ThingSchema);

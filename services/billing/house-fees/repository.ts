@@ -6,6 +6,7 @@ import { type Actor, isManagerOf } from "#shared/actor";
 import type { History } from "#shared/dated";
 import type { ResourceDoc } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
+import { save } from "#shared/mongo/save";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { Holder } from "./holders.ts";
@@ -91,12 +92,8 @@ export async function standingIn(
 }
 
 /** @returns the run with its next version */
-export async function saveRun(tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> {
-  const after = { ...run, version: run.version + 1, updatedAt: tx.now };
-  const { _id, ...fields } = after;
-  await runs(tx).updateOne({ _id }, { $set: fields });
-  return after;
-}
+export const saveRun = (tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> =>
+  save(tx, runs, run, {});
 
 /** @returns how many there were */
 export async function discardDrafts(

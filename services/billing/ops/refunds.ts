@@ -1,5 +1,6 @@
 /** The next step of a refund that has failed. */
 import type { Tx } from "#backbone";
+import { save } from "#shared/mongo/save";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { refunds } from "../card-payments/repository.ts";
 import { refundJob } from "../card-settlement/send-refund.ts";
@@ -10,17 +11,7 @@ export async function changed(
   before: RefundDoc,
   changes: Pick<RefundDoc, "status"> & Partial<RefundDoc>,
 ): Promise<RefundDoc> {
-  const after = {
-    ...before,
-    ...changes,
-    failure: null,
-    ref: null,
-    version: before.version + 1,
-    updatedAt: tx.now,
-  };
-  const { _id, ...fields } = after;
-  await refunds(tx).updateOne({ _id }, { $set: fields });
-  return after;
+  return save(tx, refunds, before, { ...changes, failure: null, ref: null });
 }
 
 /** Starts a new attempt, which has a new idempotency key at the provider. */

@@ -1,4 +1,5 @@
 import type { Tx } from "#backbone";
+import { overwrite } from "#shared/mongo/save";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { postReturned } from "./entries.ts";
 import { afterRefunds } from "./model.ts";
@@ -12,8 +13,7 @@ export async function reduceEarning(
   const before = await earnings(tx).findOne({ paymentId: payment._id });
   const after = before && afterRefunds(before, payment, tx.now);
   if (!after || after === before) return;
-  const { _id, ...fields } = after;
-  await earnings(tx).updateOne({ _id }, { $set: fields });
+  await overwrite(tx, earnings, after);
   if (before.status !== "payable" && before.status !== "paid_out") return;
   const back = {
     amount: before.amount - after.amount,

@@ -5,6 +5,7 @@
 import { DateTime } from "luxon";
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { AppError } from "#backbone/basics";
+import { save } from "#shared/mongo/save";
 import { claimSpan, retryOnConflict } from "../bookings/book.ts";
 import { type ClaimDoc, movedClaim } from "../bookings/claims.ts";
 import { drop } from "../bookings/decisions.ts";
@@ -88,12 +89,9 @@ async function shiftResource(
   resourceId: string,
   timeZone: string,
 ): Promise<void> {
-  const all = resources(tx);
-  const old = await all.findOne({ _id: resourceId });
+  const old = await resources(tx).findOne({ _id: resourceId });
   if (!old || old.timeZone === timeZone) return;
-  const resource = { ...old, timeZone, version: old.version + 1, updatedAt: tx.now };
-  const { _id, ...fields } = resource;
-  await all.updateOne({ _id }, { $set: fields });
+  const resource = await save(tx, resources, old, { timeZone });
   publishResource(tx, resource);
   const shift = (span: Span): Span => onOtherClock(span, old.timeZone, timeZone);
   const booked = await bookings(tx)

@@ -3,9 +3,10 @@
  * versions of a text are ignored.
  */
 import { type HandlersOf, SLOW } from "#backbone";
+import { overwrite } from "#shared/mongo/save";
 import { type ContentType, withSummary } from "../model.ts";
 import { suspect } from "../moderation/steps.ts";
-import { CONTENT, comments, loadContent, save } from "../repository.ts";
+import { CONTENT, comments, loadContent, posts } from "../repository.ts";
 
 const isContent = (type: string): type is ContentType => type in CONTENT;
 
@@ -40,9 +41,9 @@ export const onAi = {
       const ids = sources.map(({ id }) => id);
       const gone = { _id: { $in: ids }, status: { $ne: "visible" as const } };
       if ((await comments(tx).countDocuments(gone)) > 0) return;
-      await save(
+      await overwrite(
         tx,
-        CONTENT.post,
+        posts,
         withSummary(post, { text: summary, sources, provider, model }, tx.now),
       );
     },

@@ -2,6 +2,7 @@
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { overwrite } from "#shared/mongo/save";
 import { publishCase, publishStatus } from "../events.ts";
 import {
   type CommentDoc,
@@ -10,7 +11,7 @@ import {
   type ContentType,
   step,
 } from "../model.ts";
-import { CASES, CONTENT, cases, flags, posts, save } from "../repository.ts";
+import { cases, flags, posts, saveContent } from "../repository.ts";
 import {
   type CaseDoc,
   caseKey,
@@ -46,7 +47,7 @@ export async function saveStep(
   after: ContentDoc,
   actorId: string,
 ): Promise<void> {
-  await save(tx, CONTENT[contentType], after);
+  await saveContent(tx, contentType, after);
   publishStatus(tx, contentType, before, after, actorId);
   if (contentType === "comment" && after.status !== "visible")
     await dropSummaryWith(tx, after as CommentDoc);
@@ -75,7 +76,7 @@ export async function suspect<D extends ContentDoc>(
 ): Promise<D> {
   const subject = { contentType, contentId: doc._id };
   const old = await cases(tx).findOne({ open: caseKey(subject) });
-  if (old) await save(tx, CASES, moreOf(old, doc, reasons, tx.now));
+  if (old) await overwrite(tx, cases, moreOf(old, doc, reasons, tx.now));
   else {
     const fresh = newCase(newId(), subject, doc, { source, reasons }, tx.now);
     await cases(tx).insertOne(fresh);

@@ -10,7 +10,7 @@ import type {
   RevisionDoc,
 } from "../model.ts";
 import { dropSummaryWith } from "../moderation/steps.ts";
-import { CONTENT, revisions, save } from "../repository.ts";
+import { revisions, saveContent } from "../repository.ts";
 
 export async function saveEdit(
   tx: Tx<"community">,
@@ -31,6 +31,6 @@ export async function saveEdit(
     replacedAt: tx.now,
   };
   await revisions(tx).insertOne(old);
-  await save(tx, CONTENT[contentType], after);
+  await saveContent(tx, contentType, after);
   if (contentType === "comment") await dropSummaryWith(tx, after as CommentDoc);
 }

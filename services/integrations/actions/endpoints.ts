@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { save } from "#shared/mongo/save";
 import { backerOf, ownedBy } from "../backing.ts";
 import { WebhookUrlError } from "../errors.ts";
 import {
@@ -69,17 +70,14 @@ export const updateEndpoint = implement(
       const disabledBecause =
         status === "active" ? null : (before.disabledBecause ?? "by_hand");
       const isRedirected = (changes.url ?? before.url) !== before.url;
-      const next = {
+      const after = await save(tx, endpoints, before, {
         ...changes,
         ...(isRedirected && ownedBy(actor)),
         // Whoever enables an endpoint answers for it as it is.
         ...(changes.status === "active" && { ...ownedBy(actor), secretBy: null }),
         disabledBecause,
-        version: before.version + 1,
-        updatedAt: tx.now,
-      };
-      await endpoints(tx).updateOne({ _id: id }, { $set: next });
-      return viewEndpoint({ ...before, ...next });
+      });
+      return viewEndpoint(after);
     });
   },
 );
@@ -91,15 +89,12 @@ export const rotateSecret = implement(
     return store.inTransaction(async (tx) => {
       const before = await endpoints(tx).findOne({ _id: id });
       if (!before) throw new NotFoundError("The webhook endpoint");
-      checkVersion(before, ifMatch);
-      const next = {
+      const changes = {
         ...rotated(before, newSecret(), tx.now),
         secretBy: backerOf(actor),
-        version: before.version + 1,
-        updatedAt: tx.now,
       };
-      await endpoints(tx).updateOne({ _id: id }, { $set: next });
-      return { ...viewEndpoint({ ...before, ...next }), secret: next.secret };
+      const after = await save(tx, endpoints, before, changes, ifMatch);
+      return { ...viewEndpoint(after), secret: changes.secret };
     });
   },
 );

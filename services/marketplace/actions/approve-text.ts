@@ -2,10 +2,18 @@
 
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { overwrite } from "#shared/mongo/save";
 import { publishListing, publishVisibility } from "../listings/events.ts";
 import { approve, isJudge, viewListing } from "../listings/model.ts";
 import { ProviderElsewhereError } from "../providers/errors.ts";
-import { LISTING, providers, REVIEW, readForChange, save } from "../repository.ts";
+import {
+  LISTING,
+  listings,
+  providers,
+  REVIEW,
+  readForChange,
+  reviews,
+} from "../repository.ts";
 import { publishReviewVisibility } from "../reviews/events.ts";
 import { approve as approveText, viewReview } from "../reviews/model.ts";
 import { refreshStars } from "../reviews/stars.ts";
@@ -21,7 +29,7 @@ export const approveListing = implement(
       if (!before.buildingIds.every((one) => isManagerOf(actor, one)))
         throw new ProviderElsewhereError();
       const after = approve(before, provider, tx.now);
-      await save(tx, LISTING, after);
+      await overwrite(tx, listings, after);
       publishListing(tx, before, after);
       publishVisibility(tx, after, actor.userId);
       return viewListing(after, actor);
@@ -37,7 +45,7 @@ export const approveReview = implement(
       const before = await readForChange(tx, REVIEW, { id, actor, ifMatch }, manages);
       const after = approveText(before, tx.now);
       if (after === before) return viewReview(before);
-      await save(tx, REVIEW, after);
+      await overwrite(tx, reviews, after);
       await publishReviewVisibility(tx, after, actor.userId);
       await refreshStars(tx, after.providerId);
       return viewReview(after);

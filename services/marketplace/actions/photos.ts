@@ -10,6 +10,7 @@ import { serveFile } from "#shared/files/serve";
 import { readAll } from "#shared/files/stream";
 import { findPage } from "#shared/mongo/find-page";
 import { hasRoom } from "#shared/mongo/limits";
+import { save } from "#shared/mongo/save";
 import { TooManyPhotosError } from "../listings/errors.ts";
 import { canSee, type ListingDoc } from "../listings/model.ts";
 import {
@@ -25,9 +26,9 @@ import { checkOwner } from "../providers/model.ts";
 import {
   findVisible,
   LISTING,
+  listings,
   type MarketTx,
   readForChange,
-  save,
 } from "../repository.ts";
 
 const seenBy = (actor: Actor) => (listing: ListingDoc) => canSee(listing, actor);
@@ -59,11 +60,7 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
         { id: listingId, actor, ifMatch },
         canSee,
       );
-      await save(tx, LISTING, {
-        ...before,
-        version: before.version + 1,
-        updatedAt: tx.now,
-      });
+      await save(tx, listings, before, {});
       const all = photos(tx);
       const limit = { collection: PHOTOS, per: { listingId }, most: MAX_PHOTOS };
       if (!(await hasRoom<PhotoDoc>(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);

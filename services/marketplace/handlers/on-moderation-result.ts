@@ -1,15 +1,8 @@
 import { type HandlersOf, SLOW } from "#backbone";
+import { overwrite } from "#shared/mongo/save";
 import { publishListing, publishVisibility } from "../listings/events.ts";
 import { doubt } from "../listings/model.ts";
-import {
-  LISTING,
-  listings,
-  type MarketTx,
-  providers,
-  REVIEW,
-  reviews,
-  save,
-} from "../repository.ts";
+import { listings, type MarketTx, providers, reviews } from "../repository.ts";
 import { publishReviewVisibility } from "../reviews/events.ts";
 import { doubt as doubtReview } from "../reviews/model.ts";
 import { refreshStars } from "../reviews/stars.ts";
@@ -20,7 +13,7 @@ async function hideListing(tx: MarketTx, _id: string, revision: number): Promise
   const provider = before && (await providers(tx).findOne({ _id: before.providerId }));
   const after = provider && doubt(before, provider, revision, tx.now);
   if (!after) return;
-  await save(tx, LISTING, after);
+  await overwrite(tx, listings, after);
   publishListing(tx, before, after);
   publishVisibility(tx, after, SYSTEM);
 }
@@ -29,7 +22,7 @@ async function hideReview(tx: MarketTx, _id: string): Promise<void> {
   const before = await reviews(tx).findOne({ _id });
   if (!before || before.flagged) return;
   const after = doubtReview(before, tx.now);
-  await save(tx, REVIEW, after);
+  await overwrite(tx, reviews, after);
   await publishReviewVisibility(tx, after, SYSTEM);
   if (before.status === "shown") await refreshStars(tx, before.providerId);
 }

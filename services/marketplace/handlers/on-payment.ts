@@ -2,19 +2,12 @@
 
 import type { HandlersOf } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
+import { save } from "#shared/mongo/save";
 import { stepJob } from "../jobs/change.ts";
 import { book, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/events.ts";
 import { objectionIn } from "../providers/objections.ts";
-import {
-  JOB,
-  jobs,
-  type MarketTx,
-  providers,
-  QUOTE,
-  quotes,
-  save,
-} from "../repository.ts";
+import { jobs, type MarketTx, providers, quotes } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 
 type Paid = PayloadOf<"payment.succeeded">;
@@ -44,12 +37,7 @@ export const onPayment = {
     handle: async ({ payload }, tx) => {
       const job = await waitingFor(tx, payload);
       if (!job || job.paymentId !== null) return;
-      await save(tx, JOB, {
-        ...job,
-        paymentId: payload.paymentId,
-        version: job.version + 1,
-        updatedAt: tx.now,
-      });
+      await save(tx, jobs, job, { paymentId: payload.paymentId });
     },
   },
   "payment.succeeded": {
@@ -67,12 +55,9 @@ export const onPayment = {
       await stepJob(tx, job, book(job, payload.paymentId, tx.now), SYSTEM);
       const quote = await quotes(tx).findOne({ _id: job.quoteId });
       if (quote)
-        await save(tx, QUOTE, {
-          ...quote,
+        await save(tx, quotes, quote, {
           booked: true,
           forBuilding: job.forBuilding === true,
-          version: quote.version + 1,
-          updatedAt: tx.now,
         });
     },
   },
@@ -89,13 +74,7 @@ export const onPayment = {
     handle: async ({ payload }, tx) => {
       const { subject, paymentId, status: chargeback } = payload;
       const job = await jobs(tx).findOne({ quoteId: subject.id, paymentId });
-      if (job)
-        await save(tx, JOB, {
-          ...job,
-          chargeback,
-          version: job.version + 1,
-          updatedAt: tx.now,
-        });
+      if (job) await save(tx, jobs, job, { chargeback });
     },
   },
   "refund.issued": {
@@ -105,12 +84,7 @@ export const onPayment = {
       const job = await jobs(tx).findOne({ quoteId: subject.id, paymentId });
       if (!job) return;
       const refundedAmount = job.refundedAmount + amount;
-      await save(tx, JOB, {
-        ...job,
-        refundedAmount,
-        version: job.version + 1,
-        updatedAt: tx.now,
-      });
+      await save(tx, jobs, job, { refundedAmount });
     },
   },
 } satisfies HandlersOf<"marketplace">;

@@ -1,9 +1,10 @@
 /** Changes of jobs: read, decide, write, publish. */
 
 import { type JobKind, untilDone } from "#backbone";
+import { overwrite } from "#shared/mongo/save";
 import { recordStep } from "../history.ts";
 import { releaseQuote } from "../quotes/change.ts";
-import { JOB, jobs, type MarketTx, quotes, save } from "../repository.ts";
+import { jobs, type MarketTx, quotes } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import { claimHours, freeHours } from "./claims.ts";
 import { cancel } from "./decisions.ts";
@@ -30,7 +31,7 @@ export async function stepJob(
   after: JobDoc,
   actorId: string,
 ): Promise<void> {
-  await save(tx, JOB, after);
+  await overwrite(tx, jobs, after);
   await recordStep(tx, after, actorId);
   publishJobStep(tx, before, after, actorId);
   await setJobTimer(tx, after);
@@ -48,7 +49,7 @@ export async function moveJob(tx: MarketTx, job: JobDoc, actorId: string): Promi
     await freeHours(tx, job);
     await claimHours(tx, job);
   }
-  await save(tx, JOB, job);
+  await overwrite(tx, jobs, job);
   await recordStep(tx, job, actorId, job.proposal ? "move_proposed" : "moved");
   publishMove(tx, job, actorId);
   await setJobTimer(tx, job);

@@ -26,12 +26,12 @@ export async function enrolProvider(
   if (worksIn(provider).includes(buildingId)) return provider;
   if (provider.status === "suspended") throw new ProviderSuspendedError();
   if (objectionIn(provider, buildingId)) throw new ProviderNotAdmittedError();
-  async function save(after: ProviderDoc): Promise<void> {
+  async function advance(after: ProviderDoc): Promise<void> {
     await saveProvider(tx, provider, after, manager.userId);
     provider = after;
   }
   if (!provider.buildingIds.includes(buildingId))
-    await save(
+    await advance(
       changeProfile(
         provider,
         { buildingIds: [...provider.buildingIds, buildingId] },
@@ -39,10 +39,10 @@ export async function enrolProvider(
       ),
     );
   if (provider.status === "draft" || provider.status === "rejected")
-    await save(step(provider, "pending_review", null, tx.now));
+    await advance(step(provider, "pending_review", null, tx.now));
   if (provider.status === "pending_review")
-    await save(step(provider, "verified", null, tx.now));
-  await save(admit(provider, buildingId, manager, tx.now));
+    await advance(step(provider, "verified", null, tx.now));
+  await advance(admit(provider, buildingId, manager, tx.now));
   return provider;
 }
 

@@ -2,9 +2,10 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { aggregateOf } from "#shared/fields";
+import { overwrite, save } from "#shared/mongo/save";
 import { publishListing } from "../listings/events.ts";
 import { placed } from "../listings/model.ts";
-import { LISTING, listings, type MarketTx, PROVIDER, save } from "../repository.ts";
+import { listings, type MarketTx, providers } from "../repository.ts";
 import { viewRating, worksIn } from "./model.ts";
 import { objectionIn } from "./objections.ts";
 import type { ProviderDoc } from "./provider.ts";
@@ -42,7 +43,7 @@ export async function saveProvider(
   actorId: string,
 ): Promise<void> {
   if (after === before) return;
-  await save(tx, PROVIDER, after);
+  await overwrite(tx, providers, after);
   const { _id: providerId, userId, name, version } = after;
   const buildingIds = worksIn(after);
   const formerBuildingIds = after.everIds.filter((id) => !buildingIds.includes(id));
@@ -113,8 +114,7 @@ async function placeListings(tx: MarketTx, provider: ProviderDoc): Promise<void>
   for (const listing of await listings(tx).find(own).toArray()) {
     const moved = placed(listing, provider);
     if (isDeepStrictEqual(moved, listing)) continue;
-    const after = { ...moved, version: listing.version + 1, updatedAt: tx.now };
-    await save(tx, LISTING, after);
+    const after = await save(tx, listings, listing, moved);
     publishListing(tx, listing, after);
   }
 }

@@ -1,8 +1,9 @@
 /** Changes of quotes: read, decide, write, publish. */
 
 import { type JobKind, untilDone } from "#backbone";
+import { overwrite } from "#shared/mongo/save";
 import { recordStep } from "../history.ts";
-import { type MarketTx, QUOTE, quotes, save } from "../repository.ts";
+import { type MarketTx, quotes } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 import { closeRival, dueOf, expire, release, reopenRival } from "./decisions.ts";
 import { publishQuoteStep } from "./events.ts";
@@ -16,7 +17,7 @@ interface Data {
 
 /** Saves a quote and replaces its timer. A quote that has ended has none. */
 export async function saveQuote(tx: MarketTx, quote: QuoteDoc): Promise<void> {
-  await save(tx, QUOTE, quote);
+  await overwrite(tx, quotes, quote);
   await setQuoteTimer(tx, quote);
 }
 

@@ -1,5 +1,6 @@
 /** Publishes reviews and updates the provider's average. */
 import { type JobKind, untilDone } from "#backbone";
+import { overwrite } from "#shared/mongo/save";
 import { type MarketTx, reviews } from "../repository.ts";
 import { show } from "./model.ts";
 import { refreshStars } from "./stars.ts";
@@ -14,8 +15,7 @@ interface Data {
 export async function showReviews(tx: MarketTx, jobId: string): Promise<void> {
   for (const before of await reviews(tx).find({ jobId, status: "waiting" }).toArray()) {
     const after = show(before, tx.now);
-    const { _id, ...fields } = after;
-    await reviews(tx).updateOne({ _id }, { $set: fields });
+    await overwrite(tx, reviews, after);
     if (after.status === "shown" && after.side === "customer")
       await refreshStars(tx, after.providerId);
   }

@@ -12,10 +12,13 @@ export interface DeclaredCollection<T extends Document> {
   (db: Db): Collection<T>;
   /** For a function that reads both inside and outside of transactions. */
   (source: DbOrTx): Pick<SessionCollection<T>, "find" | "findOne">;
+  readonly collectionName: string;
 }
 
 /** `const tickets = declareCollection<TicketDoc>("tickets")` gives `tickets(tx)` and `tickets(db)`. */
-export const declareCollection = <T extends Document>(
-  name: string,
-): DeclaredCollection<T> =>
-  ((source: Db) => source.collection(name)) as DeclaredCollection<T>;
+export function declareCollection<T extends Document>(
+  collectionName: string,
+): DeclaredCollection<T> {
+  const open = (source: Db): unknown => source.collection(collectionName);
+  return Object.assign(open, { collectionName }) as DeclaredCollection<T>;
+}

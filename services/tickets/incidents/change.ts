@@ -3,6 +3,7 @@
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
+import { save } from "#shared/mongo/save";
 import { IncidentResolvedError } from "../errors.ts";
 import { dueStep } from "../model.ts";
 import { saveTicket, tickets } from "../repository.ts";
@@ -26,15 +27,7 @@ export async function changeIncident(
     throw new NotFoundError("The incident");
   checkVersion(incident, ifMatch);
   if (incident.status === "resolved") throw new IncidentResolvedError();
-  const next = {
-    ...incident,
-    ...changes,
-    version: incident.version + 1,
-    updatedAt: tx.now,
-  };
-  const { _id, ...fields } = next;
-  await incidents(tx).updateOne({ _id }, { $set: fields });
-  return next;
+  return save(tx, incidents, incident, changes);
 }
 
 /** @throws NotFoundError for a ticket of another building */

@@ -1,7 +1,8 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { save } from "#shared/mongo/save";
 import { publishStep } from "../events.ts";
-import { canSee, step, viewThing } from "../model.ts";
+import { canSee, checkStep, viewThing } from "../model.ts";
 import { things } from "../repository.ts";
 
 /** If two requests finish it at once, the second transaction starts again and finds it done. */
@@ -10,9 +11,8 @@ export const finish = implement("things.finish", ({ params, actor, ifMatch, stor
     const before = await things(tx).findOne({ _id: params.id });
     if (!before || !canSee(actor, before)) throw new NotFoundError("The thing");
     checkVersion(before, ifMatch);
-    const after = step(before, "done", tx.now);
-    const { _id, ...fields } = after;
-    await things(tx).updateOne({ _id }, { $set: fields });
+    checkStep(before, "done");
+    const after = await save(tx, things, before, { status: "done" });
     publishStep(tx, before, after, actor.userId);
     return viewThing(after);
   }),

@@ -1,6 +1,7 @@
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { save } from "#shared/mongo/save";
 import { publishCorrection } from "../../basics/audit.ts";
 import { checkPlausibleDay, checkPlausibleTerm } from "../../basics/plausible-days.ts";
 import { PeriodBackwardsError, TaxRateError } from "../../invoices/errors.ts";
@@ -53,23 +54,18 @@ export const updatePlan = implement(
     if (amountFrom) checkPlausibleDay("/amountFrom", amountFrom, now);
     if (amountFrom && changes.amount === undefined) throw new AmountMissingError();
     return store.inTransaction(async (tx) => {
-      const collection = plans(tx);
-      const plan = await collection.findOne({ _id: id });
+      const plan = await plans(tx).findOne({ _id: id });
       if (!plan) throw new NotFoundError("The charge plan");
       checkVersion(plan, ifMatch);
       const day = amountFrom && parsePeriod(plan, amountFrom, "/amountFrom").from;
-      const after = {
-        ...plan,
+      const { from, to } = { ...plan, ...changes };
+      if (to !== null && to < from) throw new PeriodBackwardsError();
+      const after = await save(tx, plans, plan, {
         ...changes,
         ...(day
           ? { earlierRates: keepRatesBefore(plan, day) }
           : keepFormerAmount(plan, changes.amount)),
-        version: plan.version + 1,
-        updatedAt: tx.now,
-      };
-      if (after.to !== null && after.to < after.from) throw new PeriodBackwardsError();
-      const { _id, ...fields } = after;
-      await collection.updateOne({ _id }, { $set: fields });
+      });
       if (after.automatic !== plan.automatic || after.to !== plan.to) {
         const { house } = await findSettings(tx, plan.buildingId);
         await followPlan(tx, after, house.timeZone);

@@ -1,5 +1,6 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { save } from "#shared/mongo/save";
 import { publishCorrection } from "../../basics/audit.ts";
 import { checkPlausibleDay } from "../../basics/plausible-days.ts";
 import { PlanNotDueError, UnitUnknownError } from "../errors.ts";
@@ -24,13 +25,12 @@ export const putUnitAmounts = implement(
       const span = parsePeriod(plan, period);
       if (!windowOf(plan, span)) throw new PlanNotDueError(plan.from, plan.to);
       const unitAmounts = setUnitAmounts(plan.unitAmounts ?? [], span.from, amounts);
-      const changes = { unitAmounts, version: plan.version + 1, updatedAt: tx.now };
-      await plans(tx).updateOne({ _id }, { $set: changes });
+      const after = await save(tx, plans, plan, { unitAmounts });
       publishCorrection(tx, "unit_amounts_set", plan, {
         day: span.from,
         count: amounts.size,
       });
-      return viewPlan({ ...plan, ...changes });
+      return viewPlan(after);
     });
   },
 );

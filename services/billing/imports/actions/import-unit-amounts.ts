@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { save } from "#shared/mongo/save";
 import { inWorker } from "#shared/workers/pool";
 import { publishCorrection } from "../../basics/audit.ts";
 import { checkPlausibleDay } from "../../basics/plausible-days.ts";
@@ -63,10 +64,7 @@ export const importUnitAmounts = implement(
         }));
       if (!dryRun) await saveLayout(tx, plan.buildingId, "amounts", sheet.layout);
       if (!dryRun && !isDeepStrictEqual(unitAmounts, plan.unitAmounts ?? [])) {
-        await plans(tx).updateOne(
-          { _id },
-          { $set: { unitAmounts, version: plan.version + 1, updatedAt: tx.now } },
-        );
+        await save(tx, plans, plan, { unitAmounts });
         publishCorrection(tx, "unit_amounts_imported", plan, {
           day,
           count: changes.length,

@@ -2,6 +2,7 @@ import { checkVersion, DAY_MS, later, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
+import { overwrite } from "#shared/mongo/save";
 import { publishResource } from "../../events.ts";
 import { checkCurrency, resources } from "../../repository.ts";
 import { offerFreed } from "../../waiting/freed.ts";
@@ -18,16 +19,14 @@ export const updateResource = implement("booking.updateResource", async (context
       await askAffected(context, known, changeBookable(known, changes, now), now);
   }
   return store.inTransaction(async (tx) => {
-    const collection = resources(tx);
-    const old = await collection.findOne({ _id: id });
+    const old = await resources(tx).findOne({ _id: id });
     if (!old || !isManagerOf(actor, old.buildingId))
       throw new NotFoundError("The resource");
     checkVersion(old, ifMatch);
     const next = changeBookable(old, changes, tx.now);
     await settleAffected(tx, old, next, { affected, reason });
     await checkCurrency(tx, next);
-    const { _id, ...fields } = next;
-    await collection.updateOne({ _id }, { $set: fields });
+    await overwrite(tx, resources, next);
     publishResource(tx, next);
     // People on the waiting list may benefit from more places or hours.
     const ahead = later(tx.now, next.daysAhead * DAY_MS);

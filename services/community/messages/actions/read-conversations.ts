@@ -2,13 +2,8 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import {
-  CONVERSATIONS,
-  conversations,
-  directoryOf,
-  messages,
-  save,
-} from "../../repository.ts";
+import { overwrite } from "#shared/mongo/save";
+import { conversations, directoryOf, messages } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
 import { type ConversationDoc, viewConversation, withRead } from "../conversations.ts";
 
@@ -65,7 +60,7 @@ export const readConversation = implement(
       };
       const unread = upTo === undefined ? 0 : await messages(tx).countDocuments(later);
       const read = withRead(old, userId, unread, tx.now);
-      await save(tx, CONVERSATIONS, read);
+      await overwrite(tx, conversations, read);
       return viewConversation(read, people, userId);
     });
   },

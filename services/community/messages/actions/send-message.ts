@@ -1,17 +1,11 @@
 import type { Tx } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { overwrite } from "#shared/mongo/save";
 import { publishMessage } from "../../events.ts";
 import { attachFiles } from "../../files/files.ts";
 import { type MessageDoc, newMessage } from "../../model.ts";
-import {
-  blockedAmong,
-  CONVERSATIONS,
-  conversations,
-  directoryOf,
-  messages,
-  save,
-} from "../../repository.ts";
+import { blockedAmong, conversations, directoryOf, messages } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
 import { viewMessage } from "../../views.ts";
 import { inVoice, raiseVoice } from "../../writing-limits/speak.ts";
@@ -44,7 +38,11 @@ export const sendMessage = implement(
         ...(attached.length > 0 && { files: attached }),
       };
       await messages(tx).insertOne(message);
-      await save(tx, CONVERSATIONS, withMessage(old, message._id, recipientIds, tx.now));
+      await overwrite(
+        tx,
+        conversations,
+        withMessage(old, message._id, recipientIds, tx.now),
+      );
       publishMessage(tx, message, userId);
       return viewMessage(message, people, true);
     };

@@ -2,7 +2,7 @@ import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { type ContentDoc, step } from "../../model.ts";
-import { CONTENT, cases, loadContent, save } from "../../repository.ts";
+import { cases, loadContent, saveContent } from "../../repository.ts";
 import { type Decision, decide, OUTCOMES, viewCase } from "../moderation.ts";
 import { closeFlags, saveDecided, saveStep } from "../steps.ts";
 
@@ -21,8 +21,7 @@ export const decideCase = implement(
       const before = await loadContent(tx, old.contentType, old.contentId);
       if (before) {
         const after = judged(before, decision, tx.now);
-        if (after.status === before.status)
-          await save(tx, CONTENT[old.contentType], after);
+        if (after.status === before.status) await saveContent(tx, old.contentType, after);
         else await saveStep(tx, old.contentType, before, after, actor.userId);
       }
       await closeFlags(tx, old, OUTCOMES[decision].flags);

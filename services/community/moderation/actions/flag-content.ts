@@ -11,7 +11,7 @@ import {
 } from "../../errors.ts";
 import { publishFlag } from "../../events.ts";
 import type { ContentType } from "../../model.ts";
-import { CONTENT, flags, loadContent, save } from "../../repository.ts";
+import { flags, loadContent, saveContent } from "../../repository.ts";
 import { findContent } from "../../texts/access.ts";
 import {
   type FlagDoc,
@@ -54,7 +54,7 @@ async function flagContent(
     if (await flags(tx).findOne({ open: flag.open as string }))
       throw new AlreadyFlaggedError();
     const flagged = { ...found, flagScore: found.flagScore + weight };
-    await save(tx, CONTENT[contentType], flagged);
+    await saveContent(tx, contentType, flagged);
     await flags(tx).insertOne(flag);
     publishFlag(tx, flag, reporterId, flagged.flagScore);
     await suspect(tx, contentType, flagged, { source: "flags", reasons: [reason] });

@@ -2,18 +2,12 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { overwrite } from "#shared/mongo/save";
 import { publishMentions, publishPost } from "../../events.ts";
 import { edit, type PostDoc, type Text } from "../../model.ts";
 import { reconsider } from "../../moderation/steps.ts";
 import { checkKind } from "../../notices/notices.ts";
-import {
-  CONTENT,
-  directoryOf,
-  loadContent,
-  posts,
-  save,
-  viewerOf,
-} from "../../repository.ts";
+import { directoryOf, loadContent, posts, viewerOf } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { saveEdit } from "../../texts/editing.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
@@ -33,7 +27,7 @@ async function editPost(
   const after = edit(before, { ...changes, summary: null }, actor, tx.now);
   // The post is not published yet, so it has no readers.
   if (after.publishAt) {
-    await save(tx, CONTENT.post, after);
+    await overwrite(tx, posts, after);
     return after;
   }
   await saveEdit(tx, "post", before, after);

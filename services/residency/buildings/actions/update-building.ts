@@ -1,7 +1,8 @@
-import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
+import { ForbiddenError, NotFoundError } from "#backbone/basics";
 import { isAdmin, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { compileCheckChanged } from "#shared/domain/or-stored";
+import { save } from "#shared/mongo/save";
 import { residency } from "../../contract.ts";
 import { BuildingRetiredError } from "../../errors.ts";
 import { publishBuildingUpdated } from "../../events.ts";
@@ -29,22 +30,13 @@ export const updateBuilding = implement(
       await checkManager(call, changes.managerId);
     }
     return store.inTransaction(async (tx) => {
-      const collection = buildings(tx);
-      const building = await collection.findOne({ _id: id });
+      const building = await buildings(tx).findOne({ _id: id });
       if (!building) throw new NotFoundError("The building");
       // Its manager can still read it, so one who leaves the firm must be able to hand it over.
       const isHandOver = Object.keys(changes).join() === "managerId";
       if (building.retiredAt && !isHandOver) throw new BuildingRetiredError();
-      checkVersion(building, ifMatch);
-      const next = {
-        ...building,
-        ...changes,
-        words: placeWords({ ...building, ...changes }),
-        version: building.version + 1,
-        updatedAt: tx.now,
-      };
-      const { _id, ...fields } = next;
-      await collection.updateOne({ _id }, { $set: fields });
+      const words = placeWords({ ...building, ...changes });
+      const next = await save(tx, buildings, building, { ...changes, words }, ifMatch);
       publishBuildingUpdated(tx, next, actor.userId, Object.keys(changes));
       return viewBuilding(next);
     });

@@ -4,6 +4,7 @@ import type { Tx } from "#backbone";
 import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { isAdmin } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { save } from "#shared/mongo/save";
 import { BuildingRetiredError, NotRetiredError } from "../../errors.ts";
 import { publishBuildingStep } from "../../events.ts";
 import { type BuildingDoc, viewBuilding } from "../../model.ts";
@@ -33,22 +34,6 @@ async function read(
   return building;
 }
 
-async function write(
-  tx: Transaction,
-  old: BuildingDoc,
-  retiredAt: Date | null,
-): Promise<BuildingDoc> {
-  const next: BuildingDoc = {
-    ...old,
-    retiredAt,
-    version: old.version + 1,
-    updatedAt: tx.now,
-  };
-  const { _id, ...fields } = next;
-  await buildings(tx).updateOne({ _id }, { $set: fields });
-  return next;
-}
-
 export const previewBuildingRetirement = implement(
   "residency.previewBuildingRetirement",
   async ({ params, actor, call, store }) => {
@@ -71,7 +56,7 @@ export const retireBuilding = implement(
       await units(tx).updateMany({ buildingId: _id }, { $inc: { entries: 1 } });
       const found = await unitsIn(tx, _id);
       checkConfirmed(await affectedBy(tx, found), params.affected);
-      const next = await write(tx, building, tx.now);
+      const next = await save(tx, buildings, building, { retiredAt: tx.now });
       await clear(tx, found, _id, actor.userId);
       publishBuildingStep(tx, "building.retired", next, actor.userId);
       return viewBuilding(next);
@@ -87,7 +72,7 @@ export const restoreBuilding = implement(
     return store.inTransaction(async (tx) => {
       const building = await read(tx, params.id, ifMatch);
       if (!building.retiredAt) throw new NotRetiredError("building");
-      const next = await write(tx, building, null);
+      const next = await save(tx, buildings, building, { retiredAt: null });
       publishBuildingStep(tx, "building.restored", next, actor.userId);
       return viewBuilding(next);
     });

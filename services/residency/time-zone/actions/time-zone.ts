@@ -5,6 +5,7 @@ import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { save } from "#shared/mongo/save";
 import { BuildingRetiredError, TimeZoneUnconfirmedError } from "../../errors.ts";
 import { publishBuildingUpdated } from "../../events.ts";
 import { viewBuilding } from "../../model.ts";
@@ -52,16 +53,13 @@ export const changeTimeZone = implement(
     await findManagedBuilding(store.db, id, actor);
     const affected = await affectedBy(store.db, call, id);
     return store.inTransaction(async (tx) => {
-      const all = buildings(tx);
-      const old = await all.findOne({ _id: id });
+      const old = await buildings(tx).findOne({ _id: id });
       if (!old || old.retiredAt) throw new BuildingRetiredError();
       checkVersion(old, ifMatch);
       if (old.timeZone === timeZone) return viewBuilding(old);
       if (!isConfirmed(affected, params.affected))
         throw new TimeZoneUnconfirmedError(affected);
-      const next = { ...old, timeZone, version: old.version + 1, updatedAt: tx.now };
-      const { _id, ...fields } = next;
-      await all.updateOne({ _id }, { $set: fields });
+      const next = await save(tx, buildings, old, { timeZone });
       const stays = residencies(tx).find(planned(id));
       for (const stay of await stays.toArray()) await planStay(tx, stay, timeZone);
       publishBuildingUpdated(tx, next, actor.userId, ["timeZone"], old.timeZone);

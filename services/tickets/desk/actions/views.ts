@@ -4,6 +4,7 @@ import { identity } from "#backbone/contracts";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { save } from "#shared/mongo/save";
 import { ViewNotSharedError } from "../../errors.ts";
 import { maySee, seenBy, showView, type ViewDoc, views } from "../views.ts";
 
@@ -83,11 +84,8 @@ export const updateView = implement(
     const saved = await store.inTransaction(async (tx) => {
       const view = await own(tx, id, actor);
       checkVersion(view, ifMatch);
-      const next = { ...view, ...changes, version: view.version + 1, updatedAt: tx.now };
-      checkPlace(actor, next);
-      const { _id, ...fields } = next;
-      await views(tx).updateOne({ _id }, { $set: fields });
-      return next;
+      checkPlace(actor, { ...view, ...changes });
+      return save(tx, views, view, changes);
     });
     return showView(store.db, saved, actor, now);
   },

@@ -32,7 +32,7 @@ async function membersOf(
 }
 
 /** @throws CategoryTakenError */
-async function save(tx: Tx<"tickets">, team: TeamDoc): Promise<void> {
+async function saveTeam(tx: Tx<"tickets">, team: TeamDoc): Promise<void> {
   const { _id, ...fields } = team;
   try {
     await teams(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
@@ -64,7 +64,7 @@ export const createTeam = implement("tickets.createTeam", async (context) => {
   };
   const names = await namesOf(context, peopleIn([team]));
   return store.inTransaction(async (tx) => {
-    await save(tx, team);
+    await saveTeam(tx, team);
     return viewTeam(team, names);
   });
 });
@@ -106,7 +106,7 @@ export const updateTeam = implement("tickets.updateTeam", async (context) => {
     const team = await managed(teams(tx), id, actor);
     checkVersion(team, ifMatch);
     const next = { ...team, ...changes, version: team.version + 1, updatedAt: tx.now };
-    await save(tx, next);
+    await saveTeam(tx, next);
     return viewTeam(next, names);
   });
 });
