@@ -1,5 +1,5 @@
 /** Says what a restore is about to delete although others know of it, as far as the replaced databases can tell. */
-import { EVENTS } from "../../services/analytics/repository.ts";
+import { events as eventLog } from "../../services/analytics/repository.ts";
 import type { Databases } from "../installation/transaction.ts";
 import { say } from "../terminal/say.ts";
 
@@ -22,9 +22,7 @@ export async function printLosses(
     if (named.length > 0)
       say(`invoices and credit notes issued since the backup: ${named.join(", ")}`);
   }
-  const events = await client
-    .db(`${prefix}_analytics`)
-    .collection(EVENTS)
+  const events = await eventLog(client.db(`${prefix}_analytics`))
     .aggregate([
       { $match: { receivedAt: { $gte: at }, producer: { $in: services } } },
       { $sortByCount: "$eventType" },

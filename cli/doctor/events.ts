@@ -2,8 +2,7 @@
 import { newId } from "#backbone/basics";
 import { readReleases } from "#backbone/operations";
 import { listOmitted } from "#shared/installation/optional-services";
-import type { EventDoc } from "../../services/analytics/event-doc.ts";
-import { EVENTS } from "../../services/analytics/repository.ts";
+import { events } from "../../services/analytics/repository.ts";
 import { contracts } from "../../services/contracts.ts";
 import { consumedAmong } from "../backup/queues.ts";
 import { commandLine } from "../installation/command-line.ts";
@@ -69,9 +68,7 @@ export async function checkDelivery(databases: Databases): Promise<string> {
       { aggregateId: checkupId, aggregateVersion: 1 },
     ),
   );
-  const log = databases.client
-    .db(`${databases.prefix}_analytics`)
-    .collection<EventDoc>(EVENTS);
+  const log = events(databases.client.db(`${databases.prefix}_analytics`));
   if (
     await becomesReady(
       ARRIVAL_MS,

@@ -14,7 +14,7 @@ import type { Subject } from "./subject.ts";
 
 export const RESULTS = "results";
 /** The number of comments per post, which determines when it is summarised. */
-export const THREADS = "threads";
+export const threads = declareCollection<ThreadDoc>("threads");
 export interface ThreadDoc {
   /** Id of the post. */
   _id: string;
@@ -22,7 +22,6 @@ export interface ThreadDoc {
 }
 
 export const results = declareCollection<ResultDoc>(RESULTS);
-export const threads = declareCollection<ThreadDoc>(THREADS);
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await results(db).createIndexes([

@@ -7,12 +7,9 @@ import type { AuditDoc } from "./audit.ts";
 import type { EventDoc } from "./event-doc.ts";
 import { ensureSagaIndexes } from "./saga/stories.ts";
 
-export const EVENTS = "events";
-export const COUNTS = "daily_counts";
-export const AUDIT = "audit_of_buildings";
-export const audit = declareCollection<AuditDoc>(AUDIT);
-export const events = declareCollection<EventDoc>(EVENTS);
-export const counts = declareCollection<CountDoc>(COUNTS);
+export const audit = declareCollection<AuditDoc>("audit_of_buildings");
+export const events = declareCollection<EventDoc>("events");
+export const counts = declareCollection<CountDoc>("daily_counts");
 
 export interface CountDoc {
   /** `{day}|{buildingId}|{eventType}`, which sorts by day. */

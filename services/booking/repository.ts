@@ -13,11 +13,10 @@ import { offerFreed, waiting } from "./waiting/freed.ts";
 
 export const RESOURCES = "resources";
 export const BOOKINGS = "bookings";
-export const CLAIMS = "claims";
 export const FEEDS = "feeds";
 export const resources = declareCollection<BookableDoc>(RESOURCES);
 export const bookings = declareCollection<BookingDoc>(BOOKINGS);
-export const claims = declareCollection<ClaimDoc>(CLAIMS);
+export const claims = declareCollection<ClaimDoc>("claims");
 export const feeds = declareCollection<FeedDoc>(FEEDS);
 
 export async function ensureIndexes(db: Db): Promise<void> {

@@ -23,16 +23,8 @@ import { type Directory, newPerson, type PersonDoc } from "./people/people.ts";
 import type { Viewer } from "./texts/audience.ts";
 import type { SilenceDoc, VoiceDoc } from "./writing-limits/voice.ts";
 
-export const PEOPLE = "people";
-export const REVISIONS = "revisions";
-export const FLAGS = "flags";
-export const CASES = "cases";
-export const READS = "reads";
 export const FILES = "content_files";
-export const VOICES = "voices";
-export const SILENCES = "silences";
 export const CONVERSATIONS = "conversations";
-export const BLOCKS = "blocks";
 export const CONTENT: Readonly<Record<ContentType, string>> = {
   post: "posts",
   comment: "comments",
@@ -42,16 +34,16 @@ export const CONTENT: Readonly<Record<ContentType, string>> = {
 export const posts = declareCollection<PostDoc>(CONTENT.post);
 export const comments = declareCollection<CommentDoc>(CONTENT.comment);
 export const messages = declareCollection<MessageDoc>(CONTENT.message);
-export const people = declareCollection<PersonDoc>(PEOPLE);
-export const revisions = declareCollection<RevisionDoc>(REVISIONS);
-export const flags = declareCollection<FlagDoc>(FLAGS);
-export const cases = declareCollection<CaseDoc>(CASES);
-export const silences = declareCollection<SilenceDoc>(SILENCES);
+export const people = declareCollection<PersonDoc>("people");
+export const revisions = declareCollection<RevisionDoc>("revisions");
+export const flags = declareCollection<FlagDoc>("flags");
+export const cases = declareCollection<CaseDoc>("cases");
+export const silences = declareCollection<SilenceDoc>("silences");
 export const files = declareCollection<FileDoc>(FILES);
-export const reads = declareCollection<ReadDoc>(READS);
+export const reads = declareCollection<ReadDoc>("reads");
 export const conversations = declareCollection<ConversationDoc>(CONVERSATIONS);
-export const blocks = declareCollection<BlockDoc>(BLOCKS);
-export const voices = declareCollection<VoiceDoc>(VOICES);
+export const blocks = declareCollection<BlockDoc>("blocks");
+export const voices = declareCollection<VoiceDoc>("voices");
 
 /** Records that somebody has read a post. */
 export interface ReadDoc {

@@ -13,13 +13,11 @@ import {
 import type { DisabledBecause } from "./schemas.ts";
 
 export const KEYS = "api_keys";
-export const ENDPOINTS = "webhook_endpoints";
-export const DELIVERIES = "webhook_deliveries";
 const LOG_DAYS = 14;
 
 export const keys = declareCollection<ApiKeyDoc>(KEYS);
-export const endpoints = declareCollection<EndpointDoc>(ENDPOINTS);
-export const deliveries = declareCollection<DeliveryDoc>(DELIVERIES);
+export const endpoints = declareCollection<EndpointDoc>("webhook_endpoints");
+export const deliveries = declareCollection<DeliveryDoc>("webhook_deliveries");
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([

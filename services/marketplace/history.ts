@@ -7,8 +7,7 @@ import { declareCollection } from "#shared/mongo/collection";
 import type { JobDoc } from "./jobs/model.ts";
 import { type QuoteDoc, sideOf } from "./quotes/model.ts";
 
-export const HISTORY = "order_history";
-export const history = declareCollection<StepDoc>(HISTORY);
+export const history = declareCollection<StepDoc>("order_history");
 
 export interface StepDoc {
   _id: string;

@@ -19,11 +19,9 @@ export const PROVIDERS = "providers";
 export const LISTINGS = "listings";
 export const QUOTES = "quotes";
 export const JOBS = "work";
-export const REVIEWS = "reviews";
 
-export const DOCUMENTS = "documents";
-export const documents = declareCollection<DocumentDoc>(DOCUMENTS);
-export const reviews = declareCollection<ReviewDoc>(REVIEWS);
+export const documents = declareCollection<DocumentDoc>("documents");
+export const reviews = declareCollection<ReviewDoc>("reviews");
 export const quotes = declareCollection<QuoteDoc>(QUOTES);
 export const listings = declareCollection<ListingDoc>(LISTINGS);
 export const providers = declareCollection<ProviderDoc>(PROVIDERS);

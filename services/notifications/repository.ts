@@ -18,13 +18,12 @@ const EVER = new Date(0);
 
 export const NOTIFICATIONS = "notifications";
 export const PEOPLE = "people";
-export const DELIVERIES = "deliveries";
 export const PREFERENCES = "preferences";
 export const SUBSCRIPTIONS = "push_subscriptions";
 
 export const notifications = declareCollection<NotificationDoc>(NOTIFICATIONS);
 export const people = declareCollection<PersonDoc>(PEOPLE);
-export const deliveries = declareCollection<DeliveryDoc>(DELIVERIES);
+export const deliveries = declareCollection<DeliveryDoc>("deliveries");
 export const preferencesOf = declareCollection<PreferencesDoc>(PREFERENCES);
 /** Combines reads by `_id` of jobs that start together. */
 export const readsOf = (db: Db) => ({

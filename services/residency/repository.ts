@@ -25,19 +25,16 @@ import {
 
 export const BUILDINGS = "buildings";
 export const UNITS = "units";
-export const CODES = "codes";
-const CODE_ATTEMPTS = "code_attempts";
 export const CONTACTS = "contacts";
 /** The owners and tenants of retired units, who owe the fees up to their last days. */
-export const REMOVED_CONTACTS = "removed_contacts";
+export const removedContacts = declareCollection<ContactDoc>("removed_contacts");
 export const RESIDENCIES = "residencies";
 
 export const units = declareCollection<UnitDoc>(UNITS);
 export const buildings = declareCollection<BuildingDoc>(BUILDINGS);
-export const codes = declareCollection<CodeDoc>(CODES);
-export const codeAttempts = declareCollection<CodeAttemptDoc>(CODE_ATTEMPTS);
+export const codes = declareCollection<CodeDoc>("codes");
+export const codeAttempts = declareCollection<CodeAttemptDoc>("code_attempts");
 export const contacts = declareCollection<ContactDoc>(CONTACTS);
-export const removedContacts = declareCollection<ContactDoc>(REMOVED_CONTACTS);
 export const residencies = declareCollection<ResidencyDoc>(RESIDENCIES);
 
 export const CODE_ATTEMPTS_WINDOW_S = 900;

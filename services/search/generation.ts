@@ -9,7 +9,7 @@ import { WORD_RULES } from "#shared/text/words";
 import type { SearchDoc } from "./model.ts";
 import { ensureVocabularyIndexes, type WordDoc } from "./vocabulary.ts";
 
-const INDEX = "index";
+export const indexes = declareCollection<IndexDoc>("index");
 const INDEX_ID = "index";
 
 export interface Rebuild {
@@ -48,7 +48,6 @@ interface EndedRebuild {
 export const documentsName = (generation: number): string => `documents_${generation}`;
 export const vocabularyName = (generation: number): string => `vocabulary_${generation}`;
 
-export const indexes = declareCollection<IndexDoc>(INDEX);
 export const documentsOf = (db: Db, generation: number): Collection<SearchDoc> =>
   db.collection<SearchDoc>(documentsName(generation));
 export const vocabularyOf = (db: Db, generation: number): Collection<WordDoc> =>

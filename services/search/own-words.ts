@@ -3,8 +3,7 @@ import type { Db } from "mongodb";
 import { declareCollection } from "#shared/mongo/collection";
 import { fold } from "#shared/text/fold";
 
-export const OWN_WORDS = "own_words";
-export const ownWords = declareCollection<OwnWordsDoc>(OWN_WORDS);
+export const ownWords = declareCollection<OwnWordsDoc>("own_words");
 
 export interface OwnWordsDoc {
   /** The building. */

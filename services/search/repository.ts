@@ -7,8 +7,7 @@ import { pruning } from "./prune.ts";
 import { addWords } from "./vocabulary.ts";
 
 /** Deleted accounts, whose events may still arrive. */
-export const GONE = "gone";
-const gone = declareCollection<GoneDoc>(GONE);
+const gone = declareCollection<GoneDoc>("gone");
 interface GoneDoc {
   _id: string;
   at: Date;

@@ -16,9 +16,9 @@ export interface AttachmentDoc extends ResourceDoc, FileFacts {
 }
 
 export const ATTACHMENTS = "attachments";
+export const attachments = declareCollection<AttachmentDoc>(ATTACHMENTS);
 /** Path of the links. */
 export const LINKS = "/ticket-files";
-export const attachments = declareCollection<AttachmentDoc>(ATTACHMENTS);
 
 export const viewAttachment = viewOf(
   AttachmentSchema,

@@ -9,11 +9,10 @@ import type { Names } from "#shared/directory/names";
 import { declareCollection } from "#shared/mongo/collection";
 import type { TicketChanges, TicketDoc } from "./model.ts";
 
-export const HISTORY = "history";
+export const history = declareCollection<HistoryDoc>("history");
 
 /** Replaces the id of an assignee who has deleted the account. */
 const GONE = "former";
-export const history = declareCollection<HistoryDoc>(HISTORY);
 
 const EDITABLE = namesOf({
   category: true,

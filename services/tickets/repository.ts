@@ -10,12 +10,10 @@ import { type By, entryOf, history } from "./history.ts";
 import { type CommentDoc, canSee, canWorkOn, type TicketDoc } from "./model.ts";
 
 export const TICKETS = "tickets";
-export const COMMENTS = "comments";
-const COUNTERS = "counters";
 
-export const comments = declareCollection<CommentDoc>(COMMENTS);
+export const comments = declareCollection<CommentDoc>("comments");
 export const tickets = declareCollection<TicketDoc>(TICKETS);
-const counters = declareCollection<CounterDoc>(COUNTERS);
+const counters = declareCollection<CounterDoc>("counters");
 
 interface CounterDoc {
   _id: string;

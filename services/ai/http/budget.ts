@@ -8,8 +8,7 @@ import { isDuplicateKey } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
 import { AiAwayError } from "../errors.ts";
 
-const BUDGET = "budget";
-const budget = declareCollection<BudgetDoc>(BUDGET);
+const budget = declareCollection<BudgetDoc>("budget");
 export interface BudgetDoc {
   /** `2030-01-31` */
   _id: string;

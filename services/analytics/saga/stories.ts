@@ -16,8 +16,7 @@ export interface Intervention {
   reason: string;
 }
 
-export const SAGAS = "sagas";
-export const sagas = declareCollection<SagaDoc>(SAGAS);
+export const sagas = declareCollection<SagaDoc>("sagas");
 
 export interface SagaDoc {
   /** `{kind}/{id}` */

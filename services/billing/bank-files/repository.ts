@@ -4,9 +4,8 @@ import { declareCollection } from "#shared/mongo/collection";
 import { WithdrawalRunningError } from "./errors.ts";
 import type { StatementDoc, TransferDoc } from "./model.ts";
 
-export const STATEMENTS = "statements";
 export const TRANSFERS = "transfers";
-export const statements = declareCollection<StatementDoc>(STATEMENTS);
+export const statements = declareCollection<StatementDoc>("statements");
 export const transfers = declareCollection<TransferDoc>(TRANSFERS);
 
 export const filterTransfers = ({
@@ -20,8 +19,7 @@ export const filterTransfers = ({
   ...(direction !== "both" && { amount: direction === "in" ? { $gt: 0 } : { $lt: 0 } }),
 });
 
-export const BANK_ACCOUNTS = "bank_accounts";
-export const bankAccounts = declareCollection<BankAccountDoc>(BANK_ACCOUNTS);
+export const bankAccounts = declareCollection<BankAccountDoc>("bank_accounts");
 
 /** The balance at the start of the account's first day. */
 export interface BankOpening {

@@ -7,7 +7,7 @@ import type { AccountDoc } from "../payers/account.ts";
 import { upToDate } from "../payers/adopt.ts";
 import type { Book } from "../payers/book.ts";
 import { loadAccounts, loadInto } from "../payers/load.ts";
-import { ACCOUNTS, accounts, type Writer } from "../payers/repository.ts";
+import { accounts, type Writer } from "../payers/repository.ts";
 import { findNumbers, type Named, namedBy, referencesOf } from "./named.ts";
 import { loadQuotedAccounts } from "./quoted-accounts.ts";
 
@@ -40,7 +40,7 @@ export async function loadNamed(
     for (const word of [invoice.reference ?? "", invoice.number ?? ""])
       byReference.set(word, [...(byReference.get(word) ?? []), invoice]);
   const ibans = { $in: credits.flatMap(({ iban }) => iban ?? []) };
-  await loadInto<AccountDoc>(tx, ACCOUNTS, book.accounts, { buildingId, ibans });
+  await loadInto(tx, accounts, book.accounts, { buildingId, ibans });
   const listQuoted = await loadQuotedAccounts(tx, [buildingId, ...neighbours], credits);
   const listOwnQuoted = (credit: TransferDoc): string[] =>
     listQuoted(credit).flatMap((one) => (one.buildingId === buildingId ? one._id : []));
@@ -49,10 +49,10 @@ export async function loadNamed(
     ...credits.flatMap(listOwnQuoted),
   ]);
   const next = await loadNeighbourAccounts(tx, neighbours, ibans);
-  const accounts = [...book.accounts.all, ...next];
+  const candidates = [...book.accounts.all, ...next];
   return new Map(
     credits.map((credit) => {
-      const accountIds = accounts.flatMap((one) =>
+      const accountIds = candidates.flatMap((one) =>
         credit.iban !== null && one.ibans.includes(credit.iban) ? one._id : [],
       );
       const named = namedBy(credit, { invoices: byReference, neighbours, accountIds });

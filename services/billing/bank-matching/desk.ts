@@ -2,13 +2,13 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { TransferDoc } from "../bank-files/model.ts";
-import { TRANSFERS, transfers } from "../bank-files/repository.ts";
+import { transfers } from "../bank-files/repository.ts";
 import {
   loadNeighbours,
   shareDecisions,
   sumBooked,
 } from "../bank-files/shared-account.ts";
-import { findSettings, INVOICES, invoices } from "../invoices/repository.ts";
+import { findSettings, invoices } from "../invoices/repository.ts";
 import { isBankDebit, pairJob } from "../job-bills/debits.ts";
 import { reopenBills } from "../job-bills/settle.ts";
 import { bank, cash, outgoing } from "../ledger/accounts.ts";
@@ -58,7 +58,7 @@ export class Desk {
 
   static async release(tx: Tx<"billing">, id: string): Promise<TransferDoc> {
     const desk = new Desk(tx);
-    await loadInto(tx, TRANSFERS, desk.transfers, { _id: id });
+    await loadInto(tx, transfers, desk.transfers, { _id: id });
     await desk.release(id);
     await desk.close();
     return desk.transfers.get(id);
@@ -269,11 +269,10 @@ export class Desk {
 
   /** The opposite of `takeBack`: the debit waits, and the credit's receipts pay their invoices again. */
   async #undoReturn(id: string, pairId: string): Promise<void> {
-    const [tx, { book, transfers }] = [this.#tx, this];
-    await loadInto(tx, TRANSFERS, transfers, { _id: pairId });
-    const [debitId, creditId] =
-      transfers.get(id).amount < 0 ? [id, pairId] : [pairId, id];
-    const { parts = [], reopened = [], fee } = transfers.get(debitId);
+    const [tx, { book, transfers: shelf }] = [this.#tx, this];
+    await loadInto(tx, transfers, shelf, { _id: pairId });
+    const [debitId, creditId] = shelf.get(id).amount < 0 ? [id, pairId] : [pairId, id];
+    const { parts = [], reopened = [], fee } = shelf.get(debitId);
     // A credit that was returned more than once may have older receipts too.
     const items = (await loadItems(tx, book, { transferId: creditId }))
       .sort((a, b) => b.updatedAt.getTime() - a.updatedAt.getTime())
@@ -283,19 +282,19 @@ export class Desk {
       book,
       items.map(({ accountId }) => accountId),
     );
-    await loadInto(tx, INVOICES, book.invoices, { _id: { $in: reopened } });
-    const invoices = reopened.flatMap((one) => book.invoices.find(one) ?? []);
+    await loadInto(tx, invoices, book.invoices, { _id: { $in: reopened } });
+    const paidAgain = reopened.flatMap((one) => book.invoices.find(one) ?? []);
     const transfer = this.#change(debitId, { ...UNDECIDED, ...(fee && { fee: 0 }) });
     this.#change(creditId, {
       status: items.length > 0 ? "matched" : "open",
-      invoiceId: invoices[0]?._id ?? null,
+      invoiceId: paidAgain[0]?._id ?? null,
       pairId: null,
     });
     if (fee) this.#post(transfer, "released", outgoing, fee);
     for (const [index, { returnedOn: _, ...item }] of items.entries()) {
       book.items.put(item);
       const amount = book.restore(item._id, item.amount);
-      const [paid] = invoices.filter(({ _id }) => book.allocate(item._id, _id) > 0);
+      const [paid] = paidAgain.filter(({ _id }) => book.allocate(item._id, _id) > 0);
       const about = { ...this.#payerOf(item), amount, subject: paid?.subject };
       this.#decisions.push({
         transfer,

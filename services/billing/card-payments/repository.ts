@@ -5,9 +5,8 @@ import { declareCollection } from "#shared/mongo/collection";
 import { canSee, type PaymentDoc, type RefundDoc } from "./model.ts";
 
 export const PAYMENTS = "payments";
-export const REFUNDS = "refunds";
 export const payments = declareCollection<PaymentDoc>(PAYMENTS);
-export const refunds = declareCollection<RefundDoc>(REFUNDS);
+export const refunds = declareCollection<RefundDoc>("refunds");
 
 export async function ensurePaymentIndexes(db: Db): Promise<void> {
   await Promise.all([

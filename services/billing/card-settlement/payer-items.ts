@@ -7,14 +7,13 @@ import type { PaymentDoc } from "../card-payments/model.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { invoices, settingsOf } from "../invoices/repository.ts";
-import type { AccountDoc } from "../payers/account.ts";
 import { Book } from "../payers/book.ts";
 import { closeBook } from "../payers/close.ts";
 import { accountOf, loadPayers } from "../payers/find.ts";
 import { type ItemDoc, newItem } from "../payers/item.ts";
 import { loadAllocations, loadInto, loadItems } from "../payers/load.ts";
 import { bookOf } from "../payers/open.ts";
-import { ACCOUNTS } from "../payers/repository.ts";
+import { accounts } from "../payers/repository.ts";
 import { debtsOf } from "../payers/sales.ts";
 import { nameJob } from "./name-account.ts";
 
@@ -36,7 +35,7 @@ export async function receiveCard(tx: Tx<"billing">, payment: PaymentDoc): Promi
   if (!charged) return;
   // The login may have lost the invoice's account while the payment was under way.
   const [own] = !book.accounts.get(charged).ledgers.includes(payment.account)
-    ? await loadInto<AccountDoc>(tx, ACCOUNTS, book.accounts, {
+    ? await loadInto(tx, accounts, book.accounts, {
         buildingId,
         ledgers: payment.account,
       })

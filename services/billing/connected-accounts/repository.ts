@@ -7,15 +7,11 @@ import type {
   ProviderTransferDoc,
 } from "./model.ts";
 
-export const CONNECTED = "connected_accounts";
-export const HISTORIES = "provider_histories";
-export const PROVIDER_PAYOUTS = "provider_payouts";
-export const PROVIDER_TRANSFERS = "provider_transfers";
-export const connected = declareCollection<ConnectedDoc>(CONNECTED);
-export const histories = declareCollection<HistoryDoc>(HISTORIES);
-export const providerPayouts = declareCollection<ProviderPayoutDoc>(PROVIDER_PAYOUTS);
+export const connected = declareCollection<ConnectedDoc>("connected_accounts");
+export const histories = declareCollection<HistoryDoc>("provider_histories");
+export const providerPayouts = declareCollection<ProviderPayoutDoc>("provider_payouts");
 export const providerTransfers =
-  declareCollection<ProviderTransferDoc>(PROVIDER_TRANSFERS);
+  declareCollection<ProviderTransferDoc>("provider_transfers");
 
 export async function ensureConnectIndexes(db: Db): Promise<void> {
   await Promise.all([

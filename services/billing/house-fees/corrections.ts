@@ -1,14 +1,14 @@
-/** Finds the fees of a building that differ from what is owed, and replaces them. */
 import type { Tx } from "#backbone";
 import { type Refusal, refusalOf } from "#shared/domain/refusal";
+import type { DbOrTx } from "#shared/mongo/collection";
 import { discard, findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { INVOICES, invoices, saveInvoice } from "../invoices/repository.ts";
+import { invoices, saveInvoice } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { type Checked, checkPayers, checkPrice, listRecharges } from "./differences.ts";
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
-import { type Finder, PLANS, RUNS, type RunDoc, standingIn } from "./repository.ts";
+import { plans, type RunDoc, runs, standingIn } from "./repository.ts";
 import { type Billing, draftsOf, reviseRun } from "./run.ts";
 import type { FeeHistory, Standing, UnitFacts } from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
@@ -27,11 +27,6 @@ export interface Correction extends Checked {
 interface Findings {
   found: Correction[];
   unpriced: Refusal[];
-}
-
-/** A database or a transaction. */
-interface Reader {
-  collection(name: string): unknown;
 }
 
 /** When a change of a unit was last dated to the period's days, or before them. */
@@ -53,13 +48,12 @@ function findFitting(invoice: Standing, today: Pricing, former: Pricing[]): Pric
  * @returns those of the oldest run first
  */
 export async function correctionsIn(
-  reader: Reader,
+  reader: DbOrTx,
   { id: buildingId, runId }: { id: string; runId?: string | undefined },
   { unitsFor }: Occupancy,
 ): Promise<Findings> {
-  const finder = <D>(name: string) => reader.collection(name) as Finder<D>;
-  const plans = await finder<PlanDoc>(PLANS).find({ buildingId }).toArray();
-  const runs = await finder<RunDoc>(RUNS)
+  const ownPlans = await plans(reader).find({ buildingId }).toArray();
+  const checkedRuns = await runs(reader)
     .find(
       { buildingId, imported: { $ne: true }, ...(runId && { _id: runId }) },
       { sort: { _id: -1 }, limit: CHECKED_RUNS },
@@ -67,10 +61,10 @@ export async function correctionsIn(
     .toArray();
   const found: Correction[] = [];
   const unpriced: Refusal[] = [];
-  for (const run of runs.toReversed()) {
-    const plan = plans.find(({ _id }) => _id === run.planId);
+  for (const run of checkedRuns.toReversed()) {
+    const plan = ownPlans.find(({ _id }) => _id === run.planId);
     if (!plan) continue;
-    const standing = await standingIn(finder<InvoiceDoc>(INVOICES), run);
+    const standing = await standingIn(invoices(reader), run);
     const checked = checkRun({ run, plan }, unitsFor(plan.payer), standing, !!runId);
     found.push(...checked.found);
     unpriced.push(...checked.unpriced);

@@ -14,7 +14,6 @@ import type { Charges, PlanDoc } from "./plan.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
 import type { Standing } from "./unit-history.ts";
 
-export const PLANS = "charge_plans";
 export const RUNS = "charge_runs";
 export const FEE_UNITS = "fee_units";
 
@@ -107,7 +106,7 @@ export async function discardDrafts(
   return modifiedCount;
 }
 
-export const plans = declareCollection<PlanDoc>(PLANS);
+export const plans = declareCollection<PlanDoc>("charge_plans");
 export const runs = declareCollection<RunDoc>(RUNS);
 export const feeUnits = declareCollection<FeeUnitDoc>(FEE_UNITS);
 

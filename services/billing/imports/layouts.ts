@@ -5,8 +5,7 @@ import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
 import type { Layout } from "#shared/tables/layout";
 
-const LAYOUTS = "table_layouts";
-const layouts = declareCollection<LayoutDoc>(LAYOUTS);
+const layouts = declareCollection<LayoutDoc>("table_layouts");
 
 type Kind = "charges" | "balances" | "amounts";
 

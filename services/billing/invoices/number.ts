@@ -8,8 +8,7 @@ import { referenceOf } from "../basics/reference.ts";
 
 export type Kind = "invoice" | "credit_note";
 
-const COUNTERS = "counters";
-const counters = declareCollection<CounterDoc>(COUNTERS);
+const counters = declareCollection<CounterDoc>("counters");
 
 interface CounterDoc {
   _id: string;

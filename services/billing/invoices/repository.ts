@@ -9,9 +9,8 @@ import { ARE_FEES } from "./reminder-fee.ts";
 import type { SettingsDoc } from "./settings.ts";
 
 export const INVOICES = "invoices";
-export const SETTINGS = "settings";
 export const invoices = declareCollection<InvoiceDoc>(INVOICES);
-export const settingsOf = declareCollection<SettingsDoc>(SETTINGS);
+export const settingsOf = declareCollection<SettingsDoc>("settings");
 
 export async function ensureInvoiceIndexes(db: Db): Promise<void> {
   await Promise.all([

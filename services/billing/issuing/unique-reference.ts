@@ -9,8 +9,7 @@ import { referenceOfNumber } from "../invoices/number.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 
-const PREFIXES = "prefixes";
-const prefixes = declareCollection<PrefixDoc>(PREFIXES);
+const prefixes = declareCollection<PrefixDoc>("prefixes");
 
 /** `_id` is the prefix. */
 interface PrefixDoc {

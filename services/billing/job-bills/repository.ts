@@ -3,8 +3,7 @@ import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
 import type { BillDoc } from "./model.ts";
 
-export const BILLS = "job_bills";
-export const jobBills = declareCollection<BillDoc>(BILLS);
+export const jobBills = declareCollection<BillDoc>("job_bills");
 
 export async function ensureBillIndexes(db: Db): Promise<void> {
   await jobBills(db).createIndexes([

@@ -14,9 +14,6 @@ import { SLOTS } from "./balances.ts";
 import type { Calendar } from "./calendar.ts";
 import type { MisdatedSchema } from "./schemas.ts";
 
-export const PERIODS = "periods";
-const GATES = "period_gates";
-
 export interface PeriodDoc extends ResourceDoc {
   buildingId: string;
   /** Inclusive days. `from` is null in the first period, which covers everything before its end. */
@@ -34,8 +31,8 @@ interface GateDoc {
   passes: number;
 }
 
-export const periods = declareCollection<PeriodDoc>(PERIODS);
-const gates = declareCollection<GateDoc>(GATES);
+export const periods = declareCollection<PeriodDoc>("periods");
+const gates = declareCollection<GateDoc>("period_gates");
 
 export async function ensurePeriodIndexes(db: Db): Promise<void> {
   await periods(db).createIndexes([

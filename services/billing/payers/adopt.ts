@@ -7,7 +7,7 @@ import { transfers } from "../bank-files/repository.ts";
 import { dayIn } from "../basics/days.ts";
 import { payments } from "../card-payments/repository.ts";
 import { type InvoiceDoc, paymentIdOf, receive, restOf } from "../invoices/model.ts";
-import { INVOICES, invoices, settingsOf } from "../invoices/repository.ts";
+import { invoices, settingsOf } from "../invoices/repository.ts";
 import { inTransaction } from "../ledger/migration-transaction.ts";
 import { changed, union } from "./account.ts";
 import { Book } from "./book.ts";
@@ -188,7 +188,7 @@ function fill(
 async function adopt(tx: Writer, ids: readonly string[]): Promise<void> {
   const book = new Book(tx.now);
   for (let wanted = [...ids]; wanted.length > 0; ) {
-    const found = await loadInto(tx, INVOICES, book.invoices, { _id: { $in: wanted } });
+    const found = await loadInto(tx, invoices, book.invoices, { _id: { $in: wanted } });
     wanted = found.flatMap((one) => (one.accountId ? [] : (parentOf(one) ?? [])));
   }
   const old = book.invoices.all

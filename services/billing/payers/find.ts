@@ -12,7 +12,7 @@ import {
 } from "./account.ts";
 import type { Book } from "./book.ts";
 import { loadAccounts, loadInto } from "./load.ts";
-import { ACCOUNTS, type Writer } from "./repository.ts";
+import { accounts, type Writer } from "./repository.ts";
 
 /** A draft for somebody without a login has the flat, or itself, in place of a ledger account. */
 export const isByName = ({ _id, payerId, account, unitId }: InvoiceDoc): boolean =>
@@ -38,7 +38,7 @@ export async function loadPayers(
   if (payers.length === 0) return;
   const ledgers = payers.flatMap(({ ledger }) => ledger ?? []);
   const names = payers.flatMap(({ ledger, name }) => (ledger ? [] : nameKey(name)));
-  await loadInto<AccountDoc>(tx, ACCOUNTS, book.accounts, {
+  await loadInto(tx, accounts, book.accounts, {
     $or: [
       { buildingId, ledgers: { $in: ledgers } },
       { buildingId, names: { $in: names } },

@@ -1,16 +1,15 @@
 /** Fills a book from the database, and writes back what has changed. */
 import type { AnyBulkWriteOperation, Filter } from "mongodb";
 import { newId } from "#backbone/basics";
-import type { InvoiceDoc } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
-import type { AccountDoc } from "./account.ts";
+import type { DeclaredCollection } from "#shared/mongo/collection";
+import { invoices } from "../invoices/repository.ts";
 import type { Book, Shelf } from "./book.ts";
-import type { AllocationDoc, ItemDoc } from "./item.ts";
+import type { ItemDoc } from "./item.ts";
 import {
-  ACCOUNTS,
-  ALLOCATIONS,
+  accounts,
+  allocations,
   IS_OPEN,
-  ITEMS,
+  items,
   OWED,
   type Writer,
 } from "./repository.ts";
@@ -18,36 +17,36 @@ import {
 /** @returns the matching documents as the book has them */
 export async function loadInto<D extends { _id: string }>(
   tx: Writer,
-  name: string,
+  collection: DeclaredCollection<D>,
   shelf: Shelf<D>,
   filter: Filter<D>,
 ): Promise<D[]> {
-  const found = (await tx.collection<D>(name).find(filter).toArray()) as D[];
+  const found = (await collection(tx).find(filter).toArray()) as D[];
   shelf.load(found);
   return found.map(({ _id }) => shelf.get(_id));
 }
 
 async function loadMissing<D extends { _id: string }>(
   tx: Writer,
-  name: string,
+  collection: DeclaredCollection<D>,
   shelf: Shelf<D>,
   ids: readonly string[],
 ): Promise<void> {
   const missing = [...new Set(ids)].filter((id) => !shelf.find(id));
   if (missing.length > 0)
-    await loadInto(tx, name, shelf, { _id: { $in: missing } } as Filter<D>);
+    await loadInto(tx, collection, shelf, { _id: { $in: missing } } as Filter<D>);
 }
 
 export const loadAccounts = (tx: Writer, book: Book, ids: readonly string[]) =>
-  loadMissing(tx, ACCOUNTS, book.accounts, ids);
+  loadMissing(tx, accounts, book.accounts, ids);
 
 export const loadItems = (tx: Writer, book: Book, filter: Filter<ItemDoc>) =>
-  loadInto(tx, ITEMS, book.items, filter);
+  loadInto(tx, items, book.items, filter);
 
 export async function loadDebts(tx: Writer, book: Book, accountIds: readonly string[]) {
   if (accountIds.length === 0) return;
   const accountId = { $in: [...accountIds] };
-  await loadInto<InvoiceDoc>(tx, INVOICES, book.invoices, { accountId, ...OWED });
+  await loadInto(tx, invoices, book.invoices, { accountId, ...OWED });
   await loadItems(tx, book, { accountId, side: "debt", ...IS_OPEN });
 }
 
@@ -61,14 +60,14 @@ export async function loadCredits(tx: Writer, book: Book, accountIds: readonly s
 export async function loadAllocations(tx: Writer, book: Book, ids: readonly string[]) {
   if (ids.length === 0) return;
   const $in = [...ids];
-  const found = await loadInto<AllocationDoc>(tx, ALLOCATIONS, book.allocations, {
+  const found = await loadInto(tx, allocations, book.allocations, {
     $or: [{ itemId: { $in } }, { "target.id": { $in } }],
   });
   const targets = (type: string): string[] =>
     found.flatMap(({ target }) => (target.type === type ? target.id : []));
   const payers = found.map(({ itemId }) => itemId);
-  await loadMissing(tx, ITEMS, book.items, [...payers, ...targets("item")]);
-  await loadMissing(tx, INVOICES, book.invoices, targets("invoice"));
+  await loadMissing(tx, items, book.items, [...payers, ...targets("item")]);
+  await loadMissing(tx, invoices, book.invoices, targets("invoice"));
 }
 
 export const replacing = <D extends { _id: string }>({ _id, ...replacement }: D) =>
@@ -78,10 +77,10 @@ export const replacing = <D extends { _id: string }>({ _id, ...replacement }: D)
 
 async function write<D extends { _id: string }>(
   tx: Writer,
-  name: string,
+  collection: DeclaredCollection<D>,
   operations: AnyBulkWriteOperation<D>[],
 ): Promise<void> {
-  if (operations.length > 0) await tx.collection<D>(name).bulkWrite(operations);
+  if (operations.length > 0) await collection(tx).bulkWrite(operations);
 }
 
 /** Saves all but the invoices, and takes the turn of every account whose money has changed. */
@@ -90,7 +89,7 @@ export async function saveBook(tx: Writer, book: Book): Promise<void> {
   const touched = [...book.items.changed, ...book.invoices.changed].flatMap(
     ({ accountId }) => accountId ?? [],
   );
-  await write<AccountDoc>(tx, ACCOUNTS, [
+  await write(tx, accounts, [
     ...book.accounts.changed.map(replacing),
     ...(touched.length > 0
       ? [
@@ -100,10 +99,10 @@ export async function saveBook(tx: Writer, book: Book): Promise<void> {
         ]
       : []),
   ]);
-  await write(tx, ITEMS, book.items.changed.map(replacing));
-  await write<AllocationDoc>(
+  await write(tx, items, book.items.changed.map(replacing));
+  await write(
     tx,
-    ALLOCATIONS,
+    allocations,
     book.allocations.changed.map((one) =>
       one.amount > 0 ? replacing(one) : { deleteOne: { filter: { _id: one._id } } },
     ),

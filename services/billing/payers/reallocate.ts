@@ -3,14 +3,13 @@
  * to the older debt, unless a payer or a manager has chosen its invoice.
  */
 import type { Book } from "./book.ts";
-import type { AllocationDoc } from "./item.ts";
 import { loadAllocations, loadInto } from "./load.ts";
-import { ALLOCATIONS, type Writer } from "./repository.ts";
+import { allocations, type Writer } from "./repository.ts";
 
 export async function reallocate(tx: Writer, book: Book): Promise<void> {
   if (book.reopened.size === 0) return;
   const debts = book.debts().filter(({ target }) => book.reopened.has(target.id));
-  const automatic = await loadInto<AllocationDoc>(tx, ALLOCATIONS, book.allocations, {
+  const automatic = await loadInto(tx, allocations, book.allocations, {
     accountId: { $in: debts.flatMap(({ accountId }) => accountId ?? []) },
     isAutomatic: true,
     "target.type": "invoice",

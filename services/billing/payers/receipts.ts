@@ -3,8 +3,7 @@ import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
 import type { ReceiptDoc } from "./receipt.ts";
 
-export const RECEIPTS = "receipts";
-export const receipts = declareCollection<ReceiptDoc>(RECEIPTS);
+export const receipts = declareCollection<ReceiptDoc>("receipts");
 
 export const ensureBookIndexes = async (db: Db): Promise<void> => {
   await receipts(db).createIndexes([

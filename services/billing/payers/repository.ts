@@ -10,10 +10,9 @@ import type { AllocationDoc, ItemDoc } from "./item.ts";
 
 export const ACCOUNTS = "payer_accounts";
 export const ITEMS = "account_items";
-export const ALLOCATIONS = "allocations";
 export const accounts = declareCollection<AccountDoc>(ACCOUNTS);
 export const items = declareCollection<ItemDoc>(ITEMS);
-export const allocations = declareCollection<AllocationDoc>(ALLOCATIONS);
+export const allocations = declareCollection<AllocationDoc>("allocations");
 
 /** As much of a transaction as a migration has. */
 export type Writer = Pick<Tx<"billing">, "collection" | "now">;

@@ -3,7 +3,7 @@
  * account, and the invoice is open by as much as that item, so that the payer can pay it again.
  */
 import { type InvoiceDoc, paymentIdOf, receive } from "../invoices/model.ts";
-import { INVOICES } from "../invoices/repository.ts";
+import { invoices } from "../invoices/repository.ts";
 import type { Book } from "./book.ts";
 import type { ItemDoc } from "./item.ts";
 import { loadAccounts, loadInto, loadItems } from "./load.ts";
@@ -37,7 +37,7 @@ export async function followSales(tx: Writer, book: Book): Promise<void> {
     kind === "return" && paymentId ? paymentId : [],
   );
   for (const paymentId of new Set(paymentIds)) {
-    const [sale] = await loadInto<InvoiceDoc>(tx, INVOICES, book.invoices, {
+    const [sale] = await loadInto(tx, invoices, book.invoices, {
       source: `payment/${paymentId}`,
     });
     if (!sale?.soldBy) continue;

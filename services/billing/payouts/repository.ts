@@ -3,12 +3,9 @@ import { declareCollection } from "#shared/mongo/collection";
 import type { EarningDoc } from "./model.ts";
 import type { AccountDoc, RunDoc } from "./run.ts";
 
-export const EARNINGS = "earnings";
-export const ACCOUNTS = "payout_accounts";
-export const RUNS = "payout_runs";
-export const earnings = declareCollection<EarningDoc>(EARNINGS);
-export const accounts = declareCollection<AccountDoc>(ACCOUNTS);
-export const runs = declareCollection<RunDoc>(RUNS);
+export const earnings = declareCollection<EarningDoc>("earnings");
+export const accounts = declareCollection<AccountDoc>("payout_accounts");
+export const runs = declareCollection<RunDoc>("payout_runs");
 
 export async function ensurePayoutIndexes(db: Db): Promise<void> {
   await Promise.all([

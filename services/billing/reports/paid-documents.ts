@@ -14,8 +14,7 @@ import { type PostingDoc, postings } from "../ledger/postings.ts";
 import { allocations, items } from "../payers/repository.ts";
 import type { Reading } from "../payers/standing.ts";
 
-const PERIOD_DOCUMENTS = "period_documents";
-const periodDocuments = declareCollection<PeriodDocumentsDoc>(PERIOD_DOCUMENTS);
+const periodDocuments = declareCollection<PeriodDocumentsDoc>("period_documents");
 
 type Posting = Pick<PostingDoc, "entryId" | "cause" | "subject" | "document">;
 type Paid = [entryId: string, document: string];

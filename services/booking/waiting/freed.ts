@@ -6,9 +6,8 @@ import { declareCollection } from "#shared/mongo/collection";
 import type { Span } from "../bookings/period.ts";
 import type { WaitingDoc } from "./waitlist-entry.ts";
 
-export const WAITING = "waiting";
+export const waiting = declareCollection<WaitingDoc>("waiting");
 export const OFFER = "offer";
-export const waiting = declareCollection<WaitingDoc>(WAITING);
 
 export interface Freed extends Span {
   resourceId: string;

@@ -7,6 +7,7 @@ import { declareCollection } from "#shared/mongo/collection";
 import { membershipsOf, type UserDoc } from "../model.ts";
 
 export const AVATARS = "avatars";
+export const avatars = declareCollection<AvatarDoc>(AVATARS);
 
 /** The `_id` is the userId. */
 export interface AvatarDoc {
@@ -16,7 +17,6 @@ export interface AvatarDoc {
   /** Changes with the picture. */
   tag: string;
 }
-export const avatars = declareCollection<AvatarDoc>(AVATARS);
 
 export const isNeighbour = (
   actor: Actor,

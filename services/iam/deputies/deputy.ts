@@ -16,8 +16,7 @@ export interface DeputyDoc extends ResourceDoc {
   granted?: string[];
 }
 
-export const DEPUTIES = "deputies";
-export const deputies = declareCollection<DeputyDoc>(DEPUTIES);
+export const deputies = declareCollection<DeputyDoc>("deputies");
 
 export const viewDeputy = viewOf(DeputySchema, (doc: DeputyDoc, displayName: string) => ({
   displayName,

@@ -21,8 +21,8 @@ export interface StaffInvitationDoc {
   expiresAt: Date;
 }
 
-export const STAFF_INVITATIONS = "staff_invitations";
-export const staffInvitations = declareCollection<StaffInvitationDoc>(STAFF_INVITATIONS);
+export const staffInvitations =
+  declareCollection<StaffInvitationDoc>("staff_invitations");
 
 export const STAFF_INVITATION_LIFE_MS = 14 * DAY_MS;
 export const AGAIN_AFTER_MS = DAY_MS;

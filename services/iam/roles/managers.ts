@@ -6,8 +6,7 @@ import type { IamDeps } from "../deps.ts";
 import { roleGrant } from "../model.ts";
 import { appoint, dismiss } from "./appointments.ts";
 
-export const MANAGERS = "building_managers";
-export const managers = declareCollection<ManagerDoc>(MANAGERS);
+export const managers = declareCollection<ManagerDoc>("building_managers");
 
 /** The latest state known from residency. */
 export interface ManagerDoc {

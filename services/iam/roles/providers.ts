@@ -6,8 +6,7 @@ import type { IamDeps } from "../deps.ts";
 import { roleGrant } from "../model.ts";
 import { appoint, dismiss } from "./appointments.ts";
 
-const PROVIDERS = "provider_places";
-const providers = declareCollection<ProviderDoc>(PROVIDERS);
+const providers = declareCollection<ProviderDoc>("provider_places");
 
 /** The latest state known from the marketplace. */
 interface ProviderDoc {

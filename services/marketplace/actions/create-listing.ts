@@ -4,9 +4,9 @@ import { hasRoom } from "#shared/mongo/limits";
 import { commonCurrency } from "../listings/currency.ts";
 import { TooManyListingsError } from "../listings/errors.ts";
 import { publishListing } from "../listings/events.ts";
-import { type ListingDoc, newListing, viewListing } from "../listings/model.ts";
+import { newListing, viewListing } from "../listings/model.ts";
 import { findOwn, ownProvider } from "../providers/change.ts";
-import { LISTINGS, listings } from "../repository.ts";
+import { listings } from "../repository.ts";
 
 /** A change of the provider updates all of them at once. */
 const MAX_LISTINGS = 50;
@@ -19,8 +19,8 @@ export const createListing = implement(
     const currency = await commonCurrency(store.db, call, buildingIds, asked.currency);
     return store.inTransaction(async (tx) => {
       const provider = await ownProvider(tx, actor);
-      const fits = await hasRoom<ListingDoc>(tx, {
-        collection: LISTINGS,
+      const fits = await hasRoom(tx, {
+        collection: listings,
         per: { providerId: provider._id },
         where: { status: { $ne: "closed" } },
         most: MAX_LISTINGS,

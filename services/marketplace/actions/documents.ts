@@ -17,13 +17,7 @@ import { setDocumentTimer } from "../documents/expiry.ts";
 import { type DocumentDoc, viewDocument } from "../documents/model.ts";
 import { checkOwner, isJudge, isOwner } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
-import {
-  DOCUMENTS,
-  documentFiles,
-  documents,
-  findVisible,
-  PROVIDER,
-} from "../repository.ts";
+import { documentFiles, documents, findVisible, PROVIDER } from "../repository.ts";
 
 const MAX_DOCUMENTS = 20;
 /** Nothing executable, no archives. */
@@ -64,9 +58,8 @@ export const createDocument = implement("marketplace.createDocument", async (con
   const stamp = { version: 1, createdAt: now, updatedAt: now };
   const document: DocumentDoc = { _id, providerId, kind, ...file, expiresAt, ...stamp };
   return store.inTransaction(async (tx) => {
-    const limit = { collection: DOCUMENTS, per: { providerId }, most: MAX_DOCUMENTS };
-    if (!(await hasRoom<DocumentDoc>(tx, limit)))
-      throw new TooManyDocumentsError(MAX_DOCUMENTS);
+    const limit = { collection: documents, per: { providerId }, most: MAX_DOCUMENTS };
+    if (!(await hasRoom(tx, limit))) throw new TooManyDocumentsError(MAX_DOCUMENTS);
     await documents(tx).insertOne(document);
     await documentFiles.store(tx, [{ id: _id, name, content }]);
     await setDocumentTimer(tx, document);

@@ -17,7 +17,6 @@ import {
   deletePhotos,
   LINKS,
   MAX_PHOTOS,
-  PHOTOS,
   type PhotoDoc,
   photos,
   viewPhoto,
@@ -62,8 +61,8 @@ export const createPhoto = implement("marketplace.createPhoto", async (context) 
       );
       await save(tx, listings, before, {});
       const all = photos(tx);
-      const limit = { collection: PHOTOS, per: { listingId }, most: MAX_PHOTOS };
-      if (!(await hasRoom<PhotoDoc>(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);
+      const limit = { collection: photos, per: { listingId }, most: MAX_PHOTOS };
+      if (!(await hasRoom(tx, limit))) throw new TooManyPhotosError(MAX_PHOTOS);
       await all.insertOne(photo);
       return viewPhoto(photo, links);
     });

@@ -11,6 +11,7 @@ import { PhotoSchema } from "./schemas.ts";
 
 export const MAX_PHOTOS = 10;
 export const PHOTOS = "photos";
+export const photos = declareCollection<PhotoDoc>(PHOTOS);
 /** Path of the links. */
 export const LINKS = "/listing-photos";
 
@@ -18,7 +19,6 @@ export interface PhotoDoc extends ResourceDoc, FileFacts {
   listingId: string;
   providerId: string;
 }
-export const photos = declareCollection<PhotoDoc>(PHOTOS);
 
 export const viewPhoto = viewOf(
   PhotoSchema,

@@ -8,7 +8,7 @@ import { declareCollection } from "#shared/mongo/collection";
 import type { OutsideChannel } from "../channels/schemas.ts";
 import type { NotificationDoc } from "../model.ts";
 
-export const FAILURES = "failed_deliveries";
+export const failures = declareCollection<FailureDoc>("failed_deliveries");
 /** As long as the log of webhooks. */
 const KEPT_DAYS = 14;
 
@@ -24,8 +24,6 @@ export interface FailureDoc {
   /** For an e-mail without a notification: the job that sends it. */
   job?: NewJob;
 }
-
-export const failures = declareCollection<FailureDoc>(FAILURES);
 
 export const ensureFailureIndexes = (db: Db) =>
   makeIndexes(failures(db), [

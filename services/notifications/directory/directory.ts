@@ -4,7 +4,11 @@ import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { matching, readTogether } from "#backbone/support";
 import { RIGHTS } from "#shared/access/rights";
-import { type DbOrTx, declareCollection } from "#shared/mongo/collection";
+import {
+  type DbOrTx,
+  type DeclaredCollection,
+  declareCollection,
+} from "#shared/mongo/collection";
 
 export interface BuildingDoc {
   _id: string;
@@ -44,12 +48,11 @@ export type Audience = {
 };
 
 export const BUILDINGS = "buildings";
-export const RESIDENTS = "residents";
 export const ROLES = "roles";
 const MANAGER = "manager";
 export const buildings = declareCollection<BuildingDoc>(BUILDINGS);
 export const roles = declareCollection<RoleDoc>(ROLES);
-export const residents = declareCollection<ResidentDoc>(RESIDENTS);
+export const residents = declareCollection<ResidentDoc>("residents");
 
 export async function ensureDirectoryIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -69,24 +72,23 @@ export async function ensureDirectoryIndexes(db: Db): Promise<void> {
  * @returns the previous document, or undefined if nothing changed
  */
 export async function putNewer<D extends { _id: string; version?: number }>(
-  tx: Tx,
-  name: string,
+  tx: Pick<Tx, "collection">,
+  collection: DeclaredCollection<D>,
   doc: D & { version: number },
 ): Promise<{ before: D | null } | undefined> {
-  const collection = tx.collection<D>(name);
-  const before = await collection.findOne({ _id: doc._id } as never);
+  const before = await collection(tx).findOne({ _id: doc._id } as never);
   if (before && (before.version ?? 1) >= doc.version) return undefined;
   const { _id, ...fields } = doc;
-  await collection.updateOne({ _id } as never, { $set: fields } as never, {
+  await collection(tx).updateOne({ _id } as never, { $set: fields } as never, {
     upsert: true,
   });
   return { before: before as D | null };
 }
 
 export const putResident = (tx: Tx<"notifications">, doc: ResidentDoc) =>
-  putNewer(tx as never, RESIDENTS, doc);
+  putNewer(tx, residents, doc);
 export const putRole = (tx: Tx<"notifications">, doc: RoleDoc) =>
-  putNewer(tx as never, ROLES, doc);
+  putNewer(tx, roles, doc);
 
 export const findBuilding = (tx: Tx<"notifications">, buildingId: string) =>
   buildings(tx).findOne({ _id: buildingId });

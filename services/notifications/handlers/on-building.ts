@@ -1,6 +1,6 @@
 /** Updates the directory of buildings, and notifies new managers. */
 import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
-import { BUILDINGS, type BuildingDoc, putNewer } from "../directory/directory.ts";
+import { type BuildingDoc, buildings, putNewer } from "../directory/directory.ts";
 import { notify } from "../planning/notify.ts";
 
 async function remember(
@@ -8,7 +8,7 @@ async function remember(
   building: Required<BuildingDoc>,
   event: Pick<IncomingEvent, "eventId" | "meta">,
 ): Promise<void> {
-  const put = await putNewer<BuildingDoc>(tx as never, BUILDINGS, building);
+  const put = await putNewer<BuildingDoc>(tx as never, buildings, building);
   if (!put) return;
   const { _id, managerId, name } = building;
   // People are not notified about their own actions, or what they already know.

@@ -3,8 +3,7 @@ import type { Binary } from "mongodb";
 import type { ResourceDoc } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
 
-export const APPEARANCES = "appearances";
-export const appearances = declareCollection<AppearanceDoc>(APPEARANCES);
+export const appearances = declareCollection<AppearanceDoc>("appearances");
 
 export interface AppearanceDoc extends ResourceDoc {
   /** The `_id` is that of the building. */

@@ -20,8 +20,7 @@ export interface ContentDoc {
   visible: boolean;
   version: number;
 }
-const CONTENTS = "contents";
-const contents = declareCollection<ContentDoc>(CONTENTS);
+const contents = declareCollection<ContentDoc>("contents");
 
 const CONCEAL = "conceal";
 
@@ -62,7 +61,7 @@ export async function contentChanged(
   tx: Tx<"notifications">,
   doc: ContentDoc,
 ): Promise<NewJob<ContentDoc> | undefined> {
-  await putNewer(tx as never, CONTENTS, doc);
+  await putNewer(tx, contents, doc);
   if (doc.visible || !(await conceal(tx, doc))) return undefined;
   return {
     kind: CONCEAL,

@@ -16,13 +16,7 @@ import {
   type ResidencyDoc,
   type UnitDoc,
 } from "../model.ts";
-import {
-  codes,
-  contacts,
-  RESIDENCIES,
-  residencies,
-  saveResidency,
-} from "../repository.ts";
+import { codes, contacts, residencies, saveResidency } from "../repository.ts";
 import { admit, openBuilding } from "./admit.ts";
 import { isOver, OPEN_STAY } from "./stay.ts";
 import { remindLater } from "./timers.ts";
@@ -119,8 +113,8 @@ const CLAIMS_DAYS = 30;
 /** @throws TooManyClaimsError */
 async function checkClaims(tx: Tx<"residency">, userId: string): Promise<void> {
   const since = earlier(tx.now, CLAIMS_DAYS * DAY_MS);
-  const fits = await hasRoom<ResidencyDoc>(tx, {
-    collection: RESIDENCIES,
+  const fits = await hasRoom(tx, {
+    collection: residencies,
     per: { userId },
     where: { method: null, createdAt: { $gt: since } },
     most: MOST_CLAIMS,

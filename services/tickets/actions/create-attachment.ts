@@ -7,7 +7,6 @@ import { fileSecret, linksOf } from "#shared/files/links";
 import { readAll } from "#shared/files/stream";
 import { hasRoom } from "#shared/mongo/limits";
 import {
-  ATTACHMENTS,
   type AttachmentDoc,
   attachments,
   LINKS,
@@ -47,9 +46,8 @@ export const createAttachment = implement("tickets.createAttachment", async (con
         (ticket) => attach(ticket, tx.now),
         canWorkOn,
       );
-      const limit = { collection: ATTACHMENTS, per: { ticketId }, most: MAX_ATTACHMENTS };
-      if (!(await hasRoom<AttachmentDoc>(tx, limit)))
-        throw new TooManyAttachmentsError(MAX_ATTACHMENTS);
+      const limit = { collection: attachments, per: { ticketId }, most: MAX_ATTACHMENTS };
+      if (!(await hasRoom(tx, limit))) throw new TooManyAttachmentsError(MAX_ATTACHMENTS);
       await attachments(tx).insertOne(doc);
       return viewAttachment(doc, names, links);
     };

@@ -16,8 +16,7 @@ export interface AreaDoc extends ResourceDoc {
   retired: boolean;
 }
 
-const AREAS = "areas";
-export const areas = declareCollection<AreaDoc>(AREAS);
+export const areas = declareCollection<AreaDoc>("areas");
 export const ensureAreaIndexes = (db: Db): Promise<string[]> =>
   areas(db).createIndexes([
     { key: { buildingId: 1, nameKey: 1 }, unique: true },

@@ -19,8 +19,7 @@ export interface ViewDoc extends ResourceDoc {
   shared: boolean;
 }
 
-export const VIEWS = "views";
-export const views = declareCollection<ViewDoc>(VIEWS);
+export const views = declareCollection<ViewDoc>("views");
 export const ensureViewIndexes = (db: Db): Promise<string[]> =>
   views(db).createIndexes([
     { key: { ownerId: 1, _id: -1 } },

@@ -21,8 +21,7 @@ export interface IncidentDoc extends ResourceDoc {
   resolvedAt: Date | null;
 }
 
-export const INCIDENTS = "incidents";
-export const incidents = declareCollection<IncidentDoc>(INCIDENTS);
+export const incidents = declareCollection<IncidentDoc>("incidents");
 export const ensureIncidentIndexes = (db: Db): Promise<string[]> =>
   incidents(db).createIndexes([
     { key: { buildingId: 1, status: 1, _id: -1 } },

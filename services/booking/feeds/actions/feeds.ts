@@ -8,7 +8,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { hasRoom } from "#shared/mongo/limits";
 import { TooManyFeedsError } from "../../errors.ts";
 import { type BookingDoc, RELEASED } from "../../model.ts";
-import { bookings, FEEDS, feeds, findResource, resources } from "../../repository.ts";
+import { bookings, feeds, findResource, resources } from "../../repository.ts";
 import type { BookableDoc } from "../../resources/resource.ts";
 import {
   addressesOf,
@@ -40,8 +40,8 @@ export const createFeed = implement(
     };
     return store.inTransaction(async (tx) => {
       const own = feeds(tx);
-      const limit = { collection: FEEDS, per: { userId }, most: MOST_FEEDS };
-      if (!(await hasRoom<FeedDoc>(tx, limit))) throw new TooManyFeedsError(MOST_FEEDS);
+      const limit = { collection: feeds, per: { userId }, most: MOST_FEEDS };
+      if (!(await hasRoom(tx, limit))) throw new TooManyFeedsError(MOST_FEEDS);
       await own.insertOne(feed);
       return { ...viewFeed(feed), ...addressesOf(deps.home, token) };
     });

@@ -12,7 +12,7 @@ import { readAll } from "#shared/files/stream";
 import { hasRoom } from "#shared/mongo/limits";
 import { TooManyFilesError } from "../../errors.ts";
 import { type ContentDoc, mayRead } from "../../model.ts";
-import { FILES, files, viewerOf } from "../../repository.ts";
+import { files, viewerOf } from "../../repository.ts";
 import { findComment, findMessage, findPost } from "../../texts/access.ts";
 import type { Viewer } from "../../texts/audience.ts";
 import {
@@ -38,12 +38,12 @@ export const createFile = implement("community.createFile", async (context) => {
     return await store.inTransaction(async (tx) => {
       const all = files(tx);
       const limit = {
-        collection: FILES,
+        collection: files,
         per: { ownerId },
         where: { subject: null },
         most: MOST_UNUSED,
       };
-      if (!(await hasRoom<FileDoc>(tx, limit))) throw new TooManyFilesError(MOST_UNUSED);
+      if (!(await hasRoom(tx, limit))) throw new TooManyFilesError(MOST_UNUSED);
       await all.insertOne(doc);
       await tx.schedule(dropUnused(_id, now));
       const { name, type, bytes } = facts;

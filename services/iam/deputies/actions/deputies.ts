@@ -15,13 +15,7 @@ import {
 import { publishDeputy } from "../../events.ts";
 import { checkManages, findKnown } from "../../invitations/staff-invitations.ts";
 import { users } from "../../repository.ts";
-import {
-  checkPeriod,
-  DEPUTIES,
-  type DeputyDoc,
-  deputies,
-  viewDeputy,
-} from "../deputy.ts";
+import { checkPeriod, type DeputyDoc, deputies, viewDeputy } from "../deputy.ts";
 import { advance, leaveBuildings } from "../terms.ts";
 
 /** Their time, or in a building that the caller manages. */
@@ -45,8 +39,8 @@ async function checkNaming(
     throw new DeputyOfDeputyError();
   const meanwhile = { from: { $lt: to }, to: { $gt: from } };
   const others = { ...there, ...meanwhile, _id: { $ne: _id } };
-  const limit = { collection: DEPUTIES, per: { userId }, where: others, most: 1 };
-  if (!(await hasRoom<DeputyDoc>(tx, limit))) throw new DeputyExistsError();
+  const limit = { collection: deputies, per: { userId }, where: others, most: 1 };
+  if (!(await hasRoom(tx, limit))) throw new DeputyExistsError();
 }
 
 export const nameDeputy = implement(

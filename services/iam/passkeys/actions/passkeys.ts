@@ -66,9 +66,8 @@ export const createPasskey = implement(
     return store.inTransaction(async (tx) => {
       const all = passkeys(tx);
       // Several passkeys may have been begun while there was room for one.
-      const limit = { collection: "passkeys", per: { userId }, most: MOST_PASSKEYS };
-      if (!(await hasRoom<PasskeyDoc>(tx, limit)))
-        throw new TooManyPasskeysError(MOST_PASSKEYS);
+      const limit = { collection: passkeys, per: { userId }, most: MOST_PASSKEYS };
+      if (!(await hasRoom(tx, limit))) throw new TooManyPasskeysError(MOST_PASSKEYS);
       await all.insertOne(doc).catch((error: unknown) => {
         throw isDuplicateKey(error) ? new PasskeyInvalidError() : error;
       });

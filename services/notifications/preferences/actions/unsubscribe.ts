@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { changePreferences, readingOf } from "../../repository.ts";
+import { changePreferences, people, readingOf } from "../../repository.ts";
 import { catalogueOf } from "../../templates/render.ts";
 import { readToken } from "../unsubscribe.ts";
 import { askPage, donePage } from "../unsubscribe-page.ts";
@@ -20,9 +20,7 @@ export const unsubscribe = implement(
   async ({ deps: { secret }, params: { token }, store }) => {
     const { userId, topic } = readToken(await secret(), token);
     const locale = await store.inTransaction(async (tx) => {
-      const person = await tx
-        .collection<{ _id: string; locale: string; deleted: boolean }>("people")
-        .findOne({ _id: userId });
+      const person = await people(tx).findOne({ _id: userId });
       if (person && !person.deleted)
         await changePreferences(tx, userId, ({ types, quietHours, digestAt }) => ({
           types: { ...types, [topic]: { ...types[topic], email: false } },

@@ -36,7 +36,6 @@ import {
   viewRevision,
 } from "../model.ts";
 import {
-  DOCUMENTS,
   documents,
   dropLater,
   fileLinks,
@@ -112,9 +111,8 @@ export const createDocument = implement(
     const links = await fileLinks(store.db, now);
     return withFile({ store, upload, name }, async (tx, fileId, facts) => {
       const all = documents(tx);
-      const limit = { collection: DOCUMENTS, per: { buildingId }, most: MAX_DOCUMENTS };
-      if (!(await hasRoom<DocumentDoc>(tx, limit)))
-        throw new DocumentsFullError(MAX_DOCUMENTS);
+      const limit = { collection: documents, per: { buildingId }, most: MAX_DOCUMENTS };
+      if (!(await hasRoom(tx, limit))) throw new DocumentsFullError(MAX_DOCUMENTS);
       const _id = newId();
       const stamp = { version: 1, createdAt: tx.now, updatedAt: tx.now };
       const holds = await addRevision(tx, _id, fileId, facts, 1);
