@@ -1,5 +1,5 @@
 # The cluster on one server. Write .env as docs/deployment.md says, then: docker compose up --build --detach
-# Every node joins through RabbitMQ's vhost `transporter`; facts travel through the vhost `events`.
+# Every node joins through RabbitMQ's vhost `transporter`; events travel through the vhost `events`.
 
 x-service: &service
   restart: unless-stopped

@@ -4,7 +4,7 @@ import { away, cut, facts, table, UsageError, when } from "#backbone/repl";
 import type { analytics } from "../services/analytics/contract.ts";
 import { replCommand } from "./command.ts";
 
-type Biography = NonNullable<
+type EventHistory = NonNullable<
   (typeof analytics)["actions"]["showEvent"]["types"]
 >["result"];
 
@@ -23,7 +23,7 @@ export const event = replCommand({
   },
   async run(ask, { id }) {
     if (!isId(id)) throw new UsageError(`${String(id)} is not an event id (a UUID).`);
-    const data: Biography = await ask("analytics.showEvent", { eventId: id });
+    const data: EventHistory = await ask("analytics.showEvent", { eventId: id });
     const parts = [head(data), consumers(data), failures(data), history(data)].filter(
       (part) => part !== "",
     );
@@ -31,7 +31,7 @@ export const event = replCommand({
   },
 });
 
-const head = (event: Biography): string =>
+const head = (event: EventHistory): string =>
   facts([
     ["event", `${event.eventId} ${event.eventType} ${event.version}`],
     [
@@ -57,7 +57,7 @@ const head = (event: Biography): string =>
     ["payload", cut(JSON.stringify(event.payload), 600)],
   ]);
 
-const consumers = (event: Biography): string =>
+const consumers = (event: EventHistory): string =>
   table(
     event.consumers,
     [
@@ -75,7 +75,7 @@ const consumers = (event: Biography): string =>
     "No service consumes it.",
   );
 
-function failures(event: Biography): string {
+function failures(event: EventHistory): string {
   const rows = event.consumers.flatMap((way) =>
     way.failures.map((failure) => ({ service: way.service, ...failure })),
   );
@@ -90,7 +90,7 @@ function failures(event: Biography): string {
   ]);
 }
 
-function history(event: Biography): string {
+function history(event: EventHistory): string {
   if (event.history.length === 0) return "";
   return table(event.history, [
     { title: "at", value: (step) => when(step.at), whole: true },

@@ -51,7 +51,7 @@ export interface Payment {
   paidAt: string | null;
 }
 
-export type Asked = Pick<Payment, "amount" | "currency" | "reference"> &
+export type PaymentParams = Pick<Payment, "amount" | "currency" | "reference"> &
   Partial<Pick<Payment, "returnUrl" | "account" | "canWait">>;
 
 export interface Transfer {
@@ -129,7 +129,14 @@ export class Book {
 
   /** The same key returns the same payment. @throws RefusedError */
   create(
-    { amount, currency, reference, returnUrl = null, account, canWait = false }: Asked,
+    {
+      amount,
+      currency,
+      reference,
+      returnUrl = null,
+      account,
+      canWait = false,
+    }: PaymentParams,
     key: string,
   ): Payment {
     const known = this.#payments.get(this.#keys.get(key) ?? "");

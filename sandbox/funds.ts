@@ -20,7 +20,7 @@ export interface Movement {
   paidOutBy?: string;
 }
 
-type Asked = Pick<Movement, "kind" | "amount" | "currency"> & Partial<Movement>;
+type MovementParams = Pick<Movement, "kind" | "amount" | "currency"> & Partial<Movement>;
 
 /** What a bank statement says about a payout. */
 export const PAYOUT_TEXT = "SANDBOX PAYOUT";
@@ -40,7 +40,7 @@ export class Funds {
     this.all = kept;
   }
 
-  move(asked: Asked): Movement {
+  move(asked: MovementParams): Movement {
     const at = this.#office.clock().toISOString();
     const blank = { fee: 0, paymentRef: null, transferId: null, payout: null };
     const movement = { id: `txn_${randomUUID()}`, at, ...blank, ...asked };

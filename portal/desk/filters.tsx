@@ -16,7 +16,7 @@ import { common } from "../ui/words.ts";
 import { t } from "./words.ts";
 
 type Query = Readonly<Record<string, string | undefined>>;
-type Asked = NonNullable<Input<"get", "/tickets">["query"]>;
+type ListParams = NonNullable<Input<"get", "/tickets">["query"]>;
 
 /** Another filter begins at the first page. */
 export const addressWith = (query: Query, changes: Query): string =>
@@ -33,7 +33,7 @@ export function askedBy({
   text,
   sort,
   cursor,
-}: Query): Asked {
+}: Query): ListParams {
   const some = status ? [status] : ["open", "in_progress"];
   return {
     status: status === "all" ? undefined : some,
@@ -45,7 +45,7 @@ export function askedBy({
     text,
     sort,
     cursor,
-  } as Asked;
+  } as ListParams;
 }
 
 export function Filters(): VNode {

@@ -39,11 +39,11 @@ interface Props<R extends Told> {
   children: (preview: R) => ComponentChildren;
 }
 
-interface Asked {
+interface ImportParams {
   file: File;
   answers: Answers;
 }
-interface Tried<R> extends Asked {
+interface Tried<R> extends ImportParams {
   preview?: R;
   error?: unknown;
   number: number;
@@ -51,7 +51,7 @@ interface Tried<R> extends Asked {
 
 export function TableImport<R extends Told>(props: Props<R>): VNode {
   const { request, columns, explain } = props;
-  const [asked, setAsked] = useState<Asked>();
+  const [asked, setAsked] = useState<ImportParams>();
   const [tried, setTried] = useState<Tried<R>>();
   const [isBusy, setBusy] = useState(false);
   const [isEdited, setEdited] = useState(false);
@@ -91,7 +91,10 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
     setAsked({ file, answers: {} });
   }
 
-  async function commit({ file, answers }: Asked, partial: boolean): Promise<void> {
+  async function commit(
+    { file, answers }: ImportParams,
+    partial: boolean,
+  ): Promise<void> {
     const query = { ...answers, dryRun: false, ...(partial && { partial }) };
     const result = await request(file, query);
     setTried(undefined);
