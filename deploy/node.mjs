@@ -4,7 +4,6 @@
  */
 
 import { existsSync, readdirSync } from "node:fs";
-import moleculer from "moleculer";
 
 const wanted = (process.env.SERVICES ?? "")
   .split(",")
@@ -43,6 +42,8 @@ function metricsHost() {
 
 async function run() {
   // Loaded only here, because the health check must be quick.
+  await import("../cli/system/resolve-cache.ts");
+  const { default: moleculer } = await import("moleculer");
   const { readEnv } = await import("../services/settings.ts");
   const { listOmitted } = await import(
     "../services/shared/installation/optional-services.ts"

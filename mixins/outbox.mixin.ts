@@ -55,6 +55,8 @@ export interface OutboxMethods {
 const running = new WeakMap<Service, (() => void)[]>();
 
 const created = new WeakSet<Service>();
+/** The start of the broker has just checked their collections. */
+const checked = new WeakSet<Service>();
 
 export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema> {
   const { entity, ...others } = options;
@@ -73,7 +75,11 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
     created(this: Service) {
       const { declarations, startChecks } = backboneOf(this);
       checkService(this);
-      if (!created.has(this)) startChecks.push(() => checkCollections(this));
+      if (!created.has(this))
+        startChecks.push(async () => {
+          await checkCollections(this);
+          checked.add(this);
+        });
       created.add(this);
       const service = nameOf(this);
       if (!declarations.services.some((known) => known.service === service))
@@ -84,7 +90,7 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
       const backbone = backboneOf(this);
       const service = nameOf(this);
       await startStep(this.broker, async () => {
-        await checkCollections(this);
+        if (!checked.delete(this)) await checkCollections(this);
         await recordDatabase(backbone, service);
         await ensureBackboneIndexes(
           backbone.database(service),

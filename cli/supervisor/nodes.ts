@@ -40,9 +40,10 @@ export const NODE_FLAGS = [
 ] as const;
 
 /** An installed package needs its overrides in the nodes too. */
-export const PRELOAD = IS_BUILT
-  ? [`--import=${new URL("../installation/overrides.ts", import.meta.url)}`]
-  : [];
+export const PRELOAD = [
+  ...(IS_BUILT ? ["../installation/overrides.ts"] : []),
+  "../system/resolve-cache.ts",
+].map((file) => `--import=${new URL(file, import.meta.url)}`);
 
 /** glibc gives each thread its own memory arena, and hardly ever returns it. One arena saves an idle node 10 MB. */
 export const NODE_MALLOC = { MALLOC_ARENA_MAX: "1" } as const;

@@ -1,6 +1,7 @@
 /** Shortens texts without splitting what readers see as one character, such as flags, accents or family emoji. */
 
-const graphemes = new Intl.Segmenter("en", { granularity: "grapheme" });
+/** Made at its first use, which loads its rules. */
+let graphemes: Intl.Segmenter | undefined;
 
 /** Longer sequences, in UTF-16 units, are not real characters and may be split between code points. */
 const LONGEST_CHARACTER = 64;
@@ -19,6 +20,7 @@ export function excerpt(text: string, maxLength: number, more = "…"): string {
 export function characterStart(text: string, at: number): number {
   if (at <= 0) return 0;
   if (at >= text.length) return text.length;
+  graphemes ??= new Intl.Segmenter("en", { granularity: "grapheme" });
   const start =
     graphemes.segment(text.slice(0, at + LONGEST_CHARACTER)).containing(at)?.index ?? at;
   if (at - start < LONGEST_CHARACTER) return start;

@@ -2,12 +2,8 @@
  * Word lists that also recognise disguised spelling. The library obscenity finds English words (look-alike letters, leet
  * speak, repeated letters); everything else has lists of our own.
  */
-import {
-  englishDataset,
-  englishRecommendedTransformers,
-  type MatchPayload,
-  RegExpMatcher,
-} from "obscenity";
+import type { MatchPayload } from "obscenity";
+import { lazy, requirePackage } from "#shared/flow/lazy";
 import { visible } from "#shared/text/fold";
 import {
   finderOf,
@@ -19,9 +15,13 @@ import {
 import type { Moderation } from "../provider.ts";
 import * as lists from "./moderation-words.ts";
 
-const english = new RegExpMatcher({
-  ...englishDataset.build(),
-  ...englishRecommendedTransformers,
+const obscenity = lazy(() => requirePackage<typeof import("obscenity")>("obscenity"));
+const english = lazy(() => {
+  const { RegExpMatcher, englishDataset, englishRecommendedTransformers } = obscenity();
+  return new RegExpMatcher({
+    ...englishDataset.build(),
+    ...englishRecommendedTransformers,
+  });
 });
 const [findEnglish, findGerman] = [finderOf(lists.ENGLISH), finderOf(lists.GERMAN)];
 
@@ -40,20 +40,23 @@ function isWord(sentence: string, { startIndex, endIndex }: MatchPayload): boole
 }
 
 function englishProfanityIn(sentence: string): number {
-  const found = english.getAllMatches(sentence).filter((one) => isWord(sentence, one));
+  const found = english()
+    .getAllMatches(sentence)
+    .filter((one) => isWord(sentence, one));
   if (found.length === 0) return 0;
   const profane = isEnglish(sentence)
     ? [...lists.ALWAYS_PROFANE, ...lists.PROFANE_IN_ENGLISH]
     : lists.ALWAYS_PROFANE;
   return found.filter((match) => {
-    const { phraseMetadata } = englishDataset.getPayloadWithPhraseMetadata(match);
+    const { phraseMetadata } =
+      obscenity().englishDataset.getPayloadWithPhraseMetadata(match);
     return profane.includes(phraseMetadata?.originalWord ?? "");
   }).length;
 }
 
 /** A text may change its language from one sentence to the next. */
 const profanityIn = (text: string): number =>
-  english.hasMatch(text)
+  english().hasMatch(text)
     ? [...new Set(text.split(/[.?\n]|! /))].reduce(
         (sum, sentence) => sum + englishProfanityIn(sentence),
         0,
@@ -75,10 +78,12 @@ const undisguised: Spelling = (word) =>
         .replace(/[01345]/g, (digit) => LEET[digit] ?? digit)
         .replace(/(\p{L})\1+/gu, "$1");
 
-const SIGNS = Object.entries(lists.SIGNS).map(([category, signs]) => ({
-  category,
-  find: finderOfSigns(signs, undisguised),
-}));
+const finders = lazy(() =>
+  Object.entries(lists.SIGNS).map(([category, signs]) => ({
+    category,
+    find: finderOfSigns(signs, undisguised),
+  })),
+);
 const findLures = finderOf(lists.LURES, undisguised);
 const LINK = /\bhttps?:\/\/|\bwww\./gi;
 
@@ -96,7 +101,7 @@ const FLAGGED_FROM = 0.5;
 export function moderate(written: string): Moderation {
   const text = visible(written);
   const words = wordsIn(text.replaceAll("@", "a").replaceAll("$", "s"), undisguised);
-  const scores = SIGNS.map(({ category, find }) => {
+  const scores = finders().map(({ category, find }) => {
     const more = category === "profanity" ? profanityIn(text) : 0;
     return [category, scoreOf(find(words).length + more)];
   });

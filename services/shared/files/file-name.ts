@@ -1,5 +1,5 @@
 /** Gives stored files an extension that matches their content. */
-import { supportedExtensions } from "file-type";
+import { lazy, requirePackage } from "#shared/flow/lazy";
 
 /** Equivalent extensions. */
 const SAME: Readonly<Record<string, readonly string[]>> = {
@@ -11,7 +11,10 @@ const SAME: Readonly<Record<string, readonly string[]>> = {
 /** Extensions of types that cannot be detected by their content. */
 const TEXTS =
   "bat bin cmd com css csv doc hta htaccess htm html ini js json md msi php pl ppt ps1 py scr sh svg txt vbs wsf xhtml xls yml";
-const KNOWN: ReadonlySet<string> = new Set([...supportedExtensions, ...TEXTS.split(" ")]);
+const known = lazy((): ReadonlySet<string> => {
+  const { supportedExtensions } = requirePackage<typeof import("file-type")>("file-type");
+  return new Set([...supportedExtensions, ...TEXTS.split(" ")]);
+});
 
 /** @param extension for the detected type, without the dot */
 export function namedByType(name: string, extension: string): string {
@@ -27,5 +30,5 @@ export function namedByType(name: string, extension: string): string {
 /** Only known extensions count: not the "2" in "Plan v1.2", nor the floor in "Plan 3.OG". */
 function endingOf(name: string): string | undefined {
   const ending = /\.([a-z0-9]{1,8})$/i.exec(name)?.[1]?.toLowerCase();
-  return ending !== undefined && KNOWN.has(ending) ? ending : undefined;
+  return ending !== undefined && known().has(ending) ? ending : undefined;
 }

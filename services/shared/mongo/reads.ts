@@ -38,6 +38,8 @@ const own = (name: "get" | "find") => ({
   [`stored.${name}`]: {
     ...actions[name],
     visibility: "private",
+    // Only `readsOf` calls them.
+    params: undefined,
     cache: false,
     rest: null,
   },
