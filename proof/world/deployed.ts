@@ -6,7 +6,7 @@ const read = (file: string): string =>
 
 const compose = read("docker-compose.yml");
 
-/** The options for Node.js in the image's command. */
+/** The options for Node.js in the image's command. Every node of the fault runs and the tests gets them. */
 export const IMAGE_FLAGS: readonly string[] =
   /^CMD .*/m.exec(read("Dockerfile"))?.[0].match(/--[^"]+/g) ?? [];
 

@@ -4,6 +4,7 @@ import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
 import { fetchReadiness, servesAll } from "../../cli/supervisor/readiness.ts";
 import { randomPort } from "../../cli/system/ports.ts";
 import type { World } from "./cluster.ts";
+import { IMAGE_FLAGS } from "./deployed.ts";
 import { ADMIN, allServices, Rest } from "./product.ts";
 import { ROOT } from "./root.ts";
 import { testServers } from "./servers.ts";
@@ -35,7 +36,7 @@ export async function startNode(
   env: Record<string, string> = {},
   {
     root = ROOT,
-    flags = ["--disable-warning=ExperimentalWarning"],
+    flags = IMAGE_FLAGS,
     stderr,
   }: { root?: string; flags?: readonly string[]; stderr?: number } = {},
 ): Promise<NodeProcess> {

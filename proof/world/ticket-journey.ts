@@ -10,7 +10,7 @@ export interface TicketJourney {
   register(): Promise<void>;
   /** A manager gives out a code, and the resident claims the unit with it. */
   claim(): Promise<void>;
-  /** Creates the ticket, then waits for its notifications, search hit, AI triage and event history. */
+  /** Creates the ticket, then waits for its notifications, search hit, AI triage and event biography. */
   report(): Promise<void>;
   /** Checks that search matches prefixes and typos, escapes HTML, and hides other people's tickets. */
   search(): Promise<void>;
@@ -130,7 +130,7 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
       assert.partialDeepStrictEqual(found.triage, { provider: "local" });
 
       const eventId = found.notification.causeEventId;
-      const history = await waitFor(
+      const biography = await waitFor(
         async () => {
           const { status, body } = await rest.as(admin).get(`/ops/events/${eventId}`);
           const done = (body.consumers ?? []).filter(
@@ -138,15 +138,15 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
           );
           return status === 200 && done.length >= 4 && body;
         },
-        { message: "the event history with every consumer's result" },
+        { message: "the biography with every consumer's result" },
       );
-      assert.partialDeepStrictEqual(history, {
+      assert.partialDeepStrictEqual(biography, {
         eventType: "ticket.created",
         version: "v2",
         correlationId: requestId,
       });
       assert.deepEqual(
-        history.consumers.map((one: { service: string }) => one.service).sort(),
+        biography.consumers.map((one: { service: string }) => one.service).sort(),
         ["ai", "analytics", "integrations", "notifications", "search", "stream"],
       );
     },

@@ -2,8 +2,9 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
-import { compileCacheOf } from "../../../cli/supervisor/nodes.ts";
+import { compileCacheOf, PRELOAD } from "../../../cli/supervisor/nodes.ts";
 import { randomPort } from "../../../cli/system/ports.ts";
+import { IMAGE_FLAGS } from "../../world/deployed.ts";
 import { commandOn, type Machine } from "../../world/machine.ts";
 import { READY_MS } from "../../world/node-process.ts";
 import { ROOT } from "../../world/root.ts";
@@ -22,8 +23,6 @@ export interface NodeOptions {
   /** Restart it without the crash point whenever it dies, as a supervisor would. */
   restart?: boolean;
   env?: Readonly<Record<string, string>>;
-  /** Options for Node.js that `NODE_OPTIONS` does not take. */
-  flags?: readonly string[];
   /** Default: this one. */
   machine?: Machine;
 }
@@ -111,8 +110,8 @@ export class FaultNode {
     };
     if (this.#ended) return;
     const { file, args } = commandOn(this.#options.machine, process.execPath, [
-      "--disable-warning=ExperimentalWarning",
-      ...(this.#options.flags ?? []),
+      ...IMAGE_FLAGS,
+      ...PRELOAD,
       program,
     ]);
     const child = spawn(file, args, {

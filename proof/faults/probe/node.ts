@@ -2,7 +2,6 @@
  * A fault suite process. It runs the product or probe services in SERVICES with the product's broker options.
  * FAULT_DOMAIN selects the contracts (domains.ts).
  */
-import { flushCompileCache } from "node:module";
 import { ServiceBroker, type ServiceSchema } from "moleculer";
 import type { Db } from "mongodb";
 import type { EventMeta } from "#backbone";
@@ -33,8 +32,6 @@ for (const name of env.SERVICES) {
 }
 await broker.start();
 process.send?.("ready");
-// Flush now, since most of these processes are killed before they could do so on exit.
-flushCompileCache();
 
 /** Puts consumers in one database, to test that inbox keys distinguish them. */
 function shareDatabase(services: readonly string[]): void {

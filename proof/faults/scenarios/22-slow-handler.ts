@@ -1,6 +1,6 @@
 /** Handlers that take 10 s in front of a backlog of 100,000: memory stays small, and the API does not notice. */
 import { setTimeout as delay } from "node:timers/promises";
-import { IMAGE_FLAGS, memoryOf } from "../../world/deployed.ts";
+import { memoryOf } from "../../world/deployed.ts";
 import { percentile } from "../../world/figures.ts";
 import { waitFor } from "../../world/waits.ts";
 import { BULK_DOMAIN, drained, fill } from "../lib/bulk.ts";
@@ -18,13 +18,13 @@ export default scenario({
   name: "slow-handler",
   fault: "64 handlers that take 10 s, in front of a backlog of 100,000 messages",
   domain: BULK_DOMAIN,
-  alone: "the event log would keep its 100,000 events as well",
+  alone: "the event log would keep its 100,000 facts as well",
   deadlineMs: 600_000,
   async run(lab) {
     const api = await lab.start("api", {
       services: ALL,
     });
-    await lab.events.writeMany(SLOW_ONES, { waitMs: HANDLER_MS }, SLOW);
+    await lab.facts.writeMany(SLOW_ONES, { waitMs: HANDLER_MS }, SLOW);
     await fill(lab, BACKLOG);
     const load = lab.load(50, () => lab.rest.write(api.url));
     await delay(5_000);
@@ -34,7 +34,6 @@ export default scenario({
     const gamma = await lab.start("gamma", {
       services: ["gamma"],
       env: memoryOf("reactions"),
-      flags: IMAGE_FLAGS,
     });
     const memory = watchMemory(() => gamma.pid);
     await waitFor(async () => (await drained(lab)) >= BACKLOG + SLOW_ONES, {
