@@ -10,6 +10,7 @@ import type { CallingOptions, Context, Service } from "moleculer";
 import ApiGateway from "moleculer-web";
 import { activeSpan, serviceOf, startStep, withLogContext } from "#backbone/support";
 import { loadFirm } from "#shared/firm";
+import { homeUrl } from "#shared/settings/addresses";
 import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
 import { type CounterDoc, RateLimiter } from "./access/rate-limit.ts";
@@ -22,7 +23,12 @@ import { requestIdOf } from "./requests/request.ts";
 import { setCommonHeaders } from "./responses/headers.ts";
 import { sendProblem } from "./responses/respond.ts";
 import { API_PREFIX, pathGroups, routesOf, toPattern } from "./routes.ts";
-import { type GatewaySettings, gatewaySettings, RECEIVE_MS } from "./settings.ts";
+import {
+  type GatewaySettings,
+  gatewaySettings,
+  IDLE_MS,
+  RECEIVE_MS,
+} from "./settings.ts";
 import { createHub } from "./streams/create-hub.ts";
 import { createOverview } from "./streams/create-overview.ts";
 import type { StreamHub } from "./streams/hub.ts";
@@ -105,6 +111,7 @@ export default serviceOf("api", {
     const { broker } = this;
     this.gateway = gatewaySettings(broker.backbone.env);
     Object.assign(this.settings, { port: this.gateway.port, ip: this.gateway.host });
+    this.server.keepAliveTimeout = IDLE_MS;
     this.inFlight = new InFlight();
     const collection = broker.backbone
       .database("gateway")
@@ -122,7 +129,12 @@ export default serviceOf("api", {
     broker.middlewares.add({ name: "GatewayDrain", stopping: () => drainOf(this) });
   },
   async started(this: GatewayService) {
-    await loadFirm(this.broker.backbone.env);
+    const { env } = this.broker.backbone;
+    if (env.NODE_ENV === "production" && env.TRUST_PROXY && !env.PUBLIC_URL)
+      this.logger.warn(
+        `Links and passkeys lead to ${homeUrl(env)}; remedy: set PUBLIC_URL to the address of the proxy.`,
+      );
+    await loadFirm(env);
     await startStep(this.broker, () => this.limiter.start());
   },
   async stopped(this: GatewayService) {

@@ -28,6 +28,8 @@ export interface GatewaySettings {
 const TO_ANSWER_MS = 500;
 /** For receiving a whole request. */
 export const RECEIVE_MS = 30_000;
+/** A proxy must be the first to close an idle connection, or it sends a request into one that is closing. Google's waits 600 s. */
+export const IDLE_MS = 620_000;
 /** For an action that takes a file: it is read in a thread (30 s), stored in a transaction (60 s), and may wait its turn. */
 export const FILE_REQUEST_MS = 120_000;
 

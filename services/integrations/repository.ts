@@ -71,14 +71,8 @@ export async function disable(
   if (!endpoint) return;
   const { buildingIds, ownerId, version, url } = endpoint;
   // Only the host, because the rest of the URL may contain a secret.
-  const payload = {
-    endpointId: id,
-    buildingIds,
-    ownerId,
-    reason,
-    host: new URL(url).host,
-  };
-  tx.publish("webhook_endpoint.disabled", payload, {
+  const fact = { endpointId: id, buildingIds, ownerId, reason, host: new URL(url).host };
+  tx.publish("webhook_endpoint.disabled", fact, {
     aggregateId: id,
     aggregateVersion: version,
   });

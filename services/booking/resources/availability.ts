@@ -79,7 +79,7 @@ export function widened(resource: BookableDoc, { from, to }: Range): Range {
   };
 }
 
-export interface AvailabilityParams extends Range {
+export interface Asked extends Range {
   now: Date;
   /** Bookings in the extended range. */
   taken: readonly Taken[];
@@ -87,10 +87,7 @@ export interface AvailabilityParams extends Range {
   isQuotaUsed: (time: number) => boolean;
 }
 
-export function availabilityOf(
-  resource: BookableDoc,
-  asked: AvailabilityParams,
-): DayView[] {
+export function availabilityOf(resource: BookableDoc, asked: Asked): DayView[] {
   const wide = widened(resource, asked);
   const days = daysOf(resource, wide.from, wide.to);
   const judge = judgeOf(resource, asked, days);
@@ -129,7 +126,7 @@ interface Verdict {
 
 function judgeOf(
   resource: BookableDoc,
-  asked: AvailabilityParams,
+  asked: Asked,
   days: readonly Day[],
 ): (slot: Slot) => Verdict {
   const { capacity, noticeMinutes, bufferBeforeMinutes, bufferAfterMinutes, status } =

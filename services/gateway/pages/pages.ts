@@ -10,6 +10,7 @@ import type { Registry } from "#backbone/contracts";
 import { checkHealth, type Health, listConsoleFiles } from "#backbone/operations";
 import { amqpUrls, callOf } from "#backbone/support";
 import { LANGUAGE_CODES } from "#shared/languages";
+import { isReady } from "#shared/node/readiness";
 import type { Env } from "#shared/settings/env";
 import { MethodNotAllowedError } from "../errors.ts";
 import { asyncApi } from "../reference/asyncapi.ts";
@@ -52,7 +53,9 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
       "/health/ready",
       async (req, res) => {
         const state = await checkHealth(broker, isStopping());
-        sendJson(req, res, isServing(state) ? 200 : 503, state);
+        // Until then, it may not know the nodes that it has to call.
+        if (!isReady(broker) && state.status !== "stopping") state.status = "unavailable";
+        sendJson(req, res, isReady(broker) && isServing(state) ? 200 : 503, state);
       },
     ],
     [

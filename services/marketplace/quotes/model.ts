@@ -10,13 +10,8 @@ import type { ListingDoc, Policy } from "../listings/model.ts";
 import { maskContacts } from "../mask.ts";
 import { quoteStates } from "../states.ts";
 import { IllegalQuoteStepError } from "./errors.ts";
-import {
-  CounterSchema,
-  OfferSchema,
-  QuoteSchema,
-  type QuoteStatusSchema,
-  type Side,
-} from "./schemas.ts";
+import type { QuoteStatusSchema, Side } from "./schemas.ts";
+import { CounterSchema, OfferSchema, QuoteSchema } from "./schemas.ts";
 
 export type { Side } from "./schemas.ts";
 
@@ -90,7 +85,7 @@ export interface QuoteDoc extends ResourceDoc {
 /** Time for the provider to answer. */
 const ANSWER_DAYS = 14;
 
-export interface QuoteParams {
+export interface Asked {
   requestId: string;
   seat: number;
   customerId: string;
@@ -107,7 +102,7 @@ export interface QuoteParams {
 export const newQuote = (
   id: string,
   listing: ListingDoc,
-  asked: QuoteParams,
+  asked: Asked,
   now: Date,
 ): QuoteDoc => ({
   _id: id,

@@ -4,7 +4,7 @@ import { type Clock, excerpt } from "#backbone/basics";
 import { requirePackage } from "#shared/flow/lazy";
 import {
   AddressDeadError,
-  ChannelUnavailableError,
+  ChannelAwayError,
   RefusedError,
   ThrottledError,
 } from "../errors.ts";
@@ -68,9 +68,7 @@ export function webPushSender({
         redirect: "error",
         signal: AbortSignal.timeout(TIMEOUT_MS),
       }).catch((cause: unknown) => {
-        throw new ChannelUnavailableError("The push service does not respond.", {
-          cause,
-        });
+        throw new ChannelAwayError("The push service does not respond.", { cause });
       });
       await response.body?.cancel();
       if (!response.ok) throw verdictOf(response, clock());
@@ -96,5 +94,5 @@ function verdictOf({ status, headers }: Response, now: Date): Error {
   if (status === 429)
     return new ThrottledError(retryAfterMs(headers.get("retry-after"), now));
   // 413: the message is too large.
-  return new (status === 413 ? RefusedError : ChannelUnavailableError)(`Push ${status}`);
+  return new (status === 413 ? RefusedError : ChannelAwayError)(`Push ${status}`);
 }

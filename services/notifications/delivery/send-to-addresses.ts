@@ -9,7 +9,7 @@ import { isPersonal, type OutsideChannel } from "../channels/schemas.ts";
 import { addressOf, type PersonDoc } from "../directory/people.ts";
 import {
   AddressDeadError,
-  ChannelUnavailableError,
+  ChannelAwayError,
   RefusedError,
   ThrottledError,
 } from "../errors.ts";
@@ -104,11 +104,11 @@ async function targetsOf(
   }));
 }
 
-/** @throws ChannelUnavailableError after `ms`; a later result is ignored */
+/** @throws ChannelAwayError after `ms`; a later result is ignored */
 export async function within(ms: number, sending: Promise<unknown>): Promise<void> {
   await inTime(
     ms,
     sending,
-    () => new ChannelUnavailableError("The provider did not respond in time."),
+    () => new ChannelAwayError("The provider did not respond in time."),
   );
 }

@@ -81,7 +81,7 @@ export function actionSchema(
           return await withLogContext({ requestId, traceparent }, () => run(this, ctx));
         } catch (error) {
           // Errors of the driver lose their class on the way to another node.
-          throw isTransient(error) ? toUnavailable(error) : error;
+          throw isTransient(error) ? awayError(error) : error;
         }
       });
     },
@@ -107,7 +107,7 @@ function commandOf(
   });
 }
 
-const toUnavailable = (error: unknown): unknown =>
+const awayError = (error: unknown): unknown =>
   error instanceof MongoError
     ? new UnavailableError("The database is currently unavailable.")
     : error;

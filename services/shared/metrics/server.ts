@@ -18,6 +18,7 @@ export interface MetricsServerOptions extends MetricsAddress {
   registry: Registry;
   /** Brings the gauges up to date before the page is made. Must not reject. */
   refresh?: () => Promise<void>;
+  isReady?: () => boolean;
   logger: Pick<Logger, "info" | "warn">;
   /** The setting is wrong, so waiting does not help. */
   onFatal: (message: string) => void;
@@ -29,8 +30,6 @@ const TAKEN = "EADDRINUSE";
 
 export class MetricsServer {
   readonly server: Server;
-  /** All services of the node have started, and it is not shutting down. */
-  isReady = false;
   readonly #options: MetricsServerOptions;
   #timer: NodeJS.Timeout | undefined;
 
@@ -38,9 +37,10 @@ export class MetricsServer {
     const { registry, logger } = options;
     this.#options = options;
     this.server = createServer(async (request, response) => {
-      const health = { "/health/live": true, "/health/ready": this.isReady }[
-        request.url ?? ""
-      ];
+      const health = {
+        "/health/live": true,
+        "/health/ready": options.isReady?.() ?? false,
+      }[request.url ?? ""];
       if (health !== undefined) return void response.writeHead(health ? 200 : 503).end();
       if (request.url !== "/metrics") return void response.writeHead(404).end();
       await options.refresh?.();

@@ -1,4 +1,5 @@
 /** The backbone as the application sets it up: from the settings, with its contracts, its actors and the metrics page. */
+import { flushCompileCache } from "node:module";
 import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";
@@ -15,6 +16,7 @@ import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { type MetricsAddress, MetricsServer } from "#shared/metrics/server";
 import { refuseHalfRestored } from "#shared/mongo/unfinished-restore";
 import { type Env, SettingsError } from "#shared/settings/env";
+import { isReady, readinessMiddleware } from "./readiness.ts";
 
 declare module "#backbone" {
   interface BackboneExtras {
@@ -57,17 +59,20 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       const logger = broker.getLogger("METRICS");
       const onFatal = (message: string): void => broker.fatal(message);
       const refresh = (): Promise<void> => metrics.refresh();
-      page = new MetricsServer({ ...metricsAt, registry, refresh, logger, onFatal });
+      page = new MetricsServer({
+        ...metricsAt,
+        registry,
+        refresh,
+        logger,
+        onFatal,
+        isReady: () => isReady(broker),
+      });
       serveClassicMetrics(broker, metrics, traffic);
     },
     async starting() {
       page?.start();
-    },
-    async started() {
-      if (page) page.isReady = true;
-    },
-    async stopping() {
-      if (page) page.isReady = false;
+      // Node would write it only at a clean exit. It takes a second, so it is done before any request.
+      flushCompileCache();
     },
     async stopped() {
       await page?.stop();
@@ -100,6 +105,7 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
     serving,
     backbone({ ...backboneOptions(options), metrics }),
     application,
+    readinessMiddleware(),
     ...(omitted.length > 0 ? [omittedServicesMiddleware(omitted)] : []),
   ];
 }

@@ -47,7 +47,7 @@ export interface Token extends Place {
 }
 
 /** A word of a query with its alternatives. */
-export interface QueryWord {
+export interface Asked {
   word: string;
   also: string[];
   /** For pairs of characters: the number of the unspaced run they belong to. */
@@ -56,10 +56,10 @@ export interface QueryWord {
 
 /** A token with its words for the index and for queries. */
 interface Read extends Token {
-  asked: QueryWord[];
+  asked: Asked[];
 }
 
-const only = (word: string): QueryWord => ({ word, also: [] });
+const only = (word: string): Asked => ({ word, also: [] });
 
 function* read(text: string): Generator<Read> {
   for (const { 0: raw, index: start, groups = {} } of text.matchAll(TOKEN)) {
@@ -211,10 +211,7 @@ const STOP_WORDS = new Set(
 );
 
 /** The distinct words of a query in order. @param ignored further words that are treated like the stop words */
-export function parseQueryWords(
-  query: string,
-  ignored?: ReadonlySet<string>,
-): QueryWord[] {
+export function askedWords(query: string, ignored?: ReadonlySet<string>): Asked[] {
   const all = [...read(query)].flatMap(({ asked }) => asked);
   const words = [...new Map(all.map((asked) => [asked.word, asked])).values()];
   const telling = words.filter(
@@ -226,8 +223,8 @@ export function parseQueryWords(
 }
 
 /** `wi fi` also matches wifi, and `o brien` matches obrien: a part of one or two letters may belong to the next word. */
-function joinedWithNeighbours(words: readonly QueryWord[]): QueryWord[] {
-  const joined = (a?: QueryWord, b?: QueryWord): string[] =>
+function joinedWithNeighbours(words: readonly Asked[]): Asked[] {
+  const joined = (a?: Asked, b?: Asked): string[] =>
     a && b && a.word.length <= 2 && !isPair(a.word) && /\p{L}$/u.test(a.word)
       ? [cut(a.word + b.word)]
       : [];

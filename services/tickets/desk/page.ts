@@ -118,17 +118,14 @@ export const whereOf = (
   return { $and: [scope.filter, ...begin, ...filter] };
 };
 
-export interface DeskPageParams extends PageRequest {
+export interface Asked extends PageRequest {
   scopes: readonly Scope[];
   filter: readonly Filter<TicketDoc>[];
   words: ReturnType<typeof saying>;
   sort: Sort;
 }
 
-export async function pageOfTickets(
-  db: Db,
-  asked: DeskPageParams,
-): Promise<Page<TicketDoc>> {
+export async function pageOfTickets(db: Db, asked: Asked): Promise<Page<TicketDoc>> {
   const direction = directionOf(asked.sort);
   const limit = asked.limit ?? DEFAULT_LIMIT;
   const place =
@@ -149,7 +146,7 @@ export async function pageOfTickets(
 
 async function read(
   db: Db,
-  { filter, words, sort }: DeskPageParams,
+  { filter, words, sort }: Asked,
   scope: Scope,
   following: readonly Filter<TicketDoc>[],
   most: number,

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { AiAnswerError, AiUnavailableError } from "../../../services/ai/errors.ts";
+import { AiAnswerError, AiAwayError } from "../../../services/ai/errors.ts";
 import type { BudgetDoc } from "../../../services/ai/http/budget.ts";
 import type { Passage } from "../../../services/ai/provider.ts";
 import {
@@ -103,9 +103,7 @@ describe("the external provider", () => {
       const waits: number[] = [];
       const then = time.now;
       for (let n = 0; n < 4; n++) {
-        const { retryMs } = (await failure(
-          ai.moderate("Hello.", nobody),
-        )) as AiUnavailableError;
+        const { retryMs } = (await failure(ai.moderate("Hello.", nobody))) as AiAwayError;
         waits.push(retryMs);
         time.now = new Date(time.now.getTime() + retryMs);
       }
@@ -119,7 +117,7 @@ describe("the external provider", () => {
       await gone.stop();
       expect(
         await failure(provider({ AI_BASE_URL: url }).moderate("Hello.", nobody)),
-      ).toBeInstanceOf(AiUnavailableError);
+      ).toBeInstanceOf(AiAwayError);
     });
 
     it("an answer that does not come is not waited for", async () => {
@@ -127,7 +125,7 @@ describe("the external provider", () => {
       const since = performance.now();
       expect(
         await failure(provider({ AI_TIMEOUT_MS: 300 }).moderate("Hello.", nobody)),
-      ).toBeInstanceOf(AiUnavailableError);
+      ).toBeInstanceOf(AiAwayError);
       expect(performance.now() - since).toBeLessThan(10_000);
     });
 
@@ -259,7 +257,7 @@ describe("the external provider", () => {
       server.behave = () => completion(scores(), {}, 1_500);
       const ai = provider({ AI_DAILY_TOKENS: 2_000 });
       await ai.moderate("Hello.", nobody);
-      const error = (await failure(ai.moderate("Hello.", nobody))) as AiUnavailableError;
+      const error = (await failure(ai.moderate("Hello.", nobody))) as AiAwayError;
       expect([error.code, error.retryMs]).toEqual(["AI_AWAY", 12 * 3_600_000]);
       const then = time.now;
       time.now = new Date("2030-02-01T00:00:01Z");

@@ -1,7 +1,9 @@
 /** How the gateway stays available: limits, health checks and orderly stops. */
 
+import { once } from "node:events";
 import { request } from "node:http";
-import { describe, expect, it } from "@jest/globals";
+import { connect } from "node:net";
+import { describe, expect, it, jest } from "@jest/globals";
 import { RateLimitedError } from "#backbone/basics";
 import { urlOf } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -199,6 +201,38 @@ describe("an orderly stop", () => {
     const answer = await pending;
     expect([answer.status, answer.headers.get("connection")]).toEqual([200, "close"]);
     await stopped;
+  });
+});
+
+describe("behind a proxy", () => {
+  it("an idle connection outlasts the proxy's, and holds up no stop", async () => {
+    const broker = await world.startBroker({ contracts, services: gatewayServices() });
+    const socket = connect(Number(new URL(urlOf(broker)).port), "127.0.0.1");
+    socket.write("GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n");
+    expect(String(await once(socket, "data"))).toContain("Keep-Alive: timeout=620\r\n");
+    await Promise.all([broker.stop(), once(socket, "close")]);
+  });
+
+  it.each([
+    ["", 1],
+    ["https://residents.example.com", 0],
+  ])("production with PUBLIC_URL=%s gets %i warnings", async (PUBLIC_URL, count) => {
+    const warn = jest.fn();
+    const broker = await world.startBroker({
+      contracts,
+      services: [gatewayServices()[2]],
+      env: { NODE_ENV: "production", TRUST_PROXY: true, PUBLIC_URL },
+      broker: {
+        logger: {
+          type: "Console",
+          options: { level: "warn", formatter: (_, args) => [warn(...args)] },
+        },
+      },
+    });
+    await broker.stop();
+    expect(warn.mock.calls.filter(([text]) => /set PUBLIC_URL/.test(text))).toHaveLength(
+      count,
+    );
   });
 });
 

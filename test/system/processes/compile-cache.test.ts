@@ -1,12 +1,14 @@
-/** The image's compile cache, filled and used by the commands of the Dockerfile. */
+/** What a start takes over from earlier ones: the image's compile cache, and that of a node that was killed. */
 import { execFile } from "node:child_process";
-import { open, readFile } from "node:fs/promises";
+import { mkdtemp, open, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { startNode } from "../../../proof/world/node-process.ts";
+import { READY_MS, startNode } from "../../../proof/world/node-process.ts";
 import { allServices } from "../../../proof/world/product.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { buildImage, dockerfile } from "../../support/fixtures/image.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
@@ -44,4 +46,34 @@ it("a node finds all its services in the cache that the build has filled", async
     ...allServices.map((name) => `/${name}.service.js`),
   ];
   expect(files.filter((file) => !accepted.includes(file))).toEqual([]);
+});
+
+it("a node that was killed in its first run leaves its cache, and the next one makes a deleted index again", async () => {
+  const folder = await mkdtemp(join(tmpdir(), "residents-cache-"));
+  defer(() => rm(folder, { recursive: true }));
+  const world = await createWorld();
+  defer(() => world.dispose());
+  const env = { SERVICES: "iam", NODE_COMPILE_CACHE: folder };
+  const start = async (more, options) => {
+    const node = await startNode(world, { ...env, ...more }, options);
+    defer(node.stop);
+    await waitFor(() => node.logs().includes("started successfully"), {
+      deadlineMs: READY_MS,
+      message: node.logs,
+    });
+    return node;
+  };
+  const first = await start();
+  first.child.kill("SIGKILL");
+  await first.exited;
+  const users = world.client.db(`${world.env.DB_PREFIX}_iam`).collection("users");
+  const indexes = await users.indexes();
+  await users.dropIndexes();
+
+  const debugLog = join(folder, "debug.log");
+  const file = await open(debugLog, "w");
+  defer(() => file.close());
+  await start({ NODE_DEBUG_NATIVE: "COMPILE_CACHE" }, { stderr: file.fd });
+  expect(await readFile(debugLog, "utf8")).toMatch(/iam\.service\.ts was accepted/);
+  expect(await users.indexes()).toEqual(indexes);
 });

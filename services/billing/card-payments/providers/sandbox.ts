@@ -1,11 +1,7 @@
 /** The sandbox provider (folder `sandbox/`): the embedded default of development and tests. */
 import Type, { type Static } from "typebox";
 import { compileCheck } from "#backbone/contracts";
-import {
-  ProviderRefusedError,
-  providerUnavailable,
-  WebhookRefusedError,
-} from "../errors.ts";
+import { ProviderRefusedError, providerAway, WebhookRefusedError } from "../errors.ts";
 import {
   type AccountRef,
   type Movement,
@@ -140,10 +136,10 @@ export function sandboxProvider({
       ...(body && { body: JSON.stringify(body) }),
     };
     const response = await fetch(`${url}/v1${path}`, request).catch(() => {
-      throw providerUnavailable("sandbox");
+      throw providerAway("sandbox");
     });
     if (response.status >= 500)
-      throw providerUnavailable("sandbox", response.headers.has("idempotent-replayed"));
+      throw providerAway("sandbox", response.headers.has("idempotent-replayed"));
     const answer = (await response.json()) as T & { error?: string };
     if (!response.ok)
       throw new ProviderRefusedError(

@@ -6,9 +6,9 @@ import type { Contract, ResultOf } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 import { iso, loggedEvent } from "./views.ts";
 
-export type EventHistory = ResultOf<"analytics.showEvent">;
-type ConsumerHistory = EventHistory["consumers"][number];
-type State = ConsumerHistory["state"];
+export type Biography = ResultOf<"analytics.showEvent">;
+type ConsumerWay = Biography["consumers"][number];
+type State = ConsumerWay["state"];
 
 export interface Known {
   eventId: string;
@@ -20,21 +20,21 @@ export interface Known {
 }
 
 /** @returns null if no service knows the event */
-export function buildEventHistory(
+export function biography(
   { eventId, logged, traces, unavailable }: Known,
   contracts: readonly Contract[],
-): EventHistory | null {
-  const original = findOriginal(traces, eventId);
+): Biography | null {
+  const fact = factOf(traces, eventId);
   const eventType =
     logged?.eventType ??
-    original?.row.eventType ??
+    fact?.row.eventType ??
     traces.map(typeIn).find((type) => type !== undefined);
   if (eventType === undefined) return null;
   return {
-    ...(logged ? loggedEvent(logged) : headOf(eventId, eventType, original?.row)),
-    payload: payloadOf(logged, original?.row),
-    committed: committedOf(logged, original),
-    published: publishedOf(logged, original?.row),
+    ...(logged ? loggedEvent(logged) : headOf(eventId, eventType, fact?.row)),
+    payload: payloadOf(logged, fact?.row),
+    committed: committedOf(logged, fact),
+    published: publishedOf(logged, fact?.row),
     consumers: consumersOf(eventType, traces, unavailable, contracts),
     replays: traces.flatMap(({ service, outbox }) =>
       outbox
@@ -54,10 +54,7 @@ interface OwnedRow {
 const isReplay = ({ target }: TracedRow): boolean => target !== undefined;
 
 /** The owner's outbox row of the event itself, not of a replay. */
-function findOriginal(
-  traces: readonly EventTrace[],
-  eventId: string,
-): OwnedRow | undefined {
+function factOf(traces: readonly EventTrace[], eventId: string): OwnedRow | undefined {
   return traces
     .flatMap(({ service, outbox }) => outbox.map((row) => ({ service, row })))
     .find(({ row }) => !isReplay(row) && row.eventId === eventId);
@@ -72,7 +69,7 @@ function headOf(
   eventType: string,
   row: TracedRow | undefined,
 ): Omit<
-  EventHistory,
+  Biography,
   | "payload"
   | "committed"
   | "published"
@@ -109,10 +106,9 @@ function payloadOf(logged: EventDoc | null, row: TracedRow | undefined): unknown
 
 function committedOf(
   logged: EventDoc | null,
-  original: OwnedRow | undefined,
-): EventHistory["committed"] {
-  if (original)
-    return { service: original.service, at: iso(original.row.timestamp) ?? "" };
+  fact: OwnedRow | undefined,
+): Biography["committed"] {
+  if (fact) return { service: fact.service, at: iso(fact.row.timestamp) ?? "" };
   // The outbox row has expired, but the event is in the log.
   return logged?.producer
     ? { service: logged.producer, at: logged.timestamp.toISOString() }
@@ -122,7 +118,7 @@ function committedOf(
 function publishedOf(
   logged: EventDoc | null,
   row: TracedRow | undefined,
-): EventHistory["published"] {
+): Biography["published"] {
   if (row?.publishedAt)
     return { state: "published", at: iso(row.publishedAt), reason: null };
   if (row?.failed) return { state: "failed", at: null, reason: row.failed.reason };
@@ -142,7 +138,7 @@ function consumersOf(
   traces: readonly EventTrace[],
   unavailable: readonly string[],
   contracts: readonly Contract[],
-): ConsumerHistory[] {
+): ConsumerWay[] {
   const bound = contracts
     .filter(({ consumes }) => consumes.some((pattern) => matches(pattern, eventType)))
     .map(({ service }) => service);
@@ -161,12 +157,12 @@ function consumersOf(
 function wayOf(
   service: string,
   trace: EventTrace | undefined,
-  isUnavailable: boolean,
-): ConsumerHistory {
+  away: boolean,
+): ConsumerWay {
   const { inbox = null, failures = [], deadLetter = null } = trace ?? {};
   return {
     service,
-    state: isUnavailable ? "unknown" : stateOf(trace),
+    state: away ? "unknown" : stateOf(trace),
     handledAt: iso(inbox?.at),
     attempt: inbox?.attempt ?? null,
     episode: inbox?.episode ?? deadLetter?.episode ?? null,
@@ -202,7 +198,7 @@ function stateOf(trace: EventTrace | undefined): State {
 }
 
 /** Audit ids are UUIDv7 and sort the steps of all services. */
-const historyOf = (traces: readonly EventTrace[]): EventHistory["history"] =>
+const historyOf = (traces: readonly EventTrace[]): Biography["history"] =>
   [
     ...traces
       .flatMap(({ audit }) => audit)
@@ -220,10 +216,7 @@ const historyOf = (traces: readonly EventTrace[]): EventHistory["history"] =>
   ].sort((a, b) => a.at.localeCompare(b.at));
 
 /** The row only stores the latest republication. */
-const republishOf = (
-  service: string,
-  { republish }: TracedRow,
-): EventHistory["history"] =>
+const republishOf = (service: string, { republish }: TracedRow): Biography["history"] =>
   republish
     ? [
         {
