@@ -39,9 +39,23 @@ export function withContract(source: string, { plural }: DomainNames): string {
     .replace(list, `${list}  ${plural},\n`);
 }
 
-/** Adds the domain to its node in `docker-compose.yml`. */
+/** Adds the domain to the node that runs `iam`. */
 export const withContainer = (source: string, { plural }: DomainNames): string =>
-  source.replace(/(SERVICES: "iam,[a-z,]+)"/, `$1,${plural}"`);
+  source.replace(/("iam,[a-z,]+)"/, `$1,${plural}"`);
+
+/** Lets the autoscaler watch the domain's queue as it watches that of `iam`. */
+const withTrigger = (source: string, { plural }: DomainNames): string =>
+  source.replace(
+    /^ +- type: rabbitmq\n.+\n.+ iam\.q,.+\n/m,
+    (trigger) => trigger + trigger.replace("iam.q", `${plural}.q`),
+  );
+
+/** The files that say which service runs where. `test/arch/deployment.test.ts` compares them. */
+export const DEPLOYMENTS = {
+  "docker-compose.yml": withContainer,
+  "deploy/kubernetes/base/domains.yaml": withContainer,
+  "deploy/kubernetes/production/scaling.yaml": withTrigger,
+};
 
 /** @throws StartError if the name is invalid or taken */
 export function addDomain(root: string, domain: DomainNames): void {
@@ -71,7 +85,9 @@ export function addDomain(root: string, domain: DomainNames): void {
   mkdirSync(join(root, "test/services"), { recursive: true });
   renameSync(join(folder, "service-test.ts"), join(root, test));
   change(join(root, "services/contracts.ts"), (text) => withContract(text, domain));
-  change(join(root, "docker-compose.yml"), (text) => withContainer(text, domain));
+  for (const [file, edit] of Object.entries(DEPLOYMENTS))
+    if (existsSync(join(root, file)))
+      change(join(root, file), (text) => edit(text, domain));
 }
 
 function change(file: string, edit: (text: string) => string): void {

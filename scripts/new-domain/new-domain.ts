@@ -1,6 +1,6 @@
 /**
  * `npm run new:domain -- parcels [parcel]`: creates a working domain by copying scripts/new-domain/template with the new
- * names, and registers it in services/contracts.ts and docker-compose.yml.
+ * names, and registers it in services/contracts.ts, docker-compose.yml and the Kubernetes manifests.
  */
 import { execFileSync } from "node:child_process";
 import { ROOT } from "../../cli/installation/folders.ts";

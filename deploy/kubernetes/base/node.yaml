@@ -4,11 +4,15 @@ kind: Deployment
 metadata:
   name: each
 spec:
+  # At the first installation, nodes fail until the servers run. `rollout status` gives up after this time.
+  progressDeadlineSeconds: 1500
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   template:
     spec:
       automountServiceAccountToken: false
+      # Each Service of the namespace would become settings: one named `metrics` would set METRICS_PORT.
+      enableServiceLinks: false
       # DRAIN_NOTICE_MS, then whatever is in flight (REQUEST_TIMEOUT_MS), then the end of the connections.
       terminationGracePeriodSeconds: 30
       securityContext:

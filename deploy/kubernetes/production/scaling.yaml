@@ -1,4 +1,5 @@
 # Gateways by their processor, the others by what waits in their queues (KEDA). Two of each at least: one may fail.
+# An optional service counts by its processor alone: its queue may not exist, and while a trigger fails, no pod is removed.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
@@ -51,12 +52,6 @@ spec:
       metadata: { queueName: booking.q, mode: QueueLength, value: "1000" }
     - type: rabbitmq
       authenticationRef: { name: rabbitmq }
-      metadata: { queueName: billing.q, mode: QueueLength, value: "1000" }
-    - type: rabbitmq
-      authenticationRef: { name: rabbitmq }
-      metadata: { queueName: marketplace.q, mode: QueueLength, value: "1000" }
-    - type: rabbitmq
-      authenticationRef: { name: rabbitmq }
       metadata: { queueName: stream.q, mode: QueueLength, value: "1000" }
     - type: rabbitmq
       authenticationRef: { name: rabbitmq }
@@ -71,15 +66,15 @@ spec:
   minReplicaCount: 2
   maxReplicaCount: 6
   triggers:
+    - type: cpu
+      metricType: Utilization
+      metadata: { value: "70" }
     - type: rabbitmq
       authenticationRef: { name: rabbitmq }
       metadata: { queueName: notifications.q, mode: QueueLength, value: "1000" }
     - type: rabbitmq
       authenticationRef: { name: rabbitmq }
       metadata: { queueName: search.q, mode: QueueLength, value: "1000" }
-    - type: rabbitmq
-      authenticationRef: { name: rabbitmq }
-      metadata: { queueName: ai.q, mode: QueueLength, value: "1000" }
     - type: rabbitmq
       authenticationRef: { name: rabbitmq }
       metadata: { queueName: analytics.q, mode: QueueLength, value: "1000" }

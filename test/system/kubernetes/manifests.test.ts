@@ -5,11 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { parse } from "yaml";
-import { queueOf, topologyOf } from "#backbone/operations";
-import { createRegistry } from "#shared/domain/registry";
 import type { Env } from "#shared/settings/env";
 import { ROOT } from "../../../proof/world/root.ts";
-import { contracts } from "../../../services/contracts.ts";
 import { readEnv } from "../../../services/settings.ts";
 import { all, only, secretOf } from "../../support/fixtures/kubernetes.ts";
 import {
@@ -167,22 +164,6 @@ describe("the manifests", () => {
     expect(referenceFaults(scaler)).toEqual([
       "HorizontalPodAutoscaler gateway scales nothing",
     ]);
-  });
-});
-
-describe("consumers", () => {
-  const queues = topologyOf(createRegistry(contracts)).queues.map(({ name }) => name);
-
-  it.each(["domains", "reactions"])("%s are scaled by each of their queues", (name) => {
-    const { triggers } = only("ScaledObject", name).spec;
-    const watched = triggers.flatMap(
-      ({ type, metadata }: { type: string; metadata: { queueName: string } }) =>
-        type === "rabbitmq" ? metadata.queueName : [],
-    );
-    const own = (environment(only("Deployment", name)).SERVICES ?? "")
-      .split(",")
-      .map(queueOf);
-    expect(own.filter((queue) => queues.includes(queue)).sort()).toEqual(watched.sort());
   });
 });
 

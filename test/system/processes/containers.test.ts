@@ -138,7 +138,7 @@ describe("containers", () => {
     );
   });
 
-  it("two containers with these users are one cluster: a request crosses it, and an event travels", async () => {
+  it("two containers with these users are one cluster: a request crosses it, and a fact travels", async () => {
     const port = await freePort(3_400);
     const amqp = new URL(testServers().amqpUrl);
     const url = (vhost: string): string =>
@@ -230,11 +230,7 @@ describe("containers", () => {
 describe("docker-compose.yml and Dockerfile", () => {
   const compose = readFileSync(join(ROOT, "docker-compose.yml"), "utf8");
 
-  it("run every service exactly once, but for the relay's second replica", () => {
-    const run = [...compose.matchAll(/SERVICES: "?([a-z,]+)"?/g)].flatMap((match) =>
-      (match[1] as string).split(","),
-    );
-    expect([...run].sort()).toEqual([...allServices].sort());
+  it("run a second relay", () => {
     expect(compose).toContain("replicas: 2");
   });
 

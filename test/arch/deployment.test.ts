@@ -1,0 +1,64 @@
+/** Which service runs where: Compose, the Kubernetes manifests and their autoscaler must agree with the code. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "@jest/globals";
+import { parse, parseAllDocuments } from "yaml";
+import { OPTIONAL_SERVICES } from "#shared/installation/optional-services";
+import { knownServices } from "../../cli/supervisor/nodes.ts";
+import { ROOT } from "../../proof/world/root.ts";
+import { DEPLOYMENTS } from "../../scripts/new-domain/create-domain.ts";
+import { contracts } from "../../services/contracts.ts";
+
+const today = (file) => readFileSync(join(ROOT, file), "utf8");
+const withMeters = (file) =>
+  DEPLOYMENTS[file]?.(today(file), { plural: "meters", singular: "meter" }) ??
+  today(file);
+const consumers = contracts.filter(({ consumes }) => consumes.length > 0);
+
+describe.each([
+  ["today", today, []],
+  ["after `npm run new:domain`", withMeters, ["meters"]],
+])("%s", (_, read, added) => {
+  const manifests = (file) =>
+    parseAllDocuments(read(`deploy/kubernetes/${file}.yaml`)).map((one) => one.toJS());
+  const nodes = Object.fromEntries(
+    Object.entries(parse(read("docker-compose.yml"), { merge: true }).services)
+      .filter(([, { environment }]) => environment?.SERVICES)
+      .map(([name, { environment }]) => [name, environment.SERVICES.split(",")]),
+  );
+
+  it("each service runs on one kind of node in Compose", () => {
+    expect(Object.values(nodes).flat().sort()).toEqual(
+      [...knownServices(ROOT), ...added].sort(),
+    );
+  });
+
+  it.each(Object.keys(nodes))("%s runs the same services on Kubernetes", (node) => {
+    const [{ env }] = manifests(`base/${node}`)[0].spec.template.spec.containers;
+    expect(env.find(({ name }) => name === "SERVICES").value.split(",")).toEqual(
+      nodes[node],
+    );
+  });
+
+  it.each(["domains", "reactions"])(
+    "%s scales by its processor, and by each queue that every installation has",
+    (node) => {
+      const { triggers } = manifests("production/scaling").find(
+        ({ metadata }) => metadata.name === node,
+      ).spec;
+      const queues = [...consumers.map(({ service }) => service), ...added]
+        .filter((name) => nodes[node].includes(name) && !OPTIONAL_SERVICES.includes(name))
+        .map((name) => `${name}.q`);
+      expect(
+        triggers.map(({ type, metadata }) => metadata.queueName ?? type).sort(),
+      ).toEqual(["cpu", ...queues].sort());
+    },
+  );
+});
+
+it("no pod takes settings from the Services of its namespace", () => {
+  for (const file of ["base/node", "base/setup", "production/backup"]) {
+    const { spec } = parseAllDocuments(today(`deploy/kubernetes/${file}.yaml`))[0].toJS();
+    expect((spec.jobTemplate?.spec ?? spec).template.spec.enableServiceLinks).toBe(false);
+  }
+});

@@ -1,0 +1,58 @@
+/** The blocks of docs/kubernetes.md in a shell, with a `kubectl` that only notes its arguments: what follows what? */
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { ROOT } from "../../proof/world/root.ts";
+
+const paragraphs = readFileSync(join(ROOT, "docs/kubernetes.md"), "utf8").split("\n\n");
+const blocks = paragraphs.filter((text) => text.startsWith("    "));
+
+const STAND_INS = `
+  kubectl() { echo "\${*//$'\\n'/}" >&2; [[ -z $FAILING || $* != *$FAILING* ]]; }
+  docker() { :; }; node() { :; }`;
+
+function run(part, FAILING = "") {
+  const block = blocks.findLast((text) => text.includes(part));
+  const { status, stderr } = spawnSync("bash", ["-c", `${STAND_INS}\n${block}`], {
+    env: { PATH: process.env.PATH, FAILING },
+    encoding: "utf8",
+  });
+  return { status, calls: stderr.trim().replaceAll("-n residents ", "").split("\n") };
+}
+
+const [INSTALL, RENEW, UPGRADE, RESTORE] = [
+  "create namespace",
+  "--renew",
+  "the new image",
+  "create job restore",
+];
+
+it.each([INSTALL, RENEW, UPGRADE, RESTORE])(
+  "the block with `%s` succeeds only when its job has, and every deployment is ready",
+  (part) => {
+    const { status, calls } = run(part);
+    expect([status, calls.at(-1)]).toEqual([0, "rollout status deployment"]);
+    expect(run(part, "rollout status").status).toBe(1);
+    const failed = run(part, "condition=complete");
+    expect(failed.status).toBe(1);
+    expect(failed.calls.at(-1)).toMatch(/^wait --for=condition=complete/);
+  },
+);
+
+it.each([
+  [RENEW, "setup", "apply"],
+  [UPGRADE, "setup", "apply"],
+  ["create job backup-now", "backup-now", "create job"],
+  [RESTORE, "restore", "create job"],
+])("the block with `%s` does not take an earlier job for its own", (part, job, makes) => {
+  expect(run(part).calls.join("\n")).toMatch(
+    new RegExp(`^delete job ${job} --ignore-not-found$.+^${makes}`, "ms"),
+  );
+});
+
+it("a restore begins when the nodes are gone, and they start when it has succeeded", () => {
+  expect(run(RESTORE).calls.join("\n")).toMatch(
+    /replicas=0.+wait --for=delete pod.+create job restore.+condition=complete job\/restore.+paused-replicas-.+replicas=2/s,
+  );
+});
