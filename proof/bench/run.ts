@@ -33,6 +33,7 @@ import { burst, commands, idle, memory, reads, ticket } from "./product/benches.
 import { codeOf } from "./product/checkout.ts";
 import { shards } from "./shards.ts";
 import { disk, statement } from "./sizes.ts";
+import { start } from "./start.ts";
 import { streams } from "./streams.ts";
 import { tracing } from "./tracing.ts";
 
@@ -76,7 +77,7 @@ const FORMERLY = {
 
 run(async () => {
   const argv = process.argv.slice(2);
-  const all = [...LIBRARY, growth, ...ON_REQUEST, ...PRODUCT];
+  const all = [...LIBRARY, growth, start, ...ON_REQUEST, ...PRODUCT];
   const asked = readArguments(
     argv,
     all.map(({ id }) => id),
