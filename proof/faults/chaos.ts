@@ -3,7 +3,7 @@
  *
  *   npm run chaos -- --minutes 10 --seed 7    the same faults at the same times for the same seed
  *   npm run chaos -- --every 1000             mean time between two faults, milliseconds
- *   npm run chaos -- --rate 25                REST writes, and as many raw facts, a second
+ *   npm run chaos -- --rate 25                REST writes, and as many raw events, a second
  */
 import { parseArgs } from "node:util";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";

@@ -1,5 +1,5 @@
 /** The users who send the requests. Each logs in again if a request has ended their session. */
-import { ACTORS, type ActorName, furnish, type House } from "../world/matrix.ts";
+import { ACTORS, type ActorName, type House, seedHouse } from "../world/matrix.ts";
 import type { Person, Rest } from "../world/product.ts";
 
 const GARBAGE = "eyJhbGciOiJub25lIn0.e30.";
@@ -25,7 +25,7 @@ export class Callers {
   }
 
   static async moveIn(rest: Rest, forgetTries: ForgetTries): Promise<Callers> {
-    const house = await furnish(rest, await rest.admin());
+    const house = await seedHouse(rest, await rest.admin());
     const callers = new Callers(rest, house, forgetTries);
     // Separate users keep the fixture's own users unchanged.
     await Promise.all(ROLES.map((role) => callers.#replace(role)));

@@ -10,7 +10,7 @@ import type {
 } from "../../mixins/consumer/delivery-steps.ts";
 import { type Candidate, type Plan, takeNext } from "../../mixins/consumer/next-batch.ts";
 import type { Stored } from "./broker.ts";
-import { kindOf } from "./facts.ts";
+import { kindOf } from "./events.ts";
 import { Violation } from "./ledger.ts";
 import type { Action, Caller } from "./network.ts";
 import { Publishing } from "./publishing.ts";

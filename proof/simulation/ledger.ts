@@ -61,10 +61,10 @@ export class Ledger {
   /** Checks the remaining invariants once faults have stopped and the system is idle. */
   atRest(world: World): void {
     const { store, services, serviceNames } = world;
-    const facts = [...store.outbox.values()].filter(({ target }) => !target);
-    const committed = new Set(facts.map(({ eventId }) => eventId));
+    const events = [...store.outbox.values()].filter(({ target }) => !target);
+    const committed = new Set(events.map(({ eventId }) => eventId));
     for (const service of serviceNames)
-      for (const { eventId } of facts) this.#ends(world, service, eventId);
+      for (const { eventId } of events) this.#ends(world, service, eventId);
     for (const effect of services.effects) {
       const eventId = effect.slice(effect.indexOf("/") + 1);
       if (!committed.has(eventId))

@@ -7,7 +7,7 @@ import {
 import { deadLetterId } from "../../mixins/dead-letters/dead-letter.ts";
 import type { Incoming } from "../../mixins/dead-letters/incoming.ts";
 import { next } from "../../mixins/dead-letters/model.ts";
-import { type Kind, rowOf } from "./facts.ts";
+import { type Kind, rowOf } from "./events.ts";
 import type { Parts } from "./parts.ts";
 import type { Store } from "./store.ts";
 

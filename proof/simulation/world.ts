@@ -7,7 +7,7 @@ import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import { SimArchiver } from "./archiver.ts";
 import { Broker } from "./broker.ts";
 import { SimConsumer } from "./consumer.ts";
-import { type Kind, rowOf } from "./facts.ts";
+import { type Kind, rowOf } from "./events.ts";
 import { LEASE_MS } from "./leader-term.ts";
 import { Ledger, Violation } from "./ledger.ts";
 import { type Action, Network } from "./network.ts";
@@ -17,7 +17,7 @@ import { Services } from "./services.ts";
 import { Store } from "./store.ts";
 
 const KINDS: readonly Kind[] = ["fine", "poison", "flaky", "chain", "signed"];
-const MAX_FACTS = 4;
+const MAX_EVENTS = 4;
 const MAX_REPLAYS = 2;
 const MAX_FOREIGN = 2;
 const JUMP_MS = 3600_000;
@@ -40,7 +40,7 @@ export class World {
   monotonic = 0;
   readonly #tape: readonly number[];
   #at = 0;
-  #facts = 0;
+  #events = 0;
   /** Transactions that have written a row and not committed yet. */
   #open: { row: OutboxRow; since: number }[] = [];
   #replays = 0;
@@ -144,7 +144,7 @@ export class World {
         fault: true,
         run: () => this.#insertForeign(),
       });
-    if (this.#facts < MAX_FACTS)
+    if (this.#events < MAX_EVENTS)
       found.push({ name: "write", weight: 25, fault: true, run: () => this.#write() });
     if (this.#open.length > 0)
       found.push({ name: "commit", weight: 25, fault: true, run: () => this.#commit() });
@@ -184,7 +184,7 @@ export class World {
   }
   #write(): void {
     const kind = KINDS[this.roll(KINDS.length)] as Kind;
-    const row = rowOf(`fact ${this.#facts++}`, kind);
+    const row = rowOf(`event ${this.#events++}`, kind);
     this.store.write(row);
     this.#open.push({ row, since: this.monotonic });
   }

@@ -9,8 +9,8 @@ export interface Neighbour {
   email: string;
 }
 
-/** Publishes facts of a service, in one transaction. */
-export const facts = <O extends string, K extends OwnEvent<O>>(
+/** Publishes events of a service, in one transaction. */
+export const publishEvents = <O extends string, K extends OwnEvent<O>>(
   broker: ServiceBroker,
   service: O,
   eventType: K,
@@ -32,7 +32,7 @@ export async function neighbours(
     const id = newId();
     return { id, email: `n-${id}@example.com` };
   });
-  await facts(
+  await publishEvents(
     broker,
     "iam",
     "user.updated",
@@ -61,7 +61,7 @@ export async function moveAllIn(
   buildingId: string,
   unitId = newId(),
 ): Promise<void> {
-  await facts(
+  await publishEvents(
     broker,
     "residency",
     "resident.verified",

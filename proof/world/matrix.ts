@@ -34,7 +34,7 @@ export interface House {
   another: (actor: Exclude<ActorName, "anonymous">) => Promise<Person>;
 }
 
-export async function furnish(rest: Rest, admin: Person): Promise<House> {
+export async function seedHouse(rest: Rest, admin: Person): Promise<House> {
   const [a, b] = [
     await rest.newBuilding(admin, "Lime"),
     await rest.newBuilding(admin, "Oak"),

@@ -12,7 +12,7 @@ import {
 import { domainOf } from "#shared/domain/domain";
 import type { AnyImplementation } from "#shared/domain/implement";
 
-/** What a probe publishes: `n` tells one fact from another, `mode` what a consumer shall do. */
+/** What a probe publishes: `n` tells one event from another, `mode` what a consumer shall do. */
 export const probeFields = {
   n: Type.Integer(),
   mode: Type.Optional(Type.String()),
@@ -28,7 +28,7 @@ export const producer = defineContract({
   consumes: [],
   actions: {
     create: action({
-      summary: "One business document and one fact, or an error between the two.",
+      summary: "One business document and one event, or an error between the two.",
       access: "public",
       params: { ...probeFields, failAfterWrite: Type.Optional(Type.Boolean()) },
       result: Type.Object({ id: Type.String() }),

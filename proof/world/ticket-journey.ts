@@ -10,7 +10,7 @@ export interface TicketJourney {
   register(): Promise<void>;
   /** A manager gives out a code, and the resident claims the unit with it. */
   claim(): Promise<void>;
-  /** Creates the ticket, then waits for its notifications, search hit, AI triage and event biography. */
+  /** Creates the ticket, then waits for its notifications, search hit, AI triage and event history. */
   report(): Promise<void>;
   /** Checks that search matches prefixes and typos, escapes HTML, and hides other people's tickets. */
   search(): Promise<void>;
@@ -130,7 +130,7 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
       assert.partialDeepStrictEqual(found.triage, { provider: "local" });
 
       const eventId = found.notification.causeEventId;
-      const biography = await waitFor(
+      const history = await waitFor(
         async () => {
           const { status, body } = await rest.as(admin).get(`/ops/events/${eventId}`);
           const done = (body.consumers ?? []).filter(
@@ -138,15 +138,15 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
           );
           return status === 200 && done.length >= 4 && body;
         },
-        { message: "the biography with every consumer's result" },
+        { message: "the event history with every consumer's result" },
       );
-      assert.partialDeepStrictEqual(biography, {
+      assert.partialDeepStrictEqual(history, {
         eventType: "ticket.created",
         version: "v2",
         correlationId: requestId,
       });
       assert.deepEqual(
-        biography.consumers.map((one: { service: string }) => one.service).sort(),
+        history.consumers.map((one: { service: string }) => one.service).sort(),
         ["ai", "analytics", "integrations", "notifications", "search", "stream"],
       );
     },

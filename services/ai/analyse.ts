@@ -6,7 +6,7 @@ import {
   type Unavailability,
 } from "#backbone";
 import { isErased } from "#backbone/support";
-import { AiAwayError } from "./errors.ts";
+import { AiUnavailableError } from "./errors.ts";
 import { Refusal } from "./http/dialect.ts";
 import { type Judgement, keepAll } from "./judgements.ts";
 import { moderate } from "./local/moderation.ts";
@@ -32,7 +32,7 @@ export const retryAfter = (
   now: Date,
 ): Retry | null => {
   if (error instanceof Refusal) return null;
-  return error instanceof AiAwayError && !isUnavailableTooLong(job, now)
+  return error instanceof AiUnavailableError && !isUnavailableTooLong(job, now)
     ? { inMs: error.retryMs, free: true }
     : (BACKOFF_MS[failures - 1] ?? null);
 };

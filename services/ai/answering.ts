@@ -4,7 +4,7 @@ import type { Logger } from "#backbone";
 import { codeOf } from "#backbone/support";
 import type { ResultOf } from "#shared/contract";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import { AiAnswerError, AiAwayError } from "./errors.ts";
+import { AiAnswerError, AiUnavailableError } from "./errors.ts";
 import { localProvider } from "./local/provider.ts";
 import { onlyAsks } from "./local/questions.ts";
 import type { AiProvider, Known, Question } from "./provider.ts";
@@ -115,8 +115,8 @@ async function answerBy(
 /** Logs a failure of the provider. @throws any other error */
 function excuse({ ai, logger }: Asking, error: unknown): void {
   // Nothing may be sent while the names to mask can't be loaded.
-  const isAway =
-    error instanceof AiAwayError || (isAppError(error) && error.status === 503);
-  if (!(isAway || error instanceof AiAnswerError)) throw error;
+  const isUnavailable =
+    error instanceof AiUnavailableError || (isAppError(error) && error.status === 503);
+  if (!(isUnavailable || error instanceof AiAnswerError)) throw error;
   logger.warn(`ai: answering a question without ${ai.provider} (${codeOf(error)})`);
 }

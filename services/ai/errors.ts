@@ -1,7 +1,7 @@
 import { conflict, unavailable } from "#backbone/basics";
 
 /** The provider is unavailable, refuses, or the daily budget is used up. The same work may succeed later. */
-export class AiAwayError extends unavailable(
+export class AiUnavailableError extends unavailable(
   "AI_AWAY",
   (why: string, _retryMs: number) => `AI is currently unavailable: ${why}.`,
   (_, retryMs) => ({ retryAfter: Math.ceil(retryMs / 1000) }),

@@ -62,7 +62,7 @@ export interface House {
   names: readonly string[];
 }
 
-/** All methods may throw AiAwayError (the work is retried later) or AiAnswerError (the answer is unusable). */
+/** All methods may throw AiUnavailableError (the work is retried later) or AiAnswerError (the answer is unusable). */
 export interface AiProvider {
   readonly provider: string;
   readonly model: string;

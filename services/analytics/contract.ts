@@ -78,7 +78,7 @@ const Step = Type.Object({
   actorId: Type.String(),
   detail: Type.Record(Type.String(), Type.Unknown()),
 });
-const Biography = Type.Object({
+const EventHistory = Type.Object({
   ...head,
   receivedAt: nullable(Time),
   payload: Type.Unknown({
@@ -141,7 +141,7 @@ export const analytics = defineContract({
       sagas: { what: "what a saga waits for", setting: "EVENT_LOG_RETENTION_DAYS" },
     },
   },
-  schemas: { LoggedEvent, EventBiography: Biography },
+  schemas: { LoggedEvent, EventBiography: EventHistory },
   events: sagaEvents,
   consumes: ["#"],
   actions: {
@@ -163,7 +163,7 @@ export const analytics = defineContract({
         "Show the complete history of an event: commit, publication, attempts per consumer, dead letters, edits and replays",
       access: "observer",
       params: { eventId: Id },
-      result: Biography,
+      result: EventHistory,
       rest: { method: "GET", path: "/ops/events/{eventId}" },
     }),
     showSaga: action({

@@ -9,7 +9,7 @@ import {
 } from "./errors.ts";
 import { checkKind, placeOfPost, type Times, timesOf } from "./notices/notices.ts";
 import { content } from "./states.ts";
-import { type AskedAudience, audienceOf, isPublic } from "./texts/audience.ts";
+import { type AudienceParams, audienceOf, isPublic } from "./texts/audience.ts";
 import type {
   ContentDoc,
   ContentStatus,
@@ -48,13 +48,13 @@ export interface RevisionDoc {
 
 export interface NewPost {
   kind?: PostKind;
-  audience?: AskedAudience;
+  audience?: AudienceParams;
   public?: boolean;
   title: string;
   body: string;
   mentions?: string[];
 }
-export type AskedPost = NewPost & Times;
+export type PostParams = NewPost & Times;
 const fresh = (authorId: string, now: Date) => ({
   authorId,
   revision: 1,
@@ -70,7 +70,7 @@ const fresh = (authorId: string, now: Date) => ({
 /** @throws ManagersOnlyError, AudienceUnnamedError, AudienceNotForKindError, PublicNotForAllError, TimeOrderError */
 export function newPost(
   id: string,
-  asked: AskedPost,
+  asked: PostParams,
   buildingId: string,
   actor: Actor,
   now: Date,

@@ -49,7 +49,7 @@ const scopeIn = (area: string | undefined, method: string): string =>
 export const scopeOf = (method: string, path: string): string =>
   scopeIn(path.split("/")[1], method);
 
-interface Asked {
+interface ScopeParams {
   service: string;
   /** With the service: `tickets.create`. */
   action: string;
@@ -58,7 +58,7 @@ interface Asked {
 }
 
 /** The scopes of which a key needs one, the narrowest first. None: the route is for people only. */
-export function scopesFor({ service, action, method, path }: Asked): string[] {
+export function scopesFor({ service, action, method, path }: ScopeParams): string[] {
   const area = AREAS.find((one) => one === path.split("/")[1]);
   if (!area || PERSONAL.has(action)) return [];
   const parts = area === "buildings" ? [PART_OF_SERVICE[service] ?? "premises"] : [];

@@ -71,8 +71,14 @@ export async function disable(
   if (!endpoint) return;
   const { buildingIds, ownerId, version, url } = endpoint;
   // Only the host, because the rest of the URL may contain a secret.
-  const fact = { endpointId: id, buildingIds, ownerId, reason, host: new URL(url).host };
-  tx.publish("webhook_endpoint.disabled", fact, {
+  const payload = {
+    endpointId: id,
+    buildingIds,
+    ownerId,
+    reason,
+    host: new URL(url).host,
+  };
+  tx.publish("webhook_endpoint.disabled", payload, {
     aggregateId: id,
     aggregateVersion: version,
   });

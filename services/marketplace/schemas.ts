@@ -28,7 +28,7 @@ export const Price = Type.Integer({
   description: "Minor units, including tax.",
 });
 export const Amount = Type.Integer({ description: "Minor units, including tax." });
-export const AskedCurrency = Type.String({
+export const CurrencyParam = Type.String({
   minLength: 3,
   maxLength: 3,
   format: "currency",

@@ -32,7 +32,7 @@ export const AddressUnknownError = failure("ADDRESS_UNKNOWN");
  * There was no response, or one that does not concern the message. The error contains a status or code, never the
  * provider's text.
  */
-export const ChannelAwayError = failure("CHANNEL_AWAY");
+export const ChannelUnavailableError = failure("CHANNEL_AWAY");
 
 /** Too many messages: all must wait. */
 export class ThrottledError extends failure("THROTTLED") {

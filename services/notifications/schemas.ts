@@ -53,7 +53,7 @@ export const DeliverySchema = Type.Object({
 });
 
 const Choice = Type.Object(tableOf(CHANNELS, () => Type.Boolean()));
-const AskedChoice = Type.Object(
+const ChoiceParams = Type.Object(
   tableOf(CHANNELS, () => Type.Optional(Type.Boolean())),
   closed,
 );
@@ -81,7 +81,7 @@ const DigestAt = nullable(
 export const asked = {
   types: Type.Optional(
     Type.Object(
-      tableOf(OPTIONAL_TOPICS, () => Type.Optional(AskedChoice)),
+      tableOf(OPTIONAL_TOPICS, () => Type.Optional(ChoiceParams)),
       closed,
     ),
   ),

@@ -5,7 +5,7 @@ import { aggregateOf } from "#shared/fields";
 import type { BuildingDoc, CodeDoc, ResidencyDoc, UnitDoc } from "./model.ts";
 import { residencies, units } from "./repository.ts";
 
-type Facts = Tx<"residency">;
+type ResidencyTx = Tx<"residency">;
 
 const about = (residency: ResidencyDoc) => ({
   residencyId: residency._id,
@@ -17,7 +17,7 @@ const about = (residency: ResidencyDoc) => ({
 });
 
 export function publishBuildingUpdated(
-  tx: Facts,
+  tx: ResidencyTx,
   building: BuildingDoc,
   actorId: string,
   changed: readonly string[],
@@ -39,7 +39,7 @@ export function publishBuildingUpdated(
 }
 
 export function publishBuildingStep(
-  tx: Facts,
+  tx: ResidencyTx,
   step: "building.retired" | "building.restored",
   building: BuildingDoc,
   actorId: string,
@@ -65,7 +65,7 @@ const aboutUnit = (
 });
 
 export function publishUnitStep(
-  tx: Facts,
+  tx: ResidencyTx,
   step: "unit.created" | "unit.retired" | "unit.restored",
   unit: UnitDoc,
   actorId: string,
@@ -74,7 +74,7 @@ export function publishUnitStep(
 }
 
 export function publishUnitUpdated(
-  tx: Facts,
+  tx: ResidencyTx,
   unit: UnitDoc,
   actorId: string,
   changed: readonly string[],
@@ -87,7 +87,7 @@ export function publishUnitUpdated(
 }
 
 export function publishCodeCreated(
-  tx: Facts,
+  tx: ResidencyTx,
   code: CodeDoc,
   buildingId: string,
   actorId: string,
@@ -112,7 +112,7 @@ export interface ListChange {
 
 /** Publishes nothing if nothing has changed. */
 export function publishListUpdated(
-  tx: Facts,
+  tx: ResidencyTx,
   buildingId: string,
   actorId: string,
   change: ListChange,
@@ -124,7 +124,7 @@ export function publishListUpdated(
 
 /** A new claim. If its status is pending, a manager must decide. */
 export function publishCreated(
-  tx: Facts,
+  tx: ResidencyTx,
   residency: ResidencyDoc,
   { name: unitName }: Pick<UnitDoc, "name">,
 ): void {
@@ -140,7 +140,7 @@ export function publishCreated(
 
 /** No manager has decided about the claim for days. */
 export function publishWaiting(
-  tx: Facts,
+  tx: ResidencyTx,
   residency: ResidencyDoc,
   { name: unitName }: Pick<UnitDoc, "name">,
 ): void {
@@ -150,7 +150,7 @@ export function publishWaiting(
 
 /** The residency is verified, from now or from a later day. */
 export function publishAdmitted(
-  tx: Facts,
+  tx: ResidencyTx,
   residency: ResidencyDoc,
   unit: UnitDoc,
   timeZone: string,
@@ -183,7 +183,7 @@ export function publishAdmitted(
   tx.publish("unit.assigned_to_user", assigned, aggregateOf(residency));
 }
 
-export function publishStayUpdated(tx: Facts, residency: ResidencyDoc): void {
+export function publishStayUpdated(tx: ResidencyTx, residency: ResidencyDoc): void {
   const { relation, status, from = null, to = null } = residency;
   tx.publish(
     "residency.updated",
@@ -197,7 +197,7 @@ export function publishStayUpdated(tx: Facts, residency: ResidencyDoc): void {
  * left.
  */
 export async function publishUnverified(
-  tx: Facts,
+  tx: ResidencyTx,
   residency: ResidencyDoc,
   reason: "rejected" | "ended" | "revoked",
 ): Promise<void> {
@@ -219,7 +219,7 @@ export async function publishUnverified(
 }
 
 export function publishCodeRevoked(
-  tx: Facts,
+  tx: ResidencyTx,
   { _id: codeId, unitId }: CodeDoc,
   buildingId: string,
   actorId: string,

@@ -4,7 +4,7 @@
  */
 import type { Db, Filter } from "mongodb";
 import { editsIn, isSpelt, swappedIn } from "#shared/text/typos";
-import { type Asked, isPair } from "#shared/text/words";
+import { isPair, type QueryWord } from "#shared/text/words";
 import type { Allowed } from "./access.ts";
 import { type Candidate, candidatesOf, wholeOf } from "./candidates.ts";
 import {
@@ -119,7 +119,7 @@ function ranked(
 function widened(
   { db, allowed, languages }: Search,
   generation: number,
-  words: readonly Asked[],
+  words: readonly QueryWord[],
 ): Promise<Widened[]> {
   const vocabulary = vocabularyOf(db, generation);
   const { vocabularies } = allowed;

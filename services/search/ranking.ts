@@ -1,10 +1,10 @@
 /** Selects the words to which a query is expanded, and ranks hits. */
 import { editsIn, isPartOf, typosBetween } from "#shared/text/typos";
-import type { Asked } from "#shared/text/words";
+import type { QueryWord } from "#shared/text/words";
 import type { SearchDoc } from "./model.ts";
 
 /** A word of the query with all matching words and their weights (0 to 1). */
-export interface Widened extends Asked {
+export interface Widened extends QueryWord {
   terms: ReadonlyMap<string, number>;
   /** What the thesaurus knows about it: a thing or matter, or a word that says little by itself. */
   kind?: "subject" | "general";
@@ -26,7 +26,7 @@ const PART = 0.2;
 
 /** @param stems words with the same stem @param beginnings words with this prefix */
 export function strongTerms(
-  asked: Asked,
+  asked: QueryWord,
   stems: readonly string[],
   beginnings: readonly string[],
 ): Widened {
@@ -94,7 +94,7 @@ export interface Ranked<D> {
  * little.
  */
 export function hasOne(
-  query: readonly Asked[],
+  query: readonly QueryWord[],
   matches: Ranked<unknown>["matches"],
 ): boolean {
   const matched = new Set(matches.map(({ asked }) => asked));

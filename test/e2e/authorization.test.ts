@@ -9,7 +9,7 @@
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
-import { ACTORS, type ActorName, furnish } from "../../proof/world/matrix.ts";
+import { ACTORS, type ActorName, seedHouse } from "../../proof/world/matrix.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import { createProductWorld, type Person } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
@@ -56,7 +56,7 @@ const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
   const gone = await rest.admin();
   await rest.as(gone).post("/auth/logout");
   const revoked = gone.token;
-  const house = await furnish(rest, admin);
+  const house = await seedHouse(rest, admin);
   return {
     send: await documentedCalls(client, rest),
     rows: allRows(till),

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
 import { newId } from "#backbone/basics";
-import { furnish } from "../../proof/world/matrix.ts";
+import { seedHouse } from "../../proof/world/matrix.ts";
 import {
   type Body,
   createProductWorld,
@@ -18,7 +18,7 @@ const { house, rest, receiver } = await setUp(async (defer) => {
   const world = await createProductWorld({ WEBHOOKS_TO_PRIVATE_NETWORKS: true });
   defer(() => world.dispose());
   const { rest } = await startProduct(world);
-  const house = await furnish(rest, await rest.admin());
+  const house = await seedHouse(rest, await rest.admin());
   return { house, rest, receiver };
 });
 

@@ -26,7 +26,7 @@ describe("one ticket on its way through the house", () => {
   it("a manager gives out a code, and the resident claims the unit with it", () =>
     journey.claim());
 
-  it("the ticket is there at once, and soon its notifications, search hit, AI triage and biography", () =>
+  it("the ticket is there at once, and soon its notifications, search hit, AI triage and event history", () =>
     journey.report());
 
   it("search forgives beginnings of words and typing errors, escapes, and shows nobody what is not theirs", () =>

@@ -1,7 +1,7 @@
 /** Money for jobs, by REST: refunds, cancellation fees, disputes and payouts. */
 
 import { describe, expect, it } from "@jest/globals";
-import { facts } from "../../proof/world/crowd.ts";
+import { publishEvents } from "../../proof/world/crowd.ts";
 import { workTime } from "../../proof/world/market.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -77,7 +77,7 @@ describe("a payment is turned back", () => {
       amount,
       currency,
     };
-    await facts(till.broker, "billing", "payment.succeeded", [
+    await publishEvents(till.broker, "billing", "payment.succeeded", [
       { ...paid, paidAt: clock().toISOString() },
     ]);
     await refused(ours.id);

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { matches } from "#backbone/support";
-import { furnish } from "../../proof/world/matrix.ts";
+import { seedHouse } from "../../proof/world/matrix.ts";
 import {
   type Answer,
   createProductWorld,
@@ -33,7 +33,7 @@ const { collector, rest, house } = await setUp(async (defer) => {
   });
   defer(() => world.dispose());
   const { rest } = await startProduct(world);
-  const house = await furnish(rest, await rest.admin());
+  const house = await seedHouse(rest, await rest.admin());
   const hook = {
     url: `${receiver.url}/a-secret-path?key=secret`,
     buildingIds: [house.buildingId],

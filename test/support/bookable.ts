@@ -1,8 +1,8 @@
 /** A resource as a manager would make it, for tests of the pure rules. */
 import {
-  type AskedRules,
   type BookableDoc,
   newBookable,
+  type RulesParams,
 } from "../../services/booking/resources/resource.ts";
 
 export const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
@@ -10,10 +10,10 @@ export const ALWAYS_OPEN = [{ days: EVERY_DAY, from: "00:00", to: "24:00" }];
 
 /** The default resource is in Berlin, opens from 8 to 20 and is booked by the hour. */
 export function bookable(
-  rules: Partial<AskedRules> = {},
+  rules: Partial<RulesParams> = {},
   timeZone = "Europe/Berlin",
 ): BookableDoc {
-  const asked: AskedRules = {
+  const asked: RulesParams = {
     name: "Sauna",
     kind: "room",
     unit: "hour",

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
-import { askedWords, wordsOf } from "#shared/text/words";
+import { parseQueryWords, wordsOf } from "#shared/text/words";
 import { maskOf } from "../../services/ai/http/masking.ts";
 import { answer } from "../../services/ai/local/answer.ts";
 import { isQuestion, onlyAsks } from "../../services/ai/local/questions.ts";
@@ -96,7 +96,7 @@ describe("summaries", () => {
 describe("answers", () => {
   const passage = (question: string, title: string, text: string) => {
     const own = wordsOf(`${title} ${text}`);
-    const matches = askedWords(question).flatMap(({ word: asked }) => {
+    const matches = parseQueryWords(question).flatMap(({ word: asked }) => {
       const words = own.filter((word) => word.startsWith(asked.slice(0, 5)));
       return words.length > 0 ? [{ asked, words }] : [];
     });
@@ -105,7 +105,7 @@ describe("answers", () => {
   const ask = (question: string, ...texts: [string, string][]) =>
     answer({
       question,
-      asked: askedWords(question).map(({ word }) => word),
+      asked: parseQueryWords(question).map(({ word }) => word),
       passages: texts.map(([title, text]) => passage(question, title, text)),
     });
 
@@ -163,7 +163,7 @@ describe("answers", () => {
     const askRules = (question: string) =>
       answer({
         question,
-        asked: askedWords(question).map(({ word }) => word),
+        asked: parseQueryWords(question).map(({ word }) => word),
         passages: [
           {
             ...passage(question, "Rules", `${pets}\nThe sauna is shut.`),

@@ -9,8 +9,8 @@ import {
   widened,
 } from "../../services/booking/resources/availability.ts";
 import type {
-  AskedRules,
   BookableDoc,
+  RulesParams,
 } from "../../services/booking/resources/resource.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 
@@ -138,7 +138,7 @@ describe("claims", () => {
 
 describe("availability", () => {
   const told = (
-    rules: Partial<AskedRules>,
+    rules: Partial<RulesParams>,
     asked: { from?: string; to?: string },
     spans: [string, string][] = [],
   ) => {

@@ -7,8 +7,8 @@ import { checkSpan, readTime } from "../../services/booking/bookings/period.ts";
 import { availabilityOf } from "../../services/booking/resources/availability.ts";
 import { dayOf } from "../../services/booking/resources/calendar.ts";
 import type {
-  AskedRules,
   BookableDoc,
+  RulesParams,
 } from "../../services/booking/resources/resource.ts";
 import { bookable } from "../support/bookable.ts";
 import { codeOf } from "../support/code-of.ts";
@@ -102,14 +102,14 @@ describe("slots", () => {
 
 describe("hours over midnight", () => {
   const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
-  const night = (rules: Partial<AskedRules> = {}): BookableDoc =>
+  const night = (rules: Partial<RulesParams> = {}): BookableDoc =>
     bookable({
       openingHours: [{ days: EVERY_DAY, from: "22:00", to: "02:00" }],
       ...rules,
     });
   const closed = { exceptions: [{ date: "2027-03-06", hours: [], note: "Repairs" }] };
   const alone = { openingHours: [{ days: [5], from: "22:30", to: "01:30" }] };
-  it.each<[string, Partial<AskedRules>, string, string, string | number]>([
+  it.each<[string, Partial<RulesParams>, string, string, string | number]>([
     ["the whole of them", {}, "2027-03-02T22:00", "2027-03-03T02:00", 4],
     ["a part on the next day", {}, "2027-03-03T00:00", "2027-03-03T02:00", 2],
     ["a slot that midnight lies in", alone, "2027-03-05T23:30", "2027-03-06T00:30", 1],
@@ -215,7 +215,7 @@ describe("hours over midnight", () => {
 });
 
 describe("rules that contradict themselves", () => {
-  const rule = (rules: Partial<AskedRules>) => codeOf(() => bookable(rules));
+  const rule = (rules: Partial<RulesParams>) => codeOf(() => bookable(rules));
   const days = [1];
   it("are refused, each with its code", () => {
     expect(rule({ openingHours: [{ days, from: "10:00", to: "10:00" }] })).toBe(

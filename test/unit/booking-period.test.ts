@@ -4,18 +4,18 @@ import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { readTime } from "../../services/booking/bookings/period.ts";
 import { dayOf } from "../../services/booking/resources/calendar.ts";
-import type { AskedRules } from "../../services/booking/resources/resource.ts";
+import type { RulesParams } from "../../services/booking/resources/resource.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 import { verdict } from "../support/fixtures/booking-period.ts";
 
 describe("a time of a booking", () => {
-  const closedEaster: Partial<AskedRules> = {
+  const closedEaster: Partial<RulesParams> = {
     exceptions: [
       { date: "2027-03-28", hours: [], note: "Easter" },
       { date: "2027-03-29", hours: [{ from: "10:00", to: "12:00" }] },
     ],
   };
-  it.each<[string, Partial<AskedRules>, string, string, string | number]>([
+  it.each<[string, Partial<RulesParams>, string, string, string | number]>([
     ["two slots", {}, "2027-03-02T10:00", "2027-03-02T12:00", 2],
     [
       "the same with an offset",
@@ -191,7 +191,7 @@ describe("a time of a booking", () => {
 });
 
 describe("a day on which the clock changes", () => {
-  const hours = (date: string, rules: Partial<AskedRules> = {}): number => {
+  const hours = (date: string, rules: Partial<RulesParams> = {}): number => {
     const start = DateTime.fromISO(date, { zone: "Europe/Berlin" });
     return dayOf(bookable({ openingHours: ALWAYS_OPEN, ...rules }), start).slots.length;
   };

@@ -10,8 +10,8 @@ import {
 import type { Booker, BookingDoc } from "../../services/booking/model.ts";
 import { isShutOut } from "../../services/booking/resources/closing.ts";
 import {
-  type AskedRules,
   changeBookable,
+  type RulesParams,
 } from "../../services/booking/resources/resource.ts";
 import { type DateOf, datesOf, judge } from "../../services/booking/series/series.ts";
 import {
@@ -121,7 +121,7 @@ describe("a series", () => {
 describe("a change of the hours", () => {
   const before = bookable();
   const shutOut = (
-    changes: Partial<AskedRules & { status: "inactive" }>,
+    changes: Partial<RulesParams & { status: "inactive" }>,
     from = "10:00",
     to = "12:00",
   ): boolean =>

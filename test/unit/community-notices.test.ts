@@ -2,7 +2,11 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
-import { type AskedPost, newPost, type PostDoc } from "../../services/community/model.ts";
+import {
+  newPost,
+  type PostDoc,
+  type PostParams,
+} from "../../services/community/model.ts";
 import {
   checkUndo,
   dueOf,
@@ -26,12 +30,12 @@ const person = (userId: string, role?: "manager" | "staff"): Actor => ({
   memberships: [{ buildingId: "lime", unitId: "A1", relation: "tenant" }],
 });
 const manager = person("mara", "manager");
-const asked: AskedPost = {
+const asked: PostParams = {
   kind: "announcement",
   title: "Water",
   body: "It is turned off.",
 };
-const post = (more: Partial<AskedPost> = {}, by = manager): PostDoc =>
+const post = (more: Partial<PostParams> = {}, by = manager): PostDoc =>
   newPost(newId(), { ...asked, ...more }, "lime", by, now);
 
 describe("a post", () => {

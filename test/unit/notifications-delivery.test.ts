@@ -12,7 +12,7 @@ import {
 } from "../../services/notifications/delivery/send-to-addresses.ts";
 import {
   AddressDeadError,
-  ChannelAwayError,
+  ChannelUnavailableError,
   QuietHoursError,
   RefusedError,
   ThrottledError,
@@ -35,7 +35,7 @@ describe("one try at a message", () => {
   it("is over well before its job's lease, with the wait for its turn", async () => {
     expect(SEND_DEADLINE_MS + MAX_HOLD_MS).toBeLessThan(LEASE_MS * 0.75);
     await expect(within(5, new Promise(() => {}))).rejects.toBeInstanceOf(
-      ChannelAwayError,
+      ChannelUnavailableError,
     );
     await expect(
       within(5_000, Promise.reject(new RefusedError("no"))),
@@ -65,7 +65,7 @@ describe("what a mail server's answer means", () => {
     ],
     [
       { responseCode: 550, command: "RCPT TO", response: "550 5.7.1 Blocked by policy" },
-      ChannelAwayError,
+      ChannelUnavailableError,
     ],
     [
       {
@@ -81,9 +81,12 @@ describe("what a mail server's answer means", () => {
     ],
     [
       { responseCode: 554, command: "DATA", response: "554 5.7.1 Spam" },
-      ChannelAwayError,
+      ChannelUnavailableError,
     ],
-    [{ responseCode: 550, command: "DATA", response: "550 rejected" }, ChannelAwayError],
+    [
+      { responseCode: 550, command: "DATA", response: "550 rejected" },
+      ChannelUnavailableError,
+    ],
     [
       {
         responseCode: 421,
@@ -94,34 +97,34 @@ describe("what a mail server's answer means", () => {
     ],
     [
       { responseCode: 451, command: "RCPT TO", response: "451 4.3.0 Greylisted" },
-      ChannelAwayError,
+      ChannelUnavailableError,
     ],
     [
       { responseCode: 454, command: "AUTH", response: "454 4.7.0 Temporary" },
-      ChannelAwayError,
+      ChannelUnavailableError,
     ],
     [
       { responseCode: 535, command: "AUTH PLAIN", response: "535 5.7.8 Bad credentials" },
-      ChannelAwayError,
+      ChannelUnavailableError,
     ],
     [
       { responseCode: 553, command: "MAIL FROM", response: "553 5.7.1 Not your address" },
-      ChannelAwayError,
+      ChannelUnavailableError,
     ],
     [
       { responseCode: 550, command: "RCPT TO", response: "550 5.1.8 Unknown sender" },
-      ChannelAwayError,
+      ChannelUnavailableError,
     ],
     [
       { responseCode: 552, command: "MAIL FROM", response: "552 5.3.4 Too large" },
       RefusedError,
     ],
-    [{}, ChannelAwayError],
+    [{}, ChannelUnavailableError],
   ])("%j", (failure, verdict) => expect(verdictOf(failure)).toBeInstanceOf(verdict));
 });
 
 describe("tries", () => {
-  const away = new ChannelAwayError("away");
+  const away = new ChannelUnavailableError("away");
   it("go on with back-off until a day has passed", () => {
     expect(
       [1, 2, 3, 4, 5, 6, 7, 20].map((attempt) => retryAfter(attempt, away, now, now)),

@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
 import { swappedIn } from "#shared/text/typos";
-import { askedWords, wordsOf } from "#shared/text/words";
+import { parseQueryWords, wordsOf } from "#shared/text/words";
 import { type SearchDoc, withChange } from "../../services/search/model.ts";
 import {
   before,
@@ -55,7 +55,7 @@ describe("ranking", () => {
     ["OBrien", "O'Brien"],
   ])("%s asks for %s, and the word itself comes before", (query, text) => {
     const candidates = wordsOf(text);
-    const widened = askedWords(query).map((asked) =>
+    const widened = parseQueryWords(query).map((asked) =>
       weakTerms(strongTerms(asked, [], []), [...candidates, ...swappedIn(asked.word)]),
     );
     const scores = [query, text].map((title) => rank(doc(title, ""), widened).score);
@@ -65,7 +65,7 @@ describe("ranking", () => {
 
   it("half of a run without spaces is no match, more than half is", () => {
     const matches = (query: string, text: string) => {
-      const asked = askedWords(query).map((one) => strongTerms(one, [], []));
+      const asked = parseQueryWords(query).map((one) => strongTerms(one, [], []));
       return hasOne(asked, rank(doc(text, ""), asked).matches);
     };
     expect(matches("エスカレーター", "エレベーター")).toBe(false);
@@ -96,7 +96,7 @@ describe("ranking", () => {
         (one) =>
           rank(
             one,
-            askedWords(query).map((asked) => strongTerms(asked, [], [])),
+            parseQueryWords(query).map((asked) => strongTerms(asked, [], [])),
           ).score,
       );
       expect(own).toBeGreaterThan(other);
@@ -164,7 +164,7 @@ describe("a snippet", () => {
     const marked = (text: string, query: string) =>
       snippetOf(
         text,
-        askedWords(query).map(({ word }) => word),
+        parseQueryWords(query).map(({ word }) => word),
       );
     expect(marked("Der Auf\u00adzug steht", "aufzug")).toBe(
       "Der <mark>Auf\u00adzug</mark> steht",

@@ -10,7 +10,7 @@ import {
   swappedIn,
   typosBetween,
 } from "#shared/text/typos";
-import { askedWords, tokensOf, wordsOf } from "#shared/text/words";
+import { parseQueryWords, tokensOf, wordsOf } from "#shared/text/words";
 
 describe("folding", () => {
   it.each([
@@ -72,7 +72,7 @@ describe("words", () => {
   ])("of %s are %s", (text, wanted) => expect(wordsOf(text).join(" ")).toBe(wanted));
 
   it("of a query are the telling ones, where there are some", () => {
-    const telling = (query: string) => askedWords(query).map(({ word }) => word);
+    const telling = (query: string) => parseQueryWords(query).map(({ word }) => word);
     expect(telling("When is the heating being repaired?")).toEqual([
       "heating",
       "being",
@@ -92,22 +92,25 @@ describe("words", () => {
     ["61", "61", "#61"],
     ["#61", "#61", "61"],
   ])("%s asks for %s, and for %s", (query, word, also) => {
-    expect(askedWords(query)).toEqual([{ word, also: [also] }]);
+    expect(parseQueryWords(query)).toEqual([{ word, also: [also] }]);
   });
 
   it.each(["neue", "blue", "Feuer", "value", "quer"])(
     "no umlaut is looked for in %s",
     (query) => {
-      expect(askedWords(query)).toEqual([{ word: query.toLowerCase(), also: [] }]);
+      expect(parseQueryWords(query)).toEqual([{ word: query.toLowerCase(), also: [] }]);
     },
   );
 
   it("a beginning of one or two letters may belong to what follows", () => {
-    expect(askedWords("o brien")).toEqual([
+    expect(parseQueryWords("o brien")).toEqual([
       { word: "o", also: ["obrien"] },
       { word: "brien", also: ["obrien"] },
     ]);
-    expect(askedWords("wi-fi").map(({ also }) => also)).toEqual([["wifi"], ["wifi"]]);
+    expect(parseQueryWords("wi-fi").map(({ also }) => also)).toEqual([
+      ["wifi"],
+      ["wifi"],
+    ]);
   });
 
   it("stand where the text has them", () => {

@@ -16,7 +16,7 @@ export async function fill(lab: Lab, count: number): Promise<void> {
     while (left > 0) {
       const now = Math.min(IN_ONE, left);
       left -= now;
-      await lab.facts.writeMany(now, {}, FILLED);
+      await lab.events.writeMany(now, {}, FILLED);
     }
   };
   await Promise.all(Array.from({ length: AT_ONCE }, writer));

@@ -73,7 +73,7 @@ export class Chaos {
       dealer,
       treasurer,
       this.#lab.load(perSecond, () => this.#lab.rest.write(urlOf())),
-      this.#lab.load(perSecond, () => this.#lab.facts.write()),
+      this.#lab.load(perSecond, () => this.#lab.events.write()),
     ];
     const since = performance.now();
     for (const step of planOf(seed, minutes * 60_000, everyMs)) {

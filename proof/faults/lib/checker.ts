@@ -163,14 +163,14 @@ const finding = (
 
 /** Checks that each accepted write is in the outbox once, and that no refused write is. */
 function checkWrites({ writes, rows }: Snapshot): Finding[] {
-  const facts = rows.filter(({ target }) => target === null);
-  const byEvent = Map.groupBy(facts, ({ eventId }) => eventId);
+  const events = rows.filter(({ target }) => target === null);
+  const byEvent = Map.groupBy(events, ({ eventId }) => eventId);
   const byAggregate = Map.groupBy(
-    facts,
+    events,
     ({ eventType, aggregateId }) => `${eventType}/${aggregateId}`,
   );
   const byNumber = Map.groupBy(
-    facts,
+    events,
     ({ owner, eventType, n }) => `${owner}/${eventType}/${n}`,
   );
   const rowsOf = ({ owner, eventType, eventId, aggregateId, n }: Write) => {
@@ -190,11 +190,11 @@ function checkWrites({ writes, rows }: Snapshot): Finding[] {
     if (count > 1)
       found.push(finding("doubled", "I2", id, `one write, ${count} outbox rows`));
   }
-  return [...found, ...unasked(writes, facts)];
+  return [...found, ...unasked(writes, events)];
 }
 
 /** Finds numbered events of a type that the ledger tracks, but for which it has no write. */
-function unasked(writes: readonly Write[], facts: readonly RowFacts[]): Finding[] {
+function unasked(writes: readonly Write[], events: readonly RowFacts[]): Finding[] {
   const asked = new Set(
     writes.flatMap(({ owner, eventType, n }) =>
       n === undefined ? [] : `${owner}/${eventType}/${n}`,
@@ -205,7 +205,7 @@ function unasked(writes: readonly Write[], facts: readonly RowFacts[]): Finding[
       n === undefined ? [] : `${owner}/${eventType}`,
     ),
   );
-  return facts
+  return events
     .filter(
       ({ owner, eventType, n }) =>
         n !== null &&

@@ -10,7 +10,7 @@ export interface Effects {
   leaves: (eventType: string) => boolean;
 }
 
-const fact = (eventId: string, part = "", buildingId: unknown = null): EffectFacts => ({
+const effect = (eventId: string, part = "", buildingId: unknown = null): EffectFacts => ({
   eventId,
   part,
   buildingId: typeof buildingId === "string" ? buildingId : null,
@@ -25,7 +25,7 @@ const probeEffects =
   async (db) => {
     const found = await db.collection<EffectDoc>(EFFECTS).find({ consumer }).toArray();
     return {
-      effects: found.map(({ eventId }) => fact(eventId)),
+      effects: found.map(({ eventId }) => effect(eventId)),
       leaves: (eventType) => eventType === HAPPENED || eventType === ECHOED,
     };
   };
@@ -38,7 +38,7 @@ const readers: Readonly<Record<string, Reader>> = {
     return {
       effects: [
         ...effects,
-        ...echoes.map(({ causationId }) => fact(causationId ?? "", "echo")),
+        ...echoes.map(({ causationId }) => effect(causationId ?? "", "echo")),
       ],
       leaves,
     };
@@ -49,7 +49,7 @@ const readers: Readonly<Record<string, Reader>> = {
     const found = await db.collection("notifications").find({}).toArray();
     return {
       effects: found.map(({ causeEventId, userId, channel }) =>
-        fact(causeEventId, `${userId}/${channel}`),
+        effect(causeEventId, `${userId}/${channel}`),
       ),
       leaves: isTicket,
     };
@@ -64,7 +64,7 @@ const readers: Readonly<Record<string, Reader>> = {
     const creationOf = creationsIn(rows);
     return {
       effects: found.map(({ refId, buildingId }) =>
-        fact(creationOf(refId), "", buildingId),
+        effect(creationOf(refId), "", buildingId),
       ),
       leaves: isTicket,
     };
@@ -78,7 +78,7 @@ const readers: Readonly<Record<string, Reader>> = {
     const creationOf = creationsIn(rows);
     return {
       effects: found.map(({ subject, revision, task, buildingId }) =>
-        fact(creationOf(subject.id), `${revision}/${task}`, buildingId),
+        effect(creationOf(subject.id), `${revision}/${task}`, buildingId),
       ),
       leaves: isTicket,
     };
@@ -122,7 +122,7 @@ export const countedOf = (
   counter: string,
 ): EffectFacts[] =>
   Array.from({ length: count }, (_, at) =>
-    fact((events[at] ?? events.at(-1))?._id ?? counter),
+    effect((events[at] ?? events.at(-1))?._id ?? counter),
   );
 
 /** Maps a ticket to its creation event. A ticket without one maps to its own id, which matches no event. */

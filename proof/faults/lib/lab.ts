@@ -29,7 +29,7 @@ import {
 } from "./checker.ts";
 import { Dealer } from "./dealer.ts";
 import { readDeals } from "./deals.ts";
-import { Facts, Load } from "./facts.ts";
+import { EventWriter, Load } from "./events.ts";
 import { FaultNode, type NodeOptions } from "./fault-node.ts";
 import { Guest } from "./guest.ts";
 import { type Settled, settle } from "./house.ts";
@@ -97,7 +97,7 @@ export class Lab {
   readonly contracts: readonly Contract[];
   readonly registry: Registry;
   readonly ledger: Ledger;
-  readonly facts: Facts;
+  readonly events: EventWriter;
   readonly rest: RestWrites;
   readonly promises: KeptPromise[] = [];
   readonly #options: LabOptions;
@@ -126,7 +126,7 @@ export class Lab {
     this.contracts = contractsOf(options.domain);
     this.registry = createRegistry(this.contracts);
     this.ledger = new Ledger(join(servers.dataDir, `${this.prefix}-ledger.jsonl`));
-    this.facts = new Facts(world.client, this.prefix, this.registry, this.ledger);
+    this.events = new EventWriter(world.client, this.prefix, this.registry, this.ledger);
     this.rest = new RestWrites(this.ledger);
   }
 

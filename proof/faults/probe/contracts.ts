@@ -1,7 +1,7 @@
 /**
  * Test-only domains. `probe` publishes what it is told; `alpha` and `beta` consume it and do what the payload says:
  * work, throw, leave the process, loop, exhaust memory. Each handled event leaves one row in `effects` without any
- * unique index, so that a second effect shows; alpha also publishes one fact of its own (`alpha.echoed`).
+ * unique index, so that a second effect shows; alpha also publishes one event of its own (`alpha.echoed`).
  */
 import Type from "typebox";
 import {
@@ -48,7 +48,7 @@ export const probe = defineContract({
   consumes: [],
   actions: {
     write: action({
-      summary: "One document and one fact in one transaction.",
+      summary: "One document and one event in one transaction.",
       access: "public",
       rest: { method: "POST", path: "/probes", status: 201 },
       params: { ...fields, blobBytes: Type.Optional(Type.Integer()) },
@@ -59,7 +59,7 @@ export const probe = defineContract({
 
 export const alpha = defineContract({
   service: "alpha",
-  summary: "Consumes, and publishes a fact for each one.",
+  summary: "Consumes, and publishes an event for each one.",
   events: { [ECHOED]: event({ n: Type.Integer() }) },
   consumes: ["probe.*"],
   actions: {},
@@ -72,7 +72,7 @@ export const SLOW = "bulk.slow";
 
 export const bulk = defineContract({
   service: "bulk",
-  summary: "Owns facts that come by the hundred thousand.",
+  summary: "Owns events that come by the hundred thousand.",
   events: {
     [FILLED]: event({ n: Type.Integer() }),
     [SLOW]: event({ n: Type.Integer(), waitMs: Type.Integer() }),

@@ -49,7 +49,7 @@ async function die(lab: Lab, point: CrashPoint, passage: number): Promise<void> 
     env,
   });
   for (let transactions = 0; transactions < 10; transactions++)
-    await lab.facts.writeMany(10);
+    await lab.events.writeMany(10);
   const { signal } = await relay.exited;
   if (signal !== "SIGKILL") throw new Error(`${point}: ${signal} instead of SIGKILL`);
   await lab.checkToken();

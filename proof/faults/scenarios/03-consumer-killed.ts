@@ -26,7 +26,7 @@ export default scenario({
 async function killAt(lab: Lab, point: string): Promise<number> {
   const victim = await lab.start(point, { services: ["alpha", "beta"], crashAt: point });
   for (let transactions = 0; transactions < 10; transactions++)
-    await lab.facts.writeMany(5);
+    await lab.events.writeMany(5);
   const { signal, at } = await victim.exited;
   if (signal !== "SIGKILL") throw new Error(`${point}: ${signal} instead of SIGKILL`);
   const diedAt = Date.now() - (performance.now() - at);

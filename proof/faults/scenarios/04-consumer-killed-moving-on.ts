@@ -25,7 +25,7 @@ export default scenario({
       ),
     );
     const since = performance.now();
-    const ids = await lab.facts.writeMany(POISONS, { mode: "throw", only: "alpha" });
+    const ids = await lab.events.writeMany(POISONS, { mode: "throw", only: "alpha" });
     await waitFor(async () => (await letters(lab)).length >= POISONS, {
       deadlineMs: 60_000,
       message: "as many dead letters as poisonous events",

@@ -34,7 +34,7 @@ export default scenario({
     lab.promise("gap after it woke", healedMs / 1_000, "s", { atMost: 15 });
     lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
     return {
-      happened: `every write was answered 201; ${kept} facts waited in the outbox`,
+      happened: `every write was answered 201; ${kept} events waited in the outbox`,
       healedMs,
     };
   },

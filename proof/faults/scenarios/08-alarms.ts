@@ -39,7 +39,7 @@ export default scenario({
     try {
       await rabbit.control("set_vm_memory_high_watermark", "0");
       const memoryAlarm = delay(ALARM_MS);
-      await lab.facts.writeMany(FULL);
+      await lab.events.writeMany(FULL);
       // Consumers must keep running in a process that also publishes, because consuming is what clears a real alarm.
       await waitFor(() => areConsumed(lab, older), {
         deadlineMs: ALARM_MS,
@@ -71,7 +71,7 @@ export default scenario({
     lab.promise("growth from then on", late - full, "MB", { atMost: 10 });
     lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
     return {
-      happened: `every write was answered 201; ${BACKLOG} older messages were consumed meanwhile; ${kept} facts waited`,
+      happened: `every write was answered 201; ${BACKLOG} older messages were consumed meanwhile; ${kept} events waited`,
       healedMs,
     };
   },
@@ -81,7 +81,7 @@ export default scenario({
 async function backlog(lab: Lab): Promise<string[]> {
   const ids: string[] = [];
   while (ids.length < BACKLOG)
-    ids.push(...(await lab.facts.writeMany(100, { mode: "wait", waitMs: 20 })));
+    ids.push(...(await lab.events.writeMany(100, { mode: "wait", waitMs: 20 })));
   const left = () => unpublishedIn(lab.database("probe"), { _id: { $in: ids } });
   await waitFor(async () => (await left()).length === 0, {
     deadlineMs: 20_000,

@@ -54,7 +54,7 @@ export default scenario({
   }),
   async run(lab) {
     const links = await openLinks(lab);
-    const load = lab.load(10, () => lab.facts.write());
+    const load = lab.load(10, () => lab.events.write());
     const healed: string[] = [];
     let longest = 0;
     try {

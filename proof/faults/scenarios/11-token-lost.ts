@@ -43,7 +43,7 @@ async function streamEnds(lab: Lab, errorCode: number): Promise<number> {
   const data = { ...CHANGE_STREAM, errorCode, appName };
   const since = performance.now();
   await withFailCommand(lab.client, { times: 2 }, data, async () => {
-    for (let n = 0; n < 50; n++) await lab.facts.write();
+    for (let n = 0; n < 50; n++) await lab.events.write();
   });
   await allPublished(lab, 20_000);
   return performance.now() - since;
@@ -51,7 +51,7 @@ async function streamEnds(lab: Lab, errorCode: number): Promise<number> {
 
 async function tokenIsDamaged(lab: Lab, relay: FaultNode): Promise<number> {
   await relay.kill();
-  await lab.facts.writeMany(100);
+  await lab.events.writeMany(100);
   await lab
     .database("relay")
     .collection<{ _id: string }>("leases")

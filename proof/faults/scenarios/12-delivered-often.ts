@@ -22,7 +22,7 @@ export default scenario({
     await Promise.all(
       names.map((name) => lab.start(name, { services: ["alpha", "beta"] })),
     );
-    await lab.facts.writeMany(EVENTS);
+    await lab.events.writeMany(EVENTS);
     const rows = await lab
       .database("probe")
       .collection<OutboxRow>(OUTBOX)

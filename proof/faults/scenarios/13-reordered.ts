@@ -1,4 +1,4 @@
-/** Facts of one ticket arrive in any order, old ones after new ones: the search index keeps the newest. */
+/** Events of one ticket arrive in any order, old ones after new ones: the search index keeps the newest. */
 import { newId } from "#backbone/basics";
 import { inTransaction } from "#backbone/operations";
 import type { LooseTx } from "../../world/probe-domain.ts";
@@ -12,11 +12,11 @@ const LAST = STATES.length + 1;
 export default scenario({
   row: 13,
   name: "reordered",
-  fault: "the facts of one ticket in any order, over two consumer processes",
+  fault: "the events of one ticket in any order, over two consumer processes",
   short: "alone",
   domain: "tickets,search,relay",
   alone:
-    "its facts are of tickets that nobody wrote, and its consumers the only ones of search",
+    "its events are of tickets that nobody wrote, and its consumers the only ones of search",
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });
     await Promise.all(
@@ -28,9 +28,9 @@ export default scenario({
     await lab.mustBeQuiet(40_000);
     const stale = await staleAmong(lab, ids);
     if (stale.length > 0)
-      throw new Error(`Overwritten by older facts: ${stale.join(", ")}`);
+      throw new Error(`Overwritten by older events: ${stale.join(", ")}`);
     return {
-      happened: `${TICKETS * LAST} facts of ${TICKETS} tickets shuffled; each document shows its newest`,
+      happened: `${TICKETS * LAST} events of ${TICKETS} tickets shuffled; each document shows its newest`,
       healedMs: null,
     };
   },
@@ -56,7 +56,7 @@ async function publish(lab: Lab, ticketId: string, version: number): Promise<voi
     now: new Date(),
     cause: { actorId: "system:tickets" },
   };
-  const [eventType, payload] = factOf(ticketId, version);
+  const [eventType, payload] = makeEvent(ticketId, version);
   const eventId = await inTransaction(options, async (tx) =>
     (tx as unknown as LooseTx).publish(eventType, payload, {
       aggregateId: ticketId,
@@ -66,7 +66,7 @@ async function publish(lab: Lab, ticketId: string, version: number): Promise<voi
   lab.ledger.record({ owner: "tickets", eventType, state: "accepted", eventId });
 }
 
-function factOf(ticketId: string, version: number): [string, object] {
+function makeEvent(ticketId: string, version: number): [string, object] {
   const head = {
     ticketId,
     number: 1,

@@ -24,10 +24,10 @@ export default scenario({
     const start = (name: string) =>
       lab.start(name, { services: ["alpha"], restart: true, env });
     const nodes = await Promise.all(["one", "two"].map(start));
-    const load = lab.load(10, () => lab.facts.write());
+    const load = lab.load(10, () => lab.events.write());
     const modes = ["loop", "memory"] as const;
     const ids = await Promise.all(
-      modes.map((mode) => lab.facts.write({ mode, only: "alpha" })),
+      modes.map((mode) => lab.events.write({ mode, only: "alpha" })),
     );
     for (const id of ids) {
       const { code } = await deadLetterOf(lab, id ?? "", 150_000);

@@ -25,11 +25,11 @@ export default scenario({
     const nodes = await Promise.all(
       names.map((name) => lab.start(name, { services: ["alpha"], restart: true })),
     );
-    const load = lab.load(10, () => lab.facts.write());
+    const load = lab.load(10, () => lab.events.write());
     // Sent one at a time, because retry delays can only be measured while a process is alive to retry.
-    const throwing = (await lab.facts.write({ mode: "throw", only: "alpha" })) ?? "";
+    const throwing = (await lab.events.write({ mode: "throw", only: "alpha" })) ?? "";
     const thrown = await deadLetterOf(lab, throwing, 90_000);
-    const leaving = (await lab.facts.write({ mode: "exit", only: "alpha" })) ?? "";
+    const leaving = (await lab.events.write({ mode: "exit", only: "alpha" })) ?? "";
     const letters = [thrown, await deadLetterOf(lab, leaving, DEATHS_MS)];
     await load.stop();
     const pauses = await pausesOf(lab, throwing);

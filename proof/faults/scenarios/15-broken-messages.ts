@@ -44,7 +44,7 @@ export default scenario({
     const since = performance.now();
     for (const [, body] of BROKEN) {
       channel.publish("", "alpha.q", body, { deliveryMode: 2 });
-      await lab.facts.write();
+      await lab.events.write();
     }
     await channel.waitForConfirms();
     await close();

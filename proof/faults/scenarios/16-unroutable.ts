@@ -7,7 +7,7 @@ import { allPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 import { HAPPENED } from "../probe/contracts.ts";
 
-const FACTS = 20;
+const EVENTS = 20;
 const QUEUES = { "alpha.q": "probe.*", "beta.q": HAPPENED };
 
 export default scenario({
@@ -19,11 +19,11 @@ export default scenario({
     const relay = await lab.start("relay", { services: ["relay"] });
     await lab.start("consumers", { services: ["alpha", "beta"] });
     await unbind(lab);
-    await lab.facts.writeMany(FACTS);
+    await lab.events.writeMany(EVENTS);
     const outbox = lab.database("probe").collection("outbox");
     const marked = () =>
       outbox.countDocuments({ unroutable: { $exists: true }, waits: { $exists: true } });
-    await waitFor(async () => (await marked()) === FACTS, {
+    await waitFor(async () => (await marked()) === EVENTS, {
       deadlineMs: 20_000,
       message: "the marks",
     });
@@ -33,7 +33,7 @@ export default scenario({
     const boundAt = performance.now();
     await allPublished(lab, 20_000);
     const afterBinding = performance.now() - boundAt;
-    const load = lab.load(100, () => lab.facts.write());
+    const load = lab.load(100, () => lab.events.write());
     await delay(1_000);
     await lab.management("DELETE", `/api/exchanges/${lab.vhost}/${EVENTS_EXCHANGE}`);
     const deletedAt = performance.now();
@@ -46,7 +46,7 @@ export default scenario({
       atMost: 10,
     });
     return {
-      happened: `${FACTS} facts were marked unroutable and sent once bound; a deleted exchange was declared again with its bindings`,
+      happened: `${EVENTS} events were marked unroutable and sent once bound; a deleted exchange was declared again with its bindings`,
       healedMs: Math.max(afterBinding, afterDeletion),
     };
   },

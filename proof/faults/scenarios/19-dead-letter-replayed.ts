@@ -32,7 +32,7 @@ export default scenario({
   async run(lab) {
     await lab.start("relay", { services: ["relay", "ops", "probe", "beta"] });
     const sick = await lab.start("sick", { services: ["alpha"] });
-    const poisons = await lab.facts.writeMany(4, { mode: "throw", only: "alpha" });
+    const poisons = await lab.events.writeMany(4, { mode: "throw", only: "alpha" });
     const letters = await Promise.all(
       poisons.map((eventId) => deadLetterOf(lab, eventId, 60_000)),
     );

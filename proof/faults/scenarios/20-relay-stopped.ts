@@ -21,7 +21,7 @@ export default scenario({
       names.map((name) => lab.start(name, { services: ["relay"], env })),
     );
     await lab.start("work", { services: ["alpha", "beta"] });
-    const load = lab.load(25, () => lab.facts.write());
+    const load = lab.load(25, () => lab.events.write());
     const first = await waitFor(() => leaseOf(lab), {
       deadlineMs: 10_000,
       message: "a holder",

@@ -17,7 +17,7 @@ export default scenario({
   name: "service-stopped",
   fault: "one service stopped until its queue holds 200,000 messages",
   domain: BULK_DOMAIN,
-  alone: "the event log would keep its 200,000 facts as well",
+  alone: "the event log would keep its 200,000 events as well",
   deadlineMs: 600_000,
   async run(lab) {
     await lab.start("others", { services: ["relay", "probe", "alpha", "beta"] });
@@ -55,8 +55,8 @@ async function sampleRates(lab: Lab): Promise<number[]> {
 async function rateOfOthers(lab: Lab): Promise<number> {
   const had = (await effectTimes(lab, "beta")).length;
   const since = performance.now();
-  for (let written = 0; written < SAMPLE; written += 500) await lab.facts.writeMany(500);
-  // Beta handles each fact, and alpha's echo of it.
+  for (let written = 0; written < SAMPLE; written += 500) await lab.events.writeMany(500);
+  // Beta handles each event, and alpha's echo of it.
   const all = async () =>
     (await lab.database("beta").collection("effects").estimatedDocumentCount()) >=
     had + 2 * SAMPLE;

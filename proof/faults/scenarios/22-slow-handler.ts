@@ -18,13 +18,13 @@ export default scenario({
   name: "slow-handler",
   fault: "64 handlers that take 10 s, in front of a backlog of 100,000 messages",
   domain: BULK_DOMAIN,
-  alone: "the event log would keep its 100,000 facts as well",
+  alone: "the event log would keep its 100,000 events as well",
   deadlineMs: 600_000,
   async run(lab) {
     const api = await lab.start("api", {
       services: ALL,
     });
-    await lab.facts.writeMany(SLOW_ONES, { waitMs: HANDLER_MS }, SLOW);
+    await lab.events.writeMany(SLOW_ONES, { waitMs: HANDLER_MS }, SLOW);
     await fill(lab, BACKLOG);
     const load = lab.load(50, () => lab.rest.write(api.url));
     await delay(5_000);

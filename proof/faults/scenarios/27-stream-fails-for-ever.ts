@@ -19,7 +19,7 @@ export default scenario({
   async run(lab) {
     const relay = await lab.start("relay", { services: ["relay"] });
     await lab.start("work", { services: ["alpha", "beta"] });
-    const load = lab.load(20, () => lab.facts.write());
+    const load = lab.load(20, () => lab.events.write());
     const from = Date.now();
     const data = {
       ...CHANGE_STREAM,

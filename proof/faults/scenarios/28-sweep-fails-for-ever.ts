@@ -15,7 +15,7 @@ export default scenario({
   async run(lab) {
     const relay = await lab.start("relay", { services: ["relay"] });
     await lab.start("work", { services: ["alpha", "beta"] });
-    const load = lab.load(50, () => lab.facts.write());
+    const load = lab.load(50, () => lab.events.write());
     await delay(3_000);
     const before = await heldMemory(relay);
     const from = Date.now();

@@ -27,7 +27,7 @@ export default scenario({
     });
     proxy.slow({ bytesPerSecond: 64 * 1024 });
     const since = performance.now();
-    for (let n = 0; n < ROWS / 50; n++) await lab.facts.writeMany(50);
+    for (let n = 0; n < ROWS / 50; n++) await lab.events.writeMany(50);
     await waitFor(async () => (await lab.rows()).every(({ published }) => published), {
       deadlineMs: 180_000,
       message: "every row published",

@@ -26,8 +26,8 @@ export default scenario({
     ];
     const since = performance.now();
     const foreign = await sendAs(lab, login, odd);
-    const own = (await lab.facts.write({ mode: "throw", only: "alpha" })) as string;
-    const load = lab.load(10, () => lab.facts.write());
+    const own = (await lab.events.write({ mode: "throw", only: "alpha" })) as string;
+    const load = lab.load(10, () => lab.events.write());
     const letters = await Promise.all(
       [...foreign, own].map((id) => deadLetterOf(lab, id, 60_000)),
     );

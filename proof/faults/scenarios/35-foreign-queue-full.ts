@@ -7,7 +7,7 @@ import { scenario } from "../lib/scenario.ts";
 import { HAPPENED } from "../probe/contracts.ts";
 
 const QUEUE = "partner.q";
-const FACTS = 200;
+const EVENTS = 200;
 /** The window is smaller than the number of refused rows, so they must not stay in it. */
 const RELAY = { services: ["relay"], env: { RELAY_WINDOW: "50" } };
 const WATCH_MS = 8_000;
@@ -26,9 +26,9 @@ export default scenario({
       const full = { "x-max-length": 50, "x-overflow": "reject-publish" };
       await channel.assertQueue(QUEUE, { durable: true, arguments: full });
       await channel.bindQueue(QUEUE, EVENTS_EXCHANGE, HAPPENED);
-      const ids = await lab.facts.writeMany(FACTS);
+      const ids = await lab.events.writeMany(EVENTS);
       // Beta also gets alpha's echoes, which do not match the full queue.
-      await waitFor(async () => (await effectTimes(lab, "beta")).length === 2 * FACTS, {
+      await waitFor(async () => (await effectTimes(lab, "beta")).length === 2 * EVENTS, {
         deadlineMs: 60_000,
         message: "all effects while the queue is full",
       });
@@ -54,7 +54,7 @@ export default scenario({
       });
       await allPublished(lab, 20_000);
       return {
-        happened: `${FACTS} events for a queue of 50 took effect at once, with ${extra} duplicates in a healthy queue; the other team got all when it read again`,
+        happened: `${EVENTS} events for a queue of 50 took effect at once, with ${extra} duplicates in a healthy queue; the other team got all when it read again`,
         healedMs: performance.now() - since,
       };
     } finally {

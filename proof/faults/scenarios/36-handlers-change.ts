@@ -10,7 +10,7 @@ import { ECHOED, HAPPENED } from "../probe/contracts.ts";
 
 const RELEASE_1_0_0 = "e911c198";
 const COURIER = join(ROOT, "proof/faults/probe/courier.ts");
-const FACTS = 200;
+const EVENTS = 200;
 
 /** Needs the repository's history. @returns the courier's program in that checkout */
 function checkOutLibrary(folder: string): string {
@@ -48,8 +48,8 @@ export default scenario({
     const earlier = checkOutLibrary(join(lab.servers.dataDir, `${lab.prefix}-1.0.0`));
     const old = await start("old", earlier, ECHOED);
     await start("new", COURIER, HAPPENED);
-    await lab.facts.writeMany(FACTS);
-    await inInbox(2 * FACTS);
+    await lab.events.writeMany(EVENTS);
+    await inInbox(2 * EVENTS);
     const skipped = await inbox.countDocuments({
       eventType: HAPPENED,
       result: "ignored",
@@ -57,10 +57,10 @@ export default scenario({
 
     await old.stop();
     const since = performance.now();
-    await inInbox(FACTS, { eventType: HAPPENED, result: "handled" });
+    await inInbox(EVENTS, { eventType: HAPPENED, result: "handled" });
     const healedMs = performance.now() - since;
-    await lab.facts.writeMany(FACTS);
-    await inInbox(4 * FACTS);
+    await lab.events.writeMany(EVENTS);
+    await inInbox(4 * EVENTS);
     await lab.mustBeQuiet(60_000);
 
     const added = await effects.distinct("eventId", { eventType: HAPPENED });
@@ -71,13 +71,15 @@ export default scenario({
       reason: "no handler",
     });
     lab.promise("skipped by the node of 1.0.0", skipped, "events", { atLeast: 1 });
-    lab.promise("lost for the added handler", 2 * FACTS - added.length, "events", {
+    lab.promise("lost for the added handler", 2 * EVENTS - added.length, "events", {
       atMost: 0,
     });
     lab.promise("doubled", doubled, "effects", { atMost: 0 });
-    lab.promise("skipped for the removed handler", removed, "events", { atLeast: FACTS });
+    lab.promise("skipped for the removed handler", removed, "events", {
+      atLeast: EVENTS,
+    });
     return {
-      happened: `the old node skipped ${skipped} of ${FACTS} events of the added handler, and the new relay recovered them; ${removed} events of the removed handler were counted as skipped`,
+      happened: `the old node skipped ${skipped} of ${EVENTS} events of the added handler, and the new relay recovered them; ${removed} events of the removed handler were counted as skipped`,
       healedMs,
     };
   },

@@ -1,7 +1,7 @@
 import type { Call } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { AiAwayError, NothingToSummariseError } from "../errors.ts";
+import { AiUnavailableError, NothingToSummariseError } from "../errors.ts";
 import { localProvider } from "../local/provider.ts";
 import {
   type ResultDoc,
@@ -24,7 +24,7 @@ export const createSummary = implement(
     });
     if (known && !isOutdated(known)) return viewResult(known);
     const doc = await summaryOf(ai, call, thread, now).catch((error: unknown) => {
-      if (error instanceof AiAwayError)
+      if (error instanceof AiUnavailableError)
         return summaryOf(localProvider, call, thread, now);
       throw error;
     });

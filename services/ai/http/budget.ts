@@ -6,7 +6,7 @@ import type { Db } from "mongodb";
 import { type Clock, DAY_MS } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
-import { AiAwayError } from "../errors.ts";
+import { AiUnavailableError } from "../errors.ts";
 
 const budget = declareCollection<BudgetDoc>("budget");
 export interface BudgetDoc {
@@ -16,7 +16,7 @@ export interface BudgetDoc {
   requests: number;
 }
 export interface Budget {
-  /** @throws AiAwayError until midnight */
+  /** @throws AiUnavailableError until midnight */
   take: (tokens: number) => Promise<void>;
   settle: (taken: number, used: number) => Promise<void>;
 }
@@ -45,7 +45,7 @@ export function budgetOf(db: Db, limit: number, clock: Clock): Budget {
     async take(tokens) {
       if ((await add(tokens)) || (await add(tokens))) return;
       const now = clock();
-      throw new AiAwayError(
+      throw new AiUnavailableError(
         "the daily budget is used up",
         DAY_MS - (now.getTime() % DAY_MS),
       );

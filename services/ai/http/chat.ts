@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import Type, { type Static, type TSchema } from "typebox";
 import { backOff, type Clock } from "#backbone/basics";
 import { compileCheck } from "#backbone/contracts";
-import { AiAnswerError, AiAwayError } from "../errors.ts";
+import { AiAnswerError, AiUnavailableError } from "../errors.ts";
 import type { Budget } from "./budget.ts";
 import {
   ALTERNATIVES,
@@ -67,14 +67,14 @@ const BYTES_PER_TOKEN = 3;
 export class Chat {
   readonly #options: ChatOptions;
   readonly #refusals = { ...NO_REFUSALS };
-  #awayUntil = 0;
+  #unavailableUntil = 0;
   #failures = 0;
 
   constructor(options: ChatOptions) {
     this.#options = options;
   }
 
-  /** @throws AiAwayError, AiAnswerError */
+  /** @throws AiUnavailableError, AiAnswerError */
   async ask<S extends TSchema>(ask: Ask<S>): Promise<Static<S>> {
     const { watcher } = this.#options;
     try {
@@ -82,7 +82,7 @@ export class Chat {
       watcher.count("answered");
       return answer;
     } catch (error) {
-      if (error instanceof AiAwayError) watcher.count("away");
+      if (error instanceof AiUnavailableError) watcher.count("away");
       else if (error instanceof AiAnswerError)
         watcher.count(error instanceof Refusal ? "refused" : "unusable");
       throw error;
@@ -109,8 +109,8 @@ export class Chat {
     refusals: Refusals,
   ): Promise<Static<S>> {
     const { model, clock, budget } = this.#options;
-    const left = this.#awayUntil - clock().getTime();
-    if (left > 0) throw new AiAwayError("it has not recovered yet", left);
+    const left = this.#unavailableUntil - clock().getTime();
+    if (left > 0) throw new AiUnavailableError("it has not recovered yet", left);
     const messages = [
       { role: "system", content: rules },
       { role: "user", content: JSON.stringify(data) },
@@ -133,13 +133,13 @@ export class Chat {
       this.#failures = 0;
       return completion;
     } catch (error) {
-      if (error instanceof AiAwayError) this.#pause(error.retryMs);
+      if (error instanceof AiUnavailableError) this.#pause(error.retryMs);
       throw error;
     }
   }
 
   #pause(ms: number): void {
-    this.#awayUntil = this.#options.clock().getTime() + ms;
+    this.#unavailableUntil = this.#options.clock().getTime() + ms;
     this.#failures++;
   }
 
@@ -152,7 +152,7 @@ export class Chat {
     }
     return this.#once(body).catch((error: unknown) => {
       throw error instanceof Hiccup
-        ? new AiAwayError(error.message, this.#backOff())
+        ? new AiUnavailableError(error.message, this.#backOff())
         : error;
     });
   }
@@ -180,7 +180,7 @@ export class Chat {
     } catch (error) {
       if (error instanceof AiAnswerError) throw error;
       if ((error as Error).name === "TimeoutError")
-        throw new AiAwayError("it took too long", this.#backOff());
+        throw new AiUnavailableError("it took too long", this.#backOff());
       throw new Hiccup("it is unreachable");
     }
     if (status === 200)
@@ -192,11 +192,14 @@ export class Chat {
     const { message, unsupported } = complaintIn(text, apiKey);
     watcher.warn(`The AI provider answered ${status}: ${message}`);
     if (status === 429)
-      throw new AiAwayError("it has received too many requests", this.#waitOf(headers));
+      throw new AiUnavailableError(
+        "it has received too many requests",
+        this.#waitOf(headers),
+      );
     if (status === 401 || status === 403)
-      throw new AiAwayError(`it refused the key (${status})`, REFUSED_MS);
+      throw new AiUnavailableError(`it refused the key (${status})`, REFUSED_MS);
     if (status === 404)
-      throw new AiAwayError(
+      throw new AiUnavailableError(
         "it does not know the model or the address (404)",
         REFUSED_MS,
       );

@@ -8,7 +8,7 @@ import { type CountDoc, counts } from "../repository.ts";
 /** `{day}|{buildingId}|{eventType}` */
 const KEY = /^\d{4}-\d{2}-\d{2}\|[^|]*\|.+$/;
 
-interface Asked {
+interface CountParams {
   buildingId?: string;
   eventType?: string;
   from?: string;
@@ -17,7 +17,12 @@ interface Asked {
 
 const dayOf = (time: string): string => new Date(time).toISOString().slice(0, 10);
 
-const countsOf = ({ buildingId, eventType, from, to }: Asked): Filter<CountDoc> => ({
+const countsOf = ({
+  buildingId,
+  eventType,
+  from,
+  to,
+}: CountParams): Filter<CountDoc> => ({
   ...(buildingId !== undefined && { buildingId }),
   ...(eventType !== undefined && { eventType }),
   // Days are UTC dates; both limits are included.

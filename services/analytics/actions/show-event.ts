@@ -5,7 +5,7 @@ import type { EventTrace } from "#backbone/operations";
 import { callInternal } from "#backbone/support";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { implement } from "#shared/domain/implement";
-import { biography } from "../biography.ts";
+import { buildEventHistory } from "../event-history.ts";
 import { events } from "../repository.ts";
 
 /** Asks every service that publishes or consumes events, and reports those that are unavailable. */
@@ -19,8 +19,11 @@ export const showEvent = implement(
     ]);
     const traces = answers.filter((answer) => typeof answer !== "string");
     const unavailable = answers.filter((answer) => typeof answer === "string");
-    const way = biography({ eventId, logged, traces, unavailable }, registry.contracts);
-    if (way) return way;
+    const history = buildEventHistory(
+      { eventId, logged, traces, unavailable },
+      registry.contracts,
+    );
+    if (history) return history;
     if (unavailable.length > 0)
       throw new UnavailableError(
         `The event is unknown, but ${unavailable.join(", ")} did not answer.`,

@@ -72,7 +72,7 @@ export const PaymentsOffError = unavailable(
  * There was no usable response, so the outcome is unknown. Retry with the same idempotency key.
  * @param isKeySpent the provider will give this answer for as long as it remembers the key
  */
-export const providerAway = (provider: string, isKeySpent = false) =>
+export const providerUnavailable = (provider: string, isKeySpent = false) =>
   new UnavailableError(
     `The payment provider (${provider}) does not answer at the moment. Try again.`,
     {

@@ -18,7 +18,7 @@ import { returnCard } from "./payer-items.ts";
 import { refundJob } from "./send-refund.ts";
 import { savePayment } from "./settle.ts";
 
-export interface RefundAsked {
+export interface RefundParams {
   /** The idempotency key, which names what caused the refund. */
   key: string;
   /** Minor units; default: all that is left. */
@@ -43,7 +43,7 @@ const isWithheld = ({ dispute, chargeback }: PaymentDoc): boolean =>
 export function newRefund(
   id: string,
   payment: PaymentDoc,
-  asked: RefundAsked,
+  asked: RefundParams,
   now: Date,
 ): RefundDoc {
   const { _id: paymentId, status, subject, buildingId, currency } = payment;
@@ -77,7 +77,7 @@ export function newRefund(
 export async function claimRefund(
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  asked: RefundAsked,
+  asked: RefundParams,
 ): Promise<RefundDoc> {
   const known = await refunds(tx).findOne({ key: asked.key });
   if (known) return known;
@@ -116,7 +116,7 @@ export async function acceptRefund(
 export async function recordRefund(
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  asked: RefundAsked,
+  asked: RefundParams,
   status: RefundDoc["status"],
 ): Promise<{ payment: PaymentDoc; refund: RefundDoc }> {
   const refund = {

@@ -79,7 +79,7 @@ export function widened(resource: BookableDoc, { from, to }: Range): Range {
   };
 }
 
-export interface Asked extends Range {
+export interface AvailabilityParams extends Range {
   now: Date;
   /** Bookings in the extended range. */
   taken: readonly Taken[];
@@ -87,7 +87,10 @@ export interface Asked extends Range {
   isQuotaUsed: (time: number) => boolean;
 }
 
-export function availabilityOf(resource: BookableDoc, asked: Asked): DayView[] {
+export function availabilityOf(
+  resource: BookableDoc,
+  asked: AvailabilityParams,
+): DayView[] {
   const wide = widened(resource, asked);
   const days = daysOf(resource, wide.from, wide.to);
   const judge = judgeOf(resource, asked, days);
@@ -126,7 +129,7 @@ interface Verdict {
 
 function judgeOf(
   resource: BookableDoc,
-  asked: Asked,
+  asked: AvailabilityParams,
   days: readonly Day[],
 ): (slot: Slot) => Verdict {
   const { capacity, noticeMinutes, bufferBeforeMinutes, bufferAfterMinutes, status } =

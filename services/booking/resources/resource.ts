@@ -34,13 +34,13 @@ const DEFAULT_RULES = {
   cancellation: [{ hoursBefore: 24, refundPercent: 100 }],
 } satisfies Partial<Rules>;
 
-export type AskedRules = Pick<Rules, "name" | "kind" | "unit" | "openingHours"> &
+export type RulesParams = Pick<Rules, "name" | "kind" | "unit" | "openingHours"> &
   Partial<Rules>;
 
 /** @throws RuleError and related errors */
 export function newBookable(
   id: string,
-  asked: AskedRules,
+  asked: RulesParams,
   place: Pick<BookableDoc, "buildingId" | "timeZone">,
   now: Date,
 ): BookableDoc {

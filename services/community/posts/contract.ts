@@ -58,7 +58,7 @@ const audienceParts = {
   ),
 };
 /** Fields that the type does not use are omitted. */
-const AskedAudience = Type.Object(
+const AudienceParams = Type.Object(
   {
     type: oneOf("building", "unit", "role", "floor"),
     unitIds: Type.Optional(
@@ -100,7 +100,7 @@ export const postActions = {
         described(Id, "Optional for members of only one building."),
       ),
       kind: Type.Optional(PostKindSchema),
-      audience: Type.Optional(AskedAudience),
+      audience: Type.Optional(AudienceParams),
       public: Type.Optional(
         Type.Boolean({
           description:

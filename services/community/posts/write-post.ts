@@ -8,7 +8,7 @@ import type { ResultOf } from "#shared/contract";
 import { FloorEmptyError, ManagersOnlyError, UnitUnknownError } from "../errors.ts";
 import { publishMentions, publishPost } from "../events.ts";
 import type { FileSubject } from "../files/files.ts";
-import { type AskedPost, type AttachedFile, newPost, type PostDoc } from "../model.ts";
+import { type AttachedFile, newPost, type PostDoc, type PostParams } from "../model.ts";
 import { setPostTimer } from "../notices/post-timers.ts";
 import { posts } from "../repository.ts";
 import { liesIn, type Place } from "../texts/audience.ts";
@@ -31,7 +31,7 @@ interface Writing {
 /** @throws the errors of `newPost`, UnitUnknownError, FloorEmptyError, MentionUnknownError */
 export async function draftPost(
   { actor, call, store, now }: Writing,
-  asked: AskedPost,
+  asked: PostParams,
   buildingId: string,
 ): Promise<Draft> {
   const post = await withUnits(

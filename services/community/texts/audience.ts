@@ -3,8 +3,7 @@
 import type { Filter } from "mongodb";
 import { type Home, livedIn } from "#shared/access/homes";
 import { can, type Facts, listBuildings } from "#shared/access/rights";
-import type { Actor } from "#shared/actor";
-import { hasRole, isAdmin, isManagerOf, isResidentOf } from "#shared/actor";
+import { type Actor, hasRole, isAdmin, isManagerOf, isResidentOf } from "#shared/actor";
 import { unitKey } from "#shared/text/name-key";
 import {
   AudienceNotForKindError,
@@ -15,14 +14,14 @@ import type { Audience, AudienceRole, Place, PostDoc, PostKind } from "./content
 
 export type { Audience, AudienceRole, Place } from "./content.ts";
 
-export type AskedAudience = {
+export type AudienceParams = {
   type: Audience["type"] | "floor";
   unitIds?: string[];
   roles?: AudienceRole[];
 } & Place;
 
 /** @throws AudienceUnnamedError, AudienceNotForKindError (emergencies are for everybody) */
-export function audienceOf(asked: AskedAudience | undefined, kind: PostKind): Audience {
+export function audienceOf(asked: AudienceParams | undefined, kind: PostKind): Audience {
   const {
     type,
     unitIds = [],

@@ -22,7 +22,7 @@ export function eventsPage(contracts: readonly Contract[]): string {
 <nav class="top"><a href="/docs">API</a> <a href="/docs/events" aria-current="page">Events</a> <a href="/docs/mails">Messages</a> <a href="/console">Operations</a> <a href="/health/ready">Health</a></nav>
 <main class="events">
 <h1>Events</h1>
-<p>Every fact goes through the topic exchange <code>app.events</code>; the routing key is the event type. It arrives at least once.
+<p>Every event goes through the topic exchange <code>app.events</code>; the routing key is the event type. It arrives at least once.
 The document behind this page: <a href="/api/v1/asyncapi.json">AsyncAPI</a>, or one service's share:
 ${contracts.map(({ service }) => `<a href="/api/v1/asyncapi.json?service=${encodeURIComponent(service)}">${escapeHtml(service)}</a>`).join(", ")}.</p>
 <label class="find" hidden>Search by event, service or field <input type="search"></label>

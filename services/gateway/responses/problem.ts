@@ -101,7 +101,7 @@ function tell(error: unknown): Told {
     if (status === 503 && data?.tellReason !== true) return unavailable(data?.retryAfter);
     return { status, code, detail: message, data: data ?? {} };
   }
-  if (isAway(error)) return unavailable();
+  if (isUnavailable(error)) return unavailable();
   const { code, name } = (error ?? {}) as { code?: unknown; name?: unknown };
   // Errors of Moleculer and moleculer-web: invalid parameters of an internal action, undecodable paths.
   if (name === "ValidationError" && code === 422)
@@ -143,7 +143,7 @@ const unavailable = (retryAfter?: unknown): Told => ({
 });
 
 /** A service or MongoDB is unavailable or too slow. Moleculer's errors carry `retryable` across nodes. */
-const isAway = (error: unknown): boolean =>
+const isUnavailable = (error: unknown): boolean =>
   isInfrastructureFailure(error) ||
   (error as { retryable?: unknown } | null)?.retryable === true;
 

@@ -37,7 +37,7 @@ export interface ListingDoc extends ResourceDoc, Offering {
   stars: ProviderDoc["stars"];
 }
 
-export type AskedOffering = Pick<
+export type OfferingParams = Pick<
   Offering,
   "title" | "description" | "category" | "priceFrom" | "currency" | "buildingIds"
 > &
@@ -53,7 +53,7 @@ const DEFAULT_POLICY: Policy = [
 export function newListing(
   id: string,
   provider: ProviderDoc,
-  asked: AskedOffering,
+  asked: OfferingParams,
   status: "draft" | "published",
   now: Date,
 ): ListingDoc {

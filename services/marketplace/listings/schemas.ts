@@ -4,8 +4,8 @@ import { Id, line, oneOf, resource, text } from "#shared/fields";
 import { linkFields } from "#shared/files/file-links";
 import {
   Amount,
-  AskedCurrency,
   CategorySchema,
+  CurrencyParam,
   Person,
   PolicySchema,
   Price,
@@ -20,7 +20,7 @@ export const offering = {
   description: text(5_000),
   category: CategorySchema,
   priceFrom: Price,
-  currency: AskedCurrency,
+  currency: CurrencyParam,
   area: line(200),
   buildingIds: Type.Array(Id, {
     minItems: 1,

@@ -25,13 +25,13 @@ import { ProviderSchema } from "./schemas.ts";
 
 export type Category = Static<typeof CategorySchema>;
 
-export type AskedProfile = Pick<Profile, "name" | "categories" | "buildingIds"> &
+export type ProfileParams = Pick<Profile, "name" | "categories" | "buildingIds"> &
   Partial<Profile>;
 
 export const newProvider = (
   id: string,
   userId: string,
-  asked: AskedProfile,
+  asked: ProfileParams,
   now: Date,
 ): ProviderDoc => ({
   _id: id,

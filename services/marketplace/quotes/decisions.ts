@@ -35,7 +35,7 @@ export interface Span {
   to: Date;
 }
 
-export interface AskedOffer {
+export interface OfferParams {
   lines: readonly { text: string; amount: number; taxRate?: number }[];
   currency?: string;
   from: string;
@@ -45,7 +45,7 @@ export interface AskedOffer {
   expiresAt?: string;
 }
 
-export interface AskedCounter {
+export interface CounterOfferParams {
   amount?: number;
   from?: string;
   to?: string;
@@ -73,7 +73,7 @@ function bargain(quote: QuoteDoc, to: "offered" | "countered", now: Date): Quote
  * Creates the provider's next offer, which replaces the previous one.
  * @throws IllegalQuoteStepError, OfferHoursError, OfferFieldsError, OfferCurrencyError, OfferTooHighError
  */
-export function makeOffer(quote: QuoteDoc, asked: AskedOffer, now: Date): QuoteDoc {
+export function makeOffer(quote: QuoteDoc, asked: OfferParams, now: Date): QuoteDoc {
   const span = { from: new Date(asked.from), to: new Date(asked.to) };
   const { minutes = null, message = null } = asked;
   // Checks the status first, because a closed quote accepts no offers at all.
@@ -112,7 +112,11 @@ export function makeOffer(quote: QuoteDoc, asked: AskedOffer, now: Date): QuoteD
 /**
  * The current offer stays valid, so the customer can still accept it. @throws IllegalQuoteStepError, OfferFieldsError
  */
-export function makeCounter(quote: QuoteDoc, asked: AskedCounter, now: Date): QuoteDoc {
+export function makeCounter(
+  quote: QuoteDoc,
+  asked: CounterOfferParams,
+  now: Date,
+): QuoteDoc {
   const stepped = bargain(quote, "countered", now);
   const { amount = null, message = null } = asked;
   const [from, to] = [asked.from, asked.to].map((time) =>

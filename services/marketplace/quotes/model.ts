@@ -10,8 +10,13 @@ import type { ListingDoc, Policy } from "../listings/model.ts";
 import { maskContacts } from "../mask.ts";
 import { quoteStates } from "../states.ts";
 import { IllegalQuoteStepError } from "./errors.ts";
-import type { QuoteStatusSchema, Side } from "./schemas.ts";
-import { CounterSchema, OfferSchema, QuoteSchema } from "./schemas.ts";
+import {
+  CounterSchema,
+  OfferSchema,
+  QuoteSchema,
+  type QuoteStatusSchema,
+  type Side,
+} from "./schemas.ts";
 
 export type { Side } from "./schemas.ts";
 
@@ -85,7 +90,7 @@ export interface QuoteDoc extends ResourceDoc {
 /** Time for the provider to answer. */
 const ANSWER_DAYS = 14;
 
-export interface Asked {
+export interface QuoteParams {
   requestId: string;
   seat: number;
   customerId: string;
@@ -102,7 +107,7 @@ export interface Asked {
 export const newQuote = (
   id: string,
   listing: ListingDoc,
-  asked: Asked,
+  asked: QuoteParams,
   now: Date,
 ): QuoteDoc => ({
   _id: id,

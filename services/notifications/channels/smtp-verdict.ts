@@ -4,7 +4,7 @@
  */
 import {
   AddressDeadError,
-  ChannelAwayError,
+  ChannelUnavailableError,
   RefusedError,
   ThrottledError,
 } from "../errors.ts";
@@ -50,7 +50,7 @@ const CAUSES = [
 export function verdictOf(failure: SmtpFailure): Error {
   const { responseCode, command, response = "" } = failure;
   if (responseCode === undefined)
-    return new ChannelAwayError(
+    return new ChannelUnavailableError(
       `The mail server does not respond, or TLS has failed: ${maskAddresses([failure.code, failure.message].join(" "))}`,
     );
   const enhanced = /^\d{3}[ -]([245]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? "";
@@ -58,14 +58,15 @@ export function verdictOf(failure: SmtpFailure): Error {
     return new ThrottledError(THROTTLE_MS);
   const Verdict =
     responseCode < 500
-      ? ChannelAwayError
+      ? ChannelUnavailableError
       : finalVerdict(responseCode, command, enhanced, wordsOf(response));
   const codes = ["SMTP", responseCode, enhanced, command].filter(Boolean).join(" ");
   // Once the server knows the recipient, its text may name them in any form, so only our own keywords are repeated.
   const cause = BEFORE_RECIPIENT.test(command ?? "")
     ? maskAddresses(response)
     : CAUSES.filter(
-        (words) => Verdict === ChannelAwayError && wordsOf(response).includes(words),
+        (words) =>
+          Verdict === ChannelUnavailableError && wordsOf(response).includes(words),
       ).join(", ");
   return new Verdict(cause ? `${codes}: ${cause}` : codes);
 }
@@ -98,15 +99,16 @@ function finalVerdict(
   if (command === "MAIL FROM" && code === 552) return RefusedError;
   const isOfRecipient = command === "RCPT TO";
   // Until then, the server knows neither the recipient nor the message.
-  if (!isOfRecipient && command !== "DATA") return ChannelAwayError;
+  if (!isOfRecipient && command !== "DATA") return ChannelUnavailableError;
   // Postfix and Exim check the sender only once they are given a recipient, and call it an unknown user too.
   if ([530, 535].includes(code) || OURS.includes(enhanced) || says(["sender"]))
-    return ChannelAwayError;
+    return ChannelUnavailableError;
   if (DEAD.includes(enhanced)) return AddressDeadError;
   // Exchange reports a full mailbox of the sender with the same code, after the message.
-  if (!isOfRecipient && says(["submission"])) return ChannelAwayError;
+  if (!isOfRecipient && says(["submission"])) return ChannelUnavailableError;
   if (NO_ROOM.includes(enhanced) || (isOfRecipient && says(FULL_WORDS)))
     return RefusedError;
-  if (says(OUR_WORDS) || !isOfRecipient || enhanced !== "") return ChannelAwayError;
-  return says(DEAD_WORDS) ? AddressDeadError : ChannelAwayError;
+  if (says(OUR_WORDS) || !isOfRecipient || enhanced !== "")
+    return ChannelUnavailableError;
+  return says(DEAD_WORDS) ? AddressDeadError : ChannelUnavailableError;
 }

@@ -5,7 +5,7 @@
 import type { Clock } from "#backbone/basics";
 import {
   AddressDeadError,
-  ChannelAwayError,
+  ChannelUnavailableError,
   RefusedError,
   ThrottledError,
 } from "../errors.ts";
@@ -59,7 +59,7 @@ export function twilioSender(settings: TwilioSettings): Sender {
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
     } catch (cause) {
-      throw new ChannelAwayError("Twilio does not respond.", { cause });
+      throw new ChannelUnavailableError("Twilio does not respond.", { cause });
     }
   };
 
@@ -138,7 +138,7 @@ function progressIn({ status, to, error_code: code }: TwilioMessage): Progress {
 
 function errorOf(code: number, told: string): Error {
   if (DEAD.has(code)) return new AddressDeadError(told);
-  return REFUSED.has(code) ? new RefusedError(told) : new ChannelAwayError(told);
+  return REFUSED.has(code) ? new RefusedError(told) : new ChannelUnavailableError(told);
 }
 
 async function verdictOf(response: Response, now: Date): Promise<Error> {

@@ -4,7 +4,7 @@ import { type Clock, excerpt } from "#backbone/basics";
 import { requirePackage } from "#shared/flow/lazy";
 import {
   AddressDeadError,
-  ChannelAwayError,
+  ChannelUnavailableError,
   RefusedError,
   ThrottledError,
 } from "../errors.ts";
@@ -68,7 +68,9 @@ export function webPushSender({
         redirect: "error",
         signal: AbortSignal.timeout(TIMEOUT_MS),
       }).catch((cause: unknown) => {
-        throw new ChannelAwayError("The push service does not respond.", { cause });
+        throw new ChannelUnavailableError("The push service does not respond.", {
+          cause,
+        });
       });
       await response.body?.cancel();
       if (!response.ok) throw verdictOf(response, clock());
@@ -94,5 +96,5 @@ function verdictOf({ status, headers }: Response, now: Date): Error {
   if (status === 429)
     return new ThrottledError(retryAfterMs(headers.get("retry-after"), now));
   // 413: the message is too large.
-  return new (status === 413 ? RefusedError : ChannelAwayError)(`Push ${status}`);
+  return new (status === 413 ? RefusedError : ChannelUnavailableError)(`Push ${status}`);
 }

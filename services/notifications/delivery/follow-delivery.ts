@@ -4,7 +4,7 @@ import { HOUR_MS, later } from "#backbone/basics";
 import { codeOf } from "#backbone/support";
 import type { Progress } from "../channels/channel.ts";
 import type { OutsideChannel } from "../channels/schemas.ts";
-import { AddressDeadError, ChannelAwayError } from "../errors.ts";
+import { AddressDeadError, ChannelUnavailableError } from "../errors.ts";
 import type { NotificationDoc } from "../model.ts";
 import { laneName, laneOf } from "../planning/plan.ts";
 import {
@@ -47,7 +47,8 @@ async function look(
   if (doc?.status !== "queued" || doc.channel === "in_app") return async () => {};
   const { channel } = doc;
   const progress = await senders[channel].progressOf?.(data.receipt);
-  if (!progress) throw new ChannelAwayError("The provider is no longer configured.");
+  if (!progress)
+    throw new ChannelUnavailableError("The provider is no longer configured.");
   const now = clock();
   if (progress.status === "failed") {
     countAttempt(metrics, channel, progress.error);
@@ -62,7 +63,8 @@ async function look(
     countAttempt(metrics, channel);
     return recordOutcome([doc._id], { status: "sent" });
   }
-  if (age > MAX_AGE_MS) throw new ChannelAwayError("The provider has not sent it.");
+  if (age > MAX_AGE_MS)
+    throw new ChannelUnavailableError("The provider has not sent it.");
   return (tx) => tx.schedule(followJob(data, now));
 }
 

@@ -9,7 +9,7 @@ import { isPersonal, type OutsideChannel } from "../channels/schemas.ts";
 import { addressOf, type PersonDoc } from "../directory/people.ts";
 import {
   AddressDeadError,
-  ChannelAwayError,
+  ChannelUnavailableError,
   RefusedError,
   ThrottledError,
 } from "../errors.ts";
@@ -104,11 +104,11 @@ async function targetsOf(
   }));
 }
 
-/** @throws ChannelAwayError after `ms`; a later result is ignored */
+/** @throws ChannelUnavailableError after `ms`; a later result is ignored */
 export async function within(ms: number, sending: Promise<unknown>): Promise<void> {
   await inTime(
     ms,
     sending,
-    () => new ChannelAwayError("The provider did not respond in time."),
+    () => new ChannelUnavailableError("The provider did not respond in time."),
   );
 }

@@ -2,7 +2,7 @@
 import type { Db, Filter } from "mongodb";
 import type { Logger } from "#backbone";
 import { upgradeDocuments } from "#backbone/support";
-import { askedWords, wordsOf } from "#shared/text/words";
+import { parseQueryWords, wordsOf } from "#shared/text/words";
 import type { BuildingDoc } from "../model.ts";
 import { buildings } from "../repository.ts";
 
@@ -27,7 +27,7 @@ const beginningsOf = (word: string): string[] =>
  * the other; house numbers must be equal, so that 1 does not find 12.
  */
 export function matching(q: string): Filter<BuildingDoc> {
-  const asked = askedWords(q).map(({ word, also }) =>
+  const asked = parseQueryWords(q).map(({ word, also }) =>
     /^\p{N}/u.test(word)
       ? { words: word }
       : {

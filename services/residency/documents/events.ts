@@ -20,10 +20,10 @@ const about = (doc: DocumentDoc, before: DocumentDoc | null) => ({
   formerPieces: before?.pieces.length ?? 0,
 });
 
-type Facts = Tx<"residency">;
+type ResidencyTx = Tx<"residency">;
 
 export function publishDocument(
-  tx: Facts,
+  tx: ResidencyTx,
   doc: DocumentDoc,
   before: DocumentDoc | null,
   isTold: boolean,
@@ -33,7 +33,7 @@ export function publishDocument(
 }
 
 export function publishDocumentStep(
-  tx: Facts,
+  tx: ResidencyTx,
   name: "document.updated" | "document.text_found",
   doc: DocumentDoc,
   before: DocumentDoc,
@@ -41,7 +41,7 @@ export function publishDocumentStep(
   tx.publish(name, about(doc, before), aggregate(doc));
 }
 
-export function publishDocumentDeleted(tx: Facts, doc: DocumentDoc): void {
+export function publishDocumentDeleted(tx: ResidencyTx, doc: DocumentDoc): void {
   const { _id: documentId, buildingId, title, version, pieces } = doc;
   const payload = {
     documentId,

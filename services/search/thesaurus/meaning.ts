@@ -1,6 +1,6 @@
 /** Decides what the words of a query mean, and which words of the texts mean the same. */
 import { isSpelt } from "#shared/text/typos";
-import { type Asked, askedWords, tokensOf, wordsOf } from "#shared/text/words";
+import { parseQueryWords, type QueryWord, tokensOf, wordsOf } from "#shared/text/words";
 import { languagesOf, stemsOf } from "./forms.ts";
 import { FILLERS } from "./general.ts";
 import { type Concept, HOUSE, type Listed, type Part, Thesaurus } from "./thesaurus.ts";
@@ -8,7 +8,8 @@ import { type Concept, HOUSE, type Listed, type Part, Thesaurus } from "./thesau
 const IGNORED = new Set(wordsOf(FILLERS));
 
 /** The words of a query that matter. */
-export const tellingWords = (query: string): Asked[] => askedWords(query, IGNORED);
+export const tellingWords = (query: string): QueryWord[] =>
+  parseQueryWords(query, IGNORED);
 
 /** The built-in thesaurus together with the groups of words that managers have added. */
 export class Meanings {
@@ -43,7 +44,7 @@ export class Meanings {
   }
 
   /** For each asked word its meaning, or the two of a compound. In a phrase, a word means what the phrase means. */
-  of(query: string, asked: readonly Asked[]): Part[][] {
+  of(query: string, asked: readonly QueryWord[]): Part[][] {
     const phrases = HOUSE.phrasesIn(tokensOf(query).flatMap(({ words }) => words));
     return asked.map(({ word, also }) => {
       const inPhrase = phrases.filter(({ words }) => words.includes(word));

@@ -12,7 +12,7 @@ import { messages } from "../messages.ts";
 import { NAMES, type NameDoc, names, putNewest } from "./name.ts";
 
 type Ids = readonly (string | null | undefined)[];
-export interface Asked {
+export interface NameParams {
   people?: Ids;
   units?: Ids;
   buildings?: Ids;
@@ -45,7 +45,7 @@ export const formerResident = (locale = "en"): string =>
 /** @example const names = await namesOf(context, { people: [ticket.reporterId], units: [ticket.unitId] }) */
 export async function namesOf(
   { store: { db }, call, actorOrNull }: Asking,
-  asked: Asked,
+  asked: NameParams,
 ): Promise<Names> {
   const people = idsIn(asked.people);
   const places = { unitIds: idsIn(asked.units), buildingIds: idsIn(asked.buildings) };

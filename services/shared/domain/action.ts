@@ -81,7 +81,7 @@ export function actionSchema(
           return await withLogContext({ requestId, traceparent }, () => run(this, ctx));
         } catch (error) {
           // Errors of the driver lose their class on the way to another node.
-          throw isTransient(error) ? awayError(error) : error;
+          throw isTransient(error) ? toUnavailable(error) : error;
         }
       });
     },
@@ -107,7 +107,7 @@ function commandOf(
   });
 }
 
-const awayError = (error: unknown): unknown =>
+const toUnavailable = (error: unknown): unknown =>
   error instanceof MongoError
     ? new UnavailableError("The database is currently unavailable.")
     : error;

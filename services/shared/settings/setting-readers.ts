@@ -1,7 +1,7 @@
 /** Parsers for settings. If a value is invalid, they return the default, so that all errors are reported at once. */
 import { isHost, isUrl } from "#backbone/basics";
 
-export interface Asked {
+export interface SettingInput {
   /** Trimmed. undefined: not set or blank. */
   given: string | undefined;
   /** It contains only spaces, which is different from not being set. */
@@ -10,7 +10,7 @@ export interface Asked {
   refuse: (reason: string) => void;
 }
 
-export type Reader<T> = (asked: Asked) => T;
+export type Reader<T> = (asked: SettingInput) => T;
 
 export const text =
   (fallback: string): Reader<string> =>

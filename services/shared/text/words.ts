@@ -47,7 +47,7 @@ export interface Token extends Place {
 }
 
 /** A word of a query with its alternatives. */
-export interface Asked {
+export interface QueryWord {
   word: string;
   also: string[];
   /** For pairs of characters: the number of the unspaced run they belong to. */
@@ -56,10 +56,10 @@ export interface Asked {
 
 /** A token with its words for the index and for queries. */
 interface Read extends Token {
-  asked: Asked[];
+  asked: QueryWord[];
 }
 
-const only = (word: string): Asked => ({ word, also: [] });
+const only = (word: string): QueryWord => ({ word, also: [] });
 
 function* read(text: string): Generator<Read> {
   for (const { 0: raw, index: start, groups = {} } of text.matchAll(TOKEN)) {
@@ -211,7 +211,10 @@ const STOP_WORDS = new Set(
 );
 
 /** The distinct words of a query in order. @param ignored further words that are treated like the stop words */
-export function askedWords(query: string, ignored?: ReadonlySet<string>): Asked[] {
+export function parseQueryWords(
+  query: string,
+  ignored?: ReadonlySet<string>,
+): QueryWord[] {
   const all = [...read(query)].flatMap(({ asked }) => asked);
   const words = [...new Map(all.map((asked) => [asked.word, asked])).values()];
   const telling = words.filter(
@@ -223,8 +226,8 @@ export function askedWords(query: string, ignored?: ReadonlySet<string>): Asked[
 }
 
 /** `wi fi` also matches wifi, and `o brien` matches obrien: a part of one or two letters may belong to the next word. */
-function joinedWithNeighbours(words: readonly Asked[]): Asked[] {
-  const joined = (a?: Asked, b?: Asked): string[] =>
+function joinedWithNeighbours(words: readonly QueryWord[]): QueryWord[] {
+  const joined = (a?: QueryWord, b?: QueryWord): string[] =>
     a && b && a.word.length <= 2 && !isPair(a.word) && /\p{L}$/u.test(a.word)
       ? [cut(a.word + b.word)]
       : [];

@@ -118,14 +118,17 @@ export const whereOf = (
   return { $and: [scope.filter, ...begin, ...filter] };
 };
 
-export interface Asked extends PageRequest {
+export interface DeskPageParams extends PageRequest {
   scopes: readonly Scope[];
   filter: readonly Filter<TicketDoc>[];
   words: ReturnType<typeof saying>;
   sort: Sort;
 }
 
-export async function pageOfTickets(db: Db, asked: Asked): Promise<Page<TicketDoc>> {
+export async function pageOfTickets(
+  db: Db,
+  asked: DeskPageParams,
+): Promise<Page<TicketDoc>> {
   const direction = directionOf(asked.sort);
   const limit = asked.limit ?? DEFAULT_LIMIT;
   const place =
@@ -146,7 +149,7 @@ export async function pageOfTickets(db: Db, asked: Asked): Promise<Page<TicketDo
 
 async function read(
   db: Db,
-  { filter, words, sort }: Asked,
+  { filter, words, sort }: DeskPageParams,
   scope: Scope,
   following: readonly Filter<TicketDoc>[],
   most: number,

@@ -1,6 +1,6 @@
 /** Searches tickets by words efficiently: by the rarest word, or in sort order if all words are common. */
 import type { Db, Filter } from "mongodb";
-import { askedWords } from "#shared/text/words";
+import { parseQueryWords } from "#shared/text/words";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 import { WORDS_INDEX } from "./indexes.ts";
@@ -12,7 +12,7 @@ type Beginnings = readonly RegExp[];
 const beginning = (word: string): RegExp =>
   new RegExp(`^${word.replace(/[.*+?^${}()|[\]\\]/g, "\\$&")}`);
 export const saying = (text: string): Beginnings[] =>
-  askedWords(text).map(({ word, also }) => [word, ...also].map(beginning));
+  parseQueryWords(text).map(({ word, also }) => [word, ...also].map(beginning));
 
 const has = (beginnings: Beginnings): Filter<TicketDoc> => ({
   "desk.words": { $in: [...beginnings] },

@@ -16,11 +16,11 @@ const awayUntil = nullable(
     "Until then the member is not assigned to new tickets or notified of them.",
   ),
 );
-const MemberParams = Type.Object(
+const MemberParamsSchema = Type.Object(
   { userId: Id, awayUntil: Type.Optional(awayUntil) },
   { additionalProperties: false },
 );
-export type AskedMember = Static<typeof MemberParams>;
+export type MemberParams = Static<typeof MemberParamsSchema>;
 
 export const teamParams = {
   name: line(80),
@@ -30,7 +30,7 @@ export const teamParams = {
     description:
       "Categories for which the team is responsible. Each category belongs to one team per building.",
   }),
-  members: Type.Array(MemberParams, {
+  members: Type.Array(MemberParamsSchema, {
     maxItems: 50,
     description: "Members of the building's staff.",
   }),

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { AiAnswerError, AiAwayError } from "../../../services/ai/errors.ts";
+import { AiAnswerError, AiUnavailableError } from "../../../services/ai/errors.ts";
 import type { BudgetDoc } from "../../../services/ai/http/budget.ts";
 import type { Passage } from "../../../services/ai/provider.ts";
 import {
@@ -103,7 +103,9 @@ describe("the external provider", () => {
       const waits: number[] = [];
       const then = time.now;
       for (let n = 0; n < 4; n++) {
-        const { retryMs } = (await failure(ai.moderate("Hello.", nobody))) as AiAwayError;
+        const { retryMs } = (await failure(
+          ai.moderate("Hello.", nobody),
+        )) as AiUnavailableError;
         waits.push(retryMs);
         time.now = new Date(time.now.getTime() + retryMs);
       }
@@ -117,7 +119,7 @@ describe("the external provider", () => {
       await gone.stop();
       expect(
         await failure(provider({ AI_BASE_URL: url }).moderate("Hello.", nobody)),
-      ).toBeInstanceOf(AiAwayError);
+      ).toBeInstanceOf(AiUnavailableError);
     });
 
     it("an answer that does not come is not waited for", async () => {
@@ -125,7 +127,7 @@ describe("the external provider", () => {
       const since = performance.now();
       expect(
         await failure(provider({ AI_TIMEOUT_MS: 300 }).moderate("Hello.", nobody)),
-      ).toBeInstanceOf(AiAwayError);
+      ).toBeInstanceOf(AiUnavailableError);
       expect(performance.now() - since).toBeLessThan(10_000);
     });
 
@@ -257,7 +259,7 @@ describe("the external provider", () => {
       server.behave = () => completion(scores(), {}, 1_500);
       const ai = provider({ AI_DAILY_TOKENS: 2_000 });
       await ai.moderate("Hello.", nobody);
-      const error = (await failure(ai.moderate("Hello.", nobody))) as AiAwayError;
+      const error = (await failure(ai.moderate("Hello.", nobody))) as AiUnavailableError;
       expect([error.code, error.retryMs]).toEqual(["AI_AWAY", 12 * 3_600_000]);
       const then = time.now;
       time.now = new Date("2030-02-01T00:00:01Z");

@@ -47,7 +47,7 @@ describe("the outbox and its relay", () => {
   const things = () =>
     broker.backbone.database("tickets").collection<{ _id: string }>("things");
 
-  it("delivers a committed fact to its consumer and writes a receipt", async () => {
+  it("delivers a committed event to its consumer and writes a receipt", async () => {
     const { id } = (await broker.call("tickets.create", { n: 1 })) as { id: string };
     const effect = await waitFor(() => effects().findOne({ _id: id }), {
       message: "the effect",
@@ -56,7 +56,7 @@ describe("the outbox and its relay", () => {
     await waitFor(() => isPublished(id), { message: "the receipt" });
   });
 
-  it("leaves neither the business document nor the fact when the transaction fails after both writes", async () => {
+  it("leaves neither the business document nor the event when the transaction fails after both writes", async () => {
     await expect(
       broker.call("tickets.create", { n: 2, failAfterWrite: true }),
     ).rejects.toThrow("after the write");
@@ -78,7 +78,7 @@ describe("the outbox and its relay", () => {
     expect(await things().countDocuments({})).toBe(before);
   });
 
-  it("delivers 500 concurrent facts exactly once each", async () => {
+  it("delivers 500 concurrent events exactly once each", async () => {
     const ids = await Promise.all(
       Array.from(
         { length: 500 },

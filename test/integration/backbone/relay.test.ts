@@ -126,7 +126,7 @@ describe("the relay", () => {
     });
     await withLateRenewals((fromLapse) => fromLapse(110));
     const ids = await writing;
-    await waitFor(() => published(ids), { message: "all facts published" });
+    await waitFor(() => published(ids), { message: "all events published" });
   });
 
   it("writes the receipt that was due while its lease had lapsed, although no other row follows", async () => {

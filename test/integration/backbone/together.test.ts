@@ -1,12 +1,11 @@
-/** A handler that takes what came together: one call, one transaction, each fact with its own cause. */
+/** A handler that takes what came together: one call, one transaction, each event with its own cause. */
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import Type from "typebox";
 import { onTogether } from "#backbone";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { OUTBOX } from "#backbone/operations";
-import type { EventName } from "#shared/contract";
-import { defineContract, event } from "#shared/contract";
+import { defineContract, type EventName, event } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -80,7 +79,7 @@ const { broker, channel } = await setUp(async (defer) => {
 describe("what comes together", () => {
   const db = () => broker.backbone.database("search");
   const kept = () => db().collection<{ _id: string; n: number }>("kept");
-  const facts = () => db().collection<OutboxRow>(OUTBOX);
+  const rows = () => db().collection<OutboxRow>(OUTBOX);
   const send = (n: number, eventType?: string): string => {
     const eventId = newId();
     publish({ eventId, n }, eventType);
@@ -119,7 +118,7 @@ describe("what comes together", () => {
       Array.from({ length: 30 }, (_, index) => 100 + index),
     );
     expect(calls.length).toBeLessThan(10);
-    const causes = (await facts().find({}).toArray()).map(({ meta }) => meta.causationId);
+    const causes = (await rows().find({}).toArray()).map(({ meta }) => meta.causationId);
     expect(causes.sort()).toEqual(sent.sort());
     expect(await db().collection("inbox").countDocuments({})).toBe(30);
   });
@@ -165,7 +164,7 @@ describe("what comes together", () => {
       },
     );
     expect(await kept().findOne({ _id: there })).toMatchObject({ n: 599 });
-    expect(await facts().countDocuments({ "meta.causationId": there })).toBe(0);
+    expect(await rows().countDocuments({ "meta.causationId": there })).toBe(0);
     expect(
       calls.filter((numbers) => numbers.includes(509)).map(({ length }) => length),
     ).toEqual([10, 1]);
@@ -178,6 +177,6 @@ describe("what comes together", () => {
     send(401);
     await waitFor(() => kept().findOne({ n: 401 }), { message: "the next one" });
     expect(await kept().countDocuments({ n: 400 })).toBe(1);
-    expect(await facts().countDocuments({ "meta.causationId": eventId })).toBe(1);
+    expect(await rows().countDocuments({ "meta.causationId": eventId })).toBe(1);
   });
 });

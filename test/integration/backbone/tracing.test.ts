@@ -1,4 +1,4 @@
-/** The way of a fact through the backbone, as a collector of OpenTelemetry gets it. */
+/** The way of an event through the backbone, as a collector of OpenTelemetry gets it. */
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -56,12 +56,12 @@ describe("tracing", () => {
   };
   const publish = (
     traceparent: string,
-    facts: readonly { n: number; mode?: string }[],
+    events: readonly { n: number; mode?: string }[],
     { timestamp = new Date(), type = "ticket.created" } = {},
   ): Promise<void> =>
     broker.backbone.store("tickets", { traceparent }).inTransaction(async (tx) => {
       const loose = tx as unknown as LooseTx;
-      for (const fact of facts) loose.publish(type, fact, { timestamp });
+      for (const event of events) loose.publish(type, event, { timestamp });
     });
   /** Waits until the trace has `count` spans with this name, and returns its spans. */
   const spansOf = (traceId: string, name: RegExp, count: number): Promise<TakenSpan[]> =>

@@ -99,7 +99,7 @@ describe("versions of one event side by side", () => {
       ).publish("thing.made", payload, { aggregateId: newId(), aggregateVersion: 1 }),
     );
 
-  it("a fact of the old producer reaches the new consumer as the newest version, the old one as it is", async () => {
+  it("an event of the old producer reaches the new consumer as the newest version, the old one as it is", async () => {
     const id = await publish(oldNode, { size: 3 });
     expect(await effect("annex", id)).toMatchObject({
       payload: { size: 3, colour: "unknown" },
@@ -110,7 +110,7 @@ describe("versions of one event side by side", () => {
     });
   });
 
-  it("a new producer's fact is kept for an old consumer, and handled when that one has been upgraded", async () => {
+  it("a new producer's event is kept for an old consumer, and handled when that one has been upgraded", async () => {
     const id = await publish(newNode, { size: 4, colour: "red" });
     expect(await effect("annex", id)).toMatchObject({
       version: "v2",

@@ -11,7 +11,7 @@ import {
 import { webPushSender } from "../../../services/notifications/channels/web-push.ts";
 import {
   AddressDeadError,
-  ChannelAwayError,
+  ChannelUnavailableError,
   RefusedError,
   ThrottledError,
 } from "../../../services/notifications/errors.ts";
@@ -64,11 +64,11 @@ describe("text messages by Twilio", () => {
     ["stopped", "21610, its owner wants nothing from us", AddressDeadError],
     ["landline", "21614, no mobile", AddressDeadError],
     ["foreign landline", "21635, no mobile", AddressDeadError],
-    ["region", "21408, not allowed there", ChannelAwayError],
-    ["sender", "21606, our number is wrong", ChannelAwayError],
+    ["region", "21408, not allowed there", ChannelUnavailableError],
+    ["sender", "21606, our number is wrong", ChannelUnavailableError],
     ["busy", "429", ThrottledError],
-    ["down", "503", ChannelAwayError],
-    ["cut", "no answer", ChannelAwayError],
+    ["down", "503", ChannelUnavailableError],
+    ["cut", "no answer", ChannelUnavailableError],
   ] as const)("%s (%s)", async (fate, _, verdict) => {
     peer.plan("+4930100003", fate);
     await expect(
@@ -89,7 +89,7 @@ describe("text messages by Twilio", () => {
       const { error } = await sender.progressOf(
         await sender.send(message("+4930100009")),
       );
-      expect(error).toBeInstanceOf(ChannelAwayError);
+      expect(error).toBeInstanceOf(ChannelUnavailableError);
     },
   );
 
@@ -103,7 +103,7 @@ describe("text messages by Twilio", () => {
   it("a wrong token of ours is not the number's fault", async () => {
     const wrong = twilioSender(settings({ authToken: "wrong" }));
     await expect(wrong.send(message("+4930100005"))).rejects.toBeInstanceOf(
-      ChannelAwayError,
+      ChannelUnavailableError,
     );
   });
 
@@ -111,7 +111,7 @@ describe("text messages by Twilio", () => {
     const sender = twilioSender(settings());
     const sent = message("+4930100006");
     peer.plan("+4930100006", "cut");
-    await expect(sender.send(sent)).rejects.toBeInstanceOf(ChannelAwayError);
+    await expect(sender.send(sent)).rejects.toBeInstanceOf(ChannelUnavailableError);
     await sender.send({ ...sent, repeated: true });
     expect(peer.taken.filter(({ to }) => to === "+4930100006")).toHaveLength(1);
     await sender.send({ ...sent, text: "Another one.", repeated: true });
@@ -194,9 +194,9 @@ describe("push to browsers", () => {
     [404, AddressDeadError],
     [410, AddressDeadError],
     [429, ThrottledError],
-    [400, ChannelAwayError],
+    [400, ChannelUnavailableError],
     [413, RefusedError],
-    [500, ChannelAwayError],
+    [500, ChannelUnavailableError],
   ])("%s", async (status, verdict) => {
     const browser = pushPeer.subscribe();
     browser.statuses.push(status);
@@ -208,7 +208,7 @@ describe("push to browsers", () => {
     const browser = pushPeer.subscribe();
     await expect(
       sender(webPush.generateVAPIDKeys()).send(to(browser)),
-    ).rejects.toBeInstanceOf(ChannelAwayError);
+    ).rejects.toBeInstanceOf(ChannelUnavailableError);
     expect(browser.received).toEqual([]);
   });
 

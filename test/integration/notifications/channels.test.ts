@@ -11,7 +11,7 @@ import {
 } from "../../../services/notifications/channels/smtp.ts";
 import {
   AddressDeadError,
-  ChannelAwayError,
+  ChannelUnavailableError,
   RefusedError,
   ThrottledError,
 } from "../../../services/notifications/errors.ts";
@@ -141,10 +141,10 @@ describe("e-mail by SMTP", () => {
   it.each([
     ["nobody", { code: 550, text: "5.1.1 No such user" }, AddressDeadError],
     ["unnamed", { code: 553, text: "mailbox name not allowed" }, AddressDeadError],
-    ["blocked", { code: 550, text: "5.7.1 Blocked by policy" }, ChannelAwayError],
-    ["full", { code: 452, text: "4.2.2 Mailbox full" }, ChannelAwayError],
-    ["relayed", { code: 550, text: "relay not permitted" }, ChannelAwayError],
-    ["grey", { code: 451, text: "4.7.1 Greylisted" }, ChannelAwayError],
+    ["blocked", { code: 550, text: "5.7.1 Blocked by policy" }, ChannelUnavailableError],
+    ["full", { code: 452, text: "4.2.2 Mailbox full" }, ChannelUnavailableError],
+    ["relayed", { code: 550, text: "relay not permitted" }, ChannelUnavailableError],
+    ["grey", { code: 451, text: "4.7.1 Greylisted" }, ChannelUnavailableError],
     ["fast", { code: 450, text: "4.7.28 Too many messages" }, ThrottledError],
   ])("%s: %j", async (name, answer, verdict) => {
     peer.onRecipient = (to) => (to.startsWith(`${name}@`) ? answer : undefined);
@@ -171,7 +171,7 @@ describe("e-mail by SMTP", () => {
     };
     // The options that another machine would get, tried on the peer.
     const { search } = new URL(withLoginProtected("smtp://far:secret@mail.example.com"));
-    await expect(sendAs("far", search)).rejects.toBeInstanceOf(ChannelAwayError);
+    await expect(sendAs("far", search)).rejects.toBeInstanceOf(ChannelUnavailableError);
     await sendAs("near", "");
     expect(peer.logins).toEqual(["near"]);
   });
@@ -183,7 +183,7 @@ describe("e-mail by SMTP", () => {
       perSecond: 1,
     });
     await expect(gone.send(message("ann@example.com"))).rejects.toBeInstanceOf(
-      ChannelAwayError,
+      ChannelUnavailableError,
     );
     gone.close?.();
   });

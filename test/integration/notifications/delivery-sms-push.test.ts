@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { facts } from "../../../proof/world/crowd.ts";
+import { publishEvents } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpDelivery } from "../../support/fixtures/delivery.ts";
 import type { Browser } from "../../support/peers/push.ts";
@@ -39,7 +39,7 @@ describe("delivery", () => {
       const changed = {
         phone: `${phone.slice(0, -1)}${phone.endsWith("1") ? "2" : "1"}`,
       };
-      await facts(broker, "iam", "user.updated", [
+      await publishEvents(broker, "iam", "user.updated", [
         { userId: person.id, changed, version: 3 },
       ]);
       await waitFor(

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { facts, moveAllIn, neighbours } from "../../../proof/world/crowd.ts";
+import { moveAllIn, neighbours, publishEvents } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import type { NotificationDoc } from "../../../services/notifications/model.ts";
 import { findJobs } from "../../support/find-jobs.ts";
@@ -143,13 +143,13 @@ describe("delivery", () => {
       revision: 1,
       version: 1,
     };
-    const [event] = (await facts(broker, "community", "post.created", [post])) as [
-      string,
-    ];
+    const [event] = (await publishEvents(broker, "community", "post.created", [
+      post,
+    ])) as [string];
     const mails = () =>
       smtp.mails.filter((mail) => headerOf(mail, "subject") === "EMERGENCY: Burst pipe");
     await waitFor(() => mails().length > 5, { message: "the first e-mails" });
-    await facts(broker, "iam", "password_reset.created", [
+    await publishEvents(broker, "iam", "password_reset.created", [
       { resetId: newId(), userId: id },
     ]);
     await waitFor(() => smtp.to("forgetful@example.com").length === 2, {

@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { facts, type Neighbour, neighbours } from "../../../proof/world/crowd.ts";
+import { type Neighbour, neighbours, publishEvents } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { recordOutcome } from "../../../services/notifications/delivery/outcomes.ts";
@@ -33,7 +33,9 @@ describe("forgetting a person", () => {
   async function deleted(): Promise<Neighbour> {
     const [person] = (await neighbours(broker, 1)) as [Neighbour];
     await waitFor(() => people().findOne({ _id: person.id }), { message: "the person" });
-    await facts(broker, "iam", "user.deleted", [{ userId: person.id, version: 2 }]);
+    await publishEvents(broker, "iam", "user.deleted", [
+      { userId: person.id, version: 2 },
+    ]);
     await waitFor(() => people().findOne({ _id: person.id, deleted: true }), {
       message: "the deletion",
     });

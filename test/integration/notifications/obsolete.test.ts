@@ -4,10 +4,10 @@ import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { insertJobs } from "../../../mixins/outbox/job-row.ts";
 import {
-  facts,
   moveAllIn,
   type Neighbour,
   neighbours,
+  publishEvents,
 } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import type { ResidentDoc } from "../../../services/notifications/directory/directory.ts";
@@ -107,7 +107,7 @@ it("a removed comment loses its text and its queued e-mails; notifications of it
     comment(newId(), postId, reader.id),
     comment(newId(), postId, reader.id),
   ];
-  const [first, second] = (await facts(broker, "community", "comment.created", [
+  const [first, second] = (await publishEvents(broker, "community", "comment.created", [
     rude,
     kind,
   ])) as [string, string];
@@ -119,7 +119,7 @@ it("a removed comment loses its text and its queued e-mails; notifications of it
     postTitle: "Drill",
   };
   const userIds = [reader.id];
-  const [third] = (await facts(broker, "community", "mention.created", [
+  const [third] = (await publishEvents(broker, "community", "mention.created", [
     { ...mention, authorId: rude.authorId, userIds } as never,
   ])) as [string];
   await waitFor(async () => (await of(third, "email")).length === 1, {
@@ -154,7 +154,7 @@ it("a removed comment loses its text and its queued e-mails; notifications of it
 it("a hidden message loses its text in the inbox, and only its author is told", async () => {
   const [reader, author] = house;
   const ids = { messageId: newId(), conversationId: newId(), buildingId };
-  const [sent] = (await facts(broker, "community", "message.sent", [
+  const [sent] = (await publishEvents(broker, "community", "message.sent", [
     { ...ids, senderId: author.id, recipientIds: [reader.id], body: "Rude words" },
   ])) as [string];
   await waitFor(async () => (await of(sent, "in_app")).length === 1, {
@@ -171,7 +171,7 @@ it("a hidden message loses its text in the inbox, and only its author is told", 
     to: "hidden",
     version: 2,
   } as const;
-  const [decided] = (await facts(broker, "community", "message.status_changed", [
+  const [decided] = (await publishEvents(broker, "community", "message.status_changed", [
     becomes,
   ])) as [string];
   await waitFor(async () => (await of(decided, "in_app")).length === 1, {
@@ -188,7 +188,7 @@ it("a comment whose removal arrives first notifies nobody; one on a restored pos
   const [reader] = house;
   const { commentId, ...rest } = comment(newId(), newId(), reader.id);
   await handled(await commentBecomes(commentId, rest.postId, reader.id));
-  const [event] = (await facts(broker, "community", "comment.created", [
+  const [event] = (await publishEvents(broker, "community", "comment.created", [
     { commentId, ...rest },
   ])) as [string];
   await handled(event);
@@ -196,7 +196,7 @@ it("a comment whose removal arrives first notifies nobody; one on a restored pos
   const postId = newId();
   await handled(await postBecomes(postId, "hidden", 2, newId()));
   await handled(await postBecomes(postId, "visible", 3, newId()));
-  const [shown] = (await facts(broker, "community", "comment.created", [
+  const [shown] = (await publishEvents(broker, "community", "comment.created", [
     comment(newId(), postId, reader.id),
   ])) as [string];
   await waitFor(async () => (await of(shown, "in_app")).length === 1, {
@@ -245,7 +245,9 @@ it("a resident who has moved out gets neither the digest nor the rest of a broad
     reason: "ended",
     actorId: leaves.id,
   } as const;
-  await facts(broker, "residency", "resident.unverified", [{ ...end, version: 3 }]);
+  await publishEvents(broker, "residency", "resident.unverified", [
+    { ...end, version: 3 },
+  ]);
   await waitFor(() => residents().findOne({ _id: residencyId, verified: false }), {
     message: "the end",
   });

@@ -165,14 +165,14 @@ describe("the REPL's commands", () => {
     expect(items).toEqual([{ service: "lab", found: 0, republished: 0 }]);
   });
 
-  it("tell an event's biography", async () => {
+  it("tell an event's history", async () => {
     // The replay of the test before is on its way.
     const text = await waitFor(
       async () => {
         const shown = await type(`event ${known.eventId}`);
         return /lab +\w+ +\d{4}-/.test(shown) ? shown : undefined;
       },
-      { message: "the lab's handling in the biography" },
+      { message: "the lab's handling in the event history" },
     );
     expect(text).toContain(known.eventId);
     expect(text).toMatch(/archived +system:lab/);

@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { facts } from "../../../proof/world/crowd.ts";
+import { publishEvents } from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import relay from "../../../services/relay/relay.service.ts";
@@ -21,7 +21,7 @@ const broker = await setUp(async (defer) => {
 
 it("search looks once more, when no transaction is left that knew the person", async () => {
   const userId = newId();
-  await facts(broker, "iam", "user.deleted", [{ userId, version: 2 }]);
+  await publishEvents(broker, "iam", "user.deleted", [{ userId, version: 2 }]);
   const db = broker.backbone.database("search");
   const jobs = db.collection<JobDoc>(JOBS);
   const job = await waitFor(() => jobs.findOne({ _id: `forget/${userId}` }), {

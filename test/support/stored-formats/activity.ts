@@ -68,7 +68,7 @@ export async function bustle(house: House, label: string): Promise<void> {
 }
 
 /** Fills what the demo of every release leaves empty. */
-export async function furnish(house: House): Promise<void> {
+export async function seedHouse(house: House): Promise<void> {
   const { buildingId, people } = house;
   const { manager, staff, resident, neighbour } = people;
   const ticket = `/tickets/${(await report(house, "With a photo")).id}`;

@@ -17,10 +17,10 @@ import {
   bustle,
   charge,
   entrust,
-  furnish,
   type House,
   integrate,
   report,
+  seedHouse,
 } from "./activity.ts";
 import { type Reading, read, readEverything, storedRoutes } from "./answers.ts";
 import { keepBooks } from "./books.ts";
@@ -157,7 +157,7 @@ async function moveIn(
   };
   const [home] = (await rest.as(people.resident).get("/residencies")).body.items;
   const house = { rest, people, buildingId: home.buildingId, unitId: home.unitId };
-  await furnish(house);
+  await seedHouse(house);
   if (release.services.includes("billing")) await charge(house);
   if (release.services.includes("integrations")) {
     const receiver = later.use(createServer((_, answer) => answer.writeHead(204).end()));

@@ -138,7 +138,7 @@ describe("containers", () => {
     );
   });
 
-  it("two containers with these users are one cluster: a request crosses it, and a fact travels", async () => {
+  it("two containers with these users are one cluster: a request crosses it, and an event travels", async () => {
     const port = await freePort(3_400);
     const amqp = new URL(testServers().amqpUrl);
     const url = (vhost: string): string =>

@@ -43,7 +43,7 @@ const db = await setUp(async (defer) => {
 
 describe("numbers of invoices", () => {
   /** A building with drafts, of one run. */
-  const furnish = async (
+  const seed = async (
     count: number,
   ): Promise<{ buildingId: string; runId: string; ids: string[] }> => {
     const [buildingId, runId] = [newId(), newId()];
@@ -86,7 +86,7 @@ describe("numbers of invoices", () => {
   it(
     "have no gap when three processes issue 100 at once",
     async () => {
-      const { buildingId, ids } = await furnish(100);
+      const { buildingId, ids } = await seed(100);
       const shares = [ids.slice(0, 34), ids.slice(34, 67), ids.slice(67)];
       const ends = await Promise.all(
         shares.map((share) => start(buildingId, "each", ...share).ended),
@@ -102,7 +102,7 @@ describe("numbers of invoices", () => {
   it(
     "have no gap when a run is killed within, and the next process goes on",
     async () => {
-      const { buildingId, runId } = await furnish(150);
+      const { buildingId, runId } = await seed(150);
       const first = start(buildingId, "run", runId);
       const some = async () =>
         (await invoices(db).countDocuments({ runId, status: "issued" })) > 0;

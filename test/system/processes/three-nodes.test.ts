@@ -137,9 +137,9 @@ describe("three processes", () => {
       .as(resident)
       .post("/tickets", sent);
     const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
-    const facts = { "meta.aggregateId": body.id };
-    await waitFor(async () => (await unpublished(db, facts)).length === 0, {
-      message: "the fact, published by another relay",
+    const rows = { "meta.aggregateId": body.id };
+    await waitFor(async () => (await unpublished(db, rows)).length === 0, {
+      message: "the event, published by another relay",
     });
     const after = await leases.findOne({});
     expect(after?.holder).not.toBe(before?.holder);

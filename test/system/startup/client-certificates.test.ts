@@ -46,7 +46,7 @@ const { ends, urls, node, admin } = await setUp(async (defer) => {
 });
 
 describe("servers that take TLS only, from clients with a certificate", () => {
-  it("carry the product: requests, and facts on their way", async () => {
+  it("carry the product: requests, and events on their way", async () => {
     // Its e-mail comes by an event that another service has published.
     expect((await node.rest.newPerson(admin, "Ann")).token).toMatch(/^ey/);
   });

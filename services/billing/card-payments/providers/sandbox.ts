@@ -1,7 +1,11 @@
 /** The sandbox provider (folder `sandbox/`): the embedded default of development and tests. */
 import Type, { type Static } from "typebox";
 import { compileCheck } from "#backbone/contracts";
-import { ProviderRefusedError, providerAway, WebhookRefusedError } from "../errors.ts";
+import {
+  ProviderRefusedError,
+  providerUnavailable,
+  WebhookRefusedError,
+} from "../errors.ts";
 import {
   type AccountRef,
   type Movement,
@@ -136,10 +140,10 @@ export function sandboxProvider({
       ...(body && { body: JSON.stringify(body) }),
     };
     const response = await fetch(`${url}/v1${path}`, request).catch(() => {
-      throw providerAway("sandbox");
+      throw providerUnavailable("sandbox");
     });
     if (response.status >= 500)
-      throw providerAway("sandbox", response.headers.has("idempotent-replayed"));
+      throw providerUnavailable("sandbox", response.headers.has("idempotent-replayed"));
     const answer = (await response.json()) as T & { error?: string };
     if (!response.ok)
       throw new ProviderRefusedError(

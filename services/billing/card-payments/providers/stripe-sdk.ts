@@ -1,7 +1,7 @@
 /** Stripe's SDK, which is loaded on first use, and its errors. */
 import type Stripe from "stripe";
 import { lazy, requirePackage } from "#shared/flow/lazy";
-import { ProviderRefusedError, providerAway } from "../errors.ts";
+import { ProviderRefusedError, providerUnavailable } from "../errors.ts";
 
 export const sdk = lazy(() => requirePackage<typeof Stripe>("stripe"));
 
@@ -20,12 +20,12 @@ export async function asked<T>(answer: Promise<T>): Promise<T> {
     const isOtherRequest =
       (error.rawType === "idempotency_error" && statusCode === 400) ||
       code === "idempotency_error";
-    if (statusCode === 500 || isOtherRequest) throw providerAway("stripe", true);
+    if (statusCode === 500 || isOtherRequest) throw providerUnavailable("stripe", true);
     if (
       error instanceof errors.StripeInvalidRequestError ||
       error instanceof errors.StripeCardError
     )
       throw new ProviderRefusedError(message);
-    throw providerAway("stripe");
+    throw providerUnavailable("stripe");
   }
 }

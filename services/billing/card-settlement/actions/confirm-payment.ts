@@ -8,7 +8,7 @@ import {
   PaymentEndedError,
   PaymentExpiredError,
   PaymentUnderWayError,
-  providerAway,
+  providerUnavailable,
 } from "../../card-payments/errors.ts";
 import { withFreshKey } from "../../card-payments/fresh-key.ts";
 import { lookAt } from "../../card-payments/look.ts";
@@ -44,7 +44,7 @@ export const confirmPayment = implement(
       const before = (await payments(tx).findOne({ _id: payment._id })) ?? payment;
       checkPayable(before, now);
       if (before.provider && before.provider.ref !== there.ref)
-        throw providerAway(provider.name);
+        throw providerUnavailable(provider.name);
       const after = before.provider ? before : begun(before, there, tx.now);
       if (after !== before) {
         await savePayment(tx, after);

@@ -1,6 +1,6 @@
 import { NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { ProviderRefusedError, providerAway } from "../../card-payments/errors.ts";
+import { ProviderRefusedError, providerUnavailable } from "../../card-payments/errors.ts";
 import { withFreshKey } from "../../card-payments/fresh-key.ts";
 import type {
   AccountRequest,
@@ -102,7 +102,7 @@ async function onboard(
     const before = await accounts.findOne(mine);
     // A concurrent call has stored another account.
     if (before && before.ref !== ref && before.ref !== known?.ref)
-      throw providerAway(provider.name);
+      throw providerUnavailable(provider.name);
     const stamp = { version: 1, createdAt: tx.now, updatedAt: tx.now };
     const first = {
       ...mine,

@@ -10,14 +10,14 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { CategoryTakenError, MemberNotStaffError } from "../../errors.ts";
 import { worksFor } from "../../works-for.ts";
-import type { AskedMember } from "../schemas.ts";
+import type { MemberParams } from "../schemas.ts";
 import { type Member, type TeamDoc, teams, viewTeam } from "../team.ts";
 
 /** Removes duplicates. @throws MemberNotStaffError */
 async function membersOf(
   call: Call,
   buildingId: string,
-  asked: readonly AskedMember[],
+  asked: readonly MemberParams[],
 ): Promise<Member[]> {
   const works = await Promise.all(
     asked.map(({ userId }) => worksFor(call, userId, buildingId)),

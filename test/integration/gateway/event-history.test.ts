@@ -69,7 +69,7 @@ const create = async (params: object, correlationId: string): Promise<string> =>
       id: string;
     }
   ).id;
-const biographyOf = async (id: string): Promise<Answer> =>
+const showHistory = async (id: string): Promise<Answer> =>
   (await ops(`/events/${id}`)).body;
 
 describe("the event log", () => {
@@ -78,7 +78,7 @@ describe("the event log", () => {
     let found: Answer;
     const way = await waitFor(
       async () => {
-        found = await biographyOf(id);
+        found = await showHistory(id);
         const states = Object.fromEntries(
           (found.consumers ?? []).map((one: Answer) => [one.service, one.state]),
         );
@@ -123,7 +123,7 @@ describe("the event log", () => {
     flakyHandler.fails = false;
     const healed = await waitFor(
       async () =>
-        (await biographyOf(id)).consumers.find(
+        (await showHistory(id)).consumers.find(
           (one: Answer) => one.service === "billing" && one.state === "done",
         ),
       { message: "billing is done after a retry" },

@@ -8,7 +8,7 @@ import type { Ledger } from "./ledger.ts";
 
 export type Payload = Omit<FaultPayload, "n">;
 
-export class Facts {
+export class EventWriter {
   readonly #client: MongoClient;
   readonly #prefix: string;
   readonly #registry: Registry;
@@ -21,7 +21,7 @@ export class Facts {
     this.#ledger = ledger;
   }
 
-  /** One fact in one transaction, as the product's own code commits it. @returns its eventId, if it has committed */
+  /** One event in one transaction, as the product's own code commits it. @returns its eventId, if it has committed */
   async write(payload: Payload = {}): Promise<string | undefined> {
     const [id] = await this.writeMany(1, payload);
     return id;

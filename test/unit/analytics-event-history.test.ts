@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import type { EventTrace } from "#backbone/operations";
 import { type Contract, defineContract, event } from "#shared/contract";
-import { biography, type Known } from "../../services/analytics/biography.ts";
+import { buildEventHistory, type Known } from "../../services/analytics/event-history.ts";
 import { countsOf, eventDoc } from "../../services/analytics/model.ts";
 
 const ID = "01932b6e-7c00-7000-8000-000000000001";
@@ -77,14 +77,14 @@ const audit = (id: string, step: string, actorId: string): EventTrace["audit"][n
   }) as EventTrace["audit"][number];
 
 const told = (known: Partial<Known>) =>
-  biography(
+  buildEventHistory(
     { eventId: ID, logged: null, traces: [], unavailable: [], ...known },
     contracts,
   );
 const stateIn = (known: Partial<Known>, name: string) =>
   told(known)?.consumers.find((consumer) => consumer.service === name)?.state;
 
-describe("the biography of an event", () => {
+describe("the history of an event", () => {
   it("tells committed, published and each consumer's outcome", () => {
     const way = told({
       traces: [

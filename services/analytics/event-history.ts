@@ -6,9 +6,9 @@ import type { Contract, ResultOf } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 import { iso, loggedEvent } from "./views.ts";
 
-export type Biography = ResultOf<"analytics.showEvent">;
-type ConsumerWay = Biography["consumers"][number];
-type State = ConsumerWay["state"];
+export type EventHistory = ResultOf<"analytics.showEvent">;
+type ConsumerHistory = EventHistory["consumers"][number];
+type State = ConsumerHistory["state"];
 
 export interface Known {
   eventId: string;
@@ -20,21 +20,21 @@ export interface Known {
 }
 
 /** @returns null if no service knows the event */
-export function biography(
+export function buildEventHistory(
   { eventId, logged, traces, unavailable }: Known,
   contracts: readonly Contract[],
-): Biography | null {
-  const fact = factOf(traces, eventId);
+): EventHistory | null {
+  const original = findOriginal(traces, eventId);
   const eventType =
     logged?.eventType ??
-    fact?.row.eventType ??
+    original?.row.eventType ??
     traces.map(typeIn).find((type) => type !== undefined);
   if (eventType === undefined) return null;
   return {
-    ...(logged ? loggedEvent(logged) : headOf(eventId, eventType, fact?.row)),
-    payload: payloadOf(logged, fact?.row),
-    committed: committedOf(logged, fact),
-    published: publishedOf(logged, fact?.row),
+    ...(logged ? loggedEvent(logged) : headOf(eventId, eventType, original?.row)),
+    payload: payloadOf(logged, original?.row),
+    committed: committedOf(logged, original),
+    published: publishedOf(logged, original?.row),
     consumers: consumersOf(eventType, traces, unavailable, contracts),
     replays: traces.flatMap(({ service, outbox }) =>
       outbox
@@ -54,7 +54,10 @@ interface OwnedRow {
 const isReplay = ({ target }: TracedRow): boolean => target !== undefined;
 
 /** The owner's outbox row of the event itself, not of a replay. */
-function factOf(traces: readonly EventTrace[], eventId: string): OwnedRow | undefined {
+function findOriginal(
+  traces: readonly EventTrace[],
+  eventId: string,
+): OwnedRow | undefined {
   return traces
     .flatMap(({ service, outbox }) => outbox.map((row) => ({ service, row })))
     .find(({ row }) => !isReplay(row) && row.eventId === eventId);
@@ -69,7 +72,7 @@ function headOf(
   eventType: string,
   row: TracedRow | undefined,
 ): Omit<
-  Biography,
+  EventHistory,
   | "payload"
   | "committed"
   | "published"
@@ -106,9 +109,10 @@ function payloadOf(logged: EventDoc | null, row: TracedRow | undefined): unknown
 
 function committedOf(
   logged: EventDoc | null,
-  fact: OwnedRow | undefined,
-): Biography["committed"] {
-  if (fact) return { service: fact.service, at: iso(fact.row.timestamp) ?? "" };
+  original: OwnedRow | undefined,
+): EventHistory["committed"] {
+  if (original)
+    return { service: original.service, at: iso(original.row.timestamp) ?? "" };
   // The outbox row has expired, but the event is in the log.
   return logged?.producer
     ? { service: logged.producer, at: logged.timestamp.toISOString() }
@@ -118,7 +122,7 @@ function committedOf(
 function publishedOf(
   logged: EventDoc | null,
   row: TracedRow | undefined,
-): Biography["published"] {
+): EventHistory["published"] {
   if (row?.publishedAt)
     return { state: "published", at: iso(row.publishedAt), reason: null };
   if (row?.failed) return { state: "failed", at: null, reason: row.failed.reason };
@@ -138,7 +142,7 @@ function consumersOf(
   traces: readonly EventTrace[],
   unavailable: readonly string[],
   contracts: readonly Contract[],
-): ConsumerWay[] {
+): ConsumerHistory[] {
   const bound = contracts
     .filter(({ consumes }) => consumes.some((pattern) => matches(pattern, eventType)))
     .map(({ service }) => service);
@@ -157,12 +161,12 @@ function consumersOf(
 function wayOf(
   service: string,
   trace: EventTrace | undefined,
-  away: boolean,
-): ConsumerWay {
+  isUnavailable: boolean,
+): ConsumerHistory {
   const { inbox = null, failures = [], deadLetter = null } = trace ?? {};
   return {
     service,
-    state: away ? "unknown" : stateOf(trace),
+    state: isUnavailable ? "unknown" : stateOf(trace),
     handledAt: iso(inbox?.at),
     attempt: inbox?.attempt ?? null,
     episode: inbox?.episode ?? deadLetter?.episode ?? null,
@@ -198,7 +202,7 @@ function stateOf(trace: EventTrace | undefined): State {
 }
 
 /** Audit ids are UUIDv7 and sort the steps of all services. */
-const historyOf = (traces: readonly EventTrace[]): Biography["history"] =>
+const historyOf = (traces: readonly EventTrace[]): EventHistory["history"] =>
   [
     ...traces
       .flatMap(({ audit }) => audit)
@@ -216,7 +220,10 @@ const historyOf = (traces: readonly EventTrace[]): Biography["history"] =>
   ].sort((a, b) => a.at.localeCompare(b.at));
 
 /** The row only stores the latest republication. */
-const republishOf = (service: string, { republish }: TracedRow): Biography["history"] =>
+const republishOf = (
+  service: string,
+  { republish }: TracedRow,
+): EventHistory["history"] =>
   republish
     ? [
         {

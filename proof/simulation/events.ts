@@ -3,7 +3,7 @@ import { ON_ARRIVAL, type OutboxRow } from "../../mixins/outbox/row.ts";
 
 /**
  * `fine`: handled. `poison`: fails for ever, until its dead letter is replayed. `flaky`: fails twice. `chain`: its
- * handler publishes a fact of its own. `signed`: like `poison`, and it arrives with another login's `user_id` and a header
+ * handler publishes an event of its own. `signed`: like `poison`, and it arrives with another login's `user_id` and a header
  * that the broker does not accept from us.
  */
 export type Kind = "fine" | "poison" | "flaky" | "chain" | "signed";
