@@ -9,6 +9,7 @@ import { parseCatalog } from "#shared/catalog-files";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { findBundledPackages, renderLicences } from "./licences.ts";
+import { dropUnusedRules } from "./unused-css.ts";
 
 type Files = Map<string, string | Buffer>;
 
@@ -23,11 +24,12 @@ const ICON_SIZES = [192, 512];
 export async function buildPortal(): Promise<void> {
   const texts = splitCatalogs();
   const textsHash = shortHash(texts.join());
-  const [chunks, [worker], style] = await Promise.all([
+  const [chunks, [worker], page] = await Promise.all([
     bundle("main.tsx", "[name].[hash].js", { CATALOG_HASH: `"${textsHash}"` }),
     bundle("worker/service-worker.ts", "[name].js"),
-    styleSheet(),
+    readFile(join(SOURCE, "index.html"), "utf8"),
   ]);
+  const style = await styleSheet([page, ...chunks.map(({ code }) => code)].join("\n"));
   const files: Files = new Map();
   const scripts = [...chunks, worker as OutputChunk];
   for (const { fileName, code } of scripts) files.set(fileName, code);
@@ -52,7 +54,6 @@ export async function buildPortal(): Promise<void> {
     `<script type="module" src="/app/assets/${entry.fileName}"></script>`,
     ...entry.imports.map((one) => `<link rel="modulepreload" href="/app/assets/${one}">`),
   ];
-  const page = await readFile(join(SOURCE, "index.html"), "utf8");
   // Last, so that a running gateway never serves a page whose files are missing.
   files.set("index.html", page.replace("</head>", `${tags.join("\n")}</head>`));
   await replaceFolder(files);
@@ -101,14 +102,18 @@ async function bundle(
   return output.filter((one) => one.type === "chunk");
 }
 
-/** Bootstrap, our theme, and each feature's `style.css`. */
-async function styleSheet(): Promise<string> {
+/** What `code` uses of Bootstrap, our theme, and each feature's `style.css`. */
+async function styleSheet(code: string): Promise<string> {
   const own = (await readdir(SOURCE, { recursive: true }))
     .filter((name) => name.endsWith("/style.css"))
     .sort();
   const sheets = [BOOTSTRAP, ...["theme.css", ...own].map((name) => join(SOURCE, name))];
-  const texts = await Promise.all(sheets.map((file) => readFile(file, "utf8")));
-  return texts.join("\n").replace("/*# sourceMappingURL=bootstrap.min.css.map */", "");
+  const [bootstrap = "", ...ours] = await Promise.all(
+    sheets.map((file) => readFile(file, "utf8")),
+  );
+  return [dropUnusedRules(bootstrap, code), ...ours]
+    .join("\n")
+    .replace("/*# sourceMappingURL=bootstrap.min.css.map */", "");
 }
 
 /** File by file, because a gateway or another build may use the folder meanwhile. */
