@@ -34,10 +34,13 @@ import {
   ResourceStatusSchema,
   rules,
   UnitSchema,
+  UsageSchema,
 } from "./schemas.ts";
 import { seriesActions } from "./series/contract.ts";
 import { bookingStates, waitingStates } from "./states.ts";
 import { WaitingSchema, waitingActions } from "./waiting/contract.ts";
+
+export { UsageSchema };
 
 const Reason = text(500);
 const version = Type.Integer({ description: "Version of the booking after the change." });
@@ -279,6 +282,13 @@ export const booking = defineContract({
         buildingId: Type.Optional(Id),
         resourceId: Type.Optional(Id),
         status: Type.Optional(BookingStatusSchema),
+        statuses: Type.Optional(
+          Type.Array(BookingStatusSchema, {
+            minItems: 1,
+            maxItems: 9,
+            description: "Any of these.",
+          }),
+        ),
         from: Type.Optional(Time),
         to: Type.Optional(Time),
         ...syncParams,
@@ -308,6 +318,14 @@ export const booking = defineContract({
       params: { id: Id, reason: Type.Optional(Reason) },
       result: BookingSchema,
       rest: command("/bookings/{id}/cancel"),
+    }),
+    finish: action({
+      summary:
+        "End a running booking now and free the rest of its time. The price stays the same",
+      access: "user",
+      params: byId,
+      result: BookingSchema,
+      rest: command("/bookings/{id}/finish"),
     }),
     cancellationPreview: action({
       summary: "Show the refund for cancelling now",
@@ -368,6 +386,12 @@ export const booking = defineContract({
       access: "internal",
       params: { buildingId: Id },
       result: Type.Object({ bookings: Type.Integer() }),
+    }),
+    getUsage: action({
+      summary: "Sum up how the resources of a building are used in a period",
+      access: "internal",
+      params: { buildingId: Id, from: Time, to: Time },
+      result: Type.Object({ items: UsageSchema }),
     }),
     exportPerson: exportPerson({
       bookings: Type.Array(BookingSchema),

@@ -164,7 +164,11 @@ export const BookingFinalError = conflict(
 );
 export const BookingStartedError = conflict(
   "BOOKING_STARTED",
-  "The booking has already begun. Only the building's staff can end it.",
+  "The booking has already begun. It can be finished early, but only the building's staff can cancel it.",
+);
+export const BookingNotRunningError = conflict(
+  "BOOKING_NOT_RUNNING",
+  "The booking has not begun yet, or is over. One that has not begun can be cancelled.",
 );
 export const MoveChangesPriceError = conflict(
   "MOVE_CHANGES_PRICE",

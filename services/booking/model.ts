@@ -26,6 +26,8 @@ export interface BookingDoc extends ResourceDoc {
   seriesId?: string;
   from: Date;
   to: Date;
+  /** The end that was booked and priced, if it was finished early. */
+  bookedTo?: Date;
   status: BookingStatus;
   reason: string | null;
   amount: number;
@@ -169,6 +171,7 @@ export const viewBooking = viewOf(BookingSchema, (doc: BookingDoc, names: Names)
   bookedBy: doc.bookedBy ?? null,
   bookedByName: doc.bookedBy === undefined ? null : names.person(doc.bookedBy),
   seriesId: doc.seriesId ?? null,
+  bookedTo: doc.bookedTo?.toISOString() ?? null,
   holdExpiresAt: doc.holdExpiresAt?.toISOString() ?? null,
   checkInOpensAt: doc.checkIn?.opensAt.toISOString() ?? null,
   checkInClosesAt: doc.checkIn?.closesAt.toISOString() ?? null,

@@ -32,6 +32,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { resourceId: 1, from: 1 } },
       { key: { quota: 1 }, unique: true, sparse: true },
       { key: { userId: 1, to: 1 } },
+      { key: { buildingId: 1, to: 1 } },
       {
         key: { seriesId: 1, from: 1 },
         partialFilterExpression: { seriesId: { $exists: true } },

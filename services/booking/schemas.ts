@@ -237,6 +237,15 @@ export const CancellationSchema = Type.Object({
   until: nullable(described(Time, "The refund decreases after this time.")),
 });
 
+export const UsageSchema = Type.Array(
+  Type.Object({
+    resourceId: Id,
+    name: Type.String(),
+    bookings: Type.Integer({ description: "Confirmed, checked in or completed." }),
+    minutes: Type.Integer({ description: "Their time within the period." }),
+  }),
+);
+
 /** What happens to bookings affected by a change of their resource. */
 export const AffectedSchema = oneOf("keep", "cancel");
 
@@ -266,6 +275,9 @@ export const BookingSchema = Type.Object({
   seriesId: nullable(described(Id, "The series that the booking belongs to.")),
   from: Time,
   to: Time,
+  bookedTo: nullable(
+    described(Time, "The end that was booked, if it was finished early."),
+  ),
   status: BookingStatusSchema,
   reason: nullable(
     Type.String({ description: "Reason given for the last change of status." }),

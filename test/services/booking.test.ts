@@ -1,4 +1,4 @@
-import { expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, HOUR_MS, newId } from "#backbone/basics";
 import schema from "../../services/booking/booking.service.ts";
 import { newActor, newResident } from "../support/services/actors.ts";
@@ -98,3 +98,71 @@ it.each([
     expect(await asAnn("booking.get", { id })).toMatchObject({ status });
   },
 );
+
+describe("a booking that is finished early", () => {
+  const shift = (time, hours) =>
+    new Date(Date.parse(time) + hours * HOUR_MS).toISOString();
+  const goTo = (time) =>
+    booking.clock.advance(Date.parse(time) - booking.clock().getTime());
+  const asBob = booking.as(newResident(buildingId, unitId));
+
+  it("frees its rest after the buffer, offers it to the waiting list, and keeps its price", async () => {
+    const { resourceId, from } = await openRoom("Studio", 500, {
+      bufferAfterMinutes: 60,
+    });
+    const hours = (first, end) => ({ from: shift(from, first), to: shift(from, end) });
+    const { id, to } = await asAnn("booking.create", { resourceId, ...hours(0, 4) });
+    const subject = { type: "booking", id };
+    await booking.deliver(
+      "payment.succeeded",
+      paymentSucceeded({
+        subject,
+        payerId: ann.userId,
+        buildingId,
+        amount: 2_000,
+        currency: "EUR",
+      }),
+    );
+    const waiting = await asBob("booking.joinWaiting", {
+      id: resourceId,
+      ...hours(3, 4),
+    });
+    await goTo(shift(from, 0.5));
+    await expect(asBob("booking.finish", { id })).rejects.toMatchObject({
+      code: "NOT_FOUND",
+    });
+
+    const finished = await asAnn("booking.finish", { id });
+    expect(finished).toMatchObject({
+      status: "completed",
+      bookedTo: to,
+      amount: 2_000,
+      refundAmount: null,
+    });
+    expect(finished.to).toBe(finished.updatedAt);
+    expect(await booking.published("booking.refund_due", { bookingId: id })).toEqual([]);
+    expect(await booking.call("booking.receipt", { id })).toMatchObject({ from, to });
+    expect(await asBob("booking.getWaiting", { id: waiting.id })).toMatchObject({
+      status: "offered",
+    });
+    await asBob("booking.leaveWaiting", { id: waiting.id });
+    await expect(
+      asBob("booking.create", { resourceId, ...hours(1, 2) }),
+    ).rejects.toMatchObject({ code: "SLOT_TAKEN" });
+    await asBob("booking.create", { resourceId, ...hours(2, 4) });
+  });
+
+  it("must be running, and one that runs to its end stays as it was booked", async () => {
+    const hour = await openRoom("Cellar", 0);
+    const { id } = await asAnn("booking.create", hour);
+    const refusal = { code: "BOOKING_NOT_RUNNING" };
+    await expect(asAnn("booking.finish", { id })).rejects.toMatchObject(refusal);
+    await goTo(shift(hour.to, 1));
+    await expect(asAnn("booking.finish", { id })).rejects.toMatchObject(refusal);
+    expect(await asAnn("booking.get", { id })).toMatchObject({
+      status: "completed",
+      to: hour.to,
+      bookedTo: null,
+    });
+  });
+});

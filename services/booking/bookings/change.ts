@@ -1,6 +1,6 @@
 /** Changes a booking: reads, decides, writes and publishes. */
 
-import type { Store } from "#backbone";
+import type { Store, Tx } from "#backbone";
 import type { Actor } from "#shared/actor";
 import type { Asking } from "#shared/directory/names";
 import { publishStep } from "../events.ts";
@@ -21,10 +21,15 @@ export interface Change {
   /** Default: everybody who can see it. For others it does not exist. */
   allowed?: (booking: BookingDoc) => boolean;
   decide: (booking: BookingDoc, now: Date) => BookingDoc;
+  /** Further writes of the same transaction. */
+  done?: (tx: Tx<"booking">, before: BookingDoc, after: BookingDoc) => Promise<void>;
 }
 
 /** @throws NotFoundError, VersionMismatchError, and the errors of `decide` */
-export async function changeBooking(caller: Caller, { id, allowed, decide }: Change) {
+export async function changeBooking(
+  caller: Caller,
+  { id, allowed, decide, done }: Change,
+) {
   const { actor, store, ifMatch } = caller;
   const names = await namesBefore(caller, id);
   return retryOnConflict(store, async (tx) => {
@@ -33,6 +38,7 @@ export async function changeBooking(caller: Caller, { id, allowed, decide }: Cha
     await saveBooking(tx, after);
     publishStep(tx, before, after, actor.userId);
     await setTimer(tx, after);
+    await done?.(tx, before, after);
     return viewBooking(after, names);
   });
 }

@@ -82,6 +82,18 @@ export const movedClaim = (claim: ClaimDoc, ms: number): ClaimDoc => ({
   slots: claim.slots.map((slot) => slot + (ms / ATOM_MS) * PLACES),
 });
 
+/** Keeps its places and its buffer, because the resource may have stricter rules now. */
+export function shortenClaim(claim: ClaimDoc, endsAt: Date): ClaimDoc {
+  const to = later(endsAt, claim.to.getTime() - claim.endsAt.getTime());
+  const [, end] = atomsOf(claim.from.getTime(), to.getTime());
+  return {
+    ...claim,
+    endsAt,
+    to,
+    slots: claim.slots.filter((slot) => slot < end * PLACES),
+  };
+}
+
 export const newClaim = (
   id: string,
   resourceId: string,

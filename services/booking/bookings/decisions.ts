@@ -4,6 +4,7 @@ import { earlier, MINUTE_MS } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import {
   BookingFinalError,
+  BookingNotRunningError,
   BookingStartedError,
   CancelReasonMissingError,
   CheckInClosedError,
@@ -163,6 +164,12 @@ export function checkIn(booking: BookingDoc, now: Date): BookingDoc {
   if (now >= booking.checkIn.closesAt)
     throw new CheckInClosedError(booking.checkIn.closesAt);
   return after;
+}
+
+/** Ends a running booking now. Its price and its place in the quota stay. @throws BookingNotRunningError, IllegalBookingStepError */
+export function finish(booking: BookingDoc, now: Date): BookingDoc {
+  if (now <= booking.from || now >= booking.to) throw new BookingNotRunningError();
+  return { ...step(booking, "completed", null, now), to: now, bookedTo: booking.to };
 }
 
 /** @throws BookingFinalError, BookingStartedError */

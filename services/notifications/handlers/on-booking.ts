@@ -101,7 +101,9 @@ export const onBooking = {
       to: status,
       reason,
     } = event.payload;
-    if (SILENT.has(status)) return [];
+    // Staff can finish somebody's booking early.
+    const isCutShort = status === "completed" && !actorId.startsWith("system:");
+    if (SILENT.has(status) && !isCutShort) return [];
     const slot = await slotOf(tx, event.payload, startsAt, endsAt);
     const subject = about(bookingId);
     const isPaid =

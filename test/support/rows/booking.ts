@@ -82,6 +82,8 @@ export const bookingRows: Record<string, Row> = {
     gets: "401 ok 404 ok ok 404 404 ok",
     asks: idOf(booked(), () => ({ reason: "A leak." })),
   },
+  // The booking has not begun.
+  "booking.finish": { gets: HOUSE.replaceAll("ok", "409"), asks: idOf(booked()) },
   "booking.cancellationPreview": {
     gets: "401 ok 404 ok ok 404 404 ok",
     asks: idOf(booked()),

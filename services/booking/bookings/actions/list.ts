@@ -8,11 +8,12 @@ import { namesOfBookings } from "../../names.ts";
 
 export const list = implement("booking.list", async (context) => {
   const { params, actor, reads } = context;
-  const { buildingId, resourceId, status, from, to } = params;
+  const { buildingId, resourceId, status, statuses, from, to } = params;
   const filter: Filter<BookingDoc> = {
     ...visible(actor, buildingId),
     ...(resourceId !== undefined && { resourceId }),
     ...(status !== undefined && { status }),
+    ...(statuses !== undefined && { $and: [{ status: { $in: statuses } }] }),
     ...(from !== undefined && { to: { $gt: new Date(from) } }),
     ...(to !== undefined && { from: { $lt: new Date(to) } }),
   };

@@ -7,7 +7,7 @@ export const receipt = implement(
   async ({ params: { id }, store: { db } }) => {
     const booking = await bookings(db).findOne({ _id: id });
     if (!booking) throw new NotFoundError("The booking");
-    const { resourceName, from, to, status } = booking;
-    return { resourceName, from: from.toISOString(), to: to.toISOString(), status };
+    const { resourceName, from, to, bookedTo = to, status } = booking;
+    return { resourceName, from: from.toISOString(), to: bookedTo.toISOString(), status };
   },
 );
