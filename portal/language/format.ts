@@ -9,6 +9,10 @@ const write = (at: string, options: Intl.DateTimeFormatOptions, timeZone?: strin
 export const day = (at: string, timeZone?: string): string =>
   write(at, { dateStyle: "medium" }, at.includes("T") ? timeZone : "UTC");
 
+/** @param date `2027-03-01` */
+export const nameDay = (date: string, parts: Intl.DateTimeFormatOptions): string =>
+  write(date, parts, "UTC");
+
 export const time = (at: string, timeZone?: string): string =>
   write(at, { timeStyle: "short" }, timeZone);
 

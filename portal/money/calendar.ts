@@ -2,24 +2,12 @@
 import type { ChargePlan } from "../api/api.ts";
 import { day } from "../language/format.ts";
 import { locale } from "../language/language.ts";
+import { daysLater, firstOfMonth, partsOf } from "../language/period.ts";
+
+export { daysLater, firstOfMonth };
 
 type Interval = ChargePlan["interval"];
 const MONTHS = { month: 1, quarter: 3, year: 12 };
-
-/** Months and days beyond their range are carried over, so day 0 is the last of the month before. */
-const dayAt = (year: number, month: number, date: number): string =>
-  new Date(Date.UTC(year, month - 1, date)).toISOString().slice(0, 10);
-const partsOf = (text: string) => text.split("-").map(Number) as [number, number, number];
-
-export function daysLater(from: string, days: number): string {
-  const [year, month, date] = partsOf(from);
-  return dayAt(year, month, date + days);
-}
-
-export function firstOfMonth(from: string, monthsLater = 0): string {
-  const [year, month] = partsOf(from);
-  return dayAt(year, month + monthsLater, 1);
-}
 
 export const endOfLastMonth = (today: string): string =>
   daysLater(firstOfMonth(today), -1);

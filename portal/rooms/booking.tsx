@@ -1,21 +1,33 @@
 import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { api, type Booking, download } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { money, time } from "../language/format.ts";
-import { manages, usePerson } from "../shell/person.ts";
+import { moment, money, time } from "../language/format.ts";
+import { manages, usePerson, worksIn } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Facts, Page } from "../ui/page.tsx";
-import { Status, span, useTimeZone } from "./parts.tsx";
+import { Status, span, useTimeZone, ZoneNote } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
 const OPEN: readonly Booking["status"][] = [
   "pending_payment",
   "pending_approval",
   "confirmed",
+  "checked_in",
 ];
+
+/** Turns true while the page is open. It looks every few seconds, because timers stand still while a phone sleeps. */
+function useHasBegun({ from }: Booking): boolean {
+  const [now, setNow] = useState(Date.now());
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), 5_000);
+    return () => clearInterval(timer);
+  }, []);
+  return Date.parse(from) < now;
+}
 
 export default function OneBooking({ id }: { id: string }): VNode {
   const found = useApi("/bookings/{id}", { path: { id } });
@@ -30,6 +42,7 @@ export default function OneBooking({ id }: { id: string }): VNode {
               of={[
                 [t.status, <Status key="status" of={one} />],
                 [t.when, span(one, timeZone)],
+                [t.bookedUntil, one.bookedTo && moment(one.bookedTo, timeZone)],
                 [
                   t.who,
                   one.userId !== me.id &&
@@ -49,6 +62,7 @@ export default function OneBooking({ id }: { id: string }): VNode {
               </p>
             )}
             {OPEN.includes(one.status) && <Steps of={one} />}
+            <ZoneNote timeZone={timeZone} />
           </Card>
         )}
       </Loaded>
@@ -61,6 +75,8 @@ function Steps({ of }: { of: Booking }): VNode {
   const path = { id: of.id };
   const isOwn = of.userId === me.id;
   const decides = of.status === "pending_approval" && manages(me, of.buildingId);
+  const isRunning = useHasBegun(of) && !of.status.startsWith("pending");
+  const mayCancel = !isRunning || worksIn(me, of.buildingId);
   return (
     <div class="d-flex flex-wrap gap-2 mt-3">
       {isOwn && of.status === "pending_payment" && <Pay bookingId={of.id} />}
@@ -73,7 +89,16 @@ function Steps({ of }: { of: Booking }): VNode {
           {t.checkIn}
         </ActionButton>
       )}
-      {of.status === "confirmed" && (
+      {isRunning && (
+        <DialogButton
+          title={t.finish}
+          explain={explain}
+          onSubmit={() => api.post("/bookings/{id}/finish", { path })}
+        >
+          <p>{t.finishHelp({ hasPrice: of.amount > 0 })}</p>
+        </DialogButton>
+      )}
+      {of.status === "confirmed" && !isRunning && (
         <ActionButton
           onClick={() => download("booking.ics", "get", "/bookings/{id}.ics", { path })}
         >
@@ -102,22 +127,24 @@ function Steps({ of }: { of: Booking }): VNode {
           </DialogButton>
         </>
       ) : (
-        <DialogButton
-          title={t.cancel}
-          kind="danger"
-          explain={explain}
-          onSubmit={({ optional }) =>
-            api.post("/bookings/{id}/cancel", {
-              path,
-              body: { reason: optional("reason") },
-            })
-          }
-        >
-          {of.amount > 0 && of.status !== "pending_payment" && (
-            <Refund bookingId={of.id} />
-          )}
-          {!isOwn && <TextArea name="reason" label={t.reason} rows={2} />}
-        </DialogButton>
+        mayCancel && (
+          <DialogButton
+            title={t.cancel}
+            kind="danger"
+            explain={explain}
+            onSubmit={({ optional }) =>
+              api.post("/bookings/{id}/cancel", {
+                path,
+                body: { reason: optional("reason") },
+              })
+            }
+          >
+            {of.amount > 0 && of.status !== "pending_payment" && (
+              <Refund bookingId={of.id} />
+            )}
+            {!isOwn && <TextArea name="reason" label={t.reason} rows={2} />}
+          </DialogButton>
+        )
       )}
     </div>
   );

@@ -1,19 +1,25 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { useList } from "../api/hooks.ts";
+import { formatPeriod } from "../language/format-period.ts";
+import { locale } from "../language/language.ts";
+import { parsePeriod, toInstants } from "../language/period.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { Listed } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows, Tabs } from "../ui/page.tsx";
-import { BookingRows, RoomTabs, span } from "./parts.tsx";
+import { BookingRows, RoomTabs, span, USING } from "./parts.tsx";
 import { t, waits } from "./words.ts";
 
 export default function Bookings(): VNode {
   const { id: buildingId, timeZone } = useBuilding();
-  const { query } = useLocation();
+  const { url, query } = useLocation();
   // To the hour, so that the question stays the same while the view is open.
   const now = `${new Date().toISOString().slice(0, 13)}:00:00Z`;
-  const filter =
-    query.status === "pending_approval"
+  // The overview leads to the bookings that it has counted.
+  const period = parsePeriod(query.period);
+  const filter = period
+    ? { resourceId: query.room, ...toInstants(period, timeZone), statuses: USING }
+    : query.status === "pending_approval"
       ? ({ status: "pending_approval" } as const)
       : { [query.when === "past" ? "to" : "from"]: now };
   const bookings = useList("/bookings", { query: { buildingId, ...filter } });
@@ -33,6 +39,7 @@ export default function Bookings(): VNode {
             ["/app/bookings", t.coming],
             ...toApprove,
             ["/app/bookings?when=past", t.past],
+            ...(period ? [[url, formatPeriod(period, locale())] as const] : []),
           ]}
         />
       </div>
@@ -40,16 +47,17 @@ export default function Bookings(): VNode {
         {(all) => <BookingRows of={all} />}
       </Listed>
       <Rows>
-        {waiting?.map((one) => (
-          <Row
-            key={one.id}
-            href={`/app/waiting/${one.id}`}
-            title={one.resourceName}
-            aside={<Badge tone="info">{waits[one.status]}</Badge>}
-          >
-            {span(one, timeZone)}
-          </Row>
-        ))}
+        {!period &&
+          waiting?.map((one) => (
+            <Row
+              key={one.id}
+              href={`/app/waiting/${one.id}`}
+              title={one.resourceName}
+              aside={<Badge tone="info">{waits[one.status]}</Badge>}
+            >
+              {span(one, timeZone)}
+            </Row>
+          ))}
       </Rows>
     </Page>
   );

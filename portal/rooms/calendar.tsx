@@ -1,101 +1,178 @@
-/** A week of a room. The chosen day is in the address. */
-import { ChevronLeft, ChevronRight } from "lucide-preact";
+/** A room's month beside the times of one day. The chosen day is in the address. */
 import type { VNode } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { Availability, Resource } from "../api/api.ts";
+import type { Resource } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { locale } from "../language/language.ts";
+import { nameDay } from "../language/format.ts";
+import { daysLater, firstOfMonth, parseDay } from "../language/period.ts";
+import { periodName } from "../money/calendar.ts";
 import { Loaded } from "../ui/loaded.tsx";
-import { Card } from "../ui/page.tsx";
+import {
+  findToday,
+  firstOfWeek,
+  lastOfMonth,
+  listMonths,
+  listWeek,
+  listWeeks,
+  rateDay,
+} from "./days.ts";
+import { Legend, nameDayInFull, Pager, ZoneNote } from "./parts.tsx";
 import { Slots } from "./slots.tsx";
-import { t } from "./words.ts";
+import { occupancies, t } from "./words.ts";
 
-const DAY_MS = 86_400_000;
-const WEEK = 7;
+/** The same day of another month, or its last one. */
+function monthsLater(date: string, months: number): string {
+  const last = lastOfMonth(firstOfMonth(date, months));
+  return date.slice(8) < last.slice(8) ? last.slice(0, 8) + date.slice(8) : last;
+}
 
-const later = (date: string, days: number): string =>
-  new Date(Date.parse(date) + days * DAY_MS).toISOString().slice(0, 10);
-const named = (date: string, options: Intl.DateTimeFormatOptions): string =>
-  new Date(date).toLocaleDateString(locale(), { ...options, timeZone: "UTC" });
-const isOpen = ({ slots }: Availability["days"][number]): boolean =>
-  slots.some(({ reason }) => reason === null);
+/** The keys of a date picker in the ARIA Authoring Practices. */
+const KEYS: Readonly<Record<string, (date: string) => string>> = {
+  ArrowLeft: (date) => daysLater(date, -1),
+  ArrowRight: (date) => daysLater(date, 1),
+  ArrowUp: (date) => daysLater(date, -7),
+  ArrowDown: (date) => daysLater(date, 7),
+  Home: firstOfWeek,
+  End: (date) => daysLater(firstOfWeek(date), 6),
+  PageUp: (date) => monthsLater(date, -1),
+  PageDown: (date) => monthsLater(date, 1),
+};
+
+const useMonth = ({ id }: Resource, from: string | undefined) =>
+  useApi(
+    "/resources/{id}/availability",
+    { path: { id }, query: { from, to: from && lastOfMonth(from) } },
+    { enabled: Boolean(from), keepsPrevious: true },
+  );
 
 export function Calendar({ room }: { room: Resource }): VNode {
   const { path, query, route } = useLocation();
-  const from = Number.isNaN(Date.parse(query.from ?? "")) ? undefined : query.from;
-  // Without a start, the server begins with its today.
-  const week = useApi("/resources/{id}/availability", {
-    path: { id: room.id },
-    query: { from },
+  const today = findToday(room.timeZone);
+  const lastDay = daysLater(today, room.daysAhead);
+  const clamp = (date: string): string =>
+    date < today ? today : date > lastDay ? lastDay : date;
+  const asked = parseDay(query.day ?? query.from);
+  // Where the keys and the arrows have led. It decides which month is shown.
+  const [moved, setMoved] = useState<string>();
+  const [first, second] = listMonths(clamp(moved ?? asked ?? today), today);
+  const [month, nextMonth] = [useMonth(room, first), useMonth(room, second)];
+  const days = [...(month.data?.days ?? []), ...((second && nextMonth.data?.days) || [])];
+  const firstOpen = days.find(({ slots }) => slots.some(({ reason }) => reason === null));
+  const chosen = clamp(asked ?? firstOpen?.date ?? first);
+  const cursor = clamp(moved ?? chosen);
+  const choose = (date: string): void => route(`${path}?day=${date}`, true);
+
+  const grid = useRef<HTMLDivElement>(null);
+  const wantsFocus = useRef(false);
+  useLayoutEffect(() => {
+    if (wantsFocus.current)
+      grid.current?.querySelector<HTMLElement>("[tabindex='0']")?.focus();
+    wantsFocus.current = false;
   });
-  const go = (to: Record<string, string>): void =>
-    route(`${path}?${new URLSearchParams(to)}`, true);
-  return (
-    <Card>
-      <Loaded from={week}>
-        {({ days: all }) => {
-          const days = all.slice(0, WEEK);
-          const first = days[0]?.date ?? "";
-          const chosen =
-            days.find(({ date }) => date === query.day) ?? days.find(isOpen) ?? days[0];
-          return (
-            <>
-              <div class="d-flex align-items-center justify-content-between mb-3">
-                <button
-                  type="button"
-                  class="btn btn-secondary"
-                  aria-label={t.earlier}
-                  disabled={!from}
-                  onClick={() => go({ from: later(first, -WEEK) })}
-                >
-                  <ChevronLeft aria-hidden="true" />
-                </button>
-                <h2 class="h6 mb-0">
-                  {named(chosen?.date ?? first, { month: "long", year: "numeric" })}
-                </h2>
-                <button
-                  type="button"
-                  class="btn btn-secondary"
-                  aria-label={t.later}
-                  onClick={() => go({ from: later(first, WEEK) })}
-                >
-                  <ChevronRight aria-hidden="true" />
-                </button>
-              </div>
-              {room.unit !== "day" && (
-                <div class="week mb-3">
-                  {days.map((one) => (
-                    <button
-                      key={one.date}
-                      type="button"
-                      class={`btn btn-${one === chosen ? "primary" : "secondary"} ${isOpen(one) ? "" : "text-decoration-line-through"}`}
-                      aria-pressed={one === chosen}
-                      onClick={() => go({ from: first, day: one.date })}
-                    >
-                      <span class="small">{named(one.date, { weekday: "short" })}</span>
-                      {Number(one.date.slice(8))}
-                    </button>
-                  ))}
-                </div>
-              )}
-              {room.unit === "day" ? (
-                <Slots
-                  key={first}
-                  room={room}
-                  slots={days.flatMap(({ slots }) => slots)}
-                />
-              ) : (
-                <Slots
-                  key={chosen?.date}
-                  room={room}
-                  slots={chosen?.slots ?? []}
-                  note={chosen?.closed?.note}
-                />
-              )}
-            </>
-          );
+  function move(event: KeyboardEvent): void {
+    const to = !event.altKey && KEYS[event.key]?.(cursor);
+    if (!to) return;
+    event.preventDefault();
+    wantsFocus.current = clamp(to) !== cursor;
+    setMoved(clamp(to));
+  }
+
+  function drawDay(date: string): VNode {
+    const number = Number(date.slice(8));
+    if (date !== clamp(date)) return <span class="day">{number}</span>;
+    const occupancy = rateDay(
+      days.find((one) => one.date === date),
+      room,
+    );
+    return (
+      <button
+        type="button"
+        class={`day is-${occupancy}`}
+        tabIndex={date === cursor ? 0 : -1}
+        aria-label={`${nameDayInFull(date)}: ${occupancies[occupancy]}`}
+        aria-pressed={date === chosen}
+        aria-current={date === today ? "date" : undefined}
+        onKeyDown={move}
+        onClick={() => {
+          setMoved(date);
+          choose(date);
+          // On a phone, the times stand below the month.
+          grid.current?.nextElementSibling?.scrollIntoView({ block: "nearest" });
         }}
-      </Loaded>
-    </Card>
+      >
+        <span>{number}</span>
+      </button>
+    );
+  }
+
+  const following = firstOfMonth(second ?? first, 1);
+  return (
+    <div class="calendar card card-body mb-3">
+      <div ref={grid}>
+        <Pager
+          title={periodName(first.slice(0, 7))}
+          earlier={[
+            t.monthBefore,
+            first > today && (() => setMoved(firstOfMonth(first, -1))),
+          ]}
+          later={[t.monthAfter, following <= lastDay && (() => setMoved(following))]}
+        />
+        <Month from={first} draw={drawDay} />
+        {second && second <= lastDay && (
+          <>
+            <h2 class="h6 text-center mt-3">{periodName(second.slice(0, 7))}</h2>
+            <Month from={second} draw={drawDay} />
+          </>
+        )}
+        <Legend />
+      </div>
+      <div>
+        <Loaded from={second && month.data ? nextMonth : month}>
+          {() => (
+            <>
+              <h2 class="h5 mb-3">{nameDayInFull(chosen)}</h2>
+              <Slots
+                key={chosen}
+                room={room}
+                date={chosen}
+                onChoose={() => choose(chosen)}
+              />
+            </>
+          )}
+        </Loaded>
+        <ZoneNote timeZone={room.timeZone} />
+      </div>
+    </div>
   );
 }
+
+const Month = ({
+  from,
+  draw,
+}: {
+  from: string;
+  draw: (date: string) => VNode;
+}): VNode => (
+  // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: screen readers then pass the arrow keys on
+  <table class="month" role="grid" aria-label={periodName(from.slice(0, 7))}>
+    <thead>
+      <tr>
+        {listWeek(from).map((date) => (
+          <th key={date} scope="col">
+            {nameDay(date, { weekday: "short" })}
+          </th>
+        ))}
+      </tr>
+    </thead>
+    <tbody>
+      {listWeeks(from).map((week) => (
+        <tr key={week[0]}>
+          {week.map((date) => (
+            <td key={date}>{date.startsWith(from.slice(0, 7)) && draw(date)}</td>
+          ))}
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);

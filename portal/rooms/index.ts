@@ -8,6 +8,7 @@ export const rooms: Feature = {
   views: [
     { path: "/rooms", load: () => import("./rooms.tsx"), inBuilding: true },
     { path: "/rooms/new", load: () => import("./set-up.tsx"), inBuilding: true },
+    { path: "/rooms/week", load: () => import("./week.tsx"), inBuilding: true },
     { path: "/rooms/:id", record: "/resources/{id}", load: () => import("./room.tsx") },
     {
       path: "/rooms/:id/edit",

@@ -1,20 +1,15 @@
 import type { VNode } from "preact";
 import { useList } from "../api/hooks.ts";
-import { useBuilding, usePerson } from "../shell/person.ts";
+import { useBuilding } from "../shell/person.ts";
 import { Listed } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows } from "../ui/page.tsx";
-import { priceOf, RoomTabs } from "./parts.tsx";
+import { AddRoom, priceOf, RoomTabs } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export default function Rooms(): VNode {
   const rooms = useList("/buildings/{id}/resources", { path: { id: useBuilding().id } });
-  const adding = usePerson().isManager && (
-    <a class="btn btn-primary" href="/app/rooms/new">
-      {t.addRoom}
-    </a>
-  );
   return (
-    <Page title={t.rooms} actions={adding}>
+    <Page title={t.rooms} actions={<AddRoom />}>
       <RoomTabs />
       <Listed from={rooms} empty={t.noRooms}>
         {(all) => (

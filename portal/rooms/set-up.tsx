@@ -119,7 +119,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           )}
           <Select
             name="unit"
-            label={t.unit}
+            label={t.unit({ hasFees: installed.billing })}
             initial={room?.unit}
             choices={Object.entries(per)}
           />
@@ -159,7 +159,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
               label={t.affected}
               choices={[
                 ["keep", t.keepThem],
-                ["cancel", t.cancelThem],
+                ["cancel", t.cancelThem({ hasFees: installed.billing })],
               ]}
             />
             <TextArea name="reason" label={t.reason} rows={2} optional />

@@ -1,5 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
+import { DAY_MS } from "#backbone/basics";
 import { openCourt } from "../../../proof/world/court.ts";
 import { CARD, startTill } from "../../../proof/world/paying.ts";
 import { createProductWorld } from "../../../proof/world/product.ts";
@@ -57,9 +58,8 @@ describeInChromium("paying", () => {
   it("a resident books a room, pays after a declined card, cancels, and sees the refund", async () => {
     const { id } = await house.newCourt({ name: "Party room" });
     const ann = await house.moveIn("Ann");
-    const page = await logIn(ann, `/app/rooms/${id}`);
-    await button(page, "The week after").click();
-    await page.locator("[aria-label='The week before']:enabled").waitFor();
+    const nextWeek = new Date(Date.now() + 7 * DAY_MS).toISOString().slice(0, 10);
+    const page = await logIn(ann, `/app/rooms/${id}?day=${nextWeek}`);
     await page.getByRole("button", { name: "18:00" }).click();
     await page.getByRole("button", { name: /^Book/ }).click();
     await link(page, "Pay").click();

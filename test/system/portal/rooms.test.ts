@@ -1,8 +1,24 @@
 import { expect, it } from "@jest/globals";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
+import { inDialog, link, sees } from "../../support/fixtures/portal-steps.ts";
 
-const { rest, admin, manager, unitId, buildingId, logIn } = await setUpPortal();
+const house = await setUpPortal();
+const { rest, clock, admin, manager, unitId, buildingId } = house;
+
+// It is New Year's Eve in the building, and New Year's Day for the browser.
+const YEAR = new Date().getUTCFullYear() + 2;
+await clock.setAhead(Date.parse(`${YEAR - 1}-12-31T13:10+01:00`) - Date.now());
+await rest.renew(admin, manager);
+async function logIn(person, path, options) {
+  const page = await house.logIn(person, "/app/menu", {
+    timezoneId: "Pacific/Auckland",
+    ...options,
+  });
+  await page.clock.setSystemTime(clock());
+  await page.goto(`${rest.url}${path}`);
+  return page;
+}
 
 const button = (page, name) => page.getByRole("button", { name, exact: true }).last();
 async function newResident(name) {
@@ -17,12 +33,14 @@ async function newRoom(name, rules = {}) {
     await rest.ok(201, rest.as(manager).post(`/buildings/${buildingId}/resources`, room))
   ).body;
 }
-/** In the next week, so that the hour of the test does not matter. */
-async function chooseAt(page, ...times) {
-  await button(page, "The week after").click();
-  await page.waitForURL(/from=/);
-  await page.locator("[aria-label='The week before']:enabled").waitFor();
-  for (const time of times) await page.getByRole("button", { name: time }).click();
+const book = async (person, { id }, from, to) =>
+  (await rest.ok(201, rest.as(person).post("/bookings", { resourceId: id, from, to })))
+    .body;
+const day = (page, name) => page.getByRole("button", { name: new RegExp(` ${name}`) });
+async function chooseAt(page, time) {
+  await day(page, "8 January").click();
+  await page.getByRole("heading", { name: "8 January" }).waitFor();
+  await page.getByRole("button", { name: time }).click();
 }
 
 describeInChromium("rooms", () => {
@@ -39,17 +57,22 @@ describeInChromium("rooms", () => {
     const page = await logIn(ann, "/app/rooms");
     await look(page, "rooms");
     await page.getByRole("link", { name: "Party room" }).click();
-    await chooseAt(page);
-    for (const name of ["10:00", "12:00"]) {
-      await tabTo(button(page, name));
-      await page.keyboard.press("Enter");
-    }
+    await sees(page, "All times are those of the building (Europe/Berlin).");
+    await tabTo(day(page, "31 December: Free"));
+    for (const key of ["ArrowRight", "PageDown", "ArrowDown", "ArrowLeft", "Enter"])
+      await page.keyboard.press(key);
+    await page.getByRole("heading", { name: `February ${YEAR}` }).waitFor();
+    await page.getByRole("heading", { name: "7 February" }).waitFor();
+    await tabTo(button(page, "10:00"));
+    await page.keyboard.press("Enter");
+    await tabTo(page.getByLabel("Until"));
+    await page.keyboard.type("13");
     await look(page, "room");
     await button(page, "Book").dblclick();
     await page.getByText("Waits for approval").waitFor();
     const { items } = (await rest.as(ann).get("/bookings")).body;
-    expect(items.map(({ from, to }) => Date.parse(to) - Date.parse(from))).toEqual([
-      3 * 3_600_000,
+    expect(items).toMatchObject([
+      { from: `${YEAR}-02-07T09:00:00.000Z`, to: `${YEAR}-02-07T12:00:00.000Z` },
     ]);
 
     await office.goto(`${rest.url}/app/bookings?status=pending_approval`);
@@ -105,5 +128,49 @@ describeInChromium("rooms", () => {
     expect(
       (await rest.as(manager).get(`/bookings?resourceId=${id}`)).body.items,
     ).toHaveLength(1);
+  });
+
+  it("shows which days are taken, and books nights across the end of a month", async () => {
+    const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "15:00", to: "11:00" }];
+    const room = await newRoom("Guest room", { unit: "day", capacity: 2, openingHours });
+    await book(manager, room, `${YEAR}-01-02T15:00`, `${YEAR}-01-04T11:00`);
+    await book(manager, room, `${YEAR}-01-03T15:00`, `${YEAR}-01-04T11:00`);
+    const eve = await newResident("Eve");
+    const page = await logIn(eve, `/app/rooms/${room.id}?day=${YEAR}-02-31`);
+    for (const name of ["1 January: Free", "2 January: Partly taken", "3 January: Full"])
+      await day(page, name).waitFor();
+    await page.getByLabel("Until").selectOption("2");
+    await look(page, "room-nights");
+    await button(page, "Book").click();
+    await sees(page, "Confirmed");
+    expect((await rest.as(eve).get("/bookings")).body.items).toMatchObject([
+      { from: `${YEAR - 1}-12-31T14:00:00.000Z`, to: `${YEAR}-01-02T10:00:00.000Z` },
+    ]);
+  });
+
+  it("staff book for a resident from the week of all rooms, and she finishes early", async () => {
+    const room = await newRoom("Gym");
+    const fay = await newResident("Fay");
+    const office = await logIn(manager, "/app/rooms", { viewport: DESK });
+    await link(office, "Week").click();
+    await office.getByRole("button", { name: /^Book: Gym, .* 31 December/ }).click();
+    await button(office, "14:00").click();
+    await office.getByLabel("Until").selectOption("18:00");
+    await office.getByLabel("For", { exact: true }).selectOption("Fay");
+    await look(office, "week-booking");
+    await button(office.getByRole("dialog"), "Book").click();
+    await link(office, "14:00 – 18:00 Fay, A1").waitFor();
+    await look(office, "week");
+    await link(office, "14:00 – 18:00 Fay, A1").click();
+    await button(office, "Cancel the booking").waitFor();
+    expect(await button(office, "Finish early").count()).toBe(0);
+
+    await clock.advance(3_600_000);
+    await rest.renew(admin, manager);
+    const page = await logIn(fay, `/app/bookings/${office.url().split("/").at(-1)}`);
+    await inDialog(page, "Finish early");
+    await sees(page, "Was booked until");
+    await look(page, "booking-finished");
+    await book(manager, room, `${YEAR - 1}-12-31T15:00`, `${YEAR - 1}-12-31T18:00`);
   });
 });

@@ -1,0 +1,101 @@
+import { describe, expect, it } from "@jest/globals";
+import { parsePeriod, toInstants } from "../../portal/language/period.ts";
+import { listMonths, listRun, listWeeks, rateDay } from "../../portal/rooms/days.ts";
+
+describe("the months of a page", () => {
+  it.each([
+    ["2026-12-31", "2026-12-31", ["2026-12-31", "2027-01-01"]],
+    ["2027-01-31", "2026-12-31", ["2026-12-31", "2027-01-01"]],
+    ["2027-02-01", "2026-12-31", ["2027-02-01"]],
+    ["2026-12-31", "2026-12-20", ["2026-12-01"]],
+  ])("with %s, on %s", (date, today, months) => {
+    expect(listMonths(date, today)).toEqual(months);
+  });
+
+  it.each([
+    ["2027-01-01", 5, "2026-12-28", "2027-01-31"],
+    ["2027-02-01", 4, "2027-02-01", "2027-02-28"],
+    ["2027-05-01", 6, "2027-04-26", "2027-06-06"],
+  ])("have whole weeks from %s", (from, count, first, last) => {
+    const days = listWeeks(from).flat();
+    expect([days.length / 7, days[0], days.at(-1)]).toEqual([count, first, last]);
+  });
+});
+
+it.each([
+  [
+    "free",
+    [
+      [null, 2],
+      ["past", 0],
+      ["too_short", 0],
+    ],
+  ],
+  [
+    "partly",
+    [
+      [null, 2],
+      ["taken", 0],
+    ],
+  ],
+  ["partly", [[null, 1]]],
+  [
+    "full",
+    [
+      ["past", 0],
+      ["buffer", 0],
+      ["taken", 0],
+    ],
+  ],
+  ["none", [["quota", 0]]],
+  ["none", []],
+])("a day is %s with the slots %j", (occupancy, all) => {
+  const slots = all.map(([reason, free]) => ({ reason, free }));
+  expect(rateDay({ slots }, { capacity: 2 })).toBe(occupancy);
+});
+
+describe("the slots that a booking can cover", () => {
+  const day = (date, ...slots) => ({
+    date,
+    slots: slots.map(([from, to, reason = null]) => ({ from, to, reason })),
+  });
+  const listEnds = (days, start, rules) =>
+    listRun(days, start, { minSlots: 1, maxSlots: 3, ...rules }).map(({ to }) => to);
+
+  it("go past midnight, and end at a break, a buffer or the longest booking", () => {
+    const days = [
+      day("2026-12-31", ["a", "b"], ["c", "d"], ["d", "e"]),
+      day("2027-01-01", ["e", "f", "taken"], ["f", "g"], ["g", "h", "buffer"]),
+    ];
+    const unit = "hour";
+    expect(listEnds(days, "a", { unit })).toEqual(["b"]);
+    expect(listEnds(days, "a", { unit, minSlots: 2 })).toEqual([]);
+    expect(listEnds(days, "c", { unit })).toEqual(["d", "e", "f"]);
+    expect(listEnds(days, "f", { unit })).toEqual(["g"]);
+    expect(listEnds(days, "b", { unit })).toEqual([]);
+  });
+
+  it("go through the night for whole days, but not over a closed one", () => {
+    const days = [
+      day("2026-12-31", ["a", "b"]),
+      day("2027-01-01", ["c", "d"]),
+      day("2027-01-02"),
+      day("2027-01-03", ["e", "f"]),
+    ];
+    expect(listEnds(days, "a", { unit: "day" })).toEqual(["b", "d"]);
+  });
+});
+
+describe("a period in an address", () => {
+  it("has the building's days, also when the clocks change", () => {
+    expect(toInstants(parsePeriod("2027-03-22/2027-03-28"), "Europe/Berlin")).toEqual({
+      from: "2027-03-21T23:00:00.000Z",
+      to: "2027-03-28T22:00:00.000Z",
+    });
+  });
+
+  it.each(["", "2027-03-22", "2027-02-30/2027-03-01", "soon/later"])(
+    "is ignored if it is %j",
+    (text) => expect(parsePeriod(text)).toBeUndefined(),
+  );
+});
