@@ -24,7 +24,10 @@ export default function Desk(): VNode {
   const { url, query } = useLocation();
   const { building, isStaff } = usePerson();
   const buildingId = isStaff && !query.everywhere ? building?.id : undefined;
-  const { sort, cursor, ...filter } = { ...askedBy(query), buildingId };
+  const { sort, cursor, ...filter } = {
+    ...askedBy(query, building?.timeZone),
+    buildingId,
+  };
   const input = { query: { ...filter, sort, cursor, limit: PAGE, duplicates: true } };
   // The table stays while another order loads, and with it the focus and the selection.
   const page = useQuery({

@@ -6,6 +6,9 @@ import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Input } from "../api/api.ts";
 import { useAll } from "../api/hooks.ts";
+import { formatPeriod } from "../language/format-period.ts";
+import { locale } from "../language/language.ts";
+import { parsePeriod, toInstants } from "../language/period.ts";
 import { withQuery } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
 import { categories, priorities, statuses } from "../tickets/terms.tsx";
@@ -23,18 +26,13 @@ export const addressWith = (query: Query, changes: Query): string =>
   withQuery("/app/desk", { ...query, cursor: "", ...changes });
 
 /** The API refuses values that somebody has made up. */
-export function askedBy({
-  status,
-  priority,
-  category,
-  assignee,
-  unit,
-  overdue,
-  text,
-  sort,
-  cursor,
-}: Query): ListParams {
-  const some = status ? [status] : ["open", "in_progress"];
+export function askedBy(query: Query, timeZone: string | undefined): ListParams {
+  const { status, priority, category, assignee, unit, overdue, text, sort, cursor } =
+    query;
+  const some = status ? status.split(",") : ["open", "in_progress"];
+  const [created, ended] = [query.created, query.ended]
+    .map(parsePeriod)
+    .map((period) => period && toInstants(period, timeZone));
   return {
     status: status === "all" ? undefined : some,
     priority: priority && [priority],
@@ -42,6 +40,10 @@ export function askedBy({
     assigneeId: assignee,
     unitId: unit,
     overdue: overdue ? true : undefined,
+    createdFrom: created?.from,
+    createdTo: created?.to,
+    endedFrom: ended?.from,
+    endedTo: ended?.to,
     text,
     sort,
     cursor,
@@ -108,6 +110,13 @@ export function Filters(): VNode {
           </button>
         </form>
         {query.unit && tick("unit", t.onlyPlace)}
+        {(["created", "ended"] as const).map((name) => {
+          const period = parsePeriod(query[name]);
+          return (
+            period &&
+            tick(name, t.onlyPeriod({ name, period: formatPeriod(period, locale()) }))
+          );
+        })}
         {tick("overdue", t.onlyOverdue)}
         <button
           type="button"
@@ -122,6 +131,7 @@ export function Filters(): VNode {
         {choice("status", ticket.status, [
           ["", t.toDo],
           ...Object.entries(statuses),
+          ["resolved,closed", t.resolvedOrClosed],
           ["all", common.all],
         ])}
         {choice("assignee", ticket.assignee, [

@@ -7,16 +7,18 @@ import { locale } from "../language/language.ts";
 import { Card } from "../ui/page.tsx";
 
 const HEIGHT = 190;
+const COUNT_STEPS = [1, 10, 100, 1_000, 10_000].flatMap((one) => [one, 2 * one, 5 * one]);
 
 interface Props {
   title: string;
   /** What the groups are, such as months. */
   heading: string;
-  currency: string;
+  /** Without it, the amounts are counts. */
+  currency?: string;
   /** One or two. `color` names a CSS variable. */
   series: { name: string; color: string }[];
-  /** `amounts` are minor units, one for each series. */
-  groups: { name: string; tick: string; href: string; amounts: number[] }[];
+  /** `amounts` are minor units. Each series has one, and the address of its rows. */
+  groups: { name: string; tick: string; hrefs: string[]; amounts: number[] }[];
 }
 
 /** The table below the bars is their legend, and has the same figures and links for keyboards and screen readers. */
@@ -52,14 +54,22 @@ export function BarChart(props: Props): VNode {
           </tr>
         </thead>
         <tbody>
-          {groups.map(({ name, href, amounts }) => (
+          {groups.map(({ name, hrefs, amounts }) => (
             <tr key={name}>
-              <td>
-                <a href={href}>{name}</a>
-              </td>
+              <td>{currency ? <a href={hrefs[0] ?? ""}>{name}</a> : name}</td>
               {amounts.map((amount, index) => (
                 <td key={index} class="text-end">
-                  {money(amount, currency)}
+                  {currency ? (
+                    money(amount, currency)
+                  ) : (
+                    <a
+                      class="d-block"
+                      href={hrefs[index] ?? ""}
+                      aria-label={`${series[index]?.name}, ${name}: ${amount}`}
+                    >
+                      {amount.toLocaleString(locale())}
+                    </a>
+                  )}
                 </td>
               ))}
             </tr>
@@ -83,7 +93,7 @@ function draw(
     maximumFractionDigits: 2,
   });
   const places = groups.map((_, index) => index);
-  const unit = 10 ** currencyPlaces(currency);
+  const unit = currency ? 10 ** currencyPlaces(currency) : 1;
   const plot = new uPlot(
     {
       width: into.clientWidth,
@@ -101,11 +111,16 @@ function draw(
           size: 30,
           grid: { show: false },
           splits: () => places,
-          values: () => groups.map(({ tick }) => tick),
+          // On a phone, eight dates would run into each other.
+          values: ({ width }) =>
+            groups.map(({ tick }, at) =>
+              at % 2 === 1 && width < 50 * groups.length ? "" : tick,
+            ),
         },
         {
           ...axis,
-          size: 60,
+          size: currency ? 60 : 40,
+          ...(!currency && { incrs: COUNT_STEPS }),
           grid: { stroke: color("--bs-border-color"), width: 1 },
           values: (_plot, all) => all.map(compact.format),
         },
@@ -132,8 +147,10 @@ function draw(
     into,
   );
   plot.over.addEventListener("click", ({ offsetX }) => {
-    const group = groups[plot.posToIdx(offsetX)];
-    if (group) open(group.href);
+    const at = plot.posToIdx(offsetX);
+    const [left, right = left] = groups[at]?.hrefs ?? [];
+    const href = plot.posToVal(offsetX, "x") < at ? left : right;
+    if (href) open(href);
   });
   const size = new ResizeObserver(() =>
     plot.setSize({ width: into.clientWidth, height: HEIGHT }),

@@ -41,7 +41,10 @@ export function BuildingTable({ figures }: { figures: Figures[] }): VNode {
           money?.currencies.filter((one) => one.currency === currency).map(add)[0],
       }),
     );
-  const count = { numeric: true, wideOnly: true } as const;
+  const count = {
+    numeric: true,
+    ...(installed.billing && { wideOnly: true as const }),
+  } as const;
   const moneyColumns = [
     ...amounts("", t.unpaid, sumOpen).map((column) => ({ ...column, ...count })),
     ...amounts("overdue", t.overdue, sumOverdue),

@@ -13,6 +13,7 @@ import { ScopeSwitch } from "../shell/scope-switch.tsx";
 import { installed } from "../shell/services.ts";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
+import { Activity } from "./activity.tsx";
 import { BarChart } from "./bar-chart.tsx";
 import { BuildingTable } from "./building-table.tsx";
 import {
@@ -36,11 +37,13 @@ const TICKET_FILTERS = {
   unassigned: { assignee: "none" },
 };
 
-async function loadFigures(ids: string[]): Promise<Figures[]> {
+async function loadFigures(ids: string[], timeZone: string): Promise<Figures[]> {
   const figures: Figures[] = [];
   for (let at = 0; at < ids.length; at += BUILDINGS_PER_REQUEST) {
     const buildingIds = ids.slice(at, at + BUILDINGS_PER_REQUEST);
-    figures.push(...(await api.get("/overview", { query: { buildingIds } })).items);
+    figures.push(
+      ...(await api.get("/overview", { query: { buildingIds, timeZone } })).items,
+    );
   }
   return figures;
 }
@@ -48,9 +51,11 @@ async function loadFigures(ids: string[]): Promise<Figures[]> {
 export default function Overview(): VNode {
   const { shown } = useScope();
   const ids = shown.map(({ id }) => id);
+  // The desk reads the days of a link in this zone too.
+  const { timeZone } = useBuilding();
   const figures = useQuery({
-    queryKey: ["/overview", ids],
-    queryFn: () => loadFigures(ids),
+    queryKey: ["/overview", ids, timeZone],
+    queryFn: () => loadFigures(ids, timeZone),
   });
   return (
     <Page title={t.overview} wide actions={<ScopeSwitch />}>
@@ -63,7 +68,12 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
   const { link, isEverywhere, shown } = useScope();
   const hasMoney = figures.every((one) => one.money);
   const hasTickets = figures.every((one) => one.tickets);
-  const isComplete = hasTickets && (hasMoney || !installed.billing);
+  const isComplete =
+    hasTickets &&
+    figures.every(
+      ({ activity }) => activity?.tickets && activity.overdue && activity.rooms,
+    ) &&
+    (hasMoney || !installed.billing);
   const currencies = hasMoney ? sumByCurrency(figures) : [];
   return (
     <>
@@ -109,6 +119,7 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
       {currencies.map((sums) => (
         <Charts key={sums.currency} of={sums} />
       ))}
+      <Activity figures={figures} />
       {hasMoney && currencies.length === 0 && (
         <NoDebtors among={isEverywhere ? {} : { buildingIds: shown.map(({ id }) => id) }}>
           <Empty>
@@ -206,7 +217,7 @@ function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
             month: "short",
             timeZone: "UTC",
           }),
-          href: link(ROWS, { currency, month }),
+          hrefs: [link(ROWS, { currency, month })],
           amounts: [charged, received],
         }))}
       />
@@ -220,7 +231,7 @@ function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
           .map(({ age, open }) => ({
             name: ages[age],
             tick: ticks[age],
-            href: link(ROWS, { currency, age }),
+            hrefs: [link(ROWS, { currency, age })],
             amounts: [open],
           }))}
       />

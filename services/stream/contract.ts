@@ -1,6 +1,16 @@
 import Type, { type Static } from "typebox";
 import { type ActionsOf, action, defineContract } from "#shared/contract";
-import { exportPerson, Id, line, nullable, oneOf, patterned, Time } from "#shared/fields";
+import {
+  described,
+  exportPerson,
+  Id,
+  line,
+  nullable,
+  oneOf,
+  patterned,
+  Time,
+  TimeZone,
+} from "#shared/fields";
 import { FoundSchema } from "./contract-find.ts";
 import { OverviewSchema, StartSchema, UnreadSchema } from "./start/schemas.ts";
 
@@ -125,10 +135,17 @@ export const stream = defineContract({
       rest: { method: "GET", path: "/start" },
     }),
     overview: action({
-      summary: "Sum up the money and the tickets of buildings that the caller manages",
+      summary:
+        "Sum up the money, the tickets and the rooms of buildings that the caller manages",
       access: "manager",
       params: {
         buildingIds: Type.Array(Id, { minItems: 1, maxItems: 50, uniqueItems: true }),
+        timeZone: Type.Optional(
+          described(
+            TimeZone,
+            "With it, the answer has the `activity` of the last eight weeks, which begin on Monday in this zone.",
+          ),
+        ),
       },
       result: Type.Object({ items: Type.Array(OverviewSchema) }),
       rest: { method: "GET", path: "/overview" },

@@ -47,6 +47,8 @@ export { CategorySchema, PrioritySchema };
 
 const Said = nullable(Type.Object({ authorId: Id, text: Type.String() }));
 
+export { ActivitySchema } from "./desk/schemas.ts";
+
 export const tickets = defineContract({
   service: "tickets",
   summary: "Maintenance tickets.",

@@ -1,5 +1,5 @@
 import { expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
+import { newId, UnavailableError } from "#backbone/basics";
 import schema from "../../services/stream/stream.service.ts";
 import { newActor, newUser } from "../support/services/actors.ts";
 import { ticketCreated } from "../support/services/events.ts";
@@ -29,4 +29,22 @@ it("joins the unread counts of notifications and community", async () => {
     messages: 2,
     conversations: 1,
   });
+});
+
+it("shows the use of the rooms while the tickets are away", async () => {
+  const buildingId = newId();
+  const rooms = [{ resourceId: newId(), name: "Sauna", bookings: 1, minutes: 60 }];
+  for (const action of [
+    "billing.getOverview",
+    "tickets.totals",
+    "tickets.getActivity",
+    "tickets.list",
+  ])
+    stream.answers[action] = () => Promise.reject(new UnavailableError("Away."));
+  stream.answers["booking.getUsage"] = { items: rooms };
+  const { items } = await stream.as(newActor("manager", buildingId))("stream.overview", {
+    buildingIds: [buildingId],
+    timeZone: "UTC",
+  });
+  expect(items[0].activity).toMatchObject({ tickets: null, overdue: null, rooms });
 });

@@ -45,7 +45,7 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "It reads the names on one page, whose tickets come from more buildings.",
   },
   {
-    asked: /^\/tickets\?(status=cancelled|priority|category|teamId|breached|text)/,
+    asked: /^\/tickets\?(status=cancelled|priority|category|teamId|breached|text|ended)/,
     reads: "tickets.tickets",
     growsWith: ["years"],
     why: "It looks for rare tickets among the finished ones too: in the building's index keys, or in 500 hits of a word.",

@@ -51,6 +51,7 @@ function valuesOf(history: History): Record<string, string> {
     ...{ aggregateId: unitId, correlationId: unitId },
     ...{ from, createdFrom: from, dueFrom: from, issuedFrom: from, updatedSince: from },
     ...{ to, createdTo: to, dueTo: to, issuedTo: to, date: to, until: to },
+    ...{ endedFrom: from, endedTo: to },
     ...{ q: "water", text: "water", email: people.resident.email, number: "1" },
     ...{ eventType: "ticket.created", action: "ticket.created", channel: "email" },
     ...{ period: to.slice(0, 7), month: to.slice(0, 7), timeZone: "Europe/London" },

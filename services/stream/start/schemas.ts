@@ -2,6 +2,8 @@
 import Type, { type Static } from "typebox";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { MoneyOverviewSchema } from "../../billing/contract.ts";
+import { UsageSchema } from "../../booking/contract.ts";
+import { ActivitySchema } from "../../tickets/contract.ts";
 
 export const UnreadSchema = Type.Object({
   notifications: Type.Integer(),
@@ -43,8 +45,27 @@ const WorkSchema = Type.Object({
 });
 export type Work = Static<typeof WorkSchema>;
 
+const Day = Type.String({ format: "date" });
+const OverdueSchema = Type.Object({
+  id: Id,
+  title: Type.String(),
+  unitName: Type.String(),
+  dueAt: Time,
+});
+
 export const OverviewSchema = Type.Object({
   buildingId: Id,
+  activity: Type.Optional(
+    Type.Object(
+      {
+        weeks: Type.Array(Type.Object({ from: Day, to: Day })),
+        tickets: nullable(ActivitySchema),
+        overdue: nullable(Type.Array(OverdueSchema, { description: "The five oldest." })),
+        rooms: nullable(UsageSchema),
+      },
+      { description: "A part is null if its service is unavailable." },
+    ),
+  ),
   money: nullable(described(MoneyOverviewSchema, "null: the service is unavailable.")),
   tickets: nullable(
     Type.Object(

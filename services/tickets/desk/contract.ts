@@ -2,10 +2,11 @@
 import Type from "typebox";
 import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
-import { byId, command, creation, Id, nullable } from "#shared/fields";
+import { byId, command, creation, Id, nullable, Time } from "#shared/fields";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { DuplicateSchema, Reason, stepParams, TicketSchema } from "../schemas.ts";
 import {
+  ActivitySchema,
   filterParams,
   OutcomeSchema,
   RelatedSchema,
@@ -47,6 +48,19 @@ export const deskActions = {
     params: listParams,
     result: TotalsSchema,
     rest: { method: "GET", path: "/tickets/totals" },
+  }),
+  getActivity: action({
+    summary: "Count the tickets of a building that were opened and ended in some weeks",
+    access: "internal",
+    params: {
+      buildingId: Id,
+      bounds: Type.Array(Time, {
+        minItems: 2,
+        maxItems: 60,
+        description: "The start of each week, and the end of the last.",
+      }),
+    },
+    result: ActivitySchema,
   }),
   exportCsv: action({
     summary:

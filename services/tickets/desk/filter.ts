@@ -16,6 +16,21 @@ const within = (field: string, from?: string, to?: string): Filter<TicketDoc>[] 
   ...(to === undefined ? [] : [{ [field]: { $lt: new Date(to) } }]),
 ];
 
+/** When a ticket was resolved or cancelled, or else null. Closing a resolved one does not move that time. */
+export const ENDED_AT = {
+  $cond: [
+    { $in: ["$status", ["resolved", "closed", "cancelled"]] },
+    { $ifNull: ["$sla.solution.metAt", "$stepAt"] },
+    null,
+  ],
+};
+
+function ended({ endedFrom, endedTo }: DeskFilter): Filter<TicketDoc>[] {
+  if (endedFrom === undefined && endedTo === undefined) return [];
+  const from = { $expr: { $gte: [ENDED_AT, new Date(endedFrom ?? 0)] } };
+  return endedTo ? [from, { $expr: { $lt: [ENDED_AT, new Date(endedTo)] } }] : [from];
+}
+
 export function filterOf(asked: DeskFilter, now: Date): Filter<TicketDoc>[] {
   const person = asked.assigneeId === "none" ? NOBODY : asked.assigneeId;
   return [
@@ -31,6 +46,7 @@ export function filterOf(asked: DeskFilter, now: Date): Filter<TicketDoc>[] {
     ...equal("desk.breached", asked.breached),
     ...overdue(asked.overdue, now),
     ...within("createdAt", asked.createdFrom, asked.createdTo),
+    ...ended(asked),
     ...within("desk.dueAt", asked.dueFrom, asked.dueTo),
   ];
 }

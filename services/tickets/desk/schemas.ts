@@ -45,6 +45,13 @@ export const filterParams = {
   ),
   createdFrom: Type.Optional(Time),
   createdTo: Type.Optional(Time),
+  endedFrom: Type.Optional(
+    described(
+      Time,
+      "A ticket ends when it is resolved or cancelled, unless it is reopened.",
+    ),
+  ),
+  endedTo: Type.Optional(Time),
   dueFrom: Type.Optional(Time),
   dueTo: Type.Optional(Time),
   text: Type.Optional(
@@ -83,6 +90,17 @@ export const TotalsSchema = Type.Object({
   }),
   byPriority: Type.Record(Type.String(), count),
   byCategory: Type.Record(Type.String(), count),
+});
+
+export const ActivitySchema = Type.Object({
+  opened: Type.Array(count, { description: "For each week." }),
+  ended: Type.Array(count, { description: "Resolved or cancelled, for each week." }),
+  byCategory: Type.Record(Type.String(), count, { description: "Of those opened." }),
+  resolved: count,
+  minutesToResolve: described(
+    count,
+    "From report to solution, summed over the resolved.",
+  ),
 });
 
 /** Parameters of a saved view. */

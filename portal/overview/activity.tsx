@@ -1,0 +1,176 @@
+/** What has happened in the last weeks: the tickets, and the use of the rooms. */
+import type { VNode } from "preact";
+import { ago, nameDay } from "../language/format.ts";
+import { formatPeriod, type Period } from "../language/format-period.ts";
+import { locale } from "../language/language.ts";
+import { inBuilding } from "../shell/address.ts";
+import { useBuildingNames, useScope } from "../shell/scope.tsx";
+import { categories } from "../tickets/terms.tsx";
+import { Card, Heading } from "../ui/page.tsx";
+import { BarChart } from "./bar-chart.tsx";
+import { type Figures, sum } from "./figures.ts";
+import { t } from "./words.ts";
+
+const MOST_OVERDUE = 5;
+
+function formatHours(hours: number): string {
+  const [value, unit] =
+    hours < 1
+      ? [Math.ceil(hours * 60), "minute"]
+      : hours < 48
+        ? [hours, "hour"]
+        : [hours / 24, "day"];
+  return value.toLocaleString(locale(), {
+    style: "unit",
+    unit,
+    unitDisplay: "long",
+    maximumFractionDigits: 1,
+  });
+}
+
+export function Activity({ figures }: { figures: Figures[] }): VNode | null {
+  const nameBuilding = useBuildingNames();
+  const place = (name: string, id: string): string =>
+    figures.length > 1 ? `${name}, ${nameBuilding(id)}` : name;
+  const weeks = figures[0]?.activity?.weeks ?? [];
+  const [from, to] = [weeks[0]?.from, weeks.at(-1)?.to];
+  if (!from || !to) return null;
+  const period = `${from}/${to}`;
+  const tickets = figures.flatMap(({ activity }) => activity?.tickets ?? []);
+  const overdue = figures
+    .flatMap(({ activity, buildingId }) =>
+      (activity?.overdue ?? []).map((one) => ({ ...one, buildingId })),
+    )
+    .sort((a, b) => a.dueAt.localeCompare(b.dueAt));
+  const rooms = figures.flatMap(({ activity, buildingId }) =>
+    (activity?.rooms ?? []).map(({ resourceId, name, bookings, minutes }) => ({
+      name: place(name, buildingId),
+      href: inBuilding(buildingId, `/app/bookings?room=${resourceId}&period=${period}`),
+      value: minutes,
+      text: t.roomUse({ bookings, hours: Math.round(minutes / 6) / 10 }),
+    })),
+  );
+  return (
+    <>
+      <Heading text={t.lastWeeks({ count: weeks.length })}>
+        <span class="text-body-secondary">{formatPeriod({ from, to }, locale())}</span>
+      </Heading>
+      <div class="charts">
+        {tickets.length === figures.length && (
+          <Tickets all={tickets} weeks={weeks} period={period} />
+        )}
+        {overdue.length > 0 && (
+          <Card title={t.longestOverdue}>
+            {overdue
+              .slice(0, MOST_OVERDUE)
+              .map(({ id, title, unitName, dueAt, buildingId }) => (
+                <a
+                  key={id}
+                  class="figure-row"
+                  href={inBuilding(buildingId, `/app/tickets/${id}`)}
+                >
+                  <span>
+                    {title}{" "}
+                    <small class="d-block text-body-secondary">
+                      {place(unitName, buildingId)}
+                    </small>
+                  </span>
+                  <small class="text-danger-emphasis">
+                    {t.dueAgo({ when: ago(dueAt) })}
+                  </small>
+                </a>
+              ))}
+          </Card>
+        )}
+        <Ranking title={t.roomsUsed} rows={rooms} />
+      </div>
+    </>
+  );
+}
+
+function Tickets({
+  all,
+  weeks,
+  period,
+}: {
+  all: NonNullable<NonNullable<Figures["activity"]>["tickets"]>[];
+  weeks: Period[];
+  period: string;
+}): VNode {
+  const { link } = useScope();
+  const resolved = sum(all, (one) => one.resolved);
+  return (
+    <>
+      <BarChart
+        title={t.ticketsByWeek}
+        heading={t.week}
+        series={[
+          { name: t.opened, color: "--bs-gray-500" },
+          { name: t.ended, color: "--accent" },
+        ]}
+        groups={weeks.map(({ from, to }, at) => ({
+          name: formatPeriod({ from, to }, locale()),
+          tick: nameDay(from, { day: "numeric", month: "numeric" }),
+          hrefs: ["created", "ended"].map((filter) =>
+            link("/app/desk", { status: "all", [filter]: `${from}/${to}` }),
+          ),
+          amounts: [
+            sum(all, ({ opened }) => opened[at] ?? 0),
+            sum(all, ({ ended }) => ended[at] ?? 0),
+          ],
+        }))}
+      />
+      <div class="chart-stack">
+        <Card title={t.timeToResolve}>
+          {resolved === 0 ? (
+            <p class="text-body-secondary mb-0">{t.noneResolved}</p>
+          ) : (
+            <a
+              class="text-decoration-none"
+              href={link("/app/desk", { status: "resolved,closed", ended: period })}
+            >
+              <span class="d-block fs-2 fw-semibold">
+                {formatHours(sum(all, (one) => one.minutesToResolve) / 60 / resolved)}
+              </span>{" "}
+              <span class="text-body-secondary">{t.average({ count: resolved })}</span>
+            </a>
+          )}
+        </Card>
+        <Ranking
+          title={t.categories}
+          rows={Object.entries(categories)
+            .map(([category, name]) => ({
+              name,
+              href: link("/app/desk", { status: "all", category, created: period }),
+              value: sum(all, ({ byCategory }) => byCategory[category] ?? 0),
+            }))
+            .filter(({ value }) => value > 0)}
+        />
+      </div>
+    </>
+  );
+}
+
+/** Bars, the longest first. */
+function Ranking(props: {
+  title: string;
+  rows: { name: string; href: string; value: number; text?: string }[];
+}): VNode | null {
+  if (props.rows.length === 0) return null;
+  const rows = props.rows.toSorted(
+    (a, b) => b.value - a.value || a.name.localeCompare(b.name),
+  );
+  return (
+    <Card title={props.title}>
+      {rows.map(({ name, href, value, text = value.toLocaleString(locale()) }) => (
+        <a key={href} class="figure-row" href={href}>
+          <span>{name}</span> <small>{text}</small>
+          <span
+            class="figure-bar"
+            style={{ width: `${(100 * value) / (rows[0]?.value || 1)}%` }}
+          />
+        </a>
+      ))}
+    </Card>
+  );
+}
