@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { type Answer, api, download } from "../api/api.ts";
 import { useBuilding } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { TableImport } from "../tables/table-import.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Facts, Page } from "../ui/page.tsx";
@@ -32,7 +33,7 @@ export default function Import(): VNode {
       actions={<ActionButton onClick={save}>{importing.export}</ActionButton>}
     >
       <p>{importing.intro({ building: name })}</p>
-      {query.from !== "setup" && (
+      {installed.billing && query.from !== "setup" && (
         <ValidFromField
           onChange={({ currentTarget }) => setValidFrom(currentTarget.value || undefined)}
         />

@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { useBuilding } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import type { Kind } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
@@ -23,7 +24,9 @@ export function InviteStaff({
       body: { email: text("email"), role, locale: text("language") },
     });
   const [title, help] =
-    role === "staff" ? [t.inviteStaff, t.staffHelp] : [t.inviteManager, t.managerHelp];
+    role === "staff"
+      ? [t.inviteStaff, t.staffHelp]
+      : [t.inviteManager, t.managerHelp({ hasFees: installed.billing })];
   return (
     <DialogButton
       title={title}

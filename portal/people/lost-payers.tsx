@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { day } from "../language/format.ts";
+import { installed } from "../shell/services.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
 import { common } from "../ui/words.ts";
@@ -19,7 +20,7 @@ export const LostPayers = ({
 }): VNode | null =>
   of.length === 0 ? null : (
     <div class="alert alert-warning">
-      <p>{t.lostPayers}</p>
+      <p>{t.lostPayers({ hasFees: installed.billing })}</p>
       <ul class="mb-0">
         {of.map(({ residencyId, unitId, unitName, relation, deletedAt }) => (
           <li key={residencyId}>
@@ -51,6 +52,11 @@ const EnterName = (props: { unitId: string; residencyId: string }): VNode => (
       })
     }
   >
-    <Field name="name" label={t.name} help={t.lostPayerHelp} maxLength={80} />
+    <Field
+      name="name"
+      label={t.name}
+      help={installed.billing ? t.lostPayerHelp : undefined}
+      maxLength={80}
+    />
   </DialogButton>
 );

@@ -4,6 +4,7 @@ import { patchChanges } from "../api/patch-changes.ts";
 import { endSession } from "../api/session.ts";
 import { LANGUAGES, language } from "../language/language.ts";
 import { usePerson } from "../shell/person.ts";
+import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { dropAllDrafts } from "../ui/drafts.ts";
@@ -90,8 +91,8 @@ export default function Profile(): VNode {
             onSubmit={erase}
             explain={explain}
           >
-            <p>{t.deleteWarning}</p>
-            <p>{t.deleteKeeps}</p>
+            <p>{t.deleteWarning({ hasFees: installed.billing })}</p>
+            <p>{t.deleteKeeps({ hasFees: installed.billing })}</p>
             <Field name="email" label={t.typeAddress} type="email" autocomplete="off" />
           </DialogButton>
         </div>

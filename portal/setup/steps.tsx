@@ -85,7 +85,7 @@ const describeManager = (
       ...invited.map(({ email }) => t.isInvited({ email })),
     ].join(", "),
   href: "/app/people/staff",
-  help: t.managerHelp,
+  help: t.managerHelp({ hasFees: installed.billing }),
   actions: <InviteStaff as="manager" opener="primary" />,
 });
 

@@ -6,6 +6,7 @@ import { type Clock, tableOf } from "#backbone/basics";
 import { callOf, RateGate } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { type Firm, loadFirm } from "#shared/firm";
+import { isInstalled } from "#shared/installation/optional-services";
 import { appUrl, homeUrl } from "#shared/settings/addresses";
 import { OUTSIDE, type OutsideChannel } from "./channels/schemas.ts";
 import { type Senders, sendersOf } from "./channels/senders.ts";
@@ -35,6 +36,7 @@ export interface NotificationDeps {
   unsubscribeUrl: UnsubscribeUrl;
   links: Links;
   firm: () => Promise<Firm>;
+  hasBilling: boolean;
   /** Empty: push is disabled. */
   pushKey: string;
   /** Permitted push services. */
@@ -117,6 +119,7 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
       `${home}/api/v1/notifications/unsubscribe?token=${unsubscribeToken(await secret(), userId, topic)}`,
     links: linksOf(appUrl(env), home),
     firm: () => loadFirm(env),
+    hasBilling: isInstalled(backbone.registry, "billing"),
     pushKey: env.VAPID_PUBLIC_KEY,
     pushHosts: env.PUSH_HOSTS,
   };

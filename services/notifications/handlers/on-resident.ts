@@ -38,12 +38,12 @@ export const onResident = {
     await askManagers(event, tx);
   },
   "residency.waiting": askManagers,
-  "contact.login_deleted": async (event, tx) => {
+  "contact.login_deleted": async (event, tx, { deps }) => {
     const { buildingId, unitName: unit, residencyId } = event.payload;
     await notify(tx, event, {
       to: await managersOf(tx, buildingId),
       template: "login_deleted",
-      variables: { unit },
+      variables: { unit, withoutFees: !deps.hasBilling },
       subject: residencyId ? about(residencyId) : { type: "building", id: buildingId },
     });
   },

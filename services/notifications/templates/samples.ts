@@ -177,7 +177,7 @@ export const SAMPLES: TemplateVariables = {
     open: 1,
     total: { amount: 720_000, currency: "EUR" },
   },
-  login_deleted: { unit: "A 1" },
+  login_deleted: { unit: "A 1", withoutFees: false },
   fees_outdated: { invoices: 2 },
   fees_blocked: { plan: "House fee", period: "2030-03", code: "SHARES_NOT_WHOLE" },
   booking_cancelled: { ...slot, reason: null, refund: { amount: 1250, currency: "EUR" } },

@@ -167,7 +167,7 @@ export interface TemplateVariables
     /** Number of units with days for which no payer is known. */
     open: number;
   };
-  login_deleted: { unit: string };
+  login_deleted: { unit: string; withoutFees?: boolean };
   fees_outdated: { invoices: number };
   fees_blocked: { plan: string; period: string; code: string };
   booking_cancelled: Slot & { reason: string | null; refund: Money | null };

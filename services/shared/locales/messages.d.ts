@@ -354,7 +354,7 @@ export type Messages = {
   };
   "notifications/login_deleted": {
     "title": (values: { unit: string | number }) => string;
-    "body": (values: { unit: string | number }) => string;
+    "body": (values: { unit: string | number; withoutFees: string | boolean }) => string;
   };
   "notifications/mention_created": {
     "title": (values: { hasName: string | boolean; name: string | number }) => string;
