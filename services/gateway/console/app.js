@@ -1,7 +1,7 @@
 /** The library's console with our login, API and pages. The gateway serves both folders as one. */
 import { api, command, isLoggedIn, logIn, logOut, mayChange } from "./api.js";
 import { host } from "./client.js";
-import { logInToDemo } from "./demo.js";
+import { DEMO_PLACES, logInToDemo } from "./demo.js";
 import { html } from "./lit-html.js";
 import { INNER, MENU } from "./places.js";
 import { session } from "./session.js";
@@ -47,11 +47,9 @@ const search = () => {
   </form>`;
 };
 
-const references = html`<nav aria-label="References">
-    <p>References</p>
-    <a href="/docs">API</a><a href="/docs/events">Events of the API</a><a href="/docs/mails">Messages to people</a>
-    <p>All times are UTC.</p>
-  </nav>`;
+const references = html`${DEMO_PLACES.map(({ path, title }) => html`<p><a href="#${path}">${title}</a></p>`)}
+  <p><a href="/docs">API reference</a></p>
+  <p>All times are UTC.</p>`;
 
 // A link from the demo needs no password. If that fails, the form asks for one.
 if (location.search === "?demo") {
@@ -63,6 +61,6 @@ startConsole({
   menu: MENU,
   inner: INNER,
   references,
-  search: () => html`${search()} <a class="home" href="/app/">Portal</a>`,
+  search: () => html`${search()} <a href="/app/">Portal</a>`,
   login: { isDone: isLoggedIn, form: loginForm, end: leave },
 });

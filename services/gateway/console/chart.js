@@ -131,7 +131,7 @@ function colours(element) {
  */
 function optionsOf(chart, colour, width, onCursor) {
   const { say, mark = say, least, isWhole, steps = isWhole ? WHOLE : undefined } = chart;
-  const line = colour(isBad(chart) ? "bad" : "line-of-chart");
+  const line = colour(isBad(chart) ? "bad" : "accent");
   const axis = {
     stroke: colour("quiet"),
     font: "11px system-ui",

@@ -32,21 +32,10 @@ async function sendFailingEvent() {
   return html`<p class="hint">Sent.</p>`;
 }
 
-/** @type {{ title: string, places: import("./shell.js").Place[] }[]} */
-export const DEMO_MENU =
+/** @type {import("./shell.js").Place[]} */
+export const DEMO_PLACES =
   admin && resident
-    ? [
-        {
-          title: "Demo",
-          places: [
-            {
-              path: "/failing-event",
-              title: "Send a failing event",
-              view: sendFailingEvent,
-            },
-          ],
-        },
-      ]
+    ? [{ path: "/failing-event", title: "Send a failing event", view: sendFailingEvent }]
     : [];
 
 /** What the event log has of an event's effects. @param {any} told */

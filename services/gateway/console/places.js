@@ -1,7 +1,7 @@
 /** All pages of the console, and its menu. */
 
-import { DEMO_MENU, withGuide } from "./demo.js";
-import { LIST_MS, PAGES } from "./pages.js";
+import { DEMO_PLACES, withGuide } from "./demo.js";
+import { BACKBONE_MENU, LIST_MS, PAGES } from "./pages.js";
 import { hasBilling } from "./services.js";
 import { billing } from "./views/billing.js";
 import { deliveries } from "./views/deliveries.js";
@@ -16,61 +16,45 @@ import { saga, sagas } from "./views/saga.js";
 
 /** @typedef {import("./shell.js").Place} Place */
 
-/** @type {Place} */
-const HOME = { path: "/", title: "Overview", view: overview };
+/** @param {string} path @param {string} title @param {Place["view"]} view @returns {Place} */
+const list = (path, title, view) => ({ path, title, view, everyMs: LIST_MS });
 
-/** @type {{ title: string, places: Place[] }[]} */
+/** @type {import("./shell.js").Entry[]} */
 export const MENU = [
-  { title: "Overview", places: [HOME] },
-  ...DEMO_MENU,
+  { title: "Overview", places: [{ path: "/", title: "Overview", view: overview }] },
+  ...BACKBONE_MENU,
+  { title: "Events", places: [list("/events", "Events", events)] },
   {
-    title: "Messages",
+    title: "Deliveries",
     places: [
-      PAGES.deadLetters,
-      {
-        path: "/failed-deliveries",
-        title: "Failed deliveries",
-        view: failedDeliveries,
-        everyMs: LIST_MS,
-      },
-      PAGES.bulks,
-      { path: "/events", title: "Events", view: events, everyMs: LIST_MS },
-      PAGES.republish,
+      list("/failed-deliveries", "Failed deliveries", failedDeliveries),
+      { ...list("/deliveries", "Stored messages", deliveries), changes: true },
     ],
   },
   {
     title: "Business",
     places: [
-      { path: "/sagas", title: "Stuck processes", view: sagas, everyMs: LIST_MS },
+      list("/sagas", "Stuck processes", sagas),
       ...(hasBilling ? [{ path: "/billing", title: "Money", view: billing }] : []),
-      {
-        path: "/deliveries",
-        title: "Deliveries",
-        view: deliveries,
-        changes: true,
-        everyMs: LIST_MS,
-      },
     ],
   },
   {
     title: "System",
     places: [
       { path: "/nodes", title: "Nodes", view: nodes, everyMs: 5_000 },
-      PAGES.queues,
-      PAGES.outboxes,
-      PAGES.jobs,
       { path: "/maintenance", title: "Maintenance", view: maintenance, changes: true },
-      PAGES.audit,
     ],
   },
+  { title: "Audit", places: [PAGES.audit] },
 ];
 
 /** Pages without a menu item. @type {Place[]} */
 export const INNER = [
   withGuide(PAGES.deadLetter),
   PAGES.bulk,
-  { path: "/events/", title: "Event", view: event, everyMs: LIST_MS },
-  { path: "/sagas/", title: "Process", view: saga, everyMs: LIST_MS },
+  ...DEMO_PLACES,
+  list("/events/", "Event", event),
+  list("/sagas/", "Process", saga),
   { path: "/find/", title: "Find", view: find },
   { path: "/newest/", title: "Event", view: newest, everyMs: 1_000 },
 ];

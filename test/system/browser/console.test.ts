@@ -37,6 +37,7 @@ describeInChromium("in Chromium", () => {
       asked.push(dialog.message());
       void dialog.accept("A test.");
     });
+    await page.getByRole("link", { name: "Business" }).click();
     await page.getByRole("link", { name: "Money" }).click();
     const stuck = page
       .locator("section")
@@ -170,6 +171,7 @@ describeInChromium("in Chromium", () => {
       asked.push(dialog.message());
       void dialog.accept();
     });
+    await page.getByRole("link", { name: "System" }).click();
     await page.getByRole("link", { name: "Maintenance" }).click();
     await page.getByRole("button", { name: "Rebuild the index" }).click();
     await page.getByText(/^[1-9]\d* events read/).waitFor();
@@ -186,6 +188,7 @@ describeInChromium("in Chromium", () => {
     const from = new Date(Date.now() - 3_600_000).toISOString();
     const page = await logIn(ADMIN.email, ADMIN.password);
     page.on("dialog", (dialog) => void dialog.accept());
+    await page.getByRole("link", { name: "Outboxes" }).click();
     await page.getByRole("link", { name: "Send again" }).click();
     await page.getByLabel("Published from").fill("yesterday");
     await page.getByRole("button", { name: "Show" }).click();

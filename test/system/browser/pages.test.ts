@@ -121,10 +121,17 @@ describeInChromium("in Chromium", () => {
     await page.getByRole("heading", { name: "Payload" }).waitFor();
     for (const name of ["Replay", "Discard", "Save the change"])
       expect(await page.getByRole("button", { name }).count()).toBe(0);
-    for (const name of ["Maintenance", "Send again", "Deliveries"])
-      expect(await page.getByRole("link", { name, exact: true }).count()).toBe(0);
     await page.reload();
     await page.getByRole("heading", { name: "Payload" }).waitFor();
+    for (const [entry, heading, name] of [
+      ["System", "Nodes", "Maintenance"],
+      ["Outboxes", "Outboxes", "Send again"],
+      ["Deliveries", "Failed deliveries", "Stored messages"],
+    ]) {
+      await page.getByRole("link", { name: entry }).click();
+      await page.getByRole("heading", { level: 1, name: heading }).waitFor();
+      expect(await page.getByRole("link", { name }).count()).toBe(0);
+    }
     await rest.ok(
       200,
       rest

@@ -1,7 +1,7 @@
 /** The console of `consoleRoute()`. */
 import { api, host } from "./client.js";
 import { html } from "./lit-html.js";
-import { LIST_MS, PAGES } from "./pages.js";
+import { BACKBONE_MENU, LIST_MS, PAGES } from "./pages.js";
 import { inParts } from "./parts.js";
 import { drawGroups, drawHealth, drawOutbox, drawQueues } from "./sections.js";
 import { startConsole } from "./shell.js";
@@ -28,28 +28,14 @@ host.mayChange = () => !readOnly;
 
 startConsole({
   menu: [
+    { title: "Overview", places: [{ path: "/", title: "Overview", view: overview }] },
+    ...BACKBONE_MENU,
     {
-      title: "State",
-      places: [
-        { path: "/", title: "Overview", view: overview },
-        PAGES.queues,
-        PAGES.outboxes,
-        PAGES.jobs,
-      ],
+      title: "Stale bindings",
+      places: [{ path: "/bindings", title: "Bindings", view: bindings, changes: true }],
     },
-    { title: "Failures", places: [PAGES.deadLetters, PAGES.bulks, PAGES.audit] },
-    ...(readOnly
-      ? []
-      : [
-          {
-            title: "Maintenance",
-            places: [
-              PAGES.republish,
-              { path: "/bindings", title: "Stale bindings", view: bindings },
-            ],
-          },
-        ]),
+    { title: "Audit", places: [PAGES.audit] },
   ],
   inner: [PAGES.deadLetter, PAGES.bulk],
-  references: html`<nav aria-label="Notes"><p>All times are UTC.</p></nav>`,
+  references: html`<p>All times are UTC.</p>`,
 });

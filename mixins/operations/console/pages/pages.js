@@ -31,3 +31,11 @@ export const PAGES = {
   republish: { path: "/republish", title: "Send again", view: republish, changes: true },
   audit: { path: "/audit", title: "Audit", view: audit, everyMs: LIST_MS },
 };
+
+/** The entries of the menu that every console has, in their order. @type {import("./shell.js").Entry[]} */
+export const BACKBONE_MENU = [
+  { title: "Dead letters", places: [PAGES.deadLetters, PAGES.bulks] },
+  { title: "Queues", places: [PAGES.queues] },
+  { title: "Outboxes", places: [PAGES.outboxes, PAGES.republish] },
+  { title: "Jobs and timers", places: [PAGES.jobs] },
+];

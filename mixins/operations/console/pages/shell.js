@@ -28,9 +28,11 @@ import { clock } from "./ui.js";
  * @property {number} [everyMs] refresh interval in milliseconds; default: the page refreshes itself or not at all
  */
 
+/** @typedef {{ title: string, places: Place[] }} Entry of the menu; several places are its tabs */
+
 /**
  * @typedef {object} Site
- * @property {{ title: string, places: Place[] }[]} menu its first place is the home page
+ * @property {Entry[]} menu its first place is the home page
  * @property {Place[]} inner pages without a menu item
  * @property {import("./ui.js").Content} references the end of the menu
  * @property {() => import("./ui.js").Content} [search]
@@ -131,18 +133,31 @@ async function look(here, { view, everyMs }) {
   }
 }
 
-const menu = (
-  /** @type {string} */ path,
-) => html`<details class="menu" ?open=${isWide.matches}>
+/** @param {string} path @returns {(place: Place) => boolean} */
+const isAt = (path) => (place) => `${path}/`.startsWith(`${place.path}/`);
+/** @param {Place} place */
+const isOffered = ({ changes }) => !changes || mayChange();
+/** @param {Place} place @param {boolean} isCurrent */
+const link = ({ path, search = "", title }, isCurrent) =>
+  html`<a href="#${path}${search}" aria-current=${isCurrent ? "page" : "false"}>${title}</a>`;
+
+/** @param {string} path */
+const menu = (path) => html`<details class="menu" ?open=${isWide.matches}>
   <summary>Menu</summary>
-  ${site.menu.map(
-    ({ title, places }) => html`<nav aria-label=${title}>
-      <p>${title}</p>
-      ${places.filter(({ changes }) => !changes || mayChange()).map(({ path: to, search = "", title }) => html`<a href="#${to}${search}" aria-current=${path === to || path.startsWith(`${to}/`) ? "page" : "false"}>${title}</a>`)}
-    </nav>`,
-  )}
+  <nav aria-label="Menu">${site.menu.map(({ title, places }) => {
+    const first = places.find(isOffered);
+    return first && link({ ...first, title }, places.some(isAt(path)));
+  })}</nav>
   ${site.references}
 </details>`;
+
+/** @param {string} path */
+function tabs(path) {
+  const entry = site.menu.find(({ places }) => places.some(isAt(path)));
+  const places = entry?.places.filter(isOffered) ?? [];
+  if (places.length < 2) return nothing;
+  return html`<nav aria-label=${entry?.title}>${places.map((one) => link(one, isAt(path)(one)))}</nav>`;
+}
 
 const state = () =>
   connection.lostAt === undefined
@@ -161,7 +176,7 @@ function draw() {
             ${site.login && html`<button @click=${site.login.end}>Log out</button>`}
           </header>
           ${menu(path)}
-          <main>${told} ${content}</main>`
+          <main>${tabs(path)} ${told} ${content}</main>`
       : html`<main>${told} ${site.login?.form()}</main>`,
     root,
   );

@@ -8,7 +8,7 @@ const ROUTE = "/deliveries";
 /** @param {{ query: Record<string, string> }} visit */
 export async function deliveries({ query }) {
   const { items, nextCursor } = await api("GET", `/ops/deliveries${queryOf(query)}`);
-  return html`<h1>Deliveries</h1>
+  return html`<h1>Stored messages</h1>
     <p class="hint">Channels without a provider store their messages here instead of sending them.</p>
     ${filter(ROUTE, query, [
       ["channel", "Channel"],
