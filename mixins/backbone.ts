@@ -157,6 +157,7 @@ export function createBackbone(
     onCommitted: (row) => {
       const db = database(service);
       activity.committed(db.databaseName, row);
+      if (!row.target) activity.traffic.add(service, "published", 1, row.eventType);
       if (isSharded(client)) void sendHint(db, row._id);
     },
     wakerOf: (lane, kind) => {

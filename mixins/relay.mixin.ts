@@ -2,6 +2,7 @@
 import type { Context, Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import { checkedAction } from "./contracts/schema/checked-action.ts";
+import { readFlow } from "./health/flow.ts";
 import { ProgressMonitor } from "./health/monitor.ts";
 import { readDatabases } from "./installation/databases.ts";
 import { retireService } from "./installation/record.ts";
@@ -46,6 +47,7 @@ export const relayMixin = (): Partial<ServiceSchema> =>
           return allQueues(this.broker.backbone);
         },
       },
+      flow: checkedAction(Type.Object({}), ({ self }) => readFlow(backboneOf(self))),
       installation: {
         visibility: "public",
         async handler(this: RelayService) {

@@ -19,9 +19,7 @@ export const DELIVERY_LIMIT = 20;
 export const DEAD_LETTER_LIMIT = 1_000;
 /** Receives dead letters that exceed the limit. It has no consumer; an alert informs the operators. */
 export const PARKED_QUEUE = "parked.dlq";
-/**
- * In the other queues, messages wait for a delay or for a person. `console/pages/sections.js` contains the same rule.
- */
+/** In the other queues, messages wait for a delay or for a person. */
 export const wantsConsumer = (queue: string): boolean =>
   !isParkedQueue(queue) && !queue.includes(".retry.");
 export const isParkedQueue = (queue: string): boolean =>

@@ -51,11 +51,12 @@ export class ConsumerMeter {
 
   /** A transaction was committed. @param since monotonic milliseconds */
   handled(works: readonly Work[], since: number): void {
-    const { metrics, clock, registry } = this.#backbone;
+    const { activity, metrics, clock, registry } = this.#backbone;
     const consumer = this.#consumer;
-    metrics.observe("consumer.transaction.seconds", (performance.now() - since) / 1000, {
-      consumer,
-    });
+    const tookMs = performance.now() - since;
+    metrics.observe("consumer.transaction.seconds", tookMs / 1000, { consumer });
+    activity.traffic.add(consumer, "handled", works.length);
+    activity.traffic.add(consumer, "handlingMs", works.length * tookMs);
     const now = clock().getTime();
     const ageOf = ({ event }: Work): number =>
       Math.max(0, now - event.timestamp.getTime()) / 1000;
@@ -86,6 +87,7 @@ export class ConsumerMeter {
   }
   failed(eventType: string): void {
     this.#failures++;
+    this.#backbone.activity.traffic.add(this.#consumer, "failed");
     const labels = { consumer: this.#consumer, event_type: eventType };
     this.#backbone.metrics.increment("consumer.attempts.failed.total", labels);
   }

@@ -4,6 +4,7 @@ import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Activity, WorkerReport } from "../util/process/activity.ts";
+import type { Rate } from "../util/process/traffic.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 
 export const REPORTS = "backbone.node_reports";
@@ -23,6 +24,8 @@ export interface NodeReport {
   at: Date;
   runsUntil: Date;
   workers: WorkerReport[];
+  /** Nodes before 1.4.0 leave it out. */
+  traffic?: Rate[];
   lacksRabbitmq: boolean;
   /** Not stored, but computed by the read. */
   isRunning?: boolean;
@@ -125,7 +128,7 @@ export class NodeReports {
 
   async #write(): Promise<void> {
     const workers = [...this.#activity.workers].flatMap((one) => one.report?.() ?? []);
-    const own = this.#describe();
+    const own = { ...this.#describe(), traffic: this.#activity.traffic.measure() };
     const times = {
       at: "$$NOW",
       runsUntil: { $add: ["$$NOW", GRACE_BEATS * this.#beatMs] },

@@ -68,6 +68,7 @@ function questionsTo(
       broker.backbone?.settings.hasAmqp
         ? allQueues(broker.backbone)
         : call("relay.queues", {}),
+    flow: () => call("relay.flow", {}),
     relays: () => outboxes.states(),
     republish: (params) =>
       outboxes.republish(params, broker.backbone?.clock() ?? new Date()),

@@ -99,6 +99,7 @@ export const OVERVIEW_PARTS = [
   "deadLetters",
   "sagas",
   "billing",
+  "flow",
 ] as const;
 export type OverviewPart = (typeof OVERVIEW_PARTS)[number];
 const Part = oneOf(...OVERVIEW_PARTS);

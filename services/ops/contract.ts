@@ -29,6 +29,7 @@ import { RetainedSchema, RetentionParams } from "#shared/operations/retention";
 import { RelayStatusSchema } from "../relay/contract.ts";
 import { clusterActions } from "./contract-cluster.ts";
 import { deliveryActions } from "./contract-deliveries.ts";
+import { flowActions } from "./contract-flow.ts";
 import { metrics } from "./contract-metrics.ts";
 import { selfCheckActions } from "./contract-self-check.ts";
 import { settings } from "./contract-settings.ts";
@@ -81,6 +82,7 @@ const start = (path: string): RestDef => ({
 const actions = {
   ...clusterActions,
   ...deliveryActions,
+  ...flowActions,
   ...selfCheckActions,
   listDeadLetters: action({
     summary: "List dead letters, newest first",

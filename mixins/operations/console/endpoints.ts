@@ -4,6 +4,7 @@ import { unescape as decode } from "node:querystring";
 /** Fixed paths come before those with a parameter in their place. */
 const ENDPOINTS = Object.entries({
   "GET /health": "health",
+  "GET /flow": "flow",
   "GET /queues": "queues",
   "GET /relays": "relays",
   "GET /stale-bindings": "listStaleBindings",

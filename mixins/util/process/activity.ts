@@ -1,4 +1,5 @@
 /** What a node does in the background, counted so that `settled()` can tell when it is idle. */
+import { Traffic } from "./traffic.ts";
 
 /** A running consumer or job runner. */
 export interface Worker {
@@ -50,6 +51,7 @@ export interface RowWatcher {
 
 export class Activity {
   readonly workers = new Set<Worker>();
+  readonly traffic = new Traffic();
   /** Outbox rows committed, messages received and jobs begun, since the start. */
   steps = 0;
   /** By service: messages sent to a retry queue, less those that came back. */

@@ -51,6 +51,7 @@ export function createOverview(
     samplers: {
       health: sampler("health", EVERY_MS),
       metrics: sampler("metrics", EVERY_MS),
+      flow: sampler("flow", EVERY_MS),
       queues: sampler("queues", DETAILS_EVERY_MS),
       relays: sampler("relays", DETAILS_EVERY_MS),
       deadLetters: sampler("deadLetters", DETAILS_EVERY_MS),

@@ -2,6 +2,7 @@ export * from "./bulk.ts";
 export * from "./checkup.ts";
 export * from "./dead-letters.ts";
 export * from "./failed-deliveries.ts";
+export * from "./flow.ts";
 export * from "./jobs.ts";
 export * from "./metrics.ts";
 export * from "./names.ts";

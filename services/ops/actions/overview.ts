@@ -4,6 +4,7 @@ import { OVERVIEW_PARTS, type OverviewPart } from "../contract-cluster.ts";
 
 const READ: Record<OverviewPart, (call: Call) => Promise<unknown>> = {
   metrics: (call) => call("ops.metrics", {}),
+  flow: (call) => call("ops.flow", {}),
   queues: (call) => call("ops.queues", {}),
   relays: (call) => call("ops.relays", {}),
   deadLetters: (call) => call("ops.groupDeadLetters", { status: "open" }),

@@ -43,6 +43,7 @@ export const opsRows: Record<string, Row> = {
   "ops.audit": { gets: ADMIN },
   "ops.retention": { gets: ADMIN },
   "ops.problems": { gets: ADMIN },
+  "ops.flow": { gets: ADMIN },
   "ops.queues": { gets: ADMIN },
   "ops.metrics": { gets: ADMIN },
   "ops.overview": { gets: ADMIN },

@@ -3,20 +3,21 @@ import { api, host } from "./client.js";
 import { html } from "./lit-html.js";
 import { BACKBONE_MENU, LIST_MS, PAGES } from "./pages.js";
 import { inParts } from "./parts.js";
-import { drawGroups, drawHealth, drawOutbox, drawQueues } from "./sections.js";
+import { drawFlow } from "./picture.js";
+import { drawGroups, drawHealth, drawOutbox } from "./sections.js";
 import { startConsole } from "./shell.js";
 import { bindings } from "./views/bindings.js";
 
 const PARTS = [
   { title: "State", path: "/health", draw: drawHealth },
+  { title: "Flow", path: "/flow", draw: drawFlow, everyMs: 5_000 },
   {
     title: "Dead letters by cause",
     path: "/dead-letters/groups?status=open",
     draw: drawGroups,
   },
-  { title: "Queues", path: "/queues", draw: drawQueues },
   { title: "Outboxes", path: "/relays", draw: drawOutbox },
-].map((part) => ({ ...part, load: () => api("GET", part.path), everyMs: LIST_MS }));
+].map((part) => ({ everyMs: LIST_MS, ...part, load: () => api("GET", part.path) }));
 
 /** @type {import("./shell.js").View} */
 const overview = (visit) =>

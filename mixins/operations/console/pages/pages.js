@@ -15,7 +15,7 @@ export const LIST_MS = 10_000;
 
 /** @satisfies {Record<string, import("./shell.js").Place>} */
 export const PAGES = {
-  queues: { path: "/queues", title: "Queues", view: queues, everyMs: LIST_MS },
+  queues: { path: "/queues", title: "Queues", view: queues },
   outboxes: { path: "/outboxes", title: "Outboxes", view: outboxes, everyMs: LIST_MS },
   jobs: { path: "/jobs", title: "Jobs and timers", view: jobs, everyMs: LIST_MS },
   deadLetters: {

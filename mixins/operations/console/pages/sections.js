@@ -13,16 +13,6 @@ import {
   when,
 } from "./ui.js";
 
-/**
- * Retry queues normally contain messages, so they do not indicate a problem. @param {{ name: string, messages: number |
- * null, consumers: number | null }} queue
- */
-const isNoteworthy = ({ name, messages, consumers }) =>
-  messages === null || messages > 0 || (consumers === 0 && !isKept(name));
-
-/** Messages wait in this queue for a delay or a person. @param {string} name */
-const isKept = (name) => name.includes(".retry.") || `.${name}`.endsWith(".parked.dlq");
-
 /** @param {any} state */
 export function drawHealth({
   status,
@@ -109,18 +99,6 @@ export function drawRelay({ relay }) {
   const { state, ...fields } = relay;
   return facts([["State", badge(state)], ...factsOf(fields)]);
 }
-
-/** @param {{ items: any[] }} queues */
-export const drawQueues = ({ items }, showsAll = false) =>
-  table(
-    showsAll ? items : items.filter(isNoteworthy),
-    [
-      ["Queue", (queue) => queue.name],
-      ["Messages", (queue) => queue.messages ?? "missing", "number"],
-      ["Consumers", (queue) => queue.consumers, "number"],
-    ],
-    `All ${items.length} queues are empty and have consumers.`,
-  );
 
 /**
  * The buttons of a failed row or job.

@@ -72,6 +72,7 @@ const TONES = {
     "unknown",
     "stuck",
     "differ",
+    "no consumer",
   ]),
 };
 

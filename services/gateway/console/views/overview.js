@@ -5,14 +5,8 @@ import { html } from "../lit-html.js";
 import { follow } from "../live.js";
 import { drawMinutes } from "../minutes.js";
 import { section } from "../parts.js";
-import {
-  drawGroups,
-  drawHealth,
-  drawOutbox,
-  drawQueues,
-  drawRelay,
-  tile,
-} from "../sections.js";
+import { drawFlow } from "../picture.js";
+import { drawGroups, drawHealth, drawOutbox, tile } from "../sections.js";
 import { hasBilling } from "../services.js";
 import { badge } from "../ui.js";
 
@@ -44,6 +38,7 @@ const troubles = (number, href) =>
 /** @type {Section[]} */
 const SECTIONS = [
   { title: "State", parts: ["health"], draw: drawHealth },
+  { title: "Flow", parts: ["flow"], draw: drawFlow },
   {
     title: "Needs action",
     parts: ["deadLetters", "sagas", ...(hasBilling ? ["billing"] : [])],
@@ -51,10 +46,11 @@ const SECTIONS = [
   },
   { title: "Dead letters by cause", parts: ["deadLetters"], draw: drawGroups },
   { title: "The last hour", parts: ["metrics"], draw: drawMinutes },
-  { title: "Queues", parts: ["queues"], draw: drawQueues },
-  { title: "Outbox", parts: ["relays"], draw: drawOutbox },
-  { title: "Relay", parts: ["relays"], draw: drawRelay },
+  { title: "Outboxes", parts: ["relays"], draw: drawOutbox },
 ];
+
+/** The stream always has `health`. */
+const ASKED = [...new Set(SECTIONS.slice(1).flatMap(({ parts }) => parts))];
 
 /** The last good value of each part in this tab. @type {Map<string, { value: unknown, at: number }>} */
 const latest = new Map();
@@ -93,6 +89,6 @@ export async function overview(visit) {
     if (value?.dependencies) hear("health", { value });
     else visit.show(page());
   };
-  void follow(visit, "/ops/overview", { hear, refused });
+  void follow(visit, `/ops/overview?parts=${ASKED.join(",")}`, { hear, refused });
   return page();
 }

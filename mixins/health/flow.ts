@@ -1,0 +1,108 @@
+/** Who publishes which events and who gets them, by the installation's record, with the figures of the last minute. */
+import { isWildcard } from "../amqp/names.ts";
+import { queueDepths } from "../amqp/queue-depths.ts";
+import type { Subscriber } from "../amqp/topology.ts";
+import type { Backbone } from "../backbone.ts";
+import { matchesAny } from "../consumer/handler.ts";
+import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
+import { readDatabases } from "../installation/databases.ts";
+import { MAX_TIME_MS } from "../mongo/client.ts";
+import { ownCollection } from "../mongo/own-collection.ts";
+import type { Figure, Rate } from "../util/process/traffic.ts";
+
+export type Flow = Awaited<ReturnType<typeof readFlow>>;
+
+const sum = (rates: readonly Rate[]): number =>
+  rates.reduce((all, { perMinute }) => all + perMinute, 0);
+const toSorted = (names: readonly string[]): string[] =>
+  [...new Set(names)].filter(Boolean).sort();
+
+/** @throws BrokerUnavailableError */
+export async function readFlow(backbone: Backbone) {
+  const { record, registry, settings } = backbone;
+  const [databases, reports] = await Promise.all([
+    readDatabases(backbone),
+    backbone.reports.read(),
+    record.refreshIfStale(),
+  ]);
+  const rates = reports.flatMap(({ traffic = [] }) => traffic);
+  const published = rates.filter(({ figure }) => figure === "published");
+  const consumers = record.subscribers
+    .filter(({ consumes }) => consumes.length > 0)
+    .sort((a, b) => a.service.localeCompare(b.service));
+  // Without contracts, a type is known once it has been published or a queue is bound for it.
+  const types = toSorted([
+    ...registry.contracts.flatMap(({ events }) => Object.keys(events)),
+    ...published.map(({ eventType }) => eventType),
+    ...consumers.flatMap(({ consumes }) => consumes.filter((one) => !isWildcard(one))),
+  ]).filter(
+    (type) => !registry.omitted.some(({ events }) => Object.hasOwn(events, type)),
+  );
+  const mayPublish = (service: string): boolean => {
+    const events = registry.contract(service)?.events;
+    return !events || Object.keys(events).length > 0;
+  };
+  return {
+    exchange: settings.exchange,
+    publishers: toSorted([...databases.keys()].filter(mayPublish)).map((service) => ({
+      service,
+      perMinute: sum(published.filter((rate) => rate.service === service)),
+    })),
+    events: types.map((eventType) => {
+      const own = published.filter((rate) => rate.eventType === eventType);
+      const owner = registry.event(eventType)?.owner ?? "";
+      return {
+        eventType,
+        publishers: toSorted([owner, ...own.map(({ service }) => service)]),
+        consumers: consumers.flatMap(({ service, consumes }) =>
+          matchesAny(consumes, eventType) ? service : [],
+        ),
+        perMinute: sum(own),
+      };
+    }),
+    queues: await readQueues(backbone, consumers, databases, rates),
+  };
+}
+
+async function readQueues(
+  backbone: Backbone,
+  consumers: readonly Subscriber[],
+  databases: ReadonlyMap<string, string>,
+  rates: readonly Rate[],
+) {
+  const { client, connection, declarations, heldMessages, settings } = backbone;
+  const { main, retry } = settings.queues;
+  const listRetryQueues = (service: string): string[] =>
+    toSorted(declarations.listDelays(service).map((delay) => retry(service, delay)));
+  const names = consumers.flatMap(({ service }) => [
+    main(service),
+    ...listRetryQueues(service),
+  ]);
+  const depths = await queueDepths(connection, names, heldMessages);
+  const countMessages = (queues: string[]): number =>
+    depths
+      .filter(({ name }) => queues.includes(name))
+      .reduce((all, { messages }) => all + (messages ?? 0), 0);
+  const read = async ({ service, consumes }: Subscriber) => {
+    const rate = (figure: Figure): number =>
+      sum(rates.filter((one) => one.service === service && one.figure === figure));
+    const name = main(service);
+    const db = client.db(databases.get(service) ?? settings.databaseOf(service));
+    return {
+      service,
+      name,
+      bindings: [...consumes],
+      consumers: depths.find((queue) => queue.name === name)?.consumers ?? 0,
+      waiting: countMessages([name]),
+      retrying: countMessages(listRetryQueues(service)),
+      perMinute: rate("handled"),
+      failuresPerMinute: rate("failed"),
+      handlingMs: rate("handled") > 0 ? rate("handlingMs") / rate("handled") : null,
+      deadLetters: await ownCollection(db, DEAD_LETTERS).countDocuments(
+        { consumer: service, status: "open" },
+        { maxTimeMS: MAX_TIME_MS },
+      ),
+    };
+  };
+  return Promise.all(consumers.map(read));
+}

@@ -1,0 +1,43 @@
+/** The flow of events through the installation. */
+import Type from "typebox";
+import { action } from "#shared/contract";
+import { nullable } from "#shared/fields";
+
+const Names = Type.Array(Type.String());
+const perMinute = Type.Number({ description: "Events in the last minute." });
+
+const Queue = Type.Object({
+  service: Type.String(),
+  name: Type.String(),
+  bindings: Names,
+  consumers: Type.Integer(),
+  waiting: Type.Integer(),
+  retrying: Type.Integer({ description: "Events in its retry queues." }),
+  perMinute,
+  failuresPerMinute: Type.Number(),
+  handlingMs: nullable(Type.Number({ description: "Mean time of a transaction." })),
+  deadLetters: Type.Integer({ description: "Open ones." }),
+});
+
+export const flowActions = {
+  flow: action({
+    summary:
+      "Show who publishes and who gets each event type, and each queue's rate, depth and processing time",
+    access: "observer",
+    params: {},
+    result: Type.Object({
+      exchange: Type.String(),
+      publishers: Type.Array(Type.Object({ service: Type.String(), perMinute })),
+      events: Type.Array(
+        Type.Object({
+          eventType: Type.String(),
+          publishers: Names,
+          consumers: Names,
+          perMinute,
+        }),
+      ),
+      queues: Type.Array(Queue),
+    }),
+    rest: { method: "GET", path: "/ops/flow" },
+  }),
+};
