@@ -23,9 +23,9 @@ export const onlyWatch = (broker: ServiceBroker): void => void watching.add(brok
 /** The library's questions to the whole cluster are the actions of ops with the same names. */
 export const askOf =
   (broker: ServiceBroker): Ask =>
-  (name, params = {}) =>
+  (name, params = {}, meta = {}) =>
     broker.call(name.includes(".") ? name : `ops.${name}`, params, {
-      meta: { actor: operator(watching.has(broker) ? "observer" : "admin") },
+      meta: { ...meta, actor: operator(watching.has(broker) ? "observer" : "admin") },
     });
 
 export const replCommand = (def: CommandDef): ReplCommand => commandOf(def, askOf);

@@ -1,6 +1,14 @@
 /** Our commands for the Moleculer REPL (`npm run repl`): `repl(broker, { customCommands: commands })`. */
 
-import { jobs, outbox, queues, type ReplCommand, relay } from "#backbone/repl";
+import {
+  eventTypes,
+  jobs,
+  outbox,
+  queues,
+  type ReplCommand,
+  relay,
+  retire,
+} from "#backbone/repl";
 import { billing } from "./billing.ts";
 import { replCommand } from "./command.ts";
 import { deliveries } from "./deliveries.ts";
@@ -19,6 +27,7 @@ export const commands: ReplCommand[] = [
   dlq,
   deliveries,
   event,
+  replCommand(eventTypes),
   user,
   billing,
   market,
@@ -26,4 +35,5 @@ export const commands: ReplCommand[] = [
   retention,
   replCommand(jobs),
   health,
+  replCommand(retire),
 ];

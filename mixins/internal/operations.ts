@@ -59,7 +59,6 @@ export {
 } from "../dead-letters/fields.ts";
 export { readable } from "../dead-letters/incoming.ts";
 export { DeadLetterOperations } from "../dead-letters/operations.ts";
-export type { Flow } from "../health/flow.ts";
 export { checkHealth, type Health } from "../health/health.ts";
 export { TOO_MANY_FAILURES } from "../health/jobs.ts";
 export { classify, type Problem } from "../health/problem.ts";

@@ -22,6 +22,7 @@ export {
 export { type ReplOptions, replCommands } from "../operations/repl/commands.ts";
 export { complete } from "../operations/repl/complete.ts";
 export { type BulkCommands, dlqWith, type Many } from "../operations/repl/dlq.ts";
+export { eventTypes, retire } from "../operations/repl/installation.ts";
 export { jobs } from "../operations/repl/jobs.ts";
 export { outbox } from "../operations/repl/outbox.ts";
 export { queues } from "../operations/repl/queues.ts";

@@ -12,6 +12,8 @@ import { type AskService, ClusterOutboxes } from "./outboxes.ts";
 /** In milliseconds. By default, Moleculer would wait for ever for a node that hangs. */
 const PATIENCE_MS = 30_000;
 
+const OF_RELAY = ["flow", "retire"];
+
 type Call = (action: string, params: object) => Promise<unknown>;
 
 /**
@@ -68,7 +70,6 @@ function questionsTo(
       broker.backbone?.settings.hasAmqp
         ? allQueues(broker.backbone)
         : call("relay.queues", {}),
-    flow: () => call("relay.flow", {}),
     relays: () => outboxes.states(),
     republish: (params) =>
       outboxes.republish(params, broker.backbone?.clock() ?? new Date()),
@@ -94,11 +95,12 @@ function questionsTo(
 export function askCluster(
   broker: ServiceBroker,
   meta: object,
-): <R>(name: string, params?: object) => Promise<R> {
-  const call = callWith(broker, meta);
-  return async (name, params = {}) => {
+): <R>(name: string, params?: object, more?: object) => Promise<R> {
+  return async (name, params = {}, more = {}) => {
+    const call = callWith(broker, { ...meta, ...more });
     const question = questionsTo(broker, call)[name];
     if (question) return question(params as never) as never;
+    if (OF_RELAY.includes(name)) return call(`relay.${name}`, params) as never;
     if (name.includes(".")) return call(name, params) as never;
     const [service] = servicesWith(broker, "listBulkLetters").values();
     if (!service)

@@ -40,4 +40,10 @@ export const flowActions = {
     }),
     rest: { method: "GET", path: "/ops/flow" },
   }),
+  retire: action({
+    summary: "Take a service that is gone for good out of the installation's record",
+    access: "admin",
+    params: { service: Type.String() },
+    result: Type.Object({ retired: Type.Boolean() }),
+  }),
 };

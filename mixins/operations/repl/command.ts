@@ -49,7 +49,7 @@ export interface Output {
 }
 
 /** Calls an action, or asks a question to the whole cluster, whose name has no dot. */
-export type Ask = (action: string, params?: object) => Promise<never>;
+export type Ask = (action: string, params?: object, meta?: object) => Promise<never>;
 
 /** A mistake in the command line, shown without further details. */
 export class UsageError extends Error {}

@@ -2,6 +2,7 @@ import { askCluster } from "../ask.ts";
 import { bulkCommands } from "./bulk.ts";
 import { commandOf, operatorId, type ReplCommand } from "./command.ts";
 import { dlqWith } from "./dlq.ts";
+import { eventTypes, retire } from "./installation.ts";
 import { jobs } from "./jobs.ts";
 import { outbox } from "./outbox.ts";
 import { queues } from "./queues.ts";
@@ -15,11 +16,11 @@ export interface ReplOptions {
 }
 
 /**
- * `outbox`, `relay`, `queues`, `dlq` and `jobs`. The node needs no backbone of its own.
+ * `outbox`, `queues`, `dlq`, `jobs` and the other commands for operators. The node needs no backbone of its own.
  * @example new ServiceBroker({ replOptions: { customCommands: replCommands() } })
  */
 export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =>
-  [outbox, relay, queues, dlqWith(bulkCommands), jobs].map((def) =>
+  [outbox, relay, queues, dlqWith(bulkCommands), jobs, eventTypes, retire].map((def) =>
     commandOf(
       def,
       (broker) => askCluster(broker, meta ?? { user: { id: operatorId() } }),

@@ -20,6 +20,7 @@ import {
   shownLetter,
   shownList,
 } from "./dlq-views.ts";
+import { editField } from "./edit-field.ts";
 
 type Verb = (ask: Ask, args: Arguments) => Promise<Output>;
 
@@ -86,10 +87,12 @@ const verbsWith = (bulk?: BulkCommands): Record<string, Verb> => ({
       payload: jsonOption(args, "payload"),
       body: jsonOption(args, "body"),
     });
-    if (Object.keys(change).length !== 1)
+    const isOneField = args.options.field !== undefined;
+    if (Object.keys(change).length !== (isOneField ? 0 : 1))
       throw new UsageError(
-        "dlq edit needs --payload (or --body, if the body has no readable envelope).",
+        "dlq edit needs --payload (or --body, if the body has no readable envelope), or else --field with --value.",
       );
+    if (isOneField) return editField(ask, idOf(args), args);
     return asked(ask("editDeadLetter", { id: idOf(args), ...change }), shownLetter);
   },
   "dry-run": (ask, args) =>
@@ -151,6 +154,9 @@ export const dlqWith = (bulk?: BulkCommands): CommandDef => ({
     },
     { option: "--limit <n>", description: "Maximum number" },
     { option: "--cursor <cursor>", description: "Cursor of the page" },
+    { option: "--field <path>", description: "edit: one field, such as items.0.sku" },
+    { option: "--value <text>", description: "edit: its new text" },
+    { option: "--json-value <json>", description: "edit: its new number, or other JSON" },
     {
       option: "--payload <json>",
       description: "edit: the complete new payload",

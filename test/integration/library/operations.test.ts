@@ -106,6 +106,22 @@ it("replays the letters of a consumer in the operator's name, and pauses while t
     waitFor(async () => fits(await api(path)), { message: path });
   await until("/dead-letters/count", ({ count }) => count === 3);
   expect(await api("/health")).toMatchObject({ status: "ready" });
+  await broker.backbone.reports.beat();
+  expect(await api("/flow")).toMatchObject({
+    publishers: expect.arrayContaining([{ service: "orders", perMinute: 3 }]),
+    events: [
+      { eventType: "order.placed", publishers: ["orders"], consumers: ["shipping"] },
+    ],
+    queues: [
+      {
+        name: "own.shipping.q",
+        consumers: 1,
+        waiting: 0,
+        handlingMs: null,
+        deadLetters: 3,
+      },
+    ],
+  });
   const { id } = await api("/replays", { filter: { consumer: "shipping" }, canary: 1 });
   await until(`/replays/${id}`, ({ pausedBy }) => pausedBy === "system:operations");
   isBroken = false;

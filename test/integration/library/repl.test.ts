@@ -58,7 +58,7 @@ async function typed(line, options = {}, { on = shell, meta = undefined } = {}) 
   };
   await replCommands({ print, meta })
     .find(({ completable }) => completable.name === name)
-    .action(on, { options, verb: first, service: first, id });
+    .action(on, { options, verb: first, service: first, pattern: first, id, kind: id });
   return printed;
 }
 const json = async (line, options = {}) =>
@@ -104,6 +104,50 @@ describe("the REPL of a cluster with only the library", () => {
     expect((await json("dlq groups")).items).toMatchObject([{ count: 1 }, { count: 1 }]);
   });
 
+  it("changes one field of a letter, and keeps text as text", async () => {
+    const id = await idOf("gift_wrap");
+    const edit = (options) => typed(`dlq edit ${id}`, options);
+    await edit({ field: "lines", jsonValue: '[{"count":1,"note":"a"}]' });
+    await edit({ field: "lines.0.count", jsonValue: "2" });
+    expect(await edit({ field: "lines.0.note", value: "007" })).toContain(
+      'lines.0.note was "a", and is "007" now.',
+    );
+    for (const [options, told] of [
+      [{ field: "lines.0.count", value: "3" }, "needs --json-value"],
+      [{ field: "lines.0.count", jsonValue: "three" }, "must be JSON"],
+      [{ field: "lines.1", jsonValue: "{}" }, "no place for lines.1"],
+      [{ field: "__proto__.sku", value: "x" }, "no place"],
+      [{ field: "sku.size", value: "x" }, "no place"],
+      [{ field: "sku" }, "either --value or --json-value"],
+      [{ field: "sku", value: "x", payload: "{}" }, "or else --field"],
+    ])
+      expect(await edit(options)).toContain(told);
+    expect((await json(`dlq show ${id}`)).payload).toEqual({
+      sku: "bad",
+      lines: [{ count: 2, note: "007" }],
+    });
+  });
+
+  it("loses neither of two simultaneous changes in silence", async () => {
+    const id = await idOf("gift_wrap");
+    const told = await Promise.all(
+      ["a", "b"].map((field) => typed(`dlq edit ${id}`, { field, value: "x" })),
+    );
+    const { payload } = await json(`dlq show ${id}`);
+    expect(told.map((text) => !text.startsWith("Error"))).toEqual([
+      "a" in payload,
+      "b" in payload,
+    ]);
+  });
+
+  it("lists the event types with their publishers and consumers", async () => {
+    await main.backbone.reports.beat();
+    expect(await typed("event-types order.*")).toMatch(
+      /^order\.placed +\d +orders +gift_wrap shipping$/m,
+    );
+    expect(await typed("event-types order")).toContain("No event type matches order.");
+  });
+
   it("corrects and replays a letter", async () => {
     const id = await idOf("shipping");
     expect(await typed(`dlq show ${id}`)).toContain("No such article.");
@@ -127,6 +171,8 @@ describe("the REPL of a cluster with only the library", () => {
   it.each([
     ["dlq show", {}, "dlq show needs the id of a dead letter"],
     ["dlq replay", { consumer: "shipping" }, "operationsService()"],
+    ["retire shipping", {}, "A node still runs shipping"],
+    ["retire shiping", {}, "The record has no service named shiping."],
     ["dlq burn", {}, "dlq has no verb burn"],
     ["dlq list", { consumer: "orders" }, "A consumer named orders was not found."],
     ["dlq list", { status: "lost" }, "/status"],

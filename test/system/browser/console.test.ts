@@ -61,20 +61,20 @@ describeInChromium("in Chromium", () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
     const part = (name: string) =>
       page.locator("section").filter({ has: page.getByRole("heading", { name }) });
-    await part("Queues").getByText("have consumers").waitFor();
+    await part("Flow").getByRole("link", { name: "tickets.q" }).waitFor();
     const hung = mock.method(
       broker.backbone.connection,
       "createChannel",
       () => new Promise(() => {}),
     );
     const detail = "RabbitMQ did not respond within 3 seconds.";
-    await part("Queues").getByRole("alert").filter({ hasText: detail }).waitFor();
-    await part("Queues").getByText("have consumers").waitFor();
-    expect(await part("Queues").textContent()).toMatch(/Data from \d+ s ago:/);
-    expect(await part("Relay").textContent()).toMatch(/Holder.*Epoch.*Published/s);
+    await part("Flow").getByRole("alert").filter({ hasText: detail }).waitFor();
+    await part("Flow").getByRole("link", { name: "tickets.q" }).waitFor();
+    expect(await part("Flow").textContent()).toMatch(/Data from \d+ s ago:/);
+    expect(await part("Outboxes").textContent()).toMatch(/are published|Pending/);
     expect(await page.getByRole("alert").count()).toBe(1);
     hung.mock.restore();
-    await part("Queues").getByRole("alert").waitFor({ state: "detached" });
+    await part("Flow").getByRole("alert").waitFor({ state: "detached" });
     expect(faults).toEqual([]);
   });
 
@@ -95,8 +95,8 @@ describeInChromium("in Chromium", () => {
     const closes = (step: () => Promise<unknown>) =>
       Promise.all([page.waitForEvent("requestfailed"), step()]);
     const opens = (step: () => Promise<unknown>) =>
-      Promise.all([page.waitForResponse("**/ops/overview"), step()]);
-    await page.getByText("have consumers").waitFor();
+      Promise.all([page.waitForResponse("**/ops/overview?*"), step()]);
+    await page.getByRole("link", { name: "tickets.q" }).waitFor();
     expect(asked.filter((path) => /ops|health/.test(path))).toEqual([
       "/api/v1/ops/overview",
     ]);
@@ -113,12 +113,12 @@ describeInChromium("in Chromium", () => {
   it("the overview shows the state even while its stream is refused", async () => {
     const json = { detail: "No token can be checked." };
     const page = await logIn(ADMIN.email, ADMIN.password, (opened) =>
-      opened.route("**/ops/overview", (route) => route.fulfill({ status: 503, json })),
+      opened.route("**/ops/overview?*", (route) => route.fulfill({ status: 503, json })),
     );
     await page.getByText(json.detail).first().waitFor();
     await page.getByText("MongoDB").waitFor();
     await page.unrouteAll();
-    await page.getByText("have consumers").waitFor();
+    await page.getByRole("link", { name: "tickets.q" }).waitFor();
     expect(faults).toEqual([]);
   });
 
