@@ -55,10 +55,15 @@ async function save(page: Page, name: string, quality = 70): Promise<void> {
   say(`written: ${file}`);
 }
 
-/** Goes the whole way of the demo's failing event, to its history. */
+/** Goes the whole way of the demo's failing event, to its history, and takes the picture of the flow on the way. */
 async function replayFailingEvent(page: Page, url: string): Promise<void> {
   await page.goto(`${url}/console?demo#/failing-event`);
   await page.getByRole("link", { name: "the dead letter" }).click({ timeout: 60_000 });
+  const overview = await page.context().newPage();
+  await overview.setViewportSize({ width: 1440, height: 850 });
+  await overview.goto(`${url}/console`);
+  await overview.getByRole("link", { name: /^[1-9]\d* dead letter/ }).waitFor();
+  await save(overview, "console-flow", 100);
   const payload = page.getByLabel("Payload");
   await payload.fill((await payload.inputValue()).replace(".con", ".com"));
   await page.getByRole("button", { name: "Save the change" }).click();
@@ -103,7 +108,8 @@ run(async () => {
       await save(page, `portal-${name}`);
     }
     if (isWanted("failing-event")) {
-      const page = await browser.newPage({ viewport: { width: 1200, height: 1290 } });
+      const tabs = await browser.newContext({ viewport: { width: 1200, height: 1400 } });
+      const page = await tabs.newPage();
       await replayFailingEvent(page, url);
       // Its small marks would lose their colours.
       await save(page, "console-failing-event", 100);

@@ -456,6 +456,7 @@ describe.each(apps)("the example applications with the $name peers", (app) => {
     page.on("dialog", (dialog) => dialog.accept());
     await page.goto(`${url}/console`);
     for (const [name, text] of [
+      ["Overview", "2 dead letters"],
       ["Queues", "topics.retry.1s"],
       ["Outboxes", "replies"],
       ["Stale bindings", "Remove the bindings"],

@@ -136,6 +136,25 @@ describeInChromium("in Chromium", () => {
     faults.length = 0;
   });
 
+  it("the picture shows who gets an event type, also as a table, and leads to a queue", async () => {
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    await page.getByLabel("Event type").selectOption("ticket.closed");
+    await page.getByText("Goes to analytics, integrations.").waitFor();
+    expect(await page.locator("li.chosen").allInnerTexts()).toEqual(
+      [/^tickets/, /^analytics\.q/, /^integrations\.q/].map((start) =>
+        expect.stringMatching(start),
+      ),
+    );
+    await page.getByText("The queues as a table").click();
+    await page
+      .getByRole("row", { name: /^search\.q 1 / })
+      .getByText("search.q")
+      .click();
+    await page.getByRole("heading", { name: "The queue of search" }).waitFor();
+    await page.getByText(/It is bound for .*ticket\.created/).waitFor();
+    expect(faults).toEqual([]);
+  });
+
   it("whatever has an id is found from every page", async () => {
     const { buildingId, unitId } = await rest.newBuilding(admin, "Elm");
     const page = await logIn(ADMIN.email, ADMIN.password);

@@ -174,6 +174,7 @@ describeInChromium("in Chromium", () => {
         "",
         "dead-letters",
         "bulk",
+        "queues",
         "events",
         "billing",
         "sagas",

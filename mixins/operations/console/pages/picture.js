@@ -54,7 +54,7 @@ const drawQueue = (queue, state) => html`<li class=${state}>
     <small class=${queue.waiting ? "notice" : ""}>${short.format(queue.waiting)} waiting</small>
     <small>${rate(queue.perMinute)}</small> <small>${time(queue.handlingMs)}</small>
   </a>
-  <a class="box letters ${queue.deadLetters ? "bad" : ""}" href=${linkLetters(queue)}
+  <a class="box letters ${queue.deadLetters ? "filled" : ""}" href=${linkLetters(queue)}
     title=${queue.name.replace(/q$/, "dlq")}>${count(queue.deadLetters, "dead letter")}</a>
 </li>`;
 
