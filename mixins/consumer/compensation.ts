@@ -42,7 +42,7 @@ async function compensate(
 ): Promise<void> {
   const letters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
   const letter = await letters.findOne({ _id: id });
-  if (!letter || letter.status === "resolved") return;
+  if (!letter || letter.status === "resolved" || letter.compensatedAt) return;
   const keys = listKeys(letter);
   if ((await ownCollection(tx, INBOX).idsAmong(keys)).size > 0) return;
   if (letter.status === "replaying")

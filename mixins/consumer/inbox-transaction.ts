@@ -93,9 +93,14 @@ async function transact<W extends Handled>(
   abort: AbortController,
 ): Promise<void> {
   const { backbone, db, service } = context;
-  const copies = works.flatMap(({ event: { eventId }, state: { episode }, handler }) =>
+  const copies = works.flatMap(({ event, state, handler, delivery }) =>
     handler
-      ? { eventId, episode, isCompensated: handler.onDeadLetter !== undefined }
+      ? {
+          eventId: event.eventId,
+          episode: state.episode,
+          isCompensated: handler.onDeadLetter !== undefined,
+          content: delivery?.message.content,
+        }
       : [],
   );
   const committed = await withTransaction(
@@ -105,7 +110,7 @@ async function transact<W extends Handled>(
       const entries = works.map((work) => inboxEntry(context, work, attempt(work), now));
       claim(db, run, entries);
       if (claims !== "last") await bookkeeping("The inbox's claim", run.attempt.send());
-      await refuseClosed(db, service, copies);
+      await refuseClosed(db, service, copies, backbone.registry);
       const handled =
         claims === "only"
           ? works.map((work) => ({ ...work, handler: undefined }))

@@ -4,7 +4,9 @@ import type { Refusal } from "../amqp/envelope.ts";
 import { CopyRefusedError } from "../amqp/send-copy.ts";
 import type { Delivery } from "../amqp/subscription.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { LetterClosed } from "../dead-letters/closed.ts";
+import { LetterClosed, recordDropped } from "../dead-letters/closed.ts";
+import type { DeadLetter } from "../dead-letters/dead-letter.ts";
+import { EventClosedError } from "../dead-letters/errors.ts";
 import { doneOf, isAlreadyDone } from "../idempotency/inbox.ts";
 import {
   BookkeepingError,
@@ -162,7 +164,9 @@ export class Attempts {
       await this.#transaction([work], () => attempt);
       return { kind: "done" };
     } catch (error) {
-      if (error instanceof LetterClosed) return { kind: "duplicate" };
+      if (error instanceof LetterClosed) return this.#drop(work, error.letter);
+      if (error instanceof EventClosedError)
+        return { kind: "failed", error, isFinal: true };
       if (isAlreadyDone(error, this.#options.context.db)) {
         if ((await this.#notDone([work])).length === 0) return { kind: "duplicate" };
         // The entry has not reached a majority, and may still be rolled back.
@@ -177,6 +181,16 @@ export class Attempts {
         throw error;
       return { kind: "failed", error };
     }
+  }
+
+  async #drop({ event }: Work, letter: DeadLetter): Promise<AttemptResult> {
+    const { context, logger } = this.#options;
+    const recording = recordDropped(context.db, letter, context.backbone.clock());
+    await bookkeeping("The audit of dead letters", recording);
+    logger.info(
+      `${context.service}: dropped a copy of ${event.eventType} ${event.eventId}, whose dead letter is closed.`,
+    );
+    return { kind: "duplicate" };
   }
 
   async #transaction(

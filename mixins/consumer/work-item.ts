@@ -25,6 +25,7 @@ export interface Work extends Candidate {
 /** What its transaction needs of it. */
 export type Handled = Pick<Work, "event" | "handler" | "span"> & {
   readonly state: Pick<DeliveryState, "episode">;
+  readonly delivery?: Delivery;
 };
 
 export interface WorkContext {

@@ -26,6 +26,7 @@ export const Step = oneOf(
   "resolved",
   "discarded",
   "restored",
+  "dropped",
 );
 const target = { id: DeadLetterId };
 

@@ -15,6 +15,8 @@ import { openTx } from "../outbox/tx.ts";
 import { continueCause } from "../telemetry/propagation.ts";
 import { archiveDecision } from "./archive.ts";
 import { storedForm, writeChunks } from "./body.ts";
+import { recordDropped } from "./closed.ts";
+import { compareBody, listBodyHashes } from "./compare-body.ts";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
@@ -68,9 +70,9 @@ export async function archiveBatch(
       // Sequential, because the batch may contain two copies of one event.
       for (const one of letters) {
         const letter = await withoutErased(db, session, one, backbone.registry, now);
-        const outcome = await archiveOne(db, session, letter, now);
+        const { outcome, isNew } = await archiveOne(archive, session, letter, now);
         counts[outcome]++;
-        if (outcome === "archived" && isCompensated?.(one.eventType))
+        if (isNew && isCompensated?.(one.eventType))
           hooks.push(await scheduleCompensation(archive, one, run));
       }
       return { counts, hooks };
@@ -97,12 +99,13 @@ async function scheduleCompensation(
   return committed;
 }
 
+/** `isNew`: this body has failed for the first time, and nothing has compensated for the event. */
 async function archiveOne(
-  db: Db,
+  { db, backbone }: Archive,
   session: ClientSession,
   incoming: Incoming,
   now: Date,
-): Promise<keyof ArchiveCounts> {
+): Promise<{ outcome: keyof ArchiveCounts; isNew?: boolean }> {
   const letters = ownCollection<DeadLetter>(db, DEAD_LETTERS);
   const existing = await letters.findOne({ _id: incoming.id }, { session });
   const keys = [{ ...incoming, replayedAs: [] }, ...(existing ? [existing] : [])].flatMap(
@@ -110,20 +113,43 @@ async function archiveOne(
   );
   const inbox = ownCollection<InboxEntry>(db, INBOX);
   const done = (await inbox.findOne({ _id: { $in: keys } }, { session })) !== null;
+  const isCorrected =
+    existing !== null && (await isCorrection(db, existing, incoming, backbone.registry));
   const decision = archiveDecision(
     existing,
     done,
     incoming,
     storedForm(incoming.content),
     now,
+    isCorrected,
   );
-  if (decision.kind === "drop") return decision.because === "done" ? "dropped" : "known";
+  if (decision.kind === "drop") {
+    if (existing?.status === "discarded" && !done)
+      await recordDropped(db, existing, now, session);
+    return { outcome: done ? "dropped" : "known" };
+  }
   const { document, audit, kind } = decision;
+  if (existing && isCorrected)
+    document.earlierBodies = await listBodyHashes(db, existing);
   if (kind === "insert") await letters.insertOne(document, { session });
   else await letters.replaceOne({ _id: document._id }, document, { session });
   await writeChunks(db, session, document._id, incoming.content);
   await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(audit, { session });
-  return kind === "insert" ? "archived" : "reopened";
+  return kind === "insert"
+    ? { outcome: "archived", isNew: true }
+    : { outcome: "reopened", isNew: isCorrected && !existing?.compensatedAt };
+}
+
+/** In doubt, a closed letter is opened again, and an open one keeps the operator's edit. */
+async function isCorrection(
+  db: Db,
+  letter: DeadLetter,
+  { content }: Incoming,
+  registry: Registry,
+): Promise<boolean> {
+  const likeness = await compareBody(db, letter, content, registry);
+  const isClosed = letter.status === "discarded" || letter.compensatedAt !== undefined;
+  return likeness === "other" || (likeness === "unknown" && isClosed);
 }
 
 /** A copy may arrive after the person's account was deleted, or during the deletion. */

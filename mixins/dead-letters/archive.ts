@@ -14,6 +14,7 @@ export type Stored = Pick<DeadLetter, "body" | "bodyEncoding" | "bytes">;
 /**
  * @param existing the document of this consumer and event, or null
  * @param done the event is in the inbox, so it was handled
+ * @param isCorrected its body is none that the existing letter has had
  */
 export function archiveDecision(
   existing: DeadLetter | null,
@@ -21,6 +22,7 @@ export function archiveDecision(
   incoming: Incoming,
   stored: Stored,
   now: Date,
+  isCorrected = false,
 ): ArchiveDecision {
   if (done) return { kind: "drop", because: "done" };
   if (!existing)
@@ -32,7 +34,7 @@ export function archiveDecision(
   const isReplay =
     existing.status === "replaying" && incoming.episode >= existing.episode;
   // A second copy of an archived retry cycle, after a crash between write and ack or a duplicate message.
-  if (!isReplay && incoming.episode <= existing.episode)
+  if (!isReplay && !isCorrected && incoming.episode <= existing.episode)
     return { kind: "drop", because: "known" };
   return {
     kind: "reopen",
@@ -72,6 +74,8 @@ function reopened(
   return {
     ...existing,
     ...failureOf(incoming, now),
+    // A correction arrives in the first retry cycle, and must not make an old replay count again.
+    episode: Math.max(existing.episode, incoming.episode),
     fingerprint: fingerprintOf(existing.consumer, incoming.code, existing.eventType),
     ...stored,
     status: "open",

@@ -67,6 +67,8 @@ export interface DeadLetter {
   bodyEncoding: "utf8" | "base64" | "chunks";
   bytes: number;
   edited: boolean;
+  /** Hashes of the bodies that an edit or another arrival has replaced. */
+  earlierBodies?: string[];
   /** AMQP properties and headers as received, converted to plain JSON. */
   properties: Record<string, unknown>;
   attempts: number;
@@ -98,7 +100,9 @@ export type DeadLetterStep =
   | "replayed"
   | "resolved"
   | "discarded"
-  | "restored";
+  | "restored"
+  /** A copy of its event has arrived after the letter was closed. It is the only step that changes nothing. */
+  | "dropped";
 
 export interface AuditEntry {
   /** UUIDv7, which orders the steps across services. */

@@ -70,3 +70,8 @@ export const SentMeanwhileError = conflict(
   "DEAD_LETTER_SENT_MEANWHILE",
   "It has been replayed since it was selected, and has failed again. Select it again to replay it once more.",
 );
+/** The event has not run. Its dead letter is open again, with the new body. */
+export const EventClosedError = conflict(
+  "DEAD_LETTER_CLOSED",
+  "The event has arrived with another body, after its dead letter was compensated, or edited and discarded; remedy: replay the letter if this body shall take effect.",
+);

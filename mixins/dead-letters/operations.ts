@@ -6,6 +6,7 @@ import { contentOf, storedForm } from "./body.ts";
 import { bulk, count, freeze, select, statuses, tally } from "./bulk.ts";
 import { changeLetter, type Decide, type Operator } from "./change.ts";
 import { outlastLooks } from "./closed.ts";
+import { listBodyHashes } from "./compare-body.ts";
 import { dryRun } from "./dry-run.ts";
 import { decideEdit, type Edit } from "./edit.ts";
 import { EditRefusedError } from "./errors.ts";
@@ -57,6 +58,7 @@ export class DeadLetterOperations {
       const set = {
         ...storedForm(Buffer.from(edited.body)),
         edited: true,
+        earlierBodies: await listBodyHashes(db, letter),
         eventType,
         ...tenant,
         replayedAs: [...letter.replayedAs, ...repaired],

@@ -73,7 +73,8 @@ export async function readConsumer(
     ),
   );
   const { effects, leaves } = await effectsOf(name, db, rows);
-  const audited = Map.groupBy(audit ?? [], ({ deadLetterId }) => deadLetterId as string);
+  const changes = (audit ?? []).filter(({ step }) => step !== "dropped");
+  const audited = Map.groupBy(changes, ({ deadLetterId }) => deadLetterId as string);
   return {
     name,
     patterns,

@@ -5,7 +5,15 @@ import { html } from "../lit-html.js";
 import { detailOf, filter, gaps, older, table, when } from "../ui.js";
 
 const ROUTE = "/audit";
-const STEPS = ["archived", "edited", "replayed", "resolved", "discarded", "restored"];
+const STEPS = [
+  "archived",
+  "edited",
+  "replayed",
+  "resolved",
+  "discarded",
+  "restored",
+  "dropped",
+];
 
 /** @param {{ query: Record<string, string> }} visit */
 export async function audit({ query }) {

@@ -1,0 +1,118 @@
+/** A sender repeats an event whose dead letter is closed: as a copy, or with another body under the same id. */
+import { expect, it } from "@jest/globals";
+import amqp from "amqplib";
+import { consumerMixin } from "#backbone";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const { ground, broker, channel } = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  const handle = async ({ eventId, payload }, tx) => {
+    if (!payload.cents) throw new Error("The amount is missing.");
+    await tx.collection("payments").insertOne({ eventId, ...payload });
+  };
+  const handler = { handle, isFinal: () => true };
+  const consumes = {
+    "partner.paid": handler,
+    "partner.ordered": { ...handler, onDeadLetter: () => {} },
+  };
+  const broker = await ground.start([
+    { name: "books", mixins: [consumerMixin()], consumes },
+  ]);
+  const connection = await amqp.connect(ground.options.amqpUrl);
+  defer(() => connection.close());
+  return { ground, broker, channel: await connection.createConfirmChannel() };
+});
+
+/** Sends the event for the first time, which makes a dead letter. */
+async function fail(eventType, first) {
+  const eventId = crypto.randomUUID();
+  const id = `books:${eventId}`;
+  const envelope = {
+    eventId,
+    version: "v1",
+    eventType,
+    timestamp: new Date().toISOString(),
+  };
+  const step = (name, more) => broker.call(`books.deadLetters.${name}`, { id, ...more });
+  const listSteps = async () =>
+    (await ground.all("books", "dead_letter_audit", { deadLetterId: id })).map(
+      ({ step }) => step,
+    );
+  /** @param recorded what the audit will say of it */
+  const send = async (fields, recorded, spaces = 0) => {
+    const before = (await listSteps()).length;
+    const body = JSON.stringify({ ...envelope, ...fields }, null, spaces);
+    channel.publish("app.events", eventType, Buffer.from(body));
+    await channel.waitForConfirms();
+    if (recorded)
+      await waitFor(async () => (await listSteps()).slice(before).includes(recorded), {
+        message: recorded,
+      });
+    await ground.settled();
+  };
+  await send(first, "archived");
+  const booked = async () =>
+    (await ground.all("books", "payments", { eventId })).map(({ cents }) => cents);
+  const discard = () => step("discard", { reason: "The partner sends it again." });
+  return { id, send, step, discard, booked };
+}
+
+it.each([
+  ["a handler has refused", { payload: { payer: "Ilka" } }],
+  ["was no valid event", { payload: { cents: 1 }, timestamp: "soon" }],
+])(
+  "after the discard of what %s, a copy is dropped on record, and another body runs",
+  async (_, first) => {
+    const { send, step, discard, booked } = await fail("partner.paid", first);
+    await discard();
+    await send(first, "dropped", 2);
+    expect([await booked(), (await step("show")).status]).toEqual([[], "discarded"]);
+    await send({ payload: { cents: 4_200 } });
+    expect([await booked(), (await step("show")).status]).toEqual([[4_200], "resolved"]);
+  },
+);
+
+it("another body that fails too reopens the letter, and the first one stays dropped", async () => {
+  const { send, step, discard } = await fail("partner.paid", { payload: { try: 1 } });
+  await discard();
+  await send({ payload: { try: 2 } }, "archived");
+  expect(await step("show")).toMatchObject({ status: "open", payload: { try: 2 } });
+  await discard();
+  await send({ payload: { try: 1 } }, "dropped");
+});
+
+it("a copy of what an operator has edited is dropped; if an earlier release has edited it, it reopens the letter", async () => {
+  const first = { payload: { payer: "Ilka" } };
+  const { id, send, step, discard } = await fail("partner.paid", first);
+  await step("edit", { payload: { payer: "Ilka Brandt" } });
+  await discard();
+  await send(first, "dropped");
+  await broker.backbone
+    .database("books")
+    .collection("dead_letters")
+    .updateOne({ _id: id }, { $unset: { earlierBodies: 1 } });
+  await send(first, "archived");
+  expect(await step("show")).toMatchObject({
+    status: "open",
+    code: "DEAD_LETTER_CLOSED",
+  });
+});
+
+it("after a compensation, another body reopens the letter, and runs only by a replay", async () => {
+  const { send, step, discard, booked } = await fail("partner.ordered", { payload: {} });
+  const { compensatedAt } = await step("show");
+  await discard();
+  await send({ payload: {} }, "dropped");
+  await send({ payload: { cents: 900 } }, "archived");
+  expect(await step("show")).toMatchObject({
+    status: "open",
+    code: "DEAD_LETTER_CLOSED",
+    compensatedAt,
+  });
+  expect(await booked()).toEqual([]);
+  await step("replay");
+  await ground.settled();
+  expect(await booked()).toEqual([900]);
+});
