@@ -13,8 +13,15 @@ import { withIdempotency } from "./idempotency.mixin.ts";
 import { endOrphans } from "./mongo/orphans.ts";
 import { waitForMongo } from "./mongo/wait.ts";
 import type { BackboneOptions } from "./options.ts";
+import { transaction } from "./outbox.mixin.ts";
 import { relayMixin } from "./relay.mixin.ts";
-import { type Call, guardCalls, scopeAction, scopeListener } from "./service/calls.ts";
+import {
+  type Call,
+  guardCalls,
+  scopeAction,
+  scopeListener,
+  withWatchedInput,
+} from "./service/calls.ts";
 import { checkClient, checkMongoose } from "./service/data-layers.ts";
 import { enterInstallation } from "./service/enter-installation.ts";
 import { scopeKeys } from "./service/key-scope.ts";
@@ -70,7 +77,10 @@ export function backbone(options: BackboneOptions): Middleware {
     },
     call: (next: Call): Call => guardCalls(scopeKeys(next)),
     localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
-      return scopeAction(withIdempotency(next, action));
+      const hasTransactions = action.service.schema.methods?.transaction === transaction;
+      return scopeAction(
+        withIdempotency(hasTransactions ? withWatchedInput(next) : next, action),
+      );
     },
     localEvent: scopeListener,
   });

@@ -30,6 +30,7 @@ import { samplePool } from "./telemetry/pool.ts";
 import { inActiveTrace, type Tracer } from "./telemetry/span.ts";
 import { Activity } from "./util/process/activity.ts";
 import { BackgroundSlots } from "./util/process/background-slots.ts";
+import { watchRunningCode } from "./util/process/running-code.ts";
 import { type Clock, systemClock } from "./util/time/clock.ts";
 
 /** What an application adds to `broker.backbone`, filled by declaration merging. */
@@ -95,6 +96,7 @@ export function createBackbone(
   broker: ServiceBroker,
 ): Omit<Backbone, keyof BackboneExtras> {
   const { clock = systemClock, mongoClient, mongoUrl = "" } = options;
+  watchRunningCode();
   const registry = createRegistry(
     options.contracts,
     options.tenantField,
@@ -154,6 +156,7 @@ export function createBackbone(
     cause,
     writeOnlyCommits: getWriteOnlyCommits(service),
     isPlain: settings.plain,
+    isStrict: settings.strict,
     onCommitted: (row) => {
       const db = database(service);
       activity.committed(db.databaseName, row);

@@ -40,6 +40,11 @@ export interface BackboneOptions {
    * only slower; use it to check that. Default: false.
    */
   plain?: boolean | undefined;
+  /**
+   * For tests: runs the function of every transaction twice and keeps the second run, as a conflict would. That shows
+   * effects outside of `tx`. Default: false.
+   */
+  strict?: boolean | undefined;
   retention?: Partial<Retention> | undefined;
   /** Whether this node runs a relay. One is active among all nodes, the others stand by. Default: true. */
   relay?: boolean | undefined;
@@ -102,6 +107,7 @@ export interface Settings {
   readonly prefetch: number;
   readonly ordered: readonly string[];
   readonly plain?: boolean;
+  readonly strict?: boolean;
   readonly retention: Readonly<Retention>;
   readonly relay: Readonly<RelayLimits>;
   readonly metaKeys: readonly string[];

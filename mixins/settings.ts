@@ -56,6 +56,7 @@ const RULES: Rules<BackboneOptions> = {
   prefetch: whole(1, 2_000),
   ordered: listOf("a list of service names", (one) => typeof one === "string"),
   plain: aBoolean,
+  strict: aBoolean,
   retention: {
     outboxDays: whole(1, 3_650),
     inboxDays: whole(1, 3_650),
@@ -158,6 +159,7 @@ export function settingsOf(options: BackboneOptions): Settings {
     prefetch: options.prefetch ?? 128,
     ordered: options.ordered ?? [],
     plain: options.plain === true,
+    strict: options.strict === true,
     retention: {
       outboxDays: retention.outboxDays ?? 7,
       inboxDays: retention.inboxDays ?? 30,

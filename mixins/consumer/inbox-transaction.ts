@@ -124,7 +124,11 @@ async function transact<W extends Handled>(
       crashPoint("consumer.mid-handler");
       return hooks;
     },
-    { signal: abort.signal, isPlain: backbone.settings.plain },
+    {
+      signal: abort.signal,
+      isPlain: backbone.settings.plain,
+      isStrict: backbone.settings.strict,
+    },
   );
   crashPoint("consumer.before-ack");
   for (const hook of committed) hook();

@@ -18,6 +18,8 @@ export class TransactionAttempt {
   isWriteOnly = true;
   /** Several callers share it. If it fails, each gets a transaction of its own. */
   isShared = false;
+  /** The first of two runs under the option `strict`. */
+  isRehearsal = false;
   /** An action that a function has called has committed a transaction of its own. */
   hasCalleeCommit = false;
   /** Set while handlers share it. */

@@ -14,6 +14,12 @@ export class RolledBack extends Error {
   }
 }
 
+export class RunRepeated extends Error {
+  constructor() {
+    super("This run is given up, and repeated by itself.");
+  }
+}
+
 /** Makes the collected writes share the fate of the others, and keeps one function from committing for its neighbours. */
 export function guardEnding(
   attempt: TransactionAttempt,
@@ -31,8 +37,7 @@ export function guardEnding(
   };
   session.commitTransaction = async (options) => {
     if (attempt.state !== "committing") {
-      if (attempt.isShared)
-        throw attempt.abort(new Error("This run is given up, and repeated by itself."));
+      if (attempt.isShared || attempt.isRehearsal) throw attempt.abort(new RunRepeated());
       await attempt.send();
     }
     await driver.commitTransaction.call(session, options);

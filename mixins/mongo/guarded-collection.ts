@@ -78,8 +78,8 @@ export function guard<T extends Document>(collection: Collection<T>): Collection
     const admit = (run: Run, args: readonly unknown[]): void => {
       for (const one of args.slice(0, prepare.length - 1))
         refusePromises(one, `${name} on ${collectionName}`);
-      if (isRead) return;
-      run.writes++;
+      if (isRead) return run.locks.noteRead(namespace);
+      run.noteWrite(namespace);
       run.attempt.preloaded?.forget(
         namespace,
         listWritten(collection as never, name, args),

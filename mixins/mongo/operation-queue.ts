@@ -48,8 +48,7 @@ export class OperationQueue {
     return this.#tracked.size > 0 || [...this.#pending].some((one) => one.isAwaited);
   }
 
-  /** @param onEnd runs before any code gets the result */
-  add<T>(command: () => Promise<T>, onEnd?: () => void): Promise<T> {
+  add<T>(command: () => Promise<T>): Promise<T> {
     const operation: Operation<T> = new Operation((resolve, reject) => {
       this.idle = this.idle.then(async () => {
         try {
@@ -64,7 +63,6 @@ export class OperationQueue {
           reject(error);
         }
         this.#pending.delete(operation);
-        onEnd?.();
       });
     });
     this.#pending.add(operation);

@@ -4,6 +4,7 @@ import { TransactionEndedError } from "../util/errors/errors.ts";
 import type { TransactionAttempt } from "./attempt.ts";
 import { BatchEnded } from "./batch.ts";
 import { guardEnding, RolledBack } from "./ending.ts";
+import { HeldLocks } from "./held-locks.ts";
 import { Operation, settlePromises } from "./operation-queue.ts";
 import type { Write } from "./send-writes.ts";
 import { noteNamespaces } from "./sharding.ts";
@@ -12,8 +13,7 @@ import { DeferralFailed, listWrittenIds } from "./write-buffer.ts";
 
 export class Run {
   readonly attempt: TransactionAttempt;
-  /** Is called when the function begins to wait for MongoDB, and its result when that ends. */
-  onWait: (() => () => void) | undefined;
+  readonly locks = new HeldLocks();
   /** How many it has made. */
   writes = 0;
   readonly #nested = new Set<Promise<unknown>>();
@@ -96,11 +96,18 @@ export class Run {
     });
   }
 
+  /** @throws LockSharedError, which also prevents the commit */
+  noteWrite(namespace: string): void {
+    const refusal = this.locks.noteWrite(namespace);
+    if (refusal) throw this.attempt.abort(refusal);
+    this.writes++;
+  }
+
   /** Collects a write, which must not be changed afterwards. */
   add(collection: Collection, write: Write): void {
     const { batch, preloaded, writes } = this.attempt;
     this.assertOpen();
-    this.writes++;
+    this.noteWrite(collection.namespace);
     batch?.write(collection.namespace, listWrittenIds(collection, write));
     preloaded?.forget(collection.namespace, listWrittenIds(collection, write));
     writes.add(collection, write);
@@ -158,7 +165,7 @@ export class Run {
       (seesWrites && namespaces.some((name) => attempt.writes.has(name)))
     )
       attempt.flush();
-    return attempt.queue.add(command, this.onWait?.());
+    return attempt.queue.add(command);
   }
 
   /** Notes work of a data layer that leads to operations. If the function returns before it ends, nothing is committed. */
@@ -173,7 +180,8 @@ export class Run {
   nest<T>(work: () => Promise<T>): Promise<T> {
     const { queue } = this.attempt;
     const before = this.writes;
-    const inner = work()
+    const inner = this.locks
+      .runInner(work)
       .catch((error: unknown) => {
         if (this.writes > before) queue.fail(error, true);
         throw error;

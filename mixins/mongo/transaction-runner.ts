@@ -13,6 +13,7 @@ import { abortable } from "../util/time/abortable.ts";
 import { TransactionAttempt } from "./attempt.ts";
 import { TRANSACTION } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
+import { RunRepeated } from "./ending.ts";
 import { endOrphans } from "./orphans.ts";
 import { Run } from "./run.ts";
 import { getScope, inScope, registerRun } from "./scope.ts";
@@ -36,6 +37,8 @@ export interface RunOptions {
   writeOnlyCommits?: SendWrites | undefined;
   /** Awaited inserts are sent at once. */
   isPlain?: boolean | undefined;
+  /** The first run is thrown away. */
+  isStrict?: boolean | undefined;
   /** Reached when everything is sent, and nothing committed. */
   beforeCommit?: CrashPoint;
 }
@@ -49,7 +52,8 @@ export async function withTransaction<R>(
   work: Work<R>,
   options: RunOptions = {},
 ): Promise<R> {
-  const { signal } = options;
+  const { signal, isStrict } = options;
+  if (isStrict) return rehearse(client, work, { ...options, isStrict: false });
   const since = performance.now();
   let seen: Timestamp | undefined;
   let mayDefer = !options.isPlain;
@@ -77,6 +81,24 @@ export async function withTransaction<R>(
       await prepareRetry(client, error, tries, spent);
     }
   }
+}
+
+/** Runs `work` up to its commit, rolls that back, and runs it again. */
+function rehearse<R>(
+  client: MongoClient,
+  work: Work<R>,
+  options: RunOptions,
+): Promise<R> {
+  const withoutCommit = async (session: ClientSession, run: Run): Promise<never> => {
+    run.attempt.isRehearsal = true;
+    await run.end(await work(session, run));
+    throw new RunRepeated();
+  };
+  return withTransaction(client, withoutCommit, options).catch((error: unknown) =>
+    error instanceof RunRepeated
+      ? withTransaction(client, work, options)
+      : Promise.reject(error),
+  );
 }
 
 const mayRetry = (

@@ -12,7 +12,7 @@ import { withTransaction } from "../mongo/transaction-runner.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import { CallInput, type KeyedMeta } from "./restore-input.ts";
+import { InputRestorer } from "./restore-input.ts";
 import { type OpenTx, openTx, type TransactionOptions, type Tx } from "./tx.ts";
 
 type Work<R> = (tx: Tx) => Promise<R>;
@@ -50,13 +50,13 @@ async function runOwn<R>(
 ): Promise<R> {
   const { ctx: running, caller } = getScope();
   const call = ctx ?? running;
-  const input = call && new CallInput(call);
+  const input = call && new InputRestorer(call);
   let last: Run | undefined;
   const result = await begin((tx) => {
     const run = findRun(tx) as Run;
     const enter = () => inScope({ ctx: call, tx, run }, () => work(tx));
     last = run;
-    return (input ? input.run(run, enter) : enter()).catch(rethrowFromProgram);
+    return (input ? input.run(run.attempt, enter) : enter()).catch(rethrowFromProgram);
   }).finally(() => input?.close());
   if (last?.hasSucceeded && last.writes > 0) {
     if (caller) caller.attempt.hasCalleeCommit = true;
@@ -78,6 +78,14 @@ function join<R>(outer: Tx, options: TransactionOptions, work: Work<R>): Promise
   });
 }
 
+/** What an action with an idempotency key has put into the `meta` of its calls. */
+export interface KeyedMeta {
+  /** Tells the actions that a running one calls that the key in their `meta` is not theirs. */
+  $idempotencyOf?: { action: string; key: string };
+  /** Tells that action, by its key, of a commit that a second run would repeat. */
+  $idempotencyCommitted?: string;
+}
+
 /** Moleculer returns `meta` to the caller, so this also reaches an action with a key on another node. */
 function noteCommit(ctx: Context | null | undefined): void {
   const meta: KeyedMeta | undefined = ctx?.meta;
@@ -89,7 +97,7 @@ export function inTransaction<O extends string, R>(
   options: TransactionOptions,
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
-  const { client, isPlain } = options;
+  const { client, isPlain, isStrict } = options;
   const writeOnlyCommits = isPlain ? undefined : options.writeOnlyCommits;
   const committing = withTransaction(
     client,
@@ -97,7 +105,7 @@ export function inTransaction<O extends string, R>(
       const { tx, committed } = openTx<O>(options, run);
       return { result: await run.end(await work(tx)), committed };
     },
-    { writeOnlyCommits, isPlain, beforeCommit: "service.in-transaction" },
+    { writeOnlyCommits, isPlain, isStrict, beforeCommit: "service.in-transaction" },
   );
   return finish(committing);
 }

@@ -22,3 +22,9 @@ export const OutboxRowStateError = conflict(
   "OUTBOX_ROW_STATE",
   (message: string) => message,
 );
+/** A function must run again, but its change of the call's input can't be taken back. Nothing was committed. */
+export const InputChangedError = errorsOf(500)(
+  "TRANSACTION_INPUT_CHANGED",
+  (field: string) =>
+    `A transaction must run again, but both its function and other code have changed ${field}; remedy: let the function change only its own variables.`,
+);

@@ -83,7 +83,7 @@ export class GroupCommit {
 
 function commit(tasks: readonly Task[], conflictMs: number): Promise<Committed[]> {
   const [{ options, all }] = tasks as [Task];
-  const { client, isPlain } = options;
+  const { client, isPlain, isStrict } = options;
   return withTransaction(
     client,
     async (_, run) => {
@@ -100,6 +100,7 @@ function commit(tasks: readonly Task[], conflictMs: number): Promise<Committed[]
       deadlineMs: DEADLINE_MS,
       conflictMs,
       isPlain,
+      isStrict,
       beforeCommit: "service.in-transaction",
     },
   );

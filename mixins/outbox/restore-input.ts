@@ -1,137 +1,191 @@
 /**
- * Puts a call's `params`, `meta` and `locals` back before a function runs again. They belong to the caller, whose other code
- * may use them at the same time. So they stay as they are if another transaction of the call has run beside this one, or if
- * they have changed while the function was waiting.
+ * Before a function runs again, takes back what it has changed in the call's `params`, `meta` and `locals`. They belong to the
+ * caller, whose other code may use them at the same time. So they are compared whenever the function's code begins or ends to
+ * run, which tells its changes from those of others.
  */
 import type { Context } from "moleculer";
-import { settlePromises } from "../mongo/operation-queue.ts";
-import type { Run } from "../mongo/run.ts";
+import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { isCopyable } from "../mongo/snapshot.ts";
-import { Checkpoint } from "../util/values/checkpoint.ts";
+import { listRunningTasks, runAsTask, type Task } from "../util/process/running-code.ts";
+import { warnOnce } from "../util/process/warnings.ts";
+import {
+  type Change,
+  ChangeFinder,
+  isAddition,
+  listPath,
+} from "../util/values/change-finder.ts";
+import { partOf } from "../util/values/part-of.ts";
+import { InputChangedError } from "./errors.ts";
 
-/** An import has a transaction for each row. So larger `params` are no longer saved once three of them have overwritten nothing. */
-const SMALL = 200;
-const PROOFS = 3;
-/** A transaction stops looking for changes when it has compared this many values. */
-const MAX_COMPARED = 20_000;
-
-/** What an action with an idempotency key has put into the `meta` of its calls. */
-export interface KeyedMeta {
-  /** Tells the actions that a running one calls that the key in their `meta` is not theirs. */
-  $idempotencyOf?: { action: string; key: string };
-  /** Tells that action, by its key, of a commit that a second run would repeat. */
-  $idempotencyCommitted?: string;
-}
-
-/** The transactions of a call, and what the last one that saved the input has found. */
-interface Usage {
-  begun: number;
-  running: number;
-  /** How many have left large `params` as they were. */
-  proofs: number;
-  isCopyable: boolean;
-}
-
-const usages = new WeakMap<Context, Usage>();
-
-export class CallInput {
-  readonly #ctx: Context;
-  readonly #usage: Usage;
-  /** Its place among the transactions of the call. 0: another one was running when it began. */
-  readonly #number: number;
-  /** undefined: nothing is put back. */
-  #saved: Checkpoint | undefined;
-  /** Large `params` as they were at its beginning. */
-  #large: Checkpoint | undefined;
-  #compared = 0;
-  /** The input as it was when the function began to wait. */
-  #atRest: Checkpoint | undefined;
-  #waits = 0;
-  #hasRun = false;
+/** The runs of one transaction's function. */
+export class InputRestorer {
+  readonly #input: CallInput;
+  #last: WatchedRun | undefined;
 
   constructor(ctx: Context) {
-    const usage = usages.get(ctx) ?? {
-      begun: 0,
-      running: 0,
-      proofs: 0,
-      isCopyable: true,
-    };
-    usages.set(ctx, usage);
-    usage.begun++;
-    this.#number = usage.running++ === 0 ? usage.begun : 0;
-    this.#ctx = ctx;
-    this.#usage = usage;
+    this.#input = inputs.get(ctx) ?? watchInput(ctx);
+    this.#input.isCopyable ??= isCopyable(ctx.params);
   }
 
-  /** Runs the transaction's function, for the first time or again. */
-  run<R>(run: Run, work: () => Promise<R>): Promise<R> {
-    this.#resume();
-    if (this.#number !== this.#usage.begun) this.#saved = undefined;
-    else if (!this.#hasRun) this.#save();
-    else this.#restore();
-    this.#hasRun = true;
+  /** Runs the function, for the first time or again. */
+  run<R>(attempt: TransactionAttempt, work: () => Promise<R>): Promise<R> {
+    const [input, last] = [this.#input, this.#last];
+    if (last) input.takeBack(last.attempt);
+    if (last?.contested)
+      return Promise.reject(new InputChangedError(nameField(last.contested)));
     // The content of an instance can't be put back, so no deferral may cause a second run.
-    if (!this.#usage.isCopyable) run.attempt.writes.mayDefer = false;
-    run.onWait = () => this.#pause();
-    // The caller goes on when the function waits for the first time.
-    queueMicrotask(() => this.#compare());
-    const working = work();
-    this.#look();
-    return working.finally(() => this.#pause());
+    if (!input.isCopyable) attempt.writes.mayDefer = false;
+    this.#last = new WatchedRun(input, attempt, last);
+    return runAsTask(this.#last, work);
   }
 
   /** The transaction has ended. */
   close(): void {
-    this.#usage.running--;
-    this.#saved = undefined;
-    if (this.#large) this.#usage.proofs += this.#large.isOverwritten ? -Infinity : 1;
+    for (let run = this.#last; run; run = run.previous) run.hasEnded = true;
+    this.#input.forgetEnded();
+  }
+}
+
+/** Call it when an action begins, so that a row which it takes out of its `params` still belongs to them. */
+export function watchInput(ctx: Context): CallInput {
+  const input = new CallInput(ctx);
+  inputs.set(ctx, input);
+  return input;
+}
+
+/** The running function has begun a call, whose `meta` Moleculer will copy into its own. */
+export function noteCallee(callee: Context | undefined): void {
+  for (const run of listRunningTasks())
+    if (run instanceof WatchedRun && !run.hasEnded) {
+      run.input.look();
+      run.callees.push(callee);
+    }
+}
+
+class WatchedRun implements Task {
+  readonly input: CallInput;
+  readonly attempt: TransactionAttempt;
+  readonly previous: WatchedRun | undefined;
+  readonly callees: (Context | undefined)[] = [];
+  hasEnded = false;
+  /** One of its changes that other code has overwritten or built on. */
+  contested: Change | undefined;
+
+  constructor(input: CallInput, attempt: TransactionAttempt, previous?: WatchedRun) {
+    this.input = input;
+    this.attempt = attempt;
+    this.previous = previous;
   }
 
-  #save(): void {
-    const { params } = this.#ctx;
-    this.#saved = this.#copy();
-    if (this.#usage.proofs >= PROOFS) return;
-    this.#usage.isCopyable = isCopyable(params);
-    const own = this.#saved.size > SMALL ? new Checkpoint(params) : undefined;
-    if (own && own.size > SMALL) this.#large = own;
+  resume(): void {
+    if (!this.hasEnded) this.input.switchTo(this);
   }
 
-  #restore(): void {
-    const meta: KeyedMeta = this.#ctx.meta ?? {};
-    // A called action's commit outlives the run that has called it.
-    const { $idempotencyCommitted } = meta;
-    this.#saved?.restore();
-    if ($idempotencyCommitted) Object.assign(meta, { $idempotencyCommitted });
+  suspend(): void {
+    if (this.input.running === this) this.input.switchTo(undefined);
+  }
+}
+
+interface Entry {
+  readonly change: Change;
+  /** undefined: other code has made it. */
+  readonly by: WatchedRun | undefined;
+  /** It comes from the `meta` of a called action, so the function itself has changed nothing. */
+  readonly isFromCallee: boolean;
+}
+
+const inputs = new WeakMap<Context, CallInput>();
+
+/** The input of one call, which all its transactions share. */
+class CallInput {
+  isCopyable: boolean | undefined;
+  running: WatchedRun | undefined;
+  readonly #ctx: Context;
+  /** Mirrors the three fields, because a function may also replace one. */
+  readonly #root: Pick<Context, "params" | "meta" | "locals">;
+  readonly #finder: ChangeFinder;
+  /** Oldest first, from the first change of a run that may still be repeated. */
+  #entries: Entry[] = [];
+  #takenBack: WeakSet<TransactionAttempt> | undefined;
+
+  constructor(ctx: Context) {
+    const { params, meta, locals } = ctx;
+    this.#ctx = ctx;
+    this.#root = { params, meta, locals };
+    // What `locals` refers to may be shared with other calls, such as a cache.
+    this.#finder = new ChangeFinder(this.#root, (live) => live !== ctx.locals);
   }
 
-  /** The wait begins when all branches of the function have come to rest. @returns what ends it */
-  #pause(): () => void {
-    const wait = ++this.#waits;
-    if (this.#saved)
-      void settlePromises().then(() => wait === this.#waits && this.#look());
-    return () => this.#resume();
+  switchTo(run: WatchedRun | undefined): void {
+    this.look();
+    this.running = run;
   }
 
-  #resume(): void {
-    this.#waits++;
-    this.#compare();
+  /** Notes the changes since the last look as those of the code that is running. */
+  look(): void {
+    const by = this.running;
+    const found = this.#findChanges();
+    if (found.length === 0 || (!by && this.#entries.length === 0)) return;
+    // These tell of a called action's commit, which outlives the run.
+    const changes = found.filter(({ key }) => !key?.startsWith("$idempotency"));
+    // A branch that has outlived its run must not reach the next one.
+    if (by && this.#takenBack?.has(by.attempt)) return void this.#undo(changes);
+    for (const change of changes) {
+      const isFromCallee =
+        change.of.live === this.#ctx.meta &&
+        (by?.callees ?? []).some(
+          (one) => partOf(one?.meta, change.key ?? "") === change.after,
+        );
+      this.#entries.push({ change, by, isFromCallee });
+      if (by && !isFromCallee) warnOfChange(this.#ctx, change);
+    }
   }
 
-  #look(): void {
-    this.#compared += this.#saved?.size ?? 0;
-    if (this.#saved && this.#compared <= MAX_COMPARED) this.#atRest = this.#copy();
+  /** Takes back the changes of all runs in that attempt, because the members of a group fail together. */
+  takeBack(attempt: TransactionAttempt): void {
+    this.look();
+    this.#takenBack = (this.#takenBack ?? new WeakSet()).add(attempt);
+    const own = this.#entries.filter(({ by }) => by?.attempt === attempt);
+    if (own.length === 0) return;
+    this.#entries = this.#entries.filter(({ by }) => by?.attempt !== attempt);
+    const failed = this.#undo(own.map(({ change }) => change));
+    for (const { change, by, isFromCallee } of own)
+      if (by && !isFromCallee && failed.has(change)) by.contested ??= change;
   }
 
-  #compare(): void {
-    if (this.#atRest && !this.#atRest.equals(this.#copy())) this.#saved = undefined;
-    this.#atRest = undefined;
+  forgetEnded(): void {
+    const first = this.#entries.findIndex(({ by }) => by && !by.hasEnded);
+    this.#entries.splice(0, first < 0 ? this.#entries.length : first);
   }
 
-  #copy(): Checkpoint {
-    const { params, meta, locals } = this.#ctx;
-    const checkpoint = new Checkpoint([this.#usage.proofs < PROOFS && params, meta]);
-    // What they refer to may be shared with other calls, such as a cache.
-    if (locals) checkpoint.saveMembers(locals);
-    return checkpoint;
+  #findChanges(): Change[] {
+    const [root, ctx] = [this.#root, this.#ctx];
+    root.params = ctx.params;
+    root.meta = ctx.meta;
+    root.locals = ctx.locals;
+    return this.#finder.look();
   }
+
+  /** @returns those that can't be taken back without a change of somebody else */
+  #undo(changes: readonly Change[]): Set<Change> {
+    const builtOn = new Set(this.#entries.map(({ change }) => change.of.addedBy));
+    const failed = changes
+      .toReversed()
+      .filter((one) => builtOn.has(one) || !this.#finder.undo(one));
+    Object.assign(this.#ctx, this.#root);
+    this.#findChanges();
+    return new Set(failed);
+  }
+}
+
+const nameField = (change: Change): string => ["ctx", ...listPath(change)].join(".");
+
+function warnOfChange({ action }: Context, change: Change): void {
+  // The driver gives every inserted document an id.
+  if (change.key === "_id" && isAddition(change)) return;
+  const field = nameField(change).replace(/\.\d+\b/g, "[]");
+  warnOnce(
+    "BACKBONE_INPUT_CHANGED",
+    `The function of a transaction${action ? ` in ${action.name}` : ""} changes ${field}, and may run again; remedy: put the new value into a variable of the function, or make the change outside of it.`,
+  );
 }

@@ -83,6 +83,8 @@ export interface TransactionOptions {
   writeOnlyCommits?: SendWrites;
   /** The option `plain`: nothing is shared or deferred. */
   isPlain?: boolean | undefined;
+  /** The option `strict`: the function runs twice. */
+  isStrict?: boolean | undefined;
   /** Called for each outbox row after the commit. */
   onCommitted?: (row: OutboxRow) => void;
 }

@@ -141,6 +141,12 @@ export const SelfConflictError = errorsOf(500)(
   "TRANSACTION_SELF_CONFLICT",
   "A transaction keeps conflicting, and calls an action that commits by itself in every attempt; remedy: do that action's work through tx, in a method, or after the transaction.",
 );
+/** Branches of one transaction have held the same lock at the same time. */
+export const LockSharedError = errorsOf(500)(
+  "TRANSACTION_LOCK_SHARED",
+  (key: string) =>
+    `Branches of one transaction hold the lock ${key} at the same time, so it can't keep them apart; remedy: run them one after the other, with for…of instead of Promise.all.`,
+);
 /** A handler has passed its time limit. */
 export const HandlerTimeoutError = failure("HANDLER_TIMEOUT");
 /** A job has passed its time limit. */

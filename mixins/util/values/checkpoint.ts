@@ -14,9 +14,6 @@ type Open = (value: object, checkpoint: Checkpoint) => unknown[] | undefined;
 
 export class Checkpoint {
   readonly #steps: (() => void)[] = [];
-  /** All that it has saved, in a row. */
-  readonly #values: unknown[][] = [];
-  readonly #members: [live: Members, saved: Members, length: number | undefined][] = [];
 
   /** Saves plain objects, arrays, dates, maps and sets at any depth. */
   constructor(root: unknown, open?: Open) {
@@ -25,28 +22,6 @@ export class Checkpoint {
       if (typeof value === "object" && value !== null)
         for (const part of open?.(value, this) ?? this.#save(value))
           if (typeof part === "object") seen.add(part);
-  }
-
-  get size(): number {
-    return this.#values.reduce((sum, { length }) => sum + length, 0);
-  }
-
-  /** Whether a member has another value by now, or an array another length. A new member, such as an `_id`, does not count. */
-  get isOverwritten(): boolean {
-    return this.#members.some(
-      ([live, saved, length]) =>
-        (length !== undefined && live.length !== length) ||
-        Object.entries(saved).some(([key, member]) => !Object.is(live[key], member)),
-    );
-  }
-
-  /** Whether nothing has changed between this checkpoint and a later one of the same objects. */
-  equals(later: Checkpoint): boolean {
-    const [before, after] = [this.#values.flat(), later.#values.flat()];
-    return (
-      before.length === after.length &&
-      before.every((value, index) => Object.is(value, after[index]))
-    );
   }
 
   restore(): void {
@@ -62,7 +37,6 @@ export class Checkpoint {
     const live = target as Members;
     const saved: Members = { ...target };
     const length = Array.isArray(target) ? target.length : undefined;
-    this.#members.push([live, saved, length]);
     return this.#keep(Object.values(saved), () => {
       for (const key of Object.keys(live))
         if (!Object.hasOwn(saved, key)) delete live[key];
@@ -74,7 +48,6 @@ export class Checkpoint {
   }
 
   #keep(values: unknown[], restore: () => void): unknown[] {
-    this.#values.push(values);
     this.onRestore(restore);
     return values;
   }

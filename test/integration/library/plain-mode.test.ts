@@ -30,18 +30,15 @@ it.each(ALL_WAYS)("every step has the plain result: %s", async (way) => {
 it("random programs have the plain result", () => search(12, 1));
 
 // Both modes could be wrong in the same way, so these know the right values.
-it.each(ALL_WAYS.filter((way) => way !== "siblings"))(
-  "every run starts from the same input: %s",
-  async (way) => {
-    const steps = ["changeInput", "changeTime", "saveModel"];
-    const programs = crowd(way, 3, steps, { 1: [...steps, "conflict"], 2: ["throw"] });
-    const result = await compare({ programs });
-    const { logs } = way === "ordered" ? result.queue : result.shop;
-    const version = ["action", "group", "job"].includes(way) ? null : 2;
-    const seen = [[700, "a", version], 1, ["hash(secret)", 1, 1]];
-    expect(parse(logs).map((log) => log.seen)).toEqual([seen, seen]);
-  },
-);
+it.each(ALL_WAYS)("every run starts from the same input: %s", async (way) => {
+  const steps = ["changeInput", "changeTime", "saveModel"];
+  const programs = crowd(way, 3, steps, { 1: [...steps, "conflict"], 2: ["throw"] });
+  const result = await compare({ programs });
+  const { logs } = way === "ordered" ? result.queue : result.shop;
+  const version = ["action", "group", "job", "siblings"].includes(way) ? null : 2;
+  const seen = [{ amount: 700 }, [700, "a", version], 1, ["hash(secret)", 1, 1]];
+  expect(parse(logs).map((log) => log.seen)).toEqual([seen, seen]);
+});
 
 it.each(ALL_WAYS)("inner transactions fail with the outer one: %s", async (way) => {
   const steps = [

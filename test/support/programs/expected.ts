@@ -1,9 +1,8 @@
 /** What programs must leave, by their steps alone. The comparison can't see what both modes do wrong. */
 import { expect } from "@jest/globals";
 
-const WITHOUT_EFFECT = "duplicate duplicateCaught changeBytes throw forEach abort".split(
-  " ",
-);
+const WITHOUT_EFFECT =
+  "duplicate duplicateCaught changeBytes throw forEach abort lockInBranches".split(" ");
 const ADDING = "insert insertLater nest nestOwnContext nestStore compare".split(" ");
 const TAKING_IDS = [...ADDING, "nestOtherService", "schedule", "countEarlier"];
 
@@ -32,6 +31,7 @@ export function checkExpected(programs, { answers, shop, queue, other }) {
     [shop, queue, other].flatMap((all) => all[name].map((one) => JSON.parse(one)));
   const [rows, events, logs, totals] = ["rows", "events", "logs", "totals"].map(read);
   const expectedTotals = { count: 0, balance: 0 };
+  const wantedSeats = { shop: 0, queue: 0 };
   for (const program of programs) {
     const { owner, steps: all } = program.input;
     const hasEffect = !all.some((step) => WITHOUT_EFFECT.includes(step));
@@ -50,6 +50,7 @@ export function checkExpected(programs, { answers, shop, queue, other }) {
       ),
       tenants: listSeen("tenant"),
       lateUses: listSeen("accepted"),
+      amounts: listSeen("amount"),
     }).toEqual({
       owner,
       hasEffect,
@@ -57,12 +58,21 @@ export function checkExpected(programs, { answers, shop, queue, other }) {
       events: count(steps, (step) => step === "publish"),
       tenants: each("readTenant", { tenant: findTenant(program) }),
       lateUses: each("useLate", { accepted: 0 }),
+      amounts: steps
+        .filter((step) => step.startsWith("changeInput"))
+        .map((_, at) => ({ amount: 7 * 100 ** (at + 1) })),
     });
+    wantedSeats[program.way === "ordered" ? "queue" : "shop"] +=
+      count(steps, (step) => step === "takeSeat") +
+      2 * count(steps, (step) => step === "takeSeatsInside");
     expectedTotals.count += count(steps, (step) => /^count(Later)?$/.test(step));
     expectedTotals.balance += countDeposits(steps);
   }
   for (const [name, n] of Object.entries(expectedTotals))
     expect(totals.reduce((sum, one) => sum + (one._id === name ? one.n : 0), 0)).toBe(n);
+  expect([shop.seats.length, queue.seats.length]).toEqual(
+    [wantedSeats.shop, wantedSeats.queue].map((wanted) => Math.min(3, wanted)),
+  );
   // Each program that is called runs once.
   expect(answers).toHaveLength(count(programs, (one) => findTenant(one) !== null));
 }

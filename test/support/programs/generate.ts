@@ -14,6 +14,7 @@ const THROUGH_TX = [
   "readById",
   "readView",
   "changeInput",
+  "changeInputLater",
   "changeContext",
   "changeTime",
   "readTenant",
@@ -27,9 +28,22 @@ const THROUGH_TX = [
   "updateModel",
 ];
 /** Steps on documents that all programs share. */
-const SHARED = ["count", "countLater", "deposit"];
-const BESIDE_TX = ["depositByAction", "depositByDatabase", "depositByClient", "compare"];
-const ACCIDENTS = ["duplicate", "duplicateCaught", "throw", "forEach", "abort"];
+const SHARED = ["count", "countLater", "deposit", "takeSeat", "takeSeatsInside"];
+const BESIDE_TX = [
+  "depositByAction",
+  "depositByDatabase",
+  "depositByClient",
+  "compare",
+  "changeInputBesideCall",
+];
+const ACCIDENTS = [
+  "duplicate",
+  "duplicateCaught",
+  "throw",
+  "forEach",
+  "abort",
+  "lockInBranches",
+];
 /** They make a function run again, also in the plain mode. */
 const REPEATS = ["conflict", "failOnce"];
 
@@ -47,9 +61,8 @@ const WAYS = [
 
 function listSteps(way) {
   const usesOnlyTx = way === "pure" || way === "group";
-  // Siblings share their call's input, so nothing of it is put back.
-  const isPossible = (step) =>
-    way !== "siblings" || !/^change(Input|Context)$/.test(step);
+  // Siblings share the `meta` and the `locals` of their call.
+  const isPossible = (step) => way !== "siblings" || step !== "changeContext";
   return [
     ...THROUGH_TX.filter(isPossible),
     ...SHARED,

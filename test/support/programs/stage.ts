@@ -9,7 +9,7 @@ import { findTenant } from "./expected.ts";
 import { STEPS, tenants } from "./steps.ts";
 
 const SERVICES = ["shop", "queue", "other"];
-const DATA = ["rows", "totals", "turns", "fences", "logs", "members"];
+const DATA = ["rows", "totals", "turns", "fences", "logs", "members", "seats"];
 const OWN = ["outbox", "inbox", "dead_letters", "backbone.failed_jobs"];
 const describeFailure = (error) => `failed: ${error.code}`;
 const preload = { rows: "taken", totals: ["balance", "count"] };
@@ -199,7 +199,9 @@ export async function openStage(defer, plain) {
     const read = (name) => ground.all(service, name);
     // A run that is given up may have reached the step that injects a conflict.
     const data = (await Promise.all(DATA.map(read))).map((all) =>
-      all.filter(({ by }) => by !== "another"),
+      all
+        .filter(({ by }) => by !== "another")
+        .map((one) => (one.key ? { key: one.key } : one)),
     );
     const sorted = (all) => all.map((one) => JSON.stringify(one, sortFields)).sort();
     const events = (await read("outbox")).map(({ body }) => JSON.parse(body));

@@ -1,5 +1,6 @@
 /** What the steps of a generated program do. Whatever a step has seen goes into the program's log. */
 import { AsyncLocalStorage } from "node:async_hooks";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Context } from "moleculer";
 
 export const tenants = new AsyncLocalStorage();
@@ -15,6 +16,14 @@ const deposit = (read) => async (run) => {
   const { n } = await read(run);
   await totals(run).updateOne({ _id: "balance" }, { $set: { n: n + 1 } });
 };
+
+/** Of the three seats that all programs share. The lock is taken twice, which one function may. */
+async function takeSeat(tx, key = "seats") {
+  const seats = tx.collection("seats");
+  await Promise.all([tx.lock(key), tx.lock(key)]);
+  const n = await seats.countDocuments({ key });
+  if (n < 3) await seats.insertOne({ _id: crypto.randomUUID(), key });
+}
 
 export const STEPS = {
   insert: (run) => addRow(run)(run.tx),
@@ -35,8 +44,16 @@ export const STEPS = {
   changeInput({ input, meta, log }) {
     input.amount *= 100;
     if (meta) meta.aggregateVersion++;
+    log({ amount: input.amount });
     log([input.amount, input.lines.shift() ?? null, meta?.aggregateVersion ?? null]);
   },
+  /** After a wait that the library does not see. */
+  changeInputLater: (run) => sleep(1).then(() => STEPS.changeInput(run)),
+  changeInputBesideCall: (run) =>
+    Promise.all([
+      rows(run).findOne({ _id: "taken" }),
+      run.call(`${run.service.name}.balance`, {}).then(() => STEPS.changeInput(run)),
+    ]),
   changeContext({ ctx, log }) {
     for (const part of ctx ? [ctx.meta, ctx.locals] : []) {
       part.runs = (part.runs ?? 0) + 1;
@@ -101,6 +118,10 @@ export const STEPS = {
 
   count: (run) => totals(run).updateOne({ _id: "count" }, { $inc: { n: 1 } }),
   countLater: (run) => totals(run).later.updateOne({ _id: "count" }, { $inc: { n: 1 } }),
+  takeSeat: ({ tx }) => takeSeat(tx),
+  takeSeatsInside: ({ service, ctx }) =>
+    Promise.all([1, 2].map(() => service.transaction(ctx, takeSeat))),
+  lockInBranches: ({ tx, owner }) => Promise.all([1, 2].map(() => takeSeat(tx, owner))),
   deposit: deposit((run) => totals(run).findOne({ _id: "balance" })),
   depositByAction: deposit(({ call, service }) => call(`${service.name}.balance`, {})),
   depositByDatabase: deposit(({ tx }) =>

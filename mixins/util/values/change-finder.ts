@@ -1,0 +1,221 @@
+/** Finds what has changed in plain objects, arrays, dates, maps and sets since the last look, and can take a change back. */
+import { isDeepStrictEqual } from "node:util";
+import { isDate, isMap, isSet } from "node:util/types";
+import { isPlainObject } from "./checkpoint.ts";
+
+type Members = Record<string, unknown>;
+
+/** The value of a member that does not exist. */
+const ABSENT = Symbol("absent");
+
+/** A watched object, as it was at the last look. */
+export interface Watched {
+  readonly live: object;
+  /** Where it was found. */
+  readonly parent: Watched | undefined;
+  readonly key: string;
+  /** The change that has brought it in. */
+  readonly addedBy: Change | undefined;
+  /** How many looks came before it was found. */
+  readonly since: number;
+  /** undefined: it is an array, a date, a map or a set. */
+  keys: string[] | undefined;
+  values: unknown[];
+}
+
+export interface Change {
+  readonly of: Watched;
+  /** undefined: the whole content has changed, and `before` and `after` list it. */
+  readonly key: string | undefined;
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+export class ChangeFinder {
+  readonly #watched = new Map<object, Watched>();
+  /** Whether to look into the objects that this one holds. */
+  readonly #isDeep: (live: object) => boolean;
+  #looks = 0;
+
+  constructor(root: object, isDeep: (live: object) => boolean) {
+    this.#isDeep = isDeep;
+    this.#add(root, undefined, "", undefined);
+  }
+
+  /** Objects that were taken out of their parent are still watched, because code may hold them. Never throws. */
+  look(): Change[] {
+    const changes: Change[] = [];
+    this.#looks++;
+    for (const one of this.#watched.values())
+      try {
+        if (!isUnchanged(one)) changes.push(...this.#update(one));
+      } catch {
+        // A getter has thrown.
+      }
+    return changes;
+  }
+
+  /**
+   * Takes a change back, judged by value. A copy that has replaced its object since is put back too.
+   * @returns false if there is a value that is neither the one before nor the one after it
+   */
+  undo(change: Change): boolean {
+    const { of } = change;
+    const atItsPlace = this.#watched.get(tryTo(resolve, of) as object);
+    const copies = atItsPlace && atItsPlace.since > of.since ? [atItsPlace] : [];
+    return [of, ...copies].every((one) =>
+      tryTo((live) => undoIn(live, change), one.live),
+    );
+  }
+
+  #update(one: Watched): Change[] {
+    const { keys, values } = one;
+    Object.assign(one, read(one.live));
+    const changes = listChanges(one, keys, values);
+    // An equal copy is no change, but is watched from now on.
+    for (const [at, value] of this.#isDeep(one.live) ? one.values.entries() : []) {
+      if (typeof value !== "object" || this.#watched.has(value as object)) continue;
+      const key = one.keys?.[at] ?? String(at);
+      const change = changes.find((change) => (change.key ?? key) === key);
+      if (!isGetter(one.live, key)) this.#add(value, one, key, change ?? one.addedBy);
+    }
+    return changes;
+  }
+
+  #add(value: unknown, parent: Watched | undefined, key: string, addedBy?: Change): void {
+    const since = this.#looks;
+    const found: Watched[] = [];
+    const watch = (live: unknown, parent: Watched | undefined, key: string): void => {
+      if (!isWatchable(live) || this.#watched.has(live)) return;
+      const content = tryTo(read, live);
+      if (!content) return;
+      const one = {
+        live,
+        parent,
+        key,
+        addedBy,
+        since,
+        keys: content.keys,
+        values: content.values,
+      };
+      this.#watched.set(live, one);
+      found.push(one);
+    };
+    watch(value, parent, key);
+    for (const one of found)
+      if (this.#isDeep(one.live))
+        one.values.forEach((member, at) => {
+          if (typeof member === "object")
+            watch(member, one, one.keys?.[at] ?? String(at));
+        });
+  }
+}
+
+/** From the root to the field, such as `["params", "rows", "3", "amount"]`. */
+export function listPath({ of, key }: Pick<Change, "of" | "key">): string[] {
+  const path = key === undefined ? [] : [key];
+  for (let one = of; one.parent; one = one.parent) path.unshift(one.key);
+  return path;
+}
+
+export const isAddition = ({ before }: Change): boolean => before === ABSENT;
+
+/** What is now at the place where it was found. */
+function resolve(of: Watched): unknown {
+  let root = of;
+  while (root.parent) root = root.parent;
+  return listPath({ of, key: undefined }).reduce<unknown>(
+    (value, key) => (value as Members | undefined)?.[key],
+    root.live,
+  );
+}
+
+/** Reading a program's object may run its getters. */
+function tryTo<A, R>(work: (argument: A) => R, argument: A): R | undefined {
+  try {
+    return work(argument);
+  } catch {
+    return undefined;
+  }
+}
+
+const isWatchable = (value: unknown): value is object =>
+  typeof value === "object" &&
+  value !== null &&
+  (isPlainObject(value) || isContainer(value));
+
+const isContainer = (value: object): boolean =>
+  Array.isArray(value) || isDate(value) || isSet(value) || isMap(value);
+
+const isGetter = (live: object, key: string): boolean =>
+  Object.getOwnPropertyDescriptor(live, key)?.get !== undefined;
+
+const read = (live: object): Pick<Watched, "keys" | "values"> =>
+  isPlainObject(live) && !Array.isArray(live)
+    ? { keys: Object.keys(live), values: Object.values(live) }
+    : { keys: undefined, values: listContent(live) };
+
+function listContent(live: object): unknown[] {
+  if (isDate(live)) return [live.getTime()];
+  if (!isMap(live)) return Array.from(live as Iterable<unknown>);
+  // The methods of a subclass may do more.
+  return [...Map.prototype.entries.call(live)].flat();
+}
+
+/** This runs for every object at every look, so it allocates nothing for the usual ones. */
+function isUnchanged({ live, keys, values }: Watched): boolean {
+  let at = 0;
+  if (keys) {
+    for (const key in live)
+      if (key !== keys[at] || !Object.is((live as Members)[key], values[at++]))
+        return false;
+    return at === keys.length;
+  }
+  const content = Array.isArray(live) ? live : listContent(live);
+  if (content.length !== values.length) return false;
+  while (at < values.length && Object.is(content[at], values[at])) at++;
+  return at === values.length;
+}
+
+function listChanges(
+  of: Watched,
+  keys: string[] | undefined,
+  values: unknown[],
+): Change[] {
+  // After a shift, an index means another item, so such a change can only be taken back as a whole.
+  if (!keys && (!Array.isArray(of.live) || values.length !== of.values.length))
+    return [{ of, key: undefined, before: values, after: of.values }];
+  const byKey = (names: string[] | undefined, all: unknown[]): Map<string, unknown> =>
+    new Map(all.map((value, at) => [names?.[at] ?? String(at), value]));
+  const [was, is] = [byKey(keys, values), byKey(of.keys, of.values)];
+  return [...new Set([...was.keys(), ...is.keys()])].flatMap((key) => {
+    const before = was.has(key) ? was.get(key) : ABSENT;
+    const after = is.has(key) ? is.get(key) : ABSENT;
+    // Equal items that have changed places are still different rows.
+    const isSame = keys ? isDeepStrictEqual(before, after) : Object.is(before, after);
+    return isSame || isGetter(of.live, key) ? [] : { of, key, before, after };
+  });
+}
+
+function undoIn(live: object, { key, before, after }: Change): boolean {
+  const member = (name: string): unknown =>
+    Object.hasOwn(live, name) ? (live as Members)[name] : ABSENT;
+  const now = key === undefined ? read(live).values : member(key);
+  if (!isDeepStrictEqual(now, after)) return isDeepStrictEqual(now, before);
+  if (key === undefined) writeContent(live, before as unknown[]);
+  else if (before === ABSENT) Reflect.deleteProperty(live, key);
+  else Reflect.set(live, key, before);
+  return true;
+}
+
+function writeContent(live: object, content: unknown[]): void {
+  if (isDate(live)) live.setTime(content[0] as number);
+  else if (isSet(live)) {
+    live.clear();
+    for (const item of content) live.add(item);
+  } else if (isMap(live)) {
+    Map.prototype.clear.call(live);
+    for (let at = 0; at < content.length; at += 2)
+      Map.prototype.set.call(live, content[at], content[at + 1]);
+  } else Object.assign(live, content, { length: content.length });
+}

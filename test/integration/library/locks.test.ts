@@ -1,0 +1,157 @@
+/** `tx.lock`, between transactions and between the branches of one. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it } from "@jest/globals";
+import { MongoClient } from "mongodb";
+import { consumerMixin, outboxMixin } from "#backbone";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const PEOPLE = [0, 1, 2, 3, 4, 5];
+const hasRoom = async (tx, course) =>
+  (await tx.collection("seats").countDocuments({ course })) < 3;
+/** Each step may take its time, as a call to another service would. */
+async function takeSeat(tx, course, { before = 0, after = 0, checksFirst = false } = {}) {
+  if (before) await sleep(before);
+  const wasFree = checksFirst && (await hasRoom(tx, course));
+  await tx.lock(course);
+  const isFree = checksFirst ? wasFree : await hasRoom(tx, course);
+  if (after) await sleep(after);
+  if (isFree) await tx.collection("seats").insertOne({ course });
+}
+
+const { ground, transaction } = await setUp(async (defer) => {
+  const ground = await libraryGround(defer);
+  const handleAll = (arrivals) =>
+    Promise.all(arrivals.map(({ event, tx }) => takeSeat(tx, event.payload.course)));
+  const school = {
+    name: "school",
+    mixins: [consumerMixin()],
+    consumes: { "person.registered": { lingerMs: 1_000, handleAll } },
+  };
+  const broker = await ground.start([school], { prefetch: PEOPLE.length });
+  const service = broker.getLocalService("school");
+  return { ground, transaction: (...args) => service.transaction(null, ...args) };
+});
+const taken = async (course) => (await ground.all("school", "seats", { course })).length;
+const forAll = (work) => Promise.all(PEOPLE.map(work));
+
+describe("three seats stay three", () => {
+  it("among simultaneous calls, also after their reads and in groups", async () => {
+    const groups = [undefined, { group: "a" }, { group: "b" }];
+    const book = (_, n) =>
+      transaction((tx) => takeSeat(tx, "yoga", { checksFirst: true }), groups[n % 3]);
+    await Promise.all(Array.from({ length: 12 }, book));
+    expect(await taken("yoga")).toBe(3);
+  });
+
+  it("among inner transactions, which take turns", async () => {
+    await transaction(async (outer) => {
+      await forAll((n) =>
+        transaction((tx) => takeSeat(tx, "inner", { before: n % 2, after: 2 })),
+      );
+      await takeSeat(outer, "inner");
+    });
+    expect(await taken("inner")).toBe(3);
+  });
+
+  it("in handleAll, without a failed attempt", async () => {
+    await transaction(async (tx) => {
+      for (const _ of PEOPLE) tx.publish("person.registered", { course: "batch" });
+    });
+    await ground.settled();
+    expect([await taken("batch"), await ground.all("school", "attempts")]).toEqual([
+      3,
+      [],
+    ]);
+  });
+
+  it("in a function that locks the key again and again", async () => {
+    await transaction(async (tx) => {
+      await Promise.all([tx.lock("again"), tx.lock("again")]);
+      await hasRoom(tx, "again");
+      for (const n of PEOPLE) await takeSeat(tx, "again", { before: n % 2 });
+      await transaction((inner) => takeSeat(inner, "again"));
+      await tx.collection("seats").updateMany({ course: "again" }, { $set: { n: 1 } });
+    });
+    expect(await taken("again")).toBe(3);
+  });
+});
+
+describe("branches of one function", () => {
+  it.each([
+    ["at once", () => ({})],
+    ["with a pause after the check", (n) => ({ before: 1 + n, after: 200 })],
+    ["after the check", () => ({ checksFirst: true })],
+  ])(
+    "that lock one key %s fail with its name, also if the error is caught",
+    async (course, how) => {
+      const ending = transaction((tx) =>
+        forAll((n) => takeSeat(tx, course, how(n)).catch(() => {})),
+      );
+      await expect(ending).rejects.toMatchObject({
+        code: "TRANSACTION_LOCK_SHARED",
+        message: expect.stringContaining(`"${course}"`),
+      });
+      expect(await taken(course)).toBe(0);
+    },
+  );
+
+  it("may lock a key each", async () => {
+    await transaction((tx) => forAll((n) => takeSeat(tx, `own ${n}`)));
+    expect(await taken({ $regex: "^own" })).toBe(6);
+  });
+
+  it("may lock one key if they check nothing", async () => {
+    const add = (tx) =>
+      tx.lock("blind").then(() => tx.collection("seats").insertOne({ course: "blind" }));
+    await transaction((tx) => forAll(() => add(tx)));
+    expect(await taken("blind")).toBe(6);
+  });
+});
+
+it("a time-out names the key, also between inner transactions that wait for each other", async () => {
+  const [locked, done] = [Promise.withResolvers(), Promise.withResolvers()];
+  const holding = transaction(async (tx) => {
+    locked.resolve(await tx.lock("busy"));
+    await done.promise;
+  });
+  await locked.promise;
+  const both = (first, second) =>
+    transaction(async (tx) => {
+      await tx.lock(first);
+      await tx.lock(second);
+    });
+  const errors = await Promise.all(
+    [
+      transaction((tx) => tx.lock("busy")),
+      transaction(() => Promise.all([both("a", "b"), both("b", "a")])),
+    ].map((ending) => ending.catch((error) => error)),
+  );
+  done.resolve();
+  await holding;
+  expect(errors).toMatchObject([
+    { code: 112, message: expect.stringContaining('holds the lock "busy"') },
+    { code: "TRANSACTION_LOCK_SHARED", message: expect.stringMatching(/lock "[ab]"/) },
+  ]);
+});
+
+it("a node's first lock reads no other locks", async () => {
+  await transaction((tx) => tx.lock("earlier"));
+  await using mongoClient = new MongoClient(ground.options.mongoUrl, {
+    monitorCommands: true,
+  });
+  const read = [];
+  mongoClient.on("commandStarted", ({ command }) => read.push(command.find));
+  const school = { name: "school", mixins: [outboxMixin()] };
+  const node = await ground.start([school], {
+    mongoUrl: undefined,
+    mongoClient,
+    amqpUrl: false,
+  });
+  await node.getLocalService("school").transaction(null, (tx) => tx.lock("first"));
+  await node.stop();
+  expect(read).not.toContain("backbone.locks");
+});
+
+it("a lock needs a key", () =>
+  expect(transaction((tx) => tx.lock(null))).rejects.toThrow("needs a text"));

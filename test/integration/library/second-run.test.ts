@@ -1,0 +1,338 @@
+/** What a function finds when it runs again. */
+import { setTimeout as sleep, setImmediate as turn } from "node:timers/promises";
+import { beforeEach, describe, expect, it, jest } from "@jest/globals";
+import { ServiceBroker } from "moleculer";
+import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { isolate } from "#backbone/testing";
+import { testServers } from "../../../proof/world/servers.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+
+const { mongoUrl } = testServers();
+const deferInTest = deferPerTest();
+let program = (_ctx) => {};
+const { broker, db } = await setUp(async (defer) => {
+  const cluster = { transporter: "Fake", namespace: crypto.randomUUID(), logger: false };
+  const schema = {
+    name: "shop",
+    mixins: [outboxMixin()],
+    actions: { run: (ctx) => program(ctx) },
+  };
+  const service = await isolate(schema, { mongoUrl, broker: cluster });
+  defer(() => service.stop());
+  const other = new ServiceBroker({
+    ...cluster,
+    nodeID: "other",
+    skipProcessEventRegistration: true,
+  });
+  const today = (ctx) => void Object.assign(ctx.meta, ctx.params);
+  other.createService({ name: "rates", actions: { today } });
+  await other.start();
+  defer(() => other.stop());
+  await service.broker.waitForServices("rates", 0, 20);
+  await service.db.createCollection("bookings");
+  return service;
+});
+const shop = broker.getLocalService("shop");
+const run = (params, work, meta = { user: { id: "mara", visits: 0 } }) => {
+  program = work;
+  return broker.call("shop.run", params, { meta });
+};
+const book = (tx, amount) => tx.collection("bookings").insertOne({ amount });
+const booked = async () =>
+  (await db.collection("bookings").find().toArray()).map(({ amount }) => amount);
+const createRows = (length) => Array.from({ length }, () => ({ amount: 7 }));
+
+/** The first run of `work` ends in a real conflict. */
+function conflicting(ctx, work) {
+  const _id = crypto.randomUUID();
+  let runs = 0;
+  return shop.transaction(ctx, async (tx) => {
+    const isFirst = runs++ === 0;
+    const [result] = await Promise.all([
+      work(tx, isFirst),
+      tx.collection("turns").findOne({ _id }),
+    ]);
+    if (isFirst) await db.collection("turns").insertOne({ _id });
+    await tx.collection("turns").updateOne({ _id }, { $inc: { n: 1 } }, { upsert: true });
+    return result;
+  });
+}
+const convert = (row) => (tx) => {
+  row.amount *= 100;
+  return book(tx, row.amount);
+};
+
+/** Each makes a change from another place. */
+const PLACES = {
+  "at once": (change) => change(),
+  "after a read": (change, tx) => tx.collection("turns").findOne({}).then(change),
+  "after a timer": (change) => sleep(1).then(change),
+  "in a callback": (change) =>
+    new Promise((resolve) => setTimeout(() => resolve(change()), 1)),
+  "after a remote call": (change, _, ctx) => ctx.call("rates.today", {}).then(change),
+};
+
+beforeEach(() => db.collection("bookings").deleteMany({}));
+
+describe("the function's own change of its input is taken back", () => {
+  it.each(Object.keys(PLACES))("if it is made %s", async (place) => {
+    await run({ amount: 7 }, (ctx) =>
+      conflicting(ctx, (tx) => PLACES[place](() => convert(ctx.params)(tx), tx, ctx)),
+    );
+    expect(await booked()).toEqual([700]);
+  });
+
+  it("beside a transaction of the same call", async () => {
+    await run({ amount: 7 }, (ctx) =>
+      Promise.all([
+        conflicting(ctx, convert(ctx.params)),
+        shop.transaction(ctx, (tx) => book(tx, 700)),
+      ]),
+    );
+    expect(await booked()).toEqual([700, 700]);
+  });
+
+  it("in a group of which one is refused, also where all have changed one field", async () => {
+    const count = await run({ rows: createRows(5), count: 0 }, async (ctx) => {
+      const work = (row, at) => async (tx) => {
+        if (at === 4) throw new Error("No such account.");
+        ctx.params.count++;
+        await convert(row)(tx);
+      };
+      await Promise.allSettled(
+        ctx.params.rows.map((row, at) =>
+          shop.transaction(ctx, work(row, at), { group: "a" }),
+        ),
+      );
+      return ctx.params.count;
+    });
+    expect([count, await booked()]).toEqual([4, [700, 700, 700, 700]]);
+  });
+
+  it("late in a large import whose first rows needed none", async () => {
+    await run({ rows: createRows(5_000) }, async (ctx) => {
+      for (let left = 6; left > 0; left--) await shop.transaction(ctx, async () => {});
+      await conflicting(ctx, convert(ctx.params.rows[6]));
+    });
+    expect(await booked()).toEqual([700]);
+  });
+
+  it("whatever it has changed", async () => {
+    const params = {
+      list: [1, 2],
+      at: new Date(0),
+      tags: new Set(["a"]),
+      byId: new Map([[1, { n: 1 }]]),
+      gone: 1,
+    };
+    const before = structuredClone(params);
+    const seen = [];
+    await run(params, (ctx) =>
+      conflicting(ctx, () => {
+        seen.push(structuredClone([ctx.params, ctx.locals]));
+        params.list.shift();
+        params.at.setTime(5);
+        params.tags.clear();
+        params.byId.get(1).n++;
+        delete params.gone;
+        ctx.params = { other: true };
+        ctx.locals.runs = 1;
+      }),
+    );
+    expect(seen).toEqual([
+      [before, {}],
+      [before, {}],
+    ]);
+  });
+
+  it.each(["its own", "another"])(
+    "from the copy of meta that %s remote call has brought back",
+    async (whose) => {
+      const meta = { user: { visits: 0 } };
+      const changed = Promise.withResolvers();
+      const work = (ctx) => {
+        const call = changed.promise.then(
+          () => whose === "another" && ctx.call("rates.today", {}),
+        );
+        return conflicting(ctx, () => {
+          ctx.meta.user.visits++;
+          changed.resolve();
+          return whose === "another" ? call : ctx.call("rates.today", {});
+        });
+      };
+      await run({}, work, meta);
+      expect(meta.user.visits).toBe(1);
+    },
+  );
+
+  it("if a branch of the first run makes it during the second", async () => {
+    const [again, late] = [Promise.withResolvers(), Promise.withResolvers()];
+    await run({ amount: 7 }, (ctx) =>
+      conflicting(ctx, async (tx, isFirst) => {
+        if (isFirst)
+          return void again.promise.then(() => {
+            ctx.params.amount *= 100;
+            late.resolve();
+          });
+        again.resolve();
+        await late.promise;
+        await convert(ctx.params)(tx);
+      }),
+    );
+    expect(await booked()).toEqual([700]);
+  });
+
+  it("and is warned of once, with the field, unless it is an inserted document's id", async () => {
+    using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
+    await run({ lines: createRows(3) }, async (ctx) => {
+      await shop.transaction(ctx, (tx) =>
+        tx.collection("bookings").insertOne(ctx.params),
+      );
+      await shop.transaction(ctx, () => ctx.call("rates.today", { server: "b" }));
+      for (const row of ctx.params.lines) await shop.transaction(ctx, convert(row));
+    });
+    expect(warn.mock.calls.map(([text]) => text)).toEqual([
+      expect.stringContaining("in shop.run changes ctx.params.lines[].amount"),
+    ]);
+  });
+});
+
+describe("a change by other code stays", () => {
+  it("so workers that take rows from the input repeat none", async () => {
+    await run({ rows: createRows(6) }, (ctx) => {
+      const work = async () => {
+        while (ctx.params.rows.length > 0)
+          await conflicting(ctx, convert(ctx.params.rows.shift()));
+      };
+      return Promise.all([work(), work()]);
+    });
+    expect(await booked()).toEqual(Array(6).fill(700));
+  });
+
+  it.each(Object.keys(PLACES))(
+    "and is no error for a function that only reads, %s",
+    async (place) => {
+      const { notes, made } = await run({ notes: [] }, async (ctx) => {
+        let [isRunning, made] = [true, 0];
+        const read = (tx) => PLACES[place](() => ctx.params.notes.length, tx, ctx);
+        const ending = conflicting(ctx, read).finally(() => {
+          isRunning = false;
+        });
+        for (; isRunning; await turn()) ctx.params.notes.push(made++);
+        await ending;
+        return { ...ctx.params, made };
+      });
+      expect(notes).toHaveLength(made);
+    },
+  );
+
+  it("and is no error if it is to what a called action has put into meta", async () => {
+    const meta = {};
+    const work = (ctx) => {
+      const called = Promise.withResolvers();
+      const other = called.promise.then(() => ctx.call("rates.today", { server: "b" }));
+      return conflicting(ctx, async (_, isFirst) => {
+        if (isFirst) called.resolve(await ctx.call("rates.today", { server: "a" }));
+        await other;
+      });
+    };
+    await run({}, work, meta);
+    expect(meta.server).toBe("b");
+  });
+
+  it.each([
+    ["ctx.params.total", (params) => params.total++, { total: 2 }],
+    ["ctx.params.rows", (params) => params.rows.shift(), { rows: [3] }],
+    [
+      "ctx.params.log",
+      (params) => Object.assign(params, { log: params.log ?? [] }).log.push(1),
+      { log: [1, 1] },
+    ],
+  ])(
+    "and if it is to %s, which the function has changed too, nothing is committed",
+    async (field, change, left) => {
+      const params = { total: 0, rows: [1, 2, 3] };
+      const work = (ctx) => {
+        const ending = conflicting(ctx, (tx) => book(tx, change(params)));
+        change(params);
+        return ending;
+      };
+      await expect(run(params, work)).rejects.toMatchObject({
+        code: "TRANSACTION_INPUT_CHANGED",
+        message: expect.stringContaining(`changed ${field};`),
+      });
+      expect([params, await booked()]).toMatchObject([left, []]);
+    },
+  );
+});
+
+it("an input with a circle, and getters that throw or count, does no harm", async () => {
+  let reads = 0;
+  const params = {
+    amount: 7,
+    get reads() {
+      return reads++;
+    },
+  };
+  const closed = {
+    get value() {
+      throw new Error("No.");
+    },
+  };
+  params.itself = params;
+  await run(params, (ctx) => conflicting(ctx, convert(params)), { closed });
+  expect(await booked()).toEqual([700]);
+});
+
+describe("the option strict", () => {
+  const start = async (strict) => {
+    const mails = [];
+    const work = (name) => async (tx) => {
+      mails.push(name);
+      await tx.collection("rows").insertOne({ name });
+      tx.publish("row.made", { name });
+    };
+    const schema = {
+      name: "shop",
+      mixins: [
+        consumerMixin(),
+        jobsMixin({ kinds: [{ kind: "a", run: () => work("job") }] }),
+      ],
+      consumes: { "order.placed": (_, tx) => work("handler")(tx) },
+    };
+    const service = await isolate(schema, { mongoUrl, strict });
+    deferInTest(() => service.stop());
+    const { transaction } = service.broker.getLocalService("shop");
+    await transaction(null, work("action"));
+    await transaction(null, work("group"), { group: "a" });
+    await transaction(null, async (tx) => {
+      await work("committing")(tx);
+      await tx.session.commitTransaction();
+    });
+    await service.deliver("order.placed", {});
+    await transaction(null, (tx) => tx.schedule({ kind: "a" }));
+    await service.settled();
+    const rows = await service.db.collection("rows").find().toArray();
+    const events = (await service.published()).map(({ payload }) => payload.name);
+    return { mails, rows: rows.map(({ name }) => name), events };
+  };
+  const ALL = ["action", "group", "committing", "handler", "job"];
+
+  it("shows every effect beside tx twice, and commits once", async () => {
+    const { mails, ...stored } = await start(true);
+    expect(stored).toEqual({ rows: ALL, events: ALL });
+    for (const name of ALL)
+      expect(mails.filter((one) => one === name).length).toBeGreaterThan(1);
+  });
+
+  it("is off by default", async () => {
+    const { mails } = await start(undefined);
+    // That one takes the session after a deferred insert.
+    expect(mails.filter((name) => name !== "committing")).toEqual([
+      "action",
+      "group",
+      "handler",
+      "job",
+    ]);
+  });
+});
