@@ -67,7 +67,10 @@ export function backbone(options: BackboneOptions): Middleware {
     started: warnOfUnknownOrdered,
     stopping: endStart,
     stopped: disconnect,
+    serviceStarting: enterLate,
     serviceCreated(service: Service) {
+      if (service.name !== "$node")
+        service.broker.backbone.declarations.hasServices = true;
       const handlers = Object.keys(partOf(service.schema, "consumes") ?? {});
       if (handlers.length > 0 && !("consumer" in service))
         throw new SetupError(
@@ -83,6 +86,16 @@ export function backbone(options: BackboneOptions): Middleware {
       );
     },
     localEvent: scopeListener,
+  });
+}
+
+/** For the first service of a node that has started without any. */
+async function enterLate({ broker }: Service): Promise<void> {
+  const { declarations, connection, settings } = broker.backbone;
+  if (!settings.hasAmqp || !declarations.hasServices || declarations.hasBegun) return;
+  await startStep(broker, async () => {
+    await enterInstallation(broker.backbone);
+    await declarations.catchUp(connection);
   });
 }
 
@@ -123,6 +136,7 @@ async function disconnect({ backbone }: ServiceBroker): Promise<void> {
   backbone.metrics.stop();
   backbone.record.stop();
   backbone.reports.stop();
+  backbone.pauses.stop();
   await backbone.consuming.stop();
   await backbone.connection.stop();
   await flushFinished();

@@ -9,6 +9,7 @@ import { type ManagementApi, openManagement } from "./amqp/management.ts";
 import type { Subscriber } from "./amqp/topology.ts";
 import { createRegistry, type Registry } from "./contracts/registry.ts";
 import { Declarations, isContradiction } from "./installation/declarations.ts";
+import { Pauses } from "./installation/pauses.ts";
 import { InstallationRecord } from "./installation/record.ts";
 import { NodeReports } from "./installation/reports.ts";
 import { borrowed, createMongoClient } from "./mongo/client.ts";
@@ -61,6 +62,7 @@ export interface Backbone extends BackboneExtras {
   readonly declarations: Declarations;
   readonly record: InstallationRecord;
   readonly reports: NodeReports;
+  readonly pauses: Pauses;
   /** Run when MongoDB answers, before the node writes anything. An error ends the start. */
   readonly startChecks: (() => Promise<void>)[];
   /** Those of the contracts, and those of this node. */
@@ -191,6 +193,7 @@ export function createBackbone(
       activity,
       settings.relay.leaseMs,
     ),
+    pauses: new Pauses(client.db(settings.databaseOf("relay")), activity),
     startChecks: [],
     services: () => declarations.services,
     registry,

@@ -70,9 +70,10 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       backbone.startChecks.push(() => checkJobsName(db));
     },
     async started(this: ConsumingService) {
-      const { declarations, connection } = backboneOf(this);
+      const { declarations, connection, pauses } = backboneOf(this);
       await startStep(this.broker, () => declarations.catchUp(connection));
       await startStep(this.broker, () => compensations.get(this)?.makeIndexes());
+      await startStep(this.broker, () => pauses.follow());
       if (this.broker.started) await begin(this);
     },
     async stopped(this: ConsumingService) {

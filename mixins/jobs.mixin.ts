@@ -51,6 +51,8 @@ export const jobsMixin = ({
     async started(this: WorkingService) {
       // Here, because a failure in an event handler would only be logged.
       await startStep(this.broker, () => this.jobs.makeIndexes());
+      await startStep(this.broker, () => backboneOf(this).pauses.follow());
+      await startStep(this.broker, () => this.jobs.beginSchedules());
       if (this.broker.started) await this.jobs.start();
     },
     async stopped(this: WorkingService) {

@@ -10,6 +10,7 @@ import { HINT_EVENT, HINT_GROUP, type Hint } from "./outbox/commit-hints.ts";
 import { allQueues } from "./relay/list-queues.ts";
 import { Relay, type RelayStatus } from "./relay/relay.ts";
 import { backboneOf } from "./service/backbone-of-service.ts";
+import { pauseActions } from "./service/pause-actions.ts";
 import type { Metrics } from "./telemetry/metrics.ts";
 import { mixinOf } from "./util/process/moleculer.ts";
 
@@ -35,6 +36,7 @@ function sampleRelay(metrics: Metrics, { state, epoch, tenure }: RelayStatus): v
 export const relayMixin = (): Partial<ServiceSchema> =>
   mixinOf({
     actions: {
+      ...pauseActions,
       status: {
         visibility: "public",
         async handler(this: RelayService) {

@@ -26,6 +26,9 @@ run(async () => {
       MONGO_URL: running.mongoUrl,
       AMQP_URL: running.amqpUrl,
       TRANSPORTER_URL: running.transporterUrl,
+      ...(running.optionalServices && {
+        OPTIONAL_SERVICES: running.optionalServices.join() || "none",
+      }),
     });
   }
   // Must be set before the configuration is loaded, because that reads the environment.

@@ -144,6 +144,7 @@ async function supervise(
       amqpUrl: servers.amqpUrl,
       transporterUrl: servers.transporterUrl,
       managementUrl: servers.managementUrl,
+      optionalServices: env.OPTIONAL_SERVICES,
       metricsUrl: `http://${addressOf(env.METRICS_HOST)}:${metricsPorts[0]}/metrics`,
       pids: { supervisor: process.pid, ...servers.pids, nodes: nodes.pids },
     });

@@ -15,6 +15,8 @@ export interface RunFile {
   /** null: AMQP_URL was configured without its management URL. */
   managementUrl: string | null;
   metricsUrl: string;
+  /** Those that the installation has. Absent before 1.4.0. */
+  optionalServices?: readonly string[];
   pids: {
     supervisor: number;
     mongod: number | null;

@@ -5,6 +5,7 @@
  *   broken message, final error   nothing: a dead letter at once
  *   handler fails or times out    that event: again at once, then after 1, 2, 4 and 8 s, then a dead letter
  *   something is unavailable      that event, which waits without using up attempts or deliveries
+ *   an operator pauses it         this service. What it has prefetched stays here, because a return would count as a delivery
  *   MongoDB takes no writes       this node, which pauses, and soon leaves its messages to the others
  *
  * Events wait in the retry queues. In an ordered service they wait in the buffer, where they hold up their aggregate.
@@ -22,10 +23,12 @@ import { metaOf } from "../amqp/message.ts";
 import { misroutingOf } from "../amqp/misrouting.ts";
 import type { ConsumerState } from "../amqp/probing.ts";
 import { ConfirmedPublisher } from "../amqp/publisher.ts";
+import { queueDepths } from "../amqp/queue-depths.ts";
 import { createCopySender } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
+import { describePause, type PauseDoc } from "../installation/pauses.ts";
 import { BatchEnded } from "../mongo/batch.ts";
 import { HandlerTimeoutError, UnavailableError } from "../util/errors/errors.ts";
 import {
@@ -89,6 +92,8 @@ export class Consumer implements Worker {
   #endSamples: (() => void) | undefined;
   readonly #meter: ConsumerMeter;
   readonly #isOrdered: boolean;
+  /** That of an operator. The state `paused` means an outage. */
+  #pause: PauseDoc | undefined;
 
   constructor(options: ConsumerOptions) {
     const { service, backbone, tools } = options;
@@ -142,7 +147,8 @@ export class Consumer implements Worker {
       this.#meter.sample(this.#buffer, this.state === "paused"),
     );
     this.#publisher.start();
-    this.#subscription.resume(this.#prefetch());
+    this.#pause = this.#options.backbone.pauses.find(this.#options);
+    this.#subscribe();
   }
 
   /** Stops consuming, waits for running work and returns the rest. */
@@ -166,6 +172,24 @@ export class Consumer implements Worker {
     await this.#publisher.stop();
   }
 
+  followPauses(): void {
+    const { backbone, tools, service } = this.#options;
+    const [was, is] = [this.#pause, backbone.pauses.find({ service })];
+    this.#pause = is;
+    if (!was === !is) return;
+    tools.logger.info(is ? `${describePause(is)}.` : `${service}: resumed.`);
+    if (!is) this.#subscribe();
+    else if (!this.#isOrdered) void this.#subscription.pause();
+    // While it holds messages, it stays the active consumer, so that no other node gets later ones.
+    else if (this.#buffer.length + this.#active === 0) void this.#subscription.close();
+  }
+
+  #subscribe(): void {
+    if (this.#pause || this.state !== "running") return;
+    this.#subscription.resume(this.#prefetch());
+    this.#pump();
+  }
+
   busy(): string | undefined {
     const { service } = this.#options;
     if (this.state === "paused") return `${service} has paused for an outage`;
@@ -179,6 +203,14 @@ export class Consumer implements Worker {
 
   async waiting(): Promise<string | undefined> {
     const queue = this.#options.backbone.settings.queues.main(this.#options.service);
+    if (this.#pause) {
+      const [found] = await queueDepths(this.#options.backbone.connection, [queue]);
+      const count = (found?.messages ?? 0) + this.#buffer.length;
+      if (!this.#pause) return `${queue} was just resumed`;
+      return count > 0
+        ? `${describePause(this.#pause)}; messages wait in ${queue}: ${count}`
+        : undefined;
+    }
     const depth = await this.#subscription.depth();
     if (depth === undefined) return `${queue} has no subscription`;
     const count = depth + this.#buffer.length;
@@ -263,7 +295,7 @@ export class Consumer implements Worker {
     const limits = settings.plain ? PLAIN_LIMITS : LIMITS;
     // The broker sends no more than the prefetch, so a larger batch would never fill.
     const full = Math.min(limits.batch, this.#prefetch());
-    while (this.state === "running" && this.#buffer.length > 0) {
+    while (this.state === "running" && !this.#pause && this.#buffer.length > 0) {
       const now = performance.now();
       const lingerMs = lingerOf(this.#buffer, full, now);
       if (mayLinger && lingerMs > 0) return this.#pumpAfter(lingerMs);
@@ -412,8 +444,7 @@ export class Consumer implements Worker {
       },
       onEnd: () => {
         tools.logger.info(`${service}: consuming again.`);
-        this.#subscription.resume(this.#prefetch());
-        this.#pump();
+        this.#subscribe();
       },
     });
   }
@@ -427,6 +458,8 @@ export class Consumer implements Worker {
   #onLost(): void {
     // The broker has already returned all of it to the queue.
     this.#buffer = [];
+    // Otherwise it would take them again, and lose them each time that RabbitMQ's limit for holding has passed.
+    if (this.#pause) void this.#subscription.close();
   }
 }
 

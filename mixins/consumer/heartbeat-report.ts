@@ -11,7 +11,7 @@ export function describeHeld(
   buffer: readonly Work[],
   running: readonly Plan<Work>[],
   now: number,
-): Pick<ConsumerReport, "holdsForMs" | "isWithinLimits"> {
+): Pick<ConsumerReport, "held" | "holdsForMs" | "isWithinLimits"> {
   for (const plan of running) if (!firstSeen.has(plan)) firstSeen.set(plan, now);
   const isInTime = (plan: Plan<Work>): boolean =>
     now - (firstSeen.get(plan) ?? now) < HANDLER_TIMEOUT_MS;
@@ -23,6 +23,7 @@ export function describeHeld(
     delivery.message.fields.redelivered ? Number.MAX_SAFE_INTEGER : now - since,
   );
   return {
+    held: held.length,
     holdsForMs: Math.max(0, ...ages),
     isWithinLimits: running.some(isInTime) || buffer.some(waitsOnPurpose),
   };

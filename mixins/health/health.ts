@@ -3,6 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
 import type { Backbone } from "../backbone.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
+import { describePause, type PauseDoc } from "../installation/pauses.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { LEASE_ID } from "../relay/lease-rules.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
@@ -37,10 +38,11 @@ export async function checkHealth(
   const deadline = delay(ANSWER_MS, undefined, { ref: false });
   const within = <T>(probe: Promise<T>): Promise<T | undefined> =>
     Promise.race([probe.catch(() => undefined), deadline]);
-  const { client, reports } = backbone;
-  const [pong, lease] = await Promise.all([
+  const { client, reports, pauses } = backbone;
+  const [pong, lease, inForce = []] = await Promise.all([
     within(client.db("admin").command({ ping: 1 })),
     within(readLease(backbone)),
+    within(pauses.refresh()),
   ]);
   // A lease that is held proves that a majority has just confirmed a write.
   if (!lease) await within(reports.beat());
@@ -51,12 +53,26 @@ export async function checkHealth(
     relay: toRelayState(lease),
     services: serviceStates(broker),
   };
-  const problems = listProblems(dependencies, lease?.problems ?? []);
+  const paused = inForce.map((pause) => toProblem(backbone, pause));
+  // The relay may not have looked since, or may be of a release that knows no pauses.
+  const found = (lease?.problems ?? []).filter(
+    ({ subject }) => !paused.some((one) => one.subject === subject),
+  );
+  const problems = listProblems(dependencies, [...found, ...paused]);
   const status = stopping ? "stopping" : verdict(broker, dependencies, problems);
   // This node does not depend on them, so they do not decide its status.
   dependencies.services = { ...recordedStates(backbone), ...dependencies.services };
   return { status, problems, dependencies };
 }
+
+const toProblem = ({ settings }: Backbone, pause: PauseDoc): Problem => ({
+  code: "paused",
+  subject: pause.kind
+    ? `${pause.service}/${pause.kind}`
+    : settings.queues.main(pause.service),
+  message: describePause(pause),
+  remedy: "resume it when its reason is gone; until then, its work waits",
+});
 
 /** Keeps the metric of the problems up to date, for as long as the broker exists. */
 export function sampleProblems(broker: ServiceBroker): void {

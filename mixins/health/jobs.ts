@@ -1,92 +1,185 @@
-/** Finds jobs that no node will take, that pile up, or that keep failing. A busy runner or a rate limit alone is no symptom. */
-import type { Db, Filter } from "mongodb";
-import type { NodeReport } from "../installation/reports.ts";
-import { LEASE_MS } from "../jobs/job.ts";
+/**
+ * Judges a kind of jobs by whether its jobs end. If none does while others wait, they may just be long, so that is a warning.
+ * It is a stall once the cause is certain.
+ */
+import type { Db } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
+import { JobTimeoutError } from "../util/errors/errors.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
 import { DAY_MS, later, MINUTE_MS } from "../util/time/clock.ts";
-import { type Finding, GROWTH_PATIENCE, type Symptom, type Trend } from "./watch.ts";
+import { groupBy } from "../util/values/tables.ts";
+import { findUnclaimed, selectServed } from "./unclaimed-jobs.ts";
+import {
+  type Finding,
+  GROWTH_PATIENCE,
+  GROWTH_WINDOW,
+  type Symptom,
+  type Trend,
+} from "./watch.ts";
 
 /** Twice as many as the default retries allow, so it is a job that is never given up. */
 export const TOO_MANY_FAILURES = 50;
 
-const projection = { kind: 1, lane: 1, leasedUntil: 1 };
-/** A node that lives has renewed its leases by then. */
-const IS_ABANDONED = { $lte: ["$leasedUntil", { $add: ["$$NOW", LEASE_MS / 2] }] };
+export interface JobsOfDatabase {
+  db: Db;
+  /** The services that have this database. */
+  subject: string;
+  runners: readonly RunnerReport[];
+  /** A node that runs one of them does not report, so it may take and end any job. */
+  hasSilentNode: boolean;
+  /** The stored kinds that an operator has paused. */
+  paused: readonly string[];
+  /** By the domain's clock. */
+  now: Date;
+  leaseMs: number;
+  measure: (series: string, size: number) => Trend;
+}
 
-/** @param subject the services that have this database @param now by the domain's clock */
-export async function findJobSymptoms(
-  db: Db,
-  subject: string,
-  reports: readonly NodeReport[],
-  now: Date,
-  measure: (backlog: string, size: number) => Trend,
-): Promise<Finding[]> {
-  const runners = reports.flatMap(({ workers }) =>
-    workers.flatMap((one) =>
-      "database" in one && one.database === db.databaseName ? one : [],
-    ),
-  );
-  const findJob = (filter: Filter<JobDoc>): Promise<JobDoc | null> =>
-    withDeadline(MAX_TIME_MS, (deadline) =>
-      ownCollection<JobDoc>(db, JOBS).findOne(filter, { projection, ...deadline }),
-    );
-  // Without a runner, a collection of that name may be the application's own.
-  if (runners.length === 0 && !(await findJob({}))?.leasedUntil) return [];
-  const job = await findJob({ $or: selectUnserved(runners, now), $expr: IS_ABANDONED });
-  const findings: Finding[] = job ? [describeUnclaimed(subject, job, runners)] : [];
+interface Count {
+  _id: { kind: string; lane: string };
+  /** Due, or waiting for the end of an outage. */
+  waiting: number;
+  running: number;
+  oldest: Date | null;
+  /** The most of one job. */
+  failures: number;
+  /** The code of an error that says why no job ends. */
+  cause: string | null;
+}
+
+export async function findJobSymptoms(jobs: JobsOfDatabase): Promise<Finding[]> {
+  const { db, subject, runners, hasSilentNode, paused, now } = jobs;
+  const findings = hasSilentNode
+    ? []
+    : await findUnclaimed(db, subject, runners, paused, now);
   if (runners.length === 0) return [...findings, { unknown: ["jobs_failing"], subject }];
   const counts = await countJobs(db, runners, now);
-  for (const kind of new Set(runners.flatMap(({ kinds }) => kinds))) {
-    const { waiting = 0, failures = 0 } = counts.find(({ _id }) => _id === kind) ?? {};
-    const trend = measure(`${subject} ${kind}`, waiting);
-    if (trend === "growing") findings.push(describeGrowth(subject, kind, waiting));
-    // Behind jobs that hang, new ones may arrive only now and then.
-    if (trend === "steady")
-      findings.push({ unknown: ["jobs_growing"], subject, source: kind });
+  for (const [kind, own] of groupBy(counts, ({ _id }) => _id.kind)) {
+    if (paused.includes(kind)) continue;
+    const failures = Math.max(...own.map((one) => one.failures));
     if (failures >= TOO_MANY_FAILURES)
       findings.push(describeFailing(subject, kind, failures));
+    findings.push(...judgeKind(jobs, kind, own, counts));
   }
   return findings;
 }
 
-/** By kind: how many are due or wait for the end of an outage, and the most failures of one. Distant timers are not read. */
+function judgeKind(
+  { subject, runners, hasSilentNode, now, leaseMs, measure }: JobsOfDatabase,
+  kind: string,
+  own: readonly Count[],
+  all: readonly Count[],
+): Symptom[] {
+  const knowing = runners.filter(({ kinds }) => kinds.includes(kind));
+  // Nodes before 1.4.0 do not say how many of their jobs end.
+  if (hasSilentNode || knowing.some((one) => !one.ended)) return [];
+  const ended = sum(
+    knowing,
+    (one) => one.ended?.find((some) => some.kind === kind)?.count ?? 0,
+  );
+  const lines = own.filter((one) => one.waiting > 0);
+  const waiting = sum(lines, (one) => one.waiting);
+  const isGrowing = measure(`${subject} ${kind}`, waiting) === "growing";
+  const isEnding = measure(`${subject} ${kind} ended`, ended) === "growing";
+  if (waiting === 0) return [];
+  const about = { subject, source: kind };
+  const some =
+    waiting === 1
+      ? `A job of the kind ${kind} waits`
+      : `${waiting} jobs of the kind ${kind} wait`;
+  const symptoms: Symptom[] = [];
+  const cause = own.find((one) => one.cause)?.cause;
+  // In a pool, they also wait behind other kinds.
+  const isBehindOthers = lines.some(({ _id: { lane } }) =>
+    all.some(
+      ({ _id, running }) =>
+        running > 0 && _id.lane === lane && (_id.kind === kind || lane !== DEFAULT_LANE),
+    ),
+  );
+  if (cause || isBehindOthers)
+    symptoms.push({ ...about, marker: String(ended), ...describeWaiting(some) });
+  if (cause)
+    symptoms.push({ ...about, marker: String(ended), ...describeStalled(some, cause) });
+  // A line that is worked off within the window is short.
+  const isLong = lines.some(
+    ({ oldest }) => oldest && later(oldest, GROWTH_WINDOW * leaseMs) < now,
+  );
+  if (isGrowing && isEnding && isLong) {
+    const isLimited = knowing.some(
+      ({ limited }) =>
+        limited?.kinds.includes(kind) ||
+        lines.every(({ _id }) => limited?.lanes.includes(_id.lane)),
+    );
+    symptoms.push({
+      ...about,
+      source: `${kind} growth`,
+      patience: GROWTH_PATIENCE,
+      ...describeGrowth(some, isLimited),
+    });
+  }
+  return symptoms;
+}
+
+const sum = <T>(all: readonly T[], count: (one: T) => number): number =>
+  all.reduce((total, one) => total + count(one), 0);
+
+/** By kind and lane. Distant timers are not read. */
 function countJobs(
   db: Db,
   runners: readonly RunnerReport[],
   now: Date,
-): Promise<{ _id: string; waiting: number; failures: number }[]> {
+): Promise<Count[]> {
   const { lane, kind } = selectServed(runners);
   const dueBy = { $cond: ["$awaySince", later(now, MINUTE_MS), now] };
-  const isWaiting = {
-    $and: [{ $lte: ["$dueAt", dueBy] }, { $lte: ["$leasedUntil", "$$NOW"] }],
+  const isRunning = { $gt: ["$leasedUntil", "$$NOW"] };
+  const isWaiting = { $and: [{ $lte: ["$dueAt", dueBy] }, { $not: [isRunning] }] };
+  const isPostponed = { $and: ["$awaySince", { $lte: ["$dueAt", dueBy] }] };
+  const hasCause = {
+    $or: [isPostponed, { $eq: ["$lastError.code", JobTimeoutError.code] }],
   };
   const pipeline = [
     { $match: { lane, kind, dueAt: { $lte: later(now, DAY_MS) } } },
     {
       $group: {
-        _id: "$kind",
+        _id: { kind: "$kind", lane: { $ifNull: ["$lane", DEFAULT_LANE] } },
         waiting: { $sum: { $toInt: isWaiting } },
+        running: { $sum: { $toInt: isRunning } },
+        oldest: { $min: { $cond: [isWaiting, "$dueAt", null] } },
         failures: { $max: { $ifNull: ["$failures", 0] } },
+        cause: { $max: { $cond: [hasCause, "$lastError.code", null] } },
       },
     },
   ];
   return withDeadline(MAX_TIME_MS, (deadline) =>
-    ownCollection(db, JOBS).aggregate<never>(pipeline, deadline).toArray(),
+    ownCollection<JobDoc>(db, JOBS).aggregate<Count>(pipeline, deadline).toArray(),
   );
 }
 
-const describeGrowth = (subject: string, kind: string, waiting: number): Symptom => ({
-  code: "jobs_growing",
-  subject,
-  source: kind,
-  patience: GROWTH_PATIENCE,
-  message: `${waiting} jobs of the kind ${kind} wait, because they arrive faster than they end`,
+type Description = Omit<Symptom, "subject">;
+
+const describeWaiting = (some: string): Description => ({
+  code: "jobs_waiting",
+  message: `${some}, and none has ended for a while`,
   remedy:
-    "look under Jobs in the console: restore what they call if they hang or fail, and otherwise raise the kind's concurrency",
+    "look under Jobs in the console: if they are just long, wait or raise the kind's concurrency; if they hang, restore what they call, and give the kind a timeoutMs",
+});
+
+const describeStalled = (some: string, code: string): Description => ({
+  code: "jobs_stalled",
+  patience: GROWTH_PATIENCE,
+  message: `${some}, and none ends, because ${code === JobTimeoutError.code ? "they pass their time limit" : `something that they need is unavailable (${code})`}`,
+  remedy: "restore what the console names under Jobs; they then continue by themselves",
+});
+
+const describeGrowth = (some: string, isLimited: boolean): Description => ({
+  code: isLimited ? "jobs_waiting" : "jobs_growing",
+  message: `${some}, because they arrive faster than ${isLimited ? "their rate limit allows" : "they end"}`,
+  remedy: isLimited
+    ? "wait, or raise the limit if the other side permits it"
+    : "raise the kind's concurrency, or run the service on more nodes",
 });
 
 const describeFailing = (subject: string, kind: string, failures: number): Symptom => ({
@@ -97,48 +190,3 @@ const describeFailing = (subject: string, kind: string, failures: number): Sympt
   remedy:
     "remove the cause that the console shows under Jobs; the job is tried again by itself",
 });
-
-function describeUnclaimed(
-  subject: string,
-  job: JobDoc,
-  runners: readonly RunnerReport[],
-): Symptom {
-  const [cause, remedy] = explain(job, runners);
-  const message = `Jobs of the kind ${job.kind} are due and nobody takes them, because ${cause}`;
-  return { code: "jobs_unclaimed", subject, marker: job._id, message, remedy };
-}
-
-const selectServed = (runners: readonly RunnerReport[]) => ({
-  // Jobs in the default lane have no lane field.
-  lane: { $in: [null, ...new Set(runners.flatMap((one) => one.lanes))] as string[] },
-  kind: { $in: [...new Set(runners.flatMap((one) => one.kinds))] },
-});
-
-/** Both branches have bounds in the index, so the jobs of working runners are not read. */
-function selectUnserved(runners: readonly RunnerReport[], now: Date): Filter<JobDoc>[] {
-  const { lane, kind } = selectServed(runners.filter(({ fault }) => !fault));
-  const dueAt = { $lte: now };
-  return [
-    { lane, kind: { $nin: kind.$in }, dueAt },
-    { lane: { $nin: lane.$in }, dueAt },
-  ];
-}
-
-function explain(
-  { kind, lane = DEFAULT_LANE }: JobDoc,
-  runners: readonly RunnerReport[],
-): [cause: string, remedy: string] {
-  const knowing = runners.filter(({ kinds }) => kinds.includes(kind));
-  const fault = knowing.find((one) => one.fault)?.fault;
-  if (fault)
-    return [
-      `claiming them fails (${fault})`,
-      "make the service's database writable; the node's log has the error",
-    ];
-  return knowing.length > 0
-    ? [`no node has the lane ${lane}`, "start a node with a pool for that lane"]
-    : [
-        "no node runs that kind",
-        "start a node that lists it in jobsMixin({ kinds }), with a run that does nothing if the kind is gone for good",
-      ];
-}

@@ -13,13 +13,14 @@ import type { NodeReport } from "../installation/reports.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import { listStoredKinds } from "../outbox/job-kinds.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import type { Relay, Term } from "../relay/relay.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { findJobSymptoms } from "./jobs.ts";
-import { findNodeSymptoms } from "./nodes.ts";
+import { findNodeSymptoms, listSilentNodes } from "./nodes.ts";
 import { findUnroutable } from "./outboxes.ts";
 import { type Problem, type ProblemCode, toProblemKey } from "./problem.ts";
 import { findParked, findQueueSymptoms, QUEUE_CODES } from "./queues.ts";
@@ -41,7 +42,13 @@ const NEVER = new Date("9999-01-01");
 const CHECKS = {
   nodes: ["node_cut_off"],
   queues: QUEUE_CODES,
-  jobs: ["jobs_unclaimed", "jobs_growing", "jobs_failing"],
+  jobs: [
+    "jobs_unclaimed",
+    "jobs_waiting",
+    "jobs_stalled",
+    "jobs_growing",
+    "jobs_failing",
+  ],
   outboxes: ["events_unroutable"],
   replicas: ["too_few_replicas"],
 } satisfies Record<string, readonly ProblemCode[]>;
@@ -111,7 +118,7 @@ export class ProgressMonitor {
         ...findRelaySymptoms(term, trend, leaseMs),
         ...(now < this.#dueAt ? [NOT_ASKED] : await this.#askServers(term, now)),
       ];
-      const problems = this.#watch.update(findings, now);
+      const problems = withoutSuperseded(this.#watch.update(findings, now));
       term.backlog.isStalled = problems.some(({ code }) => code === "relay_stalled");
       await this.#save(problems, term.epoch);
     } catch {
@@ -168,20 +175,21 @@ export class ProgressMonitor {
   }
 
   async #checkQueues(running: Promise<NodeReport[]>, now: number): Promise<Finding[]> {
-    const reports = await running;
-    const { connection, record, settings } = this.#backbone;
+    const { connection, record, settings, pauses } = this.#backbone;
+    const [reports] = await Promise.all([running, pauses.refresh()]);
     const services = record.subscribers.flatMap(({ service, consumes }) =>
-      consumes.length > 0 ? service : [],
+      consumes.length > 0 && !pauses.find({ service }) ? service : [],
     );
-    if (services.length === 0) return [];
+    if (record.subscribers.every(({ consumes }) => consumes.length === 0)) return [];
     const names = [...services.map(settings.queues.main), settings.queues.parked];
     return (await queueDepths(connection, names)).flatMap((queue, at) => {
       const service = services[at];
       if (!service) return findParked(queue);
       const isGrowing =
         this.#backlogs.measure(queue.name, queue.messages ?? 0, now) === "growing";
+      const hasSilentNode = listSilentNodes(this.#broker, reports, service).length > 0;
       return findQueueSymptoms(
-        { ...queue, service, isGrowing },
+        { ...queue, service, isGrowing, hasSilentNode },
         reports,
         settings.relay.leaseMs,
       );
@@ -189,22 +197,38 @@ export class ProgressMonitor {
   }
 
   async #checkJobs(running: Promise<NodeReport[]>, now: number): Promise<Finding[]> {
-    const reports = await running;
-    return this.#checkDatabases((db, subject) =>
-      findJobSymptoms(db, subject, reports, this.#backbone.clock(), (backlog, size) =>
-        this.#backlogs.measure(backlog, size, now),
-      ),
+    const { clock, pauses, settings } = this.#backbone;
+    const [reports, inForce] = await Promise.all([running, pauses.refresh()]);
+    const workers = reports
+      .flatMap((one) => one.workers)
+      .filter((one) => "database" in one);
+    return this.#checkDatabases(async (db, subject, services) =>
+      findJobSymptoms({
+        db,
+        subject,
+        runners: workers.filter(({ database }) => database === db.databaseName),
+        hasSilentNode: services.some(
+          (one) => listSilentNodes(this.#broker, reports, one).length > 0,
+        ),
+        paused: await listStoredKinds(
+          db,
+          inForce.filter(({ service, kind }) => kind && services.includes(service)),
+        ),
+        now: clock(),
+        leaseMs: settings.relay.leaseMs,
+        measure: (series, size) => this.#backlogs.measure(series, size, now),
+      }),
     );
   }
 
   async #checkDatabases(
-    find: (db: Db, subject: string) => Promise<Finding[]>,
+    find: (db: Db, subject: string, services: string[]) => Promise<Finding[]>,
   ): Promise<Finding[]> {
     const { client } = this.#backbone;
     const all = [...(await readDatabases(this.#backbone))];
     const found = [...groupBy(all, ([, database]) => database)].map(([name, owners]) => {
-      const subject = owners.map(([service]) => service).join(", ");
-      return find(client.db(name), subject);
+      const services = owners.map(([service]) => service);
+      return find(client.db(name), services.join(", "), services);
     });
     return (await Promise.all(found)).flat();
   }
@@ -235,3 +259,11 @@ export class ProgressMonitor {
 
 const without = (all: readonly Problem[], others: readonly Problem[]): Problem[] =>
   all.filter((one) => !others.map(toProblemKey).includes(toProblemKey(one)));
+
+/** The stall says all that the warning before it has said. */
+const withoutSuperseded = (all: readonly Problem[]): Problem[] =>
+  all.filter(
+    ({ code, subject }) =>
+      code !== "jobs_waiting" ||
+      !all.some((one) => one.code === "jobs_stalled" && one.subject === subject),
+  );

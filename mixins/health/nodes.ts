@@ -1,4 +1,6 @@
 /** Finds nodes that lack a server which the relay's node reaches. */
+import type { ServiceBroker } from "moleculer";
+import { nameOf } from "../contracts/schema/checked-action.ts";
 import type { NodeReport } from "../installation/reports.ts";
 import type { Symptom } from "./watch.ts";
 
@@ -18,3 +20,19 @@ export const findNodeSymptoms = (reports: readonly NodeReport[]): Symptom[] =>
       remedy: `restore its network to ${server}, or stop it; its log has the error`,
     };
   });
+
+/** The nodes that run the service without reporting, as those before 1.3.0 do. Only the transporter knows of them. */
+export function listSilentNodes(
+  broker: ServiceBroker,
+  reports: readonly NodeReport[],
+  service: string,
+): string[] {
+  return broker.registry
+    .getNodeList({ onlyAvailable: true, withServices: true })
+    .filter(({ instanceID }) => !reports.some(({ _id }) => _id === instanceID))
+    .filter(
+      ({ local, services }) =>
+        !local && services?.some((one) => nameOf({ name: one.name }) === service),
+    )
+    .map(({ id }) => id);
+}

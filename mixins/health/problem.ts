@@ -1,4 +1,4 @@
-/** What health reports. Anybody may read it, so it has names, numbers and error codes, but never the text of an error. */
+/** What health reports. Anybody may read it, so it has names, numbers and error codes, but never the text of an error. Only a pause quotes its operator. */
 
 /**
  * - `outage`: a server, a service or the relay fails now. It is reported at once, and often ends by itself within seconds.
@@ -21,9 +21,12 @@ const KINDS = {
   node_cut_off: "stall",
   jobs_unclaimed: "stall",
   jobs_failing: "stall",
+  jobs_stalled: "stall",
   jobs_growing: "stall",
   queue_growing: "stall",
   outbox_growing: "stall",
+  paused: "warning",
+  jobs_waiting: "warning",
   events_unroutable: "warning",
   letters_parked: "warning",
   too_few_replicas: "warning",

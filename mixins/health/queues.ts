@@ -8,6 +8,8 @@ import { type Finding, GROWTH_PATIENCE, PATIENCE, type Symptom } from "./watch.t
 export interface QueueState extends QueueDepth {
   service: string;
   isGrowing: boolean;
+  /** A node runs the service without reporting, and may be the one that gets the events. */
+  hasSilentNode?: boolean;
 }
 
 type Reported = ConsumerReport & { node: string };
@@ -71,9 +73,9 @@ function describeUnconsumed(
   return { code: "no_consumer", subject: name, patience, message, remedy };
 }
 
-/** Nodes before 1.2.0 do not report, so only the growth of their queues is noticed. */
+/** Of nodes that do not report, only the growth of their queues is noticed. */
 function findStalled(
-  { name, service, messages }: QueueState,
+  { name, service, messages, hasSilentNode }: QueueState,
   nodes: readonly Reported[],
 ): Symptom[] {
   const stalled = { code: "consumer_stalled", subject: name } as const;
@@ -89,7 +91,7 @@ function findStalled(
         ? RESTORE_WRITES
         : "see the node's log; if it is stopped, its events return to the queue",
     }));
-  if (!messages || nodes.length === 0) return [];
+  if (!messages || nodes.length === 0 || hasSilentNode) return [];
   return [
     {
       ...stalled,

@@ -8,7 +8,7 @@ import { type Problem, type ProblemCode, toProblemKey } from "./problem.ts";
 /** Longer than the restart of a node, or an election. */
 export const PATIENCE = 8;
 /** A backlog grows if it is larger than this long ago. */
-const GROWTH_WINDOW = 10;
+export const GROWTH_WINDOW = 10;
 /** Longer than the window, within which a single burst looks like growth. */
 export const GROWTH_PATIENCE = 15;
 

@@ -24,6 +24,8 @@ export const isContradiction = (error: unknown): boolean =>
   error instanceof TopologyMismatchError || error instanceof SetupError;
 
 export class Declarations {
+  /** A node without services, such as a shell, only looks at the installation. */
+  hasServices = false;
   #services: readonly Subscriber[];
   /** The list as it was when it was last declared. */
   #declared: readonly Subscriber[] | undefined;
@@ -90,6 +92,10 @@ export class Declarations {
     this.#record.leave(service);
   }
 
+  get hasBegun(): boolean {
+    return this.#owner !== "";
+  }
+
   /** Call it at every start, before the connect. @param owner the installation's name */
   begin(owner: string): void {
     this.#owner = owner;
@@ -99,6 +105,7 @@ export class Declarations {
 
   /** @throws TopologyMismatchError, SetupError */
   async assert(model: ChannelModel): Promise<void> {
+    if (!this.hasBegun) return;
     const services = this.#services;
     this.#failure = undefined;
     try {

@@ -27,6 +27,8 @@ export interface NodeReport {
   /** Nodes before 1.4.0 leave it out. */
   traffic?: Rate[];
   lacksRabbitmq: boolean;
+  /** Absent before 1.4.0. */
+  canPause?: true;
   /** Not stored, but computed by the read. */
   isRunning?: boolean;
 }
@@ -139,7 +141,7 @@ export class NodeReports {
         [
           {
             $replaceWith: {
-              $mergeObjects: [{ $literal: { ...own, workers } }, times],
+              $mergeObjects: [{ $literal: { ...own, workers, canPause: true } }, times],
             },
           },
         ],

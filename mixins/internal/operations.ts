@@ -65,6 +65,7 @@ export { classify, type Problem } from "../health/problem.ts";
 export { INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 export { readIdentity } from "../installation/identity.ts";
 export { readReleases, retireService } from "../installation/record.ts";
+export { hasEverStarted, removeIfUnused } from "../installation/unused-services.ts";
 export {
   DiscardJobParams,
   FailedJobSchema,
@@ -110,3 +111,9 @@ export {
   outboxActions,
   type TracedRow,
 } from "../service/operator-actions.ts";
+export {
+  ListPausesParams,
+  PauseParams,
+  PauseSchema,
+  ResumeParams,
+} from "../service/pause-actions.ts";

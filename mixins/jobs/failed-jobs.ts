@@ -15,6 +15,7 @@ import { isPlainObject } from "../util/values/checkpoint.ts";
 import { formatId, newId, UUID } from "../util/values/ids.ts";
 import type { FailedJob, ListJobs } from "./action-schemas.ts";
 import { FailedJobStateError } from "./errors.ts";
+import { isScheduleBusy, REPEAT_KEY } from "./schedule.ts";
 
 export const FAILED_JOBS = "backbone.failed_jobs";
 
@@ -146,6 +147,10 @@ async function scheduleAgain(tx: Tx, doc: FailedJobDoc): Promise<void> {
       "The job's data were erased with a person's, so it can only be discarded.",
     );
   const _id = `${storedKind(tx.db, kind)}/${key}`;
+  if (key.startsWith(REPEAT_KEY) && (await isScheduleBusy(tx, kind)))
+    throw new FailedJobStateError(
+      "A later job of its schedule has not ended. Discard this one, or retry it when that has ended.",
+    );
   if (await ownCollection<JobDoc>(tx, JOBS).findOne({ _id }))
     throw new FailedJobStateError(
       "A new job has the same key. Discard this one, or retry it when that has ended.",

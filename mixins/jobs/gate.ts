@@ -6,6 +6,8 @@ import type { Collection, Db } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 
+export const RATE_LIMITS = "backbone.rate_limits";
+
 export interface Turn {
   /** false: the wait would be longer than a job's lease permits. */
   granted: boolean;
@@ -15,6 +17,7 @@ export interface Turn {
 
 export interface Gate {
   take(): Promise<Turn>;
+  pause?(ms: number): Promise<void>;
 }
 
 interface GateDoc {
@@ -39,11 +42,12 @@ export class RateGate implements Gate {
   readonly #name: string;
   readonly #intervalMs: number;
 
-  /** @param perSecond 0: no limit, only pauses */
-  constructor(db: Db, name: string, perSecond: number) {
-    this.#gates = ownCollection<GateDoc>(db, "gates");
+  /** @param perSecond 0 or Infinity: no limit, only pauses */
+  constructor(db: Db, name: string, perSecond: number, collection = "gates") {
+    this.#gates = ownCollection<GateDoc>(db, collection);
     this.#name = name;
-    this.#intervalMs = perSecond === 0 ? 0 : 1_000 / perSecond;
+    // Dates count whole milliseconds, and rounding down would exceed the limit.
+    this.#intervalMs = perSecond === 0 ? 0 : Math.ceil(1_000 / perSecond);
   }
 
   async take(): Promise<Turn> {

@@ -21,6 +21,15 @@ export interface JobTools<O extends string> extends Tools<O> {
   readonly store: BackgroundStore<O>;
   /** Aborted when the run has passed its time limit or lost its job, and when its node stops without it. */
   readonly signal?: AbortSignal;
+  /** Starts no further job under this one's `perSecond` for so many milliseconds, on all nodes. For a `Retry-After`. */
+  readonly throttle?: (ms: number) => Promise<void>;
+}
+
+export interface Repeat {
+  /** Five fields, or six with the seconds first. */
+  readonly cron: string;
+  /** Default: UTC, so that all nodes agree. */
+  readonly timeZone?: string | undefined;
 }
 
 /** `free`: the failure was not caused by the job and does not count. */
@@ -59,6 +68,10 @@ interface Work<O extends string, D extends object, E> {
   readonly timeoutMs?: number;
   /** How many of its jobs run at a time on a node, unless they are in a lane of a pool. Default: 4. */
   readonly concurrency?: number;
+  /** How many of its jobs start in a second, on all nodes together. */
+  readonly perSecond?: number | undefined;
+  /** Makes a job for each due time, whose `data` is `{ dueAt }`. */
+  readonly repeat?: Repeat | undefined;
   /** false: a job that is given up is not kept for operators, because its `giveUp` stores what they need. */
   readonly keepFailed?: boolean;
   /**

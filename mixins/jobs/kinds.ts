@@ -22,6 +22,8 @@ const OPTIONS = [
   "run",
   "timeoutMs",
   "concurrency",
+  "perSecond",
+  "repeat",
   "keepFailed",
   "retryAfter",
   "giveUp",
@@ -54,6 +56,15 @@ export function completeKind(declared: DeclaredJobKind): AnyJobKind<never> {
   warnOfUnknownOptions(`The kind of job ${kind}`, declared, OPTIONS);
   const isComplete = declared.retryAfter && declared.giveUp;
   return (isComplete ? declared : { ...DEFAULTS, ...declared }) as AnyJobKind<never>;
+}
+
+/** @throws SetupError */
+export function checkPerSecond(about: string, perSecond: unknown): void {
+  if (typeof perSecond !== "number" || !(perSecond > 0))
+    throw new SetupError(
+      `${about} has a wrong perSecond`,
+      "give a number above 0, such as 14, or 1 / 60 for one a minute",
+    );
 }
 
 /** A mistake in `retryAfter` must neither end the job nor repeat it without a pause, so the default decides then. */

@@ -17,7 +17,9 @@ export interface PoolOptions {
   concurrency: number;
   /** Weight by lane. A lane belongs to one pool. */
   lanes: Weights;
-  /** Rate limit, applied before every job. */
+  /** How many of its jobs start in a second, on all nodes together. For several kinds that share one provider. */
+  perSecond?: number | undefined;
+  /** @deprecated Use `perSecond`. */
   gate?: Gate;
 }
 
@@ -73,14 +75,18 @@ export class JobPool {
     await Promise.all(this.#active);
   }
 
+  get gate(): Gate | undefined {
+    return this.#options.gate;
+  }
+
   /** It is claiming or running jobs. */
   get isBusy(): boolean {
     return this.#claiming !== undefined || this.#active.size > 0;
   }
 
-  /** Its lanes, or none while the rate limit is exhausted. */
-  get usableLanes(): string[] {
-    return performance.now() < this.#shutUntil ? [] : this.#lanes.names;
+  /** Its rate limit is exhausted. */
+  get isShut(): boolean {
+    return performance.now() < this.#shutUntil;
   }
 
   /** Polls now instead of within `POLL_MS`. */

@@ -13,11 +13,13 @@ import { JobTimeoutError } from "../util/errors/errors.ts";
 import { codeOf, isTransient } from "../util/errors/failure.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { describeError, reportError } from "../util/errors/report.ts";
+import { warnOnce } from "../util/process/warnings.ts";
 import { later } from "../util/time/clock.ts";
 import { inTime } from "../util/time/in-time.ts";
 import { Checkpoint } from "../util/values/checkpoint.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { keepFailedJob } from "./failed-jobs.ts";
+import type { Gate } from "./gate.ts";
 import {
   ACCIDENTS,
   type AnyJobKind,
@@ -77,8 +79,10 @@ export class JobRun<O extends string> {
   readonly #job: JobDoc;
   readonly #tools: JobTools<O>;
   readonly #stop = new AbortController();
+  /** The job is done or given up. */
+  hasEnded = false;
 
-  constructor(options: RunOptions<O>, kind: AnyJobKind<O>, stored: JobDoc) {
+  constructor(options: RunOptions<O>, kind: AnyJobKind<O>, stored: JobDoc, gate?: Gate) {
     const { backbone, service, tools } = options;
     this.#options = options;
     this.#kind = kind;
@@ -86,6 +90,13 @@ export class JobRun<O extends string> {
     this.#tools = {
       ...tools,
       call: continueRequest(tools.call, stored.cause, backbone.settings.metaKeys),
+      throttle: async (ms) =>
+        gate?.pause
+          ? gate.pause(ms)
+          : warnOnce(
+              "BACKBONE_NO_LIMIT",
+              `A job ${kind.kind} calls throttle, which has no effect; remedy: give its kind perSecond.`,
+            ),
       // Events published by a job name the service as actor.
       store: backbone.store(service, { ...stored.cause, actorId: `system:${service}` }),
     };
@@ -118,6 +129,7 @@ export class JobRun<O extends string> {
       );
       done = true;
       await this.#end(ending);
+      this.hasEnded = true;
     } catch (error) {
       if (error instanceof JobLostError || error instanceof JobStoppedError) return;
       activeSpan()?.failed(error);
@@ -156,6 +168,7 @@ export class JobRun<O extends string> {
             snapshot(job) as never,
             new Date(now),
           );
+    this.hasEnded = retry === null;
     if (retry === null) return this.#giveUp(failures, error);
     const { inMs, free } =
       typeof retry === "number" ? { inMs: retry, free: false } : retry;

@@ -1,4 +1,6 @@
 /** Runs a service's jobs so that one kind can't block another, and neither can one pool. */
+
+import { describePause, type PauseDoc } from "../installation/pauses.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { registerKinds, storedKind } from "../outbox/job-kinds.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
@@ -8,6 +10,7 @@ import type { Worker, WorkerReport } from "../util/process/activity.ts";
 import { detach } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { warnOnce } from "../util/process/warnings.ts";
+import { type Gate, RATE_LIMITS, RateGate } from "./gate.ts";
 import {
   type AnyJobKind,
   claimJobs,
@@ -16,9 +19,11 @@ import {
   firstDueAt,
   releaseJob,
 } from "./job.ts";
+import { checkPerSecond } from "./kinds.ts";
 import { NextDue } from "./next-due.ts";
 import { JobPool, type PoolOptions, type PoolWork } from "./pool.ts";
 import { JobRun, type RunOptions } from "./run.ts";
+import { Schedule } from "./schedule.ts";
 import { jobSpan } from "./trace.ts";
 
 const CONCURRENCY = 4;
@@ -39,7 +44,14 @@ export class JobRunner<O extends string> implements Worker {
   /** The jobs without a lane. The lanes of this pool are their kinds. */
   readonly #byKind: JobPool;
   readonly #kindWeights: Record<string, number> = Object.create(null);
+  /** A kind with `perSecond` has a pool of its own instead. */
+  readonly #limited = new Map<string, JobPool>();
+  readonly #schedules = new Map<string, Schedule>();
+  /** By stored kind: the jobs that have ended. */
+  readonly #ended = new Map<string, number>();
   readonly #work: PoolWork;
+  readonly #workByKind: PoolWork;
+  readonly #limitedLanes: string[] = [];
   readonly #poolOf = new Map<string, JobPool>();
   readonly #runs = new Map<JobRun<O>, JobDoc>();
   readonly #nextDue = new NextDue(() =>
@@ -47,6 +59,7 @@ export class JobRunner<O extends string> implements Worker {
   );
   #running = false;
   #hasIndexes = false;
+  #hasPause = false;
 
   constructor(options: JobRunnerOptions<O>) {
     this.#options = options;
@@ -60,35 +73,53 @@ export class JobRunner<O extends string> implements Worker {
           : [],
       claim: (lane, most) => claimJobs(this.#jobs, { lane, ...this.#wanted() }, most),
       // After a failure, the job is still there.
-      run: (job) => this.#run(job).finally(() => this.#nextDue.expect(job.dueAt)),
+      run: (job) =>
+        this.#findPause(this.#findKind(job.kind).kind)
+          ? this.#work.release(job).catch(() => {})
+          : this.#run(job).finally(() => this.#nextDue.expect(job.dueAt)),
       release: (job) =>
         releaseJob(this.#jobs, job).finally(() => this.#nextDue.expect(job.dueAt)),
     };
+    this.#workByKind = {
+      ...this.#work,
+      limit: (kind) => this.#kinds.get(kind)?.concurrency ?? CONCURRENCY,
+      findDue: async (kinds) => ((await isReached()) ? this.#findDueKinds(kinds) : []),
+      claim: (kind, most) =>
+        claimJobs(this.#jobs, { lane: DEFAULT_LANE, ...this.#wanted([kind]) }, most),
+    };
     this.#byKind = new JobPool(
-      { concurrency: Number.POSITIVE_INFINITY, lanes: this.#kindWeights },
-      {
-        ...this.#work,
-        limit: (kind) => this.#kinds.get(kind)?.concurrency ?? CONCURRENCY,
-        findDue: async (kinds) => ((await isReached()) ? this.#findDueKinds(kinds) : []),
-        claim: (kind, most) =>
-          claimJobs(this.#jobs, { lane: DEFAULT_LANE, ...this.#wanted([kind]) }, most),
-      },
+      { concurrency: Infinity, lanes: this.#kindWeights },
+      this.#workByKind,
     );
     for (const pool of pools) this.addPool(pool);
     backbone.addWaker(options.service, (lane, kind = "") => {
-      const pool = this.#poolOf.get(lane);
+      const [pool, limited] = [this.#poolOf.get(lane), this.#limited.get(kind)];
       if (!pool && lane !== DEFAULT_LANE) return undefined;
+      if (pool && limited)
+        throw new TypeError(
+          `A job ${kind} has a lane, in which its perSecond would not hold; remedy: give perSecond to the pool instead.`,
+        );
       return (dueAt, isDue) => {
         this.#nextDue.expect(dueAt);
-        if (isDue) (pool ?? this.#byKind).add(pool ? lane : kind);
+        if (isDue) (pool ?? limited ?? this.#byKind).add(pool ? lane : kind);
       };
     });
   }
 
   /** Call it before `start`. */
   addPool(options: PoolOptions): void {
-    const pool = new JobPool(options, this.#work);
-    for (const lane of Object.keys(options.lanes)) this.#poolOf.set(lane, pool);
+    const lanes = Object.keys(options.lanes);
+    const gate = this.#createGate(`pool ${lanes.toSorted()[0]}`, options.perSecond);
+    const pool = new JobPool({ ...options, ...(gate && { gate }) }, this.#work);
+    for (const lane of lanes) this.#poolOf.set(lane, pool);
+    if (gate) this.#limitedLanes.push(...lanes);
+  }
+
+  #createGate(name: string, perSecond: number | undefined): Gate | undefined {
+    if (perSecond === undefined) return undefined;
+    const { service } = this.#options;
+    checkPerSecond(`The ${name} of ${service}`, perSecond);
+    return new RateGate(this.#db, `${service}/${name}`, perSecond, RATE_LIMITS);
   }
 
   /** Call it before `start`. */
@@ -99,12 +130,18 @@ export class JobRunner<O extends string> implements Worker {
         `${this.#options.service} declares the kind of job ${kind.kind} twice, and only one of them runs; remedy: give each its own name.`,
       );
     this.#kinds.set(kind.kind, kind);
-    this.#kindWeights[kind.kind] = 1;
+    const gate = this.#createGate(`kind ${kind.kind}`, kind.perSecond);
+    const own = { concurrency: Infinity, lanes: { [kind.kind]: 1 } };
+    if (gate)
+      this.#limited.set(kind.kind, new JobPool({ ...own, gate }, this.#workByKind));
+    else this.#kindWeights[kind.kind] = 1;
+    if (kind.repeat !== undefined)
+      this.#schedules.set(kind.kind, new Schedule(this.#options, kind.kind, kind.repeat));
     return this;
   }
 
   get #pools(): JobPool[] {
-    return [this.#byKind, ...new Set(this.#poolOf.values())];
+    return [this.#byKind, ...this.#limited.values(), ...new Set(this.#poolOf.values())];
   }
 
   get #jobs() {
@@ -115,9 +152,29 @@ export class JobRunner<O extends string> implements Worker {
     return this.#options.backbone.database(this.#options.service);
   }
 
+  /** Without those that an operator has paused. */
   #wanted(kinds: Iterable<string> = this.#kinds.keys()): { kinds: string[]; now: Date } {
-    const stored = [...kinds].map((kind) => storedKind(this.#db, kind));
+    const stored = this.#toStored([...kinds].filter((kind) => !this.#findPause(kind)));
     return { kinds: stored, now: this.#options.backbone.clock() };
+  }
+
+  #toStored(kinds: Iterable<string>): string[] {
+    return [...kinds].map((kind) => storedKind(this.#db, kind));
+  }
+
+  #findPause(kind: string): PauseDoc | undefined {
+    return this.#options.backbone.pauses.find({ service: this.#options.service, kind });
+  }
+
+  followPauses(): void {
+    const hadPause = this.#hasPause;
+    this.#hasPause = [...this.#kinds.keys()].some((kind) => this.#findPause(kind));
+    if (hadPause) this.#wake();
+  }
+
+  #wake(): void {
+    this.#nextDue.expect(this.#options.backbone.clock());
+    for (const pool of this.#pools) pool.wake();
   }
 
   #findKind(stored: string): AnyJobKind<O> {
@@ -143,22 +200,38 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   async waiting(): Promise<string | undefined> {
-    const [, ...others] = this.#pools;
-    const lanes = [DEFAULT_LANE, ...others.flatMap((pool) => pool.usableLanes)];
-    const wanted = this.#wanted();
-    if (!(await findDueJob(this.#jobs, lanes, wanted))) return undefined;
-    this.#nextDue.expect(wanted.now);
-    for (const pool of this.#pools) pool.wake();
-    return `${this.#options.service} has jobs that are due`;
+    for (const schedule of this.#schedules.values()) await schedule.advance();
+    const lanes = [
+      DEFAULT_LANE,
+      ...[...this.#poolOf].flatMap(([lane, pool]) => (pool.isShut ? [] : lane)),
+    ];
+    const kinds = [...this.#kinds.keys()].filter(
+      (kind) => !this.#limited.get(kind)?.isShut,
+    );
+    const job = await findDueJob(this.#jobs, lanes, {
+      ...this.#wanted([]),
+      kinds: this.#toStored(kinds),
+    });
+    if (!job) return undefined;
+    this.#wake();
+    const pause = this.#findPause(this.#findKind(job.kind).kind);
+    return `${pause ? `${describePause(pause)}; ` : ""}${this.#options.service} has jobs that are due`;
   }
 
   report(): WorkerReport {
     return {
       database: this.#db.databaseName,
-      kinds: this.#wanted().kinds,
+      kinds: this.#toStored(this.#kinds.keys()),
       lanes: [DEFAULT_LANE, ...this.#poolOf.keys()],
+      ended: [...this.#ended].map(([kind, count]) => ({ kind, count })),
+      limited: { kinds: this.#toStored(this.#limited.keys()), lanes: this.#limitedLanes },
       fault: this.#pools.find(({ fault }) => fault)?.fault,
     };
+  }
+
+  /** Call it after `makeIndexes`. */
+  async beginSchedules(): Promise<void> {
+    for (const schedule of this.#schedules.values()) await schedule.begin();
   }
 
   /** `start` does it too, unless it has been done. */
@@ -176,7 +249,9 @@ export class JobRunner<O extends string> implements Worker {
     backbone.activity.workers.add(this);
     this.#nextDue.expect(backbone.clock());
     await this.makeIndexes();
-    if (this.#running) for (const pool of this.#pools) pool.start();
+    this.followPauses();
+    if (this.#running)
+      for (const one of [...this.#pools, ...this.#schedules.values()]) one.start();
   }
 
   /** Gives running jobs some time, and then aborts them. */
@@ -184,6 +259,7 @@ export class JobRunner<O extends string> implements Worker {
     const { backbone, drainMs = DRAIN_MS } = this.#options;
     this.#running = false;
     backbone.activity.workers.delete(this);
+    for (const schedule of this.#schedules.values()) schedule.stop();
     const late = setTimeout(() => {
       for (const run of this.#runs.keys()) run.stop();
     }, drainMs);
@@ -201,7 +277,10 @@ export class JobRunner<O extends string> implements Worker {
       requestId,
       traceparent: span?.traceparent ?? traceparent,
     };
-    const run = new JobRun(this.#options, this.#findKind(job.kind), job);
+    const kind = this.#findKind(job.kind);
+    const pool =
+      this.#poolOf.get(job.lane ?? DEFAULT_LANE) ?? this.#limited.get(kind.kind);
+    const run = new JobRun(this.#options, kind, job, pool?.gate);
     const work = () =>
       withLogContext(context, () =>
         continueTrace(backbone.settings.openTelemetry, job.cause, () => run.run()),
@@ -209,8 +288,9 @@ export class JobRunner<O extends string> implements Worker {
     backbone.activity.steps++;
     this.#runs.set(run, job);
     // The pool may have been woken by a call, to which the job does not belong.
-    return detach(() => (span ? inSpan(span, work) : work())).finally(() =>
-      this.#runs.delete(run),
-    );
+    return detach(() => (span ? inSpan(span, work) : work())).finally(() => {
+      this.#runs.delete(run);
+      if (run.hasEnded) this.#ended.set(job.kind, (this.#ended.get(job.kind) ?? 0) + 1);
+    });
   }
 }

@@ -56,6 +56,23 @@ export async function registerKinds(
   storedKinds.set(db, new Map(known.map((doc) => [doc._id, nameFor(doc, service)])));
 }
 
+/** All that the service has ever declared, as it names them. */
+export const listKinds = async (db: Db, service: string): Promise<string[]> =>
+  (await readKinds(db)).flatMap(({ _id, services }) =>
+    services.includes(service) ? _id : [],
+  );
+
+/** As the jobs of these services name them. */
+export async function listStoredKinds(
+  db: Db,
+  wanted: readonly { service: string; kind: string | null }[],
+): Promise<string[]> {
+  const known = wanted.length > 0 ? await readKinds(db) : [];
+  return wanted.flatMap(({ service, kind }) =>
+    known.flatMap((doc) => (doc._id === kind ? nameFor(doc, service) : [])),
+  );
+}
+
 /** The stored kinds that belong to the other services of the database. */
 export async function readOthersKinds(db: Db, service: string): Promise<string[]> {
   return (await readKinds(db)).flatMap((doc) =>

@@ -1,9 +1,23 @@
 /** Decides when optional events stop waiting for a queue. They wait at first, because their consumer may be about to start. */
 import type { Outcome } from "../amqp/publisher.ts";
+import type { Subscriber } from "../amqp/topology.ts";
+import type { Backbone } from "../backbone.ts";
+import { matchesAny } from "../consumer/handler.ts";
 import type { Logger } from "../contracts/tools.ts";
 import type { Clock } from "../util/time/clock.ts";
 
 const PATIENCE_MS = 3_600_000;
+
+/** No queue will come for such an event. One for a service that merely has not started yet must wait. */
+export function isOnlyForOmitted(
+  { registry, record, services }: Backbone,
+  eventType: string,
+): boolean {
+  const wants = ({ consumes }: Subscriber): boolean => matchesAny(consumes, eventType);
+  return (
+    registry.omitted.some(wants) && ![...services(), ...record.subscribers].some(wants)
+  );
+}
 
 export class OptionalEvents {
   readonly #clock: Clock;

@@ -15,7 +15,7 @@ import { type Deferred, deferred } from "../util/values/deferred.ts";
 import type { Backlog } from "./backlog-age.ts";
 import { listExpected } from "./delivery-check.ts";
 import type { Lease } from "./lease.ts";
-import { OptionalEvents } from "./optional-events.ts";
+import { isOnlyForOmitted, OptionalEvents } from "./optional-events.ts";
 import { isRefusedTooLong, Refusals } from "./refusal-backoff.ts";
 import type { MarkedRow } from "./result-batches.ts";
 import { ResultWriter } from "./result-writer.ts";
@@ -158,6 +158,9 @@ export class Sender {
     const onSettled = (answer: Outcome): void => {
       const mayDrop =
         dropsAll ||
+        (answer.kind === "unroutable" &&
+          !marked.target &&
+          isOnlyForOmitted(this.#options.backbone, eventType)) ||
         (optional && this.#optionalEvents.mayDrop(eventType, answer, unroutable?.since));
       const outcome: Outcome =
         mayDrop && answer.kind === "unroutable" ? { kind: "routed" } : answer;

@@ -45,7 +45,7 @@ export async function enterInstallation(backbone: Backbone): Promise<void> {
     (await ownCollection<LeaseDoc>(db, "leases").findOne({ _id: LEASE_ID })) !== null;
   await refuseForeignCollections(db, FOREIGN, hasLease);
   await backbone.refuseSharded("relay", UNSHARDED.relay);
-  if (!backbone.settings.hasAmqp) return;
+  if (!backbone.settings.hasAmqp || !backbone.declarations.hasServices) return;
   const identity = await readIdentity(db);
   await saveIdentity(db, identity);
   backbone.declarations.begin(identity.name);

@@ -8,13 +8,8 @@ import { execute, withCleanUp, withReport } from "../../scripts/testing/programs
 import { withTestServers } from "../../scripts/testing/servers.ts";
 import { printSum } from "../../scripts/testing/tally.ts";
 import { assembleCheckout } from "./checkout.ts";
+import { COMMITS } from "./commits.ts";
 import { findDifference } from "./differences.ts";
-
-const COMMITS = new Map([
-  ["1.1.0", "f67b73e2"],
-  ["1.2.0", "4b202e73"],
-  ["1.3.0", "c0c2a902"],
-]);
 
 const TESTS = "test/{e2e,integration/{library,backbone,dead-letters}}/*.test.ts";
 

@@ -3,12 +3,12 @@
 import type { ServiceBroker } from "moleculer";
 import type { Backbone, Call, PoolOptions } from "#backbone";
 import { type Clock, tableOf } from "#backbone/basics";
-import { callOf, RateGate } from "#backbone/support";
+import { callOf } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { type Firm, loadFirm } from "#shared/firm";
 import { isInstalled } from "#shared/installation/optional-services";
 import { appUrl, homeUrl } from "#shared/settings/addresses";
-import { OUTSIDE, type OutsideChannel } from "./channels/schemas.ts";
+import { OUTSIDE } from "./channels/schemas.ts";
 import { type Senders, sendersOf } from "./channels/senders.ts";
 import { FOLLOW_LANE } from "./delivery/follow-job.ts";
 import { counted } from "./delivery/metrics.ts";
@@ -25,7 +25,6 @@ import { type Reads, readsOf } from "./repository.ts";
 
 export interface NotificationDeps {
   senders: Senders;
-  gates: Readonly<Record<OutsideChannel, RateGate>>;
   read: Reads;
   /** Calls other services with the rights of that person. */
   callAs: (actor: Actor) => Call;
@@ -58,19 +57,21 @@ const CONCURRENCY = 5;
 const KEPT_AT_A_TIME = 200;
 
 /** Each channel has its own pool, so that a slow or unavailable provider does not delay the others. */
-export function poolsOf({ senders, gates }: NotificationDeps): PoolOptions[] {
+export function poolsOf({ senders }: NotificationDeps): PoolOptions[] {
   const channels = OUTSIDE.flatMap((channel): PoolOptions[] => {
     const lanes = Object.fromEntries(
       LANES.map((lane) => [laneName(channel, lane), LANE_WEIGHTS[lane]]),
     );
     const invitations =
       channel === "email" ? [{ [INVITATION_LANE]: LANE_WEIGHTS.bulk }] : [];
-    if (senders[channel].perSecond !== null)
+    const { perSecond } = senders[channel];
+    if (perSecond !== null)
       return [
         {
           lanes: Object.assign(lanes, ...invitations),
           concurrency: CONCURRENCY,
-          gate: gates[channel],
+          // Without a limit, it still follows the provider's pauses.
+          perSecond: perSecond || Number.POSITIVE_INFINITY,
         },
       ];
     // Without a provider there is no rate limit. Each invitation calls two services, so hundreds at once would hold up everything else.
@@ -92,8 +93,6 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
   const db = backbone.database("notifications");
   const adapters = sendersOf(backbone, db);
   const senders = tableOf(OUTSIDE, (channel) => counted(adapters[channel], metrics));
-  const gateOf = (channel: OutsideChannel) =>
-    new RateGate(db, channel, senders[channel].perSecond ?? 0);
   let loading: Promise<Buffer> | undefined;
   const secret = (): Promise<Buffer> => {
     loading ??= loadSecret(db).catch((error: unknown) => {
@@ -105,7 +104,6 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
   const home = homeUrl(env);
   return {
     senders,
-    gates: tableOf(OUTSIDE, gateOf),
     read: readsOf(db),
     callAs: (actor) => {
       const call = (action: string, params: object) =>

@@ -9,6 +9,8 @@ export interface Worker {
   waiting(): Promise<string | undefined>;
   /** Begins work that only waits for a larger batch. */
   hurry?(): void;
+  /** An operator may have paused or resumed it. */
+  followPauses?(): void;
   report?(): WorkerReport;
 }
 
@@ -19,6 +21,8 @@ export interface ConsumerReport {
   consumer: string;
   /** How long it has had its oldest unacknowledged message. RabbitMQ does not tell. */
   holdsForMs: number;
+  /** How many messages it has. Absent before 1.4.0. */
+  held?: number;
   /** Attempts that have ended since the start, in any way. */
   results: number;
   /** A handler runs within its time limit, or an event waits for its retry or for a larger batch. */
@@ -34,6 +38,10 @@ export interface RunnerReport {
   /** As they are stored. */
   kinds: string[];
   lanes: string[];
+  /** By stored kind: the jobs that have ended since the start. Absent before 1.4.0, as is the next field. */
+  ended?: { kind: string; count: number }[];
+  /** The stored kinds with `perSecond`, and the lanes of such pools. */
+  limited?: { kinds: string[]; lanes: string[] };
   /** The code of the error with which its last claim has failed. */
   fault?: string | undefined;
 }

@@ -43,6 +43,16 @@ const isServing = ({ status, dependencies: { mongodb, services } }: Health): boo
       Object.values(services).some(({ state }) => state === "up")
     : status !== "stopping";
 
+/** Who has paused something, and why, is for operators. */
+const forAnybody = (health: Health): Health => ({
+  ...health,
+  problems: health.problems.map((one) =>
+    one.code === "paused"
+      ? { ...one, message: `An operator has paused ${one.subject}` }
+      : one,
+  ),
+});
+
 /** Pages by path, for GET and HEAD. */
 export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
   const { registry, env } = broker.backbone;
@@ -55,7 +65,12 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
         const state = await checkHealth(broker, isStopping());
         // Until then, it may not know the nodes that it has to call.
         if (!isReady(broker) && state.status !== "stopping") state.status = "unavailable";
-        sendJson(req, res, isReady(broker) && isServing(state) ? 200 : 503, state);
+        sendJson(
+          req,
+          res,
+          isReady(broker) && isServing(state) ? 200 : 503,
+          forAnybody(state),
+        );
       },
     ],
     [

@@ -86,7 +86,7 @@ async function attempt(
   { data, attempts }: JobDoc<DigestData>,
 ): Promise<Settle<"notifications">> {
   const { db } = tools.store;
-  const { read, senders, gates, clock } = tools.deps;
+  const { read, senders, clock } = tools.deps;
   const docs = await notifications(db).find(waiting(data)).sort({ _id: 1 }).toArray();
   const [person, preferences] = await Promise.all([
     read.person(data.userId),
@@ -141,7 +141,7 @@ async function attempt(
     };
     await within(SEND_DEADLINE_MS, senders.email.send(message));
   } catch (error) {
-    if (error instanceof ThrottledError) await gates.email.pause(error.retryAfterMs);
+    if (error instanceof ThrottledError) await tools.throttle?.(error.retryAfterMs);
     if (!(error instanceof AddressDeadError)) throw error;
     const reason = codeOf(error);
     return both(

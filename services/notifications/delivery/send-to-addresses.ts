@@ -75,8 +75,7 @@ export async function sendToAll(
       tools.logger.warn(
         `${channel} of notification ${doc._id}: ${messageOfError(error)} (${codeOf(error)})`,
       );
-      if (error instanceof ThrottledError)
-        await tools.deps.gates[channel].pause(error.retryAfterMs);
+      if (error instanceof ThrottledError) await tools.throttle?.(error.retryAfterMs);
     }
   };
   await Promise.all(open.map(sendTo));

@@ -93,8 +93,8 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
         REQUESTS_OF_PEOPLE,
       );
     },
-    async starting() {
-      minutes?.start();
+    async starting({ backbone }: ServiceBroker) {
+      if (backbone.declarations.hasServices) minutes?.start();
     },
     async stopped() {
       minutes?.stop();

@@ -1,4 +1,5 @@
 /** Health says when work does not move, and only then. A lease of 500 ms makes every time a tenth as long. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { checkHealth } from "#backbone/operations";
@@ -42,6 +43,15 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
       worker("retrying", { run: fail, retryAfter: () => 600_000 }),
       worker("failing", { run: fail, retryAfter: () => 600_000 }),
       worker("hanging", { run: () => slow.promise, concurrency: 1 }),
+      worker("late", {
+        run: () => slow.promise,
+        concurrency: 1,
+        timeoutMs: 3_000,
+        retryAfter: () => 0,
+      }),
+      worker("overrun", { run: () => sleep(1_500), concurrency: 1 }),
+      worker("sound", { run: () => sleep(1_000), concurrency: 1 }),
+      worker("throttled", { perSecond: 0.7 }),
       worker("waiting", { run: (_, { call }) => call("stock.count") }),
       worker("limited", {}, () => [{ concurrency: 1, lanes: { mail: 1 }, gate }]),
     ],
@@ -70,7 +80,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   await twice(shop, "orders", (tx) => tx.publish("order.placed", {}));
   await twice(shop, "orders", (tx) => tx.publish("order.noted", {}, { optional: true }));
   await twice(shop, "long", (tx) => tx.publish("order.plcaed", {}));
-  for (const service of ["long", "retrying"])
+  for (const service of ["long", "retrying", "late", "waiting"])
     await twice(shop, service, print(undefined));
   await twice(shop, "limited", print("mail"));
   await twice(writer, "printing", print(undefined));
@@ -84,27 +94,40 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     "events_postponed calling.q",
     "events_unroutable long",
     "jobs_failing failing",
-    "jobs_growing hanging",
-    "jobs_growing waiting",
+    "jobs_growing overrun",
+    "jobs_stalled late",
+    "jobs_stalled waiting",
+    "jobs_waiting hanging",
+    "jobs_waiting long",
+    "jobs_waiting throttled",
     "jobs_unclaimed printing",
     "no_consumer stopped.q",
   ];
+  const schedule = (service) =>
+    shop
+      .getLocalService(service)
+      .transaction(null, async (tx) => tx.schedule({ kind: "print" }));
+  const arrive = async () => {
+    for (const service of ["hanging", "overrun", "throttled"]) await schedule(service);
+    // Two wait behind the one that runs, for ever.
+    if ((await ground.all("sound", "jobs")).length < 3) await schedule("sound");
+  };
   const health = await waitFor(
     async () => {
-      for (const service of ["hanging", "waiting"])
-        await shop
-          .getLocalService(service)
-          .transaction(null, async (tx) => tx.schedule({ kind: "print" }));
+      await arrive();
       const found = await checkHealth(writer);
       return stalls.every((one) => toNames(found).includes(one)) && found;
     },
     { message: "the stalls", deadlineMs: 90_000, everyMs: 500 },
   );
-  expect([health.status, ...toNames(health)]).toEqual(["degraded", ...stalls]);
-  const piling = expect.stringMatching(/^\d+ jobs of the kind print wait/);
-  expect(health.problems.map(({ message }) => message).sort()).toEqual([
-    piling,
-    piling,
+  expect([health.status, ...toNames(health)]).toEqual(["degraded", ...stalls.toSorted()]);
+  const messages = health.problems.map(({ message }) =>
+    message.replace(
+      /^(A job of the kind print waits|\d+ jobs of the kind print wait)/,
+      "…",
+    ),
+  );
+  expect(messages.sort()).toEqual([
     expect.stringMatching(/^A job of the kind print has failed 5\d times$/),
     "Events of calling keep waiting for something that is unavailable (ServiceNotFoundError)",
     "Events of the type order.plcaed wait in the outbox, because no queue is bound for them",
@@ -113,6 +136,12 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     expect.stringMatching(
       /^stopped.q holds \d events and has no consumer, because no node runs stopped$/,
     ),
+    "…, and none ends, because something that they need is unavailable (UNAVAILABLE)",
+    "…, and none ends, because they pass their time limit",
+    "…, and none has ended for a while",
+    "…, and none has ended for a while",
+    "…, because they arrive faster than their rate limit allows",
+    "…, because they arrive faster than they end",
   ]);
   const readGauge = async () => {
     await shop.backbone.metrics.sampleNow();
@@ -123,7 +152,10 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
 
   await ground.start([consumer("stopped"), worker("printing", {})], others);
   await waitFor(
-    async () => toNames(await checkHealth(writer)).join() === stalls.slice(0, -2).join(),
+    async () => {
+      await arrive();
+      return toNames(await checkHealth(writer)).join() === stalls.slice(0, -2).join();
+    },
     {
       message: "the end of two stalls",
     },

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS } from "#backbone/operations";
-import { callOf, RateGate } from "#backbone/support";
+import { callOf } from "#backbone/support";
 import { loadFirm } from "#shared/firm";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -78,10 +78,8 @@ describe("the digest", () => {
       },
     };
     const [sms, push] = [embeddedSender(db(), "sms"), embeddedSender(db(), "push")];
-    const gate = new RateGate(db(), "email", 0);
     const deps: NotificationDeps = {
       senders: { email: slow, sms, push },
-      gates: { email: gate, sms: gate, push: gate },
       read: readsOf(db()),
       clock: backbone.clock,
       secret: async () => Buffer.alloc(32),

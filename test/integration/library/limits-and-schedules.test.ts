@@ -1,0 +1,190 @@
+/** `perSecond` and `repeat` hold across nodes. */
+import { describe, expect, it } from "@jest/globals";
+import { jobsMixin } from "#backbone";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const defer = deferPerTest();
+
+async function openOffice(start = "2087-03-01T12:00:00Z") {
+  const ground = await libraryGround(defer);
+  let now = new Date(start);
+  const startNodes = (count, kind, pools = undefined) =>
+    Array.fromAsync({ length: count }, () =>
+      ground.start(
+        [
+          {
+            name: "office",
+            mixins: [jobsMixin({ kinds: [{ kind: "report", ...kind }], pools })],
+          },
+        ],
+        {
+          amqpUrl: false,
+          clock: () => now,
+        },
+      ),
+    );
+  const jump = (time) => {
+    now = new Date(time);
+  };
+  const moveTo = (time) => ground.settled(jump(time));
+  const schedule = ([node], ...jobs) =>
+    node.getLocalService("office").transaction(null, (tx) => tx.schedule(...jobs));
+  const stop = (nodes) => Promise.all(nodes.map((node) => node.stop()));
+  return { ground, startNodes, jump, moveTo, schedule, stop };
+}
+
+describe("perSecond", () => {
+  it.each(["kind", "pool"])(
+    "of a %s is one limit for three nodes, and waiting for it is no failure",
+    async (where) => {
+      const { ground, startNodes, schedule } = await openOffice();
+      const starts = [];
+      const run = ({ attempts, failures }) =>
+        void starts.push({ at: performance.now(), attempts, failures });
+      const lane = where === "pool" ? "mail" : undefined;
+      const nodes = lane
+        ? await startNodes(3, { run }, () => [
+            { concurrency: 4, lanes: { mail: 1 }, perSecond: 10 },
+          ])
+        : await startNodes(3, { run, perSecond: 10 });
+      const since = performance.now();
+      await Promise.all(
+        nodes.map((node) => schedule([node], ...Array(7).fill({ kind: "report", lane }))),
+      );
+      await ground.settled();
+      expect(starts).toMatchObject(Array(21).fill({ attempts: 1, failures: 0 }));
+      // A busy machine can only make them later.
+      expect(starts.filter(({ at }, n) => at - since < n * 100 - 10)).toEqual([]);
+    },
+  );
+
+  it("follows the pause that a job asks for, on all nodes, and refuses a lane that would evade it", async () => {
+    const { ground, startNodes, schedule } = await openOffice();
+    let runs = 0;
+    const run = (_, { throttle }) => throttle(600_000, runs++);
+    const [one, other] = await startNodes(2, { run, perSecond: 100 }, () => [
+      { concurrency: 1, lanes: { fast: 1 } },
+    ]);
+    await schedule([one], { kind: "report" });
+    await ground.settled();
+    await schedule([other], { kind: "report" });
+    await ground.settled();
+    expect([runs, await ground.all("office", "jobs")]).toMatchObject([
+      1,
+      [{ attempts: 0 }],
+    ]);
+    await expect(schedule([one], { kind: "report", lane: "fast" })).rejects.toThrow(
+      "give perSecond to the pool",
+    );
+  });
+});
+
+describe("repeat", () => {
+  const daily = (runs, cron = "30 2 * * *") => ({
+    repeat: { cron, timeZone: "Europe/Berlin" },
+    run: ({ data }) => void runs.push(data.dueAt.toISOString()),
+  });
+
+  it("runs once for each due time on three nodes, and once for all that were missed", async () => {
+    const { startNodes, moveTo, jump, stop } = await openOffice();
+    const runs = [];
+    const nodes = await startNodes(3, daily(runs));
+    for (const time of ["02T01:29", "02T01:30", "02T09:00", "03T01:31"])
+      await moveTo(`2087-03-${time}Z`);
+    await stop(nodes);
+    jump("2087-03-09T12:00Z");
+    await startNodes(2, daily(runs));
+    for (const time of ["09T13:00", "10T01:30"]) await moveTo(`2087-03-${time}Z`);
+    expect(runs).toEqual(
+      ["02", "03", "04", "10"].map((day) => `2087-03-${day}T01:30:00.000Z`),
+    );
+  });
+
+  it.each([
+    ["forward", "2087-03-29", ["03-29T01:30", "03-30T01:00", "03-31T00:30"]],
+    ["back", "2087-10-25", ["10-25T00:30", "10-26T00:30", "10-27T01:30"]],
+  ])("runs once a day when the clocks go %s", async (_, first, expected) => {
+    const { startNodes, moveTo } = await openOffice(first);
+    const runs = [];
+    await startNodes(1, daily(runs));
+    for (let day = 0; day < 3; day++)
+      for (let minutes = 10; minutes < 180; minutes += 30)
+        await moveTo(Date.parse(first) + (day * 1_440 + minutes) * 60_000);
+    expect(runs).toEqual(expected.map((time) => `2087-${time}:00.000Z`));
+  });
+
+  it("never overlaps, and goes on after a run that is given up or waits for its retry", async () => {
+    const { ground, startNodes, moveTo, jump } = await openOffice();
+    const [ids, release] = [[], Promise.withResolvers()];
+    let outcome = "hangs";
+    const run = async ({ _id }) => {
+      ids.push(_id.slice(-13, -8));
+      if (outcome === "hangs") return release.promise;
+      throw new Error(outcome);
+    };
+    const retryAfter = (_, { message }) => (message === "final" ? null : 86_400_000);
+    const nodes = await startNodes(2, { repeat: { cron: "0 * * * *" }, run, retryAfter });
+    defer(() => release.resolve());
+    jump("2087-03-01T13:00Z");
+    await waitFor(() => ids.length, { message: "the first run" });
+    jump("2087-03-01T15:00Z");
+    for (const node of nodes) await node.getLocalService("office").jobs.waiting();
+    expect(await ground.all("office", "jobs")).toHaveLength(1);
+    outcome = "final";
+    release.resolve();
+    await ground.settled();
+    outcome = "passing";
+    await moveTo("2087-03-01T16:00Z");
+    await moveTo("2087-03-01T17:00Z");
+    expect(ids).toEqual(["13:00", "14:00", "16:00", "16:00"]);
+    const [{ id }] = (await nodes[0].call("office.failedJobs.list")).items;
+    await expect(nodes[0].call("office.failedJobs.retry", { id })).rejects.toThrow(
+      "A later job of its schedule",
+    );
+  });
+
+  it("changes and ends with its release", async () => {
+    const { ground, startNodes, moveTo, jump, stop } = await openOffice();
+    const runs = [];
+    const first = await startNodes(1, daily(runs));
+    await moveTo("2087-03-02T01:30Z");
+    await stop(first);
+    // The new time has passed today, and the report has been made.
+    jump("2087-03-02T12:00Z");
+    const second = await startNodes(1, daily(runs, "0 8 * * *"));
+    for (const time of ["02T13:00", "03T01:30", "03T07:00"])
+      await moveTo(`2087-03-${time}Z`);
+    await stop(second);
+    await startNodes(1, { run: daily(runs).run });
+    await moveTo("2087-03-09T12:00Z");
+    expect([runs, await ground.all("office", "jobs")]).toEqual([
+      ["2087-03-02T01:30:00.000Z", "2087-03-03T07:00:00.000Z"],
+      [],
+    ]);
+  });
+});
+
+it("a wrong limit or schedule stops the start", async () => {
+  const { startNodes } = await openOffice();
+  const wrong = [
+    "61 * * * *",
+    "* * *",
+    "0 0 31 2 *",
+    "2090-01-01T00:00:00",
+    undefined,
+  ].map((cron) => ({ cron }));
+  const zones = [
+    { cron: "@daily", timeZone: "Europe/Bonn" },
+    { cron: "@daily", timezone: "UTC" },
+  ];
+  for (const repeat of [...wrong, ...zones, "0 6 * * *"])
+    await expect(startNodes(1, { repeat, run() {} })).rejects.toThrow(
+      "report has a wrong repeat",
+    );
+  for (const perSecond of [0, -1, "5", Number.NaN])
+    await expect(startNodes(1, { perSecond, run() {} })).rejects.toThrow(
+      "has a wrong perSecond",
+    );
+});

@@ -1,0 +1,86 @@
+/** Services that an installation lacks, and nodes that have none. */
+import { expect, it } from "@jest/globals";
+import { backbone, consumerMixin, outboxMixin } from "#backbone";
+import { defineContract, event } from "#backbone/contracts";
+import { queueDepths } from "#backbone/operations";
+import { omittedServicesMiddleware } from "#shared/installation/middleware";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const defer = deferPerTest();
+const events = Object.fromEntries(
+  ["priced", "placed", "noted"].map((name) => [`order.${name}`, event({})]),
+);
+const contracts = [
+  defineContract({ service: "orders", events, consumes: [] }),
+  defineContract({
+    service: "billing",
+    events: {},
+    consumes: ["order.priced", "order.placed"],
+  }),
+  defineContract({ service: "shipping", events: {}, consumes: ["order.placed"] }),
+];
+const orders = () => ({ name: "orders", mixins: [outboxMixin()] });
+const shipping = () => ({
+  name: "shipping",
+  mixins: [consumerMixin()],
+  consumes: { "order.placed": () => {} },
+});
+const readDepths = async ({ backbone }) =>
+  (await queueDepths(backbone.connection, ["billing.q", "shipping.q"])).map(
+    ({ messages }) => messages,
+  );
+
+it("an event for an omitted service counts as published, and others wait for theirs", async () => {
+  const ground = await libraryGround(defer);
+  const options = { contracts, omitServices: ["billing"] };
+  const shop = await ground.start([orders()], options);
+  await shop.getLocalService("orders").transaction(null, async (tx) => {
+    for (const type of Object.keys(events)) tx.publish(type, {});
+  });
+  await ground.settled();
+  const waiting = await ground.all("orders", "outbox", { unroutable: { $exists: true } });
+  expect(waiting).toMatchObject([{ eventType: "order.noted" }]);
+  await ground.start([shipping()], options);
+  await ground.settled();
+  expect(await ground.all("shipping", "inbox")).toMatchObject([
+    { eventType: "order.placed" },
+  ]);
+});
+
+it("a node without services records and declares nothing, until it gets one", async () => {
+  const ground = await libraryGround(defer);
+  const shell = await ground.start([], { contracts, relay: false });
+  const readRecord = async () => [
+    (await ground.all("relay", "service_releases")).length,
+    (await ground.all("relay", "installation_identity")).length,
+    await readDepths(shell),
+  ];
+  expect(await readRecord()).toEqual([0, 0, [null, null]]);
+  // A gateway has no mixin of the library.
+  shell.createService({ name: "gateway" });
+  await shell.waitForServices("gateway", 0, 20);
+  expect(await readRecord()).toEqual([3, 1, [0, 0]]);
+});
+
+it("the product removes the queues of a service that a contract has recorded, once no node has that contract", async () => {
+  const ground = await libraryGround(defer);
+  const quick = { ...ground.options, contracts, relayOptions: { leaseMs: 500 } };
+  const spoiling = await ground.start([{ name: "shell" }], { ...quick, relay: false });
+  const middlewares = [
+    backbone({ ...quick, omitServices: ["billing"] }),
+    omittedServicesMiddleware(["billing"]),
+  ];
+  const early = await ground.start([orders()], {}, { middlewares });
+  expect(await readDepths(early)).toEqual([0, 0]);
+  await Promise.all([spoiling.stop(), early.stop()]);
+  const node = await ground.start([orders()], {}, { middlewares });
+  await waitFor(async () => (await readDepths(node))[0] === null, {
+    message: "the removal",
+  });
+  expect([
+    await readDepths(node),
+    await ground.all("relay", "service_releases", { service: "billing" }),
+  ]).toEqual([[null, 0], []]);
+});

@@ -1,0 +1,200 @@
+/** An operator pauses a consumer or a kind of job, on all nodes. */
+import { describe, expect, it } from "@jest/globals";
+import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { checkHealth } from "#backbone/operations";
+import { settled } from "#backbone/testing";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const defer = deferPerTest();
+const meta = { user: { id: "kim" } };
+const range = (from, to) => Array.from({ length: to - from }, (_, at) => from + at);
+
+async function openShop(options = {}) {
+  const ground = await libraryGround(defer);
+  const shop = await ground.start([{ name: "orders", mixins: [outboxMixin()] }], options);
+  const step = (name, params) => shop.call(`relay.${name}`, params, { meta });
+  const place = (numbers) =>
+    shop.getLocalService("orders").transaction(null, async (tx) => {
+      for (const n of numbers)
+        tx.publish(
+          "order.placed",
+          { n },
+          { aggregateId: "one", aggregateVersion: n + 1 },
+        );
+    });
+  const startNode = (schema) => ground.start([schema], { ...options, relay: false });
+  return { ground, shop, step, place, startNode };
+}
+
+describe.each([
+  ["a consumer", []],
+  ["an ordered consumer", ["shipping"]],
+])("%s", (_, ordered) => {
+  it("finishes its running event, and keeps the others in their order, without an attempt or a delivery", async () => {
+    const { ground, step, place, startNode } = await openShop({ ordered, prefetch: 4 });
+    const [seen, running, release] = [
+      [],
+      Promise.withResolvers(),
+      Promise.withResolvers(),
+    ];
+    const handle = async ({ payload: { n } }) => {
+      if (n === 0) running.resolve();
+      await release.promise;
+      seen.push(n);
+    };
+    const node = await startNode({
+      name: "shipping",
+      mixins: [consumerMixin()],
+      consumes: { "order.placed": { handle, batch: false } },
+    });
+    defer(() => release.resolve());
+    await place(range(0, 6));
+    await running.promise;
+    const { consumer } = node.getLocalService("shipping");
+    await waitFor(() => consumer.report().held === 4, { message: "the prefetch" });
+    await step("pause", { service: "shipping", reason: "A broken release." });
+    await node.backbone.pauses.refresh();
+    release.resolve();
+    await place(range(6, 9));
+
+    await waitFor(
+      () =>
+        settled([node], { deadlineMs: 0 }).catch(({ message }) =>
+          /paused by kim .*A broken release.; messages wait in shipping.q: 8/.test(
+            message,
+          ),
+        ),
+      { message: "the waiting events" },
+    );
+    expect(seen).toEqual([0]);
+    // Messages that RabbitMQ has delivered before count as infinitely old.
+    const ages = [];
+    const watching = setInterval(() => ages.push(consumer.report().holdsForMs), 1);
+    await step("resume", { service: "shipping" });
+    await ground.settled().finally(() => clearInterval(watching));
+    expect([seen, await ground.all("shipping", "attempts")]).toEqual([range(0, 9), []]);
+    expect(ages).not.toContain(Number.MAX_SAFE_INTEGER);
+  });
+});
+
+it("holds on all nodes and over a restart, also for an event on its way back from a retry queue", async () => {
+  const { ground, shop, step, place, startNode } = await openShop({
+    relayOptions: { leaseMs: 500 },
+    retryDelaysSeconds: [3],
+  });
+  const failing = Promise.withResolvers();
+  let [isBroken, runs] = [true, 0];
+  const handle = async () => {
+    if (++runs === 2) await failing.promise;
+    if (isBroken) throw new Error("Broken.");
+  };
+  const shipping = () => ({
+    name: "shipping",
+    mixins: [consumerMixin()],
+    consumes: { "order.placed": handle },
+  });
+  const nodes = [await startNode(shipping()), await startNode(shipping())];
+  defer(() => failing.resolve());
+  await place([0]);
+  await waitFor(() => runs === 2, { message: "the second attempt" });
+  const pause = await step("pause", { service: "shipping", reason: "It fails." });
+  expect(pause).toMatchObject({
+    kind: null,
+    pausedBy: "kim",
+    resumedAt: null,
+    unableNodes: [],
+  });
+  await waitFor(() => nodes.every(({ backbone }) => backbone.pauses.find(pause)), {
+    message: "both nodes",
+  });
+  failing.resolve();
+  await place([1]);
+  await nodes[0].stop();
+  await startNode(shipping());
+  const waiting = async () =>
+    (await shop.call("relay.queues")).items.find(({ name }) => name === "shipping.q");
+  await waitFor(async () => (await waiting()).messages >= 2, {
+    message: "both events in the queue",
+  });
+  expect([runs, (await waiting()).consumers]).toEqual([2, 0]);
+
+  // Without the pause, the relay would call this a stall as soon as it does for the stopped service.
+  await (await startNode({ ...shipping(), name: "stopped" })).stop();
+  await place([2]);
+  const { problems } = await waitFor(
+    async () => {
+      const health = await checkHealth(nodes[1]);
+      return health.problems.some(({ subject }) => subject === "stopped.q") && health;
+    },
+    { message: "the stall of the other service" },
+  );
+  const stored = await ground.all("relay", "leases");
+  expect(JSON.stringify(stored)).not.toContain("shipping.q");
+  expect(problems.filter(({ subject }) => subject === "shipping.q")).toMatchObject([
+    {
+      code: "paused",
+      message: expect.stringMatching(/paused by kim since .*: It fails\.$/),
+    },
+  ]);
+
+  isBroken = false;
+  await step("resume", { service: "shipping", reason: "Mended." });
+  await waitFor(async () => (await ground.all("shipping", "inbox")).length === 3, {
+    message: "all events",
+  });
+  expect(
+    (await ground.all("shipping", "inbox")).map(({ attempt }) => attempt).sort(),
+  ).toEqual([1, 1, 3]);
+  expect(await step("pauses")).toMatchObject({
+    items: [],
+    history: [
+      { id: pause.id, reason: "It fails.", resumedBy: "kim", resumeReason: "Mended." },
+    ],
+  });
+});
+
+it("of one kind of job leaves the other kinds running, and health ready", async () => {
+  const { ground, shop, step, startNode } = await openShop();
+  const done = [];
+  const kinds = ["mail", "print"].map((kind) => ({
+    kind,
+    run: () => void done.push(kind),
+  }));
+  const office = () => ({ name: "office", mixins: [jobsMixin({ kinds })] });
+  const first = await startNode(office());
+  const target = { service: "office", kind: "mail" };
+  const { id } = await step("pause", { ...target, reason: "The provider bounces." });
+  expect((await step("pause", { ...target, reason: "Again." })).id).toBe(id);
+  await first.stop();
+  const node = await startNode(office());
+  await node
+    .getLocalService("office")
+    .transaction(null, (tx) => tx.schedule({ kind: "mail" }, { kind: "print" }));
+  await waitFor(async () => (await ground.all("office", "jobs")).length === 1, {
+    message: "the other kind",
+  });
+  await expect(settled(node, { deadlineMs: 500 })).rejects.toThrow(
+    "The kind of job mail of office is paused by kim",
+  );
+  expect(await checkHealth(shop)).toMatchObject({
+    status: "ready",
+    problems: [{ code: "paused", subject: "office/mail" }],
+  });
+  expect(await ground.all("office", "jobs")).toMatchObject([
+    { kind: "mail", attempts: 0 },
+  ]);
+  await step("resume", target);
+  await ground.settled();
+  expect([done, (await checkHealth(shop)).problems]).toEqual([["print", "mail"], []]);
+
+  await expect(step("pause", { ...target, kind: "mial", reason: "x" })).rejects.toThrow(
+    "there are: mail, print.",
+  );
+  await expect(step("pause", { service: "office", reason: "x" })).rejects.toThrow(
+    "office is no consumer",
+  );
+  await expect(step("pause", target)).rejects.toThrow("reason");
+  await expect(step("resume", target)).rejects.toThrow("is not paused");
+});

@@ -1,0 +1,107 @@
+/** A node of each earlier release runs beside one of today's, as during an upgrade. It needs git's history. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, it } from "@jest/globals";
+import * as today from "#backbone";
+import { checkHealth } from "#backbone/operations";
+import { COMMITS } from "../../../proof/releases/commits.ts";
+import { ROOT } from "../../../proof/world/root.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { libraryGround } from "./ground.ts";
+
+const defer = deferPerTest();
+const git = { cwd: ROOT, maxBuffer: 2 ** 30 };
+const hasHistory = [...COMMITS.values()].every(
+  (commit) => spawnSync("git", ["cat-file", "-e", commit], git).status === 0,
+);
+
+function loadLibrary(commit) {
+  const folder = mkdtempSync(join(tmpdir(), "residents-library-"));
+  defer(() => rmSync(folder, { recursive: true }));
+  execFileSync("tar", ["-x", "-C", folder], {
+    input: execFileSync("git", ["archive", commit, "mixins"], git),
+  });
+  symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
+  return import(pathToFileURL(join(folder, "mixins/index.ts")).href);
+}
+
+(hasHistory ? it : it.skip).each([...COMMITS])(
+  "%s shares a queue and jobs with today's release, without a false alarm",
+  async (release, commit) => {
+    const [ground, earlier] = [await libraryGround(defer), await loadLibrary(commit)];
+    const long = Promise.withResolvers();
+    const options = { ...ground.options, prefetch: 1, relayOptions: { leaseMs: 500 } };
+    const start = (library, services, relay, cluster = {}) =>
+      ground.start(
+        services,
+        {},
+        { middlewares: [library.backbone({ ...options, relay })], ...cluster },
+      );
+    const shipping = (library, by) => ({
+      name: "shipping",
+      mixins: [library.consumerMixin()],
+      consumes: {
+        "order.placed": ({ payload }, tx) =>
+          tx.collection("shipments").insertOne({ ...payload, by }),
+      },
+    });
+    const reports = {
+      name: "reports",
+      mixins: [
+        earlier.jobsMixin({ kinds: [{ kind: "render", run: () => long.promise }] }),
+      ],
+    };
+    const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
+    const node = await start(today, [shipping(today, "today")], true, cluster);
+    const old = await start(earlier, [shipping(earlier, release)], false, cluster);
+    // Only its leases tell of this one, which has no transporter.
+    const worker = await start(earlier, [reports], false);
+    defer(() => long.resolve());
+    const transact = (broker, name, work) =>
+      broker.getLocalService(name).transaction(null, work);
+    for (let n = 0; n < 6; n++)
+      await transact(worker, "reports", (tx) =>
+        tx.schedule({ kind: "render", key: `${n}`, data: {} }),
+      );
+    for (let n = 0; n < 20; n++)
+      await transact(n % 2 ? node : old, "shipping", async (tx) =>
+        tx.publish("order.placed", { n }),
+      );
+    await waitFor(async () => (await ground.all("shipping", "inbox")).length === 20, {
+      message: "all orders",
+    });
+    const shipments = await ground.all("shipping", "shipments");
+    expect([shipments.length, new Set(shipments.map(({ by }) => by)).size]).toEqual([
+      20, 2,
+    ]);
+
+    // This stall begins later than a false one would, and takes as long to be reported.
+    const writer = await start(
+      today,
+      [{ name: "printing", mixins: [today.outboxMixin()] }],
+      false,
+    );
+    await transact(writer, "printing", (tx) => tx.schedule({ kind: "print" }));
+    const problems = await waitFor(
+      async () => {
+        const { problems } = await checkHealth(node);
+        return problems.some(({ subject }) => subject === "printing") && problems;
+      },
+      { message: "the real stall" },
+    );
+    const alarms = problems.filter(({ code }) => code !== "jobs_waiting");
+    expect(alarms).toMatchObject([{ code: "jobs_unclaimed", subject: "printing" }]);
+
+    const { unableNodes } = await node.call("relay.pause", {
+      service: "shipping",
+      reason: "A test.",
+    });
+    expect(unableNodes).toEqual(
+      release.localeCompare("1.4.0", "en", { numeric: true }) < 0 ? [old.nodeID] : [],
+    );
+  },
+);
