@@ -7,6 +7,20 @@ export const HARMLESS: Readonly<Record<string, string>> = {
     "It accepts one more host, which Chromium uses for the same push service.",
   'type Problem: Type \'"jobs_failing"\' is not assignable to type \'"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_unclaimed" | "letters_parked" | "mongodb_unavailable" | "no_consumer" | ... 9 more ... | "writes_unconfirmed"\'.':
     "The type has always said that later releases may add codes.",
+  'type Problem: Type \'"jobs_stalled"\' is not assignable to type \'"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_failing" | "jobs_growing" | "jobs_unclaimed" | "letters_parked" | ... 12 more ... | "writes_unconfirmed"\'.':
+    "The type has always said that later releases may add codes.",
+  ...Object.fromEntries(
+    [
+      ...["DeadLetterOperations", "Detail", "questions"].map(
+        (name) =>
+          `type ${name}: Type '"dropped"' is not assignable to type '"archived" | "discarded" | "edited" | "replayed" | "resolved" | "restored"'.`,
+      ),
+      `type EventTrace: Type '"dropped"' is not assignable to type 'DeadLetterStep'.`,
+    ].map((line) => [
+      line,
+      "The audit has one more step, and any answer may get new choices.",
+    ]),
+  ),
   ...Object.fromEntries(
     [
       "route PUT /api/v1/buildings/{id}/fee-units: takes /body/application/json/units/*/holders/*/address",
