@@ -5,6 +5,7 @@ import {
   BY_DEBEZIUM,
   CHANNELS,
   IN_BULK,
+  IN_PLAIN_MODE,
   LIBRARY,
   type Measured,
   openShops,
@@ -66,6 +67,7 @@ export const reading: Bench = {
   units: UNITS,
   goals: [
     compare("as written, relative to", AS_WRITTEN, READING_BY_HAND, 1),
+    compare("as written, relative to", AS_WRITTEN, IN_PLAIN_MODE, 1),
     compare("with options, relative to", WITH_OPTIONS, READING_BY_HAND, 2.2),
     compare("with options, relative to", WITH_OPTIONS, IN_BULK, 0.8),
   ],
@@ -77,7 +79,7 @@ export const reading: Bench = {
   open: (options) =>
     openShops(
       options,
-      [AS_WRITTEN, WITH_OPTIONS, READING_BY_HAND, IN_BULK],
+      [AS_WRITTEN, IN_PLAIN_MODE, WITH_OPTIONS, READING_BY_HAND, IN_BULK],
       LOAD,
       toFigures,
     ),

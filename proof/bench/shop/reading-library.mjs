@@ -21,6 +21,7 @@ const broker = new ServiceBroker({
       mongoUrl: MONGO_URL,
       amqpUrl: AMQP_URL,
       database: (name) => `${DB_PREFIX}_${name}`,
+      plain: RELAY === "plain",
       queuePrefix: `${RELAY}.`,
     }),
   ],

@@ -17,6 +17,7 @@ export const BY_DEBEZIUM = "Debezium Server and a batching inbox (exactly once)"
 export const POLLING = "polling outbox and a batching inbox (exactly once)";
 export const BY_HAND = "change stream by hand and a batching inbox (a restart loses)";
 export const AS_WRITTEN = "this library, as written";
+export const IN_PLAIN_MODE = "this library, as written, with plain: true";
 export const WITH_OPTIONS =
   "this library, with group, preload, handleAll, pure and later";
 export const READING_BY_HAND = "by hand: a polling outbox and batching inboxes";
@@ -24,6 +25,7 @@ export const IN_BULK = "by hand, everything in bulk";
 
 const PROGRAMS = {
   [AS_WRITTEN]: { file: "reading-library.mjs", key: "written" },
+  [IN_PLAIN_MODE]: { file: "reading-library.mjs", key: "plain" },
   [WITH_OPTIONS]: { file: "reading-library.mjs", key: "options" },
   [READING_BY_HAND]: { file: "reading-by-hand.mjs", key: "hand" },
   [IN_BULK]: { file: "reading-by-hand.mjs", key: "bulk" },
