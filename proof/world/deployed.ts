@@ -6,9 +6,18 @@ const read = (file: string): string =>
 
 const compose = read("docker-compose.yml");
 
-/** The options for Node.js in the image's command. Every node of the fault runs and the tests gets them. */
+const dockerfile = read("Dockerfile");
+
+/** The options for Node.js in the image's command. */
 export const IMAGE_FLAGS: readonly string[] =
-  /^CMD .*/m.exec(read("Dockerfile"))?.[0].match(/--[^"]+/g) ?? [];
+  /^CMD .*/m.exec(dockerfile)?.[0].match(/--[^"]+/g) ?? [];
+
+/** The image's limits on memory. Every node of the fault runs and the tests gets them, unless it has its own. */
+export const IMAGE_ENV: Readonly<Record<string, string>> = Object.fromEntries(
+  [...dockerfile.matchAll(/ (NODE_OPTIONS|MALLOC_\w+)=(\S+)/g)].map((one) =>
+    one.slice(1),
+  ),
+);
 
 /** A node's NODE_OPTIONS and MALLOC_* settings. @throws Error if it has none */
 export function memoryOf(node: "relay" | "reactions"): Record<string, string> {

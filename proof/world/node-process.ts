@@ -4,7 +4,7 @@ import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
 import { fetchReadiness, servesAll } from "../../cli/supervisor/readiness.ts";
 import { randomPort } from "../../cli/system/ports.ts";
 import type { World } from "./cluster.ts";
-import { IMAGE_FLAGS } from "./deployed.ts";
+import { IMAGE_ENV, IMAGE_FLAGS } from "./deployed.ts";
 import { ADMIN, allServices, Rest } from "./product.ts";
 import { ROOT } from "./root.ts";
 import { testServers } from "./servers.ts";
@@ -59,6 +59,7 @@ export async function startNode(
     cwd: root,
     env: {
       PATH: process.env.PATH,
+      ...IMAGE_ENV,
       NODE_COMPILE_CACHE: compileCacheOf(root),
       ...settings,
     } as NodeJS.ProcessEnv,

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { createWriteStream } from "node:fs";
 import { compileCacheOf, PRELOAD } from "../../../cli/supervisor/nodes.ts";
 import { randomPort } from "../../../cli/system/ports.ts";
-import { IMAGE_FLAGS } from "../../world/deployed.ts";
+import { IMAGE_ENV, IMAGE_FLAGS } from "../../world/deployed.ts";
 import { commandOn, type Machine } from "../../world/machine.ts";
 import { READY_MS } from "../../world/node-process.ts";
 import { ROOT } from "../../world/root.ts";
@@ -118,6 +118,7 @@ export class FaultNode {
       cwd: ROOT,
       env: {
         PATH: process.env.PATH ?? "",
+        ...IMAGE_ENV,
         NODE_COMPILE_CACHE: compileCacheOf(ROOT),
         ...settings,
       },

@@ -1,6 +1,7 @@
 /** Processes whose clocks are an hour fast and an hour slow, and one that jumps back: leases go by the server's clock. */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { IMAGE_ENV } from "../../world/deployed.ts";
 import { ROOT } from "../../world/root.ts";
 import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
@@ -22,7 +23,10 @@ export default scenario({
     const start = (name: string, shiftMs: number): Promise<FaultNode> =>
       lab.start(name, {
         services: ALL,
-        env: { NODE_OPTIONS: `--import ${PRELOAD}`, CLOCK_SHIFT_MS: String(shiftMs) },
+        env: {
+          NODE_OPTIONS: `${IMAGE_ENV.NODE_OPTIONS} --import ${PRELOAD}`,
+          CLOCK_SHIFT_MS: String(shiftMs),
+        },
       });
     const fast = await start("fast", HOUR_MS);
     const slow = await start("slow", -HOUR_MS);
