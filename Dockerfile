@@ -29,9 +29,8 @@ ENV NODE_COMPILE_CACHE=/app/.compile-cache
 RUN install -d -o node .compile-cache .data .data/model
 USER node
 # Compiled once, here, by the user who runs it (the cache is one for each), so that a node starts sooner.
-# V8's options are part of the cache's key, so they must be the same as in CMD.
-RUN ["node", "--disable-warning=ExperimentalWarning", "--heap-growing-percent=50", "deploy/warm.mjs"]
+RUN ["node", "--disable-warning=ExperimentalWarning", "deploy/warm.mjs"]
 EXPOSE 3000
 HEALTHCHECK --interval=10s --timeout=3s --start-period=30s CMD ["node", "deploy/node.mjs", "--health"]
 # SIGTERM stops in order within 15 s.
-CMD ["node", "--disable-warning=ExperimentalWarning", "--heap-growing-percent=50", "deploy/node.mjs"]
+CMD ["node", "--disable-warning=ExperimentalWarning", "deploy/node.mjs"]

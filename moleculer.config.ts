@@ -9,6 +9,7 @@ import { backboneMiddlewares } from "#shared/node/backbone";
 import { jsonLine, readableLine } from "#shared/node/log";
 import { CalmLogger } from "#shared/node/logger";
 import { loopGuardMiddleware } from "#shared/node/loop-guard";
+import { runtimeMiddleware } from "#shared/node/runtime";
 import { createTransporter } from "#shared/node/transporter";
 import { VERSION } from "#shared/node/version";
 import { watchdogMiddleware } from "#shared/node/watchdog";
@@ -38,6 +39,7 @@ export const brokerOptions = (env: Env, contracts: readonly Contract[]) =>
     tracking: { enabled: true, shutdownTimeout: 10_000 },
     registry: { strategy: "RoundRobin", preferLocal: true, stopDelay: 100 },
     middlewares: [
+      runtimeMiddleware(),
       // `backbone()` of mixins/backbone.middleware.ts, which the services' mixins need, and the page of metrics.
       ...backboneMiddlewares({
         env,

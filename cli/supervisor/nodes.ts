@@ -28,12 +28,11 @@ const GATEWAY = "gateway";
 
 /**
  * Node options for processes with many services. V8 sizes its heap by the machine's memory: on a large one, an idle node
- * kept 105 MB for young objects, and a heap that may grow to four times the live data took 100 MB more under load. With
- * 4 MB for young objects, collecting them took a fifth of a search's time.
+ * kept 105 MB for young objects. With 4 MB for them, collecting took a fifth of a search's time. The node itself limits
+ * the growth of the rest (services/shared/node/runtime.ts).
  */
 export const NODE_FLAGS = [
   "--disable-warning=ExperimentalWarning",
-  "--heap-growing-percent=50",
   "--max-semi-space-size=16",
   // Sharing so small a collection among threads costs more than it saves (measured).
   "--no-parallel-scavenge",
@@ -48,7 +47,7 @@ export const PRELOAD = [
 /** glibc gives each thread its own memory arena, and hardly ever returns it. One arena saves an idle node 10 MB. */
 export const NODE_MALLOC = { MALLOC_ARENA_MAX: "1" } as const;
 
-/** NODE_COMPILE_CACHE for all nodes of this folder. Later starts take half the time and need 25 MB less. */
+/** NODE_COMPILE_CACHE for all nodes of this folder. Later starts are quicker and need 25 MB less. */
 export const compileCacheOf = (root: string): string =>
   join(root, ".data", "compile-cache");
 

@@ -97,12 +97,11 @@ export const start: Bench = {
     "Loading some 2,900 modules from the compile cache, and the commands that make sure of every index and queue.",
   async open({ against }) {
     const codes: Code[] = [THIS_CODE, ...(against ? [codeOf(against)] : [])];
+    const folders = codes.map(({ name, folder }) => ({ name, from: folder() }));
     const variants: Variant[] = [];
-    for (const { name, folder } of codes) {
-      const from = folder();
-      for (const form of ["checkout", "package"] as const)
+    for (const form of ["checkout", "package"] as const)
+      for (const { name, from } of folders)
         variants.push(await open(name, copy(from, form), form));
-    }
     return { variants, close: stopChildren };
   },
 };

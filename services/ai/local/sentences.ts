@@ -1,7 +1,8 @@
 /** Splits texts into sentences and words. */
+import { lazy } from "#shared/flow/lazy";
 import { isPair, wordsOf } from "#shared/text/words";
 
-const segmenter = new Intl.Segmenter("en", { granularity: "sentence" });
+const segmenter = lazy(() => new Intl.Segmenter("en", { granularity: "sentence" }));
 
 /** Line breaks also end a sentence, because people omit full stops. */
 export const sentencesOf = (text: string): string[] =>
@@ -15,7 +16,7 @@ export const sentencesOf = (text: string): string[] =>
 function sentencesIn(line: string): string[] {
   const sentences: string[] = [];
   let start = 0;
-  for (const { index, segment } of segmenter.segment(line)) {
+  for (const { index, segment } of segmenter().segment(line)) {
     const end = index + segment.length;
     const before = line.slice(Math.max(start, end - CONTEXT), end);
     if (end < line.length && goesOn(before, line.slice(end, end + CONTEXT))) continue;

@@ -1,5 +1,4 @@
 /** The backbone as the application sets it up: from the settings, with its contracts, its actors and the metrics page. */
-import { flushCompileCache } from "node:module";
 import type { Context, Middleware, ServiceBroker } from "moleculer";
 import { type BackboneOptions, backbone, type Retention } from "#backbone";
 import type { Clock } from "#backbone/basics";
@@ -71,8 +70,6 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
     },
     async starting() {
       page?.start();
-      // Node would write it only at a clean exit. It takes a second, so it is done before any request.
-      flushCompileCache();
     },
     async stopped() {
       await page?.stop();

@@ -5,7 +5,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "@jest/globals";
+import { NODE_FLAGS } from "../../../cli/supervisor/nodes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
+import { IMAGE_FLAGS } from "../../../proof/world/deployed.ts";
 import { READY_MS, startNode } from "../../../proof/world/node-process.ts";
 import { allServices } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -77,3 +79,21 @@ it("a node that was killed in its first run leaves its cache, and the next one m
   expect(await readFile(debugLog, "utf8")).toMatch(/iam\.service\.ts was accepted/);
   expect(await users.indexes()).toEqual(indexes);
 });
+
+it.each([
+  ["npm start", NODE_FLAGS],
+  ["the image", IMAGE_FLAGS],
+])(
+  "the options of %s let Node use the compiled code of its own modules",
+  async (_, flags) => {
+    const readTag = async (...given) =>
+      (
+        await promisify(execFile)(process.execPath, [
+          ...given,
+          "-p",
+          "v8.cachedDataVersionTag()",
+        ])
+      ).stdout;
+    expect(await readTag(...flags)).toBe(await readTag());
+  },
+);
