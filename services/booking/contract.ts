@@ -20,6 +20,7 @@ import {
   text,
 } from "#shared/fields";
 import { feedActions } from "./feeds/contract.ts";
+import { pictureActions } from "./pictures/contract.ts";
 import {
   AffectedSchema,
   AvailabilitySchema,
@@ -223,6 +224,7 @@ export const booking = defineContract({
     ...seriesActions,
     ...waitingActions,
     ...feedActions,
+    ...pictureActions,
     createResource: action({
       summary: "Add a resource to a building",
       access: "manager",

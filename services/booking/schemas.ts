@@ -256,6 +256,12 @@ export const ResourceSchema = Type.Object({
   status: ResourceStatusSchema,
   ...rules,
   description: Type.String(),
+  pictureUrl: Type.Optional(
+    Type.String({
+      description:
+        "Path on this server that returns its picture for 15 minutes without a token.",
+    }),
+  ),
 });
 
 export const BookingSchema = Type.Object({

@@ -1,6 +1,8 @@
 /** Schemas for what community returns and publishes. */
+
 import Type from "typebox";
 import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
+import { CoverUrl } from "#shared/files/file-links";
 import { FilesSchema } from "./files/contract.ts";
 
 export const PostKindSchema = oneOf("post", "announcement", "emergency");
@@ -97,6 +99,7 @@ export const PostSchema = Type.Object({
 export const FeedItemSchema = Type.Object({
   ...PostSchema.properties,
   commentCount: Type.Integer(),
+  coverUrl: CoverUrl,
 });
 
 export const CommentSchema = Type.Object({
@@ -147,6 +150,7 @@ export const CaseInQueueSchema = Type.Object({
     ...author,
     title: nullable(Type.String()),
     body: Type.String(),
+    files: FilesSchema,
     status: ContentStatusSchema,
   }),
 });
@@ -163,7 +167,10 @@ export const ConversationSchema = Type.Object({
   buildingId: Id,
   title: nullable(Type.String()),
   participants: Type.Array(ParticipantSchema),
-  unread: Type.Integer({ description: "Messages that the caller has not read." }),
+  unread: Type.Integer({
+    description:
+      "Messages that the caller has not read, without removed and hidden ones.",
+  }),
   lastMessageAt: nullable(Time),
 });
 export const MessageSchema = Type.Object({

@@ -1,5 +1,6 @@
 export * from "../bookings/actions/index.ts";
 export * from "../feeds/actions/index.ts";
+export * from "../pictures/actions/index.ts";
 export * from "../resources/actions/index.ts";
 export * from "../series/actions/index.ts";
 export * from "../waiting/actions/index.ts";

@@ -13,4 +13,6 @@ export interface BookableDoc extends ResourceDoc, Rules {
   /** The building's time zone. */
   timeZone: string;
   status: ResourceStatus;
+  /** The tag of its picture. null or absent: it has none. */
+  pictureTag?: string | null;
 }

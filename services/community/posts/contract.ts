@@ -1,4 +1,5 @@
 /** Actions for posts and their comments. */
+
 import Type from "typebox";
 import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
@@ -15,6 +16,7 @@ import {
   Time,
   text,
 } from "#shared/fields";
+import { coverParams } from "#shared/files/file-links";
 import { FileIds } from "../files/contract.ts";
 import { noticeActions, times } from "../notices/contract.ts";
 import {
@@ -154,6 +156,7 @@ export const postActions = {
         }),
       ),
       expired: Type.Optional(Type.Boolean({ description: "Only expired posts." })),
+      ...coverParams,
       ...syncParams,
       ...pagingParams,
     },

@@ -1,7 +1,7 @@
 /** Schema pieces and actions for uploaded files, and for links that open them (services/shared/files/links.ts). */
 import Type from "typebox";
 import { action } from "#shared/contract";
-import { Id, nullable, patterned } from "#shared/fields";
+import { described, Id, nullable, oneOf, patterned } from "#shared/fields";
 
 export const linkFields = {
   url: Type.String({
@@ -14,6 +14,23 @@ export const linkFields = {
     }),
   ),
 };
+/** For lists whose entries can show their first picture. */
+export const coverParams = {
+  covers: Type.Optional(
+    described(
+      oneOf("small", "tiny"),
+      "Adds `coverUrl`. `small`: at most 480 pixels. `tiny`: a square of 112.",
+    ),
+  ),
+};
+export const CoverUrl = Type.Optional(
+  nullable(
+    Type.String({
+      description:
+        "Path on this server that returns the first picture for 15 minutes without a token.",
+    }),
+  ),
+);
 export const linkParams = {
   token: patterned("^[\\w.-]{80,120}$", "must be the last part of a file's link", {
     examples: [`${"0".repeat(36)}.0.1.${"A".repeat(43)}`],

@@ -12,10 +12,14 @@ const LINK_MINUTES = 15;
 
 export const fileSecret = (db: Db): Promise<string> => secretOf(db, "files");
 
+/** false: the file itself. true: its thumbnail. `tiny`: a square for the row of a list. */
+export type Small = boolean | "tiny";
+const SIZES: readonly Small[] = [false, true, "tiny"];
+
 /** `{id}.{small}.{ends}.{signature}` */
-export function fileToken(secret: string, id: string, small: boolean, now: Date): string {
+export function fileToken(secret: string, id: string, small: Small, now: Date): string {
   const ends = Math.ceil(now.getTime() / 60_000) + LINK_MINUTES;
-  return signed(secret, "file", `${id}.${small ? 1 : 0}.${ends}`);
+  return signed(secret, "file", `${id}.${SIZES.indexOf(small)}.${ends}`);
 }
 
 /** @throws FileLinkError */
@@ -23,10 +27,10 @@ export function readFileToken(
   secret: string,
   token: string,
   now: Date,
-): { id: string; small: boolean } {
+): { id: string; small: Small } {
   const [id, small, ends] = partsOf(secret, "file", token);
   if (!id || Number(ends) * 60_000 < now.getTime()) throw new FileLinkError();
-  return { id, small: small === "1" };
+  return { id, small: SIZES[Number(small)] ?? false };
 }
 
 /** @param path of the route that accepts the token: `/files` */

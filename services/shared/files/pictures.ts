@@ -53,12 +53,14 @@ async function converted(
  */
 export async function smallPicture(
   content: Buffer,
-  box: Box,
+  { quality, ...box }: Box & { quality?: number },
   format: "png" | "webp",
   fit: "inside" | "cover" = "inside",
 ): Promise<Buffer> {
   const small = await converted(content, (picture) =>
-    picture.resize({ ...box, fit, withoutEnlargement: true }).toFormat(format),
+    picture
+      .resize({ ...box, fit, withoutEnlargement: true })
+      .toFormat(format, quality ? { quality } : {}),
   );
   if (!small) throw new PictureUnreadableError(MAX_PIXELS);
   return small;

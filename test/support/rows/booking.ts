@@ -1,6 +1,7 @@
 /** Rows of the authorization matrix: resources, bookings, series, waiting lists and calendar feeds. */
 
 import type { House } from "../../../proof/world/matrix.ts";
+import { PNG } from "../../../proof/world/product.ts";
 import { building, idOf, MANAGER, type Row, SELF } from "./row.ts";
 
 const SAUNA = {
@@ -63,6 +64,16 @@ export const bookingRows: Record<string, Row> = {
   "booking.listResources": { gets: "401 ok 404 ok ok 404 404 ok", asks: building },
   "booking.getResource": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(sauna) },
   "booking.updateResource": { gets: MANAGER, asks: idOf(sauna, () => ({ capacity: 2 })) },
+  "booking.putPicture": { gets: MANAGER, asks: idOf(sauna, () => ({ file: PNG })) },
+  "booking.deletePicture": { gets: MANAGER, asks: idOf(sauna) },
+  "booking.openPicture": {
+    gets: "public",
+    asks: async (house) => {
+      const path = `/resources/${(await sauna(house)).id}/picture`;
+      const { body } = await house.as("managerA").call("PUT", path, PNG);
+      return { token: body.pictureUrl.split("/").at(-1) };
+    },
+  },
   "booking.availability": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(sauna) },
   "booking.create": {
     gets: "401 ok 404 ok ok 404 404 ok",

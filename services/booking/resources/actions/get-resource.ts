@@ -1,9 +1,9 @@
 import { implement } from "#shared/domain/implement";
+import { prepareView } from "../../pictures/pictures.ts";
 import { findResource } from "../../repository.ts";
-import { viewBookable } from "../resource.ts";
 
-export const getResource = implement(
-  "booking.getResource",
-  async ({ params, actor, store }) =>
-    viewBookable(await findResource(store.db, params.id, actor)),
-);
+export const getResource = implement("booking.getResource", async (context) => {
+  const { params, actor, store } = context;
+  const resource = await findResource(store.db, params.id, actor);
+  return (await prepareView(context))(resource);
+});

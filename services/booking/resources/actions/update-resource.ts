@@ -4,10 +4,11 @@ import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
 import { overwrite } from "#shared/mongo/save";
 import { publishResource } from "../../events.ts";
+import { prepareView } from "../../pictures/pictures.ts";
 import { checkCurrency, resources } from "../../repository.ts";
 import { offerFreed } from "../../waiting/freed.ts";
 import { askAffected, settleAffected } from "../close.ts";
-import { changeBookable, viewBookable } from "../resource.ts";
+import { changeBookable } from "../resource.ts";
 
 export const updateResource = implement("booking.updateResource", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
@@ -18,6 +19,7 @@ export const updateResource = implement("booking.updateResource", async (context
     if (known && isManagerOf(actor, known.buildingId))
       await askAffected(context, known, changeBookable(known, changes, now), now);
   }
+  const view = await prepareView(context);
   return store.inTransaction(async (tx) => {
     const old = await resources(tx).findOne({ _id: id });
     if (!old || !isManagerOf(actor, old.buildingId))
@@ -35,6 +37,6 @@ export const updateResource = implement("booking.updateResource", async (context
       { resourceId: id, from: tx.now, to: ahead },
       `${id}/${next.version}`,
     );
-    return viewBookable(next);
+    return view(next);
   });
 });

@@ -35,6 +35,7 @@ export const listCases = implement(
           ...author,
           title,
           body: doc?.body ?? "",
+          files: doc?.files ?? [],
           status: doc?.status ?? "removed",
         },
       };

@@ -1,27 +1,27 @@
 /** Profile pictures: set, link, show, delete. */
-import { createHash } from "node:crypto";
-import { Readable } from "node:stream";
-import { Binary } from "mongodb";
-import { MalformedUploadError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { FileLinkError } from "#shared/files/errors";
-import { fileSecret, fileToken, readFileToken } from "#shared/files/links";
-import { smallPicture } from "#shared/files/pictures";
-import { readAll } from "#shared/files/stream";
+import {
+  type PictureDoc,
+  pictureToken,
+  readPicture,
+  servePicture,
+} from "#shared/files/inline-pictures";
+import { fileSecret } from "#shared/files/links";
 import { SessionEndedError } from "../../errors.ts";
 import { users } from "../../repository.ts";
 import { avatars, isNeighbour } from "../avatars.ts";
 
 const BOX = { width: 256, height: 256 };
-const urlOf = (secret: string, userId: string, now: Date): string =>
-  `/api/v1/avatars/${fileToken(secret, userId, false, now)}`;
+const urlOf = (
+  secret: string,
+  avatar: Pick<PictureDoc, "_id" | "tag">,
+  now: Date,
+): string => `/api/v1/avatars/${pictureToken(secret, avatar, now)}`;
 
 export const putAvatar = implement(
   "iam.putAvatar",
   async ({ actor: { userId }, store, upload, now }) => {
-    if (!upload) throw new MalformedUploadError();
-    const picture = await smallPicture(await readAll(upload), BOX, "webp", "cover");
-    const tag = createHash("sha256").update(picture).digest("hex");
+    const avatar = await readPicture(upload, BOX);
     const secret = await fileSecret(store.db);
     return store.inTransaction(async (tx) => {
       // Changes the account too, so that no picture remains if the account is deleted at the same moment.
@@ -30,9 +30,8 @@ export const putAvatar = implement(
         { $set: { updatedAt: tx.now } },
       );
       if (matchedCount === 0) throw new SessionEndedError();
-      const change = { $set: { picture: new Binary(picture), tag } };
-      await avatars(tx).updateOne({ _id: userId }, change, { upsert: true });
-      return { url: urlOf(secret, userId, now) };
+      await avatars(tx).updateOne({ _id: userId }, { $set: avatar }, { upsert: true });
+      return { url: urlOf(secret, { _id: userId, tag: avatar.tag }, now) };
     });
   },
 );
@@ -51,7 +50,7 @@ export const linkAvatars = implement(
     const asked = { _id: { $in: params.userIds } };
     const [known, secret] = await Promise.all([
       avatars(db)
-        .find(asked, { projection: { _id: 1 } })
+        .find(asked, { projection: { tag: 1 } })
         .toArray(),
       fileSecret(db),
     ]);
@@ -61,28 +60,13 @@ export const linkAvatars = implement(
       .toArray();
     const neighbours = people.filter((person) => isNeighbour(actor, person));
     return {
-      items: neighbours.map(({ _id: userId }) => ({
-        userId,
-        url: urlOf(secret, userId, now),
-      })),
+      items: known
+        .filter(({ _id }) => neighbours.some((person) => person._id === _id))
+        .map((avatar) => ({ userId: avatar._id, url: urlOf(secret, avatar, now) })),
     };
   },
 );
 
-export const openAvatar = implement(
-  "iam.openAvatar",
-  async ({ params, store: { db }, now, sendFile }) => {
-    const { id } = readFileToken(await fileSecret(db), params.token, now);
-    const avatar = await avatars(db).findOne({ _id: id });
-    if (!avatar) throw new FileLinkError();
-    const picture = Buffer.from(avatar.picture.buffer);
-    sendFile({
-      name: "avatar.webp",
-      type: "image/webp",
-      bytes: picture.length,
-      etag: avatar.tag,
-      shared: true,
-    });
-    return Readable.from([picture]);
-  },
+export const openAvatar = implement("iam.openAvatar", (context) =>
+  servePicture(context, avatars(context.store.db), "avatar.webp"),
 );

@@ -1,0 +1,21 @@
+/** A resource's picture is seen by whoever sees the resource. */
+import type { Db } from "mongodb";
+import { type PictureDoc, pictureToken } from "#shared/files/inline-pictures";
+import { fileSecret } from "#shared/files/links";
+import { declareCollection } from "#shared/mongo/collection";
+import { type BookableDoc, viewBookable } from "../resources/resource.ts";
+
+export const pictures = declareCollection<PictureDoc>("pictures");
+
+/** @returns a function that shows a resource with the link to its picture */
+export async function prepareView({ store, now }: { store: { db: Db }; now: Date }) {
+  const secret = await fileSecret(store.db);
+  return (resource: BookableDoc) => {
+    const { _id, pictureTag: tag } = resource;
+    const token = tag && pictureToken(secret, { _id, tag }, now);
+    return {
+      ...viewBookable(resource),
+      ...(token && { pictureUrl: `/api/v1/resource-pictures/${token}` }),
+    };
+  };
+}
