@@ -54,6 +54,8 @@ export interface ReadDoc {
   at: Date;
 }
 
+export const NOT_VISIBLE = { status: { $in: ["hidden", "removed"] as const } };
+
 export async function ensureIndexes(db: Db): Promise<void> {
   const unique = { unique: true, sparse: true } as const;
   await Promise.all([
@@ -96,6 +98,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { conversationId: 1, _id: -1 } },
       { key: { authorId: 1 } },
       { key: { recipientIds: 1, conversationId: 1, _id: 1 } },
+      { key: { conversationId: 1, status: 1 }, partialFilterExpression: NOT_VISIBLE },
     ]),
     revisions(db).createIndexes([
       { key: { contentId: 1, _id: -1 } },

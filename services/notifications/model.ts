@@ -48,6 +48,8 @@ export interface NotificationDoc {
   /** Addresses that have already received it, if there are several. */
   reached?: string[];
   readAt: Date | null;
+  /** It counts as read only because its comment is hidden or removed. */
+  wasUnread?: true;
   createdAt: Date;
   /** For in-app notifications: time of creation or reading. Absent in older ones. */
   updatedAt?: Date;

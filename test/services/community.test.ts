@@ -1,5 +1,8 @@
+import { hash } from "node:crypto";
+import { Readable } from "node:stream";
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { PNG } from "../../proof/world/product.ts";
 import schema from "../../services/community/community.service.ts";
 import { newActor, newResident } from "../support/services/actors.ts";
 import { residentVerified, userCreated } from "../support/services/events.ts";
@@ -39,10 +42,9 @@ it("shows a post to the neighbours only, and publishes it", async () => {
   ]);
 });
 
-it("hides a flagged post until a moderator decides", async () => {
-  const { id, revision } = await post("Cheap watches");
-  await community.deliver("ai.moderation_result", {
-    subject: { type: "post", id },
+const suspectOfSpam = (subject, revision) =>
+  community.deliver("ai.moderation_result", {
+    subject,
     revision,
     flagged: true,
     categories: ["spam"],
@@ -51,6 +53,10 @@ it("hides a flagged post until a moderator decides", async () => {
     model: "rules",
     inputHash: "0",
   });
+
+it("hides a flagged post until a moderator decides", async () => {
+  const { id, revision } = await post("Cheap watches");
+  await suspectOfSpam({ type: "post", id }, revision);
   await expect(community.as(ben)("community.getPost", { id })).rejects.toMatchObject({
     code: "NOT_FOUND",
   });
@@ -90,4 +96,73 @@ it("tells nobody of a notice that has expired before its late timer runs", async
   await community.clock.advance(35 * 86_400_000);
   expect(await community.published("post.created", { postId: id })).toEqual([]);
   expect(await community.published("post.expired", { postId: id })).toHaveLength(1);
+});
+
+it("counts an unread message only while it can be read", async () => {
+  const [asAnn, asBen] = [community.as(ann), community.as(ben)];
+  const { id } = await asAnn("community.createConversation", {
+    buildingId,
+    participantIds: [ben.userId],
+  });
+  const send = (body: string) => asAnn("community.sendMessage", { id, body });
+  const remove = ({ id }) => asAnn("community.deleteMessage", { id });
+  async function expectUnread(messages: number) {
+    expect(await asBen("community.countUnread", {})).toEqual({
+      messages,
+      conversations: Math.min(messages, 1),
+    });
+    expect((await asBen("community.getConversation", { id })).unread).toBe(messages);
+    expect((await asBen("community.listConversations", {})).items[0].unread).toBe(
+      messages,
+    );
+  }
+  const [seen, slip, suspect] = [
+    await send("One"),
+    await send("Two"),
+    await send("Three"),
+  ];
+  await remove(slip);
+  await expectUnread(2);
+  expect((await asBen("community.readConversation", { id, upTo: seen.id })).unread).toBe(
+    1,
+  );
+  await remove(seen);
+  await expectUnread(1);
+
+  await suspectOfSpam({ type: "message", id: suspect.id }, 1);
+  await expectUnread(0);
+  const asManager = community.as(newActor("manager", buildingId));
+  const [{ id: caseId }] = (await asManager("community.listCases", { buildingId })).items;
+  await asManager("community.decideCase", { id: caseId, decision: "approved" });
+  await expectUnread(1);
+});
+
+it("shows a post's first picture to those who can read the post, and to its moderators", async () => {
+  const asManager = community.as(newActor("manager", buildingId));
+  const upload = (name: string, content: Buffer) =>
+    community.as(ann)(
+      "community.createFile",
+      { name, sha256: hash("sha256", content) },
+      { stream: Readable.from([content]) },
+    );
+  const plan = await upload("plan.pdf", Buffer.from("%PDF-1.4\n%%EOF"));
+  const [first, second] = [await upload("a.png", PNG), await upload("b.png", PNG)];
+  const { id, revision } = await community.as(ann)("community.createPost", {
+    buildingId,
+    title: "A couch",
+    body: "For sale.",
+    fileIds: [plan.id, first.id, second.id],
+  });
+  const readCover = async (as) =>
+    (await as("community.listPosts", { buildingId, covers: "small" })).items.find(
+      (one) => one.id === id,
+    )?.coverUrl ?? null;
+  expect(await readCover(community.as(ben))).toContain(first.id);
+  await suspectOfSpam({ type: "post", id }, revision);
+  expect(await readCover(community.as(ben))).toBeNull();
+  expect(await readCover(asManager)).toContain(first.id);
+  const [{ content }] = (await asManager("community.listCases", { buildingId })).items;
+  expect(content.files).toHaveLength(3);
+  await asManager("community.deletePost", { id });
+  expect(await readCover(community.as(ann))).toBeNull();
 });

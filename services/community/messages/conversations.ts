@@ -7,7 +7,7 @@ export interface Participant {
   /** null: a deleted account. */
   userId: string | null;
   left: boolean;
-  /** Number of messages since their last visit. */
+  /** Number of messages since their last visit, removed ones included. */
   unread: number;
 }
 export interface ConversationDoc extends ResourceDoc {
@@ -124,6 +124,23 @@ const change = (
   updatedAt: now,
 });
 
+type Counted = Pick<ConversationDoc, "participants">;
+
+export const getUnread = ({ participants }: Counted, userId: string): number =>
+  participants.find((one) => one.userId === userId)?.unread ?? 0;
+
+/** The same version with another count. */
+export const withUnread = <C extends Counted>(
+  conversation: C,
+  userId: string,
+  unread: number,
+): C => ({
+  ...conversation,
+  participants: conversation.participants.map((one) =>
+    one.userId === userId ? { ...one, unread } : one,
+  ),
+});
+
 export const withRead = (
   conversation: ConversationDoc,
   userId: string,
@@ -168,7 +185,7 @@ export function viewConversation(
     buildingId: doc.buildingId,
     title: doc.title,
     participants,
-    unread: doc.participants.find((one) => one.userId === userId)?.unread ?? 0,
+    unread: getUnread(doc, userId),
     lastMessageAt: doc.lastMessageAt?.toISOString() ?? null,
   };
 }

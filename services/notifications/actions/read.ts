@@ -6,15 +6,13 @@ import { notifications, readingOf } from "../repository.ts";
 /** Badges show no higher number, and counting further would become slow. */
 const MOST = 999;
 
+const filterUnread = (userId: string) =>
+  ({ userId, channel: "in_app", readAt: null, blank: { $exists: false } }) as const;
+
 export const countUnread = implement(
   "notifications.countUnread",
   async ({ actor, store: { db } }) => {
-    const unread = {
-      userId: actor.userId,
-      channel: "in_app",
-      readAt: null,
-      blank: { $exists: false },
-    } as const;
+    const unread = filterUnread(actor.userId);
     return {
       notifications: await notifications(db).countDocuments(unread, { limit: MOST }),
     };
@@ -37,7 +35,7 @@ export const read = implement("notifications.read", async ({ params, actor, stor
 
 export const readAll = implement("notifications.readAll", ({ actor, store }) =>
   store.inTransaction(async (tx) => {
-    const unread = { userId: actor.userId, channel: "in_app" as const, readAt: null };
+    const unread = filterUnread(actor.userId);
     const { modifiedCount } = await notifications(tx).updateMany(unread, {
       $set: { readAt: tx.now, updatedAt: tx.now },
     });

@@ -62,6 +62,7 @@ export async function contentChanged(
   doc: ContentDoc,
 ): Promise<NewJob<ContentDoc> | undefined> {
   await putNewer(tx, contents, doc);
+  if (doc.visible && doc.type === "comment") await restoreUnread(tx, doc._id);
   if (doc.visible || !(await conceal(tx, doc))) return undefined;
   return {
     kind: CONCEAL,
@@ -69,6 +70,15 @@ export async function contentChanged(
     data: doc,
     dueAt: later(tx.now, ONCE_MORE_AFTER_MS),
   };
+}
+
+async function restoreUnread(tx: Tx<"notifications">, commentId: string): Promise<void> {
+  // The event may be outdated.
+  if (!(await contents(tx).findOne({ _id: commentId, visible: true }))) return;
+  await notifications(tx).updateMany(
+    { commentId, wasUnread: true },
+    { $set: { readAt: null, updatedAt: tx.now }, $unset: { wasUnread: "" } },
+  );
 }
 
 /** @returns false if the text is visible again */
@@ -89,9 +99,13 @@ async function conceal(
   };
   await notifications(tx).updateMany({ ...about, status: "queued" }, dropped);
   const texts = type === "post" ? ["title", "text"] : ["text"];
-  // For comments, the notification remains without the text.
-  if (type !== "comment")
-    await notifications(tx).updateMany(about, { $set: { blank: true } });
+  // For comments, the notification remains without the text, but leaves nothing to read.
+  if (type === "comment")
+    await notifications(tx).updateMany(
+      { ...about, channel: "in_app", readAt: null },
+      { $set: { readAt: tx.now, updatedAt: tx.now, wasUnread: true } },
+    );
+  else await notifications(tx).updateMany(about, { $set: { blank: true } });
   // The title in notifications about comments is that of the post.
   for (const field of texts) {
     const shown: object = { ...about, [`variables.${field}`]: { $gt: "" } };

@@ -1,6 +1,8 @@
 import { buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { conversations } from "../../repository.ts";
+import { getUnread } from "../conversations.ts";
+import { withoutRemoved } from "../unread.ts";
 
 /** Uses the same conversations as `listConversations`. */
 export const countUnread = implement(
@@ -16,12 +18,11 @@ export const countUnread = implement(
     const found = await conversations(db)
       .find(unread, { projection: { participants: 1 } })
       .toArray();
-    const counts = found.map(
-      ({ participants }) =>
-        participants.find(({ userId }) => userId === actor.userId)?.unread ?? 0,
-    );
+    const counts = (await withoutRemoved(db, found, actor.userId))
+      .map((one) => getUnread(one, actor.userId))
+      .filter((count) => count > 0);
     return {
-      conversations: found.length,
+      conversations: counts.length,
       messages: counts.reduce((sum, count) => sum + count, 0),
     };
   },

@@ -6,6 +6,7 @@ import { overwrite } from "#shared/mongo/save";
 import { conversations, directoryOf, messages } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
 import { type ConversationDoc, viewConversation, withRead } from "../conversations.ts";
+import { withoutRemoved } from "../unread.ts";
 
 const peopleIn = (found: readonly ConversationDoc[]) =>
   found.flatMap(({ participants }) => participants.map(({ userId }) => userId));
@@ -25,7 +26,9 @@ export const listConversations = implement(
     const people = await directoryOf(db, peopleIn(page.items));
     return {
       ...page,
-      items: page.items.map((one) => viewConversation(one, people, userId)),
+      items: (await withoutRemoved(db, page.items, userId)).map((one) =>
+        viewConversation(one, people, userId),
+      ),
     };
   },
 );
@@ -34,8 +37,9 @@ export const getConversation = implement(
   "community.getConversation",
   async ({ params, actor, store: { db } }) => {
     const found = await findConversation(db, params.id, actor);
+    const [shown = found] = await withoutRemoved(db, [found], actor.userId);
     return viewConversation(
-      found,
+      shown,
       await directoryOf(db, peopleIn([found])),
       actor.userId,
     );
@@ -49,7 +53,7 @@ export const readConversation = implement(
     const { userId } = actor;
     const known = await findConversation(store.db, id, actor);
     const people = await directoryOf(store.db, peopleIn([known]));
-    return store.inTransaction(async (tx) => {
+    const read = await store.inTransaction(async (tx) => {
       const old = await conversations(tx).findOne({ _id: id });
       if (!old) throw new NotFoundError("The conversation");
       checkVersion(old, ifMatch);
@@ -59,9 +63,11 @@ export const readConversation = implement(
         _id: { $gt: upTo ?? "" },
       };
       const unread = upTo === undefined ? 0 : await messages(tx).countDocuments(later);
-      const read = withRead(old, userId, unread, tx.now);
-      await overwrite(tx, conversations, read);
-      return viewConversation(read, people, userId);
+      const next = withRead(old, userId, unread, tx.now);
+      await overwrite(tx, conversations, next);
+      return next;
     });
+    const [shown = read] = await withoutRemoved(store.db, [read], userId);
+    return viewConversation(shown, people, userId);
   },
 );
