@@ -206,6 +206,15 @@ export const events = {
         "The comment on the main ticket that this one repeats for the reporter of a duplicate.",
       ),
     ),
+    main: Type.Optional(
+      Type.Object(
+        { ticketId: Id, number: Type.Integer(), contractorId: nullable(Id) },
+        {
+          description:
+            "For a comment that was written on a duplicate: its main ticket, and the provider who works on that.",
+        },
+      ),
+    ),
     watcherIds,
   }),
   "ticket.sla_breached": event({

@@ -208,7 +208,8 @@ export const tickets = defineContract({
       rest: creation("/tickets/{id}/comments", "/tickets/{id}/comments"),
     }),
     listComments: action({
-      summary: "List the comments of a ticket, newest first",
+      summary:
+        "List the comments of a ticket, newest first. Those who work on it also get the comments of its duplicates",
       access: "user",
       params: { id: Id, ...pagingParams },
       result: pageOf(CommentSchema),
@@ -282,6 +283,9 @@ export const tickets = defineContract({
     exportPerson: exportPerson({
       tickets: Type.Array(TicketSchema),
       comments: Type.Array(CommentSchema),
+      attachments: Type.Array(
+        Type.Pick(AttachmentSchema, ["id", "ticketId", "name", "type", "bytes"]),
+      ),
       views: Type.Array(Type.Object({ name: Type.String(), filter: FilterSchema })),
     }),
     transition: action({

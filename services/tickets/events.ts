@@ -194,20 +194,33 @@ export function publishMerged(
 }
 
 /** Only for public comments, and without their text. */
+const findContractor = ({ work }: TicketDoc): string | null =>
+  work?.isOpen ? work.contractorId : null;
+
 export function publishComment(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   comment: CommentDoc,
   authorId: string,
-  watcherIds: string[] | undefined,
+  {
+    watcherIds,
+    main,
+  }: { watcherIds?: string[] | undefined; main?: TicketDoc | null | undefined } = {},
 ): void {
   const { version: _, ...about } = head(ticket);
-  const { reporterId, assigneeId, work } = ticket;
+  const { reporterId, assigneeId } = ticket;
   const concerned = {
     reporterId,
     assigneeId,
-    contractorId: work?.isOpen ? work.contractorId : null,
+    contractorId: findContractor(ticket),
     ...(watcherIds && { watcherIds }),
+    ...(main && {
+      main: {
+        ticketId: main._id,
+        number: main.number,
+        contractorId: findContractor(main),
+      },
+    }),
     ...(comment.copyOf && { copyOf: comment.copyOf }),
   };
   tx.publish(

@@ -122,6 +122,11 @@ export const canSee = (
 export const canWorkOn = (actor: Actor, ticket: TicketDoc): boolean =>
   canSee(actor, ticket) || worksOnJob(actor, ticket.buildingId, ticket.work);
 
+/** Whoever works on a ticket reads what its duplicates' reporters have written and sent. A reporter reads nothing of a neighbour's. */
+export const readsDuplicates = (actor: Actor, ticket: TicketDoc): boolean =>
+  isStaffOf(actor, ticket.buildingId) ||
+  worksOnJob(actor, ticket.buildingId, ticket.work);
+
 /** The parameters that are stored as they are. One that `TicketDoc` lacks does not compile. */
 export type NewTicket = Pick<
   TicketDoc,

@@ -1,13 +1,18 @@
-import type { Db, Filter } from "mongodb";
+import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
-import { type Actor, isStaffOf } from "#shared/actor";
+import type { Actor } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
 import { overwrite } from "#shared/mongo/save";
-import type { AttachmentDoc } from "./attachments.ts";
 import { deskOf } from "./desk/desk.ts";
 import { type By, entryOf, history } from "./history.ts";
-import { type CommentDoc, canSee, canWorkOn, type TicketDoc } from "./model.ts";
+import {
+  type CommentDoc,
+  canSee,
+  canWorkOn,
+  readsDuplicates,
+  type TicketDoc,
+} from "./model.ts";
 
 export const TICKETS = "tickets";
 
@@ -74,26 +79,31 @@ export async function findVisible(db: Db, id: string, actor: Actor): Promise<Tic
   return ticket;
 }
 
-/** The filter for the attachments of a ticket and of its duplicates. */
-export async function filterWithDuplicates(
-  db: Db,
-  id: string,
-): Promise<Filter<AttachmentDoc>> {
+/** A filter for attachments or comments. */
+type OfTickets = { ticketId: string | { $in: string[] } };
+
+/** The filter for what belongs to a ticket and to its duplicates. */
+export async function filterWithDuplicates(db: Db, id: string): Promise<OfTickets> {
   const duplicateIds = await tickets(db).distinct("_id", { "mergedInto.id": id });
   return { ticketId: { $in: [id, ...duplicateIds] } };
 }
 
-/** Those who work on a ticket also see the photos of its duplicates. A reporter sees none of a neighbour's. @throws NotFoundError */
-export async function filterAttachments(
+/** The filter for what the actor reads of a ticket that they can see. */
+export const filterReadable = async (
+  db: Db,
+  ticket: TicketDoc,
+  actor: Actor,
+): Promise<OfTickets> =>
+  readsDuplicates(actor, ticket)
+    ? filterWithDuplicates(db, ticket._id)
+    : { ticketId: ticket._id };
+
+/** @throws NotFoundError */
+export const filterAttachments = async (
   db: Db,
   id: string,
   actor: Actor,
-): Promise<Filter<AttachmentDoc>> {
-  const { reporterId, buildingId } = await findVisible(db, id, actor);
-  return reporterId === actor.userId && !isStaffOf(actor, buildingId)
-    ? { ticketId: id }
-    : filterWithDuplicates(db, id);
-}
+): Promise<OfTickets> => filterReadable(db, await findVisible(db, id, actor), actor);
 
 export interface ChangeRequest {
   id: string;

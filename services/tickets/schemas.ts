@@ -12,7 +12,7 @@ import {
   Time,
   text,
 } from "#shared/fields";
-import { linkFields } from "#shared/files/file-links";
+import { CoverUrl, linkFields } from "#shared/files/file-links";
 
 export const CategorySchema = oneOf(
   "plumbing",
@@ -137,9 +137,10 @@ export const TicketSchema = Type.Object({
   duplicates: Type.Optional(
     Type.Array(DuplicateSchema, {
       description:
-        "What was merged into it. Only for staff, in `GET /tickets?duplicates=true`.",
+        "What was merged into it: for those who work on it in `GET /tickets/{id}`, and for staff in `GET /tickets?duplicates=true`.",
     }),
   ),
+  coverUrl: CoverUrl,
   mergedInto: nullable(
     Type.Object(
       { id: Id, number: Type.Integer() },

@@ -97,6 +97,64 @@ it("tells those in charge of a merge, and only the reporter of a copied comment"
   ]);
 });
 
+it("leads the provider to the main ticket when a duplicate's reporter writes", async () => {
+  const [fitter, mainId, authorId] = [newUser(), newId(), newId()];
+  await notifications.deliver("user.created", userCreated(fitter.userId));
+  await notifications.deliver("ticket_comment.created", {
+    commentId: newId(),
+    ticketId: newId(),
+    number: 7,
+    buildingId: newId(),
+    authorId,
+    reporterId: authorId,
+    assigneeId: null,
+    main: { ticketId: mainId, number: 5, contractorId: fitter.userId },
+  });
+  const [newest] = (await notifications.as(fitter)("notifications.list", {})).items;
+  expect(newest).toMatchObject({ template: "ticket_commented", subject: { id: mainId } });
+});
+
+it("counts the notification of a comment only while the comment can be read", async () => {
+  const ann = newUser();
+  const asAnn = notifications.as(ann);
+  await notifications.deliver("user.created", userCreated(ann.userId));
+  await asAnn("notifications.readAll", {});
+  const about = {
+    commentId: newId(),
+    postId: newId(),
+    buildingId: newId(),
+    authorId: newId(),
+  };
+  const change = (from, to, version) =>
+    notifications.deliver("comment.status_changed", {
+      ...about,
+      from,
+      to,
+      version,
+      revision: 1,
+      actorId: newId(),
+    });
+  const count = async () => (await asAnn("notifications.countUnread", {})).notifications;
+  await notifications.deliver("comment.created", {
+    ...about,
+    postAuthorId: ann.userId,
+    postTitle: "Bikes",
+    body: "Mine.",
+    mentions: [],
+    revision: 1,
+    version: 1,
+  });
+  expect(await count()).toBe(1);
+  await change("visible", "hidden", 2);
+  expect(await count()).toBe(0);
+  await change("hidden", "visible", 3);
+  expect(await count()).toBe(1);
+  await asAnn("notifications.readAll", {});
+  await change("visible", "hidden", 4);
+  await change("hidden", "visible", 5);
+  expect(await count()).toBe(0);
+});
+
 it("withdraws what somebody may no longer read, also while billing is down", async () => {
   const ann = newUser();
   const fail = (error) => () => Promise.reject(error);

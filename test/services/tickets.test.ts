@@ -1,6 +1,7 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
+import { parse } from "csv-parse/sync";
 import { newId, UnavailableError } from "#backbone/basics";
 import { PNG } from "../../proof/world/product.ts";
 import { MAX_ROWS } from "../../services/tickets/desk/page.ts";
@@ -64,15 +65,14 @@ it("takes a ticket from an assignee who has left the staff", async () => {
   ]);
 });
 
-it("says that a visit is unknown while the marketplace is down", async () => {
-  const { id } = await report();
+function bookJob(id: string, providerUserId = newId()) {
   const now = tickets.clock().toISOString();
-  await tickets.deliver("job.status_changed", {
+  return tickets.deliver("job.status_changed", {
     jobId: newId(),
     quoteId: newId(),
     title: "A new tap",
     providerId: newId(),
-    providerUserId: newId(),
+    providerUserId,
     customerId: newId(),
     buildingId,
     ticketId: id,
@@ -89,6 +89,11 @@ it("says that a visit is unknown while the marketplace is down", async () => {
     actorId: "system:marketplace",
     version: 2,
   });
+}
+
+it("says that a visit is unknown while the marketplace is down", async () => {
+  const { id } = await report();
+  await bookJob(id);
   tickets.answers["marketplace.visitOf"] = () =>
     Promise.reject(new UnavailableError("marketplace is down."));
   expect(await tickets.as(ann)("tickets.getVisit", { id })).toEqual({
@@ -149,6 +154,20 @@ it("gives the general advice for a guessed danger, until a later text is clear",
   ).toMatchObject([{ danger: "other" }]);
   expect(await kindAfter(id, "There is a fire")).toBe("fire");
   expect(await kindAfter((await open("There is a fire")).id, guessed)).toBe("fire");
+});
+
+it("lists a ticket by its exact number, and by words also those that begin with it", async () => {
+  const asManager = tickets.as(newActor("manager", buildingId));
+  const later = await tickets.as(ann)("tickets.create", {
+    unitId,
+    category: "other",
+    title: "Room 1",
+    description: "Dark.",
+  });
+  const listNumbers = async (asked) =>
+    (await asManager("tickets.list", asked)).items.map(({ number }) => number);
+  expect(await listNumbers({ number: 1 })).toEqual([1]);
+  expect(await listNumbers({ text: "1" })).toContain(later.number);
 });
 
 describe("a merge", () => {
@@ -228,6 +247,63 @@ describe("a merge", () => {
     ]);
   });
 
+  it("lets staff and the provider read every reporter, and no reporter another", async () => {
+    const [main, duplicate] = [await report(), await reportGas()];
+    const { id } = main;
+    const fitter = newActor("provider", buildingId);
+    const say = (who, { id }, body, more = {}) =>
+      who("tickets.createComment", { id, body, ...more });
+    const read = async (who, { id }) =>
+      (await who("tickets.listComments", { id })).items.map(({ body }) => body).reverse();
+    const [asAnn, asBob, asFitter] = [ann, bob, fitter].map(tickets.as);
+    await merge(main, duplicate);
+    await bookJob(id, fitter.userId);
+    await say(asFitter, main, "Friday?");
+    const answer = await say(asBob, duplicate, "Away.");
+    await say(asAnn, main, "Fine.");
+    await say(asManager, duplicate, "Owes us.", { visibility: "internal" });
+
+    expect(await read(asFitter, main)).toEqual(["Friday?", "Away.", "Fine."]);
+    expect(await read(asManager, main)).toEqual([
+      "Friday?",
+      "Away.",
+      "Fine.",
+      "Owes us.",
+    ]);
+    expect(await read(asAnn, main)).toEqual(["Friday?", "Fine."]);
+    expect(await read(asBob, duplicate)).toEqual(["Friday?", "Away."]);
+    expect((await asFitter("tickets.get", { id })).duplicates).toMatchObject([
+      { description: "It smells of gas." },
+    ]);
+    expect(await asAnn("tickets.get", { id })).not.toHaveProperty("duplicates");
+    const commentId = answer.id;
+    expect(
+      await tickets.published("ticket_comment.created", { commentId }),
+    ).toMatchObject([
+      { main: { ticketId: id, number: main.number, contractorId: fitter.userId } },
+    ]);
+    expect((await tickets.call("tickets.brief", { id, commentId })).comment.text).toBe(
+      "Away.",
+    );
+  });
+
+  it("exports duplicates with their main ticket's number, unless only the desk is asked for", async () => {
+    const [main, duplicate] = [await report(), await reportGas()];
+    await merge(main, duplicate);
+    const exportRows = async (more) =>
+      parse((await asManager("tickets.exportCsv", { buildingId, ...more })).csv, {
+        columns: true,
+        bom: true,
+      });
+    expect((await exportRows({})).slice(0, 2)).toMatchObject([
+      { id: duplicate.id, title: "Cellar", mergedInto: String(main.number) },
+      { id: main.id, mergedInto: "" },
+    ]);
+    expect(await exportRows({ duplicates: false })).toHaveLength(
+      (await asManager("tickets.totals", { buildingId })).total,
+    );
+  });
+
   it("lists what was merged for staff only", async () => {
     const [main, duplicate] = [await report(), await reportGas()];
     await merge(main, duplicate);
@@ -255,6 +331,15 @@ describe("a merge", () => {
       { id: photo.id },
     ]);
     expect((await tickets.call("tickets.listPhotos", { id })).items).toHaveLength(1);
+    const asked = { duplicates: true, covers: "tiny", limit: 1 };
+    const readCover = async (as) => (await as("tickets.list", asked)).items[0].coverUrl;
+    expect(await readCover(asManager)).toContain(photo.id);
+    expect(await readCover(tickets.as(bob))).toContain(photo.id);
+    expect(await readCover(tickets.as(ann))).toBeNull();
+    const exportFiles = async ({ userId }) =>
+      (await tickets.call("tickets.exportPerson", { userId })).attachments;
+    expect(await exportFiles(bob)).toMatchObject([{ id: photo.id, name: "pipe.png" }]);
+    expect(await exportFiles(ann)).toEqual([]);
     expect((await tickets.as(ann)("tickets.listAttachments", { id })).items).toEqual([]);
     await expect(
       tickets.as(ann)("tickets.getAttachment", { id, attachmentId: photo.id }),

@@ -175,20 +175,31 @@ export const onTicket = {
   },
   /** Only for public comments; internal ones have no event. */
   "ticket_comment.created": async (event, tx) => {
-    const { ticketId, authorId, reporterId, contractorId, number, copyOf } =
+    const { ticketId, authorId, reporterId, contractorId, number, copyOf, main } =
       event.payload;
     const name = (await namesOf(tx, [authorId]))(authorId);
-    await notify(tx, event, {
+    const tell = (
+      id: string,
+      number: number,
+      to: AddressedNotice["to"],
+    ): AddressedNotice => ({
       template: "ticket_commented",
       variables: { number, name, commentId: event.payload.commentId },
-      // Those who work on it have heard of the original.
-      to: copyOf
-        ? [reporterId]
-        : [reporterId, contractorId, ...(await caring(tx, event.payload))],
+      to,
       except: authorId,
-      subject: about(ticketId),
+      subject: about(id),
       namedId: authorId,
     });
+    // Those who work on it have heard of the original.
+    const to = copyOf
+      ? [reporterId]
+      : [reporterId, contractorId, ...(await caring(tx, event.payload))];
+    // The provider of the main ticket reads the comment there, and can't open the duplicate.
+    const provider =
+      main && !to.includes(main.contractorId)
+        ? [tell(main.ticketId, main.number, [main.contractorId])]
+        : [];
+    await notify(tx, event, tell(ticketId, number, to), ...provider);
   },
   /** Tells the reporter of a duplicate which ticket continues, and those in charge of either ticket. */
   "ticket.merged": async (event, tx) => {

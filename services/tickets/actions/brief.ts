@@ -3,7 +3,7 @@ import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { byId } from "#shared/mongo/by-id";
 import { AUTO_CLOSE_DAYS } from "../model.ts";
-import { comments, tickets } from "../repository.ts";
+import { comments, filterWithDuplicates, tickets } from "../repository.ts";
 
 /** Texts of people who have deleted their account are not handed out again. */
 const saidBy = (authorId: string | null | undefined, text = "") =>
@@ -19,7 +19,7 @@ export const brief = implement("tickets.brief", async (context) => {
       ? null
       : await comments(db).findOne({
           _id: commentId,
-          ticketId: id,
+          ...(await filterWithDuplicates(db, id)),
           visibility: "public",
         });
   const { title, priority, unitId, status, stepAt } = ticket;

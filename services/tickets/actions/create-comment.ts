@@ -3,8 +3,7 @@ import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
-import { publishComment } from "../events.ts";
-import { copyToDuplicates, withPeopleInCharge } from "../merging/comments.ts";
+import { announceComment, copyToDuplicates } from "../merging/comments.ts";
 import {
   type CommentDoc,
   canWorkOn,
@@ -13,7 +12,6 @@ import {
 } from "../model.ts";
 import { namesBefore } from "../names.ts";
 import { changeTicket, comments } from "../repository.ts";
-import { findStandIns } from "../teams/team.ts";
 import { viewComment } from "../views.ts";
 
 export const createComment = implement("tickets.createComment", async (context) => {
@@ -36,9 +34,7 @@ export const createComment = implement("tickets.createComment", async (context) 
     await comments(tx).insertOne(doc);
     if (visibility === "public") {
       const isAnswer = isStaffOf(actor, after.buildingId);
-      const ticket = await withPeopleInCharge(tx, after);
-      const watcherIds = isAnswer ? undefined : await findStandIns(tx, ticket);
-      publishComment(tx, ticket, doc, actor.userId, watcherIds);
+      await announceComment(tx, after, doc, actor);
       if (isAnswer || actor.userId !== after.reporterId)
         await copyToDuplicates(tx, doc, actor.userId);
       if (!isAnswer) await raiseFor(tx, after, dangers, names);

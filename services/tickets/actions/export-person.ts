@@ -1,4 +1,5 @@
 import { implement } from "#shared/domain/implement";
+import { attachments } from "../attachments.ts";
 import { views } from "../desk/views.ts";
 import { NOT_FOR_CALLER } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
@@ -8,18 +9,26 @@ import { viewComment, viewTicket } from "../views.ts";
 export const exportPerson = implement("tickets.exportPerson", async (context) => {
   const { userId } = context.params;
   const { db } = context.store;
-  const [reported, written, saved] = await Promise.all([
+  const [reported, written, saved, sent] = await Promise.all([
     tickets(db)
       .find({ reporterId: userId, ...NOT_FOR_CALLER })
       .sort({ _id: 1 })
       .toArray(),
     comments(db).find({ authorId: userId }).sort({ _id: 1 }).toArray(),
     views(db).find({ ownerId: userId }).sort({ _id: 1 }).toArray(),
+    attachments(db).find({ uploaderId: userId }).sort({ _id: 1 }).toArray(),
   ]);
   const names = await namesOfTickets(context, reported, [userId]);
   return {
     views: saved.map(({ name, filter }) => ({ name, filter })),
     tickets: reported.map((ticket) => viewTicket(ticket, names)),
     comments: written.map((comment) => viewComment(comment, names)),
+    attachments: sent.map(({ _id: id, ticketId, name, type, bytes }) => ({
+      id,
+      ticketId,
+      name,
+      type,
+      bytes,
+    })),
   };
 });

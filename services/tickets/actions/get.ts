@@ -1,6 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { canWorkOn, type TicketDoc } from "../model.ts";
+import { loadDuplicates } from "../merging/load-duplicates.ts";
+import { canWorkOn, readsDuplicates, type TicketDoc } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
 import { viewTicket } from "../views.ts";
 
@@ -8,7 +9,15 @@ export const get = implement("tickets.get", async (context) => {
   const { params, actor, call, reads } = context;
   const ticket = await reads.byId<TicketDoc>(params.id);
   if (!ticket || !canWorkOn(actor, ticket)) throw new NotFoundError("The ticket");
-  const view = viewTicket(ticket, await namesOfTickets(context, [ticket]));
+  const [names, listDuplicates] = await Promise.all([
+    namesOfTickets(context, [ticket]),
+    readsDuplicates(actor, ticket) ? loadDuplicates(context, [ticket._id]) : undefined,
+  ]);
+  const duplicates = listDuplicates?.(ticket._id) ?? [];
+  const view = {
+    ...viewTicket(ticket, names),
+    ...(duplicates.length > 0 && { duplicates }),
+  };
   const { reporterId: userId, buildingId } = ticket;
   if (userId === null || userId === actor.userId) return view;
   const { contact } = await call("residency.contactOf", { userId, buildingId });

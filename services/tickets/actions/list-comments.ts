@@ -3,7 +3,7 @@ import { isStaffOf } from "#shared/actor";
 import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { comments, findVisible } from "../repository.ts";
+import { comments, filterReadable, findVisible } from "../repository.ts";
 import { viewComment } from "../views.ts";
 
 /** The query itself excludes internal comments. */
@@ -14,9 +14,11 @@ export const listComments = implement("tickets.listComments", async (context) =>
   const seen = isStaffOf(actor, ticket.buildingId)
     ? {}
     : { visibility: "public" as const };
+  // A duplicate's copies would repeat the ticket's own comments.
+  const $or = [{ ticketId: id }, { copyOf: { $exists: false } }];
   const page = await findPage(
     comments(store.db),
-    { ticketId: id, ...seen },
+    { ...(await filterReadable(store.db, ticket, actor)), ...seen, $or },
     params,
     identity,
   );

@@ -1,8 +1,10 @@
 /** Lists, totals and exports for the ticket desk. */
+
 import Type from "typebox";
 import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { byId, command, creation, Id, nullable, Time } from "#shared/fields";
+import { coverParams } from "#shared/files/file-links";
 import { sheetHeaders, sheetParams } from "#shared/text/spreadsheet";
 import { DuplicateSchema, Reason, stepParams, TicketSchema } from "../schemas.ts";
 import {
@@ -35,6 +37,14 @@ export const deskActions = {
           description: "true: staff get each ticket with what was merged into it.",
         }),
       ),
+      number: Type.Optional(
+        Type.Integer({
+          minimum: 1,
+          maximum: 999_999_999,
+          description: "Only tickets with exactly this number.",
+        }),
+      ),
+      ...coverParams,
       ...syncParams,
       sort: Type.Optional(SortSchema),
       ...pagingParams,
@@ -69,6 +79,12 @@ export const deskActions = {
     params: {
       ...listParams,
       buildingId: Id,
+      duplicates: Type.Optional(
+        Type.Boolean({
+          description:
+            "false: only the tickets of the desk. Otherwise duplicates have rows too, which name their main ticket in `mergedInto`.",
+        }),
+      ),
       sort: Type.Optional(SortSchema),
       ...sheetParams,
     },

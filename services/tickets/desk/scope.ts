@@ -68,3 +68,8 @@ export function ownScopesOf(actor: Actor, buildingId: string | undefined): Scope
   const filter = { reporterId, caller: null, ...(buildingId && { buildingId }) };
   return [{ filter, by: "reporter" }];
 }
+
+export function includeDuplicates(scope: Scope): Scope {
+  const { "desk.merged": _, ...filter } = scope.filter;
+  return { ...scope, filter };
+}

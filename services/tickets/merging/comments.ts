@@ -1,10 +1,13 @@
 /** Comments across a merge. Answers reach every reporter, and no reporter reads what another has written. */
+
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { type Actor, isStaffOf } from "#shared/actor";
 import { publishComment } from "../events.ts";
 import type { CommentDoc, TicketDoc } from "../model.ts";
 import { comments, tickets } from "../repository.ts";
 import { FINAL } from "../states.ts";
+import { findStandIns } from "../teams/team.ts";
 
 /** Each duplicate gets a copy, which stays with it if it is separated again. Who comes to the house is no business of somebody who has moved out. */
 export async function copyToDuplicates(
@@ -27,18 +30,23 @@ export async function copyToDuplicates(
       copyOf: comment._id,
     };
     comments(tx).later.insertOne(copy);
-    publishComment(tx, duplicate, copy, authorId, undefined);
+    publishComment(tx, duplicate, copy, authorId);
   }
 }
 
-/** A duplicate is looked after by whoever has its main ticket now. */
-export async function withPeopleInCharge(
+/** Tells of a public comment. A duplicate is looked after by whoever has its main ticket now. */
+export async function announceComment(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
-): Promise<TicketDoc> {
+  comment: CommentDoc,
+  actor: Actor,
+): Promise<void> {
   const main =
     ticket.mergedInto && (await tickets(tx).findOne({ _id: ticket.mergedInto.id }));
-  return main
+  const caredFor = main
     ? { ...ticket, assigneeId: main.assigneeId, teamId: main.teamId ?? null }
     : ticket;
+  const isAnswer = isStaffOf(actor, ticket.buildingId);
+  const watcherIds = isAnswer ? undefined : await findStandIns(tx, caredFor);
+  publishComment(tx, caredFor, comment, actor.userId, { watcherIds, main });
 }

@@ -1,4 +1,4 @@
-/** What was merged into tickets, for their staff. */
+/** What was merged into tickets, for those who work on them. */
 import type { Static } from "typebox";
 import type { Asking } from "#shared/directory/names";
 import { namesOfTickets } from "../names.ts";

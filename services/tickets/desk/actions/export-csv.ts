@@ -7,6 +7,7 @@ import { namesOfTickets } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
 import { questionOf } from "../ask.ts";
 import { MAX_ROWS, pageOfTickets } from "../page.ts";
+import { includeDuplicates } from "../scope.ts";
 import { totalsOf } from "../totals.ts";
 
 const COLUMNS = [
@@ -28,20 +29,28 @@ const COLUMNS = [
   "unitId",
   "reporterId",
   "assigneeId",
+  "mergedInto",
 ];
 
 export const exportCsv = implement("tickets.exportCsv", async (context) => {
   const { params, actor, store, now } = context;
   if (!isStaffOf(actor, params.buildingId)) throw new NotFoundError("The building");
-  const { sort = "-created" } = params;
-  const question = questionOf(actor, params, now);
+  const { sort = "-created", duplicates = true } = params;
+  const { scopes, ...asked } = questionOf(actor, params, now);
+  const question = {
+    ...asked,
+    scopes: duplicates ? scopes.map(includeDuplicates) : scopes,
+  };
   const { items, nextCursor } = await pageOfTickets(store.db, {
     ...question,
     limit: MAX_ROWS,
     sort,
   });
   const names = await namesOfTickets(context, items);
-  const rowOf = (ticket: TicketDoc) => viewTicket(ticket, names);
+  const rowOf = (ticket: TicketDoc) => ({
+    ...viewTicket(ticket, names),
+    mergedInto: ticket.mergedInto?.number ?? null,
+  });
   const csv = await longSheetOf(items, COLUMNS, rowOf, params.acceptLanguage);
   if (nextCursor === null) return { csv };
   const { total } = await totalsOf(store.db, question, now);
