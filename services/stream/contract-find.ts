@@ -29,6 +29,10 @@ export const FoundSchema = Type.Object({
     status: Type.String(),
   }),
   texts: some(Hit.properties),
+  exact: Type.Array(Id, {
+    description:
+      "The flats, payers, invoices and tickets that a whole name or number fits. The other hits only resemble it.",
+  }),
   incomplete: Type.Boolean({
     description: "A service was unavailable, so its part is empty.",
   }),

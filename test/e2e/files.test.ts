@@ -37,6 +37,8 @@ describe("files", () => {
   /** Fetches without a token, as an `<img>` does. */
   const open = (path: string, headers: Record<string, string> = {}) =>
     fetch(`${rest.url}${path}`, { headers });
+  const measure = async (path: string) =>
+    sharp(Buffer.from(await (await open(path)).arrayBuffer())).metadata();
 
   it("go with a post, are seen by who sees it, and are gone with a deletion", async () => {
     const file = await send(ann);
@@ -127,6 +129,37 @@ describe("files", () => {
     expect((await rest.as(bob).delete(`${path}/${file.id}`)).status).toBe(404);
     await rest.ok(204, rest.as(ann).delete(`${path}/${file.id}`));
     expect((await open(file.url)).status).toBe(404);
+  });
+
+  it("appear on the start view as tiny squares", async () => {
+    const fileIds = [(await send(ann)).id];
+    const sent = { buildingId, title: "The gate", body: "Painted.", fileIds };
+    await rest.ok(201, rest.as(ann).post("/posts", sent));
+    const [{ coverUrl }] = (await rest.as(bob).get("/start")).body.posts;
+    const { width, height, format } = await measure(coverUrl);
+    expect([width, height, format]).toEqual([112, 112, "webp"]);
+  });
+
+  it("of rooms: a manager sets, replaces and removes the picture, and neighbours see it", async () => {
+    const rooms = `/buildings/${buildingId}/resources`;
+    const openingHours = [{ days: [1], from: "08:00", to: "20:00" }];
+    const rules = { name: "Sauna", kind: "room", unit: "hour", openingHours };
+    const { body: room } = await rest.ok(201, rest.as(manager).post(rooms, rules));
+    const path = `/resources/${room.id}`;
+    const put = (content: Buffer) =>
+      rest.as(manager).call("PUT", `${path}/picture`, content);
+    const readLink = async () => (await rest.as(bob).get(rooms)).body.items[0].pictureUrl;
+    expect((await put(Buffer.from("no picture"))).body.code).toBe("PICTURE_UNREADABLE");
+    expect(await readLink()).toBeUndefined();
+    await rest.ok(200, put(photo));
+    const first = await readLink();
+    const { width, exif } = await measure(first);
+    expect([width, exif]).toEqual([640, undefined]);
+    await rest.ok(200, put(await sharp(photo).negate().toBuffer()));
+    const { body: renamed } = await rest.as(manager).patch(path, { name: "Spa" });
+    expect(renamed.pictureUrl.split(".")[0]).not.toBe(first.split(".")[0]);
+    await rest.ok(204, rest.as(manager).delete(`${path}/picture`));
+    expect([await readLink(), (await open(first)).status]).toEqual([undefined, 404]);
   });
 
   it("of people: neighbours see the picture, others do not, and it goes with the account", async () => {

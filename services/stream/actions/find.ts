@@ -1,6 +1,9 @@
 import { buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { type Reader, readerOf } from "#shared/domain/reader";
+import { nameKey } from "#shared/text/name-key";
+import { parsePhoneDigits } from "#shared/text/spellings";
+import { findExact } from "../exact-hits.ts";
 
 const limit = 5;
 const TEXTS = 10;
@@ -19,6 +22,21 @@ async function findInvoices({ one }: Reader, q: string) {
   );
 }
 
+/** The same holds for tickets, each of whose buildings counts from 1. */
+async function findTickets({ one }: Reader, text: string) {
+  const number = /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined;
+  const [alike, numbered] = await Promise.all([
+    one("tickets.list", { text, limit }).then(toGroup),
+    number ? one("tickets.list", { text, number, limit }).then(toGroup) : NOTHING,
+  ]);
+  const others = alike.items.filter((ticket) => ticket.number !== number);
+  return {
+    items: [...numbered.items, ...others],
+    isMore: alike.isMore,
+    exact: numbered.items,
+  };
+}
+
 /** Each part is asked in the caller's name, so it holds only what its own route would show. */
 export const findAnything = implement(
   "stream.findAnything",
@@ -34,14 +52,27 @@ export const findAnything = implement(
       asksManager ? one("residency.findHouseholds", { q }) : null,
       asksManager ? one("billing.findPayers", { q }) : null,
       asksManager && /\d/.test(q) ? findInvoices(reader, q) : NOTHING,
-      isName ? one("tickets.list", { text, limit }) : null,
+      isName ? findTickets(reader, text) : { ...NOTHING, exact: [] },
       one("search.query", { q, limit: TEXTS }),
     ]);
+    const flats = households?.items ?? [];
+    const namedFlats = parsePhoneDigits(q)
+      ? flats
+      : findExact(q, flats, ({ unitName, people }) => [
+          unitName,
+          ...people.map(({ name, email }) => (q.includes("@") ? email : name)),
+        ]);
+    const named = [
+      ...findExact(q, payers?.items ?? [], ({ name }) => [name]),
+      ...invoices.items.filter(({ number }) => nameKey(number ?? "") === nameKey(q)),
+      ...tickets.exact,
+    ];
     return {
+      exact: [...namedFlats.map(({ unitId }) => unitId), ...named.map(({ id }) => id)],
       households: households ?? NOTHING,
       payers: payers ?? NOTHING,
       invoices,
-      tickets: toGroup(tickets),
+      tickets: { items: tickets.items, isMore: tickets.isMore },
       texts: toGroup(texts),
       incomplete: reader.hasMissed(),
     };

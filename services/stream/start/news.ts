@@ -6,12 +6,13 @@ const SHOWN = 5;
 
 export async function postsOf({ list }: Reader): Promise<Start["posts"]> {
   // More than are shown, because removed posts stay in the feed as placeholders.
-  const feed = await list("community.listPosts", { limit: 2 * SHOWN });
+  const feed = await list("community.listPosts", { limit: 2 * SHOWN, covers: "tiny" });
   return feed
-    .flatMap(({ id, kind, title, authorName, pinned, publishedAt, status }) =>
-      status === "visible" && title !== null
-        ? { id, kind, title, authorName, pinned, publishedAt }
-        : [],
+    .flatMap(
+      ({ id, kind, title, authorName, pinned, publishedAt, status, coverUrl = null }) =>
+        status === "visible" && title !== null
+          ? { id, kind, title, authorName, pinned, publishedAt, coverUrl }
+          : [],
     )
     .slice(0, SHOWN);
 }
@@ -21,14 +22,19 @@ export async function ticketsOf({ list }: Reader): Promise<Start["tickets"]> {
     own: true,
     status: ["open", "in_progress", "deferred", "resolved"],
     limit: SHOWN,
+    covers: "tiny",
   });
-  return own.map(({ id, number, title, status, updatedAt }) => ({
-    id,
-    number,
-    title,
-    status,
-    updatedAt,
-  }));
+  return own.map(
+    ({ id, number, title, status, updatedAt, category, coverUrl = null }) => ({
+      id,
+      number,
+      title,
+      status,
+      updatedAt,
+      category,
+      coverUrl,
+    }),
+  );
 }
 
 export async function offersOf({ list }: Reader): Promise<Start["offers"]> {

@@ -1,9 +1,11 @@
 /** The summary for the first view of an app. Each entry has its details at the route of its subject. */
+
 import Type, { type Static } from "typebox";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
+import { CoverUrl } from "#shared/files/file-links";
 import { MoneyOverviewSchema } from "../../billing/contract.ts";
 import { UsageSchema } from "../../booking/contract.ts";
-import { ActivitySchema } from "../../tickets/contract.ts";
+import { ActivitySchema, CategorySchema } from "../../tickets/contract.ts";
 
 export const UnreadSchema = Type.Object({
   notifications: Type.Integer(),
@@ -95,6 +97,7 @@ export const StartSchema = Type.Object({
       authorName: Type.String(),
       pinned: Type.Boolean(),
       publishedAt: Time,
+      coverUrl: CoverUrl,
     }),
     { description: "The first of the caller's feed." },
   ),
@@ -105,6 +108,8 @@ export const StartSchema = Type.Object({
       title: Type.String(),
       status: oneOf("open", "in_progress", "deferred", "resolved", "closed", "cancelled"),
       updatedAt: Time,
+      category: CategorySchema,
+      coverUrl: CoverUrl,
     }),
     { description: "The newest that the caller has reported and that have not ended." },
   ),

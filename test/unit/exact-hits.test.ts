@@ -1,0 +1,18 @@
+import { expect, it } from "@jest/globals";
+import { findExact } from "../../services/stream/exact-hits.ts";
+
+const FLATS = ["WE 1 Anna Müller", "WE 12 Annabell Müller-Weiß", "W 2 Udo Müllerschön"];
+
+it.each([
+  ["Frau Müller Ahornweg", [0, 1]],
+  ["mueller", [0, 1]],
+  ["Anna Müller", [0]],
+  ["Weiss", [1]],
+  ["WE 1", [0]],
+  ["w2", [2]],
+  ["Müll", []],
+  ["Ahornweg", []],
+  ["(.*", []],
+])("takes %s to name the flats %j", (q, named) => {
+  expect(findExact(q, FLATS, (flat) => [flat])).toEqual(named.map((at) => FLATS[at]));
+});
