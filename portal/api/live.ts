@@ -9,7 +9,7 @@ import { accessToken } from "./session.ts";
 const GATHER_MS = 300;
 const AFTER_REFUSAL_MS = 5_000;
 /** What the stream says nothing about. */
-const STILL: readonly unknown[] = ["/buildings"];
+const STILL: readonly unknown[] = ["/buildings", "/avatar-links"];
 
 /** Reads what is shown again whenever something has changed, until the signal ends it. */
 export function followChanges(signal: AbortSignal): void {

@@ -3,6 +3,7 @@ import type { Column } from "../data-table/data-table.tsx";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { Ago } from "../print/print.tsx";
 import { inBuilding } from "../shell/address.ts";
+import { TicketCover } from "../tickets/cover.tsx";
 import { PlaceLink, ReporterLink } from "../tickets/links.tsx";
 import {
   categories,
@@ -52,28 +53,31 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
     header: t.ticket,
     value: ({ title }) => title,
     cell: (row) => (
-      <div class="desk-title text-break">
-        <a
-          class="fw-semibold"
-          href={inBuilding(row.buildingId, `/app/tickets/${row.id}`)}
-        >
-          {row.title}
-        </a>
-        {row.description !== row.title && (
-          <div class="d-none d-print-block">{row.description}</div>
-        )}
-        <div class="d-flex flex-wrap align-items-center gap-1 d-md-none text-body-secondary">
-          {terms.numbered({ number: row.number })} ·{" "}
-          {namesBuildings ? `${row.unitName}, ${row.buildingName}` : row.unitName}
-          {row.priority !== "normal" && <Priority of={row.priority} />}
-          {isOverdue(row) && <Badge tone="danger">{ticket.overdue}</Badge>}
-        </div>
-        {row.duplicates?.map((one) => (
-          <div key={one.id} class="small text-body-secondary">
-            + {describeDuplicate(one)}
-            <span class="d-none d-print-inline">: {one.title}</span>
+      <div class="d-flex align-items-center gap-2">
+        <TicketCover of={row} class="cover-sm" />
+        <div class="desk-title text-break">
+          <a
+            class="fw-semibold"
+            href={inBuilding(row.buildingId, `/app/tickets/${row.id}`)}
+          >
+            {row.title}
+          </a>
+          {row.description !== row.title && (
+            <div class="d-none d-print-block">{row.description}</div>
+          )}
+          <div class="d-flex flex-wrap align-items-center gap-1 d-md-none text-body-secondary">
+            {terms.numbered({ number: row.number })} ·{" "}
+            {namesBuildings ? `${row.unitName}, ${row.buildingName}` : row.unitName}
+            {row.priority !== "normal" && <Priority of={row.priority} />}
+            {isOverdue(row) && <Badge tone="danger">{ticket.overdue}</Badge>}
           </div>
-        ))}
+          {row.duplicates?.map((one) => (
+            <div key={one.id} class="small text-body-secondary">
+              + {describeDuplicate(one)}
+              <span class="d-none d-print-inline">: {one.title}</span>
+            </div>
+          ))}
+        </div>
       </div>
     ),
   },
@@ -153,7 +157,8 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
   {
     id: "duplicates",
     header: ticket.duplicates,
-    value: ({ duplicates }) => duplicates?.map(describeDuplicate).join("\n"),
+    value: ({ duplicates }) =>
+      duplicates?.map((one) => `${describeDuplicate(one)}: ${one.title}`).join("\n"),
     exportOnly: true,
   },
 ];

@@ -28,7 +28,8 @@ export default function Desk(): VNode {
     ...askedBy(query, building?.timeZone),
     buildingId,
   };
-  const input = { query: { ...filter, sort, cursor, limit: PAGE, duplicates: true } };
+  const shown = { duplicates: true, covers: "tiny" } as const;
+  const input = { query: { ...filter, sort, cursor, limit: PAGE, ...shown } };
   // The table stays while another order loads, and with it the focus and the selection.
   const page = useQuery({
     queryKey: ["/tickets", input],

@@ -1,9 +1,11 @@
 /** Whom to write to. */
+
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Member } from "../api/api.ts";
 import { useAll, useList } from "../api/hooks.ts";
+import { Avatar } from "../photos/avatar.tsx";
 import { explain } from "../posts/words.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -71,6 +73,7 @@ function People({ of }: { of: Member[] }): VNode {
         <Row
           key={userId}
           title={displayName}
+          picture={<Avatar name={displayName} userId={userId} />}
           aside={
             <ActionButton
               label={t.writeTo({ name: displayName })}

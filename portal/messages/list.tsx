@@ -1,15 +1,21 @@
+import { Users } from "lucide-preact";
 import type { VNode } from "preact";
-import { useList } from "../api/hooks.ts";
+import type { Conversation } from "../api/api.ts";
+import { useApi, useList } from "../api/hooks.ts";
 import { ago } from "../language/format.ts";
+import { Avatar } from "../photos/avatar.tsx";
+import { Cover } from "../photos/cover.tsx";
 import { usePerson } from "../shell/person.ts";
 import { Listed } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows } from "../ui/page.tsx";
-import { titleOf } from "./title.ts";
+import { othersIn, titleOf } from "./title.ts";
 import { t } from "./words.ts";
 
 export default function Conversations(): VNode {
   const { me, buildings } = usePerson();
   const list = useList("/conversations");
+  // The stream does not tell of removed messages, so the menu's badge is read again.
+  useApi("/unread");
   // One without a message was only opened, maybe by the other person.
   const begun = list.data?.filter(({ lastMessageAt }) => lastMessageAt !== null);
   return (
@@ -31,6 +37,7 @@ export default function Conversations(): VNode {
               <Row
                 key={one.id}
                 title={titleOf(one, me.id)}
+                picture={<Picture of={one} />}
                 href={`/app/conversations/${one.id}`}
                 aside={
                   one.unread > 0 && (
@@ -51,5 +58,15 @@ export default function Conversations(): VNode {
         )}
       </Listed>
     </Page>
+  );
+}
+
+function Picture({ of }: { of: Conversation }): VNode {
+  const [other, second] = othersIn(of, usePerson().me.id);
+  if (other && !second) return <Avatar name={other.name} userId={other.userId} />;
+  return (
+    <Cover url={null} class="avatar">
+      <Users />
+    </Cover>
   );
 }

@@ -4,6 +4,8 @@ import { api, type ModerationCaseInQueue as Case } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { ago } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
+import { Gallery, type Shown } from "../photos/gallery.tsx";
+import { useFiles } from "../posts/files.ts";
 import { reasons } from "../posts/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -22,6 +24,7 @@ export default function Cases(): VNode {
   const cases = useList("/moderation/cases", {
     query: { buildingId: useBuilding().id, status },
   });
+  const filesOf = useFiles(cases.data?.map(({ content }) => content));
   return (
     <Page title={t.moderation}>
       <Tabs
@@ -32,14 +35,16 @@ export default function Cases(): VNode {
         ]}
       />
       <Listed from={cases} empty={t.none}>
-        {(items) => items.map((one) => <Entry key={one.id} of={one} />)}
+        {(items) =>
+          items.map((one) => <Entry key={one.id} of={one} files={filesOf(one.content)} />)
+        }
       </Listed>
       <Silenced />
     </Page>
   );
 }
 
-function Entry({ of }: { of: Case }): VNode {
+function Entry({ of, files }: { of: Case; files: Shown[] }): VNode {
   const { content, contentType, status } = of;
   const named: Readonly<Record<string, string>> = { ...reasons, ...found };
   return (
@@ -68,6 +73,7 @@ function Entry({ of }: { of: Case }): VNode {
             </a>
           )}
           <div class="prose">{content.body}</div>
+          <Gallery of={files} />
         </blockquote>
       )}
       {of.note && (

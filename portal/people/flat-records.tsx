@@ -14,7 +14,7 @@ export interface Place {
 }
 
 export function FlatRecords(place: Place): VNode {
-  const tickets = useList("/tickets", { query: { ...place, limit: 5 } });
+  const tickets = useList("/tickets", { query: { ...place, limit: 5, covers: "tiny" } });
   return (
     <>
       {installed.billing && <MoneyRecords {...place} />}

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { day } from "../language/format.ts";
+import { Avatar } from "../photos/avatar.tsx";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -79,6 +80,7 @@ export function PersonRow({ of }: { of: Occupant }): VNode {
           {nameOf(of)} <StatusBadge of={status} />
         </>
       }
+      picture={<Avatar name={nameOf(of)} userId={of.userId} />}
       href={residencyId ? `/app/residencies/${residencyId}` : undefined}
     >
       <div>{stayOf(of)}</div>

@@ -2,6 +2,7 @@ import type { VNode } from "preact";
 import { type Answer, api } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { day } from "../language/format.ts";
+import { Avatar } from "../photos/avatar.tsx";
 import { isAdmin, useBuilding, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -76,6 +77,7 @@ function MemberRow({
   return (
     <Row
       title={appoints ? <a href={`/app/admin/users/${userId}`}>{name}</a> : name}
+      picture={<Avatar name={name} userId={userId} />}
       aside={remove}
     >
       {[...names, email].filter(Boolean).join(" · ")}

@@ -100,10 +100,11 @@ export function PhotoPicker({ of: { files, set, sending } }: { of: Photos }): VN
   );
 }
 
-function Source(props: {
+export function Source(props: {
   icon: LucideIcon;
   text: string;
   isCamera?: true;
+  isSingle?: true;
   onPick: (files: File[]) => void;
 }): VNode {
   const id = useId();
@@ -114,7 +115,7 @@ function Source(props: {
         class="visually-hidden"
         type="file"
         accept="image/*"
-        {...(props.isCamera ? { capture: "environment" } : { multiple: true })}
+        {...(props.isCamera ? { capture: "environment" } : { multiple: !props.isSingle })}
         onChange={({ currentTarget }) => {
           props.onPick([...(currentTarget.files ?? [])]);
           // So that a photo that was removed can be chosen again.
@@ -128,9 +129,15 @@ function Source(props: {
   );
 }
 
-function Preview({ file, onRemove }: { file: File; onRemove: () => void }): VNode {
-  const url = useMemo(() => URL.createObjectURL(file), [file]);
+/** Empty without a file. */
+export function useObjectUrl(file: File | null | undefined): string {
+  const url = useMemo(() => (file ? URL.createObjectURL(file) : ""), [file]);
   useEffect(() => () => URL.revokeObjectURL(url), [url]);
+  return url;
+}
+
+function Preview({ file, onRemove }: { file: File; onRemove: () => void }): VNode {
+  const url = useObjectUrl(file);
   return (
     <div class="position-relative">
       <Picture class="thumbnail" src={url} name={file.name} />

@@ -3,6 +3,7 @@ import { api, type Post, type PostComment } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { ago } from "../language/format.ts";
+import { Avatar } from "../photos/avatar.tsx";
 import type { Shown } from "../photos/gallery.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { ThreadSummary } from "../summary/summary.tsx";
@@ -55,44 +56,47 @@ function Comment({ of, files }: { of: PostComment; files: Shown[] }): VNode {
   const { id, body } = of;
   const [isOwn, isManager] = [of.authorId === me.id, manages(me, of.buildingId)];
   return (
-    <article class="border-start border-3 ps-3 mb-3">
-      <div class="small">
-        <strong>{of.authorName}</strong>
-        <span class="text-body-secondary">
-          {" "}
-          · {ago(of.createdAt)}
-          {of.editedAt && ` · ${t.edited}`}
-        </span>
-      </div>
-      <Said of={of} files={files} />
-      {body !== null && of.status !== "removed" && (
-        <div class="d-flex flex-wrap gap-2">
-          {isOwn && (
-            <DialogButton
-              title={common.edit}
-              submit={common.save}
-              isEditing
-              class={QUIET}
-              draft={`comment/${id}/edit`}
-              explain={explain}
-              onSubmit={({ text }) =>
-                patchChanges("/comments/{id}", {
-                  stored: of,
-                  path: { id },
-                  body: { body: text("body") },
-                })
-              }
-            >
-              <TextArea name="body" label={t.text} initial={body} maxLength={LONGEST} />
-            </DialogButton>
-          )}
-          {isOwn || isManager ? (
-            <Remove kind="comments" id={id} />
-          ) : (
-            <Report kind="comments" id={id} />
-          )}
+    <article class="d-flex gap-2 mb-3">
+      <Avatar name={of.authorName} userId={of.authorId} isSmall />
+      <div class="row-text">
+        <div class="small">
+          <strong>{of.authorName}</strong>
+          <span class="text-body-secondary">
+            {" "}
+            · {ago(of.createdAt)}
+            {of.editedAt && ` · ${t.edited}`}
+          </span>
         </div>
-      )}
+        <Said of={of} files={files} />
+        {body !== null && of.status !== "removed" && (
+          <div class="d-flex flex-wrap gap-2">
+            {isOwn && (
+              <DialogButton
+                title={common.edit}
+                submit={common.save}
+                isEditing
+                class={QUIET}
+                draft={`comment/${id}/edit`}
+                explain={explain}
+                onSubmit={({ text }) =>
+                  patchChanges("/comments/{id}", {
+                    stored: of,
+                    path: { id },
+                    body: { body: text("body") },
+                  })
+                }
+              >
+                <TextArea name="body" label={t.text} initial={body} maxLength={LONGEST} />
+              </DialogButton>
+            )}
+            {isOwn || isManager ? (
+              <Remove kind="comments" id={id} />
+            ) : (
+              <Report kind="comments" id={id} />
+            )}
+          </div>
+        )}
+      </div>
     </article>
   );
 }

@@ -3,23 +3,24 @@ import { useLocation } from "preact-iso/router";
 import type { FeedItem } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { ago } from "../language/format.ts";
-import { Gallery, type Shown } from "../photos/gallery.tsx";
+import { Avatar } from "../photos/avatar.tsx";
+import { Cover } from "../photos/cover.tsx";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { Listed } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
-import { useFiles } from "./files.ts";
 import { Marks } from "./marks.tsx";
 import { t } from "./words.ts";
 
 export default function Feed(): VNode {
   const { isStaff } = usePerson();
   const kind = useLocation().query.kind === "announcement" ? "announcement" : undefined;
-  const feed = useList("/posts", { query: { buildingId: useBuilding().id, kind } });
+  const feed = useList("/posts", {
+    query: { buildingId: useBuilding().id, kind, covers: "small" },
+  });
   const posts = feed.data?.filter(
     ({ title, status }) => title !== null && status !== "removed",
   );
-  const filesOf = useFiles(posts);
   return (
     <Page
       title={t.posts}
@@ -44,38 +45,52 @@ export default function Feed(): VNode {
         ]}
       />
       <Listed from={{ ...feed, data: posts }} empty={t.none}>
-        {(items) =>
-          items.map((post) => <Teaser key={post.id} of={post} files={filesOf(post)} />)
-        }
+        {(items) => items.map((post) => <Teaser key={post.id} of={post} />)}
       </Listed>
     </Page>
   );
 }
 
-const Teaser = ({ of, files }: { of: FeedItem; files: Shown[] }): VNode => (
+const Teaser = ({ of }: { of: FeedItem }): VNode => (
   <article
     class={`card card-body d-block mb-3 ${of.kind === "emergency" ? "border-danger" : ""}`}
   >
-    <div class="d-flex flex-wrap align-items-center gap-2 small text-body-secondary mb-1">
-      {of.authorName} · {ago(of.publishedAt)} <Marks of={of} />
-    </div>
-    <h2 class="h5">
-      <a
-        class="stretched-link text-reset text-decoration-none"
-        href={`/app/posts/${of.id}`}
-      >
-        {of.title}
-      </a>
-    </h2>
-    {of.status === "hidden" && (
-      <div class="fst-italic text-body-secondary">{t.hidden}</div>
-    )}
-    <div class="prose teaser">{of.body}</div>
-    <Gallery of={files} />
-    {of.commentCount > 0 && (
-      <div class="small text-body-secondary mt-2">
-        {t.commentCount({ all: of.commentCount })}
+    <div class="d-flex align-items-center gap-2 small text-body-secondary mb-2">
+      <Avatar name={of.authorName} userId={of.authorId} isSmall />
+      <div class="d-flex flex-wrap align-items-center column-gap-2">
+        {of.authorName} · {ago(of.publishedAt)} <Marks of={of} />
       </div>
-    )}
+    </div>
+    <div class="d-flex gap-3">
+      <div class="row-text">
+        <h2 class="h5 mb-1">
+          <a
+            class="stretched-link text-reset text-decoration-none"
+            href={`/app/posts/${of.id}`}
+          >
+            {of.title}
+          </a>
+        </h2>
+        {of.status === "hidden" && (
+          <div class="fst-italic text-body-secondary">{t.hidden}</div>
+        )}
+        <div class="prose teaser">{of.body}</div>
+      </div>
+      {of.coverUrl && <Cover url={of.coverUrl} class="cover-lg" />}
+    </div>
+    <Counts of={of} />
   </article>
 );
+
+function Counts({
+  of: { commentCount, files, coverUrl },
+}: {
+  of: FeedItem;
+}): VNode | null {
+  const counts = [
+    commentCount > 0 && t.commentCount({ all: commentCount }),
+    files.length > (coverUrl ? 1 : 0) && t.fileCount({ all: files.length }),
+  ].filter(Boolean);
+  if (counts.length === 0) return null;
+  return <div class="small text-body-secondary mt-2">{counts.join(" · ")}</div>;
+}

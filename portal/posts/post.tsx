@@ -5,6 +5,7 @@ import { api, type Post } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { moment } from "../language/format.ts";
+import { Avatar } from "../photos/avatar.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -46,11 +47,14 @@ function Whole({ post }: { post: Post }): VNode {
   return (
     <Page title={post.title ?? t.post} back={building ? "/app/posts" : "/app/"}>
       <Card>
-        <div class="d-flex flex-wrap align-items-center gap-2 small text-body-secondary mb-2">
-          {about.filter(Boolean).join(" · ")} <Marks of={post} />
-          {post.expired && <Badge>{t.expired}</Badge>}
+        <div class="d-flex align-items-center gap-2 small text-body-secondary mb-2">
+          {authorName && <Avatar name={authorName} userId={post.authorId} />}
+          <div class="d-flex flex-wrap align-items-center column-gap-2">
+            {about.filter(Boolean).join(" · ")} <Marks of={post} />
+            {post.expired && <Badge>{t.expired}</Badge>}
+          </div>
         </div>
-        <Said of={post} files={filesOf(post)} />
+        <Said of={post} files={filesOf(post)} size="post-photo" />
         {building && post.body !== null && status !== "removed" && (
           <Actions post={post} />
         )}

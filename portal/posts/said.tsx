@@ -17,16 +17,19 @@ export const QUIET = "btn-sm border-0 bg-transparent text-body-secondary px-1";
 export const Said = ({
   of: { body, status },
   files,
+  size = "thumbnail",
 }: {
   of: Pick<Post, "body" | "status">;
   files: Shown[];
+  /** The class of a picture. */
+  size?: string;
 }): VNode => (
   <>
     {status !== "visible" && (
       <div class="fst-italic text-body-secondary">{t[status]}</div>
     )}
     {body && <div class="prose">{body}</div>}
-    <Gallery of={files} />
+    <Gallery of={files} size={size} />
   </>
 );
 

@@ -1,5 +1,7 @@
+import { DoorOpen } from "lucide-preact";
 import type { VNode } from "preact";
 import { useList } from "../api/hooks.ts";
+import { Cover } from "../photos/cover.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { Listed } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows } from "../ui/page.tsx";
@@ -19,8 +21,14 @@ export default function Rooms(): VNode {
                 key={room.id}
                 href={`/app/rooms/${room.id}`}
                 title={room.name}
+                picture={
+                  <Cover url={room.pictureUrl} class="cover-lg">
+                    <DoorOpen />
+                  </Cover>
+                }
                 aside={room.status === "inactive" && <Badge>{t.closed}</Badge>}
               >
+                <div class="teaser teaser-short">{room.description}</div>
                 {priceOf(room)}
               </Row>
             ))}

@@ -1,5 +1,6 @@
 /** A manager adds or changes a room. */
 
+import { DoorOpen } from "lucide-preact";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
@@ -8,6 +9,8 @@ import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { ApiError } from "../api/problem.ts";
 import { minorUnits } from "../language/format.ts";
+import { type PictureChange, PictureField } from "../photos/picture-field.tsx";
+import { shrink } from "../photos/shrink.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
@@ -54,6 +57,9 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
   const { route } = useLocation();
   const building = useBuilding();
   const [isAffecting, setAffecting] = useState(false);
+  const [picture, setPicture] = useState<PictureChange>();
+  // If only the picture was refused, the next attempt must not add the room again.
+  const [added, setAdded] = useState<Resource>();
 
   async function save(values: Values): Promise<void> {
     const { text, optional, has } = values;
@@ -67,17 +73,18 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
       needsApproval: has("needsApproval"),
       openingHours: hoursOf(values),
     };
-    const { id } = await (room
+    const stored = room ?? added;
+    const saved = await (stored
       ? patchChanges("/resources/{id}", {
-          stored: room,
-          path: { id: room.id },
+          stored,
+          path: { id: stored.id },
           body: {
             ...rules,
             status: has("closed") ? "inactive" : "active",
             affected: optional("affected") as "keep" | "cancel" | undefined,
             reason: optional("reason"),
           },
-        }).then(() => room)
+        }).then(() => ({ ...stored, ...rules }) as Resource)
       : api.post("/buildings/{id}/resources", {
           path: { id: building.id },
           body: { ...rules, kind: "room", currency },
@@ -87,7 +94,12 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
         setAffecting(true);
       throw error;
     });
-    route(`/app/rooms/${id}`, true);
+    setAdded(saved);
+    const path = { id: saved.id };
+    if (picture)
+      await api.put("/resources/{id}/picture", { path, file: await shrink(picture) });
+    if (picture === null) await api.delete("/resources/{id}/picture", { path });
+    route(`/app/rooms/${saved.id}`, true);
   }
 
   return (
@@ -107,6 +119,9 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           rows={2}
           optional
         />
+        <PictureField stored={room?.pictureUrl} change={picture} onChange={setPicture}>
+          <DoorOpen />
+        </PictureField>
         <div class="row row-cols-1 row-cols-sm-2">
           {installed.billing && (
             <CurrencyField

@@ -1,8 +1,12 @@
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { api, download } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { endSession } from "../api/session.ts";
 import { LANGUAGES, language } from "../language/language.ts";
+import { Initials, useAvatar } from "../photos/avatar.tsx";
+import { type PictureChange, PictureField } from "../photos/picture-field.tsx";
+import { shrink } from "../photos/shrink.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -19,8 +23,12 @@ import { explain, t } from "./words.ts";
 
 export default function Profile(): VNode {
   const { me } = usePerson();
+  const avatar = useAvatar(me.id);
+  const [picture, setPicture] = useState<PictureChange>();
 
-  function save({ text, optional }: Values): Promise<unknown> {
+  async function save({ text, optional }: Values): Promise<unknown> {
+    if (picture) await api.put("/users/me/avatar", { file: await shrink(picture) });
+    if (picture === null) await api.delete("/users/me/avatar");
     const chosen = text("language");
     return patchChanges("/users/me", {
       stored: me,
@@ -48,8 +56,20 @@ export default function Profile(): VNode {
           submit={common.save}
           isEditing
           onSubmit={save}
-          onDone={() => tell(common.saved)}
+          onDone={() => {
+            setPicture(undefined);
+            tell(common.saved);
+          }}
         >
+          <PictureField
+            stored={avatar}
+            change={picture}
+            onChange={setPicture}
+            class="avatar"
+          >
+            <Initials name={me.displayName} />
+          </PictureField>
+          <p class="form-text">{t.pictureHelp}</p>
           <Field
             name="displayName"
             label={t.name}

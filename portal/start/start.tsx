@@ -1,10 +1,12 @@
 /** One request fills a resident's view, because the frame around it needs five. */
-import { Bell, Wrench } from "lucide-preact";
+
+import { Bell, Megaphone, MessageSquareText, Wrench } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { EventLink } from "../demo/demo.tsx";
 import { ago } from "../language/format.ts";
+import { Cover } from "../photos/cover.tsx";
 import { Marks } from "../posts/marks.tsx";
 import { SetupPrompt } from "../setup/prompt.tsx";
 import { usePerson } from "../shell/person.ts";
@@ -92,9 +94,15 @@ const News = ({ of }: { of: Start["posts"] }): VNode => (
             key={post.id}
             title={post.title}
             href={`/app/posts/${post.id}`}
-            aside={(post.pinned || post.kind !== "post") && <Marks of={post} />}
+            picture={
+              <Cover url={post.coverUrl}>
+                {post.kind === "post" ? <MessageSquareText /> : <Megaphone />}
+              </Cover>
+            }
           >
-            {post.authorName} · {ago(post.publishedAt)}
+            <span class="d-flex flex-wrap align-items-center column-gap-2">
+              <Marks of={post} /> {post.authorName} · {ago(post.publishedAt)}
+            </span>
           </Row>
         ))}
       </Rows>

@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
-import { api, type Ticket } from "../api/api.ts";
+import { api, type Ticket, type TicketComment } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
+import { Avatar } from "../photos/avatar.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { Ago } from "../print/print.tsx";
 import { usePerson } from "../shell/person.ts";
@@ -11,8 +12,7 @@ import { Loaded } from "../ui/loaded.tsx";
 import { Badge, Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
-import { useDuplicates } from "./duplicates.tsx";
-import { hasEnded } from "./terms.tsx";
+import { hasEnded, terms } from "./terms.tsx";
 import { explain, t } from "./words.ts";
 
 export function Comments({
@@ -26,7 +26,7 @@ export function Comments({
   const comments = useList("/tickets/{id}/comments", { path });
   const draft = `ticket/${ticket.id}/comment`;
   const photos = usePhotos(draft);
-  const isShared = useDuplicates(ticket.id, isStaff).length > 0;
+  const isShared = Boolean(ticket.duplicates?.length);
   const { me } = usePerson();
   const isProvider = !isStaff && me.id !== ticket.reporterId;
 
@@ -60,22 +60,8 @@ export function Comments({
         {(items) => (
           <div role="log">
             {items.length === 0 && <p class="text-body-secondary">{t.noComments}</p>}
-            {items.toReversed().map(({ id, authorName, createdAt, visibility, body }) => (
-              <div
-                key={id}
-                class={`border-start border-3 ps-3 mb-3 ${visibility === "internal" ? "border-warning" : ""}`}
-              >
-                <div class="small">
-                  <strong>{authorName}</strong>{" "}
-                  <span class="text-body-secondary">
-                    · <Ago at={createdAt} />
-                  </span>{" "}
-                  {visibility === "internal" && (
-                    <Badge tone="warning">{t.internal}</Badge>
-                  )}
-                </div>
-                <div class="prose">{body}</div>
-              </div>
+            {items.toReversed().map((one) => (
+              <Comment key={one.id} of={one} ticket={ticket} />
             ))}
           </div>
         )}
@@ -95,5 +81,32 @@ export function Comments({
         </Form>
       )}
     </Card>
+  );
+}
+
+function Comment({ of, ticket }: { of: TicketComment; ticket: Ticket }): VNode {
+  const duplicate = ticket.duplicates?.find(({ id }) => id === of.ticketId);
+  const isInternal = of.visibility === "internal";
+  return (
+    <div class="d-flex gap-2 mb-3">
+      <Avatar name={of.authorName} userId={of.authorId} isSmall />
+      <div
+        class={`row-text ${isInternal ? "border-start border-3 border-warning ps-2" : ""}`}
+      >
+        <div class="small">
+          <strong>{of.authorName}</strong>{" "}
+          <span class="text-body-secondary">
+            · <Ago at={of.createdAt} />
+          </span>{" "}
+          {isInternal && <Badge tone="warning">{t.internal}</Badge>}{" "}
+          {duplicate && (
+            <Badge>
+              {terms.numbered({ number: duplicate.number })} · {duplicate.unitName}
+            </Badge>
+          )}
+        </div>
+        <div class="prose">{of.body}</div>
+      </div>
+    </div>
   );
 }

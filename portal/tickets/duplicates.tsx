@@ -1,23 +1,19 @@
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
-import { useApi } from "../api/hooks.ts";
 import { Card, Row, Rows } from "../ui/page.tsx";
 import { describeDuplicate, Status, terms } from "./terms.tsx";
 import { t } from "./words.ts";
 
-type Duplicate = NonNullable<Ticket["duplicates"]>[number];
-
-export const useDuplicates = (id: string, isStaff: boolean): Duplicate[] =>
-  useApi("/tickets/{id}/duplicates", { path: { id } }, { enabled: isStaff }).data
-    ?.items ?? [];
-
-/** For staff: the way from a main ticket to its duplicates, which the desk hides, and back. */
+/** What was merged into a ticket. For staff it is also the way to these duplicates, which the desk hides, and back. */
 export function Duplicates({
-  ticket: { id, mergedInto, status },
+  ticket,
+  isStaff,
 }: {
   ticket: Ticket;
+  isStaff: boolean;
 }): VNode | null {
-  const items = useDuplicates(id, true);
+  const { status, duplicates: items = [] } = ticket;
+  const mergedInto = isStaff && ticket.mergedInto;
   if (!mergedInto && items.length === 0) return null;
   return (
     <Card title={mergedInto ? t.mainTicket : t.duplicates}>
@@ -33,7 +29,7 @@ export function Duplicates({
             <Row
               key={one.id}
               title={one.title}
-              href={`/app/tickets/${one.id}`}
+              href={isStaff ? `/app/tickets/${one.id}` : undefined}
               aside={one.status !== status && <Status of={one.status} />}
             >
               {describeDuplicate(one)}
@@ -44,7 +40,7 @@ export function Duplicates({
           ))}
         </Rows>
       )}
-      <p class="form-text mb-0 d-print-none">{t.separateHelp}</p>
+      {isStaff && <p class="form-text mb-0 d-print-none">{t.separateHelp}</p>}
     </Card>
   );
 }

@@ -7,7 +7,7 @@ import { terms } from "./terms.tsx";
 import { t } from "./words.ts";
 
 export default function OwnTickets(): VNode {
-  const tickets = useList("/tickets", { query: { own: true } });
+  const tickets = useList("/tickets", { query: { own: true, covers: "tiny" } });
   return (
     <Page
       title={terms.own}

@@ -49,7 +49,7 @@ function Whole({ ticket }: { ticket: Ticket }): VNode {
             {isReporter && <ReporterSteps ticket={ticket} isStaff={isStaff} />}
           </Card>
           <Details ticket={ticket} zone={zone} isReporter={isReporter} />
-          {isStaff && <Duplicates ticket={ticket} />}
+          <Duplicates ticket={ticket} isStaff={isStaff} />
         </div>
         {isStaff && (
           <div class="ticket-side d-print-none">

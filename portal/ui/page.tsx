@@ -83,6 +83,8 @@ export function Row(props: {
   href?: string | undefined;
   /** When the link is followed. */
   onOpen?: () => void;
+  /** At the left: a `Cover` or an `Avatar`. */
+  picture?: ComponentChildren;
   /** At the right: a status, an amount, buttons. */
   aside?: ComponentChildren;
   /** Smaller, below the title. */
@@ -93,6 +95,7 @@ export function Row(props: {
     <li
       class={`list-group-item d-flex flex-wrap align-items-center column-gap-3 row-gap-1 py-3 ${href ? "list-group-item-action" : ""}`}
     >
+      {props.picture}
       <div class="row-text">
         <div class="fw-semibold">
           {href ? (

@@ -1,6 +1,8 @@
+import { Handshake } from "lucide-preact";
 import type { VNode } from "preact";
 import type { CatalogueListing } from "../../api/api.ts";
 import { money } from "../../language/format.ts";
+import { Cover } from "../../photos/cover.tsx";
 import { Badge } from "../../ui/page.tsx";
 import { dotted, Rating } from "../parts.tsx";
 import { categories } from "../words.ts";
@@ -19,6 +21,9 @@ export const ServiceCards = ({ of }: { of: readonly CatalogueListing[] }): VNode
   <ul class="catalogue list-unstyled">
     {of.map((one) => (
       <li key={one.id} class="card card-body flex-row gap-3">
+        <Cover url={one.coverUrl} class="cover-lg">
+          <Handshake />
+        </Cover>
         <div class="flex-grow-1">
           <a
             class="stretched-link fw-semibold text-body text-decoration-none"
@@ -35,16 +40,6 @@ export const ServiceCards = ({ of }: { of: readonly CatalogueListing[] }): VNode
           <span class="me-2">{priceOf(one)}</span>
           <ServiceStatus of={one} />
         </div>
-        {one.coverUrl && (
-          <img
-            class="service-cover rounded"
-            src={one.coverUrl}
-            alt=""
-            loading="lazy"
-            // Most browsers cannot show HEIC.
-            onError={({ currentTarget }) => currentTarget.classList.add("d-none")}
-          />
-        )}
       </li>
     ))}
   </ul>

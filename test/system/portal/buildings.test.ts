@@ -116,6 +116,28 @@ describeInChromium("across buildings", () => {
     await sees(page, "+493023125100");
   });
 
+  it("folds away what only resembles a caller's name, and nothing where no name fits", async () => {
+    await post(`/buildings/${ash.id}/import`, {
+      rows: [{ unit: "8", name: "Anna Müller" }],
+    });
+    await post(
+      "/posts",
+      { buildingId, title: "Müll", body: "Die Tonnen sind voll." },
+      resident,
+    );
+    await rest.settled();
+    const page = await openDesk("/search?q=Frau+Müller+Ash");
+    const bins = page.getByRole("link", { name: "Müll", exact: true });
+    await link(page, "Ash · 8").waitFor();
+    expect(await bins.count()).toBe(0);
+    await look(page, "find-folded");
+    await page.getByText(/similar results?$/).click();
+    await bins.waitFor();
+    await page.goto(`${rest.url}/app/b/${buildingId}/search?q=Müll`);
+    await bins.waitFor();
+    expect(await page.locator("main details").count()).toBe(0);
+  });
+
   it("says the same on the overview and under Money", async () => {
     const page = await openDesk("/overview");
     await link(page, /is not charged yet$/).waitFor();

@@ -1,4 +1,5 @@
 import { expect, it } from "@jest/globals";
+import { PNG } from "../../../proof/world/product.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 import { inDialog, link, sees } from "../../support/fixtures/portal-steps.ts";
@@ -49,12 +50,22 @@ describeInChromium("rooms", () => {
     await office.getByRole("link", { name: "Add a room" }).click();
     await office.getByLabel("Name").fill("Party room");
     await office.getByLabel("The management approves").check();
+    const choose = (buffer) =>
+      office
+        .getByLabel("Choose a picture")
+        .setInputFiles({ name: "a.png", mimeType: "image/png", buffer });
+    await choose(Buffer.from("no picture"));
+    await button(office, "Save").click();
+    await office.getByText("This picture is damaged").waitFor();
+    await choose(PNG);
     await look(office, "room-new");
     await button(office, "Save").click();
     await office.getByRole("heading", { name: "Party room" }).waitFor();
 
     const ann = await newResident("Ann");
     const page = await logIn(ann, "/app/rooms");
+    await page.locator("li img").waitFor();
+    expect(await page.getByRole("link", { name: "Party room" }).count()).toBe(1);
     await look(page, "rooms");
     await page.getByRole("link", { name: "Party room" }).click();
     await sees(page, "All times are those of the building (Europe/Berlin).");

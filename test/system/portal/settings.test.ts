@@ -3,6 +3,7 @@ import { expect, it } from "@jest/globals";
 import { generate } from "otplib";
 import webPush from "web-push";
 import { PNG } from "../../../proof/world/product.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 
@@ -53,6 +54,38 @@ describeInChromium("documents, search and settings", () => {
     ]);
     expect(saved.suggestedFilename()).toBe("plan.png");
     expect(await page.getByRole("button", { name: "Delete" }).count()).toBe(0);
+  });
+
+  it("a resident's picture replaces her initials for the neighbours, with one request for a list", async () => {
+    const [eva, finn] = [await newResident("Eva"), await newResident("Finn")];
+    const own = await logIn(eva, "/app/settings");
+    await own
+      .getByLabel("Choose a picture")
+      .setInputFiles({ name: "me.png", mimeType: "image/png", buffer: PNG });
+    await press(own, "Save");
+    await own.locator(".avatar img[src^='/api/']").waitFor();
+    await look(own, "profile-picture");
+
+    const page = await logIn(finn, "/app/menu");
+    const asked = [];
+    page.on("request", (one) => one.url().endsWith("/avatar-links") && asked.push(one));
+    await page.goto(`${rest.url}/app/conversations/new`);
+    const row = page.getByRole("listitem").filter({ hasText: "Eva" });
+    await row.locator("img").waitFor();
+    // One for the management, and one for the neighbours.
+    expect(asked.length).toBeLessThanOrEqual(2);
+
+    await press(own, "Remove the picture");
+    await press(own, "Save");
+    await waitFor(
+      async () => {
+        const { body } = await rest.as(finn).post("/avatar-links", { userIds: [eva.id] });
+        return body.items.length === 0;
+      },
+      { message: "the picture to go" },
+    );
+    await page.reload();
+    await row.locator("[data-letters=E]").waitFor();
   });
 
   it("a resident sets notifications and language, exports the account and deletes it", async () => {

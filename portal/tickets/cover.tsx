@@ -1,0 +1,42 @@
+import {
+  ArrowUpDown,
+  BrickWall,
+  Droplets,
+  Heater,
+  KeyRound,
+  type LucideIcon,
+  Sparkles,
+  Volume2,
+  WashingMachine,
+  Wrench,
+  Zap,
+} from "lucide-preact";
+import type { VNode } from "preact";
+import type { Ticket } from "../api/api.ts";
+import { Cover } from "../photos/cover.tsx";
+
+const ICONS: Readonly<Record<Ticket["category"], LucideIcon>> = {
+  plumbing: Droplets,
+  electrical: Zap,
+  heating: Heater,
+  appliance: WashingMachine,
+  structural: BrickWall,
+  elevator: ArrowUpDown,
+  cleaning: Sparkles,
+  security: KeyRound,
+  noise: Volume2,
+  other: Wrench,
+};
+
+/** The ticket's first photo, or else a sign for its category. */
+export function TicketCover(props: {
+  of: Partial<Pick<Ticket, "category" | "coverUrl">>;
+  class?: string;
+}): VNode {
+  const Icon = ICONS[props.of.category ?? "other"];
+  return (
+    <Cover url={props.of.coverUrl} class={props.class ?? ""}>
+      <Icon />
+    </Cover>
+  );
+}
