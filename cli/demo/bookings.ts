@@ -1,6 +1,8 @@
 /** Resources of the demo building, bookings with different statuses, a waiting list, a series and a calendar feed. */
+
 import { DAY_MS } from "#backbone/basics";
 import type { Account } from "./client.ts";
+import { draw } from "./drawings.ts";
 import type { Stage } from "./stage.ts";
 
 const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
@@ -60,11 +62,15 @@ const COURT = {
   ],
 };
 
-const createResource = async (
+async function createResource(
   { manager, buildingId }: Stage,
   rules: object,
-): Promise<string> =>
-  (await manager.call("POST", `/buildings/${buildingId}/resources`, rules)).id;
+  drawing: string,
+): Promise<string> {
+  const { id } = await manager.call("POST", `/buildings/${buildingId}/resources`, rules);
+  await manager.call("PUT", `/resources/${id}/picture`, await draw(drawing));
+  return id;
+}
 
 const book = (
   by: Account,
@@ -75,15 +81,15 @@ const book = (
 
 /** The only resource with a price. */
 export async function court(stage: Stage): Promise<void> {
-  const id = await createResource(stage, COURT);
+  const id = await createResource(stage, COURT, "court");
   await book(stage.neighbour, id, `${day(3)}T10:00`, `${day(3)}T11:00`);
 }
 
 export async function bookings(stage: Stage): Promise<void> {
   const { manager, resident, neighbour } = stage;
-  const sauna = await createResource(stage, RESOURCES.sauna);
-  const partyRoom = await createResource(stage, RESOURCES.partyRoom);
-  const desks = await createResource(stage, RESOURCES.desks);
+  const sauna = await createResource(stage, RESOURCES.sauna, "sauna");
+  const partyRoom = await createResource(stage, RESOURCES.partyRoom, "party");
+  const desks = await createResource(stage, RESOURCES.desks, "desks");
   await book(resident, sauna, `${day(1)}T18:00`, `${day(1)}T20:00`);
   const early = await book(neighbour, sauna, `${day(2)}T09:00`, `${day(2)}T10:00`);
   await neighbour.call("POST", `/bookings/${early.id}/cancel`, { reason: "Visitors." });

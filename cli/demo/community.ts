@@ -1,6 +1,8 @@
 /** Notices, files, posts with comments, a report and a conversation in the demo building. */
+
 import { drawPdf } from "#shared/documents/pdf";
 import type { Account } from "./client.ts";
+import { draw } from "./drawings.ts";
 import { eventually } from "./repeat.ts";
 import type { Stage } from "./stage.ts";
 
@@ -34,6 +36,11 @@ export async function community({
     by.call("POST", "/posts", { buildingId, ...fields });
   const comment = (by: Account, { id }: { id: string }, fields: object) =>
     by.call("POST", `/posts/${id}/comments`, fields);
+  const upload = async (by: Account, name: string): Promise<string[]> => [
+    (await by.call("POST", `/files?name=${name}.png`, await draw(name))).id,
+  ];
+  await manager.call("PUT", "/users/me/avatar", await draw("mara"));
+  await resident.call("PUT", "/users/me/avatar", await draw("rita"));
   const plan = await manager.call(
     "POST",
     "/files?name=work-plan.pdf",
@@ -65,6 +72,7 @@ export async function community({
   const bikes = await write(resident, {
     title: "Bikes in the cellar",
     body: "Six bikes without a name stand in front of the laundry. Whose are they?",
+    fileIds: await upload(resident, "bikes"),
   });
   await comment(neighbour, bikes, {
     body: "The red one is mine, I will move it tonight.",
@@ -76,6 +84,7 @@ export async function community({
   const couch = await write(neighbour, {
     title: "Couch for sale",
     body: "Like new, 80 euros, call me at any time!!!",
+    fileIds: await upload(neighbour, "couch"),
   });
   await resident.call("POST", `/posts/${couch.id}/flags`, {
     reason: "spam",

@@ -1,11 +1,14 @@
 /** Two providers in the demo building: one with an open offer, one with a completed job. */
+
 import { PROVIDERS, register } from "./accounts.ts";
 import { type Account, isRefusal } from "./client.ts";
+import { draw } from "./drawings.ts";
 import { eventually } from "./repeat.ts";
 import type { Stage } from "./stage.ts";
 
 const FIRMS = {
   provider: {
+    drawing: "windows",
     profile: {
       name: "Bright Windows",
       description: "Windows, stairs and flats, with our own ladders.",
@@ -23,6 +26,7 @@ const FIRMS = {
     },
   },
   handyman: {
+    drawing: "shelves",
     profile: {
       name: "Handy Hugo",
       description: "Shelves, lamps, taps: what a flat needs.",
@@ -99,14 +103,20 @@ async function settle(stage: Stage, who: keyof typeof PROVIDERS): Promise<Firm> 
   const { client, password, manager, buildingId } = stage;
   await register(stage, PROVIDERS[who]);
   const person = await client.login(PROVIDERS[who].email, password);
-  const { profile, listing } = FIRMS[who];
+  const { profile, listing, drawing } = FIRMS[who];
   const { id } = await person.call("POST", "/providers", {
     ...profile,
     buildingIds: [buildingId],
   });
   await person.call("POST", `/providers/${id}/submit`);
   await manager.call("POST", `/providers/${id}/verify`);
-  return { person, listingId: (await person.call("POST", "/listings", listing)).id };
+  const { id: listingId } = await person.call("POST", "/listings", listing);
+  await person.call(
+    "POST",
+    `/listings/${listingId}/photos?name=${drawing}.png`,
+    await draw(drawing),
+  );
+  return { person, listingId };
 }
 
 const ask = async (

@@ -1,5 +1,7 @@
 /** The tickets of the day on which the demo begins. */
+
 import type { Account } from "./client.ts";
+import { draw } from "./drawings.ts";
 import type { Stage } from "./stage.ts";
 
 /** @returns the ids of flats and common areas, by name */
@@ -27,11 +29,18 @@ export async function reportToday({
     by.call("POST", "/tickets", { unitId: places.get(place), ...fields });
   const step = (by: Account, { id }: { id: string }, body: object) =>
     by.call("POST", `/tickets/${id}/transitions`, body);
-  await report(resident, "A 1.01", {
+  const attach = async ({ id }: { id: string }, name: string) =>
+    resident.call(
+      "POST",
+      `/tickets/${id}/attachments?name=${name}.png`,
+      await draw(name),
+    );
+  const tap = await report(resident, "A 1.01", {
     category: "plumbing",
     title: "Leaking tap in the kitchen",
     description: "Water drips under the sink, more at night.",
   });
+  await attach(tap, "tap");
   const radiator = await report(neighbour, "A 1.02", {
     category: "heating",
     priority: "high",
@@ -50,6 +59,7 @@ export async function reportToday({
     title: "Lamp in the stairway is broken",
     description: "First floor, next to the elevator.",
   });
+  await attach(lamp, "lamp");
   await step(staff, lamp, { to: "in_progress" });
   await step(staff, lamp, { to: "resolved", resolution: "The lamp was replaced." });
 }
