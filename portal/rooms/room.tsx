@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import { useApi } from "../api/hooks.ts";
+import { Cover } from "../photos/cover.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
@@ -21,11 +22,16 @@ export default function Room({ id }: { id: string }): VNode {
       <Loaded from={found}>
         {(room) => (
           <>
-            {room.description && <p class="prose mb-1">{room.description}</p>}
-            <p class="text-body-secondary">
-              {priceOf(room)}
-              {room.needsApproval && ` · ${t.needsApproval}`}
-            </p>
+            <div class="d-flex align-items-center gap-3 mb-3">
+              {room.pictureUrl && <Cover url={room.pictureUrl} class="room-picture" />}
+              <div>
+                {room.description && <p class="prose mb-1">{room.description}</p>}
+                <p class="text-body-secondary mb-0">
+                  {priceOf(room)}
+                  {room.needsApproval && ` · ${t.needsApproval}`}
+                </p>
+              </div>
+            </div>
             <Calendar room={room} />
           </>
         )}
