@@ -3,8 +3,8 @@ import { ApiError } from "../api/problem.ts";
 import { language } from "../language/language.ts";
 import { refusals } from "./words.ts";
 
-/** Texts by error code, for refusals that a view expects. */
-export type Explanations = Readonly<Record<string, string>>;
+/** Texts by error code, for refusals that a view expects. Placeholders are fields of the refusal. */
+export type Explanations = Readonly<Record<string, string | ((values: never) => string)>>;
 
 /** A refusal by the view itself, with a text in the reader's language. */
 export class InputError extends Error {}
@@ -38,7 +38,8 @@ function textsOf(error: unknown, explain?: Explanations): [string | undefined, s
   if (error instanceof InputError) return [error.message, []];
   if (!(error instanceof ApiError)) return [refusals[500], [String(error)]];
   const known = explain?.[error.code] ?? refusals[error.code];
-  if (known) return [known, []];
+  if (known)
+    return [typeof known === "string" ? known : known(error.problem as never), []];
   const status = error.status in refusals ? error.status : 500;
   if (PLAIN.includes(status)) return [refusals[status], []];
   const fields = error.errors

@@ -2,6 +2,7 @@ import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { ensureStatementIndexes } from "./bank-files/repository.ts";
 import { matchStatement } from "./bank-matching/match-job.ts";
+import { settleSharedEntries } from "./bank-matching/settle-shared.ts";
 import { finishWithdrawal } from "./bank-matching/withdraw.ts";
 import { onBooking } from "./bookings-and-jobs/on-booking.ts";
 import { onJob } from "./bookings-and-jobs/on-job.ts";
@@ -80,7 +81,7 @@ export default domain(billing, {
     await planEarlierBuildings(backbone);
     sampleBilling(backbone.database("billing"), deps);
   },
-  migrations: [completePostings, openAccounts, redateReversals],
+  migrations: [completePostings, openAccounts, redateReversals, settleSharedEntries],
   deps: createDeps,
   pools: () => [{ concurrency: 8, lanes: { [PROVIDER_LANE]: 1 } }],
   jobs: [

@@ -10,7 +10,7 @@ import { grouped } from "../../invoices/parts.tsx";
 import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { InBuilding, useBuildingNames, useScope } from "../../shell/scope.tsx";
-import { Spinner } from "../../ui/button.tsx";
+import { ActionButton, Spinner } from "../../ui/button.tsx";
 import { Choice } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed } from "../../ui/loaded.tsx";
@@ -65,6 +65,7 @@ function List(): VNode {
   };
   return (
     <>
+      <Doubtful buildingIds={asked.buildingIds} />
       <div class="d-flex mb-3">
         <Choice
           label={t.show}
@@ -82,6 +83,39 @@ function List(): VNode {
         {(items) => (status === "open" ? <Waiting of={items} /> : <Decided of={items} />)}
       </Listed>
     </>
+  );
+}
+
+/** What an earlier release may have booked in the wrong building of a shared account. */
+function Doubtful({ buildingIds }: { buildingIds: string[] | undefined }): VNode | null {
+  const { data = [] } = useAll("/transfers", {
+    query: { buildingIds, direction: "both", doubtful: true },
+  });
+  if (data.length === 0) return null;
+  return (
+    <section class="mb-4">
+      <h2 class="h5">{t.doubtTitle}</h2>
+      <p class="text-body-secondary">{t.doubtHelp}</p>
+      <Decided of={data} />
+    </section>
+  );
+}
+
+function Doubt({ of: { id, doubt } }: { of: BankTransfer }): VNode | null {
+  if (!doubt) return null;
+  const isTwice = doubt.reason === "booked_twice";
+  return (
+    <div class="d-flex flex-wrap align-items-baseline gap-2 mt-1 text-body">
+      <strong>{(isTwice ? t.bookedTwice : t.fitsOther)(doubt)}</strong>
+      {!isTwice && (
+        <ActionButton
+          class="btn-sm"
+          onClick={() => api.post("/transfers/{id}/keep", { path: { id } })}
+        >
+          {t.keep}
+        </ActionButton>
+      )}
+    </div>
   );
 }
 
@@ -208,6 +242,7 @@ function Decided({ of }: { of: readonly BankTransfer[] }): VNode {
               {money(amount, one.currency)}
             </div>
           ))}
+          <Doubt of={one} />
         </Row>
       ))}
     </Rows>

@@ -213,6 +213,17 @@ export const TransferSchema = Type.Object({
   isCash: Type.Optional(
     described(Type.Boolean(), "It is the building's cash, paid in or taken out."),
   ),
+  doubt: Type.Optional(
+    nullable(
+      Type.Object(
+        { reason: oneOf("booked_twice", "fits_other"), buildingName: Type.String() },
+        {
+          description:
+            "An upgrade has found that this other building of the bank account has booked it too, or has an unpaid invoice that it fits.",
+        },
+      ),
+    ),
+  ),
   held: Type.Optional(
     described(
       oneOf("reversal", "reversed", "batch", "recorded", "elsewhere", "conflict"),
@@ -314,6 +325,7 @@ export const MAX_FILE_BYTES = 20 * 1024 * 1024;
 export const transferFilter = {
   status: Type.Optional(StatusSchema),
   direction: Type.Optional(described(oneOf("in", "out", "both"), "Default: in.")),
+  doubtful: Type.Optional(described(Type.Boolean(), "true: only those with a `doubt`.")),
 };
 
 export const statementActions = {
@@ -445,5 +457,13 @@ export const statementActions = {
     params: byId,
     result: TransferSchema,
     rest: command("/transfers/{id}/release"),
+  }),
+  keepTransfer: action({
+    summary:
+      "Say that a transfer is booked in the right building, although it fits another",
+    access: "manager",
+    params: byId,
+    result: TransferSchema,
+    rest: command("/transfers/{id}/keep"),
   }),
 };

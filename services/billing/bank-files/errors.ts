@@ -67,7 +67,9 @@ export const TransferSettledError = conflict(
 );
 export const BookedElsewhereError = conflict(
   "TRANSFER_BOOKED_ELSEWHERE",
-  "Another building with the same bank account has booked this money. Nothing was changed.",
+  (buildingName: string) =>
+    `${buildingName} has the same bank account, and has booked this money. Nothing was changed.`,
+  (buildingName) => ({ buildingName }),
 );
 export const TransferOpenError = conflict(
   "TRANSFER_OPEN",

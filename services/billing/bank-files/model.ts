@@ -80,6 +80,8 @@ export interface TransferDoc extends ResourceDoc {
   fee?: number;
   reopened?: string[];
   isCash?: boolean;
+  /** Why an upgrade doubts the building in which it is booked. null: a manager has decided that. */
+  doubt?: NonNullable<Static<typeof TransferSchema>["doubt"]> | null;
 }
 
 /** @param credits booked ones, or booked debits; one without a day gets that of the import */

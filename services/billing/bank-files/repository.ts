@@ -8,14 +8,19 @@ export const TRANSFERS = "transfers";
 export const statements = declareCollection<StatementDoc>("statements");
 export const transfers = declareCollection<TransferDoc>(TRANSFERS);
 
+const DOUBTFUL = { "doubt.reason": { $gt: "" } };
+
 export const filterTransfers = ({
   status,
   direction = "in",
+  doubtful,
 }: {
+  doubtful?: boolean;
   status?: TransferDoc["status"];
   direction?: "in" | "out" | "both";
 }): Filter<TransferDoc> => ({
   ...(status !== undefined && { status }),
+  ...(doubtful && DOUBTFUL),
   ...(direction !== "both" && { amount: direction === "in" ? { $gt: 0 } : { $lt: 0 } }),
 });
 
@@ -66,6 +71,7 @@ export async function ensureStatementIndexes(db: Db): Promise<void> {
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { statementId: 1, status: 1, _id: 1 } },
       { key: { buildingId: 1, amount: 1, day: 1 } },
+      { key: { buildingId: 1, _id: -1, amount: 1 }, partialFilterExpression: DOUBTFUL },
       { key: { confirms: 1 }, partialFilterExpression: { confirms: { $gt: "" } } },
     ]),
   ]);

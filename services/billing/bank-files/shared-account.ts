@@ -4,7 +4,7 @@
  */
 import type { Tx } from "#backbone";
 import { PIECE } from "#backbone/basics";
-import { settingsOf } from "../invoices/repository.ts";
+import { findSettings, settingsOf } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import { sumOf } from "./credit.ts";
 import { BookedElsewhereError } from "./errors.ts";
@@ -26,12 +26,15 @@ export async function loadNeighbours(
 }
 
 /** All buildings of an account write the same document, so that one of two concurrent transactions runs again. */
-async function lock(tx: Tx<"billing">, buildingIds: readonly string[]): Promise<void> {
+export async function lockSharedAccount(
+  tx: Pick<Tx, "collection">,
+  buildingIds: readonly string[],
+): Promise<void> {
   const [_id = ""] = buildingIds.toSorted();
   await bankAccounts(tx).updateOne({ _id }, { $inc: { turns: 1 } }, { upsert: true });
 }
 
-const getEntryKey = ({ entryKey, key }: TransferDoc): string => entryKey ?? key;
+export const getEntryKey = ({ entryKey, key }: TransferDoc): string => entryKey ?? key;
 
 /** How much of its entry a transfer has booked. To ignore it, or to call it outgoing, books nothing. Pure. */
 export function sumBooked(transfer: TransferDoc): number {
@@ -69,8 +72,17 @@ export async function linkEntries(
   const [first] = fresh;
   if (!first || neighbours.length === 0) return fresh;
   const buildingIds = [first.buildingId, ...neighbours.map(({ _id }) => _id)];
-  await lock(tx, buildingIds);
-  const stored = await loadAlike(tx, buildingIds, fresh);
+  await lockSharedAccount(tx, buildingIds);
+  return pairEntries(fresh, await loadAlike(tx, buildingIds, fresh));
+}
+
+/** @param fresh of one building @param stored its other transfers and those of its neighbours */
+export async function pairEntries(
+  fresh: readonly TransferDoc[],
+  stored: readonly TransferDoc[],
+): Promise<readonly TransferDoc[]> {
+  const [first] = fresh;
+  if (!first) return fresh;
   const taken = new Set(
     stored.filter((one) => one.buildingId === first.buildingId).map(getEntryKey),
   );
@@ -105,8 +117,33 @@ async function loadCopies(
   return (transfer) => byEntry.get(getEntryKey(transfer)) ?? [];
 }
 
-const sumAllBooked = (copies: readonly TransferDoc[]): number =>
+export const sumAllBooked = (copies: readonly TransferDoc[]): number =>
   copies.reduce((sum, one) => sum + sumBooked(one), 0);
+
+function refuseBooked(
+  neighbours: readonly Neighbour[],
+  copies: readonly TransferDoc[],
+): never {
+  const booked = copies.filter(sumBooked).map(({ buildingId }) => buildingId);
+  const names = neighbours.flatMap(({ _id, house }) =>
+    booked.includes(_id) ? house.name : [],
+  );
+  throw new BookedElsewhereError(names.join(", "));
+}
+
+/** @returns how much of it no other building has booked @throws BookedElsewhereError */
+export async function loadRest(
+  tx: Tx<"billing">,
+  transfer: TransferDoc,
+): Promise<number> {
+  const neighbours = await loadNeighbours(
+    tx,
+    await findSettings(tx, transfer.buildingId),
+  );
+  const copies = (await loadCopies(tx, neighbours, [transfer]))(transfer);
+  const rest = Math.abs(transfer.amount) - sumAllBooked(copies);
+  return rest > 0 ? rest : refuseBooked(neighbours, copies);
+}
 
 /** @returns a function that tells how much of one of `transfers` the neighbours have left, without its sign */
 export async function loadUnbooked(
@@ -130,23 +167,36 @@ export async function shareDecisions(
 ): Promise<void> {
   const changed = changes.map(({ transfer }) => transfer);
   if (!changed[0] || neighbours.length === 0) return;
-  await lock(tx, [changed[0].buildingId, ...neighbours.map(({ _id }) => _id)]);
+  await lockSharedAccount(tx, [
+    changed[0].buildingId,
+    ...neighbours.map(({ _id }) => _id),
+  ]);
   const listCopies = await loadCopies(tx, neighbours, changed);
   const updates = changes.flatMap(({ transfer, before }) => {
     const copies = listCopies(transfer);
     const rest = Math.abs(transfer.amount) - sumAllBooked([transfer, ...copies]);
     const isMore = sumBooked(transfer) > before;
-    if (isMore && rest < 0) throw new BookedElsewhereError();
+    if (isMore && rest < 0) refuseBooked(neighbours, copies);
     const follows = ({ status, held, amount, payoutId }: TransferDoc): boolean =>
       amount > 0 &&
       (isMore
         ? status === "open"
         : status === "ignored" && held === "elsewhere" && !payoutId);
     const status = rest > 0 ? "open" : "ignored";
-    const $set = { status, held: "elsewhere", updatedAt: tx.now } as const;
-    return copies.filter(follows).map(({ _id }) => ({
-      updateOne: { filter: { _id }, update: { $set, $inc: { version: 1 } } },
-    }));
+    const update = (one: TransferDoc, fields: Partial<TransferDoc>) => ({
+      updateOne: {
+        filter: { _id: one._id },
+        update: { $set: { ...fields, updatedAt: tx.now }, $inc: { version: 1 } },
+      },
+    });
+    return [
+      ...(isMore || rest > 0 ? copies.filter(follows) : []).map((one) =>
+        update(one, { status, held: "elsewhere" }),
+      ),
+      ...copies
+        .filter(({ doubt }) => doubt?.reason === "booked_twice" && rest >= 0)
+        .map((one) => update(one, { doubt: null })),
+    ];
   });
   if (updates.length > 0) await transfers(tx).bulkWrite(updates);
 }

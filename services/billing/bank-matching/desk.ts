@@ -5,6 +5,7 @@ import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
 import {
   loadNeighbours,
+  loadUnbooked,
   shareDecisions,
   sumBooked,
 } from "../bank-files/shared-account.ts";
@@ -59,9 +60,20 @@ export class Desk {
   static async release(tx: Tx<"billing">, id: string): Promise<TransferDoc> {
     const desk = new Desk(tx);
     await loadInto(tx, transfers, desk.transfers, { _id: id });
+    const { doubt, amount } = desk.transfers.get(id);
     await desk.release(id);
+    if (doubt?.reason === "booked_twice" && amount > 0) await desk.#giveWay(id);
     await desk.close();
     return desk.transfers.get(id);
+  }
+
+  /** Money that another building has booked too needs no new decision. */
+  async #giveWay(id: string): Promise<void> {
+    const transfer = this.transfers.get(id);
+    const settings = await findSettings(this.#tx, transfer.buildingId);
+    const neighbours = await loadNeighbours(this.#tx, settings);
+    if ((await loadUnbooked(this.#tx, neighbours, [transfer]))(transfer) === 0)
+      this.ignore(id, { held: "elsewhere" });
   }
 
   /** Every decision begins with this, so a new transfer is posted exactly once. */
@@ -69,7 +81,12 @@ export class Desk {
     const before = this.transfers.get(id);
     if (!this.#booked.has(id)) this.#booked.set(id, sumBooked(before));
     const stamp = { version: before.version + 1, updatedAt: this.book.now };
-    const transfer = this.transfers.put({ ...before, ...changes, ...stamp });
+    const transfer = this.transfers.put({
+      ...before,
+      ...(before.doubt && { doubt: null }),
+      ...changes,
+      ...stamp,
+    });
     if (before.status === "new") this.#arrivals.push(entryOfArrival(transfer));
     else if ((before.status === "outgoing") !== (transfer.status === "outgoing")) {
       if (transfer.status === "outgoing")

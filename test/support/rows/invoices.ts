@@ -245,6 +245,10 @@ export const invoiceRows: Record<string, Row> = {
       return (await house.as("managerA").post(`/transfers/${transfer.id}/ignore`)).body;
     }),
   },
+  "billing.keepTransfer": {
+    gets: MANAGER,
+    asks: idOf(async (house) => (await imported(house)).transfer),
+  },
   "billing.createReceipt": { gets: MANAGER, asks: idOf(issued, () => RECEIPT) },
   "billing.listReceipts": { gets: PAYER_OR_MANAGER, asks: idOf(issued) },
   "billing.reverseReceipt": {

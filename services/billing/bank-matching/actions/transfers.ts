@@ -4,6 +4,7 @@ import { isManagerOf } from "#shared/actor";
 import type { PayloadOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { save } from "#shared/mongo/save";
 import {
   BookedElsewhereError,
   OtherCurrencyError,
@@ -13,7 +14,7 @@ import {
 } from "../../bank-files/errors.ts";
 import { type TransferDoc, viewTransfer } from "../../bank-files/model.ts";
 import { filterTransfers, transfers } from "../../bank-files/repository.ts";
-import { loadNeighbours, loadUnbooked } from "../../bank-files/shared-account.ts";
+import { loadRest } from "../../bank-files/shared-account.ts";
 import { NothingToPayError, NotIssuedError } from "../../invoices/errors.ts";
 import {
   checkManages,
@@ -85,17 +86,6 @@ async function decide(
   await desk.close();
   publishDecision(tx, transfer, decision);
   return viewTransfer(desk.transfers.get(asked.id));
-}
-
-/** @returns how much of it no other building has booked @throws BookedElsewhereError */
-async function loadRest(tx: Tx<"billing">, transfer: TransferDoc): Promise<number> {
-  const neighbours = await loadNeighbours(
-    tx,
-    await findSettings(tx, transfer.buildingId),
-  );
-  const rest = (await loadUnbooked(tx, neighbours, [transfer]))(transfer);
-  if (rest === 0) throw new BookedElsewhereError();
-  return rest;
 }
 
 /** @returns the invoice's account @throws NotFoundError, NotIssuedError, NothingToPayError, OtherCurrencyError */
@@ -247,6 +237,19 @@ export const releaseTransfer = implement(
       const transfer = await Desk.release(tx, id);
       publishDecision(tx, transfer, "release");
       return viewTransfer(transfer);
+    }),
+);
+
+export const keepTransfer = implement(
+  "billing.keepTransfer",
+  ({ params: { id }, actor, ifMatch, store }) =>
+    store.inTransaction(async (tx) => {
+      const transfer = await findTransfer(tx, { id, actor, ifMatch });
+      // Money that two buildings have booked is wrong in one of them.
+      if (transfer.doubt?.reason === "booked_twice")
+        throw new BookedElsewhereError(transfer.doubt.buildingName);
+      if (!transfer.doubt) return viewTransfer(transfer);
+      return viewTransfer(await save(tx, transfers, transfer, { doubt: null }));
     }),
 );
 
