@@ -1,24 +1,22 @@
 /** Everything about one flat. A removed flat keeps its page, for its history. */
 
 import type { VNode } from "preact";
-import { api, type Household } from "../api/api.ts";
+import type { Household } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
 import { standing } from "../invoices/parts.tsx";
 import { t as invoices } from "../invoices/words.ts";
 import { locale } from "../language/language.ts";
 import { installed } from "../shell/services.ts";
-import { ActionButton } from "../ui/button.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Card, Heading, Page, Row, Rows } from "../ui/page.tsx";
 import { refusals } from "../ui/words.ts";
-import { explain } from "./explain.ts";
 import { EditFlat, fromHundredths } from "./flat-forms.tsx";
 import { FlatRecords, type Place } from "./flat-records.tsx";
 import { PrintCodes } from "./joining.tsx";
 import { LostPayers } from "./lost-payers.tsx";
 import { StatusBadge, stayOf } from "./parts.tsx";
 import { AddPerson, PersonRow } from "./person.tsx";
-import { RemoveFlat } from "./removal.tsx";
+import { RemoveFlat, RestoreFlat } from "./removal.tsx";
 import { t } from "./words.ts";
 
 export default function Flat({ buildingId, unitId }: Place): VNode {
@@ -34,13 +32,15 @@ export default function Flat({ buildingId, unitId }: Place): VNode {
     { path, query: { retired: true } },
     { enabled: isMissing },
   );
-  const name = flat?.unitName ?? removed.data?.find(({ id }) => id === unitId)?.name;
+  const gone = removed.data?.find(({ id }) => id === unitId);
+  const name = flat?.unitName ?? gone?.name;
+  const { lastDay } = flat ?? gone ?? {};
   const actions = flat && (
     <>
       <AddPerson unitId={unitId} />
       <PrintCodes buildingId={buildingId} unitIds={[unitId]} help={t.codeHelp} />
       <EditFlat of={flat} buildingId={buildingId} />
-      <RemoveFlat id={unitId} />
+      <RemoveFlat id={unitId} lastDay={lastDay} />
     </>
   );
   return (
@@ -55,7 +55,10 @@ export default function Flat({ buildingId, unitId }: Place): VNode {
                 of={found.data?.lostPayers.filter((one) => one.unitId === unitId) ?? []}
                 buildingId={buildingId}
               />
-              {flat ? <Figures of={flat} /> : <Restore id={unitId} />}
+              {(!flat || lastDay) && (
+                <RestoreFlat id={unitId} lastDay={lastDay} isRemoved={!flat} />
+              )}
+              {flat && <Figures of={flat} />}
               <div class="row row-cols-1 row-cols-xl-2 gx-4">
                 <div>
                   <Heading text={t.people} />
@@ -114,18 +117,6 @@ function Figures({ of: { floor, share, staircase, billing } }: { of: Household }
     </Card>
   );
 }
-
-const Restore = ({ id }: { id: string }): VNode => (
-  <div class="alert alert-warning">
-    <p>{t.isRemoved}</p>
-    <ActionButton
-      explain={explain}
-      onClick={() => api.post("/units/{id}/restore", { path: { id } })}
-    >
-      {t.restore}
-    </ActionButton>
-  </div>
-);
 
 /** Claims, and those who have left: their last day can still be corrected. */
 function Others(query: Place): VNode | null {

@@ -3,6 +3,7 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { day } from "../language/format.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
@@ -17,14 +18,24 @@ import { t } from "./words.ts";
 export const readAffected = ({ text }: Values): Record<string, number> =>
   JSON.parse(text("affected") || "{}");
 
-export function RemoveFlat({ id }: { id: string }): VNode {
+interface Flat {
+  id: string;
+  lastDay: string | null | undefined;
+}
+
+export function RemoveFlat({ id, lastDay }: Flat): VNode {
   const remove = (values: Values): Promise<unknown> =>
     api.post("/units/{id}/retire", {
       path: { id },
       body: { affected: readAffected(values), lastDay: values.optional("lastDay") },
     });
   return (
-    <DialogButton title={t.removeFlat} kind="danger" explain={explain} onSubmit={remove}>
+    <DialogButton
+      title={lastDay ? t.changeLastDay : t.removeFlat}
+      kind="danger"
+      explain={explain}
+      onSubmit={remove}
+    >
       <p>{t.removeFlatHelp({ hasFees: installed.billing })}</p>
       {installed.billing && (
         <>
@@ -35,6 +46,7 @@ export function RemoveFlat({ id }: { id: string }): VNode {
             label={t.feesUntil}
             help={t.feesUntilHelp}
             type="date"
+            initial={lastDay ?? undefined}
             optional
           />
         </>
@@ -43,6 +55,40 @@ export function RemoveFlat({ id }: { id: string }): VNode {
     </DialogButton>
   );
 }
+
+export const RestoreFlat = ({
+  id,
+  lastDay,
+  isRemoved,
+}: Flat & { isRemoved: boolean }): VNode => (
+  <div class="alert alert-warning">
+    <p>
+      {isRemoved ? t.isRemoved : t.willBeRemoved}{" "}
+      {lastDay && t.hasLastDay({ day: day(lastDay) })}
+    </p>
+    <DialogButton
+      title={isRemoved ? t.restore : t.keepFlat}
+      explain={explain}
+      onSubmit={({ optional }) =>
+        api.post("/units/{id}/restore", {
+          path: { id },
+          body: { firstDay: optional("firstDay") },
+        })
+      }
+    >
+      {isRemoved && <p>{t.restoreHelp}</p>}
+      {installed.billing && (
+        <Field
+          name="firstDay"
+          label={t.feesAgainFrom}
+          help={t.feesAgainFromHelp}
+          type="date"
+          optional
+        />
+      )}
+    </DialogButton>
+  </div>
+);
 
 export function RemoveBuilding({ id }: { id: string }): VNode {
   const { route } = useLocation();

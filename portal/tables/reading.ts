@@ -15,6 +15,7 @@ export interface Told {
   leftOut?: (Coded & { path: string; reason: string })[];
   leftOutCount?: number;
   rejected?: (Coded & { path: string; message: string })[];
+  warnings?: readonly object[];
 }
 
 /** What the person has said about a file. */
@@ -27,6 +28,8 @@ export interface Answers {
   decimalMark?: "comma" | "point";
   dateOrder?: "dmy" | "mdy";
   shareFactor?: number;
+  debtWord?: string | undefined;
+  creditWord?: string | undefined;
 }
 
 export interface TableQuery extends Answers {

@@ -16,6 +16,7 @@ import {
   type Told,
   toldBy,
 } from "./reading.ts";
+import { listSignQuestions, SignQuestion } from "./sign-questions.tsx";
 import { t } from "./words.ts";
 
 interface Props<R extends Told> {
@@ -104,6 +105,7 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
 
   const told: Told = tried?.preview ?? toldBy(tried?.error);
   const faults = told.rejected ?? [];
+  const signQuestions = listSignQuestions(told);
   const isExplained = Object(tried?.error).code in (explain ?? {});
   return (
     <div ref={whole}>
@@ -123,6 +125,16 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
       </Card>
       {tried && (
         <div key={tried.number}>
+          {signQuestions.map((one) => (
+            <SignQuestion
+              key={one.values?.column}
+              of={one}
+              told={told}
+              onAnswer={(more) =>
+                setAsked({ file: tried.file, answers: { ...tried.answers, ...more } })
+              }
+            />
+          ))}
           {faults.length > 0 && !isExplained ? (
             <Faults of={faults} columns={columns} />
           ) : (
@@ -153,7 +165,7 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
         </div>
       )}
       {isBusy && <Loading />}
-      {tried?.preview && !isBusy && !isEdited && (
+      {tried?.preview && !isBusy && !isEdited && signQuestions.length === 0 && (
         <Card title={t.preview({ file: tried.file.name })}>
           <div role="status" class="mb-3" tabIndex={-1} data-outcome>
             {props.children(tried.preview)}

@@ -13,16 +13,15 @@ const DatedUnitSchema = Type.Object({
   share: nullable(Type.Integer()),
   shares: Type.Optional(historySchema(nullable(Type.Integer()))),
   inUse: Type.Optional(historySchema(Type.Boolean())),
+  undoneRemovals: Type.Optional(Type.Array(Type.Object({ at: Time, undoneAt: Time }))),
 });
 
 const RecordId = Type.Optional(
   described(Id, "The entry of the contact list. No correction changes it."),
 );
 
-const OccupantSchema = Type.Object({
-  unitId: Id,
+const person = {
   recordId: RecordId,
-  userId: nullable(Id),
   name: nullable(
     Type.String({
       description: "For people without an account: the name on the contact list.",
@@ -34,13 +33,27 @@ const OccupantSchema = Type.Object({
         "Their other names: earlier ones, and those of an account and its entry.",
     }),
   ),
-  isListed: Type.Optional(
-    Type.Boolean({ description: "The account belongs to an entry of the contact list." }),
-  ),
   formerUserId: Type.Optional(described(Id, "The login that they have deleted.")),
   relation: RelationSchema,
   from: nullable(Type.String({ description: "First day, if known." })),
   to: nullable(Type.String({ description: "Last day, if known." })),
+};
+const OccupantSchema = Type.Object({
+  unitId: Id,
+  userId: nullable(Id),
+  ...person,
+  isListed: Type.Optional(
+    Type.Boolean({ description: "The account belongs to an entry of the contact list." }),
+  ),
+  predecessors: Type.Optional(
+    Type.Array(
+      Type.Object({ ...person, replacedAt: Time, replacedFrom: Type.String() }),
+      {
+        description:
+          "Whom the entry named before it got another name with the first day `replacedFrom`, oldest first.",
+      },
+    ),
+  ),
   since: described(Time, "When the person was added."),
   until: nullable(described(Time, "When the residency ended.")),
 });

@@ -57,7 +57,13 @@ export const residency = defineContract({
     purpose: "Residents get access to their unit and building.",
     afterDeletion:
       "For owners and tenants: their name, flat and days on the contact list, without e-mail address and phone number, until a manager deletes the entry; a retired flat keeps them. Otherwise, and for others: that somebody lived in a unit, and when, without the name.",
-    expires: { code_attempts: { what: "attempts to enter codes", period: "15 minutes" } },
+    expires: {
+      code_attempts: { what: "attempts to enter codes", period: "15 minutes" },
+      removals: {
+        what: "the contact list of a retired flat, for an undo",
+        period: "30 days",
+      },
+    },
   },
   schemas: {
     Building: BuildingSchema,

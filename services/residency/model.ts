@@ -16,6 +16,7 @@ import {
 } from "./errors.ts";
 import { BuildingSchema, CodeSchema, ResidencySchema, UnitSchema } from "./schemas.ts";
 import { residencyStates } from "./states.ts";
+import { findLastDay } from "./units/days.ts";
 
 export interface BuildingDoc extends ResourceDoc {
   name: string;
@@ -32,6 +33,10 @@ export interface BuildingDoc extends ResourceDoc {
   words?: string[];
   /** null or absent: the building is in use. */
   retiredAt?: Date | null;
+}
+export interface UseChange extends Change<boolean> {
+  /** When a removal took effect. Default: `at`. */
+  clearedAt?: string;
 }
 export interface UnitDoc extends ResourceDoc {
   buildingId: string;
@@ -50,9 +55,11 @@ export interface UnitDoc extends ResourceDoc {
   firstDay?: string | null;
   /** Absent: when it was created. */
   firstDaySetAt?: Date;
-  /** Its removals and their undos. Absent in what earlier releases have removed. */
-  useChanges?: Change<boolean>[];
-  /** null or absent: the unit is in use. */
+  /** Its removals and returns. Absent in what earlier releases have removed. */
+  useChanges?: UseChange[];
+  /** From when to when a removal stood that was a mistake. */
+  undoneRemovals?: { at: string; undoneAt: string }[];
+  /** null or absent: the unit is in use, also if its last day is set and has not ended. */
   retiredAt?: Date | null;
   /** Counts up, so that moving in and retiring the building conflict. Never read. */
   entries?: number;
@@ -101,11 +108,13 @@ export interface ResidencyDoc extends ResourceDoc {
   verifiedAt?: Date;
   /**
    * Set if it ended with the login of an owner or tenant. true: an entry of the contact list continues it. false: a
-   * manager has erased that entry.
+   * manager has erased that entry. Also true if a new residency continues it after its unit was restored.
    */
   isContinued?: boolean;
   /** The entry of the contact list that had the person's name or address. It stays theirs when either is corrected. */
   contactId?: string;
+  /** It has come back with its unit, so whoever adds the person again means this residency. */
+  isRestored?: true;
   actorId: string;
 }
 
@@ -216,6 +225,7 @@ export const viewBuilding = viewOf(BuildingSchema, (doc: BuildingDoc) => ({
 export const viewUnit = viewOf(UnitSchema, (doc: UnitDoc) => ({
   staircase: doc.staircase ?? null,
   firstDay: doc.firstDay ?? null,
+  lastDay: findLastDay(doc),
   share: doc.share ?? null,
   retiredAt: doc.retiredAt?.toISOString() ?? null,
 }));

@@ -37,7 +37,17 @@ export const codeAttempts = declareCollection<CodeAttemptDoc>("code_attempts");
 export const contacts = declareCollection<ContactDoc>(CONTACTS);
 export const residencies = declareCollection<ResidencyDoc>(RESIDENCIES);
 
+/** Whom a unit had when it was retired, so that this can be undone. `_id` is the unit's. */
+interface RemovalDoc {
+  _id: string;
+  at: Date;
+  contacts: ContactDoc[];
+  residents: Pick<ResidencyDoc, "_id" | "userId">[];
+}
+export const removals = declareCollection<RemovalDoc>("removals");
+
 export const CODE_ATTEMPTS_WINDOW_S = 900;
+const REMOVALS_KEPT_S = 30 * 86_400;
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -60,6 +70,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { "invitation.sentBy": 1 }, sparse: true },
     ]),
     removedContacts(db).createIndex({ buildingId: 1 }),
+    makeIndexes(removals(db), [{ key: { at: 1 }, expireAfterSeconds: REMOVALS_KEPT_S }]),
     codes(db).createIndexes([
       { key: { unitId: 1, codeHash: 1 }, unique: true },
       { key: { codeHash: 1 } },
@@ -228,7 +239,15 @@ export async function copyContacts(
   { unitId, userId, from = null, to = null }: ResidencyDoc,
 ): Promise<void> {
   const known = await contacts(tx).find({ unitId: old.unitId, userId }).toArray();
-  for (const { _id, userId: _, invitation, listedAt, ...contact } of known) {
+  for (const {
+    _id,
+    userId: _,
+    invitation,
+    listedAt,
+    recordId,
+    predecessors,
+    ...contact
+  } of known) {
     const entry = { ...contact, id: newId(), unitId, from, to, createdAt: tx.now };
     await contacts(tx).updateOne(
       { _id: contactKey(entry) },

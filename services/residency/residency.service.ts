@@ -19,6 +19,7 @@ import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { ensureIndexes, RESIDENCIES } from "./repository.ts";
 import { moveIn, moveOut, remind } from "./residencies/timers.ts";
+import { endUnit } from "./retirement/last-day.ts";
 import { ensureUnitNameIndex, ensureUnitNames } from "./units/unit-names.ts";
 
 export default domain(residency, {
@@ -36,6 +37,7 @@ export default domain(residency, {
   jobs: [
     moveIn,
     moveOut,
+    endUnit,
     remind,
     offer,
     eraseLoginUnnamed,

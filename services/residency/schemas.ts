@@ -96,6 +96,14 @@ export const BuildingSchema = Type.Object({
   findable: Type.Boolean(),
   retiredAt: nullable(Time),
 });
+export const UnitLastDay = Type.Optional(
+  nullable(
+    Type.String({
+      format: "date",
+      description: "The unit is retired when this day has ended.",
+    }),
+  ),
+);
 export const UnitSchema = Type.Object({
   ...resource,
   buildingId: Id,
@@ -104,6 +112,7 @@ export const UnitSchema = Type.Object({
   share: nullable(Type.Integer()),
   staircase: nullable(Type.String()),
   firstDay: nullable(Type.String({ format: "date" })),
+  lastDay: UnitLastDay,
   retiredAt: nullable(Time),
 });
 export const CodeSchema = Type.Object({
@@ -131,7 +140,7 @@ export const ResidencySchema = Type.Object({
   isContinued: Type.Optional(
     Type.Boolean({
       description:
-        "true: only the login has ended. The person stays on the contact list as owner or tenant.",
+        "true: only the login has ended. The person stays on the contact list as owner or tenant. Or its unit was restored, and a new residency continues it.",
     }),
   ),
   claimant: Type.Optional(

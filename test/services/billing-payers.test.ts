@@ -7,6 +7,14 @@ const { billing, residency, records, bill, openHouse, join } =
 const today = billing.clock().toISOString().slice(0, 10);
 const nextYear = Number(today.slice(0, 4)) + 1;
 const [MARCH, APRIL, MAY] = ["2025-03", "2025-04", "2025-05"];
+const HEATING = {
+  name: "Heating",
+  basis: "unit",
+  amount: 8_000,
+  interval: "month",
+  from: "2020-01-01",
+  payer: "tenant",
+};
 
 const rename = (id, name) => records("updateContact", { id, name });
 const line = ({ name, from, to, amount }) => `${name} ${from} ${to} ${amount}`;
@@ -167,6 +175,217 @@ describe("the payer", () => {
     await house.correct();
     expect(await house.balances()).toEqual(["Anna Meier 10000", "Bert Buyer 21000"]);
     expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+  });
+});
+
+describe("another name with a first day", () => {
+  const bert = { name: "Bert Buyer", email: "bert@example.com", from: "2025-04-01" };
+  const APART = ["Anna Meier 31000", "Bert Buyer 31000"];
+
+  it("after days that were charged is a sale, whose buyer gets nothing of the seller's", async () => {
+    const house = await openCharged();
+    const [{ id }] = await house.invoices();
+    await records("updateContact", { id: house.contactId, ...bert });
+    expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+    expect(await owing(house, "2025-02")).toEqual(["Anna Meier 31000"]);
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(APART);
+    const { addressee } = await billing.call("billing.invoiceAddressee", { id });
+    expect(addressee?.email).toBeUndefined();
+    const { userId } = await join(house.unitId, "Bert", { email: bert.email });
+    expect(await house.accounts()).toMatchObject([
+      { payerId: null },
+      { payerId: userId },
+    ]);
+    expect(await owing(house, MARCH)).toEqual(["Anna Meier 31000"]);
+  });
+
+  it("is a sale in an imported list, and among the payers of a fee unit", async () => {
+    const listed = await openCharged({ name: "Anna Meier", email: bert.email });
+    await records("importHouse", { id: listed.id, rows: [{ unit: "A1", ...bert }] });
+    const entered = await openHouse();
+    const { unitId } = await entered.addFlat("A1");
+    const enter = (holder) =>
+      bill("putFeeUnits", { id: entered.id, units: [{ unitId, holders: [holder] }] });
+    await enter({ name: "Anna Meier" });
+    await entered.charge(MARCH);
+    const [holder] = (await bill("listFeeUnits", { id: entered.id })).items[0].holders;
+    await enter({ ...holder, ...bert });
+    for (const house of [listed, entered]) {
+      await house.charge(APRIL);
+      expect([await house.balances(), await house.corrections()]).toEqual([APART, []]);
+    }
+  });
+
+  it("is the buyer's once the seller's login has left, and until then stays with a login", async () => {
+    const house = await openHouse();
+    const { unitId, contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });
+    const residency = await join(unitId, "Anna Meier");
+    const otto = await house.list(unitId, { name: "Otto" });
+    const ottos = await join(unitId, "Otto");
+    await house.charge(MARCH);
+    await records("updateContact", { id: otto.id, name: "Otto Oak", from: "2015-05-01" });
+    expect(await owing(house, APRIL)).toEqual(["Anna Meier 31000"]);
+    for (const one of [residency, ottos])
+      await records("endResidency", { id: one.id, on: "2025-03-31" });
+    await records("deleteContact", { id: otto.id });
+    await records("updateContact", { id, name: bert.name, from: bert.from });
+    await house.charge(APRIL);
+    expect([await house.balances(), await house.corrections()]).toEqual([APART, []]);
+  });
+
+  it("leaves the seller her opening balance", async () => {
+    const house = await openHouse();
+    const { contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });
+    const rows = [{ unit: "A1", amount: 31_000 }];
+    await bill("importOpeningBalances", { id: house.id, day: "2025-01-01", rows });
+    await records("updateContact", { id, ...bert });
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(APART);
+  });
+
+  it("before all days that were charged corrects the same person", async () => {
+    const house = await openCharged();
+    const id = house.contactId;
+    await records("updateContact", { id, name: "Anna Mayer", from: "2015-05-01" });
+    await house.charge(APRIL);
+    expect([await house.balances(), await house.corrections()]).toEqual([
+      ["Anna Mayer 62000"],
+      [],
+    ]);
+    await records("updateContact", { id, from: "2025-03-11" });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Anna Mayer 52000"]);
+  });
+});
+
+describe("of joint owners", () => {
+  async function openJoint() {
+    const house = await openCharged({ name: "Jan" });
+    const { id } = await house.list(house.unitId, { name: "Jana" });
+    await records("updateContact", { id, from: "2015-05-01" });
+    return house;
+  }
+
+  it("whoever was charged pays until their last day, whatever first days they get", async () => {
+    const house = await openJoint();
+    expect(await owing(house, APRIL)).toEqual(["Jan 31000"]);
+    await records("updateContact", { id: house.contactId, from: "2018-01-01" });
+    expect([await owing(house, APRIL), await house.corrections()]).toEqual([
+      ["Jan 31000"],
+      [],
+    ]);
+    await records("updateContact", { id: house.contactId, to: "2025-04-15" });
+    expect(await owing(house, APRIL)).toEqual(["Jan 15500", "Jana 15500"]);
+  });
+
+  it("the earlier one pays while nobody was charged", async () => {
+    const house = await openHouse();
+    const { unitId } = await house.addFlat("A1", { name: "Jan" });
+    await house.list(unitId, { name: "Jana", from: "2015-05-01" });
+    expect(await owing(house, APRIL)).toEqual(["Jana 31000"]);
+  });
+
+  it("none is assumed if a seller is entered after the buyer was charged", async () => {
+    const house = await openCharged({ name: "Bea" });
+    const { id } = await house.list(house.unitId, { name: "Sam" });
+    await records("updateContact", { id, to: "2025-03-10" });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Bea 21000", "Sam 10000"]);
+  });
+});
+
+describe("a payer who is entered for a fee unit", () => {
+  const [OLGA, TOM] = [{ name: "Olga" }, { name: "Tom", relation: "tenant" }];
+
+  it.each([
+    ["is the owner whom the flat has", [OLGA, TOM], [OLGA], ["Olga", "Tom"]],
+    ["pays no tenant's fee for an empty flat", [OLGA], [OLGA], ["Olga"]],
+    ["is the tenant whom the flat has", [OLGA, TOM], [{ name: "Tom" }], ["Olga", "Tom"]],
+    ["is otherwise its owner", [OLGA, TOM], [{ name: "Firm" }], ["Firm", "Tom"]],
+    ["pays all if nobody else is known", [], [{ name: "Firm" }], ["Firm", "Firm"]],
+    [
+      "is what the manager says",
+      [OLGA, TOM],
+      [{ ...OLGA, relation: "tenant" }],
+      ["Olga", "Olga"],
+    ],
+    [
+      "may share days with the other",
+      [],
+      [{ ...OLGA, relation: "owner" }, TOM],
+      ["Olga", "Tom"],
+    ],
+  ])("%s", async (_, listed, holders, payers) => {
+    const house = await openHouse();
+    const { unitId } = await house.addFlat("A1");
+    for (const person of listed) await house.list(unitId, person);
+    const { id } = await bill("createPlan", { id: house.id, ...HEATING });
+    await bill("putFeeUnits", { id: house.id, units: [{ unitId, holders }] });
+    const previews = [
+      await house.preview(MARCH),
+      await bill("previewPlan", { id, period: MARCH }),
+    ];
+    expect(previews.flatMap(({ charges }) => charges.map(({ name }) => name))).toEqual(
+      payers,
+    );
+  });
+
+  it("goes on paying the tenants' plan for which they were charged", async () => {
+    const house = await openHouse({ payer: "tenant" });
+    const { unitId } = await house.addFlat("A1", TOM);
+    await house.list(unitId, { ...OLGA, relation: "owner" });
+    await bill("putFeeUnits", { id: house.id, units: [{ unitId, holders: [OLGA] }] });
+    await house.charge(MARCH);
+    await bill("createPlan", { id: house.id, ...HEATING, payer: "owner" });
+    expect([await owing(house, APRIL), await house.corrections()]).toEqual([
+      ["Olga 31000"],
+      [],
+    ]);
+  });
+});
+
+describe("one payer's account", () => {
+  it("is opened once, whatever runs at the same time", async () => {
+    const house = await openHouse();
+    const { id } = house;
+    const { unitId } = await house.addFlat("A1", { name: "Ann" });
+    await house.draft(MARCH);
+    const [draft] = await house.invoices();
+    await Promise.all([
+      bill("issueInvoice", { id: draft.id }),
+      bill("importOpeningBalances", {
+        id,
+        day: "2025-01-01",
+        rows: [{ unit: "A1", amount: 500 }],
+      }),
+      bill("createPayerAccount", { id, name: "Ann", unitId }),
+    ]);
+    expect(await house.balances()).toEqual(["Ann 31500"]);
+  });
+
+  it("that an earlier release has opened twice is among the split accounts", async () => {
+    const house = await openCharged({ name: "Ann" });
+    const accounts = billing.db.collection("payer_accounts");
+    const {
+      _id: intoId,
+      names,
+      marks,
+      recordIds,
+    } = await accounts.findOne({ buildingId: house.id });
+    const { id: accountId } = await bill("createPayerAccount", {
+      id: house.id,
+      name: "Double",
+      unitId: house.unitId,
+    });
+    await bill("createOpeningBalance", { id: accountId, day: "2025-01-01", amount: 500 });
+    await accounts.updateOne(
+      { _id: accountId },
+      { $set: { name: "Ann", names, marks, recordIds } },
+    );
+    expect(await splitIn(house)).toMatchObject([{ accountId, intoId, name: "Ann" }]);
+    await bill("mergePayerAccounts", { id: intoId, accountId });
+    expect([await house.balances(), await splitIn(house)]).toEqual([["Ann 31500"], []]);
   });
 });
 

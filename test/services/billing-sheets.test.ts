@@ -512,3 +512,33 @@ describe("a list of charges", () => {
     ]);
   });
 });
+
+it("imports a table whose signs are in doubt with a warning, and remembers the answer", async () => {
+  const { id, asManager, addUnit } = await billing.openHouse();
+  for (const name of ["1", "2"]) addUnit(name, { name: `Owner ${name}` });
+  const send = (first, second, options = {}) =>
+    asManager("billing.importOpeningBalances", {
+      ...{ id, day: "2026-01-01", replace: true, ...options },
+      csv: `unit,balance,status\n1,150.00,${first}\n2,40.00,${second}`,
+    });
+  const warned = {
+    credit: 0,
+    warnings: [{ message: expect.stringContaining('"In credit"') }],
+  };
+  expect(await send("In arrears", "In credit")).toMatchObject(warned);
+  expect(await send("In arrears", "In credit")).toMatchObject(warned);
+  const answer = {
+    columns: "direction:C",
+    debtWord: "In arrears",
+    creditWord: "In credit",
+  };
+  expect(await send("In arrears", "In credit", answer)).toMatchObject({ credit: 4_000 });
+  expect(await send("in credit", "In credit")).toMatchObject({
+    credit: 19_000,
+    warnings: [],
+  });
+  expect(await send("In arrears", "Ahead", { dryRun: true })).toMatchObject({
+    rejected: [{ code: "BALANCE_SIDE_INVALID" }],
+    warnings: [{ code: "SIGNS_POSSIBLE" }],
+  });
+});

@@ -110,3 +110,67 @@ it("takes either answer about a column of signs", async () => {
   expect(await read("charges", csv, "direction:C")).toEqual([25_000, -10_000]);
   expect(await read("charges", csv, "ignore:C")).toEqual([25_000, 10_000]);
 });
+
+const warningsOf = async (kind, csv, options = {}) =>
+  (await READERS[kind]({ csv: csv.replaceAll("|", "\n"), ...options })).warnings.map(
+    ({ values }) => values.words,
+  );
+
+it.each([
+  [
+    "balances",
+    "unit;balance;status|1;150;In arrears|2;40;In credit",
+    "In arrears",
+    "In credit",
+  ],
+  [
+    "balances",
+    "unit;debt;x|1;150;Fehlbetrag|2;40;Überzahlung|2;0;ausgeglichen",
+    "Fehlbetrag",
+    "Überzahlung",
+  ],
+  ["balances", "unit;balance;status|1;150;arrears|2;40;ahead", "arrears", "ahead"],
+  ["charges", "unit;amount;N/G|1;150;N|2;40;G", "N", "G"],
+  ["charges", "unit;amount;x|1;150;|2;40;G", "", "G"],
+  ["charges", "unit;amount;x|1;150;N|2;40;", "N", ""],
+  ["balances", "unit;amount;x|1;150;-|2;40;G", "-", "G"],
+])(
+  "warns of two values in any words, and takes the answer: %s, %s",
+  async (kind, csv, debtWord, creditWord) => {
+    expect(await warningsOf(kind, csv)).toEqual([[debtWord, creditWord]]);
+    const { rows, faults, warnings } = await READERS[kind]({
+      csv: csv.replaceAll("|", "\n"),
+      columns: "direction:C",
+      ...(debtWord && { debtWord }),
+      ...(creditWord && { creditWord }),
+    });
+    expect([rows[0].amount, rows[1].amount, faults, warnings]).toEqual([
+      15_000,
+      -4_000,
+      [],
+      [],
+    ]);
+  },
+);
+
+it.each([
+  ["an amount has a minus", "unit;amount;x|1;150;N|2;-40;G"],
+  ["it has one value", "unit;amount;x|1;150;N|2;40;n"],
+  ["it has three", "unit;amount;x|1;150;A|2;40;B|2;10;E"],
+  ["credit has its own column", "unit;debt;credit;x|1;150;;N|2;;40;G"],
+  ["another one has the signs", "unit;amount;x;S/H|1;150;N;S|2;40;G;H"],
+  ["it is ignored", "unit;amount;x|1;150;N|2;40;G", { columns: "ignore:C" }],
+])("does not warn of a column if %s", async (_, csv, options = {}) => {
+  expect(await warningsOf("balances", csv, options)).toEqual([]);
+});
+
+it.each(["€(30.00)", "(30.00) €", "(€30.00)", "EUR (30,00)"])(
+  "reads %s as credit",
+  async (amount) => {
+    expect(await read("balances", `unit;amount|1;${amount}`)).toEqual([-3_000]);
+  },
+);
+
+it.each(["-€(30.00)", "€(30.00", "30 (2)", "$(30.00)"])("refuses %s", async (amount) => {
+  expect(await read("balances", `unit;amount|1;${amount}`)).toBe("AMOUNT_INVALID");
+});

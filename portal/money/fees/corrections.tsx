@@ -18,20 +18,44 @@ const DAY_MS = 86_400_000;
 
 /** Warns of days that are credited and charged to nobody, as when the next owner is not entered yet. */
 function Unowed({ of, currency }: { of: Correction[]; currency: string }): VNode | null {
-  const { data: removed = [] } = useAll("/buildings/{id}/units", {
+  const { data: flats = [] } = useAll("/buildings/{id}/units", {
     path: { id: useBuilding().id },
-    query: { retired: true },
   });
   const countDays = ({ from, to }: Charge): number =>
     (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
   const unowed = of
-    .filter(({ charged }) => !removed.some(({ id }) => id === charged.unitId))
+    .filter(({ charged }) =>
+      flats.some(({ id, lastDay }) => id === charged.unitId && !lastDay),
+    )
+    .filter(({ charged, credited }) => credited < charged.amount)
     .reduce((sum, { charged, recharges }) => {
       const kept = recharges.reduce((days, one) => days + countDays(one), 0);
       return sum + Math.round(charged.amount * (1 - kept / countDays(charged)));
     }, 0);
   if (unowed === 0) return null;
   return <p class="alert alert-warning">{t.unowed({ sum: money(unowed, currency) })}</p>;
+}
+
+function ByHand({ of, currency }: { of: Correction[]; currency: string }): VNode | null {
+  const found = new Map(
+    of.flatMap(({ byHand = [] }) => byHand.map((one) => [one.id, one])),
+  );
+  if (found.size === 0) return null;
+  return (
+    <div class="alert alert-warning">
+      {t.byHand}
+      <ul class="mb-0">
+        {[...found.values()].map(({ id, number, name, text, amount }) => (
+          <li key={id}>
+            <a class="alert-link" href={`/app/invoices/${id}`}>
+              {number}
+            </a>
+            {` · ${name} · ${text} · ${money(amount, currency)}`}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
 }
 
 export function Corrections({
@@ -71,10 +95,12 @@ export function Corrections({
               >
                 <p>{t.correctHelp}</p>
                 <Unowed of={corrections} currency={currency} />
+                <ByHand of={corrections} currency={currency} />
               </DialogButton>
             )}
           </Heading>
           <SplitNotice />
+          <ByHand of={corrections} currency={currency} />
           {unpriced.map(({ id, code, message }) => (
             <p key={id} class="alert alert-warning">
               <a class="alert-link" href={`/app/money/runs/${id}`}>

@@ -9,6 +9,7 @@ import { t as invoices } from "../invoices/words.ts";
 import { explain as explainIban } from "../settings/words.ts";
 import { ContactFields } from "./payer-choice.tsx";
 import { RemindButtons } from "./reminders.tsx";
+import { MergeButton } from "./split-accounts.tsx";
 import { t } from "./words.ts";
 
 export function Contacting({ of }: { of: PayerAccount }): VNode {
@@ -51,6 +52,7 @@ export function Contacting({ of }: { of: PayerAccount }): VNode {
           optional
         />
       </DialogButton>
+      <MergeButton of={of} />
     </>
   );
 }

@@ -1,12 +1,17 @@
 /** Two accounts that may be one payer's. */
 import type { VNode } from "preact";
-import { type Answer, api } from "../../api/api.ts";
-import { useApi } from "../../api/hooks.ts";
+import { type Answer, api, type PayerAccount } from "../../api/api.ts";
+import { useAll, useApi } from "../../api/hooks.ts";
+import { standing } from "../../invoices/parts.tsx";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
+import { Select } from "../../ui/fields.tsx";
+import { Loaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
+import { byName, listNames, useFlats } from "../flats.tsx";
+import { t as all } from "../words.ts";
 import { t } from "./link-words.ts";
 
 type Split = Answer<"get", "/buildings/{id}/payer-links">["splitAccounts"][number];
@@ -74,5 +79,51 @@ export function SplitNotice(): VNode | null {
         {t.toMerge({ count })}
       </a>
     </p>
+  );
+}
+
+export const MergeButton = ({ of }: { of: PayerAccount }): VNode => (
+  <DialogButton
+    title={t.mergeOther}
+    submit={t.merge}
+    explain={{ ACCOUNT_OF_OTHER_LOGIN: t.twoLogins }}
+    onSubmit={async ({ text }) => {
+      await api.post("/payer-accounts/{id}/merge", {
+        path: { id: of.id },
+        body: { accountId: text("accountId") },
+      });
+      tell(t.merged);
+    }}
+  >
+    <OtherAccount of={of} />
+    <p>{t.mergeOtherHelp({ into: of.name })}</p>
+  </DialogButton>
+);
+
+function OtherAccount({ of }: { of: PayerAccount }): VNode {
+  const flats = useFlats();
+  const describe = ({ name, unitIds, address, balances }: PayerAccount): string =>
+    [
+      name,
+      listNames(flats.find(unitIds)) || address,
+      ...balances.map(({ balance, currency }) => standing(balance, currency)),
+    ].join(" · ");
+  const path = { id: of.buildingId };
+  return (
+    <Loaded from={useAll("/buildings/{id}/payer-accounts", { path })}>
+      {(accounts) => (
+        <Select
+          name="accountId"
+          label={t.otherAccount}
+          choices={[
+            ["", all.choose],
+            ...accounts
+              .filter(({ id }) => id !== of.id)
+              .map((one) => [one.id, describe(one)] as const)
+              .sort((a, b) => byName.compare(a[1], b[1])),
+          ]}
+        />
+      )}
+    </Loaded>
   );
 }

@@ -3,15 +3,11 @@ import type { Db } from "mongodb";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { sumOf } from "../bank-files/credit.ts";
 import { without } from "../house-fees/calendar.ts";
-import {
-  type Comparison,
-  compareRun,
-  type PlanPeriod,
-} from "../house-fees/compare-run.ts";
+import { type Comparison, compareRun } from "../house-fees/compare-run.ts";
 import { checkPayers } from "../house-fees/differences.ts";
 import { listPeriods } from "../house-fees/open-periods.ts";
 import { pricePeriod } from "../house-fees/plan.ts";
-import { plans, runs, standingIn } from "../house-fees/repository.ts";
+import { loadReplaced, plans, runs, standingIn } from "../house-fees/repository.ts";
 import type { Standing } from "../house-fees/unit-history.ts";
 import { occupancyOf } from "../house-fees/units.ts";
 import type { Asking } from "../invoices/load-settings.ts";
@@ -27,9 +23,9 @@ export type FeeCheck = Pick<
 type Uncharged = PeriodCheck["unchargedFees"];
 
 /** @returns null if the plan can't be charged, as when a flat lacks its area */
-function tryToCompare(of: PlanPeriod, issued: readonly Standing[]): Comparison | null {
+function tryToCompare(...what: Parameters<typeof compareRun>): Comparison | null {
   try {
-    return compareRun(of, issued);
+    return compareRun(...what);
   } catch (error) {
     if (isAppError(error)) return null;
     throw error;
@@ -113,7 +109,8 @@ export async function checkFees(
         issued.filter(hasOpenDay),
       ).filter(({ isWrong }) => isWrong).length;
       if (!due.includes(period)) continue;
-      const compared = tryToCompare({ plan, period, units }, issued);
+      const replaced = await loadReplaced(invoices(db), run);
+      const compared = tryToCompare({ plan, period, units }, issued, replaced);
       const missing = sumMissing(compared, issued);
       if (missing.amount !== 0)
         unchargedFees.push({ planId, name, period, runId: run?._id ?? null, ...missing });

@@ -40,6 +40,7 @@ export const onOccupancy = {
   "contact_list.updated": checkSoon,
   "unit.updated": checkSoon,
   "unit.retired": checkSoon,
+  "unit.restored": checkSoon,
 } satisfies HandlersOf<"billing">;
 
 export const checkRuns: JobKind<"billing", Data> = {

@@ -69,6 +69,7 @@ export const feeConsumes = [
   "contact_list.updated",
   "unit.updated",
   "unit.retired",
+  "unit.restored",
   "unit_areas.imported",
 ] as const;
 

@@ -1,16 +1,36 @@
 import type { Tx } from "#backbone";
 import { type Refusal, refusalOf } from "#shared/domain/refusal";
 import type { DbOrTx } from "#shared/mongo/collection";
-import { discard, findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
+import { discard, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { invoices, saveInvoice } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
-import { type Checked, checkPayers, checkPrice, listRecharges } from "./differences.ts";
+import { suspendWriteOffs } from "../payers/write-off.ts";
+import {
+  checkPayers,
+  estimateGranted,
+  findGranted,
+  isMispriced,
+  listRecharges,
+} from "./differences.ts";
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
-import { plans, type RunDoc, runs, standingIn } from "./repository.ts";
+import { listOwedAgain, Rebates, type Replaced } from "./replaced.ts";
+import {
+  isTakenBack,
+  loadReplaced,
+  plans,
+  type RunDoc,
+  runs,
+  standingIn,
+} from "./repository.ts";
 import { type Billing, draftsOf, reviseRun } from "./run.ts";
-import type { FeeHistory, Standing, UnitFacts } from "./unit-history.ts";
+import {
+  type FeeHistory,
+  rewind,
+  type Standing,
+  type UnitFacts,
+} from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
 
 /** The newest runs of a building are checked: two years of four monthly plans. */
@@ -18,7 +38,12 @@ export const CHECKED_RUNS = 100;
 /** Invoices per request. Each takes up to three documents, during which the building's other invoices wait. */
 export const CORRECTED_AT_ONCE = 50;
 
-export interface Correction extends Checked {
+export interface Correction {
+  /** It may be replaced already, if some of its days are owed again. */
+  invoice: Standing;
+  unitName: string;
+  /** What its credit notes have granted. */
+  granted: number;
   recharges: Charge[];
   run: RunDoc;
   plan: PlanDoc;
@@ -36,9 +61,18 @@ const findLastDated = ({ units, whole }: Pricing): number =>
     .flatMap(({ changes }) => changes.filter(({ from }) => from && from <= whole.to))
     .reduce((last, { at }) => Math.max(last, Date.parse(at)), 0);
 
+/** Whether it was written while a unit was removed by mistake, and so may have had that unit's part. */
+const isFromMistake = ({ createdAt }: Standing, { units }: Pricing): boolean =>
+  units.some(({ undoneRemovals = [] }) =>
+    undoneRemovals.some(
+      ({ at, undoneAt }) =>
+        createdAt && new Date(at) <= createdAt && createdAt <= new Date(undoneAt),
+    ),
+  );
+
 /** The pricing that explains an invoice's total. @throws as `priceOf` */
 function findFitting(invoice: Standing, today: Pricing, former: Pricing[]): Pricing {
-  const fits = (one: Pricing): boolean => !checkPrice(one, invoice).isMispriced;
+  const fits = (one: Pricing): boolean => !isMispriced(one, invoice);
   return former.length === 0 || fits(today) ? today : (former.find(fits) ?? today);
 }
 
@@ -48,12 +82,12 @@ function findFitting(invoice: Standing, today: Pricing, former: Pricing[]): Pric
  * @returns those of the oldest run first
  */
 export async function correctionsIn(
-  reader: DbOrTx,
+  source: DbOrTx,
   { id: buildingId, runId }: { id: string; runId?: string | undefined },
   { unitsFor }: Occupancy,
 ): Promise<Findings> {
-  const ownPlans = await plans(reader).find({ buildingId }).toArray();
-  const checkedRuns = await runs(reader)
+  const allPlans = await plans(source).find({ buildingId }).toArray();
+  const newest = await runs(source)
     .find(
       { buildingId, imported: { $ne: true }, ...(runId && { _id: runId }) },
       { sort: { _id: -1 }, limit: CHECKED_RUNS },
@@ -61,45 +95,93 @@ export async function correctionsIn(
     .toArray();
   const found: Correction[] = [];
   const unpriced: Refusal[] = [];
-  for (const run of checkedRuns.toReversed()) {
-    const plan = ownPlans.find(({ _id }) => _id === run.planId);
+  for (const run of newest.toReversed()) {
+    const plan = allPlans.find(({ _id }) => _id === run.planId);
     if (!plan) continue;
-    const standing = await standingIn(invoices(reader), run);
-    const checked = checkRun({ run, plan }, unitsFor(plan.payer), standing, !!runId);
+    const standing = await standingIn(invoices(source), run);
+    const replaced = await loadReplaced(invoices(source), run);
+    const checked = checkRun(
+      { run, plan, standing, replaced },
+      unitsFor(plan.payer),
+      !!runId,
+    );
     found.push(...checked.found);
     unpriced.push(...checked.unpriced);
   }
   return { found, unpriced };
 }
 
+interface Invoiced extends Pick<Correction, "run" | "plan"> {
+  standing: readonly Standing[];
+  replaced: readonly Replaced[];
+}
+
 function checkRun(
-  { run, plan }: Pick<Correction, "run" | "plan">,
+  { run, plan, standing, replaced }: Invoiced,
   units: readonly UnitFacts[],
-  standing: readonly Standing[],
   isNamed: boolean,
 ): Findings {
-  const priceAt = (amount: number): Pricing =>
-    pricePeriod({ ...plan, amount }, run.period, units, standing);
+  const priceAt = (amount: number, known = units): Pricing =>
+    pricePeriod({ ...plan, amount }, run.period, known, standing);
+  const { formerAmounts = [] } = plan;
   const pricing = priceAt(plan.amount);
-  const former = isNamed ? [] : (plan.formerAmounts ?? []).map(priceAt);
+  const former = isNamed ? [] : formerAmounts.map((amount) => priceAt(amount));
   const lastDated = findLastDated(pricing);
+  const rebates = new Rebates(pricing, standing, replaced);
   const findings: Findings = { found: [], unpriced: [] };
-  for (const one of checkPayers(pricing, standing))
+  function addFinding(find: () => Omit<Correction, "run" | "plan"> | undefined): void {
     try {
-      const { issuedAt } = one.invoice;
-      const mayBeRepriced = issuedAt && (isNamed || issuedAt.getTime() <= lastDated);
-      if (!one.isWrong && !mayBeRepriced) continue;
-      const fitting = findFitting(one.invoice, pricing, former);
-      if (one.isWrong || checkPrice(fitting, one.invoice).isMispriced)
-        findings.found.push({
-          ...one,
-          recharges: listRecharges(fitting, one),
-          run,
-          plan,
-        });
+      const one = find();
+      if (one) findings.found.push({ ...one, run, plan });
     } catch (error) {
       findings.unpriced = [refusalOf(run._id, error)];
     }
+  }
+  function sumGranted(invoice: Standing, fitting: Pricing): number {
+    const { creditedAt, unitId, accountId, rebate = 0 } = invoice;
+    // Release 1.3.0 has noted a rebate only on the replacement.
+    const isNoted = replaced.some(
+      (one) => one.unitId === unitId && one.accountId === accountId,
+    );
+    const earlier = isNoted || invoice.number === null ? 0 : rebate;
+    if (!creditedAt) return earlier;
+    const then = units.map((unit) => rewind(unit, creditedAt));
+    const pricings = [plan.amount, ...formerAmounts].map((amount) =>
+      priceAt(amount, then),
+    );
+    return (
+      earlier + (findGranted(fitting, invoice) ?? estimateGranted(invoice, pricings))
+    );
+  }
+  for (const one of checkPayers(pricing, standing))
+    addFinding(() => {
+      const { invoice, unitName, isWrong } = one;
+      const { issuedAt, rebate = 0 } = invoice;
+      const mayBeRepriced =
+        issuedAt &&
+        (isNamed || issuedAt.getTime() <= lastDated || isFromMistake(invoice, pricing));
+      if (!isWrong && !mayBeRepriced) return undefined;
+      const fitting = findFitting(invoice, pricing, former);
+      if (!isWrong && !isMispriced(fitting, invoice)) return undefined;
+      const granted = sumGranted(invoice, fitting);
+      rebates.add(invoice, rebate + granted);
+      return {
+        invoice,
+        unitName,
+        granted,
+        recharges: rebates.deduct(listRecharges(fitting, one)),
+      };
+    });
+  for (const invoice of isTakenBack(run) ? [] : replaced)
+    addFinding(() => {
+      const unit = pricing.units.find(({ unitId }) => unitId === invoice.unitId);
+      if (!unit || listOwedAgain(unit, pricing, invoice, standing).length === 0)
+        return undefined;
+      const fitting = findFitting({ ...invoice, credited: 0 }, pricing, former);
+      const recharges = rebates.deduct(listOwedAgain(unit, fitting, invoice, standing));
+      const { granted } = invoice;
+      return recharges[0] && { invoice, unitName: unit.name, granted, recharges };
+    });
   return findings;
 }
 
@@ -114,18 +196,28 @@ export async function correct(
 ): Promise<InvoiceDoc[]> {
   const revised = new Map<string, RunDoc>();
   const written: InvoiceDoc[] = [];
-  for (const { invoice, recharges, plan, run: before } of corrections) {
+  for (const { invoice, granted, recharges, plan, run: before } of corrections) {
     const wrong = (await invoices(tx).findOne({ _id: invoice._id })) as InvoiceDoc;
     const isDraft = wrong.status === "draft";
-    const run = await reviseRun(tx, revised.get(before._id) ?? before, isDraft);
+    const run = await reviseRun(
+      tx,
+      { ...(revised.get(before._id) ?? before), ...(!isDraft && { hasReplaced: true }) },
+      isDraft,
+    );
     revised.set(run._id, run);
     const charging = { ...billing, plan, period: run.period };
-    const drafts = draftsOf(charging, recharges, tx.now, run.version).map((draft) => ({
+    const charges = recharges.map((one) =>
+      isDraft ? one : { ...one, replaces: invoice },
+    );
+    const drafts = draftsOf(charging, charges, tx.now, run.version).map((draft) => ({
       ...draft,
       runId: run._id,
     }));
-    const replace = isDraft ? replaceDraft : replaceInvoice;
-    written.push(...(await replace(tx, wrong, drafts, billing)));
+    written.push(
+      ...(isDraft
+        ? await replaceDraft(tx, wrong, drafts)
+        : await replaceInvoice(tx, { ...wrong, granted }, drafts, billing)),
+    );
   }
   return written;
 }
@@ -140,19 +232,25 @@ async function replaceDraft(
   return drafts;
 }
 
-async function replaceInvoice(
-  tx: Tx<"billing">,
-  wrong: InvoiceDoc,
-  replacements: InvoiceDoc[],
-  { settings }: Billing,
-): Promise<InvoiceDoc[]> {
+async function cancel(tx: Tx<"billing">, wrong: InvoiceDoc): Promise<InvoiceDoc[]> {
   const reason = invoiceWords(wrong.language).otherDays({
     fee: wrong.lines[0]?.text ?? "",
   });
-  const notes = await issueCredits(tx, [wrong], { reason, isMistake: true });
-  const bookedLike = `invoice.issued/${wrong._id}`;
-  const owedSince = findOwedSince(wrong) ?? tx.now;
-  const drafts = replacements.map((draft) => ({ ...draft, bookedLike, owedSince }));
+  await suspendWriteOffs(tx, wrong);
+  await invoices(tx).updateOne(
+    { _id: wrong._id },
+    { $set: { granted: wrong.granted ?? 0 } },
+  );
+  return issueCredits(tx, [wrong], { reason, isMistake: true });
+}
+
+async function replaceInvoice(
+  tx: Tx<"billing">,
+  wrong: InvoiceDoc,
+  drafts: InvoiceDoc[],
+  { settings }: Billing,
+): Promise<InvoiceDoc[]> {
+  const notes = wrong.status === "void" ? [] : await cancel(tx, wrong);
   if (drafts.length === 0) return notes;
   return [...notes, ...(await issueAll(tx, { settings, kind: "invoice", drafts }))];
 }

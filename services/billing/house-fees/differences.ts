@@ -1,4 +1,5 @@
 /** Compares what was charged with what the dated facts say. Pure. */
+import { isAppError } from "#shared/domain/app-error-regenerator";
 import { daysOf, type Span, without } from "./calendar.ts";
 import { type Holder, within } from "./holders.ts";
 import { findCharged } from "./identity.ts";
@@ -44,35 +45,54 @@ export function checkPayers(
 
 /**
  * A credit note either takes back what was charged too much, or grants a rebate, which a correction must keep. The
- * price says which. If it fits neither, the manager's word does. @throws as `priceOf`
+ * price says which. @returns the rebate; undefined if the invoice has another price @throws as `priceOf`
  */
-export function checkPrice(
+export function findGranted(
   { whole, priceOf }: Pricing,
   invoice: Standing,
-): { rebate: number; isMispriced: boolean } {
+): number | undefined {
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
   const price = priceOf(unitId, period);
   // Earlier releases divided an amount that was rounded already.
   const rounding = daysOf(period) < daysOf(whole) ? 1 : 0;
-  const granted = [0, credited, goodwill].find(
+  return [0, credited, goodwill].find(
     (some) => Math.abs(total - credited + rebate + some - price) <= rounding,
   );
-  return { rebate: rebate + (granted ?? goodwill), isMispriced: granted === undefined };
 }
 
-/** What should have been charged for an invoice's days. Its payer keeps a rebate, as far as they owe anything. @throws as `priceOf` */
-export function listRecharges(
-  pricing: Pricing,
-  { invoice, unitName, parts }: Checked,
-): Charge[] {
-  const { unitId, credited = 0, rebate: earlier = 0 } = invoice;
-  let left = credited + earlier > 0 ? checkPrice(pricing, invoice).rebate : 0;
-  return parts.flatMap(({ holder, days, isOwn }) => {
-    const price = pricing.priceOf(unitId, days);
-    const rebate = isOwn ? Math.min(left, price) : 0;
-    left -= rebate;
-    return price > rebate
-      ? { unitId, unitName, holder, days, amount: price - rebate, rebate }
-      : [];
-  });
+/** @throws as `priceOf` */
+export const isMispriced = (pricing: Pricing, invoice: Standing): boolean =>
+  findGranted(pricing, invoice) === undefined;
+
+/**
+ * The rebate of an invoice whose price has changed since. A credit note for a mistake has taken back no more than the
+ * invoice was too high then. @param pricings by what was known when it was credited
+ */
+export function estimateGranted(invoice: Standing, pricings: readonly Pricing[]): number {
+  const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
+  try {
+    const excess = pricings.map(
+      ({ priceOf }) => total + rebate - priceOf(unitId, period),
+    );
+    return Math.max(goodwill, credited - Math.max(0, ...excess));
+  } catch (error) {
+    // There was no price then, so the manager's word counts.
+    if (isAppError(error)) return goodwill;
+    throw error;
+  }
 }
+
+/** What should have been charged for an invoice's days. @throws as `priceOf` */
+export const listRecharges = (
+  { priceOf }: Pricing,
+  { invoice: { unitId }, unitName, parts }: Checked,
+): Charge[] =>
+  parts
+    .map(({ holder, days }) => ({
+      unitId,
+      unitName,
+      holder,
+      days,
+      amount: priceOf(unitId, days),
+    }))
+    .filter(({ amount }) => amount > 0);

@@ -6,7 +6,7 @@ import { nameKey } from "#shared/text/name-key";
 import { listNames } from "./identity.ts";
 import type { FeeUnitDoc } from "./repository.ts";
 
-type Entered = NonNullable<FeeUnitDoc["holders"]>[number];
+export type Entered = NonNullable<FeeUnitDoc["holders"]>[number];
 type Input = NonNullable<
   ParamsOf<"billing.putFeeUnits">["units"][number]["holders"]
 >[number];
@@ -19,6 +19,19 @@ export const listEntered = (unit: FeeUnitDoc | undefined): Entered[] | undefined
     one.recordId || !one.name
       ? one
       : { ...one, recordId: v5(`${unit._id}/${nameKey(one.name)}`, v5.URL) },
+  );
+
+/** @returns the stored payer whose entry has got another name and a later first day */
+export const findTypedOver = (
+  { id, name, from }: Input,
+  stored: readonly Entered[] = [],
+): Entered | undefined =>
+  stored.find(
+    (old) =>
+      id &&
+      old.recordId === id &&
+      nameKey(name ?? "") !== nameKey(old.name ?? "") &&
+      (from ?? "") > (old.from ?? ""),
   );
 
 /** Whoever has a stored payer's name, or the id of one whose name is gone, stays that payer, with their account. */

@@ -27,6 +27,13 @@ export type Occupant = ResultOf<"residency.occupancy">["people"][number];
 
 type Relation = Occupant["relation"];
 
+/** Somebody's first fee for a unit. */
+export interface FirstFee {
+  from: string;
+  /** When it was written. */
+  at: string;
+}
+
 /** The earlier of the planned last day and the day on which the residency was ended. */
 function lastDay({ to, until }: Occupant, timeZone: string): string | null {
   const ended = until === null ? null : localDay(until, timeZone);
@@ -37,7 +44,7 @@ function lastDay({ to, until }: Occupant, timeZone: string): string | null {
 const hasJoined = ({ userId, formerUserId }: Occupant): boolean =>
   userId !== null || formerUserId !== undefined;
 
-const toPayer = ({ userId, formerUserId, recordId, knownAs, name }: Occupant) => ({
+export const toPayer = ({ userId, formerUserId, recordId, knownAs, name }: Occupant) => ({
   payerId: userId,
   ...(recordId && { recordId }),
   ...(knownAs && { knownAs }),
@@ -59,8 +66,40 @@ const standsIn = (joined: Occupant, listed: Occupant): boolean =>
   listed.since <= joined.since &&
   [joined.since, joined.to].every((day) => day === null || (listed.from ?? "") < day);
 
+interface Stay {
+  one: Occupant;
+  to: string | null;
+  began: string;
+}
+
+/** Nobody who was there together with the person who is charged takes their place, whatever first day they get. */
+function preferCharged(
+  inOrder: readonly Stay[],
+  findFirstFee: (one: Occupant) => FirstFee | undefined,
+): Stay[] {
+  const fees = inOrder.map(({ one }) => findFirstFee(one));
+  const isBeside = ({ one, to }: Stay, { from, at }: FirstFee): boolean =>
+    // A seller who is recorded late had left before they were entered.
+    to === null || (to >= from && !(one.since > at && to < one.since.slice(0, 10)));
+  const behind = new Map<Stay | undefined, Stay[]>();
+  return inOrder.flatMap((stay, at) => {
+    const charged = inOrder.find((_, later) => {
+      const fee = fees[later];
+      return !fees[at] && later > at && fee && isBeside(stay, fee);
+    });
+    if (!charged) return [stay, ...(behind.get(stay) ?? [])];
+    behind.set(charged, [...(behind.get(charged) ?? []), stay]);
+    const { from } = charged.one;
+    if (from === null) return [];
+    return {
+      ...stay,
+      to: stay.to !== null && stay.to < from ? stay.to : dayBefore(from),
+    };
+  });
+}
+
 /**
- * Determines who pays for which days. Of joint owners, only the first is charged. The first holder is assumed to predate
+ * Determines who pays for which days. Of joint owners, one is charged: whoever has been, or else the first. The first holder is assumed to predate
  * this system, unless a start date is known. Owners follow each other without a gap, since a unit always has an owner; a
  * tenant pays from their own start date.
  */
@@ -68,6 +107,7 @@ export function holdersOf(
   people: readonly Occupant[],
   payer: Relation,
   timeZone: string,
+  findFirstFee: (one: Occupant) => FirstFee | undefined = () => undefined,
 ): Holder[] {
   const all = people.filter(({ relation }) => relation === payer);
   const inOrder = all
@@ -83,7 +123,7 @@ export function holdersOf(
       (a, b) => a.began.localeCompare(b.began) || a.one.since.localeCompare(b.one.since),
     );
   const holders: Holder[] = [];
-  for (const { one, to, began } of inOrder) {
+  for (const { one, to, began } of preferCharged(inOrder, findFirstFee)) {
     const last = holders.at(-1);
     // The previous holder has no end date, so they keep paying.
     if (last?.to === null) continue;

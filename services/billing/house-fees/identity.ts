@@ -6,7 +6,10 @@ import { nameKey } from "#shared/text/name-key";
 import { type AccountDoc, markOf, type Payer, union } from "../payers/account.ts";
 import type { Holder } from "./holders.ts";
 
-export type AccountKeys = Pick<AccountDoc, "_id" | "ledgers" | "recordIds" | "marks">;
+export type AccountKeys = Pick<
+  AccountDoc,
+  "_id" | "ledgers" | "recordIds" | "marks" | "unitIds"
+>;
 
 /** What an invoice says about its payer. */
 export interface Addressed {

@@ -26,7 +26,7 @@ export async function checkDrafts(
   const plan = (await plans(tx).findOne({ _id: planId })) as PlanDoc;
   const standing = await standingIn(invoices(tx), run);
   const outdated = windowOf(plan, parsePeriod(plan, period))
-    ? compareRun({ plan, period, units: unitsFor(plan.payer) }, standing).outdated
+    ? compareRun({ plan, period, units: unitsFor(plan.payer) }, standing, []).outdated
     : standing.filter(({ number }) => number === null);
   if (outdated.some(({ _id }) => _id === (draftId ?? _id)))
     throw new RunOutdatedError(outdated.length);

@@ -58,8 +58,10 @@ export interface Charge {
   holder: Holder;
   days: Span;
   amount: number;
-  /** In a correction: an earlier credit note that is taken off `amount`. */
+  /** An earlier credit note that is taken off `amount`. */
   rebate?: number;
+  /** The corrected invoice that had these days. */
+  replaces?: Standing;
 }
 
 /** What the dated facts say about one period of a plan. */

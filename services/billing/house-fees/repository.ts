@@ -9,8 +9,10 @@ import { declareCollection } from "#shared/mongo/collection";
 import { save } from "#shared/mongo/save";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
+import { without } from "./calendar.ts";
 import type { Holder } from "./holders.ts";
 import type { Charges, PlanDoc } from "./plan.ts";
+import type { Replaced } from "./replaced.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
 import type { Standing } from "./unit-history.ts";
 
@@ -21,7 +23,7 @@ export const FEE_UNITS = "fee_units";
 export interface FeeUnitDoc
   extends Omit<Static<typeof FeeUnitSchema>, "unitId" | "holders"> {
   _id: string;
-  holders: (Holder & { email?: string | null })[] | null;
+  holders: (Holder & { email?: string | null; relation?: PlanDoc["payer"] })[] | null;
   history?: Partial<Record<"share" | "area", History<number | null>>>;
 }
 
@@ -37,11 +39,30 @@ export interface RunDoc extends ResourceDoc {
   told?: string[];
   /** The text of its credit notes. */
   creditReason?: string;
+  /** A correction has replaced some of its invoices. */
+  hasReplaced?: true;
 }
+
+export const isTakenBack = ({ status }: RunDoc): boolean =>
+  status === "crediting" || status === "cancelled";
 
 /** Inside or outside a transaction. */
 export interface Finder<D> {
   find(filter: object, options?: object): { toArray(): Promise<D[]> };
+}
+
+const COMPARED = {
+  ...{ unitId: 1, period: 1, number: 1, total: 1, credited: 1, rebate: 1, granted: 1 },
+  ...{ payerId: 1, account: 1, accountId: 1, recordId: 1, "buyer.name": 1 },
+  ...{ issuedAt: 1, owedSince: 1, createdAt: 1 },
+};
+const OLDEST_FIRST = { projection: COMPARED, sort: { _id: 1 } };
+
+function toStanding(invoice: InvoiceDoc): Standing[] {
+  const { unitId, period } = invoice;
+  return unitId && period
+    ? [{ ...invoice, unitId, period, issuedAt: findOwedSince(invoice) }]
+    : [];
 }
 
 export async function standingIn(
@@ -49,45 +70,49 @@ export async function standingIn(
   run: Pick<RunDoc, "_id"> | null,
 ): Promise<Standing[]> {
   if (!run) return [];
-  const projection = {
-    unitId: 1,
-    period: 1,
-    number: 1,
-    payerId: 1,
-    account: 1,
-    accountId: 1,
-    recordId: 1,
-    "buyer.name": 1,
-    total: 1,
-    credited: 1,
-    rebate: 1,
-    issuedAt: 1,
-    owedSince: 1,
-  };
   const found = await invoices
-    .find({ runId: run._id, status: { $ne: "void" } }, { projection, sort: { _id: 1 } })
+    .find({ runId: run._id, status: { $ne: "void" } }, OLDEST_FIRST)
     .toArray();
   const $in = found.flatMap(({ _id, credited }) => (credited > 0 ? _id : []));
   const notes =
     $in.length > 0
       ? await invoices
           .find(
-            { "subject.id": { $in }, kind: "credit_note", isMistake: { $ne: true } },
-            { projection: { corrects: 1, total: 1 } },
+            { "subject.id": { $in }, kind: "credit_note" },
+            {
+              projection: { corrects: 1, total: 1, isMistake: 1, createdAt: 1 },
+              sort: { _id: 1 },
+            },
           )
           .toArray()
       : [];
   const byInvoice = Map.groupBy(notes, ({ corrects }) => corrects?.id);
-  return found.flatMap((invoice) => {
-    const { _id, unitId, period } = invoice;
-    const goodwill = (byInvoice.get(_id) ?? []).reduce(
-      (sum, { total }) => sum + total,
-      0,
-    );
-    return unitId && period
-      ? { ...invoice, unitId, period, goodwill, issuedAt: findOwedSince(invoice) }
-      : [];
+  return found.flatMap(toStanding).map((invoice) => {
+    const own = byInvoice.get(invoice._id) ?? [];
+    const goodwill = own.reduce((sum, one) => sum + (one.isMistake ? 0 : one.total), 0);
+    return { ...invoice, goodwill, creditedAt: own.at(-1)?.createdAt };
   });
+}
+
+export async function loadReplaced(
+  invoices: Finder<InvoiceDoc>,
+  run: RunDoc | null,
+): Promise<Replaced[]> {
+  if (!run?.hasReplaced) return [];
+  const cancelled = { runId: run._id, status: "void", number: { $ne: null } };
+  const found = await invoices.find(cancelled, OLDEST_FIRST).toArray();
+  return [...Map.groupBy(found, ({ unitId }) => unitId).values()].flatMap((own) =>
+    own.flatMap(({ granted, ...invoice }, at) => {
+      const later = own.slice(at + 1).flatMap(({ period }) => period ?? []);
+      return granted === undefined
+        ? []
+        : toStanding(invoice).map((one) => ({
+            ...one,
+            granted,
+            days: without(one.period, later),
+          }));
+    }),
+  );
 }
 
 /** @returns the run with its next version */

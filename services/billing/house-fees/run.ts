@@ -13,7 +13,14 @@ import { compareRun, type PlanPeriod } from "./compare-run.ts";
 import { RunBusyError } from "./errors.ts";
 import { toAccountKeys } from "./identity.ts";
 import type { Charge, PlanDoc } from "./plan.ts";
-import { discardDrafts, type RunDoc, runs, saveRun, standingIn } from "./repository.ts";
+import {
+  discardDrafts,
+  loadReplaced,
+  type RunDoc,
+  runs,
+  saveRun,
+  standingIn,
+} from "./repository.ts";
 
 const QUESTIONS_AT_A_TIME = 16;
 
@@ -121,16 +128,19 @@ export function draftsOf(
   const { name: text, taxRate, taxCategory } = plan;
   const dueDays = new Map<string, Date>();
   return charges.map((charge) => {
-    const { unitId, days } = charge;
+    const { unitId, days, replaces } = charge;
     const day = Math.max(plan.dueDay, Number(days.from.slice(8)));
     const dueAt = dueDays.get(days.from) ?? dueOn(days, day, settings.house.timeZone);
     dueDays.set(days.from, dueAt);
     const source = `fee/${plan._id}/${period}/${unitId}/${days.from}/${version}`;
-    return draftOf(
-      charging,
-      { ...charge, text, taxRate, taxCategory, dueAt, source },
-      now,
-    );
+    const item = { ...charge, text, taxRate, taxCategory, dueAt, source };
+    return {
+      ...draftOf(charging, item, now),
+      ...(replaces && {
+        bookedLike: `invoice.issued/${replaces._id}`,
+        owedSince: replaces.issuedAt ?? now,
+      }),
+    };
   });
 }
 
@@ -149,7 +159,8 @@ export async function writeRun(tx: Tx<"billing">, charging: Charging): Promise<W
   const known = await runs(tx).findOne({ planId: plan._id, period });
   if (known?.status === "crediting") throw new RunBusyError(known.status);
   const standing = await standingIn(invoices(tx), known);
-  const { missing, open, outdated } = compareRun(charging, standing);
+  const replaced = await loadReplaced(invoices(tx), known);
+  const { missing, open, outdated } = compareRun(charging, standing, replaced);
   if (
     known &&
     missing.length + outdated.length === 0 &&

@@ -121,8 +121,13 @@ const HolderId = described(
   Id,
   "Send it back with a corrected name. Without it, another name is another payer.",
 );
+const HolderRelation = described(
+  PayerKind,
+  "Whose fees they pay. Default: what the unit's records or invoices know them as, or else the owner's, and the tenant's if it has none.",
+);
 const holderFields = {
   id: HolderId,
+  relation: HolderRelation,
   payerId: nullable(described(Id, "The payer's account; null: somebody without one.")),
   name: nullable(line(200)),
   address: nullable(PostalAddress),
@@ -181,6 +186,7 @@ export const FeeUnitSchema = Type.Object({
     Type.Array(
       Type.Object({
         id: Type.Optional(HolderId),
+        relation: Type.Optional(HolderRelation),
         payerId: nullable(Id),
         name: nullable(Type.String()),
         address: nullable(Type.String()),
@@ -241,6 +247,21 @@ export const correctionFields = {
       charged: ChargeSchema,
       credited: described(Amount, "What of it has a credit note already."),
       recharges: Type.Array(ChargeSchema, { description: "What replaces it." }),
+      byHand: Type.Optional(
+        Type.Array(
+          Type.Object({
+            id: Id,
+            number: Type.String(),
+            name: Type.String(),
+            text: Type.String(),
+            amount: Amount,
+          }),
+          {
+            description:
+              "Invoices that were written by hand to those whom it charges more, and that may be for the same days.",
+          },
+        ),
+      ),
     }),
   ),
   left: Type.Integer({ description: "How many more follow when these are corrected." }),

@@ -6,7 +6,7 @@ import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { RunBusyError, RunIssuedError } from "./errors.ts";
-import { discardDrafts, type RunDoc, saveRun } from "./repository.ts";
+import { discardDrafts, isTakenBack, type RunDoc, saveRun } from "./repository.ts";
 import { type Charging, writeRun } from "./run.ts";
 import { BATCH, defineRunJob, newRunJob } from "./run-job.ts";
 
@@ -15,9 +15,6 @@ const CREDITABLE = { status: { $nin: ["draft", "void"] } } satisfies Filter<Invo
 
 const countCreditable = (tx: Tx<"billing">, { _id: runId }: RunDoc): Promise<number> =>
   invoices(tx).countDocuments({ runId, ...CREDITABLE });
-
-const isTakenBack = ({ status }: RunDoc): boolean =>
-  status === "crediting" || status === "cancelled";
 
 /** Replaces all drafts, so that they also get the current names, texts and bank account. @throws RunBusyError, RunIssuedError */
 export async function redraft(

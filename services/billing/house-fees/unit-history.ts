@@ -146,6 +146,29 @@ function listDeletedHolders(
   });
 }
 
+/** A removed unit exists for the days up to its last. */
+export const existsOn = (
+  { isRetired, lastDay }: Pick<UnitFacts, "isRetired" | "lastDay">,
+  day: string,
+): boolean => !isRetired || (!!lastDay && day <= lastDay);
+
+/** The unit without the changes that were entered after a time. */
+export function rewind(unit: UnitFacts, time: Date): UnitFacts {
+  if (!unit.history) return unit;
+  const cut = <T>({ first, changes }: FeeHistory<T>): FeeHistory<T> => ({
+    first,
+    changes: changes.filter(({ at }) => at <= time.toISOString()),
+  });
+  const { inUse, share, part, area } = unit.history;
+  const history = {
+    inUse: cut(inUse),
+    share: cut(share),
+    part: cut(part),
+    area: cut(area),
+  };
+  return { ...unit, history };
+}
+
 /** The data that a unit's charges depend on. */
 export interface UnitFacts {
   unitId: string;
@@ -162,6 +185,11 @@ export interface UnitFacts {
   /** In a plan for tenants. Where an owner is known, days without a tenant are nobody's to pay. */
   owners?: readonly Holder[];
   isRetired?: boolean;
+  /** The days that a manager has named for its beginning and its removal. */
+  firstDay?: string | null;
+  lastDay?: string | null;
+  /** From when to when a removal stood that was a mistake. */
+  undoneRemovals?: readonly { at: string; undoneAt: string }[];
   /** Absent: it has always been as it is. */
   history?: UnitHistory;
   /** Its days in one period; null: none. Absent: all. */
@@ -178,7 +206,10 @@ export interface Standing extends Addressed {
   credited?: number;
   /** The part of `credited` that was not for a mistake. */
   goodwill?: number;
+  /** When its last credit note was issued. */
+  creditedAt?: Date | undefined;
   rebate?: number;
+  createdAt?: Date;
   /** When its days were first issued, also if it replaces that invoice. */
   issuedAt?: Date | null;
 }

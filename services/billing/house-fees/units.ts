@@ -4,13 +4,16 @@ import type { Call } from "#backbone";
 import { type History, unchanged } from "#shared/dated";
 import { invoices } from "../invoices/repository.ts";
 import { accounts } from "../payers/repository.ts";
+import { dayBefore } from "./calendar.ts";
 import { listEntered } from "./entered-holders.ts";
-import { type Holder, holdersOf, jointWith } from "./holders.ts";
+import type { Holder } from "./holders.ts";
 import { type AccountKeys, indexAccounts } from "./identity.ts";
 import { listMeasures } from "./measures.ts";
+import { loadPastDebts } from "./past-debts.ts";
 import type { PlanDoc } from "./plan.ts";
-import { feeUnits } from "./repository.ts";
+import { feeUnits, plans } from "./repository.ts";
 import type { FeeHistory, UnitFacts } from "./unit-history.ts";
+import { findPayers, needsPastDebts, type UnitRecords } from "./unit-payers.ts";
 
 export interface Occupancy {
   /** In the order of their names, also those that were removed. */
@@ -31,7 +34,7 @@ export async function occupancyOf(
       feeUnits(db).find({ buildingId }).toArray(),
       accounts(db)
         .find({ buildingId })
-        .project<AccountKeys>({ ledgers: 1, recordIds: 1, marks: 1 })
+        .project<AccountKeys>({ ledgers: 1, recordIds: 1, marks: 1, unitIds: 1 })
         .toArray(),
       invoices(db).findOne(
         {
@@ -58,7 +61,7 @@ export async function occupancyOf(
   const byId = new Map(known.map((unit) => [unit._id, unit]));
   const withAccounts = indexAccounts(payers);
   const byUser = Map.groupBy(people, ({ userId }) => userId);
-  const withNames = (holder: Holder): Holder =>
+  const withNames = <H extends Holder>(holder: H): H =>
     holder.payerId === null
       ? holder
       : {
@@ -66,37 +69,50 @@ export async function occupancyOf(
           knownAs:
             byUser.get(holder.payerId)?.flatMap(({ knownAs = [] }) => knownAs) ?? [],
         };
-  const factsFor = (payer: PlanDoc["payer"]): UnitFacts[] =>
-    [...units, ...retiredUnits]
-      .map(
-        ({
-          id,
-          name,
-          share: part,
-          shares = unchanged(part),
-          inUse = unchanged(true),
-        }) => {
-          const { share = null, area = null } = byId.get(id) ?? {};
-          const set = listEntered(byId.get(id))?.map(withNames);
-          const own = byUnit.get(id) ?? [];
-          const paying = set ?? holdersOf(own, payer, timeZone);
-          const others = set ? [] : jointWith(paying, own, payer, timeZone);
-          const identify = (one: Holder) => withAccounts(one, id, [...paying, ...others]);
-          const [holders, joint] = [paying.map(identify), others.map(identify)];
-          const history = {
-            inUse: withDays(inUse),
-            part: withDays(shares),
-            share: withDays(listMeasures(byId.get(id), "share")),
-            area: withDays(listMeasures(byId.get(id), "area")),
-          };
-          return {
-            ...{ unitId: id, name, share, part, area, holders, joint, history },
-            ...(payer === "tenant" && { owners: holdersOf(own, "owner", timeZone) }),
-            isRetired: retired.has(id),
-          };
-        },
-      )
-      .toSorted((a, b) => byName.compare(a.name, b.name));
-  const facts: Partial<Record<PlanDoc["payer"], UnitFacts[]>> = {};
-  return { unitsFor: (payer) => (facts[payer] ??= factsFor(payer)) };
+  const planned = new Set(
+    known.some(({ holders }) => holders)
+      ? await plans(db).distinct("payer", { buildingId })
+      : [],
+  );
+  const all = [...units, ...retiredUnits]
+    .toSorted((a, b) => byName.compare(a.name, b.name))
+    .map(({ id, inUse = unchanged(true), ...unit }) => {
+      const records: UnitRecords = {
+        people: byUnit.get(id) ?? [],
+        entered: listEntered(byId.get(id))?.map(withNames),
+        removedAt: retired.has(id) ? inUse.changes.at(-1)?.at : undefined,
+        timeZone,
+        planned,
+        identify: (holder, others) => withAccounts(holder, id, others),
+      };
+      return { id, inUse, ...unit, records };
+    });
+  const inDoubt = all.flatMap(({ id, records }) => (needsPastDebts(records) ? id : []));
+  const soleUnits = payers.flatMap(({ _id, unitIds: [unitId = "", other] }) =>
+    !other && byUnit.get(unitId)?.some(({ predecessors }) => predecessors)
+      ? [[_id, unitId] as const]
+      : [],
+  );
+  const debts = await loadPastDebts(db, buildingId, inDoubt, new Map(soleUnits));
+  const facts: Record<PlanDoc["payer"], UnitFacts[]> = { owner: [], tenant: [] };
+  for (const { id, name, share: part, shares = unchanged(part), inUse, ...more } of all) {
+    const { share = null, area = null } = byId.get(id) ?? {};
+    const { owner, tenant } = findPayers(more.records, debts.get(id) ?? []);
+    const last = inUse.changes.at(-1);
+    const unit = {
+      ...{ unitId: id, name, share, part, area, isRetired: retired.has(id) },
+      firstDay: inUse.changes[0]?.from ?? null,
+      lastDay: last?.from && !last.value ? dayBefore(last.from) : null,
+      undoneRemovals: more.undoneRemovals ?? [],
+      history: {
+        inUse: withDays(inUse),
+        part: withDays(shares),
+        share: withDays(listMeasures(byId.get(id), "share")),
+        area: withDays(listMeasures(byId.get(id), "area")),
+      },
+    };
+    facts.owner.push({ ...unit, ...owner });
+    facts.tenant.push({ ...unit, ...tenant });
+  }
+  return { unitsFor: (payer) => facts[payer] };
 }

@@ -1,4 +1,5 @@
 /** Charges and corrections as clients see them. Pure. */
+import type { InvoiceDoc } from "../invoices/model.ts";
 import type { Correction } from "./corrections.ts";
 import type { Charge } from "./plan.ts";
 import type { Billing } from "./run.ts";
@@ -11,8 +12,9 @@ export const viewCharge =
   };
 
 export const viewCorrection =
-  (names: Billing["names"]) =>
-  ({ invoice, unitName, recharges, run }: Correction) => {
+  (names: Billing["names"], listByHand: (correction: Correction) => InvoiceDoc[]) =>
+  (correction: Correction) => {
+    const { invoice, unitName, recharges, run } = correction;
     const { _id: invoiceId, number, unitId, payerId, buyer, period, total } = invoice;
     return {
       runId: run._id,
@@ -21,5 +23,12 @@ export const viewCorrection =
       charged: { unitId, unitName, payerId, name: buyer.name, ...period, amount: total },
       credited: invoice.credited ?? 0,
       recharges: recharges.map(viewCharge(names)),
+      byHand: listByHand(correction).map((one) => ({
+        id: one._id,
+        number: one.number ?? "",
+        name: one.buyer.name,
+        text: one.lines[0]?.text ?? "",
+        amount: one.total - one.credited,
+      })),
     };
   };

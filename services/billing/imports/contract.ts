@@ -1,6 +1,4 @@
 /** The imports of charges, opening balances and units' own amounts in billing's contract. */
-
-/** The imports of charges, opening balances and units' own amounts in billing's contract. */
 import Type, { type TProperties } from "typebox";
 import { action } from "#shared/contract";
 import { closed, described, Id, line, nullable, oneOf } from "#shared/fields";
@@ -16,7 +14,12 @@ import { MAX_AMOUNT } from "../basics/money.ts";
 import { Amount, Day } from "../basics/schemas.ts";
 import { Period } from "../house-fees/schemas.ts";
 import { TaxRate, taxCategory } from "../invoices/schemas.ts";
-import { MAX_CHARGE_TEXT, MAX_FILE_BYTES, MAX_SHEET_ROWS } from "./schemas.ts";
+import {
+  MAX_CHARGE_TEXT,
+  MAX_FILE_BYTES,
+  MAX_SHEET_ROWS,
+  MAX_SIGN_WORD,
+} from "./schemas.ts";
 
 const options = {
   dryRun: Type.Optional(
@@ -24,6 +27,17 @@ const options = {
   ),
   ...tableOptions,
 };
+const signWord = (side: string) =>
+  Type.Optional(
+    described(
+      line(MAX_SIGN_WORD),
+      `What the column \`direction\` says for ${side}. If only the other word is sent, a blank does. Default: as in the last import with these headings.`,
+    ),
+  );
+const signOptions = { debtWord: signWord("a debt"), creditWord: signWord("credit") };
+const warnings = Type.Optional(
+  described(RejectedSchema, "Columns that may say which amounts are credit."),
+);
 const balanceOptions = {
   day: described(Day, "The balances are those at the beginning of this day."),
   payer: Type.Optional(
@@ -39,6 +53,7 @@ const balanceOptions = {
     ),
   ),
   ...options,
+  ...signOptions,
 };
 const amountOptions = {
   period: described(Period, "The first period of the amounts."),
@@ -94,6 +109,7 @@ export const sheetActions = {
         }),
         { description: "By payer. An amount below 0 is credit." },
       ),
+      warnings,
       ...report,
     }),
     rest: {
@@ -153,6 +169,7 @@ const chargeOptions = {
   taxRate: Type.Optional(TaxRate),
   taxCategory: Type.Optional(taxCategory),
   ...tableOptions,
+  ...signOptions,
 };
 
 const RowSchema = Type.Object(
@@ -205,6 +222,7 @@ export const chargeActions = {
         { description: `The first ${TABLE_LIMITS.maxTold} that are added.` },
       ),
       rejected: RejectedSchema,
+      warnings,
       ...tableResult,
     }),
     rest: {

@@ -29,11 +29,11 @@ export async function saveLayout(
   layout: Layout | undefined,
 ): Promise<void> {
   if (!layout?.headings) return;
-  const { headings, columns } = layout;
+  const { headings, columns, signWords } = layout;
   const checksum = createHash("sha256").update(headings).digest("hex");
   await layouts(tx).replaceOne(
     { _id: `${buildingId}/${kind}/${checksum}` },
-    { headings, ...(columns && { columns }) },
+    { headings, ...(columns && { columns }), ...(signWords && { signWords }) },
     { upsert: true },
   );
 }

@@ -10,6 +10,8 @@ import {
   DIRECTION_COLUMN,
   parseSign,
   UNKNOWN_SIDE,
+  warnOfSigns,
+  withSignWords,
 } from "./signs.ts";
 import {
   createUnitFinder,
@@ -101,13 +103,13 @@ export interface AmountRow {
 /** @param toAmount answers null for a blank, and undefined if the direction does not fit */
 function findUnits(
   opened: Opened<Cells>,
-  { units }: House,
+  { units, day = "" }: House,
   toAmount: (values: Cells["values"]) => number | null | undefined,
 ): Sheet<AmountRow> {
   const { lines: _, ...sheet } = opened;
   const findUnit = createUnitFinder(units);
   const rows = sheet.rows.flatMap(({ line, values, faults }) => {
-    const [unit, amount] = [findUnit(values.unit), toAmount(values)];
+    const [unit, amount] = [findUnit(values.unit, day), toAmount(values)];
     if (!unit && amount === null && !faults) {
       sheet.leftOut.push(
         toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has no amount")),
@@ -150,12 +152,13 @@ export async function readBalances(
   house: House,
   positive: "debt" | "credit",
 ): Promise<Sheet<AmountRow>> {
-  const sheet = await openSheet(sent, house, {
+  const opened = await openSheet(sent, house, {
     columns: BALANCES,
     required: ["unit"],
     money: { names: ["amount", "debt", "credit"] },
     maxRows: MAX_SHEET_ROWS,
   });
+  const sheet = withSignWords(opened, sent, house);
   const read = sheet.table?.columns.map(({ readAs }) => readAs) ?? ["amount"];
   if (!["amount", "debt", "credit"].some((name) => read.includes(name)))
     refuseAmounts(sheet.table, finding("COLUMN_MISSING", "is missing"));
@@ -173,7 +176,8 @@ export async function readBalances(
     const side = hasBothSides ? 0 : parseSide(direction, debt === undefined ? -1 : 1);
     return Math.abs(net) * side || net;
   }
-  return findUnits(sheet, house, (values) => {
+  const warnings = warnOfSigns(sheet);
+  return findUnits({ ...sheet, warnings }, house, (values) => {
     const { amount, direction } = values;
     if (amount === undefined) return sumSides(values);
     if (amount === 0 || !hasDirection) return sign * amount;

@@ -10,7 +10,14 @@ import { MAX_AMOUNT } from "../basics/money.ts";
 import { isPlausibleDay, plausibleYears } from "../basics/plausible-days.ts";
 import { type Holder, within } from "../house-fees/holders.ts";
 import { MAX_CHARGE_TEXT, MAX_CHARGES } from "./schemas.ts";
-import { applySign, checkSigns, DIRECTION_COLUMN, UNKNOWN_SIDE } from "./signs.ts";
+import {
+  applySign,
+  checkSigns,
+  DIRECTION_COLUMN,
+  UNKNOWN_SIDE,
+  warnOfSigns,
+  withSignWords,
+} from "./signs.ts";
 import {
   createUnitFinder,
   type House,
@@ -66,15 +73,16 @@ export async function readCharges(
   sent: Sent<typeof CHARGES>,
   house: House,
 ): Promise<Sheet<ChargeRow>> {
-  const opened = await openSheet(sent, house, {
+  const written = await openSheet(sent, house, {
     columns: CHARGES,
     required: REQUIRED,
     money: { names: ["amount"] },
     maxRows: MAX_CHARGES,
   });
+  const opened = withSignWords(written, sent, house);
   const { rows, lines: _, ...sheet } = opened;
   const findUnit = createUnitFinder(house.units);
-  const read: Sheet<ChargeRow> = { ...sheet, rows: [] };
+  const read: Sheet<ChargeRow> = { ...sheet, rows: [], warnings: warnOfSigns(opened) };
   for (const row of rows) {
     const { line, values } = row;
     if (values.amount === 0) {
@@ -83,7 +91,7 @@ export async function readCharges(
       );
       continue;
     }
-    const unit = findUnit(values.unit);
+    const unit = findUnit(values.unit, values.due ?? "");
     const faults = faultsOf(row, unit, house.now);
     const amount = applySign(values.amount ?? 0, values.direction);
     if (amount === undefined)

@@ -4,7 +4,7 @@ import type { Sheet } from "./unit-sheet.ts";
 
 /** The part of an answer that says how the file was read. @throws AmountsInvalidError for any fault, unless it is a dry run */
 export function reportOrRefuse(
-  { faults, leftOut, table }: Sheet<unknown>,
+  { faults, leftOut, table, warnings }: Sheet<unknown>,
   dryRun: boolean,
 ) {
   const rejected = faults.slice(0, TABLE_LIMITS.maxTold);
@@ -12,6 +12,7 @@ export function reportOrRefuse(
   return {
     dryRun,
     rejected,
+    ...(warnings && { warnings }),
     ...(table && { table }),
     leftOut: leftOut.slice(0, TABLE_LIMITS.maxTold),
     leftOutCount: leftOut.length,

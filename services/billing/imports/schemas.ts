@@ -7,3 +7,6 @@ export const MAX_FILE_BYTES = 2_000_000;
 
 /** Characters. With the unit's name, it must fit the line of an invoice. */
 export const MAX_CHARGE_TEXT = 200;
+
+/** Characters of what a column says for a debt or for credit. */
+export const MAX_SIGN_WORD = 200;

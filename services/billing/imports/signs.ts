@@ -1,9 +1,13 @@
 /** A column may say whether an amount is a debt or credit. It is honoured if it is read, and asked about if not. Pure. */
 import { excerpt, InvalidInputError } from "#backbone/basics";
+import { isNothing } from "#shared/tables/cells";
 import type { ColumnDef } from "#shared/tables/columns";
 import { finding } from "#shared/tables/findings";
 import { indexOfLetter } from "#shared/tables/grid";
-import type { Opened } from "./unit-sheet.ts";
+import type { SignWords } from "#shared/tables/layout";
+import { nameKey } from "#shared/text/name-key";
+import { MAX_SIGN_WORD } from "./schemas.ts";
+import type { House, Opened, Sheet } from "./unit-sheet.ts";
 
 const DEBT =
   /^(?:\+|s|d|dr|soll|debit|debt|charge|arrears|rückstand|forderung|nachzahlung|belastung|борг|дебет)$/i;
@@ -20,6 +24,43 @@ export const DIRECTION_COLUMN = {
   keepsDash: true,
 } as const satisfies ColumnDef;
 export const UNKNOWN_SIDE = finding("BALANCE_SIDE_INVALID", "must be debt or credit");
+
+/** Puts a word that `parseSign` knows in place of the sender's. If they have named one side, a blank is the other. */
+function translateSign(
+  text: string | undefined,
+  { debtWord, creditWord }: SignWords,
+): string | undefined {
+  const says = (word = ""): boolean =>
+    text === undefined
+      ? word === "" || isNothing({ text: word })
+      : nameKey(word) === nameKey(text);
+  if (says(debtWord)) return "debt";
+  return says(creditWord) ? "credit" : text;
+}
+
+/** Reads the column `direction` by the words that were sent now or earlier, and has the layout remember them. */
+export function withSignWords<R extends { values: object }>(
+  opened: Opened<R>,
+  { debtWord, creditWord }: SignWords,
+  { layouts = [] }: House,
+): Opened<R> {
+  const { rows, table, layout } = opened;
+  const signWords =
+    (debtWord ?? creditWord)
+      ? { ...(debtWord && { debtWord }), ...(creditWord && { creditWord }) }
+      : layouts.find(({ headings }) => headings === layout?.headings)?.signWords;
+  const hasColumn = table?.columns.some(({ readAs }) => readAs === "direction");
+  if (!signWords || !layout || !hasColumn) return opened;
+  const translate = ({ direction, ...others }: Unsigned["values"]) => ({
+    ...others,
+    direction: translateSign(direction, signWords),
+  });
+  return {
+    ...opened,
+    rows: rows.map((row) => ({ ...row, values: translate(row.values) })),
+    layout: { ...layout, signWords },
+  };
+}
 
 /** Beside a blank, the amount keeps its own sign. @returns undefined if the direction is unknown or contradicts a minus */
 export function applySign(
@@ -62,4 +103,45 @@ export function checkSigns(
       table,
     });
   }
+}
+
+interface Unsigned {
+  line: number;
+  values: { amount?: number; debt?: number; direction?: string };
+}
+
+/**
+ * No list has all words for credit. So if no amount has a minus, any column with two values may say which are credit,
+ * unless the sender has decided about it.
+ */
+export function warnOfSigns({
+  table,
+  lines,
+  rows,
+}: Opened<Unsigned>): Sheet<unknown>["faults"] {
+  const getAmount = ({ values }: Unsigned): number => values.amount ?? values.debt ?? 0;
+  const counted = rows.filter(getAmount);
+  const isRead = (name: string) => table?.columns.some(({ readAs }) => readAs === name);
+  if (!table || isRead("credit") || counted.some((row) => getAmount(row) < 0)) return [];
+  const isUnderstood = counted.every(({ values }) => parseSign(values.direction));
+  const cellsByLine = new Map(lines.map(({ line, cells }) => [line, cells]));
+  return table.columns.flatMap(({ column, heading, readAs, code }) => {
+    const isOpen = isRead("direction")
+      ? readAs === "direction" && !isUnderstood
+      : readAs === null && code !== "COLUMN_IGNORED";
+    const at = indexOfLetter(column);
+    const texts = counted.map(({ line }) => cellsByLine.get(line)?.[at]?.text ?? "");
+    const distinct = Map.groupBy(isOpen ? texts : [], nameKey);
+    const words = [...distinct.values()].map(([text = ""]) => text);
+    if (words.length !== 2 || words.some(({ length }) => length > MAX_SIGN_WORD))
+      return [];
+    return {
+      path: `line ${table.headerLine}, column ${column}`,
+      ...finding(
+        "SIGNS_POSSIBLE",
+        `has only ${words.map((word) => (word ? `"${word}"` : "blanks")).join(" and ")}, and no amount has a minus. If that tells debts from credit, send columns=direction:${column} with debtWord and creditWord; if not, columns=ignore:${column}`,
+        { column, heading, words },
+      ),
+    };
+  });
 }

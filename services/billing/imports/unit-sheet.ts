@@ -5,7 +5,7 @@ import type { ColumnDef, Columns } from "#shared/tables/columns";
 import { countryOfZone } from "#shared/tables/conventions";
 import { type Finding, finding } from "#shared/tables/findings";
 import type { Line } from "#shared/tables/grid";
-import type { Layout } from "#shared/tables/layout";
+import type { Layout, SignWords } from "#shared/tables/layout";
 import type { MoneyRule } from "#shared/tables/money-columns";
 import {
   hasSecondValue,
@@ -16,7 +16,7 @@ import {
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { unitKey } from "#shared/text/name-key";
 import { TooMuchWorkError } from "#shared/workers/errors";
-import type { UnitFacts } from "../house-fees/unit-history.ts";
+import { existsOn, type UnitFacts } from "../house-fees/unit-history.ts";
 
 export const UNIT_COLUMN = {
   type: "text",
@@ -30,19 +30,24 @@ export const UNKNOWN_UNIT = finding(
   "does not name one unit of this building",
 );
 
-export interface Sent<C extends Columns> extends TableOptions {
+export interface Sent<C extends Columns> extends TableOptions, SignWords {
   rows?: readonly Row<C>["values"][] | undefined;
   csv?: string | undefined;
   /** In base64. */
   file?: string | undefined;
 }
 
-export type Unit = Pick<UnitFacts, "unitId" | "name" | "holders" | "joint">;
+export type Unit = Pick<
+  UnitFacts,
+  "unitId" | "name" | "holders" | "joint" | "isRetired" | "firstDay" | "lastDay"
+>;
 export interface House {
   units: readonly Unit[];
   currency: string;
   timeZone: string;
   now: Date;
+  /** The day of the rows, if they have none of their own. */
+  day?: string;
   layouts?: readonly Layout[];
 }
 
@@ -50,6 +55,7 @@ export interface Sheet<R> {
   rows: R[];
   faults: FieldError[];
   leftOut: LeftOut[];
+  warnings?: FieldError[];
   table?: TableReport;
   layout?: Layout;
 }
@@ -105,15 +111,21 @@ export async function openSheet<C extends Columns>(
   });
 }
 
-/** Older units may share a key; then the exact spelling decides. */
+/** Older units may share a key; then the exact spelling decides. A removed unit's name is its successor's from the day on which that begins. */
 export function createUnitFinder(
   units: readonly Unit[],
-): (written?: string) => Unit | undefined {
+): (written: string | undefined, day: string) => Unit | undefined {
   const byKey = Map.groupBy(units, ({ name }) => unitKey(name));
-  return (written = "") => {
-    const alike = byKey.get(unitKey(written)) ?? [];
-    const [unit, twin] =
-      alike.length > 1 ? alike.filter(({ name }) => name === written) : alike;
+  return (written = "", day) => {
+    const signs: ((unit: Unit) => boolean)[] = [
+      ({ firstDay, lastDay }) => (firstDay ?? day) <= day && day <= (lastDay ?? day),
+      ({ lastDay }) => !lastDay,
+      ({ name }) => name === written,
+    ];
+    const [unit, twin] = signs.reduce(
+      (left, fits) => (left.some(fits) ? left.filter(fits) : left),
+      (byKey.get(unitKey(written)) ?? []).filter((one) => existsOn(one, day)),
+    );
     return twin ? undefined : unit;
   };
 }

@@ -78,6 +78,8 @@ export interface InvoiceDoc extends ResourceDoc {
   recordId?: string;
   /** Of a corrected fee: what was credited of the invoice that it replaces, and is left out of its total. */
   rebate?: number;
+  /** Of a fee that a correction has replaced: what its credit notes had granted, which its payer keeps. */
+  granted?: number;
   /** The sum of its allocations. It differs from `paid` only after a node of an earlier release has changed that. */
   allocated?: number;
   /** What the payer owed before this invoice was issued, in minor units; below 0 for credit. */

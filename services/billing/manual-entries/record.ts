@@ -112,7 +112,8 @@ export async function reverseManual(
 ): Promise<ItemDoc> {
   const { _id, accountId, transferId, currency, day } = stored;
   if (!stored.isManual) throw new NotManualError();
-  if (netOf(stored) === 0 && !stored.recovered) throw new ReceiptReversedError();
+  if (netOf(stored) === 0 && !stored.recovered && !stored.suspended)
+    throw new ReceiptReversedError();
   if (transferId) await Desk.release(tx, transferId);
   const book = new Book(tx.now);
   await loadItems(tx, book, { _id });
@@ -120,7 +121,7 @@ export async function reverseManual(
   await loadAllocations(tx, book, [_id]);
   const amount = book.cancel(_id);
   // A write-off that is reversed does not grow back.
-  const { recovered: _, ...cancelled } = book.items.get(_id);
+  const { recovered: _, suspended: __, ...cancelled } = book.items.get(_id);
   const item = book.items.put({ ...cancelled, note });
   await closeBook(tx, book);
   await reverseReceipts(tx, [_id], { note });

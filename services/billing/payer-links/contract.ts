@@ -22,7 +22,7 @@ export const LinkSchema = Type.Object({
 });
 
 export const SplitSchema = Type.Object({
-  accountId: described(Id, "The account that none of the flat's payers has."),
+  accountId: described(Id, "The account on which none of the flat's payers is charged."),
   accountName: Type.String(),
   unitId: Id,
   unitName: Type.String(),

@@ -1,9 +1,9 @@
-/** Up to release 1.2.0, correcting a name or a joint owner's address opened a second account. This finds the first ones. */
+/** Up to release 1.2.0, correcting a name or a joint owner's address opened a second account. Up to 1.3.0, so could two simultaneous requests. */
 import type { Db } from "mongodb";
 import type { Static } from "typebox";
 import { nameKey } from "#shared/text/name-key";
 import { within } from "../house-fees/holders.ts";
-import { listNames } from "../house-fees/identity.ts";
+import { hasNoLogin, listNames } from "../house-fees/identity.ts";
 import { plans, runs } from "../house-fees/repository.ts";
 import type { Occupancy } from "../house-fees/units.ts";
 import { invoices } from "../invoices/repository.ts";
@@ -25,7 +25,7 @@ async function findFirstDebt(db: Db, accountId: string, unitId: string) {
 }
 
 /**
- * An account is in doubt if none of a flat's payers has it, although somebody else now pays for its first day.
+ * An account is in doubt if none of a flat's payers is charged on it, although somebody else now pays for its first day.
  * @param named the building's accounts that were opened by name
  */
 export async function findSplitAccounts(
@@ -35,7 +35,9 @@ export async function findSplitAccounts(
 ): Promise<Static<typeof SplitSchema>[]> {
   const inUse = new Set(
     [...unitsFor("owner"), ...unitsFor("tenant")].flatMap(({ holders }) =>
-      holders.flatMap(({ accountIds = [] }) => accountIds),
+      holders.flatMap(
+        (one) => one.accountIds?.slice(0, hasNoLogin(one) ? 1 : undefined) ?? [],
+      ),
     ),
   );
   const found: Static<typeof SplitSchema>[] = [];

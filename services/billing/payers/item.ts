@@ -23,6 +23,8 @@ export interface ItemDoc extends Stored<Static<typeof ItemSchema>> {
   offsets?: string;
   /** The part of a write-off's `takenBack` for which money has turned up. */
   recovered?: number;
+  /** The parts of a write-off's `takenBack` that wait for the replacements of corrected fees, by `toFeeKey`. */
+  suspended?: Record<string, number>;
   /** Of a debt: the number of planned reminders, and when the last reminder was sent. */
   reminders?: number;
   remindedAt?: Date;

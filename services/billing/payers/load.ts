@@ -85,6 +85,11 @@ async function write<D extends { _id: string }>(
 
 /** Saves all but the invoices, and takes the turn of every account whose money has changed. */
 export async function saveBook(tx: Writer, book: Book): Promise<void> {
+  // No index can keep a payer without a login to one account, because a record, a name or an address may find it.
+  const opened = book.accounts.changed.find(
+    ({ _id, ledgers, createdAt }) => createdAt === book.now && ledgers.includes(_id),
+  );
+  if (opened) await tx.lock?.(`payer accounts of ${opened.buildingId}`);
   const turn = newId();
   const touched = [...book.items.changed, ...book.invoices.changed].flatMap(
     ({ accountId }) => accountId ?? [],

@@ -15,7 +15,8 @@ export const items = declareCollection<ItemDoc>(ITEMS);
 export const allocations = declareCollection<AllocationDoc>("allocations");
 
 /** As much of a transaction as a migration has. */
-export type Writer = Pick<Tx<"billing">, "collection" | "now">;
+export type Writer = Pick<Tx<"billing">, "collection" | "now"> &
+  Partial<Pick<Tx<"billing">, "lock">>;
 
 /** Matches invoices with something left to pay. */
 export const OWED = {

@@ -4,7 +4,7 @@ import type { Tx } from "#backbone";
 import { sumByDay } from "../bank-files/chain.ts";
 import { sumOf } from "../bank-files/credit.ts";
 import { dayIn } from "../basics/days.ts";
-import { findOwedSince } from "../invoices/model.ts";
+import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { postEntries, postings } from "../ledger/postings.ts";
 import type { Book, Debt } from "./book.ts";
 import { WriteOffAboveDebtError } from "./errors.ts";
@@ -16,6 +16,7 @@ import {
   newItem,
 } from "./item.ts";
 import { loadAccounts, loadAllocations, loadItems } from "./load.ts";
+import { allocations, items } from "./repository.ts";
 import { postingsOf } from "./standing.ts";
 
 /** The least that the payer has owed at the end of any day since `day`; below 0 for credit. The book has the account, its debts and its credit. */
@@ -145,4 +146,23 @@ export async function trimWriteOffs(tx: Tx<"billing">, book: Book): Promise<void
     return { ...entry, cause: `${entry.cause}/${item.version}` };
   });
   await postEntries(tx, entries);
+}
+
+/** The same for all invoices of one unit in one run. */
+export const toFeeKey = ({ runId, unitId }: Partial<InvoiceDoc> = {}): string =>
+  `${runId}/${unitId}`;
+
+/** Call it before a correction credits a fee, so that what was written off covers the payer's replacements. */
+export async function suspendWriteOffs(
+  tx: Tx<"billing">,
+  fee: InvoiceDoc,
+): Promise<void> {
+  if (!fee.writtenOff) return;
+  for (const { itemId, amount } of await allocations(tx)
+    .find({ "target.id": fee._id })
+    .toArray())
+    await items(tx).updateOne(
+      { _id: itemId, kind: "write_off" },
+      { $inc: { [`suspended.${toFeeKey(fee)}`]: amount } },
+    );
 }

@@ -1,6 +1,6 @@
 /**
  * A write-off never exceeds what the payer has owed on any day since. So it shrinks when money turns up, and grows back
- * when that money is withdrawn.
+ * when that money is withdrawn. It also follows a corrected fee to its replacements.
  */
 import type { Tx } from "#backbone";
 import { publishCorrection } from "../basics/audit.ts";
@@ -11,7 +11,12 @@ import { closeBook } from "../payers/close.ts";
 import { entryOfManual, netOf } from "../payers/item.ts";
 import { loadAccounts, loadAllocations, loadCredits, loadDebts } from "../payers/load.ts";
 import { items } from "../payers/repository.ts";
-import { coverDebts, findLowestDebt, loadDebtsOn } from "../payers/write-off.ts";
+import {
+  coverDebts,
+  findLowestDebt,
+  loadDebtsOn,
+  toFeeKey,
+} from "../payers/write-off.ts";
 
 export async function reviseWriteOffs(
   tx: Tx<"billing">,
@@ -22,18 +27,24 @@ export async function reviseWriteOffs(
     .toArray();
   // The newest gives way first, and the oldest grows back first.
   for (const { _id } of all) await revise(tx, _id, "shrink");
-  for (const { _id, recovered } of all.toReversed())
+  for (const { _id, recovered, suspended = {} } of all.toReversed()) {
+    for (const [fee, amount] of Object.entries(suspended))
+      if (amount > 0) await revise(tx, _id, "grow", fee);
     if (recovered) await revise(tx, _id, "grow");
+  }
 }
 
+/** @param fee it grows by what is suspended for this fee, and not by what was recovered */
 async function revise(
   tx: Tx<"billing">,
   _id: string,
   way: "shrink" | "grow",
+  fee?: string,
 ): Promise<void> {
   const item = await items(tx).findOne({ _id });
   if (!item) return;
-  const { accountId, buildingId, currency, day, recovered = 0 } = item;
+  const { accountId, buildingId, currency, day, recovered = 0, suspended } = item;
+  const waiting = fee ? (suspended?.[fee] ?? 0) : recovered;
   const book = new Book(tx.now);
   book.items.load([item]);
   await loadAccounts(tx, book, [accountId]);
@@ -41,14 +52,16 @@ async function revise(
   await loadCredits(tx, book, [accountId]);
   const lowest = await findLowestDebt(tx, book, item);
   let amount =
-    way === "shrink" ? Math.min(-lowest, netOf(item)) : Math.min(lowest, recovered);
+    way === "shrink" ? Math.min(-lowest, netOf(item)) : Math.min(lowest, waiting);
   if (amount <= 0) return;
   if (way === "shrink") {
     await loadAllocations(tx, book, [_id]);
     book.cancel(_id, amount);
   } else {
     const { house } = await findSettings(tx, buildingId);
-    const debts = await loadDebtsOn(tx, book, item, house.timeZone);
+    const debts = (await loadDebtsOn(tx, book, item, house.timeZone)).filter(
+      ({ target }) => !fee || toFeeKey(book.invoices.find(target.id)) === fee,
+    );
     amount = Math.min(
       amount,
       debts.reduce((sum, { open }) => sum + open, 0),
@@ -59,7 +72,9 @@ async function revise(
   }
   const after = book.items.put({
     ...book.items.get(_id),
-    recovered: recovered + (way === "shrink" ? amount : -amount),
+    ...(fee
+      ? { suspended: { ...suspended, [fee]: waiting - amount } }
+      : { recovered: recovered + (way === "shrink" ? amount : -amount) }),
   });
   await closeBook(tx, book);
   const step = way === "shrink" ? "reversed" : "booked";

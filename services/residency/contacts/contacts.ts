@@ -45,12 +45,37 @@ export interface ContactDoc extends ContactFields {
   formerLogin?: FormerLogin;
   /** Its names before a correction. Invoices and payer accounts of earlier releases know it by name only. */
   formerNames?: string[];
+  /** What billing knows the person by, once somebody has been typed over. Default: `id`. */
+  recordId?: string;
+  predecessors?: Predecessor[];
+  /** It has come back with its unit, so whoever enters the person again before changing it means this entry. */
+  isRestored?: true;
   /** Its first `createdAt`, which a new address resets. */
   listedAt?: Date;
   /** Only in the collection of removed contacts: when its unit or building was retired. */
   removedAt?: Date;
   createdAt: Date;
 }
+
+/** Whom an entry named before it got another name and a later first day. Billing knows whether that was a sale. */
+export interface Predecessor
+  extends Pick<ContactDoc, "recordId" | "formerNames" | "formerLogin" | "relation">,
+    Stay {
+  name: string;
+  replacedAt: Date;
+  replacedFrom: string;
+}
+
+export const getRecordId = ({
+  id,
+  recordId = id,
+}: Partial<ContactDoc> = {}): string | undefined => recordId;
+
+/** Those of everybody whom the entry has named. */
+export const listRecordIds = (entry: ContactDoc): string[] =>
+  [entry, ...(entry.predecessors ?? [])].flatMap(
+    ({ recordId = entry.id }) => recordId ?? [],
+  );
 
 export interface FormerLogin {
   deletedAt: Date;

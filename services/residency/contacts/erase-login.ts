@@ -5,7 +5,7 @@ import { blankAnswersWith } from "#backbone/support";
 import { placesOf } from "../buildings/places.ts";
 import { publishUnverified } from "../events.ts";
 import { ACCOUNT_DELETED, type ResidencyDoc, step } from "../model.ts";
-import { contacts, residencies, saveResidency } from "../repository.ts";
+import { contacts, removals, residencies, saveResidency } from "../repository.ts";
 import { type Account, findEntry } from "../residencies/occupants.ts";
 import { type ContactDoc, idOfKey } from "./contacts.ts";
 import { continueResidency, hasContract, keepEntry } from "./records.ts";
@@ -68,6 +68,10 @@ export async function eraseLogin(
     if (residency.live !== undefined) await endResidency(tx, residency);
   }
   await contacts(tx).deleteMany({ userId });
+  await removals(tx).updateMany(
+    { "residents.userId": userId },
+    { $pull: { residents: { userId }, contacts: { userId } } },
+  );
   await blankAnswersWith(tx, userId, [...new Set(erased.flatMap(({ id }) => id ?? []))]);
   await tx.unschedule({ kind: KIND, key: userId });
 }
@@ -76,6 +80,10 @@ export async function eraseLogin(
 export async function eraseAddress(tx: ResidencyTx, email: string): Promise<void> {
   const found = await contacts(tx).find({ email }).toArray();
   await contacts(tx).deleteMany({ email });
+  await removals(tx).updateMany(
+    { "contacts.email": email },
+    { $pull: { contacts: { email } } },
+  );
   for (const entry of found) {
     const record = keepEntry(entry, tx.now);
     if (record) await saveRecord(tx, record);

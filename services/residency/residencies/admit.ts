@@ -26,19 +26,25 @@ export interface Admission {
   stay: Stay;
 }
 
-/**
- * Writes to the unit, so that retiring it at the same moment causes a conflict. @throws UnitRetiredError,
- * BuildingRetiredError
- */
-export async function openBuilding(
+/** Writes to the unit, so that retiring it at the same moment causes a conflict. @throws UnitRetiredError */
+export async function lockOpenUnit(
   tx: Tx<"residency">,
   unitId: string,
-): Promise<BuildingDoc> {
+): Promise<UnitDoc> {
   const unit = await units(tx).findOneAndUpdate(
     { _id: unitId },
     { $inc: { entries: 1 } },
   );
   if (!unit || unit.retiredAt) throw new UnitRetiredError();
+  return unit;
+}
+
+/** @throws UnitRetiredError, BuildingRetiredError */
+export async function openBuilding(
+  tx: Tx<"residency">,
+  unitId: string,
+): Promise<BuildingDoc> {
+  const unit = await lockOpenUnit(tx, unitId);
   const building = await buildings(tx).findOne({ _id: unit.buildingId });
   if (!building || building.retiredAt) throw new BuildingRetiredError();
   return building;

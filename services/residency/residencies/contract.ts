@@ -4,7 +4,7 @@ import { DEFAULT_LIMIT, pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { described, Id, line, nullable, oneOf, Time } from "#shared/fields";
 import { UnitFiguresSchema } from "#shared/unit-figures";
-import { FirstDay, LastDay, RelationSchema } from "../schemas.ts";
+import { FirstDay, LastDay, RelationSchema, UnitLastDay } from "../schemas.ts";
 
 const PersonSchema = Type.Object({
   status: described(
@@ -35,6 +35,7 @@ export const HouseholdSchema = Type.Object({
   floor: nullable(Type.Integer()),
   staircase: nullable(Type.String()),
   firstDay: nullable(Type.String({ format: "date" })),
+  lastDay: UnitLastDay,
   share: nullable(Type.Integer()),
   people: Type.Array(PersonSchema),
   billing: Type.Optional(UnitFiguresSchema),

@@ -1,7 +1,7 @@
 /** Joins residencies and the contact list, so that a person occurs once and in the same place, with or without a login. Pure. */
 import type { ResultOf } from "#shared/contract";
 import { nameKey } from "#shared/text/name-key";
-import type { ContactDoc } from "../contacts/contacts.ts";
+import { type ContactDoc, getRecordId, listRecordIds } from "../contacts/contacts.ts";
 import type { ResidencyDoc, ResidencyStatus } from "../model.ts";
 
 type Occupant = ResultOf<"residency.occupancy">["people"][number];
@@ -14,13 +14,19 @@ const OVER: readonly ResidencyStatus[] = ["ended", "revoked"];
 
 /** Somebody who has joined with a code has not claimed their entry. */
 function isEntryOf(
-  { id, userId, email, name, formerNames = [], relation }: ContactDoc,
+  entry: ContactDoc,
   resident: ResidencyDoc,
   account: Account | undefined,
 ): boolean {
+  const { userId, email, name, formerNames = [], relation } = entry;
   if (userId !== null) return userId === resident.userId;
   if ((relation ?? "tenant") !== resident.relation) return false;
-  if (id !== undefined && id === resident.contactId) return true;
+  // An entry that was typed over is the next person's once the resident has left.
+  const own = listRecordIds(entry).slice(
+    0,
+    OVER.includes(resident.status) ? 1 : undefined,
+  );
+  if (own.includes(resident.contactId ?? "")) return true;
   if (!account) return false;
   return email !== null && account.email !== null
     ? email === account.email
@@ -43,12 +49,31 @@ export const findEntry = (
 const addedAt = ({ formerLogin, listedAt, createdAt }: ContactDoc): Date =>
   formerLogin?.since ?? listedAt ?? createdAt;
 
-const toFormerUser = (entry: ContactDoc | undefined): Partial<Occupant> => {
+const toFormerUser = (
+  entry: Pick<ContactDoc, "formerLogin"> | undefined,
+): Partial<Occupant> => {
   const { userId, wasListed } = entry?.formerLogin?.residency ?? {};
   return userId === undefined
     ? {}
     : { formerUserId: userId, isListed: wasListed === true };
 };
+
+function toPredecessors({
+  id,
+  predecessors = [],
+}: Partial<ContactDoc> = {}): Partial<Occupant> {
+  const all = predecessors.map(({ recordId = id, formerNames = [], ...one }) => {
+    const { name, relation, from, to, replacedAt, replacedFrom } = one;
+    const { formerUserId } = toFormerUser(one);
+    return {
+      ...(recordId && { recordId }),
+      ...(formerUserId && { formerUserId }),
+      ...{ name, knownAs: formerNames, relation: relation ?? "tenant", from, to },
+      ...{ replacedAt: replacedAt.toISOString(), replacedFrom },
+    };
+  });
+  return all.length > 0 ? { predecessors: all } : {};
+}
 
 export function toOccupant(
   one: ResidencyDoc,
@@ -56,7 +81,7 @@ export function toOccupant(
   account: Account | undefined,
 ): Occupant {
   const since = entry && addedAt(entry) < one.createdAt ? addedAt(entry) : one.createdAt;
-  const recordId = entry?.id ?? one.contactId;
+  const recordId = getRecordId(entry) ?? one.contactId;
   return {
     unitId: one.unitId,
     userId: one.userId,
@@ -67,6 +92,7 @@ export function toOccupant(
     ),
     isListed: entry !== undefined || one.method === "contact",
     ...toFormerUser(entry),
+    ...toPredecessors(entry),
     relation: one.relation,
     from: one.from ?? (entry?.userId === null ? entry.from : null) ?? null,
     to: one.to ?? (entry?.userId === null ? entry.to : null) ?? null,
@@ -90,20 +116,27 @@ export function occupantsOf(
       const account = accounts.get(one.userId);
       const entry = findEntry(byUnit.get(one.unitId) ?? [], one, account);
       if (entry) joined.add(entry);
-      if (entry?.id && entry.userId === null && entry.id !== one.contactId)
-        paired.push({ _id: one._id, contactId: entry.id });
+      const contactId = getRecordId(entry);
+      if (
+        contactId &&
+        entry?.userId === null &&
+        !listRecordIds(entry).includes(one.contactId ?? "")
+      )
+        paired.push({ _id: one._id, contactId });
       return { id: entry?.id ?? one._id, occupant: toOccupant(one, entry, account) };
     });
   const without = listed.flatMap((one) => {
     const { unitId, userId, name, relation, from = null, to = null } = one;
     if (userId !== null || joined.has(one) || !(name || one.formerLogin)) return [];
+    const recordId = getRecordId(one);
     const occupant: Occupant = {
       unitId,
       userId,
-      ...(one.id && { recordId: one.id }),
+      ...(recordId && { recordId }),
       name: name ?? null,
       ...(one.formerNames && { knownAs: one.formerNames }),
       ...toFormerUser(one),
+      ...toPredecessors(one),
       relation: relation ?? "tenant",
       from,
       to,

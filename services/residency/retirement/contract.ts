@@ -36,7 +36,7 @@ export const retirementActions = {
   }),
   retireUnit: action({
     summary:
-      "Retire a unit: all residents move out, its history remains readable, and its name can be used again",
+      "Retire a unit: all residents move out when its last day has ended, its history remains readable, and its name can be used again",
     access: "manager",
     params: {
       ...confirmed,
@@ -50,12 +50,14 @@ export const retirementActions = {
     rest: command("/units/{id}/retire"),
   }),
   restoreUnit: action({
-    summary: "Restore a retired unit, without residents",
+    summary: "Undo the retirement of a unit, or put it back into use after a break",
     access: "manager",
     params: {
       id: Id,
       firstDay: Type.Optional(
-        feeDay("The day from which it is charged again. Default: no past day."),
+        feeDay(
+          "After a break: the day from which it is charged again. Default: the retirement was a mistake, and its people come back.",
+        ),
       ),
     },
     result: UnitSchema,

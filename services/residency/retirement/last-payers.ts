@@ -1,13 +1,12 @@
-/** Retiring a unit ends its people's rights at once. They stay its payers up to its last day. */
-import { DateTime } from "luxon";
+/** The people of a retired unit have no rights. They stay its payers up to its last day. */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { ResultOf } from "#shared/contract";
-import type { History } from "#shared/dated";
-import type { ContactDoc } from "../contacts/contacts.ts";
+import { type ContactDoc, listRecordIds } from "../contacts/contacts.ts";
 import { PAYING } from "../contacts/records.ts";
-import type { ResidencyDoc } from "../model.ts";
+import type { ResidencyDoc, UseChange } from "../model.ts";
 import { removedContacts } from "../repository.ts";
+import { shiftDay } from "../units/days.ts";
 
 type Occupant = ResultOf<"residency.occupancy">["people"][number];
 
@@ -23,7 +22,7 @@ export async function keepLastPayers(
     .map(({ invitation: _, ...entry }) => ({
       ...entry,
       ...{ _id: newId(), email: null, phone: null, removedAt: tx.now },
-      ...((entry.userId || paired.has(entry.id ?? "")) && {
+      ...((entry.userId || listRecordIds(entry).some((id) => paired.has(id))) && {
         name: null,
         formerNames: [],
       }),
@@ -31,12 +30,14 @@ export async function keepLastPayers(
   if (kept.length > 0) await removedContacts(tx).insertMany(kept);
 }
 
-/** After a restore the people are entered again, so the old entries count only for the days before a real break. Pure. */
+/** After a break the people are entered again, so the old entries count only for the days before it. Pure. */
 export function extendToLastDay(
   one: Occupant,
-  { changes }: History<boolean>,
+  { changes }: { changes: readonly UseChange[] },
 ): Occupant[] {
-  const at = changes.findIndex((change) => !change.value && change.at === one.until);
+  const at = changes.findIndex(
+    ({ value, at, clearedAt = at }) => !value && clearedAt === one.until,
+  );
   const [removal, restore] = at < 0 ? [] : changes.slice(at);
   if (removal && !restore?.value) return [{ ...one, until: null }];
   if (
@@ -44,9 +45,7 @@ export function extendToLastDay(
     restore &&
     removal.from < (restore.from ?? restore.at.slice(0, 10))
   ) {
-    const lastDay = DateTime.fromISO(removal.from)
-      .minus({ days: 1 })
-      .toFormat("yyyy-MM-dd");
+    const lastDay = shiftDay(removal.from, -1);
     const { recordId: _, ...rest } = one;
     return [
       {

@@ -350,7 +350,7 @@ class People {
     const old = this.#known.get(_id);
     if (old) {
       const other = differing<ContactDoc>(old, person);
-      this.#known.set(other ? correctContact(old, other) : old);
+      this.#known.set(other ? correctContact(old, other, this.#rules) : old);
       return old;
     }
     const { newId, now } = this.#rules;

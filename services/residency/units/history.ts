@@ -6,7 +6,7 @@ import {
   unchanged,
   withChange,
 } from "#shared/dated";
-import type { UnitDoc } from "../model.ts";
+import type { UnitDoc, UseChange } from "../model.ts";
 
 const toRemoval = (at: Date | null | undefined): Change<boolean>[] =>
   at ? [{ at: at.toISOString(), from: null, value: false }] : [];
@@ -28,7 +28,25 @@ export function listUse(
   };
 }
 
-/** For a removal or its undo. @param from default: now */
+/** The removal that stands, also if it has not taken effect yet. */
+export function findRemoval(unit: UnitDoc): UseChange | undefined {
+  const last = listUse(unit).changes.at(-1);
+  return last?.value ? undefined : last;
+}
+
+/** The unit as if the removal that stands had never been entered. */
+export function undoRemoval(unit: UnitDoc, now: Date): UnitDoc {
+  const removal = findRemoval(unit);
+  if (!removal) return unit;
+  const undone = { at: removal.at, undoneAt: now.toISOString() };
+  return {
+    ...unit,
+    useChanges: listUse(unit).changes.slice(1, -1),
+    undoneRemovals: [...(unit.undoneRemovals ?? []), undone],
+  };
+}
+
+/** For a removal or a return. @param from default: now */
 export const changeUse = (
   unit: UnitDoc,
   value: boolean,

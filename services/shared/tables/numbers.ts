@@ -14,6 +14,8 @@ export interface Written {
 
 const MAX_LENGTH = 60;
 const NUMBER = /^([^\d.,]*)([.,]?\d(?:[\d.,' ]*\d)?)(\D.*)?$/s;
+/** The currency may stand inside or outside. */
+const IN_BRACKETS = /^[^\d()]*\([^\d()]*\d[^()]*\)[^\d()]*$/;
 const MINUS = /[-\u2010-\u2015\u2212]/g;
 
 const EXPONENT = /^([-+]?)(\d)(?:([.,])(\d+))?e([-+]?\d\d?)$/i;
@@ -43,9 +45,9 @@ export function writtenOf(text: string): Written | undefined {
     // 250,- is a round amount, not a negative one.
     .replace(/(?<=\d)[.,]-{1,2}/, "");
   if (EXPONENT.test(plain)) return withoutExponent(plain);
-  const inBrackets = plain.startsWith("(") && plain.endsWith(")");
+  const inBrackets = IN_BRACKETS.test(plain);
   const [, before = "", digits, after = ""] =
-    NUMBER.exec(inBrackets ? plain.slice(1, -1) : plain) ?? [];
+    NUMBER.exec(inBrackets ? plain.replace(/[()]/g, "") : plain) ?? [];
   if (!digits) return undefined;
   const around = before + after;
   const minuses = around.split("-").length - 1 + Number(inBrackets);

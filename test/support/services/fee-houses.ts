@@ -16,6 +16,10 @@ export async function setUpBillingWithResidency() {
     answers: {
       "iam.userExists": billing.answers["iam.userExists"],
       "iam.verifiedAccounts": { accounts: [] },
+      "tickets.totals": {
+        ...{ total: 0, overdue: 0, breached: 0, unassigned: 0 },
+        ...{ byStatus: {}, byPriority: {}, byCategory: {} },
+      },
       "iam.people": ({ userIds }) => ({
         people: userIds.flatMap((userId) =>
           users.has(userId) ? { userId, phone: null, ...users.get(userId) } : [],

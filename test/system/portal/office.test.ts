@@ -108,8 +108,9 @@ describeInChromium("a manager", () => {
     await sees(page, "Removed on");
     await look(page, "office-removed");
     await link(page, /^B2$/).click();
-    await button(page, "Restore").click();
+    await inDialog(page, "Restore");
     await sees(page, "Edit the flat");
+    await sees(page, "Owner 5");
   });
 
   it("reads a large amount on one line in the overview", async () => {

@@ -3,6 +3,7 @@ import type { Asking } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { issuingGroup } from "../../issuing/issue.ts";
+import { loadByHand } from "../by-hand.ts";
 import { houseFor } from "../charge.ts";
 import {
   CORRECTED_AT_ONCE,
@@ -40,15 +41,16 @@ async function offered(asking: Asking, choice: Choice) {
     left: found.length - next.length,
     ...(unpriced.length > 0 && { unpriced }),
   };
-  return { ...house, names, next, rest };
+  const view = viewCorrection(names, await loadByHand(asking.db, choice.id, next));
+  return { ...house, names, next, rest, view };
 }
 
 export const listFeeCorrections = implement(
   "billing.listFeeCorrections",
   async ({ params, actor, store: { db }, call, now }) => {
     checkManages(actor, params.id);
-    const { next, names, rest } = await offered({ db, call, now }, params);
-    return { corrections: next.map(viewCorrection(names)), ...rest };
+    const { next, view, rest } = await offered({ db, call, now }, params);
+    return { corrections: next.map(view), ...rest };
   },
 );
 
@@ -56,7 +58,10 @@ export const correctFees = implement(
   "billing.correctFees",
   async ({ params, actor, store, call, now }) => {
     checkManages(actor, params.id);
-    const { next, rest, ...house } = await offered({ db: store.db, call, now }, params);
+    const { next, rest, view, ...house } = await offered(
+      { db: store.db, call, now },
+      params,
+    );
     const invoiceIds = next.map(({ invoice }) => invoice._id);
     return store.inTransaction(async (tx) => {
       // Another request may have corrected some since.
@@ -64,7 +69,7 @@ export const correctFees = implement(
       const chosen = still.found.filter(chosenBy({ id: params.id, invoiceIds }));
       const written = await correct(tx, house, chosen);
       return {
-        corrections: chosen.map(viewCorrection(house.names)),
+        corrections: chosen.map(view),
         ...rest,
         invoices: written.map(viewInvoice),
       };

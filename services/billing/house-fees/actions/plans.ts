@@ -12,7 +12,7 @@ import { compareRun } from "../compare-run.ts";
 import { AmountMissingError } from "../errors.ts";
 import { newPlan, parsePeriod, viewPlan } from "../plan.ts";
 import { keepFormerAmount, keepRatesBefore } from "../rates.ts";
-import { findPlan, plans, runs, standingIn } from "../repository.ts";
+import { findPlan, loadReplaced, plans, runs, standingIn } from "../repository.ts";
 import { viewCharge } from "../views.ts";
 
 export const createPlan = implement(
@@ -92,6 +92,7 @@ export const previewPlan = implement(
     const { span, charges, missing, open, wrong, outdated, mispriced } = compareRun(
       charging,
       standing,
+      await loadReplaced(invoices(db), run),
     );
     return {
       ...span,

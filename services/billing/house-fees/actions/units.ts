@@ -5,14 +5,22 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { checkPlausibleTerm } from "../../basics/plausible-days.ts";
 import { PayerUnknownError } from "../../invoices/errors.ts";
-import { checkManages } from "../../invoices/repository.ts";
+import { checkManages, invoices } from "../../invoices/repository.ts";
 import { strangerAmong } from "../../invoices/strangers.ts";
 import { checkSoon } from "../check-runs.ts";
-import { listEntered, toEntered, viewEntered } from "../entered-holders.ts";
+import {
+  type Entered,
+  findTypedOver,
+  listEntered,
+  toEntered,
+  viewEntered,
+} from "../entered-holders.ts";
 import { HoldersOverlapError, UnitUnknownError } from "../errors.ts";
 import { overlap } from "../holders.ts";
+import { listNames } from "../identity.ts";
 import { saveFeeUnits } from "../measures.ts";
 import { type FeeUnitDoc, feeUnits } from "../repository.ts";
+import { RELATIONS } from "../unit-payers.ts";
 
 /** Payers that are stored already may stay, so that a list can be sent back as it was read. @throws PayerUnknownError */
 async function checkPayers(
@@ -37,6 +45,26 @@ async function checkPayers(
   if (refused) throw new PayerUnknownError(refused.path);
 }
 
+/** Another name with a first day after days that were charged is a sale, although it comes with the seller's id. */
+async function findBuyers(
+  db: Db,
+  units: ParamsOf<"billing.putFeeUnits">["units"],
+  stored: ReadonlyMap<string, Entered[] | undefined>,
+): Promise<Set<object>> {
+  const buyers = new Set<object>();
+  for (const { unitId, holders } of units)
+    for (const one of holders ?? []) {
+      const old = findTypedOver(one, stored.get(unitId));
+      const fee = { unitId, number: { $ne: null }, "period.from": { $lt: one.from } };
+      if (
+        old &&
+        (await invoices(db).findOne({ ...fee, "buyer.name": { $in: listNames(old) } }))
+      )
+        buyers.add(one);
+    }
+  return buyers;
+}
+
 export const putFeeUnits = implement(
   "billing.putFeeUnits",
   async ({ params, actor, store, call, now }) => {
@@ -49,12 +77,20 @@ export const putFeeUnits = implement(
     );
     const found = await feeUnits(store.db).find({ buildingId }).toArray();
     const stored = new Map(found.map((unit) => [unit._id, listEntered(unit)]));
+    const buyers = await findBuyers(store.db, units, stored);
     const changes = units.map(({ unitId, holders, ...rest }, index) => {
       if (!known.has(unitId)) throw new UnitUnknownError(index);
-      const whole = holders && toEntered(holders, stored.get(unitId));
+      const inputs = holders?.map((one) => {
+        const { id: _, ...buyer } = one;
+        return buyers.has(one) ? buyer : one;
+      });
+      const whole = inputs && toEntered(inputs, stored.get(unitId));
       for (const [at, holder] of (whole ?? []).entries())
         checkPlausibleTerm(`/units/${index}/holders/${at}`, holder, now);
-      const day = whole && overlap(whole);
+      const [day] = RELATIONS.flatMap(
+        (payer) =>
+          overlap(whole?.filter((one) => (one.relation ?? payer) === payer) ?? []) ?? [],
+      );
       if (day) throw new HoldersOverlapError(index, day);
       return {
         unitId,

@@ -47,7 +47,7 @@ export const importCharges = implement(
       id,
     );
     const { timeZone } = settings.house;
-    const units = occupancy.unitsFor(payer).filter(({ isRetired }) => !isRetired);
+    const units = occupancy.unitsFor(payer);
     const { rows, table, leftOut, layout, ...file } = await read(sent, {
       units,
       currency,
@@ -90,6 +90,7 @@ export const importCharges = implement(
             }),
           ),
           rejected: told(faults),
+          ...(file.warnings && { warnings: file.warnings }),
           ...(table && { table }),
           leftOut: told(leftOut),
           leftOutCount: leftOut.length,

@@ -7,6 +7,7 @@ import { houseFor } from "../../house-fees/charge.ts";
 import { namesOf } from "../../house-fees/run.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { checkDay } from "../../invoices/settings.ts";
+import { issuingGroup } from "../../issuing/issue.ts";
 import { Book } from "../../payers/book.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
 import { findPayers } from "../opening-payers.ts";
@@ -41,7 +42,8 @@ export const importOpeningBalances = implement(
     const file = await read(
       sent,
       {
-        units: occupancy.unitsFor(payer).filter(({ isRetired }) => !isRetired),
+        units: occupancy.unitsFor(payer),
+        day,
         currency,
         timeZone,
         now,
@@ -101,6 +103,7 @@ export const importOpeningBalances = implement(
         })),
       };
     };
-    return store.inTransaction(write, { group: `accounts of ${buildingId}` });
+    // A run opens accounts too, and would make this long transaction run again with each batch.
+    return store.inTransaction(write, issuingGroup(buildingId));
   },
 );

@@ -11,6 +11,7 @@ import { parsePeriod, windowOf } from "../../house-fees/plan.ts";
 import { findRate } from "../../house-fees/rates.ts";
 import { findPlan, plans } from "../../house-fees/repository.ts";
 import { findUnitAmounts, setUnitAmounts } from "../../house-fees/unit-amounts.ts";
+import { existsOn } from "../../house-fees/unit-history.ts";
 import { PlanBasisError } from "../errors.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
 import type { readAmounts } from "../read-amounts.ts";
@@ -34,9 +35,12 @@ export const importUnitAmounts = implement(
       { db: store.db, call, now },
       found.buildingId,
     );
-    const units = occupancy.unitsFor(found.payer).filter(({ isRetired }) => !isRetired);
+    const units = occupancy
+      .unitsFor(found.payer)
+      .filter((unit) => existsOn(unit, span.from));
     const sheet = await read(sent, {
       units,
+      day: span.from,
       currency,
       timeZone: settings.house.timeZone,
       now,

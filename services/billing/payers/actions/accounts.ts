@@ -95,10 +95,10 @@ export const createPayerAccount = implement(
     const known = payerId === null ? undefined : await nameOf(call, buildingId, payerId);
     const name = params.name ?? known;
     if (name === undefined) throw new NameMissingError();
-    const { units = [] } = unitId
+    const { units = [], retiredUnits = [] } = unitId
       ? await call("residency.occupancy", { buildingId })
       : {};
-    const unit = units.find(({ id }) => id === unitId);
+    const unit = [...units, ...retiredUnits].find(({ id }) => id === unitId);
     if (unitId && !unit) throw new NotFoundError("The unit");
     const address = params.address ?? residentOf(settings, name, unit?.name).address;
     const payer = { payerId, ledger: payerId, name, address, email, unitId };

@@ -4,8 +4,10 @@ import { checkPhone } from "#shared/formats/phone";
 import { ContactEmptyError } from "../../errors.ts";
 import { publishListUpdated } from "../../events.ts";
 import { contacts, findBuilding, findOpenUnit } from "../../repository.ts";
+import { lockOpenUnit } from "../../residencies/admit.ts";
 import { continueLostPayer } from "../../residencies/lost-payers.ts";
 import { checkStay } from "../../residencies/stay.ts";
+import { takeRestored } from "../../retirement/bring-back.ts";
 import {
   type ContactDoc,
   contactKey,
@@ -34,6 +36,7 @@ export const createContact = implement(
     checkStay(stayOf(params), timeZone, now);
     const { userId: actorId } = actor;
     return store.inTransaction(async (tx) => {
+      await lockOpenUnit(tx, unit._id);
       const entry: ContactDoc = {
         _id: contactKey({ unitId: unit._id, email, name }),
         id: newId(),
@@ -49,7 +52,9 @@ export const createContact = implement(
         createdAt: tx.now,
       };
       const { continues } = params;
-      const contact = continues ? await continueLostPayer(tx, continues, entry) : entry;
+      const contact = continues
+        ? await continueLostPayer(tx, continues, entry)
+        : await takeRestored(tx, entry);
       await contacts(tx).insertOne(contact).catch(refuseTwin);
       publishListUpdated(tx, unit.buildingId, actorId, { added: 1 });
       if (email !== null) await tx.schedule(offerJob(unit.buildingId, tx.now));

@@ -2,7 +2,7 @@
 import { implement } from "#shared/domain/implement";
 import { contacts, residencies, units } from "../../repository.ts";
 import { accountsOf } from "../../residencies/claimants.ts";
-import { type ContactDoc, VOUCHED } from "../contacts.ts";
+import { type ContactDoc, getRecordId, VOUCHED } from "../contacts.ts";
 
 const UNCLAIMED = { userId: null, ...VOUCHED };
 
@@ -21,7 +21,7 @@ export const listedAs = implement(
     );
     return {
       entries: toEntries(found),
-      recordIds: found.flatMap(({ id }) => id ?? []),
+      recordIds: found.flatMap((one) => getRecordId(one) ?? []),
       ...(formerUserIds.length > 0 && { formerUserIds }),
     };
   },

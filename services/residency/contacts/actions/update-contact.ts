@@ -1,3 +1,4 @@
+import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import { placesOf } from "../../buildings/places.ts";
@@ -25,7 +26,7 @@ export const updateContact = implement(
     return store.inTransaction(async (tx) => {
       const list = contacts(tx);
       const old = await findManagedContact(list, id, actor);
-      const next = correctContact(old, changes);
+      const next = correctContact(old, changes, { now: tx.now, newId });
       if (next.email === null && !next.name) throw new ContactEmptyError();
       // The record of a deleted login may have a key of its own, beside a namesake.
       if (contactKey(next) !== contactKey(old)) next._id = contactKey(next);

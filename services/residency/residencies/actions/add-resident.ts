@@ -18,6 +18,7 @@ export const addResident = implement(
       const known = await residencies(tx).findOne({ userId, buildingId });
       if (!known) throw new NotFoundError("A person with this userId in the building");
       const { old, asked } = await askedFor(tx, { userId, unit, relation });
+      if (old?.isRestored && old.relation === relation) return showResidency(tx, old);
       if (old && old.status !== "pending") throw new AlreadyClaimedError();
       const by = {
         method: "review",

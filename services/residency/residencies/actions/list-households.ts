@@ -12,6 +12,7 @@ import { awaitedIn } from "../../contacts/invitations.ts";
 import type { UnitDoc } from "../../model.ts";
 import { contacts, findBuilding, residencies, units } from "../../repository.ts";
 import { peopleOf } from "../../spreadsheets/export-rows.ts";
+import { findLastDay } from "../../units/days.ts";
 import { accountsOf } from "../claimants.ts";
 import { findLostPayers } from "../lost-payers.ts";
 import { dayOf } from "../stay.ts";
@@ -19,7 +20,7 @@ import { JOINED, viewPerson } from "../view-person.ts";
 
 type Unit = Pick<
   UnitDoc,
-  "_id" | "name" | "floor" | "share" | "staircase" | "firstDay"
+  "_id" | "name" | "floor" | "share" | "staircase" | "firstDay" | "useChanges"
 > & {
   key: string;
   place: string;
@@ -69,12 +70,13 @@ export const listHouseholds = implement(
     const residentsOf = Map.groupBy(residents, (one) => one.unitId);
     return {
       items: items.map(
-        ({ _id, name, floor, share, staircase = null, firstDay = null }) => ({
+        ({ _id, name, floor, share, staircase = null, firstDay = null, ...more }) => ({
           unitId: _id,
           unitName: name,
           floor: floor ?? null,
           staircase,
           firstDay,
+          lastDay: findLastDay(more),
           share: share ?? null,
           ...figures?.get(_id),
           people: peopleOf(
@@ -116,7 +118,14 @@ async function unitsInOrder(db: Db, buildingId: string): Promise<Unit[]> {
   const found = units(db).find(
     { buildingId, retiredAt: null },
     {
-      projection: { name: 1, floor: 1, share: 1, staircase: 1, firstDay: 1 },
+      projection: {
+        name: 1,
+        floor: 1,
+        share: 1,
+        staircase: 1,
+        firstDay: 1,
+        useChanges: 1,
+      },
       batchSize: PIECE,
     },
   );

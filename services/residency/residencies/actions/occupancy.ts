@@ -50,6 +50,7 @@ export const occupancy = implement(
       share: unit.share ?? null,
       shares: listShares(unit),
       inUse: findUse(unit._id),
+      ...(unit.undoneRemovals && { undoneRemovals: unit.undoneRemovals }),
     });
     return {
       units: found.filter(({ retiredAt }) => !retiredAt).map(withHistory),
@@ -66,8 +67,8 @@ export const listedAddresses = implement(
       .find({ buildingId, unitId: { $in: unitIds } })
       .toArray();
     return {
-      people: found.flatMap(({ id, unitId, name, email }) =>
-        name && email ? { unitId, ...(id && { recordId: id }), name, email } : [],
+      people: found.flatMap(({ id, recordId = id, unitId, name, email }) =>
+        name && email ? { unitId, ...(recordId && { recordId }), name, email } : [],
       ),
     };
   },

@@ -1,0 +1,280 @@
+/** A mistake and its undo leave nothing behind, and a correction keeps what a manager has granted. */
+import { describe, expect, it } from "@jest/globals";
+import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
+
+const { billing, residency, records, bill, openHouse, join, travelTo } =
+  await setUpBillingWithResidency();
+const today = () => billing.clock().toISOString().slice(0, 10);
+const [MARCH, APRIL] = ["2025-03", "2025-04"];
+
+const owing = async (house, period) =>
+  (await house.preview(period)).charges.map(({ name, amount }) => `${name} ${amount}`);
+const peopleOf = async ({ id }) =>
+  (await records("listHouseholds", { id })).items.flatMap(({ people }) => people);
+async function remove(id, more = {}) {
+  const { affected } = await records("previewUnitRetirement", { id });
+  return records("retireUnit", { id, affected, ...more });
+}
+
+async function openCharged(person = { name: "Ann" }, fee = {}) {
+  const house = await openHouse(fee);
+  const flat = await house.addFlat("A1", person, { share: 1 });
+  const { id: runId } = await house.charge(MARCH);
+  const [{ id: invoiceId, accountId }] = await house.invoices();
+  const change = (fields) => records("updateContact", { id: flat.contactId, ...fields });
+  return { ...house, ...flat, runId, invoiceId, accountId, change };
+}
+
+describe("a removal that is undone", () => {
+  it("loses no fee, no person and no address", async () => {
+    const house = await openCharged({ name: "Ann", email: "ann@example.com" });
+    await house.list(house.unitId, { name: "Kid", relation: "family" });
+    await join(house.unitId, "Tim", { relation: "tenant" });
+    const describePeople = async () =>
+      (await peopleOf(house)).map(({ name, email, status }) => [name, email, status]);
+    const before = await describePeople();
+    await remove(house.unitId);
+    await records("restoreUnit", { id: house.unitId });
+    expect(await describePeople()).toEqual(before);
+    expect(await owing(house, today().slice(0, 7))).toEqual(["Ann 31000"]);
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(["Ann 62000"]);
+  });
+
+  it("takes those who are entered again for the same people, once", async () => {
+    const house = await openCharged();
+    const { userId } = await join(house.unitId, "Tim", { relation: "tenant" });
+    await remove(house.unitId);
+    await records("restoreUnit", { id: house.unitId });
+    const ann = { name: "Ann", email: "ann@example.com" };
+    expect(await house.list(house.unitId, ann)).toMatchObject({
+      id: house.contactId,
+      ...ann,
+    });
+    await records("addResident", { id: house.unitId, userId, relation: "tenant" });
+    expect(await peopleOf(house)).toHaveLength(2);
+    await expect(house.list(house.unitId, ann)).rejects.toMatchObject({
+      code: "CONTACT_EXISTS",
+    });
+  });
+
+  it("goes on with an owner who has a login, in one invoice", async () => {
+    const house = await openHouse();
+    const { unitId } = await house.addFlat("A1");
+    await join(unitId, "Lou");
+    await house.charge(MARCH);
+    await remove(unitId, { lastDay: "2025-03-10" });
+    await records("restoreUnit", { id: unitId });
+    expect(await house.corrections()).toEqual([]);
+    expect(await owing(house, today().slice(0, 7))).toEqual(["Lou 31000"]);
+  });
+
+  it("brings back no login or address that was erased meanwhile", async () => {
+    const house = await openCharged({ name: "Ann", email: "gone@example.com" });
+    const { userId } = await join(house.unitId, "Tim", { relation: "tenant" });
+    await remove(house.unitId);
+    await residency.call("residency.forgetAddress", {
+      email: "gone@example.com",
+      account: { userId, displayName: "Tim" },
+    });
+    await records("restoreUnit", { id: house.unitId });
+    expect(await peopleOf(house)).toMatchObject([{ name: "Ann", email: null }]);
+  });
+
+  it("offers the corrections back, for the flat and for those that shared its part", async () => {
+    const house = await openHouse({ basis: "share", amount: 62_000 });
+    const { unitId } = await house.addFlat("A1", { name: "Ann" }, { share: 1 });
+    await house.addFlat("A2", { name: "Ben" }, { share: 1 });
+    await house.charge(MARCH);
+    await remove(unitId, { lastDay: "2025-03-10" });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Ann 10000", "Ben 52000"]);
+    await records("restoreUnit", { id: unitId });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Ann 31000", "Ben 31000"]);
+    expect([await house.corrections(), (await house.preview(MARCH)).missing]).toEqual([
+      [],
+      [],
+    ]);
+  });
+
+  it("keeps the owner if it gets another last day", async () => {
+    const house = await openCharged();
+    await remove(house.unitId, { lastDay: "2025-03-31" });
+    await records("restoreUnit", { id: house.unitId });
+    await remove(house.unitId, { lastDay: "2025-04-30" });
+    expect(await owing(house, APRIL)).toEqual(["Ann 31000"]);
+  });
+
+  it("is a break, without people, if the flat comes back from a later day", async () => {
+    const house = await openCharged();
+    await remove(house.unitId, { lastDay: "2025-03-31" });
+    await records("restoreUnit", { id: house.unitId, firstDay: "2025-04-16" });
+    expect(await peopleOf(house)).toEqual([]);
+    await house.list(house.unitId, { name: "Ann" });
+    expect(await owing(house, APRIL)).toEqual(["Ann 15500"]);
+  });
+});
+
+describe("until its last day", () => {
+  const importCharge = ({ id }, due) =>
+    bill("importCharges", {
+      id,
+      dryRun: true,
+      rows: [{ unit: "A1", text: "Water", amount: 100, due }],
+    });
+
+  it("a removed flat is found by imports, and from then on its successor", async () => {
+    const house = await openCharged();
+    const { id, planId } = house;
+    await remove(house.unitId, { lastDay: "2025-04-30" });
+    expect((await importCharge(house, "2025-04-30")).charges).toMatchObject([
+      { name: "Ann" },
+    ]);
+    expect((await importCharge(house, "2025-05-01")).rejected).toMatchObject([
+      { code: "UNIT_UNKNOWN" },
+    ]);
+    const rows = [{ unit: "A1", amount: 500 }];
+    await bill("importOpeningBalances", { id, day: "2025-01-01", rows });
+    await bill("importUnitAmounts", { id: planId, period: APRIL, rows });
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(["Ann 32000"]);
+    await house.addFlat("A1", { name: "Neo" }, { firstDay: "2025-05-01" });
+    for (const [due, name] of [
+      ["2025-04-30", "Ann"],
+      ["2025-05-01", "Neo"],
+    ])
+      expect((await importCharge(house, due)).charges).toMatchObject([{ name }]);
+  });
+
+  it("a flat keeps its people and takes changes, and then it goes by itself", async () => {
+    const house = await openCharged();
+    const kept = await house.addFlat("A2", { name: "Ben" });
+    const year = Number(today().slice(0, 4)) + 1;
+    for (const { unitId } of [house, kept])
+      await remove(unitId, { lastDay: `${year}-01-05` });
+    await records("restoreUnit", { id: kept.unitId });
+    expect(await remove(house.unitId, { lastDay: `${year}-01-10` })).toMatchObject({
+      retiredAt: null,
+      lastDay: `${year}-01-10`,
+    });
+    await travelTo(`${year}-01-10`);
+    await join(house.unitId, "Tim", { relation: "tenant" });
+    await records("importHouse", { id: house.id, rows: [{ unit: "A1", floor: 2 }] });
+    expect((await records("listHouseholds", { id: house.id })).items).toMatchObject([
+      { unitName: "A1", floor: 2, lastDay: `${year}-01-10`, people: [{}, {}] },
+      { unitName: "A2", lastDay: null },
+    ]);
+    await travelTo(`${year}-01-11`);
+    expect(await peopleOf(house)).toMatchObject([{ name: "Ben" }]);
+    expect(await owing(house, `${year}-01`)).toEqual(["Ann 10000", "Ben 31000"]);
+    await records("restoreUnit", { id: house.unitId });
+    expect(await peopleOf(house)).toHaveLength(3);
+  });
+});
+
+describe("a correction", () => {
+  const credit = ({ invoiceId: id }, amount, isMistake = false) =>
+    bill("creditInvoice", { id, amount, reason: "Agreed", isMistake });
+  const writeOff = ({ accountId: id, invoiceId }) =>
+    bill("createWriteOff", { id, invoiceId, day: today(), reason: "Hopeless" });
+  async function sell(house, from = "2025-03-11") {
+    await house.change({ name: "Bert", from });
+    await house.correct();
+  }
+  async function undoSale(house) {
+    await house.change({ name: "Ann", from: null });
+    await house.correct();
+  }
+
+  it("keeps a credit note that is more than the payer's days cost", async () => {
+    const house = await openCharged();
+    await credit(house, 15_000);
+    await sell(house);
+    await house.charge(MARCH);
+    expect(await house.balances()).toEqual(["Ann 0", "Bert 21000"]);
+    await undoSale(house);
+    expect(await house.balances()).toEqual(["Ann 16000", "Bert 0"]);
+  });
+
+  it("keeps a credit note and a write-off if the days are drafted again", async () => {
+    const house = await openCharged();
+    await credit(house, 1_000);
+    await writeOff(house);
+    await remove(house.unitId, { lastDay: "2025-02-28" });
+    await house.correct();
+    await records("restoreUnit", { id: house.unitId });
+    await house.charge(MARCH);
+    expect(await house.invoices()).toMatchObject([{ total: 30_000, writtenOff: 30_000 }]);
+    expect(await house.corrections()).toEqual([]);
+  });
+
+  it.each([
+    [31_000, "Ann 37000"],
+    [34_000, "Ann 40000"],
+  ])(
+    "to a higher price keeps a credit note for a mistake in %d, unless that was the overcharge",
+    async (amount, owed) => {
+      const house = await openCharged({ name: "Ann" }, { amount });
+      await bill("updatePlan", { id: house.planId, amount: 31_000 });
+      await credit(house, 3_000, true);
+      await bill("updatePlan", { id: house.planId, amount: 40_000 });
+      await house.correct({ runId: house.runId });
+      expect(await house.balances()).toEqual([owed]);
+    },
+  );
+
+  it("keeps a write-off for its payer and its fee, and for no other", async () => {
+    const house = await openCharged();
+    await house.charge("2025-02");
+    await writeOff(house);
+    await sell(house);
+    expect(await house.balances()).toEqual(["Ann 31000", "Bert 21000"]);
+    await undoSale(house);
+    expect(await house.balances()).toEqual(["Ann 31000", "Bert 0"]);
+    await bill("updatePlan", { id: house.planId, amount: 40_000 });
+    await house.correct({ runId: house.runId });
+    expect(await house.balances()).toEqual(["Ann 40000", "Bert 0"]);
+  });
+
+  it("does not bring back a write-off that was reversed", async () => {
+    const house = await openCharged();
+    const { id } = await writeOff(house);
+    await sell(house);
+    await bill("reverseAccountItem", { id, reason: "She will pay" });
+    await undoSale(house);
+    expect(await house.balances()).toEqual(["Ann 31000", "Bert 0"]);
+  });
+
+  it("offers nothing of a period whose invoices were cancelled afterwards", async () => {
+    const house = await openCharged();
+    await sell(house);
+    const [{ id }] = await house.invoices();
+    await bill("creditInvoice", { id, reason: "Waived" });
+    expect(await house.corrections()).toEqual([]);
+    await bill("creditRun", { id: house.runId, reason: "Wrong" });
+    expect(await house.corrections()).toEqual([]);
+  });
+
+  it("shows what the new payer was invoiced by hand, unless it is for other days", async () => {
+    const house = await openCharged();
+    async function write(name, text, period) {
+      const buyer = { name, address: "1 Elm Street" };
+      const lines = [{ text, unitPrice: 21_000 }];
+      const { id } = await bill("createInvoice", {
+        buildingId: house.id,
+        buyer,
+        lines,
+        period,
+      });
+      await bill("issueInvoice", { id });
+    }
+    await write("Bert", "Rest of March");
+    await write("Bert", "May", { from: "2025-05-01", to: "2025-05-31" });
+    await write("Ann", "Lost key");
+    await house.change({ name: "Bert", from: "2025-03-11" });
+    expect(await house.corrections()).toMatchObject([
+      { byHand: [{ name: "Bert", text: "Rest of March", amount: 21_000 }] },
+    ]);
+  });
+});

@@ -1,0 +1,135 @@
+/** What only a manager can decide about money: signs, double accounts, doubtful transfers and a flat's last day. */
+import { expect, it } from "@jest/globals";
+import { DateTime } from "luxon";
+import { camt, IBAN } from "../../support/camt.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
+import {
+  button,
+  inDialog,
+  link,
+  sees,
+  submitDialog,
+  uploadCsv,
+} from "../../support/fixtures/portal-steps.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { rest, world, manager, buildingId, logIn } = await setUpPortal();
+const building = `/buildings/${buildingId}`;
+const now = DateTime.now().setZone("Europe/Berlin");
+const month = now.minus({ months: 1 }).toFormat("yyyy-MM");
+const open = (path) => logIn(manager, `/app${path}`, { viewport: DESK });
+
+async function ask(method, path, body?) {
+  const answer = await rest.as(manager).call(method, path, body);
+  expect(answer.status).toBeLessThan(300);
+  await rest.settled();
+  return answer.body;
+}
+const findAccount = async (q) =>
+  (await ask("GET", `${building}/payer-accounts?q=${q}`)).items[0];
+async function writeInvoice(name, text) {
+  const buyer = { name, address: "9 Far Road" };
+  const { id } = await ask("POST", "/invoices", {
+    buildingId,
+    buyer,
+    lines: [{ text, unitPrice: 9_000 }],
+  });
+  return ask("POST", `/invoices/${id}/issue`, {});
+}
+
+await setUp(async () => {
+  const rows = ["Ann Oak", "Ben Ash", "Sam Seller"].map((name, at) => ({
+    unit: `B${at + 1}`,
+    name,
+    relation: "owner",
+  }));
+  await ask("POST", `${building}/import`, { rows });
+  await ask("PATCH", `${building}/billing`, { currency: "EUR", iban: IBAN });
+  const fee = { name: "Fee", basis: "unit", amount: 30_000, interval: "month" };
+  const plan = await ask("POST", `${building}/charge-plans`, {
+    ...fee,
+    from: `${month}-01`,
+  });
+  const run = await ask("POST", `/charge-plans/${plan.id}/runs`, { period: month });
+  await ask("POST", `/charge-runs/${run.id}/issue`, {});
+});
+
+describeInChromium("a manager", () => {
+  it("is asked once which word means credit", async () => {
+    const page = await open("/money/payers");
+    await link(page, "Import opening balances").click();
+    const table = ["unit,balance,status", "B1,150.00,In arrears", "B2,40.00,In credit"];
+    await uploadCsv(page, table);
+    await sees(page, "Does it say which amounts are credit?");
+    await look(page, "questions-signs");
+    await button(page, "“In credit” is credit").click();
+    await page
+      .getByRole("main")
+      .locator("form [type=submit]")
+      .filter({ hasText: "Book" })
+      .click();
+    await link(page, "Import opening balances").click();
+    expect((await findAccount("Ben")).balances).toMatchObject([{ balance: 26_000 }]);
+    await uploadCsv(page, table);
+    await sees(page, "What list.csv will change");
+  });
+
+  it("merges two accounts", async () => {
+    const { accountId } = await writeInvoice("A. Oak", "Key");
+    const page = await open(`/money/payers/${(await findAccount("Ann")).id}`);
+    await button(page, "Merge with another account").click();
+    await look(page, "questions-merge");
+    await submitDialog(page, { "other account": accountId });
+    await sees(page, "Merged.");
+    expect((await rest.as(manager).get(`/payer-accounts/${accountId}`)).status).toBe(404);
+  });
+
+  it("sees what a buyer was invoiced by hand before correcting the fees", async () => {
+    await writeInvoice("Bea Buyer", "Rest of the month");
+    const page = await open("/people");
+    await link(page, /^B3$/).click();
+    await inDialog(page, "Edit", { Name: "Bea Buyer", "First day": `${month}-22` });
+    await page.goto(`${rest.url}/app/money/fees`);
+    await sees(page, "Bea Buyer · Rest of the month");
+    await look(page, "questions-by-hand");
+  });
+
+  it("keeps a transfer that an upgrade has doubted", async () => {
+    const { number } = await writeInvoice("Stan Order", "Garage");
+    const entry = {
+      amount: "90.00",
+      day: now.toISODate(),
+      name: "Stan Order",
+      text: number,
+    };
+    await ask("POST", `${building}/statements?name=a.xml`, Buffer.from(camt([entry])));
+    await world.client
+      .db(`${world.env.DB_PREFIX}_billing`)
+      .collection("transfers")
+      .updateOne(
+        { buildingId },
+        { $set: { doubt: { reason: "fits_other", buildingName: "Linden 3" } } },
+      );
+    const page = await open("/money/transfers");
+    await sees(page, "It fits an unpaid invoice in Linden 3.");
+    await look(page, "questions-doubt");
+    await button(page, "It is right here").click();
+    await page.getByText("Booked in the right building?").waitFor({ state: "detached" });
+  });
+
+  it("gives a flat a last day, and keeps it after all", async () => {
+    const page = await open("/people");
+    await link(page, /^B2$/).click();
+    await button(page, "Remove the flat").click();
+    await sees(page, "People taken off the list");
+    await submitDialog(page, { "Pays fees until": now.plus({ days: 9 }).toISODate() });
+    await sees(page, "This flat will be removed.");
+    await sees(page, "Ben Ash");
+    await look(page, "questions-last-day");
+    await button(page, "Keep the flat").click();
+    await look(page, "questions-keep-flat");
+    await submitDialog(page);
+    await sees(page, "Remove the flat");
+  });
+});
