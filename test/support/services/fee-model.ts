@@ -1,7 +1,7 @@
 /**
  * A building is charged for three months. Its manager hears of each fact on any day, before or after it has happened,
- * and confirms whatever correction is offered. On every open day, each payer must owe what a model says that knows
- * all facts from the start and prices day by day.
+ * may get it wrong at first and undo that, and confirms whatever correction is offered. On every open day, each payer
+ * must owe what a model says that knows all facts from the start, no mistake, and prices day by day.
  */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
@@ -15,6 +15,7 @@ const AMOUNTS = { unit: 30_000, share: 120_000, area: 600 };
 const SIZES = [50, 70, 80];
 /** Sam sells the first flat to Bea. Olga owns the second with Otto, and Rita's is removed. */
 const OWNERS = ["Sam", "Olga", "Rita"];
+const OPENING = 5_000;
 /** Each part of a month is rounded by itself. */
 const ROUNDING = 10;
 
@@ -24,32 +25,52 @@ const fact = (kind, more = {}) => fc.record({ kind: fc.constant(kind), heard, ..
 const some = (one, maxLength, selector) => fc.uniqueArray(one, { maxLength, selector });
 const often = (one) => fc.option(one, { freq: 4, nil: [] });
 
+const amount = fc.integer({ min: 101, max: 999 });
+/** The step was taken `lasted` days earlier with another day or size, and is undone when the fact is heard. */
+const mistake = fc.option(fc.record({ lasted: fc.nat(40), day }), { freq: 2 });
+/** If it is not true, it was only a mistake. */
+const undoable = (kind, more = {}) =>
+  fact(kind, { mistake, isTrue: fc.constantFrom(true, true, false), ...more });
+
 export const feeStory = fc.record({
   basis: fc.constantFrom("unit", "share", "share", "area"),
   closes: fc.boolean(),
+  /** Opening balances are imported twice, while the first fees are issued. */
+  imports: fc.boolean(),
   facts: fc
     .tuple(
-      often(fact("sale", { day })),
-      often(fact("removal", { day })),
-      often(fact("address")),
+      often(undoable("sale", { day, isTypedOver: fc.boolean() })),
+      often(undoable("removal", { day, isDatedAtFirst: fc.boolean() })),
+      often(undoable("address")),
       fc.option(fact("overcharge"), { freq: 2, nil: [] }),
       some(
-        fact("rename", { who: fc.constantFrom("Sam", "Olga", "Otto") }),
+        undoable("rename", { who: fc.constantFrom("Sam", "Olga", "Otto") }),
         3,
         (one) => one.who,
       ),
       some(
-        fact("resize", { day, flat: fc.nat(1), size: fc.integer({ min: 81, max: 200 }) }),
+        undoable("purchaseDay", { who: fc.constantFrom("Olga", "Otto") }),
+        2,
+        (one) => one.who,
+      ),
+      some(
+        fact("resize", {
+          day,
+          mistake,
+          flat: fc.nat(1),
+          size: fc.integer({ min: 81, max: 200 }),
+        }),
         3,
         (one) => one.day,
       ),
-      some(
-        fact("goodwill", { flat: fc.nat(2), amount: fc.integer({ min: 101, max: 999 }) }),
-        2,
-        (one) => one.flat,
-      ),
+      some(fact("goodwill", { flat: fc.nat(2), amount }), 2, (one) => one.flat),
+      some(undoable("writeOff", { flat: fc.nat(2), amount }), 2, (one) => one.flat),
     )
-    .map((all) => all.flat()),
+    .map((all) => all.flat())
+    // Sam's entry can't be corrected once it is Bea's.
+    .map((all) =>
+      all.filter(({ who }) => who !== "Sam" || !all.some((one) => one.isTypedOver)),
+    ),
 });
 
 const monthOf = (date) => date.slice(0, 7);
@@ -80,7 +101,7 @@ function priceMonth({ basis, facts }, toDay, month) {
   return owed;
 }
 
-async function open({ openHouse, records, bill }, { basis, facts }, toDay) {
+async function open({ openHouse, records, bill }, { basis, facts, imports }, toDay) {
   const isOvercharged = facts.some(({ kind }) => kind === "overcharge");
   const house = await openHouse({
     basis,
@@ -110,20 +131,38 @@ async function open({ openHouse, records, bill }, { basis, facts }, toDay) {
       ({ unitId, period }) => unitId === flats[flat] && period.from === toDay(0),
     );
   const runs = [];
+  const writeOffs = [];
+  async function importBalances() {
+    const rows = OWNERS.map((_, at) => ({ unit: `${at}`, amount: OPENING }));
+    await bill("importOpeningBalances", { id, day: toDay(0), rows });
+  }
   const steps = {
-    charge: async ({ heard }) => runs.push(await house.charge(monthOf(toDay(heard)))),
+    async charge({ heard }) {
+      const run = await house.draft(monthOf(toDay(heard)));
+      const beside = imports && heard === 0 ? [importBalances(), importBalances()] : [];
+      await Promise.all([bill("issueRun", { id: run.id }), ...beside]);
+      runs.push(run);
+    },
     rename: ({ who }) => change(who, { name: `${who} Corrected` }),
     address: () => change("Olga", { email: "olga@example.com" }),
-    async sale({ day }) {
+    purchaseDay: ({ who }) =>
+      change(who, { from: who === "Otto" ? "2015-05-01" : "2018-05-01" }),
+    async sale({ day, isTypedOver }) {
+      const buyer = { name: "Bea", from: toDay(day) };
+      if (isTypedOver) return change("Sam", buyer);
       await change("Sam", { to: toDay(day - 1) });
-      await house.list(flats[0], { name: "Bea", from: toDay(day) });
+      contacts.Bea = (await house.list(flats[0], buyer)).id;
     },
-    removal: ({ day }) =>
-      records("retireUnit", {
-        id: flats[2],
-        affected: { contacts: 1 },
-        lastDay: toDay(day),
-      }),
+    async removal({ day, isMistake, isDatedAtFirst }) {
+      const { affected } = await records("previewUnitRetirement", { id: flats[2] });
+      const dated = (!isMistake || isDatedAtFirst) && { lastDay: toDay(day) };
+      await records("retireUnit", { id: flats[2], affected, ...dated });
+    },
+    async writeOff({ flat, amount, heard }) {
+      const { id: invoiceId, accountId: id } = await findFirstFee(flat);
+      const asked = { id, invoiceId, amount, day: toDay(heard), reason: "Hopeless" };
+      writeOffs[flat] = await bill("createWriteOff", asked);
+    },
     async resize({ flat, day, size }) {
       await records("updateUnit", {
         id: flats[flat],
@@ -161,10 +200,39 @@ async function open({ openHouse, records, bill }, { basis, facts }, toDay) {
     },
     close: () => bill("closePeriod", { id, until: toDay(CLOSE.until) }),
   };
-  return { ...house, steps };
+  const undos = {
+    rename: ({ who }) => change(who, { name: who }),
+    address: () => change("Olga", { email: null }),
+    purchaseDay: ({ who }) => change(who, { from: null }),
+    async sale({ isTypedOver }) {
+      if (isTypedOver) return change("Sam", { name: "Sam", from: null });
+      await records("deleteContact", { id: contacts.Bea });
+      await change("Sam", { to: null });
+    },
+    removal: () => records("restoreUnit", { id: flats[2] }),
+    writeOff: ({ flat }) =>
+      bill("reverseAccountItem", { id: writeOffs[flat].id, reason: "Wrong payer" }),
+    /** The right size for the same day takes its place. */
+    resize() {},
+  };
+  return { ...house, steps, undos };
 }
 
-export async function playFees(world, story): Promise<void> {
+/** What the manager does about a fact, in that order. */
+function listSteps({ mistake, isTrue = true, ...fact }) {
+  const right = isTrue ? [fact] : [];
+  if (!mistake) return right;
+  const heard = Math.max(0, fact.heard - mistake.lasted);
+  const wrong = fact.kind === "resize" ? { size: 999 } : { day: mistake.day };
+  return [
+    { ...fact, ...wrong, heard, isMistake: true },
+    { ...fact, undoes: heard },
+    ...right,
+  ];
+}
+
+export async function playFees(world, told): Promise<void> {
+  const story = { ...told, facts: told.facts.filter(({ isTrue = true }) => isTrue) };
   const { billing, bill, travelTo } = world;
   const first = nextBegin("month", dayIn(billing.clock(), "Europe/Berlin"));
   const toDay = (day) => dayPlus(first, day);
@@ -184,16 +252,24 @@ export async function playFees(world, story): Promise<void> {
   );
   const all = [
     ...feeDays.map((heard) => ({ kind: "charge", heard })),
-    ...story.facts,
+    ...told.facts.flatMap(listSteps),
     ...(story.closes ? [{ kind: "close", heard: CLOSE.on }] : []),
     { kind: "finish", heard: DAYS },
   ].sort((a, b) => a.heard - b.heard);
   let closed: unknown;
+  let firstDay = story.closes ? CLOSE.until + 1 : 0;
   for (const one of all) {
-    await travelTo(toDay(one.heard));
-    await house.steps[one.kind](one);
-    if (one.kind === "close") closed = await readClosedDay();
+    const { kind, heard, undoes } = one;
+    await travelTo(toDay(heard));
+    await (undoes === undefined ? house.steps : house.undos)[kind](one);
+    if (kind === "close") closed = await readClosedDay();
     await house.correct();
+    // A fee that was left out while its flat was removed is booked on the day of its issue.
+    for (const day of feeDays)
+      if (kind === "removal" && undoes < day && day <= heard) {
+        await house.charge(monthOf(toDay(day)));
+        firstDay = Math.max(firstDay, heard);
+      }
   }
   if (closed) expect(await readClosedDay()).toEqual(closed);
   expect(await house.corrections()).toEqual([]);
@@ -205,24 +281,36 @@ export async function playFees(world, story): Promise<void> {
       ),
     ),
     ...story.facts.flatMap(({ kind, flat, heard, amount }) =>
-      kind === "goodwill"
+      kind === "goodwill" || kind === "writeOff"
         ? { who: OWNERS[flat], day: toDay(heard), amount: -amount }
         : [],
     ),
+    ...(story.imports ? OWNERS : []).map((who) => ({
+      who,
+      day: toDay(0),
+      amount: OPENING,
+    })),
   ].filter(({ amount }) => amount !== 0);
   const accounts = await house.accounts();
   const nameOf = (who) =>
-    story.facts.some((one) => one.who === who) ? `${who} Corrected` : who;
-  expect(accounts.map(({ name }) => name).sort()).toEqual(
-    [...new Set(entries.map(({ who }) => nameOf(who)))].sort(),
-  );
+    story.facts.some((one) => one.kind === "rename" && one.who === who)
+      ? `${who} Corrected`
+      : who;
+  // A sale by mistake leaves Bea an account, which must be empty on every day.
+  const isExpected = (name) => name !== "Bea" || entries.some(({ who }) => who === name);
+  expect(
+    accounts
+      .map(({ name }) => name)
+      .filter(isExpected)
+      .sort(),
+  ).toEqual([...new Set(entries.map(({ who }) => nameOf(who)))].sort());
   const sumUpTo = (lines, day) =>
     lines.reduce((sum, line) => (line.day <= day ? sum + line.amount : sum), 0);
   const faults = [];
   for (const { id, name } of accounts) {
     const { lines } = await bill("getAccountStatement", { id });
     const own = entries.filter(({ who }) => nameOf(who) === name);
-    for (let day = story.closes ? CLOSE.until + 1 : 0; day <= DAYS; day++) {
+    for (let day = firstDay; day <= DAYS; day++) {
       const [is, should] = [lines, own].map((some) =>
         Math.round(sumUpTo(some, toDay(day))),
       );
