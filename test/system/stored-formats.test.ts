@@ -1,4 +1,6 @@
 /** Today's code on what each release has stored (test/support/stored-formats). */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { generate } from "otplib";
 import { FORGOTTEN_TOKEN } from "#backbone/operations";
@@ -7,6 +9,7 @@ import { findDailyFaults } from "../../proof/world/daily-books.ts";
 import { accountFaults, readAccounts } from "../../proof/world/payer-accounts.ts";
 import { paidAt, SECRET } from "../../proof/world/paying.ts";
 import { ADMIN, allServices, type Body, Rest } from "../../proof/world/product.ts";
+import { ROOT } from "../../proof/world/root.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { startSandbox } from "../../sandbox/server.ts";
 import { contracts } from "../../services/contracts.ts";
@@ -177,6 +180,27 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     expect((await admin.get("/ops/search/rebuild")).body.failure).toBeNull();
     expect(await effectsOf(rest, sessions)).toEqual(effects);
   });
+
+  if (format === 2)
+    it("takes the manual's requests that apply credit and rebuild the search", async () => {
+      const admin = product.rest.as({ token: tokenOf(ADMIN.email) });
+      const page = readFileSync(join(ROOT, "docs/earlier-builds.md"), "utf8");
+      const [, filter, apply] = /apply credit.*`(.+)`, `POST (.+)`/.exec(page);
+      const [, rebuild] = /`GET (\S+)` shows no rebuild.*`POST` one/.exec(page);
+      const { body } = await product.rest
+        .as({ token: tokenOf(RESIDENT) })
+        .get("/invoices?status=partly_paid");
+      const [{ id, accountId, buildingId, rest }] = body.items;
+      const paid = await admin.get(
+        `/payer-accounts/${accountId}/allocations?invoiceId=${id}`,
+      );
+      await admin.post(`/allocations/${paid.body.items[0].id}/undo`);
+      const found = await admin.get(`/buildings/${buildingId}/payer-accounts?${filter}`);
+      expect(found.body.items).toMatchObject([{ id: accountId }]);
+      await admin.post(apply.replace("{id}", accountId), {});
+      expect((await admin.get(`/invoices/${id}`)).body.rest).toBe(rest);
+      expect((await admin.post(rebuild)).status).toBeLessThan(300);
+    });
 
   if (format === 3)
     it("lists the link that was made by name, and undoes it", async () => {

@@ -1,0 +1,149 @@
+/** Today's code on the fees and transfers that releases 1.2.0 and 1.3.0 have stored (test/support/stored-formats). */
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
+import { describe, expect, it } from "@jest/globals";
+import { BSON } from "mongodb";
+import { settleSharedEntries } from "../../services/billing/bank-matching/settle-shared.ts";
+import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
+
+const { billing, residency, bill, records, travelTo } = await setUpBillingWithResidency();
+const file = new URL("../support/stored-formats/money/1.3.0.json.gz", import.meta.url);
+for (const stored of JSON.parse(gunzipSync(readFileSync(file)).toString())) {
+  const { service, name, documents } = BSON.EJSON.deserialize(stored);
+  if (documents.length > 0)
+    await { billing, residency }[service].db.collection(name).insertMany(documents);
+}
+await travelTo("2080-01-20");
+
+const findBuilding = async (name) =>
+  (await residency.db.collection("buildings").findOne({ name }))._id;
+const readBalances = async (id) =>
+  (await bill("listPayerAccounts", { id })).items
+    .map(({ name, balances }) => `${name} ${balances[0]?.balance ?? 0}`)
+    .sort();
+
+describe("flats that release 1.2.0 has removed", () => {
+  const RIGHT = [
+    "Nick Next 75000",
+    "Olga Owner 75000",
+    "Rita Owner 75000",
+    "Theo Renter 24000",
+    "Tom Gone 8000",
+  ];
+
+  it("are charged to the owners and tenants on their invoices, without a step", async () => {
+    const id = await findBuilding("Removed");
+    expect((await bill("listFeeCorrections", { id })).corrections).toEqual([]);
+    for (const plan of (await bill("listPlans", { id })).items) {
+      const run = await bill("createRun", { id: plan.id, period: "2080-01" });
+      expect(run.open).toEqual([]);
+      await bill("issueRun", { id: run.id });
+    }
+    expect(await readBalances(id)).toEqual(RIGHT);
+  });
+
+  it("show what entering their owners in release 1.3.0 has done, and correct it", async () => {
+    const id = await findBuilding("Followed");
+    expect(await readBalances(id)).toContain("Rita Owner 99000");
+    const { corrections } = await bill("correctFees", { id });
+    expect(
+      corrections.map(({ charged, recharges }) => [
+        charged.from,
+        charged.name,
+        ...recharges.map(({ name }) => name),
+      ]),
+    ).toEqual([
+      ["2079-11-01", "Rita Owner", "Theo Renter"],
+      ["2079-11-01", "Olga Owner", "Tom Gone"],
+      ["2079-12-01", "Rita Owner", "Theo Renter"],
+      ["2080-01-01", "Rita Owner", "Theo Renter"],
+      ["2080-01-01", "Olga Owner"],
+    ]);
+    expect(await readBalances(id)).toEqual(RIGHT);
+    expect((await bill("listFeeCorrections", { id })).corrections).toEqual([]);
+    expect((await bill("listPayerLinks", { id })).splitAccounts).toEqual([]);
+  });
+
+  it("can be restored, and get their owner again", async () => {
+    const id = await findBuilding("Removed");
+    const { items } = await records("listUnits", { id, retired: true });
+    const unit = items.find(({ name }) => name === "2");
+    await records("restoreUnit", { id: unit.id });
+    await records("createContact", {
+      id: unit.id,
+      name: "Olga Owner",
+      relation: "owner",
+    });
+    expect((await bill("listFeeCorrections", { id })).corrections).toEqual([]);
+  });
+});
+
+const [one, three] = [await findBuilding("Linden 1"), await findBuilding("Linden 3")];
+
+// The tests are the steps of one upgrade, in order.
+describe("a bank account that two buildings have shared in release 1.2.0", () => {
+  const migrate = (db = billing.db) => settleSharedEntries(db, { info() {} });
+  const list = async (id, filter) =>
+    (await bill("listTransfers", { id, ...filter })).items.toReversed();
+  const waiting = async (id) =>
+    (await list(id, { status: "open" })).map(({ text }) => text);
+  const doubts = async (id) =>
+    (await list(id, { doubtful: true })).map(
+      ({ text, doubt }) => `${text}: ${doubt.reason} ${doubt.buildingName}`,
+    );
+  const find = async (id, text) => (await list(id)).find((some) => some.text === text).id;
+  const dump = (name) => billing.db.collection(name).find().toArray();
+
+  it("stops waiting for what is booked next door, also after an interruption, and posts nothing", async () => {
+    const postings = await dump("postings");
+    expect(await waiting(three)).toHaveLength(4);
+    const refuse = (validator) => billing.db.command({ collMod: "transfers", validator });
+    await refuse({ entryKey: { $exists: false } });
+    await expect(migrate().finally(() => refuse({}))).rejects.toThrow("validation");
+    expect(await waiting(three)).toHaveLength(2);
+    await migrate();
+    expect([await waiting(one), await waiting(three)]).toEqual([["Gift"], ["Gift"]]);
+    expect(await dump("postings")).toEqual(postings);
+    const once = await dump("transfers");
+    await migrate();
+    expect(await dump("transfers")).toEqual(once);
+  });
+
+  it("lists what fits the other building or is booked twice, and nothing else", async () => {
+    expect([await doubts(one), await doubts(three)]).toEqual([
+      ["Fee Linden 3: fits_other Linden 3", "Fee: booked_twice Linden 3"],
+      ["Fee: booked_twice Linden 1"],
+    ]);
+  });
+
+  it("names the building that has the money", async () => {
+    await expect(
+      bill("bookTransferAsCash", { id: await find(three, "Fee Linden 3") }),
+    ).rejects.toMatchObject({
+      code: "TRANSFER_BOOKED_ELSEWHERE",
+      message: expect.stringContaining("Linden 1"),
+      data: { buildingName: "Linden 1" },
+    });
+  });
+
+  it("has money that is booked twice released in one building, where it does not wait", async () => {
+    const id = await find(three, "Fee");
+    await expect(bill("keepTransfer", { id })).rejects.toMatchObject({
+      code: "TRANSFER_BOOKED_ELSEWHERE",
+    });
+    expect(await bill("releaseTransfer", { id })).toMatchObject({ status: "ignored" });
+    expect([await doubts(three), await doubts(one)]).toEqual([
+      [],
+      ["Fee Linden 3: fits_other Linden 3"],
+    ]);
+  });
+
+  it("does not ask again about what a manager has kept, who may still release it", async () => {
+    const id = await find(one, "Fee Linden 3");
+    await bill("keepTransfer", { id });
+    await migrate();
+    expect(await doubts(one)).toEqual([]);
+    await bill("releaseTransfer", { id });
+    expect(await waiting(three)).toEqual(["Fee Linden 3", "Gift"]);
+  });
+});
