@@ -6,7 +6,7 @@ import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { dayIn } from "../../services/billing/basics/days.ts";
 import { RUNS } from "../../services/billing/house-fees/repository.ts";
-import { ACCOUNTS as PAYOUT_ACCOUNTS } from "../../services/billing/payouts/repository.ts";
+import { accounts as payoutAccounts } from "../../services/billing/payouts/repository.ts";
 import { camt, IBAN } from "../support/camt.ts";
 import { textOfPdf } from "../support/documents.ts";
 import { setUpBilling } from "../support/services/billing.ts";
@@ -191,9 +191,7 @@ it("shows where an open bill is to be paid", async () => {
   const [providerUserId, createdAt] = [newId(), billing.clock()];
   const stamp = { version: 1, createdAt, updatedAt: createdAt };
   const payee = { holder: "Hugo Handy", iban: IBAN };
-  await billing.db
-    .collection(PAYOUT_ACCOUNTS)
-    .insertOne({ _id: providerUserId, ...payee, ...stamp });
+  await payoutAccounts(billing.db).insertOne({ _id: providerUserId, ...payee, ...stamp });
   const bill = {
     buildingId: elm.id,
     providerId: newId(),
