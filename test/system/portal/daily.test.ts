@@ -490,7 +490,7 @@ describeInChromium("everyday work in the portal", () => {
       await button(office, "Unpin").waitFor();
       await link(office, "Back").click();
       await office.getByRole("article").first().getByText("Pinned").waitFor();
-      await office.getByRole("img", { name: "bike.jpg" }).waitFor();
+      await office.getByRole("article").locator("img[src*=shared-files]").waitFor();
       await look(office, "posts");
       await office.goto(`${rest.url}/app/`);
       await link(office, "Reported texts").click();
