@@ -145,7 +145,8 @@ async function runAttempt<R>(
     const working = inScope({ ...getScope(), run }, () => work(session, run)).catch(
       async (error: unknown) => {
         // Had its inserts been immediate, one of them might have thrown first.
-        if (attempt.writes.hasDeferred && !attempt.queue.failure) await attempt.send();
+        const isOwn = !(error instanceof RunRepeated) && !attempt.queue.failure;
+        if (isOwn && attempt.writes.hasDeferred) await attempt.send();
         throw error;
       },
     );

@@ -98,6 +98,7 @@ export const setUpService = (
     defer(release);
     const service = await isolateIn(prefix, schema, {
       ...backboneOptions({ env, registry, clock }),
+      strict: true,
       metrics: new PrometheusMetrics(undefined, metricOptionsOf(contracts)),
       broker: {
         logger: {
