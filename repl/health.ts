@@ -4,8 +4,8 @@
  */
 
 import { inTime } from "#backbone/basics";
-import { type Problem, wantsConsumer } from "#backbone/operations";
-import { type Ask, age, facts } from "#backbone/repl";
+import { type Problem, type QueueDepth, wantsConsumer } from "#backbone/operations";
+import { age, facts } from "#backbone/repl";
 import { replCommand } from "./command.ts";
 
 /** Time limit per line, in milliseconds. */
@@ -29,11 +29,11 @@ export const health = replCommand({
   description: "Outboxes, queues, dead letters, and work that does not move.",
   example: "health",
   async run(ask) {
+    const problems: Promise<{ items: Problem[] }> = ask("ops.problems");
     const lines = await Promise.all([
       look(
         "outboxes",
-        ask,
-        "ops.relays",
+        ask("ops.relays"),
         ({
           items,
           unavailable,
@@ -62,8 +62,7 @@ export const health = replCommand({
       ),
       look(
         "relay",
-        ask,
-        "relay.status",
+        ask("relay.status"),
         ({ state, holder, tenure, streamFault }: Relay) => ({
           fine:
             holder !== null &&
@@ -75,19 +74,19 @@ export const health = replCommand({
       ),
       look(
         "queues",
-        ask,
-        "ops.queues",
-        ({
-          items,
-        }: {
-          items: {
-            name: string;
-            messages: number | null;
-            consumers: number | null;
-          }[];
-        }) => {
+        Promise.all([
+          ask("ops.queues"),
+          inTime(PATIENCE_MS / 2, problems, late).catch(() => ({ items: [] })),
+        ]),
+        ([{ items }, found]: [{ items: QueueDepth[] }, { items: Problem[] }]) => {
+          const paused = found.items.flatMap(({ code, subject }) =>
+            code === "paused" ? subject : [],
+          );
           const alone = items
-            .filter(({ name, consumers }) => wantsConsumer(name) && !consumers)
+            .filter(
+              ({ name, consumers }) =>
+                wantsConsumer(name) && !consumers && !paused.includes(name),
+            )
             .map(({ name }) => name);
           return {
             fine: alone.length === 0,
@@ -97,8 +96,7 @@ export const health = replCommand({
       ),
       look(
         "dead letters",
-        ask,
-        "ops.groupDeadLetters",
+        ask("ops.groupDeadLetters"),
         ({
           items,
           unavailable,
@@ -110,7 +108,7 @@ export const health = replCommand({
           detail: `${sum(items, "count")} open of ${items.length} causes${missing(unavailable)}`,
         }),
       ),
-      look("progress", ask, "ops.problems", ({ items }: { items: Problem[] }) => ({
+      look("progress", problems, ({ items }: { items: Problem[] }) => ({
         fine: items.length === 0,
         detail:
           items
@@ -144,12 +142,11 @@ const known = new Map<string, { at: number; detail: string }>();
 
 async function look<T>(
   what: string,
-  ask: Ask,
-  action: string,
+  question: Promise<T>,
   judge: (answer: T) => { fine: boolean; detail: string },
 ): Promise<Line> {
   try {
-    const { fine, detail } = judge(await inTime<T>(PATIENCE_MS, ask(action), late));
+    const { fine, detail } = judge(await inTime<T>(PATIENCE_MS, question, late));
     known.set(what, { at: Date.now(), detail });
     return { what, state: fine ? "ok" : "look", detail };
   } catch (error) {

@@ -4,6 +4,7 @@ import {
   eventTypes,
   jobs,
   outbox,
+  pauseCommands,
   queues,
   type ReplCommand,
   relay,
@@ -34,6 +35,7 @@ export const commands: ReplCommand[] = [
   saga,
   retention,
   replCommand(jobs),
+  ...pauseCommands.map(replCommand),
   health,
   replCommand(retire),
 ];

@@ -6,6 +6,7 @@ import type { Backbone } from "../backbone.ts";
 import { matchesAny } from "../consumer/handler.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readDatabases } from "../installation/databases.ts";
+import type { NodeReport } from "../installation/reports.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Figure, Rate } from "../util/process/traffic.ts";
@@ -24,6 +25,7 @@ export async function readFlow(backbone: Backbone) {
     readDatabases(backbone),
     backbone.reports.read(),
     record.refreshIfStale(),
+    backbone.pauses.refresh(),
   ]);
   const rates = reports.flatMap(({ traffic = [] }) => traffic);
   const published = rates.filter(({ figure }) => figure === "published");
@@ -60,7 +62,7 @@ export async function readFlow(backbone: Backbone) {
         perMinute: sum(own),
       };
     }),
-    queues: await readQueues(backbone, consumers, databases, rates),
+    queues: await readQueues(backbone, consumers, databases, reports),
   };
 }
 
@@ -68,8 +70,9 @@ async function readQueues(
   backbone: Backbone,
   consumers: readonly Subscriber[],
   databases: ReadonlyMap<string, string>,
-  rates: readonly Rate[],
+  reports: readonly NodeReport[],
 ) {
+  const rates = reports.flatMap(({ traffic = [] }) => traffic);
   const { client, connection, declarations, heldMessages, settings } = backbone;
   const { main, retry } = settings.queues;
   const listRetryQueues = (service: string): string[] =>
@@ -87,13 +90,26 @@ async function readQueues(
     const rate = (figure: Figure): number =>
       sum(rates.filter((one) => one.service === service && one.figure === figure));
     const name = main(service);
+    const pause = backbone.pauses.find({ service });
+    // A paused consumer keeps what it had prefetched. For a running one, its report is too old.
+    const held = (pause ? reports : [])
+      .flatMap(({ workers }) => workers)
+      .filter((one) => "consumer" in one)
+      .reduce((all, one) => all + (one.consumer === service ? (one.held ?? 0) : 0), 0);
     const db = client.db(databases.get(service) ?? settings.databaseOf(service));
     return {
       service,
       name,
       bindings: [...consumes],
       consumers: depths.find((queue) => queue.name === name)?.consumers ?? 0,
-      waiting: countMessages([name]),
+      pause: pause
+        ? {
+            reason: pause.reason,
+            pausedBy: pause.pausedBy,
+            pausedAt: pause.pausedAt.toISOString(),
+          }
+        : null,
+      waiting: countMessages([name]) + held,
       retrying: countMessages(listRetryQueues(service)),
       perMinute: rate("handled"),
       failuresPerMinute: rate("failed"),

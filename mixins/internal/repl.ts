@@ -25,6 +25,7 @@ export { type BulkCommands, dlqWith, type Many } from "../operations/repl/dlq.ts
 export { eventTypes, retire } from "../operations/repl/installation.ts";
 export { jobs } from "../operations/repl/jobs.ts";
 export { outbox } from "../operations/repl/outbox.ts";
+export { pauseCommands } from "../operations/repl/pauses.ts";
 export { queues } from "../operations/repl/queues.ts";
 export { relay } from "../operations/repl/relay.ts";
 export { age, away, cut, facts, more, table, when } from "../operations/repl/table.ts";

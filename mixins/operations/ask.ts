@@ -12,7 +12,7 @@ import { type AskService, ClusterOutboxes } from "./outboxes.ts";
 /** In milliseconds. By default, Moleculer would wait for ever for a node that hangs. */
 const PATIENCE_MS = 30_000;
 
-const OF_RELAY = ["flow", "retire"];
+const OF_RELAY = ["flow", "retire", "pause", "resume", "pauses"];
 
 type Call = (action: string, params: object) => Promise<unknown>;
 

@@ -1,5 +1,11 @@
-/** The flow of events through the installation. */
+/** The flow of events through the installation, and pausing it. */
 import Type from "typebox";
+import {
+  ListPausesParams,
+  PauseParams,
+  PauseSchema,
+  ResumeParams,
+} from "#backbone/operations";
 import { action } from "#shared/contract";
 import { nullable } from "#shared/fields";
 
@@ -11,6 +17,7 @@ const Queue = Type.Object({
   name: Type.String(),
   bindings: Names,
   consumers: Type.Integer(),
+  pause: nullable(Type.Pick(PauseSchema, ["reason", "pausedBy", "pausedAt"])),
   waiting: Type.Integer(),
   retrying: Type.Integer({ description: "Events in its retry queues." }),
   perMinute,
@@ -39,6 +46,34 @@ export const flowActions = {
       queues: Type.Array(Queue),
     }),
     rest: { method: "GET", path: "/ops/flow" },
+  }),
+  pauses: action({
+    summary: "List what is paused, and the history of pauses, newest first",
+    access: "observer",
+    params: ListPausesParams.properties,
+    result: Type.Object({
+      items: Type.Array(PauseSchema),
+      history: Type.Array(PauseSchema),
+    }),
+    rest: { method: "GET", path: "/ops/pauses" },
+  }),
+  pause: action({
+    summary: "Pause a service's consumer, or one kind of its jobs, on all nodes",
+    access: "admin",
+    params: PauseParams.properties,
+    result: Type.Object({
+      ...PauseSchema.properties,
+      unableNodes: Names,
+      warning: nullable(Type.String({ description: "Why some work still goes on." })),
+    }),
+    rest: { method: "POST", path: "/ops/pauses" },
+  }),
+  resume: action({
+    summary: "End a pause",
+    access: "admin",
+    params: ResumeParams.properties,
+    result: PauseSchema,
+    rest: { method: "POST", path: "/ops/pauses/resume" },
   }),
   retire: action({
     summary: "Take a service that is gone for good out of the installation's record",

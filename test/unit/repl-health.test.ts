@@ -59,6 +59,15 @@ describe("health", () => {
     expect(await told()).toMatch(/queues +look +3 messages; no consumer for lab.dlq/);
   });
 
+  it("misses no consumer of a queue that is paused", async () => {
+    answers["ops.queues"] = async () => ({ items: [{ ...queue, consumers: 0 }] });
+    expect(await told()).toMatch(/queues +look/);
+    answers["ops.problems"] = async () => ({
+      items: [{ code: "paused", subject: "lab.q", message: "Paused", remedy: "resume" }],
+    });
+    expect(await told()).toMatch(/queues +ok[\s\S]*progress +look +Paused/);
+  });
+
   it("gives each problem a line with its remedy", async () => {
     expect(await told()).toMatch(/progress +ok +all work moves/);
     const items = ["a.q", "b.q"].map((name) => ({

@@ -5,6 +5,9 @@ import { unescape as decode } from "node:querystring";
 const ENDPOINTS = Object.entries({
   "GET /health": "health",
   "GET /flow": "flow",
+  "GET /pauses": "pauses",
+  "POST /pauses": "pause",
+  "POST /pauses/resume": "resume",
   "GET /queues": "queues",
   "GET /relays": "relays",
   "GET /stale-bindings": "listStaleBindings",

@@ -5,6 +5,7 @@ import { dlqWith } from "./dlq.ts";
 import { eventTypes, retire } from "./installation.ts";
 import { jobs } from "./jobs.ts";
 import { outbox } from "./outbox.ts";
+import { pauseCommands } from "./pauses.ts";
 import { queues } from "./queues.ts";
 import { relay } from "./relay.ts";
 
@@ -20,7 +21,16 @@ export interface ReplOptions {
  * @example new ServiceBroker({ replOptions: { customCommands: replCommands() } })
  */
 export const replCommands = ({ meta, print }: ReplOptions = {}): ReplCommand[] =>
-  [outbox, relay, queues, dlqWith(bulkCommands), jobs, eventTypes, retire].map((def) =>
+  [
+    outbox,
+    relay,
+    queues,
+    dlqWith(bulkCommands),
+    jobs,
+    eventTypes,
+    retire,
+    ...pauseCommands,
+  ].map((def) =>
     commandOf(
       def,
       (broker) => askCluster(broker, meta ?? { user: { id: operatorId() } }),

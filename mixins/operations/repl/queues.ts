@@ -2,6 +2,7 @@
 import { isParkedQueue, wantsConsumer } from "../../amqp/names.ts";
 import type { QueueDepth as Queue } from "../../amqp/queue-depths.ts";
 import type { Arguments, CommandDef } from "./command.ts";
+import type { Pause } from "./pauses.ts";
 import { table } from "./table.ts";
 
 export const queues: CommandDef = {
@@ -18,11 +19,17 @@ export const queues: CommandDef = {
   async run(ask, args) {
     const data: { items: Queue[] } = await ask("queues");
     const items = data.items.filter((queue) => wanted(queue, args));
+    const { items: pauses }: { items: Pause[] } = await ask("pauses").catch(() => ({
+      items: [],
+    }));
+    const isPaused = ({ name }: Queue): boolean =>
+      name.endsWith(".q") &&
+      pauses.some((one) => !one.kind && one.service === serviceIn(name));
     const text = table(items, [
       { title: "queue", value: (queue) => queue.name, whole: true },
       { title: "messages", value: (queue) => queue.messages, right: true },
       { title: "consumers", value: (queue) => queue.consumers, right: true },
-      { title: "remark", value: remark },
+      { title: "remark", value: (queue) => (isPaused(queue) ? "paused" : remark(queue)) },
     ]);
     return { data: { items }, text };
   },

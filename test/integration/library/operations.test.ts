@@ -88,6 +88,7 @@ it.each([
   ["/api/queues", undefined, { authorization: "elsewhere" }, 418],
   ["/api/queues", undefined, { authorization: "guest" }, 200],
   ["/api/replays", {}, { authorization: "guest" }, 403],
+  ["/api/pauses", {}, { authorization: "guest" }, 403],
   ["/api/replays", {}, { "content-type": "text/plain" }, 403],
   ["/api/replays", {}, { "sec-fetch-site": "cross-site" }, 403],
 ])("answers %s %j %j with %i", async (path, body, headers, status) => {

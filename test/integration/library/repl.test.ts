@@ -158,6 +158,29 @@ describe("the REPL of a cluster with only the library", () => {
     expect(await ground.all("shipping", "done")).toMatchObject([{ sku: "A-1" }]);
   });
 
+  it("pauses a consumer, shows what waits for it, and resumes it", async () => {
+    expect(await typed("pause shipping", { reason: "Broken." })).toMatch(
+      /^The consumer of shipping is paused by operator:\S+ Broken\.$/,
+    );
+    await main.call("orders.place", { sku: "B-2" });
+    await waitFor(
+      async () => /^shipping\.q +1 +0 +paused$/m.test(await typed("queues")),
+      {
+        message: "the event in its queue",
+      },
+    );
+    expect((await main.call("relay.flow")).queues).toMatchObject([
+      { pause: null },
+      { waiting: 1, pause: { reason: "Broken." } },
+    ]);
+    expect(await typed("pauses")).toMatch(
+      /^shipping +- +[\d :-]+ - +operator.+Broken\.$/m,
+    );
+    expect(await typed("resume shipping")).toBe("The consumer of shipping is resumed.");
+    await ground.settled();
+    expect(await ground.all("shipping", "done")).toHaveLength(2);
+  });
+
   it("records who has discarded and restored a letter", async () => {
     const id = await idOf("gift_wrap");
     await typed(`dlq discard ${id}`, { reason: "a test" });
@@ -171,6 +194,9 @@ describe("the REPL of a cluster with only the library", () => {
   it.each([
     ["dlq show", {}, "dlq show needs the id of a dead letter"],
     ["dlq replay", { consumer: "shipping" }, "operationsService()"],
+    ["pause shipping", {}, "pause needs --reason"],
+    ["pause shipping mail", { reason: "x" }, "shipping has no kind of job mail"],
+    ["resume gift_wrap", {}, "is not paused"],
     ["retire shipping", {}, "A node still runs shipping"],
     ["retire shiping", {}, "The record has no service named shiping."],
     ["dlq burn", {}, "dlq has no verb burn"],

@@ -44,6 +44,12 @@ export const opsRows: Record<string, Row> = {
   "ops.retention": { gets: ADMIN },
   "ops.problems": { gets: ADMIN },
   "ops.flow": { gets: ADMIN },
+  "ops.pauses": { gets: ADMIN },
+  "ops.pause": {
+    gets: ADMIN.replace("ok", "422"),
+    asks: () => ({ service: "nobody", reason: "A test." }),
+  },
+  "ops.resume": { gets: ADMIN.replace("ok", "422"), asks: () => ({ service: "nobody" }) },
   "ops.queues": { gets: ADMIN },
   "ops.metrics": { gets: ADMIN },
   "ops.overview": { gets: ADMIN },

@@ -155,6 +155,42 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
+  it("an operator pauses a queue of the picture and a kind of job, and resumes them", async () => {
+    const page = await logIn(ADMIN.email, ADMIN.password);
+    page.on("dialog", (dialog) => void dialog.accept("<b>Broken</b>"));
+    const press = (role: "link" | "button", name: string | RegExp) =>
+      page.getByRole(role, { name }).first().click();
+    await press("link", "search.q");
+    await press("button", "Pause the consumer of search");
+    await page
+      .getByRole("cell", { name: /paused .* by Administrator.*<b>Broken/ })
+      .waitFor();
+    await press("link", "Overview");
+    await page.getByRole("link", { name: "search.q paused" }).waitFor();
+    await page
+      .getByRole("alert")
+      .filter({ hasText: /by Administrator.*Broken/ })
+      .waitFor();
+    await press("link", "Jobs and timers");
+    await page.getByLabel("Service", { exact: true }).fill("notifications");
+    await page.getByLabel("Kind", { exact: true }).fill("deliver");
+    await press("button", "Pause this kind");
+    await press("button", "Resume the jobs deliver of notifications");
+    await page.getByRole("button", { name: /^Resume/ }).first().waitFor({ state: "detached" });
+    await press("link", "Audit");
+    await press("button", "Resume the consumer of search");
+    await page.getByRole("button", { name: /^Resume/ }).waitFor({ state: "detached" });
+    const resumed = { pausedBy: admin.id, resumedBy: admin.id };
+    expect((await rest.as(admin).get("/ops/pauses")).body).toMatchObject({
+      items: [],
+      history: [
+        { ...resumed, kind: "deliver" },
+        { ...resumed, service: "search", kind: null },
+      ],
+    });
+    expect(faults).toEqual([]);
+  });
+
   it("whatever has an id is found from every page", async () => {
     const { buildingId, unitId } = await rest.newBuilding(admin, "Elm");
     const page = await logIn(ADMIN.email, ADMIN.password);

@@ -102,3 +102,7 @@ export const idOf = (id, href) =>
 /** Shows a person or a tenant by name. @param {string | null | undefined} id */
 export const named = (id) =>
   id ? html`<id-ref .of=${{ id, isNamed: true }}></id-ref>` : "–";
+
+/** A sentence, with a name for each word that is an id. @param {string} text */
+export const withNames = (text) =>
+  text.split(/(\s)/).map((word) => (isId(word) ? named(word) : word));

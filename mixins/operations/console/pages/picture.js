@@ -1,6 +1,7 @@
 /** `<flow-picture .flow=${...}>` draws the publishers, the exchange, each service's queue and its dead letters. */
 import { queryOf } from "./client.js";
 import { html, nothing, render, svg } from "./lit-html.js";
+import { drawPause } from "./pauses.js";
 import { badge, count, table } from "./ui.js";
 
 const short = new Intl.NumberFormat("en", { notation: "compact" });
@@ -32,6 +33,7 @@ export const drawQueueTable = (queues) =>
         (one) => html`<a href=${linkLetters(one)}>${one.deadLetters}</a>`,
         "number",
       ],
+      ["Pause", (one) => drawPause(one, one.pause)],
     ],
     "No service consumes events.",
   );
@@ -49,7 +51,7 @@ const drawWires = (states, toRows = false) =>
 /** @param {any} queue @param {string} state */
 const drawQueue = (queue, state) => html`<li class=${state}>
   <a class="box queue" href=${linkQueue(queue)}>
-    <strong>${queue.name} ${queue.consumers ? nothing : badge("no consumer")}
+    <strong>${queue.name} ${queue.pause ? badge("paused") : queue.consumers ? nothing : badge("no consumer")}
       ${queue.retrying ? html`<span class="badge wait">${queue.retrying} retrying</span>` : nothing}</strong>
     <small class=${queue.waiting ? "notice" : ""}>${short.format(queue.waiting)} waiting</small>
     <small>${rate(queue.perMinute)}</small> <small>${time(queue.handlingMs)}</small>

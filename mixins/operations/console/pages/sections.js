@@ -1,5 +1,6 @@
 /** The sections that show the state of the backbone. */
 import { command, mayChange, queryOf } from "./client.js";
+import { withNames } from "./id.js";
 import { html, nothing } from "./lit-html.js";
 import {
   agoOf,
@@ -38,9 +39,9 @@ export function drawHealth({
   ${problems.map(drawProblem)}`;
 }
 
-/** @param {{ message: string, remedy: string }} problem */
-const drawProblem = ({ message, remedy }) =>
-  html`<p class="trouble" role="alert"><strong>${message}.</strong> Remedy: ${remedy}.</p>`;
+/** @param {{ code: string, message: string, remedy: string }} problem */
+const drawProblem = ({ code, message, remedy }) =>
+  html`<p class="trouble ${code}" role="alert"><strong>${withNames(message.replace(/\.?$/, "."))}</strong> Remedy: ${remedy}.</p>`;
 
 /** @param {string} name @param {import("./ui.js").Content | import("./ui.js").Content[]} value */
 export const tile = (name, value) =>

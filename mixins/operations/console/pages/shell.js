@@ -72,6 +72,7 @@ const textOf = (error) => (error instanceof Error ? error.message : String(error
 export function fail(error) {
   trouble.step = textOf(error);
   draw();
+  scrollTo(0, 0);
 }
 
 /** Resolves when the page is visible. @returns {Promise<void>} */

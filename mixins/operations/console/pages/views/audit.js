@@ -1,7 +1,8 @@
-/** Operators' actions on dead letters. */
+/** Operators' actions on dead letters, and their pauses. */
 import { api, queryOf } from "../client.js";
 import { idOf, named } from "../id.js";
 import { html } from "../lit-html.js";
+import { drawPauses, loadPauses } from "../pauses.js";
 import { detailOf, filter, gaps, older, table, when } from "../ui.js";
 
 const ROUTE = "/audit";
@@ -18,7 +19,9 @@ const STEPS = [
 /** @param {{ query: Record<string, string> }} visit */
 export async function audit({ query }) {
   const { items, nextCursor, unavailable } = await api("GET", `/audit${queryOf(query)}`);
+  const pauses = await loadPauses();
   return html`<h1>Audit</h1>
+    <h2>Dead letters</h2>
     ${filter(ROUTE, query, [
       ["consumer", "Consumer"],
       ["actorId", "By"],
@@ -34,5 +37,7 @@ export async function audit({ query }) {
       ],
       ["Detail", (step) => detailOf(step.detail)],
     ])}
-    ${older(ROUTE, query, nextCursor)} ${gaps(unavailable)}`;
+    ${older(ROUTE, query, nextCursor)} ${gaps(unavailable)}
+    <h2>Pauses</h2>
+    ${drawPauses(pauses.history, pauses.unavailable)}`;
 }
