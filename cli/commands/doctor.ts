@@ -11,6 +11,7 @@ import { findLatestBackup } from "../../services/ops/backups.ts";
 import { checkConsumers, checkDelivery, checkRights } from "../doctor/events.ts";
 import { checkFailedWork, countFailedWork } from "../doctor/failed-work.ts";
 import { checkMail } from "../doctor/mail.ts";
+import { checkPauses, findPauses } from "../doctor/pauses.ts";
 import { checkProxy } from "../doctor/proxy.ts";
 import { REMEDIES } from "../doctor/remedies.ts";
 import { checkBackup, checkDisk } from "../doctor/storage.ts";
@@ -60,7 +61,9 @@ run(async () => {
     `http://${addressOf(env.HOST)}:${env.PORT}`;
   const readiness = await fetchReadiness(url);
   await report.check("service", () => checkService(env, url, running, readiness));
-  for (const { message, remedy } of listProblems(readiness))
+  // Pauses have a check of their own.
+  const problems = listProblems(readiness).filter(({ code }) => code !== "paused");
+  for (const { message, remedy } of problems)
     await report.check("progress", () => {
       throw new StartError(message, remedy);
     });
@@ -172,6 +175,7 @@ async function checkServers(
   const databases = { client, prefix: env.DB_PREFIX };
   const runsRelay = env.SERVICES.length === 0 || env.SERVICES.includes("relay");
   await report.check("rights", () => checkRights(databases, runsRelay));
+  await report.check("pauses", async () => checkPauses(await findPauses(databases)));
   if (
     hasRabbit &&
     (await report.check("consumers", () => checkConsumers(rabbit.amqpUrl, databases)))

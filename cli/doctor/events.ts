@@ -11,6 +11,7 @@ import { findStreamRefusal } from "../servers/mongo-check.ts";
 import { becomesReady } from "../system/becomes-ready.ts";
 import { Advice } from "../terminal/report.ts";
 import { StartError, seconds } from "../terminal/say.ts";
+import { listPausedConsumers } from "./pauses.ts";
 
 const ARRIVAL_MS = 15_000;
 const ACTIONS = ["find", "insert", "update", "remove", "createIndex", "collMod"];
@@ -59,6 +60,11 @@ export async function checkRights(
 
 /** Publishes a real event, which has no effect but its entry in the event log. */
 export async function checkDelivery(databases: Databases): Promise<string> {
+  if ((await listPausedConsumers(databases)).includes("analytics"))
+    throw new Advice(
+      "No test event is sent while analytics is paused",
+      "resume it first",
+    );
   const since = performance.now();
   const checkupId = newId();
   const eventId = await writeAs(databases, "ops", "system:doctor", async (tx) =>
@@ -85,12 +91,14 @@ export async function checkDelivery(databases: Databases): Promise<string> {
 /** The record tells which optional services there are, because the nodes may have other settings than this command. */
 export async function checkConsumers(
   amqpUrl: string,
-  { client, prefix }: Databases,
+  databases: Databases,
 ): Promise<string> {
+  const { client, prefix } = databases;
   const releases = await readReleases(client.db(`${prefix}_relay`));
   const omitted = listOmitted({ OPTIONAL_SERVICES: releases.map((one) => one.service) });
+  const paused = await listPausedConsumers(databases);
   const expected = contracts.flatMap(({ service, consumes }) =>
-    consumes.length > 0 && !omitted.includes(service) ? service : [],
+    consumes.length > 0 && ![...omitted, ...paused].includes(service) ? service : [],
   );
   const consumed = await consumedAmong(amqpUrl, expected);
   const idle = expected.filter((service) => !consumed.includes(service));
@@ -99,5 +107,5 @@ export async function checkConsumers(
       `Nobody consumes the events of ${idle.join(", ")}`,
       "check SERVICES, and see the logs of the nodes",
     );
-  return `all ${expected.length} queues are consumed`;
+  return `all ${expected.length} queues${paused.length > 0 ? " without a pause" : ""} are consumed`;
 }

@@ -119,7 +119,11 @@ export const judgeProgress = (health: Health): Fault[] | undefined =>
     ? undefined
     : listProblems(health)
         .filter((problem) => !isOutage(problem) && problem.code !== "jobs_failing")
-        .map((problem) => toFault("no_progress", problem));
+        .map((problem) =>
+          problem.code === "paused"
+            ? { code: "paused", subject: problem.subject }
+            : toFault("no_progress", problem),
+        );
 
 /** Each cause is a fault of its own, with its own history. */
 const toFault = (code: Fault["code"], problem: Problem): Fault => ({

@@ -6,6 +6,7 @@ import type { Fault, FaultCode } from "../../services/ops/self-check.ts";
 const GRACE_MS: Partial<Record<FaultCode, number>> = {
   not_ready: 1.5 * MINUTE_MS,
   check_failed: 30 * MINUTE_MS,
+  paused: HOUR_MS,
 };
 /** A fault has ended once it has stayed away this long. One that has returned must stay away for a day. */
 const QUIET_MS = 10 * MINUTE_MS;

@@ -334,3 +334,31 @@ tests:
             exp_annotations:
               summary: "Work moves, but rabbitmq needs attention: too_few_replicas"
               runbook: docs/operations.md#clusteratrisk
+  - name: a pause is recalled after an hour, also across a restart, and raises no other alert
+    interval: 1m
+    input_series:
+      - series: 'residents_health_problems{kind="warning",code="paused",subject="ai.q"}'
+        values: "1x20 stale _x2 1x45 0x10"
+      - series: 'residents_health_problems{kind="warning",code="paused",subject="billing/remind"}'
+        values: "1x20 0x20 1x40"
+      - { series: 'residents_consumer_oldest_seconds{consumer="ai"}', values: "0+60x80" }
+      - series: 'residents_consumer_oldest_seconds{consumer="billing"}'
+        values: "120x80"
+    alert_rule_test:
+      - { eval_time: 15m, alertname: ClusterAtRisk }
+      - eval_time: 15m
+        alertname: ConsumerBehind
+        exp_alerts:
+          - exp_labels: { consumer: billing, severity: ticket }
+            exp_annotations:
+              summary: "billing is 2m 0s behind"
+              runbook: docs/operations.md#consumerbehind
+      - { eval_time: 59m, alertname: PausedForAnHour }
+      - eval_time: 61m
+        alertname: PausedForAnHour
+        exp_alerts:
+          - exp_labels: { subject: ai.q, severity: ticket }
+            exp_annotations:
+              summary: "ai.q has been paused for an hour"
+              runbook: docs/operations.md#pausedforanhour
+      - { eval_time: 72m, alertname: PausedForAnHour }

@@ -32,12 +32,22 @@ groups:
           summary: "{{ $labels.subject }} fails: {{ $labels.code }}"
           runbook: docs/operations.md#serverfailing
       - alert: ClusterAtRisk
-        expr: max by (code, subject) (residents_health_problems{kind="warning",code!~"letters_parked|events_unroutable"}) == 1
+        expr: max by (code, subject) (residents_health_problems{kind="warning",code!~"letters_parked|events_unroutable|paused"}) == 1
         for: 10m
         labels: { severity: ticket }
         annotations:
           summary: "Work moves, but {{ $labels.subject }} needs attention: {{ $labels.code }}"
           runbook: docs/operations.md#clusteratrisk
+      # Without `for`, whose hour would begin again with every restart of the nodes.
+      - alert: PausedForAnHour
+        expr: >
+          max by (subject) (residents_health_problems{code="paused"}) == 1
+          and max by (subject) (last_over_time(residents_health_problems{code="paused"}[10m] offset 1h)) == 1
+          and min_over_time(max by (subject) (residents_health_problems{code="paused"})[1h:30s]) == 1
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.subject }} has been paused for an hour"
+          runbook: docs/operations.md#pausedforanhour
       - alert: NoRelay
         expr: sum(residents_relay_holder) != 1
         for: 1m
@@ -73,7 +83,9 @@ groups:
           summary: "{{ $labels.consumer }} waits for something that is away"
           runbook: docs/operations.md#consumerpaused
       - alert: ConsumerBehind
-        expr: max by (consumer) (residents_consumer_oldest_seconds) > 60
+        expr: >
+          max by (consumer) (residents_consumer_oldest_seconds) > 60
+          unless on (consumer) label_replace(residents_health_problems{code="paused"} == 1, "consumer", "$1", "subject", "(.+)[.]q")
         for: 5m
         labels: { severity: ticket }
         annotations:

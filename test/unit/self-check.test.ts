@@ -29,6 +29,13 @@ function listMails(seen: string, code = "disk_low"): string[] {
 const quiet = (minutes: number): string => "-".repeat(minutes);
 
 describe("the administrators", () => {
+  it("are reminded of a pause after an hour, and not before", () => {
+    const problems = [{ code: "paused", subject: "ai.q" }];
+    expect(judgeProgress({ problems, dependencies: { relay: {} } })).toEqual(problems);
+    expect(listMails("x".repeat(60) + quiet(20), "paused")).toEqual([]);
+    expect(listMails("x".repeat(90), "paused")).toEqual(["60 begun"]);
+  });
+
   it("hear once of a fault, however its figures change, and once of its end", () =>
     expect(listMails(`-xxx${quiet(30)}`)).toEqual(["1 begun", "14 ended"]));
 

@@ -570,6 +570,7 @@ export type Messages = {
   "selfCheck/faults": {
     "not_ready": string;
     "no_progress": (values: { subject: string | number }) => string;
+    "paused": (values: { subject: string | number }) => string;
     "disk_low": (values: { subject: string | number; amount: number }) => string;
     "backup_failed": string;
     "backup_old": (values: { amount: number }) => string;
@@ -584,6 +585,7 @@ export type Messages = {
   "selfCheck/remedies": {
     "not_ready": string;
     "no_progress": string;
+    "paused": string;
     "disk_low": string;
     "backup_failed": string;
     "backup_old": string;
