@@ -66,6 +66,7 @@ describe("health", () => {
       items: [{ code: "paused", subject: "lab.q", message: "Paused", remedy: "resume" }],
     });
     expect(await told()).toMatch(/queues +ok[\s\S]*progress +look +Paused/);
+    answers["ops.problems"] = async () => ({ items: [] });
   });
 
   it("gives each problem a line with its remedy", async () => {

@@ -40,7 +40,7 @@ describe("the REPL's commands", () => {
     ["deliveries retry 1", /needs the id and --channel/],
     ["pauses", /^Nothing has been paused\.$/],
     ["pause lap --reason So", /lap is no consumer/],
-    ["event-types thing.*", /thing\.made +\d+ .*analytics lab/],
+    ["event-types thing.*", /thing\.made +\d+ +things +analytics annex lab/],
     ["saga", /^No saga is stuck\.$/],
     ["jobs", /^(Nothing\.|service +kind +later)/],
     ["saga nothing", /No booking, job or house fee has the id nothing\./],

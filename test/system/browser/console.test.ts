@@ -176,7 +176,10 @@ describeInChromium("in Chromium", () => {
     await page.getByLabel("Kind", { exact: true }).fill("deliver");
     await press("button", "Pause this kind");
     await press("button", "Resume the jobs deliver of notifications");
-    await page.getByRole("button", { name: /^Resume/ }).first().waitFor({ state: "detached" });
+    await page
+      .getByRole("button", { name: /^Resume/ })
+      .first()
+      .waitFor({ state: "detached" });
     await press("link", "Audit");
     await press("button", "Resume the consumer of search");
     await page.getByRole("button", { name: /^Resume/ }).waitFor({ state: "detached" });
