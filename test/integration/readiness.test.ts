@@ -1,6 +1,7 @@
 /** A node is ready when the others can call it, and serves until they have stopped calling. */
-import { expect, it } from "@jest/globals";
-import { ServiceBroker } from "moleculer";
+import { describe, expect, it } from "@jest/globals";
+import { Errors, ServiceBroker } from "moleculer";
+import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
 import { isReady, readinessMiddleware } from "#shared/node/readiness";
 import { RequestsOnce } from "#shared/node/transporter";
 import { createVhost, uniquePrefix } from "../../proof/world/servers.ts";
@@ -33,6 +34,7 @@ function createNode(namespace, nodeID, options) {
     namespace,
     nodeID,
     transporter: new RequestsOnce({ url: [vhost.amqpUrl], socketOptions: {} }),
+    errorRegenerator: new AppErrorRegenerator(),
     logger: false,
     skipProcessEventRegistration: true,
     // Nothing here may depend on Moleculer's own announcements.
@@ -116,4 +118,64 @@ it("stops beside a node that never hears of it", async () => {
   deaf.held = [];
   await old.broker.stop();
   expect(old.broker.transit.connected).toBe(false);
+});
+
+describe("a call that a stopping node refuses", () => {
+  /** `old` has withdrawn its services and refuses calls, but the gateway has not heard of it. */
+  async function stopUnheard() {
+    const namespace = uniquePrefix();
+    const gateway = await createNode(namespace, "gateway").start();
+    const [old, fresh] = ["old", "fresh"].map((id) => createNode(namespace, id));
+    const [entered, released] = [Promise.withResolvers(), Promise.withResolvers()];
+    const ran = [];
+    for (const { broker } of [old, fresh]) {
+      const work = (ctx) => {
+        ran.push(broker.nodeID);
+        ctx.meta.by = broker.nodeID;
+        if (ctx.params.fails)
+          throw new Errors.ServiceNotAvailableError({
+            action: "other.work",
+            nodeID: broker.nodeID,
+          });
+      };
+      broker.createService({ name: "things", actions: { work } });
+    }
+    old.broker.middlewares.add({
+      stopping() {
+        entered.resolve();
+        return released.promise;
+      },
+    });
+    await Promise.all([old.start(), fresh.start()]);
+    gateway.held = [];
+    // As a node of 1.3.0, which does not wait.
+    const stopped = ServiceBroker.prototype.stop.call(old.broker);
+    afterTest(() => {
+      released.resolve();
+      return stopped;
+    });
+    await entered.promise;
+    return { caller: gateway.broker, ran };
+  }
+
+  it("runs once, on another node", async () => {
+    const { caller, ran } = await stopUnheard();
+    const calls = [1, 2].map(() => caller.call("things.work"));
+    await Promise.all(calls);
+    expect(ran).toEqual(["fresh", "fresh"]);
+    expect(calls.map(({ ctx }) => ctx.meta.by)).toEqual(["fresh", "fresh"]);
+  });
+
+  it("is not repeated if it names its node, nor is one that has run and failed", async () => {
+    const { caller, ran } = await stopUnheard();
+    await expect(caller.call("things.work", {}, { nodeID: "old" })).rejects.toThrow(
+      "not available",
+    );
+    await Promise.all(
+      [1, 2].map(() =>
+        expect(caller.call("things.work", { fails: true })).rejects.toThrow("other.work"),
+      ),
+    );
+    expect(ran).toEqual(["fresh", "fresh"]);
+  });
 });

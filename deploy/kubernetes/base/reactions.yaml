@@ -4,6 +4,8 @@ kind: Deployment
 metadata:
   name: reactions
 spec:
+  # The old pod stays until the starts of a release are over, because the others hear late of its stop on a busy machine.
+  minReadySeconds: 15
   selector:
     matchLabels:
       { app.kubernetes.io/name: residents, app.kubernetes.io/component: reactions }

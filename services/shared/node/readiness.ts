@@ -4,14 +4,15 @@
  * the others have heard. So the node asks them what they know.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import type { Middleware, ServiceBroker } from "moleculer";
+import { type Context, Errors, type Middleware, type ServiceBroker } from "moleculer";
+import { partOf } from "#backbone/basics";
 import { middlewareOf } from "#backbone/support";
 
 /** Moleculer needs up to two heartbeat timeouts to give up a silent node. */
 const JOIN_MS = 30_000;
 /** A part of the time that a supervisor allows for a stop. */
 const LEAVE_MS = 3_000;
-const ANSWER_MS = 1_000;
+const PONG_MS = 1_000;
 const PAUSE_MS = 50;
 
 /** An entry of `$node.services`. */
@@ -40,6 +41,8 @@ export function readinessMiddleware({ joinMs = JOIN_MS } = {}): Middleware {
         return stop();
       };
     },
+    remoteAction: (next: (ctx: Context) => Promise<unknown>) => (ctx: Context) =>
+      next(ctx).catch((error: unknown) => callAnother(ctx, error)),
     async started(broker: ServiceBroker) {
       running = new AbortController();
       if (broker.transit) void join(broker, joinMs, running.signal);
@@ -49,6 +52,22 @@ export function readinessMiddleware({ joinMs = JOIN_MS } = {}): Middleware {
       ready.delete(broker);
     },
   });
+}
+
+/**
+ * A call that a stopping node has refused has not run, so another node can take it. That happens if this one was too
+ * busy to hear of the stop in time, and nodes of 1.3.0 do not wait at all.
+ */
+function callAnother(ctx: Context, error: unknown): Promise<unknown> {
+  const { broker, nodeID, action, options } = ctx;
+  const isRefused =
+    error instanceof Errors.ServiceNotAvailableError &&
+    partOf(error.data, "nodeID") === nodeID &&
+    partOf(error.data, "action") === action?.name;
+  if (!isRefused || !nodeID || !action?.name || options.nodeID || options.stream)
+    throw error;
+  broker.registry.unregisterServicesByNode(nodeID);
+  return broker.call(action.name, ctx.params, { ctx });
 }
 
 /** The others must know all services of this node, and this node all services that they know. */
@@ -98,7 +117,9 @@ async function announce(
       return missing;
     await delay(pauseMs);
     await Promise.all(
-      missing.map(async (id) => (await ask(broker, id, agrees)) && done.add(id)),
+      missing.map(
+        async (id) => (await ask(broker, id, agrees, deadline)) && done.add(id),
+      ),
     );
   }
 }
@@ -108,11 +129,13 @@ async function ask(
   broker: ServiceBroker,
   nodeID: string,
   agrees: Agrees,
+  deadline: number,
 ): Promise<boolean> {
   try {
     if (!broker.registry.getActionEndpointByNodeId("$node.services", nodeID))
-      return (await broker.ping(nodeID, ANSWER_MS)) !== null;
-    const options = { nodeID, timeout: ANSWER_MS, tracking: false };
+      return (await broker.ping(nodeID, PONG_MS)) !== null;
+    const timeout = Math.max(1, Math.ceil(deadline - performance.now()));
+    const options = { nodeID, timeout, tracking: false };
     return agrees(await broker.call("$node.services", OFFERS, options));
   } catch {
     return false;
