@@ -45,18 +45,24 @@ export function rateDay(day: Day | undefined, { capacity }: Resource): Occupancy
 }
 
 /** The slots that a booking or a place on the waiting list can cover from `start`. None if they are too few. */
-export function listRun(days: readonly Day[], start: string, room: Resource): Slot[] {
+export function listRun(
+  days: readonly Day[],
+  start: string,
+  room: Resource,
+  isExcluded: (slot: Slot) => boolean,
+): Slot[] {
   const later = days
     .flatMap(({ date, slots }) => slots.map((slot) => ({ ...slot, date })))
     .filter(({ from }) => from >= start)
     .slice(0, room.maxSlots);
-  const end = later.findIndex(({ from, date, reason }, at) => {
+  const end = later.findIndex((slot, at) => {
+    const { from, date, reason } = slot;
     const before = later[at - 1] ?? { to: start, date };
     const follows =
       room.unit === "hour" || at === 0
         ? before.to === from
         : date <= daysLater(before.date, 1);
-    return !follows || ![null, "too_short", "taken"].includes(reason);
+    return !follows || isExcluded(slot) || ![null, "too_short", "taken"].includes(reason);
   });
   const run = end === -1 ? later : later.slice(0, end);
   return run.length < room.minSlots ? [] : run;

@@ -54,9 +54,10 @@ function Times({ days, ...props }: Props & { days: Day[] }): VNode {
   const { id: resourceId, timeZone } = room;
   const { me } = usePerson();
   const day = toInstants({ from: date, to: date }, timeZone);
-  const bookings = useAll("/bookings", {
-    query: { resourceId, ...day, statuses: HOLDING },
-  }).data;
+  const bookings =
+    useAll("/bookings", {
+      query: { resourceId, ...day, statuses: HOLDING },
+    }).data ?? [];
   const all = days[0]?.slots ?? [];
   const shown = all.filter(
     (one) => isTaken(one) || [null, "too_short"].includes(one.reason),
@@ -65,16 +66,18 @@ function Times({ days, ...props }: Props & { days: Day[] }): VNode {
   const [only, other] = shown;
   const start = picked ?? (only && !other && !isTaken(only) ? only.from : undefined);
   const [length, setLength] = useState(room.minSlots);
-  const run = start ? listRun(days, start, room) : [];
+  const isOwn = (slot: Slot): boolean =>
+    bookings.some(
+      ({ userId, from, to }) => userId === me.id && from < slot.to && to > slot.from,
+    );
+  // Nobody waits for a time that they have themselves.
+  const isKept = (slot: Slot): boolean => isTaken(slot) && isOwn(slot);
+  const run = start ? listRun(days, start, room, isKept) : [];
   const chosen = run.slice(0, length);
-
   const summary = useRef<HTMLDivElement>(null);
 
   function drawSlot(slot: Slot): VNode {
-    const isOwn = bookings?.some(
-      ({ userId, from, to }) => userId === me.id && from < slot.to && to > slot.from,
-    );
-    const state = !isTaken(slot) ? "free" : isOwn ? "own" : "full";
+    const state = !isTaken(slot) ? "free" : isOwn(slot) ? "own" : "full";
     const places = room.capacity > 1 && slot.free > 0 && t.places({ count: slot.free });
     return (
       <button
@@ -82,7 +85,7 @@ function Times({ days, ...props }: Props & { days: Day[] }): VNode {
         type="button"
         class={`day is-${state}`}
         aria-pressed={chosen.some(({ from }) => from === slot.from)}
-        disabled={state === "own" || listRun(days, slot.from, room).length === 0}
+        disabled={listRun(days, slot.from, room, isKept).length === 0}
         onClick={() => {
           setStart(slot.from);
           setLength(room.minSlots);
@@ -96,7 +99,7 @@ function Times({ days, ...props }: Props & { days: Day[] }): VNode {
           {nameTime(slot.from, timeZone)}
           {room.unit !== "hour" && ` – ${nameTime(slot.to, timeZone)}`}
         </span>{" "}
-        <small>{isOwn ? t.yours : state === "full" ? t.taken : places}</small>
+        <small>{isOwn(slot) ? t.yours : state === "full" ? t.taken : places}</small>
       </button>
     );
   }

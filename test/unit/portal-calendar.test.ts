@@ -59,10 +59,15 @@ describe("the slots that a booking can cover", () => {
     date,
     slots: slots.map(([from, to, reason = null]) => ({ from, to, reason })),
   });
-  const listEnds = (days, start, rules) =>
-    listRun(days, start, { minSlots: 1, maxSlots: 3, ...rules }).map(({ to }) => to);
+  const listEnds = (days, start, rules, own) =>
+    listRun(
+      days,
+      start,
+      { minSlots: 1, maxSlots: 3, ...rules },
+      ({ from }) => from === own,
+    ).map(({ to }) => to);
 
-  it("go past midnight, and end at a break, a buffer or the longest booking", () => {
+  it("go past midnight, and end at a break, a buffer, an own booking or the longest booking", () => {
     const days = [
       day("2026-12-31", ["a", "b"], ["c", "d"], ["d", "e"]),
       day("2027-01-01", ["e", "f", "taken"], ["f", "g"], ["g", "h", "buffer"]),
@@ -71,6 +76,7 @@ describe("the slots that a booking can cover", () => {
     expect(listEnds(days, "a", { unit })).toEqual(["b"]);
     expect(listEnds(days, "a", { unit, minSlots: 2 })).toEqual([]);
     expect(listEnds(days, "c", { unit })).toEqual(["d", "e", "f"]);
+    expect(listEnds(days, "c", { unit }, "e")).toEqual(["d", "e"]);
     expect(listEnds(days, "f", { unit })).toEqual(["g"]);
     expect(listEnds(days, "b", { unit })).toEqual([]);
   });
