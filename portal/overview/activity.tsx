@@ -99,6 +99,13 @@ function Tickets({
 }): VNode {
   const { link } = useScope();
   const resolved = sum(all, (one) => one.resolved);
+  if (!all.some(({ opened, ended }) => [...opened, ...ended].some(Boolean)))
+    return (
+      <Card title={t.ticketsByWeek}>
+        <p class="text-body-secondary">{t.noTickets}</p>
+        <a href="/app/desk/new">{t.recordTicket}</a>
+      </Card>
+    );
   return (
     <>
       <BarChart
