@@ -22,13 +22,17 @@ export default function OnePayment({ id }: { id: string }): VNode {
   const { query, path, route } = useLocation();
   // In the address, as the provider's pages put it there.
   const isSent = ["succeeded", "processing"].includes(query.redirect_status ?? "");
+  const hasLeft = query.redirect_status === "failed";
   const isPatient = usePatience(isSent);
   const found = useApi(
     "/payments/{id}",
     { path: { id } },
     {
+      // The payer may be back before the provider has told us of a declined card.
       pollWhile: (one) =>
-        isPatient && (one.status === "processing" || (isSent && isOpen(one))),
+        isPatient &&
+        (one.status === "processing" ||
+          (isOpen(one) && (isSent || (hasLeft && !one.failure)))),
     },
   );
   // The subject changes with its payment, which the stream does not announce.
@@ -60,7 +64,7 @@ export default function OnePayment({ id }: { id: string }): VNode {
             {isOpen(one) && !isSent && one.payerId === me.id ? (
               <Pay
                 of={one}
-                hasLeft={query.redirect_status === "failed"}
+                hasLeft={hasLeft}
                 onSent={() => route(`${path}?redirect_status=processing`, true)}
               />
             ) : (
