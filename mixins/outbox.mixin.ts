@@ -104,7 +104,7 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
         .some((known) => known.service === service && known.consumes.length > 0);
       running.set(this, [
         sampleService(backbone, service, consumes),
-        startDelayTimer(backbone.store(service, {}), backbone.clock, this.logger),
+        startDelayTimer(service, backbone.store(service, {}), backbone, this.logger),
       ]);
     },
     async stopped(this: Service) {

@@ -82,8 +82,8 @@ export class ConsumerMeter {
     const latest = performance.now();
     this.#streak = { code, first: this.#currentStreak?.first ?? latest, latest };
   }
-  sentToRetryQueue(): void {
-    this.#backbone.activity.countRetry(this.#consumer, 1);
+  countRetry(change: 1 | -1): void {
+    this.#backbone.activity.countRetry(this.#consumer, change);
   }
   failed(eventType: string): void {
     this.#failures++;

@@ -251,14 +251,16 @@ export class Attempts {
 
   async #toRetryQueue(sending: Promise<void>): Promise<"refused" | undefined> {
     const { context, logger, meter } = this.#options;
+    // Counted first, because the copy may come back before its confirm does.
+    meter.countRetry(1);
     try {
       await sending;
     } catch (refusal) {
+      meter.countRetry(-1);
       if (!(refusal instanceof CopyRefusedError)) throw refusal;
       logger.warn(`${context.service}: ${refusal.message}.`);
       return "refused";
     }
-    meter.sentToRetryQueue();
     return undefined;
   }
 }

@@ -19,10 +19,10 @@ import {
   isInfrastructureFailure,
   messageOfError,
 } from "../util/errors/failure.ts";
+import type { Worker } from "../util/process/activity.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { namesOf } from "../util/values/tables.ts";
-import type { Archive } from "./archive-batch.ts";
-import { archiveBatch } from "./archive-batch.ts";
+import { type Archive, archiveBatch } from "./archive-batch.ts";
 import { deleteOrphanedChunks } from "./body.ts";
 import { brokerCauseHeaders } from "./incoming.ts";
 import { resolveHandled, resolveReplays } from "./resolve.ts";
@@ -48,7 +48,7 @@ const STOP_MS = 8_000;
 const RESOLVE_MS = 30_000;
 const RESOLVE_ALL_EVERY = 20;
 
-export class DeadLetterArchiver {
+export class DeadLetterArchiver implements Worker {
   readonly #options: ArchiverOptions;
   readonly #archive: Archive;
   readonly #subscription: Subscription;
@@ -107,6 +107,7 @@ export class DeadLetterArchiver {
   async start(): Promise<void> {
     if (this.#probing.state !== "stopped") return;
     this.#probing.start();
+    this.#options.backbone.activity.workers.add(this);
     this.#publisher.start();
     this.#subscription.resume(PREFETCH);
     this.#resolving = setInterval(() => void this.#resolveHandled(), RESOLVE_MS);
@@ -117,6 +118,7 @@ export class DeadLetterArchiver {
   /** Finishes the current batch and returns the rest. */
   async stop(): Promise<void> {
     if (this.#probing.state === "stopped") return;
+    this.#options.backbone.activity.workers.delete(this);
     clearInterval(this.#resolving);
     this.#probing.stop();
     await this.#subscription.pause();
@@ -131,7 +133,18 @@ export class DeadLetterArchiver {
     await this.#publisher.stop();
   }
 
+  busy(): string | undefined {
+    return this.#working && `${this.#options.service} archives dead letters`;
+  }
+
+  /** Letters that wait for the end of an outage do not count. */
+  async waiting(): Promise<string | undefined> {
+    const depth = this.#isWorking && (await this.#subscription.depth());
+    return depth ? `dead letters of ${this.#options.service} wait: ${depth}` : undefined;
+  }
+
   #receive(delivery: Delivery): void {
+    this.#options.backbone.activity.steps++;
     if (deliveryCountOf(delivery.message) >= RENEW_AFTER)
       return void this.#renew(delivery);
     if (!this.#probing.takes(delivery)) return;

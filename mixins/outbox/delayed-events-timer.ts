@@ -3,6 +3,7 @@
 import type { Logger } from "../contracts/tools.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { isTransient, messageOfError } from "../util/errors/failure.ts";
+import type { Activity, Worker } from "../util/process/activity.ts";
 import { detach } from "../util/process/async-context.ts";
 import type { Clock } from "../util/time/clock.ts";
 import { DELAYED, type DelayedRow, delayWakers } from "./delayed-events.ts";
@@ -28,8 +29,9 @@ async function releaseDue(tx: Tx): Promise<void> {
 
 /** @returns a function that stops it */
 export function startDelayTimer(
+  service: string,
   store: Store<string>,
-  clock: Clock,
+  { clock, activity }: { clock: Clock; activity: Activity },
   logger: Logger,
 ): () => void {
   const delayed = ownCollection<DelayedRow>(store.db, DELAYED);
@@ -37,8 +39,14 @@ export function startDelayTimer(
   let nextAt = Number.POSITIVE_INFINITY;
   let turn = Promise.resolve();
   let isStopped = false;
+  let isReleasing = false;
+  /** The service has had a delayed event. For the others, `settled()` saves the read. */
+  let isUsed = false;
 
+  const findFirst = () =>
+    delayed.findOne({}, { sort: { _id: 1 }, projection: { dueAt: 1 } });
   const wake = (dueAt?: Date): void => {
+    isUsed ||= dueAt !== undefined;
     const left = dueAt ? dueAt.getTime() - clock().getTime() : POLL_MS;
     const inMs = Math.max(0, Math.min(left, POLL_MS));
     if (isStopped || performance.now() + inMs >= nextAt) return;
@@ -52,25 +60,37 @@ export function startDelayTimer(
     if (isStopped) return;
     nextAt = Number.POSITIVE_INFINITY;
     try {
-      const first = await delayed.findOne(
-        {},
-        { sort: { _id: 1 }, projection: { dueAt: 1 } },
-      );
-      if (first && first.dueAt <= clock() && !isStopped)
-        await store.inTransaction(releaseDue);
+      const first = await findFirst();
+      isReleasing = first !== null && first.dueAt <= clock() && !isStopped;
+      if (isReleasing) await store.inTransaction(releaseDue);
       wake(first?.dueAt);
     } catch (error) {
       // The relay and the consumers report an outage of MongoDB.
       if (!isStopped && !isTransient(error))
         logger.warn(`Delayed events wait for another try (${messageOfError(error)}).`);
       wake();
+    } finally {
+      isReleasing = false;
     }
   };
 
+  const worker: Worker = {
+    busy: () => (isReleasing ? `${service} publishes delayed events` : undefined),
+    async waiting() {
+      await turn;
+      const first = isUsed && (await findFirst());
+      if (!first || first.dueAt > clock()) return undefined;
+      wake(first.dueAt);
+      return `${service} has delayed events that are due`;
+    },
+  };
+
+  activity.workers.add(worker);
   delayWakers.set(store.db, (dueAt) => detach(() => wake(dueAt)));
   turn = look();
   return () => {
     isStopped = true;
+    activity.workers.delete(worker);
     clearTimeout(timer);
   };
 }

@@ -1,13 +1,14 @@
 /**
  * Waits until the brokers of a test have nothing left to do: their outbox rows are published, their consumers have handled
- * every message and retry, and no job runs or is due. What a test does not find afterwards has not happened.
+ * every message and retry, dead letters are archived, and no job or delayed event is due. What a test does not find
+ * afterwards has not happened.
  *
- * It can't see other processes, timers, jobs that wait for their rate limit, or the archiving of dead letters. Stopped
- * brokers, consumers and job runners are left out.
+ * It can't see other processes, and does not wait for a later time: for timers, or for a rate limit that is exhausted.
+ * Stopped brokers, consumers and job runners are left out.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
-import type { Worker } from "../util/process/activity.ts";
+import type { RetryCount, Worker } from "../util/process/activity.ts";
 import { unpublished } from "./unpublished.ts";
 
 export interface SettleOptions {
@@ -63,17 +64,27 @@ const workersOf = (nodes: readonly ServiceBroker[]): Worker[] =>
 const stepsOf = (nodes: readonly ServiceBroker[]): number =>
   nodes.reduce((sum, { backbone }) => sum + backbone.activity.steps, 0);
 
-/** A retry may return to another node than the one that sent it. */
+/**
+ * A retry may return to another node than the one that sent it. If a service has only one, its retries from elsewhere
+ * were sent by an earlier process, and must not hide its own.
+ */
+function countRetries(counts: readonly RetryCount[]): number {
+  const isShared = counts.length > 1;
+  return counts.reduce(
+    (sum, one) => sum + one.waiting - (isShared ? one.fromElsewhere : 0),
+    0,
+  );
+}
+
 function busyHere(nodes: readonly ServiceBroker[]): string[] {
-  const retries = new Map<string, number>();
-  for (const { backbone } of nodes)
-    for (const [service, count] of backbone.activity.retries)
-      retries.set(service, (retries.get(service) ?? 0) + count);
+  const all = nodes.map(({ backbone }) => backbone.activity.retries);
+  const services = new Set(all.flatMap((retries) => [...retries.keys()]));
   return [
     ...workersOf(nodes).flatMap((worker) => worker.busy() ?? []),
-    ...[...retries].flatMap(([service, count]) =>
-      count > 0 ? `${service} waits for retries: ${count}` : [],
-    ),
+    ...[...services].flatMap((service) => {
+      const count = countRetries(all.flatMap((retries) => retries.get(service) ?? []));
+      return count > 0 ? `${service} waits for retries: ${count}` : [];
+    }),
   ];
 }
 

@@ -1,7 +1,7 @@
 /** What a node does in the background, counted so that `settled()` can tell when it is idle. */
 import { Traffic } from "./traffic.ts";
 
-/** A running consumer or job runner. */
+/** A running consumer, job runner, archiver of dead letters or timer of delayed events. */
 export interface Worker {
   /** What it is working on in this process, as a sentence; undefined: nothing. */
   busy(): string | undefined;
@@ -57,13 +57,20 @@ export interface RowWatcher {
   marked(database: string, id: string): void;
 }
 
+export interface RetryCount {
+  /** Messages that this node has sent to a retry queue, less those that came back. */
+  waiting: number;
+  /** Retries that arrived while it waited for none. */
+  fromElsewhere: number;
+}
+
 export class Activity {
   readonly workers = new Set<Worker>();
   readonly traffic = new Traffic();
   /** Outbox rows committed, messages received and jobs begun, since the start. */
   steps = 0;
-  /** By service: messages sent to a retry queue, less those that came back. */
-  readonly retries = new Map<string, number>();
+  /** By service. */
+  readonly retries = new Map<string, RetryCount>();
   /** Set by `settled()`. */
   rows: RowWatcher | undefined;
 
@@ -72,8 +79,11 @@ export class Activity {
     this.rows?.committed(database, row);
   }
 
-  /** @param change 1: one was sent to a retry queue; -1: one came back */
+  /** @param change 1: one is being sent to a retry queue; -1: one came back, or was not taken */
   countRetry(service: string, change: 1 | -1): void {
-    this.retries.set(service, (this.retries.get(service) ?? 0) + change);
+    const count = this.retries.get(service) ?? { waiting: 0, fromElsewhere: 0 };
+    this.retries.set(service, count);
+    if (count.waiting + change < 0) count.fromElsewhere++;
+    else count.waiting += change;
   }
 }
