@@ -15,7 +15,14 @@ import { readEnv } from "../../services/settings.ts";
 import type { TestClock } from "./clock.ts";
 import { newGround } from "./ground.ts";
 import { testServers } from "./servers.ts";
-import { DEADLINE_MS, shared } from "./waits.ts";
+import {
+  createWhenSettled,
+  DEADLINE_MS,
+  LONG_LEASE_MS,
+  shared,
+  type WhenSettled,
+  waitFor,
+} from "./waits.ts";
 
 export interface World {
   env: Env;
@@ -25,6 +32,9 @@ export interface World {
   startBroker: (options: NodeOptions) => Promise<ServiceBroker>;
   /** Waits until all its brokers are idle; see `mixins/testing/settled.ts`. */
   settled: () => Promise<void>;
+  whenSettled: WhenSettled;
+  /** Others that `settled` waits for, such as a provider that sends webhooks. By name: whether it is still at work. */
+  outsiders: Map<string, () => boolean>;
   /** Stops all brokers, releases databases and vhost. */
   dispose: () => Promise<void>;
 }
@@ -40,7 +50,7 @@ export interface NodeOptions {
   broker?: BrokerOptions;
 }
 
-/** `overrides`: settings that differ from the defaults (short lease and sweep). */
+/** `overrides`: settings that differ from the defaults (a long lease, and a short sweep). */
 export async function createWorld(
   overrides: Partial<Env> = {},
   servers = testServers(),
@@ -61,7 +71,7 @@ export async function createWorld(
   });
   const env: Env = {
     ...base,
-    RELAY_LEASE_MS: 1_000,
+    RELAY_LEASE_MS: LONG_LEASE_MS,
     RELAY_SWEEP_MS: 2_000,
     RATE_LIMIT_PER_MINUTE: 0,
     // A slow answer of a busy machine is none of 503.
@@ -70,7 +80,17 @@ export async function createWorld(
     ...overrides,
   };
   const brokers: ServiceBroker[] = [];
-  const settled = shared(() => settledOn(brokers, { deadlineMs: DEADLINE_MS }));
+  const outsiders: World["outsiders"] = new Map();
+  const listBusy = (): string[] =>
+    [...outsiders].flatMap(([name, isBusy]) => (isBusy() ? name : []));
+  const isQuiet = async (): Promise<boolean> => {
+    if (listBusy().length > 0) return false;
+    await settledOn(brokers, { deadlineMs: DEADLINE_MS });
+    return listBusy().length === 0;
+  };
+  const settled = shared(async () => {
+    await waitFor(isQuiet, { message: () => `the end of ${listBusy().join(", ")}` });
+  });
   const startBroker = async (options: NodeOptions): Promise<ServiceBroker> => {
     const broker = makeBroker(
       { ...env, ...options.env, NODE_ID: `${prefix}-${brokers.length}` },
@@ -86,7 +106,8 @@ export async function createWorld(
     await release();
     await client.close();
   };
-  return { env, client, startBroker, settled, dispose };
+  const whenSettled = createWhenSettled(settled);
+  return { env, client, startBroker, settled, whenSettled, outsiders, dispose };
 }
 
 function makeBroker(

@@ -97,5 +97,6 @@ export async function startTill(
   const env = { REQUEST_TIMEOUT_MS: 60_000, ...options.env, ...paidAt(sandbox) };
   const { rest, broker } = await startProduct(world, { ...options, env });
   sandbox.webhooks.url = webhooksOf(rest);
+  world.outsiders.set(`the webhooks of ${sandbox.url}`, () => sandbox.webhooks.isTelling);
   return { ...tillOf(rest), sandbox, broker, env, close: () => sandbox.close() };
 }

@@ -7,7 +7,7 @@ import { createWorld, type NodeOptions, urlOf, type World } from "./cluster.ts";
 import { keptGround } from "./ground.ts";
 import { ROOT } from "./root.ts";
 import { testServers } from "./servers.ts";
-import { waitFor } from "./waits.ts";
+import { createWhenSettled, type WhenSettled, waitFor } from "./waits.ts";
 
 /** Every folder below `services/` that holds a service. */
 export const allServices = knownServices(ROOT);
@@ -17,8 +17,8 @@ const schemas: NodeOptions["services"] = await Promise.all(
   ),
 );
 
-/** A sweep of all outboxes takes about 75 requests, and a short lease does not outlast a busy machine. */
-const CALM_RELAY = { RELAY_LEASE_MS: 5_000, RELAY_SWEEP_MS: 10_000 };
+/** A sweep of all outboxes takes about 75 requests. */
+const CALM_RELAY = { RELAY_SWEEP_MS: 10_000 };
 
 /** A world for the whole product. `overrides`: settings that differ from the defaults. */
 export const createProductWorld = (
@@ -79,14 +79,18 @@ export class Rest {
   readonly token: string | undefined;
   /** Waits until the product is idle. Does nothing if it runs in other processes. */
   readonly settled: () => Promise<void>;
-  constructor(url: string, token?: string, settled = async (): Promise<void> => {}) {
-    this.settled = settled;
+  readonly whenSettled: WhenSettled;
+  readonly #settled: (() => Promise<void>) | undefined;
+  constructor(url: string, token?: string, settled?: () => Promise<void>) {
+    this.#settled = settled;
+    this.settled = settled ?? (async () => {});
+    this.whenSettled = createWhenSettled(settled);
     this.url = url;
     this.token = token;
   }
 
   as(person: { token: string }): Rest {
-    return new Rest(this.url, person.token, this.settled);
+    return new Rest(this.url, person.token, this.#settled);
   }
 
   async call(
@@ -216,11 +220,9 @@ export class Rest {
     );
     const claim = { unitId, relation: "tenant", code: body.code };
     const claimed = await this.ok(201, this.as(person).post("/residencies", claim));
-    await this.settled();
-    // In other processes, only the membership can be awaited.
     const isKnown = async () =>
       (await this.as(person).get(`/buildings/${claimed.body.buildingId}`)).status === 200;
-    await waitFor(isKnown, { message: `${person.email} to be known as a resident` });
+    await this.whenSettled(isKnown, `${person.email} to be known as a resident`);
   }
 
   /** Ends whatever makes them a resident, and waits until every service knows. Rejects when nothing does. */

@@ -4,6 +4,9 @@ import { inTime } from "#backbone/basics";
 
 export const DEADLINE_MS = Number(process.env.TEST_DEADLINE_MS ?? 30_000);
 
+/** The relay's lease, unless a test is about it. A short one lapses when a busy machine holds up its renewal. */
+export const LONG_LEASE_MS = 10_000;
+
 export interface WaitOptions {
   /** Default 30,000, or TEST_DEADLINE_MS: ends a test that fails, and is no promise; a machine may be slow. */
   deadlineMs?: number;
@@ -30,6 +33,25 @@ export async function waitFor<T>(
     await delay(everyMs ?? Math.min(200, Math.max(20, waitedMs / 5)));
   }
 }
+
+/** Waits until the system is quiet, and then looks once. @returns what `find` gives @throws the message if that is falsy */
+export type WhenSettled = <T>(
+  find: () => T | Promise<T>,
+  message: WaitOptions["message"],
+) => Promise<NonNullable<T>>;
+
+/** @param settled absent: the system runs in other processes, so only polling can tell */
+export const createWhenSettled =
+  (settled?: () => Promise<void>): WhenSettled =>
+  async (find, message) => {
+    if (!settled) return waitFor(find, { message });
+    await settled();
+    const found = await find();
+    if (found) return found;
+    throw new Error(
+      `Settled without: ${typeof message === "string" ? message : message()}`,
+    );
+  };
 
 /** Callers who come while `run` is running share the next run, which begins after all of them have called. */
 export function shared(run: () => Promise<void>): () => Promise<void> {

@@ -42,7 +42,7 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
   opened.defer(travelTo(clock()));
   const sandbox = await startSandbox({ secret: SECRET, clock });
   opened.defer(() => sandbox.close());
-  const world = await createWorld({ ...paidAt(sandbox), RELAY_LEASE_MS: 5_000 });
+  const world = await createWorld(paidAt(sandbox));
   opened.defer(() => world.dispose());
   const { AMQP_URL, DB_PREFIX } = world.env;
   await Promise.all([

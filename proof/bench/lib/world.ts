@@ -10,6 +10,10 @@ const NEVER_REACHED = {
 };
 
 export async function openWorld(overrides: Partial<Env> = {}): Promise<World> {
-  const world = await createWorld({ ...NEVER_REACHED, ...overrides });
+  const world = await createWorld({
+    RELAY_LEASE_MS: 1_000,
+    ...NEVER_REACHED,
+    ...overrides,
+  });
   return { ...world, dispose: child(world.dispose) };
 }

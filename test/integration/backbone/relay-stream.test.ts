@@ -10,10 +10,7 @@ import { unpublished } from "../../../proof/world/outbox.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
-/** The tests compare counters of one term, so the lease must outlast a stall. */
-const LEASE_MS = 4_000;
-
-const { lab, isHolder, published } = await setUpRelay(LEASE_MS);
+const { lab, isHolder, published } = await setUpRelay();
 
 describe("the relay", () => {
   const publishedCount = async (): Promise<number> =>

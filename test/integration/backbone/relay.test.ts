@@ -7,9 +7,12 @@ import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
 import { ResultWriter } from "../../../mixins/relay/result-writer.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
-import { databaseOf, LEASE_MS, many, setUpRelay } from "../../support/fixtures/relay.ts";
+import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
-const { lab, isHolder, published } = await setUpRelay();
+/** These tests let it lapse. */
+const LEASE_MS = 1_000;
+
+const { lab, isHolder, published } = await setUpRelay(LEASE_MS);
 
 describe("the relay", () => {
   const leaseOf = (holder: string): Lease =>

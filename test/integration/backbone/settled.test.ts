@@ -1,5 +1,6 @@
 /** `settled()` returns only when every effect is there, and otherwise says what is missing. */
 import { describe, expect, it } from "@jest/globals";
+import amqp from "amqplib";
 import { settled } from "#backbone/testing";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { testClock } from "../../../proof/world/clock.ts";
@@ -13,6 +14,7 @@ import {
 } from "../../../proof/world/probe-domain.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
+import { envelope } from "../../support/fixtures/consumer.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { toolsFor } from "../../support/tools.ts";
 
@@ -34,46 +36,59 @@ async function pass(name) {
 }
 
 /** Three nodes: one publishes, one relays, and one handles each event by a job, which leaves the effect. */
-const { brokers, relaying, create, effects } = await setUp(async (defer) => {
-  const world = await createWorld({ RELAY_LEASE_MS: 10_000 });
-  defer(() => world.dispose());
-  const contracts = [producer, consumerContract("search"), relay];
-  const start = (service) => world.startBroker({ contracts, services: [service], clock });
-  const schedules = handler(
-    async ({ payload: { n, mode } }, tx) => {
-      await pass(`handler ${n}`);
-      const left = failuresLeft.get(n) ?? 0;
-      failuresLeft.set(n, left - 1);
-      if (left > 0) throw new Error("not yet");
-      const dueAt = new Date(tx.now.getTime() + (mode === "later" ? MINUTE : 0));
-      await tx.schedule({ kind: "effect", key: String(n), data: { n }, dueAt });
-    },
-    { batch: false, lingerMs: 60 * MINUTE },
-  );
-  const publishing = await start(producerService());
-  const consuming = await start(consumerService("search", [schedules]));
-  const relaying = await start(relayService);
-  const { backbone } = consuming;
-  const tools = toolsFor(consuming, consuming.logger);
-  const runner = new JobRunner({ service: "search", backbone, tools }).add({
-    kind: "effect",
-    run: async ({ data: { n } }) => {
-      await pass(`job ${n}`);
-      return (tx) => tx.collection("effects").insertOne({ _id: String(n), n });
-    },
-    retryAfter: () => null,
-    giveUp: () => async () => {},
-  });
-  await runner.start();
-  defer(() => runner.stop());
-  return {
-    brokers: [publishing, consuming, relaying],
-    relaying: relaying.getLocalService("relay").relay,
-    create: (n, mode) => publishing.call("tickets.create", { n, ...(mode && { mode }) }),
-    effects: (n) =>
-      backbone.database("search").collection("effects").countDocuments({ n }),
-  };
-});
+const { world, channel, brokers, relaying, create, effects } = await setUp(
+  async (defer) => {
+    const world = await createWorld();
+    defer(() => world.dispose());
+    const contracts = [producer, consumerContract("search"), relay];
+    const start = (service) =>
+      world.startBroker({ contracts, services: [service], clock });
+    const schedules = handler(
+      async ({ payload: { n, mode } }, tx) => {
+        await pass(`handler ${n}`);
+        const left = failuresLeft.get(n) ?? 0;
+        failuresLeft.set(n, left - 1);
+        if (left > 0) throw new Error("not yet");
+        const dueAt = new Date(tx.now.getTime() + (mode === "later" ? MINUTE : 0));
+        await tx.schedule({ kind: "effect", key: String(n), data: { n }, dueAt });
+      },
+      { batch: false, lingerMs: 60 * MINUTE },
+    );
+    const publishing = await start(producerService());
+    const consuming = await start(consumerService("search", [schedules]));
+    const relaying = await start(relayService);
+    const { backbone } = consuming;
+    const tools = toolsFor(consuming, consuming.logger);
+    const runner = new JobRunner({ service: "search", backbone, tools }).add({
+      kind: "effect",
+      run: async ({ data: { n } }) => {
+        await pass(`job ${n}`);
+        return (tx) => tx.collection("effects").insertOne({ _id: String(n), n });
+      },
+      retryAfter: () => null,
+      giveUp: () => async () => {},
+    });
+    await runner.start();
+    defer(() => runner.stop());
+    const connection = await amqp.connect(world.env.AMQP_URL);
+    defer(() => connection.close());
+    return {
+      world,
+      channel: await connection.createConfirmChannel(),
+      brokers: [publishing, consuming, relaying],
+      relaying: relaying.getLocalService("relay").relay,
+      create: (n, mode) =>
+        publishing.call("tickets.create", { n, ...(mode && { mode }) }),
+      effects: (n) =>
+        backbone.database("search").collection("effects").countDocuments({ n }),
+    };
+  },
+);
+
+async function put(body, headers = {}) {
+  channel.sendToQueue("search.q", Buffer.from(JSON.stringify(body)), { headers });
+  await channel.waitForConfirms();
+}
 
 /** What `settled` names if it has no time at all. */
 const busyNow = () =>
@@ -122,6 +137,15 @@ describe("settled", () => {
     expect([await effects(4), failuresLeft.get(4)]).toEqual([1, -1]);
   });
 
+  it("waits for a retry also after one that an earlier process had sent", async () => {
+    await put(envelope(9), { "x-attempt": 1 });
+    await settled(brokers);
+    failuresLeft.set(10, 1);
+    await create(10);
+    await settled(brokers);
+    expect([await effects(9), await effects(10)]).toEqual([1, 1]);
+  });
+
   it("does not wait for a timer, which a move of the clock runs", async () => {
     await create(5, "later");
     await clock.advance(MINUTE / 2);
@@ -129,4 +153,39 @@ describe("settled", () => {
     await clock.advance(MINUTE);
     expect(await effects(5)).toBe(1);
   });
+
+  it("waits until a dead letter is archived", async () => {
+    const { backbone } = brokers[1];
+    const letters = backbone.database("search").collection("dead_letters");
+
+    for (let count = 1; count <= 10; count++) {
+      await put(`no envelope ${count}`);
+      await settled(brokers);
+      expect(await letters.countDocuments()).toBe(count);
+    }
+  });
+
+  it("waits for a delayed event only once it is due", async () => {
+    const dueAt = new Date(clock().getTime() + MINUTE);
+    await brokers[0].backbone
+      .store("tickets", {})
+      .inTransaction(async (tx) => tx.publish("ticket.created", { n: 6 }, { dueAt }));
+    await clock.advance(MINUTE / 2);
+    expect(await effects(6)).toBe(0);
+    await clock.advance(MINUTE);
+    expect(await effects(6)).toBe(1);
+  });
+});
+
+it("a world also waits for its outsiders, and for what they cause", async () => {
+  let isSending = true;
+  world.outsiders.set("a provider", () => isSending);
+  const effectsThen = world.settled().then(() => effects(7));
+  await settled(brokers);
+  await create(7);
+  isSending = false;
+  expect(await effectsThen).toBe(1);
+  await expect(world.whenSettled(() => effects(8), "effect 8")).rejects.toThrow(
+    "Settled without: effect 8",
+  );
 });

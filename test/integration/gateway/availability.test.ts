@@ -108,9 +108,10 @@ describe("health", () => {
     const state = await waitFor(
       async () => {
         const found = await bodyOf(fetch(`${local}/health/ready`));
-        return found.status === "ready" && found;
+        const hasReport = found.dependencies.relay.oldestWaitingSeconds !== null;
+        return found.status === "ready" && hasReport && found;
       },
-      { message: "ready" },
+      { message: "ready, with the relay's first report" },
     );
     expect(state).toEqual({
       status: "ready",

@@ -5,7 +5,12 @@ import { backbone } from "#backbone";
 import { settled } from "#backbone/testing";
 import { newGround } from "../../../proof/world/ground.ts";
 import { testServers } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import {
+  createWhenSettled,
+  DEADLINE_MS,
+  LONG_LEASE_MS,
+  waitFor,
+} from "../../../proof/world/waits.ts";
 
 export async function libraryGround(defer, servers = testServers()) {
   const client = new MongoClient(servers.mongoUrl, { readConcernLevel: "majority" });
@@ -17,7 +22,7 @@ export async function libraryGround(defer, servers = testServers()) {
     amqpUrl,
     database: (service) => `${prefix}_${service}`,
     retryDelaysSeconds: [0.05, 0.1],
-    relayOptions: { leaseMs: 1_000, sweepMs: 2_000 },
+    relayOptions: { leaseMs: LONG_LEASE_MS, sweepMs: 2_000 },
   };
   const brokers: ServiceBroker[] = [];
   defer(() => Promise.all(brokers.map((broker) => broker.stop())));
@@ -45,6 +50,7 @@ export async function libraryGround(defer, servers = testServers()) {
     create,
     start,
     settled: () => settled(brokers),
+    whenSettled: createWhenSettled(() => settled(brokers, { deadlineMs: DEADLINE_MS })),
     all: (service, collection, filter = {}) =>
       client.db(options.database(service)).collection(collection).find(filter).toArray(),
   };
