@@ -102,8 +102,8 @@ export const nextSteps = ({
      Test its rules in test/services/${plural}.test.ts: npm test -- services/${plural}
   2. npm run docs && npm run contracts:release   references, docs/domains/${plural}.md, frozen schemas of its events
   3. A row per route in test/support/rows/${plural}.ts (add it to all.ts there), to begin with:
-       "${plural}.create": { gets: "401 ok 404 ok ok 404 ok ok", asks: ({ buildingId }) => ({ buildingId, title: "One" }) },
+       "${plural}.create": { gets: MEMBER, asks: ({ buildingId }) => ({ buildingId, title: "One" }) },
        "${plural}.list": { gets: SELF },
-       "${plural}.get": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(${singular}) },
-       "${plural}.finish": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(${singular}) },
+       "${plural}.get": { gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 }, asks: idOf(${singular}) },
+       "${plural}.finish": { gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 }, asks: idOf(${singular}) },
   4. npm run check && npm test`;

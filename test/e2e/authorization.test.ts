@@ -17,7 +17,7 @@ import { honoursIfMatch, type Route, routesOf } from "../../services/gateway/rou
 import { buildClient, documentedCalls } from "../support/fixtures/client.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allRows } from "../support/rows/all.ts";
-import { type Asked, PUBLIC, type Row } from "../support/rows/row.ts";
+import { type Asked, findOutcome, PUBLIC, type Row } from "../support/rows/row.ts";
 
 const RENEW_AFTER_MS = 5 * 60_000;
 const routes = routesOf(contracts);
@@ -116,9 +116,10 @@ describe("the authorization matrix", () => {
       await house.renew();
       signedIn.at = Date.now();
     });
-    const wanted = row.gets === PUBLIC ? ACTORS.map(() => PUBLIC) : row.gets.split(" ");
+    const outcomeOf = (actor: ActorName): string =>
+      row.gets === PUBLIC ? PUBLIC : String(findOutcome(row.gets, actor));
 
-    it.each(ACTORS.map((actor, index) => [actor, wanted[index] as string] as const))(
+    it.each(ACTORS.map((actor) => [actor, outcomeOf(actor)] as const))(
       "%s: %s",
       async (actor, outcome) => {
         const person =
@@ -143,7 +144,6 @@ describe("the authorization matrix", () => {
       },
     );
 
-    const outcomeOf = (actor: ActorName) => wanted[ACTORS.indexOf(actor)] ?? "";
     if (watches(route))
       it("observer: as an administrator", async () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
@@ -163,7 +163,7 @@ describe("the authorization matrix", () => {
       });
 
     // An allowed caller checks that the route keeps the promises of the OpenAPI document.
-    const allowed = ACTORS[wanted.indexOf("ok")];
+    const allowed = ACTORS.find((actor) => outcomeOf(actor) === "ok");
     if (allowed && honoursIfMatch(route))
       it(`If-Match with another version, ${allowed}: 412`, async () => {
         const { status, problem } = await send(

@@ -9,7 +9,7 @@ export const aiRows: Record<string, Row> = {
     asks: () => ({ subjectType: "ticket", subjectId: newId() }),
   },
   "ai.createSummary": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
     asks: async ({ as, unitId }) => {
       const description = "The stairs are dirty, and nobody has cleaned them for weeks. "
         .repeat(10)
@@ -22,7 +22,7 @@ export const aiRows: Record<string, Row> = {
     },
   },
   "ai.ask": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
     asks: ({ buildingId }) => ({ buildingId, question: "Where is it?" }),
   },
   "ai.proposeRequest": {

@@ -1,22 +1,22 @@
 /** Rows of the authorization matrix: the event log, sagas and counts. */
 
 import { newId } from "#backbone/basics";
-import { ADMIN, building, MANAGER, type Row } from "./row.ts";
+import { ADMIN, building, failingWith, MANAGER, type Row } from "./row.ts";
 
 export const analyticsRows: Record<string, Row> = {
   "analytics.listEvents": { gets: ADMIN },
   "analytics.showEvent": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ eventId: newId() }),
   },
   "analytics.showSaga": { gets: ADMIN, asks: () => ({ correlationId: newId() }) },
   "analytics.listStuckSagas": { gets: ADMIN },
   "analytics.resumeSaga": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ correlationId: newId(), reason: "So." }),
   },
   "analytics.compensateSaga": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ correlationId: newId(), reason: "So." }),
   },
   "analytics.dailyCounts": { gets: ADMIN },

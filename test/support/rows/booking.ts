@@ -2,7 +2,15 @@
 
 import type { House } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
-import { building, idOf, MANAGER, type Row, SELF } from "./row.ts";
+import {
+  building,
+  failingWith,
+  idOf,
+  MANAGER,
+  type Outcomes,
+  type Row,
+  SELF,
+} from "./row.ts";
 
 const SAUNA = {
   name: "Sauna",
@@ -32,8 +40,8 @@ export const booked =
   };
 
 /** People who live or work in building A are allowed; providers book nothing. */
-const HOUSE = "401 ok 404 ok ok 404 404 ok";
-const OWN = "401 ok 404 404 404 404 404 404";
+const HOUSE: Outcomes = { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 };
+const OWN: Outcomes = { ok: ["residentA"], others: 404 };
 /** A resident makes the series. */
 const series =
   (rules: object = {}) =>
@@ -61,8 +69,14 @@ export const bookingRows: Record<string, Row> = {
     gets: MANAGER,
     asks: (house) => ({ ...building(house), ...SAUNA }),
   },
-  "booking.listResources": { gets: "401 ok 404 ok ok 404 404 ok", asks: building },
-  "booking.getResource": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(sauna) },
+  "booking.listResources": {
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
+    asks: building,
+  },
+  "booking.getResource": {
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
+    asks: idOf(sauna),
+  },
   "booking.updateResource": { gets: MANAGER, asks: idOf(sauna, () => ({ capacity: 2 })) },
   "booking.putPicture": { gets: MANAGER, asks: idOf(sauna, () => ({ file: PNG })) },
   "booking.deletePicture": { gets: MANAGER, asks: idOf(sauna) },
@@ -74,33 +88,42 @@ export const bookingRows: Record<string, Row> = {
       return { token: body.pictureUrl.split("/").at(-1) };
     },
   },
-  "booking.availability": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(sauna) },
+  "booking.availability": {
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
+    asks: idOf(sauna),
+  },
   "booking.create": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
     asks: async (house) => ({ resourceId: (await sauna(house)).id, ...SOON }),
   },
   "booking.list": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
     asks: ({ buildingId }) => ({ buildingId }),
   },
-  "booking.get": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(booked()) },
-  "booking.getIcs": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(booked()) },
+  "booking.get": {
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
+    asks: idOf(booked()),
+  },
+  "booking.getIcs": {
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
+    asks: idOf(booked()),
+  },
   "booking.move": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
     asks: idOf(booked(), () => SOON),
   },
   "booking.cancel": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
     asks: idOf(booked(), () => ({ reason: "A leak." })),
   },
   // The booking has not begun.
-  "booking.finish": { gets: HOUSE.replaceAll("ok", "409"), asks: idOf(booked()) },
+  "booking.finish": { gets: failingWith(409, HOUSE), asks: idOf(booked()) },
   "booking.cancellationPreview": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
     asks: idOf(booked()),
   },
   "booking.checkIn": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
     asks: idOf(
       booked({ checkIn: { opensMinutesBefore: 1_440, closesMinutesAfter: 15 } }),
     ),
@@ -128,7 +151,7 @@ export const bookingRows: Record<string, Row> = {
     asks: async (house) => ({ id: (await series()(house)).id, reason: "A leak." }),
   },
   "booking.approveSeries": {
-    gets: "401 403 403 403 ok 404 403 ok",
+    gets: { ok: ["managerA", "admin"], 404: ["managerB"], others: 403 },
     asks: async (house) => ({ id: (await series({ needsApproval: true })(house)).id }),
   },
   "booking.joinWaiting": {
@@ -142,7 +165,7 @@ export const bookingRows: Record<string, Row> = {
   },
   // No caller has an offer to accept yet.
   "booking.acceptOffer": {
-    gets: OWN.replace("ok", "409"),
+    gets: failingWith(409, OWN),
     asks: async (house) => ({ id: (await place(house)).id }),
   },
   "booking.leaveWaiting": {

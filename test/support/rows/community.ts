@@ -2,14 +2,33 @@
 
 import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
-import { idOf, MANAGER, MEMBER, NEIGHBOUR, type Row, SELF } from "./row.ts";
+import {
+  idOf,
+  MANAGER,
+  MEMBER,
+  NEIGHBOUR,
+  type Outcomes,
+  type Row,
+  SELF,
+} from "./row.ts";
 
 /** residentA is the author. */
-const AUTHOR = "401 ok 404 403 403 404 404 403";
-const AUTHOR_OR_MANAGER = "401 ok 404 403 ok 404 404 ok";
-const NOT_AUTHOR = "401 409 404 ok ok 404 404 ok";
-const IN_CONVERSATION = "401 ok 404 ok 404 404 404 404";
+const AUTHOR: Outcomes = {
+  ok: ["residentA"],
+  403: ["staffA", "managerA", "admin"],
+  others: 404,
+};
+const AUTHOR_OR_MANAGER: Outcomes = {
+  ok: ["residentA", "managerA", "admin"],
+  403: ["staffA"],
+  others: 404,
+};
+const NOT_AUTHOR: Outcomes = {
+  ok: ["staffA", "managerA", "admin"],
+  409: ["residentA"],
+  others: 404,
+};
+const IN_CONVERSATION: Outcomes = { ok: ["residentA", "staffA"], others: 404 };
 const post = async ({ as, buildingId }: House) =>
   (
     await as("residentA").post("/posts", {
@@ -60,9 +79,10 @@ let known: Promise<string> | undefined;
 const neighbour = (house: House): Promise<string> => {
   known ??= house.another("residentA").then(async ({ id, email }) => {
     const path = `/members?buildingId=${house.buildingId}&q=${email.split("@")[0]}`;
-    await waitFor(async () => (await house.as("managerA").get(path)).body.items[0], {
-      message: "the neighbour among the members",
-    });
+    await house.rest.whenSettled(
+      async () => (await house.as("managerA").get(path)).body.items[0],
+      "the neighbour among the members",
+    );
     return id;
   });
   return known;
@@ -105,11 +125,11 @@ export const communityRows: Record<string, Row> = {
     asks: idOf(comment, () => ({ reason: "spam" })),
   },
   "community.flagMessage": {
-    gets: "401 409 404 ok 404 404 404 404",
+    gets: { ok: ["staffA"], 409: ["residentA"], others: 404 },
     asks: idOf(message, () => ({ reason: "spam" })),
   },
   "community.listFlags": { gets: SELF },
-  "community.getFlag": { gets: "401 404 404 ok 404 404 404 404", asks: idOf(flag) },
+  "community.getFlag": { gets: { ok: ["staffA"], others: 404 }, asks: idOf(flag) },
   "community.listCases": { gets: MANAGER, asks: ({ buildingId }) => ({ buildingId }) },
   "community.decideCase": {
     gets: MANAGER,
@@ -125,7 +145,11 @@ export const communityRows: Record<string, Row> = {
     },
   },
   "community.createConversation": {
-    gets: "401 ok 404 422 ok 404 ok ok",
+    gets: {
+      ok: ["residentA", "managerA", "provider", "admin"],
+      422: ["staffA"],
+      others: 404,
+    },
     asks: ({ buildingId, staffId }) => ({ buildingId, participantIds: [staffId] }),
   },
   "community.listConversations": { gets: SELF },
@@ -137,13 +161,13 @@ export const communityRows: Record<string, Row> = {
   "community.listMessages": { gets: IN_CONVERSATION, asks: idOf(conversation) },
   "community.readConversation": { gets: IN_CONVERSATION, asks: idOf(conversation) },
   "community.deleteMessage": {
-    gets: "401 ok 404 403 404 404 404 404",
+    gets: { ok: ["residentA"], 403: ["staffA"], others: 404 },
     asks: idOf(message),
   },
   "community.block": { gets: SELF, asks: () => ({ userId: newId() }) },
   "community.unblock": { gets: SELF, asks: () => ({ userId: newId() }) },
   "community.getBlock": {
-    gets: "401 ok 404 404 404 404 404 404",
+    gets: { ok: ["residentA"], others: 404 },
     asks: async ({ as }) => {
       const userId = newId();
       await as("residentA").call("PUT", `/blocks/${userId}`);
@@ -153,12 +177,12 @@ export const communityRows: Record<string, Row> = {
   "community.listBlocks": { gets: SELF },
   "community.listMembers": { gets: MEMBER, asks: ({ buildingId }) => ({ buildingId }) },
   "community.undoPost": {
-    gets: "401 403 404 403 ok 404 404 403",
+    gets: { ok: ["managerA"], 403: ["residentA", "staffA", "admin"], others: 404 },
     asks: async (house) => ({ id: (await announcement(house)).id }),
   },
   // Posts of others are refused in the answer.
   "community.undoPosts": {
-    gets: "401 ok ok ok ok ok ok ok",
+    gets: { others: "ok" },
     asks: async (house) => ({ ids: [(await announcement(house)).id] }),
   },
   "community.announce": {

@@ -2,9 +2,9 @@
 
 import type { House } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
-import { type Asked, MANAGER, NEIGHBOUR, type Row, SELF } from "./row.ts";
+import { type Asked, MANAGER, NEIGHBOUR, type Outcomes, type Row, SELF } from "./row.ts";
 
-const OWN = "401 ok 404 404 404 404 404 404";
+const OWN: Outcomes = { ok: ["residentA"], others: 404 };
 
 const file = async ({ as }: House): Promise<{ id: string; url: string }> =>
   (await as("residentA").call("POST", "/files?name=a.png", PNG)).body;
@@ -74,6 +74,9 @@ export const fileRows: Record<string, Row> = {
   },
   "residency.deleteDocument": { gets: MANAGER, asks: rules },
   "residency.openFile": { gets: "public", asks: rules },
-  "tickets.deleteAttachment": { gets: "401 ok 404 ok ok 404 404 ok", asks: attachment },
+  "tickets.deleteAttachment": {
+    gets: { ok: ["residentA", "staffA", "managerA", "admin"], others: 404 },
+    asks: attachment,
+  },
   "tickets.openFile": { gets: "public", asks: attachment },
 };

@@ -1,9 +1,9 @@
 /** Rows of the authorization matrix: deputies of managers, and the time zone of a building. */
 import type { House } from "../../../proof/world/matrix.ts";
-import { building, idOf, MANAGER, type Row } from "./row.ts";
+import { building, idOf, MANAGER, type Outcomes, type Row } from "./row.ts";
 
 const NEXT_WEEK = new Date(Date.now() + 7 * 24 * 3_600_000).toISOString();
-const SEES = "401 404 404 404 ok 404 404 ok";
+const SEES: Outcomes = { ok: ["managerA", "admin"], others: 404 };
 
 const named = async ({ another, buildingId }: House) => ({
   userId: (await another("staffA")).id,
@@ -15,7 +15,7 @@ const deputy = async (house: House): Promise<{ id: string }> =>
 
 export const houseRows: Record<string, Row> = {
   "iam.nameDeputy": { gets: MANAGER, asks: named },
-  "iam.listDeputies": { gets: "401 ok ok ok ok ok ok ok" },
+  "iam.listDeputies": { gets: { others: "ok" } },
   "iam.getDeputy": { gets: SEES, asks: idOf(deputy) },
   "iam.updateDeputy": {
     gets: MANAGER,

@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: accounts, sessions, roles and staff. */
 
 import { newId } from "#backbone/basics";
-import { ADMIN, building, MANAGER, PUBLIC, type Row, SELF } from "./row.ts";
+import { ADMIN, building, failingWith, MANAGER, PUBLIC, type Row, SELF } from "./row.ts";
 
 const PASSKEY = { id: "AA", rawId: "AA", type: "public-key", clientExtensionResults: {} };
 const CREATED = {
@@ -41,7 +41,7 @@ export const iamRows: Record<string, Row> = {
   "iam.deleteMe": { gets: SELF, ends: true },
   "iam.listSessions": { gets: SELF },
   "iam.endSession": {
-    gets: "401 ok 404 404 404 404 404 404",
+    gets: { ok: ["residentA"], others: 404 },
     asks: async ({ rest, residentA }) => {
       await rest.login(residentA.email, residentA.password);
       const { items } = (await rest.as(residentA).get("/users/me/sessions")).body;
@@ -52,11 +52,11 @@ export const iamRows: Record<string, Row> = {
   "iam.beginSecondFactor": { gets: SELF, ends: true },
   // No caller has begun to set up a second factor.
   "iam.confirmSecondFactor": {
-    gets: SELF.replaceAll("ok", "401"),
+    gets: failingWith(401, SELF),
     ends: true,
     asks: () => ({ code: "123456" }),
   },
-  "iam.renewRecoveryCodes": { gets: SELF.replaceAll("ok", "401"), ends: true },
+  "iam.renewRecoveryCodes": { gets: failingWith(401, SELF), ends: true },
   "iam.disableSecondFactor": { gets: SELF, ends: true },
   "iam.resetSecondFactor": {
     gets: ADMIN,
@@ -65,12 +65,12 @@ export const iamRows: Record<string, Row> = {
   "iam.passkeyOptions": { gets: SELF, ends: true },
   // The request has no valid signature of a device.
   "iam.createPasskey": {
-    gets: SELF.replaceAll("ok", "401"),
+    gets: failingWith(401, SELF),
     asks: () => ({ name: "Phone", credential: CREATED }),
   },
   "iam.listPasskeys": { gets: SELF },
   "iam.deletePasskey": {
-    gets: SELF.replaceAll("ok", "404"),
+    gets: failingWith(404, SELF),
     asks: () => ({ id: newId() }),
   },
   "iam.passkeyLoginOptions": { gets: PUBLIC },

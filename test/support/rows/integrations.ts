@@ -23,14 +23,16 @@ export const integrationRows: Record<string, Row> = {
   },
   "integrations.listKeys": { gets: SELF },
   "integrations.revokeKey": {
-    gets: "401 404 404 404 ok 404 404 404",
+    gets: { ok: ["managerA"], others: 404 },
     asks: idOf(apiKey),
   },
   "integrations.createEndpoint": {
     gets: MANAGER,
     asks: ({ buildingId }) => ({ ...HOOK, buildingIds: [buildingId] }),
   },
-  "integrations.listEndpoints": { gets: "401 403 403 403 ok ok 403 ok" },
+  "integrations.listEndpoints": {
+    gets: { ok: ["managerA", "managerB", "admin"], others: 403 },
+  },
   "integrations.getEndpoint": { gets: MANAGER, asks: idOf(hook) },
   "integrations.updateEndpoint": {
     gets: MANAGER,
@@ -40,7 +42,7 @@ export const integrationRows: Record<string, Row> = {
   "integrations.deleteEndpoint": { gets: MANAGER, asks: idOf(hook) },
   "integrations.listDeliveries": { gets: MANAGER, asks: idOf(hook) },
   "integrations.resend": {
-    gets: "401 403 403 403 404 404 403 404",
+    gets: { 404: ["managerA", "managerB", "admin"], others: 403 },
     asks: idOf(hook, () => ({ deliveryId: newId() })),
   },
 };

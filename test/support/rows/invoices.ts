@@ -99,14 +99,14 @@ const JANUARY = { from: "2026-01-01", to: "2026-01-31" };
 
 export const invoiceRows: Record<string, Row> = {
   "billing.listInvoices": {
-    gets: "401 404 404 404 ok 404 404 ok",
+    gets: { ok: ["managerA", "admin"], others: 404 },
     asks: ({ buildingId }) => ({ buildingId }),
   },
   "billing.getInvoice": { gets: PAYER_OR_MANAGER, asks: idOf(issued) },
   "billing.getInvoicePdf": { gets: PAYER_OR_MANAGER, asks: idOf(issued) },
   "billing.getInvoiceXml": { gets: PAYER_OR_MANAGER, asks: idOf(issued) },
   "billing.getLinkedInvoice": { gets: PUBLIC, asks: () => ({ token: "x".repeat(30) }) },
-  "billing.payInvoice": { gets: "401 ok 404 404 404 404 404 404", asks: idOf(issued) },
+  "billing.payInvoice": { gets: { ok: ["residentA"], others: 404 }, asks: idOf(issued) },
   "billing.createInvoice": { gets: MANAGER, asks: (house) => newInvoice(house) },
   "billing.issueInvoice": { gets: MANAGER, asks: idOf(invoice) },
   "billing.discardInvoice": { gets: MANAGER, asks: idOf(invoice) },
@@ -161,7 +161,7 @@ export const invoiceRows: Record<string, Row> = {
     asks: ({ buildingId }) => ({ buildingIds: [buildingId] }),
   },
   "billing.locateStatement": {
-    gets: MANAGER.replace("404", "ok"),
+    gets: { ok: ["managerA", "managerB", "admin"], others: 403 },
     asks: () => ({ file: Buffer.from(camt([])) }),
   },
   "billing.listFeeCorrections": { gets: MANAGER, asks: billed },

@@ -5,7 +5,7 @@ import { WINDOWS, workTime } from "../../../proof/world/market.ts";
 import type { House } from "../../../proof/world/matrix.ts";
 import { type Body, type Person, PNG } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { ADMIN, building, MANAGER, SELF } from "./row.ts";
+import { ADMIN, building, failingWith, MANAGER, type Outcomes, SELF } from "./row.ts";
 
 interface Firm {
   person: Person;
@@ -128,13 +128,19 @@ const photo = async (house: House) => {
 const inBuilding = ({ buildingId }: House) => ({ buildingId });
 
 /** Residents and staff of the building are allowed. */
-const NEIGHBOUR = "401 ok 404 ok ok 404 404 ok";
+const NEIGHBOUR: Outcomes = {
+  ok: ["residentA", "staffA", "managerA", "admin"],
+  others: 404,
+};
 /** No caller is the owner, so those who can see the object get 403. */
-const OWNER = "401 403 404 403 403 404 404 403";
+const OWNER: Outcomes = { 404: ["residentB", "managerB", "provider"], others: 403 };
 /** residentA is the quote's customer. */
-const CUSTOMER = "401 ok 404 404 404 404 404 404";
-const PARTY = "401 ok 404 404 ok 404 404 ok";
-const NO_RUN = { gets: "401 403 403 403 404 404 403 404", asks: () => ({ id: newId() }) };
+const CUSTOMER: Outcomes = { ok: ["residentA"], others: 404 };
+const PARTY: Outcomes = { ok: ["residentA", "managerA", "admin"], others: 404 };
+const NO_RUN = {
+  gets: { 404: ["managerA", "managerB", "admin"], others: 403 },
+  asks: () => ({ id: newId() }),
+};
 
 export const marketRows = {
   "marketplace.marketplaceState": { gets: ADMIN },
@@ -175,27 +181,36 @@ export const marketRows = {
     }),
   },
   "marketplace.createDocument": {
-    gets: "401 404 404 404 403 404 404 403",
+    gets: { 403: ["managerA", "admin"], others: 404 },
     asks: async (house: House) => ({
       ...(await provider(house)),
       kind: "insurance",
       file: PNG,
     }),
   },
-  "marketplace.listDocuments": { gets: PARTY.replace("ok", "404"), asks: provider },
-  "marketplace.getDocument": { gets: "401 404 404 404 ok 404 404 ok", asks: document },
-  "marketplace.deleteDocument": {
-    gets: "401 404 404 404 403 404 404 403",
+  "marketplace.listDocuments": {
+    gets: { ok: ["managerA", "admin"], others: 404 },
+    asks: provider,
+  },
+  "marketplace.getDocument": {
+    gets: { ok: ["managerA", "admin"], others: 404 },
     asks: document,
   },
-  "marketplace.getPlace": { gets: "401 ok 404 ok ok 404 ok ok", asks: building },
+  "marketplace.deleteDocument": {
+    gets: { 403: ["managerA", "admin"], others: 404 },
+    asks: document,
+  },
+  "marketplace.getPlace": {
+    gets: { ok: ["residentA", "staffA", "managerA", "provider", "admin"], others: 404 },
+    asks: building,
+  },
   "marketplace.updatePlace": {
     gets: MANAGER,
     asks: (house: House) => ({ ...building(house), commissionRate: 900 }),
   },
   // No caller has a provider's profile.
   "marketplace.createListing": {
-    gets: SELF.replaceAll("ok", "409"),
+    gets: failingWith(409, SELF),
     asks: () => WINDOWS,
   },
   "marketplace.listListings": { gets: NEIGHBOUR, asks: inBuilding },
@@ -217,7 +232,7 @@ export const marketRows = {
   "marketplace.openPhoto": { gets: "public", asks: photo },
   "marketplace.approveListing": { gets: MANAGER, asks: listing },
   "marketplace.approveReview": {
-    gets: "401 403 403 403 404 404 403 404",
+    gets: { 404: ["managerA", "managerB", "admin"], others: 403 },
     asks: () => ({ id: newId() }),
   },
   "marketplace.createQuote": {
@@ -250,7 +265,7 @@ export const marketRows = {
     asks: async (house: House) => ({ id: (await quote(house)).id }),
   },
   "marketplace.makeOffer": {
-    gets: CUSTOMER.replace("ok", "403"),
+    gets: failingWith(403, CUSTOMER),
     asks: async (house: House) => ({
       id: (await quote(house)).id,
       lines: [{ text: "Work", amount: 100 }],
@@ -267,28 +282,31 @@ export const marketRows = {
   },
   "marketplace.declineQuote": { gets: CUSTOMER, asks: offered },
   "marketplace.withdrawQuote": { gets: CUSTOMER, asks: offered },
-  "marketplace.listJobs": { gets: "401 404 404 404 ok 404 404 ok", asks: inBuilding },
+  "marketplace.listJobs": {
+    gets: { ok: ["managerA", "admin"], others: 404 },
+    asks: inBuilding,
+  },
   "marketplace.getJob": { gets: PARTY, asks: job },
   "marketplace.transitionJob": {
-    gets: "401 ok 404 404 409 404 404 409",
+    gets: { ok: ["residentA"], 409: ["managerA", "admin"], others: 404 },
     asks: async (house: House) => ({ ...(await job(house)), to: "cancelled" }),
   },
   // The job is not paid yet.
   "marketplace.moveJob": {
-    gets: "401 409 404 404 409 404 404 409",
+    gets: { 409: ["residentA", "managerA", "admin"], others: 404 },
     asks: async (house: House) => ({ ...(await job(house)), ...workTime(new Date()) }),
   },
   "marketplace.previewJobCancellation": {
-    gets: "401 ok 404 404 409 404 404 409",
+    gets: { ok: ["residentA"], 409: ["managerA", "admin"], others: 404 },
     asks: job,
   },
   "marketplace.createReview": {
-    gets: "401 409 404 404 403 404 404 403",
+    gets: { 403: ["managerA", "admin"], 409: ["residentA"], others: 404 },
     asks: async (house: House) => ({ ...(await job(house)), stars: 5 }),
   },
   "marketplace.listJobReviews": { gets: PARTY, asks: job },
   "marketplace.listProviderReviews": { gets: NEIGHBOUR, asks: provider },
-  "billing.getPayoutAccount": { gets: SELF.replaceAll("ok", "404") },
+  "billing.getPayoutAccount": { gets: failingWith(404, SELF) },
   "billing.putPayoutAccount": {
     gets: SELF,
     asks: () => ({ holder: "Pat", iban: "DE89370400440532013000" }),
@@ -296,15 +314,15 @@ export const marketRows = {
   "billing.listEarnings": { gets: SELF },
   "billing.exportEarnings": { gets: SELF },
   "billing.printEarnings": { gets: SELF },
-  "billing.createPayoutRun": { gets: MANAGER.replaceAll("ok", "409"), asks: building },
+  "billing.createPayoutRun": { gets: failingWith(409, MANAGER), asks: building },
   "billing.listJobBills": { gets: MANAGER, asks: building },
   // Nothing is owed for it yet.
   "billing.settleJobBill": {
-    gets: MANAGER.replaceAll("ok", "409"),
+    gets: failingWith(409, MANAGER),
     asks: orderedOnAccount,
   },
   "billing.reopenJobBill": {
-    gets: MANAGER.replaceAll("ok", "409"),
+    gets: failingWith(409, MANAGER),
     asks: orderedOnAccount,
   },
   "billing.previewPayoutRun": { gets: MANAGER, asks: building },

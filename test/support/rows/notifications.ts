@@ -2,7 +2,7 @@
 
 import { newId } from "#backbone/basics";
 import { PNG } from "../../../proof/world/product.ts";
-import { ADMIN, building, MANAGER, PUBLIC, type Row, SELF } from "./row.ts";
+import { ADMIN, building, failingWith, MANAGER, PUBLIC, type Row, SELF } from "./row.ts";
 
 /** The subscription has the shape of the browser's Push API, and the example keys of RFC 8291. */
 const subscription = () => ({
@@ -17,7 +17,7 @@ const subscription = () => ({
 export const notificationRows: Record<string, Row> = {
   "notifications.list": { gets: SELF },
   "notifications.read": {
-    gets: "401 ok 404 404 404 404 404 404",
+    gets: { ok: ["residentA"], others: 404 },
     asks: async ({ as }) => ({
       id: (await as("residentA").get("/notifications")).body.items[0].id,
     }),
@@ -29,7 +29,7 @@ export const notificationRows: Record<string, Row> = {
   "notifications.putPreferences": { gets: SELF },
   // No caller has an undeliverable address.
   "notifications.restoreAddress": {
-    gets: SELF.replaceAll("ok", "409"),
+    gets: failingWith(409, SELF),
     asks: () => ({ channel: "email" }),
   },
   "notifications.listDisabledAddresses": {
@@ -44,7 +44,7 @@ export const notificationRows: Record<string, Row> = {
   "notifications.createPushSubscription": { gets: SELF, asks: () => subscription() },
   "notifications.listPushSubscriptions": { gets: SELF },
   "notifications.deletePushSubscription": {
-    gets: "401 ok 404 404 404 404 404 404",
+    gets: { ok: ["residentA"], others: 404 },
     asks: async ({ as }) => ({
       id: (await as("residentA").post("/push-subscriptions", subscription())).body.id,
     }),

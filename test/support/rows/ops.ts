@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: the routes for operators. */
 
 import { newId } from "#backbone/basics";
-import { ADMIN, type Row } from "./row.ts";
+import { ADMIN, failingWith, type Row } from "./row.ts";
 
 const NO_LETTER = { id: `tickets:${"0".repeat(8)}` };
 const LAST_HOUR = {
@@ -12,17 +12,17 @@ const LAST_HOUR = {
 export const opsRows: Record<string, Row> = {
   "ops.listDeadLetters": { gets: ADMIN },
   "ops.groupDeadLetters": { gets: ADMIN },
-  "ops.showDeadLetter": { gets: ADMIN.replace("ok", "404"), asks: () => NO_LETTER },
+  "ops.showDeadLetter": { gets: failingWith(404, ADMIN), asks: () => NO_LETTER },
   "ops.editDeadLetter": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ ...NO_LETTER, payload: {} }),
   },
-  "ops.replayDeadLetter": { gets: ADMIN.replace("ok", "404"), asks: () => NO_LETTER },
+  "ops.replayDeadLetter": { gets: failingWith(404, ADMIN), asks: () => NO_LETTER },
   "ops.discardDeadLetter": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ ...NO_LETTER, reason: "Old." }),
   },
-  "ops.restoreDeadLetter": { gets: ADMIN.replace("ok", "404"), asks: () => NO_LETTER },
+  "ops.restoreDeadLetter": { gets: failingWith(404, ADMIN), asks: () => NO_LETTER },
   "ops.countDeadLetters": { gets: ADMIN },
   "ops.startReplay": { gets: ADMIN, asks: () => ({ ids: [NO_LETTER.id] }) },
   "ops.startDiscard": {
@@ -31,14 +31,14 @@ export const opsRows: Record<string, Row> = {
   },
   "ops.startRestore": { gets: ADMIN, asks: () => ({ ids: [NO_LETTER.id] }) },
   "ops.listBulk": { gets: ADMIN },
-  "ops.showBulk": { gets: ADMIN.replace("ok", "404"), asks: () => ({ id: newId() }) },
+  "ops.showBulk": { gets: failingWith(404, ADMIN), asks: () => ({ id: newId() }) },
   "ops.listBulkLetters": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ id: newId() }),
   },
-  "ops.pauseBulk": { gets: ADMIN.replace("ok", "404"), asks: () => ({ id: newId() }) },
-  "ops.resumeBulk": { gets: ADMIN.replace("ok", "404"), asks: () => ({ id: newId() }) },
-  "ops.stopBulk": { gets: ADMIN.replace("ok", "404"), asks: () => ({ id: newId() }) },
+  "ops.pauseBulk": { gets: failingWith(404, ADMIN), asks: () => ({ id: newId() }) },
+  "ops.resumeBulk": { gets: failingWith(404, ADMIN), asks: () => ({ id: newId() }) },
+  "ops.stopBulk": { gets: failingWith(404, ADMIN), asks: () => ({ id: newId() }) },
   "ops.startCheckup": { gets: ADMIN, asks: () => ({ greet: "admin@example.com" }) },
   "ops.audit": { gets: ADMIN },
   "ops.retention": { gets: ADMIN },
@@ -46,10 +46,10 @@ export const opsRows: Record<string, Row> = {
   "ops.flow": { gets: ADMIN },
   "ops.pauses": { gets: ADMIN },
   "ops.pause": {
-    gets: ADMIN.replace("ok", "422"),
+    gets: failingWith(422, ADMIN),
     asks: () => ({ service: "nobody", reason: "A test." }),
   },
-  "ops.resume": { gets: ADMIN.replace("ok", "422"), asks: () => ({ service: "nobody" }) },
+  "ops.resume": { gets: failingWith(422, ADMIN), asks: () => ({ service: "nobody" }) },
   "ops.queues": { gets: ADMIN },
   "ops.metrics": { gets: ADMIN },
   "ops.overview": { gets: ADMIN },
@@ -58,27 +58,27 @@ export const opsRows: Record<string, Row> = {
   "ops.jobs": { gets: ADMIN },
   "ops.listFailedJobs": { gets: ADMIN },
   "ops.retryFailedJob": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ service: "tickets", id: newId() }),
   },
   "ops.discardFailedJob": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ service: "tickets", id: newId(), reason: "Old." }),
   },
   "ops.names": { gets: ADMIN, asks: ({ managerId }) => ({ ids: managerId }) },
   "ops.relays": { gets: ADMIN },
   "ops.listFailedRows": { gets: ADMIN },
   "ops.retryFailedRow": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ service: "tickets", id: newId() }),
   },
   "ops.discardFailedRow": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ service: "tickets", id: newId(), reason: "Old." }),
   },
   "ops.listFailedDeliveries": { gets: ADMIN },
   "ops.retryFailedDelivery": {
-    gets: ADMIN.replace("ok", "404"),
+    gets: failingWith(404, ADMIN),
     asks: () => ({ channel: "email", id: newId() }),
   },
   "ops.republish": { gets: ADMIN, asks: () => ({ ...LAST_HOUR, dryRun: true }) },

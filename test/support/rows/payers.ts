@@ -5,7 +5,15 @@ import type { Body } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { camt } from "../camt.ts";
 import { canBill, issued, received } from "./invoices.ts";
-import { building, idOf, MANAGER, PAYER_OR_MANAGER, type Row, SELF } from "./row.ts";
+import {
+  building,
+  failingWith,
+  idOf,
+  MANAGER,
+  PAYER_OR_MANAGER,
+  type Row,
+  SELF,
+} from "./row.ts";
 
 const day = "2026-01-31";
 const post = async (house: House, path: string, body: object = {}): Promise<Body> =>
@@ -93,10 +101,10 @@ export const payerRows: Record<string, Row> = {
     asks: idOf(fresh, () => ({ day, amount: 1 })),
   },
   // Nothing is overdue.
-  "billing.remindPayer": { gets: MANAGER.replaceAll("ok", "409"), asks: idOf(fresh) },
-  "billing.printReminder": { gets: MANAGER.replaceAll("ok", "409"), asks: idOf(fresh) },
+  "billing.remindPayer": { gets: failingWith(409, MANAGER), asks: idOf(fresh) },
+  "billing.printReminder": { gets: failingWith(409, MANAGER), asks: idOf(fresh) },
   "billing.printReminders": {
-    gets: MANAGER.replaceAll("ok", "409"),
+    gets: failingWith(409, MANAGER),
     asks: async (house) => ({ accountIds: [(await fresh(house)).id] }),
   },
   "billing.createWriteOff": {

@@ -8,6 +8,7 @@ import { booked } from "./booking.ts";
 import {
   ADMIN,
   building,
+  failingWith,
   idOf,
   MANAGER,
   PAYER_OR_MANAGER,
@@ -41,12 +42,12 @@ export function paymentRows(till: Till): Record<string, Row> {
 
   return {
     "billing.listPayments": {
-      gets: "401 404 404 404 ok 404 404 ok",
+      gets: { ok: ["managerA", "admin"], others: 404 },
       asks: ({ buildingId }) => ({ buildingId }),
     },
     "billing.getPayment": { gets: PAYER_OR_MANAGER, asks: idOf(payment()) },
     "billing.confirmPayment": {
-      gets: "401 ok 404 404 403 404 404 403",
+      gets: { ok: ["residentA"], 403: ["managerA", "admin"], others: 404 },
       asks: idOf(payment()),
     },
     "billing.createRefund": {
@@ -66,8 +67,8 @@ export function paymentRows(till: Till): Record<string, Row> {
         return building(house);
       },
     },
-    "billing.getConnectedAccount": { gets: SELF.replaceAll("ok", "404") },
-    "billing.onboardProvider": { gets: SELF.replaceAll("ok", "403") },
+    "billing.getConnectedAccount": { gets: failingWith(404, SELF) },
+    "billing.onboardProvider": { gets: failingWith(403, SELF) },
     "billing.listProviderPayouts": { gets: MANAGER, asks: building },
     "billing.listProviderTransfers": { gets: MANAGER, asks: building },
     "billing.billingState": { gets: ADMIN },
@@ -82,11 +83,11 @@ export function paymentRows(till: Till): Record<string, Row> {
     },
     "billing.listAllRefunds": { gets: ADMIN },
     "billing.retryRefund": {
-      gets: ADMIN.replace("ok", "404"),
+      gets: failingWith(404, ADMIN),
       asks: () => ({ id: newId() }),
     },
     "billing.settleRefund": {
-      gets: ADMIN.replace("ok", "404"),
+      gets: failingWith(404, ADMIN),
       asks: () => ({ id: newId(), reason: "A test." }),
     },
     "billing.listWebhooks": { gets: ADMIN },

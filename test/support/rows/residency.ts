@@ -2,7 +2,7 @@
 
 import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
-import { ADMIN, building, idOf, MANAGER, type Row, SELF } from "./row.ts";
+import { ADMIN, building, failingWith, idOf, MANAGER, type Row, SELF } from "./row.ts";
 
 const code = async ({ as, unitId }: House) =>
   (await as("managerA").post(`/units/${unitId}/codes`, {})).body;
@@ -42,7 +42,10 @@ export const residencyRows: Record<string, Row> = {
   },
   "residency.listBuildings": { gets: SELF },
   "residency.findBuildings": { gets: SELF, asks: () => ({ q: "Lime" }) },
-  "residency.getBuilding": { gets: "401 ok 404 ok ok 404 ok ok", asks: building },
+  "residency.getBuilding": {
+    gets: { ok: ["residentA", "staffA", "managerA", "provider", "admin"], others: 404 },
+    asks: building,
+  },
   "residency.updateBuilding": {
     gets: MANAGER,
     asks: (house) => ({ ...building(house), address: "2 Lime Street" }),
@@ -55,7 +58,10 @@ export const residencyRows: Record<string, Row> = {
     gets: MANAGER,
     asks: ({ unitId }) => ({ id: unitId, floor: 2 }),
   },
-  "residency.listUnits": { gets: "401 403 403 ok ok 404 403 ok", asks: building },
+  "residency.listUnits": {
+    gets: { ok: ["staffA", "managerA", "admin"], 404: ["managerB"], others: 403 },
+    asks: building,
+  },
   "residency.createCode": { gets: MANAGER, asks: ({ unitId }) => ({ id: unitId }) },
   "residency.listCodes": { gets: MANAGER, asks: ({ unitId }) => ({ id: unitId }) },
   "residency.revokeCode": {
@@ -104,8 +110,8 @@ export const residencyRows: Record<string, Row> = {
   },
   "residency.previewBuildingRetirement": { gets: MANAGER, asks: building },
   // People live there, and nobody has confirmed that they shall leave.
-  "residency.retireBuilding": { gets: MANAGER.replaceAll("ok", "409"), asks: building },
-  "residency.restoreBuilding": { gets: ADMIN.replace("ok", "409"), asks: building },
+  "residency.retireBuilding": { gets: failingWith(409, MANAGER), asks: building },
+  "residency.restoreBuilding": { gets: failingWith(409, ADMIN), asks: building },
   "residency.listOffers": { gets: SELF },
   "residency.addResident": {
     gets: MANAGER,
@@ -127,7 +133,7 @@ export const residencyRows: Record<string, Row> = {
     }),
   },
   "residency.claim": {
-    gets: "401 409 ok ok ok ok ok ok",
+    gets: { 409: ["residentA"], others: "ok" },
     ends: true,
     asks: async (house) => ({
       unitId: house.unitId,
@@ -136,10 +142,13 @@ export const residencyRows: Record<string, Row> = {
     }),
   },
   "residency.listResidencies": {
-    gets: "401 404 404 404 ok 404 404 ok",
+    gets: { ok: ["managerA", "admin"], others: 404 },
     asks: ({ buildingId }) => ({ buildingId }),
   },
-  "residency.getResidency": { gets: "401 404 404 404 ok 404 404 ok", asks: idOf(claim) },
+  "residency.getResidency": {
+    gets: { ok: ["managerA", "admin"], others: 404 },
+    asks: idOf(claim),
+  },
   "residency.verifyResidency": { gets: MANAGER, asks: idOf(claim) },
   "residency.rejectResidency": {
     gets: MANAGER,
@@ -150,7 +159,7 @@ export const residencyRows: Record<string, Row> = {
     asks: idOf(verified, () => ({ reason: "Moved." })),
   },
   "residency.endResidency": {
-    gets: "401 404 404 404 ok 404 404 ok",
+    gets: { ok: ["managerA", "admin"], others: 404 },
     asks: idOf(verified),
   },
 };

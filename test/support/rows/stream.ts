@@ -4,7 +4,7 @@ import { MANAGER, type Row, SELF } from "./row.ts";
 
 export const streamRows: Record<string, Row> = {
   "stream.findAnything": {
-    gets: "401 403 403 ok ok ok 403 ok",
+    gets: { ok: ["staffA", "managerA", "managerB", "admin"], others: 403 },
     asks: () => ({ q: "A1" }),
   },
   "stream.missed": { gets: SELF },

@@ -3,12 +3,22 @@
 import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
-import { building, idOf, MANAGER, MEMBER, type Row } from "./row.ts";
+import { building, idOf, MANAGER, MEMBER, type Outcomes, type Row } from "./row.ts";
 
-const STAFF = "401 403 403 ok ok 404 403 ok";
+const STAFF: Outcomes = {
+  ok: ["staffA", "managerA", "admin"],
+  404: ["managerB"],
+  others: 403,
+};
 /** Staff of any building get 2xx, because foreign tickets are refused inside the answer. */
-const STAFF_ANYWHERE = "401 403 403 ok ok ok 403 ok";
-const SEES_TICKETS = "401 ok 404 ok ok 404 404 ok";
+const STAFF_ANYWHERE: Outcomes = {
+  ok: ["staffA", "managerA", "managerB", "admin"],
+  others: 403,
+};
+const SEES_TICKETS: Outcomes = {
+  ok: ["residentA", "staffA", "managerA", "admin"],
+  others: 404,
+};
 const ticket = async ({ as, unitId }: House) =>
   (
     await as("residentA").post("/tickets", {
@@ -31,7 +41,7 @@ const incident = async ({ as, buildingId }: House) =>
 
 export const ticketRows: Record<string, Row> = {
   "tickets.create": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: SEES_TICKETS,
     asks: ({ unitId }) => ({
       unitId,
       category: "other",
@@ -40,33 +50,33 @@ export const ticketRows: Record<string, Row> = {
     }),
   },
   "tickets.list": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: SEES_TICKETS,
     asks: ({ buildingId }) => ({ buildingId }),
   },
-  "tickets.get": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(ticket) },
+  "tickets.get": { gets: SEES_TICKETS, asks: idOf(ticket) },
   "tickets.update": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: SEES_TICKETS,
     asks: idOf(ticket, () => ({ title: "Two taps" })),
   },
   "tickets.assign": {
-    gets: "401 403 403 ok ok 404 403 ok",
+    gets: STAFF,
     asks: idOf(ticket, ({ staffId }) => ({ assigneeId: staffId })),
   },
   "tickets.transition": {
-    gets: "401 409 404 ok ok 404 404 ok",
+    gets: { ok: ["staffA", "managerA", "admin"], 409: ["residentA"], others: 404 },
     asks: idOf(ticket, () => ({ to: "in_progress" })),
   },
   "tickets.exportCsv": {
-    gets: "401 403 403 ok ok 404 403 ok",
+    gets: STAFF,
     asks: ({ buildingId }) => ({ buildingId }),
   },
   "tickets.createAttachment": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: SEES_TICKETS,
     asks: idOf(ticket, () => ({ name: "a.png", file: PNG })),
   },
-  "tickets.listAttachments": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(ticket) },
+  "tickets.listAttachments": { gets: SEES_TICKETS, asks: idOf(ticket) },
   "tickets.getAttachment": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: SEES_TICKETS,
     asks: async (house) => {
       const { id } = await ticket(house);
       const made = await house
@@ -76,12 +86,12 @@ export const ticketRows: Record<string, Row> = {
     },
   },
   "tickets.createComment": {
-    gets: "401 ok 404 ok ok 404 404 ok",
+    gets: SEES_TICKETS,
     asks: idOf(ticket, () => ({ body: "Hello." })),
   },
-  "tickets.listComments": { gets: "401 ok 404 ok ok 404 404 ok", asks: idOf(ticket) },
+  "tickets.listComments": { gets: SEES_TICKETS, asks: idOf(ticket) },
   "tickets.rate": {
-    gets: "401 409 404 403 403 404 404 403",
+    gets: { 403: ["staffA", "managerA", "admin"], 409: ["residentA"], others: 404 },
     asks: idOf(ticket, () => ({ rating: 5 })),
   },
   "tickets.totals": {
@@ -116,10 +126,13 @@ export const ticketRows: Record<string, Row> = {
   },
   "tickets.listViews": { gets: STAFF_ANYWHERE },
   "tickets.updateView": {
-    gets: "401 403 403 ok 404 404 403 404",
+    gets: { ok: ["staffA"], 403: ["residentA", "residentB", "provider"], others: 404 },
     asks: idOf(view, () => ({ name: "Ours" })),
   },
-  "tickets.deleteView": { gets: "401 403 403 ok 404 404 403 404", asks: idOf(view) },
+  "tickets.deleteView": {
+    gets: { ok: ["staffA"], 403: ["residentA", "residentB", "provider"], others: 404 },
+    asks: idOf(view),
+  },
   "tickets.createArea": {
     gets: MANAGER,
     asks: (house) => ({ ...building(house), name: newId() }),
