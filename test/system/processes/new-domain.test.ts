@@ -168,7 +168,7 @@ describe("npm run new:domain", () => {
     );
   });
 
-  it("writes a service test that passes", async () => {
+  it("writes a service test that passes, also with the recipes' test", async () => {
     // The copy finds the servers through the environment.
     useServers(testServers());
     const report = await node(
@@ -177,7 +177,7 @@ describe("npm run new:domain", () => {
       "--json",
       "services/parcels",
     );
-    expect(JSON.parse(report)).toMatchObject({ success: true, numPassedTests: 2 });
+    expect(JSON.parse(report)).toMatchObject({ success: true, numPassedTests: 3 });
   });
 
   it("refuses what is no name, is taken, or is the same for one and many", async () => {
