@@ -1,6 +1,7 @@
 /** The three tiers of test files, and what each command runs. */
 import { globSync } from "node:fs";
 import { ROOT } from "../../cli/installation/folders.ts";
+import { StartError } from "../../cli/terminal/say.ts";
 
 /** 1 runs before each commit, 2 also in CI, and 3 only before a release. */
 export type Tier = 1 | 2 | 3;
@@ -73,3 +74,33 @@ export const SUITES: ReadonlyMap<string, Suite> = new Map([
   ["--system", { holds: isSystemTest, faults: true }],
   ["--all", { holds: () => true, checks: true, faults: true }],
 ]);
+
+/** What one run of a suite does. */
+export interface Work {
+  files: string[];
+  checks: boolean;
+  faults: boolean;
+}
+
+/**
+ * @param shard `2/4`: the second of four parts, which together are the suite. The checks belong to the first part. The
+ * fault runs take as long as a part, so they are the last one, alone.
+ * @throws StartError if it names no part
+ */
+export function planWork(suite: Suite, shard = "1/1"): Work {
+  const [, number = 0, count = 0] = /^(\d+)\/(\d+)$/.exec(shard)?.map(Number) ?? [];
+  if (number < 1 || number > count)
+    throw new StartError(
+      `"${shard}" is no shard`,
+      "give its number and how many there are, such as --shard=2/4",
+    );
+  const fileShards = suite.faults && count > 1 ? count - 1 : count;
+  return {
+    // In turns, because the files of a folder cost about the same.
+    files: testFiles()
+      .filter(suite.holds)
+      .filter((_, index) => index % fileShards === number - 1),
+    checks: suite.checks === true && number === 1,
+    faults: suite.faults === true && number === count,
+  };
+}

@@ -1,7 +1,18 @@
 /** Which command runs which test file. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it } from "@jest/globals";
+import { parse } from "yaml";
+import { ROOT } from "../../proof/world/root.ts";
 import { selectsFiles } from "../../scripts/testing/jest.ts";
-import { findTier, PROMOTED, testFiles } from "../../scripts/testing/suites.ts";
+import {
+  findTier,
+  PROMOTED,
+  planWork,
+  QUICK,
+  SUITES,
+  testFiles,
+} from "../../scripts/testing/suites.ts";
 
 it("every promoted file exists, so that none drops to a later tier by a new name", () => {
   const files = testFiles();
@@ -28,4 +39,39 @@ it.each([
   ["-t relay", false],
 ])("`npm test -- %s` looks beyond the first tier: %s", async (line, expected) => {
   expect(await selectsFiles(line.split(" "))).toBe(expected);
+});
+
+const read = (file) => readFileSync(join(ROOT, file), "utf8");
+const { jobs } = parse(read(".github/workflows/tests.yml"));
+const commandsOf = (job) => jobs[job].strategy.matrix.command;
+
+it.each([
+  ["tiers-1-and-2", "test:extended", "--extended", [2]],
+  ["tier-3", "test:all", "--all", [1, 2, 3]],
+])("the shards of the workflow's job %s are exactly %s", (job, script, flag, tiers) => {
+  const parts = commandsOf(job)
+    .filter((command) => command.startsWith(`npm run ${script} `))
+    .map((command) => planWork(SUITES.get(flag), command.split(" -- --shard=")[1]));
+  expect(parts.flatMap(({ files }) => files).sort()).toEqual(
+    testFiles().filter((file) => tiers.includes(findTier(file))),
+  );
+  expect(parts.filter(({ faults }) => faults)).toHaveLength(1);
+  expect(parts.filter(({ checks }) => checks)).toHaveLength(flag === "--all" ? 1 : 0);
+});
+
+it("the workflow calls the same commands as .ci/run", () => {
+  const commands = commandsOf("tiers-1-and-2").map((one) => one.split(" -- ")[0]);
+  expect([...new Set(commands)]).toEqual(read(".ci/run").match(/(?<=^suite )npm .*/gm));
+});
+
+it("without a shard, a run is the whole suite", () => {
+  expect(planWork(SUITES.get("--all"))).toEqual({
+    files: testFiles(),
+    checks: true,
+    faults: true,
+  });
+});
+
+it.each(["", "2", "0/4", "5/4", "two/four"])('"%s" is refused as a shard', (shard) => {
+  expect(() => planWork(QUICK, shard)).toThrow("is no shard");
 });

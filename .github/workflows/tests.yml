@@ -1,0 +1,86 @@
+# The commands of .ci/run for every change, and the third tier once a week. docs/testing.md describes the tiers.
+name: tests
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+  schedule:
+    - cron: "17 2 * * 0"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  tiers-1-and-2:
+    if: github.event_name == 'pull_request' || github.event_name == 'push'
+    name: ${{ matrix.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - npm test
+          - npm run test:extended -- --shard=1/6
+          - npm run test:extended -- --shard=2/6
+          - npm run test:extended -- --shard=3/6
+          - npm run test:extended -- --shard=4/6
+          - npm run test:extended -- --shard=5/6
+          - npm run test:extended -- --shard=6/6
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    # Without root on Debian and network namespaces, the browser tests and one fault run would be skipped.
+    container: &container
+      image: node:24-bookworm
+      options: --init --privileged
+    steps:
+      - &checkout
+        uses: actions/checkout@v4
+        with:
+          # Some tests run the code of earlier releases.
+          fetch-depth: 0
+          persist-credentials: false
+      - &trust-checkout
+        run: git config --system --add safe.directory '*'
+      # The commands install RabbitMQ and other programs with it.
+      - &micromamba
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: ${{ matrix.command }}
+
+  tier-3:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    name: ${{ matrix.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        command:
+          - npm run test:all -- --shard=1/6
+          - npm run test:all -- --shard=2/6
+          - npm run test:all -- --shard=3/6
+          - npm run test:all -- --shard=4/6
+          - npm run test:all -- --shard=5/6
+          - npm run test:all -- --shard=6/6
+          - npm run test:release -- 1.1.0
+          - npm run test:release -- 1.2.0
+          - npm run test:release -- 1.3.0
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    container: *container
+    steps:
+      - *checkout
+      - *trust-checkout
+      - *micromamba
+      # It builds stripe-mock.
+      - uses: actions/setup-go@v5
+        with:
+          go-version: stable
+          cache: false
+      # It brings systemd-analyze.
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends systemd
+      - run: ${{ matrix.command }}
