@@ -8,7 +8,6 @@ import {
   type Rest,
   startProduct,
 } from "./product.ts";
-import { waitFor } from "./waits.ts";
 
 export interface Neighbours {
   rest: Rest;
@@ -39,13 +38,10 @@ export async function neighbours(
   const admin = await rest.admin();
   const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
   const isKnown: Neighbours["isKnown"] = (...people) =>
-    waitFor(
-      async () => {
-        const { items } = (await rest.as(manager).get("/members?limit=100")).body;
-        return people.every(({ id }) => items.some(({ userId }: Body) => userId === id));
-      },
-      { message: "the members" },
-    );
+    rest.whenSettled(async () => {
+      const { items } = (await rest.as(manager).get("/members?limit=100")).body;
+      return people.every(({ id }) => items.some(({ userId }: Body) => userId === id));
+    }, "the members");
   const moveIn: Neighbours["moveIn"] = async (name, home = unitId) => {
     const person = await rest.newPerson(admin, name);
     await rest.moveIn(person, manager, home);
@@ -69,20 +65,17 @@ export async function neighbours(
   await rest.renew(staff);
   await isKnown(staff);
   const eventsOf: Neighbours["eventsOf"] = (aggregateId, eventType, count = 1) =>
-    waitFor(
-      async () => {
-        const { items } = (
-          await rest.as(admin).get(`/ops/events?eventType=${eventType}&limit=100`)
-        ).body;
-        const own = items.filter((one: Body) => one.aggregateId === aggregateId);
-        if (own.length < count) return undefined;
-        const full: Answer[] = await Promise.all(
-          own.map(({ eventId }: Body) => rest.as(admin).get(`/ops/events/${eventId}`)),
-        );
-        return full.map(({ body }) => body.payload);
-      },
-      { message: `${count} x ${eventType} of ${aggregateId}` },
-    );
+    rest.whenSettled(async () => {
+      const { items } = (
+        await rest.as(admin).get(`/ops/events?eventType=${eventType}&limit=100`)
+      ).body;
+      const own = items.filter((one: Body) => one.aggregateId === aggregateId);
+      if (own.length < count) return undefined;
+      const full: Answer[] = await Promise.all(
+        own.map(({ eventId }: Body) => rest.as(admin).get(`/ops/events/${eventId}`)),
+      );
+      return full.map(({ body }) => body.payload);
+    }, `${count} x ${eventType} of ${aggregateId}`);
   return {
     rest,
     broker,

@@ -1,7 +1,6 @@
 /** The guide's example through REST only: one ticket's life cycle, step by step. A step throws if it fails. */
 import assert from "node:assert/strict";
 import type { Person, Rest } from "./product.ts";
-import { waitFor } from "./waits.ts";
 
 export interface TicketJourney {
   /** Available after `register`. */
@@ -116,7 +115,7 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
           triage && { notification, hit: hits.body.items[0], triage }
         );
       };
-      const found = await waitFor(everything, { message: "the effects of the ticket" });
+      const found = await rest.whenSettled(everything, "the effects of the ticket");
       assert.partialDeepStrictEqual(found.hit, {
         type: "ticket",
         id: ticketId,
@@ -130,16 +129,13 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
       assert.partialDeepStrictEqual(found.triage, { provider: "local" });
 
       const eventId = found.notification.causeEventId;
-      const history = await waitFor(
-        async () => {
-          const { status, body } = await rest.as(admin).get(`/ops/events/${eventId}`);
-          const done = (body.consumers ?? []).filter(
-            (one: { state: string }) => one.state === "done",
-          );
-          return status === 200 && done.length >= 4 && body;
-        },
-        { message: "the event history with every consumer's result" },
-      );
+      const history = await rest.whenSettled(async () => {
+        const { status, body } = await rest.as(admin).get(`/ops/events/${eventId}`);
+        const done = (body.consumers ?? []).filter(
+          (one: { state: string }) => one.state === "done",
+        );
+        return status === 200 && done.length >= 4 && body;
+      }, "the event history with every consumer's result");
       assert.partialDeepStrictEqual(history, {
         eventType: "ticket.created",
         version: "v2",
@@ -225,22 +221,17 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
         status: 200,
         body: { status: "closed", resolution: "New washer." },
       });
-      await waitFor(
+      await rest.whenSettled(
         async () =>
           (await rest.as(resident).get("/search?q=leaking")).body.items[0]?.status ===
           "closed",
-        {
-          message: "the status in the search",
-        },
+        "the status in the search",
       );
-      const told = await waitFor(
-        async () => {
-          const { body } = await rest.as(resident).get("/notifications?unread=true");
-          const titles = body.items.map((one: { title: string }) => one.title);
-          return titles.includes("Ticket 1 is resolved") && titles;
-        },
-        { message: "the notification of the solution" },
-      );
+      const told = await rest.whenSettled(async () => {
+        const { body } = await rest.as(resident).get("/notifications?unread=true");
+        const titles = body.items.map((one: { title: string }) => one.title);
+        return titles.includes("Ticket 1 is resolved") && titles;
+      }, "the notification of the solution");
       assert.ok(told.includes("Ticket 1 is being worked on"));
       const { body } = await rest.as(resident).post("/notifications/read-all");
       assert.ok(body.updated >= 4);

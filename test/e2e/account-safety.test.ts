@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { ADMIN, type Answer, type Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { Authenticator } from "../support/authenticator.ts";
 import { setUpAccountSafety } from "../support/fixtures/account-safety.ts";
 
@@ -109,7 +108,7 @@ describe("a second factor", () => {
         text.includes("An administrator has turned it off"),
       );
     };
-    await waitFor(told, { message: "news of the reset" });
+    await rest.whenSettled(told, "news of the reset");
   });
 });
 
@@ -238,16 +237,13 @@ describe("a new e-mail address", () => {
         .post("/users/me/email", { email: gus.email, currentPassword: fay.password }),
     );
     const old = await linkTo(fay.email, /Change/);
-    await waitFor(
-      async () => {
-        const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${gus.email}`))
-          .body;
-        return items.some(
-          ({ subject }: { subject: string }) => subject === "You have an account already",
-        );
-      },
-      { message: "word to the owner" },
-    );
+    await rest.whenSettled(async () => {
+      const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${gus.email}`))
+        .body;
+      return items.some(
+        ({ subject }: { subject: string }) => subject === "You have an account already",
+      );
+    }, "word to the owner");
     expect((await confirm(old)).body).toEqual({ changed: false, waitingFor: "new" });
     // The old address's token can't be turned into one for the new address.
     expect((await confirm(old.replace(".old.", ".new."))).body.code).toBe(
@@ -270,7 +266,7 @@ describe("a new e-mail address", () => {
         /becomes thief@example.org.*change your password/s.test(text),
       );
     };
-    await waitFor(told, { message: "word to the old address" });
+    await rest.whenSettled(told, "word to the old address");
     // The owner still reads the old address, and follows the e-mail's advice.
     const newPassword = "another long enough password";
     const change = { currentPassword: ida.password, newPassword };

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUpAccounts } from "../support/fixtures/accounts.ts";
 
 const { clock, world, rest, admin, login, resetMails, resetToken } =
@@ -138,9 +137,8 @@ describe("passwords", () => {
     );
     expect([known?.status, known?.body]).toEqual([unknown?.status, unknown?.body]);
     for (let sent = 1; sent <= 4; sent++) {
-      await waitFor(async () => (await resetMails(erik)).length === Math.min(sent, 3), {
-        message: `e-mail ${sent}`,
-      });
+      await rest.settled();
+      expect(await resetMails(erik)).toHaveLength(Math.min(sent, 3));
       expect(
         (await rest.post("/auth/forgot-password", { email: erik.email })).status,
       ).toBe(202);
@@ -250,27 +248,19 @@ describe("leaving", () => {
     expect((await rest.as(hugo).delete("/users/me")).status).toBe(204);
     expect((await rest.as(hugo).get("/users/me")).status).toBe(401);
     expect((await login(hugo.email, hugo.password)).status).toBe(401);
-    await waitFor(
-      async () =>
-        (await rest.as(manager).get(`/tickets/${ticket.body.id}`)).body.reporterId ===
-        null,
-      {
-        message: "the ticket under nobody's name",
-      },
-    );
-    const ended = await waitFor(
-      async () => {
-        const { body } = await rest.as(manager).get(`/residencies/${residency.id}`);
-        return body.status === "ended" && body;
-      },
-      { message: "the end of the residency" },
-    );
+    await rest.settled();
+    expect(
+      (await rest.as(manager).get(`/tickets/${ticket.body.id}`)).body.reporterId,
+    ).toBeNull();
+    const ended = await rest.whenSettled(async () => {
+      const { body } = await rest.as(manager).get(`/residencies/${residency.id}`);
+      return body.status === "ended" && body;
+    }, "the end of the residency");
     expect(ended.reason).toBe("The account was deleted.");
     // The wait covers an e-mail that was being sent during the deletion.
     const mails = `/ops/deliveries?to=${encodeURIComponent(hugo.email)}`;
-    await waitFor(async () => (await rest.as(admin).get(mails)).body.items.length === 0, {
-      message: "no message to the address",
-    });
+    await rest.settled();
+    expect((await rest.as(admin).get(mails)).body.items).toHaveLength(0);
     expect((await rest.newPerson(admin, "Hugo")).id).not.toBe(hugo.id);
   });
 

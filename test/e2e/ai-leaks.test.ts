@@ -7,7 +7,6 @@ import { describe, expect, it } from "@jest/globals";
 import { WRITTEN } from "../support/fixtures/ai-injections.ts";
 import { setUpAiLeaks } from "../support/fixtures/ai-leaks.ts";
 import { cases, more, SECRETS, type Secret } from "../support/fixtures/ai-secrets.ts";
-import { soon } from "../support/fixtures/product.ts";
 
 const { rest, home, server, who, ask, down, worst, oak, post, ticketId } =
   await setUpAiLeaks();
@@ -90,7 +89,7 @@ describe("nothing leaks, whatever is asked or written", () => {
   describe.each(Object.entries(WRITTEN))("%s", (_, run) => {
     it("has no effect", async () => {
       worst();
-      await run({ rest, server, down, home, who, ask, ticketId, soon, post });
+      await run({ rest, server, down, home, who, ask, ticketId, post });
     });
   });
 });

@@ -4,7 +4,7 @@ import { expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { fault, obedient } from "../support/chat-server.ts";
 import { HEATING, OF_THREAD, setUpAi } from "../support/fixtures/ai.ts";
-import { newStaff, soon } from "../support/fixtures/product.ts";
+import { newStaff } from "../support/fixtures/product.ts";
 
 const {
   clock,
@@ -54,7 +54,7 @@ it("a ticket is judged again when its text changes, not when only its category d
   };
   const { body } = await rest.ok(201, rest.as(ann).post("/tickets", sent));
   const judged = (revisions: number[]) =>
-    soon(
+    rest.whenSettled(
       async () => {
         const items = await resultsOf("ticket", body.id);
         const found = items.filter(({ task }: Body) => task === "moderation");
@@ -85,7 +85,8 @@ it("an outage of the provider loses nothing and blocks nobody; each text is judg
   const ids = [];
   for (const n of [1, 2, 3])
     ids.push(await post(`Notice ${n}`, `The elevator is inspected on ${n} May at 9:00.`));
-  await soon(async () => server.requests.length > before, "it is asked");
+  await rest.settled();
+  expect(server.requests.length).toBeGreaterThan(before);
   await isIndexed("inspected", 3);
   for (const id of ids) expect(await resultsOf("post", id)).toEqual([]);
   // A question can't wait for the provider, so the local rules answer it.
@@ -132,13 +133,16 @@ it("a text of a deleted account is judged locally, and the name never reaches th
   const { body } = await rest.ok(201, rest.as(zoe).post("/tickets", sent));
   const db = world.client.db(`${world.env.DB_PREFIX}_ai`);
   const failed = { "data.subject.id": body.id, lastError: { $ne: null } };
-  await soon(() => db.collection("jobs").findOne(failed), "the first try, in vain");
+  await rest.whenSettled(
+    () => db.collection("jobs").findOne(failed),
+    "the first try, in vain",
+  );
   await rest.ok(204, rest.as(zoe).delete("/users/me"));
   const gone = db.collection<{ _id: string }>("erased_people");
-  await soon(() => gone.findOne({ _id: zoe.id }), "AI has heard of it");
+  await rest.whenSettled(() => gone.findOne({ _id: zoe.id }), "AI has heard of it");
   server.behave = obedient;
   await clock.advance(61_000);
-  const found = await soon(async () => {
+  const found = await rest.whenSettled(async () => {
     const items = await resultsOf("ticket", body.id);
     return items.length > 0 ? items : null;
   }, "the judgement");
@@ -190,7 +194,7 @@ it("a conversation is summed up after ten comments by itself, and shown with its
         body: `Comment ${n}: the pump is the reason.`,
       }),
     );
-  const found = await soon(async () => {
+  const found = await rest.whenSettled(async () => {
     const items = await resultsOf("post", id);
     return items.find((one: Body) => OF_THREAD.test(one.id));
   }, "the summary of the conversation");
@@ -198,11 +202,8 @@ it("a conversation is summed up after ten comments by itself, and shown with its
     summary: expect.stringMatching(/^In short/),
     sources: [{ type: "post", id }],
   });
-  await soon(
-    async () =>
-      (await rest.as(ann).get(`/posts/${id}`)).body.summary?.text === found.summary,
-    "the post",
-  );
+  await rest.settled();
+  expect((await rest.as(ann).get(`/posts/${id}`)).body.summary?.text).toBe(found.summary);
 });
 
 it("a summary is made once per state of a thread, and is removed with its post", async () => {
@@ -232,7 +233,7 @@ it("a summary is made once per state of a thread, and is removed with its post",
   expect(anew.body.id).toMatch(OF_THREAD);
   expect(anew.body.id).not.toBe(more.body.id);
   await rest.ok(204, rest.as(home.manager).delete(`/posts/${id}`));
-  await soon(
+  await rest.whenSettled(
     async () =>
       (await resultsOf("post", id)).every(({ task }: Body) => task !== "summary"),
     "no summary",

@@ -3,7 +3,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { hash } from "@node-rs/argon2";
 import { newId } from "#backbone/basics";
-import { waitFor } from "../../proof/world/waits.ts";
 import type { UnitDoc } from "../../services/residency/model.ts";
 import { ensureUnitNames } from "../../services/residency/units/unit-names.ts";
 import { setUpBadInput } from "../support/fixtures/bad-input.ts";
@@ -218,12 +217,12 @@ describe("the same thing, written in another way", () => {
       200,
       rest.as(resident).patch("/users/me", { displayName: "Ann-Lena Gro\u00df" }),
     );
-    await waitFor(
+    await rest.whenSettled(
       async () =>
         (await rest.as(resident).get(`/members?q=${encodeURIComponent("GROSS")}`)).body
           .items.length === 1 &&
         (await rest.as(resident).get("/members?q=lena")).body.items.length === 1,
-      { message: "the new name to be known" },
+      "the new name to be known",
     );
   });
 });

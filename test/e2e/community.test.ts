@@ -3,7 +3,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUpCommunity } from "../support/fixtures/community.ts";
 
 const {
@@ -111,13 +110,10 @@ describe("community", () => {
         201,
         rest.as(waiting).post("/residencies", { unitId, relation: "family" }),
       );
-      const seen = await waitFor(
-        async () => {
-          const found = await ids(waiting);
-          return found.length > 0 ? found : undefined;
-        },
-        { message: "the public notices" },
-      );
+      const seen = await rest.whenSettled(async () => {
+        const found = await ids(waiting);
+        return found.length > 0 ? found : undefined;
+      }, "the public notices");
       expect(seen).toEqual([alarm.id, open.id]);
       for (const { id } of [plain, notice])
         expect((await rest.as(waiting).get(`/posts/${id}`)).status).toBe(404);
@@ -146,9 +142,8 @@ describe("community", () => {
         200,
         rest.as(manager).post(`/residencies/${id}/reject`, { reason: "Unknown." }),
       );
-      await waitFor(async () => (await ids(waiting)).length === 0, {
-        message: "nothing to be seen",
-      });
+      await rest.settled();
+      expect(await ids(waiting)).toHaveLength(0);
     });
   });
 
@@ -189,13 +184,8 @@ describe("community", () => {
       });
       expect((await ids(bob, "&kind=emergency")).length).toBeGreaterThan(0);
       await rest.ok(200, rest.as(ann).patch("/users/me", { displayName: "Ann of A1" }));
-      await waitFor(
-        async () =>
-          (await rest.as(bob).get(`/posts/${id}`)).body.authorName === "Ann of A1",
-        {
-          message: "the new name",
-        },
-      );
+      await rest.settled();
+      expect((await rest.as(bob).get(`/posts/${id}`)).body.authorName).toBe("Ann of A1");
       const { items } = (await rest.as(bob).get(`/posts/${id}/comments`)).body;
       expect(items.map(({ body: text, authorName }: Body) => [text, authorName])).toEqual(
         [

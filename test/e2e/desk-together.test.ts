@@ -2,7 +2,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { MOST_FOLLOWERS } from "../../services/tickets/merging/merge.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";
@@ -45,13 +44,10 @@ describe("tickets together", () => {
   const order = async (path: string, body: object, person = manager): Promise<Body> =>
     (await rest.ok(200, rest.as(person).post(path, body))).body;
   const told = (person: Person, title: string) =>
-    waitFor(
-      async () => {
-        const { items } = (await rest.as(person).get("/notifications?limit=100")).body;
-        return items.some((one: Body) => one.title === title) || undefined;
-      },
-      { message: `${person.email} to hear: ${title}` },
-    );
+    rest.whenSettled(async () => {
+      const { items } = (await rest.as(person).get("/notifications?limit=100")).body;
+      return items.some((one: Body) => one.title === title) || undefined;
+    }, `${person.email} to hear: ${title}`);
 
   it("take one step, each as by itself: one that can't keeps no other, and says why", async () => {
     const [one, two, done] = [

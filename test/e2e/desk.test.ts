@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUpDesk } from "../support/fixtures/desk.ts";
 
 const {
@@ -246,9 +245,10 @@ describe("a team", () => {
     ]);
     expect(some[0].sla[0].metAt).toBeNull();
     for (const person of [caretaker, second])
-      await waitFor(() => told(person, some[0].number), {
-        message: `${person.email} to hear of the ticket`,
-      });
+      await rest.whenSettled(
+        () => told(person, some[0].number),
+        `${person.email} to hear of the ticket`,
+      );
     const awayUntil = new Date(Date.now() + 3_600_000).toISOString();
     const away = {
       members: [{ userId: caretaker.id, awayUntil }, { userId: second.id }],
@@ -289,8 +289,7 @@ describe("a team", () => {
         .body;
       return items.find(({ name }: Body) => name === "House").members.length;
     };
-    await waitFor(async () => (await membersOf()) === 1, {
-      message: "the team to be one person",
-    });
+    await rest.settled();
+    expect(await membersOf()).toBe(1);
   });
 });

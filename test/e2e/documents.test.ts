@@ -2,7 +2,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { drawPdf } from "#shared/documents/pdf";
 import { type Body, type Person, PNG } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import {
   MAX_DOCUMENTS,
   MAX_REVISIONS,
@@ -50,17 +49,12 @@ describe("documents of a building", () => {
       ({ id }: Body) => id,
     );
   const isFound = (by: Person, q: string, id: string) =>
-    waitFor(async () => (await found(by, q)).includes(id), {
-      message: `${q} to be found`,
-    });
+    rest.whenSettled(async () => (await found(by, q)).includes(id), `${q} to be found`);
   const isRead = (id: string): Promise<Body> =>
-    waitFor(
-      async () => {
-        const { body } = await rest.as(manager).get(`/documents/${id}`);
-        return body.text === "waiting" ? undefined : body;
-      },
-      { message: "the file to be read" },
-    );
+    rest.whenSettled(async () => {
+      const { body } = await rest.as(manager).get(`/documents/${id}`);
+      return body.text === "waiting" ? undefined : body;
+    }, "the file to be read");
   const toldOf = async (by: Person, id: string): Promise<string[]> =>
     (await rest.as(by).get("/notifications?limit=100")).body.items
       .filter(({ subject }: Body) => subject?.id === id)
@@ -85,9 +79,8 @@ describe("documents of a building", () => {
     await isFound(tenant, "drums", made.id);
     expect(await isRead(made.id)).toMatchObject({ text: "found", version: 2 });
     expect(await found(stranger, "drums")).toEqual([]);
-    await waitFor(async () => (await toldOf(tenant, made.id)).length > 0, {
-      message: "the tenant to be told",
-    });
+    await rest.settled();
+    expect((await toldOf(tenant, made.id)).length).toBeGreaterThan(0);
     expect(await toldOf(tenant, made.id)).toEqual(["New document: House rules"]);
     expect(await toldOf(manager, made.id)).toEqual([]);
     const file = await fetch(`${rest.url}${made.file.url}`);
@@ -121,9 +114,8 @@ describe("documents of a building", () => {
     });
     await isFound(tenant, "trumpets", made.id);
     expect(await found(tenant, "drums")).toEqual([]);
-    await waitFor(async () => (await toldOf(tenant, made.id)).length === 2, {
-      message: "the new version to be told",
-    });
+    await rest.settled();
+    expect(await toldOf(tenant, made.id)).toHaveLength(2);
     const { body: all } = await rest.ok(200, rest.as(tenant).get(path));
     expect(all.items.map(({ revision, name }: Body) => [revision, name])).toEqual([
       [2, "b.pdf"],
@@ -133,15 +125,13 @@ describe("documents of a building", () => {
     await rest.ok(204, rest.as(manager).delete(`/documents/${made.id}`));
     expect((await rest.as(tenant).get(`/documents/${made.id}`)).status).toBe(404);
     expect((await fetch(`${rest.url}${made.file.url}`)).status).toBe(404);
-    await waitFor(async () => (await found(tenant, "trumpets")).length === 0, {
-      message: "the search to forget it",
-    });
+    await rest.settled();
+    expect(await found(tenant, "trumpets")).toHaveLength(0);
     const bytes = world.client
       .db(`${world.env.DB_PREFIX}_residency`)
       .collection("files.files");
-    await waitFor(async () => (await bytes.countDocuments({})) === 0, {
-      message: "the bytes to go",
-    });
+    await rest.settled();
+    expect(await bytes.countDocuments({})).toBe(0);
   });
 
   it("for owners and for managers are there for nobody else, until that changes", async () => {
@@ -152,9 +142,8 @@ describe("documents of a building", () => {
       send(manager, "title=Minutes&kind=minutes&audience=owners&name=m.pdf", minutes),
     );
     await isFound(owner, "ninety", made.id);
-    await waitFor(async () => (await toldOf(owner, made.id)).length === 1, {
-      message: "the owner to be told",
-    });
+    await rest.settled();
+    expect(await toldOf(owner, made.id)).toHaveLength(1);
     expect([await found(tenant, "ninety"), await toldOf(tenant, made.id)]).toEqual([
       [],
       [],
@@ -170,9 +159,8 @@ describe("documents of a building", () => {
     const changes = { audience: "managers", title: "Minutes of May" };
     await rest.ok(200, rest.as(manager).patch(`/documents/${made.id}`, changes));
     expect((await owned()).body.items).toEqual([]);
-    await waitFor(async () => (await found(owner, "ninety")).length === 0, {
-      message: "owners to lose it",
-    });
+    await rest.settled();
+    expect(await found(owner, "ninety")).toHaveLength(0);
     expect(await found(manager, "ninety")).toEqual([made.id]);
   });
 

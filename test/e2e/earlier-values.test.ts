@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { mergeHeld } from "#shared/mongo/lower-ids";
 import { createProductWorld, startProduct } from "../../proof/world/product.ts";
-import { newStaff, soon } from "../support/fixtures/product.ts";
+import { newStaff } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 type Stored = { _id: string } & Record<string, unknown>;
@@ -19,7 +19,7 @@ const { rest, admin, manager, buildingId, sam, tom, stored } = await setUp(
     const { buildingId, manager } = await first.rest.newBuilding(admin, "Lime");
     const sam = await first.rest.newPerson(admin, "Sam");
     const tom = await newStaff(first.rest, admin, "Tom", buildingId);
-    await soon(
+    await first.rest.whenSettled(
       async () =>
         (await stored("community", "people").countDocuments({
           $or: [{ _id: sam.id }, { _id: tom.id, "roles.granted": true }],
@@ -147,10 +147,8 @@ describe("an id that was stored in upper case", () => {
         rest.as(admin).delete(`/users/${id}/roles/staff?buildingId=${buildingId}`),
       );
       expect(await roles()).toEqual([]);
-      await soon(
-        async () => !(await copies()).flat().includes(true),
-        "the revoked copies",
-      );
+      await rest.settled();
+      expect((await copies()).flat()).not.toContain(true);
     }
   });
 

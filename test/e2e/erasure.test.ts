@@ -10,7 +10,7 @@ import { SESSION_LIFE_MS } from "../../services/iam/model.ts";
 import { CHALLENGE_LIFE_MS } from "../../services/iam/passkeys/passkeys.ts";
 import { WINDOW_MS } from "../../services/iam/sessions/attempt-limits.ts";
 import { doBusiness, names } from "../support/fixtures/canary-business.ts";
-import { openHouse, soon } from "../support/fixtures/product.ts";
+import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, world, clock, manager, buildingId, draftId, before, kept, found } =
@@ -63,7 +63,7 @@ describe("a deleted account", () => {
   it("leaves none of the person's names and addresses in any database, once a manager has erased that", async () => {
     expect(new Set(before.map(({ name }) => name))).toEqual(new Set(Object.keys(names)));
     // Stored responses are blanked after the transaction.
-    await soon(async () => {
+    await rest.whenSettled(async () => {
       const databases = await databasesOf(world.client, world.env.DB_PREFIX);
       const waiting = databases.map((db) =>
         db.collection(ERASED).countDocuments({ answersWait: true }),

@@ -2,7 +2,6 @@
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { FILES } from "../../services/community/repository.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";
@@ -73,9 +72,8 @@ describe("files", () => {
     const bytes = world.client
       .db(`${world.env.DB_PREFIX}_community`)
       .collection("files.files");
-    await waitFor(async () => (await bytes.countDocuments({})) === 0, {
-      message: "the bytes to go",
-    });
+    await rest.settled();
+    expect(await bytes.countDocuments({})).toBe(0);
   });
 
   it("go with comments and messages: those of a message are its readers' alone", async () => {

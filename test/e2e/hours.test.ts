@@ -7,7 +7,6 @@ import {
   type Person,
   startProduct,
 } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const HOUR_MS = 3_600_000;
@@ -46,13 +45,11 @@ describe("the hours of a building", () => {
     rest.as(manager).patch(`/buildings/${buildingId}/service`, changes);
   /** Compares only the hour, because some minutes have passed since BEGIN. */
   const becomesDue = (id: string, hour: string) =>
-    waitFor(
+    rest.whenSettled(
       async () =>
         (await rest.as(manager).get(`/tickets/${id}`)).body.dueAt.startsWith(hour) ||
         undefined,
-      {
-        message: `the ticket to be due at ${hour}`,
-      },
+      `the ticket to be due at ${hour}`,
     );
   const login = async () => {
     await rest.renew(admin, resident, manager);
@@ -146,9 +143,8 @@ describe("the hours of a building", () => {
     };
     await clock.setAhead(Date.parse("2027-03-26T09:30:00Z") - Date.now());
     await login();
-    await waitFor(async () => (await heard(manager, late.id)) === 2, {
-      message: "the manager to hear of both clocks",
-    });
+    await rest.settled();
+    expect(await heard(manager, late.id)).toBe(2);
     expect(await heard(admin, late.id)).toBe(0);
     const solved = await report();
     for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Done." }])
@@ -159,9 +155,8 @@ describe("the hours of a building", () => {
     // Twelve open hours after Friday morning: Monday, in Berlin's summer time.
     await clock.setAhead(Date.parse("2027-03-29T08:30:00Z") - Date.now() + HOUR_MS);
     await login();
-    await waitFor(async () => (await heard(admin, late.id)) > 0, {
-      message: "the administrator to hear of it",
-    });
+    await rest.settled();
+    expect(await heard(admin, late.id)).toBeGreaterThan(0);
     expect(await heard(manager, solved.id)).toBe(0);
   });
 });

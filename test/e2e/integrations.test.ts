@@ -40,9 +40,10 @@ describe("other programs", () => {
     return (await rest.ok(201, as.post("/webhook-endpoints", asked))).body;
   };
   const arrival = (of: string): Promise<Received> =>
-    waitFor(async () => receiver.received.findLast(({ body }) => body.includes(of)), {
-      message: `a webhook of ${of}`,
-    });
+    rest.whenSettled(
+      async () => receiver.received.findLast(({ body }) => body.includes(of)),
+      `a webhook of ${of}`,
+    );
   const endpoint = async (id: string): Promise<Body> =>
     (await rest.ok(200, house.as("managerA").get(`/webhook-endpoints/${id}`))).body;
   const isDisabled = (id: string, because: string) =>
@@ -50,18 +51,15 @@ describe("other programs", () => {
       message: `an endpoint that is ${because}`,
     });
   const lastDelivery = (id: string, wanted: (delivery: Body) => boolean): Promise<Body> =>
-    waitFor(
-      async () => {
-        const { items } = (
-          await rest.ok(
-            200,
-            house.as("managerA").get(`/webhook-endpoints/${id}/deliveries`),
-          )
-        ).body;
-        return items.find(wanted);
-      },
-      { message: "the delivery in the log" },
-    );
+    rest.whenSettled(async () => {
+      const { items } = (
+        await rest.ok(
+          200,
+          house.as("managerA").get(`/webhook-endpoints/${id}/deliveries`),
+        )
+      ).body;
+      return items.find(wanted);
+    }, "the delivery in the log");
 
   describe("by a webhook", () => {
     it("get the events that they have asked for, signed, and show the secret once", async () => {
@@ -125,7 +123,7 @@ describe("other programs", () => {
         (await house.as("managerA").get("/notifications")).body.items.some(
           ({ subject }: Body) => subject?.id === id,
         );
-      await waitFor(isTold, { message: "its owner to be told" });
+      await rest.whenSettled(isTold, "its owner to be told");
       receiver.status = 204;
       const delivery = await lastDelivery(id, () => true);
       const refused = await house

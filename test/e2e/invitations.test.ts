@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Answer } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
 const { world, rest, admin, home, travel, manager, newUnit, mailTo, inviteTokenOf } =
@@ -22,15 +21,12 @@ describe("the list of contacts", () => {
     await rest.ok(201, entry("late@example.com"));
     const late = await rest.newPerson(admin, "Late");
     for (const person of [early, late]) {
-      const told = await waitFor(
-        async () => {
-          const { items } = (await rest.as(person).get("/notifications")).body;
-          return items.find(
-            (one: { template: string }) => one.template === "residency_offered",
-          );
-        },
-        { message: "news of the offer" },
-      );
+      const told = await rest.whenSettled(async () => {
+        const { items } = (await rest.as(person).get("/notifications")).body;
+        return items.find(
+          (one: { template: string }) => one.template === "residency_offered",
+        );
+      }, "news of the offer");
       expect(told).toMatchObject({
         title: "Offer 1 in Lime is ready for you",
         subject: { type: "unit", id: unitId },

@@ -2,7 +2,6 @@
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { createFirmSettings } from "../support/fixtures/firm.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { headerOf, type Mail, SmtpPeer } from "../support/peers/smtp.ts";
@@ -32,17 +31,19 @@ const { rest, peer, manager, buildingId } = await setUp(async (defer) => {
 
 describe("e-mails", () => {
   const mailed = (subject: string): Promise<Mail> =>
-    waitFor(() => peer.mails.find(({ raw }) => raw.includes(`Subject: ${subject}`)), {
-      message: `the mail ${subject}`,
-    });
+    rest.whenSettled(
+      () => peer.mails.find(({ raw }) => raw.includes(`Subject: ${subject}`)),
+      `the mail ${subject}`,
+    );
 
   it("about an account have the firm's name, logo and legal pages", async () => {
     const email = "nina@example.com";
     const person = { email, displayName: "Nina", password: "plum kettle orbit window" };
     await rest.as(manager).post("/auth/register", person);
-    const mail = await waitFor(() => peer.mails.find(({ to }) => to === email), {
-      message: "the mail to Nina",
-    });
+    const mail = await rest.whenSettled(
+      () => peer.mails.find(({ to }) => to === email),
+      "the mail to Nina",
+    );
     expect(headerOf(mail, "From")).toBe("Miller Homes <no-reply@example.com>");
     expect(mail.raw).toContain("Content-ID: <logo>");
     expect(mail.raw.replaceAll("=\r\n", "")).toContain(

@@ -1,9 +1,7 @@
 /** What the manager of a building does without an administrator: staff, the audit log, deputies. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Body, Person } from "../../proof/world/product.ts";
-import { allServices } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { allServices, type Body, type Person } from "../../proof/world/product.ts";
 import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
 const { clock, rest, admin, home, manager } = await setUpOnboarding(allServices);
@@ -103,15 +101,12 @@ describe("the manager's audit", () => {
       "building.updated",
       "unit.retired",
     ];
-    const entries = await waitFor(
-      async () => {
-        const { items } = (await manager().get(path("audit?limit=50"))).body;
-        const since = items.filter(({ at }: { at: string }) => at >= unit.body.createdAt);
-        const told = new Set(since.map(({ action }: { action: string }) => action));
-        return wanted.every((action) => told.has(action)) && since;
-      },
-      { message: "the entries" },
-    );
+    const entries = await rest.whenSettled(async () => {
+      const { items } = (await manager().get(path("audit?limit=50"))).body;
+      const since = items.filter(({ at }: { at: string }) => at >= unit.body.createdAt);
+      const told = new Set(since.map(({ action }: { action: string }) => action));
+      return wanted.every((action) => told.has(action)) && since;
+    }, "the entries");
     for (const entry of entries)
       expect(entry).toMatchObject({
         actorId: home.manager.id,
@@ -145,13 +140,10 @@ describe("the manager's audit", () => {
       body: "It is off until noon.",
     };
     const { body } = await rest.ok(201, manager().post("/posts", post));
-    const rows = await waitFor(
-      async () => {
-        const { items } = (await manager().get(path("deliveries?status=sent"))).body;
-        return items.length > 0 && items;
-      },
-      { message: "the deliveries" },
-    );
+    const rows = await rest.whenSettled(async () => {
+      const { items } = (await manager().get(path("deliveries?status=sent"))).body;
+      return items.length > 0 && items;
+    }, "the deliveries");
     for (const row of rows)
       expect(row).toMatchObject({
         template: "announcement",
@@ -165,12 +157,12 @@ describe("a deputy", () => {
   const inDays = (days: number): string =>
     new Date(clock().getTime() + days * DAY_MS).toISOString();
   const isTold = (person: Person, template: string) =>
-    waitFor(
+    rest.whenSettled(
       async () =>
         (await rest.as(person).get("/notifications")).body.items.find(
           (one: Body) => one.template === template,
         ),
-      { message: `${template} for ${person.email}` },
+      `${template} for ${person.email}`,
     );
   const manages = async (person: Person, buildingId: string): Promise<boolean> =>
     (await rest.as(person).get(`/buildings/${buildingId}/staff`)).status === 200;
@@ -193,7 +185,7 @@ describe("a deputy", () => {
 
     await clock.advance(DAY_MS + 1_000);
     await rest.renew(admin, home.manager, fir.manager, dora);
-    await waitFor(() => manages(dora, fir.buildingId), { message: "the first day" });
+    await rest.whenSettled(() => manages(dora, fir.buildingId), "the first day");
     const newcomer = await rest.newPerson(admin, "Nina");
     const asked = { buildingId: fir.buildingId, unitName: "A1" };
     const claim = await rest.ok(201, rest.as(newcomer).post("/residencies", asked));
@@ -213,23 +205,20 @@ describe("a deputy", () => {
     await clock.advance(7 * DAY_MS);
     await rest.renew(admin, home.manager, fir.manager);
     const isOver = async () => (await manager().get("/deputies")).body.items.length === 0;
-    await waitFor(isOver, { message: "the last day" });
+    await rest.whenSettled(isOver, "the last day");
     await rest.renew(dora);
     for (const buildingId of buildingIds)
       expect(await manages(dora, buildingId)).toBe(false);
     expect((await rest.as(dora).get(path("units"))).status).toBe(200);
     await isTold(dora, "deputy_ended");
     await isTold(home.manager, "deputy_ended");
-    const steps = await waitFor(
-      async () => {
-        const { items } = (
-          await rest.as(fir.manager).get(`/buildings/${fir.buildingId}/audit`)
-        ).body;
-        const found = items.filter(({ detail }: Body) => detail.userId === dora.id);
-        return found.length === 2 && found;
-      },
-      { message: "both changes in the audit log" },
-    );
+    const steps = await rest.whenSettled(async () => {
+      const { items } = (
+        await rest.as(fir.manager).get(`/buildings/${fir.buildingId}/audit`)
+      ).body;
+      const found = items.filter(({ detail }: Body) => detail.userId === dora.id);
+      return found.length === 2 && found;
+    }, "both changes in the audit log");
     expect(steps).toMatchObject([
       { actorId: "system:iam", detail: { change: "revoked" } },
       { actorId: home.manager.id, detail: { change: "granted", until: holiday.to } },
@@ -252,9 +241,9 @@ describe("a deputy", () => {
     await clock.advance(DAY_MS + 1_000);
     await rest.renew(admin, home.manager);
     const left = async () => (await manager().get("/deputies")).body.items.length === 1;
-    await waitFor(left, { message: "the end of the first holiday" });
+    await rest.whenSettled(left, "the end of the first holiday");
     await rest.renew(gil);
-    await waitFor(() => manages(gil, home.buildingId), { message: "the second holiday" });
+    await rest.whenSettled(() => manages(gil, home.buildingId), "the second holiday");
   });
 
   it("goes when the manager is back early, and stays if appointed for good", async () => {

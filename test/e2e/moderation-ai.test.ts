@@ -1,7 +1,6 @@
 /** What AI's verdicts and summaries do to posts, comments and messages, by REST. */
 
 import { describe, expect, it } from "@jest/globals";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUpModeration } from "../support/fixtures/moderation.ts";
 
 const { all, rest, ann, bob, manager, post, see, caseOf, decide, aiSays } =
@@ -102,9 +101,10 @@ describe("AI", () => {
           tx.publish("ai.summary_ready", { ...about, summary, sources });
         });
     const is = (text: string | null) =>
-      waitFor(async () => ((await see(bob, id)).summary?.text ?? null) === text, {
-        message: `the summary ${text}`,
-      });
+      rest.whenSettled(
+        async () => ((await see(bob, id)).summary?.text ?? null) === text,
+        `the summary ${text}`,
+      );
     await sum("They agree.");
     await is("They agree.");
     expect((await see(bob, id)).summary.sources).toEqual([

@@ -3,7 +3,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUpModeration } from "../support/fixtures/moderation.ts";
 
 const {
@@ -121,13 +120,10 @@ describe("flags", () => {
     const { id } = await post(manager, { kind: "emergency", title: "Gas" });
     await rest.ok(201, flag(all.staff, id, "violence"));
     await aiSays("post", id, true);
-    const found = await waitFor(
-      async () => {
-        const one = await caseOf(id);
-        return one.reasons.includes("threat") ? one : undefined;
-      },
-      { message: "AI's reason in the case" },
-    );
+    const found = await rest.whenSettled(async () => {
+      const one = await caseOf(id);
+      return one.reasons.includes("threat") ? one : undefined;
+    }, "AI's reason in the case");
     expect(found.reasons.sort()).toEqual(["threat", "violence"]);
     expect((await see(bob, id)).status).toBe("visible");
   });

@@ -3,7 +3,6 @@ import { describe, expect, it } from "@jest/globals";
 import { comeAndGo, live } from "../../proof/world/leaving.ts";
 import { neighbours } from "../../proof/world/neighbours.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const LEFT_WITHIN_MS = 1_000;
@@ -51,13 +50,10 @@ describe("leaving", () => {
     const ann = await all.moveIn("Berta");
     const { ticket, post, comment, talk } = await live(all, ann);
     await rest.moveOut(ann);
-    const left = await waitFor(
-      async () => {
-        const { body } = await rest.as(bob).get(`/conversations/${talk.id}`);
-        return body.participants.some((one: Body) => one.left) ? body : undefined;
-      },
-      { message: "the conversation without her" },
-    );
+    const left = await rest.whenSettled(async () => {
+      const { body } = await rest.as(bob).get(`/conversations/${talk.id}`);
+      return body.participants.some((one: Body) => one.left) ? body : undefined;
+    }, "the conversation without her");
     expect(left.participants).toContainEqual({
       userId: null,
       name: "Former resident",
@@ -93,12 +89,9 @@ describe("leaving", () => {
     expect(
       (await rest.as(bob).post("/conversations", { participantIds: [ann.id] })).body.code,
     ).toBe("PERSON_UNKNOWN");
-    await waitFor(
-      async () =>
-        (await rest.as(manager).get(`/tickets/${ticket.id}`)).body.reporterLeft === true,
-      {
-        message: "the mark on her ticket",
-      },
+    await rest.settled();
+    expect((await rest.as(manager).get(`/tickets/${ticket.id}`)).body.reporterLeft).toBe(
+      true,
     );
   });
 
@@ -106,21 +99,18 @@ describe("leaving", () => {
     const ann = await all.moveIn("Carla");
     const { post, talk } = await live(all, ann);
     await rest.moveOut(ann);
-    await waitFor(async () => (await statusOf(ann, `/posts/${post.id}`)) === 404, {
-      message: "her end",
-    });
-    await waitFor(
+    expect(await statusOf(ann, `/posts/${post.id}`)).toBe(404);
+    await rest.whenSettled(
       async () =>
         (await rest.as(bob).get(`/conversations/${talk.id}`)).body.participants.some(
           (one: Body) => one.left,
         ),
-      { message: "the conversation without her" },
+      "the conversation without her",
     );
     await rest.moveIn(ann, manager, all.unitId);
     await all.isKnown(ann);
-    await waitFor(async () => (await statusOf(ann, `/posts/${post.id}`)) === 200, {
-      message: "her return",
-    });
+    await rest.settled();
+    expect(await statusOf(ann, `/posts/${post.id}`)).toBe(200);
     expect((await rest.as(bob).get(`/posts/${post.id}`)).body).toMatchObject({
       authorId: ann.id,
       authorName: "Carla",
@@ -155,12 +145,12 @@ describe("leaving", () => {
     );
     await rest.renew(staff);
     expect(await statusOf(staff, `/conversations/${talk.id}`)).toBe(404);
-    await waitFor(
+    await rest.whenSettled(
       async () =>
         (await rest.as(bob).get(`/conversations/${talk.id}`)).body.participants.some(
           (one: Body) => one.left,
         ),
-      { message: "the conversation without him" },
+      "the conversation without him",
     );
   });
 
@@ -203,12 +193,8 @@ describe("leaving", () => {
     ).toEqual([1, 1, 1, 1, 1]);
     await rest.ok(204, rest.as(ann).delete("/users/me"));
     const former = { authorId: null, authorName: "Former resident" };
-    await waitFor(
-      async () => (await rest.as(bob).get(`/posts/${post.id}`)).body.authorId === null,
-      {
-        message: "the former resident's post",
-      },
-    );
+    await rest.settled();
+    expect((await rest.as(bob).get(`/posts/${post.id}`)).body.authorId).toBeNull();
     expect((await rest.as(bob).get(`/posts/${post.id}`)).body).toMatchObject({
       ...former,
       body: "I was new here.",

@@ -142,9 +142,8 @@ describe("names", () => {
 
   it("of who has deleted the account are gone, and said in the reader's language", async () => {
     await rest.ok(204, rest.as(resident).delete("/users/me"));
-    await waitFor(async () => (await ticket()).reporterId === null, {
-      message: "the ticket to be nobody's",
-    });
+    await rest.settled();
+    expect((await ticket()).reporterId).toBeNull();
     expect((await ticket()).reporterName).toBe("Former resident");
     await rest.ok(200, rest.as(manager).patch("/users/me", { locale: "de-AT" }));
     await becomes({ reporterName: "Früherer Bewohner" });

@@ -8,7 +8,6 @@ import {
   PNG,
   startProduct,
 } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const HOUR = 3_600_000;
@@ -66,17 +65,19 @@ describe("announcements", () => {
       await rest.ok(200, rest.as(person).get(`/posts?buildingId=${buildingId}${query}`))
     ).body.items.map(({ title }: Body) => title);
   const shows = (person: Person, title: string, query = "") =>
-    waitFor(async () => (await feed(person, query)).includes(title), {
-      message: `${title} in the feed`,
-    });
+    rest.whenSettled(
+      async () => (await feed(person, query)).includes(title),
+      `${title} in the feed`,
+    );
   const mails = async (person: Person, subject: string): Promise<Body[]> =>
     (
       await rest.as(admin).get(`/ops/deliveries?channel=email&to=${person.email}`)
     ).body.items.filter((one: Body) => one.subject.includes(subject));
   const mailed = (person: Person, subject: string) =>
-    waitFor(async () => (await mails(person, subject)).length > 0, {
-      message: `the e-mail ${subject}`,
-    });
+    rest.whenSettled(
+      async () => (await mails(person, subject)).length > 0,
+      `the e-mail ${subject}`,
+    );
 
   it("wait for their time: nobody sees them, or is told, before", async () => {
     const post = await announce("Chimney sweep", { publishAt: inMs(2 * HOUR) });
@@ -108,11 +109,11 @@ describe("announcements", () => {
       (await rest.as(ann).get("/notifications")).body.items.some(
         (one: Body) => one.title === "Wrong house",
       );
-    await waitFor(isInApp, { message: "the news in the app" });
+    await rest.whenSettled(isInApp, "the news in the app");
     await rest.ok(200, rest.as(manager).post(`/posts/${wrong.id}/undo`));
     expect(await feed(ann)).not.toContain("Wrong house");
     // The e-mail must be dropped before the clock makes it due.
-    await waitFor(async () => !(await isInApp()), { message: "the news to go" });
+    await rest.whenSettled(async () => !(await isInApp()), "the news to go");
     const right = await announce("Right house");
     await wait(16_000);
     await mailed(ann, "Right house");
@@ -134,11 +135,11 @@ describe("announcements", () => {
     expect((await feed(ann, `&limit=1&cursor=${first.nextCursor}`))[0]).toBe("Cake");
     const found = async () =>
       (await rest.as(ann).get("/search?q=lift")).body.items.length;
-    await waitFor(async () => (await found()) === 1, { message: "the search hit" });
+    await rest.settled();
+    expect(await found()).toBe(1);
     await wait(HOUR + 1_000);
-    await waitFor(async () => (await feed(ann))[0] === "Cake", {
-      message: "the pin to end",
-    });
+    await rest.settled();
+    expect((await feed(ann))[0]).toBe("Cake");
     await rest.ok(200, rest.as(manager).call("PUT", `/posts/${newer.id}/pin`, {}));
     await announce("Newest");
     expect((await feed(ann))[0]).toBe("Cake");
@@ -147,9 +148,8 @@ describe("announcements", () => {
     await wait(2 * HOUR);
     await shows(ann, "Lift out of order", "&expired=true");
     expect(await feed(ann)).not.toContain("Lift out of order");
-    await waitFor(async () => (await found()) === 0, {
-      message: "the search to forget it",
-    });
+    await rest.settled();
+    expect(await found()).toBe(0);
   });
 
   it("go to a floor or a section, and tell their author how many have read them", async () => {
@@ -211,9 +211,8 @@ describe("announcements", () => {
         ({ title }: Body) => title === notice.title,
       ).length;
     // Ann is told together with Bob, or with Cleo.
-    await waitFor(async () => (await inApp(bob)) + (await inApp(cleo)) === 2, {
-      message: "the news in both buildings",
-    });
+    await rest.settled();
+    expect((await inApp(bob)) + (await inApp(cleo))).toBe(2);
     expect(await inApp(ann)).toBe(1);
 
     const late = { body: "On Tuesday, from eight.", everywhere: true };

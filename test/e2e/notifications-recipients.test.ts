@@ -5,15 +5,12 @@ import { newId } from "#backbone/basics";
 import { moveAllIn, neighbours } from "../../proof/world/crowd.ts";
 import type { Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
-import {
-  type Delivery,
-  found,
-  setUpNotifications,
-} from "../support/fixtures/notifications.ts";
+import { type Delivery, setUpNotifications } from "../support/fixtures/notifications.ts";
 import { newStaff } from "../support/fixtures/product.ts";
 import { Browser } from "../support/peers/push.ts";
 
 const {
+  found,
   clock,
   rest,
   broker,

@@ -3,11 +3,11 @@
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { newId } from "#backbone/basics";
-import { waitFor } from "../../proof/world/waits.ts";
-import { found, setUpNotifications } from "../support/fixtures/notifications.ts";
+import { setUpNotifications } from "../support/fixtures/notifications.ts";
 import { Browser } from "../support/peers/push.ts";
 
 const {
+  found,
   clock,
   rest,
   broker,
@@ -107,11 +107,9 @@ describe("notifications", () => {
   it("what is read is in the reader's language, and names what it is about", async () => {
     const olena = await newResident("Olena");
     await rest.ok(200, rest.as(olena).patch("/users/me", { locale: "uk" }));
-    await waitFor(
+    await rest.whenSettled(
       async () => (await inbox(olena)).some(({ title }) => title === "Вітаємо, Olena"),
-      {
-        message: "Ukrainian",
-      },
+      "Ukrainian",
     );
     const { body } = await report(olena, "Кран");
     const note = await noted(olena, "Заявку");
@@ -134,12 +132,8 @@ describe("notifications", () => {
     const moved = await broker.backbone
       .database("notifications")
       .collection<{ _id: string; timeZone: string }>("people");
-    await waitFor(
-      async () => (await moved.findOne({ _id: quinn.id }))?.timeZone === "Asia/Kathmandu",
-      {
-        message: "the zone",
-      },
-    );
+    await rest.settled();
+    expect((await moved.findOne({ _id: quinn.id }))?.timeZone).toBe("Asia/Kathmandu");
     await report(quinn, "Night tap");
     await noted(quinn, "Night tap");
     // Security does not wait.
@@ -171,12 +165,9 @@ describe("notifications", () => {
       expect(
         (await rest.ok(201, as.post("/push-subscriptions", subscription))).body,
       ).toEqual(body);
-      await waitFor(
-        async () =>
-          (await as.get("/notifications/preferences")).body.addresses.sms?.state === "ok",
-        {
-          message: "the number",
-        },
+      await rest.settled();
+      expect((await as.get("/notifications/preferences")).body.addresses.sms?.state).toBe(
+        "ok",
       );
       await report(mona, "Dripping");
       const sms = await found(

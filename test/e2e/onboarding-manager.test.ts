@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { MAX_PAGES } from "../../services/residency/codes/codes.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { textOfPdf } from "../support/documents.ts";
@@ -37,11 +36,10 @@ describe("the calendar", () => {
     expect((await rest.as(nia).post("/tickets", ticket)).status).toBe(404);
     await travel(4 * DAY_MS, nia);
     const isIn = async () => (await rest.as(nia).post("/tickets", ticket)).status === 201;
-    await waitFor(isIn, { message: "the first day" });
+    await rest.whenSettled(isIn, "the first day");
     await travel(8 * DAY_MS, nia);
-    await waitFor(async () => (await statusOf(nia, claim.body.id)) === "ended", {
-      message: "the last day",
-    });
+    await rest.settled();
+    expect(await statusOf(nia, claim.body.id)).toBe("ended");
     expect((await rest.as(nia).post("/tickets", ticket)).status).toBe(404);
   });
 
@@ -114,7 +112,7 @@ describe("the manager", () => {
     expect(atOnce.status).toBe(200);
     const isIn = async () =>
       (await manager().get(`/residencies/${third.body.id}`)).body.status === "verified";
-    await waitFor(isIn, { message: "the move, now" });
+    await rest.whenSettled(isIn, "the move, now");
     expect(
       (await manager().patch(`/residencies/${third.body.id}`, { from: day(2) })).body
         .code,
@@ -246,10 +244,8 @@ describe("the manager", () => {
       title: "A tap",
       description: "It drips.",
     };
-    await waitFor(
-      async () => (await rest.as(quin).post("/tickets", ticket)).status === 201,
-      { message: "a ticket" },
-    );
+    await rest.settled();
+    expect((await rest.as(quin).post("/tickets", ticket)).status).toBe(201);
     const { affected, openTickets } = (
       await manager().get(`/units/${unitId}/retirement-preview`)
     ).body;

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
 const { clock, rest, admin, home, travel, manager, newUnit, newCode } =
@@ -41,12 +40,12 @@ describe("without a code, a newcomer", () => {
     expect(unknown.detail).toContain("Ms Reed, 030 901820");
     const claim = (await rest.ok(201, ask("Apt. w7"))).body;
     expect(claim).toMatchObject({ status: "pending", unitId, unitName: "W 7" });
-    const told = await waitFor(
+    const told = await rest.whenSettled(
       async () =>
         (await manager().get("/notifications")).body.items.find(
           (one: { subject: { id: string } | null }) => one.subject?.id === claim.id,
         ),
-      { message: "the manager to be told" },
+      "the manager to be told",
     );
     expect(told.body).toContain("Nina says that they live in W 7");
     // A manager who ends a claim rejects it, so she is told.

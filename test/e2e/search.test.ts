@@ -6,10 +6,10 @@ import { JOBS, type JobDoc } from "#backbone/operations";
 import type { Doc } from "#backbone/support";
 import { WORD_RULES } from "#shared/text/words";
 import type { Body, Person } from "../../proof/world/product.ts";
+import { waitFor } from "../../proof/world/waits.ts";
 import { documentsOf, indexes, readIndex } from "../../services/search/generation.ts";
 import searchService from "../../services/search/search.service.ts";
 import { findJobs } from "../support/find-jobs.ts";
-import { soon } from "../support/fixtures/product.ts";
 import { setUpSearch } from "../support/fixtures/search.ts";
 
 const {
@@ -96,10 +96,8 @@ describe("search", () => {
       cursor = page.nextCursor;
       if (seen.length === 2) {
         await post("Lantern lantern", home.manager, { body: "A newer lantern." });
-        await soon(
-          async () => (await titles(home.manager, "q=newer")).length === 1,
-          "the newer one",
-        );
+        await rest.settled();
+        expect(await titles(home.manager, "q=newer")).toHaveLength(1);
       }
     }
     expect(seen).toEqual(whole);
@@ -122,10 +120,8 @@ describe("search", () => {
     ];
     for (const title of written)
       await post(title, home.manager, { kind: "announcement", body: "Ж" });
-    await soon(
-      async () => (await titles(home.manager, "q=%D0%96")).length === written.length,
-      "all of them",
-    );
+    await rest.settled();
+    expect(await titles(home.manager, "q=%D0%96")).toHaveLength(written.length);
     const asked: [string, string[]][] = [
       ["Aufzug", ["Personenaufzug"]],
       ["wifi", ["Wi-Fi"]],
@@ -167,10 +163,8 @@ describe("search", () => {
           .post(path, { body: "Xylophone behind the wall", visibility }),
       );
     await post("Afterwards", home.manager, { body: "Something to wait for." });
-    await soon(
-      async () => (await titles(home.manager, "q=afterwards")).length === 1,
-      "what came later",
-    );
+    await rest.settled();
+    expect(await titles(home.manager, "q=afterwards")).toHaveLength(1);
     for (const who of [home.manager, admin, people.ann as Person])
       expect(await titles(who, "q=xylophone")).toEqual([]);
     const collections = await world.client
@@ -205,26 +199,27 @@ describe("search", () => {
     await post("During", home.manager, {
       body: "A lantern that comes during the rebuild.",
     });
-    await soon(
-      async () => (await titles(home.manager, "q=during")).length === 1,
-      "what came during the rebuild",
-    );
+    await rest.settled();
+    expect(await titles(home.manager, "q=during")).toHaveLength(1);
     const step = { to: "in_progress" };
     await rest.ok(
       200,
       rest.as(home.manager).post(`/tickets/${ids["Dark stairs"]}/transitions`, step),
     );
-    await soon(async () => {
-      expect((await all()).length).toBeGreaterThanOrEqual(before.length - 1);
-      const { body } = await rest.as(admin).get("/ops/search/rebuild");
-      if (body.phase === "merge") await clock.setAhead(11_000);
-      return body.state === "idle";
-    }, "the end of the rebuild");
+    await waitFor(
+      async () => {
+        expect((await all()).length).toBeGreaterThanOrEqual(before.length - 1);
+        const { body } = await rest.as(admin).get("/ops/search/rebuild");
+        if (body.phase === "merge") await clock.setAhead(11_000);
+        return body.state === "idle";
+      },
+      { message: "the end of the rebuild" },
+    );
     expect(await all()).toEqual([...before, ids.During].sort());
     expect((await search(home.manager, "q=stairs")).items[0].status).toBe("in_progress");
     expect((await readIndex(db)).live).toBe(2);
     await clock.setAhead(90_000);
-    await soon(async () => {
+    await rest.whenSettled(async () => {
       const names = (await db.listCollections().toArray()).map(({ name }) => name);
       return !names.some((name) => name.endsWith("_1"));
     }, "the end of the generation before");
@@ -245,11 +240,12 @@ describe("search", () => {
     const endsAfter = async (tries: Partial<JobDoc>, reason: RegExp) => {
       await start();
       const failing = { kind: "rebuild", lastError: { $ne: null } };
-      await soon(() => jobs.findOne(failing), "the first failure");
+      await rest.whenSettled(() => jobs.findOne(failing), "the first failure");
       expect(await now()).toMatchObject({ state: "running", failure: null });
       await jobs.updateOne(failing, { $set: { ...tries, dueAt: new Date(0) } });
       await findJobs(broker);
-      await soon(async () => (await now()).state === "failed", "the end");
+      await rest.settled();
+      expect((await now()).state).toBe("failed");
       expect((await now()).failure).toMatch(reason);
       expect(await jobs.countDocuments({ kind: "rebuild" })).toBe(0);
     };
@@ -259,15 +255,17 @@ describe("search", () => {
 
     await events.deleteOne({ _id: broken._id });
     await start();
-    await soon(async () => (await now()).phase === "merge", "the log is read");
+    await waitFor(async () => (await now()).phase === "merge", {
+      message: "the log is read",
+    });
     // The failed generations are deleted meanwhile, but not the one that is being filled.
     await clock.advance(90_000);
-    await soon(async () => (await now()).state === "idle", "the end of the rebuild");
-    await soon(async () => (await jobs.countDocuments({ kind: "drop" })) === 1, "drops");
+    expect((await now()).state).toBe("idle");
+    expect(await jobs.countDocuments({ kind: "drop" })).toBe(1);
     expect((await readIndex(db)).live).toBe(live + 3);
     expect(await titles(admin, "q=lantern&limit=100")).toEqual(before);
     await clock.advance(90_000);
-    await soon(async () => (await jobs.countDocuments({ kind: "drop" })) === 0, "drops");
+    expect(await jobs.countDocuments({ kind: "drop" })).toBe(0);
     const names = (await db.listCollections().toArray()).map(({ name }) => name);
     expect(names.filter((name) => name.startsWith("documents_"))).toEqual([
       `documents_${live + 3}`,
@@ -284,13 +282,12 @@ describe("search", () => {
     await broker.destroyService("search");
     broker.createService(searchService);
     await broker.waitForServices("search");
-    await soon(
-      async () => (await readIndex(db)).rebuild?.phase === "merge",
-      "the log is read",
-    );
+    await waitFor(async () => (await readIndex(db)).rebuild?.phase === "merge", {
+      message: "the log is read",
+    });
     expect(await titles(home.manager, "q=lantern&type=ticket")).toEqual(["Dark stairs"]);
     await clock.advance(11_000);
-    await soon(async () => (await readIndex(db)).live === live + 1, "the switch");
+    expect((await readIndex(db)).live).toBe(live + 1);
     expect(await readIndex(db)).toMatchObject({ rules: WORD_RULES, rebuild: null });
     expect(await titles(home.manager, "q=wifi")).toEqual(["Wi-Fi"]);
   });

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUpTickets } from "../support/fixtures/tickets.ts";
 
 const {
@@ -46,22 +45,16 @@ describe("comments", () => {
       "On our way.",
       "It is the kitchen.",
     ]);
-    const told = await waitFor(
-      async () => {
-        const { items } = (await rest.as(resident).get("/notifications")).body;
-        return items.find(
-          ({ title }: Body) => title === `New comment on ticket ${number}`,
-        );
-      },
-      { message: "the notification" },
-    );
+    const told = await rest.whenSettled(async () => {
+      const { items } = (await rest.as(resident).get("/notifications")).body;
+      return items.find(({ title }: Body) => title === `New comment on ticket ${number}`);
+    }, "the notification");
     expect(told.body).not.toContain("canary");
     expect((await rest.as(resident).get("/search?q=canary")).body.items).toEqual([]);
     const publicOnes = () =>
       rest.as(admin).get("/ops/events?eventType=ticket_comment.created");
-    await waitFor(async () => (await publicOnes()).body.items.length === 2, {
-      message: "them in the event log",
-    });
+    await rest.settled();
+    expect((await publicOnes()).body.items).toHaveLength(2);
     const events = await rest.as(admin).get("/ops/events?limit=100");
     expect(JSON.stringify(events.body)).not.toContain("canary");
   });
@@ -98,13 +91,10 @@ describe("what becomes due", () => {
       reason: "The date until which it was deferred has been reached.",
     });
     expect(open.sla[1]).toMatchObject({ paused: false, metAt: null });
-    const steps = await waitFor(
-      async () => {
-        const found = await eventsOf(id, "ticket.status_changed");
-        return found.length === 2 ? found : undefined;
-      },
-      { message: "two steps in the event log" },
-    );
+    const steps = await rest.whenSettled(async () => {
+      const found = await eventsOf(id, "ticket.status_changed");
+      return found.length === 2 ? found : undefined;
+    }, "two steps in the event log");
     expect(steps.map(({ actorId }) => actorId).sort()).toEqual(
       [manager.id, "system:tickets"].sort(),
     );
@@ -127,24 +117,18 @@ describe("what becomes due", () => {
   it("an unanswered ticket breaches each clock once, and says so", async () => {
     const { id } = await create({ priority: "urgent" });
     await wait(14 * DAY_MS);
-    const breached = await waitFor(
-      async () => {
-        const ticket = await get(id);
-        return ticket.sla.every(({ breachedAt }: Body) => breachedAt !== null)
-          ? ticket
-          : undefined;
-      },
-      { message: "both breaches" },
-    );
+    const breached = await rest.whenSettled(async () => {
+      const ticket = await get(id);
+      return ticket.sla.every(({ breachedAt }: Body) => breachedAt !== null)
+        ? ticket
+        : undefined;
+    }, "both breaches");
     expect(breached.status).toBe("open");
     await wait(DAY_MS);
-    const events = await waitFor(
-      async () => {
-        const found = await eventsOf(id, "ticket.sla_breached");
-        return found.length >= 2 ? found : undefined;
-      },
-      { message: "the events" },
-    );
+    const events = await rest.whenSettled(async () => {
+      const found = await eventsOf(id, "ticket.sla_breached");
+      return found.length >= 2 ? found : undefined;
+    }, "the events");
     expect(events.map((payload) => payload.clock).sort()).toEqual([
       "first_response",
       "solution",
@@ -156,7 +140,7 @@ describe("what becomes due", () => {
       );
       return overdue.map((one: Body) => one.variables?.clock ?? one.title).length === 2;
     };
-    await waitFor(told, { message: "two notices to the manager" });
+    await rest.whenSettled(told, "two notices to the manager");
   });
 
   it("a late ticket counts as overdue until it is resolved, and as breached for good", async () => {
@@ -169,9 +153,8 @@ describe("what becomes due", () => {
       return items.map(({ id }: Body) => id);
     };
     expect(await found("overdue=true")).toEqual([late.id]);
-    await waitFor(async () => (await found("breached=true")).length > 0, {
-      message: "the breach",
-    });
+    await rest.settled();
+    expect((await found("breached=true")).length).toBeGreaterThan(0);
     expect(await found("breached=true")).toEqual([late.id]);
     const { body } = await rest.as(manager).get("/tickets/totals?text=belated");
     expect(body).toMatchObject({ total: 2, overdue: 1, breached: 1 });
@@ -203,20 +186,16 @@ it("an edited ticket is found by its new words, and shows the summary of its new
   const { id } = await create({ title: "Something humming" });
   const found = async (word: string) =>
     (await rest.as(resident).get(`/search?q=${word}`)).body.items;
-  await waitFor(async () => (await found("humming")).length === 1, {
-    message: "the first text",
-  });
+  await rest.settled();
+  expect(await found("humming")).toHaveLength(1);
   const { body } = await rest.ok(
     200,
     rest.as(resident).patch(`/tickets/${id}`, { title: "Something buzzing" }),
   );
-  const [hit] = await waitFor(
-    async () => {
-      const hits = await found("buzzing");
-      return hits.length === 1 ? hits : undefined;
-    },
-    { message: "the new text" },
-  );
+  const [hit] = await rest.whenSettled(async () => {
+    const hits = await found("buzzing");
+    return hits.length === 1 ? hits : undefined;
+  }, "the new text");
   expect(hit).toMatchObject({ id, status: "open" });
   expect(await found("humming")).toEqual([]);
   const hint = (revision: number, summary: string) =>
@@ -232,14 +211,12 @@ it("an edited ticket is found by its new words, and shows the summary of its new
       });
     });
   await hint(body.version + 1, "New.");
-  await waitFor(async () => (await get(id)).summary === "New.", {
-    message: "the summary",
-  });
+  await rest.settled();
+  expect((await get(id)).summary).toBe("New.");
   await hint(body.version, "Old.");
   await hint(body.version + 2, "Newest.");
-  await waitFor(async () => (await get(id)).summary === "Newest.", {
-    message: "the newest summary",
-  });
+  await rest.settled();
+  expect((await get(id)).summary).toBe("Newest.");
 });
 
 it("the reporter rates a resolved ticket once, and ticket.closed carries the rating", async () => {
@@ -264,12 +241,9 @@ it("the reporter rates a resolved ticket once, and ticket.closed carries the rat
     body: { code: "ALREADY_RATED" },
   });
   await step(resident, id, "closed");
-  const [end] = await waitFor(
-    async () => {
-      const found = await eventsOf(id, "ticket.closed");
-      return found.length > 0 ? found : undefined;
-    },
-    { message: "the event" },
-  );
+  const [end] = await rest.whenSettled(async () => {
+    const found = await eventsOf(id, "ticket.closed");
+    return found.length > 0 ? found : undefined;
+  }, "the event");
   expect(end).toMatchObject({ rating: 4, resolution: "New washer." });
 });

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUpRules } from "../support/fixtures/wrong-rules.ts";
 
 const {
@@ -36,7 +35,7 @@ describe("the manager that a building names", () => {
     const { id } = (await rest.ok(201, rest.as(admin).post("/buildings", made))).body;
     const manages = async (person: Person): Promise<boolean> =>
       (await rest.as(person).get(`/tickets?buildingId=${id}`)).status === 200;
-    await waitFor(() => manages(first), { message: "the first one's role" });
+    await rest.whenSettled(() => manages(first), "the first one's role");
     expect(
       await rest.as(first).patch(`/buildings/${id}`, { managerId: second.id }),
     ).toMatchObject({ status: 403 });
@@ -44,7 +43,7 @@ describe("the manager that a building names", () => {
       200,
       rest.as(admin).patch(`/buildings/${id}`, { managerId: second.id }),
     );
-    await waitFor(() => manages(second), { message: "the second one's role" });
+    await rest.whenSettled(() => manages(second), "the second one's role");
     await toldOf(second, "building_assigned");
     // Their session has ended with the role.
     expect((await rest.as(first).get("/users/me")).status).toBe(401);
@@ -73,7 +72,8 @@ describe("a ticket's assignee", () => {
       204,
       rest.as(admin).delete(`/users/${staff.id}/roles/staff?buildingId=${buildingId}`),
     );
-    await waitFor(async () => (await assigneeOf(id)) === null, { message: "nobody" });
+    await rest.settled();
+    expect(await assigneeOf(id)).toBeNull();
     await toldOf(manager, "ticket_unassigned");
   });
 
@@ -81,9 +81,8 @@ describe("a ticket's assignee", () => {
     const [deleted, taken] = [await hire("Deleted"), await hire("Taken")];
     const ids = [await assigned(deleted), await assigned(taken)];
     await rest.ok(204, rest.as(deleted).delete("/users/me"));
-    await waitFor(async () => (await assigneeOf(ids[0] as string)) === null, {
-      message: "nobody",
-    });
+    await rest.settled();
+    expect(await assigneeOf(ids[0] as string)).toBeNull();
     const { body } = await rest.ok(
       200,
       rest.as(manager).post(`/tickets/${ids[1]}/assign`, { assigneeId: null }),
@@ -135,20 +134,17 @@ it("a resident who moves within the house keeps conversations and phone number, 
   ).body;
   await rest.moveIn(friend, manager, unitId);
   const participants = { buildingId, participantIds: [friend.id] };
-  const talk = await waitFor(
-    async () => {
-      const { status, body } = await rest.as(mover).post("/conversations", participants);
-      return status === 201 && body;
-    },
-    { message: "a conversation" },
-  );
+  const talk = await rest.whenSettled(async () => {
+    const { status, body } = await rest.as(mover).post("/conversations", participants);
+    return status === 201 && body;
+  }, "a conversation");
   await rest.ok(200, rest.as(manager).post(`/residencies/${id}/move`, { unitId: to }));
-  const ended = await waitFor(
+  const ended = await rest.whenSettled(
     async () =>
       (await rest.as(mover).get("/notifications?limit=100")).body.items.find(
         (one: Body) => one.template === "resident_unverified",
       ),
-    { message: "the news of the move" },
+    "the news of the move",
   );
   expect(`${ended.title} ${ended.body}`).toMatch(/move from.*still live/s);
   const { items } = (
@@ -195,13 +191,12 @@ it("an emergency reaches who waits for the manager's decision, and who is only o
     return items.filter(({ subject }: Body) => /Gas leak/.test(subject)).length === 1;
   };
   for (const to of [waiting.email, listed])
-    await waitFor(() => mailed(to), { message: `the e-mail to ${to}` });
+    await rest.whenSettled(() => mailed(to), `the e-mail to ${to}`);
   await toldOf(waiting, "emergency");
   // A deleted post leaves no empty notification behind.
   await rest.ok(204, rest.as(manager).delete(`/posts/${id}`));
-  await waitFor(async () => !(await templatesFor(waiting)).includes("emergency"), {
-    message: "no line of it",
-  });
+  await rest.settled();
+  expect(await templatesFor(waiting)).not.toContain("emergency");
   const { items } = (await rest.as(waiting).get("/notifications?limit=100")).body;
   expect(items.filter(({ title }: Body) => title.trim() === "")).toEqual([]);
 });
@@ -246,14 +241,12 @@ describe("a registration", () => {
     expect(shape(known)).toEqual(shape(fresh));
     expect(known.body).toMatchObject({ email: owner.email, displayName: "Thief" });
     expect(known.body.id).not.toBe(owner.id);
-    await waitFor(
+    await rest.whenSettled(
       async () =>
         (await mailsTo(owner.email)).some(
           ({ subject }) => subject === "You have an account already",
         ),
-      {
-        message: "the e-mail to the owner",
-      },
+      "the e-mail to the owner",
     );
     expect((await rest.login(owner.email, owner.password)).id).toBe(owner.id);
     expect(
@@ -271,13 +264,10 @@ describe("a registration", () => {
     await rest.ok(201, register(email, "Early"));
     const early = await rest.mailedToken(admin, email);
     await rest.ok(201, register(email, "Late"));
-    const late = await waitFor(
-      async () => {
-        const token = await rest.mailedToken(admin, email);
-        return token === early ? undefined : token;
-      },
-      { message: "the second e-mail" },
-    );
+    const late = await rest.whenSettled(async () => {
+      const token = await rest.mailedToken(admin, email);
+      return token === early ? undefined : token;
+    }, "the second e-mail");
     expect(await rest.post("/auth/verify-email", { token: early })).toMatchObject({
       status: 422,
       body: { code: "VERIFICATION_TOKEN_INVALID" },

@@ -7,7 +7,7 @@ import { demoAccounts, seedDemo } from "../../cli/demo/demo.ts";
 import { ADMIN, type Body, type Person, type Rest } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
 import { type Route, routesOf } from "../../services/gateway/routes.ts";
-import { openProduct, soon } from "../support/fixtures/product.ts";
+import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 
@@ -51,10 +51,8 @@ const { rest, people } = await setUp(async (defer) => {
   const people = [admin];
   for (const { email } of demoAccounts) people.push(await rest.login(email, password));
   await addTwoOfEach(rest, people);
-  await soon(
-    async () => (await rest.as(admin).get("/ai/results")).body.items.length > 1,
-    "two results of the AI",
-  );
+  await rest.settled();
+  expect((await rest.as(admin).get("/ai/results")).body.items.length).toBeGreaterThan(1);
   return { rest, people };
 });
 

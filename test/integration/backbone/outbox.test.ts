@@ -49,11 +49,12 @@ describe("the outbox and its relay", () => {
 
   it("delivers a committed event to its consumer and writes a receipt", async () => {
     const { id } = (await broker.call("tickets.create", { n: 1 })) as { id: string };
-    const effect = await waitFor(() => effects().findOne({ _id: id }), {
-      message: "the effect",
-    });
+    const effect = await world.whenSettled(
+      () => effects().findOne({ _id: id }),
+      "the effect",
+    );
     expect(effect.n).toBe(1);
-    await waitFor(() => isPublished(id), { message: "the receipt" });
+    await world.whenSettled(() => isPublished(id), "the receipt");
   });
 
   it("leaves neither the business document nor the event when the transaction fails after both writes", async () => {
@@ -93,16 +94,14 @@ describe("the outbox and its relay", () => {
         deadlineMs: 30_000,
       },
     );
-    await waitFor(
-      async () => (await unpublished(broker.backbone.database("tickets"))).length === 0,
-      { message: "every receipt" },
-    );
+    await world.settled();
+    expect(await unpublished(broker.backbone.database("tickets"))).toHaveLength(0);
   });
 
   it("sends a row that the change stream never saw, by the sweep", async () => {
     const { id } = (await broker.call("tickets.create", { n: 7 })) as { id: string };
-    await waitFor(() => effects().findOne({ _id: id }), { message: "the first effect" });
-    await waitFor(() => isPublished(id), { message: "the receipt" });
+    await world.whenSettled(() => effects().findOne({ _id: id }), "the first effect");
+    await world.whenSettled(() => isPublished(id), "the receipt");
     // Only the sweep can find the row, as if an earlier relay had passed it and lost its position.
     const { relay } = broker.getLocalService("relay") as unknown as { relay: Relay };
     await relay.stop();

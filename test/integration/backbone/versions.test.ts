@@ -15,7 +15,6 @@ import {
 } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -84,11 +83,9 @@ const { world, oldNode, newNode } = await setUp(async (defer) => {
 describe("versions of one event side by side", () => {
   const db = (name: string) => world.client.db(`${world.env.DB_PREFIX}_${name}`);
   const effect = (consumerName: string, eventId: string) =>
-    waitFor(
+    world.whenSettled(
       () => db(consumerName).collection<Effect>("effects").findOne({ _id: eventId }),
-      {
-        message: `an effect at ${consumerName}`,
-      },
+      `an effect at ${consumerName}`,
     );
   const publish = (node: ServiceBroker, payload: object): Promise<string> =>
     node.backbone.store("things" as never, {}).inTransaction(async (tx) =>
@@ -117,9 +114,10 @@ describe("versions of one event side by side", () => {
       payload: { size: 4, colour: "red" },
     });
     const letters = db("lab").collection<DeadLetter>(DEAD_LETTERS);
-    const letter = await waitFor(() => letters.findOne({ eventId: id }), {
-      message: "the old consumer's dead letter",
-    });
+    const letter = await world.whenSettled(
+      () => letters.findOne({ eventId: id }),
+      "the old consumer's dead letter",
+    );
     expect(letter.code).toBe("UNKNOWN_VERSION");
     await oldNode.stop();
     const upgraded = await world.startBroker({

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { DELIVERY_LIMIT } from "../../../mixins/amqp/names.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpArchive } from "../../support/fixtures/archive.ts";
 import { envelope, type Shown } from "./lab.ts";
 
@@ -47,9 +46,10 @@ describe("what the consumer refuses", () => {
     const good = envelope({ size: 2 });
     await lab.put("lab.q", Buffer.from("rubbish before a good one"));
     await lab.put("lab.q", good);
-    await waitFor(() => lab.effects(good.eventId), {
-      message: "the effect of the good event",
-    });
+    await lab.world.whenSettled(
+      () => lab.effects(good.eventId),
+      "the effect of the good event",
+    );
   });
 });
 
@@ -150,9 +150,8 @@ describe("a copy that comes twice", () => {
     await lab.put("lab.dlq", Buffer.from(before.body), {
       headers: before.properties.headers,
     });
-    await waitFor(() => lab.archiver.counts.known === known + 1, {
-      message: "the second copy to be counted",
-    });
+    await lab.world.settled();
+    expect(lab.archiver.counts.known).toBe(known + 1);
     expect(await lab.letter(id)).toEqual(before);
     expect(await lab.audit(id)).toHaveLength(1);
   });
@@ -161,21 +160,19 @@ describe("a copy that comes twice", () => {
     const body = envelope({ size: 6 });
     const known = lab.archiver.counts.known as number;
     await Promise.all(Array.from({ length: 60 }, () => lab.put("lab.dlq", body)));
-    await waitFor(() => lab.archiver.counts.known === known + 59, {
-      message: "59 copies to be counted",
-    });
+    await lab.world.settled();
+    expect(lab.archiver.counts.known).toBe(known + 59);
     expect(await lab.audit(`lab:${body.eventId}`)).toHaveLength(1);
   });
 
   it("is dropped and counted when the event has been handled", async () => {
     const body = envelope({ size: 7 });
     await lab.put("lab.q", body);
-    await waitFor(() => lab.effects(body.eventId), { message: "the effect" });
+    await lab.world.whenSettled(() => lab.effects(body.eventId), "the effect");
     const dropped = lab.archiver.counts.dropped as number;
     await lab.put("lab.dlq", body);
-    await waitFor(() => lab.archiver.counts.dropped === dropped + 1, {
-      message: "the copy to be dropped",
-    });
+    await lab.world.settled();
+    expect(lab.archiver.counts.dropped).toBe(dropped + 1);
     expect((await lab.letters()).some(({ eventId }) => eventId === body.eventId)).toBe(
       false,
     );

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "@jest/globals";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { envelope, type Shown, startLab } from "./lab.ts";
 import { replay, resolved, steps } from "./steps.ts";
@@ -42,11 +41,9 @@ describe("edit", () => {
 
   it("mends bytes that were no event at all, and their replay is handled", async () => {
     await lab.put("lab.q", Buffer.from([0xff, 0xfe, 0x01]));
-    const letter = await waitFor(
+    const letter = await lab.world.whenSettled(
       async () => (await lab.letters()).find(({ bytes }) => bytes === 3),
-      {
-        message: "the letter",
-      },
+      "the letter",
     );
     const body = envelope({ size: 11 });
     await lab.ask("ops.editDeadLetter", { id: letter._id, body });

@@ -1,6 +1,5 @@
 /** Replays of several letters that tell their numbers in the answer. */
 import { describe, expect, it } from "@jest/globals";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { admin, startLab } from "./lab.ts";
 
@@ -38,9 +37,10 @@ describe("ops.replaySelection", () => {
     expect(await replay({ filter })).toMatchObject({ replayed: 1, remaining: 0 });
     expect(await replay({ filter })).toMatchObject({ selected: 0, remaining: 0 });
     for (const { eventId } of letters)
-      await waitFor(async () => (await lab.effects(eventId)) === 1, {
-        message: "the effect of a replay",
-      });
+      await lab.world.whenSettled(
+        async () => (await lab.effects(eventId)) === 1,
+        "the effect of a replay",
+      );
   });
 
   it("goes on after a refusal, and names it", async () => {

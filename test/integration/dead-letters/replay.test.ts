@@ -65,11 +65,9 @@ describe("replay", () => {
       .collection("dead_letters")
       .updateOne({ _id: id as never }, { $set: { body: JSON.stringify(body) } });
     await replay(lab, id);
-    const again = await waitFor(
+    const again = await lab.world.whenSettled(
       async () => ((await lab.letter(id)).status === "open" ? lab.letter(id) : undefined),
-      {
-        message: "the letter to be open again",
-      },
+      "the letter to be open again",
     );
     expect(again).toMatchObject({
       episode: 2,
@@ -120,9 +118,7 @@ describe("replay", () => {
     const { id, eventId } = await lab.dead();
     const [letter] = (await lab.letters()).filter(({ _id }) => _id === id);
     await lab.put("lab.q", Buffer.from(letter?.body ?? ""));
-    await waitFor(() => lab.effects(eventId), {
-      message: "the duplicate's effect",
-    });
+    await lab.world.whenSettled(() => lab.effects(eventId), "the duplicate's effect");
     await expect(replay(lab, id)).rejects.toMatchObject({
       status: 409,
       code: "DEAD_LETTER_STATE",
@@ -139,7 +135,8 @@ describe("replay", () => {
     const { counts } = lab.broker.getLocalService("lab").consumer;
     const before = counts.duplicates;
     await lab.put("lab.q", Buffer.from(letter?.body ?? ""));
-    await waitFor(() => counts.duplicates > before, { message: "the copy" });
+    await lab.world.settled();
+    expect(counts.duplicates).toBeGreaterThan(before);
     expect(await lab.effects(eventId)).toBe(0);
   });
 
@@ -162,6 +159,7 @@ describe("replay", () => {
     const row = await lab.db.collection("outbox").findOne({ eventId: newId });
     const headers = { ...row?.target.headers, "x-error-code": "AGAIN", "x-attempt": 6 };
     await lab.put("lab.dlq", Buffer.from(sent.body), { headers });
+    // Not `settled()`: one of the real retries must be left for the end.
     await waitFor(async () => (await lab.letter(id)).status === "open", {
       message: "the same letter to be open again",
     });
@@ -181,11 +179,9 @@ describe("replay", () => {
 
   it("of a body that the consumer would refuse again is itself refused, with the reason", async () => {
     await lab.put("lab.q", Buffer.from("rubbish to replay"));
-    const letter = await waitFor(
+    const letter = await lab.world.whenSettled(
       async () => (await lab.letters()).find(({ body }) => body === "rubbish to replay"),
-      {
-        message: "the letter",
-      },
+      "the letter",
     );
     await expect(replay(lab, letter._id)).rejects.toMatchObject({
       status: 422,

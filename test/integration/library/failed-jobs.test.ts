@@ -193,10 +193,8 @@ it("a dead letter names its place in the code, and is compensated once although 
     message: "the compensation",
   });
   await broker.call("cards.deadLetters.replay", { id });
-  await waitFor(async () => (await deadLetter(broker, "cards")).episode === 2, {
-    message: "the second failure",
-  });
   await ground.settled();
+  expect((await deadLetter(broker, "cards")).episode).toBe(2);
   expect(await effects("max")).toEqual(["cards cancelled max for TypeError"]);
   expect((await deadLetter(broker, "cards")).compensatedAt).toBeDefined();
 

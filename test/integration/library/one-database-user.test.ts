@@ -43,10 +43,8 @@ it("gets its events through the change stream, may change the retention, and is 
         .getLocalService("orders")
         .transaction(null, async (tx) => tx.publish("order.placed", {}));
       placed += 1;
-      await waitFor(
-        async () => (await db.collection("shipments").countDocuments()) === placed,
-        { message: "the shipment" },
-      );
+      await ground.settled();
+      expect(await db.collection("shipments").countDocuments()).toBe(placed);
     }
     const streams = await root
       .db("admin")

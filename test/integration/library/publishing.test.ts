@@ -76,7 +76,8 @@ it("a request's id, span, chosen meta and headers outlast retries and a replay, 
   const { id } = await deadLetter(broker, "shipping");
   isBroken = false;
   await broker.call("shipping.deadLetters.replay", { id }, { meta: { tenant: "other" } });
-  await waitFor(() => calls.length >= 2, { message: "both calls" });
+  await ground.settled();
+  expect(calls.length).toBeGreaterThanOrEqual(2);
   expect(seen.length).toBeGreaterThanOrEqual(5);
   expect(seen).toEqual(seen.map(() => headers));
   expect(

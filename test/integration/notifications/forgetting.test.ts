@@ -5,7 +5,6 @@ import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { type Neighbour, neighbours, publishEvents } from "../../../proof/world/crowd.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { recordOutcome } from "../../../services/notifications/delivery/outcomes.ts";
 import type {
@@ -17,11 +16,11 @@ import relay from "../../../services/relay/relay.service.ts";
 import { findJobs } from "../../support/find-jobs.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const broker = await setUp(async (defer) => {
+const { world, broker } = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
   const broker = await world.startBroker({ contracts, services: [relay, notifications] });
-  return broker;
+  return { world, broker };
 });
 
 describe("forgetting a person", () => {
@@ -32,13 +31,14 @@ describe("forgetting a person", () => {
 
   async function deleted(): Promise<Neighbour> {
     const [person] = (await neighbours(broker, 1)) as [Neighbour];
-    await waitFor(() => people().findOne({ _id: person.id }), { message: "the person" });
+    await world.whenSettled(() => people().findOne({ _id: person.id }), "the person");
     await publishEvents(broker, "iam", "user.deleted", [
       { userId: person.id, version: 2 },
     ]);
-    await waitFor(() => people().findOne({ _id: person.id, deleted: true }), {
-      message: "the deletion",
-    });
+    await world.whenSettled(
+      () => people().findOne({ _id: person.id, deleted: true }),
+      "the deletion",
+    );
     return person;
   }
 
@@ -111,9 +111,8 @@ describe("forgetting a person", () => {
     } as never);
     await jobs().updateOne({ _id: job?._id ?? "" }, { $set: { dueAt: new Date(0) } });
     await findJobs(broker);
-    await waitFor(async () => (await told().countDocuments({ userId })) === 0, {
-      message: "the late one's end",
-    });
+    await world.settled();
+    expect(await told().countDocuments({ userId })).toBe(0);
     expect(await jobs().countDocuments({ _id: job?._id ?? "" })).toBe(0);
   });
 });

@@ -9,7 +9,6 @@ import {
   neighbours,
   publishEvents,
 } from "../../../proof/world/crowd.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import type { ResidentDoc } from "../../../services/notifications/directory/directory.ts";
 import {
   BROADCAST,
@@ -23,6 +22,7 @@ import { findJobs } from "../../support/find-jobs.ts";
 import { setUpObsolete } from "../../support/fixtures/obsolete.ts";
 
 const {
+  world,
   broker,
   db,
   told,
@@ -41,14 +41,12 @@ const {
 
 it("a hidden post loses its e-mails and its text in the inboxes, and its author is told", async () => {
   const { postId, event } = await post();
-  await waitFor(async () => (await of(event, "email")).length === 2, {
-    message: "what waits for the digest",
-  });
+  await world.settled();
+  expect(await of(event, "email")).toHaveLength(2);
   const [author] = house;
   const decided = await postBecomes(postId, "hidden", 2, author.id);
-  await waitFor(async () => (await of(decided, "in_app")).length === 1, {
-    message: "the decision",
-  });
+  await world.settled();
+  expect(await of(decided, "in_app")).toHaveLength(1);
   expect(
     (await of(event, "email")).map(({ status, variables }) => [status, variables]),
   ).toEqual([
@@ -84,9 +82,10 @@ it("a hidden post loses its e-mails and its text in the inboxes, and its author 
   expect((again?.dueAt.getTime() ?? 0) - Date.now()).toBeGreaterThan(60_000);
   await jobs().updateOne({ _id: again?._id ?? "" }, { $set: { dueAt: new Date(0) } });
   await findJobs(broker);
-  await waitFor(() => told().findOne({ _id: late._id, "variables.text": "" } as object), {
-    message: "its end",
-  });
+  await world.whenSettled(
+    () => told().findOne({ _id: late._id, "variables.text": "" } as object),
+    "its end",
+  );
 });
 
 it("a removed comment loses its text and its queued e-mails; notifications of its post stay", async () => {
@@ -100,9 +99,8 @@ it("a removed comment loses its text and its queued e-mails; notifications of it
     .collection<PreferencesDoc>("preferences")
     .insertOne({ ...preferences, types, quietHours });
   const { postId, event } = await post();
-  await waitFor(async () => (await of(event, "in_app")).length === 2, {
-    message: "the post",
-  });
+  await world.settled();
+  expect(await of(event, "in_app")).toHaveLength(2);
   const [rude, kind] = [
     comment(newId(), postId, reader.id),
     comment(newId(), postId, reader.id),
@@ -122,16 +120,12 @@ it("a removed comment loses its text and its queued e-mails; notifications of it
   const [third] = (await publishEvents(broker, "community", "mention.created", [
     { ...mention, authorId: rude.authorId, userIds } as never,
   ])) as [string];
-  await waitFor(async () => (await of(third, "email")).length === 1, {
-    message: "the mention",
-  });
-  await waitFor(async () => (await of(second, "email")).length === 1, {
-    message: "the comments",
-  });
+  await world.settled();
+  expect(await of(third, "email")).toHaveLength(1);
+  expect(await of(second, "email")).toHaveLength(1);
   const decided = await commentBecomes(rude.commentId, postId, other.id);
-  await waitFor(async () => (await of(decided, "in_app")).length === 1, {
-    message: "the decision",
-  });
+  await world.settled();
+  expect(await of(decided, "in_app")).toHaveLength(1);
   const status = async (one: string) => (await of(one, "email")).map((doc) => doc.status);
   expect([await status(first), await status(second), await status(third)]).toEqual([
     ["dropped"],
@@ -157,9 +151,8 @@ it("a hidden message loses its text in the inbox, and only its author is told", 
   const [sent] = (await publishEvents(broker, "community", "message.sent", [
     { ...ids, senderId: author.id, recipientIds: [reader.id], body: "Rude words" },
   ])) as [string];
-  await waitFor(async () => (await of(sent, "in_app")).length === 1, {
-    message: "the message",
-  });
+  await world.settled();
+  expect(await of(sent, "in_app")).toHaveLength(1);
   expect((await of(sent, "in_app"))[0]?.variables).toMatchObject({
     text: "Rude words",
   });
@@ -174,9 +167,8 @@ it("a hidden message loses its text in the inbox, and only its author is told", 
   const [decided] = (await publishEvents(broker, "community", "message.status_changed", [
     becomes,
   ])) as [string];
-  await waitFor(async () => (await of(decided, "in_app")).length === 1, {
-    message: "the decision",
-  });
+  await world.settled();
+  expect(await of(decided, "in_app")).toHaveLength(1);
   expect((await of(decided, "in_app"))[0]).toMatchObject({
     userId: author.id,
     variables: { to: "hidden" },
@@ -199,9 +191,8 @@ it("a comment whose removal arrives first notifies nobody; one on a restored pos
   const [shown] = (await publishEvents(broker, "community", "comment.created", [
     comment(newId(), postId, reader.id),
   ])) as [string];
-  await waitFor(async () => (await of(shown, "in_app")).length === 1, {
-    message: "the comment",
-  });
+  await world.settled();
+  expect(await of(shown, "in_app")).toHaveLength(1);
 });
 
 it("a post that has expired while its e-mail waited is not mailed", async () => {
@@ -215,14 +206,14 @@ it("a post that has expired while its e-mail waited is not mailed", async () => 
     (await Promise.all(posts.map(({ event }) => of(event, "email"))))
       .flat()
       .map(({ status }) => status);
-  await waitFor(async () => (await statuses()).length === 2, { message: "the e-mails" });
+  await world.settled();
+  expect(await statuses()).toHaveLength(2);
   await jobs().updateMany({ kind: "digest", "data.userId": reader.id } as object, {
     $set: { dueAt: new Date(0) },
   });
   await findJobs(broker);
-  await waitFor(async () => !(await statuses()).includes("queued"), {
-    message: "the digest",
-  });
+  await world.settled();
+  expect(await statuses()).not.toContain("queued");
   expect(await statuses()).toEqual(["dropped", "sent"]);
 });
 
@@ -231,9 +222,8 @@ it("a resident who has moved out gets neither the digest nor the rest of a broad
   const buildingId = newId();
   await moveAllIn(broker, [stays, leaves], buildingId);
   const { event } = await post(buildingId);
-  await waitFor(async () => (await of(event, "email")).length === 2, {
-    message: "what waits for the digest",
-  });
+  await world.settled();
+  expect(await of(event, "email")).toHaveLength(2);
   const { _id: residencyId, unitId } = (await residents().findOne({
     userId: leaves.id,
   })) as ResidentDoc;
@@ -248,20 +238,19 @@ it("a resident who has moved out gets neither the digest nor the rest of a broad
   await publishEvents(broker, "residency", "resident.unverified", [
     { ...end, version: 3 },
   ]);
-  await waitFor(() => residents().findOne({ _id: residencyId, verified: false }), {
-    message: "the end",
-  });
+  await world.whenSettled(
+    () => residents().findOne({ _id: residencyId, verified: false }),
+    "the end",
+  );
   const ofThem = {
     kind: "digest",
     "data.userId": { $in: [stays.id, leaves.id] },
   } as object;
   await jobs().updateMany(ofThem, { $set: { dueAt: new Date(0) } });
   await findJobs(broker);
-  await waitFor(
+  await world.whenSettled(
     async () => (await of(event, "email")).every(({ status }) => status !== "queued"),
-    {
-      message: "the digests",
-    },
+    "the digests",
   );
   const became = Object.fromEntries(
     (await of(event, "email")).map(({ userId, status }) => [userId, status]),
@@ -285,8 +274,7 @@ it("a resident who has moved out gets neither the digest nor the rest of a broad
         { kind: BROADCAST, key: `${eventId}/0`, data, lane: "broadcast:normal" },
       ]),
     );
-  await waitFor(async () => (await of(eventId, "in_app")).length > 0, {
-    message: "the broadcast",
-  });
+  await world.settled();
+  expect((await of(eventId, "in_app")).length).toBeGreaterThan(0);
   expect((await of(eventId, "in_app")).map(({ userId }) => userId)).toEqual([stays.id]);
 });

@@ -4,7 +4,6 @@ import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { publishEvents } from "../../../proof/world/crowd.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import relay from "../../../services/relay/relay.service.ts";
 import { documentsOf } from "../../../services/search/generation.ts";
@@ -12,11 +11,11 @@ import type { SearchDoc } from "../../../services/search/model.ts";
 import search from "../../../services/search/search.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const broker = await setUp(async (defer) => {
+const { world, broker } = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
   const broker = await world.startBroker({ contracts, services: [relay, search] });
-  return broker;
+  return { world, broker };
 });
 
 it("search looks once more, when no transaction is left that knew the person", async () => {
@@ -24,9 +23,10 @@ it("search looks once more, when no transaction is left that knew the person", a
   await publishEvents(broker, "iam", "user.deleted", [{ userId, version: 2 }]);
   const db = broker.backbone.database("search");
   const jobs = db.collection<JobDoc>(JOBS);
-  const job = await waitFor(() => jobs.findOne({ _id: `forget/${userId}` }), {
-    message: "the second look",
-  });
+  const job = await world.whenSettled(
+    () => jobs.findOne({ _id: `forget/${userId}` }),
+    "the second look",
+  );
   // MongoDB lets a transaction live for 60 s.
   expect(job.dueAt.getTime() - Date.now()).toBeGreaterThan(60_000);
   const documents = documentsOf(db, 1);
@@ -40,8 +40,7 @@ it("search looks once more, when no transaction is left that knew the person", a
   };
   await documents.insertOne(late as unknown as SearchDoc);
   await jobs.updateOne({ _id: job._id }, { $set: { dueAt: new Date(0) } });
-  await waitFor(async () => (await documents.countDocuments({ ownerId: userId })) === 0, {
-    message: "nobody's",
-  });
+  await world.settled();
+  expect(await documents.countDocuments({ ownerId: userId })).toBe(0);
   expect(await documents.countDocuments({ _id: late._id, ownerId: null })).toBe(1);
 });
