@@ -1,9 +1,7 @@
 /** What happens to a booking later, by REST: approval, moves, cancelling, moving out. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Body } from "../../proof/world/product.ts";
-import { allServices } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { allServices, type Body } from "../../proof/world/product.ts";
 import { HOUR, setUpBookings, span } from "../support/fixtures/bookings.ts";
 
 const {
@@ -240,9 +238,8 @@ describe("a resident who leaves", () => {
     };
     await end(made.unitId);
     const other = made.unitId === unitId ? second.body.id : unitId;
-    await waitFor(async () => (await get(made.id)).unitId === other, {
-      message: "the other unit",
-    });
+    await rest.settled();
+    expect((await get(made.id)).unitId).toBe(other);
     expect((await get(made.id)).status).toBe("confirmed");
     await end(other);
     await becomes(made.id, "cancelled");

@@ -3,7 +3,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import type { Answer, Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { EVERY_DAY } from "../support/bookable.ts";
 import { DAY, HOUR, setUpBookings, span } from "../support/fixtures/bookings.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -187,13 +186,10 @@ describe("bookings of a house", () => {
     const join = (person: Person, { id }: { id: string }, at: object) =>
       rest.as(person).post(`/resources/${id}/waiting`, at);
     const becomes = (person: Person, id: string, status: string): Promise<Body> =>
-      waitFor(
-        async () => {
-          const { body } = await rest.as(person).get(`/waiting/${id}`);
-          return body.status === status ? body : undefined;
-        },
-        { message: `the place of ${person.email} to be ${status}` },
-      );
+      rest.whenSettled(async () => {
+        const { body } = await rest.as(person).get(`/waiting/${id}`);
+        return body.status === status ? body : undefined;
+      }, `the place of ${person.email} to be ${status}`);
 
     it("holds what is given back for the first, then for the next, and for nobody else", async () => {
       const sauna = await newResource();

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { startProduct } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { EVERY_DAY } from "../support/bookable.ts";
 import { DAY, HOUR, MINUTE, setUpBookings, span } from "../support/fixtures/bookings.ts";
 
@@ -211,13 +210,10 @@ it("bookings in hours that a manager closes are listed first, then kept or cance
     200,
     patch({ ...closed, affected: "cancel", reason: "The stove is repaired." }),
   );
-  const gone = await waitFor(
-    async () => {
-      const { body } = await rest.as(bob).get(`/bookings/${later.id}`);
-      return body.status === "cancelled" ? body : undefined;
-    },
-    { message: "the booking to be cancelled" },
-  );
+  const gone = await rest.whenSettled(async () => {
+    const { body } = await rest.as(bob).get(`/bookings/${later.id}`);
+    return body.status === "cancelled" ? body : undefined;
+  }, "the booking to be cancelled");
   expect(gone.reason).toBe("The stove is repaired.");
   expect((await rest.as(ann).get(`/bookings/${made.id}`)).body.status).toBe("confirmed");
 });
@@ -259,13 +255,10 @@ it("bookings keep their local time when the building's time zone is corrected", 
     [ann, first],
     [bob, next],
   ]) {
-    const now = await waitFor(
-      async () => {
-        const { body } = await rest.as(person).get(`/bookings/${before.id}`);
-        return body.from !== before.from && body;
-      },
-      { message: "the booking to move" },
-    );
+    const now = await rest.whenSettled(async () => {
+      const { body } = await rest.as(person).get(`/bookings/${before.id}`);
+      return body.from !== before.from && body;
+    }, "the booking to move");
     expect(now).toMatchObject({
       status: "confirmed",
       from: earlier(before.from),
@@ -275,8 +268,6 @@ it("bookings keep their local time when the building's time zone is corrected", 
   }
   expect((await book(cat, sauna, hour(11))).body.code).toBe("SLOT_TAKEN");
   await booked(cat, sauna, hour(12));
-  await waitFor(
-    async () => (await rest.as(ann).get("/users/me")).body.timeZone === timeZone,
-    { message: "the time zone of the residents" },
-  );
+  await rest.settled();
+  expect((await rest.as(ann).get("/users/me")).body.timeZone).toBe(timeZone);
 });

@@ -3,7 +3,6 @@ import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { DateTime } from "luxon";
 import type { Body } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { camt } from "../support/camt.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -15,10 +14,9 @@ const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
   const ann = await rest.newPerson(admin, "Ann");
   await rest.moveIn(ann, home.manager, home.unitId);
   const settings = { prefix: "LIME", currency: "EUR", iban: "DE89370400440532013000" };
-  await waitFor(
-    async () =>
-      (await manager.patch(`/buildings/${buildingId}/billing`, settings)).status === 200,
-    { message: "the billing settings" },
+  await rest.settled();
+  expect((await manager.patch(`/buildings/${buildingId}/billing`, settings)).status).toBe(
+    200,
   );
   return { rest, manager, ann, buildingId };
 });
@@ -98,12 +96,12 @@ describe("the books of a building", () => {
       201,
       manager.call("POST", `${path}/statements?name=a.xml`, Buffer.from(file)),
     );
-    const transfer = await waitFor(
+    const transfer = await rest.whenSettled(
       async () =>
         (await manager.get(`${path}/transfers?status=matched`)).body.items.find(
           ({ invoiceId }: Body) => invoiceId === wrong.id,
         ),
-      { message: "the transfer to be matched" },
+      "the transfer to be matched",
     );
     const step = (name: string, body: object = {}) =>
       manager.post(`/transfers/${transfer.id}/${name}`, body);
@@ -156,9 +154,9 @@ describe("the books of a building", () => {
     const inFrancs = Buffer.from(file.replaceAll("EUR", "CHF"));
     const path = `/buildings/${buildingId}`;
     await rest.ok(201, manager.call("POST", `${path}/statements?name=b.xml`, inFrancs));
-    const { id } = await waitFor(
+    const { id } = await rest.whenSettled(
       async () => (await manager.get(`${path}/transfers?status=open`)).body.items[0],
-      { message: "the transfer to be left to the manager" },
+      "the transfer to be left to the manager",
     );
     const refused = await manager.post(`/transfers/${id}/match`, {
       invoiceId: invoice.id,

@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { download, textOfPdf } from "../support/documents.ts";
 import { HOUR, setUpInvoicing } from "../support/fixtures/invoicing.ts";
 import { newStaff } from "../support/fixtures/product.ts";
@@ -60,12 +59,12 @@ describe("invoices", () => {
     const xml = await download(`${api()}/invoices/${invoice.id}.xml`, ann.token);
     expect(xml).toMatchObject({ status: 200, type: "application/xml" });
     expect(xml.bytes.toString()).toContain(`<cbc:ID>${invoice.number}</cbc:ID>`);
-    const mail = await waitFor(
+    const mail = await rest.whenSettled(
       async () =>
         (await rest.as(admin).get(`/ops/deliveries?to=${ann.email}`)).body.items.find(
           ({ subject }: Body) => subject.includes(invoice.number),
         ),
-      { message: "an e-mail with the invoice" },
+      "an e-mail with the invoice",
     );
     const [link = ""] = /http\S+invoices\/document\S+/.exec(mail.text) ?? [];
     const { pathname, search } = new URL(link);
@@ -80,11 +79,11 @@ describe("invoices", () => {
     const { id: paymentId } = await till.paymentOf(ann, booking.id);
     const refund = { amount: 300, reason: "goodwill" };
     await rest.ok(201, rest.as(manager).post(`/payments/${paymentId}/refunds`, refund));
-    const note = await waitFor(
+    const note = await rest.whenSettled(
       async () =>
         (await rest.as(ann).get(`/invoices?kind=credit_note&subjectId=${booking.id}`))
           .body.items[0],
-      { message: "a credit note" },
+      "a credit note",
     );
     expect(note).toMatchObject({
       total: 300,
@@ -270,9 +269,10 @@ describe("invoices", () => {
       what: string,
     ): Promise<void> => {
       const reader = await rest.login(admin.email, admin.password);
-      await waitFor(async () => fits((await rest.as(reader).get(path)).body), {
-        message: what,
-      });
+      await rest.whenSettled(
+        async () => fits((await rest.as(reader).get(path)).body),
+        what,
+      );
     };
     await clock.advance(16 * 24 * HOUR);
     await becomes(

@@ -3,7 +3,6 @@ import { describe, expect, it } from "@jest/globals";
 import { line, Market, workTime } from "../../proof/world/market.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const STATES = ["requested", "offered", "countered", "payment_pending", "booked"];
@@ -105,12 +104,12 @@ describe("who leaves", () => {
     expected: Record<string, string>,
   ): Promise<void> => {
     let got = {};
-    await waitFor(
+    await rest.whenSettled(
       async () => {
         got = await outcome(made);
         return JSON.stringify(got) === JSON.stringify(expected);
       },
-      { message: () => `${JSON.stringify(expected)}; it is ${JSON.stringify(got)}` },
+      () => `${JSON.stringify(expected)}; it is ${JSON.stringify(got)}`,
     );
   };
 
@@ -140,20 +139,15 @@ describe("who leaves", () => {
     await becomes(made, CUSTOMER_GONE);
     const refunded = async () =>
       (await rest.as(olga).get(`/payments/${made.booked.paymentId}`)).body.refundedAmount;
-    await waitFor(async () => (await refunded()) === 1_000, {
-      message: "the booked job to be refunded",
-    });
+    await rest.settled();
+    expect(await refunded()).toBe(1_000);
     const { services } = (await rest.ok(200, rest.as(olga).get("/users/me/export"))).body;
     expect(services.marketplace.quotes).toHaveLength(ALL.length);
     expect(services.marketplace.jobs).toHaveLength(ALL.length - 3);
 
     await rest.ok(204, rest.as(olga).delete("/users/me"));
-    await waitFor(
-      async () => (await market.job(pat, made.delivered.jobId)).customerId === null,
-      {
-        message: "the customer to be forgotten",
-      },
-    );
+    await rest.settled();
+    expect((await market.job(pat, made.delivered.jobId)).customerId).toBeNull();
     const kept = JSON.stringify((await rest.as(pat).get("/quotes?limit=100")).body);
     expect(kept).not.toContain(olga.id);
     for (const written of ["For requested.", "third floor"])
@@ -176,9 +170,8 @@ describe("who leaves", () => {
       .collection<Body>("payments");
     const refunded = async () =>
       (await payments.findOne({ _id: made.booked.paymentId })).refundedAmount;
-    await waitFor(async () => (await refunded()) === 1_000, {
-      message: "the booked job to be refunded",
-    });
+    await rest.settled();
+    expect(await refunded()).toBe(1_000);
   });
 
   it("as a provider who deletes the account gives back what has not begun; a manager decides about the rest", async () => {
@@ -202,9 +195,8 @@ describe("who leaves", () => {
     });
     const refunded = async () =>
       (await rest.as(ann).get(`/payments/${made.booked.paymentId}`)).body.refundedAmount;
-    await waitFor(async () => (await refunded()) === 1_000, {
-      message: "all of the booked job to go back",
-    });
+    await rest.settled();
+    expect(await refunded()).toBe(1_000);
     expect(
       (await rest.as(ann).get("/listings")).body.items.map(({ id }: Body) => id),
     ).not.toContain(listing.id);
@@ -253,12 +245,10 @@ describe("who leaves", () => {
     await market.paid(manager, { quoteId: quote.id });
     await market.becomes(manager, jobId, "booked");
     const ticketBecomes = (status: string) =>
-      waitFor(
+      rest.whenSettled(
         async () =>
           (await rest.as(ned).get(`/tickets/${ticket.id}`)).body.status === status,
-        {
-          message: `the ticket to be ${status}`,
-        },
+        `the ticket to be ${status}`,
       );
     await ticketBecomes("in_progress");
     expect(

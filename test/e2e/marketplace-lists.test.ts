@@ -3,7 +3,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { WINDOWS } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
 const { rest, market, admin, buildingId, manager, olga, pat, provider, listing, time } =
@@ -43,9 +42,8 @@ describe("the lists of the marketplace", () => {
       rest.as(pat).post("/listings", { ...WINDOWS, description }),
     );
     const path = "/listings?hidden=true";
-    await waitFor(async () => (await ids(manager, path)).length > 0, {
-      message: "the listing to be hidden",
-    });
+    await rest.settled();
+    expect((await ids(manager, path)).length).toBeGreaterThan(0);
     for (const asked of [path, `${path}&buildingId=${buildingId}`]) {
       for (const person of [manager, admin])
         expect(await ids(person, asked)).toEqual([rude.id]);

@@ -4,7 +4,6 @@ import { describe, expect, it } from "@jest/globals";
 import { publishEvents } from "../../proof/world/crowd.ts";
 import { workTime } from "../../proof/world/market.ts";
 import type { Body } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { MAX_ROWS } from "../../services/billing/payouts/model.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { download, textOfPdf } from "../support/documents.ts";
@@ -29,26 +28,21 @@ const {
 } = await setUpMarketplace();
 
 const isRefunded = (paymentId: string, refundedAmount: number): Promise<Body> =>
-  waitFor(
+  rest.whenSettled(
     async () =>
       (await rest.as(olga).get(`/payments/${paymentId}`)).body.refundedAmount ===
       refundedAmount,
-    {
-      message: `${refundedAmount} to be refunded`,
-    },
+    `${refundedAmount} to be refunded`,
   );
 
 describe("a payment is turned back", () => {
   const refused = (quoteId: string): Promise<Body> =>
-    waitFor(
-      async () => {
-        const { items } = (
-          await rest.as(admin).get("/ops/events?eventType=job.refused&limit=100")
-        ).body;
-        return items.find(({ aggregateId }: Body) => aggregateId === quoteId);
-      },
-      { message: "job.refused" },
-    );
+    rest.whenSettled(async () => {
+      const { items } = (
+        await rest.as(admin).get("/ops/events?eventType=job.refused&limit=100")
+      ).body;
+      return items.find(({ aggregateId }: Body) => aggregateId === quoteId);
+    }, "job.refused");
 
   it("when the hours are somebody else's by then", async () => {
     const at = time();
@@ -134,10 +128,10 @@ it("a cancelled job is refunded by the policy that it has copied, as the preview
   const cancelled = await market.ok(200, market.step(olga, job.id, "cancelled"));
   expect(cancelled).toMatchObject({ status: "cancelled", refundAmount: 5_000 });
   await isRefunded(job.paymentId, 5_000);
-  const invoice = await waitFor(
+  const invoice = await rest.whenSettled(
     async () =>
       (await rest.as(olga).get(`/invoices?subjectId=${job.quoteId}`)).body.items[0],
-    { message: "an invoice for what the provider keeps" },
+    "an invoice for what the provider keeps",
   );
   expect(invoice).toMatchObject({ total: 4_999, paid: 4_999, credited: 0 });
   expect(invoice.lines[0].text).toBe("Cancellation fee: Six windows");
@@ -176,12 +170,12 @@ it("the provider is paid once, two days after the end, less the commission, and 
       rest.as(pat).call("PUT", "/payout-account", { holder: "Pat", iban: "DE89" }),
     ),
   ).toBe("422 IBAN_INVALID");
-  const earning = await waitFor(
+  const earning = await rest.whenSettled(
     async () =>
       (await rest.as(pat).get("/earnings?status=payable")).body.items.find(
         ({ id }: Body) => id === job.id,
       ),
-    { message: "the job to be payable" },
+    "the job to be payable",
   );
   expect(earning).toMatchObject({ amount: 10_001, commission: 1_000, net: 9_001 });
   // The two days count from when billing has heard of the end.

@@ -3,7 +3,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { WINDOWS } from "../../proof/world/market.ts";
 import { type Body, PNG } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { code, DAY, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
 const {
@@ -27,9 +26,7 @@ describe("the marketplace", () => {
   it("grants the role provider only in the buildings that have admitted the provider", async () => {
     const roles = async () => (await rest.as(admin).get(`/users/${pat.id}`)).body.roles;
     const has = (count: number) =>
-      waitFor(async () => (await roles()).length === count, {
-        message: `${count} roles`,
-      });
+      rest.whenSettled(async () => (await roles()).length === count, `${count} roles`);
     await has(1);
     expect(await roles()).toEqual([{ role: "provider", buildingId }]);
     await market.ok(
@@ -86,9 +83,10 @@ describe("the marketplace", () => {
       rest.as(pat).post("/listings", { ...WINDOWS, ...text }),
     );
     const path = `/listings/${rude.id}`;
-    await waitFor(async () => (await rest.as(pat).get(path)).body.hidden, {
-      message: "the listing to be hidden",
-    });
+    await rest.whenSettled(
+      async () => (await rest.as(pat).get(path)).body.hidden,
+      "the listing to be hidden",
+    );
     expect((await rest.as(olga).get(path)).status).toBe(404);
     expect(await code(rest.as(olga).post(`${path}/approve`))).toBe("403 FORBIDDEN");
     expect(await market.ok(200, rest.as(manager).post(`${path}/approve`))).toMatchObject({
@@ -113,11 +111,10 @@ describe("the marketplace", () => {
       rest.as(olga).post(`/jobs/${jobId}/reviews`, { stars: 1, text }),
     );
     await market.ok(201, rest.as(pat).post(`/jobs/${jobId}/reviews`, { stars: 5 }));
-    await waitFor(async () => (await hidden()).length === 1, {
-      message: "the review to be hidden",
-    });
-    await waitFor(() => isTold(manager, "review_to_check"), { message: "the manager" });
-    await waitFor(() => isTold(olga, "review_status_changed"), { message: "the author" });
+    await rest.settled();
+    expect(await hidden()).toHaveLength(1);
+    await rest.whenSettled(() => isTold(manager, "review_to_check"), "the manager");
+    await rest.whenSettled(() => isTold(olga, "review_status_changed"), "the author");
     const shown = async () =>
       (await market.ok(200, rest.as(bob).get(reviews))).items.map((one: Body) => one.id);
     expect(await shown()).not.toContain(id);
@@ -146,18 +143,14 @@ describe("the marketplace", () => {
     const file = await rest.ok(200, rest.as(manager).get(`${documents}/${id}`));
     expect(file.headers.get("content-type")).toBe("image/png");
     await wait(11 * DAY);
-    await waitFor(() => isTold(pat, "document_expiring"), { message: "the document" });
+    await rest.whenSettled(() => isTold(pat, "document_expiring"), "the document");
     // Pat neither signs in nor asks, because he loses his role and with it his session.
     await clock.advance(30 * DAY);
     await rest.renew(admin, manager);
     const status = async () =>
       (await market.ok(200, rest.as(manager).get(`/providers/${provider.id}`))).status;
-    await waitFor(async () => (await status()) === "suspended", {
-      message: "the provider to be suspended",
-    });
-    await waitFor(
-      async () => (await rest.as(admin).get(`/users/${pat.id}`)).body.roles.length === 0,
-      { message: "Pat to lose his role" },
-    );
+    await rest.settled();
+    expect(await status()).toBe("suspended");
+    expect((await rest.as(admin).get(`/users/${pat.id}`)).body.roles).toHaveLength(0);
   });
 });

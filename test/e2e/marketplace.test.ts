@@ -3,7 +3,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { line, WINDOWS } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { download, textOfPdf } from "../support/documents.ts";
 import { code, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
@@ -25,12 +24,10 @@ const {
 
 describe("the marketplace", () => {
   it("takes Olga from a search hit to a reviewed job", async () => {
-    const hit = await waitFor(
+    const hit = await rest.whenSettled(
       async () =>
         (await rest.as(olga).get("/search?q=window&type=listing")).body.items[0],
-      {
-        message: "a search hit",
-      },
+      "a search hit",
     );
     expect(hit).toMatchObject({ type: "listing", id: listing.id, title: WINDOWS.title });
 
@@ -104,9 +101,8 @@ describe("the marketplace", () => {
     );
     const found = async () =>
       (await rest.as(bob).get("/search?q=window&type=listing")).body.items[0].rating;
-    await waitFor(async () => (await found())?.count === 1, {
-      message: "the rating in the search hit",
-    });
+    await rest.settled();
+    expect((await found())?.count).toBe(1);
     expect(await found()).toEqual(rating);
   });
 
@@ -114,11 +110,11 @@ describe("the marketplace", () => {
     const job = await market.booked(olga, pat, listing, time(), 8_000);
     await market.completed(olga, pat, job.id);
     const issued = (kind: string): Promise<Body> =>
-      waitFor(
+      rest.whenSettled(
         async () =>
           (await rest.as(olga).get(`/invoices?kind=${kind}&subjectId=${job.quoteId}`))
             .body.items[0],
-        { message: `the ${kind}` },
+        `the ${kind}`,
       );
     const invoice = await issued("invoice");
     expect(invoice).toMatchObject({
@@ -135,7 +131,7 @@ describe("the marketplace", () => {
     );
     expect(await textOfPdf(pdf.bytes)).toContain("on behalf of Bright Windows");
     expect((await rest.as(bob).get(`/invoices/${invoice.id}`)).status).toBe(404);
-    await waitFor(() => isTold(olga, "invoice_issued"), { message: "word of it" });
+    await rest.whenSettled(() => isTold(olga, "invoice_issued"), "word of it");
 
     const refund = { amount: 2_000, reason: "goodwill" };
     const refunds = `/payments/${job.paymentId}/refunds`;

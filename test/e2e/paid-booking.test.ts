@@ -202,9 +202,7 @@ describe("a paid booking", () => {
       ).body;
       return items.find(({ aggregateId }: Body) => aggregateId === id);
     };
-    const { eventId } = await waitFor(paid, {
-      message: "the payment in the log of events",
-    });
+    const { eventId } = await rest.whenSettled(paid, "the payment in the log of events");
     const { correlationId } = (await rest.as(house.admin).get(`/ops/events/${eventId}`))
       .body;
     const steps = [

@@ -229,9 +229,10 @@ it("a booking that is cancelled while its payment is disputed is paid back once 
   await disputeBecomes(`/payments/${id}`, "opened");
   await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
   const known = payments(world.client.db(`${world.env.DB_PREFIX}_billing`));
-  await waitFor(async () => (await known.findOne({ _id: id }))?.promised, {
-    message: "billing to know that a refund is promised",
-  });
+  await rest.whenSettled(
+    async () => (await known.findOne({ _id: id }))?.promised,
+    "billing to know that a refund is promised",
+  );
   const there = atProvider(id);
   if (there) till.sandbox.book.decide(there, "won");
   await refundBecomes(id, "succeeded");
