@@ -179,7 +179,9 @@ export class Consumer implements Worker {
     if (!was === !is) return;
     tools.logger.info(is ? `${describePause(is)}.` : `${service}: resumed.`);
     if (!is) this.#subscribe();
-    else if (!this.#isOrdered) void this.#subscription.pause();
+    // The operator's answer needs to know what it still holds.
+    else if (!this.#isOrdered)
+      void this.#subscription.pause().then(() => backbone.reports.beat());
     // While it holds messages, it stays the active consumer, so that no other node gets later ones.
     else if (this.#buffer.length + this.#active === 0) void this.#subscription.close();
   }

@@ -67,9 +67,13 @@ export const pauseActions: Actions = {
       pausedAt: clock(),
     });
     logger.info(`${nameTarget(params)} is paused by ${pausedBy}.`);
-    // By then, every node that reaches MongoDB has read it.
-    await delay(1.5 * POLL_MS);
-    return { ...toView(pause), ...(await findUnable(broker, params)) };
+    for (let looks = 1; ; looks++) {
+      // By then, every node that reaches MongoDB has read it, unless it is very busy.
+      await delay(1.5 * POLL_MS);
+      const unable = await findUnable(broker, params);
+      if (!unable.warning || unable.unableNodes.length > 0 || looks === 3)
+        return { ...toView(pause), ...unable };
+    }
   }),
   resume: checkedAction(
     ResumeParams,
@@ -148,10 +152,14 @@ async function findUnable(
     kind || settings.ordered.includes(service)
       ? []
       : await queueDepths(connection, [settings.queues.main(service)]).catch(() => []);
+  // RabbitMQ counts a consumer that has cancelled for as long as it holds messages.
+  const holding = all
+    .flatMap(({ workers }) => workers)
+    .filter((one) => "consumer" in one && one.consumer === service && one.held);
   const warning =
     unableNodes.length > 0
       ? `${unableNodes.join(", ")} can't pause, because of an older release, and will go on; remedy: stop or upgrade these nodes.`
-      : queue?.consumers
+      : queue && (queue.consumers ?? 0) > holding.length
         ? `${queue.name} still has a consumer, of an older release or cut off from MongoDB; remedy: find it with rabbitmqctl list_consumers, and stop it.`
         : null;
   return { unableNodes, warning };

@@ -54,7 +54,11 @@ describe.each([
     await running.promise;
     const { consumer } = node.getLocalService("shipping");
     await waitFor(() => consumer.report().held === 4, { message: "the prefetch" });
-    await step("pause", { service: "shipping", reason: "A broken release." });
+    const pause = await step("pause", {
+      service: "shipping",
+      reason: "A broken release.",
+    });
+    expect(pause.warning).toBeNull();
     await node.backbone.pauses.refresh();
     release.resolve();
     await place(range(6, 9));
@@ -77,6 +81,16 @@ describe.each([
     expect([seen, await ground.all("shipping", "attempts")]).toEqual([range(0, 9), []]);
     expect(ages).not.toContain(Number.MAX_SAFE_INTEGER);
   });
+});
+
+it("warns of a consumer that does not follow the pause", async () => {
+  const { step, startNode } = await openShop();
+  const consumes = { "order.placed": () => {} };
+  const node = await startNode({ name: "shipping", mixins: [consumerMixin()], consumes });
+  const channel = await node.backbone.connection.createChannel();
+  await channel.consume("shipping.q", () => {});
+  const { warning } = await step("pause", { service: "shipping", reason: "It fails." });
+  expect(warning).toContain("shipping.q still has a consumer");
 });
 
 it("holds on all nodes and over a restart, also for an event on its way back from a retry queue", async () => {
