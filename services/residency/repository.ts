@@ -70,7 +70,12 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { "invitation.sentBy": 1 }, sparse: true },
     ]),
     removedContacts(db).createIndex({ buildingId: 1 }),
-    makeIndexes(removals(db), [{ key: { at: 1 }, expireAfterSeconds: REMOVALS_KEPT_S }]),
+    makeIndexes(removals(db), [
+      { key: { "contacts.userId": 1 } },
+      { key: { "contacts.email": 1 } },
+      { key: { "residents.userId": 1 } },
+      { key: { at: 1 }, expireAfterSeconds: REMOVALS_KEPT_S },
+    ]),
     codes(db).createIndexes([
       { key: { unitId: 1, codeHash: 1 }, unique: true },
       { key: { codeHash: 1 } },

@@ -5,6 +5,7 @@ import { nameKey } from "#shared/text/name-key";
 import { within } from "../house-fees/holders.ts";
 import { hasNoLogin, listNames } from "../house-fees/identity.ts";
 import { plans, runs } from "../house-fees/repository.ts";
+import { RELATIONS } from "../house-fees/unit-payers.ts";
 import type { Occupancy } from "../house-fees/units.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
@@ -24,31 +25,48 @@ async function findFirstDebt(db: Db, accountId: string, unitId: string) {
   return { day, payer: plan?.payer ?? "owner" };
 }
 
+/** Whoever pays for the account's first day by now. */
+async function findFirstPayer(
+  db: Db,
+  accountId: string,
+  unitId: string,
+  { unitsFor }: Occupancy,
+) {
+  const { day, payer } = await findFirstDebt(db, accountId, unitId);
+  const unit = unitsFor(payer).find((one) => one.unitId === unitId);
+  if (!unit || !day) return undefined;
+  const [found] = within(unit.holders, { from: day, to: day });
+  return found && { unit, holder: found.holder };
+}
+
 /**
- * An account is in doubt if none of a flat's payers is charged on it, although somebody else now pays for its first day.
+ * An account is in doubt if it is a payer's second one. So it is if none of a flat's payers has it, although somebody
+ * else now pays for its first day.
  * @param named the building's accounts that were opened by name
  */
 export async function findSplitAccounts(
   db: Db,
   named: readonly AccountDoc[],
-  { unitsFor }: Occupancy,
+  occupancy: Occupancy,
 ): Promise<Static<typeof SplitSchema>[]> {
-  const inUse = new Set(
-    [...unitsFor("owner"), ...unitsFor("tenant")].flatMap(({ holders }) =>
-      holders.flatMap(
-        (one) => one.accountIds?.slice(0, hasNoLogin(one) ? 1 : undefined) ?? [],
-      ),
+  const held = RELATIONS.flatMap(occupancy.unitsFor).flatMap((unit) =>
+    unit.holders.flatMap((holder) =>
+      (holder.accountIds ?? []).map((id, at) => ({
+        ...{ id, unit, holder },
+        isSecond: at > 0 && hasNoLogin(holder),
+      })),
     ),
   );
+  const byAccount = Map.groupBy(held, ({ id }) => id);
   const found: Static<typeof SplitSchema>[] = [];
   for (const account of named) {
     const { _id: accountId, name: accountName, unitIds, isSeparate, payerId } = account;
-    const [unitId] = unitIds;
-    if (!unitId || isSeparate || payerId !== null || inUse.has(accountId)) continue;
-    const { day, payer } = await findFirstDebt(db, accountId, unitId);
-    if (!day) continue;
-    const unit = unitsFor(payer).find((one) => one.unitId === unitId);
-    const holder = within(unit?.holders ?? [], { from: day, to: day })[0]?.holder;
+    const [firstUnitId] = unitIds;
+    const own = byAccount.get(accountId) ?? [];
+    const isInUse = own.some(({ isSecond }) => !isSecond);
+    if (!firstUnitId || isSeparate || payerId !== null || isInUse) continue;
+    const { unit, holder } =
+      own[0] ?? (await findFirstPayer(db, accountId, firstUnitId, occupancy)) ?? {};
     const name = holder && listNames(holder)[0];
     if (!unit || !name) continue;
     // A login with the account's name is among the links that wait for a decision.
@@ -60,7 +78,7 @@ export async function findSplitAccounts(
     found.push({
       accountId,
       accountName,
-      unitId,
+      unitId: unit.unitId,
       unitName: unit.name,
       name,
       payerId: holder.payerId,

@@ -15,6 +15,14 @@ export const exportPerson = implement(
       contacts(db).find(listed).sort({ _id: 1 }).toArray(),
       removals(db)
         .aggregate<ContactDoc>([
+          {
+            $match: {
+              $or: [
+                { "contacts.userId": userId },
+                ...(email ? [{ "contacts.email": email }] : []),
+              ],
+            },
+          },
           { $unwind: "$contacts" },
           { $replaceWith: "$contacts" },
           { $match: listed },
