@@ -115,14 +115,14 @@ export class Relay {
   }
 
   /** A term has a fixed list of outboxes. The next one sweeps what a new service has written until then. */
-  async #endIfMore(term: LeaderTerm, known: readonly string[]): Promise<void> {
+  async #hasMore(known: readonly string[]): Promise<boolean> {
     const all = await this.#databases().catch(() => known);
     const added = all.filter((database) => !known.includes(database));
-    if (added.length === 0) return;
+    if (added.length === 0) return false;
     this.#options.logger.info(
       `Relay: starts again, with the outbox of ${added.join(", ")}.`,
     );
-    term.end();
+    return true;
   }
 
   /** Another node may still reach RabbitMQ. It takes two checks in a row, so that a quick reconnect keeps the lease. */
@@ -137,31 +137,38 @@ export class Relay {
     }, backbone.settings.relay.leaseMs / 2);
   }
 
-  async #serve(token: unknown): Promise<void> {
+  /** @returns whether it has ended to take in a new outbox */
+  async #runTerm(token: unknown): Promise<boolean> {
     const { backbone, logger } = this.#options;
-    let watching: NodeJS.Timeout | undefined;
-    let connectionWatch: NodeJS.Timeout | undefined;
+    const databases = await this.#databases();
+    const lease = this.#lease;
+    const term = new LeaderTerm({ backbone, logger, lease, databases, token });
+    this.#term = term;
+    logger.info(`Relay: holds the lease, epoch ${lease.epoch}.`);
+    let isOutdated = false;
+    const watching = setInterval(async () => {
+      isOutdated = (await this.#hasMore(databases)) || isOutdated;
+      if (isOutdated) term.end();
+    }, backbone.settings.relay.leaseMs / 2);
+    const connectionWatch = this.#watchConnection(term);
     try {
-      const databases = await this.#databases();
-      const term = new LeaderTerm({
-        backbone,
-        logger,
-        lease: this.#lease,
-        databases,
-        token,
-      });
-      this.#term = term;
-      logger.info(`Relay: holds the lease, epoch ${this.#lease.epoch}.`);
-      watching = setInterval(
-        () => void this.#endIfMore(term, databases),
-        backbone.settings.relay.leaseMs / 2,
-      );
-      connectionWatch = this.#watchConnection(term);
       if (this.#running) await term.run();
+      return isOutdated;
     } finally {
       clearInterval(watching);
       clearInterval(connectionWatch);
       this.#term = undefined;
+    }
+  }
+
+  async #serve(token: unknown): Promise<void> {
+    const { logger } = this.#options;
+    try {
+      let held: { token: unknown } | false = { token };
+      // It keeps the lease for a new outbox, so that health never misses a relay.
+      while (held && (await this.#runTerm(held.token)))
+        held = this.#running && this.#lease.valid && (await this.#lease.acquire());
+    } finally {
       const hasLapsed = !this.#lease.valid;
       const releasing = this.#lease.release().catch(() => {});
       // After a lapse, MongoDB is probably slow. A late release names the old epoch, so it can't end the next term.

@@ -39,6 +39,24 @@ describe("a service's database", () => {
     expect(await effect("shipping", 1)).toMatchObject({ n: 1 });
   });
 
+  it("is taken in while the relay keeps its lease", async () => {
+    const changes = db("relay").collection("leases").watch();
+    defer(() => changes.close());
+    await changes.tryNext();
+    const late = await ground.start([{ ...orders(), name: "late" }], { relay: false });
+    await late
+      .getLocalService("late")
+      .transaction(null, async (tx) => tx.publish("order.placed", { n: 0 }));
+    await effect("shipping", 0);
+    const ends = [];
+    for (let one = await changes.tryNext(); one; one = await changes.tryNext()) {
+      const { updateDescription, fullDocument, wallTime } = one;
+      const { expiresAt } = updateDescription?.updatedFields ?? fullDocument;
+      if (expiresAt) ends.push(expiresAt > wallTime);
+    }
+    expect(new Set(ends)).toEqual(new Set([true]));
+  });
+
   it("must be the same on all its nodes", async () => {
     await expect(ground.start([orders()], { relay: false })).rejects.toThrow(
       /orders has the database \w+_webshop.*Remedy/,
