@@ -17,7 +17,8 @@ const importsIn = (...folders: string[]): Import[] =>
     .flatMap((file) => importsOf(file, readFileSync(join(ROOT, file), "utf8")));
 
 /** Re-exports for the domains of earlier releases, which the library leaves out. */
-const isOldPath = (file: string): boolean => /^mixins\/(kit|domain)\//.test(file);
+const isOldPath = (file: string): boolean =>
+  /^mixins\/(kit\/|domain\/|outbox\/transaction\.ts)/.test(file);
 const isLibrary = (file: string): boolean =>
   file.startsWith("mixins/") && !isOldPath(file);
 const isShared = (file: string): boolean => file.startsWith("services/shared/");
