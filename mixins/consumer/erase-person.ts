@@ -60,9 +60,11 @@ async function eraseDeadLetters(
     .find({ $and: [types, named] })
     .toArray()) {
     const rest = bodyEncoding === "utf8" ? blankedBody(body, registry) : "";
+    const bytes = Buffer.byteLength(rest);
     await letters.updateOne(
       { _id },
-      { $set: { body: rest, bodyEncoding: "utf8", bytes: Buffer.byteLength(rest) } },
+      // A hash would confirm a guess of what was erased.
+      { $set: { body: rest, bodyEncoding: "utf8", bytes, earlierBodies: [] } },
     );
     await ownCollection<DeadLetterChunk>(tx, DEAD_LETTER_CHUNKS).deleteMany({
       deadLetterId: _id,

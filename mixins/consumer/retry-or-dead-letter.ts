@@ -8,6 +8,8 @@ import type { SendCopy } from "../amqp/send-copy.ts";
 import {
   ATTEMPTS,
   type AttemptsEntry,
+  DEAD_LETTERS,
+  type DeadLetter,
   type FailedAttempt,
 } from "../dead-letters/dead-letter.ts";
 import { inboxKey } from "../idempotency/inbox.ts";
@@ -32,13 +34,14 @@ export class Failures {
   }
 
   /** Recorded attempts of this retry cycle. There are some if a process died between an attempt and its ack. */
-  async recorded({ event, state }: Work): Promise<Recorded> {
+  async recorded(work: Work): Promise<Recorded> {
+    const { event, state } = work;
     const _id = inboxKey(this.#service, event.eventId);
     const entry = await bookkeeping(
       "Reading the attempts",
       this.#attempts().findOne({ _id }),
     );
-    const failures = filterByRetryCycle(entry, state.episode);
+    const failures = await this.#listFailures(entry, work, state.attempts);
     const last = failures.at(-1);
     return { attempts: failures.length, error: last && new RecordedError(last) };
   }
@@ -48,20 +51,39 @@ export class Failures {
    * additional attempts.
    * @returns failures of this retry cycle, including this one
    */
-  async record(
-    { event, state }: Work,
-    attempt: number,
-    error: unknown,
-    at: Date,
-  ): Promise<number> {
+  async record(work: Work, attempt: number, error: unknown, at: Date): Promise<number> {
+    const { event, state } = work;
     const failure = { attempt, episode: state.episode, at, ...reportError(error) };
     const update = this.#attempts().findOneAndUpdate(
       { _id: inboxKey(this.#service, event.eventId) },
       { ...this.#seen(event, at), $push: { failures: failure } },
-      { upsert: true, returnDocument: "after", projection: { "failures.episode": 1 } },
+      {
+        upsert: true,
+        returnDocument: "after",
+        projection: { "failures.episode": 1, "failures.at": 1 },
+      },
     );
     const entry = await bookkeeping("Recording the attempt", update);
-    return filterByRetryCycle(entry, state.episode).length;
+    return (await this.#listFailures(entry, work, attempt)).length;
+  }
+
+  /**
+   * Those of this retry cycle. After a discard only a correction runs, which has attempts of its own.
+   * @param known how many the message itself knows of
+   */
+  async #listFailures(
+    entry: AttemptsEntry | null,
+    { event: { eventId }, state }: Work,
+    known: number,
+  ): Promise<FailedAttempt[]> {
+    const all = entry?.failures.filter(({ episode }) => episode === state.episode) ?? [];
+    if (all.length <= known) return all;
+    const finding = ownCollection<DeadLetter>(this.#db, DEAD_LETTERS).findOne(
+      { eventId, consumer: this.#service, status: "discarded" },
+      { projection: { updatedAt: 1 } },
+    );
+    const letter = await bookkeeping("Reading the dead letters", finding);
+    return letter ? all.filter(({ at }) => at > letter.updatedAt) : all;
   }
 
   /** Sends the copy and waits for its confirm. */
@@ -135,9 +157,3 @@ export class Failures {
     return ownCollection<AttemptsEntry>(this.#db, ATTEMPTS);
   }
 }
-
-const filterByRetryCycle = (
-  entry: AttemptsEntry | null,
-  episode: number,
-): FailedAttempt[] =>
-  entry?.failures.filter((failure) => failure.episode === episode) ?? [];

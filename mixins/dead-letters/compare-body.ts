@@ -7,7 +7,7 @@ import { canonicalJson } from "../util/values/canonical.ts";
 import { contentOf } from "./body.ts";
 import type { DeadLetter } from "./dead-letter.ts";
 
-/** `unknown`: a release before 1.4.0 has edited the letter, and kept nothing of what had arrived. */
+/** `unknown`: what had arrived is lost, by an erasure, or by an edit of a release before 1.4.0. */
 export type Likeness = "equal" | "other" | "unknown";
 
 export async function compareBody(
@@ -21,7 +21,9 @@ export async function compareBody(
   const blanked = registry && Buffer.from(blankedBody(content.toString(), registry));
   if ([content, blanked ?? content].some((one) => known.includes(hashBody(one))))
     return "equal";
-  return letter.edited && !letter.earlierBodies ? "unknown" : "other";
+  const { earlierBodies, edited, bytes } = letter;
+  const isLost = earlierBodies ? earlierBodies.length === 0 : edited || bytes === 0;
+  return isLost ? "unknown" : "other";
 }
 
 /** Of all bodies that the letter has had. Store them as `earlierBodies` when its body is replaced. */

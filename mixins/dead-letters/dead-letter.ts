@@ -67,7 +67,7 @@ export interface DeadLetter {
   bodyEncoding: "utf8" | "base64" | "chunks";
   bytes: number;
   edited: boolean;
-  /** Hashes of the bodies that an edit or another arrival has replaced. */
+  /** Hashes of the bodies that an edit or another arrival has replaced. An erasure empties it. */
   earlierBodies?: string[];
   /** AMQP properties and headers as received, converted to plain JSON. */
   properties: Record<string, unknown>;

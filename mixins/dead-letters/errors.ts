@@ -73,5 +73,5 @@ export const SentMeanwhileError = conflict(
 /** The event has not run. Its dead letter is open again, with the new body. */
 export const EventClosedError = conflict(
   "DEAD_LETTER_CLOSED",
-  "The event has arrived with another body, after its dead letter was compensated, or edited and discarded; remedy: replay the letter if this body shall take effect.",
+  "The event has arrived with another body, after its dead letter was compensated, or changed and discarded; remedy: replay the letter if this body shall take effect.",
 );

@@ -2,10 +2,13 @@
 import { expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { consumerMixin } from "#backbone";
+import { erasePerson } from "#backbone/support";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
+/** For each, a run of the unsteady handler fails. */
+const slips = [];
 const { ground, broker, channel } = await setUp(async (defer) => {
   const ground = await libraryGround(defer);
   const handle = async ({ eventId, payload }, tx) => {
@@ -13,7 +16,10 @@ const { ground, broker, channel } = await setUp(async (defer) => {
     await tx.collection("payments").insertOne({ eventId, ...payload });
   };
   const handler = { handle, isFinal: () => true };
+  const unsteady = ({ payload, ...event }, tx) =>
+    handle({ ...event, payload: payload.cents && slips.pop() ? {} : payload }, tx);
   const consumes = {
+    "partner.refunded": unsteady,
     "partner.paid": handler,
     "partner.ordered": { ...handler, onDeadLetter: () => {} },
   };
@@ -81,6 +87,44 @@ it("another body that fails too reopens the letter, and the first one stays drop
   expect(await step("show")).toMatchObject({ status: "open", payload: { try: 2 } });
   await discard();
   await send({ payload: { try: 1 } }, "dropped");
+});
+
+it("a correction has its own retries, and a copy of an open letter has none", async () => {
+  const { send, step, discard, booked } = await fail("partner.refunded", { payload: {} });
+  const countErrors = async () => (await step("show")).errors.length;
+  const made = await countErrors();
+  await send({ payload: {} });
+  expect(await countErrors()).toBe(made + 1);
+  await discard();
+  slips.push(true, true, true);
+  await send({ payload: { cents: 300 } });
+  await waitFor(
+    async () => (await booked()).length || (await step("show")).status === "open",
+    {
+      message: "its end",
+    },
+  );
+  expect(await booked()).toEqual([300]);
+});
+
+it("an erasure leaves no hash, and does not turn a copy into a correction", async () => {
+  const first = { payload: { payer: "ilka", phone: "0171" } };
+  const { id, send, step, discard } = await fail("partner.paid", first);
+  await step("edit", { payload: { payer: "ilka" } });
+  await discard();
+  const def = { personal: { of: "payer", blank: { phone: null } } };
+  const registry = {
+    events: () => [{ type: "partner.paid", def }],
+    event: () => ({ def }),
+  };
+  await broker
+    .getLocalService("books")
+    .transaction(null, (tx) => erasePerson(tx, registry, "ilka"));
+  expect(await ground.all("books", "dead_letters", { _id: id })).toMatchObject([
+    { earlierBodies: [] },
+  ]);
+  await send(first, "archived");
+  expect(await step("show")).toMatchObject({ code: "DEAD_LETTER_CLOSED" });
 });
 
 it("a copy of what an operator has edited is dropped; if an earlier release has edited it, it reopens the letter", async () => {
