@@ -42,10 +42,36 @@ export class HeldLocks {
   readonly #reads = new Map<string, number>();
   /** By key: the inner transaction that took it last, and the last write of a holder to each collection. */
   #keys: Map<string, { taker?: Inner | undefined; writes: Writes }> | undefined;
+  /** The branch whose operation has ended in this turn of the event loop. */
+  #awake: Branch | undefined;
 
+  /** A helper's async context does not return to its caller, so the code that goes on after an operation takes over its holds. */
   get #branch(): Branch {
-    const branch = branches.getStore();
-    return branch?.of === this ? branch : { of: this };
+    const stored = branches.getStore();
+    const own = stored?.of === this ? stored : { of: this };
+    const awake = this.#awake;
+    if (!awake?.holds || awake === own || awake.inner !== own.inner) return own;
+    const added = [...awake.holds].filter(([key, hold]) => {
+      const held = own.holds?.get(key);
+      return !held || (hold !== held && isWithin(hold, held));
+    });
+    if (added.length === 0) return own;
+    const branch = { ...own, holds: new Map([...(own.holds ?? []), ...added]) };
+    branches.enterWith(branch);
+    return branch;
+  }
+
+  /** Notes the end of the calling branch's operation. */
+  follow<T>(command: () => Promise<T>): () => Promise<T> {
+    if (!this.#keys) return command;
+    const branch = this.#branch;
+    return () =>
+      command().finally(() => {
+        this.#awake = branch;
+        setImmediate(() => {
+          this.#awake = undefined;
+        });
+      });
   }
 
   runInner<R>(work: () => Promise<R>): Promise<R> {

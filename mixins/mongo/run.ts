@@ -133,11 +133,11 @@ export class Run {
     }
     const result = toResult();
     // It takes longer than the pause in `end`, so that stray code which waits for it is noticed.
-    return queue.add(() =>
+    const pause = (): Promise<T> =>
       settlePromises()
         .then(settlePromises)
-        .then(() => result),
-    );
+        .then(() => result);
+    return queue.add(this.locks.follow(pause));
   }
 
   /**
@@ -165,7 +165,7 @@ export class Run {
       (seesWrites && namespaces.some((name) => attempt.writes.has(name)))
     )
       attempt.flush();
-    return attempt.queue.add(command);
+    return attempt.queue.add(this.locks.follow(command));
   }
 
   /** Notes work of a data layer that leads to operations. If the function returns before it ends, nothing is committed. */

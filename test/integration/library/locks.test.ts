@@ -96,6 +96,41 @@ describe("branches of one function", () => {
     },
   );
 
+  describe.each([
+    ["returns", () => {}],
+    ["reads again", (tx) => tx.collection("courses").findOne({})],
+    ["takes a note", (tx) => tx.collection("notes").insertOne({})],
+  ])("whose helper reads, locks and %s", (name, more) => {
+    const book = async (tx, course) => {
+      await tx
+        .collection("courses")
+        .findOne({})
+        .then(() => tx.lock(course).then(() => more(tx)));
+      if (await hasRoom(tx, course)) await tx.collection("seats").insertOne({ course });
+    };
+
+    it("fail too, also if the function has had the key before", async () => {
+      for (const before of [() => {}, book]) {
+        const ending = transaction(async (tx) => {
+          await before(tx, name);
+          await forAll(() => book(tx, name).catch(() => {}));
+        });
+        await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
+      }
+    });
+
+    it("pass one after the other, as inner transactions, and with a key each", async () => {
+      await transaction(async (tx) => {
+        await Promise.all([
+          Array.fromAsync(PEOPLE, () => book(tx, `${name} in turn`)),
+          forAll(() => transaction((inner) => book(inner, `${name} inner`))),
+          forAll((n) => book(tx, `${name} ${n}`)),
+        ]);
+      });
+      expect(await taken({ $regex: `^${name}` })).toBe(3 + 3 + 6);
+    });
+  });
+
   it("may lock a key each", async () => {
     await transaction((tx) => forAll((n) => takeSeat(tx, `own ${n}`)));
     expect(await taken({ $regex: "^own" })).toBe(6);
