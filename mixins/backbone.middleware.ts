@@ -29,6 +29,7 @@ import { beginStart, endStart, startStep } from "./service/start-step.ts";
 import { settingsOf } from "./settings.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { middlewareOf, serviceOf } from "./util/process/moleculer.ts";
+import { unwatchRunningCode, watchRunningCode } from "./util/process/running-code.ts";
 import { partOf } from "./util/values/part-of.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
@@ -80,14 +81,15 @@ export function backbone(options: BackboneOptions): Middleware {
     },
     call: (next: Call): Call => guardCalls(scopeKeys(next)),
     localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
-      const hasTransactions = action.service.schema.methods?.transaction === transaction;
-      return scopeAction(
-        withIdempotency(hasTransactions ? withWatchedInput(next) : next, action),
-      );
+      return scopeAction(withIdempotency(prepareInput(next, action.service), action));
     },
-    localEvent: scopeListener,
+    localEvent: (next: Handler, { service }: { service: Service }): Handler =>
+      scopeListener(prepareInput(next, service)),
   });
 }
+
+const prepareInput = (next: Handler, { schema }: Service): Handler =>
+  schema.methods?.transaction === transaction ? withWatchedInput(next) : next;
 
 /** For the first service of a node that has started without any. */
 async function enterLate({ broker }: Service): Promise<void> {
@@ -116,6 +118,7 @@ function warnOfUnknownOrdered(broker: ServiceBroker): void {
 
 async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void> {
   const { client, connection, consuming, metrics, record, settings } = broker.backbone;
+  watchRunningCode(client);
   await waitForMongo(client, broker.getLogger("MONGO"), signal);
   await startStep(broker, () => enterInstallation(broker.backbone));
   // Transactions left open by an earlier process of this node would block jobs and requests.
@@ -141,4 +144,5 @@ async function disconnect({ backbone }: ServiceBroker): Promise<void> {
   await backbone.connection.stop();
   await flushFinished();
   await backbone.client.close();
+  unwatchRunningCode(backbone.client);
 }

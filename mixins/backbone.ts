@@ -31,7 +31,6 @@ import { samplePool } from "./telemetry/pool.ts";
 import { inActiveTrace, type Tracer } from "./telemetry/span.ts";
 import { Activity } from "./util/process/activity.ts";
 import { BackgroundSlots } from "./util/process/background-slots.ts";
-import { watchRunningCode } from "./util/process/running-code.ts";
 import { type Clock, systemClock } from "./util/time/clock.ts";
 
 /** What an application adds to `broker.backbone`, filled by declaration merging. */
@@ -98,7 +97,6 @@ export function createBackbone(
   broker: ServiceBroker,
 ): Omit<Backbone, keyof BackboneExtras> {
   const { clock = systemClock, mongoClient, mongoUrl = "" } = options;
-  watchRunningCode();
   const registry = createRegistry(
     options.contracts,
     options.tenantField,

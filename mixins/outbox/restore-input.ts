@@ -8,13 +8,8 @@ import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { isCopyable } from "../mongo/snapshot.ts";
 import { listRunningTasks, runAsTask, type Task } from "../util/process/running-code.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import {
-  type Change,
-  ChangeFinder,
-  isAddition,
-  listPath,
-} from "../util/values/change-finder.ts";
 import { partOf } from "../util/values/part-of.ts";
+import { type Change, ChangeFinder, isAddition, listPath } from "./change-finder.ts";
 import { InputChangedError } from "./errors.ts";
 
 /** The runs of one transaction's function. */
@@ -46,7 +41,7 @@ export class InputRestorer {
   }
 }
 
-/** Call it when an action begins, so that a row which it takes out of its `params` still belongs to them. */
+/** Call it when an action or a listener begins, so that a row which it takes out of its `params` still belongs to them. */
 export function watchInput(ctx: Context): CallInput {
   const input = new CallInput(ctx);
   inputs.set(ctx, input);
@@ -156,6 +151,8 @@ class CallInput {
   forgetEnded(): void {
     const first = this.#entries.findIndex(({ by }) => by && !by.hasEnded);
     this.#entries.splice(0, first < 0 ? this.#entries.length : first);
+    // Each remote call brings back a copy, which would make a long loop slower with every step.
+    this.#finder.forgetReplaced("meta");
   }
 
   #findChanges(): Change[] {
@@ -180,9 +177,13 @@ class CallInput {
 
 const nameField = (change: Change): string => ["ctx", ...listPath(change)].join(".");
 
+/** Callers may choose the names of fields, so one warning for each field could use up those of the process. */
+const warned = new Set<string | undefined>();
+
 function warnOfChange({ action }: Context, change: Change): void {
   // The driver gives every inserted document an id.
-  if (change.key === "_id" && isAddition(change)) return;
+  if (warned.has(action?.name) || (change.key === "_id" && isAddition(change))) return;
+  warned.add(action?.name);
   const field = nameField(change).replace(/\.\d+\b/g, "[]");
   warnOnce(
     "BACKBONE_INPUT_CHANGED",

@@ -49,7 +49,7 @@ export const scopeListener =
   (ctx) =>
     enterCall(ctx, next);
 
-/** For the actions of a service that has transactions. */
+/** For the actions and listeners of a service that has transactions. */
 export const withWatchedInput =
   (next: Handler): Handler =>
   (ctx) => {

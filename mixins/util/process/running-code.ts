@@ -20,6 +20,7 @@ const storage = new AsyncLocalStorage<Tasks>();
 const stack: Tasks[] = [];
 /** Stays between two callbacks, because the next one is often of the same task. */
 let current: Tasks;
+const users = new Set<object>();
 
 const hook = createHook({
   before: () => enter(storage.getStore()),
@@ -30,10 +31,24 @@ const hook = createHook({
 });
 
 /** Call it long before the first task, because the hook does not hear of an `await` that has begun earlier. */
-export const watchRunningCode = (): void => void hook.enable();
+export function watchRunningCode(user: object): void {
+  users.add(user);
+  hook.enable();
+}
+
+/** Jest loads the library anew for each test file, and would keep every copy whose hook is on. */
+export function unwatchRunningCode(user: object): void {
+  users.delete(user);
+  if (users.size > 0) return;
+  hook.disable();
+  stack.length = 0;
+  switchTo(undefined);
+}
 
 /** Runs `work`, and all that it causes, as the code of the task. */
 export function runAsTask<R>(task: Task, work: () => R): R {
+  // A broker that does not run can have transactions too.
+  if (users.size === 0) hook.enable();
   const outer = storage.getStore()?.filter(({ hasEnded }) => !hasEnded) ?? [];
   const tasks = [...outer, task];
   enter(tasks);

@@ -2,6 +2,7 @@
 import { setTimeout as sleep, setImmediate as turn } from "node:timers/promises";
 import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
+import { ObjectId } from "mongodb";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
 import { testServers } from "../../../proof/world/servers.ts";
@@ -15,7 +16,8 @@ const { broker, db } = await setUp(async (defer) => {
   const schema = {
     name: "shop",
     mixins: [outboxMixin()],
-    actions: { run: (ctx) => program(ctx) },
+    actions: { run: (ctx) => program(ctx), warned: (ctx) => program(ctx) },
+    events: { heard: (ctx) => program(ctx) },
   };
   const service = await isolate(schema, { mongoUrl, broker: cluster });
   defer(() => service.stop());
@@ -117,6 +119,44 @@ describe("the function's own change of its input is taken back", () => {
     expect(await booked()).toEqual([700]);
   });
 
+  it("from a row that a listener has taken out of its input", async () => {
+    program = (ctx) => conflicting(ctx, convert(ctx.params.rows.shift()));
+    await broker.emit("heard", { rows: createRows(1) });
+    expect(await booked()).toEqual([700]);
+  });
+
+  it("if it replaces an instance whose fields are private", async () => {
+    class Money {
+      #cents;
+      constructor(cents) {
+        this.#cents = cents;
+      }
+      valueOf() {
+        return this.#cents;
+      }
+    }
+    const params = { price: new Money(7), order: { price: new Money(7) }, list: [] };
+    await run(params, (ctx) =>
+      conflicting(ctx, (tx) => {
+        params.price = new Money(params.price * 100);
+        params.order = { price: new Money(params.order.price * 100) };
+        params.list.push(new Money(700));
+        return book(tx, [params.price, params.order.price, ...params.list].map(Number));
+      }),
+    );
+    expect(await booked()).toEqual([[700, 700, 700]]);
+  });
+
+  it("if it changes 200,000 values at once", async () => {
+    const amounts = Array(200_000).fill(7);
+    await run({ amounts }, (ctx) =>
+      conflicting(ctx, () => {
+        for (const at of amounts.keys()) amounts[at] *= 100;
+      }),
+    );
+    expect(new Set(amounts)).toEqual(new Set([700]));
+  });
+
   it("whatever it has changed", async () => {
     const params = {
       list: [1, 2],
@@ -184,15 +224,18 @@ describe("the function's own change of its input is taken back", () => {
 
   it("and is warned of once, with the field, unless it is an inserted document's id", async () => {
     using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
-    await run({ lines: createRows(3) }, async (ctx) => {
+    program = async (ctx) => {
       await shop.transaction(ctx, (tx) =>
         tx.collection("bookings").insertOne(ctx.params),
       );
       await shop.transaction(ctx, () => ctx.call("rates.today", { server: "b" }));
       for (const row of ctx.params.lines) await shop.transaction(ctx, convert(row));
-    });
+      await shop.transaction(ctx, convert(ctx.params.byName.ilka));
+    };
+    const byName = { ilka: { amount: 7 } };
+    await broker.call("shop.warned", { lines: createRows(3), byName });
     expect(warn.mock.calls.map(([text]) => text)).toEqual([
-      expect.stringContaining("in shop.run changes ctx.params.lines[].amount"),
+      expect.stringContaining("in shop.warned changes ctx.params.lines[].amount"),
     ]);
   });
 });
@@ -240,6 +283,15 @@ describe("a change by other code stays", () => {
     expect(meta.server).toBe("b");
   });
 
+  it("and is no error if it only replaces the function's id by an equal one", async () => {
+    const params = { id: "a".repeat(24) };
+    const parse = () => Object.assign(params, { id: new ObjectId(params.id) });
+    await run(params, (ctx) =>
+      Promise.all([conflicting(ctx, async () => parse()), parse()]),
+    );
+    expect(params.id).toEqual(new ObjectId("a".repeat(24)));
+  });
+
   it.each([
     ["ctx.params.total", (params) => params.total++, { total: 2 }],
     ["ctx.params.rows", (params) => params.rows.shift(), { rows: [3] }],
@@ -274,14 +326,39 @@ it("an input with a circle, and getters that throw or count, does no harm", asyn
       return reads++;
     },
   };
+  const { proxy, revoke } = Proxy.revocable({}, {});
+  revoke();
   const closed = {
+    amount: 7,
+    draft: proxy,
     get value() {
       throw new Error("No.");
     },
   };
   params.itself = params;
-  await run(params, (ctx) => conflicting(ctx, convert(params)), { closed });
-  expect(await booked()).toEqual([700]);
+  const work = (tx) => convert(params)(tx).then(() => convert(closed)(tx));
+  await run(params, (ctx) => conflicting(ctx, work), { closed });
+  expect(await booked()).toEqual([700, 700]);
+});
+
+it("a long call stops watching what was replaced in its meta, unless the input still holds it", async () => {
+  let reads = 0;
+  const counting = {
+    get value() {
+      return reads++ < 0;
+    },
+  };
+  await run({}, async (ctx) => {
+    const row = { amount: 7 };
+    for (const step of [counting, row, {}]) {
+      ctx.meta.step = step;
+      if (step !== counting && step !== row) ctx.params.row = row;
+      await shop.transaction(ctx, async () => {});
+    }
+    reads = 0;
+    await conflicting(ctx, convert(row));
+  });
+  expect([reads, await booked()]).toEqual([0, [700]]);
 });
 
 describe("the option strict", () => {

@@ -1,7 +1,8 @@
 /** Finds what has changed in plain objects, arrays, dates, maps and sets since the last look, and can take a change back. */
 import { isDeepStrictEqual } from "node:util";
 import { isDate, isMap, isSet } from "node:util/types";
-import { isPlainObject } from "./checkpoint.ts";
+import { isCopyable } from "../mongo/snapshot.ts";
+import { isPlainObject } from "../util/values/checkpoint.ts";
 
 type Members = Record<string, unknown>;
 
@@ -29,6 +30,8 @@ export interface Change {
   readonly key: string | undefined;
   readonly before: unknown;
   readonly after: unknown;
+  /** The look that has found it. */
+  readonly look: number;
 }
 
 export class ChangeFinder {
@@ -47,12 +50,26 @@ export class ChangeFinder {
     const changes: Change[] = [];
     this.#looks++;
     for (const one of this.#watched.values())
-      try {
-        if (!isUnchanged(one)) changes.push(...this.#update(one));
-      } catch {
-        // A getter has thrown.
-      }
+      if (!tryTo(isUnchanged, one))
+        for (const change of tryTo(this.#update, one) ?? []) changes.push(change);
     return changes;
+  }
+
+  /** Stops watching what has come and gone under that member of the root, unless another object holds it. */
+  forgetReplaced(member: string): void {
+    const all = [...this.#watched.values()];
+    const isReplaced = (one: Watched): boolean =>
+      one.since > 0 &&
+      listPath({ of: one, key: undefined })[0] === member &&
+      tryTo(resolve, one) !== one.live;
+    if (!all.some(isReplaced)) return;
+    const kept = new Set(all.filter((one) => !isReplaced(one)));
+    for (const { values } of kept)
+      for (const value of values) {
+        const held = this.#watched.get(value as object);
+        if (held) kept.add(held);
+      }
+    for (const one of all) if (!kept.has(one)) this.#watched.delete(one.live);
   }
 
   /**
@@ -62,32 +79,33 @@ export class ChangeFinder {
   undo(change: Change): boolean {
     const { of } = change;
     const atItsPlace = this.#watched.get(tryTo(resolve, of) as object);
-    const copies = atItsPlace && atItsPlace.since > of.since ? [atItsPlace] : [];
+    const copies = atItsPlace && atItsPlace.since >= change.look ? [atItsPlace] : [];
     return [of, ...copies].every((one) =>
       tryTo((live) => undoIn(live, change), one.live),
     );
   }
 
-  #update(one: Watched): Change[] {
+  readonly #update = (one: Watched): Change[] => {
     const { keys, values } = one;
     Object.assign(one, read(one.live));
-    const changes = listChanges(one, keys, values);
+    const changes = listChanges(one, { keys, values }, this.#looks);
+    const byKey = new Map(changes.map((change) => [change.key, change]));
     // An equal copy is no change, but is watched from now on.
     for (const [at, value] of this.#isDeep(one.live) ? one.values.entries() : []) {
-      if (typeof value !== "object" || this.#watched.has(value as object)) continue;
+      if (!isObject(value) || this.#watched.has(value)) continue;
       const key = one.keys?.[at] ?? String(at);
-      const change = changes.find((change) => (change.key ?? key) === key);
+      const change = byKey.get(key) ?? byKey.get(undefined);
       if (!isGetter(one.live, key)) this.#add(value, one, key, change ?? one.addedBy);
     }
     return changes;
-  }
+  };
 
-  #add(value: unknown, parent: Watched | undefined, key: string, addedBy?: Change): void {
+  #add(value: object, parent: Watched | undefined, key: string, addedBy?: Change): void {
     const since = this.#looks;
     const found: Watched[] = [];
-    const watch = (live: unknown, parent: Watched | undefined, key: string): void => {
-      if (!isWatchable(live) || this.#watched.has(live)) return;
-      const content = tryTo(read, live);
+    const watch = (live: object, parent: Watched | undefined, key: string): void => {
+      if (this.#watched.has(live)) return;
+      const content = tryTo(isWatchable, live) && tryTo(read, live);
       if (!content) return;
       const one = {
         live,
@@ -105,8 +123,7 @@ export class ChangeFinder {
     for (const one of found)
       if (this.#isDeep(one.live))
         one.values.forEach((member, at) => {
-          if (typeof member === "object")
-            watch(member, one, one.keys?.[at] ?? String(at));
+          if (isObject(member)) watch(member, one, one.keys?.[at] ?? String(at));
         });
   }
 }
@@ -139,21 +156,30 @@ function tryTo<A, R>(work: (argument: A) => R, argument: A): R | undefined {
   }
 }
 
-const isWatchable = (value: unknown): value is object =>
-  typeof value === "object" &&
-  value !== null &&
-  (isPlainObject(value) || isContainer(value));
+const isObject = (value: unknown): value is object =>
+  typeof value === "object" && value !== null;
 
-const isContainer = (value: object): boolean =>
-  Array.isArray(value) || isDate(value) || isSet(value) || isMap(value);
+/** Instances of a class may differ in their private fields alone, so they are never copies of each other. */
+const isEqual = (one: unknown, other: unknown): boolean =>
+  Object.is(one, other) || (isCopyable(one) && isDeepStrictEqual(one, other));
+
+const isWatchable = (value: object): boolean =>
+  isPlainObject(value) ||
+  Array.isArray(value) ||
+  isDate(value) ||
+  isSet(value) ||
+  isMap(value);
 
 const isGetter = (live: object, key: string): boolean =>
   Object.getOwnPropertyDescriptor(live, key)?.get !== undefined;
 
-const read = (live: object): Pick<Watched, "keys" | "values"> =>
-  isPlainObject(live) && !Array.isArray(live)
-    ? { keys: Object.keys(live), values: Object.values(live) }
-    : { keys: undefined, values: listContent(live) };
+function read(live: object): Pick<Watched, "keys" | "values"> {
+  if (!isPlainObject(live) || Array.isArray(live))
+    return { keys: undefined, values: listContent(live) };
+  const keys = Object.keys(live);
+  const readMember = (key: string): unknown => (live as Members)[key];
+  return { keys, values: keys.map((key) => tryTo(readMember, key)) };
+}
 
 function listContent(live: object): unknown[] {
   if (isDate(live)) return [live.getTime()];
@@ -179,12 +205,12 @@ function isUnchanged({ live, keys, values }: Watched): boolean {
 
 function listChanges(
   of: Watched,
-  keys: string[] | undefined,
-  values: unknown[],
+  { keys, values }: Pick<Watched, "keys" | "values">,
+  look: number,
 ): Change[] {
   // After a shift, an index means another item, so such a change can only be taken back as a whole.
   if (!keys && (!Array.isArray(of.live) || values.length !== of.values.length))
-    return [{ of, key: undefined, before: values, after: of.values }];
+    return [{ of, key: undefined, before: values, after: of.values, look }];
   const byKey = (names: string[] | undefined, all: unknown[]): Map<string, unknown> =>
     new Map(all.map((value, at) => [names?.[at] ?? String(at), value]));
   const [was, is] = [byKey(keys, values), byKey(of.keys, of.values)];
@@ -192,16 +218,19 @@ function listChanges(
     const before = was.has(key) ? was.get(key) : ABSENT;
     const after = is.has(key) ? is.get(key) : ABSENT;
     // Equal items that have changed places are still different rows.
-    const isSame = keys ? isDeepStrictEqual(before, after) : Object.is(before, after);
-    return isSame || isGetter(of.live, key) ? [] : { of, key, before, after };
+    const isSame = keys ? isEqual(before, after) : Object.is(before, after);
+    return isSame || isGetter(of.live, key) ? [] : { of, key, before, after, look };
   });
 }
 
 function undoIn(live: object, { key, before, after }: Change): boolean {
-  const member = (name: string): unknown =>
-    Object.hasOwn(live, name) ? (live as Members)[name] : ABSENT;
-  const now = key === undefined ? read(live).values : member(key);
-  if (!isDeepStrictEqual(now, after)) return isDeepStrictEqual(now, before);
+  const has = (value: unknown): boolean => {
+    if (key !== undefined)
+      return isEqual(Object.hasOwn(live, key) ? (live as Members)[key] : ABSENT, value);
+    const [now, items] = [read(live).values, value as unknown[]];
+    return now.length === items.length && now.every((one, at) => isEqual(one, items[at]));
+  };
+  if (!has(after)) return has(before);
   if (key === undefined) writeContent(live, before as unknown[]);
   else if (before === ABSENT) Reflect.deleteProperty(live, key);
   else Reflect.set(live, key, before);
