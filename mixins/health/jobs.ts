@@ -46,8 +46,8 @@ interface Count {
   oldest: Date | null;
   /** The most of one job. */
   failures: number;
-  /** The code of an error that says why no job ends. */
-  cause: string | null;
+  /** The latest error that may say why no job ends, and when its job is due again. */
+  cause: { at: Date; dueAt: Date; code: string } | null;
 }
 
 export async function findJobSymptoms(jobs: JobsOfDatabase): Promise<Finding[]> {
@@ -76,10 +76,11 @@ function judgeKind(
   const knowing = runners.filter(({ kinds }) => kinds.includes(kind));
   // Nodes before 1.4.0 do not say how many of their jobs end.
   if (hasSilentNode || knowing.some((one) => !one.ended)) return [];
-  const ended = sum(
-    knowing,
-    (one) => one.ended?.find((some) => some.kind === kind)?.count ?? 0,
+  const ends = knowing.flatMap(
+    (one) => one.ended?.find((its) => its.kind === kind) ?? [],
   );
+  const ended = sum(ends, ({ count }) => count);
+  const isOld = (time: Date): boolean => later(time, GROWTH_WINDOW * leaseMs) < now;
   const lines = own.filter((one) => one.waiting > 0);
   const waiting = sum(lines, (one) => one.waiting);
   const isGrowing = measure(`${subject} ${kind}`, waiting) === "growing";
@@ -91,7 +92,13 @@ function judgeKind(
       ? `A job of the kind ${kind} waits`
       : `${waiting} jobs of the kind ${kind} wait`;
   const symptoms: Symptom[] = [];
-  const cause = own.find((one) => one.cause)?.cause;
+  // A job keeps its last error. That explains nothing once another job has ended, or the outage is over and jobs run.
+  const cause = own.find(
+    ({ cause, running }) =>
+      cause &&
+      ends.every(({ at }) => at <= cause.at) &&
+      (cause.code === JobTimeoutError.code || running === 0 || !isOld(cause.dueAt)),
+  )?.cause?.code;
   // In a pool, they also wait behind other kinds.
   const isBehindOthers = lines.some(({ _id: { lane } }) =>
     all.some(
@@ -104,9 +111,7 @@ function judgeKind(
   if (cause)
     symptoms.push({ ...about, marker: String(ended), ...describeStalled(some, cause) });
   // A line that is worked off within the window is short.
-  const isLong = lines.some(
-    ({ oldest }) => oldest && later(oldest, GROWTH_WINDOW * leaseMs) < now,
-  );
+  const isLong = lines.some(({ oldest }) => oldest && isOld(oldest));
   if (isGrowing && isEnding && isLong) {
     const isLimited = knowing.some(
       ({ limited }) =>
@@ -140,6 +145,7 @@ function countJobs(
   const hasCause = {
     $or: [isPostponed, { $eq: ["$lastError.code", JobTimeoutError.code] }],
   };
+  const cause = { at: "$lastError.at", dueAt: "$dueAt", code: "$lastError.code" };
   const pipeline = [
     { $match: { lane, kind, dueAt: { $lte: later(now, DAY_MS) } } },
     {
@@ -149,7 +155,7 @@ function countJobs(
         running: { $sum: { $toInt: isRunning } },
         oldest: { $min: { $cond: [isWaiting, "$dueAt", null] } },
         failures: { $max: { $ifNull: ["$failures", 0] } },
-        cause: { $max: { $cond: [hasCause, "$lastError.code", null] } },
+        cause: { $max: { $cond: [hasCause, cause, null] } },
       },
     },
   ];

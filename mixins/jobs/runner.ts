@@ -10,7 +10,6 @@ import type { Worker, WorkerReport } from "../util/process/activity.ts";
 import { detach } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import { type Gate, RATE_LIMITS, RateGate } from "./gate.ts";
 import {
   type AnyJobKind,
   claimJobs,
@@ -19,9 +18,9 @@ import {
   firstDueAt,
   releaseJob,
 } from "./job.ts";
-import { checkPerSecond } from "./kinds.ts";
 import { NextDue } from "./next-due.ts";
-import { JobPool, type PoolOptions, type PoolWork } from "./pool.ts";
+import type { PoolOptions, PoolWork } from "./pool.ts";
+import { JobPools } from "./pools.ts";
 import { JobRun, type RunOptions } from "./run.ts";
 import { Schedule } from "./schedule.ts";
 import { jobSpan } from "./trace.ts";
@@ -41,21 +40,13 @@ export class JobRunner<O extends string> implements Worker {
   readonly #options: JobRunnerOptions<O>;
   /** By the name that the program gives them. */
   readonly #kinds = new Map<string, AnyJobKind<O>>();
-  /** The jobs without a lane. The lanes of this pool are their kinds. */
-  readonly #byKind: JobPool;
-  readonly #kindWeights: Record<string, number> = Object.create(null);
-  /** A kind with `perSecond` has a pool of its own instead. */
-  readonly #limited = new Map<string, JobPool>();
+  readonly #pools: JobPools;
   readonly #schedules = new Map<string, Schedule>();
   /** By stored kind: the jobs that have ended. */
-  readonly #ended = new Map<string, number>();
-  readonly #work: PoolWork;
-  readonly #workByKind: PoolWork;
-  readonly #limitedLanes: string[] = [];
-  readonly #poolOf = new Map<string, JobPool>();
+  readonly #ended = new Map<string, { kind: string; count: number; at: Date }>();
   readonly #runs = new Map<JobRun<O>, JobDoc>();
   readonly #nextDue = new NextDue(() =>
-    firstDueAt(this.#jobs, [DEFAULT_LANE, ...this.#poolOf.keys()], this.#wanted().kinds),
+    firstDueAt(this.#jobs, this.#pools.lanes, this.#wanted().kinds),
   );
   #running = false;
   #hasIndexes = false;
@@ -63,9 +54,9 @@ export class JobRunner<O extends string> implements Worker {
 
   constructor(options: JobRunnerOptions<O>) {
     this.#options = options;
-    const { tools, backbone, pools = [] } = options;
+    const { service, tools, backbone, pools = [] } = options;
     const isReached = (): Promise<boolean> => this.#nextDue.isReached(backbone.clock());
-    this.#work = {
+    const work: PoolWork = {
       logger: tools.logger,
       findDue: async (lanes) =>
         (await isReached()) && (await findDueJob(this.#jobs, lanes, this.#wanted()))
@@ -75,51 +66,33 @@ export class JobRunner<O extends string> implements Worker {
       // After a failure, the job is still there.
       run: (job) =>
         this.#findPause(this.#findKind(job.kind).kind)
-          ? this.#work.release(job).catch(() => {})
+          ? work.release(job).catch(() => {})
           : this.#run(job).finally(() => this.#nextDue.expect(job.dueAt)),
       release: (job) =>
         releaseJob(this.#jobs, job).finally(() => this.#nextDue.expect(job.dueAt)),
     };
-    this.#workByKind = {
-      ...this.#work,
+    const workByKind: PoolWork = {
+      ...work,
       limit: (kind) => this.#kinds.get(kind)?.concurrency ?? CONCURRENCY,
       findDue: async (kinds) => ((await isReached()) ? this.#findDueKinds(kinds) : []),
       claim: (kind, most) =>
         claimJobs(this.#jobs, { lane: DEFAULT_LANE, ...this.#wanted([kind]) }, most),
     };
-    this.#byKind = new JobPool(
-      { concurrency: Infinity, lanes: this.#kindWeights },
-      this.#workByKind,
-    );
+    this.#pools = new JobPools({ service, db: this.#db, work, workByKind });
     for (const pool of pools) this.addPool(pool);
-    backbone.addWaker(options.service, (lane, kind = "") => {
-      const [pool, limited] = [this.#poolOf.get(lane), this.#limited.get(kind)];
-      if (!pool && lane !== DEFAULT_LANE) return undefined;
-      if (pool && limited)
-        throw new TypeError(
-          `A job ${kind} has a lane, in which its perSecond would not hold; remedy: give perSecond to the pool instead.`,
-        );
+    backbone.addWaker(service, (lane, kind) => {
+      const wake = this.#pools.findWaker(lane, kind);
+      if (!wake) return undefined;
       return (dueAt, isDue) => {
         this.#nextDue.expect(dueAt);
-        if (isDue) (pool ?? limited ?? this.#byKind).add(pool ? lane : kind);
+        if (isDue) wake();
       };
     });
   }
 
   /** Call it before `start`. */
   addPool(options: PoolOptions): void {
-    const lanes = Object.keys(options.lanes);
-    const gate = this.#createGate(`pool ${lanes.toSorted()[0]}`, options.perSecond);
-    const pool = new JobPool({ ...options, ...(gate && { gate }) }, this.#work);
-    for (const lane of lanes) this.#poolOf.set(lane, pool);
-    if (gate) this.#limitedLanes.push(...lanes);
-  }
-
-  #createGate(name: string, perSecond: number | undefined): Gate | undefined {
-    if (perSecond === undefined) return undefined;
-    const { service } = this.#options;
-    checkPerSecond(`The ${name} of ${service}`, perSecond);
-    return new RateGate(this.#db, `${service}/${name}`, perSecond, RATE_LIMITS);
+    this.#pools.addPool(options);
   }
 
   /** Call it before `start`. */
@@ -130,18 +103,10 @@ export class JobRunner<O extends string> implements Worker {
         `${this.#options.service} declares the kind of job ${kind.kind} twice, and only one of them runs; remedy: give each its own name.`,
       );
     this.#kinds.set(kind.kind, kind);
-    const gate = this.#createGate(`kind ${kind.kind}`, kind.perSecond);
-    const own = { concurrency: Infinity, lanes: { [kind.kind]: 1 } };
-    if (gate)
-      this.#limited.set(kind.kind, new JobPool({ ...own, gate }, this.#workByKind));
-    else this.#kindWeights[kind.kind] = 1;
+    this.#pools.addKind(kind);
     if (kind.repeat !== undefined)
       this.#schedules.set(kind.kind, new Schedule(this.#options, kind.kind, kind.repeat));
     return this;
-  }
-
-  get #pools(): JobPool[] {
-    return [this.#byKind, ...this.#limited.values(), ...new Set(this.#poolOf.values())];
   }
 
   get #jobs() {
@@ -174,7 +139,7 @@ export class JobRunner<O extends string> implements Worker {
 
   #wake(): void {
     this.#nextDue.expect(this.#options.backbone.clock());
-    for (const pool of this.#pools) pool.wake();
+    for (const pool of this.#pools.all) pool.wake();
   }
 
   #findKind(stored: string): AnyJobKind<O> {
@@ -194,23 +159,21 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   busy(): string | undefined {
-    if (!this.#pools.some((pool) => pool.isBusy)) return undefined;
+    if (!this.#pools.all.some((pool) => pool.isBusy)) return undefined;
     const ids = [...this.#runs.values()].map(({ _id }) => _id);
     return `${this.#options.service} runs jobs: ${ids.join(", ") || "about to begin"}`;
   }
 
   async waiting(): Promise<string | undefined> {
     for (const schedule of this.#schedules.values()) await schedule.advance();
-    const lanes = [
-      DEFAULT_LANE,
-      ...[...this.#poolOf].flatMap(([lane, pool]) => (pool.isShut ? [] : lane)),
-    ];
-    const kinds = [...this.#kinds.keys()].filter(
-      (kind) => !this.#limited.get(kind)?.isShut,
-    );
+    const isOpen = (lane: string, kind?: string): boolean =>
+      !this.#pools.find(lane, kind)?.isShut;
+    const lanes = this.#pools.lanes.filter((lane) => isOpen(lane));
+    const kinds = [...this.#kinds.keys()].filter((kind) => isOpen(DEFAULT_LANE, kind));
+    const now = this.#options.backbone.clock();
     const job = await findDueJob(this.#jobs, lanes, {
-      ...this.#wanted([]),
       kinds: this.#toStored(kinds),
+      now,
     });
     if (!job) return undefined;
     this.#wake();
@@ -219,13 +182,14 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   report(): WorkerReport {
+    const { lanes, limited } = this.#pools;
     return {
       database: this.#db.databaseName,
       kinds: this.#toStored(this.#kinds.keys()),
-      lanes: [DEFAULT_LANE, ...this.#poolOf.keys()],
-      ended: [...this.#ended].map(([kind, count]) => ({ kind, count })),
-      limited: { kinds: this.#toStored(this.#limited.keys()), lanes: this.#limitedLanes },
-      fault: this.#pools.find(({ fault }) => fault)?.fault,
+      lanes,
+      ended: [...this.#ended.values()],
+      limited: { ...limited, kinds: this.#toStored(limited.kinds) },
+      fault: this.#pools.all.find(({ fault }) => fault)?.fault,
     };
   }
 
@@ -251,7 +215,7 @@ export class JobRunner<O extends string> implements Worker {
     await this.makeIndexes();
     this.followPauses();
     if (this.#running)
-      for (const one of [...this.#pools, ...this.#schedules.values()]) one.start();
+      for (const one of [...this.#pools.all, ...this.#schedules.values()]) one.start();
   }
 
   /** Gives running jobs some time, and then aborts them. */
@@ -263,7 +227,7 @@ export class JobRunner<O extends string> implements Worker {
     const late = setTimeout(() => {
       for (const run of this.#runs.keys()) run.stop();
     }, drainMs);
-    await Promise.all(this.#pools.map((pool) => pool.stop()));
+    await Promise.all(this.#pools.all.map((pool) => pool.stop()));
     clearTimeout(late);
   }
 
@@ -278,8 +242,7 @@ export class JobRunner<O extends string> implements Worker {
       traceparent: span?.traceparent ?? traceparent,
     };
     const kind = this.#findKind(job.kind);
-    const pool =
-      this.#poolOf.get(job.lane ?? DEFAULT_LANE) ?? this.#limited.get(kind.kind);
+    const pool = this.#pools.find(job.lane ?? DEFAULT_LANE, kind.kind);
     const run = new JobRun(this.#options, kind, job, pool?.gate);
     const work = () =>
       withLogContext(context, () =>
@@ -290,7 +253,9 @@ export class JobRunner<O extends string> implements Worker {
     // The pool may have been woken by a call, to which the job does not belong.
     return detach(() => (span ? inSpan(span, work) : work())).finally(() => {
       this.#runs.delete(run);
-      if (run.hasEnded) this.#ended.set(job.kind, (this.#ended.get(job.kind) ?? 0) + 1);
+      if (!run.hasEnded) return;
+      const count = (this.#ended.get(job.kind)?.count ?? 0) + 1;
+      this.#ended.set(job.kind, { kind: job.kind, count, at: backbone.clock() });
     });
   }
 }

@@ -81,7 +81,6 @@ export class Schedule {
   readonly #expression: string;
   /** As far as this node knows. Another one may have made that job already. */
   #nextAt: Date | null = null;
-
   #timer: NodeJS.Timeout | undefined;
   readonly #errorLog = new LogThrottle();
 
@@ -133,7 +132,7 @@ export class Schedule {
     this.#nextAt = this.#times.nextRun(stored?.doneUntil);
   }
 
-  /** Makes one job for all due times that have passed, unless the last one has not ended. */
+  /** Makes one job for all due times that have passed, unless the last one is running. */
   async advance(): Promise<void> {
     if (this.#leftMs > 0) return;
     const cause = { actorId: `system:${this.#service}` };
@@ -145,12 +144,12 @@ export class Schedule {
       const dueAt = stored ? this.#times.nextRun(stored.doneUntil) : this.#nextAt;
       if (!dueAt || dueAt > tx.now) return dueAt;
       const last = await findRepeatedJob(tx, this.#kind);
-      if (last && (last.token !== null || last.dueAt <= tx.now)) return dueAt;
-      // One that waits for its retry serves this due time too.
+      if (last?.token) return dueAt;
+      // One that waits, for its retry or for the end of a pause, serves this due time too.
       if (last)
         ownCollection<JobDoc>(tx, JOBS).later.updateOne(
           { _id: last._id },
-          { $set: { dueAt: tx.now } },
+          { $min: { dueAt: tx.now } },
         );
       else
         await tx.schedule({

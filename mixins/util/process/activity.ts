@@ -38,8 +38,8 @@ export interface RunnerReport {
   /** As they are stored. */
   kinds: string[];
   lanes: string[];
-  /** By stored kind: the jobs that have ended since the start. Absent before 1.4.0, as is the next field. */
-  ended?: { kind: string; count: number }[];
+  /** By stored kind: the jobs that have ended since the start, and when the last did. Absent before 1.4.0, as is the next field. */
+  ended?: { kind: string; count: number; at: Date }[];
   /** The stored kinds with `perSecond`, and the lanes of such pools. */
   limited?: { kinds: string[]; lanes: string[] };
   /** The code of the error with which its last claim has failed. */

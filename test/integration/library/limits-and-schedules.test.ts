@@ -145,6 +145,22 @@ describe("repeat", () => {
     );
   });
 
+  it("makes one run of the times that pass during a pause", async () => {
+    const { ground, startNodes, jump, moveTo } = await openOffice();
+    const runs = [];
+    const [node] = await startNodes(1, daily(runs));
+    const [{ pauses }, target] = [node.backbone, { service: "office", kind: "report" }];
+    await pauses.begin({ ...target, id: "a", pausedAt: new Date() });
+    for (const day of ["02", "03", "04"]) {
+      jump(`2087-03-${day}T09:00Z`);
+      await node.getLocalService("office").jobs.waiting();
+    }
+    await pauses.end(target, {});
+    await ground.settled();
+    await moveTo("2087-03-05T09:00Z");
+    expect(runs).toEqual(["02", "05"].map((day) => `2087-03-${day}T01:30:00.000Z`));
+  });
+
   it("changes and ends with its release", async () => {
     const { ground, startNodes, moveTo, jump, stop } = await openOffice();
     const runs = [];

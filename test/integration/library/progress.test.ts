@@ -49,6 +49,13 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
         timeoutMs: 3_000,
         retryAfter: () => 0,
       }),
+      // Both have a long job, which has met an outage, or follows one that ended after a time-out.
+      worker("recovered", {
+        run: ({ awaySince }, { call }) =>
+          awaySince ? slow.promise : call("stock.count"),
+        concurrency: 1,
+      }),
+      worker("mixed", { run: ({ data }) => data.isLong && slow.promise, concurrency: 1 }),
       worker("overrun", { run: () => sleep(1_500), concurrency: 1 }),
       worker("sound", { run: () => sleep(1_000), concurrency: 1 }),
       worker("throttled", { perSecond: 0.7 }),
@@ -80,7 +87,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   await twice(shop, "orders", (tx) => tx.publish("order.placed", {}));
   await twice(shop, "orders", (tx) => tx.publish("order.noted", {}, { optional: true }));
   await twice(shop, "long", (tx) => tx.publish("order.plcaed", {}));
-  for (const service of ["long", "retrying", "late", "waiting"])
+  for (const service of ["long", "retrying", "late", "waiting", "recovered"])
     await twice(shop, service, print(undefined));
   await twice(shop, "limited", print("mail"));
   await twice(writer, "printing", print(undefined));
@@ -89,6 +96,17 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     .db(ground.options.database("failing"))
     .collection("jobs")
     .updateMany({}, { $set: { failures: 50 } });
+  const mixed = shop.getLocalService("mixed");
+  const timedOut = { kind: "print", key: "x", dueAt: Date.now() + 3_600_000 };
+  await mixed.transaction(null, (tx) => tx.schedule(timedOut));
+  await ground.client
+    .db(ground.options.database("mixed"))
+    .collection("jobs")
+    .updateOne({}, { $set: { lastError: { code: "JOB_TIMEOUT", at: new Date() } } });
+  for (const isLong of [false, true, true])
+    await mixed.transaction(null, (tx) =>
+      tx.schedule({ kind: "print", data: { isLong } }),
+    );
 
   const stalls = [
     "events_postponed calling.q",
@@ -99,6 +117,8 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     "jobs_stalled waiting",
     "jobs_waiting hanging",
     "jobs_waiting long",
+    "jobs_waiting mixed",
+    "jobs_waiting recovered",
     "jobs_waiting throttled",
     "jobs_unclaimed printing",
     "no_consumer stopped.q",
@@ -138,8 +158,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     ),
     "…, and none ends, because something that they need is unavailable (UNAVAILABLE)",
     "…, and none ends, because they pass their time limit",
-    "…, and none has ended for a while",
-    "…, and none has ended for a while",
+    ...Array(4).fill("…, and none has ended for a while"),
     "…, because they arrive faster than their rate limit allows",
     "…, because they arrive faster than they end",
   ]);
