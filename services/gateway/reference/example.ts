@@ -62,8 +62,10 @@ function byType(schema: JsonObject, name: string): Json {
           exampleOf(field as JsonObject, key),
         ]),
       );
-    case "array":
-      return schema.items ? [exampleOf(schema.items as JsonObject)] : [];
+    case "array": {
+      const length = schema.items ? Number(schema.minItems) || 1 : 0;
+      return Array.from({ length }, () => exampleOf(schema.items as JsonObject));
+    }
     case "integer":
     case "number":
       return typeof schema.minimum === "number" ? schema.minimum : 1;
