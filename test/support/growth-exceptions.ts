@@ -75,6 +75,12 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "These are totals of the whole installation.",
   },
   {
+    asked: /^\/ops\/flow /,
+    reads: "relay.",
+    growsWith: ["scan"],
+    why: "It draws the installation's whole record, which has a row for each service and node.",
+  },
+  {
     asked: /^\/users\?q /,
     reads: "iam.users",
     growsWith: ["buildings", "years"],
@@ -179,7 +185,7 @@ export const UNANSWERED: readonly string[] = [
   "/webhook-endpoints/{id}/deliveries",
 ];
 
-/** What may grow may be sorted. Nothing may scan a collection. */
+/** What may grow may be sorted. It may not be scanned. */
 export const isExcused = (
   question: Question,
   collection: string,

@@ -199,8 +199,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "services/billing/invoices/number.ts",
-        find: "tx.collection<CounterDoc>(COUNTERS)",
-        replace: "tx.db.collection<CounterDoc>(COUNTERS)",
+        find: "counters(tx).findOneAndUpdate",
+        replace: "counters(tx.db).findOneAndUpdate",
       },
       {
         file: "services/billing/invoices/number.ts",

@@ -118,6 +118,11 @@ export const CHANGED: readonly Changed[] = [
     reason: "Two new entries move each reversal to the day of its mistake.",
   },
   {
+    route: /^\/tickets\/export$/,
+    field: /^rows\.length$/,
+    reason: "It left out merged tickets.",
+  },
+  {
     route: /^\/ops\/billing\/reconciliation$/,
     field: /^items\.length$/,
     reason: "It asks the payment provider, whose data are not in the recording.",

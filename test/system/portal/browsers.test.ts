@@ -2,10 +2,10 @@
 import { expect, it } from "@jest/globals";
 import type { Page, Request } from "playwright-core";
 import sharp from "sharp";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { IBAN } from "../../support/camt.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
-import { soon } from "../../support/fixtures/product.ts";
 import { HEIC } from "../../support/heic.ts";
 
 const { rest, manager, buildingId, unitId, logIn } = await setUpPortal();
@@ -58,7 +58,7 @@ describeInChromium("the portal in a browser", () => {
       await tab.goto(`${rest.url}/app/menu`);
       await tab.locator("#content h1").waitFor();
     }
-    await soon(async () => streams.size === 1, "one stream");
+    await waitFor(() => streams.size === 1, { message: "one stream" });
     const comment = async (body: string) => {
       await rest.ok(201, office.post(`/tickets/${ticket.id}/comments`, { body }));
       await first.getByRole("log").getByText(body).waitFor();

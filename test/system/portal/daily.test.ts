@@ -7,11 +7,12 @@ import { MAX_LOGO_BYTES } from "#shared/firm";
 import { line } from "../../../proof/world/market.ts";
 import type { Body, Person } from "../../../proof/world/product.ts";
 import { allServices } from "../../../proof/world/product.ts";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { tickets } from "../../../services/tickets/repository.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
-import { newStaff, soon } from "../../support/fixtures/product.ts";
+import { newStaff } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const {
@@ -105,7 +106,9 @@ describeInChromium("everyday work in the portal", () => {
         invite: true,
       });
       const mails = async () => (await get(admin, `/ops/deliveries?to=${email}`)).items;
-      await soon(async () => (await mails()).length > 0, "the invitation");
+      await waitFor(async () => (await mails()).length > 0, {
+        message: "the invitation",
+      });
       const mailed = new URL(
         (await mails())[0].text
           .split(/\s/)
@@ -307,7 +310,9 @@ describeInChromium("everyday work in the portal", () => {
       await look(page, "notifications");
       await link(page, "The window does not close").click();
       await page.waitForURL(`**/app/tickets/${id}`);
-      await soon(async () => (await unread()) === all - 1, "one notification to be read");
+      await waitFor(async () => (await unread()) === all - 1, {
+        message: "one notification to be read",
+      });
       await page.goBack();
       await button(page, "Mark all as read").click();
       await button(page, "Mark all as read").waitFor({ state: "detached" });

@@ -2,6 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import type { Page } from "playwright-core";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
 import {
@@ -16,16 +17,19 @@ import {
   submitDialog,
   uploadCsv,
 } from "../../support/fixtures/portal-steps.ts";
-import { openProduct, soon } from "../../support/fixtures/product.ts";
+import { openProduct } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { admin, findInvitation, open, logIn } = await setUp(async (defer) => {
   const { rest, admin } = await openProduct(defer);
   const findInvitation = (email: string): Promise<string> =>
-    soon(async () => {
-      const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body;
-      return JSON.stringify(items).match(/\/join#token=[\w.-]+/)?.[0];
-    }, `an invitation to ${email}`);
+    waitFor(
+      async () => {
+        const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body;
+        return JSON.stringify(items).match(/\/join#token=[\w.-]+/)?.[0];
+      },
+      { message: `an invitation to ${email}` },
+    );
   return { admin, findInvitation, ...(await openBrowser(defer, rest.url)) };
 });
 

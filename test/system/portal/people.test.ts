@@ -1,9 +1,9 @@
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
+import { waitFor } from "../../../proof/world/waits.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 import { download, inDialog } from "../../support/fixtures/portal-steps.ts";
-import { soon } from "../../support/fixtures/product.ts";
 import { workbook } from "../../support/xlsx.ts";
 
 const { rest, admin, manager, unitId, buildingId, open, logIn } = await setUpPortal();
@@ -17,10 +17,13 @@ const upload = (page, name, buffer) =>
 const flatsOf = async (q) =>
   (await rest.as(manager).get(`${building}/people?q=${q}`)).body.items;
 const invitationTo = (email) =>
-  soon(async () => {
-    const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body;
-    return items[0]?.text.match(/\/join#token=\S+/)?.[0];
-  }, `an invitation to ${email}`);
+  waitFor(
+    async () => {
+      const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body;
+      return items[0]?.text.match(/\/join#token=\S+/)?.[0];
+    },
+    { message: `an invitation to ${email}` },
+  );
 
 const LIST = [
   "Eigentümerliste Lindenstraße 1",
