@@ -7,7 +7,7 @@ import { recordDatabase } from "./installation/databases.ts";
 import { readCatalog } from "./mongo/catalog.ts";
 import { isPreload, type Preload } from "./mongo/preloaded.ts";
 import { startDelayTimer } from "./outbox/delayed-events-timer.ts";
-import { registerKinds } from "./outbox/job-kinds.ts";
+import { registerKinds } from "./outbox/job-namespaces.ts";
 import type { Tx } from "./outbox/tx.ts";
 import { backboneOf, causeOf } from "./service/backbone-of-service.ts";
 import { checkDataLayer } from "./service/data-layers.ts";

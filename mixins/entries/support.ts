@@ -9,7 +9,7 @@ export {
   /** @deprecated */ forgetOnceMore,
   /** @deprecated */ ONCE_MORE_AFTER_MS,
   /** @deprecated */ onceMoreJob,
-} from "../consumer/erase-person-again.ts";
+} from "../consumer/erasure-second-pass.ts";
 export { /** @deprecated */ matches } from "../consumer/handler.ts";
 export {
   /** @deprecated */ callInternal as askInside,

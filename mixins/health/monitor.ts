@@ -13,7 +13,7 @@ import type { NodeReport } from "../installation/reports.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { listStoredKinds } from "../outbox/job-kinds.ts";
+import { listStoredKinds } from "../outbox/job-namespaces.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import type { Relay, Term } from "../relay/relay.ts";
 import { messageOfError } from "../util/errors/failure.ts";

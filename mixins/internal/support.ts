@@ -8,7 +8,7 @@ export {
   forgetOnceMore,
   ONCE_MORE_AFTER_MS,
   onceMoreJob,
-} from "../consumer/erase-person-again.ts";
+} from "../consumer/erasure-second-pass.ts";
 export { matches } from "../consumer/handler.ts";
 export {
   callInternal,

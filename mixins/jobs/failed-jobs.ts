@@ -6,7 +6,7 @@ import type { Db, UpdateFilter } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { whoHasLeft } from "../outbox/erased-people.ts";
-import { storedKind } from "../outbox/job-kinds.ts";
+import { storedKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { NotFoundError } from "../util/errors/errors.ts";

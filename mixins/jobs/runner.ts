@@ -2,7 +2,7 @@
 
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { registerKinds, storedKind } from "../outbox/job-kinds.ts";
+import { registerKinds, storedKind } from "../outbox/job-namespaces.ts";
 import { DEFAULT_LANE, JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { continueTrace } from "../telemetry/propagation.ts";
 import { inSpan } from "../telemetry/span.ts";

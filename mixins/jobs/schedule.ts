@@ -6,7 +6,7 @@ import { Cron } from "croner";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { storedKind } from "../outbox/job-kinds.ts";
+import { storedKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { isTransient, messageOfError } from "../util/errors/failure.ts";

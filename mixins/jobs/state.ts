@@ -2,7 +2,7 @@
 
 import type { Db } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { readOthersKinds, storedKind } from "../outbox/job-kinds.ts";
+import { readOthersKinds, storedKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { FAILED_JOBS } from "./failed-jobs.ts";
 

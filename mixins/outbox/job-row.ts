@@ -7,7 +7,7 @@ import type { Db, Document } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Doc, SessionCollection } from "../mongo/session-collection.ts";
-import { storedKind, warnOfUnknownKind } from "./job-kinds.ts";
+import { storedKind, warnOfUnknownKind } from "./job-namespaces.ts";
 
 export const JOBS = "jobs";
 export const DEFAULT_LANE = "default";

@@ -9,8 +9,8 @@ import { isCopyable } from "../mongo/snapshot.ts";
 import { listRunningTasks, runAsTask, type Task } from "../util/process/running-code.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { partOf } from "../util/values/part-of.ts";
-import { type Change, ChangeFinder, isAddition, listPath } from "./change-finder.ts";
 import { InputChangedError } from "./errors.ts";
+import { type Change, ChangeFinder, isAddition, listPath } from "./input-diff.ts";
 
 /** The runs of one transaction's function. */
 export class InputRestorer {

@@ -1,6 +1,6 @@
 /**
  * A row of a service's `outbox`: an event or a replay to publish. Normally nobody changes it; that it was published is
- * said by a receipt (`receipts.ts`).
+ * said by a receipt (`publish-receipts.ts`).
  */
 import { type Filter, Timestamp } from "mongodb";
 import { type EventMeta, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";

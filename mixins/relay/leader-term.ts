@@ -15,8 +15,8 @@ import {
   isFromBackup,
   type StreamFault,
 } from "./change-stream.ts";
+import { startMaintenance } from "./leader-tasks.ts";
 import type { Lease } from "./lease.ts";
-import { startMaintenance } from "./maintenance.ts";
 import { HintPath } from "./publish-hinted-rows.ts";
 import { Sender } from "./publish-rows.ts";
 import { STALLED_MS, SweepBarriers } from "./sweep-barriers.ts";

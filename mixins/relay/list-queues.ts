@@ -1,3 +1,4 @@
+/** The queues of the installation, with their depths. */
 import { type QueueDepth, queueDepths } from "../amqp/queue-depths.ts";
 import { queuesOf } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";

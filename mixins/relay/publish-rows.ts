@@ -16,10 +16,10 @@ import type { Backlog } from "./backlog-age.ts";
 import { listExpected } from "./delivery-check.ts";
 import type { Lease } from "./lease.ts";
 import { isOnlyForOmitted, OptionalEvents } from "./optional-events.ts";
+import { type Command, Pipeline } from "./publish-pipeline.ts";
 import { isRefusedTooLong, Refusals } from "./refusal-backoff.ts";
 import type { MarkedRow } from "./result-batches.ts";
 import { ResultWriter } from "./result-writer.ts";
-import { type Command, Pipeline } from "./rows-in-flight.ts";
 
 /** For this many milliseconds, no mark waits for others. */
 const YOUNG_MS = 1_000;

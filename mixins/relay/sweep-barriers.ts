@@ -1,4 +1,4 @@
-/** Barrier rows sent by the sweep that the change stream has not read yet. */
+/** A sweep writes a barrier row, and waits until the change stream has read it. So it publishes only what the stream has missed. */
 import { type Deferred, deferred } from "../util/values/deferred.ts";
 
 /**

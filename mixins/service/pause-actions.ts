@@ -17,7 +17,7 @@ import {
   type PauseTarget,
   POLL_MS,
 } from "../installation/pauses.ts";
-import { listKinds } from "../outbox/job-kinds.ts";
+import { listKinds } from "../outbox/job-namespaces.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
 import { newId } from "../util/values/ids.ts";
 

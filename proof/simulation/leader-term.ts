@@ -9,8 +9,8 @@ import {
   renewed,
   type Tenancy,
 } from "../../mixins/relay/lease-rules.ts";
+import type { Command, Pipeline } from "../../mixins/relay/publish-pipeline.ts";
 import type { RowChange } from "../../mixins/relay/result-updates.ts";
-import type { Command, Pipeline } from "../../mixins/relay/rows-in-flight.ts";
 import type { StreamPosition } from "../../mixins/relay/stream-position.ts";
 import type { Sweep, SweepStep, Swept } from "../../mixins/relay/sweep.ts";
 import { SweepRange } from "../../mixins/relay/sweep-range.ts";

@@ -15,8 +15,8 @@ import {
   deliverySteps,
   waitingSteps,
 } from "../../mixins/consumer/delivery-steps.ts";
+import { type Command, Pipeline } from "../../mixins/relay/publish-pipeline.ts";
 import { notPublished, nowPublished } from "../../mixins/relay/result-updates.ts";
-import { type Command, Pipeline } from "../../mixins/relay/rows-in-flight.ts";
 import { StreamPosition, type Verdict } from "../../mixins/relay/stream-position.ts";
 import { type Sweep, sweep } from "../../mixins/relay/sweep.ts";
 import { Horizon } from "../../mixins/relay/sweep-range.ts";

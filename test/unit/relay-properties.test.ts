@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { Pipeline } from "../../mixins/relay/rows-in-flight.ts";
+import { Pipeline } from "../../mixins/relay/publish-pipeline.ts";
 import { type Entry, Watermark } from "../../mixins/relay/watermark.ts";
 
 describe("the watermark", () => {

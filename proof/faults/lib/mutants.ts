@@ -148,7 +148,7 @@ export const mutants: readonly Mutant[] = [
     what: "the saved resume token is that of the last event read, confirmed or not",
     edits: [
       {
-        file: "mixins/relay/rows-in-flight.ts",
+        file: "mixins/relay/publish-pipeline.ts",
         find: "return this.#watermark.pending > 0",
         replace: "return false",
       },
