@@ -36,11 +36,13 @@ export function listMonths(date: string, today: string): [string, string?] {
 export const isTaken = ({ reason }: Slot): boolean =>
   reason === "taken" || reason === "buffer";
 
+/** A day is not full because the viewer's weekly limit is reached. Its times say that. */
 export function rateDay(day: Day | undefined, { capacity }: Resource): Occupancy {
   const slots = day?.slots ?? [];
   const open = slots.filter(({ reason }) => reason === null);
   const isUsed = slots.some(isTaken) || open.some(({ free }) => free < capacity);
-  if (open.length === 0) return isUsed ? "full" : "none";
+  const hasRoom = open.length > 0 || slots.some(({ reason }) => reason === "quota");
+  if (!hasRoom) return isUsed ? "full" : "none";
   return isUsed ? "partly" : "free";
 }
 

@@ -47,7 +47,14 @@ it.each([
       ["taken", 0],
     ],
   ],
-  ["none", [["quota", 0]]],
+  ["free", [["quota", 0]]],
+  [
+    "partly",
+    [
+      ["quota", 0],
+      ["taken", 0],
+    ],
+  ],
   ["none", []],
 ])("a day is %s with the slots %j", (occupancy, all) => {
   const slots = all.map(([reason, free]) => ({ reason, free }));
