@@ -85,7 +85,14 @@ export const pauseActions: Actions = {
         resumedAt: clock(),
         resumeReason: params.reason,
       });
-      if (!pause) throw new InvalidInputError(`${nameTarget(params)} is not paused.`);
+      if (!pause) {
+        const names = (await pauses.refresh()).map(({ service, kind }) =>
+          kind ? `${service} ${kind}` : service,
+        );
+        throw new InvalidInputError(
+          `${nameTarget(params)} is not paused. Paused: ${names.join(", ") || "nothing"}.`,
+        );
+      }
       logger.info(`${nameTarget(params)} is resumed by ${resumedBy}.`);
       return toView(pause);
     },

@@ -199,6 +199,9 @@ it("of one kind of job leaves the other kinds running, and health ready", async 
   expect(await ground.all("office", "jobs")).toMatchObject([
     { kind: "mail", attempts: 0 },
   ]);
+  await expect(step("resume", { service: "office" })).rejects.toThrow(
+    "Paused: office mail.",
+  );
   await step("resume", target);
   await ground.settled();
   expect([done, (await checkHealth(shop)).problems]).toEqual([["print", "mail"], []]);
