@@ -174,6 +174,26 @@ const DIFFERENCES: readonly Difference[] = [
     reason:
       "corrects: a partner's ECONNRESET counted as our outage, so isFinal was ignored for a day.",
   },
+  {
+    since: "1.4.0",
+    file: "e2e/authorization",
+    tests: ["has a row for every route, and no row without one"],
+    reason: "accepts more: there are new routes.",
+  },
+  {
+    since: "1.4.0",
+    file: "integration/backbone/transaction",
+    tests: ["is not copied for each of its rows"],
+    reason:
+      "insides: it counts reads of the input. Comparing it for each transaction is what keeps a second run right.",
+  },
+  {
+    since: "1.4.0",
+    file: "integration/library/progress",
+    tests: ["no slow work, and nothing after the remedy"],
+    reason:
+      "corrects: a line behind one long job was the stall jobs_growing. It is the warning jobs_waiting, or jobs_stalled if the cause is certain.",
+  },
 ];
 
 const isLater = (a: string, b: string): boolean =>
