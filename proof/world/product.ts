@@ -220,9 +220,11 @@ export class Rest {
     );
     const claim = { unitId, relation: "tenant", code: body.code };
     const claimed = await this.ok(201, this.as(person).post("/residencies", claim));
+    await this.settled();
+    // If another node has handled the event, this one may still have the earlier rights in its cache.
     const isKnown = async () =>
       (await this.as(person).get(`/buildings/${claimed.body.buildingId}`)).status === 200;
-    await this.whenSettled(isKnown, `${person.email} to be known as a resident`);
+    await waitFor(isKnown, { message: `${person.email} to be known as a resident` });
   }
 
   /** Ends whatever makes them a resident, and waits until every service knows. Rejects when nothing does. */
