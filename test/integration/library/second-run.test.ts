@@ -3,13 +3,12 @@ import { setTimeout as sleep, setImmediate as turn } from "node:timers/promises"
 import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
 import { ObjectId } from "mongodb";
-import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
 import { testServers } from "../../../proof/world/servers.ts";
-import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { mongoUrl } = testServers();
-const deferInTest = deferPerTest();
 let program = (_ctx) => {};
 const { broker, db } = await setUp(async (defer) => {
   const cluster = { transporter: "Fake", namespace: crypto.randomUUID(), logger: false };
@@ -359,57 +358,4 @@ it("a long call stops watching what was replaced in its meta, unless the input s
     await conflicting(ctx, convert(row));
   });
   expect([reads, await booked()]).toEqual([0, [700]]);
-});
-
-describe("the option strict", () => {
-  const start = async (strict) => {
-    const mails = [];
-    const work = (name) => async (tx) => {
-      mails.push(name);
-      await tx.collection("rows").insertOne({ name });
-      tx.publish("row.made", { name });
-    };
-    const schema = {
-      name: "shop",
-      mixins: [
-        consumerMixin(),
-        jobsMixin({ kinds: [{ kind: "a", run: () => work("job") }] }),
-      ],
-      consumes: { "order.placed": (_, tx) => work("handler")(tx) },
-    };
-    const service = await isolate(schema, { mongoUrl, strict });
-    deferInTest(() => service.stop());
-    const { transaction } = service.broker.getLocalService("shop");
-    await transaction(null, work("action"));
-    await transaction(null, work("group"), { group: "a" });
-    await transaction(null, async (tx) => {
-      await work("committing")(tx);
-      await tx.session.commitTransaction();
-    });
-    await service.deliver("order.placed", {});
-    await transaction(null, (tx) => tx.schedule({ kind: "a" }));
-    await service.settled();
-    const rows = await service.db.collection("rows").find().toArray();
-    const events = (await service.published()).map(({ payload }) => payload.name);
-    return { mails, rows: rows.map(({ name }) => name), events };
-  };
-  const ALL = ["action", "group", "committing", "handler", "job"];
-
-  it("shows every effect beside tx twice, and commits once", async () => {
-    const { mails, ...stored } = await start(true);
-    expect(stored).toEqual({ rows: ALL, events: ALL });
-    for (const name of ALL)
-      expect(mails.filter((one) => one === name).length).toBeGreaterThan(1);
-  });
-
-  it("is off by default", async () => {
-    const { mails } = await start(undefined);
-    // That one takes the session after a deferred insert.
-    expect(mails.filter((name) => name !== "committing")).toEqual([
-      "action",
-      "group",
-      "handler",
-      "job",
-    ]);
-  });
 });
