@@ -93,10 +93,13 @@ describe("a bank account that two buildings have shared in release 1.2.0", () =>
     );
   const find = async (id, text) => (await list(id)).find((some) => some.text === text).id;
   const dump = (name) => billing.db.collection(name).find().toArray();
+  const hasDoubtful = async (id) =>
+    (await bill("listAllTransfers", { buildingIds: [id], status: "open" })).hasDoubtful;
 
   it("stops waiting for what is booked next door, also after an interruption, and posts nothing", async () => {
     const postings = await dump("postings");
     expect(await waiting(three)).toHaveLength(4);
+    expect(await hasDoubtful(three)).toBe(false);
     const refuse = (validator) => billing.db.command({ collMod: "transfers", validator });
     await refuse({ entryKey: { $exists: false } });
     await expect(migrate().finally(() => refuse({}))).rejects.toThrow("validation");
@@ -114,6 +117,7 @@ describe("a bank account that two buildings have shared in release 1.2.0", () =>
       ["Fee Linden 3: fits_other Linden 3", "Fee: booked_twice Linden 3"],
       ["Fee: booked_twice Linden 1"],
     ]);
+    expect(await hasDoubtful(three)).toBe(true);
   });
 
   it("names the building that has the money", async () => {

@@ -65,7 +65,7 @@ function List(): VNode {
   };
   return (
     <>
-      <Doubtful buildingIds={asked.buildingIds} />
+      <Doubtful buildingIds={asked.buildingIds} exist={data?.pages[0]?.hasDoubtful} />
       <div class="d-flex mb-3">
         <Choice
           label={t.show}
@@ -87,11 +87,22 @@ function List(): VNode {
 }
 
 /** What an earlier release may have booked in the wrong building of a shared account. */
-function Doubtful({ buildingIds }: { buildingIds: string[] | undefined }): VNode | null {
-  const { data = [] } = useAll("/transfers", {
-    query: { buildingIds, direction: "both", doubtful: true },
-  });
-  if (data.length === 0) return null;
+function Doubtful({
+  buildingIds,
+  exist,
+}: {
+  buildingIds: string[] | undefined;
+  /** undefined: not known yet. */
+  exist: boolean | undefined;
+}): VNode | null {
+  const { data = [] } = useAll(
+    "/transfers",
+    {
+      query: { buildingIds, direction: "both", doubtful: true },
+    },
+    { enabled: exist === true },
+  );
+  if (exist === false || data.length === 0) return null;
   return (
     <section class="mb-4">
       <h2 class="h5">{t.doubtTitle}</h2>

@@ -99,6 +99,9 @@ export const portfolioActions = {
       isMatching: Type.Boolean({
         description: "A statement is still being matched, so more may follow.",
       }),
+      hasDoubtful: Type.Boolean({
+        description: "These buildings have transfers with a `doubt`.",
+      }),
     }),
     rest: { method: "GET", path: "/transfers" },
   }),

@@ -28,7 +28,11 @@ export const listAllTransfers = implement(
       params,
       viewTransfer,
     );
-    return { ...page, isMatching: unmatched !== null };
+    const doubtful = await transfers(db).findOne(
+      { buildingId, ...filterTransfers({ doubtful: true, direction: "both" }) },
+      { projection: { _id: 1 } },
+    );
+    return { ...page, isMatching: unmatched !== null, hasDoubtful: doubtful !== null };
   },
 );
 
