@@ -27,7 +27,7 @@ describeInChromium("in Chromium", () => {
       .store("notifications", {})
       .inTransaction(letterFailed(job as never, refused, "emergency"));
     const page = await logIn(ADMIN.email, ADMIN.password);
-    await page.getByRole("link", { name: "Failed deliveries" }).click();
+    await page.getByRole("link", { name: "Deliveries" }).click();
     const row = page.getByRole("row").filter({ hasText: "REFUSED" });
     await row.waitFor();
     await row.getByRole("button", { name: "Retry" }).click();
