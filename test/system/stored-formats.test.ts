@@ -18,6 +18,7 @@ import { CHANGED, withoutNeighbours } from "../support/stored-formats/changed.ts
 import { differences, fieldsOf } from "../support/stored-formats/compare.ts";
 import { loadDatabases } from "../support/stored-formats/databases.ts";
 import { effectsOf, replayAll } from "../support/stored-formats/effects.ts";
+import { PAUSED } from "../support/stored-formats/pauses.ts";
 import { declareQueues, putMessages } from "../support/stored-formats/queues.ts";
 import {
   API_KEY,
@@ -52,16 +53,16 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
   // As a restore does: the resume token is a place in the history of another MongoDB.
   const leases = world.client.db(`${DB_PREFIX}_relay`).collection("leases");
   await leases.updateMany({}, FORGOTTEN_TOKEN);
-  const start = async (names: readonly string[]) => {
-    const schemas = names.map(
-      async (name) => (await import(`../../services/${name}/${name}.service.ts`)).default,
-    );
-    return world.startBroker({ contracts, services: await Promise.all(schemas), clock });
-  };
-  const broker = await start(allServices.filter((name) => name !== "relay"));
+  const loadService = async (name: string) =>
+    (await import(`../../services/${name}/${name}.service.ts`)).default;
+  const services = await Promise.all(
+    allServices.filter((name) => name !== "relay").map(loadService),
+  );
+  const broker = await world.startBroker({ contracts, services, clock });
   const letEventsGo = async (): Promise<void> => {
     await putMessages(AMQP_URL, recording.rabbit.messages);
-    await start(["relay"]);
+    broker.createService(await loadService("relay"));
+    await broker.waitForServices("relay", 0, 20);
   };
   return {
     rest: new Rest(urlOf(broker)),
@@ -159,6 +160,35 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     await waitFor(isSame, { message: "the same effects", everyMs: 200 }).catch(() => {});
     expect(await effectsOf(rest, sessions)).toEqual(effects);
   });
+
+  if (format >= 7)
+    it("keeps its consumer paused, and lets the events go when it is resumed", async () => {
+      const admin = product.rest.as({ token: tokenOf(ADMIN.email) });
+      const queue = `${PAUSED.service}.q`;
+      const countWaiting = async (): Promise<number> =>
+        (await admin.get("/ops/queues")).body.items.find(({ name }) => name === queue)
+          .messages;
+      const { items, history } = (await admin.get("/ops/pauses")).body;
+      expect(items).toMatchObject([PAUSED]);
+      expect(history).toContainEqual(expect.objectContaining({ service: "search" }));
+      const recorded = recording.rabbit.messages.filter((one) => one.queue === queue);
+      expect(recorded.length).toBeGreaterThan(0);
+      expect(await countWaiting()).toBeGreaterThanOrEqual(recorded.length);
+
+      await admin.ok(200, admin.post("/ops/pauses/resume", PAUSED));
+      await waitFor(async () => (await countWaiting()) === 0, { message: queue });
+    });
+
+  if (format >= 7)
+    it("lets the other building book only the rest of a divided bank entry", async () => {
+      const admin = product.rest.as({ token: tokenOf(ADMIN.email) });
+      const { items: buildings } = (await admin.get("/buildings")).body;
+      const { id } = buildings.find(({ name }) => name.startsWith("Yew"));
+      const [transfer] = (await admin.get(`/buildings/${id}/transfers?status=open`)).body
+        .items;
+      const { body } = await admin.get(`/transfers/${transfer.id}/suggestions`);
+      expect([transfer.amount, body.rest]).toEqual([5_500, 3_000]);
+    });
 
   if (format >= 3)
     it("has payer accounts that agree with the ledger and the statements", async () => {

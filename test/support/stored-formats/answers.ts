@@ -15,7 +15,7 @@ export interface Reading {
 const PREFIX = "/api/v1";
 /** These tell of running processes or of the code, not of stored data. */
 const LIVE =
-  /^\/(stream|openapi\.json|asyncapi\.json|health\/.*|ops\/(queues|relays|nodes|metrics|overview|retention|problems|self-check))$/;
+  /^\/(stream|openapi\.json|asyncapi\.json|health\/.*|ops\/(queues|flow|relays|nodes|metrics|overview|retention|problems|self-check))$/;
 /** These are drawn anew for each request, so their checksums tell of the layout. */
 const DRAWN = /\/(letters|reminders?)\.pdf$/;
 /** Items of one list that are also read one by one. */

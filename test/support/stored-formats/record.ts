@@ -28,6 +28,7 @@ import { correctBooks } from "./corrections.ts";
 import { dumpDatabases, movePublicationTimes } from "./databases.ts";
 import { effectsOf, replayAll } from "./effects.ts";
 import { keepIdentities } from "./identities.ts";
+import { bookSauna, divideBankEntry, pauseConsumers } from "./pauses.ts";
 import { putMessages, takeMessages, topologyAt, withChannel } from "./queues.ts";
 import {
   API_KEY,
@@ -78,6 +79,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   const secrets = services.includes("integrations") ? await entrust(house) : undefined;
   const others = services.includes("marketplace") ? ["clara.clean@example.com"] : [];
   if (await release.load("services/billing/payers/contract.ts")) {
+    const leaveSauna = format >= 7 ? await bookSauna(house) : undefined;
     const office = await keepBooks(house, sandbox.url, () => quiet(world));
     if (format >= 4) await correctBooks(office);
     if (format >= 5) {
@@ -85,6 +87,11 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
       await giveUpJob(release, node.broker);
     }
     if (format >= 6) await keepIdentities(house, office);
+    if (format >= 7) {
+      await divideBankEntry(office);
+      await leaveSauna();
+      await pauseConsumers(house);
+    }
     others.push(LINKED);
   }
   const links = await mailLinks(world, house);
