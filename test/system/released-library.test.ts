@@ -90,7 +90,7 @@ describe.each(frozenLibraries())(
     });
 
     it("finishes what its shop has left waiting, and does nothing twice", async () => {
-      const { at, collections, rabbit, placed }: ShopRecording = JSON.parse(
+      const { at, collections, rabbit, placed, pause }: ShopRecording = JSON.parse(
         readFileSync(shopRecordingFile(release), "utf8"),
       );
       const { amqpUrl, run } = await emptyServers();
@@ -111,7 +111,13 @@ describe.each(frozenLibraries())(
       expect(JSON.parse(stdout.trim().split("\n").at(-1) ?? "")).toEqual({
         placed,
         attempts: { a2: 6, a3: 6 },
+        pauses: pause ? [expect.objectContaining(pause)] : [],
+        digestsWhilePaused: 0,
       });
+      // A stored schedule makes up for both missed times with one run. A new one begins now.
+      expect(
+        await client.db("app_digest").collection("digests").find().toArray(),
+      ).toMatchObject(pause ? [{ dueAt: new Date("2080-01-09T10:15:00Z") }] : []);
       expect(await listArticles("orders", "orders")).toEqual(ordered);
       expect(await listArticles("survey", "surveys")).toEqual(ordered);
       expect(await listArticles("shipping", "shipments")).toEqual([

@@ -26,8 +26,12 @@ travelTo(RECORDING_BEGINS);
 const { broker } = await import(join(folder, "shop.mjs"));
 const shipping = broker.getLocalService("shipping").originalSchema;
 broker.createService((await import(join(folder, "survey.mjs"))).survey);
+broker.createService((await import(join(folder, "digest.mjs"))).digest);
 later.defer(() => broker.stop());
 await broker.start();
+
+const pause = { service: "digest", kind: "write", reason: "Its layout is wrong." };
+await broker.call("relay.pause", pause);
 
 const placed: ShopRecording["placed"] = {};
 const place = async (sku: string): Promise<void> => {
@@ -81,5 +85,6 @@ const recording: ShopRecording = {
   collections: await dumpDatabases(client, "app"),
   rabbit: { ...(await topologyAt(amqpUrl)), messages },
   placed,
+  pause,
 };
 writeFileSync(shopRecordingFile(release), `${JSON.stringify(recording)}\n`);

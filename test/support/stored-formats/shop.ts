@@ -17,6 +17,8 @@ export interface ShopRecording {
   rabbit: StoredQueues;
   /** The answers to `orders.place`, by article. The article is also the idempotency key. */
   placed: Record<string, { orderId: string }>;
+  /** From 1.4.0: the shop has a schedule, whose kind of job is paused. */
+  pause?: { service: string; kind: string; reason: string };
 }
 
 export const shopRecordingFile = (release: string): string =>

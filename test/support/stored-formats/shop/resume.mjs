@@ -1,11 +1,13 @@
-// `resume.mjs <article>...` opens the shop again: customers repeat their orders, and an operator corrects the dead letters.
+// `resume.mjs <article>...` opens the shop again: customers repeat their orders, and an operator corrects the dead letters and ends the pauses.
 import { setTimeout as delay } from "node:timers/promises";
 import { settled } from "@residents/backbone/testing";
+import { digest } from "./digest.mjs";
 import { broker } from "./shop.mjs";
 import { survey } from "./survey.mjs";
 
 const skus = process.argv.slice(2);
 broker.createService(survey);
+broker.createService(digest);
 await broker.start();
 
 const placed = {};
@@ -32,6 +34,12 @@ while ((await shipments.distinct("sku")).length < skus.length) {
   }
   await delay(100);
 }
+
+const digests = broker.backbone.database("digest").collection("digests");
+const digestsWhilePaused = await digests.countDocuments();
+const { items: pauses } = await broker.call("relay.pauses");
+for (const { service, kind } of pauses)
+  await broker.call("relay.resume", { service, kind, reason: "Mended." });
 await settled(broker);
 await broker.stop();
-console.log(JSON.stringify({ placed, attempts }));
+console.log(JSON.stringify({ placed, attempts, pauses, digestsWhilePaused }));
