@@ -74,6 +74,7 @@ export {
 } from "../jobs/action-schemas.ts";
 export { FAILED_JOBS } from "../jobs/failed-jobs.ts";
 export { type JobsOfKind, jobsState } from "../jobs/state.ts";
+export { LOCKS } from "../mongo/held-locks.ts";
 export type { BulkCommand } from "../operations/bulk/command.ts";
 export * as bulk from "../operations/bulk/commands.ts";
 export { checkSelection } from "../operations/bulk/model.ts";
@@ -102,7 +103,6 @@ export {
 export { inTransaction } from "../outbox/begin-or-join.ts";
 export { OPEN as FAILED_ROWS } from "../outbox/failed-rows.ts";
 export { JOBS, type JobDoc } from "../outbox/job-row.ts";
-export { LOCKS } from "../outbox/lock.ts";
 export { publishedBefore } from "../outbox/retention.ts";
 export { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";

@@ -8,6 +8,8 @@ import { LockSharedError } from "../util/errors/errors.ts";
 import { inTime } from "../util/time/in-time.ts";
 import { deferred } from "../util/values/deferred.ts";
 
+export const LOCKS = "backbone.locks";
+
 /** How long one waits for the same inner transaction, which may be waiting for it. Milliseconds. */
 const TURN_MS = 5_000;
 
@@ -87,7 +89,8 @@ export class HeldLocks {
   hold(key: string): Hold {
     const branch = this.#branch;
     const earlier = branch.holds?.get(key);
-    const within = earlier?.isGranted ? earlier : undefined;
+    // One that is not granted yet may be another branch's, so only what that one has had counts.
+    const within = earlier?.isGranted ? earlier : earlier?.within;
     const hold = {
       key,
       calledAt: ++this.#now,
@@ -127,7 +130,8 @@ export class HeldLocks {
 
   /** @returns the error with which the transaction must fail instead */
   noteWrite(collection: string): Error | undefined {
-    if (!this.#keys) return undefined;
+    // Taking a lock relies on no read, and its taker reads again afterwards.
+    if (!this.#keys || collection.endsWith(`.${LOCKS}`)) return undefined;
     const at = ++this.#now;
     for (const by of this.#branch.holds?.values() ?? []) {
       const writes = this.#keys.get(by.key)?.writes as Writes;

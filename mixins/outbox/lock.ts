@@ -6,13 +6,11 @@ import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { toKey } from "../mongo/batch.ts";
 import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
-import type { Hold } from "../mongo/held-locks.ts";
+import { type Hold, LOCKS } from "../mongo/held-locks.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { isWriteConflict } from "../util/errors/failure.ts";
-
-export const LOCKS = "backbone.locks";
 
 /** The databases whose collection is ready. It is made at the first lock, so other programs may use its name. */
 const prepared = new WeakSet<Db>();

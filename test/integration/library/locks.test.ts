@@ -54,6 +54,14 @@ describe("three seats stay three", () => {
     expect(await taken("inner")).toBe(3);
   });
 
+  it("among inner transactions of a function that has looked at the seats", async () => {
+    await transaction(async (outer) => {
+      await hasRoom(outer, "seen");
+      await forAll(() => transaction((tx) => takeSeat(tx, "seen")));
+    });
+    expect(await taken("seen")).toBe(3);
+  });
+
   it("in handleAll, without a failed attempt", async () => {
     await transaction(async (tx) => {
       for (const _ of PEOPLE) tx.publish("person.registered", { course: "batch" });
@@ -75,6 +83,22 @@ describe("three seats stay three", () => {
     });
     expect(await taken("again")).toBe(3);
   });
+
+  it("in a holder that writes after its inner transactions have locked the key twice at once", async () => {
+    const lockTwice = (tx) => Promise.all([tx.lock("twice"), tx.lock("twice")]);
+    await transaction(async (tx) => {
+      await takeSeat(tx, "twice");
+      await forAll(() =>
+        transaction(async (inner) => {
+          await lockTwice(inner);
+          if (await hasRoom(inner, "twice"))
+            await inner.collection("seats").insertOne({ course: "twice" });
+        }),
+      );
+      await tx.collection("notes").insertOne({});
+    });
+    expect(await taken("twice")).toBe(3);
+  });
 });
 
 describe("branches of one function", () => {
@@ -95,6 +119,22 @@ describe("branches of one function", () => {
       expect(await taken(course)).toBe(0);
     },
   );
+
+  it("that are inner transactions fail if they rely on a check before their turn", async () => {
+    const ending = transaction(() =>
+      forAll(() => transaction((tx) => takeSeat(tx, "stale", { checksFirst: true }))),
+    );
+    await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
+    expect(await taken("stale")).toBe(0);
+  });
+
+  it("that lock at once a key which the function holds already fail too", async () => {
+    const ending = transaction(async (tx) => {
+      await tx.lock("held");
+      await forAll(() => takeSeat(tx, "held").catch(() => {}));
+    });
+    await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
+  });
 
   describe.each([
     ["returns", () => {}],
