@@ -21,10 +21,13 @@ const parse = (rows) => rows.map((row) => JSON.parse(row));
 
 it.each(ALL_WAYS)("every step has the plain result: %s", async (way) => {
   const { programs } = everyStep(way);
-  // Nobody repeats a call that has waited too long for a counter, as one among a hundred may on a busy machine.
-  const atOnce = ["action", "group", "siblings"].includes(way) ? 21 : programs.length;
-  for (let at = 0; at < programs.length; at += atOnce)
-    await compare({ programs: programs.slice(at, at + atOnce) });
+  if (!["action", "group", "siblings"].includes(way))
+    return void (await compare({ programs }));
+  // Nobody repeats a call that has met conflicts for 5 s, so no two crowds of a round write the same document.
+  const rounds = Map.groupBy(programs, ({ input: { crowd, steps } }) =>
+    /^(count|deposit|takeSeat)/.test(steps[1]) ? steps[1] : Math.floor(crowd / 7),
+  );
+  for (const round of rounds.values()) await compare({ programs: round });
 });
 
 it("random programs have the plain result", () => search(12, 1));
