@@ -123,12 +123,18 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     "jobs_unclaimed printing",
     "no_consumer stopped.q",
   ];
-  const schedule = (service) =>
-    shop
-      .getLocalService(service)
-      .transaction(null, async (tx) => tx.schedule({ kind: "print" }));
+  const schedule = (service, length = 1) =>
+    shop.getLocalService(service).transaction(null, async (tx) => {
+      for (let at = 0; at < length; at++) tx.schedule({ kind: "print" });
+    });
+  const since = performance.now();
+  let arrived = 0;
+  /** Two a second, however slowly the test asks. */
   const arrive = async () => {
-    for (const service of ["hanging", "overrun", "throttled"]) await schedule(service);
+    const due = Math.ceil((performance.now() - since) / 500) - arrived;
+    arrived += due;
+    for (const service of ["hanging", "overrun", "throttled"])
+      await schedule(service, due);
     // Two wait behind the one that runs, for ever.
     if ((await ground.all("sound", "jobs")).length < 3) await schedule("sound");
   };
@@ -170,14 +176,14 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   await waitFor(async () => (await readGauge()) === 1, { message: "the metric" });
 
   await ground.start([consumer("stopped"), worker("printing", {})], others);
+  let left = [];
   await waitFor(
     async () => {
       await arrive();
-      return toNames(await checkHealth(writer)).join() === stalls.slice(0, -2).join();
+      left = toNames(await checkHealth(writer));
+      return left.join() === stalls.slice(0, -2).join();
     },
-    {
-      message: "the end of two stalls",
-    },
+    { message: () => `the end of two stalls, and of no other: ${left.join(", ")}` },
   );
   expect(await readGauge()).toBe(0);
 });

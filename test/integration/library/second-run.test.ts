@@ -6,9 +6,10 @@ import { ObjectId } from "mongodb";
 import { outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
 import { testServers } from "../../../proof/world/servers.ts";
-import { setUp } from "../../support/fixtures/set-up.ts";
+import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 
 const { mongoUrl } = testServers();
+const deferInTest = deferPerTest();
 let program = (_ctx) => {};
 const { broker, db } = await setUp(async (defer) => {
   const cluster = { transporter: "Fake", namespace: crypto.randomUUID(), logger: false };
@@ -146,13 +147,22 @@ describe("the function's own change of its input is taken back", () => {
     expect(await booked()).toEqual([[700, 700, 700]]);
   });
 
+  // Strict, because after a conflict there is no second run if the first has taken 5 s.
   it("if it changes 200,000 values at once", async () => {
     const amounts = Array(200_000).fill(7);
-    await run({ amounts }, (ctx) =>
-      conflicting(ctx, () => {
-        for (const at of amounts.keys()) amounts[at] *= 100;
-      }),
-    );
+    const work = jest.fn(async () => {
+      for (const at of amounts.keys()) amounts[at] *= 100;
+    });
+    const actions = {
+      run(ctx) {
+        return this.transaction(ctx, work);
+      },
+    };
+    const schema = { name: "shop", mixins: [outboxMixin()], actions };
+    const strict = await isolate(schema, { mongoUrl, strict: true });
+    deferInTest(() => strict.stop());
+    await strict.call("shop.run", { amounts });
+    expect(work).toHaveBeenCalledTimes(2);
     expect(new Set(amounts)).toEqual(new Set([700]));
   });
 
