@@ -161,7 +161,12 @@ export class JobRunner<O extends string> implements Worker {
   busy(): string | undefined {
     if (!this.#pools.all.some((pool) => pool.isBusy)) return undefined;
     const ids = [...this.#runs.values()].map(({ _id }) => _id);
-    return `${this.#options.service} runs jobs: ${ids.join(", ") || "about to begin"}`;
+    // A paused job that is due keeps the pools looking, and `waiting` is not asked meanwhile.
+    const pauses = [...this.#kinds.keys()].flatMap((kind) => this.#findPause(kind) ?? []);
+    return [
+      ...pauses.map(describePause),
+      `${this.#options.service} runs jobs: ${ids.join(", ") || "about to begin"}`,
+    ].join("; ");
   }
 
   async waiting(): Promise<string | undefined> {

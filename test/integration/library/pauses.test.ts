@@ -189,9 +189,11 @@ it("of one kind of job leaves the other kinds running, and health ready", async 
   await waitFor(async () => (await ground.all("office", "jobs")).length === 1, {
     message: "the other kind",
   });
-  await expect(settled(node, { deadlineMs: 500 })).rejects.toThrow(
-    "The kind of job mail of office is paused by kim",
-  );
+  // One look finds the runner asleep and wakes it, and the next finds it looking for jobs.
+  for (const _look of range(0, 10))
+    await expect(settled(node, { deadlineMs: 0 })).rejects.toThrow(
+      "The kind of job mail of office is paused by kim",
+    );
   expect(await checkHealth(shop)).toMatchObject({
     status: "ready",
     problems: [{ code: "paused", subject: "office/mail" }],
