@@ -77,11 +77,12 @@ export class Subscription {
   /**
    * Counts the messages that wait in the queue; undefined: it is not consuming. The answer comes on the same channel, so
    * whatever the broker has handed out before has arrived by then.
+   * @returns NaN if the queue was slow. RabbitMQ then reports no messages, and not even this consumer.
    */
   async depth(): Promise<number | undefined> {
     if (this.#consumerTag === undefined) return undefined;
     const queue = await this.#channel?.checkQueue(this.#options.queue).catch(() => {});
-    return queue?.messageCount;
+    return queue?.consumerCount === 0 ? Number.NaN : queue?.messageCount;
   }
 
   isLive(delivery: Delivery): boolean {

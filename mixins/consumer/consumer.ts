@@ -215,6 +215,7 @@ export class Consumer implements Worker {
     }
     const depth = await this.#subscription.depth();
     if (depth === undefined) return `${queue} has no subscription`;
+    if (Number.isNaN(depth)) return `${queue} does not answer`;
     const count = depth + this.#buffer.length;
     return count > 0 ? `messages wait in ${queue}: ${count}` : undefined;
   }

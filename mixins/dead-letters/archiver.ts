@@ -139,8 +139,11 @@ export class DeadLetterArchiver implements Worker {
 
   /** Letters that wait for the end of an outage do not count. */
   async waiting(): Promise<string | undefined> {
+    const { backbone, service } = this.#options;
     const depth = this.#isWorking && (await this.#subscription.depth());
-    return depth ? `dead letters of ${this.#options.service} wait: ${depth}` : undefined;
+    if (Number.isNaN(depth))
+      return `${backbone.settings.queues.deadLetters(service)} does not answer`;
+    return depth ? `dead letters of ${service} wait: ${depth}` : undefined;
   }
 
   #receive(delivery: Delivery): void {
