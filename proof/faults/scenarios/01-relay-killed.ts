@@ -1,7 +1,7 @@
 /** The relay is killed between each pair of steps; its successor resumes from the checkpoint and the marks. */
 import type { CrashPoint } from "../../../mixins/util/process/crash-point.ts";
-import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
+import { allPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const WINDOW = 50;
@@ -24,10 +24,7 @@ export default scenario({
     for (const [point, passage] of DEATHS) await die(lab, point, passage);
     const since = performance.now();
     await lab.start("relay", { services: ["relay"] });
-    await waitFor(async () => (await lab.rows()).every(({ published }) => published), {
-      deadlineMs: 30_000,
-      message: "every row published",
-    });
+    await allPublished(lab, 30_000);
     const healedMs = performance.now() - since;
     const duplicates = await wire.duplicates();
     // Each crash may duplicate a window of unconfirmed rows and a window of confirmed but unmarked ones.

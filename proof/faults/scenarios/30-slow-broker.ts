@@ -1,6 +1,6 @@
 /** A full publish window crosses a 64 kB/s link. A slow broker must not be mistaken for a dead one and cause resends. */
 import { TcpProxy } from "../../world/proxy.ts";
-import { waitFor } from "../../world/waits.ts";
+import { allPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const proxies: TcpProxy[] = [];
@@ -28,10 +28,7 @@ export default scenario({
     proxy.slow({ bytesPerSecond: 64 * 1024 });
     const since = performance.now();
     for (let n = 0; n < ROWS / 50; n++) await lab.events.writeMany(50);
-    await waitFor(async () => (await lab.rows()).every(({ published }) => published), {
-      deadlineMs: 180_000,
-      message: "every row published",
-    });
+    await allPublished(lab, 180_000);
     const healedMs = performance.now() - since;
     const duplicates = await wire.duplicates();
     lab.promise("sent again", duplicates, "messages", { atMost: ROWS / 10 });
