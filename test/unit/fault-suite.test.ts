@@ -136,6 +136,16 @@ describe("the kept results", () => {
       asPage(readReport()),
     ));
 
+  it("name the scenarios that have run on another commit than the rest", () => {
+    const results = old.results.map((one) => ({ ...one, commit: "one" }));
+    const [first] = results;
+    const run = { commit: "two", isWhole: false };
+    expect(asPage({ ...old, results })).toContain("On one: ");
+    expect(asPage(withRun({ ...old, results }, { results: [first] }, run))).toContain(
+      `On one (${first.name} on two): `,
+    );
+  });
+
   it("a whole run at another commit replaces its table, and no other", () => {
     const report = keptAt("two", true);
     expect(report).toEqual({

@@ -134,40 +134,38 @@ function seconds(ms: number | null): string {
 const listCommits = (results: readonly Dated<object>[]): string =>
   [...new Set(results.map(({ commit }) => commit ?? "an unknown commit"))].join(", ");
 
+/** The commit of most scenarios, and the others by name. */
+function describeCommits(results: readonly Dated<Result>[]): string {
+  const [most = [], ...others] = [
+    ...Map.groupBy(results, ({ commit }) => commit).values(),
+  ].sort((a, b) => b.length - a.length);
+  const exceptions = others.map(
+    (some) => ` (${some.map(({ name }) => name).join(", ")} on ${listCommits(some)})`,
+  );
+  return `On ${listCommits(most)}${exceptions.join("")}`;
+}
+
 function scenarios(results: readonly Dated<Result>[]): string[] {
   const total = (
     of: "accepted" | "events" | "lost" | "doubled" | "phantom" | "pending",
   ) => count(results.reduce((sum, { verdict }) => sum + (verdict?.[of] ?? 0), 0));
   const passed = results.filter((result) => result.passed).length;
   const minutes = Math.round(results.reduce((sum, one) => sum + one.seconds, 0) / 60);
-  const commits = new Set(results.map(({ commit }) => commit)).size;
-  const ranOn =
-    commits > 1
-      ? `These are the latest results, from ${commits} commits`
-      : `On ${listCommits(results)}`;
   return [
     "## Scenarios",
     "`npm run faults` runs all, and writes this table; `npm run faults -- broker-restart` runs one, by its name or row. The scenarios on several machines put\n" +
       "servers and nodes into network namespaces, and drop the packets between them. They need root, iproute2 and nftables, and are skipped otherwise.",
-    `${ranOn}: ${passed} of ${results.length} passed in ${minutes} minutes, with ${total("accepted")} accepted writes and ${total("events")} events: ` +
+    `${describeCommits(results)}: ${passed} of ${results.length} passed in ${minutes} minutes, with ${total("accepted")} accepted writes and ${total("events")} events: ` +
       `${total("lost")} lost, ${total("doubled")} doubled, ${total("phantom")} effects without an event, ${total("pending")} left pending.`,
     "*Healed after* is the time from the fault, or from its end, until work is normal again, in one run. It is empty where nothing has to heal or the time is not measured.",
     table(
-      [
-        "Row",
-        "Scenario",
-        "Fault",
-        "Healed after",
-        "Result",
-        ...(commits > 1 ? ["Commit"] : []),
-      ],
-      results.map(({ row, name, fault, healedMs, passed, commit = "" }) => [
+      ["Row", "Scenario", "Fault", "Healed after", "Result"],
+      results.map(({ row, name, fault, healedMs, passed }) => [
         String(row),
         name,
         fault,
         seconds(healedMs),
         toVerdict(passed),
-        ...(commits > 1 ? [commit] : []),
       ]),
     ),
   ];
