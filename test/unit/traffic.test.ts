@@ -2,7 +2,8 @@ import { expect, it } from "@jest/globals";
 import { Traffic } from "../../mixins/util/process/traffic.ts";
 
 it("a rate counts the last minute, and is not made larger by a young node", () => {
-  const [traffic, start] = [new Traffic(), performance.now()];
+  // With a fraction, two times that are a minute apart may differ by a little less.
+  const [traffic, start] = [new Traffic(), Math.ceil(performance.now())];
   const rateAt = (seconds) => traffic.measure(start + seconds * 1000)[0].perMinute;
   traffic.add("mail", "handled", 6);
   expect(rateAt(10)).toBe(6);
