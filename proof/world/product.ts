@@ -178,7 +178,8 @@ export class Rest {
     const tokenIn = ({ text }: Body): string[] =>
       /^(ey[\w-]+\.[\w-]+\.[\w-]+)$/m.exec(text)?.slice(1) ?? [];
     return waitFor<string>(
-      async () => (await this.as(admin).get(path)).body.items.flatMap(tokenIn)[0],
+      async () =>
+        (await this.ok(200, this.as(admin).get(path))).body.items.flatMap(tokenIn)[0],
       { message: `an e-mail with a token to ${email}` },
     );
   }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { newId } from "#backbone/basics";
+import { HOUR_MS, newId } from "#backbone/basics";
 import { makeAdmin, resetLogin } from "../../services/iam/accounts/admin-commands.ts";
 import {
   ensureFirstAdmin,
@@ -29,6 +29,18 @@ it("registers a person, who logs in with a verified address", async () => {
   expect(await iam.call("iam.authenticate", { token: accessToken })).toMatchObject({
     userId,
   });
+});
+
+it("refuses a token that has expired since its last use", async () => {
+  const login = { email: "cem@example.com", password };
+  const { id: userId } = await register(login.email);
+  const { token } = await iam.call("iam.verificationToken", { userId });
+  await iam.call("iam.verifyEmail", { token });
+  const { accessToken } = await iam.call("iam.login", login);
+  const authenticate = () => iam.call("iam.authenticate", { token: accessToken });
+  await authenticate();
+  iam.clock.jump(HOUR_MS);
+  await expect(authenticate()).rejects.toMatchObject({ code: "TOKEN_EXPIRED" });
 });
 
 it("follows a residency, also if an older event comes late", async () => {

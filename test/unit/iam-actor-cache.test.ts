@@ -3,13 +3,14 @@ import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { ActorCache } from "../../services/iam/sessions/actor-cache.ts";
 
 const ann = { userId: "ann" };
+const date = new Date();
 let now = 0;
 beforeEach(() => void mock.method(performance, "now", () => now));
 afterEach(() => mock.restoreAll());
 
 async function loadedDuring(happen) {
   const cache = new ActorCache();
-  const loading = cache.load("token", async () => ann);
+  const loading = cache.load("token", date, async () => ann);
   happen(cache);
   expect(await loading).toBe(ann);
   return cache;
@@ -20,15 +21,23 @@ describe("the cache of callers", () => {
     const cache = await loadedDuring(() => {
       now += 999;
     });
-    expect(cache.get("token")).toBe(ann);
+    expect(cache.get("token", date)).toBe(ann);
     now += 1;
-    expect(cache.get("token")).toBeUndefined();
+    expect(cache.get("token", date)).toBeUndefined();
+  });
+
+  it("ends with a clock that jumps ahead, and gains nothing from one that jumps back", async () => {
+    const cache = await loadedDuring(() => {});
+    const get = (ms) => cache.get("token", new Date(+date + ms));
+    expect([get(999), get(1_000)]).toEqual([ann, undefined]);
+    now += 1_000;
+    expect(get(-60_000)).toBeUndefined();
   });
 
   it.each(["drop", "clear"])("keeps no read that a %s has overtaken", async (change) => {
     const cache = await loadedDuring((one) => one[change]("ann"));
-    expect(cache.get("token")).toBeUndefined();
-    await cache.load("token", async () => ann);
-    expect(cache.get("token")).toBe(ann);
+    expect(cache.get("token", date)).toBeUndefined();
+    await cache.load("token", date, async () => ann);
+    expect(cache.get("token", date)).toBe(ann);
   });
 });

@@ -9,8 +9,8 @@ import { sessions, users } from "../../repository.ts";
 export const authenticate = implement("iam.authenticate", async (context) => {
   const { cache } = context.deps;
   const { token, isFresh } = context.params;
-  const cached = isFresh ? undefined : cache.get(token);
-  return cached ?? cache.load(token, () => readActor(context));
+  const cached = isFresh ? undefined : cache.get(token, context.now);
+  return cached ?? cache.load(token, context.now, () => readActor(context));
 });
 
 async function readActor(context: ActionContext<"iam.authenticate">): Promise<Actor> {
