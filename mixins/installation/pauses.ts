@@ -122,8 +122,12 @@ export class Pauses {
     return ended;
   }
 
-  /** The latest first. */
-  listAll(limit: number): Promise<PauseDoc[]> {
-    return this.#collection.find({}, { sort: { id: -1 }, limit }).toArray();
+  /** The latest first. The index has those in force at its end, whatever their age. */
+  async listAll(limit: number): Promise<PauseDoc[]> {
+    const inForce = await this.refresh();
+    const found = await this.#collection
+      .find({}, { sort: { _id: -1 }, limit: limit + inForce.length })
+      .toArray();
+    return found.sort((a, b) => (a.id < b.id ? 1 : -1)).slice(0, limit);
   }
 }

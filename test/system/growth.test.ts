@@ -60,6 +60,11 @@ const { questions, findings, sizes } = await setUp(async (defer) => {
   defer(history.close);
   await history.reachBack(FIRST_MONTHS);
   await history.addBuildings(1);
+  // The first pause creates the collection, and a missing one is never scanned.
+  const { rest } = history.till;
+  const pause = { service: "search", reason: "A drill." };
+  for (const path of ["/ops/pauses", "/ops/pauses/resume"])
+    await rest.ok(200, rest.as(await rest.admin()).post(path, pause));
   const questions = await questionsOf(history, PAGE);
   const measure = (some: readonly Question[]): Promise<Read[][]> =>
     readsOf(

@@ -169,6 +169,19 @@ it("holds on all nodes and over a restart, also for an event on its way back fro
   });
 });
 
+it("is listed by its beginning, whether it has ended or not", async () => {
+  const { step, startNode } = await openShop();
+  const names = ["a", "b", "c", "d"];
+  const kinds = names.map((kind) => ({ kind, run: () => {} }));
+  await startNode({ name: "office", mixins: [jobsMixin({ kinds })] });
+  for (const kind of names)
+    await step("pause", { service: "office", kind, reason: "A drill." });
+  for (const kind of ["d", "b"]) await step("resume", { service: "office", kind });
+  const list = async (limit) =>
+    (await step("pauses", { limit })).history.map(({ kind }) => kind).join("");
+  expect([await list(1), await list(3), await list(9)]).toEqual(["d", "dcb", "dcba"]);
+});
+
 it("of one kind of job leaves the other kinds running, and health ready", async () => {
   const { ground, shop, step, startNode } = await openShop();
   const done = [];
