@@ -15,8 +15,8 @@ export interface Read {
 }
 
 const PROFILE = "system.profile";
-/** Read whole when time has passed, whichever request runs: one document a service, or release of it. */
-const RECORDS = ["relay.services", "relay.service_releases"];
+/** Read whole on the relay's timer, whichever request runs: one document a service. */
+const OUTBOXES = "relay.services";
 
 /**
  * Runs the requests one after the other. What the product reads meanwhile by itself is counted too.
@@ -42,7 +42,7 @@ export async function readsOf(
   const reads = requests.map((): Read[] => []);
   for (const { ts, ns, keysExamined, docsExamined, ...entry } of entries) {
     const collection = ns.slice(world.env.DB_PREFIX.length + 1);
-    if (RECORDS.includes(collection)) continue;
+    if (collection === OUTBOXES) continue;
     if (MACHINERY.test(collection.slice(collection.indexOf(".") + 1))) continue;
     reads[begins.findLastIndex((at) => at <= ts.getTime())]?.push({
       collection,

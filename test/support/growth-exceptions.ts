@@ -81,6 +81,12 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "It draws the installation's whole record, which has a row for each service and node.",
   },
   {
+    asked: /^\/ops\/flow /,
+    reads: "relay.service_releases",
+    growsWith: ["buildings", "years"],
+    why: "It reads them only when its copy is stale, so one measurement may have the read and the one before not.",
+  },
+  {
     asked: /^\/users\?q /,
     reads: "iam.users",
     growsWith: ["buildings", "years"],
