@@ -137,6 +137,12 @@ const FOR_TESTS = [
   "minSnapshotHistoryWindowInSeconds=0",
   // Nobody reads these statistics, and collecting them takes 1.4 % of a core.
   "diagnosticDataCollectionEnabled=false",
+  // By default, two cores admit only a few operations at once. A file that creates its collections then keeps the open
+  // transactions of other files waiting, and these can in turn slow down every creation until they expire.
+  "storageEngineConcurrentWriteTransactions=128",
+  "storageEngineConcurrentReadTransactions=128",
+  // conda-forge's mongod is a debug build. If it may use the disk, it creates a table for even the smallest `$group`.
+  "allowDiskUseByDefault=false",
 ];
 
 /** A member of a replica set on loopback. */
