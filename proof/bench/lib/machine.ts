@@ -41,8 +41,9 @@ export function stealNotes(before: string, after: string): string[] {
 /** @throws Error if a server does not answer */
 export async function serverVersions(): Promise<Record<string, string>> {
   const client = new MongoClient(testServers().mongoUrl);
-  const { version: mongodb } = await client.db("admin").command({ buildInfo: 1 });
+  const { version, debug } = await client.db("admin").command({ buildInfo: 1 });
   await client.close();
+  const mongodb = debug ? `${version} (debug build)` : version;
   // Right after its start, RabbitMQ may answer with 500.
   const { rabbitmq_version, erlang_version } = await waitFor(
     () => management("GET", "/api/overview").catch(() => undefined),
