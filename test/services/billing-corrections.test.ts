@@ -7,10 +7,9 @@ import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/posting
 import { correctBalances } from "../../services/billing/ledger/rebuild-balances.ts";
 import { redateReversals } from "../../services/billing/ledger/redate-reversals.ts";
 import { setUpBilling } from "../support/services/billing.ts";
-import { startAtNoon } from "../support/services/billing-days.ts";
 
 const billing = await setUpBilling();
-const day = await startAtNoon(billing.clock);
+const { day } = billing;
 const reason = "One zero too many";
 const FEE = {
   name: "Fee",

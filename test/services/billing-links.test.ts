@@ -6,7 +6,7 @@ import { setUpBilling } from "../support/services/billing.ts";
 
 const billing = await setUpBilling();
 const NAME = "Nora Reed";
-const day = new Date(Date.now() - 86_400_000).toISOString().slice(0, 10);
+const day = billing.day(-1);
 
 async function openLinked() {
   const house = await billing.openHouse();

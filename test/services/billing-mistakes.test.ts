@@ -7,10 +7,9 @@ import { receivableOf } from "../../services/billing/payers/account.ts";
 import { accounts } from "../../services/billing/payers/repository.ts";
 import type { Entry } from "../support/camt.ts";
 import { setUpBilling } from "../support/services/billing.ts";
-import { startAtNoon } from "../support/services/billing-days.ts";
 
 const billing = await setUpBilling();
-const day = await startAtNoon(billing.clock);
+const { day } = billing;
 const RUNS = Number(process.env.MISTAKE_RUNS ?? 2);
 const reason = "A mistake";
 

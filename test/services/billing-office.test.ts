@@ -3,10 +3,9 @@ import { expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { newResident } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
-import { startAtNoon } from "../support/services/billing-days.ts";
 
 const billing = await setUpBilling();
-const day = await startAtNoon(billing.clock);
+const { day } = billing;
 const period = "2026-03";
 const refused = (call: Promise<unknown>, code: string) =>
   expect(call).rejects.toMatchObject({ code });

@@ -7,10 +7,9 @@ import { ANN, balance, entry, message, zip } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";
 import { newActor } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
-import { startAtNoon } from "../support/services/billing-days.ts";
 
 const billing = await setUpBilling();
-const day = await startAtNoon(billing.clock);
+const { day } = billing;
 const call = billing.as(newActor("admin"));
 const reason = "The wrong file";
 const withdraw = ({ id }) => call("billing.withdrawStatement", { id, reason });

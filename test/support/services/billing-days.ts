@@ -2,7 +2,7 @@ import { DAY_MS } from "#backbone/basics";
 import type { TestClock } from "../../../proof/world/clock.ts";
 
 /**
- * Moves the clock to the next noon, so that no test runs over midnight.
+ * Moves the clock to the next noon, when the day in UTC is also the building's, and no test runs over midnight.
  * @returns a function for the day that lies so many days from the clock's
  */
 export async function startAtNoon(clock: TestClock): Promise<(days?: number) => string> {

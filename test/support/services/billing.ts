@@ -11,6 +11,7 @@ import { accountFaults, readAccounts } from "../../../proof/world/payer-accounts
 import schema from "../../../services/billing/billing.service.ts";
 import { camt, type Entry } from "../camt.ts";
 import { newActor } from "./actors.ts";
+import { startAtNoon } from "./billing-days.ts";
 import { type ServiceOptions, setUpService } from "./service.ts";
 
 type Occupancy = ResultOf<"residency.occupancy">;
@@ -58,6 +59,7 @@ export async function setUpBilling(options: ServiceOptions = {}) {
       ...options.answers,
     },
   });
+  const day = await startAtNoon(billing.clock);
   afterEach(async () => {
     const books = await readAccounts(billing.db);
     expect([...accountFaults(books), ...findDailyFaults(books)]).toEqual([]);
@@ -149,5 +151,5 @@ export async function setUpBilling(options: ServiceOptions = {}) {
       },
     };
   }
-  return { ...billing, users, openHouse };
+  return { ...billing, day, users, openHouse };
 }
