@@ -27,6 +27,7 @@ export async function setUpBillingWithResidency() {
       }),
     },
   });
+  await residency.clock.setAhead(billing.clock.ahead);
   for (const name of ASKED)
     billing.answers[`residency.${name}`] = (params) =>
       residency.broker.call(`residency.${name}`, params);
