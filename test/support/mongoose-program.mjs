@@ -79,12 +79,7 @@ const listEvents = async (eventType) =>
   (await mongoose.connection.db.collection("outbox").find({ eventType }).toArray()).map(
     ({ body }) => JSON.parse(body).payload,
   );
-const failOnce = (data) =>
-  mongoose.connection.db.admin().command({
-    configureFailPoint: "failCommand",
-    mode: { times: 1 },
-    data: { appName: broker.nodeID, ...data },
-  });
+const tellServer = (command) => broker.backbone.client.db("admin").command(command);
 
 test("a write through connection.db warns in a transaction, and the remedy joins it", async ({
   mock,
@@ -183,20 +178,27 @@ test("the next attempt saves documents from outside again", async () => {
   old.$inc("votes", 1);
   await Post.updateOne({}, { $push: { tags: "other" }, votes: 10 });
   const fresh = new Post({ title: "b" });
-  await failOnce({
-    failCommands: ["commitTransaction"],
-    errorCode: 112,
-    errorLabels: ["TransientTransactionError"],
-  });
   let runs = 0;
-  await transact(() => Promise.all([old.save(), fresh.save(), runs++]));
+  await transact(async ({ session }) => {
+    await Promise.all([old.save(), fresh.save()]);
+    // A fail point would leave the transaction open, and the next attempt could conflict with it.
+    if (++runs === 1) await tellServer({ killSessions: [session.id] });
+  });
   const { tags, lines, votes } = await Post.findById(old.id).lean();
   assert.deepEqual([runs, tags, lines[0].count, votes], [2, ["x", "other", "y"], 2, 11]);
   await assertTitles("a", "b");
 });
 
 test("a commit without an answer does not run the function again", async () => {
-  await failOnce({ failCommands: ["commitTransaction"], closeConnection: true });
+  await tellServer({
+    configureFailPoint: "failCommand",
+    mode: { times: 1 },
+    data: {
+      appName: broker.nodeID,
+      failCommands: ["commitTransaction"],
+      closeConnection: true,
+    },
+  });
   let runs = 0;
   await transact(() => Post.create({ title: `run ${++runs}` }));
   await assertTitles("run 1");

@@ -335,7 +335,8 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       OTHER_MONGO_URL: testServers().mongoUrl,
     });
     await started.until(() => started.output().includes("# fail"));
-    expect([await started.ended, started.output()]).toEqual([
+    const passed = /^# Subtest: .*\nok .*\n(?: {2}.*\n)*/gm;
+    expect([await started.ended, started.output().replace(passed, "")]).toEqual([
       0,
       expect.stringMatching(/# pass [1-9]\d+\n# fail 0/),
     ]);

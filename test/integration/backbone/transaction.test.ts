@@ -263,9 +263,23 @@ describe("a commit that fails", () => {
   it.each([
     ["has taken effect", { writeConcernError: { code: 64, errmsg: "Timed out" } }],
     ["has no label", { errorCode: 8 }],
-    ["was aborted", { errorCode: 251 }],
   ])("and %s ends as committed, once", async (_, how) => {
     await failing({ times: 3 }, how, place);
+    expect([await taken(), (await service.published()).length]).toEqual([[1, 0, 0], 1]);
+  });
+
+  it("and was aborted ends as committed, once", async () => {
+    let runs = 0;
+    await inTransaction(async (tx) => {
+      const { session } = tx;
+      await take(tx, "bolt");
+      tx.publish("order.placed", {});
+      // Sends the event, so that only the commit is left.
+      await tx.db.collection("outbox").findOne({}, { session });
+      // A fail point would leave the transaction open, and the next attempt could conflict with it.
+      if (++runs <= 3) await client.db("admin").command({ killSessions: [session.id] });
+    });
+    expect(runs).toBeGreaterThan(3);
     expect([await taken(), (await service.published()).length]).toEqual([[1, 0, 0], 1]);
   });
 
