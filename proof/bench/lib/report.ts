@@ -89,7 +89,7 @@ of these three processes, including what they use when idle. A ticket's effects 
 event log and stream entries. E-mails are stored instead of sent, and nobody reads the metrics page.
 
 \`\`\`sh
-npm run bench                                # everything on this page, in three rounds; --save makes five
+npm run bench                                # this page, in up to three rounds; --save allows five
 npm run bench -- ticket --against HEAD~1     # one benchmark, beside another commit or an installed folder
 npm run bench -- --quick                     # one short round
 \`\`\`
