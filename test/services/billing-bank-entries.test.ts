@@ -379,7 +379,7 @@ describe("money that a manager has recorded", () => {
     await db
       .collection<{ _id: string }>("payout_runs")
       .insertOne({ ...run, ...{ payouts } });
-    const today = clock().toISOString().slice(0, 10);
+    const today = billing.day();
     expect(
       await upload(sent(-3, ANN, today), sent(-3, BOB, today), sent(-3, BOB, today)),
     ).toMatchObject([

@@ -176,7 +176,7 @@ it("are charged by themselves if their manager wants that, who is told once what
     (await billing.published(`charge_plan.${type}`, { buildingId }))
       .map((one) => `${one.name} ${one.period} ${one.code ?? one.isIssued}`)
       .sort();
-  const first = nextBegin("month", billing.clock().toISOString().slice(0, 10));
+  const first = nextBegin("month", billing.day());
   const month = first.slice(0, 7);
 
   await travelTo(first);

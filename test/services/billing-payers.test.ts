@@ -4,7 +4,7 @@ import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
 
 const { billing, residency, records, bill, openHouse, join } =
   await setUpBillingWithResidency();
-const today = billing.clock().toISOString().slice(0, 10);
+const today = billing.day();
 const nextYear = Number(today.slice(0, 4)) + 1;
 const [MARCH, APRIL, MAY] = ["2025-03", "2025-04", "2025-05"];
 const HEATING = {

@@ -7,7 +7,7 @@ import { newActor } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 
 const billing = await setUpBilling();
-const day = billing.clock().toISOString().slice(0, 10);
+const day = billing.day();
 const ROUNDS = 12;
 
 /** Unlike `billing.as`, it does not wait until the service is idle. */

@@ -4,7 +4,6 @@ import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
 
 const { billing, residency, records, bill, openHouse, join, travelTo } =
   await setUpBillingWithResidency();
-const today = () => billing.clock().toISOString().slice(0, 10);
 const [MARCH, APRIL] = ["2025-03", "2025-04"];
 
 const owing = async (house, period) =>
@@ -36,7 +35,7 @@ describe("a removal that is undone", () => {
     await remove(house.unitId);
     await records("restoreUnit", { id: house.unitId });
     expect(await describePeople()).toEqual(before);
-    expect(await owing(house, today().slice(0, 7))).toEqual(["Ann 31000"]);
+    expect(await owing(house, billing.day().slice(0, 7))).toEqual(["Ann 31000"]);
     await house.charge(APRIL);
     expect(await house.balances()).toEqual(["Ann 62000"]);
   });
@@ -66,7 +65,7 @@ describe("a removal that is undone", () => {
     await remove(unitId, { lastDay: "2025-03-10" });
     await records("restoreUnit", { id: unitId });
     expect(await house.corrections()).toEqual([]);
-    expect(await owing(house, today().slice(0, 7))).toEqual(["Lou 31000"]);
+    expect(await owing(house, billing.day().slice(0, 7))).toEqual(["Lou 31000"]);
   });
 
   it("brings back no login or address that was erased meanwhile", async () => {
@@ -150,7 +149,7 @@ describe("until its last day", () => {
   it("a flat keeps its people and takes changes, and then it goes by itself", async () => {
     const house = await openCharged();
     const kept = await house.addFlat("A2", { name: "Ben" });
-    const year = Number(today().slice(0, 4)) + 1;
+    const year = Number(billing.day().slice(0, 4)) + 1;
     for (const { unitId } of [house, kept])
       await remove(unitId, { lastDay: `${year}-01-05` });
     await records("restoreUnit", { id: kept.unitId });
@@ -177,7 +176,7 @@ describe("a correction", () => {
   const credit = ({ invoiceId: id }, amount, isMistake = false) =>
     bill("creditInvoice", { id, amount, reason: "Agreed", isMistake });
   const writeOff = ({ accountId: id, invoiceId }) =>
-    bill("createWriteOff", { id, invoiceId, day: today(), reason: "Hopeless" });
+    bill("createWriteOff", { id, invoiceId, day: billing.day(), reason: "Hopeless" });
   async function sell(house, from = "2025-03-11") {
     await house.change({ name: "Bert", from });
     await house.correct();

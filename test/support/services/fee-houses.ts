@@ -11,8 +11,9 @@ export const IBAN = "DE89370400440532013000";
 
 export async function setUpBillingWithResidency() {
   const billing = await setUpBilling();
-  const { users } = billing;
+  const { users, clock } = billing;
   const residency = await setUpService(schema, {
+    clock,
     answers: {
       "iam.userExists": billing.answers["iam.userExists"],
       "iam.verifiedAccounts": { accounts: [] },
@@ -27,7 +28,6 @@ export async function setUpBillingWithResidency() {
       }),
     },
   });
-  await residency.clock.setAhead(billing.clock.ahead);
   for (const name of ASKED)
     billing.answers[`residency.${name}`] = (params) =>
       residency.broker.call(`residency.${name}`, params);
@@ -116,10 +116,8 @@ export async function setUpBillingWithResidency() {
       const { code } = await records("createCode", { id: unitId });
       return asking(user)("claim", { unitId, code, relation });
     },
-    /** Moves both clocks to the noon of a day, if that lies ahead. */
-    async travelTo(day) {
-      const ms = Math.max(0, Date.parse(`${day}T12:00Z`) - billing.clock().getTime());
-      for (const { clock } of [residency, billing]) await clock.advance(ms);
-    },
+    /** Moves the clock to the noon of a day, if that lies ahead. */
+    travelTo: (day) =>
+      clock.advance(Math.max(0, Date.parse(`${day}T12:00Z`) - clock().getTime())),
   };
 }

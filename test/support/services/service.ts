@@ -36,6 +36,8 @@ import { type Answers, answerCalls } from "./answers.ts";
 
 export interface ServiceOptions {
   answers?: Answers;
+  /** That of another service in the same test. Default: a new one. */
+  clock?: TestClock;
   /** Settings that differ from the defaults. */
   env?: Partial<Env>;
 }
@@ -77,7 +79,7 @@ export const setUpService = (
   setUp(async (defer) => {
     const answers = { ...options.answers };
     const mistakes: string[] = [];
-    const clock = testClock();
+    const clock = options.clock ?? testClock();
     const env = {
       ...readEnv({
         NODE_ENV: "test",
