@@ -7,8 +7,11 @@ interface Difference {
   file: string;
   /** How their full names end. */
   tests: readonly string[];
-  /** A wrong result that the test expected; a refusal that has become a success; or what it asks of insides that no program sees. */
-  reason: `corrects: ${string}` | `accepts more: ${string}` | `insides: ${string}`;
+  /**
+   * A wrong result that the test expected; a refusal that has become a success; what it asks of insides that no program sees;
+   * or a date that has passed, so that it fails on its own release too.
+   */
+  reason: `${"corrects" | "accepts more" | "insides" | "expired"}: ${string}`;
 }
 
 const DIFFERENCES: readonly Difference[] = [
@@ -173,6 +176,13 @@ const DIFFERENCES: readonly Difference[] = [
     tests: ["for a socket that is away"],
     reason:
       "corrects: a partner's ECONNRESET counted as our outage, so isFinal was ignored for a day.",
+  },
+  {
+    since: "1.3.0",
+    file: "e2e/fees",
+    tests: ["that are not 100 %, a foreign unit, two payers of one day"],
+    reason:
+      "expired: it changes a share without a day, and expects that to hold for December 2026, which has ended.",
   },
   {
     since: "1.4.0",
