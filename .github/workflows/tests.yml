@@ -1,4 +1,4 @@
-# The commands of .ci/run for every change, and the third tier once a week. docs/testing.md describes the tiers.
+# The commands of .ci/run for every change, and the third tier once a week. docs/contributors/testing.md describes the tiers.
 name: tests
 
 on:

@@ -1,4 +1,4 @@
-/** The steps after a restore, as described in docs/backup.md. */
+/** The steps after a restore, as described in docs/operators/backup.md. */
 import { DAY_MS, earlier, HOUR_MS } from "#backbone/basics";
 import { commandLine, serviceCommand } from "../installation/command-line.ts";
 
@@ -50,7 +50,7 @@ export function nextSteps(restored: Restored): string[] {
   const since = `since ${at.toISOString()} (${spanOf(now.getTime() - at.getTime())} ago)`;
   const gone = services
     ? `What ${services.join(", ")} wrote ${since} is lost; the other services still have their part of it.`
-    : `Everything written ${since} is lost; external systems still have their part of it, see docs/backup.md.`;
+    : `Everything written ${since} is lost; external systems still have their part of it, see docs/operators/backup.md.`;
   const nodes = services ? `the nodes with ${services.join(", ")}` : "the nodes";
   return [
     gone,

@@ -136,7 +136,7 @@ function checkVersion({ product }: Manifest): void {
   const sentence = `The backup was created by version ${product}, this is ${VERSION}`;
   if (isLater(product, VERSION))
     throw new StartError(sentence, `restore it with version ${product} or later`);
-  say(`${sentence}: the next start upgrades the data (docs/upgrades.md)`);
+  say(`${sentence}: the next start upgrades the data (docs/operators/upgrades.md)`);
 }
 
 function servicesIn(

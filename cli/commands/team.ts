@@ -1,6 +1,6 @@
 /**
  * `npm run team -- NAME --consumes PATTERNS --publishes KEYS`: gives the service of another team its queues and a RabbitMQ
- * login that is limited to them. Running it again replaces the patterns and keys. See docs/integrating.md.
+ * login that is limited to them. Running it again replaces the patterns and keys. See docs/developers/integrating.md.
  *
  *   --consumes, --publishes         separated by commas: ticket.created,payment.*
  *   --new-password                  replace the password of an existing login

@@ -57,6 +57,6 @@ export function checkFailedWork(found: readonly FailedWork[]): string {
     found
       .map(({ code, service, count }) => `${service} has ${KINDS[code]}: ${count}`)
       .join(", "),
-    "see their errors, and retry or discard them at /console (docs/dead-letters.md)",
+    "see their errors, and retry or discard them at /console (docs/operators/dead-letters.md)",
   );
 }

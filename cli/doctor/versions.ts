@@ -20,7 +20,7 @@ export function checkVersions(
   if (behind.length > 0)
     throw new Advice(
       behind.join(", "),
-      "update it the way it was installed, and restart it; for a server that the start has downloaded, see docs/upgrades.md#the-private-servers",
+      "update it the way it was installed, and restart it; for a server that the start has downloaded, see docs/operators/upgrades.md#the-private-servers",
     );
   return "this release knows no later patch of the servers";
 }

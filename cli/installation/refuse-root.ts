@@ -5,6 +5,6 @@ export function refuseRoot(): void {
   if (process.getuid?.() === 0)
     throw new StartError(
       "Production's files and private servers must not belong to root",
-      "run this as the service's own user: sudo -iu residents (docs/deployment.md shows how to make it)",
+      "run this as the service's own user: sudo -iu residents (docs/operators/deployment.md shows how to make it)",
     );
 }

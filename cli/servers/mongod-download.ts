@@ -43,7 +43,7 @@ export const downloadMongod = (
       throw new StartError(
         `MongoDB ${series}${data ? `, which wrote ${data},` : ""} was not found, and ${reason}`,
         data
-          ? "put its mongod first in PATH, or install micromamba, which can download it; docs/upgrades.md says how to change the series"
+          ? "put its mongod first in PATH, or install micromamba, which can download it; docs/operators/upgrades.md says how to change the series"
           : `${INSTALL}, or set MONGO_URL to a replica set`,
       );
     say(`mongod: getting ${series} from conda-forge (about 150 MB), because ${reason}`);

@@ -60,7 +60,7 @@ export async function chooseRabbit(
   if (data && series)
     throw new StartError(
       `RabbitMQ ${series}, which wrote ${data.folder}, was not found`,
-      "put it first in PATH, or move that folder away and send its events again (docs/upgrades.md)",
+      "put it first in PATH, or move that folder away and send its events again (docs/operators/upgrades.md)",
     );
   const install =
     platform === "darwin"

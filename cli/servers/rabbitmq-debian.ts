@@ -72,7 +72,7 @@ export async function findDebianUpdates(binDir: string): Promise<Update[]> {
     if (!offered.some((file) => file.startsWith(`rabbitmq-server_${series}.`)))
       throw new StartError(
         `The system no longer offers RabbitMQ ${series}`,
-        "change to its series, as docs/upgrades.md says",
+        "change to its series, as docs/operators/upgrades.md says",
       );
     await installBeside(link, unpack);
   };

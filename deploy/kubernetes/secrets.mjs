@@ -7,7 +7,7 @@
  * used instead of generated ones (SMTP_URL, STRIPE_SECRET_KEY, ... or MONGO_URL for an existing server). NAMESPACE:
  * default residents.
  *
- * With `--renew` it reads the existing secrets and prints them with new accounts for the nodes: docs/kubernetes.md.
+ * With `--renew` it reads the existing secrets and prints them with new accounts for the nodes: docs/operators/kubernetes.md.
  */
 import { randomBytes } from "node:crypto";
 import { json } from "node:stream/consumers";

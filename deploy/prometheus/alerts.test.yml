@@ -21,7 +21,7 @@ tests:
           - exp_labels: { consumer: search, severity: ticket }
             exp_annotations:
               summary: "1506 events that search could not handle wait for an operator"
-              runbook: docs/operations.md#deadletters
+              runbook: docs/operators/operations.md#deadletters
   - name: a channel that mostly fails is an alert, a few failures are none
     interval: 1m
     input_series:
@@ -42,14 +42,14 @@ tests:
           - exp_labels: { channel: sms, severity: page }
             exp_annotations:
               summary: "Most attempts to send by sms fail"
-              runbook: docs/operations.md#channelfailing
+              runbook: docs/operators/operations.md#channelfailing
       - eval_time: 20m
         alertname: MessagesGivenUp
         exp_alerts:
           - exp_labels: { channel: sms, severity: ticket }
             exp_annotations:
               summary: "3 messages by sms were given up in the last hour"
-              runbook: docs/operations.md#messagesgivenup
+              runbook: docs/operators/operations.md#messagesgivenup
   - name: a relay that hands over is no alert, none at all is one
     interval: 1m
     input_series:
@@ -63,7 +63,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: "0 relays hold the lease, not one: no event leaves its outbox"
-              runbook: docs/operations.md#norelay
+              runbook: docs/operators/operations.md#norelay
   - name: one request of fifty that fails is too many, one of a thousand is not
     interval: 1m
     input_series:
@@ -83,7 +83,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: "2% of the requests fail"
-              runbook: docs/operations.md#requestsfail
+              runbook: docs/operators/operations.md#requestsfail
   - name: books that do not balance are told at once
     interval: 1m
     input_series:
@@ -96,7 +96,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: "The books do not balance, by 100 minor units"
-              runbook: docs/operations.md#ledgerimbalance
+              runbook: docs/operators/operations.md#ledgerimbalance
   - name: webhooks that come twice are no attack, forged ones are
     interval: 15s
     input_series:
@@ -116,7 +116,7 @@ tests:
           - exp_labels: { provider: stripe, severity: page }
             exp_annotations:
               summary: "20 webhooks that claim to be stripe's were refused within a minute"
-              runbook: docs/operations.md#webhooksrefused
+              runbook: docs/operators/operations.md#webhooksrefused
   - name: a level that turns bad in the first minute alerts after its waiting time, and not before
     interval: 1m
     input_series:
@@ -150,7 +150,7 @@ tests:
           - exp_labels: { instance: a, job: residents, severity: page }
             exp_annotations:
               summary: "a does not answer"
-              runbook: docs/operations.md#nodedown
+              runbook: docs/operators/operations.md#nodedown
       - { eval_time: 1m, alertname: RelayStalled }
       - eval_time: 2m
         alertname: RelayStalled
@@ -158,7 +158,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: "Events wait, and none is published"
-              runbook: docs/operations.md#relaystalled
+              runbook: docs/operators/operations.md#relaystalled
       - { eval_time: 2m, alertname: OutboxOld }
       - eval_time: 3m
         alertname: OutboxOld
@@ -166,7 +166,7 @@ tests:
           - exp_labels: { service: iam, severity: page }
             exp_annotations:
               summary: "An event of iam has waited for 31s"
-              runbook: docs/operations.md#outboxold
+              runbook: docs/operators/operations.md#outboxold
       - { eval_time: 0m, alertname: StreamLostItsPlace }
       - eval_time: 1m
         alertname: StreamLostItsPlace
@@ -174,7 +174,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               summary: "The relay has given up 2 places of the change stream"
-              runbook: docs/operations.md#streamlostitsplace
+              runbook: docs/operators/operations.md#streamlostitsplace
       - { eval_time: 2m, alertname: ConsumerPaused }
       - eval_time: 3m
         alertname: ConsumerPaused
@@ -182,7 +182,7 @@ tests:
           - exp_labels: { consumer: ai, severity: page }
             exp_annotations:
               summary: "ai waits for something that is away"
-              runbook: docs/operations.md#consumerpaused
+              runbook: docs/operators/operations.md#consumerpaused
       - { eval_time: 5m, alertname: ConsumerBehind }
       - eval_time: 6m
         alertname: ConsumerBehind
@@ -190,7 +190,7 @@ tests:
           - exp_labels: { consumer: ai, severity: ticket }
             exp_annotations:
               summary: "ai is 1m 1s behind"
-              runbook: docs/operations.md#consumerbehind
+              runbook: docs/operators/operations.md#consumerbehind
       - { eval_time: 5m, alertname: ParkedLetters }
       - eval_time: 6m
         alertname: ParkedLetters
@@ -198,7 +198,7 @@ tests:
           - exp_labels: { severity: page }
             exp_annotations:
               summary: "2 dead letters could not be archived"
-              runbook: docs/operations.md#parkedletters
+              runbook: docs/operators/operations.md#parkedletters
       - { eval_time: 5m, alertname: EventLoopSlow }
       - eval_time: 6m
         alertname: EventLoopSlow
@@ -206,7 +206,7 @@ tests:
           - exp_labels: { node: a, severity: ticket }
             exp_annotations:
               summary: "a keeps its callers waiting for 600ms"
-              runbook: docs/operations.md#eventloopslow
+              runbook: docs/operators/operations.md#eventloopslow
       - { eval_time: 15m, alertname: PaymentsStuck }
       - eval_time: 16m
         alertname: PaymentsStuck
@@ -214,7 +214,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               summary: "2 payments should have ended by now"
-              runbook: docs/operations.md#paymentsstuck
+              runbook: docs/operators/operations.md#paymentsstuck
       - { eval_time: 5m, alertname: RefundsFailed }
       - eval_time: 6m
         alertname: RefundsFailed
@@ -222,7 +222,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               summary: "2 refunds could not be sent"
-              runbook: docs/operations.md#refundsfailed
+              runbook: docs/operators/operations.md#refundsfailed
       - { eval_time: 15m, alertname: JobsStuck }
       - eval_time: 16m
         alertname: JobsStuck
@@ -230,7 +230,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               summary: "2 jobs of providers do not get on"
-              runbook: docs/operations.md#jobsstuck
+              runbook: docs/operators/operations.md#jobsstuck
   - name: an AI provider that fails three times of four alerts
     interval: 1m
     input_series:
@@ -246,7 +246,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               summary: "75% of the questions for the AI provider fail"
-              runbook: docs/operations.md#aiproviderfailing
+              runbook: docs/operators/operations.md#aiproviderfailing
   - name: an AI provider that fails now and then does not
     interval: 1m
     input_series:
@@ -273,7 +273,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               summary: "One request of a hundred takes longer than 1.99s"
-              runbook: docs/operations.md#requestsslow
+              runbook: docs/operators/operations.md#requestsslow
   - name: a backup may be two hours late
     interval: 1m
     input_series:
@@ -287,7 +287,7 @@ tests:
           - exp_labels: { severity: ticket }
             exp_annotations:
               summary: "No backup was taken for more than 26 hours"
-              runbook: docs/operations.md#backupold
+              runbook: docs/operators/operations.md#backupold
   - name: each problem of the health check has one alert, and a short outage none
     interval: 1m
     input_series:
@@ -310,7 +310,7 @@ tests:
           - exp_labels: { code: no_consumer, subject: ai.q, severity: page }
             exp_annotations:
               summary: "The work of ai.q does not move: no_consumer"
-              runbook: docs/operations.md#workstalled
+              runbook: docs/operators/operations.md#workstalled
       - { eval_time: 2m, alertname: WorkStalled }
       - eval_time: 0m
         alertname: BacklogGrowing
@@ -318,14 +318,14 @@ tests:
           - exp_labels: { code: queue_growing, subject: search.q, severity: ticket }
             exp_annotations:
               summary: "The backlog of search.q keeps growing"
-              runbook: docs/operations.md#backloggrowing
+              runbook: docs/operators/operations.md#backloggrowing
       - eval_time: 1m
         alertname: ServerFailing
         exp_alerts:
           - exp_labels: { code: writes_unconfirmed, subject: mongodb, severity: page }
             exp_annotations:
               summary: "mongodb fails: writes_unconfirmed"
-              runbook: docs/operations.md#serverfailing
+              runbook: docs/operators/operations.md#serverfailing
       - { eval_time: 9m, alertname: ClusterAtRisk }
       - eval_time: 10m
         alertname: ClusterAtRisk
@@ -333,7 +333,7 @@ tests:
           - exp_labels: { code: too_few_replicas, subject: rabbitmq, severity: ticket }
             exp_annotations:
               summary: "Work moves, but rabbitmq needs attention: too_few_replicas"
-              runbook: docs/operations.md#clusteratrisk
+              runbook: docs/operators/operations.md#clusteratrisk
   - name: a pause is recalled after an hour, also across a restart, and raises no other alert
     interval: 1m
     input_series:
@@ -352,7 +352,7 @@ tests:
           - exp_labels: { consumer: billing, severity: ticket }
             exp_annotations:
               summary: "billing is 2m 0s behind"
-              runbook: docs/operations.md#consumerbehind
+              runbook: docs/operators/operations.md#consumerbehind
       - { eval_time: 59m, alertname: PausedForAnHour }
       - eval_time: 61m
         alertname: PausedForAnHour
@@ -360,5 +360,5 @@ tests:
           - exp_labels: { subject: ai.q, severity: ticket }
             exp_annotations:
               summary: "ai.q has been paused for an hour"
-              runbook: docs/operations.md#pausedforanhour
+              runbook: docs/operators/operations.md#pausedforanhour
       - { eval_time: 72m, alertname: PausedForAnHour }

@@ -1,4 +1,4 @@
-# Alert rules of the product. What to do at each says docs/operations.md, under the alert's name.
+# Alert rules of the product. What to do at each says docs/operators/operations.md, under the alert's name.
 # Gauges of databases and queues are the same on every node: max over them, not sum.
 groups:
   - name: residents-backbone
@@ -9,20 +9,20 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          runbook: docs/operations.md#nodedown
+          runbook: docs/operators/operations.md#nodedown
       # The next four read the problems of the health check. A stall has already lasted when it appears there.
       - alert: WorkStalled
         expr: max by (code, subject) (residents_health_problems{kind="stall",code!~".*_growing"}) == 1
         labels: { severity: page }
         annotations:
           summary: "The work of {{ $labels.subject }} does not move: {{ $labels.code }}"
-          runbook: docs/operations.md#workstalled
+          runbook: docs/operators/operations.md#workstalled
       - alert: BacklogGrowing
         expr: max by (code, subject) (residents_health_problems{code=~".*_growing"}) == 1
         labels: { severity: ticket }
         annotations:
           summary: "The backlog of {{ $labels.subject }} keeps growing"
-          runbook: docs/operations.md#backloggrowing
+          runbook: docs/operators/operations.md#backloggrowing
       # NoRelay and RelayStalled cover the other two outages.
       - alert: ServerFailing
         expr: max by (code, subject) (residents_health_problems{kind="outage",code!~"no_relay|relay_stalled"}) == 1
@@ -30,14 +30,14 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.subject }} fails: {{ $labels.code }}"
-          runbook: docs/operations.md#serverfailing
+          runbook: docs/operators/operations.md#serverfailing
       - alert: ClusterAtRisk
         expr: max by (code, subject) (residents_health_problems{kind="warning",code!~"letters_parked|events_unroutable|paused"}) == 1
         for: 10m
         labels: { severity: ticket }
         annotations:
           summary: "Work moves, but {{ $labels.subject }} needs attention: {{ $labels.code }}"
-          runbook: docs/operations.md#clusteratrisk
+          runbook: docs/operators/operations.md#clusteratrisk
       # Without `for`, whose hour would begin again with every restart of the nodes.
       - alert: PausedForAnHour
         expr: >
@@ -47,41 +47,41 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.subject }} has been paused for an hour"
-          runbook: docs/operations.md#pausedforanhour
+          runbook: docs/operators/operations.md#pausedforanhour
       - alert: NoRelay
         expr: sum(residents_relay_holder) != 1
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "{{ $value }} relays hold the lease, not one: no event leaves its outbox"
-          runbook: docs/operations.md#norelay
+          runbook: docs/operators/operations.md#norelay
       - alert: RelayStalled
         expr: max(residents_relay_stalled) == 1
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "Events wait, and none is published"
-          runbook: docs/operations.md#relaystalled
+          runbook: docs/operators/operations.md#relaystalled
       - alert: OutboxOld
         expr: max by (service) (residents_outbox_oldest_seconds) > 30
         for: 2m
         labels: { severity: page }
         annotations:
           summary: "An event of {{ $labels.service }} has waited for {{ $value | humanizeDuration }}"
-          runbook: docs/operations.md#outboxold
+          runbook: docs/operators/operations.md#outboxold
       - alert: StreamLostItsPlace
         expr: max(residents_relay_lost_places) > 0
         labels: { severity: ticket }
         annotations:
           summary: "The relay has given up {{ $value }} places of the change stream"
-          runbook: docs/operations.md#streamlostitsplace
+          runbook: docs/operators/operations.md#streamlostitsplace
       - alert: ConsumerPaused
         expr: max by (consumer) (residents_consumer_paused) == 1
         for: 2m
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.consumer }} waits for something that is away"
-          runbook: docs/operations.md#consumerpaused
+          runbook: docs/operators/operations.md#consumerpaused
       - alert: ConsumerBehind
         expr: >
           max by (consumer) (residents_consumer_oldest_seconds) > 60
@@ -90,21 +90,21 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.consumer }} is {{ $value | humanizeDuration }} behind"
-          runbook: docs/operations.md#consumerbehind
+          runbook: docs/operators/operations.md#consumerbehind
       - alert: DeadLetters
         expr: max by (consumer) (residents_deadletters_open) > 0
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value }} events that {{ $labels.consumer }} could not handle wait for an operator"
-          runbook: docs/operations.md#deadletters
+          runbook: docs/operators/operations.md#deadletters
       - alert: ParkedLetters
         expr: max(residents_queue_messages{queue="parked.dlq"}) > 0
         for: 5m
         labels: { severity: page }
         annotations:
           summary: "{{ $value }} dead letters could not be archived"
-          runbook: docs/operations.md#parkedletters
+          runbook: docs/operators/operations.md#parkedletters
   - name: residents-requests
     rules:
       - alert: RequestsFail
@@ -115,28 +115,28 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests fail"
-          runbook: docs/operations.md#requestsfail
+          runbook: docs/operators/operations.md#requestsfail
       - alert: RequestsSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(residents_http_request_seconds_bucket[5m]))) > 1
         for: 10m
         labels: { severity: ticket }
         annotations:
           summary: "One request of a hundred takes longer than {{ $value | humanizeDuration }}"
-          runbook: docs/operations.md#requestsslow
+          runbook: docs/operators/operations.md#requestsslow
       - alert: EventLoopSlow
         expr: nodejs_eventloop_lag_p99_seconds > 0.5
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.node }} keeps its callers waiting for {{ $value | humanizeDuration }}"
-          runbook: docs/operations.md#eventloopslow
+          runbook: docs/operators/operations.md#eventloopslow
       - alert: AiProviderFailing
         expr: sum(increase(residents_ai_requests_total{outcome!="answered"}[15m])) / sum(increase(residents_ai_requests_total[15m])) > 0.5
         for: 15m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the questions for the AI provider fail"
-          runbook: docs/operations.md#aiproviderfailing
+          runbook: docs/operators/operations.md#aiproviderfailing
   - name: residents-channels
     rules:
       # One full mailbox is tried six times in half an hour, which is no outage.
@@ -149,14 +149,14 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "Most attempts to send by {{ $labels.channel }} fail"
-          runbook: docs/operations.md#channelfailing
+          runbook: docs/operators/operations.md#channelfailing
       - alert: MessagesGivenUp
         expr: max by (channel) (residents_channel_failures) > 0
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value }} messages by {{ $labels.channel }} were given up in the last hour"
-          runbook: docs/operations.md#messagesgivenup
+          runbook: docs/operators/operations.md#messagesgivenup
   - name: residents-money
     rules:
       - alert: LedgerImbalance
@@ -164,38 +164,38 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "The books do not balance, by {{ $value }} minor units"
-          runbook: docs/operations.md#ledgerimbalance
+          runbook: docs/operators/operations.md#ledgerimbalance
       - alert: PaymentsStuck
         expr: max(residents_payments_stuck) > 0
         for: 15m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value }} payments should have ended by now"
-          runbook: docs/operations.md#paymentsstuck
+          runbook: docs/operators/operations.md#paymentsstuck
       - alert: RefundsFailed
         expr: max(residents_refunds_failed) > 0
         for: 5m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value }} refunds could not be sent"
-          runbook: docs/operations.md#refundsfailed
+          runbook: docs/operators/operations.md#refundsfailed
       - alert: WebhooksRefused
         expr: sum by (provider) (increase(residents_webhooks_total{outcome!~"received|repeated"}[1m])) >= 10
         labels: { severity: page }
         annotations:
           summary: "{{ $value }} webhooks that claim to be {{ $labels.provider }}'s were refused within a minute"
-          runbook: docs/operations.md#webhooksrefused
+          runbook: docs/operators/operations.md#webhooksrefused
       - alert: JobsStuck
         expr: max(residents_marketplace_jobs_stuck) > 0
         for: 15m
         labels: { severity: ticket }
         annotations:
           summary: "{{ $value }} jobs of providers do not get on"
-          runbook: docs/operations.md#jobsstuck
+          runbook: docs/operators/operations.md#jobsstuck
       - alert: BackupOld
         expr: min(residents_backup_age_seconds) > 26 * 3600
         for: 15m
         labels: { severity: ticket }
         annotations:
           summary: "No backup was taken for more than 26 hours"
-          runbook: docs/operations.md#backupold
+          runbook: docs/operators/operations.md#backupold

@@ -1,7 +1,7 @@
 /**
  * Versioned migrations of a service's database: forward only, in order, by one node at a time. Nodes of an earlier
  * version keep writing old documents during an upgrade, so a migration runs twice: before the first new node serves,
- * and after the last old one has gone (docs/upgrades.md).
+ * and after the last old one has gone (docs/operators/upgrades.md).
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";

@@ -222,7 +222,7 @@ export class Sender {
     this.#options.logger.warn(
       `Relay: RabbitMQ refuses ${this.refusals.routingKeys.join(", ")}: a queue that receives it is full ` +
         "(x-overflow reject-publish) or has no leader. These events wait in their outbox and are tried again; others " +
-        "are not delayed. See OutboxOld in docs/operations.md.",
+        "are not delayed. See OutboxOld in docs/operators/operations.md.",
     );
   }
 }

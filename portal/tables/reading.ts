@@ -1,4 +1,4 @@
-/** What the imports of spreadsheets have in common (docs/spreadsheets.md). */
+/** What the imports of spreadsheets have in common (docs/developers/spreadsheets.md). */
 import type { Answer } from "../api/api.ts";
 import { ApiError } from "../api/problem.ts";
 

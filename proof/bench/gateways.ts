@@ -1,4 +1,4 @@
-/** The second part of `npm run scale`; docs/scaling.md explains the result. */
+/** The second part of `npm run scale`; docs/operators/scaling.md explains the result. */
 import { allServices } from "../world/product.ts";
 import { TcpProxy } from "../world/proxy.ts";
 import type { Bench, Figures } from "./lib/bench.ts";

@@ -91,7 +91,7 @@ const growthOf = (id: string, small: Size, large: Size): Bench => ({
   goals: KINDS.map((kind) => ratio(kind, nameOfSize(large), nameOfSize(small), 1.5)),
   limit:
     "A page reads its rows from an index, whatever else is stored. The search ranks the newest 500 hits, and exports " +
-    "and totals read what they cover, so these grow with a building's own past ([which](scaling.md#reads)).",
+    "and totals read what they cover, so these grow with a building's own past ([which](../operators/scaling.md#reads)).",
   async open() {
     const sides = [await grownTo(small), await grownTo(large)];
     const names = sides.map(({ questions }) => new Set(questions.map(nameOf)));

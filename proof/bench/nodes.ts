@@ -1,4 +1,4 @@
-/** `npm run scale` runs this benchmark; docs/scaling.md explains its results. */
+/** `npm run scale` runs this benchmark; docs/operators/scaling.md explains its results. */
 import type { Bench } from "./lib/bench.ts";
 import { openConsumers } from "./lib/consumers.ts";
 import { figure, type Round } from "./lib/summary.ts";

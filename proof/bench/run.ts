@@ -1,5 +1,5 @@
 /**
- * `npm run bench`: the benchmarks of docs/performance.md, in three alternating rounds.
+ * `npm run bench`: the benchmarks of docs/contributors/performance.md, in three alternating rounds.
  *
  *   npm run bench -- ticket reads        only these; some run only when they are named
  *   npm run bench -- --against 304b9017  the product beside another commit, or beside an installed folder
@@ -7,7 +7,7 @@
  *   npm run bench -- --rounds 9          more rounds
  *   npm run bench -- --minutes 3         a steady load of tickets lasts so long (default 0.1)
  *   npm run bench -- --no-debezium       without Debezium Server as a peer
- *   npm run bench -- --save              five rounds; writes docs/performance.md, its plots, and proof/bench/results.json
+ *   npm run bench -- --save              five rounds; writes docs/contributors/performance.md, its plots, and proof/bench/results.json
  *   npm run bench -- backlog --backlog 10000,1000000 --published 10000000    (default 10 k, 100 k, 1 M; 1 M)
  */
 

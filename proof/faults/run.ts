@@ -1,5 +1,5 @@
 /**
- * `npm run faults`: the faults of docs/faults.md, done to real processes on private servers.
+ * `npm run faults`: the faults of docs/contributors/faults.md, done to real processes on private servers.
  *
  *   npm run faults -- 7             one row, or several: 1 3 12, or names: broker-restart
  *   npm run faults -- --short       the short form, as `npm run test:system` runs it: without limits on durations
@@ -7,8 +7,8 @@
  *   npm run faults -- --list        what there is
  *   npm run faults -- --mutants     makes the known mistakes in a copy of the code; each has to be noticed
  *   npm run faults -- --keep        keeps logs and data of the run, and says where
- *   npm run faults -- --no-report   leaves results.json and docs/faults.md as they are
- *   npm run faults -- --page        runs nothing, and writes docs/faults.md from results.json
+ *   npm run faults -- --no-report   leaves results.json and docs/contributors/faults.md as they are
+ *   npm run faults -- --page        runs nothing, and writes docs/contributors/faults.md from results.json
  *
  * A run of all scenarios drops the results of other commits. A run of some replaces only their rows. With --short or --alone, nothing is kept.
  */

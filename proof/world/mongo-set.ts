@@ -32,7 +32,7 @@ export interface MongoSetOptions {
 
 const READY_MS = 60_000;
 /**
- * As docs/deployment.md advises. With MongoDB's defaults (10 s each, and a catch-up that waits for the hung member as
+ * As docs/operators/deployment.md advises. With MongoDB's defaults (10 s each, and a catch-up that waits for the hung member as
  * well) a set whose primary hangs has no new one for 20 s and more.
  */
 const SETTINGS = {

@@ -1,4 +1,4 @@
-/** Generates `docs/api.md`. One line per route makes changes visible in a review. */
+/** Generates `docs/developers/api.md`. One line per route makes changes visible in a review. */
 import type { Access, Contract } from "#shared/contract";
 import { API_PREFIX, honoursIfMatch, routesOf } from "../../services/gateway/routes.ts";
 import { code, MADE, table } from "./domain-page.ts";

@@ -1,4 +1,4 @@
-/** Generates `docs/domains/<domain>.md` from the contract of a domain. */
+/** Generates `docs/contributors/domains/<domain>.md` from the contract of a domain. */
 
 import { existsSync, readFileSync } from "node:fs";
 import type { TObject } from "typebox";
@@ -137,7 +137,7 @@ function handled({ service, consumes }: Contract, contracts: Contracts): string 
 const rest = (contract: Contract): string =>
   routesOf([contract]).length === 0
     ? ""
-    : `The [REST API](../api.md#${contract.service}) lists them with their actions.`;
+    : `The [REST API](../../developers/api.md#${contract.service}) lists them with their actions.`;
 
 /** The required parameters of an action, with example values. */
 export function sampleParams({ params }: ActionDef): object {

@@ -1,5 +1,5 @@
 /**
- * Keeps the tables of docs/errors.md up to date with the declared errors. Existing descriptions are kept; a new error
+ * Keeps the tables of docs/developers/errors.md up to date with the declared errors. Existing descriptions are kept; a new error
  * starts with its own message, to be improved by hand.
  */
 import { readdirSync } from "node:fs";

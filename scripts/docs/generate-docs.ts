@@ -1,6 +1,6 @@
 /**
- * Generates documentation from the code. `npm run docs` writes docs/api.md, docs/metrics.md, docs/privacy.md,
- * docs/limits.md, docs/domains/, .env.example, the codes in docs/errors.md, and the snapshots of the notifications
+ * Generates documentation from the code. `npm run docs` writes docs/developers/api.md, docs/operators/metrics.md, docs/operators/privacy.md,
+ * docs/developers/limits.md, docs/contributors/domains/, .env.example, the codes in docs/developers/errors.md, and the snapshots of the notifications
  * in test/unit/snapshots. `npm run contracts:release`
  * (--contracts) writes test/released/events/<event>.json unless there is a breaking change, and the OpenAPI and AsyncAPI
  * documents to release/, which is not committed. `npm run contracts:release -- <release>` also freezes everything else
@@ -27,7 +27,7 @@ import { limitsPage } from "./limits-page.ts";
 import { privacyPage } from "./privacy-page.ts";
 
 const DOCS = new URL("../../docs/", import.meta.url);
-const DOMAINS = new URL("domains/", DOCS);
+const DOMAINS = new URL("contributors/domains/", DOCS);
 const SNAPSHOTS = new URL("../../test/unit/snapshots/notifications/", import.meta.url);
 const CONTRACTS = new URL("../../test/released/events/", import.meta.url);
 const RELEASE = new URL("../../release/", import.meta.url);
@@ -37,12 +37,15 @@ const write = (url: URL, value: unknown): void =>
 
 async function writeDocs(): Promise<void> {
   mkdirSync(DOCS, { recursive: true });
-  writeFileSync(new URL("api.md", DOCS), apiPage(contracts));
-  writeFileSync(new URL("limits.md", DOCS), limitsPage(contracts));
-  writeFileSync(new URL("metrics.md", DOCS), metricsPage(metricOptionsOf(contracts)));
-  writeFileSync(new URL("privacy.md", DOCS), privacyPage(contracts));
+  writeFileSync(new URL("developers/api.md", DOCS), apiPage(contracts));
+  writeFileSync(new URL("developers/limits.md", DOCS), limitsPage(contracts));
+  writeFileSync(
+    new URL("operators/metrics.md", DOCS),
+    metricsPage(metricOptionsOf(contracts)),
+  );
+  writeFileSync(new URL("operators/privacy.md", DOCS), privacyPage(contracts));
   writeFileSync(new URL("../.env.example", DOCS), envExample());
-  const errors = new URL("errors.md", DOCS);
+  const errors = new URL("developers/errors.md", DOCS);
   writeFileSync(errors, errorsPage(readFileSync(errors, "utf8"), await declaredErrors()));
   rmSync(DOMAINS, { recursive: true, force: true });
   mkdirSync(DOMAINS);
@@ -52,7 +55,7 @@ async function writeDocs(): Promise<void> {
   for (const locale of PREVIEW_LOCALES)
     writeFileSync(new URL(`${locale}.md`, SNAPSHOTS), previewPage(locale));
   console.log(
-    "Written: .env.example, docs/api.md, docs/limits.md, docs/metrics.md, docs/privacy.md, docs/errors.md, docs/domains, test/unit/snapshots",
+    "Written: .env.example, docs/developers/api.md, docs/developers/limits.md, docs/operators/metrics.md, docs/operators/privacy.md, docs/developers/errors.md, docs/contributors/domains, test/unit/snapshots",
   );
 }
 

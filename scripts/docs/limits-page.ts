@@ -1,4 +1,4 @@
-/** Generates `docs/limits.md` from the constants that enforce the limits. */
+/** Generates `docs/developers/limits.md` from the constants that enforce the limits. */
 
 import { maxHeaderSize } from "node:http";
 import { MAX_LIMIT } from "#backbone/contracts";
@@ -145,7 +145,7 @@ export function limitsPage(contracts: readonly Contract[]): string {
 # Limits
 
 Past a limit, the refusal is quick and names it. Below it, no request may hold the event loop for more than 100 ms of processor time;
-\`npm run fuzz -- limits\` measures this ([results](testing.md#fuzz-tests-npm-run-fuzz)).
+\`npm run fuzz -- limits\` measures this ([results](../contributors/testing.md#fuzz-tests-npm-run-fuzz)).
 
 ${table(["Input", "Limit", "Past it"], rows)}
 

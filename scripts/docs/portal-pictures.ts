@@ -47,7 +47,7 @@ async function waitUntilLoaded(page: Page): Promise<void> {
 
 async function save(page: Page, name: string, quality = 70): Promise<void> {
   await page.mouse.move(0, 0);
-  const file = join("docs", `${name}.png`);
+  const file = join("docs/pictures", `${name}.png`);
   await sharp(await page.screenshot())
     .png({ palette: true, dither: 0, quality })
     .toFile(join(ROOT, file));

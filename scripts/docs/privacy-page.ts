@@ -1,4 +1,4 @@
-/** Generates `docs/privacy.md`, the record of processing activities (GDPR, article 30), from the contracts. */
+/** Generates `docs/operators/privacy.md`, the record of processing activities (GDPR, article 30), from the contracts. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { TSchema } from "typebox";
@@ -24,10 +24,10 @@ export function privacyPage(contracts: readonly Contract[]): string {
     "This is the record of processing activities required by article 30 of the GDPR, as far as the software can provide it. The operator must add " +
       "their name and contact, and the contracts with the recipients of data.",
     "People can download everything stored about them with `GET /api/v1/users/me/export`, and delete their account with `DELETE " +
-      "/api/v1/users/me`. Administrators can do it for people who can't log in or have died (`DELETE /api/v1/users/{id}`). Every domain then erases their data, within about two minutes ([how this works](adr/0010-personal-data-is-declared.md)). " +
+      "/api/v1/users/me`. Administrators can do it for people who can't log in or have died (`DELETE /api/v1/users/{id}`). Every domain then erases their data, within about two minutes ([how this works](../contributors/adr/0010-personal-data-is-declared.md)). " +
       "For accounts that return with a restored backup, see [backup.md](backup.md#deleted-accounts).",
-    "Who owns or rents a flat is the firm's record, which it needs for its contract (article 6(1)(b)). [It stays](rights.md#when-an-owner-or-tenant-deletes-their-login) " +
-      "when the person deletes their account, until a manager erases it. [Who may read what](rights.md) follows from present roles, residencies and open jobs.",
+    "Who owns or rents a flat is the firm's record, which it needs for its contract (article 6(1)(b)). [It stays](../managers/rights.md#when-an-owner-or-tenant-deletes-their-login) " +
+      "when the person deletes their account, until a manager erases it. [Who may read what](../managers/rights.md) follows from present roles, residencies and open jobs.",
     "## Purposes and data",
     "Data pass between domains in events and in the answers to calls. For example, notifications asks billing for an invoice with its addressee. Besides what is listed, " +
       "every domain may look up names, roles and residence, a person's export collects their data from all domains, and operators can read events and dead letters.",

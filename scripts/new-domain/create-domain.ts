@@ -100,7 +100,7 @@ export const nextSteps = ({
 }: DomainNames): string => `services/${plural} works. Now:
   1. Change contract.ts, states.ts and model.ts into what ${plural} shall be; the rest follows the types.
      Test its rules in test/services/${plural}.test.ts: npm test -- services/${plural}
-  2. npm run docs && npm run contracts:release   references, docs/domains/${plural}.md, frozen schemas of its events
+  2. npm run docs && npm run contracts:release   references, docs/contributors/domains/${plural}.md, frozen schemas of its events
   3. A row per route in test/support/rows/${plural}.ts (add it to all.ts there), to begin with:
        "${plural}.create": { gets: MEMBER, asks: ({ buildingId }) => ({ buildingId, title: "One" }) },
        "${plural}.list": { gets: SELF },

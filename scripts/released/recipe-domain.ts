@@ -1,4 +1,4 @@
-/** Makes the domain that a reader of docs/recipes.md has at its end. */
+/** Makes the domain that a reader of docs/contributors/recipes.md has at its end. */
 import { execFileSync } from "node:child_process";
 import {
   cpSync,
@@ -27,7 +27,7 @@ export function recipeDomain(): Files {
       cwd: copy,
     });
     applyDiffs(
-      readFileSync(join(ROOT, "docs/recipes.md"), "utf8"),
+      readFileSync(join(ROOT, "docs/contributors/recipes.md"), "utf8"),
       join(copy, "services"),
     );
     const cwd = join(copy, "services/parcels");

@@ -13,7 +13,7 @@ const told = {
 };
 const failed = {
   ...told,
-  reason: Type.String({ description: "Error code; see docs/errors.md." }),
+  reason: Type.String({ description: "Error code; see docs/developers/errors.md." }),
 };
 /** The versions differ only in the channels that they permit. */
 const channelEvent = <P extends TProperties>(fields: P) =>

@@ -1,7 +1,7 @@
 /**
  * Contracts are the public interface of a domain: its events with versions and upcasters, the events it consumes, and
  * its actions with their REST routes. One schema defines the TypeScript type, the runtime validation, OpenAPI and
- * AsyncAPI. docs/glossary.md explains the terms.
+ * AsyncAPI. docs/contributors/glossary.md explains the terms.
  */
 import type { Contract as EventContract, EventDef, FieldsOf } from "#backbone/contracts";
 import type { DomainSettings, Env } from "./settings/env.ts";
@@ -180,7 +180,7 @@ declare module "#backbone/contracts" {
     /** Required for every domain that stores personal data. */
     readonly processing?: Processing;
     readonly actions: Record<string, ActionDef>;
-    /** State machines by name, shown in `docs/domains`. */
+    /** State machines by name, shown in `docs/contributors/domains`. */
     readonly states?: Readonly<Record<string, StateMachine>>;
     /** Schemas by their public names, such as `Ticket`. Each becomes a component of the OpenAPI document. */
     readonly schemas?: Readonly<Record<string, TSchema>>;

@@ -1,4 +1,4 @@
-/** Who calls whom. The diagram in docs/architecture.md lists the pairs that are allowed. */
+/** Who calls whom. The diagram in docs/contributors/architecture.md lists the pairs that are allowed. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
@@ -27,13 +27,13 @@ const inCode = new Set(
   }),
 );
 
-const [, section] = read("docs/architecture.md").split("## Who calls whom");
+const [, section] = read("docs/contributors/architecture.md").split("## Who calls whom");
 const drawn = [...section.split("```")[1].matchAll(/(\w+) (-->|-\.->) (.+)/g)].flatMap(
   ([, caller, arrow, all]) =>
     all.split(" & ").map((called) => ({ caller, arrow, called })),
 );
 
-it("a new pair of caller and called service needs its arrow in docs/architecture.md", () => {
+it("a new pair of caller and called service needs its arrow in docs/contributors/architecture.md", () => {
   const pairs = drawn.map(({ caller, called }) => `${caller} calls ${called}`);
   expect([...inCode].sort()).toEqual(pairs.sort());
 });

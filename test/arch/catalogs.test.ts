@@ -1,4 +1,4 @@
-/** The catalogues of all languages agree with each other, and with the code (docs/translating.md). */
+/** The catalogues of all languages agree with each other, and with the code (docs/contributors/translating.md). */
 import { globSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";

@@ -1,4 +1,4 @@
-/** Who may import whom. The folders are those of docs/architecture.md. */
+/** Who may import whom. The folders are those of docs/contributors/architecture.md. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";

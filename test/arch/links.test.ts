@@ -61,7 +61,11 @@ function exists(path: string): boolean {
 describe("every Markdown page", () => {
   it("is found", () =>
     expect(pages).toEqual(
-      expect.arrayContaining(["README.md", "mixins/README.md", "docs/adr/README.md"]),
+      expect.arrayContaining([
+        "README.md",
+        "mixins/README.md",
+        "docs/contributors/adr/README.md",
+      ]),
     ));
 
   it("links to files and headings that exist", () =>
@@ -119,9 +123,9 @@ describe("the check", () => {
       "twice-1",
     ]));
 
-  it.each(["gone.md", "testing.md#gone", "#gone", "README.md", "../../README.md"])(
+  it.each(["gone.md", "testing.md#gone", "#gone", "README.md", "../../../README.md"])(
     "refuses the link %s",
-    (link) => expect(leadsSomewhere(link, "docs/testing.md")).toBe(false),
+    (link) => expect(leadsSomewhere(link, "docs/contributors/testing.md")).toBe(false),
   );
 
   it.each(["mixins/gone", "gone.ts", "test/arch/gone*.test.ts", "inks.test.ts"])(

@@ -28,7 +28,7 @@ function findDeprecated(text: string): string[] {
   return [...names.filter((name) => deprecated.has(name)), ...oldPaths];
 }
 
-it.each(["docs/recipes.md", ...find("scripts/new-domain/template/**/*.ts")])(
+it.each(["docs/contributors/recipes.md", ...find("scripts/new-domain/template/**/*.ts")])(
   "%s teaches no name that the library marks as deprecated, and no old path",
   (file) => expect(findDeprecated(read(file))).toEqual([]),
 );

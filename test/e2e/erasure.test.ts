@@ -1,4 +1,4 @@
-/** The product does what docs/privacy.md says about deleted accounts and retention periods. */
+/** The product does what docs/operators/privacy.md says about deleted accounts and retention periods. */
 import { describe, expect, it } from "@jest/globals";
 import { ERASED, ONCE_MORE_AFTER_MS } from "#backbone/support";
 import type { Contract } from "#shared/contract";

@@ -39,7 +39,7 @@ describe("one ticket on its way through the house", () => {
       return body.items;
     };
     const all = await ask();
-    // The record of processing, docs/privacy.md, is made of what the contracts name.
+    // The record of processing, docs/operators/privacy.md, is made of what the contracts name.
     expect(all.filter(({ what, collection }) => what === collection)).toEqual([]);
     expect(all.filter(({ goes, keptDays }) => goes > 0 && keptDays === 365)).toEqual([]);
     const shorter = await ask("?setting=NOTIFICATION_RETENTION_DAYS&days=1");

@@ -14,7 +14,7 @@ const till = await setUp(async (defer) => {
 
 const env = { API: `${till.rest.url}/api/v1`, ADMIN_PASSWORD: ADMIN.password };
 
-it("the tour of docs/tour.md does what it says", () => expectTour(env));
+it("the tour of docs/developers/tour.md does what it says", () => expectTour(env));
 
 it("the tour of README.md does what it says", async () => {
   const [, effects] = await runTour("README.md", env);

@@ -156,8 +156,11 @@ describe("moderation leaves alone", () => {
     expect(moderate("Das ist mein Platz. You are a bastard.").flagged).toBe(true));
 });
 
-it("triage and moderation are as good as docs/triage.md says", () => {
-  const page = readFileSync(new URL("../../docs/triage.md", import.meta.url), "utf8");
+it("triage and moderation are as good as docs/developers/triage.md says", () => {
+  const page = readFileSync(
+    new URL("../../docs/developers/triage.md", import.meta.url),
+    "utf8",
+  );
   for (const { what, of, missed } of [...measure("unseen"), ...measure("later")]) {
     const row = page.split("\n").find((line) => line.startsWith(`| ${what} |`));
     const [, , all, right] = row?.split("|").map(Number) ?? [];

@@ -32,7 +32,9 @@ function sources(): [file: string, text: string][] {
 describe("README.md", () => {
   it("lists every service with its queue", () => {
     const rows = [
-      ...read("README.md").matchAll(/^\| \[(\w+)\]\(docs\/domains.*\| (.+) \|$/gm),
+      ...read("README.md").matchAll(
+        /^\| \[(\w+)\]\(docs\/contributors\/domains.*\| (.+) \|$/gm,
+      ),
     ];
     expect(Object.fromEntries(rows.map(([, name, queue]) => [name, queue]))).toEqual(
       Object.fromEntries(
@@ -45,9 +47,9 @@ describe("README.md", () => {
   });
 });
 
-describe("docs/errors.md", () => {
+describe("docs/developers/errors.md", () => {
   const rows = new Map(
-    [...read("docs/errors.md").matchAll(/^\| ([A-Z_]+) \| (\d*) ?\|/gm)].map(
+    [...read("docs/developers/errors.md").matchAll(/^\| ([A-Z_]+) \| (\d*) ?\|/gm)].map(
       ([, code, status]) => [code as string, status as string],
     ),
   );
@@ -64,7 +66,7 @@ describe("docs/errors.md", () => {
 
   it("says for every code what to do", () =>
     expect(
-      read("docs/errors.md")
+      read("docs/developers/errors.md")
         .split("\n")
         .filter((line) => line.endsWith("| |")),
     ).toEqual([]));
@@ -112,42 +114,44 @@ describe("docs/errors.md", () => {
   });
 });
 
-describe("docs/privacy.md", () => {
+describe("docs/operators/privacy.md", () => {
   it("is the record that `npm run docs` makes of the contracts", () =>
-    expect(read("docs/privacy.md")).toBe(privacyPage(contracts)));
+    expect(read("docs/operators/privacy.md")).toBe(privacyPage(contracts)));
 
   it("gives every retention period", () =>
     expect(privacyPage(contracts)).not.toContain("not stated"));
 });
 
-describe("docs/limits.md", () => {
+describe("docs/developers/limits.md", () => {
   it("has the limits of the code: else run npm run docs", () =>
-    expect(read("docs/limits.md")).toBe(limitsPage(contracts)));
+    expect(read("docs/developers/limits.md")).toBe(limitsPage(contracts)));
 });
 
-describe("docs/metrics.md", () => {
+describe("docs/operators/metrics.md", () => {
   it("is what the table of the code makes it", () =>
-    expect(read("docs/metrics.md")).toBe(metricsPage(metricOptionsOf(contracts))));
+    expect(read("docs/operators/metrics.md")).toBe(
+      metricsPage(metricOptionsOf(contracts)),
+    ));
 });
 
-describe("docs/api.md", () => {
+describe("docs/developers/api.md", () => {
   it("has one line for each route, as the contracts have them: else run npm run docs", () => {
-    expect(read("docs/api.md")).toBe(apiPage(contracts));
+    expect(read("docs/developers/api.md")).toBe(apiPage(contracts));
     expect(apiPage(contracts).match(/^\| `(GET|POST|PUT|PATCH|DELETE) /gm)).toHaveLength(
       routesOf(contracts).length,
     );
   });
 });
 
-describe("docs/domains", () => {
+describe("docs/contributors/domains", () => {
   const pages = domainPages(contracts);
 
   it("has a page of every domain, as its contract makes it, and no other", () => {
-    expect(readdirSync(join(ROOT, "docs/domains")).sort()).toEqual(
+    expect(readdirSync(join(ROOT, "docs/contributors/domains")).sort()).toEqual(
       [...pages.keys()].sort(),
     );
     for (const [name, text] of pages)
-      expect([name, read(`docs/domains/${name}`)]).toEqual([name, text]);
+      expect([name, read(`docs/contributors/domains/${name}`)]).toEqual([name, text]);
   });
 
   it("shows calls whose parameters the actions take", () => {
@@ -222,8 +226,8 @@ describe(".env.example", () => {
   });
 });
 
-describe("docs/retries.md", () => {
-  const rows = read("docs/retries.md")
+describe("docs/contributors/retries.md", () => {
+  const rows = read("docs/contributors/retries.md")
     .split("\n")
     .filter((line) => line.startsWith("| ") && !line.startsWith("| What | "))
     .map((line) => line.slice(2, -2).split(" | "));

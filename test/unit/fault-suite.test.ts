@@ -131,8 +131,8 @@ describe("the kept results", () => {
   const keptAt = (commit: string, isWhole: boolean) =>
     withRun(old, { mutants: [mutant("a", "new")] }, { commit, isWhole });
 
-  it("are what docs/faults.md shows: else run npm run faults -- --page", () =>
-    expect(readFileSync(join(ROOT, "docs/faults.md"), "utf8")).toBe(
+  it("are what docs/contributors/faults.md shows: else run npm run faults -- --page", () =>
+    expect(readFileSync(join(ROOT, "docs/contributors/faults.md"), "utf8")).toBe(
       asPage(readReport()),
     ));
 

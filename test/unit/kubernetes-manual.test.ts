@@ -1,11 +1,13 @@
-/** The blocks of docs/kubernetes.md in a shell, with a `kubectl` that only notes its arguments: what follows what? */
+/** The blocks of docs/operators/kubernetes.md in a shell, with a `kubectl` that only notes its arguments: what follows what? */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
 
-const paragraphs = readFileSync(join(ROOT, "docs/kubernetes.md"), "utf8").split("\n\n");
+const paragraphs = readFileSync(join(ROOT, "docs/operators/kubernetes.md"), "utf8").split(
+  "\n\n",
+);
 const blocks = paragraphs.filter((text) => text.startsWith("    "));
 
 const STAND_INS = `

@@ -1,4 +1,4 @@
-# The nodes of docker-compose.yml, for a MongoDB and a RabbitMQ that are there already. See docs/kubernetes.md.
+# The nodes of docker-compose.yml, for a MongoDB and a RabbitMQ that are there already. See docs/operators/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

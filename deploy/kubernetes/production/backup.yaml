@@ -1,4 +1,4 @@
-# Every night at two, the latest 14 stay: docs/backup.md. A copy outside of this cluster is yours to make.
+# Every night at two, the latest 14 stay: docs/operators/backup.md. A copy outside of this cluster is yours to make.
 apiVersion: batch/v1
 kind: CronJob
 metadata:

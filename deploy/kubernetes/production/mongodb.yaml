@@ -12,7 +12,7 @@ spec:
     operationProfiling.slowOpSampleRate: 0
   automationConfig:
     replicaSet:
-      # A new primary within 15 s, also when the old one only hangs: docs/deployment.md.
+      # A new primary within 15 s, also when the old one only hangs: docs/operators/deployment.md.
       settings:
         electionTimeoutMillis: 5000
         heartbeatTimeoutSecs: 5

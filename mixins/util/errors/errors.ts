@@ -1,7 +1,7 @@
 /**
  * Errors are declared with a fixed code, an HTTP status, a message and optional data. Code must check the status and
  * code, never the message. Final errors are returned to the caller or create dead letters; infrastructure errors make
- * an event wait. They are declared in files named errors.ts, from which docs/errors.md is generated.
+ * an event wait. They are declared in files named errors.ts, from which docs/developers/errors.md is generated.
  */
 export interface FieldError {
   /** JSON pointer into the input, such as `/title`. */

@@ -32,7 +32,7 @@ export interface Bench {
   /** The first metric is plotted. Metrics that are not listed here are a breakdown, which the page leaves out. */
   readonly units: Readonly<Record<string, string>>;
   readonly goals: readonly Goal[];
-  /** The bottleneck that profiles have shown is printed in docs/performance.md. */
+  /** The bottleneck that profiles have shown is printed in docs/contributors/performance.md. */
   readonly limit?: string;
   /** Slow benchmarks limit their number of rounds. */
   readonly maxRounds?: number;

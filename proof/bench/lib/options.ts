@@ -19,7 +19,7 @@ export interface BenchOptions {
 }
 
 export interface Arguments extends BenchOptions {
-  /** An empty list selects the benchmarks of docs/performance.md. */
+  /** An empty list selects the benchmarks of docs/contributors/performance.md. */
   readonly ids: readonly string[];
   readonly save: boolean;
 }

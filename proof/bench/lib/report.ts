@@ -1,4 +1,4 @@
-/** Results as text for the terminal and as Markdown for docs/performance.md. Pure. */
+/** Results as text for the terminal and as Markdown for docs/contributors/performance.md. Pure. */
 import { number } from "./number.ts";
 import type { BenchResult, Verdict } from "./summary.ts";
 
@@ -34,7 +34,7 @@ export function renewed(
   return ids.flatMap((id) => all.find((one) => one.id === id) ?? []);
 }
 
-/** The path is relative to docs/. */
+/** The path is relative to docs/contributors/. */
 export const plotName = ({ id }: Pick<BenchResult, "id">): string =>
   `performance/${id.toLowerCase()}.svg`;
 
@@ -94,7 +94,7 @@ npm run bench -- ticket --against HEAD~1     # one benchmark, beside another com
 npm run bench -- --quick                     # one short round
 \`\`\`
 
-[Scaling](scaling.md) and [tracing](tracing.md) name further benchmarks, which run only on request.`;
+[Scaling](../operators/scaling.md) and [tracing](../operators/tracing.md) name further benchmarks, which run only on request.`;
 
 export function asMarkdown(results: readonly Kept[]): string {
   const runs = [...Map.groupBy(results, ({ run }) => `${run.at} ${run.commit}`).values()];

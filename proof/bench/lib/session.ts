@@ -28,7 +28,7 @@ interface Place {
   pages: string;
 }
 const LAST_RUN: Place = { results: ".data/bench/results.json", pages: ".data/bench" };
-const SAVED: Place = { results: "proof/bench/results.json", pages: "docs" };
+const SAVED: Place = { results: "proof/bench/results.json", pages: "docs/contributors" };
 
 export class Session {
   readonly #benches: readonly Bench[];

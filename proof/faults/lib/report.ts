@@ -1,4 +1,4 @@
-/** Keeps the results of scenarios, chaos runs and mutants in proof/faults/results.json, and writes docs/faults.md from them. */
+/** Keeps the results of scenarios, chaos runs and mutants in proof/faults/results.json, and writes docs/contributors/faults.md from them. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { machine } from "../../world/figures.ts";
@@ -53,7 +53,7 @@ export interface Run {
 }
 
 const JSON_FILE = join(ROOT, "proof/faults/results.json");
-const PAGE = join(ROOT, "docs/faults.md");
+const PAGE = join(ROOT, "docs/contributors/faults.md");
 
 export const readReport = (): FaultReport =>
   JSON.parse(readFileSync(JSON_FILE, "utf8")) as FaultReport;

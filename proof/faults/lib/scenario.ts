@@ -1,4 +1,4 @@
-/** A scenario injects one fault from docs/faults.md into real processes, and states what must hold. */
+/** A scenario injects one fault from docs/contributors/faults.md into real processes, and states what must hold. */
 import type { Env } from "#shared/settings/env";
 import type { TestServers } from "../../world/servers.ts";
 import type { Domain } from "../probe/domains.ts";
@@ -6,7 +6,7 @@ import type { Verdict } from "./checker.ts";
 import type { Lab } from "./lab.ts";
 
 export interface Outcome {
-  /** What happened: a sentence with figures, for docs/faults.md. */
+  /** What happened: a sentence with figures, for docs/contributors/faults.md. */
   happened: string;
   /** From the fault (or its end) to normal work, milliseconds; null where nothing has to heal. */
   healedMs: number | null;
@@ -24,7 +24,7 @@ export interface OwnServers extends Partial<TestServers> {
 }
 
 export interface Scenario {
-  /** The scenario's row in the table of docs/faults.md. */
+  /** The scenario's row in the table of docs/contributors/faults.md. */
   readonly row: number;
   /** kebab-case, unique. */
   readonly name: string;

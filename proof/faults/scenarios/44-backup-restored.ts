@@ -1,5 +1,5 @@
 /**
- * The steps of docs/backup.md: back up under load, lose all databases, restore and republish; then restore single
+ * The steps of docs/operators/backup.md: back up under load, lose all databases, restore and republish; then restore single
  * services.
  */
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** All permitted changes of status, shown in docs/domains/things.md. */
+/** All permitted changes of status, shown in docs/contributors/domains/things.md. */
 import { stateMachine } from "#shared/states";
 
 export const thingStates = stateMachine(["open"], {

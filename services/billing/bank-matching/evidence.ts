@@ -1,4 +1,4 @@
-/** Weighs the signs of whose money a credit is (docs/bank-files.md). Pure. */
+/** Weighs the signs of whose money a credit is (docs/developers/bank-files.md). Pure. */
 
 type AccountIds = readonly string[];
 

@@ -1,4 +1,4 @@
-/** The operators who watch the Overview on this gateway (docs/adr/0014). */
+/** The operators who watch the Overview on this gateway (docs/contributors/adr/0014). */
 
 import { UnavailableError } from "#backbone/basics";
 import { withoutSpan } from "#backbone/support";

@@ -1,4 +1,4 @@
-/** The notification channels. docs/recipes.md has the recipe for a new one. */
+/** The notification channels. docs/contributors/recipes.md has the recipe for a new one. */
 import { namesOf } from "#backbone/basics";
 
 /** Where each channel's addresses are stored: in a field of the person, or with the subscribed devices. */

@@ -1,4 +1,4 @@
-/** Generates docs/metrics.md. */
+/** Generates docs/operators/metrics.md. */
 import type { MetricsOptions } from "#backbone/support";
 import { PrometheusMetrics } from "./prometheus.ts";
 
@@ -22,7 +22,7 @@ runs the service, so use \`max\`; add up the others.
 |---|---|---|---|---|
 ${rows.join("\n")}
 
-[Alert rules](../deploy/prometheus/alerts.yml) and a [Grafana dashboard](../deploy/grafana/residents.json) use them.
+[Alert rules](../../deploy/prometheus/alerts.yml) and a [Grafana dashboard](../../deploy/grafana/residents.json) use them.
 [operations.md](operations.md) explains the alerts.
 
 ## Moleculer's names

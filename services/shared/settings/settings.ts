@@ -73,7 +73,7 @@ export const SETTINGS = {
     read: url("", ["http:", "https:"]),
     begins: true,
     help: [
-      "Tracing with OpenTelemetry (docs/tracing.md): address of an OTLP collector (HTTP). Not set: off, without any cost.",
+      "Tracing with OpenTelemetry (docs/operators/tracing.md): address of an OTLP collector (HTTP). Not set: off, without any cost.",
       "The exporter's other standard settings work too: OTEL_EXPORTER_OTLP_HEADERS (API key), _CERTIFICATE, _COMPRESSION, _TIMEOUT.",
     ],
     example: "http://127.0.0.1:4318",
@@ -250,7 +250,7 @@ export const SETTINGS = {
     read: list(),
     help: [
       "Services that handle events in order even on several nodes, separated by commas. One node at a time consumes for each.",
-      "Must be the same on all nodes. How to change it: docs/scaling.md.",
+      "Must be the same on all nodes. How to change it: docs/operators/scaling.md.",
     ],
   },
   TAKE_OVER_QUEUES: {

@@ -1,5 +1,5 @@
 /**
- * The one reader of the tables that people upload, as CSV or .xlsx (docs/spreadsheets.md). It is heavy work: call it in
+ * The one reader of the tables that people upload, as CSV or .xlsx (docs/developers/spreadsheets.md). It is heavy work: call it in
  * a worker thread.
  */
 

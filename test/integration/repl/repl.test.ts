@@ -247,9 +247,9 @@ describe("the REPL's commands", () => {
   );
 });
 
-describe("the commands in docs/operations.md", () => {
+describe("the commands in docs/operators/operations.md", () => {
   const runbook = readFileSync(
-    new URL("../../../docs/operations.md", import.meta.url),
+    new URL("../../../docs/operators/operations.md", import.meta.url),
     "utf8",
   );
   const quoted = (pattern: RegExp) => [...new Set(runbook.match(pattern))];

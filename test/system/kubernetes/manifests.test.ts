@@ -70,7 +70,7 @@ describe("the nodes", () => {
       const env = readAsMounted(environment(one));
       expect(env.MONGO_URL).toContain(name === "relay" ? "//app-relay:" : "//app-node:");
       const { terminationGracePeriodSeconds } = one.spec.template.spec;
-      // docs/deployment.md: a node stops within 15 s and a DRAIN_NOTICE_MS.
+      // docs/operators/deployment.md: a node stops within 15 s and a DRAIN_NOTICE_MS.
       expect(terminationGracePeriodSeconds * 1_000).toBeGreaterThan(
         Math.max(15_000, env.REQUEST_TIMEOUT_MS + 500) + env.DRAIN_NOTICE_MS,
       );
@@ -168,9 +168,9 @@ describe("the manifests", () => {
 });
 
 describe("three members of each server", () => {
-  it("with the settings that docs/deployment.md names", () => {
+  it("with the settings that docs/operators/deployment.md names", () => {
     const advised = [
-      ...read("docs/deployment.md").matchAll(/cfg\.settings\.(\w+) = (\d+)/g),
+      ...read("docs/operators/deployment.md").matchAll(/cfg\.settings\.(\w+) = (\d+)/g),
     ].map(([, name, value]) => [name, Number(value)]);
     expect(advised).toHaveLength(3);
     const { members, automationConfig } = only("MongoDBCommunity").spec;

@@ -1,4 +1,4 @@
-/** Follows docs/translating.md in a copy of the sources, with a pseudo-language that puts English in guillemets. */
+/** Follows docs/contributors/translating.md in a copy of the sources, with a pseudo-language that puts English in guillemets. */
 import { execFile } from "node:child_process";
 import { cp, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-/** Follows docs/recipes.md in a copy of this repository. What comes out compiles, starts and works. */
+/** Follows docs/contributors/recipes.md in a copy of this repository. What comes out compiles, starts and works. */
 import { execFile } from "node:child_process";
 import {
   cpSync,
@@ -72,7 +72,7 @@ const { copy, said } = await setUp(async (defer) => {
     cpSync(join(ROOT, name), join(copy, name), { recursive: true });
   symlinkSync(join(ROOT, "node_modules"), join(copy, "node_modules"));
   const said = await node(copy, "scripts/new-domain/new-domain.ts", "parcels");
-  const recipes = readFileSync(join(ROOT, "docs/recipes.md"), "utf8");
+  const recipes = readFileSync(join(ROOT, "docs/contributors/recipes.md"), "utf8");
   const touched = applyDiffs(recipes, join(copy, "services"));
   await sh(copy, "node_modules/.bin/biome", "check", "--write", ...touched);
   return { copy, said };
@@ -159,11 +159,11 @@ describe("npm run new:domain", () => {
     ).toBe("");
     await sh(copy, "node_modules/.bin/biome", "check", "services");
     await node(copy, "scripts/docs/generate-docs.ts");
-    const page = readFileSync(join(copy, "docs/domains/parcels.md"), "utf8");
+    const page = readFileSync(join(copy, "docs/contributors/domains/parcels.md"), "utf8");
     expect(page).toContain("open --> done");
-    expect(page).toContain("(../api.md#parcels)");
+    expect(page).toContain("(../../developers/api.md#parcels)");
     expect(page).toContain("`parcel.status_changed`");
-    expect(readFileSync(join(copy, "docs/api.md"), "utf8")).toContain(
+    expect(readFileSync(join(copy, "docs/developers/api.md"), "utf8")).toContain(
       "`POST /parcels/{id}/finish`",
     );
   });

@@ -36,15 +36,17 @@ const panels: { title: string; targets?: { expr: string }[] }[] =
   JSON.parse(dashboard).panels;
 
 describe("the alerts", () => {
-  it("have a section each in docs/operations.md, and no section is of none", () => {
+  it("have a section each in docs/operators/operations.md, and no section is of none", () => {
     const alerts = [...rules.matchAll(/- alert: (\w+)/g)].map((match) => match[1]);
     const told = [
-      ...readFileSync(join(ROOT, "docs/operations.md"), "utf8").matchAll(/^### (\w+)$/gm),
+      ...readFileSync(join(ROOT, "docs/operators/operations.md"), "utf8").matchAll(
+        /^### (\w+)$/gm,
+      ),
     ];
     expect(told.map((match) => match[1]).sort()).toEqual([...alerts].sort());
-    const links = [...rules.matchAll(/runbook: docs\/operations\.md#(\w+)/g)].map(
-      (match) => match[1],
-    );
+    const links = [
+      ...rules.matchAll(/runbook: docs\/operators\/operations\.md#(\w+)/g),
+    ].map((match) => match[1]);
     expect(links).toEqual(alerts.map((name) => name?.toLowerCase()));
   });
 
