@@ -11,7 +11,7 @@ import { sampleProblems } from "./health/health.ts";
 import { flushFinished } from "./idempotency/finished.ts";
 import { withIdempotency } from "./idempotency.mixin.ts";
 import { endOrphans } from "./mongo/orphans.ts";
-import { waitForMongo } from "./mongo/wait.ts";
+import { waitForMongo } from "./mongo/wait-for-mongo.ts";
 import type { BackboneOptions } from "./options.ts";
 import { transaction } from "./outbox.mixin.ts";
 import { relayMixin } from "./relay.mixin.ts";

@@ -17,7 +17,7 @@ import {
   KeyInUseError,
   KeyReusedError,
 } from "./idempotency/errors.ts";
-import type { KeyedMeta } from "./outbox/begin-or-join.ts";
+import type { KeyedMeta } from "./outbox/join-or-begin.ts";
 import type { Store } from "./outbox/store.ts";
 import { backboneOf, causeOf } from "./service/backbone-of-service.ts";
 import { SetupError } from "./util/errors/setup-error.ts";

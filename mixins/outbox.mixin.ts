@@ -6,7 +6,7 @@ import { findKeyedStore } from "./idempotency.mixin.ts";
 import { recordDatabase } from "./installation/databases.ts";
 import { readCatalog } from "./mongo/catalog.ts";
 import { isPreload, type Preload } from "./mongo/preloaded.ts";
-import { startDelayTimer } from "./outbox/delayed-events-timer.ts";
+import { startDelayedEventsTimer } from "./outbox/delayed-events-timer.ts";
 import { registerKinds } from "./outbox/job-namespaces.ts";
 import type { Tx } from "./outbox/tx.ts";
 import { backboneOf, causeOf } from "./service/backbone-of-service.ts";
@@ -104,7 +104,12 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
         .some((known) => known.service === service && known.consumes.length > 0);
       running.set(this, [
         sampleService(backbone, service, consumes),
-        startDelayTimer(service, backbone.store(service, {}), backbone, this.logger),
+        startDelayedEventsTimer(
+          service,
+          backbone.store(service, {}),
+          backbone,
+          this.logger,
+        ),
       ]);
     },
     async stopped(this: Service) {

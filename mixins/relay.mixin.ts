@@ -7,7 +7,7 @@ import { ProgressMonitor } from "./health/monitor.ts";
 import { readDatabases } from "./installation/databases.ts";
 import { retireService } from "./installation/record.ts";
 import { HINT_EVENT, HINT_GROUP, type Hint } from "./outbox/commit-hints.ts";
-import { allQueues } from "./relay/list-queues.ts";
+import { listQueues } from "./relay/list-queues.ts";
 import { Relay, type RelayStatus } from "./relay/relay.ts";
 import { backboneOf } from "./service/backbone-of-service.ts";
 import { pauseActions } from "./service/pause-actions.ts";
@@ -46,7 +46,7 @@ export const relayMixin = (): Partial<ServiceSchema> =>
       queues: {
         visibility: "public",
         handler(this: RelayService) {
-          return allQueues(this.broker.backbone);
+          return listQueues(this.broker.backbone);
         },
       },
       flow: checkedAction(Type.Object({}), ({ self }) => readFlow(backboneOf(self))),

@@ -41,16 +41,16 @@ import type { Worker, WorkerReport } from "../util/process/activity.ts";
 import { detach } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { Pause } from "../util/time/pause.ts";
+import { AttemptRunner } from "./attempt-runner.ts";
 import { BatchBackoff } from "./batch-backoff.ts";
+import { ConsumerMeter } from "./consumer-meter.ts";
 import { foreignEventsOf } from "./foreign-events.ts";
 import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
-import { describeHeld } from "./heartbeat-report.ts";
+import { buildHeartbeatReport } from "./heartbeat-report.ts";
 import { probeInbox } from "./inbox-transaction.ts";
-import { ConsumerMeter } from "./metrics.ts";
-import { Outage } from "./mongo-outage.ts";
-import { type Limits, lingerOf, type Plan, takeNext } from "./next-batch.ts";
-import { Failures } from "./retry-or-dead-letter.ts";
-import { Attempts } from "./run-attempts.ts";
+import { MongoOutage } from "./mongo-outage.ts";
+import { type Limits, lingerOf, type Plan, takeNextBatch } from "./next-batch.ts";
+import { RetryRouter } from "./retry-router.ts";
 import { isForOtherRelease } from "./skipped-events.ts";
 import type { Work, WorkContext } from "./work-item.ts";
 
@@ -72,7 +72,7 @@ const AFTER_FAULT_S = 10;
 
 export class Consumer implements Worker {
   readonly #options: ConsumerOptions;
-  readonly #attempts: Attempts;
+  readonly #attempts: AttemptRunner;
   readonly #subscription: Subscription;
   readonly #publisher: ConfirmedPublisher;
   readonly #context: Required<WorkContext>;
@@ -86,7 +86,7 @@ export class Consumer implements Worker {
   #lingering: NodeJS.Timeout | undefined;
   readonly #pumpWithSlot = (overdue: boolean): void => this.#pump(overdue);
   /** undefined: the consumer is stopped. */
-  #outage: Outage | undefined;
+  #outage: MongoOutage | undefined;
   readonly #backoff = new BatchBackoff();
   readonly #idle = new Pause();
   #endSamples: (() => void) | undefined;
@@ -107,10 +107,10 @@ export class Consumer implements Worker {
     this.#publisher = new ConfirmedPublisher({ connection, logger });
     this.#context = { service, backbone, db, tools, running: new Set() };
 
-    this.#attempts = new Attempts({
+    this.#attempts = new AttemptRunner({
       context: this.#context,
       logger,
-      failures: new Failures(
+      router: new RetryRouter(
         this.#context,
         createCopySender(this.#publisher, connection),
       ),
@@ -225,7 +225,7 @@ export class Consumer implements Worker {
       consumer: this.#options.service,
       isPaused: this.state === "paused",
       ...this.#meter.report(),
-      ...describeHeld(this.#buffer, this.#running, performance.now()),
+      ...buildHeartbeatReport(this.#buffer, this.#running, performance.now()),
     };
   }
 
@@ -306,7 +306,7 @@ export class Consumer implements Worker {
         slots.taken &&
         !isOverdue &&
         !this.#buffer.some(({ handler }) => handler?.interactive);
-      const plan = takeNext(this.#buffer, this.#running, limits, {
+      const plan = takeNextBatch(this.#buffer, this.#running, limits, {
         taken,
         now,
         isOrdered: this.#isOrdered,
@@ -433,9 +433,9 @@ export class Consumer implements Worker {
   }
 
   /** A short outage costs a message nothing. A long one costs one delivery, however long it lasts. */
-  #watchForOutages(): Outage {
+  #watchForOutages(): MongoOutage {
     const { service, tools } = this.#options;
-    return new Outage({
+    return new MongoOutage({
       probe: () => probeInbox(this.#context),
       onBegin: (error) => {
         this.#meter.counts.pauses++;

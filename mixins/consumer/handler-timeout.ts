@@ -11,7 +11,7 @@ const SHARED_TIMEOUT_MS = 5_000;
 const BATCH_TIMEOUT_MS = 30_000;
 
 /** Aborts the attempt when a handler's time is up. The transaction then ends, even if the handler never does. */
-export class TimeLimit {
+export class HandlerTimeout {
   readonly #attempt: AbortController;
   readonly #isShared: boolean;
   readonly #since = performance.now();

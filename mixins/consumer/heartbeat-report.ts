@@ -7,7 +7,7 @@ import type { Work } from "./work-item.ts";
 /** The heartbeat that first saw a transaction. Monotonic milliseconds. */
 const firstSeen = new WeakMap<Plan<Work>, number>();
 
-export function describeHeld(
+export function buildHeartbeatReport(
   buffer: readonly Work[],
   running: readonly Plan<Work>[],
   now: number,

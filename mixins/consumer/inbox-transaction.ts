@@ -8,9 +8,9 @@ import {
   inboxKey,
   isAlreadyDone,
 } from "../idempotency/inbox.ts";
-import { RolledBack } from "../mongo/ending.ts";
+import { RolledBack } from "../mongo/guard-ending.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { withTransaction } from "../mongo/transaction-runner.ts";
+import { withTransaction } from "../mongo/with-transaction.ts";
 import { bookkeeping, concernsAll, isWriteConflict } from "../util/errors/failure.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { newId } from "../util/values/ids.ts";
@@ -22,7 +22,7 @@ import type { Handled, WorkContext } from "./work-item.ts";
  * Writes the inbox entries, runs the handlers and stores their events in one transaction.
  * @throws any error of a handler or MongoDB, including the inbox's duplicate-key error if an event was already handled
  */
-export async function runTransaction<W extends Handled>(
+export async function runInboxTransaction<W extends Handled>(
   context: WorkContext,
   works: readonly W[],
   attempt: (work: W) => number,

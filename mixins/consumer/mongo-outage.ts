@@ -5,7 +5,7 @@
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 
-export interface OutageOptions {
+export interface MongoOutageOptions {
   /** Must commit a write, because MongoDB answers pings and reads while it refuses writes. */
   probe: () => Promise<void>;
   onBegin: (error: unknown) => void;
@@ -18,15 +18,15 @@ const LASTING_MS = 10_000;
 const LONGEST_PAUSE_MS = 2_000;
 
 /** Serves one run of a consumer, from its start to its stop. */
-export class Outage {
-  readonly #options: OutageOptions;
+export class MongoOutage {
+  readonly #options: MongoOutageOptions;
   readonly #pause = new Pause();
   #checking: Promise<void> | undefined;
   #lasting: NodeJS.Timeout | undefined;
   #isOngoing = false;
   #isStopped = false;
 
-  constructor(options: OutageOptions) {
+  constructor(options: MongoOutageOptions) {
     this.#options = options;
   }
 

@@ -79,7 +79,7 @@ export function lingerOf(
  *   others.
  * - A message that has to wait holds up later ones of its aggregate, and no others.
  */
-export function takeNext<W extends Candidate>(
+export function takeNextBatch<W extends Candidate>(
   buffer: W[],
   running: readonly Plan<W>[],
   limits: Limits,

@@ -1,11 +1,11 @@
 /** Calls the handlers of the events that share one attempt of a transaction. */
 import type { EventName } from "../contracts/contract.ts";
 import { goneIn } from "../contracts/personal.ts";
-import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { Batch } from "../mongo/batch.ts";
 import { Run } from "../mongo/run.ts";
 import { inScope } from "../mongo/scope.ts";
 import { snapshot } from "../mongo/snapshot.ts";
+import type { TransactionAttempt } from "../mongo/transaction-attempt.ts";
 import { openTx } from "../outbox/tx.ts";
 import {
   continueCause,
@@ -17,7 +17,7 @@ import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { isolateContext } from "../util/process/async-context.ts";
 import { erasePerson } from "./erase-person.ts";
 import type { Arrival, EventHandler } from "./handler.ts";
-import { TimeLimit } from "./handler-timeout.ts";
+import { HandlerTimeout } from "./handler-timeout.ts";
 import type { Handled, WorkContext } from "./work-item.ts";
 
 type Arrivals = [Arrival<EventName, string>, ...Arrival<EventName, string>[]];
@@ -50,7 +50,7 @@ export async function runHandlers(
   };
   attempt.isShared = isShared;
   if (isShared) attempt.batch = new Batch();
-  const limit = new TimeLimit(abort, isShared);
+  const limit = new HandlerTimeout(abort, isShared);
   try {
     for (const group of groupsOf(
       works.filter((work) => work.handler ?? findGone(work)),

@@ -17,7 +17,7 @@ import {
   type Sort,
 } from "mongodb";
 import { nameOf } from "../contracts/schema/checked-action.ts";
-import { findOuterTx } from "../outbox/begin-or-join.ts";
+import { findOuterTx } from "../outbox/join-or-begin.ts";
 import { backboneOf } from "../service/backbone-of-service.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { partOf } from "../util/values/part-of.ts";

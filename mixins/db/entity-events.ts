@@ -4,7 +4,7 @@ import { BSON, type ClientSession, type Document } from "mongodb";
 import { MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { getScope } from "../mongo/scope.ts";
-import { findOuterTx } from "../outbox/begin-or-join.ts";
+import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { transaction } from "../outbox.mixin.ts";

@@ -9,7 +9,7 @@ import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
-import { withTransaction } from "../mongo/transaction-runner.ts";
+import { withTransaction } from "../mongo/with-transaction.ts";
 import { wasErased } from "../outbox/erased-people.ts";
 import { openTx } from "../outbox/tx.ts";
 import { continueCause } from "../telemetry/propagation.ts";

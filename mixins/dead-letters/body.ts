@@ -2,7 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { Binary, type ClientSession, type Db } from "mongodb";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
-import { withTransaction } from "../mongo/transaction-runner.ts";
+import { withTransaction } from "../mongo/with-transaction.ts";
 import type { Stored } from "./archive.ts";
 import {
   DEAD_LETTER_CHUNKS,

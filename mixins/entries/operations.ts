@@ -96,11 +96,11 @@ export {
   /** @deprecated */ RepublishedSchema,
   /** @deprecated */ RepublishParams,
 } from "../outbox/action-schemas.ts";
-export { /** @deprecated */ inTransaction } from "../outbox/begin-or-join.ts";
 export {
   /** @deprecated */ JOBS,
   /** @deprecated */ type JobDoc,
 } from "../outbox/job-row.ts";
+export { /** @deprecated */ inTransaction } from "../outbox/join-or-begin.ts";
 export { /** @deprecated */ publishedBefore } from "../outbox/retention.ts";
 export { /** @deprecated */ OUTBOX } from "../outbox/row.ts";
 export {

@@ -46,7 +46,7 @@ export {
   /** @deprecated */ type Doc,
   /** @deprecated */ SessionCollection,
 } from "../mongo/session-collection.ts";
-export { /** @deprecated */ upgradeDocuments } from "../mongo/upgrade.ts";
+export { /** @deprecated */ upgradeDocuments } from "../mongo/upgrade-documents.ts";
 export {
   /** @deprecated */ ERASED,
   /** @deprecated */ type ErasedDoc,

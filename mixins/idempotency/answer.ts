@@ -1,7 +1,7 @@
 /** The stored response to a command with an idempotency key. */
 import type { Collection, Db } from "mongodb";
+import { oncePerTurn } from "../mongo/once-per-turn.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { oncePerTurn } from "../mongo/per-turn.ts";
 
 export const IDEMPOTENCY = "idempotency";
 

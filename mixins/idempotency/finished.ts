@@ -4,7 +4,7 @@
  * gets the same answer.
  */
 import type { Db } from "mongodb";
-import { withTransaction } from "../mongo/transaction-runner.ts";
+import { withTransaction } from "../mongo/with-transaction.ts";
 import { Pause } from "../util/time/pause.ts";
 import { answers } from "./answer.ts";
 

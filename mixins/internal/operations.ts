@@ -100,9 +100,9 @@ export {
   RepublishedSchema,
   RepublishParams,
 } from "../outbox/action-schemas.ts";
-export { inTransaction } from "../outbox/begin-or-join.ts";
 export { OPEN as FAILED_ROWS } from "../outbox/failed-rows.ts";
 export { JOBS, type JobDoc } from "../outbox/job-row.ts";
+export { inTransaction } from "../outbox/join-or-begin.ts";
 export { publishedBefore } from "../outbox/retention.ts";
 export { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";

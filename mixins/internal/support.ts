@@ -31,8 +31,8 @@ export { FOR_EVER_S, lifeOf, makeIndexes } from "../mongo/make-indexes.ts";
 export { type Migration, Migrations } from "../mongo/migrations.ts";
 export { matching, readTogether } from "../mongo/read-together.ts";
 export { type Doc, SessionCollection } from "../mongo/session-collection.ts";
-export { withTransaction } from "../mongo/transaction-runner.ts";
-export { upgradeDocuments } from "../mongo/upgrade.ts";
+export { upgradeDocuments } from "../mongo/upgrade-documents.ts";
+export { withTransaction } from "../mongo/with-transaction.ts";
 export {
   ERASED,
   type ErasedDoc,

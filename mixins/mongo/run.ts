@@ -1,14 +1,14 @@
 /** One run of a function in an attempt of a transaction. It ends with that function, even if others go on in the attempt. */
 import type { ClientSession, Collection, Document } from "mongodb";
 import { TransactionEndedError } from "../util/errors/errors.ts";
-import type { TransactionAttempt } from "./attempt.ts";
 import { BatchEnded } from "./batch.ts";
-import { guardEnding, RolledBack } from "./ending.ts";
+import { guardEnding, RolledBack } from "./guard-ending.ts";
 import { HeldLocks } from "./held-locks.ts";
 import { Operation, settlePromises } from "./operation-queue.ts";
 import type { Write } from "./send-writes.ts";
 import { noteNamespaces } from "./sharding.ts";
 import { snapshot } from "./snapshot.ts";
+import type { TransactionAttempt } from "./transaction-attempt.ts";
 import { DeferralFailed, listWrittenIds } from "./write-buffer.ts";
 
 export class Run {

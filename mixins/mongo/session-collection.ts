@@ -26,7 +26,7 @@ import type {
   WithId,
   WithoutId,
 } from "mongodb";
-import { guard, RUN } from "./guarded-collection.ts";
+import { guardCollection, RUN } from "./guard-collection.ts";
 import { Later } from "./later.ts";
 import type { Run } from "./run.ts";
 import { findRun } from "./scope.ts";
@@ -51,7 +51,7 @@ export class SessionCollection<T extends Document> {
     isShared = false,
     run = findRun(session),
   ) {
-    this.#collection = guard(collection);
+    this.#collection = guardCollection(collection);
     this.#run = run;
     this.#bind = (options) => ({ ...options, session, [RUN]: run }) as never;
     this.#isShared = isShared;

@@ -5,7 +5,7 @@
  */
 import type { Collection, CollectionOptions, Db } from "mongodb";
 import { MAX_TIME_MS } from "./client.ts";
-import { guard } from "./guarded-collection.ts";
+import { guardCollection } from "./guard-collection.ts";
 
 /** Position of the options in each method. `findOne` and `countDocuments` use the first two methods. */
 const READS = { find: 1, aggregate: 1, distinct: 2, estimatedDocumentCount: 0 } as const;
@@ -15,8 +15,8 @@ export function withTimedReads(db: Db): Db {
   // Cached, because creating a collection object parses its options again.
   const known = new Map<string, Collection>();
   const collection = (name: string, options?: CollectionOptions): Collection => {
-    if (options) return guard(timed(make(name, options)));
-    const found = known.get(name) ?? guard(timed(make(name)));
+    if (options) return guardCollection(timed(make(name, options)));
+    const found = known.get(name) ?? guardCollection(timed(make(name)));
     known.set(name, found);
     return found;
   };

@@ -3,7 +3,7 @@
 import type { ServiceBroker } from "moleculer";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { checkHealth } from "../health/health.ts";
-import { allQueues } from "../relay/list-queues.ts";
+import { listQueues } from "../relay/list-queues.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { ClusterJobs } from "./jobs.ts";
 import { ClusterLetters } from "./letters.ts";
@@ -68,7 +68,7 @@ function questionsTo(
     ...(broker.backbone && { health: () => checkHealth(broker) }),
     queues: () =>
       broker.backbone?.settings.hasAmqp
-        ? allQueues(broker.backbone)
+        ? listQueues(broker.backbone)
         : call("relay.queues", {}),
     relays: () => outboxes.states(),
     republish: (params) =>

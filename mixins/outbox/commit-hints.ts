@@ -3,7 +3,7 @@
  * every 10 s. So the node that has committed tells the relay. A hint may be lost: the stream still brings every row.
  */
 import type { ServiceBroker } from "moleculer";
-import { oncePerTurn } from "../mongo/per-turn.ts";
+import { oncePerTurn } from "../mongo/once-per-turn.ts";
 
 export const HINT_EVENT = "relay.committed";
 /** Keeps hints from services that listen to all events. */

@@ -28,7 +28,7 @@ async function releaseDue(tx: Tx): Promise<void> {
 }
 
 /** @returns a function that stops it */
-export function startDelayTimer(
+export function startDelayedEventsTimer(
   service: string,
   store: Store<string>,
   { clock, activity }: { clock: Clock; activity: Activity },

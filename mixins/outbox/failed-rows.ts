@@ -4,7 +4,7 @@
  */
 import type { Db, Filter, MongoClient } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { withTransaction } from "../mongo/transaction-runner.ts";
+import { withTransaction } from "../mongo/with-transaction.ts";
 import { NotFoundError } from "../util/errors/errors.ts";
 import { newId } from "../util/values/ids.ts";
 import type { FailedRow, ListFailed } from "./action-schemas.ts";

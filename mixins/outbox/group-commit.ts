@@ -6,11 +6,11 @@
 
 import { type Preload, Preloaded } from "../mongo/preloaded.ts";
 import { Run } from "../mongo/run.ts";
-import { withTransaction } from "../mongo/transaction-runner.ts";
+import { withTransaction } from "../mongo/with-transaction.ts";
 import { captureContext } from "../util/process/async-context.ts";
 import type { BackgroundSlots } from "../util/process/background-slots.ts";
-import { type Committed, finish } from "./begin-or-join.ts";
 import { CommitQueue } from "./commit-queue.ts";
+import { type Committed, finish } from "./join-or-begin.ts";
 import { openTx, type TransactionOptions, type Tx } from "./tx.ts";
 
 /** Maximum number of tasks in one transaction. Each has a few writes, so this is well below MongoDB's limits. */

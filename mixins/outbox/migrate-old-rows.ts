@@ -9,7 +9,7 @@ import { OUTBOX, type OutboxRow } from "./row.ts";
 const OLD_INDEX = "publishedAt_1";
 
 /** Idempotent, also while nodes of the earlier version are running. */
-export async function upgradeOutbox(db: Db): Promise<void> {
+export async function migrateOldRows(db: Db): Promise<void> {
   const outbox = ownCollection<OutboxRow>(db, OUTBOX);
   if (!(await outbox.indexExists(OLD_INDEX))) return;
   await outbox.updateMany(

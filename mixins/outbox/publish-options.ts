@@ -83,7 +83,7 @@ function checkValues(options: PublishOptions, refuse: Refuse): void {
 }
 
 /** @returns the event's metadata @throws ContractViolatedError */
-export function checkOptions(
+export function checkPublishOptions(
   eventType: string,
   options: PublishOptions,
   cause: EventMeta,

@@ -7,7 +7,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { type AppError, InvalidInputError } from "../util/errors/errors.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 import { MAX_COUNT, type Republish, type Republished } from "./action-schemas.ts";
-import { RECEIPTS, type Receipt } from "./publish-receipts.ts";
+import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
 /** About the maximum number of rows of one service per call, to keep it short. Callers repeat it. */

@@ -4,8 +4,8 @@
  * run, which tells its changes from those of others.
  */
 import type { Context } from "moleculer";
-import type { TransactionAttempt } from "../mongo/attempt.ts";
 import { isCopyable } from "../mongo/snapshot.ts";
+import type { TransactionAttempt } from "../mongo/transaction-attempt.ts";
 import { listRunningTasks, runAsTask, type Task } from "../util/process/running-code.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { partOf } from "../util/values/part-of.ts";

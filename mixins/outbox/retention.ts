@@ -1,7 +1,7 @@
 /** Published events are kept for `OUTBOX_RETENTION_DAYS`. Those without a receipt are never deleted. */
 import type { Db } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { RECEIPTS, type Receipt } from "./publish-receipts.ts";
+import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
 /** Receipts per round; each covers up to 1,000 rows. */

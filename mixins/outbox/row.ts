@@ -1,6 +1,6 @@
 /**
  * A row of a service's `outbox`: an event or a replay to publish. Normally nobody changes it; that it was published is
- * said by a receipt (`publish-receipts.ts`).
+ * said by a receipt (`receipts.ts`).
  */
 import { type Filter, Timestamp } from "mongodb";
 import { type EventMeta, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
@@ -10,7 +10,7 @@ import { personIn } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { newId } from "../util/values/ids.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
-import { checkOptions, type PublishOptions } from "./publish-options.ts";
+import { checkPublishOptions, type PublishOptions } from "./publish-options.ts";
 
 export const OUTBOX = "outbox";
 
@@ -146,7 +146,7 @@ export function outboxRow(
   const reading = known.read(version, payload);
   if (!reading.ok) throw new ContractViolatedError(reading.message);
   const eventId = newId();
-  const meta = { ...checkOptions(eventType, options, cause), producer: service };
+  const meta = { ...checkPublishOptions(eventType, options, cause), producer: service };
   const { dueAt = now } = options;
   // Lag and the age of waiting rows are measured from the timestamp.
   const timestamp = options.timestamp ?? (dueAt > now ? new Date(dueAt) : now);

@@ -5,8 +5,8 @@ import type { Db } from "mongodb";
 import type { Preload } from "../mongo/preloaded.ts";
 import { getScope, inScope } from "../mongo/scope.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
-import { findOuterTx, inTransaction, joinOrBegin } from "./begin-or-join.ts";
 import type { GroupCommit, Member } from "./group-commit.ts";
+import { findOuterTx, inTransaction, joinOrBegin } from "./join-or-begin.ts";
 import type { TransactionOptions, Tx } from "./tx.ts";
 
 export interface GroupOptions {

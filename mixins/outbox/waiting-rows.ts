@@ -5,7 +5,7 @@
  */
 import type { Db, Filter } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { RECEIPTS, type Receipt } from "./publish-receipts.ts";
+import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { LEFT_TO_SWEEP, NEW, OUTBOX, type OutboxRow, waitsSince } from "./row.ts";
 
 /** @param limit counting stops there */

@@ -5,7 +5,7 @@
  */
 import type { MongoClient } from "mongodb";
 import { sendWrites, type WritesOf } from "../mongo/send-writes.ts";
-import { DEADLINE_MS, withTransaction } from "../mongo/transaction-runner.ts";
+import { DEADLINE_MS, withTransaction } from "../mongo/with-transaction.ts";
 import type { SendWrites } from "../mongo/write-buffer.ts";
 import { formatId } from "../util/values/ids.ts";
 import { groupBy } from "../util/values/tables.ts";

@@ -7,14 +7,14 @@ import type { Clock } from "../util/time/clock.ts";
 /** Rows that the change stream has not shown are noticed after this long at most. Milliseconds. */
 export const ALL_AFTER_MS = 60_000;
 
-export interface BacklogOptions {
+export interface BacklogAgeOptions {
   client: MongoClient;
   databases: readonly string[];
   clock: Clock;
 }
 
-export class Backlog {
-  readonly #options: BacklogOptions;
+export class BacklogAge {
+  readonly #options: BacklogAgeOptions;
   /** For how many rows the broker has answered. */
   answers = 0;
   /** The verdict of `health/`. */
@@ -26,7 +26,7 @@ export class Backlog {
   readonly #noticedSinceLook = new Set<string>();
   #allReadAt = Number.NEGATIVE_INFINITY;
 
-  constructor(options: BacklogOptions) {
+  constructor(options: BacklogAgeOptions) {
     this.#options = options;
   }
 

@@ -15,10 +15,10 @@ import {
 } from "../dead-letters/dead-letter.ts";
 import { doneOf, INBOX, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { type Expected, RECEIPTS, type Receipt } from "../outbox/publish-receipts.ts";
+import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { DAY_MS } from "../util/time/clock.ts";
-import { type Resending, resend } from "./resend-to-queue.ts";
+import { type Resending, resendToQueue } from "./resend-to-queue.ts";
 
 /** The least time that consumers get for what they have taken from the queue. Nodes before 1.2.0 do not report what they hold. */
 const GRACE_LEASES = 8;
@@ -202,7 +202,7 @@ export class DeliveryCheck {
       const missing = open.filter((eventId) => !retrying.has(eventId));
       if (missing.length > 0 && sent === 0) await connection.repair();
       const from = { ...this.#options, databases: [outbox] };
-      sent += (await resend(from, missing, settings.queues.main(service))).size;
+      sent += (await resendToQueue(from, missing, settings.queues.main(service))).size;
       await receipts.bulkWrite(
         page.map((one) => {
           const left = listIds(one).filter((eventId) => retrying.has(eventId));

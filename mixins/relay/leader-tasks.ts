@@ -5,15 +5,15 @@ import { expirePublished } from "../outbox/retention.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { DAY_MS, MINUTE_MS } from "../util/time/clock.ts";
-import { Recovery } from "./resend-skipped.ts";
 import type { Resending } from "./resend-to-queue.ts";
+import { SkippedResender } from "./skipped-resender.ts";
 import { UNSHARDED } from "./unsharded-collections.ts";
 
-export function startMaintenance(options: Resending): NodeJS.Timeout[] {
+export function startLeaderTasks(options: Resending): NodeJS.Timeout[] {
   const { settings, connection } = options.backbone;
-  const recovery = new Recovery(options);
+  const resender = new SkippedResender(options);
   return [
-    repeat(settings.relay.sweepMs, () => recovery.run()),
+    repeat(settings.relay.sweepMs, () => resender.run()),
     repeat(MINUTE_MS, () => expire(options)),
     repeat(MINUTE_MS, () => reportSharded(options)),
     // RabbitMQ tells nobody that a binding, or a queue without a consumer, was deleted.

@@ -8,20 +8,20 @@ import { isSharded } from "../mongo/sharding.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { deferred } from "../util/values/deferred.ts";
-import { Backlog } from "./backlog-age.ts";
+import { BacklogAge } from "./backlog-age.ts";
 import {
   ChangeStreamReader,
   type Insert,
   isFromBackup,
   type StreamFault,
-} from "./change-stream.ts";
-import { startMaintenance } from "./leader-tasks.ts";
+} from "./change-stream-reader.ts";
+import { HintedRowPublisher } from "./hinted-row-publisher.ts";
+import { startLeaderTasks } from "./leader-tasks.ts";
 import type { Lease } from "./lease.ts";
-import { HintPath } from "./publish-hinted-rows.ts";
-import { Sender } from "./publish-rows.ts";
+import { RowPublisher } from "./row-publisher.ts";
 import { STALLED_MS, SweepBarriers } from "./sweep-barriers.ts";
 import { Horizon, SweepRange } from "./sweep-range.ts";
-import { Sweeper } from "./sweep-scheduler.ts";
+import { SweepScheduler } from "./sweep-scheduler.ts";
 
 export interface LeaderTermOptions {
   backbone: Backbone;
@@ -65,12 +65,12 @@ const FINISH_MS = 3_000;
 
 export class LeaderTerm {
   /** Only on a sharded cluster. */
-  readonly hints: HintPath | undefined;
+  readonly hints: HintedRowPublisher | undefined;
   readonly #options: LeaderTermOptions;
-  readonly #sender: Sender;
-  readonly #sweeper: Sweeper;
+  readonly #rowPublisher: RowPublisher;
+  readonly #sweeps: SweepScheduler;
   readonly #barriers = new SweepBarriers(() => this.#stream.stalledMs);
-  readonly #backlog: Backlog;
+  readonly #backlog: BacklogAge;
   readonly #stream: ChangeStreamReader;
   #ended = false;
   readonly #end = deferred<void>();
@@ -82,9 +82,9 @@ export class LeaderTerm {
     const { backbone, logger, databases, token } = options;
     const { client } = backbone;
     this.#options = options;
-    this.#backlog = new Backlog({ client, databases, clock: backbone.clock });
-    const sender = new Sender(options, this.#backlog);
-    this.#sender = sender;
+    this.#backlog = new BacklogAge({ client, databases, clock: backbone.clock });
+    const rowPublisher = new RowPublisher(options, this.#backlog);
+    this.#rowPublisher = rowPublisher;
     const mayGoOn = (): boolean => this.#mayGoOn;
     const relayDatabase = backbone.database("relay").databaseName;
     this.#stream = new ChangeStreamReader({
@@ -93,29 +93,29 @@ export class LeaderTerm {
       databases: [...databases, relayDatabase],
       token,
       mayGoOn,
-      room: () => (sender.hasRoom ? undefined : sender.room()),
+      room: () => (rowPublisher.hasRoom ? undefined : rowPublisher.room()),
       onInsert: (change) => this.#onInsert(change),
       onLost: () => this.#onLost(),
     });
     if (isSharded(client))
-      this.hints = new HintPath({
+      this.hints = new HintedRowPublisher({
         backbone,
         databases,
         room: (database) =>
-          sender.room().then(() => mayGoOn() && !sender.isHeldBack(database)),
+          rowPublisher.room().then(() => mayGoOn() && !rowPublisher.isHeldBack(database)),
         publish: (database, row) =>
-          sender.carryOut(sender.pipeline.swept(row._id), database, row),
+          rowPublisher.carryOut(rowPublisher.pipeline.swept(row._id), database, row),
       });
     this.#range = new SweepRange(
       new Horizon(),
       () => performance.now(),
       token !== undefined,
     );
-    this.#sweeper = new Sweeper({
+    this.#sweeps = new SweepScheduler({
       client,
       databases,
       relayDatabase,
-      sender,
+      rowPublisher,
       logger,
       range: this.#range,
       onRow: (database) => this.#backlog.noticed(database),
@@ -127,23 +127,23 @@ export class LeaderTerm {
   /** Runs until `end` is called or the lease is lost. */
   async run(): Promise<void> {
     const { backbone, lease } = this.#options;
-    const { publisher } = this.#sender;
+    const { publisher } = this.#rowPublisher;
     publisher.start();
     const timers = [
       setInterval(() => void this.#renew(), lease.ms / 3),
       setInterval(() => void this.#save(), SAVE_MS),
       setInterval(() => void this.#backlog.look(this.#isUpToDate), WAITING_MS),
-      ...this.#sweeper.startTimers(
+      ...this.#sweeps.startTimers(
         backbone.settings.relay.sweepMs,
         () => this.#stream.stalledMs,
       ),
-      ...startMaintenance({ ...this.#options, publisher, mayGoOn: () => this.#mayGoOn }),
+      ...startLeaderTasks({ ...this.#options, publisher, mayGoOn: () => this.#mayGoOn }),
     ];
-    if (this.#options.token === undefined) this.#sender.pipeline.beginAnew();
+    if (this.#options.token === undefined) this.#rowPublisher.pipeline.beginAnew();
     try {
       await this.#stream.begin();
       // The sweep starts only when the stream has its starting point, so that every row is seen by one of them.
-      this.#sweeper.run();
+      this.#sweeps.run();
       // Does not wait for a read on a hanging server.
       await Promise.race([this.#stream.read(), this.#end.promise]);
     } finally {
@@ -158,24 +158,24 @@ export class LeaderTerm {
     this.#end.resolve();
     this.#barriers.close("the term ended");
     this.#stream.close();
-    this.#sender.end();
+    this.#rowPublisher.end();
   }
 
   sweepNow(): void {
-    this.#sweeper.run();
+    this.#sweeps.run();
   }
 
-  get measures(): { backlog: Backlog; streamFault: StreamFault | undefined } {
+  get measures(): { backlog: BacklogAge; streamFault: StreamFault | undefined } {
     return { backlog: this.#backlog, streamFault: this.#stream.fault };
   }
 
   status(): LeaderTermStatus {
     return {
-      inFlight: this.#sender.publisher.inFlight,
-      unmarked: this.#sender.results.pending,
-      pending: this.#sender.pipeline.pending,
-      ...this.#sender.counts,
-      refusedKeys: this.#sender.refusals.routingKeys,
+      inFlight: this.#rowPublisher.publisher.inFlight,
+      unmarked: this.#rowPublisher.receipts.pending,
+      pending: this.#rowPublisher.pipeline.pending,
+      ...this.#rowPublisher.counts,
+      refusedKeys: this.#rowPublisher.refusals.routingKeys,
       lostPlaces: this.#stream.lostPlaces,
       streamStalledSeconds: Math.round(this.#stream.stalledMs / 1000),
       oldestWaitingSeconds: this.#backlog.oldestSeconds,
@@ -201,41 +201,46 @@ export class LeaderTerm {
     const { _id: token, fullDocument: row, ns } = change;
     if (row.fence) {
       this.#barriers.passed(row._id);
-      return this.#sender.pipeline.passed(token);
+      return this.#rowPublisher.pipeline.passed(token);
     }
     // Most of its rows were published. The sweep finds the others.
     if (isFromBackup(change)) this.#range.startOver();
     else if (!row.failed) return this.#onRow(token, ns.db, row);
-    this.#sender.pipeline.passed(token);
+    this.#rowPublisher.pipeline.passed(token);
   }
 
   #onRow(token: ResumeToken, database: string, row: OutboxRow): void {
     this.#backlog.noticed(database);
-    if (this.#sender.isHeldBack(database)) return this.#sender.pipeline.leaveToSweep();
+    if (this.#rowPublisher.isHeldBack(database))
+      return this.#rowPublisher.pipeline.leaveToSweep();
     const wasHinted = this.hints?.claim(row._id) === false;
-    if (wasHinted && !this.#sender.pipeline.isInProgress(row._id))
-      return this.#sender.pipeline.passed(token);
-    this.#sender.carryOut(this.#sender.pipeline.read(token, row._id), database, row);
+    if (wasHinted && !this.#rowPublisher.pipeline.isInProgress(row._id))
+      return this.#rowPublisher.pipeline.passed(token);
+    this.#rowPublisher.carryOut(
+      this.#rowPublisher.pipeline.read(token, row._id),
+      database,
+      row,
+    );
   }
 
   async #onLost(): Promise<void> {
-    this.#sender.pipeline.beginAnew();
+    this.#rowPublisher.pipeline.beginAnew();
     this.#range.startOver();
     await this.#options.lease.forgetToken();
     // Barriers sent before this moment will never arrive.
     this.#barriers.cut("the change stream starts again");
-    void this.#sweeper.runNext();
+    void this.#sweeps.runNext();
   }
 
   async #renew(): Promise<void> {
     if (!this.#mayGoOn) return;
     const { lease, logger } = this.#options;
-    const token = this.#sender.pipeline.safeToken(this.#stream.idleToken);
+    const token = this.#rowPublisher.pipeline.safeToken(this.#stream.idleToken);
     const { fault } = this.#stream;
     const report = {
       stalled: this.#backlog.isStalled,
       oldestWaitingSeconds: this.#backlog.oldestSeconds,
-      refusedKeys: this.#sender.refusals.routingKeys,
+      refusedKeys: this.#rowPublisher.refusals.routingKeys,
       streamFault: fault && `${fault.message}. Remedy: ${fault.remedy}.`,
     };
     try {
@@ -252,7 +257,7 @@ export class LeaderTerm {
 
   /** Between renewals, only if events were processed since. */
   async #save(): Promise<void> {
-    const passed = this.#sender.pipeline.passedToken;
+    const passed = this.#rowPublisher.pipeline.passedToken;
     if (!passed || passed === this.#savedAt || !this.#mayGoOn) return;
     this.#savedAt = passed;
     await this.#renew();
@@ -263,17 +268,17 @@ export class LeaderTerm {
     const { lease } = this.#options;
     const deadline = performance.now() + FINISH_MS;
     while (
-      this.#sender.pipeline.size > 0 &&
+      this.#rowPublisher.pipeline.size > 0 &&
       lease.valid &&
       performance.now() < deadline
     ) {
       await delay(20);
     }
-    const passed = this.#sender.pipeline.passedToken;
+    const passed = this.#rowPublisher.pipeline.passedToken;
     // If it is saved, an idle stream may have saved a later position since.
     if (lease.valid && passed && passed !== this.#savedAt)
       await lease.renew(passed).catch(() => {});
-    await this.#sender.publisher.stop();
-    this.#sender.results.clear();
+    await this.#rowPublisher.publisher.stop();
+    this.#rowPublisher.receipts.clear();
   }
 }

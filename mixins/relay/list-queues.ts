@@ -5,7 +5,7 @@ import type { Backbone } from "../backbone.ts";
 import { readDatabases } from "../installation/databases.ts";
 
 /** @throws BrokerUnavailableError */
-export async function allQueues(backbone: Backbone): Promise<{ items: QueueDepth[] }> {
+export async function listQueues(backbone: Backbone): Promise<{ items: QueueDepth[] }> {
   const { connection, heldMessages, declarations, settings } = backbone;
   const consumers = await consumersOf(backbone);
   const names = consumers

@@ -5,10 +5,10 @@
 import type { Outcome } from "../amqp/publisher.ts";
 import { type Entry, Watermark } from "./watermark.ts";
 
-export type Command = { do: "publish" } | MarkCommand;
+export type Command = { do: "publish" } | ReceiptCommand;
 /** Record the result: by a receipt if the row was published, else by a mark in the row. */
-export interface MarkCommand {
-  do: "mark";
+export interface ReceiptCommand {
+  do: "write-receipt";
   outcome: Outcome;
 }
 
@@ -30,13 +30,13 @@ interface Gap<T> {
 }
 
 /** `T`: resume token of the change stream. */
-export class Pipeline<T> {
+export class PublishPipeline<T> {
   readonly #watermark = new Watermark<T | undefined>();
   #gaps: Gap<T>[] = [];
   /** Row id -> its watermark entries. A row can arrive through the change stream, the sweep, or both. */
   readonly #onTheWay = new Map<string, Entry<T | undefined>[]>();
   /** Rows marked while the sweep publishes what it has read before. */
-  readonly #markedMeanwhile = new Set<string>();
+  readonly #finishedMeanwhile = new Set<string>();
   #sweepPublishes = false;
 
   /**
@@ -98,7 +98,7 @@ export class Pipeline<T> {
 
   /** The sweep can ignore the row: it is in progress, or was marked since the sweep read it. */
   isKnown(id: string): boolean {
-    return this.#onTheWay.has(id) || this.#markedMeanwhile.has(id);
+    return this.#onTheWay.has(id) || this.#finishedMeanwhile.has(id);
   }
 
   /** The sweep has found a row, or a hint has named it. */
@@ -110,15 +110,15 @@ export class Pipeline<T> {
   }
 
   /** The broker has answered, or the row can't be sent. */
-  settled(_id: string, outcome: Outcome): readonly MarkCommand[] {
-    return [{ do: "mark", outcome }];
+  settled(_id: string, outcome: Outcome): readonly ReceiptCommand[] {
+    return [{ do: "write-receipt", outcome }];
   }
 
   /** The mark is durable. Only now can the checkpoint pass the row. */
-  marked(id: string): void {
+  finished(id: string): void {
     const handles = this.#onTheWay.get(id);
     this.#onTheWay.delete(id);
-    if (this.#sweepPublishes) this.#markedMeanwhile.add(id);
+    if (this.#sweepPublishes) this.#finishedMeanwhile.add(id);
     for (const handle of handles ?? []) this.#watermark.done(handle);
     if (this.#gaps.length === 0) return;
     for (const { waiting } of this.#gaps) waiting.delete(id);
@@ -128,7 +128,7 @@ export class Pipeline<T> {
   /** True between reading rows in the sweep and publishing them. */
   sweepPublishes(publishes: boolean): void {
     this.#sweepPublishes = publishes;
-    if (!publishes) this.#markedMeanwhile.clear();
+    if (!publishes) this.#finishedMeanwhile.clear();
   }
 
   /** Number of rows between publishing and marking. */

@@ -4,7 +4,7 @@
  */
 import { Pause } from "../util/time/pause.ts";
 
-export class ReadAhead<T> {
+export class ReadAheadBuffer<T> {
   readonly #limits: { items: number; bytes: number };
   #items: { item: T; bytes: number }[] = [];
   #bytes = 0;

@@ -45,7 +45,7 @@ export interface StillRefused {
 }
 
 /** The routing keys with refused rows, and when the sweep has to run for them. Times are monotonic milliseconds. */
-export class Refusals {
+export class RefusalBackoff {
   #dueAt = new Map<string, number>();
   /** Marked since the current sweep began, which may not have seen them. */
   readonly #recent = new Set<string>();
@@ -59,7 +59,7 @@ export class Refusals {
   }
 
   /** A row has been marked as refused. */
-  marked(routingKey: string, now: number): void {
+  add(routingKey: string, now: number): void {
     this.#recent.add(routingKey);
     if (!this.#dueAt.has(routingKey)) this.#dueAt.set(routingKey, now + FIRST_PAUSE_MS);
   }

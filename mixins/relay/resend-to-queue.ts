@@ -22,7 +22,7 @@ export interface Resending {
  * @returns the ids of the events that an outbox has
  * @throws unless the queue has taken them all
  */
-export async function resend(
+export async function resendToQueue(
   { backbone, publisher, mayGoOn, databases }: Resending,
   eventIds: readonly string[],
   queue: string,

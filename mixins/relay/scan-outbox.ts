@@ -2,7 +2,7 @@
 
 import { type Db, type MongoClient, Timestamp } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { publicationTimes } from "../outbox/publish-receipts.ts";
+import { publicationTimes } from "../outbox/receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
 import { inPages } from "../util/time/turns.ts";
@@ -51,7 +51,10 @@ export async function savePosition(
     .catch(() => {});
 }
 
-export async function scan(db: Db, { after, until, limit }: Scan): Promise<Scanned> {
+export async function scanOutbox(
+  db: Db,
+  { after, until, limit }: Scan,
+): Promise<Scanned> {
   const arrived = {
     $gt: new Timestamp(after),
     ...(until !== undefined && { $lte: new Timestamp(until) }),

@@ -2,10 +2,10 @@
 import type { Db, Filter, FindCursor, MongoClient, WithId } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { publicationTimes } from "../outbox/publish-receipts.ts";
+import { publicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, REFUSED } from "../outbox/row.ts";
 import { newId } from "../util/values/ids.ts";
-import { clusterTime, readPosition, savePosition, scan } from "./scan-outbox.ts";
+import { clusterTime, readPosition, savePosition, scanOutbox } from "./scan-outbox.ts";
 import {
   type BarrierRow,
   type SweepStep,
@@ -14,7 +14,7 @@ import {
   sweep,
 } from "./sweep.ts";
 
-export interface SweepRunOptions extends SweepView {
+export interface SweepRunnerOptions extends SweepView {
   client: MongoClient;
   /** `{prefix}_relay`. */
   relayDatabase: string;
@@ -28,12 +28,12 @@ export interface SweepRunOptions extends SweepView {
   barrierPassed: (id: string) => Promise<void>;
 }
 
-export class SweepRun {
-  readonly #options: SweepRunOptions;
+export class SweepRunner {
+  readonly #options: SweepRunnerOptions;
   #cursor: FindCursor<WithId<OutboxRow>> | undefined;
   #cursorOf: Filter<OutboxRow> | undefined;
 
-  constructor(options: SweepRunOptions) {
+  constructor(options: SweepRunnerOptions) {
     this.#options = options;
   }
 
@@ -63,7 +63,7 @@ export class SweepRun {
       case "position":
         return readPosition(this.#db(step.database));
       case "scan":
-        return scan(this.#db(step.database), step);
+        return scanOutbox(this.#db(step.database), step);
       case "save":
         return savePosition(this.#db(step.database), step.position);
       case "rows":

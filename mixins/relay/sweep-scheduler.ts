@@ -1,38 +1,39 @@
 /** Runs one sweep at a time: regularly, when the change stream has stalled, and when refused rows are due. */
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../util/errors/failure.ts";
-import type { Sender } from "./publish-rows.ts";
+import type { RowPublisher } from "./row-publisher.ts";
 import { STALLED_MS } from "./sweep-barriers.ts";
-import { SweepRun, type SweepRunOptions } from "./sweep-runner.ts";
+import { SweepRunner, type SweepRunnerOptions } from "./sweep-runner.ts";
 
 /** Interval for checking whether refused rows are due. */
 const REFUSED_MS = 500;
 
-interface SweeperOptions
-  extends Omit<SweepRunOptions, "isKnown" | "publishing" | "publish"> {
-  sender: Sender;
+interface SweepSchedulerOptions
+  extends Omit<SweepRunnerOptions, "isKnown" | "publishing" | "publish"> {
+  rowPublisher: RowPublisher;
   logger: Logger;
   onRow(database: string): void;
 }
 
-export class Sweeper {
-  readonly #options: SweeperOptions;
-  readonly #sweep: SweepRun;
+export class SweepScheduler {
+  readonly #options: SweepSchedulerOptions;
+  readonly #sweep: SweepRunner;
   #sweeping: Promise<void> | undefined;
   /** The current sweep has skipped some rows. */
   #hasLeftOut = false;
 
-  constructor(options: SweeperOptions) {
-    const { sender, onRow } = options;
+  constructor(options: SweepSchedulerOptions) {
+    const { rowPublisher, onRow } = options;
     this.#options = options;
-    this.#sweep = new SweepRun({
+    this.#sweep = new SweepRunner({
       ...options,
-      isKnown: (id) => sender.pipeline.isKnown(id),
-      publishing: (on) => sender.pipeline.sweepPublishes(on),
+      isKnown: (id) => rowPublisher.pipeline.isKnown(id),
+      publishing: (on) => rowPublisher.pipeline.sweepPublishes(on),
       publish: async (database, row) => {
         onRow(database);
-        await sender.room();
-        if (!sender.isHeldBack(database)) return sender.publishSwept(database, row);
+        await rowPublisher.room();
+        if (!rowPublisher.isHeldBack(database))
+          return rowPublisher.publishSwept(database, row);
         this.#hasLeftOut = true;
         return undefined;
       },
@@ -40,7 +41,7 @@ export class Sweeper {
   }
 
   startTimers(sweepMs: number, stalledMs: () => number): NodeJS.Timeout[] {
-    const { refusals } = this.#options.sender;
+    const { refusals } = this.#options.rowPublisher;
     return [
       setInterval(() => this.run(), sweepMs),
       setInterval(() => stalledMs() >= STALLED_MS && this.run(), STALLED_MS / 2),
@@ -63,8 +64,8 @@ export class Sweeper {
   }
 
   async #sweepOnce(): Promise<void> {
-    const { sender, logger, mayGoOn } = this.#options;
-    const { pipeline, refusals, counts } = sender;
+    const { rowPublisher, logger, mayGoOn } = this.#options;
+    const { pipeline, refusals, counts } = rowPublisher;
     try {
       const gaps = pipeline.sweepBegins();
       this.#hasLeftOut = false;

@@ -3,7 +3,7 @@
  * barrier row through the change stream. When the change stream has read the barrier, the sweep publishes those candidates that
  * are still unpublished. This needs no clock, and it never overtakes a slow change stream; a stalled one is not waited for.
  *
- * It is a generator of steps. `SweepRun` carries them out on MongoDB, and the simulation on its own store.
+ * It is a generator of steps. `SweepRunner` carries them out on MongoDB, and the simulation on its own store.
  */
 import type { Filter } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";

@@ -8,7 +8,7 @@ import { INBOX } from "../idempotency/inbox.ts";
 import { SERVICES } from "../installation/databases.ts";
 import { RELEASES } from "../installation/releases.ts";
 import { JOBS } from "../outbox/job-row.ts";
-import { RECEIPTS } from "../outbox/publish-receipts.ts";
+import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 
 /** By who uses them. Elsewhere, an application may have sharded collections of its own with these names. */

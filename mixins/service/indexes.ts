@@ -18,8 +18,8 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import type { Doc } from "../mongo/session-collection.ts";
 import type { Retention } from "../options.ts";
 import { ERASED } from "../outbox/erased-people.ts";
-import { upgradeOutbox } from "../outbox/migrate-old-rows.ts";
-import { RECEIPTS } from "../outbox/publish-receipts.ts";
+import { migrateOldRows } from "../outbox/migrate-old-rows.ts";
+import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 import { DAY_S } from "../util/time/clock.ts";
 
@@ -130,5 +130,5 @@ export async function ensureBackboneIndexes(
       dropUnfilteredExpiry(ownCollection<Doc>(db, name)),
     ),
   );
-  await Promise.all([upgradeOutbox(db), moveFailedJobs(db)]);
+  await Promise.all([migrateOldRows(db), moveFailedJobs(db)]);
 }

@@ -26,7 +26,7 @@ import {
 } from "../outbox/action-schemas.ts";
 import { failedRowActions } from "../outbox/failed-row-actions.ts";
 import { OPEN } from "../outbox/failed-rows.ts";
-import { publicationTimes, RECEIPTS, type Receipt } from "../outbox/publish-receipts.ts";
+import { publicationTimes, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { checkInterval, republish } from "../outbox/republish.ts";
 import { OUTBOX, type OutboxRow, RETURNED } from "../outbox/row.ts";
 import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";

@@ -4,7 +4,7 @@
  */
 import type { Backbone } from "../backbone.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { publicationTimes } from "../outbox/publish-receipts.ts";
+import { publicationTimes } from "../outbox/receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 
 /** The relay never publishes its own barrier rows. */
@@ -62,7 +62,7 @@ async function beginToWatch(backbone: Backbone): Promise<void> {
   backbone.activity.rows = {
     committed: (database, { _id, eventType }) =>
       rowsOf(database).set(_id, { eventType, readAt: performance.now() + PATIENCE_MS }),
-    marked: (database, id) => rowsOf(database).delete(id),
+    finished: (database, id) => rowsOf(database).delete(id),
   };
   await Promise.all(
     backbone.services().map(async ({ service }) => {

@@ -4,7 +4,7 @@ import { newId } from "#backbone/basics";
 import { LEASE_ID, type LeaseDoc, OUTBOX } from "#backbone/operations";
 import { retentionOf } from "#shared/node/backbone";
 import { compileCacheOf } from "../../cli/supervisor/nodes.ts";
-import { RECEIPTS, type Receipt } from "../../mixins/outbox/publish-receipts.ts";
+import { RECEIPTS, type Receipt } from "../../mixins/outbox/receipts.ts";
 import { countWaiting } from "../../mixins/outbox/waiting-rows.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
 import type { World } from "../world/cluster.ts";

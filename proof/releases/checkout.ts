@@ -12,9 +12,17 @@ import {
 import { dirname, join, relative } from "node:path";
 import { BIN_DIR, ROOT } from "../../cli/installation/folders.ts";
 import { StartError } from "../../cli/terminal/say.ts";
-import { RENAMED } from "./renamed.ts";
+import { RENAMED, renameMembers } from "./renamed.ts";
 
-const OF_THE_RELEASE = ["test", "proof", "scripts", "jest.config.js"];
+/** The pages are among them because tests run their examples. */
+const OF_THE_RELEASE = [
+  "test",
+  "proof",
+  "scripts",
+  "docs",
+  "README.md",
+  "jest.config.js",
+];
 const PRODUCT = ["{mixins,services,repl,cli,sandbox}/**/*.ts", "moleculer.config.ts"];
 
 const NAMED_IMPORT = /^import \{([^}]*)\} from "(\.[^"]+\.ts|#shared\/[^"]+)";/gm;
@@ -86,6 +94,9 @@ function followMovedNames(folder: string): void {
       // Stack traces keep the line numbers of the release.
       return imports.join("") + "\n".repeat(statement.split("\n").length - 1);
     };
-    writeFileSync(join(folder, file), read(file).replace(NAMED_IMPORT, follow));
+    writeFileSync(
+      join(folder, file),
+      renameMembers(read(file)).replace(NAMED_IMPORT, follow),
+    );
   }
 }

@@ -4,6 +4,13 @@ export const RENAMED: Record<string, Record<string, string>> = {
   "mixins/contracts/schema/paging.ts": { asItIs: "identity" },
   "mixins/contracts/schema/schema.ts": { compileDoor: "compileValidator" },
   "mixins/jobs/job.ts": { awayPauseMs: "unavailablePauseMs" },
-  "mixins/relay/marker.ts": { Marker: "ResultWriter" },
+  "mixins/relay/backlog-age.ts": { Backlog: "BacklogAge" },
+  "mixins/relay/backlog.ts": { Backlog: "BacklogAge" },
+  "mixins/relay/marker.ts": { Marker: "ReceiptWriter" },
+  "mixins/relay/result-writer.ts": { ResultWriter: "ReceiptWriter" },
   "mixins/util/errors/failure.ts": { isPassing: "isTransient" },
 };
+
+/** The same for a member, which no import names. */
+export const renameMembers = (source: string): string =>
+  source.replaceAll("onMarked:", "onWritten:");

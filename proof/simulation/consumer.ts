@@ -1,4 +1,4 @@
-/** A consumer process: it carries out what the real `takeNext`, `deliverySteps` and `waitingSteps` decide. */
+/** A consumer process: it carries out what the real `takeNextBatch`, `deliverySteps` and `waitingSteps` decide. */
 
 import { deadLetterQueueOf, HEADER, queueOf } from "#backbone/operations";
 import { stateOf } from "../../mixins/amqp/delivery.ts";
@@ -8,7 +8,11 @@ import type {
   DeliveryStep,
   DeliverySteps,
 } from "../../mixins/consumer/delivery-steps.ts";
-import { type Candidate, type Plan, takeNext } from "../../mixins/consumer/next-batch.ts";
+import {
+  type Candidate,
+  type Plan,
+  takeNextBatch,
+} from "../../mixins/consumer/next-batch.ts";
 import type { Stored } from "./broker.ts";
 import { kindOf } from "./events.ts";
 import { Violation } from "./ledger.ts";
@@ -201,14 +205,14 @@ export class SimConsumer implements Caller {
   get #canPump(): boolean {
     return (
       !this.#isPaused &&
-      takeNext([...this.#buffer], this.#running, LIMITS, {
+      takeNextBatch([...this.#buffer], this.#running, LIMITS, {
         isOrdered: this.#isOrdered,
       }) !== undefined
     );
   }
 
   #pump(): void {
-    const plan = takeNext(this.#buffer, this.#running, LIMITS, {
+    const plan = takeNextBatch(this.#buffer, this.#running, LIMITS, {
       isOrdered: this.#isOrdered,
       random: () => this.#world.roll(100) / 100,
     });

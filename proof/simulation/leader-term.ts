@@ -9,8 +9,8 @@ import {
   renewed,
   type Tenancy,
 } from "../../mixins/relay/lease-rules.ts";
-import type { Command, Pipeline } from "../../mixins/relay/publish-pipeline.ts";
-import type { RowChange } from "../../mixins/relay/result-updates.ts";
+import type { Command, PublishPipeline } from "../../mixins/relay/publish-pipeline.ts";
+import type { RowChange } from "../../mixins/relay/row-updates.ts";
 import type { StreamPosition } from "../../mixins/relay/stream-position.ts";
 import type { Sweep, SweepStep, Swept } from "../../mixins/relay/sweep.ts";
 import { SweepRange } from "../../mixins/relay/sweep-range.ts";
@@ -42,7 +42,7 @@ interface LeaderTermOptions {
 export class LeaderTerm {
   readonly publishing: Publishing;
   readonly #options: LeaderTermOptions;
-  readonly #pipeline: Pipeline<Position>;
+  readonly #pipeline: PublishPipeline<Position>;
   readonly #position: StreamPosition<Position>;
   readonly #range: SweepRange;
   /** The next position to read; undefined until it is fetched from the server. */
@@ -54,7 +54,7 @@ export class LeaderTerm {
   #isAskingTime = false;
   #ended = false;
   #sweep: Sweep | undefined;
-  #gaps: ReturnType<Pipeline<Position>["sweepBegins"]> = [];
+  #gaps: ReturnType<PublishPipeline<Position>["sweepBegins"]> = [];
   /** What the sweep wants done; undefined while it waits for an answer. */
   #step: SweepStep | undefined;
   #isStepSent = false;
@@ -188,7 +188,8 @@ export class LeaderTerm {
 
   #carryOut(commands: readonly Command[], row: OutboxRow): void {
     for (const command of commands) {
-      if (command.do === "mark") this.#marks.push({ row, outcome: command.outcome });
+      if (command.do === "write-receipt")
+        this.#marks.push({ row, outcome: command.outcome });
       else {
         const message = this.#options.world.parts.messageOf(row);
         this.publishing.publish(message, (outcome) =>
@@ -209,7 +210,7 @@ export class LeaderTerm {
     };
     const answer = (): void => {
       this.#isMarking = false;
-      for (const { row, outcome } of batch) this.#marked(row._id, outcome);
+      for (const { row, outcome } of batch) this.#finished(row._id, outcome);
     };
     const published = batch.flatMap(({ row, outcome }) =>
       outcome.kind === "routed" ? row._id : [],
@@ -237,8 +238,8 @@ export class LeaderTerm {
     return row.waits && parts.nowPublished(row._id, row.waits);
   }
 
-  #marked(id: string, outcome: Outcome): void {
-    this.#pipeline.marked(id);
+  #finished(id: string, outcome: Outcome): void {
+    this.#pipeline.finished(id);
     if (id === this.#probe) {
       this.#probe = undefined;
       this.#answerSweep({ sent: true, outcome });

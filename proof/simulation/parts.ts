@@ -15,8 +15,8 @@ import {
   deliverySteps,
   waitingSteps,
 } from "../../mixins/consumer/delivery-steps.ts";
-import { type Command, Pipeline } from "../../mixins/relay/publish-pipeline.ts";
-import { notPublished, nowPublished } from "../../mixins/relay/result-updates.ts";
+import { type Command, PublishPipeline } from "../../mixins/relay/publish-pipeline.ts";
+import { notPublished, nowPublished } from "../../mixins/relay/row-updates.ts";
 import { StreamPosition, type Verdict } from "../../mixins/relay/stream-position.ts";
 import { type Sweep, sweep } from "../../mixins/relay/sweep.ts";
 import { Horizon } from "../../mixins/relay/sweep-range.ts";
@@ -28,7 +28,7 @@ export type Position = number;
 export const LONGEST_TRANSACTION_MS = 60;
 
 export interface Parts {
-  pipeline: () => Pipeline<Position>;
+  pipeline: () => PublishPipeline<Position>;
   position: () => StreamPosition<Position>;
   unconfirmed: () => Unconfirmed<object>;
   messageOf: typeof messageOf;
@@ -45,7 +45,7 @@ export interface Parts {
 }
 
 export const realParts: Parts = {
-  pipeline: () => new Pipeline<Position>(),
+  pipeline: () => new PublishPipeline<Position>(),
   position: () => new StreamPosition<Position>(),
   unconfirmed: () => new Unconfirmed<object>(),
   messageOf,
@@ -60,19 +60,19 @@ export const realParts: Parts = {
   inboxInTransaction: true,
 };
 
-class TokenBeforeConfirm extends Pipeline<Position> {
+class TokenBeforeConfirm extends PublishPipeline<Position> {
   override safeToken(idle: Position | undefined): Position | undefined {
     return idle;
   }
 }
 
-class ReceiptBeforeConfirm extends Pipeline<Position> {
+class ReceiptBeforeConfirm extends PublishPipeline<Position> {
   override read(token: Position, id: string): readonly Command[] {
     return super
       .read(token, id)
       .flatMap((command) => [
         command,
-        { do: "mark" as const, outcome: { kind: "routed" as const } },
+        { do: "write-receipt" as const, outcome: { kind: "routed" as const } },
       ]);
   }
 }
@@ -94,8 +94,8 @@ class NobodyBlamed extends Unconfirmed<object> {
 }
 
 /** The refused row stays in progress, and holds back the checkpoint. */
-class RefusalHeld extends Pipeline<Position> {
-  override settled(...[id, outcome]: Parameters<Pipeline<Position>["settled"]>) {
+class RefusalHeld extends PublishPipeline<Position> {
+  override settled(...[id, outcome]: Parameters<PublishPipeline<Position>["settled"]>) {
     return outcome.kind === "refused" ? [] : super.settled(id, outcome);
   }
 }

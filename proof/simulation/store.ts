@@ -11,7 +11,7 @@ import { Query } from "mingo/query";
 import { update } from "mingo/updater";
 import { LEASE_ID } from "#backbone/operations";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
-import type { RowChange } from "../../mixins/relay/result-updates.ts";
+import type { RowChange } from "../../mixins/relay/row-updates.ts";
 import type { Scan, Scanned } from "../../mixins/relay/sweep.ts";
 import { settledUpTo } from "../../mixins/relay/sweep-range.ts";
 

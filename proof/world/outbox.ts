@@ -5,7 +5,7 @@ import {
   publicationTimes,
   RECEIPTS,
   type Receipt,
-} from "../../mixins/outbox/publish-receipts.ts";
+} from "../../mixins/outbox/receipts.ts";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import { countWaiting } from "../../mixins/outbox/waiting-rows.ts";
 

@@ -36,7 +36,7 @@ const MOST_TRIES = 10;
 const KEEP_MS = 60_000;
 /**
  * Delay before copying, so that all transactions that started before the rebuild have ended
- * (mixins/mongo/transaction-runner.ts starts no attempt after 5 s). Later ones write to both generations.
+ * (mixins/mongo/with-transaction.ts starts no attempt after 5 s). Later ones write to both generations.
  */
 const SETTLED_MS = 10_000;
 

@@ -6,7 +6,7 @@ import { retentionOf } from "#shared/node/backbone";
 import type { RetentionQuestion } from "#shared/operations/retention";
 import { deleteOrphanedChunks } from "../../mixins/dead-letters/body.ts";
 import { DEAD_LETTER_CHUNKS } from "../../mixins/dead-letters/dead-letter.ts";
-import { RECEIPTS } from "../../mixins/outbox/publish-receipts.ts";
+import { RECEIPTS } from "../../mixins/outbox/receipts.ts";
 import { expirePublished } from "../../mixins/outbox/retention.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
 import { testServers, uniquePrefix } from "../../proof/world/servers.ts";

@@ -22,7 +22,7 @@ it("a domain concerns the tests that import it or call its routes, and its part 
   expect(services).toEqual(["booking"]);
 });
 
-it.each(["mixins/outbox/begin-or-join.ts", "services/gateway/gateway.service.ts"])(
+it.each(["mixins/outbox/join-or-begin.ts", "services/gateway/gateway.service.ts"])(
   "%s concerns every test of the whole product, and the whole matrix",
   async (file) => {
     const { files, services } = await concernedBy([file, "services/ai/model.ts"], all);

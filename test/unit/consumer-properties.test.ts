@@ -12,7 +12,7 @@ import {
   lingerOf,
   type Plan,
   SUSPECT_AFTER,
-  takeNext,
+  takeNextBatch,
 } from "../../mixins/consumer/next-batch.ts";
 import {
   MAX_ATTEMPTS,
@@ -59,7 +59,7 @@ describe("the consumer", () => {
     const order: Candidate[] = [];
     let running: Plan[] = [];
     while (buffer.length + running.length > 0) {
-      const plan = takeNext(buffer, running, limits);
+      const plan = takeNextBatch(buffer, running, limits);
       if (plan) {
         look(plan, running);
         order.push(...plan.chunk);
@@ -135,7 +135,7 @@ describe("the consumer", () => {
     fc.assert(
       fc.property(fc.array(mayWait, { maxLength: 40 }), (all) => {
         const buffer = [...all];
-        const next = () => takeNext(buffer, [], limits, { isOrdered: true, now: 1 });
+        const next = () => takeNextBatch(buffer, [], limits, { isOrdered: true, now: 1 });
         const taken: Candidate[] = [];
         for (let plan = next(); plan; plan = next()) taken.push(...plan.chunk);
         for (const id of [undefined, "a", "b", "c", "d"]) {
@@ -160,7 +160,7 @@ describe("the consumer", () => {
     const quick = { state: { deliveryCount: 0 }, handler: {}, event: { meta: {} } };
     const slow = { ...quick, ...sign };
     const running = Array(limits.singles).fill({ chunk: [slow], kind: "single" });
-    expect(takeNext([slow, quick], running, limits)?.chunk).toEqual([quick]);
+    expect(takeNextBatch([slow, quick], running, limits)?.chunk).toEqual([quick]);
   });
 
   it("begins a second shared transaction while the first one runs if enough is there", () => {
@@ -169,23 +169,23 @@ describe("the consumer", () => {
       handler: { batch: true },
       event: { meta: { aggregateId: String(n) } },
     }));
-    const first = takeNext(buffer, [], limits) as Plan;
+    const first = takeNextBatch(buffer, [], limits) as Plan;
     expect(first.chunk).toHaveLength(5);
-    const second = takeNext([...buffer], [first], limits) as Plan;
+    const second = takeNextBatch([...buffer], [first], limits) as Plan;
     expect(second.chunk).toHaveLength(3);
-    expect(takeNext([...first.chunk], [first, second], limits)).toBeUndefined();
+    expect(takeNextBatch([...first.chunk], [first, second], limits)).toBeUndefined();
     const tooFew = buffer.slice(1);
-    expect(takeNext(tooFew, [first], limits)).toBeUndefined();
-    expect(takeNext([...tooFew], [], limits)?.chunk).toHaveLength(2);
+    expect(takeNextBatch(tooFew, [first], limits)).toBeUndefined();
+    expect(takeNextBatch([...tooFew], [], limits)?.chunk).toHaveLength(2);
     // The same minimum applies while other services hold the node's slots.
     const taken = { taken: true };
-    expect(takeNext([...tooFew], [], limits, taken)).toBeUndefined();
-    expect(takeNext([...first.chunk], [], limits, taken)?.chunk).toHaveLength(5);
+    expect(takeNextBatch([...tooFew], [], limits, taken)).toBeUndefined();
+    expect(takeNextBatch([...first.chunk], [], limits, taken)?.chunk).toHaveLength(5);
     const single = { ...(tooFew[0] as Candidate), handler: { batch: false } };
-    expect(takeNext([single], [], limits, taken)?.kind).toBe("single");
+    expect(takeNextBatch([single], [], limits, taken)?.kind).toBe("single");
     const watched = { ...single, handler: { interactive: true } };
-    expect(takeNext([watched], [first], limits)?.chunk).toEqual([watched]);
-    expect(takeNext([watched], [first, second], limits)).toBeUndefined();
+    expect(takeNextBatch([watched], [first], limits)?.chunk).toEqual([watched]);
+    expect(takeNextBatch([watched], [first, second], limits)).toBeUndefined();
   });
 });
 

@@ -1,6 +1,6 @@
 /** When work that does not move becomes a problem. Times are leases of 5 s. */
 import { describe, expect, it } from "@jest/globals";
-import { describeHeld } from "../../mixins/consumer/heartbeat-report.ts";
+import { buildHeartbeatReport } from "../../mixins/consumer/heartbeat-report.ts";
 import { findNodeSymptoms } from "../../mixins/health/nodes.ts";
 import { listProblems } from "../../mixins/health/outages.ts";
 import { findQueueSymptoms, QUEUE_CODES } from "../../mixins/health/queues.ts";
@@ -156,7 +156,8 @@ it("a node is cut off if it writes no report, or says that it lacks RabbitMQ", (
 it("a consumer is within its limits for the time of a handler, and while an event waits on purpose", () => {
   const work = { since: 0, delivery: { message: { fields: {} } } };
   const running = [{ chunk: [work] }];
-  const at = (now, buffer = []) => describeHeld(buffer, running, now).isWithinLimits;
+  const at = (now, buffer = []) =>
+    buildHeartbeatReport(buffer, running, now).isWithinLimits;
   expect([at(1_000), at(60_000), at(62_000)]).toEqual([true, true, false]);
   expect(at(62_000, [work])).toBe(false);
   expect(at(62_000, [{ ...work, dueAt: 600_000 }])).toBe(true);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { ReadAhead } from "../../mixins/relay/read-ahead-buffer.ts";
+import { ReadAheadBuffer } from "../../mixins/relay/read-ahead-buffer.ts";
 
 const isSettled = async (promise: Promise<void>): Promise<boolean> => {
   let settled = false;
@@ -12,7 +12,7 @@ const isSettled = async (promise: Promise<void>): Promise<boolean> => {
 
 describe("what is read ahead of the publisher", () => {
   it("comes out in order, and only once", () => {
-    const ahead = new ReadAhead<string>({ items: 10, bytes: 100 });
+    const ahead = new ReadAheadBuffer<string>({ items: 10, bytes: 100 });
     ahead.push("a", 1);
     ahead.push("b", 1);
     expect([ahead.take(), ahead.take(), ahead.take()]).toEqual(["a", "b", undefined]);
@@ -25,7 +25,7 @@ describe("what is read ahead of the publisher", () => {
   ])(
     "makes the reader wait at its limit of %s, until something is taken",
     async (_, limits, bytes) => {
-      const ahead = new ReadAhead<string>(limits);
+      const ahead = new ReadAheadBuffer<string>(limits);
       expect(ahead.hasRoom).toBe(true);
       ahead.push("a", bytes);
       expect(ahead.hasRoom).toBe(false);
@@ -37,7 +37,7 @@ describe("what is read ahead of the publisher", () => {
   );
 
   it("makes the taker wait while it is empty", async () => {
-    const ahead = new ReadAhead<string>({ items: 1, bytes: 1 });
+    const ahead = new ReadAheadBuffer<string>({ items: 1, bytes: 1 });
     const arrival = ahead.arrival();
     expect(await isSettled(arrival)).toBe(false);
     ahead.push("a", 1);
@@ -45,8 +45,8 @@ describe("what is read ahead of the publisher", () => {
   });
 
   it("lets everybody go when it is closed", async () => {
-    const full = new ReadAhead<string>({ items: 0, bytes: 0 });
-    const empty = new ReadAhead<string>({ items: 1, bytes: 1 });
+    const full = new ReadAheadBuffer<string>({ items: 0, bytes: 0 });
+    const empty = new ReadAheadBuffer<string>({ items: 1, bytes: 1 });
     const waits = [full.room(), empty.arrival()];
     full.close();
     empty.close();

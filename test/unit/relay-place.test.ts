@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import { MongoNetworkError, MongoServerError } from "mongodb";
-import { isRowOf, streamOf } from "../../mixins/relay/change-stream.ts";
+import { isRowOf, streamOf } from "../../mixins/relay/change-stream-reader.ts";
 import { StreamPosition } from "../../mixins/relay/stream-position.ts";
 
 const error = (code: number) => new MongoServerError({ ok: 0, code, errmsg: "no" });

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { Pipeline } from "../../mixins/relay/publish-pipeline.ts";
+import { PublishPipeline } from "../../mixins/relay/publish-pipeline.ts";
 import { type Entry, Watermark } from "../../mixins/relay/watermark.ts";
 
 describe("the watermark", () => {
@@ -60,7 +60,7 @@ describe("the watermark", () => {
 
 describe("a row that the change stream leaves to the sweep", () => {
   it("keeps the checkpoint back until a sweep that began later has ended", () => {
-    const pipeline = new Pipeline<number>();
+    const pipeline = new PublishPipeline<number>();
     pipeline.passed(1);
     const early = pipeline.sweepBegins();
     pipeline.leaveToSweep();
@@ -76,7 +76,7 @@ describe("a row that the change stream leaves to the sweep", () => {
   });
 
   it("is no gap of its own, however many there are", () => {
-    const pipeline = new Pipeline<number>();
+    const pipeline = new PublishPipeline<number>();
     for (let n = 0; n < 1_000; n++) {
       pipeline.leaveToSweep();
       pipeline.passed(n);

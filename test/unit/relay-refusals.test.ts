@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
-import { Refusals, waitOf } from "../../mixins/relay/refusal-backoff.ts";
+import { RefusalBackoff, waitOf } from "../../mixins/relay/refusal-backoff.ts";
 import { sweep } from "../../mixins/relay/sweep.ts";
 import { Horizon, SweepRange } from "../../mixins/relay/sweep-range.ts";
 
@@ -76,16 +76,16 @@ describe("refused rows", () => {
 
 describe("the sweep for refused rows", () => {
   it("is not brought forward by more rows of the same routing key", () => {
-    const refusals = new Refusals();
+    const refusals = new RefusalBackoff();
     refusals.sweepEnds([{ routingKey, waitMs: 8_000 }], 0);
-    refusals.marked(routingKey, 10);
+    refusals.add(routingKey, 10);
     expect([refusals.isDue(7_999), refusals.isDue(8_000)]).toEqual([false, true]);
   });
 
   it("runs again for a row that was marked behind it, and then no more", () => {
-    const refusals = new Refusals();
+    const refusals = new RefusalBackoff();
     refusals.sweepBegins();
-    refusals.marked(routingKey, 0);
+    refusals.add(routingKey, 0);
     refusals.sweepEnds([], 0);
     expect(refusals.isDue(1_000)).toBe(true);
     refusals.sweepBegins();

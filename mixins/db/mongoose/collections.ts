@@ -3,7 +3,7 @@
  * one client. So they are queued and fail like all others, with the errors of our copy of the driver.
  */
 import { AbstractCursor, type Db, type Document, type MongoClient } from "mongodb";
-import { guard, METHODS } from "../../mongo/guarded-collection.ts";
+import { guardCollection, METHODS } from "../../mongo/guard-collection.ts";
 import type { Run } from "../../mongo/run.ts";
 import { findAmbient } from "../../mongo/scope.ts";
 import { readMembers } from "../../mongo/sharding.ts";
@@ -41,7 +41,9 @@ function send(
   const { client, session } = run.attempt;
   const { BSON } = conn.base.mongo;
   const { databaseName, bsonOptions } = checkConnection(run, conn);
-  const collection = guard(client.db(databaseName).collection(name, bsonOptions));
+  const collection = guardCollection(
+    client.db(databaseName).collection(name, bsonOptions),
+  );
   // The driver would give the id to the copy.
   if (method.startsWith("insert"))
     for (const document of [args[0]].flat() as Document[])

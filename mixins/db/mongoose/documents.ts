@@ -2,8 +2,9 @@
  * A document may be older than the transaction that changes it. After a rollback it gets back its values and its list of
  * changes, so that the next run neither adds twice nor runs a hook on that hook's own result.
  */
-import type { TransactionAttempt } from "../../mongo/attempt.ts";
+
 import { findAmbient } from "../../mongo/scope.ts";
+import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
 import { Checkpoint } from "../../util/values/checkpoint.ts";
 import { partOf } from "../../util/values/part-of.ts";
 import type { Entity, Mongoose } from "./types.ts";

@@ -1,5 +1,5 @@
 /** Writes that go past Mongoose to its driver do not join a transaction. That may be meant, as with GridFS, so they only warn. */
-import { METHODS } from "../../mongo/guarded-collection.ts";
+import { METHODS } from "../../mongo/guard-collection.ts";
 import { findAmbient } from "../../mongo/scope.ts";
 import { warnOnce } from "../../util/process/warnings.ts";
 import { partOf } from "../../util/values/part-of.ts";

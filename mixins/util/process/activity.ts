@@ -54,7 +54,7 @@ interface Row {
 /** Hears of the outbox rows that this node commits, and of those whose result its relay has stored. */
 export interface RowWatcher {
   committed(database: string, row: Row): void;
-  marked(database: string, id: string): void;
+  finished(database: string, id: string): void;
 }
 
 export interface RetryCount {

@@ -14,18 +14,18 @@ export const mutants: readonly Mutant[] = [
     what: "the consumer acks first and commits then",
     edits: [
       {
-        file: "mixins/consumer/run-attempts.ts",
+        file: "mixins/consumer/attempt-runner.ts",
         find: "      await this.#transaction([...firsts], (work) => work.state.attempts + 1);",
         replace: `      for (const work of works) this.#options.ack(work.delivery);
       await this.#transaction([...firsts], (work) => work.state.attempts + 1);`,
       },
       {
-        file: "mixins/consumer/run-attempts.ts",
+        file: "mixins/consumer/attempt-runner.ts",
         find: `    for (const work of works) this.#ack(work, firsts.has(work) ? "handled" : "duplicate");`,
         replace: "",
       },
       {
-        file: "mixins/consumer/run-attempts.ts",
+        file: "mixins/consumer/attempt-runner.ts",
         find: `      for (const work of works) if (!left.includes(work)) this.#ack(work, "duplicate");`,
         replace: "",
       },
@@ -43,7 +43,7 @@ export const mutants: readonly Mutant[] = [
     what: "the relay writes receipts for rows as soon as it has sent them",
     edits: [
       {
-        file: "mixins/relay/publish-rows.ts",
+        file: "mixins/relay/row-publisher.ts",
         find: "    this.publisher.publish(message, tell);",
         replace: `    this.publisher.publish(message, () => {});
     tell({ kind: "routed" });`,

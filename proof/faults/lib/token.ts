@@ -6,7 +6,7 @@ import type {
   Timestamp,
 } from "mongodb";
 import type { Contract } from "#shared/contract";
-import { isRowOf, LOOKS_LIKE_A_ROW } from "../../../mixins/relay/change-stream.ts";
+import { isRowOf, LOOKS_LIKE_A_ROW } from "../../../mixins/relay/change-stream-reader.ts";
 import { unpublished } from "../../world/outbox.ts";
 import type { Finding } from "./checker.ts";
 import type { DatabaseOf } from "./snapshot.ts";

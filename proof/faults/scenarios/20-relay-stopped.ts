@@ -2,7 +2,7 @@
  * Of three relays, the lease holder is suspended and later resumed. Another takes over, and the old one must write
  * nothing.
  */
-import { RECEIPTS } from "../../../mixins/outbox/publish-receipts.ts";
+import { RECEIPTS } from "../../../mixins/outbox/receipts.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";

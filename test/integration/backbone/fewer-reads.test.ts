@@ -4,9 +4,9 @@ import { MongoClient } from "mongodb";
 import { OUTBOX } from "#backbone/operations";
 import { matching, readTogether, SessionCollection } from "#backbone/support";
 import { byId } from "#shared/mongo/by-id";
-import { withTransaction } from "../../../mixins/mongo/transaction-runner.ts";
+import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
 import { ON_ARRIVAL } from "../../../mixins/outbox/row.ts";
-import { Backlog } from "../../../mixins/relay/backlog-age.ts";
+import { BacklogAge } from "../../../mixins/relay/backlog-age.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -84,7 +84,7 @@ describe("reads by id", () => {
 it("the relay reads a quiet outbox only when a row came, or if it can't know", async () => {
   const sentAt = new Date();
   const databases = [db.databaseName];
-  const monitor = new Backlog({
+  const monitor = new BacklogAge({
     client,
     databases,
     clock: () => new Date(sentAt.getTime() + 20_000),

@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { HOUR_MS } from "#backbone/basics";
 import { INBOX, type InboxEntry } from "#backbone/operations";
-import { publicationTimes } from "../../../mixins/outbox/publish-receipts.ts";
+import { publicationTimes } from "../../../mixins/outbox/receipts.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   consumerContract,

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
-import { RECEIPTS, type Receipt } from "../../../mixins/outbox/publish-receipts.ts";
+import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
 import type { Relay } from "../../../mixins/relay/relay.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { arePublished, unpublished } from "../../../proof/world/outbox.ts";

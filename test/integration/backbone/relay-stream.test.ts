@@ -3,7 +3,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { Timestamp } from "mongodb";
 import { newId } from "#backbone/basics";
-import { RECEIPTS, type Receipt } from "../../../mixins/outbox/publish-receipts.ts";
+import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { CHANGE_STREAM, withFailCommand } from "../../../proof/world/fail-point.ts";
 import { unpublished } from "../../../proof/world/outbox.ts";

@@ -5,7 +5,7 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
-import { ResultWriter } from "../../../mixins/relay/result-writer.ts";
+import { ReceiptWriter } from "../../../mixins/relay/receipt-writer.ts";
 import { bestOf, waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
@@ -78,7 +78,7 @@ describe("the relay", () => {
     // Even a writer that does not know yet that its lease has gone.
     const marked = await new Promise<boolean>((resolve) => {
       const { client } = lab.world;
-      const writer = new ResultWriter({
+      const writer = new ReceiptWriter({
         client,
         epoch: () => sleeper.epoch,
         mayWrite: () => true,
@@ -89,7 +89,7 @@ describe("the relay", () => {
         database: lab.outbox().dbName,
         row: known,
         outcome,
-        onMarked: () => resolve(true),
+        onWritten: () => resolve(true),
       });
     });
     expect(marked).toBe(true);

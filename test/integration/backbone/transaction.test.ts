@@ -5,7 +5,7 @@ import { MongoClient } from "mongodb";
 import { CommitUnknownError, outboxMixin, TransactionEndedError } from "#backbone";
 import { isTransient, matching, readTogether } from "#backbone/support";
 import { isolate } from "#backbone/testing";
-import { withTransaction } from "../../../mixins/mongo/transaction-runner.ts";
+import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

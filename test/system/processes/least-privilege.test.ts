@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { withTransaction } from "../../../mixins/mongo/transaction-runner.ts";
+import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { READY_MS, startNode } from "../../../proof/world/node-process.ts";
 import { allServices } from "../../../proof/world/product.ts";

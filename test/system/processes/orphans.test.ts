@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { createMongoClient } from "../../../mixins/mongo/client.ts";
-import { withTransaction } from "../../../mixins/mongo/transaction-runner.ts";
+import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 
 const CLIENT = fileURLToPath(new URL("../../../mixins/mongo/client.ts", import.meta.url));

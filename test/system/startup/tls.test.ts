@@ -9,7 +9,7 @@ import { createTransporter } from "#shared/node/transporter";
 import { checkMongo } from "../../../cli/servers/mongo-check.ts";
 import { checkRabbit } from "../../../cli/servers/rabbit-check.ts";
 import { createMongoClient } from "../../../mixins/mongo/client.ts";
-import { waitForMongo } from "../../../mixins/mongo/wait.ts";
+import { waitForMongo } from "../../../mixins/mongo/wait-for-mongo.ts";
 import type { World } from "../../../proof/world/cluster.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
 import { npmStart } from "../../../proof/world/npm-start.ts";

@@ -15,7 +15,7 @@ const MAX_WAITING = 20_000;
 /** At least so many ids are remembered. A row that was forgotten is published twice. */
 const REMEMBERED = 100_000;
 
-export interface HintPathOptions {
+export interface HintedRowPublisherOptions {
   backbone: Backbone;
   databases: readonly string[];
   /** Waits for room. @returns whether a row of this database may be published */
@@ -23,14 +23,14 @@ export interface HintPathOptions {
   publish: (database: string, row: OutboxRow) => void;
 }
 
-export class HintPath {
-  readonly #options: HintPathOptions;
+export class HintedRowPublisher {
+  readonly #options: HintedRowPublisherOptions;
   /** By database, while it is being read. A shard that is down does not hold up the others. */
   readonly #waiting = new Map<string, string[]>();
   #recent = new Set<string>();
   #earlier = new Set<string>();
 
-  constructor(options: HintPathOptions) {
+  constructor(options: HintedRowPublisherOptions) {
     this.#options = options;
   }
 

@@ -10,14 +10,14 @@ import { isWriteConflict } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
-import { TransactionAttempt } from "./attempt.ts";
 import { TRANSACTION } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
-import { RunRepeated } from "./ending.ts";
+import { RunRepeated } from "./guard-ending.ts";
 import { endOrphans } from "./orphans.ts";
 import { Run } from "./run.ts";
 import { getScope, inScope, registerRun } from "./scope.ts";
 import { createMissingCollections } from "./sharding.ts";
+import { TransactionAttempt } from "./transaction-attempt.ts";
 import { DeferralFailed, type SendWrites } from "./write-buffer.ts";
 
 export const DEADLINE_MS = 5_000;

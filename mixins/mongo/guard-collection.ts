@@ -58,7 +58,9 @@ const READS = ["aggregate", "count", "countDocuments", "distinct", "find", "find
 const guardedOnes = new WeakSet<object>();
 
 /** The original becomes the prototype and stays as it is, because its methods call each other. */
-export function guard<T extends Document>(collection: Collection<T>): Collection<T> {
+export function guardCollection<T extends Document>(
+  collection: Collection<T>,
+): Collection<T> {
   if (guardedOnes.has(collection)) return collection;
   const { namespace, collectionName } = collection;
   const guarded = Object.create(collection) as Collection<T>;

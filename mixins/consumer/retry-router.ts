@@ -21,7 +21,7 @@ import type { Recorded } from "./delivery-steps.ts";
 import type { NextStep } from "./retry-policy.ts";
 import type { Work, WorkContext } from "./work-item.ts";
 
-export class Failures {
+export class RetryRouter {
   readonly #service: string;
   readonly #db: Db;
   readonly #sendCopy: SendCopy;

@@ -15,7 +15,7 @@ import { messageOfError } from "../util/errors/failure.ts";
 import { inPages } from "../util/time/turns.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { DeliveryCheck } from "./delivery-check.ts";
-import { type Resending, resend } from "./resend-to-queue.ts";
+import { type Resending, resendToQueue } from "./resend-to-queue.ts";
 
 const PAGE = 100;
 /** The node that has skipped an event may have a clock that is behind by this much. */
@@ -47,7 +47,7 @@ async function* readSkipped(
   }
 }
 
-export class Recovery {
+export class SkippedResender {
   readonly #options: Resending;
   readonly #deliveries: DeliveryCheck;
 
@@ -88,7 +88,7 @@ export class Recovery {
     for await (const page of inPages(skipped, PAGE)) {
       if (!mayGoOn() || (sent === 0 && (await this.#hasBacklog(queue)))) break;
       const eventIds = page.map(({ eventId }) => eventId);
-      const found = await resend({ ...this.#options, databases }, eventIds, queue);
+      const found = await resendToQueue({ ...this.#options, databases }, eventIds, queue);
       sent += found.size;
       await this.#giveUp(
         inbox,

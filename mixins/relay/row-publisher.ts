@@ -12,14 +12,14 @@ import { crashPoint } from "../util/process/crash-point.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 import { type Deferred, deferred } from "../util/values/deferred.ts";
-import type { Backlog } from "./backlog-age.ts";
+import type { BacklogAge } from "./backlog-age.ts";
 import { listExpected } from "./delivery-check.ts";
 import type { Lease } from "./lease.ts";
 import { isOnlyForOmitted, OptionalEvents } from "./optional-events.ts";
-import { type Command, Pipeline } from "./publish-pipeline.ts";
-import { isRefusedTooLong, Refusals } from "./refusal-backoff.ts";
-import type { MarkedRow } from "./result-batches.ts";
-import { ResultWriter } from "./result-writer.ts";
+import { type Command, PublishPipeline } from "./publish-pipeline.ts";
+import type { ReceiptRow } from "./receipt-batches.ts";
+import { ReceiptWriter } from "./receipt-writer.ts";
+import { isRefusedTooLong, RefusalBackoff } from "./refusal-backoff.ts";
 
 /** For this many milliseconds, no mark waits for others. */
 const YOUNG_MS = 1_000;
@@ -27,29 +27,29 @@ const YOUNG_MS = 1_000;
 const REFUSED_TOO_LONG =
   "A queue has refused it for so long that consumers which have handled it may not recognise another copy.";
 
-interface SenderOptions {
+interface RowPublisherOptions {
   backbone: Backbone;
   logger: Logger;
   lease: Lease;
 }
 
-export class Sender {
+export class RowPublisher {
   readonly publisher: ConfirmedPublisher;
-  readonly results: ResultWriter;
-  readonly pipeline = new Pipeline<ResumeToken>();
-  readonly refusals = new Refusals();
+  readonly receipts: ReceiptWriter;
+  readonly pipeline = new PublishPipeline<ResumeToken>();
+  readonly refusals = new RefusalBackoff();
   readonly counts = { published: 0, returned: 0, failed: 0, swept: 0 };
-  readonly #options: SenderOptions;
-  readonly #backlog: Backlog;
+  readonly #options: RowPublisherOptions;
+  readonly #backlog: BacklogAge;
   /** Rows whose result the sweep waits for. */
   readonly #probes = new Map<string, Deferred<Outcome>>();
   readonly #optionalEvents: OptionalEvents;
   readonly #refusalsLog = new LogThrottle();
   /** Waiting until more rows are marked. */
-  readonly #markWaiters: (() => void)[] = [];
+  readonly #receiptWaiters: (() => void)[] = [];
   #ended = false;
 
-  constructor(options: SenderOptions, backlog: Backlog) {
+  constructor(options: RowPublisherOptions, backlog: BacklogAge) {
     const { backbone, logger, lease } = options;
     const { client, connection, settings } = backbone;
     this.#backlog = backlog;
@@ -61,7 +61,7 @@ export class Sender {
       window: settings.relay.window,
     });
     const since = performance.now();
-    this.results = new ResultWriter({
+    this.receipts = new ReceiptWriter({
       client,
       epoch: () => lease.epoch,
       // Also at the end of the term, so that confirmed rows are marked.
@@ -70,7 +70,7 @@ export class Sender {
       mayLinger: () =>
         !this.#ended &&
         performance.now() - since > YOUNG_MS &&
-        this.results.pending < settings.relay.window / 8 &&
+        this.receipts.pending < settings.relay.window / 8 &&
         !backbone.activity.rows,
       listExpected: async (rows) => {
         await backbone.record.refreshIfStale();
@@ -98,17 +98,19 @@ export class Sender {
    * a database that refuses writes have their own window, so that others continue.
    */
   get hasRoom(): boolean {
-    const unmarked = this.pipeline.size - this.publisher.inFlight - this.results.held;
+    const withoutReceipt =
+      this.pipeline.size - this.publisher.inFlight - this.receipts.held;
     return (
-      this.publisher.hasRoom && unmarked < this.#options.backbone.settings.relay.window
+      this.publisher.hasRoom &&
+      withoutReceipt < this.#options.backbone.settings.relay.window
     );
   }
 
   /** If a window of marks is waiting for a database that refuses them, its further rows are left to a later sweep. */
   isHeldBack(database: string): boolean {
     return (
-      this.results.isStuck(database) &&
-      this.results.held >= this.#options.backbone.settings.relay.window
+      this.receipts.isStuck(database) &&
+      this.receipts.held >= this.#options.backbone.settings.relay.window
     );
   }
 
@@ -116,11 +118,11 @@ export class Sender {
   room(): Promise<void> {
     if (this.hasRoom || this.#ended) return Promise.resolve();
     if (!this.publisher.hasRoom) return this.publisher.room();
-    return new Promise((resolve) => this.#markWaiters.push(resolve));
+    return new Promise((resolve) => this.#receiptWaiters.push(resolve));
   }
 
   #wake(): void {
-    for (const resolve of this.#markWaiters.splice(0)) resolve();
+    for (const resolve of this.#receiptWaiters.splice(0)) resolve();
   }
 
   /** @returns undefined if it is known already */
@@ -139,14 +141,14 @@ export class Sender {
   carryOut(commands: readonly Command[], database: string, row: OutboxRow): void {
     for (const command of commands) {
       if (command.do === "publish") this.#publish(database, row);
-      else this.#mark(database, row, command.outcome);
+      else this.#writeReceipt(database, row, command.outcome);
     }
   }
 
   #publish(database: string, row: OutboxRow): void {
     // Keeps only these fields, because thousands of rows may be in progress, and the message already contains the body.
     const { _id: id, eventType, eventId, arrived, waits, optional, unroutable } = row;
-    const marked = {
+    const receiptRow = {
       _id: id,
       eventType,
       arrived,
@@ -159,7 +161,7 @@ export class Sender {
       const mayDrop =
         dropsAll ||
         (answer.kind === "unroutable" &&
-          !marked.target &&
+          !receiptRow.target &&
           isOnlyForOmitted(this.#options.backbone, eventType)) ||
         (optional && this.#optionalEvents.mayDrop(eventType, answer, unroutable?.since));
       const outcome: Outcome =
@@ -170,7 +172,7 @@ export class Sender {
       this.#probes.get(id)?.resolve(outcome);
       this.#probes.delete(id);
       for (const command of this.pipeline.settled(id, outcome))
-        this.#mark(database, marked, command.outcome);
+        this.#writeReceipt(database, receiptRow, command.outcome);
     };
     const retentionMs = this.#options.backbone.settings.retention.inboxDays * DAY_MS;
     if (isRefusedTooLong(row, Date.now(), retentionMs))
@@ -187,14 +189,14 @@ export class Sender {
     this.publisher.publish(message, tell);
   }
 
-  #mark(database: string, row: MarkedRow, outcome: Outcome): void {
-    const onMarked = (): void => {
-      this.pipeline.marked(row._id);
+  #writeReceipt(database: string, row: ReceiptRow, outcome: Outcome): void {
+    const onWritten = (): void => {
+      this.pipeline.finished(row._id);
       if (outcome.kind === "refused") this.#onRefused(outcome.routingKey);
-      this.#options.backbone.activity.rows?.marked(database, row._id);
-      if (this.#markWaiters.length > 0 && this.hasRoom) this.#wake();
+      this.#options.backbone.activity.rows?.finished(database, row._id);
+      if (this.#receiptWaiters.length > 0 && this.hasRoom) this.#wake();
     };
-    this.results.add({ database, row, outcome, onMarked });
+    this.receipts.add({ database, row, outcome, onWritten });
   }
 
   #count(
@@ -217,7 +219,7 @@ export class Sender {
 
   #onRefused(routingKey: string): void {
     const isNew = !this.refusals.routingKeys.includes(routingKey);
-    this.refusals.marked(routingKey, performance.now());
+    this.refusals.add(routingKey, performance.now());
     if (!this.#refusalsLog.isDue(isNew)) return;
     this.#options.logger.warn(
       `Relay: RabbitMQ refuses ${this.refusals.routingKeys.join(", ")}: a queue that receives it is full ` +

@@ -3,14 +3,14 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Db, MongoClient, Timestamp } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import { type Expected, RECEIPTS, type Receipt } from "../outbox/publish-receipts.ts";
+import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { ON_ARRIVAL, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 import { newId } from "../util/values/ids.ts";
-import { notPublished, nowPublished } from "./result-updates.ts";
+import { notPublished, nowPublished } from "./row-updates.ts";
 
 /** Maximum batch size. */
 const BATCH = 1_000;
@@ -23,42 +23,42 @@ const ENOUGH = 200;
 const RETRY_MS = 200;
 const LONGEST_RETRY_MS = 5_000;
 
-export interface Mark {
+export interface PendingReceipt {
   database: string;
-  row: MarkedRow;
+  row: ReceiptRow;
   outcome: Outcome;
   /** Called after the mark is durable. */
-  onMarked: () => void;
+  onWritten: () => void;
 }
 
 /** The part of a row that is needed. */
-export type MarkedRow = Pick<
+export type ReceiptRow = Pick<
   OutboxRow,
   "_id" | "arrived" | "waits" | "eventType" | "target"
 >;
 
-export interface ResultWriterOptions {
+export interface ReceiptWriterOptions {
   client: MongoClient;
   epoch: () => number;
   /** Whether marks may still be written. Checked before each batch. */
   mayWrite: () => boolean;
   /** Whether nothing waits for the marks, so that they may form larger batches. Default: no. */
   mayLinger?: () => boolean;
-  listExpected?: (rows: readonly MarkedRow[]) => Promise<Expected[]>;
+  listExpected?: (rows: readonly ReceiptRow[]) => Promise<Expected[]>;
   /** Called when a database starts to refuse marks, and then once a minute. */
   onError: (error: unknown, database: string) => void;
 }
 
-export class ResultBatches {
-  readonly #options: ResultWriterOptions;
+export class ReceiptBatches {
+  readonly #options: ReceiptWriterOptions;
   readonly #db: Db;
-  #pending: Mark[] = [];
+  #pending: PendingReceipt[] = [];
   #running = false;
   #failures = 0;
   readonly #errorLog = new LogThrottle();
   readonly #company = new Pause();
 
-  constructor(database: string, options: ResultWriterOptions) {
+  constructor(database: string, options: ReceiptWriterOptions) {
     this.#db = options.client.db(database);
     this.#options = options;
   }
@@ -71,8 +71,8 @@ export class ResultBatches {
     return this.#failures > 0;
   }
 
-  add(mark: Mark): void {
-    this.#pending.push(mark);
+  add(receipt: PendingReceipt): void {
+    this.#pending.push(receipt);
     if (this.#pending.length >= ENOUGH) this.#company.wake();
     if (!this.#running) void this.#run();
   }
@@ -97,7 +97,7 @@ export class ResultBatches {
   }
 
   /** The whole batch is repeated after a failure. A second receipt for the same rows does no harm. */
-  async #write(batch: Mark[]): Promise<void> {
+  async #write(batch: PendingReceipt[]): Promise<void> {
     crashPoint("relay.before-mark");
     try {
       await this.#send(batch);
@@ -108,7 +108,7 @@ export class ResultBatches {
     this.#failures = 0;
     // If `clear` was called in the meantime, nothing is left to remove.
     if (this.#pending[0] === batch[0]) this.#pending.splice(0, batch.length);
-    for (const mark of batch) mark.onMarked();
+    for (const receipt of batch) receipt.onWritten();
   }
 
   #failed(error: unknown): void {
@@ -117,14 +117,14 @@ export class ResultBatches {
     if (isDue) this.#options.onError(error, this.#db.databaseName);
   }
 
-  async #send(marks: Mark[]): Promise<void> {
-    const published = marks
+  async #send(receipts: PendingReceipt[]): Promise<void> {
+    const published = receipts
       .filter(({ outcome }) => outcome.kind === "routed")
       .map(({ row }) => row);
     if (published.length > 0) await this.#writeReceipt(published);
     const changes = [
       ...published.flatMap(({ _id, waits }) => (waits ? nowPublished(_id, waits) : [])),
-      ...marks.flatMap(({ row, outcome }) =>
+      ...receipts.flatMap(({ row, outcome }) =>
         outcome.kind === "routed" ? [] : notPublished(row._id, outcome, new Date()),
       ),
     ];
@@ -135,7 +135,7 @@ export class ResultBatches {
       );
   }
 
-  async #writeReceipt(rows: readonly MarkedRow[]): Promise<void> {
+  async #writeReceipt(rows: readonly ReceiptRow[]): Promise<void> {
     const expected = (await this.#options.listExpected?.(rows)) ?? [];
     const fields = {
       epoch: this.#options.epoch(),
@@ -153,7 +153,7 @@ export class ResultBatches {
 }
 
 /** Rows of earlier versions have no time of arrival. */
-const latestArrival = (rows: readonly MarkedRow[]): Timestamp =>
+const latestArrival = (rows: readonly ReceiptRow[]): Timestamp =>
   rows.reduce(
     (latest, { arrived }) => (arrived?.greaterThan(latest) ? arrived : latest),
     ON_ARRIVAL,

@@ -18,6 +18,7 @@ import {
 import { describeError } from "../util/errors/report.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
+import type { ConsumerMeter } from "./consumer-meter.ts";
 import {
   type AttemptResult,
   type DeliveryStep,
@@ -26,17 +27,16 @@ import {
   waitingSteps,
 } from "./delivery-steps.ts";
 import { isFinalError } from "./handler.ts";
-import { runTransaction } from "./inbox-transaction.ts";
-import type { ConsumerMeter } from "./metrics.ts";
-import type { Failures } from "./retry-or-dead-letter.ts";
+import { runInboxTransaction } from "./inbox-transaction.ts";
 import { mayWait } from "./retry-policy.ts";
+import type { RetryRouter } from "./retry-router.ts";
 import { traceMove, traceWorks } from "./tracing.ts";
 import type { Work, WorkContext } from "./work-item.ts";
 
-export interface AttemptsOptions {
+export interface AttemptRunnerOptions {
   context: WorkContext;
   logger: Logger;
-  failures: Failures;
+  router: RetryRouter;
   meter: ConsumerMeter;
   ack: (delivery: Delivery) => void;
   isOrdered: boolean;
@@ -46,10 +46,10 @@ export interface AttemptsOptions {
 
 type Step<K extends DeliveryStep["do"]> = Extract<DeliveryStep, { do: K }>;
 
-export class Attempts {
-  readonly #options: AttemptsOptions;
+export class AttemptRunner {
+  readonly #options: AttemptRunnerOptions;
   readonly #waitsLog = new LogThrottle();
-  constructor(options: AttemptsOptions) {
+  constructor(options: AttemptRunnerOptions) {
     this.#options = options;
   }
 
@@ -118,12 +118,12 @@ export class Attempts {
 
   /** Copies an unreadable message to the dead letters, then acks it. */
   async refuse(delivery: Delivery, refusal: Refusal): Promise<void> {
-    const { context, logger, failures, meter, ack } = this.#options;
+    const { context, logger, router, meter, ack } = this.#options;
     const { code, eventType = "a message", eventId = "" } = refusal;
     logger.warn(
       `${context.service}: refused ${eventType} ${eventId} (${code}); dead letter.`,
     );
-    await failures.refuse(delivery.message, refusal, context.backbone.clock());
+    await router.refuse(delivery.message, refusal, context.backbone.clock());
     meter.count("refused");
     ack(delivery);
   }
@@ -131,7 +131,7 @@ export class Attempts {
   async #carryOut(step: DeliveryStep, work: Work): Promise<unknown> {
     switch (step.do) {
       case "look up":
-        return this.#options.failures.recorded(work);
+        return this.#options.router.recorded(work);
       case "attempt":
         return this.#attempt(work, step);
       case "record":
@@ -140,7 +140,7 @@ export class Attempts {
         return this.#moveOn(work, step);
       case "postpone":
         return this.#toRetryQueue(
-          this.#options.failures.postpone(
+          this.#options.router.postpone(
             work,
             step.seconds,
             step.waitedMs,
@@ -201,20 +201,20 @@ export class Attempts {
 
     const since = performance.now();
     await traceWorks(context, works, attempt, (traced) =>
-      runTransaction(context, traced, attempt),
+      runInboxTransaction(context, traced, attempt),
     );
     meter.handled(works, since);
   }
 
   #record(work: Work, { attempt, error }: Step<"record">): Promise<number> {
-    const { context, logger, failures, meter } = this.#options;
+    const { context, logger, router, meter } = this.#options;
     const { eventType, eventId } = work.event;
     meter.failed(eventType);
     work.state.errorCode = codeOf(error);
     logger.warn(
       `${context.service}: ${eventType} ${eventId} failed at attempt ${attempt} (${describeError(error)}).`,
     );
-    return failures.record(work, attempt, error, context.backbone.clock());
+    return router.record(work, attempt, error, context.backbone.clock());
   }
 
   #hold(work: Work, { seconds, state }: Step<"hold">): void {
@@ -231,13 +231,13 @@ export class Attempts {
     work: Work,
     { step, attempt, error }: Step<"move on">,
   ): Promise<"refused" | undefined> {
-    const { context, logger, failures, meter } = this.#options;
+    const { context, logger, router, meter } = this.#options;
     const next = step.kind === "delay" ? `again in ${step.seconds} s` : "dead letter";
     logger.warn(
       `${context.service}: ${work.event.eventType} ${work.event.eventId}, next: ${next}.`,
     );
     const moved = traceMove(context, work, step, () =>
-      failures.moveOn(work, step, attempt, error, context.backbone.clock()),
+      router.moveOn(work, step, attempt, error, context.backbone.clock()),
     );
     if (step.kind === "dead-letter") {
       await moved;

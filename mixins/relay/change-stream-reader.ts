@@ -16,7 +16,7 @@ import { ownName } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { isUnauthorized, messageOfError } from "../util/errors/failure.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
-import { ReadAhead } from "./read-ahead-buffer.ts";
+import { ReadAheadBuffer } from "./read-ahead-buffer.ts";
 import { isSamePosition, StreamPosition, type Verdict } from "./stream-position.ts";
 import type { BarrierRow } from "./sweep.ts";
 import { LONGEST_TRANSACTION_MS } from "./sweep-range.ts";
@@ -87,7 +87,7 @@ const FAILING: StreamFault = {
 
 export class ChangeStreamReader {
   readonly #options: ChangeStreamReaderOptions;
-  readonly #ahead = new ReadAhead<Insert>(READ_AHEAD);
+  readonly #ahead = new ReadAheadBuffer<Insert>(READ_AHEAD);
   #stream: ChangeStream<OutboxRow, Insert> | undefined;
   /** Position of the stream: the last event, or what the server has scanned since. */
   #readToken: ResumeToken | undefined;

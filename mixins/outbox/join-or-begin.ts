@@ -5,10 +5,10 @@
 
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
-import { RolledBack } from "../mongo/ending.ts";
+import { RolledBack } from "../mongo/guard-ending.ts";
 import type { Run } from "../mongo/run.ts";
 import { findRun, getScope, inScope, isCall, type Scope } from "../mongo/scope.ts";
-import { withTransaction } from "../mongo/transaction-runner.ts";
+import { withTransaction } from "../mongo/with-transaction.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { warnOnce } from "../util/process/warnings.ts";

@@ -1,6 +1,6 @@
 /** A function may end its transaction through the session, as it may in the driver's `withTransaction`. */
 import type { ClientSession } from "mongodb";
-import type { TransactionAttempt } from "./attempt.ts";
+import type { TransactionAttempt } from "./transaction-attempt.ts";
 
 const ABORTED =
   "The transaction was aborted through tx.session while other code still needed it; remedy: abort last, and in the outermost function, or throw an error instead.";

@@ -24,10 +24,13 @@ export function notPublished(
   outcome: Exclude<Outcome, { kind: "routed" }>,
   now: Date,
 ): RowChange {
-  return { filter: { _id: id }, update: markOf(outcome, now) as UpdateFilter<OutboxRow> };
+  return {
+    filter: { _id: id },
+    update: toUpdate(outcome, now) as UpdateFilter<OutboxRow>,
+  };
 }
 
-function markOf(outcome: Exclude<Outcome, { kind: "routed" }>, now: Date): object {
+function toUpdate(outcome: Exclude<Outcome, { kind: "routed" }>, now: Date): object {
   switch (outcome.kind) {
     case "failed":
       return {
