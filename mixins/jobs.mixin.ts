@@ -8,6 +8,7 @@ import { JobRunner } from "./jobs/runner.ts";
 import { outboxMixin } from "./outbox.mixin.ts";
 import { backboneOf, toolsOf } from "./service/backbone-of-service.ts";
 import { jobActions, keepOwnActions } from "./service/job-actions.ts";
+import { createPendingCheck } from "./service/pending-events.ts";
 import { startStep } from "./service/start-step.ts";
 import { mixinOf } from "./util/process/moleculer.ts";
 
@@ -44,6 +45,7 @@ export const jobsMixin = ({
           service: nameOf(this),
           backbone: backboneOf(this),
           tools,
+          isEventPending: createPendingCheck(backboneOf(this), nameOf(this)),
         });
       for (const pool of pools?.(tools.deps) ?? []) this.jobs.addPool(pool);
       for (const kind of kinds) this.jobs.add(completeKind(kind));

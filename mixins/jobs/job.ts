@@ -7,6 +7,7 @@
 import { randomUUID } from "node:crypto";
 import { isDate } from "node:util/types";
 import type { Collection, Db, Document, Filter } from "mongodb";
+import type { Untyped } from "../contracts/contract.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { dropIndexes } from "../mongo/drop-indexes.ts";
 import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
@@ -62,6 +63,16 @@ export type EndTogether<O extends string, E> = (
   ends: readonly End<O, E>[],
 ) => Promise<void>;
 
+export interface AwaitedEvent {
+  /** The exact name of an event that the service consumes. */
+  readonly eventType: string;
+  /** Default: every event of that type. */
+  readonly where?: (payload: Untyped) => boolean;
+}
+
+/** Whether the service has yet to handle such an event. It finds at least those that were committed before `dueAt`. */
+export type IsEventPending = (event: AwaitedEvent, dueAt: Date) => Promise<boolean>;
+
 interface Work<O extends string, D extends object, E> {
   readonly kind: string;
   /** A run that takes longer has failed. Default: an hour. */
@@ -74,6 +85,14 @@ interface Work<O extends string, D extends object, E> {
   readonly repeat?: Repeat | undefined;
   /** false: a job that is given up is not kept for operators, because its `giveUp` stores what they need. */
   readonly keepFailed?: boolean;
+  /**
+   * For a timer that concludes something from a missing event, such as an unpaid order's time-out. While such an event is
+   * committed and the service has not handled it, the job is put off.
+   */
+  waitsFor?(
+    job: JobDoc<D>,
+    tools: JobTools<O>,
+  ): AwaitedEvent | undefined | Promise<AwaitedEvent | undefined>;
   /**
    * The work itself. It may run again after a crash, so pass the job's id as idempotency key if the other side supports
    * one.
@@ -253,11 +272,12 @@ async function claimSeveral(
   return jobs.find({ ...these, token }, { sort: { dueAt: 1 } }).toArray();
 }
 
-/** Returns a claimed job unchanged. */
+/** Returns a claimed job without counting an attempt. @param dueAt default: as before */
 export async function releaseJob(
   jobs: Collection<JobDoc>,
   { _id, token }: JobDoc,
+  dueAt?: Date,
 ): Promise<void> {
-  const back = { leasedUntil: new Date(0), token: null };
+  const back = { leasedUntil: new Date(0), token: null, ...(dueAt && { dueAt }) };
   await jobs.updateOne({ _id, token }, { $set: back, $inc: { attempts: -1 } });
 }

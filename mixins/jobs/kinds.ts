@@ -24,6 +24,7 @@ const OPTIONS = [
   "concurrency",
   "perSecond",
   "repeat",
+  "waitsFor",
   "keepFailed",
   "retryAfter",
   "giveUp",

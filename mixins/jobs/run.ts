@@ -23,9 +23,12 @@ import type { Gate } from "./gate.ts";
 import {
   ACCIDENTS,
   type AnyJobKind,
+  type AwaitedEvent,
+  type IsEventPending,
   isUnavailableTooLong,
   type JobTools,
   type Retry,
+  releaseJob,
   type Settle,
   unavailablePauseMs,
 } from "./job.ts";
@@ -38,6 +41,8 @@ const END_LINGER_MS = 10;
 const END_TIMEOUT_MS = 60_000;
 /** Earlier failures are not worth a warning. */
 const TELL_FROM = 3;
+/** A job that waits for an event looks again after this many milliseconds. */
+const LOOK_AGAIN_MS = 10_000;
 
 export interface RunOptions<O extends string> {
   service: O;
@@ -45,6 +50,8 @@ export interface RunOptions<O extends string> {
   tools: Tools<O>;
   /** Interval at which the leases of running jobs are renewed, in milliseconds. */
   renewMs?: number;
+  /** Answers the `waitsFor` of a kind. */
+  isEventPending?: IsEventPending;
 }
 
 /** What a run or `giveUp` has returned, and how the job ends. */
@@ -124,9 +131,15 @@ export class JobRun<O extends string> {
     try {
       const { timeoutMs } = this.#kind;
       const limits = { timeoutMs, renewMs: this.#options.renewMs, stop: this.#stop };
-      const ending = await runLeased(this.#jobs, job, limits, (signal) =>
-        this.#ask((own) => this.#kind.run(own, { ...this.#tools, signal })),
-      );
+      const ending = await runLeased(this.#jobs, job, limits, async (signal) => {
+        const tools = { ...this.#tools, signal };
+        if (this.#kind.waitsFor && (await this.#mustWait(tools))) return undefined;
+        return this.#ask((own) => this.#kind.run(own, tools));
+      });
+      if (!ending) {
+        const dueAt = later(this.#options.backbone.clock(), LOOK_AGAIN_MS);
+        return await releaseJob(this.#jobs, job, dueAt);
+      }
       done = true;
       await this.#end(ending);
       this.hasEnded = true;
@@ -140,6 +153,13 @@ export class JobRun<O extends string> {
         );
       });
     }
+  }
+
+  async #mustWait(tools: JobTools<O>): Promise<boolean> {
+    const { end: event } = await this.#ask((own) => this.#kind.waitsFor?.(own, tools));
+    const { isEventPending } = this.#options;
+    if (!event || !isEventPending) return false;
+    return isEventPending(event as AwaitedEvent, this.#job.dueAt);
   }
 
   async #ask(program: (job: never) => unknown): Promise<Ending<O>> {

@@ -24,6 +24,11 @@ function timer<D extends { ticketId: string }>(
 ): JobKind<"tickets", D> {
   return {
     kind,
+    // A contractor may have taken or finished the work.
+    waitsFor: ({ data }) => ({
+      eventType: "job.status_changed",
+      where: ({ ticketId }) => ticketId === data.ticketId,
+    }),
     run:
       async ({ data }): Promise<Settle<"tickets">> =>
       async (tx) => {

@@ -40,6 +40,14 @@ export async function stepIfDue(tx: Tx<"booking">, bookingId: string): Promise<v
 
 export const dueJob: JobKind<"booking", Data> = {
   kind: KIND,
+  async waitsFor({ data: { bookingId } }, { store }) {
+    const unpaid = { _id: bookingId, status: "pending_payment" } as const;
+    if (!(await bookings(store.db).findOne(unpaid))) return undefined;
+    return {
+      eventType: "payment.succeeded",
+      where: ({ subject }) => subject.id === bookingId,
+    };
+  },
   run:
     async ({ data }): Promise<Settle<"booking">> =>
     (tx) =>

@@ -74,6 +74,17 @@ export async function stepJobIfDue(tx: MarketTx, jobId: string): Promise<void> {
 
 export const jobDue: JobKind<"marketplace", Data> = {
   kind: KIND,
+  async waitsFor({ data }, { store }) {
+    const job = await jobs(store.db).findOne({
+      _id: data.jobId,
+      status: "payment_pending",
+    });
+    if (!job) return undefined;
+    return {
+      eventType: "payment.succeeded",
+      where: ({ subject }) => subject.id === job.quoteId,
+    };
+  },
   run:
     async ({ data }) =>
     (tx) =>

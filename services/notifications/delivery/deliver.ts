@@ -75,6 +75,13 @@ export const deliver: JobKind<"notifications", DeliverData, Ending> = {
     for (const { tx, end } of ends) if (end.next) await tx.schedule(end.next);
     await recordOutcomes(ends);
   },
+  // An announcement is held back for a moment, in which its author may have undone it.
+  async waitsFor({ data, isTimer }, { deps }) {
+    const doc = isTimer ? await deps.read.notification(data.notificationId) : null;
+    if (doc?.template !== "announcement" || !doc.subject) return undefined;
+    const { id } = doc.subject;
+    return { eventType: "post.status_changed", where: ({ postId }) => postId === id };
+  },
   run: (job, tools) => attempt(tools, job),
   retryAfter: (failures, error, { data, dueAt }, now) =>
     retryAfter(failures, error, data.since ?? dueAt, now),
