@@ -27,7 +27,7 @@ import {
   waitingSteps,
 } from "./delivery-steps.ts";
 import { isFinalError } from "./handler.ts";
-import { runInboxTransaction } from "./inbox-transaction.ts";
+import { handleEvents } from "./handle-events.ts";
 import { mayWait } from "./retry-policy.ts";
 import type { RetryRouter } from "./retry-router.ts";
 import { traceMove, traceWorks } from "./tracing.ts";
@@ -201,7 +201,7 @@ export class AttemptRunner {
 
     const since = performance.now();
     await traceWorks(context, works, attempt, (traced) =>
-      runInboxTransaction(context, traced, attempt),
+      handleEvents(context, traced, attempt),
     );
     meter.handled(works, since);
   }

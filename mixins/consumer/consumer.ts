@@ -47,7 +47,7 @@ import { ConsumerMeter } from "./consumer-meter.ts";
 import { foreignEventsOf } from "./foreign-events.ts";
 import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
 import { buildHeartbeatReport } from "./heartbeat-report.ts";
-import { probeInbox } from "./inbox-transaction.ts";
+import { probeInbox } from "./probe-inbox.ts";
 import { MongoOutage } from "./mongo-outage.ts";
 import { type Limits, lingerOf, type Plan, takeNextBatch } from "./next-batch.ts";
 import { RetryRouter } from "./retry-router.ts";

@@ -1,98 +1,65 @@
-/** The transaction that handles one or several deliveries. */
-
+/**
+ * The rule of idempotent consumers. The `eventId` enters the inbox in the same transaction as the handler's writes. A second
+ * delivery fails on the inbox's unique key, so it has no effect, and `attempt-runner.ts` acknowledges it as a duplicate.
+ */
 import { refuseClosed } from "../dead-letters/closed.ts";
-import {
-  claim,
-  INBOX,
-  type InboxEntry,
-  inboxKey,
-  isAlreadyDone,
-} from "../idempotency/inbox.ts";
-import { RolledBack } from "../mongo/guard-ending.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
+import { claim, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
+import type { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
-import { bookkeeping, concernsAll, isWriteConflict } from "../util/errors/failure.ts";
+import { bookkeeping } from "../util/errors/failure.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
-import { newId } from "../util/values/ids.ts";
 import { runHandlers } from "./run-handlers.ts";
-import { hasHandler, withSkipping } from "./skipped-events.ts";
+import { hasHandler } from "./skipped-events.ts";
 import type { Handled, WorkContext } from "./work-item.ts";
 
 /**
- * Writes the inbox entries, runs the handlers and stores their events in one transaction.
+ * @param works one delivered event with its handler, or a batch of them
  * @throws any error of a handler or MongoDB, including the inbox's duplicate-key error if an event was already handled
  */
 export async function runInboxTransaction<W extends Handled>(
   context: WorkContext,
   works: readonly W[],
-  attempt: (work: W) => number,
+  { attempt, abort, defersClaim, toRun = works }: InboxTransactionOptions<W>,
 ): Promise<void> {
-  const abort = new AbortController();
-  context.running?.add(abort);
-  try {
-    await withSkipping(context, works, () =>
-      claimAndHandle(context, works, attempt, abort).catch((error: unknown) => {
-        // A handler that aborts its transaction has handled the event, without an effect.
-        if (!(error instanceof RolledBack) || works.length > 1) throw error;
-        return transact(context, works, attempt, "only", abort);
-      }),
-    );
-  } finally {
-    context.running?.delete(abort);
-  }
-}
-
-/** Commits what every delivery needs, an inbox entry, and leaves nothing behind. */
-export function probeInbox({ backbone, service, db }: WorkContext): Promise<void> {
-  const eventId = newId();
-  const _id = inboxKey(service, eventId);
-  const about = {
-    _id,
-    consumer: service,
-    eventId,
-    eventType: "probe",
-    at: backbone.clock(),
+  const { client, clock, settings } = context.backbone;
+  const handleOnce = async (_: unknown, run: Run): Promise<(() => void)[]> => {
+    const now = clock();
+    // 1. Insert the eventId into the inbox. This fails if the event was handled before.
+    const entries = works.map((work) => inboxEntry(context, work, attempt(work), now));
+    claim(context.db, run, entries);
+    if (!defersClaim) await bookkeeping("The inbox's claim", run.attempt.send());
+    await refuseClosedLetters(context, works);
+    // 2. Run the handler. Its writes and its own events join this transaction.
+    const hooks = await runHandlers(context, toRun, { attempt: run.attempt, abort, now });
+    await run.attempt.send();
+    crashPoint("consumer.mid-handler");
+    return hooks;
   };
-  return withTransaction(backbone.client, async (_, run) => {
-    claim(db, run, [{ ...about, attempt: 1, episode: 1, result: "ignored" }]);
-    run.add(ownCollection(db, INBOX), { name: "deleteOne", filter: { _id } });
+  // 3. Commit both, or neither. Only then does the caller acknowledge the message.
+  const afterCommit = await withTransaction(client, handleOnce, {
+    signal: abort.signal,
+    isPlain: settings.plain,
+    isStrict: settings.strict,
   });
+  crashPoint("consumer.before-ack");
+  for (const hook of afterCommit) hook();
 }
 
-async function claimAndHandle<W extends Handled>(
-  context: WorkContext,
-  works: readonly W[],
-  attempt: (work: W) => number,
-  abort: AbortController,
-): Promise<void> {
-  const mayClaimLast =
-    !context.backbone.settings.plain &&
-    works.some(({ handler }) => handler) &&
-    works.every((work) => work.handler?.pure ?? !work.handler) &&
-    works.every(({ handler }) => !handler?.onDeadLetter) &&
-    works.every((work) => attempt(work) === 1);
-  if (mayClaimLast) {
-    try {
-      return await transact(context, works, attempt, "last", abort);
-    } catch (error) {
-      const isCertain =
-        isAlreadyDone(error, context.db) || concernsAll(error) || isWriteConflict(error);
-      // Several events are tried one by one anyway.
-      if (isCertain || abort.signal.aborted || works.length > 1) throw error;
-      // The handler may have failed only because the event is a duplicate, which a claim before it finds out.
-    }
-  }
-  await transact(context, works, attempt, "first", abort);
+export interface InboxTransactionOptions<W extends Handled> {
+  /** Returns the number of this attempt for an event, from 1. */
+  attempt: (work: W) => number;
+  abort: AbortController;
+  /** Saves a command; see `deferred-claim.ts`. */
+  defersClaim?: boolean;
+  /** The same events without their handlers, if those must not run. */
+  toRun?: readonly Handled[];
 }
 
-async function transact<W extends Handled>(
-  context: WorkContext,
-  works: readonly W[],
-  attempt: (work: W) => number,
-  claims: "first" | "last" | "only",
-  abort: AbortController,
+/** A late copy of an event must not run after its dead letter was discarded or compensated. @throws LetterClosed */
+function refuseClosedLetters(
+  { backbone, db, service }: WorkContext,
+  works: readonly Handled[],
 ): Promise<void> {
-  const { backbone, db, service } = context;
   const copies = works.flatMap(({ event, state, handler, delivery }) =>
     handler
       ? {
@@ -103,35 +70,7 @@ async function transact<W extends Handled>(
         }
       : [],
   );
-  const committed = await withTransaction(
-    backbone.client,
-    async (_, run) => {
-      const now = backbone.clock();
-      const entries = works.map((work) => inboxEntry(context, work, attempt(work), now));
-      claim(db, run, entries);
-      if (claims !== "last") await bookkeeping("The inbox's claim", run.attempt.send());
-      await refuseClosed(db, service, copies, backbone.registry);
-      const handled =
-        claims === "only"
-          ? works.map((work) => ({ ...work, handler: undefined }))
-          : works;
-      const hooks = await runHandlers(context, handled, {
-        attempt: run.attempt,
-        abort,
-        now,
-      });
-      await run.attempt.send();
-      crashPoint("consumer.mid-handler");
-      return hooks;
-    },
-    {
-      signal: abort.signal,
-      isPlain: backbone.settings.plain,
-      isStrict: backbone.settings.strict,
-    },
-  );
-  crashPoint("consumer.before-ack");
-  for (const hook of committed) hook();
+  return refuseClosed(db, service, copies, backbone.registry);
 }
 
 function inboxEntry(

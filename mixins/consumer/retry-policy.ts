@@ -1,7 +1,23 @@
-/** Decides what follows a failed attempt, and how long an event waits for something that is unavailable. */
+/**
+ * The rule of retries. A handler that fails runs again at once, and then after each delay. After that, its event is a dead letter.
+ * An event that meets an outage waits without using an attempt. `delivery-steps.ts` follows these decisions.
+ */
 import type { DeliveryState } from "../amqp/delivery.ts";
 import { DELIVERY_LIMIT, RETRY_DELAYS_S } from "../amqp/names.ts";
 import { DAY_MS } from "../util/time/clock.ts";
+
+/**
+ * @param attempt the number of the attempt that has failed, from 1
+ * @param delays in seconds. Default: 1, 2, 4 and 8
+ */
+export function nextStep(
+  attempt: number,
+  delays: readonly number[] = RETRY_DELAYS_S,
+): NextStep {
+  if (attempt <= 1) return { kind: "again" };
+  const seconds = delays[attempt - 2];
+  return seconds === undefined ? { kind: "dead-letter" } : { kind: "delay", seconds };
+}
 
 /** The first attempt, one retry at once, and one after each delay. */
 export const attemptsWith = (delays: readonly number[]): number => 2 + delays.length;
@@ -12,16 +28,6 @@ export type NextStep =
   | { kind: "again" }
   | { kind: "delay"; seconds: number }
   | { kind: "dead-letter" };
-
-/** `attempt`: number of the attempt that has failed, from 1. */
-export function nextStep(
-  attempt: number,
-  delays: readonly number[] = RETRY_DELAYS_S,
-): NextStep {
-  if (attempt <= 1) return { kind: "again" };
-  const seconds = delays[attempt - 2];
-  return seconds === undefined ? { kind: "dead-letter" } : { kind: "delay", seconds };
-}
 
 /**
  * Waiting has an end, because a call may time out for one event for ever. After it, every error counts as an attempt.

@@ -1,4 +1,8 @@
-/** Records failed attempts, and moves messages to a retry queue or the dead letters: copy, confirm, then ack. */
+/**
+ * The rule of dead letters. A message whose handler has failed is copied to a retry queue, which returns it after its delay. After
+ * the last attempt it is copied to `{service}.dlq`. The original is acknowledged only when the copy is confirmed, so none is lost.
+ * `dead-letters/archiver.ts` stores what arrives there, and `dead-letters/operations.ts` lets operators inspect, fix and replay it.
+ */
 import type { ConsumeMessage } from "amqplib";
 import type { Db, UpdateFilter } from "mongodb";
 import { type Failure, failureHeaders } from "../amqp/delivery.ts";
@@ -31,6 +35,47 @@ export class RetryRouter {
     this.#service = service;
     this.#db = db;
     this.#sendCopy = sendCopy;
+  }
+
+  /** Sends a copy of the message, with its error, to the queue that `nextStep` has chosen, and waits for RabbitMQ's confirm. */
+  async moveOn(
+    work: Work,
+    step: Exclude<NextStep, { kind: "again" }>,
+    attempt: number,
+    error: unknown,
+    at: Date,
+  ): Promise<void> {
+    const failure: Failure = {
+      consumer: this.#service,
+      attempt,
+      firstFailedAt: work.state.firstFailedAt ?? at.toISOString(),
+      ...reportError(error),
+    };
+    const queue =
+      step.kind === "delay"
+        ? this.#queues.retry(this.#service, step.seconds)
+        : this.#queues.deadLetters(this.#service);
+    await this.#sendCopy(queue, work.delivery.message, failureHeaders(failure));
+    crashPoint(
+      step.kind === "delay"
+        ? "consumer.after-retry-confirm"
+        : "consumer.after-dead-letter-confirm",
+    );
+  }
+
+  /** Moves an unreadable message to the dead letters. */
+  async refuse(message: ConsumeMessage, refusal: Refusal, at: Date): Promise<void> {
+    const { code, message: text } = refusal;
+    const failure = {
+      consumer: this.#service,
+      attempt: 1,
+      firstFailedAt: at.toISOString(),
+      code,
+      message: text,
+    };
+    const queue = this.#queues.deadLetters(this.#service);
+    await this.#sendCopy(queue, message, failureHeaders(failure));
+    crashPoint("consumer.after-dead-letter-confirm");
   }
 
   /** Recorded attempts of this retry cycle. There are some if a process died between an attempt and its ack. */
@@ -84,47 +129,6 @@ export class RetryRouter {
     );
     const letter = await bookkeeping("Reading the dead letters", finding);
     return letter ? all.filter(({ at }) => at > letter.updatedAt) : all;
-  }
-
-  /** Sends the copy and waits for its confirm. */
-  async moveOn(
-    work: Work,
-    step: Exclude<NextStep, { kind: "again" }>,
-    attempt: number,
-    error: unknown,
-    at: Date,
-  ): Promise<void> {
-    const failure: Failure = {
-      consumer: this.#service,
-      attempt,
-      firstFailedAt: work.state.firstFailedAt ?? at.toISOString(),
-      ...reportError(error),
-    };
-    const queue =
-      step.kind === "delay"
-        ? this.#queues.retry(this.#service, step.seconds)
-        : this.#queues.deadLetters(this.#service);
-    await this.#sendCopy(queue, work.delivery.message, failureHeaders(failure));
-    crashPoint(
-      step.kind === "delay"
-        ? "consumer.after-retry-confirm"
-        : "consumer.after-dead-letter-confirm",
-    );
-  }
-
-  /** Moves an unreadable message to the dead letters. */
-  async refuse(message: ConsumeMessage, refusal: Refusal, at: Date): Promise<void> {
-    const { code, message: text } = refusal;
-    const failure = {
-      consumer: this.#service,
-      attempt: 1,
-      firstFailedAt: at.toISOString(),
-      code,
-      message: text,
-    };
-    const queue = this.#queues.deadLetters(this.#service);
-    await this.#sendCopy(queue, message, failureHeaders(failure));
-    crashPoint("consumer.after-dead-letter-confirm");
   }
 
   /** Sends a copy to a retry queue. It has a new delivery count, and the attempts that it had. */

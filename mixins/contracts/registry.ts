@@ -1,12 +1,7 @@
 /** The registry of all contracts: owner and versions of every event, and the input for the topology. */
 
-import { describeError } from "../util/errors/report.ts";
 import type { Contract, EventDef, Version } from "./contract.ts";
-import { compileValidator } from "./schema/schema.ts";
-
-export type Reading =
-  | { ok: true; payload: unknown }
-  | { ok: false; code: "UNKNOWN_VERSION" | "CONTRACT_VIOLATED"; message: string };
+import { createPayloadReader, type Reading } from "./payload-reader.ts";
 
 export interface KnownEvent {
   readonly type: string;
@@ -55,7 +50,12 @@ export function createRegistry(
       const rival = events.get(type);
       if (rival)
         throw new Error(`${type} is owned by ${rival.owner} and by ${contract.service}.`);
-      events.set(type, knownEvent(type, contract.service, def));
+      events.set(type, {
+        type,
+        owner: contract.service,
+        def,
+        read: createPayloadReader(type, def),
+      });
     }
   }
   for (const service of omitServices) services.delete(service);
@@ -75,46 +75,3 @@ const anyEvent = (type: string): KnownEvent => ({
   def: { current: "v1", versions: {} },
   read: (_, payload) => ({ ok: true, payload }),
 });
-
-function knownEvent(type: string, owner: string, def: EventDef): KnownEvent {
-  const validators = new Map(
-    Object.entries(def.versions).map(
-      ([version, { schema }]) => [version, compileValidator(schema)] as const,
-    ),
-  );
-  const read = (version: Version, payload: unknown): Reading => {
-    const validate = validators.get(version);
-    if (!validate)
-      return {
-        ok: false,
-        code: "UNKNOWN_VERSION",
-        message: `${type} has no version ${version}.`,
-      };
-    const { value, errors } = validate(payload);
-    if (errors.length > 0) {
-      const violations = errors.map(({ path, message }) => `${path || "/"} ${message}`);
-      return {
-        ok: false,
-        code: "CONTRACT_VIOLATED",
-        message: `${type} ${version}: ${violations.join("; ")}`,
-      };
-    }
-    try {
-      return { ok: true, payload: upcast(def, version, value) };
-    } catch (error) {
-      const message = `${type} ${version} can't be converted: ${describeError(error)}`;
-      return { ok: false, code: "CONTRACT_VIOLATED", message };
-    }
-  };
-  return { type, owner, def, read };
-}
-
-function upcast(def: EventDef, from: Version, payload: unknown): unknown {
-  let version = from;
-  let value = payload;
-  while (version !== def.current) {
-    value = def.versions[version]?.upcast?.(value as never);
-    version = `v${Number(version.slice(1)) + 1}`;
-  }
-  return value;
-}

@@ -4,16 +4,13 @@ import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
-import { ownCollection } from "../mongo/own-collection.ts";
 import type { Run } from "../mongo/run.ts";
 import { leaveScope, registerRun } from "../mongo/scope.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { snapshot } from "../mongo/snapshot.ts";
 import type { SendWrites } from "../mongo/write-buffer.ts";
 import { messageOfError } from "../util/errors/failure.ts";
-import { refuseLoss } from "../util/values/losses.ts";
 import { checkJob, checkJobKey } from "./check-job.ts";
-import { DELAYED, delayWakers, toDelayed } from "./delayed-events.ts";
 import {
   DEFAULT_LANE,
   deleteJob,
@@ -24,7 +21,8 @@ import {
   replaceJob,
 } from "./job-row.ts";
 import { lock } from "./lock.ts";
-import { OUTBOX, type OutboxRow, outboxRow, type PublishOptions } from "./row.ts";
+import type { OutboxRow, PublishOptions } from "./row.ts";
+import { type OpenTransaction, writeEvent, writeRow } from "./write-event.ts";
 
 /** A transaction of service `O`. */
 export interface Tx<O extends string = string> {
@@ -111,12 +109,18 @@ export function openTx<O extends string>(
 ): OpenTx<O> {
   const { session, isShared } = run.attempt;
   const hooks: (() => void)[] = [];
+  const open: OpenTransaction = {
+    run,
+    db,
+    service,
+    registry,
+    now,
+    cause,
+    hooks,
+    onCommitted,
+  };
   const collection = <T extends Document>(name: string) =>
     new SessionCollection<T>(db.collection<T>(name), session, isShared, run);
-  const enqueue = (row: OutboxRow): void => {
-    run.add(ownCollection(db, OUTBOX), { name: "insertOne", document: row });
-    hooks.push(() => onCommitted?.(row));
-  };
   /** A refusal fails the transaction even if the `await` is missing. */
   const writeJobs = (write: (writer: JobWriter) => void): Promise<void> => {
     try {
@@ -142,18 +146,8 @@ export function openTx<O extends string>(
     cause: snapshot(cause) as EventMeta,
     collection,
     lock: (key) => lock(run, db, key),
-    publish(eventType, payload, publishOptions = {}) {
-      refuseLoss(payload, "JSON", `The payload of ${eventType}`);
-      const event = { eventType, payload: payload as object, options: publishOptions };
-      const row = outboxRow(event, service, now, cause, registry);
-      const { dueAt } = publishOptions;
-      if (dueAt && dueAt > now) {
-        const document = toDelayed(row, dueAt);
-        run.add(ownCollection(db, DELAYED), { name: "insertOne", document });
-        hooks.push(() => delayWakers.get(db)?.(document.dueAt));
-      } else enqueue(row);
-      return row.eventId;
-    },
+    publish: (eventType, payload, options = {}) =>
+      writeEvent(open, { eventType, payload: payload as object, options }),
     schedule: (...jobs) =>
       writeJobs((writer) => insertJobs(writer, jobs.map(checkJob).map(announce))),
     reschedule: (job) =>
@@ -161,7 +155,7 @@ export function openTx<O extends string>(
         replaceJob(writer, announce(checkJob({ ...job, ...checkJobKey(job) }))),
       ),
     unschedule: (job) => writeJobs((writer) => deleteJob(writer, checkJobKey(job))),
-    enqueue,
+    enqueue: (row) => writeRow(open, row),
     afterCommit(hook) {
       run.assertOpen();
       hooks.push(hook);

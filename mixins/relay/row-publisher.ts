@@ -1,4 +1,8 @@
-/** Publishes rows and marks them, within a window. */
+/**
+ * The rule of the outbox, second half. The relay publishes each committed row, and writes its receipt only after RabbitMQ has
+ * confirmed it. A row without a receipt is published again, so a crash may cause a duplicate, but never a loss.
+ * The rows come from `change-stream-reader.ts`, and those that it has missed from `sweep.ts`.
+ */
 
 import type { ResumeToken } from "mongodb";
 import { messageOf, type OutgoingMessage } from "../amqp/message.ts";
@@ -50,8 +54,8 @@ export class RowPublisher {
   #ended = false;
 
   constructor(options: RowPublisherOptions, backlog: BacklogAge) {
-    const { backbone, logger, lease } = options;
-    const { client, connection, settings } = backbone;
+    const { backbone, logger } = options;
+    const { connection, settings } = backbone;
     this.#backlog = backlog;
     this.#options = options;
     this.#optionalEvents = new OptionalEvents(backbone.clock, logger);
@@ -60,8 +64,59 @@ export class RowPublisher {
       logger,
       window: settings.relay.window,
     });
+    this.receipts = this.#createReceiptWriter();
+  }
+
+  /** Sends the row to RabbitMQ. Its answer, or the reason why the row can't be sent, goes to `#settle`. */
+  #publish(database: string, row: OutboxRow): void {
+    const { settings, tracer } = this.#options.backbone;
+    const sent = withoutBody(row);
+    const onSettled = (answer: Outcome): void => this.#settle(database, sent, answer);
+    if (isRefusedTooLong(row, Date.now(), settings.retention.inboxDays * DAY_MS))
+      return onSettled({ kind: "failed", reason: REFUSED_TOO_LONG });
+    let message: OutgoingMessage;
+    try {
+      message = messageOf(row, settings.exchange);
+    } catch (error) {
+      return onSettled({ kind: "failed", reason: messageOfError(error) });
+    }
+    crashPoint("relay.before-publish");
+    const tell = tracer ? traceSend(tracer, row, message, onSettled) : onSettled;
+    this.publisher.publish(message, tell);
+  }
+
+  /** A confirmed row gets its receipt. For any other, the reason is written into the row instead. */
+  #settle(database: string, row: SentRow, answer: Outcome): void {
+    const isDropped = this.#needsNoQueue(row, answer) && answer.kind === "unroutable";
+    const outcome: Outcome = isDropped ? { kind: "routed" } : answer;
+    crashPoint("relay.after-confirm");
+    this.#count(row, outcome, row.optional);
+    // The sweep is told first. If it waited for the receipt, one database that refuses writes would delay the sweep of all.
+    this.#probes.get(row._id)?.resolve(outcome);
+    this.#probes.delete(row._id);
+    for (const command of this.pipeline.settled(row._id, outcome))
+      this.#writeReceipt(database, row, command.outcome);
+  }
+
+  /** Whether the row counts as published although no queue is bound for it. */
+  #needsNoQueue(
+    { eventType, target, optional, unroutable }: SentRow,
+    answer: Outcome,
+  ): boolean {
+    const { backbone } = this.#options;
+    if (!target && backbone.settings.relay.unrouted === "drop") return true;
+    if (!target && answer.kind === "unroutable" && isOnlyForOmitted(backbone, eventType))
+      return true;
+    return (
+      !!optional && this.#optionalEvents.mayDrop(eventType, answer, unroutable?.since)
+    );
+  }
+
+  #createReceiptWriter(): ReceiptWriter {
+    const { backbone, logger, lease } = this.#options;
+    const { client, settings } = backbone;
     const since = performance.now();
-    this.receipts = new ReceiptWriter({
+    return new ReceiptWriter({
       client,
       epoch: () => lease.epoch,
       // Also at the end of the term, so that confirmed rows are marked.
@@ -145,50 +200,6 @@ export class RowPublisher {
     }
   }
 
-  #publish(database: string, row: OutboxRow): void {
-    // Keeps only these fields, because thousands of rows may be in progress, and the message already contains the body.
-    const { _id: id, eventType, eventId, arrived, waits, optional, unroutable } = row;
-    const receiptRow = {
-      _id: id,
-      eventType,
-      arrived,
-      ...(waits && { waits }),
-      ...(row.target && { target: row.target }),
-    };
-    const { settings } = this.#options.backbone;
-    const dropsAll = settings.relay.unrouted === "drop" && !row.target;
-    const onSettled = (answer: Outcome): void => {
-      const mayDrop =
-        dropsAll ||
-        (answer.kind === "unroutable" &&
-          !receiptRow.target &&
-          isOnlyForOmitted(this.#options.backbone, eventType)) ||
-        (optional && this.#optionalEvents.mayDrop(eventType, answer, unroutable?.since));
-      const outcome: Outcome =
-        mayDrop && answer.kind === "unroutable" ? { kind: "routed" } : answer;
-      crashPoint("relay.after-confirm");
-      this.#count({ eventType, eventId }, outcome, optional);
-      // Before the mark is written: a database that refuses marks would otherwise delay the sweep of all databases.
-      this.#probes.get(id)?.resolve(outcome);
-      this.#probes.delete(id);
-      for (const command of this.pipeline.settled(id, outcome))
-        this.#writeReceipt(database, receiptRow, command.outcome);
-    };
-    const retentionMs = this.#options.backbone.settings.retention.inboxDays * DAY_MS;
-    if (isRefusedTooLong(row, Date.now(), retentionMs))
-      return onSettled({ kind: "failed", reason: REFUSED_TOO_LONG });
-    let message: OutgoingMessage;
-    try {
-      message = messageOf(row, settings.exchange);
-    } catch (error) {
-      return onSettled({ kind: "failed", reason: messageOfError(error) });
-    }
-    crashPoint("relay.before-publish");
-    const { tracer } = this.#options.backbone;
-    const tell = tracer ? traceSend(tracer, row, message, onSettled) : onSettled;
-    this.publisher.publish(message, tell);
-  }
-
   #writeReceipt(database: string, row: ReceiptRow, outcome: Outcome): void {
     const onWritten = (): void => {
       this.pipeline.finished(row._id);
@@ -228,3 +239,8 @@ export class RowPublisher {
     );
   }
 }
+
+type SentRow = Omit<OutboxRow, "body" | "meta">;
+
+/** Saves memory: thousands of rows may wait for their confirm or their receipt. */
+const withoutBody = ({ body: _body, meta: _meta, ...rest }: OutboxRow): SentRow => rest;

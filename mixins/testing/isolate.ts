@@ -10,7 +10,7 @@ import type { Db } from "mongodb";
 import { decode, type Envelope, type IncomingEvent } from "../amqp/envelope.ts";
 import { backbone } from "../backbone.middleware.ts";
 import { concerns, handlerFor, matches } from "../consumer/handler.ts";
-import { runInboxTransaction } from "../consumer/inbox-transaction.ts";
+import { handleEvents } from "../consumer/handle-events.ts";
 import type { Untyped } from "../contracts/contract.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { isAlreadyDone } from "../idempotency/inbox.ts";
@@ -135,11 +135,7 @@ async function deliver(instance: Service, event: IncomingEvent): Promise<Result>
   const handler = found && concerns(found, event) ? found : undefined;
   const context = { service, backbone, db, tools: toolsOf(instance) };
   try {
-    await runInboxTransaction(
-      context,
-      [{ event, handler, state: { episode: 1 } }],
-      () => 1,
-    );
+    await handleEvents(context, [{ event, handler, state: { episode: 1 } }], () => 1);
   } catch (error) {
     if (isAlreadyDone(error, db)) return "duplicate";
     throw error;

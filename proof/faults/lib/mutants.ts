@@ -86,8 +86,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/consumer/inbox-transaction.ts",
-        find: "claim(db, run, entries);",
-        replace: 'await db.collection<InboxEntry>("inbox").insertMany(entries);',
+        find: "claim(context.db, run, entries);",
+        replace: 'await context.db.collection<InboxEntry>("inbox").insertMany(entries);',
       },
     ],
     noticedBy: { scenario: "consumer-killed" },
