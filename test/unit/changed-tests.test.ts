@@ -36,7 +36,7 @@ it.each(["mixins/outbox/join-or-begin.ts", "services/gateway/gateway.service.ts"
 it.each([
   ["test/e2e/names.test.ts", "test/e2e/names.test.ts"],
   ["test/support/fixtures/fee-house.ts", "test/e2e/fees-corrections.test.ts"],
-  ["README.md", "test/e2e/readme.test.ts"],
+  ["README.md", "test/integration/library/readme.test.ts"],
   ["docs/developers/tour.md", "test/e2e/readme.test.ts"],
 ])("%s concerns %s, but not the matrix", async (file, test) => {
   const { files } = await concernedBy([file], all);

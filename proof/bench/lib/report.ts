@@ -78,10 +78,13 @@ const table = (head: string[], rows: string[][]): string =>
     .map((cells) => `| ${cells.join(" | ")} |`)
     .join("\n");
 
+const RATIOS = `Each figure in a table is the median of its rounds. A ratio is formed within each round, and the median of these ratios is shown in bold.
+It can therefore differ from the quotient of the table's figures, which may come from different rounds.`;
+
 const METHOD = `## Method
 
 Everything runs on one machine, the load too, so compare figures only within one table. The variants of a benchmark take
-turns, and a figure is the median of the rounds. \`proof/bench/results.json\` has every round, and the commands
+turns. \`proof/bench/results.json\` has every round, and the commands
 to MongoDB by collection.
 
 The product runs as one node with every service and the default settings, on a MongoDB and a RabbitMQ of its own. Processor time is that
@@ -101,6 +104,7 @@ export function asMarkdown(results: readonly Kept[]): string {
   const parts = [
     "# Performance",
     ...runs.flatMap((some) => origin(some, runs.length > 1)),
+    RATIOS,
     ...results.flatMap(section),
     METHOD,
   ];
