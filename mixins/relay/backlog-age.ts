@@ -15,11 +15,11 @@ export interface BacklogAgeOptions {
 
 export class BacklogAge {
   readonly #options: BacklogAgeOptions;
-  /** For how many rows the broker has answered. */
+  /** The number of rows that have had an outcome. `health/` sees from it whether the relay makes progress. */
   answers = 0;
-  /** The verdict of `health/`. */
+  /** `health/` sets this when rows are waiting and the relay makes no progress. */
   isStalled = false;
-  /** null: no row waits. undefined: no look has succeeded yet. */
+  /** When the oldest row began to wait. null: no row waits. undefined: no call of `look` has succeeded yet. */
   #oldest: Date | null | undefined;
   /** Outboxes in which a row was waiting at the last look, or has arrived since. */
   readonly #busy = new Set<string>();
@@ -49,7 +49,7 @@ export class BacklogAge {
   }
 
   /**
-   * Reads the oldest row of the outboxes. If one can't be read, the previous result is kept.
+   * Reads the oldest row of the outboxes. If one can't be read, the previous age is kept.
    * @param hasNoticedAll the change stream is up to date, so quiet outboxes are read less often
    */
   async look(hasNoticedAll = false): Promise<void> {
@@ -58,7 +58,7 @@ export class BacklogAge {
       !hasNoticedAll || performance.now() - this.#allReadAt >= ALL_AFTER_MS;
     if (isForAll) this.#allReadAt = performance.now();
     const read = async (database: string): Promise<Date | null> => {
-      // It stays busy if the read fails or hangs.
+      // The outbox counts as busy until it proves empty, so that it is read again if this read fails or hangs.
       this.#busy.add(database);
       const at = await oldestWaiting(client.db(database), REQUESTED);
       if (at === null && !this.#noticedSinceLook.has(database))

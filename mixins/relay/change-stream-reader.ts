@@ -50,13 +50,13 @@ export const LOOKS_LIKE_A_ROW = {
   "fullDocument.eventId": { $exists: true },
   "fullDocument.body": { $exists: true },
 };
-/** Fragments of split events have no namespace; our rows are too small to be split. */
+/** `ns` is missing in fragments of a split change event. They can be ignored, because our rows are too small to be split. */
 export const isRowOf = (
   databases: readonly string[],
   { ns }: Partial<Pick<Insert, "ns">>,
   outbox = OUTBOX,
 ): boolean => ns?.coll === outbox && databases.includes(ns.db);
-/** Restored rows keep their time of arrival; new ones have arrived within their transaction. */
+/** A restored row keeps its old `arrived`. So a row is from a backup if it is older than any transaction can last. */
 export const isFromBackup = ({ clusterTime, fullDocument: row }: Insert): boolean =>
   row.arrived
     ? ((clusterTime?.t ?? 0) - row.arrived.t) * 1_000 > LONGEST_TRANSACTION_MS
@@ -119,7 +119,7 @@ export class ChangeStreamReader {
   get fault(): StreamFault | undefined {
     return this.#fault;
   }
-  /** Number of skipped positions. */
+  /** How often the stream could not resume at its position, and restarted at the present. */
   get lostPlaces(): number {
     return this.#lostPositions;
   }
@@ -194,7 +194,8 @@ export class ChangeStreamReader {
   }
 
   /**
-   * A response without events counts as progress if the server has scanned further, or if there was nothing to fail at.
+   * Notes the stream's position. After a failure, an empty response counts as progress only if the server has scanned further,
+   * because the stream may still stand before the entry that made it fail.
    */
   #gotTo(token: ResumeToken | undefined, isEvent: boolean): void {
     if (isEvent || !isSamePosition(token, this.#readToken)) this.#position.progressed();

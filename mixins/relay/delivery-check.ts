@@ -1,8 +1,8 @@
 /**
- * RabbitMQ confirms an event that reaches any queue, and tells nobody that a binding or an idle queue was deleted. So a
- * receipt names the services that expect its events. Once a service's queue was empty, and its nodes hold nothing from
- * before, each earlier event must be in its inbox, among its dead letters, or waiting for a retry. The others are sent straight
- * to its queue, once.
+ * Finds events that were published but never reached a service. RabbitMQ confirms an event that reaches any queue, and tells
+ * nobody that a binding or an idle queue was deleted. So a receipt names the services that expect its events. Once a service's
+ * queue has been empty, and its nodes have finished what they had taken by then, each earlier event must be in its inbox, among
+ * its dead letters, or waiting for a retry. Any other event is sent straight to its queue, once.
  */
 import type { Db } from "mongodb";
 import { ignoreReplies, onOwnChannel, REPLY } from "../amqp/own-channel.ts";
@@ -20,14 +20,14 @@ import type { OutboxRow } from "../outbox/row.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 import { type Resending, resendToQueue } from "./resend-to-queue.ts";
 
-/** The least time that consumers get for what they have taken from the queue. Nodes before 1.2.0 do not report what they hold. */
+/** Consumers get at least this many lease lengths to finish their messages. Nodes before 1.2.0 do not report what they hold. */
 const GRACE_LEASES = 8;
-/** The same while messages wait in the queue of dead letters, where nobody can look for an event. */
+/** The check waits up to this many lease lengths for the dead letter queue to empty, because it can't search a queue. */
 const ARCHIVING_LEASES = 120;
 /** Receipts read at once, of up to 1,000 events each. */
 const PAGE = 20;
 
-/** Who is bound for these events. */
+/** Lists the services whose queues are bound for these events, each with the ids that it should receive. */
 export function listExpected(
   subscribers: readonly Subscriber[],
   rows: readonly Pick<OutboxRow, "_id" | "eventType" | "target">[],
@@ -47,7 +47,7 @@ async function findMissing(
   consumer: string,
   eventIds: readonly string[],
 ): Promise<string[]> {
-  // Nearly always all are there, which the index alone can tell.
+  // Nearly always the inbox has all the events. A count shows that from the index, without reading documents.
   const count = await ownCollection<InboxEntry>(db, INBOX).countDocuments({
     _id: { $in: eventIds.map((eventId) => inboxKey(consumer, eventId)) },
   });
@@ -63,7 +63,7 @@ async function findMissing(
   return open.filter((eventId) => !dead.has(eventId));
 }
 
-/** @param since they have failed or begun to wait after this, and so are not due yet */
+/** @param since an event that has failed or begun to wait after this time may still be in a retry queue */
 async function findRetrying(
   db: Db,
   consumer: string,
@@ -79,7 +79,7 @@ async function findRetrying(
 
 export class DeliveryCheck {
   readonly #options: Resending;
-  /** By service: when its queue was empty, by the clock that dates the receipts and by the monotonic one. */
+  /** When each service's queue was seen empty. `at` is by MongoDB's clock, like the receipts, and `since` is monotonic. */
   readonly #drained = new Map<string, { at: Date; since: number }>();
 
   constructor(options: Resending) {
@@ -101,7 +101,7 @@ export class DeliveryCheck {
     return databases.filter((_, at) => found[at]);
   }
 
-  /** @param db the service's */
+  /** @param db the database that has the service's inbox */
   async check(service: string, db: Db, outboxes: readonly string[]): Promise<void> {
     const { backbone, logger } = this.#options;
     // A service that only a contract names has no inbox, or none yet.
@@ -124,7 +124,9 @@ export class DeliveryCheck {
       this.#drained.set(service, { at, since: performance.now() });
   }
 
-  /** A node that dies returns its messages to the queue. A copy of one that kills its nodes would double the crashes. */
+  /**
+   * A restart postpones the check: a dead node's messages return, and a copy of one that kills nodes would double the crashes.
+   */
   #hasRestarted(name: string, after: Date): boolean {
     return this.#options.backbone.record.releases.some(
       ({ service, handles, startedAt }) =>
@@ -140,7 +142,7 @@ export class DeliveryCheck {
     const { queues, relay } = settings;
     const leases = (performance.now() - since) / relay.leaseMs;
     if (leases < GRACE_LEASES) return false;
-    // A message that had left the queue took a moment to arrive.
+    // A message may have been on its way to a node when the queue was seen empty, so it gets one lease length to arrive.
     const arrivedBy = at.getTime() + relay.leaseMs;
     const isHeld = (await reports.read()).some((node) =>
       node.workers.some(
@@ -169,7 +171,7 @@ export class DeliveryCheck {
     return true;
   }
 
-  /** @returns how many there were */
+  /** @returns the number of events that were sent again */
   async #sendMissing(
     service: string,
     db: Db,
@@ -179,7 +181,8 @@ export class DeliveryCheck {
     const { backbone, mayGoOn } = this.#options;
     const { client, connection, settings, declarations } = backbone;
     const receipts = ownCollection<Receipt>(client.db(outbox), RECEIPTS);
-    // In an old backup, the inbox has forgotten events that were handled. They must not take effect again.
+    // Receipts older than half the inbox's retention, as in an old backup, are not checked. The inbox may have forgotten that
+    // their events were handled, and they must not take effect again.
     const oldest = before.getTime() - (settings.retention.inboxDays * DAY_MS) / 2;
     const delayMs = 1_000 * Math.max(0, ...declarations.listDelays(service));
     const retryingSince = new Date(before.getTime() - delayMs - settings.relay.leaseMs);

@@ -1,6 +1,7 @@
 /**
- * Publishes the rows that a node has named in a hint, ahead of the change stream of a sharded cluster. A hint proves
- * nothing, so its rows are read from the outbox. Whatever goes wrong here leaves them to the stream.
+ * The change stream of a sharded cluster is slow, so nodes send the relay hints: the ids of the rows that they have committed.
+ * This publishes those rows ahead of the stream. It reads them from the outbox, because a hint is no proof that a row exists. If
+ * anything fails here, the stream still brings the rows.
  */
 import type { Backbone } from "../backbone.ts";
 import { matchesAny } from "../consumer/handler.ts";
@@ -25,7 +26,7 @@ export interface HintedRowPublisherOptions {
 
 export class HintedRowPublisher {
   readonly #options: HintedRowPublisherOptions;
-  /** By database, while it is being read. A shard that is down does not hold up the others. */
+  /** The hinted ids of each database that is being read. They are kept apart, so a shard that is down holds up no other. */
   readonly #waiting = new Map<string, string[]>();
   #recent = new Set<string>();
   #earlier = new Set<string>();
@@ -41,7 +42,7 @@ export class HintedRowPublisher {
     else void this.#drain(database, ids.slice(0, MAX_WAITING));
   }
 
-  /** A row comes by its hint and by the stream, in either order. @returns true for the first, which must publish it */
+  /** Both the hint and the stream bring a row, in either order. @returns true for the first caller, which must publish it */
   claim(id: string): boolean {
     if (this.#recent.delete(id) || this.#earlier.delete(id)) return false;
     if (this.#recent.size >= REMEMBERED)
@@ -73,7 +74,8 @@ export class HintedRowPublisher {
       .toArray();
     rows.sort((a, b) => a.arrived.compare(b.arrived));
     if (settings.ordered.length === 0) return rows;
-    // Only the stream knows the order of all commits: an event would overtake one whose hint is late or lost.
+    // Events for ordered services are left to the stream, because only it knows the order of all commits. Here, an event could
+    // overtake one whose hint is late or lost.
     await record.refreshIfStale();
     const inOrder = record.subscribers.flatMap(({ service, consumes }) =>
       settings.ordered.includes(service) ? consumes : [],

@@ -49,7 +49,7 @@ async function expire({
     );
 }
 
-/** A start refuses sharded collections of ours, but an operator may shard one while the nodes run. */
+/** A node refuses to start if one of our collections is sharded, but an operator may shard one while the nodes run. */
 async function reportSharded({
   backbone: { client },
   databases,

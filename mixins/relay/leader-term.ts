@@ -60,7 +60,7 @@ export interface LeaderTermStatus {
 const SAVE_MS = 250;
 /** Interval for checking waiting rows. */
 const WAITING_MS = 5_000;
-/** Maximum wait for confirms and marks at the end of a term. Shorter than the lease. */
+/** Maximum wait for confirms and receipts at the end of a term. Shorter than the lease. */
 const FINISH_MS = 3_000;
 
 export class LeaderTerm {
@@ -203,7 +203,7 @@ export class LeaderTerm {
       this.#barriers.passed(row._id);
       return this.#rowPublisher.pipeline.passed(token);
     }
-    // Most of its rows were published. The sweep finds the others.
+    // Most rows of a restored backup were published already, so they are skipped here. The sweep finds those that were not.
     if (isFromBackup(change)) this.#range.startOver();
     else if (!row.failed) return this.#onRow(token, ns.db, row);
     this.#rowPublisher.pipeline.passed(token);
@@ -255,7 +255,7 @@ export class LeaderTerm {
     this.end();
   }
 
-  /** Between renewals, only if events were processed since. */
+  /** Saves the checkpoint between the regular renewals of the lease, if it has advanced since the last save. */
   async #save(): Promise<void> {
     const passed = this.#rowPublisher.pipeline.passedToken;
     if (!passed || passed === this.#savedAt || !this.#mayGoOn) return;
@@ -263,7 +263,7 @@ export class LeaderTerm {
     await this.#renew();
   }
 
-  /** Clean end: waits briefly for confirms and marks, then saves the token. */
+  /** Clean end: waits briefly for confirms and receipts, then saves the token. */
   async #finish(): Promise<void> {
     const { lease } = this.#options;
     const deadline = performance.now() + FINISH_MS;
@@ -275,7 +275,7 @@ export class LeaderTerm {
       await delay(20);
     }
     const passed = this.#rowPublisher.pipeline.passedToken;
-    // If it is saved, an idle stream may have saved a later position since.
+    // A token is not saved twice, because it could overwrite a later position that the idle stream has saved since.
     if (lease.valid && passed && passed !== this.#savedAt)
       await lease.renew(passed).catch(() => {});
     await this.#rowPublisher.publisher.stop();

@@ -27,12 +27,12 @@ export interface LeaseDoc {
 
 export const LEASE_ID = "relay";
 
-/** No lease is this long (`RELAY_LEASE_MS`). Milliseconds. */
+/** This is longer than any lease (`RELAY_LEASE_MS`), so an expiry this far ahead must be wrong. Milliseconds. */
 const TOO_LONG_MS = 120_000;
 
 /**
- * The lease is already ours, or has expired by the server's clock. If it ends too far in the future, that clock has gone
- * back since; a holder that is still alive has renewed it.
+ * Matches if the lease is already ours, or has expired by the server's clock. It also matches if the expiry is too far ahead:
+ * that clock has then been set back, and a living holder would have corrected the expiry with its next renewal.
  */
 export const grantable = (holder: string) => ({
   _id: LEASE_ID,
@@ -135,7 +135,7 @@ export class Tenancy {
   lost(): void {
     this.#validUntil = 0;
   }
-  /** False before anybody else could hold it. */
+  /** This turns false before the lease expires on the server, so two relays never both believe that they hold it. */
   isValid(now: number): boolean {
     return now < this.#validUntil;
   }

@@ -59,7 +59,7 @@ export class Lease {
   get epoch(): number {
     return this.#tenancy.epoch;
   }
-  /** False before anybody else could hold it. */
+  /** Whether this relay holds the lease. It turns false before another relay could take the lease over. */
   get valid(): boolean {
     return this.#tenancy.isValid(performance.now());
   }
@@ -74,7 +74,7 @@ export class Lease {
     const { holder } = this.#options;
     await this.#ensureDocument();
     const asked = performance.now();
-    // On a slow server the lease must be granted and lapse, so that the next one is longer.
+    // The deadline is generous, because a slow server must be able to grant a lease: only its lapse makes the next one longer.
     const doc = await withDeadline(Math.max(this.ms, LONGEST_LEASE_MS), (deadline) =>
       this.#collection.findOneAndUpdate(grantable(holder), granted(holder, this.ms), {
         returnDocument: "after",

@@ -17,7 +17,7 @@ export async function listQueues(backbone: Backbone): Promise<{ items: QueueDept
   return { items: await queueDepths(connection, names, heldMessages) };
 }
 
-/** A service without a release in the record (retired, or on 1.0.0) is a consumer if it has a queue for dead letters. */
+/** `backbone.record` does not say what a retired service, or one on 1.0.0, consumes. It counts if it has a dead letter queue. */
 async function consumersOf(backbone: Backbone): Promise<string[]> {
   await backbone.record.refresh();
   const known = new Map(

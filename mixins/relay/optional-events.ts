@@ -8,7 +8,10 @@ import type { Clock } from "../util/time/clock.ts";
 
 const PATIENCE_MS = 3_600_000;
 
-/** No queue will come for such an event. One for a service that merely has not started yet must wait. */
+/**
+ * Whether only services that this installation omits consume the event, so that no queue will ever be bound for it. An event for
+ * a service that merely has not started yet must wait.
+ */
 export function isOnlyForOmitted(
   { registry, record, services }: Backbone,
   eventType: string,
@@ -31,11 +34,11 @@ export class OptionalEvents {
   }
 
   /**
-   * Notes RabbitMQ's answer to an optional event.
+   * Notes the outcome of an optional event, and returns whether its type has been without a queue for long enough to drop it.
    * @param returnedAt when this event was first returned, which an earlier relay may have seen
    */
-  mayDrop(eventType: string, answer: Outcome, returnedAt?: Date): boolean {
-    if (answer.kind !== "unroutable") {
+  mayDrop(eventType: string, outcome: Outcome, returnedAt?: Date): boolean {
+    if (outcome.kind !== "unroutable") {
       this.#since.delete(eventType);
       return false;
     }

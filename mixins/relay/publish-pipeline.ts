@@ -1,12 +1,13 @@
 /**
- * Decides which rows are published, when they are marked, and how far the checkpoint can advance. It returns commands
- * that the term carries out, and is informed of the results.
+ * Decides which rows are published, when their receipts are written, and how far the checkpoint can advance. It returns commands
+ * that the term carries out, and is told the outcomes. A row is finished when its receipt is stored or, if it was not published,
+ * when the reason is stored in the row.
  */
 import type { Outcome } from "../amqp/publisher.ts";
 import { type Entry, Watermark } from "./watermark.ts";
 
 export type Command = { do: "publish" } | ReceiptCommand;
-/** Record the result: by a receipt if the row was published, else by a mark in the row. */
+/** Asks for the row's receipt. If the row was not published, the reason is written into the row instead. */
 export interface ReceiptCommand {
   do: "write-receipt";
   outcome: Outcome;
@@ -24,7 +25,7 @@ const PUBLISH: readonly Command[] = [{ do: "publish" }];
  */
 interface Gap<T> {
   handle: Entry<T | undefined>;
-  /** Rows that were in progress, or that the sweep has sent since. */
+  /** The gap stays open until these rows are finished: those in progress when it began, and those swept since. */
   waiting: Set<string>;
   isSwept: boolean;
 }
@@ -35,7 +36,7 @@ export class PublishPipeline<T> {
   #gaps: Gap<T>[] = [];
   /** Row id -> its watermark entries. A row can arrive through the change stream, the sweep, or both. */
   readonly #onTheWay = new Map<string, Entry<T | undefined>[]>();
-  /** Rows marked while the sweep publishes what it has read before. */
+  /** These rows were finished while the sweep was publishing. It may have read them earlier, and must not send them again. */
   readonly #finishedMeanwhile = new Set<string>();
   #sweepPublishes = false;
 
@@ -96,7 +97,7 @@ export class PublishPipeline<T> {
     return this.#onTheWay.has(id);
   }
 
-  /** The sweep can ignore the row: it is in progress, or was marked since the sweep read it. */
+  /** The sweep can ignore the row: it is in progress, or was finished since the sweep read it. */
   isKnown(id: string): boolean {
     return this.#onTheWay.has(id) || this.#finishedMeanwhile.has(id);
   }
@@ -114,7 +115,7 @@ export class PublishPipeline<T> {
     return [{ do: "write-receipt", outcome }];
   }
 
-  /** The mark is durable. Only now can the checkpoint pass the row. */
+  /** Call it when the row's receipt, or the reason why it was not published, is durable. Only now can the checkpoint pass it. */
   finished(id: string): void {
     const handles = this.#onTheWay.get(id);
     this.#onTheWay.delete(id);
@@ -125,13 +126,13 @@ export class PublishPipeline<T> {
     this.#closeGaps();
   }
 
-  /** True between reading rows in the sweep and publishing them. */
+  /** The sweep sets this from before it reads its rows until it has published them. */
   sweepPublishes(publishes: boolean): void {
     this.#sweepPublishes = publishes;
     if (!publishes) this.#finishedMeanwhile.clear();
   }
 
-  /** Number of rows between publishing and marking. */
+  /** Number of rows that were sent and are not finished yet. */
   get size(): number {
     return this.#onTheWay.size;
   }

@@ -1,4 +1,4 @@
-/** Pending marks for one database. A database that refuses writes does not delay the others. */
+/** Writes the receipts of one database in batches, so that a database that refuses writes does not delay the others. */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, MongoClient, Timestamp } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
@@ -16,9 +16,9 @@ import { notPublished, nowPublished } from "./row-updates.ts";
 const BATCH = 1_000;
 /** How long a smaller batch waits for more, in milliseconds. The checkpoint waits as well. */
 const LINGER_MS = 50;
-/** How much longer it waits if nothing depends on it. A receipt costs MongoDB about as much as a transaction. */
+/** A batch waits this much longer if `mayLinger` allows it, because a receipt costs MongoDB about as much as a transaction. */
 const UNHURRIED_MS = 200;
-/** A batch of this size is written immediately. It is well below the relay's window, which pending marks occupy. */
+/** A batch of this size is written at once. It is well below `relay.window`, the limit of rows that wait for a receipt. */
 const ENOUGH = 200;
 const RETRY_MS = 200;
 const LONGEST_RETRY_MS = 5_000;
@@ -27,7 +27,7 @@ export interface PendingReceipt {
   database: string;
   row: ReceiptRow;
   outcome: Outcome;
-  /** Called after the mark is durable. */
+  /** Called when the receipt, or the reason why the row was not published, is durable. */
   onWritten: () => void;
 }
 
@@ -40,12 +40,12 @@ export type ReceiptRow = Pick<
 export interface ReceiptWriterOptions {
   client: MongoClient;
   epoch: () => number;
-  /** Whether marks may still be written. Checked before each batch. */
+  /** Whether receipts may still be written. Checked before each batch. */
   mayWrite: () => boolean;
-  /** Whether nothing waits for the marks, so that they may form larger batches. Default: no. */
+  /** Whether nothing waits for the receipts, so that they may form larger batches. Default: no. */
   mayLinger?: () => boolean;
   listExpected?: (rows: readonly ReceiptRow[]) => Promise<Expected[]>;
-  /** Called when a database starts to refuse marks, and then once a minute. */
+  /** Called when a database starts to refuse receipts, and then once a minute. */
   onError: (error: unknown, database: string) => void;
 }
 

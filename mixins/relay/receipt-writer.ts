@@ -1,6 +1,6 @@
 /**
- * Records the results of rows in batches, separately from publishing: one receipt for all published rows, a mark in each
- * row that is unroutable, was refused or has failed. Databases are independent of each other.
+ * Writes receipts in batches, separately from publishing. One receipt covers all published rows of a batch. A row that is
+ * unroutable, was refused or has failed gets the reason written into it instead. Databases are independent of each other.
  */
 import {
   type PendingReceipt,
@@ -19,7 +19,7 @@ export class ReceiptWriter {
   get pending(): number {
     return this.#sum(() => true);
   }
-  /** Number of marks for databases that currently refuse them. */
+  /** Number of rows whose receipts wait for a database that currently refuses writes. */
   get held(): number {
     return this.#sum((receipts) => receipts.isStuck);
   }
@@ -36,7 +36,7 @@ export class ReceiptWriter {
     receipts.add(receipt);
   }
 
-  /** Drops pending marks. The next relay's sweep finds those rows. */
+  /** Drops pending receipts. The next relay's sweep finds those rows. */
   clear(): void {
     for (const receipts of this.#databases.values()) receipts.clear();
   }

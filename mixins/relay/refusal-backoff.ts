@@ -23,7 +23,7 @@ export function waitOf({ refused }: Pick<OutboxRow, "refused">, now: number): nu
 export const pauseAfter = (count: number): number =>
   backOff(count - 1, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
 
-/** Leaves time for the last copy to be handled. */
+/** A refused row is given up after this share of the inbox's retention, which leaves time to handle its last copy. */
 const SHARE_OF_RETENTION = 0.9;
 
 /** Consumers that got the first copy recognise another one only while their inbox has the entry. */
@@ -47,7 +47,7 @@ export interface StillRefused {
 /** The routing keys with refused rows, and when the sweep has to run for them. Times are monotonic milliseconds. */
 export class RefusalBackoff {
   #dueAt = new Map<string, number>();
-  /** Marked since the current sweep began, which may not have seen them. */
+  /** Rows with these routing keys were refused after the current sweep began, so it may not have seen them. */
   readonly #recent = new Set<string>();
 
   get routingKeys(): string[] {
@@ -58,7 +58,7 @@ export class RefusalBackoff {
     return [...this.#dueAt.values()].some((at) => at <= now);
   }
 
-  /** A row has been marked as refused. */
+  /** Call it when a refusal has been written into a row. */
   add(routingKey: string, now: number): void {
     this.#recent.add(routingKey);
     if (!this.#dueAt.has(routingKey)) this.#dueAt.set(routingKey, now + FIRST_PAUSE_MS);

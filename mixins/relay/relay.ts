@@ -1,6 +1,6 @@
 /**
  * The relay publishes the outbox rows of a MongoDB deployment to `app.events` with confirms. Several relays compete for
- * a lease. Its holder runs a term: change stream, sweep, marks and checkpoint.
+ * a lease. Its holder runs a term: change stream, sweep, receipts and checkpoint.
  */
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
@@ -125,7 +125,10 @@ export class Relay {
     return true;
   }
 
-  /** Another node may still reach RabbitMQ. It takes two checks in a row, so that a quick reconnect keeps the lease. */
+  /**
+   * Ends the term if RabbitMQ is gone, as another node may reach it. Two checks in a row must fail, so that a quick reconnect
+   * keeps the lease.
+   */
   #watchConnection(term: LeaderTerm): NodeJS.Timeout {
     const { backbone, logger } = this.#options;
     let misses = 0;
@@ -137,7 +140,7 @@ export class Relay {
     }, backbone.settings.relay.leaseMs / 2);
   }
 
-  /** @returns whether it has ended to take in a new outbox */
+  /** @returns whether the term has ended because a new outbox has appeared, which the next term must watch */
   async #runTerm(token: unknown): Promise<boolean> {
     const { backbone, logger } = this.#options;
     const databases = await this.#databases();
@@ -165,13 +168,14 @@ export class Relay {
     const { logger } = this.#options;
     try {
       let held: { token: unknown } | false = { token };
-      // It keeps the lease for a new outbox, so that health never misses a relay.
+      // The relay keeps its lease while it restarts for a new outbox, so that no health check finds the lease without a holder.
       while (held && (await this.#runTerm(held.token)))
         held = this.#running && this.#lease.valid && (await this.#lease.acquire());
     } finally {
       const hasLapsed = !this.#lease.valid;
       const releasing = this.#lease.release().catch(() => {});
-      // After a lapse, MongoDB is probably slow. A late release names the old epoch, so it can't end the next term.
+      // After a lapse, MongoDB is probably slow, so the release is not awaited. If it arrives late, it can't end the next term,
+      // because it names the old epoch.
       if (!hasLapsed) await releasing;
       logger.info(
         hasLapsed

@@ -14,7 +14,7 @@ export interface Resending {
   publisher: ConfirmedPublisher;
   logger: Logger;
   mayGoOn: () => boolean;
-  /** Those with an outbox. */
+  /** The names of the databases that have an outbox. */
   databases: readonly string[];
 }
 

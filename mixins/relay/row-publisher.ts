@@ -25,7 +25,9 @@ import type { ReceiptRow } from "./receipt-batches.ts";
 import { ReceiptWriter } from "./receipt-writer.ts";
 import { isRefusedTooLong, RefusalBackoff } from "./refusal-backoff.ts";
 
-/** For this many milliseconds, no mark waits for others. */
+/**
+ * For this many milliseconds after becoming the leader, the relay hurries its receipts, so that even a short term stores some.
+ */
 const YOUNG_MS = 1_000;
 
 const REFUSED_TOO_LONG =
@@ -45,11 +47,11 @@ export class RowPublisher {
   readonly counts = { published: 0, returned: 0, failed: 0, swept: 0 };
   readonly #options: RowPublisherOptions;
   readonly #backlog: BacklogAge;
-  /** Rows whose result the sweep waits for. */
+  /** Rows whose outcome the sweep waits for. */
   readonly #probes = new Map<string, Deferred<Outcome>>();
   readonly #optionalEvents: OptionalEvents;
   readonly #refusalsLog = new LogThrottle();
-  /** Waiting until more rows are marked. */
+  /** These callers of `room` wait until more receipts are written. */
   readonly #receiptWaiters: (() => void)[] = [];
   #ended = false;
 
@@ -67,11 +69,11 @@ export class RowPublisher {
     this.receipts = this.#createReceiptWriter();
   }
 
-  /** Sends the row to RabbitMQ. Its answer, or the reason why the row can't be sent, goes to `#settle`. */
+  /** Sends the row to RabbitMQ. The outcome, which is RabbitMQ's answer or the reason why it can't be sent, goes to `#settle`. */
   #publish(database: string, row: OutboxRow): void {
     const { settings, tracer } = this.#options.backbone;
     const sent = withoutBody(row);
-    const onSettled = (answer: Outcome): void => this.#settle(database, sent, answer);
+    const onSettled = (outcome: Outcome): void => this.#settle(database, sent, outcome);
     if (isRefusedTooLong(row, Date.now(), settings.retention.inboxDays * DAY_MS))
       return onSettled({ kind: "failed", reason: REFUSED_TOO_LONG });
     let message: OutgoingMessage;
@@ -86,9 +88,10 @@ export class RowPublisher {
   }
 
   /** A confirmed row gets its receipt. For any other, the reason is written into the row instead. */
-  #settle(database: string, row: SentRow, answer: Outcome): void {
-    const isDropped = this.#needsNoQueue(row, answer) && answer.kind === "unroutable";
-    const outcome: Outcome = isDropped ? { kind: "routed" } : answer;
+  #settle(database: string, row: SentRow, rawOutcome: Outcome): void {
+    const isDropped =
+      this.#needsNoQueue(row, rawOutcome) && rawOutcome.kind === "unroutable";
+    const outcome: Outcome = isDropped ? { kind: "routed" } : rawOutcome;
     crashPoint("relay.after-confirm");
     this.#count(row, outcome, row.optional);
     // The sweep is told first. If it waited for the receipt, one database that refuses writes would delay the sweep of all.
@@ -101,14 +104,14 @@ export class RowPublisher {
   /** Whether the row counts as published although no queue is bound for it. */
   #needsNoQueue(
     { eventType, target, optional, unroutable }: SentRow,
-    answer: Outcome,
+    outcome: Outcome,
   ): boolean {
     const { backbone } = this.#options;
     if (!target && backbone.settings.relay.unrouted === "drop") return true;
-    if (!target && answer.kind === "unroutable" && isOnlyForOmitted(backbone, eventType))
+    if (!target && outcome.kind === "unroutable" && isOnlyForOmitted(backbone, eventType))
       return true;
     return (
-      !!optional && this.#optionalEvents.mayDrop(eventType, answer, unroutable?.since)
+      !!optional && this.#optionalEvents.mayDrop(eventType, outcome, unroutable?.since)
     );
   }
 
@@ -119,9 +122,10 @@ export class RowPublisher {
     return new ReceiptWriter({
       client,
       epoch: () => lease.epoch,
-      // Also at the end of the term, so that confirmed rows are marked.
+      // This stays true while the term is ending, so that confirmed rows still get their receipts.
       mayWrite: () => lease.valid,
-      // A short term has to get on, a small window fills up, and `settled()` waits for the marks.
+      // Write receipts soon if the term is ending or has only just begun, if many are waiting, or if a test may wait for them
+      // with `settled()`. Otherwise collect them for longer.
       mayLinger: () =>
         !this.#ended &&
         performance.now() - since > YOUNG_MS &&
@@ -133,15 +137,15 @@ export class RowPublisher {
       },
       onError: (error, database) => {
         logger.warn(
-          `Relay: marks of ${database} are tried again (${messageOfError(error)}).`,
+          `Relay: receipts of ${database} are tried again (${messageOfError(error)}).`,
         );
-        // Its marks no longer count towards the window, so there may be room.
+        // The rows of this database no longer count towards the window, so there may be room for others.
         this.#wake();
       },
     });
   }
 
-  /** Nobody waits for room any more. */
+  /** Wakes all callers that wait for room, because the term has ended. */
   end(): void {
     this.#ended = true;
     this.publisher.wake();
@@ -149,8 +153,8 @@ export class RowPublisher {
   }
 
   /**
-   * Limits both unconfirmed rows and confirmed ones without a mark, because both are sent again after a crash. Marks of
-   * a database that refuses writes have their own window, so that others continue.
+   * The window limits both unconfirmed rows and confirmed ones without a receipt, because both are sent again after a crash. Rows
+   * of databases that refuse writes have a window of their own, so that the other databases continue.
    */
   get hasRoom(): boolean {
     const withoutReceipt =
@@ -161,7 +165,7 @@ export class RowPublisher {
     );
   }
 
-  /** If a window of marks is waiting for a database that refuses them, its further rows are left to a later sweep. */
+  /** A database that refuses writes has its further rows left to a later sweep, once a whole window of receipts is stuck. */
   isHeldBack(database: string): boolean {
     return (
       this.receipts.isStuck(database) &&
@@ -180,7 +184,7 @@ export class RowPublisher {
     for (const resolve of this.#receiptWaiters.splice(0)) resolve();
   }
 
-  /** @returns undefined if it is known already */
+  /** @returns undefined if the row is not sent, because it is in progress or has just been finished */
   publishSwept(
     database: string,
     row: OutboxRow,

@@ -1,4 +1,4 @@
-/** How the relay records the results of rows. The simulation uses the same filters and updates. */
+/** The updates that the relay writes into a row after its outcome. The simulation uses the same filters and updates. */
 import type { Filter, UpdateFilter } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import type { OutboxRow } from "../outbox/row.ts";
@@ -9,9 +9,9 @@ export interface RowChange {
 }
 
 /**
- * The row has been published and no longer waits for the sweep. A later request for it, which this relay has not seen,
- * stays.
- * @param waits as it was read
+ * The row has been published and no longer waits for the sweep. If an operator has requested it again meanwhile, `waits` has
+ * changed and the filter does not match, so that request is not lost.
+ * @param waits the value that the row had when the relay read it
  */
 export const nowPublished = (id: string, waits: Date): RowChange => ({
   filter: { _id: id, waits },

@@ -1,4 +1,4 @@
-/** Reads an outbox in order of arrival and finds the rows without a result. */
+/** Reads an outbox in order of arrival and finds the unfinished rows: they have no receipt, and no reason for lacking one. */
 
 import { type Db, type MongoClient, Timestamp } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
@@ -22,7 +22,7 @@ interface PositionDoc {
 
 type Id = Pick<OutboxRow, "_id" | "arrived">;
 
-/** A shard may be behind a router's time, but the next command carries that time to it, so later rows arrive after it. */
+/** Rows written after the scan get a later time than this, even on a shard that lags: the router's next command updates it. */
 export async function clusterTime(client: MongoClient): Promise<bigint> {
   const { operationTime } = await client.db("admin").command({ ping: 1 });
   // A member that is starting answers pings before it has a time.
@@ -38,7 +38,7 @@ export async function readPosition(db: Db): Promise<SweepPosition> {
   };
 }
 
-/** Only saves time, so a database that refuses writes must not end the sweep of the others. */
+/** Errors are ignored: the position only saves reading, and a database that refuses writes must not end the others' sweep. */
 export async function savePosition(
   db: Db,
   position: Partial<SweepPosition>,
@@ -65,13 +65,13 @@ export async function scanOutbox(
   const ids: string[] = [];
   let upTo = after;
   for await (const page of inPages(rows, PAGE)) {
-    const open = await withoutResult(db, page);
+    const open = await findUnfinished(db, page);
     if (ids.length === 0)
       upTo = settledUpTo(
         upTo,
         page.map(({ _id: id, arrived }) => ({
           arrived: arrived.toBigInt(),
-          hasResult: !open.has(id),
+          isFinished: !open.has(id),
         })),
       );
     ids.push(...open);
@@ -80,8 +80,8 @@ export async function scanOutbox(
   return { ids, upTo };
 }
 
-/** In the order of the page. */
-async function withoutResult(db: Db, page: readonly Id[]): Promise<ReadonlySet<string>> {
+/** @returns the ids of the unfinished rows, in the order of the page */
+async function findUnfinished(db: Db, page: readonly Id[]): Promise<ReadonlySet<string>> {
   const published = await publicationTimes(
     db,
     page.map(({ _id }) => _id),

@@ -21,7 +21,7 @@ const PAGE = 100;
 /** The node that has skipped an event may have a clock that is behind by this much. */
 const CLOCKS_DIFFER_MS = 60_000;
 
-/** For the index: the type itself, or what a pattern's types begin with. */
+/** Returns a filter that the index can serve: the exact event type, or the part of a pattern before its first wildcard. */
 function toTypeFilter(pattern: string): string | RegExp {
   const wildcard = pattern.search(/\.?[*#]/);
   return wildcard < 0
@@ -67,7 +67,7 @@ export class SkippedResender {
     };
     const byService =
       (await readDatabases(backbone).catch(warn)) ?? new Map<string, string>();
-    // A service may have started after the term, and what is in none of these outboxes is given up.
+    // The term's own list may lack the outbox of a new service. All are needed, because an event found in none is given up.
     const outboxes = [...new Set(byService.values())];
     const unchecked = await this.#deliveries.findOpen(warn);
     for (const [service, database] of byService) {
@@ -99,7 +99,7 @@ export class SkippedResender {
       logger.info(`Relay: sent ${service} ${sent} events again that it had skipped.`);
   }
 
-  /** The copies of the last run may still be in it. */
+  /** A queue that is long or has no consumer gets nothing more, because the copies of the last run may still be in it. */
   async #hasBacklog(queue: string): Promise<boolean> {
     const { messageCount, consumerCount } = await onOwnChannel(
       this.#options.backbone.connection,

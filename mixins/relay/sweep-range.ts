@@ -7,8 +7,8 @@
  */
 
 /**
- * MongoDB aborts transactions after 60 s, and looks for them every 30 s. Until then one may commit a row that arrived
- * when it was written. Milliseconds.
+ * A row gets its time of arrival at its insert, but is visible only after its commit, at most this many milliseconds later:
+ * MongoDB aborts transactions that are older than 60 s, and looks for them every 30 s.
  */
 export const LONGEST_TRANSACTION_MS = 120_000;
 
@@ -45,7 +45,7 @@ interface Reading {
 export class SweepRange {
   readonly #horizon: Horizon;
   readonly #monotonic: () => number;
-  /** Outboxes that were read since the last start over. undefined: there was none. */
+  /** The outboxes that were read since the last `startOver`. undefined: it was never called. */
   #readSince: Set<string> | undefined;
 
   /** @param continues the change stream goes on where that of the last relay has stopped, and so does the sweep */
@@ -67,7 +67,8 @@ export class SweepRange {
     return this.#horizon.at(this.#monotonic(), time);
   }
   /**
-   * Where to go on, but not before `least`. Call `done` after reading; it has no effect if a start over came in between.
+   * Returns the time after which the sweep reads this outbox, which is never before `least`. Call `done` after reading; it has no
+   * effect if `startOver` was called in between.
    * @param read how far the last sweep came
    */
   begin(database: string, read: bigint, least: bigint): Reading {
@@ -83,12 +84,12 @@ export class SweepRange {
 export interface Arrival {
   arrived: bigint;
   /** It has a receipt, or was left to the sweep, or has failed. */
-  hasResult: boolean;
+  isFinished: boolean;
 }
 
-/** @param rows in order of arrival @returns the time up to which all have a result, or `after` */
+/** @param rows in order of arrival @returns the time up to which all are finished, or `after` */
 export function settledUpTo(after: bigint, rows: readonly Arrival[]): bigint {
-  const open = rows.find(({ hasResult }) => !hasResult);
+  const open = rows.find(({ isFinished }) => !isFinished);
   const settled = open ? rows.filter(({ arrived }) => arrived < open.arrived) : rows;
   return settled.at(-1)?.arrived ?? after;
 }

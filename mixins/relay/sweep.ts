@@ -32,18 +32,18 @@ export interface BarrierRow {
 }
 
 /**
- * Maximum number of candidates per database and round. Rows in progress are among them, twice the largest window
- * (`RELAY_WINDOW`, 10,000) at most, and a round has to find others besides these.
+ * Maximum number of candidates per database and round. It must exceed the number of rows in progress, or a round might find only
+ * those. They are at most twice the largest window (`RELAY_WINDOW`, 10,000).
  */
 const ROUND = 25_000;
 /** Rows read at once; with the largest events this is 12 MB. */
 const CHUNK = 50;
-/** Maximum number of refused rows that are sent again before the next result is awaited. */
+/** Maximum number of refused rows that are sent again before the next outcome is awaited. */
 const BURST = 64;
 
 /** How far an outbox has been read, by the cluster's time. */
 export interface SweepPosition {
-  /** Every row that has arrived up to then has a result, and no more can arrive. */
+  /** Every row that has arrived up to then is finished (see `Arrival`), and no more can arrive. */
   verified: bigint;
   /** How far the last sweep came. */
   read: bigint;
@@ -54,13 +54,13 @@ export interface Scan {
   after: bigint;
   /** undefined: to the end. */
   until?: bigint;
-  /** It may find somewhat more. */
+  /** The scan stops when it has found this many rows. It may return more, because it reads whole pages. */
   limit: number;
 }
 export interface Scanned {
-  /** Rows without a result, oldest first. */
+  /** The unfinished rows, oldest first. */
   ids: string[];
-  /** Every earlier row of this part has a result. */
+  /** Every earlier row of this part is finished. */
   upTo: bigint;
 }
 
@@ -74,21 +74,21 @@ interface Answers {
   save: undefined;
   /** Ids, at most `limit`. */
   ids: string[];
-  /** Those that have no result yet, complete and ordered by id. */
+  /** Those of the rows that still have to be published, complete and ordered by id. */
   rows: OutboxRow[];
   /** Distinct event types. */
   types: string[];
   /** Distinct routing keys of refused rows. */
   "refused keys": string[];
-  /** The time by the clock that dates the marks, in milliseconds. */
+  /** The time by the clock that sets `refused.lastTriedAt`, in milliseconds. */
   now: number;
   /** Inserts a barrier and waits until the change stream has read it or has stalled. */
   barrier: undefined;
-  /** Marks the start or end of publishing. Rows marked in between must not be sent again. */
+  /** Announces the start or end of publishing. Rows that are finished in between must not be sent again. */
   publishing: undefined;
   /** Waits for room and publishes the row. `sent` is false if that is no longer necessary. */
   publish: { sent: boolean };
-  /** The same, but waits for the result. */
+  /** The same, but waits for the outcome. */
   probe: { sent: boolean; outcome?: Outcome };
   /** The next row of the query, or undefined at the end. */
   next: OutboxRow | undefined;
@@ -113,7 +113,7 @@ export type SweepStep =
 export interface SweepView {
   databases: readonly string[];
   range: SweepRange;
-  /** The row is in progress, or was marked since the sweep started publishing. */
+  /** The row is in progress, or was finished since the sweep started publishing. */
   isKnown: (id: string) => boolean;
   mayGoOn: () => boolean;
 }
@@ -137,7 +137,7 @@ function* ask<K extends SweepStep["do"]>(
 export function* sweep(given: SweepView): Sweep {
   let sent = 0;
   let isComplete = true;
-  // After the first "no", the sweep stays interrupted.
+  // Once this has returned false, it stays false, so that an interrupted sweep never counts as complete.
   const mayGoOn = (): boolean => {
     isComplete &&= given.mayGoOn();
     return isComplete;
@@ -195,7 +195,7 @@ function* findCandidates({
   return found;
 }
 
-/** New rows without a result: the change stream has not read them yet, or never will. */
+/** Finds new rows without a receipt: the change stream has not read them yet, or never will. */
 function* missedRows(
   range: SweepRange,
   database: string,
@@ -305,11 +305,11 @@ function* retryRefused(
     const isFirst = published === 0;
     const waitMs = isFirst ? waitOf(row, yield* ask<"now">({ do: "now" })) : 0;
     if (waitMs > 0) return { published, waitMs };
-    const result = yield* sendAgain(database, row, unawaited-- <= 0);
-    if (result === "left") return { published, waitMs: pauseAfterAnother(row, isFirst) };
+    const state = yield* sendAgain(database, row, unawaited-- <= 0);
+    if (state === "left") return { published, waitMs: pauseAfterAnother(row, isFirst) };
     // A row that is given up says nothing about the queue.
-    if (result === "given up") continue;
-    if (result === "taken") unawaited = Math.min(published, BURST - 1);
+    if (state === "given up") continue;
+    if (state === "taken") unawaited = Math.min(published, BURST - 1);
     published++;
   }
 }
@@ -317,9 +317,9 @@ function* retryRefused(
 function* sendAgain(
   database: string,
   row: OutboxRow,
-  awaitsResult: boolean,
+  awaitsOutcome: boolean,
 ): Generator<SweepStep, "on its way" | "taken" | "left" | "given up", unknown> {
-  if (!awaitsResult) {
+  if (!awaitsOutcome) {
     const { sent } = yield* ask<"publish">({ do: "publish", database, row });
     return sent ? "on its way" : "left";
   }
@@ -328,6 +328,6 @@ function* sendAgain(
   return outcome.kind === "failed" ? "given up" : "taken";
 }
 
-/** If others were taken before it, the queue is being emptied. */
+/** The pause after another refusal. It is short if the queue has just accepted other rows, because it is being emptied then. */
 const pauseAfterAnother = ({ refused }: OutboxRow, isFirst: boolean): number =>
   isFirst ? pauseAfter((refused?.count ?? 0) + 1) : FIRST_PAUSE_MS;

@@ -11,7 +11,9 @@ import { JOBS } from "../outbox/job-row.ts";
 import { RECEIPTS } from "../outbox/receipts.ts";
 import { OUTBOX } from "../outbox/row.ts";
 
-/** By who uses them. Elsewhere, an application may have sharded collections of its own with these names. */
+/**
+ * Each list applies only to the databases of its user. In others, an application may shard its own collections of these names.
+ */
 export const UNSHARDED = {
   service: [OUTBOX, RECEIPTS, INBOX, IDEMPOTENCY, ATTEMPTS, DEAD_LETTERS],
   jobs: [JOBS, "gates"],

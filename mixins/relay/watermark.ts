@@ -1,7 +1,7 @@
 /**
- * Tracks how far the change stream is finished: the longest prefix of events that are confirmed AND marked. Resuming
- * from a token up to the watermark loses nothing, whenever the process dies. Finished neighbours are merged, so a
- * single open entry does not cause the list to grow.
+ * Tracks how far the change stream is finished: the longest prefix of events that are confirmed AND have their receipt. Resuming
+ * from a token up to the watermark loses nothing, whenever the process dies. Finished neighbours are merged, so a single open
+ * entry does not cause the list to grow.
  */
 export interface Entry<T> {
   readonly token: T;

@@ -105,13 +105,13 @@ export class Store {
       .map((row) => ({
         id: row._id,
         arrived: BigInt(this.arrivals.get(row._id) ?? 0),
-        hasResult: !this.isOpen(row),
+        isFinished: !this.isOpen(row),
       }))
       .filter(
         ({ arrived }) => arrived > after && (until === undefined || arrived <= until),
       )
       .sort((a, b) => Number(a.arrived - b.arrived));
-    const ids = rows.flatMap(({ id, hasResult }) => (hasResult ? [] : id));
+    const ids = rows.flatMap(({ id, isFinished }) => (isFinished ? [] : id));
     return { ids: ids.slice(0, limit), upTo: settledUpTo(after, rows) };
   }
 

@@ -7,8 +7,8 @@ import {
   settledUpTo,
 } from "../../mixins/relay/sweep-range.ts";
 
-const settled = (arrived: bigint) => ({ arrived, hasResult: true });
-const open = (arrived: bigint) => ({ arrived, hasResult: false });
+const settled = (arrived: bigint) => ({ arrived, isFinished: true });
+const open = (arrived: bigint) => ({ arrived, isFinished: false });
 
 describe("the time up to which an outbox is settled", () => {
   it.each([
