@@ -54,8 +54,8 @@ export class AttemptRunner {
   }
 
   /**
-   * @throws errors that do not count as an attempt, and when a failure could not be recorded or moved on. Otherwise the
-   * delivery is acked or held.
+   * When this resolves, the delivery has been acked, or is held in the buffer.
+   * @throws errors that do not count as an attempt, and if a failure could not be recorded or its message not be copied onward
    */
   run(work: Work): Promise<void> {
     const { context, isOrdered } = this.#options;
@@ -169,7 +169,7 @@ export class AttemptRunner {
         return { kind: "failed", error, isFinal: true };
       if (isAlreadyDone(error, this.#options.context.db)) {
         if ((await this.#notDone([work])).length === 0) return { kind: "duplicate" };
-        // The entry has not reached a majority, and may still be rolled back.
+        // The inbox entry that caused the duplicate key has not reached a majority. It may be rolled back, so we must not ack.
         throw new BookkeepingError("The inbox's claim", error);
       }
       if (countsAsAttempt(error))

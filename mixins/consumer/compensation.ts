@@ -64,7 +64,7 @@ async function compensate(
   if (!handler?.onDeadLetter || !concerns(handler, event)) return;
   // This write also conflicts with a replay that begins now.
   await letters.updateOne({ _id: id }, { $set: { compensatedAt: tx.now } });
-  // These conflict with a copy of the event that is being handled.
+  // Inserting and deleting the inbox keys causes a write conflict with any transaction that is handling a copy of the event.
   const inbox = ownCollection<Doc>(tx, INBOX).later;
   inbox.insertMany(keys.map((_id) => ({ _id })));
   inbox.deleteMany({ _id: { $in: keys } });

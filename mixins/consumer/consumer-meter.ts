@@ -4,7 +4,7 @@ import type { Backbone } from "../backbone.ts";
 import type { ConsumerReport } from "../util/process/activity.ts";
 import type { Work } from "./work-item.ts";
 
-/** An event that still waits is postponed again within this time: its delay, and a call that times out. */
+/** An event that still waits is postponed again within this time, which covers its delay plus a call that times out. */
 const WAITING_MS = 30_000;
 
 /** The label `result` of each counter. */

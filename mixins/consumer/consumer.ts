@@ -92,7 +92,7 @@ export class Consumer implements Worker {
   #endSamples: (() => void) | undefined;
   readonly #meter: ConsumerMeter;
   readonly #isOrdered: boolean;
-  /** That of an operator. The state `paused` means an outage. */
+  /** This is set while an operator has paused the service. The state `paused` is something else: an outage of MongoDB. */
   #pause: PauseDoc | undefined;
 
   constructor(options: ConsumerOptions) {
@@ -179,7 +179,7 @@ export class Consumer implements Worker {
     if (!was === !is) return;
     tools.logger.info(is ? `${describePause(is)}.` : `${service}: resumed.`);
     if (!is) this.#subscribe();
-    // The operator's answer needs to know what it still holds.
+    // The node reports at once, because the answer to the operator says how many messages it still holds.
     else if (!this.#isOrdered)
       void this.#subscription.pause().then(() => backbone.reports.beat());
     // While it holds messages, it stays the active consumer, so that no other node gets later ones.
@@ -272,9 +272,9 @@ export class Consumer implements Worker {
     });
   }
 
-  /** A release that knows the type may have started since the record was read. */
+  /** Reads the record of releases again before an unknown type is refused, because one that knows it may just have started. */
   async #admitAfterRead(delivery: Delivery, state: Work["state"]): Promise<void> {
-    // Without the record the event becomes a dead letter, so it is kept.
+    // A failed read can be ignored: the event then becomes a dead letter, so it is not lost.
     await this.#options.backbone.record.refresh().catch(() => {});
     if (this.#subscription.isLive(delivery)) this.#admit(delivery, state, true);
   }
@@ -292,7 +292,7 @@ export class Consumer implements Worker {
     return handler && concerns(handler, event) ? handler : undefined;
   }
 
-  /** `isOverdue`: the first transaction does not wait for other services of the node. */
+  /** Starts transactions for the buffer. With `isOverdue`, the first starts even if the node's other services hold all slots. */
   #pump(isOverdue = false, mayLinger = true): void {
     const { slots, settings } = this.#options.backbone;
     const limits = settings.plain ? PLAIN_LIMITS : LIMITS;
@@ -391,7 +391,7 @@ export class Consumer implements Worker {
     } catch (error) {
       this.#fault(error);
       if (this.#isOrdered) this.#hold(work, AFTER_FAULT_S);
-      // The delivery limit bounds the repetitions.
+      // RabbitMQ delivers the message again, but only up to the queue's delivery limit.
       else this.#subscription.reject(work.delivery);
     }
   }
@@ -426,13 +426,13 @@ export class Consumer implements Worker {
     try {
       await this.#attempts.refuse(delivery, refusal);
     } catch (error) {
-      // The delivery limit bounds the repetitions.
+      // RabbitMQ delivers the message again, but only up to the queue's delivery limit.
       this.#subscription.reject(delivery);
       throw error;
     }
   }
 
-  /** A short outage costs a message nothing. A long one costs one delivery, however long it lasts. */
+  /** In a short outage the node keeps its messages. In a long one it returns them once, which adds 1 to their delivery count. */
   #watchForOutages(): MongoOutage {
     const { service, tools } = this.#options;
     return new MongoOutage({
@@ -461,7 +461,7 @@ export class Consumer implements Worker {
   #onLost(): void {
     // The broker has already returned all of it to the queue.
     this.#buffer = [];
-    // Otherwise it would take them again, and lose them each time that RabbitMQ's limit for holding has passed.
+    // A paused consumer unsubscribes, or it would take the messages again and lose them at each consumer timeout of RabbitMQ.
     if (this.#pause) void this.#subscription.close();
   }
 }

@@ -63,7 +63,7 @@ async function eraseDeadLetters(
     const bytes = Buffer.byteLength(rest);
     await letters.updateOne(
       { _id },
-      // A hash would confirm a guess of what was erased.
+      // The hashes in `earlierBodies` go too, because they would let somebody confirm a guess of what was erased.
       { $set: { body: rest, bodyEncoding: "utf8", bytes, earlierBodies: [] } },
     );
     await ownCollection<DeadLetterChunk>(tx, DEAD_LETTER_CHUNKS).deleteMany({

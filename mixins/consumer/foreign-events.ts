@@ -1,4 +1,4 @@
-/** Decides which events without a contract are another team's, and no fault. */
+/** Decides which events without a contract come from another team, and so must not become dead letters. */
 import type { TakesUnknown } from "../amqp/envelope.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { matches } from "./handler.ts";

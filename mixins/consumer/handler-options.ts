@@ -27,7 +27,7 @@ const OPTIONS: readonly (keyof EventHandler)[] = [
 const isBetween = (value: unknown, least: number, most: number): boolean =>
   typeof value === "number" && value >= least && value <= most;
 
-/** A promise would always count as true. */
+/** A condition must not be async, because its promise would always count as true. */
 const isCondition = (value: unknown): boolean =>
   !value || (typeof value === "function" && !isAsyncFunction(value));
 

@@ -7,7 +7,7 @@ export const HANDLER_TIMEOUT_MS = 60_000;
 /** In a shared transaction, other events wait for the handler. Passing this limit splits the batch and costs no attempt. */
 const SHARED_TIMEOUT_MS = 5_000;
 
-/** Of all handlers in a shared transaction together, which MongoDB would end after a minute. */
+/** All handlers of a shared transaction get this long together, because MongoDB would end it after a minute. */
 const BATCH_TIMEOUT_MS = 30_000;
 
 /** Aborts the attempt when a handler's time is up. The transaction then ends, even if the handler never does. */

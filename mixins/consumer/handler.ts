@@ -20,8 +20,8 @@ interface HandlerOptions {
    */
   readonly lingerMs?: number;
   /**
-   * Somebody is watching for the effect, so it does not wait for the transactions of the node's other services, and
-   * may start beside one of its own.
+   * A user is waiting for the effect. So the handler does not wait for the transactions of the node's other services, and may
+   * start while another transaction of its own service is running.
    */
   readonly interactive?: boolean;
   /**
@@ -49,13 +49,13 @@ export interface HandlerTools<O extends string = string> extends Tools<O> {
 }
 
 export interface DeadLetterTools<O extends string = string> extends Tools<O> {
-  /** That of the last attempt. */
+  /** The error of the last attempt. */
   readonly error: ErrorReport;
 }
 
 /** A delay that nobody notices, but that allows several events to be handled together at little extra cost. */
 export const BRIEF = { lingerMs: 30 } as const;
-/** For effects that take longer than that anyway. */
+/** A longer delay, for handlers whose effect takes more than 100 ms anyway. */
 export const SLOW = { lingerMs: 100 } as const;
 
 /** `O` is the consuming service. A handler must write through `tx` only, and may run several times. */
@@ -99,7 +99,7 @@ export interface EventHandler<K extends EventName = EventName, O extends string 
   ) => Promise<void>;
 }
 
-/** A condition without an answer selects the event, so that a mistake in it neither loses the event nor ends the process. */
+/** If `when` throws or returns nothing, the event is handled, so that the mistake neither loses it nor ends the process. */
 export function concerns(
   { when }: EventHandler,
   { eventType, payload }: IncomingEvent,
@@ -118,7 +118,7 @@ export function concerns(
   }
 }
 
-/** A condition that throws leaves the event its retries, and its real cause. */
+/** If `isFinal` itself throws, the event is retried as usual, and the handler's error stays the recorded cause. */
 export function isFinalError(handler: EventHandler | undefined, error: unknown): boolean {
   try {
     return handler?.isFinal?.(error as Error) === true;

@@ -4,7 +4,7 @@ import { HANDLER_TIMEOUT_MS } from "./handler-timeout.ts";
 import type { Plan } from "./next-batch.ts";
 import type { Work } from "./work-item.ts";
 
-/** The heartbeat that first saw a transaction. Monotonic milliseconds. */
+/** When a heartbeat first saw each running transaction, in monotonic milliseconds. */
 const firstSeen = new WeakMap<Plan<Work>, number>();
 
 export function buildHeartbeatReport(

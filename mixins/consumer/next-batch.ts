@@ -4,7 +4,7 @@ import { HandlerTimeoutError } from "../util/errors/errors.ts";
 import { BatchBackoff } from "./batch-backoff.ts";
 import type { EventHandler } from "./handler.ts";
 
-/** Deliveries without a result after which a message is suspected of killing its process. */
+/** A message that was delivered this often without being acked is suspected of killing its process. */
 export const SUSPECT_AFTER = 5;
 
 /** Nobody waits for an ignored event, so it may wait this long for others, in milliseconds. */
@@ -43,7 +43,7 @@ export interface Limits {
   readonly batch: number;
   /** Maximum number of simultaneous shared transactions. */
   readonly shared: number;
-  /** Minimum number of messages for a second transaction, or for one without a free slot. */
+  /** A batch needs this many messages to start beside another one, or while all the node's `BackgroundSlots` are taken. */
   readonly beside: number;
   /** Maximum number of simultaneous transactions of handlers that run alone. */
   readonly singles: number;
@@ -103,7 +103,7 @@ export function takeNextBatch<W extends Candidate>(
   }
   if (isSlow(head)) return take(buffer, [head], "single");
   const shared = running.filter(({ kind }) => kind === "shared");
-  // One after the other, because the events of a batch often write to the same documents.
+  // Events that can't join a batch run one after the other, because they often write to the same documents.
   if (isAlone(head, backoff))
     return shared.length === 0 ? take(buffer, [head], "shared") : undefined;
   if (shared.length >= limits.shared || shared.some(({ chunk }) => chunk.some(takesAll)))
@@ -124,7 +124,10 @@ export function takeNextBatch<W extends Candidate>(
 const findAggregate = ({ event }: Candidate, isOrdered: boolean): string | undefined =>
   event.meta.aggregateId?.toLowerCase() ?? (isOrdered ? "" : undefined);
 
-/** A handler that reads beside `tx` would not see an earlier event of its aggregate, so it waits for the next batch. */
+/**
+ * An event waits for the next batch if an earlier call in this one has its aggregate, unless its handler is pure. The handler
+ * might read without `tx`, and would then not see what that call has written.
+ */
 function fillBatch<W extends Candidate>(
   works: readonly W[],
   size: number,
@@ -222,7 +225,7 @@ const isAlone = (
   { calling }: BatchBackoff,
 ): boolean => split !== undefined || dueAt !== undefined || calling.has(handler);
 
-/** A call to a service that is unavailable may last until its timeout. */
+/** An event that has waited for an unavailable service counts as slow too, because its next call may last until its timeout. */
 function isSlow(work: Candidate): boolean {
   const { handler, split, state } = work;
   const hasTimedOut =

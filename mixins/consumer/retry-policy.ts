@@ -30,9 +30,9 @@ export type NextStep =
   | { kind: "dead-letter" };
 
 /**
- * Waiting has an end, because a call may time out for one event for ever. After it, every error counts as an attempt.
- * RabbitMQ takes a message that an ordered service holds back every 30 minutes; that wait ends before the delivery limit
- * would make a dead letter without the real cause.
+ * An event waits for a day at most, because its call may time out for ever. After that, every error counts as an attempt. An
+ * ordered service keeps a waiting message unacked, so RabbitMQ delivers it again every 30 minutes. That wait ends shortly before
+ * the delivery limit, at which RabbitMQ would make a dead letter that lacks the real cause.
  */
 export const mayWait = (
   { waitedMs, deliveryCount }: Pick<DeliveryState, "waitedMs" | "deliveryCount">,
@@ -42,7 +42,7 @@ export const mayWait = (
 /** A waiting event should notice soon that a service is back. */
 const LONGEST_WAIT_S = 10;
 
-/** The retry queues in which events wait: the short ones, or else an additional one. */
+/** During an outage, events wait in the retry queues with short delays. A service that has none gets one for this purpose. */
 export function selectWaitDelays(delays: readonly number[]): readonly number[] {
   const short = delays.filter((seconds) => seconds <= LONGEST_WAIT_S);
   return short.length > 0 ? short : [LONGEST_WAIT_S];

@@ -113,8 +113,9 @@ export class RetryRouter {
   }
 
   /**
-   * Those of this retry cycle. After a discard only a correction runs, which has attempts of its own.
-   * @param known how many the message itself knows of
+   * Lists the failures of this retry cycle. Those before a discard of the dead letter do not count, because only a corrected
+   * event can run after it, and that gets attempts of its own.
+   * @param known the number of failures that the message itself knows of
    */
   async #listFailures(
     entry: AttemptsEntry | null,
@@ -138,7 +139,7 @@ export class RetryRouter {
     waitedMs: number,
     at: Date,
   ): Promise<void> {
-    // Without the note, the relay may send a copy, which the inbox absorbs.
+    // This tells the relay's delivery check that the event is not lost. If it fails, the relay may send a harmless duplicate.
     void this.#attempts()
       .updateOne(
         { _id: inboxKey(this.#service, event.eventId) },

@@ -82,7 +82,7 @@ async function runHandler(
   arrivals: Arrivals,
   signal: AbortSignal,
 ): Promise<void> {
-  // The events of one call come from different requests, so it continues none.
+  // The events of one `handleAll` come from different requests, so the call inherits the context and trace of none of them.
   if (arrivals.length > 1) return handler?.handleAll?.(arrivals, { ...tools, signal });
   const [{ event, tx }] = arrivals;
   const call = continueRequest(tools.call, meta, settings.metaKeys);

@@ -1,7 +1,7 @@
 /**
- * Events for which this node has no handler, or only a wildcard. If a running release of the service has a more specific
- * one, the event waits for it. An event without any is skipped: it gets an inbox entry that yields to any later delivery
- * which finds a handler.
+ * Decides about events for which this node has no handler, or only a wildcard. If a running release of the service has a more
+ * specific handler, the event waits for that release. If there is no handler at all, the event is skipped. It gets an inbox
+ * entry, but a later delivery that finds a handler deletes that entry and is handled.
  */
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import type { Subscriber } from "../amqp/topology.ts";
@@ -95,8 +95,8 @@ async function leaveToOtherRelease(context: WorkContext, one: Received): Promise
   const { eventType } = one.event;
   const own = findOwn(context);
   if (own?.handlerKeys?.includes(eventType)) return;
-  // A release is recorded before it binds, so a read after the arrival shows who has asked for this event. What our own
-  // wildcards bring is too frequent for a read each.
+  // A release enters the record before it binds its events, so a read after the event's arrival shows which release wants it.
+  // Events that match this node's own wildcards are too frequent for one read each, so they use the cached record.
   await bookkeeping(
     "Reading the record",
     matchesAny(own?.consumes, eventType)

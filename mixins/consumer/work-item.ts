@@ -13,16 +13,16 @@ import type { Candidate } from "./next-batch.ts";
 export interface Work extends Candidate {
   readonly delivery: Delivery;
   readonly event: IncomingEvent;
-  /** undefined: a binding matched, but the service has no handler for this event. */
+  /** undefined: the service has no handler for this event, or the handler's `when` has not selected it. */
   readonly handler: EventHandler | undefined;
   readonly state: DeliveryState;
   /** Time of arrival, in monotonic milliseconds. */
   readonly since: number;
-  /** That of the current attempt, if the backbone has a tracer. */
+  /** The span of the current attempt, if the backbone has a tracer. */
   readonly span?: Span;
 }
 
-/** What its transaction needs of it. */
+/** The part of a `Work` that the inbox transaction needs. */
 export type Handled = Pick<Work, "event" | "handler" | "span"> & {
   readonly state: Pick<DeliveryState, "episode">;
   readonly delivery?: Delivery;
