@@ -34,7 +34,7 @@ export const RepublishedSchema = Type.Object({
 export type Republish = Static<typeof RepublishParams>;
 export type Republished = Static<typeof RepublishedSchema>;
 
-/** For one service; a caller that asks several adds its name. */
+/** These parameters address one service. An action that can ask several services adds a field for the service's name. */
 export const listFailedFields = {
   state: Type.Optional(oneOf("failed", "discarded")),
   limit: Type.Optional(

@@ -1,4 +1,4 @@
-/** Reads a job as a JavaScript program may give it: with the text of a payload as its time, or an ObjectId as its key. */
+/** Checks and normalises a job from untyped code, whose `dueAt` may be a string from a payload, and its key an ObjectId. */
 
 import { isDate } from "node:util/types";
 import { formatId, newId } from "../util/values/ids.ts";
@@ -7,7 +7,7 @@ import type { JobKey, NewJob } from "./job-row.ts";
 
 /** A day, or an instant with its zone. Other texts depend on the machine that reads them. */
 const ISO_TIME = /^\d{4}-\d\d-\d\d(T[\d:.]{5,18}(Z|[+-]\d\d:\d\d))?$/;
-/** A smaller number is a delay, or counts seconds. */
+/** A smaller number is refused as `dueAt`, because it is probably a delay, or a time in seconds. */
 const EARLIEST_MS = Date.UTC(2000, 0);
 /** What other job queues call the time. */
 const OTHER_NAMES = /^(at|when|delay\w*|due\w*|(run|start)_?(at|after))$/i;
@@ -24,7 +24,7 @@ export function checkJobKey({ kind, key }: JobKey): JobKey {
   return { kind, key: text };
 }
 
-/** Without a key, a job is unlike any other. @throws TypeError */
+/** A job without a key gets a unique one, so it never counts as a duplicate of another. @throws TypeError */
 export function checkJob(job: NewJob): NewJob {
   const checked = { ...job, ...checkJobKey({ ...job, key: job?.key ?? newId() }) };
   refuseLoss(job.data, "BSON", `The data of a job ${job.kind}`);

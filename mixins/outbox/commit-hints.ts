@@ -1,12 +1,13 @@
 /**
- * Through a router, a change stream holds an event back until every shard has passed its time, which an idle one does only
- * every 10 s. So the node that has committed tells the relay. A hint may be lost: the stream still brings every row.
+ * On a sharded cluster, a change stream holds an event back until every shard has passed its time, which an idle shard does only
+ * every 10 s. So a node sends the relay a hint with the ids of the rows that it has committed. A hint may be lost, because the
+ * stream still brings every row.
  */
 import type { ServiceBroker } from "moleculer";
 import { oncePerTurn } from "../mongo/once-per-turn.ts";
 
 export const HINT_EVENT = "relay.committed";
-/** Keeps hints from services that listen to all events. */
+/** Hints go to this Moleculer group only, so that services which listen to all events do not receive them. */
 export const HINT_GROUP = "backbone-relay";
 
 export interface Hint {

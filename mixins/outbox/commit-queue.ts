@@ -8,19 +8,19 @@ import type { BackgroundSlots } from "../util/process/background-slots.ts";
 export interface SharingRules<T, R> {
   readonly client: MongoClient;
   /**
-   * Commits them in one transaction, which it repeats after conflicts for that many milliseconds.
-   * @returns the results of the first ones, at least one; the others wait for the next transaction
+   * Commits the items in one transaction, which is repeated after write conflicts for `conflictMs` milliseconds.
+   * @returns the results of the first items, at least one; the other items wait for the next transaction
    */
   commit(items: readonly T[], conflictMs: number): Promise<readonly R[]>;
   /** How long the oldest item must have waited before a transaction starts, in milliseconds. */
   waitMs(waiting: readonly T[], running: readonly (readonly T[])[]): number;
   /** Maximum number of items in a transaction. */
   readonly most: number;
-  /** How long all of them stay together through conflicts, such as with other nodes over a counter. */
+  /** A group is repeated as a whole for this long after conflicts, such as with other nodes over a counter. Then it is split. */
   readonly togetherMs: number;
   /** After this time, an item that meets a conflict by itself has failed. */
   readonly deadlineMs: number;
-  /** For work that nobody waits for: each transaction takes one. */
+  /** This is set for work that nobody waits for. Each transaction then waits for a free slot before it starts. */
   readonly slots?: BackgroundSlots | undefined;
   onEmpty?(): void;
 }

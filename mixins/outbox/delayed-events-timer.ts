@@ -40,7 +40,7 @@ export function startDelayedEventsTimer(
   let turn = Promise.resolve();
   let isStopped = false;
   let isReleasing = false;
-  /** The service has had a delayed event. For the others, `settled()` saves the read. */
+  /** Whether the service has had a delayed event. If not, `settled()` need not read the collection. */
   let isUsed = false;
 
   const findFirst = () =>

@@ -20,5 +20,5 @@ export const toDelayed = (row: OutboxRow, dueAt: Date): DelayedRow => ({
   row,
 });
 
-/** Tells a service's timer on this node of a new event. By the `Db` object, which each service has to itself. */
+/** These functions tell a service's timer on this node of a new event. The key is the `Db` object, which no services share. */
 export const delayWakers = new WeakMap<Db, (dueAt: Date) => void>();

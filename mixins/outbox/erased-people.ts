@@ -15,7 +15,7 @@ export interface ErasedDoc {
   answersWait?: true;
   /** Other texts than the id by which those responses are recognised. Removed with `answersWait`. */
   naming?: string[];
-  /** For meeting points: number of writes. */
+  /** Only the documents of `meetingPoint` have this. It counts their writes, so that each write changes the document. */
   met?: number;
 }
 

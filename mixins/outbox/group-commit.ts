@@ -15,7 +15,7 @@ import { openTx, type TransactionOptions, type Tx } from "./tx.ts";
 
 /** Maximum number of tasks in one transaction. Each has a few writes, so this is well below MongoDB's limits. */
 const GROUP = 25;
-/** The same for items that are written together, which take no round trips of their own. */
+/** Maximum number of items of `inSharedTransaction`. It is higher, because an item takes no round trip of its own. */
 const ITEMS = 200;
 /** No further tasks join the transaction after this, in milliseconds. */
 const CLOSES_AFTER_MS = 1_000;
@@ -28,7 +28,7 @@ export interface Member<O extends string, I> {
   readonly item: I;
 }
 
-/** A function of its own, or an item for a function that takes all. The tasks of one key are of one kind. */
+/** A task has either its own function `work`, or an `item` that `all` gets with the others. One key never mixes the two. */
 interface Task {
   readonly options: TransactionOptions;
   readonly work?: (tx: Tx<never>) => Promise<unknown>;

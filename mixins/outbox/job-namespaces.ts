@@ -14,13 +14,13 @@ interface KindDoc {
   services: string[];
 }
 
-/** By the `Db` object of a service, which it has to itself even in a shared database. */
+/** Maps each service's kinds to their stored names. The key is its `Db` object, which is its own even in a shared database. */
 const storedKinds = new WeakMap<Db, ReadonlyMap<string, string>>();
 
 export const storedKind = (db: Db, kind: string): string =>
   storedKinds.get(db)?.get(kind) ?? kind;
 
-/** It is no error, because a node with that kind may start later. */
+/** An unknown kind causes only a warning, because a node that runs it may start later. */
 export function warnOfUnknownKind(db: Db, kind: string): void {
   if (storedKinds.get(db)?.has(kind) === false)
     warnOnce(
@@ -56,13 +56,13 @@ export async function registerKinds(
   storedKinds.set(db, new Map(known.map((doc) => [doc._id, nameFor(doc, service)])));
 }
 
-/** All that the service has ever declared, as it names them. */
+/** Lists all kinds that the service has ever declared, without the prefix `{service}:`. */
 export const listKinds = async (db: Db, service: string): Promise<string[]> =>
   (await readKinds(db)).flatMap(({ _id, services }) =>
     services.includes(service) ? _id : [],
   );
 
-/** As the jobs of these services name them. */
+/** Returns the names under which these services store jobs of these kinds. */
 export async function listStoredKinds(
   db: Db,
   wanted: readonly { service: string; kind: string | null }[],

@@ -38,7 +38,7 @@ export interface JobDoc<D extends object = object> extends Doc {
   /** Metadata of the change that scheduled it, passed on to the events it publishes. */
   cause: EventMeta;
   lastError: { code: string; message: string; place?: string; at: Date } | null;
-  /** Since then, every run has failed because of an outage. Absent if the last one did not. */
+  /** The time since which every run has failed because of an outage. It is absent if the last run met no outage. */
   awaySince?: Date;
   /** How often it was scheduled while it existed. */
   asked?: number;

@@ -12,7 +12,7 @@ import { formatId } from "../util/values/ids.ts";
 import { ContractViolatedError } from "./errors.ts";
 
 export interface PublishOptions {
-  /** A number or an ObjectId arrives as a text. At most 36 KiB, with the actor. */
+  /** Consumers get a number or an ObjectId as a string. This id and the actor's id may have at most 36 KiB together. */
   aggregateId?: string | number | { toHexString(): string };
   /** Version of the aggregate after the change. A text of digits and a Date arrive as numbers. */
   aggregateVersion?: number;
@@ -38,11 +38,11 @@ const NAMES: readonly (keyof PublishOptions)[] = [
   "dueAt",
 ];
 
-/** Later years have another form in ISO 8601. */
+/** Years after 9999 are refused, because ISO 8601 writes them in another form. */
 const isTime = (value: unknown): boolean =>
   isDate(value) && value.getUTCFullYear() <= 9999;
 
-/** A promise and a document of Mongoose have a text too, but it is no id. */
+/** A promise or a Mongoose document can be turned into a string too, but that string is no id, so they are refused. */
 const isAggregateId = (value: unknown): boolean =>
   typeof value === "string" ||
   (!Number.isNaN(value) && !/^(\{|\[object )/.test(formatId(value) ?? "{"));
@@ -56,7 +56,7 @@ const NO_VERSION: readonly unknown[] = [undefined, null, false, ""];
 
 function readVersion(given: unknown, refuse: Refuse): number | undefined {
   if (NO_VERSION.includes(given)) return undefined;
-  // Such as a time in nanoseconds. It has been rounded already, and arrives as it is.
+  // Even an integer above 2^53, such as a time in nanoseconds, passes: it is rounded already, and consumers get it unchanged.
   if (Number.isInteger(given)) return given as number;
   const text = isDate(given)
     ? given.getTime()

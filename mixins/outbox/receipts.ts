@@ -1,6 +1,6 @@
 /**
- * The relay's receipts: which rows the broker has confirmed and routed. A receipt covers a whole batch, because marking
- * each row would cost MongoDB three times as much as inserting it (measured with 8.0).
+ * The relay's receipts: which rows the broker has confirmed and routed. A receipt covers a whole batch, because updating each row
+ * would cost MongoDB three times as much as inserting it (measured with 8.0).
  */
 import type { Db, Timestamp } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";

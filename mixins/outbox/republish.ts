@@ -64,7 +64,8 @@ export async function republish(
     if (dryRun || republished >= AT_ONCE || ids.length === 0) continue;
     const request = { $set: { waits: now, republish: { at: now, by } } };
     const { modifiedCount } = await outbox.updateMany({ _id: { $in: ids } }, request);
-    // Afterwards, because a row without a receipt that nobody requests could be overlooked.
+    // The rows leave the receipt last. Otherwise a crash could leave rows with neither receipt nor `waits`, which the sweep may
+    // overlook.
     await receipts.updateOne({ _id }, { $pull: { rows: { $in: ids } } });
     republished += modifiedCount;
   }

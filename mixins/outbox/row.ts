@@ -20,7 +20,7 @@ export interface OutboxRow extends Sendable {
   version: Version;
   /** The cluster's time when it was inserted, set by MongoDB. It orders rows without relying on the nodes' clocks. */
   arrived: Timestamp;
-  /** Since then the sweep has to publish it: no queue was bound for it, one has refused it, or an operator has requested it again. */
+  /** When the row began to wait for the sweep: no queue was bound for it, one refused it, or an operator requested it again. */
   waits?: Date;
   /** There was no queue for it at the last attempt. The sweep tries again. */
   unroutable?: { since: Date; lastTriedAt: Date; count: number };
@@ -43,7 +43,7 @@ export interface OutboxRow extends Sendable {
 /** MongoDB replaces an empty timestamp with the cluster's time when it inserts the document. */
 export const ON_ARRIVAL = new Timestamp({ t: 0, i: 0 });
 
-/** Rows that the change stream brings to the relay. They are published if they have a receipt. */
+/** Matches the rows that the change stream brings to the relay, published or not. Only a receipt tells those apart. */
 export const NEW: Filter<OutboxRow> = {
   waits: { $exists: false },
   failed: { $exists: false },
@@ -132,7 +132,7 @@ export function outboxRow(
   }
   const version = known.owner === "" ? undeclaredVersion(event) : known.def.current;
   const json = JSON.stringify(payload);
-  // An id or a date is an object too, but its JSON is a text.
+  // An ObjectId or a Date passes the check for an object, but its JSON is a string, so the JSON is checked too.
   if (json?.[0] !== "{" && known.owner === "")
     throw new ContractViolatedError(
       `The payload of ${eventType} must be an object, such as { orderId }.`,

@@ -43,7 +43,7 @@ export interface BackgroundStore<O extends string> extends Store<O> {
   ): Promise<void>;
 }
 
-/** @param getOptions with the present time */
+/** @param getOptions is called for each transaction, because the options contain the present time */
 export function openStore<O extends string>(
   db: Db,
   getOptions: () => TransactionOptions,

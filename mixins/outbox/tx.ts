@@ -32,7 +32,7 @@ export interface Tx<O extends string = string> {
   /** The same time throughout the transaction. */
   readonly now: Date;
   readonly cause: EventMeta;
-  /** Without a type, the documents of a service with a contract have texts as ids. */
+  /** In a service with a contract, `T` defaults to a document whose `_id` is a string. */
   collection<T extends Document = string extends O ? Document : Doc>(
     name: string,
   ): SessionCollection<T>;
@@ -77,7 +77,7 @@ export interface TransactionOptions {
   cause: EventMeta;
   /** Provides the function that wakes the service's job runner in this process. */
   wakerOf?: WakerOf;
-  /** Those of `db`. Absent: every transaction commits by itself. */
+  /** Lets the write-only transactions of `db` share a commit. If it is absent, every transaction commits by itself. */
   writeOnlyCommits?: SendWrites;
   /** The option `plain`: nothing is shared or deferred. */
   isPlain?: boolean | undefined;
@@ -121,7 +121,7 @@ export function openTx<O extends string>(
   };
   const collection = <T extends Document>(name: string) =>
     new SessionCollection<T>(db.collection<T>(name), session, isShared, run);
-  /** A refusal fails the transaction even if the `await` is missing. */
+  /** An invalid job fails the transaction, even if the caller has forgotten the `await`. */
   const writeJobs = (write: (writer: JobWriter) => void): Promise<void> => {
     try {
       return Promise.resolve(write({ db, now, cause, collection }));
@@ -141,7 +141,7 @@ export function openTx<O extends string>(
       return run.lendSession();
     },
     db,
-    // Copies, because other transactions and later runs have the same.
+    // The function gets copies, because it might change them, and other transactions and later runs use the originals.
     now: new Date(now.getTime()),
     cause: snapshot(cause) as EventMeta,
     collection,

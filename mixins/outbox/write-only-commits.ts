@@ -13,10 +13,10 @@ import { CommitQueue } from "./commit-queue.ts";
 
 /** With fewer running commits, the next one starts at once. */
 const AT_A_TIME = 2;
-/** A group starts without its turn when it has this many writes, or has waited this many milliseconds. */
+/** A group starts despite `AT_A_TIME` when it has `FULL` writes, or has waited `LONGEST_WAIT_MS` milliseconds. */
 const FULL = 200;
 const LONGEST_WAIT_MS = 50;
-/** The same for a group that changes a document of a running commit, with which it would only conflict. */
+/** A group waits up to this many milliseconds if it changes a document of a running commit, because they would only conflict. */
 const CONTENDED_WAIT_MS = 1_000;
 
 interface WriteOnly {
