@@ -1,7 +1,8 @@
 /**
- * Keeps apart the handlers that share a transaction. Through `tx`, a handler would see what an earlier one has written,
- * and by any other way it would not; nor would MongoDB report a conflict between them. So a batch counts only if no handler
- * has touched what an earlier one has written. It is then the same as simultaneous transactions without a conflict.
+ * Isolates the handlers that share a transaction, the members of a batch. A handler would see an earlier one's writes through
+ * `tx`, but not by any other way, and MongoDB would report no conflict between them. So the batch is given up if a handler that
+ * is not pure touches what an earlier one has written. A batch without such an overlap has the same effect as simultaneous
+ * transactions without a conflict.
  */
 import { isPlainObject } from "../util/values/checkpoint.ts";
 import { partOf } from "../util/values/part-of.ts";
@@ -22,7 +23,7 @@ export class BatchEnded extends Error {
   }
 }
 
-/** The first member that has written to a collection: at all, without naming ids, and by id. */
+/** Which member was the first to write to a collection: in any way (`first`), to unknown ids (`unnamed`), and to each id. */
 interface Writers {
   readonly first: number;
   unnamed: number;
@@ -30,9 +31,11 @@ interface Writers {
 }
 
 interface Member {
-  /** It uses nothing but `tx`, and so may build on earlier members. */
+  /** The handler uses nothing but `tx`, so it may read and change what earlier members have written. */
   readonly pure?: boolean;
-  /** It has asked for batches, and so knows that its calls are repeated if another event fails. */
+  /**
+   * A handler with `handleAll` has asked for batches, so it accepts that its action calls are repeated if another event fails.
+   */
   readonly handleAll?: unknown;
 }
 
@@ -119,6 +122,6 @@ export function listMatchedIds(filter: unknown): Ids {
   return toKeys(Array.isArray(among) ? among : [id]);
 }
 
-/** Nobody else knows the id that the driver will give a document. */
+/** Documents without an `_id` are left out, because no other handler can know the id that the driver will give them. */
 export const listInsertedIds = (documents: readonly unknown[]): Ids =>
   toKeys(documents.map((one) => partOf(one, "_id")).filter((id) => id !== undefined));

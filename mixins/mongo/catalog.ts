@@ -1,10 +1,10 @@
 /**
- * Which collections are ordinary ones. A view shows the documents of others, and under a collation, different ids can name
- * the same document. Whatever is not known to be ordinary is treated as neither, which only costs time.
+ * Tells which collections are ordinary: neither a view, which shows the documents of others, nor under a collation, where
+ * different ids can name the same document. An unknown collection counts as not ordinary, which only costs time.
  */
 import type { Collection, CollectionInfo, Db, MongoClient } from "mongodb";
 
-/** Milliseconds until the list is read again: for a name that it lacks, and for any. */
+/** The list is read again after this many milliseconds if it lacks the wanted name, and otherwise after `KNOWN_MS`. */
 const UNKNOWN_MS = 1_000;
 const KNOWN_MS = 60_000;
 

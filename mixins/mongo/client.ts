@@ -13,7 +13,7 @@ export const WITHOUT_DEADLINE = { maxTimeMS: 0 } as const;
 const CONCERNS = {
   writeConcern: { w: "majority", journal: true },
   readConcern: new ReadConcern("majority"),
-  // Replaces one in the URL: a secondary may not have yet what was just written.
+  // This overrides a read preference in the URL, because a secondary may not yet have what was just written.
   readPreference: "primary",
   ignoreUndefined: true,
 } as const;
@@ -24,7 +24,7 @@ export const DRIVER_NAME = "moleculer-backbone";
 /** Those that the URL does not set itself. */
 const DEFAULTS = {
   maxPoolSize: 50,
-  // Others take a client without a connection for dead, and end its transactions.
+  // One connection stays open, because other nodes take a client without any for dead, and end its transactions (`orphans.ts`).
   minPoolSize: 1,
   // Shorter than the deadline of HTTP requests, so that an outage causes a 503 instead of a time-out.
   serverSelectionTimeoutMS: 5_000,

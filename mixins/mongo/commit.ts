@@ -21,7 +21,7 @@ const UNCONFIRMABLE: readonly unknown[] = [79, 100];
 export const isTransientTransactionError = (error: unknown): boolean =>
   error instanceof MongoError && error.hasErrorLabel("TransientTransactionError");
 
-/** Only a server can say so, and only with the majority behind it. The labels that the driver adds prove nothing. */
+/** An abort is certain only if a server reports it without a write concern error. Labels that the driver adds prove nothing. */
 const isAborted = (error: unknown): boolean =>
   error instanceof MongoServerError &&
   !(error instanceof MongoWriteConcernError) &&
@@ -49,7 +49,7 @@ export async function commit(
       return await inTime(leftMs, session.commitTransaction(), late);
     } catch (error) {
       cause ??= error;
-      // A commit that was refused for its data would be refused in the next attempt too.
+      // If the first error was not transient, it is thrown instead of the abort: a retry would be refused for the same data.
       if (isAborted(error)) throw isTransient(cause) ? error : cause;
       const pauseMs = backOff(tries, 25, 500);
       if (isHopeless(error) || signal?.aborted || performance.now() + pauseMs > deadline)

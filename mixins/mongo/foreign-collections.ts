@@ -1,4 +1,4 @@
-/** Refuses to move into a collection that the application has made for itself. */
+/** Refuses to start if the application already has a collection of its own under a name that the backbone needs. */
 import type { Db, Document, Filter } from "mongodb";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { ownCollection, ownName } from "./own-collection.ts";

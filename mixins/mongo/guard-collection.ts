@@ -19,7 +19,7 @@ import {
 import type { Run } from "./run.ts";
 import { findBatch, findRun } from "./scope.ts";
 
-/** Beside the session in an operation's options: which of the functions that share it makes the operation. */
+/** This key in an operation's options names the `Run` that makes it. The session can't, because several runs may share it. */
 export const RUN = Symbol("run");
 
 type Prepare = (argument: unknown, collection: string) => unknown;
@@ -51,13 +51,13 @@ export const METHODS: Record<string, readonly Prepare[]> = {
   updateMany: UPDATE,
   updateOne: UPDATE,
 };
-/** The methods that return a cursor, and the cursor's method that takes their first argument later. */
+/** These methods return a cursor. Each maps to the cursor's method that can set a filter or add a stage, which is guarded too. */
 const CURSORS: Record<string, string> = { find: "filter", aggregate: "addStage" };
 const READS = ["aggregate", "count", "countDocuments", "distinct", "find", "findOne"];
 
 const guardedOnes = new WeakSet<object>();
 
-/** The original becomes the prototype and stays as it is, because its methods call each other. */
+/** Returns a wrapper that inherits from the collection. The original is not patched, because its methods call each other. */
 export function guardCollection<T extends Document>(
   collection: Collection<T>,
 ): Collection<T> {

@@ -20,7 +20,10 @@ export class RunRepeated extends Error {
   }
 }
 
-/** Makes the collected writes share the fate of the others, and keeps one function from committing for its neighbours. */
+/**
+ * Wraps the session's commit and abort, so that they also apply to the writes that are collected but not yet sent, and so that
+ * one function can't commit a transaction that it shares with others.
+ */
 export function guardEnding(
   attempt: TransactionAttempt,
   onAbort: () => void,

@@ -35,7 +35,10 @@ const LEASE_MS = 3_000;
 const LEASED = { leasedUntil: { $add: ["$$NOW", LEASE_MS] } };
 const ASK_AGAIN_MS = 200;
 const LOOK_MS = 5_000;
-/** A stopping node leaves the registry before it has finished its work, so it must be absent this many times. */
+/**
+ * The second run waits for this many checks in a row without an old node, because a stopping node leaves Moleculer's registry
+ * before it has finished its work.
+ */
 const CALM_LOOKS = 6;
 
 export class Migrations {

@@ -38,7 +38,7 @@ export class Operation<T> extends Promise<T> {
 export class OperationQueue {
   /** Resolves when no command is on its way. */
   idle: Promise<void> = Promise.resolve();
-  /** The first one. `wasTold`: the operation has given the function this error, which may throw one of its own instead. */
+  /** The first failure. `wasTold`: the transaction's function has received this error, and may throw one of its own instead. */
   failure: { readonly error: unknown; readonly wasTold: boolean } | undefined;
   readonly #pending = new Set<Operation<unknown>>();
   readonly #tracked = new Set<Promise<unknown>>();

@@ -1,6 +1,6 @@
 /**
- * The documents that the members of a group have announced, read with one command for each collection. Each answers one
- * `findOne`, unless the transaction may have changed it since. So the result is always that of a read of its own.
+ * Reads the documents that a group's tasks name in `preload`, with one command for each collection. Each document answers one
+ * `findOne`, unless the transaction may have changed it since. So `findOne` always returns what MongoDB would have returned.
  */
 import type { ClientSession, Db, Document } from "mongodb";
 import { isPlainObject } from "../util/values/checkpoint.ts";
@@ -31,7 +31,7 @@ export class Preloaded {
       const collection = db.collection(name);
       const ids = entries.flatMap(([, id]) => id).filter((id) => toKey(id) !== undefined);
       if (ids.length < 2 || !isOrdinary(collection)) continue;
-      // One more, so that the first answer also says that it is complete.
+      // The batch has room for one more, so MongoDB closes the cursor with its first reply, which saves a `getMore`.
       const options = { session, batchSize: ids.length + 1 };
       const found = await collection.find({ _id: { $in: ids } }, options).toArray();
       const byKey = new Map(found.map((one) => [toKey(one._id), one]));
@@ -45,7 +45,7 @@ export class Preloaded {
     if (!documents || !filter || !isPlainObject(filter)) return undefined;
     const key = Object.keys(filter).length === 1 ? toKey(filter._id) : undefined;
     const found = key === undefined ? undefined : documents.get(key);
-    // A text has the same key as a number or an ObjectId.
+    // The types are compared too, because `toKey` gives a number or an ObjectId the same key as its string.
     if (!found || typeof found._id !== typeof filter._id) return undefined;
     documents.delete(key);
     return found;

@@ -32,7 +32,7 @@ export interface WritesOf {
   readonly writes: Write[];
 }
 
-/** That of MongoDB 8.0. */
+/** This is the wire version of MongoDB 8.0, the first that can write to several collections with one command. */
 const WIRE_VERSION = 25;
 /** CommandNotFound, CommandNotSupported: an older primary has taken over, or an upgrade to 8.0 is not finished. */
 const NO_SUCH_COMMAND: readonly unknown[] = [59, 115];

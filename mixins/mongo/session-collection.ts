@@ -109,7 +109,7 @@ export class SessionCollection<T extends Document> {
     const filter = { _id: { $in: [...new Set(ids)] } } as Document as Filter<T>;
     const found = await this.find(filter, {
       projection: { _id: 1 },
-      // One more, so that the first answer also says that it is complete.
+      // The batch has room for one more, so MongoDB closes the cursor with its first reply, which saves a `getMore`.
       batchSize: ids.length + 1,
     }).toArray();
     return new Set(found.map(({ _id }) => String(_id)));

@@ -11,7 +11,10 @@ const IMMUTABLE: readonly unknown[] = [
 ];
 const MAX_DEPTH = 32;
 
-/** The caller may change its objects before they are sent. Instances of other classes, such as ids, are values. */
+/**
+ * Makes a deep copy, because the caller may change its objects before they are sent. Instances of classes other than Date,
+ * Buffer, Set and Map, such as ids, are not copied.
+ */
 export function snapshot(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(snapshot);
@@ -36,7 +39,10 @@ function copyContainer(value: object): unknown {
     : value;
 }
 
-/** Whether its snapshot shares nothing with it that can change, as a Buffer or an instance of a class can. */
+/**
+ * Whether the value consists only of plain data, dates and immutable BSON values, so that no later change can reach its snapshot.
+ * A Buffer or an instance of another class does not count, because it can change.
+ */
 export function isCopyable(value: unknown, depth = 0): boolean {
   if (typeof value !== "object" || value === null) return typeof value !== "function";
   if (!Array.isArray(value) && !isPlainObject(value))

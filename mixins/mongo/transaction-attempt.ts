@@ -1,4 +1,4 @@
-/** One attempt of a transaction: its session, and all that the functions share which run in it. */
+/** One attempt of a transaction. It holds the session, and the state that all functions running in this attempt share. */
 import type { ClientSession, MongoClient } from "mongodb";
 import type { Batch } from "./batch.ts";
 import { OperationQueue } from "./operation-queue.ts";
@@ -11,7 +11,7 @@ export class TransactionAttempt {
   readonly session: ClientSession;
   readonly queue = new OperationQueue();
   readonly writes = new WriteBuffer();
-  /** For a data layer that remembers what it has written. The last one runs first. */
+  /** These run after a rollback, the last one first, so that a data layer such as Mongoose can forget what it has written. */
   readonly rollbackHooks: (() => void)[] = [];
   state: "open" | "aborted" | "committing" = "open";
   /** Nothing has been sent. */
@@ -48,14 +48,14 @@ export class TransactionAttempt {
     this.queue.throwFailure();
   }
 
-  /** If the collected writes are the whole transaction, returns the step that commits them elsewhere. */
+  /** If nothing was read or sent, returns a step that gives the collected writes to `commit`, which uses its own transaction. */
   handOver(commit: SendWrites): (() => Promise<void>) | undefined {
     return this.isWriteOnly && !this.writes.isEmpty
       ? this.writes.take(commit)
       : undefined;
   }
 
-  /** From here on, a late use can't stop the transaction. @throws the attempt's first failure */
+  /** From here on, code that uses `tx` too late can't abort the transaction. @throws the attempt's first failure */
   beginCommit(): void {
     this.queue.throwFailure();
     this.state = "committing";

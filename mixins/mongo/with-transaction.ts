@@ -21,7 +21,7 @@ import { TransactionAttempt } from "./transaction-attempt.ts";
 import { DeferralFailed, type SendWrites } from "./write-buffer.ts";
 
 export const DEADLINE_MS = 5_000;
-/** Competing transactions of live processes have committed by then. Milliseconds. */
+/** After conflicts for this many milliseconds, we look for transactions of dead processes: a live one would have committed. */
 const CONFLICT_MS = 100;
 
 type Work<R> = (session: ClientSession, run: Run) => Promise<R>;
@@ -109,7 +109,10 @@ const mayRetry = (
   isTransientTransactionError(error) &&
   spentMs < (isWriteConflict(error) ? conflictMs : deadlineMs);
 
-/** Unlike a conflict, a SelfConflictError counts as a failure, so that handlers and jobs do not try for a day. */
+/**
+ * The transaction may be conflicting with an action that it calls itself, and would then do so in every attempt. Unlike a
+ * conflict, a SelfConflictError counts as a failure, so that handlers and jobs do not try for a day.
+ */
 const explain = (error: unknown, attempt: TransactionAttempt): unknown =>
   isWriteConflict(error) && attempt.hasCalleeCommit
     ? Object.assign(new SelfConflictError(), { cause: error })
@@ -144,7 +147,7 @@ async function runAttempt<R>(
   try {
     const working = inScope({ ...getScope(), run }, () => work(session, run)).catch(
       async (error: unknown) => {
-        // Had its inserts been immediate, one of them might have thrown first.
+        // Deferred inserts are still sent: had they been immediate, one of them might have thrown before this error.
         const isOwn = !(error instanceof RunRepeated) && !attempt.queue.failure;
         if (isOwn && attempt.writes.hasDeferred) await attempt.send();
         throw error;

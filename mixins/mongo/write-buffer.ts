@@ -12,7 +12,7 @@ import { isTransientTransactionError } from "./commit.ts";
 import type { Write, WritesOf } from "./send-writes.ts";
 import { isCopyable } from "./snapshot.ts";
 
-/** More documents are worth a command of their own. */
+/** An insert of more documents than this is not deferred, because it is large enough to be worth a command of its own. */
 const MAX_DEFERRED = 100;
 
 /** The function must run again with immediate inserts, so that it sees what they do. */
@@ -22,7 +22,10 @@ export class DeferralFailed extends Error {
   }
 }
 
-/** The databases of services that take `tx.session` after an insert. Their functions would run twice every time. */
+/**
+ * Using `tx.session` after a deferred insert makes a function run again. Where that has happened, no inserts are deferred any
+ * more, because the service's functions would run twice every time.
+ */
 const neverDeferring = new WeakSet<Db>();
 
 export type SendWrites = (writes: readonly WritesOf[]) => Promise<void>;
@@ -83,7 +86,7 @@ export class WriteBuffer {
     return true;
   }
 
-  /** For operations that can't wait for deferred inserts. @returns false if it is too late for that */
+  /** Call it before `tx.session` is used, which can't wait for deferred inserts. @returns false if some are waiting already */
   stopDeferring(): boolean {
     this.mayDefer = false;
     if (this.#deferredTo) neverDeferring.add(this.#deferredTo);
