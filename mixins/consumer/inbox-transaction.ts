@@ -24,7 +24,7 @@ export async function runInboxTransaction<W extends Handled>(
   const { client, clock, settings } = context.backbone;
   const handleOnce = async (_: unknown, run: Run): Promise<(() => void)[]> => {
     const now = clock();
-    // 1. Insert the eventId into the inbox. This fails if the event was handled before.
+    // 1. Claim the event by inserting its eventId into the inbox. This fails if the event was handled before.
     const entries = works.map((work) => inboxEntry(context, work, attempt(work), now));
     claim(context.db, run, entries);
     if (!defersClaim) await bookkeeping("The inbox's claim", run.attempt.send());
