@@ -8,6 +8,8 @@ export interface Restored {
   now: Date;
   /** undefined: all of them. */
   services: readonly string[] | undefined;
+  /** What has become of the pauses. The operator must know it before the start. */
+  pauses?: readonly string[];
   /** OUTBOX_RETENTION_DAYS and INBOX_RETENTION_DAYS. */
   outboxDays: number;
   inboxDays: number;
@@ -46,7 +48,7 @@ const OUTSIDE = [
 ] as const;
 
 export function nextSteps(restored: Restored): string[] {
-  const { at, now, services } = restored;
+  const { at, now, services, pauses = [] } = restored;
   const since = `since ${at.toISOString()} (${spanOf(now.getTime() - at.getTime())} ago)`;
   const gone = services
     ? `What ${services.join(", ")} wrote ${since} is lost; the other services still have their part of it.`
@@ -54,6 +56,7 @@ export function nextSteps(restored: Restored): string[] {
   const nodes = services ? `the nodes with ${services.join(", ")}` : "the nodes";
   return [
     gone,
+    ...pauses,
     `Start ${nodes} (${serviceCommand("start")}), and wait until they are ready.`,
     ...republishing(restored),
     ...OUTSIDE.flatMap(([service, step]) =>

@@ -11,12 +11,14 @@ import {
   unfinishedRestores,
 } from "#shared/mongo/unfinished-restore";
 import { skipPositions } from "../../services/stream/repository.ts";
+import { findPauses } from "../doctor/pauses.ts";
 import { StartError, say, seconds } from "../terminal/say.ts";
 import { collectionsOf } from "./catalog.ts";
 import { loadFile } from "./load-collection.ts";
 import { printLosses } from "./losses.ts";
 import { filesOf, type Manifest, type StoredCollection, sumOf } from "./manifest.ts";
 import { protectNumbers, readIssuedNumbers } from "./numbers.ts";
+import { describePauseChanges } from "./pauses.ts";
 import { deleteOnceMore, leftSince } from "./people.ts";
 import { megabytes, Progress } from "./progress.ts";
 
@@ -40,12 +42,16 @@ export interface RestoreOptions {
 const AT_ONCE = 8;
 const DURABLE = { writeConcern: { w: "majority", journal: true } } as const;
 
-/** The files must be verified first (`verify.ts`). @throws StartError */
-export async function restoreServices(options: RestoreOptions): Promise<void> {
+/**
+ * The files must be verified first (`verify.ts`).
+ * @returns what has become of the pauses, in sentences
+ * @throws StartError
+ */
+export async function restoreServices(options: RestoreOptions): Promise<string[]> {
   const { client, prefix, manifest, services } = options;
   const since = performance.now();
   const marks = unfinishedRestores(client, prefix);
-  const { done, left, numbers } = await begin(options);
+  const { done, left, numbers, pauses = [] } = await begin(options);
   const files = filesOf(services.flatMap((service) => manifest.services[service] ?? []));
   const { documents, bytes } = sumOf(files);
   const progress = new Progress("restore", bytes);
@@ -67,6 +73,9 @@ export async function restoreServices(options: RestoreOptions): Promise<void> {
   say(
     `restore: ${documents} documents, ${megabytes(bytes)}, ${seconds(since)}: ${services.join(", ")}`,
   );
+  return services.includes("relay")
+    ? describePauseChanges(pauses, await findPauses(options))
+    : [];
 }
 
 /**
@@ -111,6 +120,7 @@ async function begin(options: RestoreOptions): Promise<UnfinishedRestore> {
   if (!replace) await refuseData(client, prefix, kept);
   mine.left = [...new Set([...mine.left, ...(cut?.left ?? [])])];
   mine.numbers = cut?.numbers ?? (await readIssuedNumbers(options));
+  mine.pauses = cut?.pauses ?? (await findPauses(options));
   await printLosses(options, services, new Date(manifest.at));
   await marks.replaceOne({ _id: "restore" }, mine, { upsert: true, ...DURABLE });
   return mine;

@@ -60,6 +60,7 @@ async function restore(
   only: readonly string[] | undefined,
 ): Promise<void> {
   const target = await reachMongo({ mayBeNew: true });
+  let pauses: string[];
   try {
     if (target.how === "running")
       throw new StartError(
@@ -77,11 +78,11 @@ async function restore(
     const options = { ...target, ...chosen, services: all, lastly };
     if (target.how === "given") await refuseWhileWorking(options);
     if (target.how === "given" && !only) await refuseOthersQueues(target);
-    await restoreServices(options);
+    pauses = await restoreServices(options);
   } finally {
     await target.close();
   }
-  tell(chosen.manifest, only);
+  tell(chosen.manifest, only, pauses);
 }
 
 async function refuseOthersQueues({ amqpUrl, client, prefix }: Reached): Promise<void> {
@@ -117,13 +118,18 @@ async function takeMessages(
   else say("AMQP_URL is not set: empty the queues before you start a node");
 }
 
-function tell({ at }: Manifest, services: readonly string[] | undefined): void {
+function tell(
+  { at }: Manifest,
+  services: readonly string[] | undefined,
+  pauses: string[],
+): void {
   const { OUTBOX_RETENTION_DAYS, INBOX_RETENTION_DAYS } = process.env;
   const env = readEnv({ OUTBOX_RETENTION_DAYS, INBOX_RETENTION_DAYS });
   const steps = nextSteps({
     at: new Date(at),
     now: new Date(),
     services,
+    pauses,
     outboxDays: env.OUTBOX_RETENTION_DAYS,
     inboxDays: env.INBOX_RETENTION_DAYS,
   });
@@ -135,7 +141,10 @@ function checkVersion({ product }: Manifest): void {
   if (product === VERSION) return;
   const sentence = `The backup was created by version ${product}, this is ${VERSION}`;
   if (isLater(product, VERSION))
-    throw new StartError(sentence, `restore it with version ${product} or later`);
+    throw new StartError(
+      sentence,
+      `restore it with version ${product} or later, or choose a backup from before the upgrade with --at TIME`,
+    );
   say(`${sentence}: the next start upgrades the data (docs/operators/upgrades.md)`);
 }
 

@@ -3,6 +3,7 @@
  * restored database must not be used. Running the same restore again continues it.
  */
 import type { Collection, MongoClient } from "mongodb";
+import type { PauseDoc } from "#backbone/operations";
 
 export interface UnfinishedRestore {
   _id: "restore";
@@ -15,6 +16,8 @@ export interface UnfinishedRestore {
   left: string[];
   /** Absent if release 1.0.0 has begun the restore. */
   numbers?: IssuedNumbers;
+  /** Those that were in force before the restore. Absent before release 1.5.0. */
+  pauses?: PauseDoc[];
 }
 
 /** What the replaced databases knew about invoice and ticket numbers. */

@@ -1,6 +1,10 @@
 import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { PAUSES } from "#backbone/operations";
+import { readManifest } from "../../../cli/backup/manifest.ts";
+import { restoreServices } from "../../../cli/backup/restore.ts";
 import { writeAs } from "../../../cli/installation/transaction.ts";
 import { dropDatabases } from "../../../proof/world/databases.ts";
 import { begin, operate } from "../../../proof/world/operate.ts";
@@ -70,6 +74,50 @@ describe("numbers that were issued after the backup", () => {
     await operate(settings, "restore", "--from", to, "--replace", ...options);
     expect(await issueAll()).toEqual(expected);
   });
+});
+
+it("a restore names the pauses that it ends and brings back, also after an interruption", async () => {
+  const { prefix, db, to, settings } = newInstallation();
+  const pauses = db("relay").collection(PAUSES);
+  const pause = (service: string, more = {}) =>
+    pauses.insertOne({
+      _id: `in force/${service}/`,
+      service,
+      pausedBy: "ida",
+      pausedAt: new Date(),
+      reason: "A fault",
+      ...more,
+    });
+  const restore = async (...options: string[]) =>
+    (await begin(settings, "restore", ["--from", to, "--replace", ...options]).done)
+      .output;
+  await db("tickets").createCollection("counters");
+  await pause("notifications");
+  await pause("ai");
+  await pause("booking", { _id: "ended", resumedAt: new Date() });
+  await operate(settings, "backup", "--to", to);
+  await pauses.deleteOne({ service: "notifications" });
+  await pause("search");
+
+  expect(await restore("--service=tickets")).toMatch(/^(?!.*pause).*restored/s);
+  const folder = join(to, String(readdirSync(to)[0]));
+  const manifest = readManifest(folder);
+  await expect(
+    restoreServices({
+      client,
+      prefix,
+      folder,
+      manifest,
+      services: Object.keys(manifest.services),
+      replace: true,
+      lastly: () => Promise.reject(new Error("Interrupted")),
+    }),
+  ).rejects.toThrow("Interrupted");
+  const output = await restore();
+  expect(output.match(/^.*pause.*$/gm)).toHaveLength(3);
+  expect(output).toMatch(/has ended a pause.+ search .+ida.+A fault/);
+  expect(output).toMatch(/brought back a pause.+ notifications /);
+  expect(output).toMatch(/stays in force.+ ai /);
 });
 
 it("a drill names each fault in the data, and leaves nothing behind", async () => {

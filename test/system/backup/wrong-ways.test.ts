@@ -141,7 +141,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     madeBy("99.0.0");
     expectClear(
       await restore("--replace"),
-      /created by version 99\.0\.0.*restore it with version 99\.0\.0 or later/,
+      /created by version 99\.0\.0.*restore it with version 99\.0\.0 or later, .+ --at /,
     );
     madeBy("0.0.1");
     const { code, output } = await restore("--check");
