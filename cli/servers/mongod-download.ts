@@ -1,6 +1,7 @@
 /** Gets a mongod from MongoDB's download site or from conda-forge, and keeps it current. */
 import { existsSync, globSync, lstatSync } from "node:fs";
 import { basename, join } from "node:path";
+import type { MongoBinaryOpts } from "mongodb-memory-server-core/lib/util/MongoBinary.js";
 import { inTime } from "#backbone/basics";
 import { which } from "../system/processes.ts";
 import { describeFailure, StartError, say } from "../terminal/say.ts";
@@ -87,18 +88,28 @@ async function trySite(link: string): Promise<string | undefined> {
   }
 }
 
-/** MONGOMS_DOWNLOAD_MIRROR names another site. */
+/** MONGOMS_DOWNLOAD_MIRROR names another site. @returns the downloader's options @throws Error if the site lacks the archive */
+export async function prepareDownload(
+  version: string,
+  downloadDir: string,
+): Promise<MongoBinaryOpts> {
+  const { DryMongoBinary } = await import("mongodb-memory-server-core");
+  const { MongoBinaryDownloadUrl } = await import(
+    "mongodb-memory-server-core/lib/util/MongoBinaryDownloadUrl.js"
+  );
+  const options = await DryMongoBinary.generateOptions({ version, downloadDir });
+  await checkArchive(await new MongoBinaryDownloadUrl(options).getDownloadUrl());
+  // Without this variable, the downloader accepts any certificate.
+  process.env.npm_config_strict_ssl ??= "true";
+  return options;
+}
+
 const fromSite = (link: string, version: string): Promise<void> =>
   installBeside(link, async (downloadDir) => {
-    const { DryMongoBinary, MongoBinary } = await import("mongodb-memory-server-core");
-    const { MongoBinaryDownloadUrl } = await import(
-      "mongodb-memory-server-core/lib/util/MongoBinaryDownloadUrl.js"
-    );
-    const options = await DryMongoBinary.generateOptions({ version, downloadDir });
-    await checkArchive(await new MongoBinaryDownloadUrl(options).getDownloadUrl());
+    const { MongoBinary } = await import("mongodb-memory-server-core");
     const mongod = await inTime(
       DOWNLOAD_MS,
-      MongoBinary.getPath(options),
+      MongoBinary.getPath(await prepareDownload(version, downloadDir)),
       () => new Error("the download from MongoDB's site is too slow"),
     );
     await readMongodVersion(mongod);

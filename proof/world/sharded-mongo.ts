@@ -1,12 +1,11 @@
 /** A sharded MongoDB on loopback: a config server, shards that are replica sets, and a router. */
-import { realpathSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { type Document, MongoClient } from "mongodb";
 import { BIN_DIR } from "../../cli/installation/folders.ts";
-import { findMongod } from "../../cli/servers/mongod-binary.ts";
 import { randomPort } from "../../cli/system/ports.ts";
 import { pidOf, startServer, stopProcess } from "../../cli/system/processes.ts";
 import { MongoSet } from "./mongo-set.ts";
+import { findMongos } from "./mongos.ts";
 
 export interface ShardedMongo {
   readonly url: string;
@@ -23,7 +22,7 @@ export async function startShardedMongo(
   dataDir: string,
   members: readonly number[] = [1, 1],
 ): Promise<ShardedMongo> {
-  const mongos = join(dirname(realpathSync(await findMongod(BIN_DIR))), "mongos");
+  const mongos = await findMongos(BIN_DIR);
   const startSet = (name: string, count: number, role: string): Promise<MongoSet> =>
     MongoSet.start({
       dataDir: join(dataDir, name),

@@ -1,0 +1,38 @@
+/** Finds MongoDB's router, which only tests and benchmarks need. */
+import { existsSync, realpathSync, rmSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { installAlone, installBeside } from "../../cli/servers/install.ts";
+import { findMongod } from "../../cli/servers/mongod-binary.ts";
+import { prepareDownload } from "../../cli/servers/mongod-download.ts";
+import { readMongodVersion } from "../../cli/servers/mongod-program.ts";
+import { describeFailure, StartError } from "../../cli/terminal/say.ts";
+
+/** Packages have it beside mongod. Of the archive from MongoDB's site, a start keeps only mongod, so it is fetched again. */
+export async function findMongos(binDir: string): Promise<string> {
+  const mongod = await findMongod(binDir);
+  const beside = join(dirname(realpathSync(mongod)), "mongos");
+  if (existsSync(beside)) return beside;
+  const version = await readMongodVersion(mongod);
+  const link = join(binDir, `mongos-${version}`);
+  await installAlone(binDir, async () => {
+    if (!existsSync(link)) await installBeside(link, (to) => download(version, to));
+  }).catch((error: unknown) => {
+    throw new StartError(
+      `mongos is missing (${describeFailure(error)})`,
+      `install it as ${beside}`,
+    );
+  });
+  return link;
+}
+
+async function download(version: string, folder: string): Promise<string> {
+  const { MongoBinaryDownload } = await import(
+    "mongodb-memory-server-core/lib/util/MongoBinaryDownload.js"
+  );
+  const downloader = new MongoBinaryDownload(await prepareDownload(version, folder));
+  const archive = await downloader.startDownload();
+  const mongos = join(folder, "mongos");
+  await downloader.extractTarGz(archive, mongos, (name) => name.endsWith("bin/mongos"));
+  rmSync(archive);
+  return mongos;
+}
