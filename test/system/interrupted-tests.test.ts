@@ -1,11 +1,12 @@
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { expect, it } from "@jest/globals";
+import { expect } from "@jest/globals";
 import { holds } from "../../cli/system/left-over.ts";
 import { isAlive, stopProcess } from "../../cli/system/processes.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
+import { itOnLinux } from "../support/linux.ts";
 
 const defer = deferPerTest();
 
@@ -20,7 +21,7 @@ const TEST = `require("node:child_process").spawn("sh", ["-c", "${SERVER}"], ${J
 const RUN = `import { execute } from "./scripts/testing/programs.ts";
 void execute(process.execPath, ["-e", ${JSON.stringify(TEST)}]);`;
 
-it("Ctrl-C also stops the servers that a test has started", async () => {
+itOnLinux("Ctrl-C also stops the servers that a test has started", async () => {
   const run = spawn(process.execPath, ["--input-type=module", "-e", RUN], { cwd: ROOT });
   const [line] = await once(run.stdout, "data");
   const pids = String(line).split(" ").map(Number);

@@ -2,7 +2,7 @@
 import { chmodSync, cpSync, existsSync, realpathSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
-import { expect, it } from "@jest/globals";
+import { expect } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { DAY_MS, earlier } from "#backbone/basics";
 import { BIN_DIR } from "../../cli/installation/folders.ts";
@@ -19,6 +19,7 @@ import { openChromium } from "../support/fixtures/chromium.ts";
 import { newServer, stop } from "../support/fixtures/one-server.ts";
 import { shell, tarball } from "../support/fixtures/package.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
+import { itOnLinux as it } from "../support/linux.ts";
 import { SmtpPeer } from "../support/peers/smtp.ts";
 
 const SLOW_MS = 900_000;

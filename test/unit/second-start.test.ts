@@ -15,6 +15,7 @@ import { describe, expect, it } from "@jest/globals";
 import { claimDataDir, findRunning } from "../../cli/installation/run-file.ts";
 import { isAlive } from "../../cli/system/processes.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
+import { itOnLinux } from "../support/linux.ts";
 
 const afterTest = deferPerTest();
 
@@ -45,40 +46,48 @@ describe("a start on a data directory", () => {
     );
   });
 
-  it("goes on where the pid of a killed one is another program's, or our own by now", async () => {
-    const dir = newDir();
-    const pids = {
-      supervisor: await living("something else"),
-      mongod: null,
-      rabbitmq: null,
-      nodes: [],
-    };
-    writeFileSync(
-      join(dir, "run.json"),
-      JSON.stringify({ url: "http://127.0.0.1:3000", pids }),
-    );
-    writeFileSync(join(dir, "supervisor.pid"), String(process.pid));
-    await claimDataDir(dir);
-    expect(existsSync(join(dir, "run.json"))).toBe(false);
-  });
-
-  it("goes on where the pid is now a thread's, or that of a start of a later boot", async () => {
-    const pid = await living("scripts/start.ts");
-    const thread = readdirSync(`/proc/${pid}/task`).find((id) => id !== String(pid));
-    for (const files of [{ pid: thread }, { pid, id: `${pid}-00000000-1` }]) {
+  itOnLinux(
+    "goes on where the pid of a killed one is another program's, or our own by now",
+    async () => {
       const dir = newDir();
-      for (const [kind, text] of Object.entries(files))
-        writeFileSync(join(dir, `supervisor.${kind}`), String(text));
-      const pids = { supervisor: Number(files.pid) };
-      writeFileSync(join(dir, "run.json"), JSON.stringify({ pids }));
-      symlinkSync(`${pid}-00000000-1`, join(dir, "supervisor.lock"));
-      expect(findRunning(dir)).toBeUndefined();
+      const pids = {
+        supervisor: await living("something else"),
+        mongod: null,
+        rabbitmq: null,
+        nodes: [],
+      };
+      writeFileSync(
+        join(dir, "run.json"),
+        JSON.stringify({ url: "http://127.0.0.1:3000", pids }),
+      );
+      writeFileSync(join(dir, "supervisor.pid"), String(process.pid));
       await claimDataDir(dir);
-      expect(readFileSync(join(dir, "supervisor.pid"), "utf8")).toBe(String(process.pid));
-    }
-  });
+      expect(existsSync(join(dir, "run.json"))).toBe(false);
+    },
+  );
 
-  it("stops a backup that came first, but never a restore", async () => {
+  itOnLinux(
+    "goes on where the pid is now a thread's, or that of a start of a later boot",
+    async () => {
+      const pid = await living("scripts/start.ts");
+      const thread = readdirSync(`/proc/${pid}/task`).find((id) => id !== String(pid));
+      for (const files of [{ pid: thread }, { pid, id: `${pid}-00000000-1` }]) {
+        const dir = newDir();
+        for (const [kind, text] of Object.entries(files))
+          writeFileSync(join(dir, `supervisor.${kind}`), String(text));
+        const pids = { supervisor: Number(files.pid) };
+        writeFileSync(join(dir, "run.json"), JSON.stringify({ pids }));
+        symlinkSync(`${pid}-00000000-1`, join(dir, "supervisor.lock"));
+        expect(findRunning(dir)).toBeUndefined();
+        await claimDataDir(dir);
+        expect(readFileSync(join(dir, "supervisor.pid"), "utf8")).toBe(
+          String(process.pid),
+        );
+      }
+    },
+  );
+
+  itOnLinux("stops a backup that came first, but never a restore", async () => {
     const dir = newDir();
     const restore = await living("cli/commands/restore.ts");
     writeFileSync(join(dir, "supervisor.pid"), String(restore));

@@ -1,4 +1,6 @@
 /** Choosing, trying and updating the servers' programs. Shell scripts tell a version, and the download site is a local one. */
+import { execFileSync } from "node:child_process";
+import { hash } from "node:crypto";
 import { once } from "node:events";
 import {
   existsSync,
@@ -9,20 +11,29 @@ import {
   writeFileSync,
 } from "node:fs";
 import { createServer } from "node:http";
+import { createServer as createTlsServer } from "node:https";
 import { dirname, join } from "node:path";
+import { getCACertificates, setDefaultCACertificates } from "node:tls";
 import { beforeEach, describe, expect, it, jest } from "@jest/globals";
+import { DryMongoBinary } from "mongodb-memory-server-core";
 import { findMongod, recordSeries } from "../../cli/servers/mongod-binary.ts";
 import { readMongodVersion } from "../../cli/servers/mongod-program.ts";
 import { rabbitAt, readRabbitVersion } from "../../cli/servers/rabbitmq-program.ts";
 import { findUpdates, updatePrograms } from "../../cli/servers/updates.ts";
 import { TESTED } from "../../cli/servers/versions.ts";
 import { isAlive, which } from "../../cli/system/processes.ts";
+import { findMongos } from "../../proof/world/mongos.ts";
+import { makeCertificates } from "../support/certificates.ts";
 import { newFolder } from "../support/fixtures/package.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
+import { itOnLinux } from "../support/linux.ts";
 
 const defer = deferPerTest();
 const [[MONGODB], [RABBITMQ], [ERLANG]] = Object.values(TESTED);
-const TOOLS = ["sh", "cp", "sleep", "sync"].map((name) => [name, which(name)]);
+const TOOLS = ["sh", "cp", "sleep", "sync", "tar", "gzip", "openssl"].map((name) => [
+  name,
+  which(name),
+]);
 
 const site = await setUp(async (defer) => {
   const site = { url: "", status: 403 };
@@ -137,6 +148,47 @@ describe("the mongod of a start", () => {
   });
 });
 
+describe("a download from MongoDB's site", () => {
+  function newCertificate(): { key: string; cert: string; ca: string } {
+    makeCertificates(home, ["site"]);
+    const read = (name: string): string => readFileSync(join(home, name), "utf8");
+    return { key: read("site.key"), cert: read("site.pem"), ca: read("ca.pem") };
+  }
+
+  async function openSite() {
+    mongod("archive/bin/mongod", MONGODB);
+    script("archive/bin/mongos", "echo the router");
+    execFileSync("tar", ["czf", "site.tgz", "archive"], { cwd: home });
+    const archive = readFileSync(join(home, "site.tgz"));
+    const certificate = newCertificate();
+    const server = createTlsServer(certificate, ({ url }, response) =>
+      response.end(url.endsWith(".md5") ? hash("md5", archive) : archive),
+    );
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    defer(() => void server.close());
+    const trusted = getCACertificates();
+    setDefaultCACertificates([certificate.ca]);
+    defer(() => setDefaultCACertificates(trusted));
+    setEnv({ MONGOMS_DOWNLOAD_MIRROR: `https://127.0.0.1:${server.address().port}` });
+    // The downloader remembers the path of each version for the whole process.
+    defer(() => DryMongoBinary.binaryCache.clear());
+    return server;
+  }
+
+  it("needs no micromamba, and brings mongos only for those who ask for it", async () => {
+    await openSite();
+    expect(await readMongodVersion(await findMongod(bin))).toBe(MONGODB);
+    expect(readdirSync(bin)).toEqual(["mongod", "mongod.a"]);
+    expect(String(execFileSync(await findMongos(bin)))).toBe("the router\n");
+  });
+
+  it("is refused if the archive comes with an unknown certificate", async () => {
+    const server = await openSite();
+    server.once("request", () => server.setSecureContext(newCertificate()));
+    await expect(findMongod(bin)).rejects.toThrow(/certificate/);
+  });
+});
+
 describe("a program that does not run here", () => {
   it.each([
     ["ulimit -c 0; kill -ILL $$", /SIGILL.+processor with (AVX|ARM)/],
@@ -154,7 +206,7 @@ describe("a program that does not run here", () => {
   });
 });
 
-it("a trial of RabbitMQ leaves no daemon behind", async () => {
+itOnLinux("a trial of RabbitMQ leaves no daemon behind", async () => {
   script(
     "sbin/rabbitmqctl",
     `sleep 60 >/dev/null 2>&1 & echo $! > ${home}/pid; echo 4.2.1`,

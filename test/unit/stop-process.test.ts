@@ -4,6 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { holds, stopLeftOver } from "../../cli/system/left-over.ts";
 import { isAlive, stopProcess } from "../../cli/system/processes.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
+import { itOnLinux } from "../support/linux.ts";
 
 const afterTest = deferPerTest();
 
@@ -47,13 +48,16 @@ describe("what an earlier start has left of a folder", () => {
     return child.pid as number;
   };
 
-  it("is ended, also when it hangs; the processes of other folders live on", async () => {
-    const mine = await start(holds(FOLDER));
-    const hung = await start(holds(FOLDER));
-    const others = await start(holds(`${FOLDER}/deeper`));
-    afterTest(() => process.kill(others, "SIGKILL"));
-    process.kill(hung, "SIGSTOP");
-    await stopLeftOver(FOLDER, 300);
-    expect([mine, hung, others].map(isAlive)).toEqual([false, false, true]);
-  });
+  itOnLinux(
+    "is ended, also when it hangs; the processes of other folders live on",
+    async () => {
+      const mine = await start(holds(FOLDER));
+      const hung = await start(holds(FOLDER));
+      const others = await start(holds(`${FOLDER}/deeper`));
+      afterTest(() => process.kill(others, "SIGKILL"));
+      process.kill(hung, "SIGSTOP");
+      await stopLeftOver(FOLDER, 300);
+      expect([mine, hung, others].map(isAlive)).toEqual([false, false, true]);
+    },
+  );
 });

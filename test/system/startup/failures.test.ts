@@ -1,11 +1,13 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, readlinkSync } from "node:fs";
+import { mkdtempSync, readFileSync } from "node:fs";
 import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { claimForRestore } from "../../../cli/backup/queues.ts";
+import { BIN_DIR } from "../../../cli/installation/folders.ts";
 import { mongoVerdict } from "../../../cli/servers/mongo-check.ts";
+import { findMongod } from "../../../cli/servers/mongod-binary.ts";
 import { freePort } from "../../../cli/system/ports.ts";
 import { startServer, stopProcess } from "../../../cli/system/processes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -16,6 +18,7 @@ import { createVhost, testServers, uniquePrefix } from "../../../proof/world/ser
 import { createFirmSettings } from "../../support/fixtures/firm.ts";
 import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
+import { isLinux, itUnless } from "../../support/linux.ts";
 
 /** Expects one sentence with its remedy, exit code 1, and no stack trace. */
 async function expectClearStop(started: Started, sentence: RegExp): Promise<void> {
@@ -135,7 +138,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     const port = await freePort(28_100);
     const dir = mkdtempSync(join(tmpdir(), "standalone-"));
     const mongod = startServer({
-      file: mongodPath(),
+      file: await findMongod(BIN_DIR),
       args: ["--bind_ip", "127.0.0.1", "--port", String(port), "--dbpath", dir],
       log: join(dir, "log"),
     });
@@ -147,7 +150,11 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     await expectClearStop(started, /standalone server.*remedy: start it with --replSet/);
   });
 
-  it("says that the disk is full before anything is written to it", async () => {
+  const itWithMount = itUnless(
+    isLinux && process.getuid?.() === 0 ? undefined : "a tmpfs needs root on Linux",
+  );
+
+  itWithMount("says that the disk is full before anything is written to it", async () => {
     const dir = mkdtempSync(join(tmpdir(), "full-disk-"));
     const mounted = spawnSync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", dir]);
     if (mounted.status !== 0)
@@ -161,18 +168,6 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     spawnSync("umount", [dir]);
   });
 });
-
-/** The test servers' own binary. */
-function mongodPath(): string {
-  const binaries = readdirSync("/proc").flatMap((pid) => {
-    try {
-      return /^\d+$/.test(pid) ? readlinkSync(`/proc/${pid}/exe`) : [];
-    } catch {
-      return [];
-    }
-  });
-  return binaries.find((binary) => basename(binary) === "mongod") as string;
-}
 
 describe("a start while a server is down", () => {
   it("waits for RabbitMQ and MongoDB, says so, and stops in order when it is told to", async () => {

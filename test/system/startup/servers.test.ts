@@ -4,13 +4,14 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { mock } from "node:test";
 import { fileURLToPath } from "node:url";
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
 import { type Servers, startServers } from "../../../cli/servers/servers.ts";
 import { isAlive } from "../../../cli/system/processes.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
+import { isLinux, itOnLinux as it } from "../../support/linux.ts";
 
 const binDir = fileURLToPath(new URL("../../../.data/bin", import.meta.url));
 const QUEUE = "kept";
@@ -73,7 +74,8 @@ const { dataDir, servers, abandoned, said, seen } = await setUp(async (defer) =>
     amqpUrl,
     pids: [pids.mongod as number, pids.rabbitmq as number],
   };
-  servers = await start();
+  // Without /proc, the next start would not find them.
+  if (isLinux) servers = await start();
   return { dataDir, servers, abandoned, said, seen };
 });
 

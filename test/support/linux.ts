@@ -1,0 +1,18 @@
+/** Tests that need Linux are skipped elsewhere, and say why. */
+import { existsSync } from "node:fs";
+import { it } from "@jest/globals";
+
+/** @param obstacle why the test can't run here; undefined if it can */
+export function itUnless(obstacle: string | undefined): typeof it.skip {
+  if (obstacle === undefined) return it;
+  const skip = (...test: Parameters<typeof it>): void => {
+    // Jest counts skipped tests, but does not name them.
+    process.stderr.write(`Skipped, because ${obstacle}: ${test[0]}\n`);
+    it.skip(...test);
+  };
+  return Object.assign(skip, it.skip);
+}
+
+export const isLinux = existsSync("/proc/self/status");
+
+export const itOnLinux = itUnless(isLinux ? undefined : "it needs the /proc of Linux");
