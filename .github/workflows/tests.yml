@@ -33,13 +33,13 @@ jobs:
           - npm run test:extended -- --shard=6/6
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    # Without root on Debian and network namespaces, the browser tests and one fault run would be skipped.
+    # Without root on Debian and network namespaces, the browser tests, the three machines and one fault run would be skipped.
     container: &container
       image: node:24-bookworm
       options: --init --privileged
     steps:
       - &checkout
-        uses: actions/checkout@v4
+        uses: actions/checkout@v6
         with:
           # Some tests run the code of earlier releases.
           fetch-depth: 0
@@ -48,7 +48,7 @@ jobs:
         run: git config --system --add safe.directory '*'
       # The commands install RabbitMQ and other programs with it.
       - &micromamba
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: ${{ matrix.command }}
@@ -78,10 +78,10 @@ jobs:
       - *trust-checkout
       - *micromamba
       # It builds stripe-mock.
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@v6
         with:
           go-version: stable
           cache: false
-      # It brings systemd-analyze.
-      - run: apt-get update -q && apt-get install -y -q --no-install-recommends systemd
+      # The image lacks systemd-analyze, and its Python can't make the virtual environment of examples/python.
+      - run: apt-get update -q && apt-get install -y -q --no-install-recommends systemd python3-venv
       - run: ${{ matrix.command }}
