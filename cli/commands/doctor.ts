@@ -27,6 +27,7 @@ import { checkRabbit } from "../servers/rabbit-check.ts";
 import { findUpdates } from "../servers/updates.ts";
 import type { Program } from "../servers/versions.ts";
 import {
+  areNodesReady,
   describeReadiness,
   fetchReadiness,
   listProblems,
@@ -42,6 +43,9 @@ const CHECK_MS = 60_000;
 const LAUNCH_MS = 5_000;
 const AT_ONCE = { waits: false };
 
+const runs = ({ SERVICES }: Env, service: string): boolean =>
+  SERVICES.length === 0 || SERVICES.includes(service);
+
 run(async () => {
   const mailTo = parseArgs({ options: { "mail-to": { type: "string" } } }).values[
     "mail-to"
@@ -50,7 +54,7 @@ run(async () => {
     throw new StartError(`--mail-to is ${mailTo}`, "give one e-mail address");
   const env = loadSettings(WORK_DIR);
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
-  await waitForStart(dataDir);
+  await waitForStart(env, dataDir);
   const running = findRunning(dataDir);
   const report = new Report(CHECK_MS);
   await report.check("settings", () => checkSettings(env, findStartTime(dataDir)));
@@ -77,13 +81,15 @@ run(async () => {
 });
 
 /** `systemctl start` returns long before the servers answer. */
-async function waitForStart(dataDir: string): Promise<void> {
+async function waitForStart(env: Env, dataDir: string): Promise<void> {
   if (isInstallation(WORK_DIR))
     await becomesReady(LAUNCH_MS, async () => findStartTime(dataDir) !== undefined);
   const isOver = async (): Promise<boolean> => {
     const age = Date.now() - (findStartTime(dataDir)?.getTime() ?? 0);
     if (age > READY_MS) return true;
-    const url = findRunning(dataDir)?.url;
+    const { url, metricsUrl } = findRunning(dataDir) ?? {};
+    if (metricsUrl && !runs(env, "gateway"))
+      return areNodesReady([new URL(metricsUrl).origin]);
     const readiness = url ? await fetchReadiness(url) : undefined;
     return servesAll(readiness) && (readiness.status === "ready" || age > CHECK_MS);
   };
@@ -129,8 +135,7 @@ function checkService(
       `${serviceCommand("start")}; if it does not stay up, see ${REMEDIES.logs}`,
     );
   if (readiness?.status === "ready") return `${url} is ready`;
-  const runsGateway = env.SERVICES.length === 0 || env.SERVICES.includes("gateway");
-  if (!readiness && !runsGateway && !process.env.GATEWAY_URL)
+  if (!readiness && !runs(env, "gateway") && !process.env.GATEWAY_URL)
     throw new Advice(
       "No gateway runs here, so readiness and progress are not checked",
       "run this beside a gateway, or set GATEWAY_URL to the address of one",
@@ -173,8 +178,7 @@ async function checkServers(
   if (!hasMongo) return;
   const client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
   const databases = { client, prefix: env.DB_PREFIX };
-  const runsRelay = env.SERVICES.length === 0 || env.SERVICES.includes("relay");
-  await report.check("rights", () => checkRights(databases, runsRelay));
+  await report.check("rights", () => checkRights(databases, runs(env, "relay")));
   await report.check("pauses", async () => checkPauses(await findPauses(databases)));
   if (
     hasRabbit &&

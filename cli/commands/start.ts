@@ -28,6 +28,7 @@ import {
   knownServices,
   NODE_FLAGS,
   Nodes,
+  nameNode,
   PRELOAD,
   planNodes,
   stopLeftOverNodes,
@@ -45,9 +46,9 @@ const STOP_MS = 8_000;
 const runsProductionServers = ({ NODE_ENV }: Env): boolean =>
   NODE_ENV === "production" && !(process.env.MONGO_URL && process.env.AMQP_URL);
 
-/** Of several machines, the one that runs `ops` does. */
-const checksItself = ({ NODE_ENV, SERVICES }: Env): boolean =>
-  NODE_ENV === "production" && (SERVICES.length === 0 || SERVICES.includes("ops"));
+/** The default of NODE_ID changes with every start, so only a given one names the machine. */
+const readMachineName = (): string | undefined =>
+  process.env.NODE_ID?.trim() || undefined;
 
 run(async () => {
   const since = performance.now();
@@ -55,9 +56,10 @@ run(async () => {
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
   if (runsProductionServers(env)) refuseRoot();
   await claimDataDir(dataDir, { stopsBackup: true });
-  const selfCheck = checksItself(env)
-    ? new SelfCheck({ env, dataDir, binDir: BIN_DIR })
-    : undefined;
+  const selfCheck =
+    env.NODE_ENV === "production"
+      ? new SelfCheck({ env, dataDir, binDir: BIN_DIR, machine: readMachineName() })
+      : undefined;
   await supervise(env, dataDir, since, selfCheck).catch(async (error: unknown) => {
     await selfCheck?.reportFailedStart(error);
     throw error;
@@ -94,11 +96,12 @@ async function supervise(
   const logDir = join(dataDir, "logs");
   await stopLeftOverNodes(logDir, STOP_MS);
   await refuseForeignAddresses(env);
-  const port = await portOf(env);
+  const hasGateway = plan.flat().includes("gateway");
+  const port = hasGateway ? await portOf(env) : env.PORT;
   const updating = updatePrograms(BIN_DIR).then(() => true);
   if (!(await Promise.race([updating, stopped.promise]))) return;
   const url = `http://${env.HOST}:${port}`;
-  const running: Running = { url };
+  const running: Running = { url: hasGateway ? url : undefined };
   selfCheck?.start(running);
   let note = (): void => {};
   const starting = startServers({
@@ -123,12 +126,16 @@ async function supervise(
     [port],
     env.METRICS_HOST,
   );
+  const nodeUrls = metricsPorts.map(
+    (one) => `http://${addressOf(env.METRICS_HOST)}:${one}`,
+  );
+  if (env.SERVICES.length > 0) running.nodeUrls = nodeUrls;
   const adminPassword = adminPasswordOf(env, dataDir);
   const specs = plan.map((services, index) => ({
     id: `node-${index + 1}`,
     services,
     env: nodeEnv(env, servers, {
-      id: `node-${index + 1}`,
+      id: nameNode(readMachineName(), index),
       port,
       metricsPort: metricsPorts[index] as number,
       adminPassword,
@@ -145,13 +152,13 @@ async function supervise(
       transporterUrl: servers.transporterUrl,
       managementUrl: servers.managementUrl,
       optionalServices: env.OPTIONAL_SERVICES,
-      metricsUrl: `http://${addressOf(env.METRICS_HOST)}:${metricsPorts[0]}/metrics`,
+      metricsUrl: `${nodeUrls[0]}/metrics`,
       pids: { supervisor: process.pid, ...servers.pids, nodes: nodes.pids },
     });
   say(
     `${specs.length === 1 ? "node" : `${specs.length} nodes`}: starting, logs in ${join(env.DATA_DIR, "logs")}`,
   );
-  sayWhatIsMissing(env);
+  sayWhatIsMissing(env, plan.flat());
   servers.keep();
   keepRotating([
     join(dataDir, "mongod.log"),
@@ -166,14 +173,17 @@ async function supervise(
       stopWatching = reloadOnSave({
         // Planned again, because there may be a new domain.
         restartNodes: () => nodes.restart(makePlan()),
-        waitUntilReady: () => waitUntilReady(url),
+        waitUntilReady: () => waitUntilReady(running),
       });
     const isReady = await Promise.race([
-      waitUntilReady(url, () => findRelayFault(servers.mongoUrl, plan.flat())),
+      waitUntilReady(running, () => findRelayFault(servers.mongoUrl, plan.flat())),
       nodes.waitForRefusal(),
       stopped.promise.then(() => false),
     ]);
-    if (isReady) {
+    if (isReady && !hasGateway) {
+      console.log(`ready ${nodeUrls[0]}`);
+      say("no gateway runs here, so that address has only /health/ready and /metrics");
+    } else if (isReady) {
       const node = { flags: [...NODE_FLAGS, ...PRELOAD], env: specs[0]?.env };
       const demo = { env, url, dataDir, adminPassword, node, signal: stopping.signal };
       await runDemo(demo, (accounts) => {
@@ -196,11 +206,11 @@ async function supervise(
   }
 }
 
-function sayWhatIsMissing(env: Env): void {
+function sayWhatIsMissing(env: Env, services: string[]): void {
   const omitted = listOmitted(env);
   if (omitted.length > 0)
     say(`without ${omitted.join(", ")}; OPTIONAL_SERVICES adds them`);
-  if (!omitted.includes("ai")) sayIfModelIsMissing(env);
+  if (services.includes("ai")) sayIfModelIsMissing(env);
 }
 
 /** Every node checks this too. Doing it here avoids restarting them again and again. */

@@ -13,7 +13,7 @@ const NEEDED = ["DATA_DIR", "SMTP_URL", "SMTP_FROM", "PUBLIC_URL"] as const;
 export async function reportBadSettings(root: string, error: unknown): Promise<void> {
   const file = join(root, ".env");
   const stored = existsSync(file) ? parseEnv(readFileSync(file, "utf8")) : {};
-  const { source } = fromFiles({ ...stored, ...process.env }, NEEDED);
+  const { source } = fromFiles({ ...stored, ...process.env }, [...NEEDED, "NODE_ID"]);
   const defaults = readEnv({});
   const env = { ...defaults };
   for (const name of NEEDED) env[name] = source[name]?.trim() || defaults[name];
@@ -22,5 +22,8 @@ export async function reportBadSettings(root: string, error: unknown): Promise<v
   // Without the file, this server has never checked itself. A start by another user, or beside the service, is not the service's.
   const owner = statSync(join(dataDir, STATE_FILE), { throwIfNoEntry: false })?.uid;
   if (owner !== process.getuid?.() || findStartTime(dataDir)) return;
-  await new SelfCheck({ env, dataDir, binDir: BIN_DIR }).reportFailedStart(error);
+  const machine = source.NODE_ID?.trim();
+  await new SelfCheck({ env, dataDir, binDir: BIN_DIR, machine }).reportFailedStart(
+    error,
+  );
 }

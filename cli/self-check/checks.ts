@@ -13,14 +13,17 @@ import { isFilling, MAX_AGE_HOURS } from "../doctor/storage.ts";
 import type { Databases } from "../installation/transaction.ts";
 import { findUpdates } from "../servers/updates.ts";
 import {
+  areNodesReady,
   describeReadiness,
+  type HealthUrls,
   hasStarted,
   isOutage,
   listProblems,
+  NODE_NOT_READY,
 } from "../supervisor/readiness.ts";
 import { describeFailure } from "../terminal/say.ts";
 
-export interface Round {
+export interface Round extends HealthUrls {
   /** undefined: the gateway does not answer. */
   health: Health | undefined;
   connect: () => Promise<Databases>;
@@ -34,25 +37,33 @@ export interface Server {
   env: Env;
   dataDir: string;
   binDir: string;
+  /** NODE_ID, if it is set. */
+  machine?: string | undefined;
 }
+
+/** These checks would find the same on every machine, so only the leader makes them. */
+export const isShared = (check: string): boolean =>
+  ["outages", "progress", "backup", "failed work", "mail"].includes(check);
 
 export const createChecks = ({
   env,
   dataDir,
   binDir,
 }: Server): Record<string, Check> => ({
-  service: async ({ health }) => judgeService(health),
+  service: async ({ health, url, nodeUrls }) =>
+    url ? judgeService(health) : judgeNodes(nodeUrls),
   servers: async ({ health }) =>
     health && listOutages(health).filter(isOfServer).map(toOutageFault),
   outages: async ({ health }) => health && judgeOutages(health),
   progress: async ({ health }) => health && judgeProgress(health),
   disk: async () => judgeDisk(dataDir),
   backup: async ({ connect, now }) => {
-    const { client, prefix } = await connect();
-    const latest = await findLatestBackup(client.db(`${prefix}_ops`));
-    return latest
-      ? [...judgeBackup(latest, now), ...judgeBackupDisk(latest, dataDir)]
-      : [];
+    const latest = await loadBackup(await connect());
+    return latest ? judgeBackup(latest, now) : [];
+  },
+  "backup disk": async ({ connect }) => {
+    const latest = await loadBackup(await connect());
+    return latest ? judgeBackupDisk(latest, dataDir) : [];
   },
   "failed work": cache(MINUTE_MS, async ({ connect }) =>
     (await countFailedWork(await connect())).map(({ code, service, count }) => ({
@@ -74,6 +85,9 @@ export const createChecks = ({
       : [],
   ),
 });
+
+const loadBackup = ({ client, prefix }: Databases): Promise<BackupDoc | null> =>
+  findLatestBackup(client.db(`${prefix}_ops`));
 
 export const toMailFault = (error: unknown): Fault => ({
   code: "mail_failed",
@@ -106,6 +120,11 @@ export const judgeService = (health: Health | undefined): Fault[] =>
   hasStarted(health) || listOutages(health).length > 0
     ? []
     : [{ code: "not_ready", subject: "", detail: describeReadiness(health) }];
+
+const judgeNodes = async (urls: Round["nodeUrls"]): Promise<Fault[]> =>
+  (await areNodesReady(urls))
+    ? []
+    : [{ code: "not_ready", subject: "", detail: NODE_NOT_READY }];
 
 /** While a server is away, health names no other outage. */
 export function judgeOutages(health: Health): Fault[] | undefined {

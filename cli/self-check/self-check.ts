@@ -1,6 +1,7 @@
 /**
  * The supervisor checks its server, mails the administrators a new fault and its end, and stores the faults for the
  * portal. It needs no node for that, and keeps what it knows in a file, so it also works while MongoDB is down.
+ * Each of several machines checks itself, and one of them, the leader, also checks what they share.
  */
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,12 +13,13 @@ import { users } from "../../services/iam/repository.ts";
 import {
   describeFault,
   type Fault,
+  mayLead,
   recordSelfCheck,
 } from "../../services/ops/self-check.ts";
 import type { Databases } from "../installation/transaction.ts";
-import { fetchReadiness } from "../supervisor/readiness.ts";
+import { fetchReadiness, type HealthUrls } from "../supervisor/readiness.ts";
 import { describeFailure, warn } from "../terminal/say.ts";
-import { createChecks, type Server, toMailFault } from "./checks.ts";
+import { createChecks, isShared, type Server, toMailFault } from "./checks.ts";
 import { type Administrator, mailNews } from "./mail.ts";
 import {
   findNews,
@@ -42,8 +44,7 @@ interface State {
   unsent?: { at: number; fault: Fault } | undefined;
 }
 
-export interface Running {
-  url: string;
+export interface Running extends HealthUrls {
   /** undefined: the start still waits for the servers. */
   mongoUrl?: string;
 }
@@ -55,6 +56,8 @@ export class SelfCheck {
   readonly #state: State;
   #saved = "";
   #isStopped = false;
+  /** While MongoDB does not answer, it stays as it was. */
+  #isLeader = true;
   #client: Promise<MongoClient> | undefined;
   #timer: NodeJS.Timeout | undefined;
 
@@ -82,9 +85,10 @@ export class SelfCheck {
   }
 
   /** One round. */
-  async check({ url, mongoUrl }: Running, now = Date.now()): Promise<void> {
+  async check({ url, nodeUrls, mongoUrl }: Running, now = Date.now()): Promise<void> {
     const connect = () => this.#connect(mongoUrl);
-    const round = { health: await fetchReadiness(url), connect, now };
+    const health = url ? await fetchReadiness(url) : undefined;
+    const round = { url, nodeUrls, health, connect, now };
     const results: Record<string, Fault[]> = {};
     const failures: Fault[] = [];
     const attempt = (name: string, work: () => Promise<unknown>) =>
@@ -95,20 +99,25 @@ export class SelfCheck {
           detail: describeError(error),
         }),
       );
+    // Only a gateway knows the health of the cluster.
+    if (url) await attempt("leader", async () => this.#elect(await connect(), now));
+    else this.#isLeader = false;
+    const isMine = (check: string): boolean => this.#isLeader || !isShared(check);
+    this.#state.tracked = this.#state.tracked.filter(({ check }) => isMine(check));
     await Promise.all([
       attempt("administrators", async () => {
         this.#state.administrators = await listAdministrators(await connect());
       }),
       ...Object.entries(this.#checks).map(([name, check]) =>
         attempt(name, async () => {
-          const faults = await check(round);
+          const faults = isMine(name) && (await check(round));
           if (faults) results[name] = faults;
         }),
       ),
     ]);
     if (this.#isStopped) return;
     // While the service is down, that is the reason.
-    if (round.health?.status === "ready") results.itself = failures;
+    if (health?.status === "ready") results.itself = failures;
     this.#track(results, now);
     await this.#tell(now);
     await attempt("portal", async () => this.#publish(await connect(), now));
@@ -121,8 +130,21 @@ export class SelfCheck {
     if (this.#save()) await this.#tell(now);
   }
 
+  async #elect({ client, prefix }: Databases, now: number): Promise<void> {
+    const db = client.db(`${prefix}_ops`);
+    this.#isLeader = await mayLead(db, this.#server.machine, new Date(now));
+  }
+
   #track(results: Results, now: number): void {
-    this.#state.tracked = track(this.#state.tracked, results, now);
+    const addMachine = (fault: Fault): Fault => ({
+      ...fault,
+      subject: [this.#server.machine, fault.subject].filter(Boolean).join(": "),
+    });
+    const named = Object.entries(results).map(([check, faults]) => [
+      check,
+      isShared(check) ? faults : faults.map(addMachine),
+    ]);
+    this.#state.tracked = track(this.#state.tracked, Object.fromEntries(named), now);
   }
 
   async #tell(now: number): Promise<void> {
@@ -152,7 +174,9 @@ export class SelfCheck {
     }));
     if (unsent && !faults.some(({ code }) => code === unsent.fault.code))
       faults.push({ ...unsent.fault, since: new Date(unsent.at) });
-    return recordSelfCheck(client.db(`${prefix}_ops`), { at: new Date(now), faults });
+    const { machine } = this.#server;
+    const result = { at: new Date(now), faults, ...(machine && { machine }) };
+    return recordSelfCheck(client.db(`${prefix}_ops`), result, this.#isLeader);
   }
 
   /** A client whose first connection has failed stays closed, so the next round makes another. */
@@ -194,6 +218,10 @@ const describeError = (error: unknown): string => textOf([describeFailure(error)
 function readState(file: string): State {
   try {
     const state = JSON.parse(readFileSync(file, "utf8")) as State;
+    // Before 1.5.0, the check of the backup also looked at its disk.
+    for (const one of state.tracked)
+      if (one.check === "backup" && one.fault.code === "disk_low")
+        one.check = "backup disk";
     if (Array.isArray(state.tracked) && Array.isArray(state.administrators)) return state;
   } catch {
     // The first start, or a damaged file: present faults are told again.

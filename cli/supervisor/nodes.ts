@@ -10,6 +10,7 @@ import { appendLog, isWarning } from "../system/logs.ts";
 import { StartError, warn } from "../terminal/say.ts";
 
 export interface NodeSpec {
+  /** Names it on this machine, in messages and as its log file. */
   id: string;
   services: string[];
   env: NodeJS.ProcessEnv;
@@ -79,9 +80,21 @@ export function planNodes(
   const services = (wanted.length > 0 ? wanted : known).filter(
     (name) => !omitted.includes(name),
   );
+  if (services.length === 0)
+    throw new StartError(
+      `SERVICES names only ${wanted.join(", ")}, which the installation does not have`,
+      "name others, or add them to OPTIONAL_SERVICES on every machine",
+    );
   return Array.from({ length: count }, (_, index) =>
     index === 0 ? services : services.filter((name) => name !== GATEWAY),
-  );
+  ).filter((names) => names.length > 0);
+}
+
+/** The name of a node in the cluster. @param machine NODE_ID, if it is set */
+export function nameNode(machine: string | undefined, index: number): string {
+  if (!machine) return `node-${index + 1}`;
+  // With a hyphen, the second node of `app` would take the name of the machine `app-2`.
+  return index === 0 ? machine : `${machine}.${index + 1}`;
 }
 
 /** Nodes of an earlier start that are still shutting down or hanging. They occupy our ports. */

@@ -81,14 +81,14 @@ export async function randomPort(): Promise<number> {
   }
 }
 
-/** Claims several free ports. 0 lets the system choose any. */
+/** Claims several free ports. 0: any. */
 export async function freePorts(
   count: number,
   wanted: number,
   taken: readonly number[] = [],
   host?: string,
 ): Promise<number[]> {
-  if (wanted === 0) return Array.from({ length: count }, () => 0);
+  if (wanted === 0) return Promise.all(Array.from({ length: count }, randomPort));
   const ports: number[] = [];
   while (ports.length < count)
     ports.push(await claimPort((ports.at(-1) ?? wanted - 1) + 1, taken, host));

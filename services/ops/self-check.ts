@@ -1,5 +1,6 @@
 /** What the supervisor's self-check has found. It stores the faults here for the portal, and mails them in the same words. */
 import type { Db } from "mongodb";
+import { earlier, MINUTE_MS } from "#backbone/basics";
 import { messages } from "#shared/messages";
 import { declareCollection } from "#shared/mongo/collection";
 
@@ -16,22 +17,47 @@ export interface Fault {
 }
 
 export interface SelfCheckDoc {
-  _id: "latest";
+  /** `latest` belongs to the leader, which also checks what the machines share. */
+  _id: "latest" | `machine/${string}`;
+  /** Its NODE_ID, if that is set. */
+  machine?: string;
   at: Date;
   faults: (Fault & { since: Date })[];
 }
 
 const LATEST = { _id: "latest" } as const;
+/** A machine that has stored nothing for this long is taken to be off. */
+const SILENT_MS = 3 * MINUTE_MS;
 const selfChecks = declareCollection<SelfCheckDoc>("self_check");
 
-export const findSelfCheck = (db: Db): Promise<SelfCheckDoc | null> =>
-  selfChecks(db).findOne(LATEST);
+/** @returns the leader's result, with the faults of the other machines that run */
+export async function findSelfCheck(db: Db): Promise<SelfCheckDoc | null> {
+  const all = await selfChecks(db).find().toArray();
+  const latest = all.find(({ _id }) => _id === LATEST._id);
+  if (!latest) return null;
+  const others = all.filter(
+    ({ machine, at }) => machine !== latest.machine && at > earlier(latest.at, SILENT_MS),
+  );
+  return { ...latest, faults: [latest, ...others].flatMap(({ faults }) => faults) };
+}
+
+/** Two machines may both take over. After one round, the one that has stored its result last is the leader. */
+export async function mayLead(
+  db: Db,
+  machine: string | undefined,
+  now: Date,
+): Promise<boolean> {
+  const latest = await selfChecks(db).findOne(LATEST);
+  return !latest || latest.machine === machine || latest.at < earlier(now, SILENT_MS);
+}
 
 export async function recordSelfCheck(
   db: Db,
   result: Omit<SelfCheckDoc, "_id">,
+  isLeader = true,
 ): Promise<void> {
-  await selfChecks(db).replaceOne(LATEST, result, { upsert: true });
+  const _id = isLeader ? LATEST._id : (`machine/${result.machine ?? ""}` as const);
+  await selfChecks(db).replaceOne({ _id }, result, { upsert: true });
 }
 
 const addSubject = (sentence: string, subject: string): string =>

@@ -128,6 +128,36 @@ it("mails once of a start that fails again and again", async () => {
   expect(mails).toEqual([expect.stringContaining("No mongod")]);
 });
 
+it("of several machines, one mails what they share, and each its own faults", async () => {
+  const env = { ...world.env, SMTP_URL: smtp.url };
+  const [first, second, worker] = ["first", "second", "worker"].map((machine) => {
+    const dataDir = newFolder(defer);
+    const one = new SelfCheck({ env, dataDir, binDir: dataDir, machine });
+    defer(() => one.stop());
+    return async (minutes: number, running = {}) => {
+      selfCheck = one;
+      return (await checkIn(minutes, running)).join();
+    };
+  });
+  const subjects = async () => (await listFaults()).map(({ subject }) => subject);
+  const up = { url: undefined, nodeUrls: [rest.url] };
+  const down = { url: undefined, nodeUrls: [`http://127.0.0.1:${await randomPort()}`] };
+  await database("search").collection(DEAD_LETTERS).insertOne({ status: "open" });
+  await worker(10, up);
+  expect(await worker(2, up)).toBe("");
+  expect(await first(0)).toContain("search");
+  expect(await second(0)).not.toContain("search");
+  await worker(0, down);
+  expect(await worker(2, down)).toContain("(worker)");
+  expect(await subjects()).toEqual(["search", "worker"]);
+
+  // The first machine and the worker are off.
+  expect(await second(4)).toContain("search");
+  expect(await subjects()).toEqual(["search"]);
+  expect(await first(1)).toBe("");
+  expect(await subjects()).toEqual(["search"]);
+});
+
 it("mails of a start that fails on its settings", async () => {
   const root = newFolder(defer);
   const tracked = [

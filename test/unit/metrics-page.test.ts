@@ -68,6 +68,6 @@ describe("the page of metrics", () => {
     const ports = await freePorts(3, wanted, [wanted + 2]);
     expect(new Set([...ports, wanted + 1, wanted + 2]).size).toBe(5);
     expect(ports[0]).toBe(wanted);
-    expect(await freePorts(2, 0)).toEqual([0, 0]);
+    expect(new Set([0, ...(await freePorts(2, 0))]).size).toBe(3);
   });
 });

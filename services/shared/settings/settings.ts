@@ -51,7 +51,10 @@ export const SETTINGS = {
   },
   NODE_ID: {
     read: text(`${hostname()}-${process.pid}`),
-    help: "Unique name of this node in the cluster. Default: host name and process id. `npm start` sets it.",
+    help: [
+      "Unique name of this node in the cluster. Default: host name and process id, but node-1 under `npm start`, so set it on",
+      "each of several machines. With NODES, the further nodes add .2, .3 and so on.",
+    ],
     example: "",
   },
   HOST: {

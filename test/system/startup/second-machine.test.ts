@@ -1,0 +1,54 @@
+/** Several starts on the same servers, each with its own name and a part of the services. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { READY_MS } from "../../../proof/world/node-process.ts";
+import { npmStart } from "../../../proof/world/npm-start.ts";
+import { ADMIN, allServices, Rest } from "../../../proof/world/product.ts";
+import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+
+it("a machine that would run no service is refused", async () => {
+  const started = npmStart({ SERVICES: "ai", OPTIONAL_SERVICES: "none" });
+  defer(() => started.dispose());
+  expect(await started.exited()).toBe(1);
+  expect(started.output()).toMatch(/SERVICES names only ai, .+; remedy/);
+});
+
+it("each machine starts its SERVICES under its NODE_ID, and waits for the others", async () => {
+  const vhost = await createVhost();
+  defer(() => vhost.dispose());
+  const shared = {
+    MONGO_URL: testServers().mongoUrl,
+    AMQP_URL: vhost.amqpUrl,
+    DB_PREFIX: uniquePrefix(),
+    ADMIN_PASSWORD: ADMIN.password,
+    PORT: "0",
+    METRICS_PORT: "0",
+  };
+  const start = (settings: Record<string, string>) => {
+    const started = npmStart({ ...shared, ...settings });
+    defer(() => started.dispose());
+    return started;
+  };
+  const worker = start({ NODE_ID: "worker", SERVICES: "search", NODES: "2" });
+  await worker.said(/^ready http/m, READY_MS);
+  const front = start({ NODE_ID: "front", SERVICES: "gateway", NODES: "2" });
+  await front.said(/iam is down.+start the other machines/, READY_MS);
+  expect(front.output()).not.toMatch(/^ready /m);
+
+  const others = allServices.filter((name) => !["gateway", "search"].includes(name));
+  await start({ SERVICES: others.join() }).said(/^ready http/m, READY_MS);
+  await front.said(/^ready http/m, READY_MS);
+  const rest = new Rest(String(front.run()?.url));
+  const { body } = await rest.as(await rest.admin()).get("/ops/nodes");
+  expect(body.items.map(({ id }) => id).sort()).toEqual([
+    "front",
+    "node-1",
+    "worker",
+    "worker.2",
+  ]);
+  expect(readdirSync(join(worker.dataDir, "logs"))).toEqual(["node-1.log", "node-2.log"]);
+});
