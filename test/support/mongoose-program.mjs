@@ -189,6 +189,18 @@ test("the next attempt saves documents from outside again", async () => {
   await assertTitles("a", "b");
 });
 
+test("the next attempt deletes a document from outside again, and a committed deletion stays one", async () => {
+  const [post, plain] = await Post.create([{ title: "a" }, { title: "b" }]);
+  await plain.deleteOne();
+  let runs = 0;
+  await transact(async ({ session }) => {
+    await post.deleteOne();
+    if (++runs === 1) await tellServer({ killSessions: [session.id] });
+  });
+  assert.deepEqual([runs, post.$isDeleted()], [2, plain.$isDeleted()]);
+  await assertTitles();
+});
+
 test("a commit without an answer does not run the function again", async () => {
   await tellServer({
     configureFailPoint: "failCommand",

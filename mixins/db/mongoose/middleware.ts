@@ -6,9 +6,9 @@ import { SetupError } from "../../util/errors/setup-error.ts";
 import { middlewareOf } from "../../util/process/moleculer.ts";
 import { partOf } from "../../util/values/part-of.ts";
 import { redirectCollections } from "./collections.ts";
-import { restoreDocuments } from "./documents.ts";
 import { warnOfDriverWrites } from "./driver-writes.ts";
 import { trackModels } from "./models.ts";
+import { restoreDocuments } from "./restore-documents.ts";
 import { CONNECTING, type Mongoose } from "./types.ts";
 
 const instances = new Set<Mongoose>();

@@ -2,7 +2,7 @@
 
 import { findAmbient } from "../../mongo/scope.ts";
 import { partOf } from "../../util/values/part-of.ts";
-import { rememberSaved } from "./documents.ts";
+import { rememberSaved } from "./restore-documents.ts";
 import type { Entity, Mongoose } from "./types.ts";
 import { wrapMethod } from "./wrap-method.ts";
 

@@ -36,6 +36,12 @@ export function restoreDocuments({ Document: { prototype } }: Mongoose): void {
   before("get", (attempt, entity) => remember(attempt, entity, false));
   for (const method of ["set", "$set", "markModified"])
     before(method, (attempt, entity) => remember(attempt, entity, true));
+  // Mongoose marks a deleted document with this setter, and would send nothing for it in the next run.
+  wrapMethod(prototype, "$isDeleted", (entity, args, original) => {
+    const attempt = findAmbient()?.attempt;
+    if (attempt && args.length > 0) rememberSaved(attempt, entity);
+    return original();
+  });
 }
 
 /** Also for a new document, which the program may keep for the next run. */
