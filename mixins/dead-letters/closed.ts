@@ -1,5 +1,5 @@
 /**
- * An event whose dead letter was compensated or discarded has ended, and a copy of it is dropped. Another body under the same
+ * An event whose dead letter was compensated or discarded has ended, and a copy of it is dropped. Another payload under the same
  * id is the sender's correction. It runs, unless a compensation has undone the event: then an operator decides.
  */
 import { setTimeout as delay } from "node:timers/promises";

@@ -1,4 +1,5 @@
 /** A sender repeats an event whose dead letter is closed: as a copy, or with another body under the same id. */
+import { createHash } from "node:crypto";
 import { expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { consumerMixin } from "#backbone";
@@ -79,6 +80,37 @@ it.each([
     expect([await booked(), (await step("show")).status]).toEqual([[4_200], "resolved"]);
   },
 );
+
+it("a copy with a new timestamp is dropped, also after an edit, and after one by 1.4.0", async () => {
+  const first = { payload: { payer: "Ilka" }, timestamp: "2020-01-01T10:00:00+01:00" };
+  const resent = { ...first, timestamp: "2020-01-02T00:00:00Z" };
+  const { id, send, step, discard } = await fail("partner.paid", first);
+  const payload = { payer: "Ilka Brandt" };
+  await step("edit", { payload });
+  await discard();
+  await send({ ...resent, payload }, "dropped");
+  await send({ ...resent, sentBy: "bank" }, "dropped");
+  const hash = createHash("sha256")
+    .update(JSON.stringify({ eventType: "partner.paid", ...first, version: "v1" }))
+    .digest("base64url");
+  const { earlierBodies } = await broker.backbone
+    .database("books")
+    .collection("dead_letters")
+    .findOneAndUpdate({ _id: id }, { $set: { earlierBodies: [hash] } });
+  expect(earlierBodies).toContain(hash);
+  await send(resent, "dropped");
+});
+
+it("a valid timestamp corrects an invalid one", async () => {
+  const payload = { cents: 100 };
+  const { send, discard, booked } = await fail("partner.paid", {
+    payload,
+    timestamp: "soon",
+  });
+  await discard();
+  await send({ payload });
+  expect(await booked()).toEqual([100]);
+});
 
 it("another body that fails too reopens the letter, and the first one stays dropped", async () => {
   const { send, step, discard } = await fail("partner.paid", { payload: { try: 1 } });
