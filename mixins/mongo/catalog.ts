@@ -40,10 +40,14 @@ export async function readCatalog(db: Db): Promise<void> {
   );
 }
 
-export function isOrdinary({ db, collectionName }: Collection): boolean {
+/** @param ifUnknown the answer for a collection that the list does not have yet */
+export function isOrdinary(
+  { db, collectionName }: Collection,
+  ifUnknown = false,
+): boolean {
   const catalog = getCatalog(db);
   const known = catalog.isOrdinary.get(collectionName);
   const age = performance.now() - catalog.readAt;
   if (age > (known === undefined ? UNKNOWN_MS : KNOWN_MS)) void readCatalog(db);
-  return known === true;
+  return known ?? ifUnknown;
 }

@@ -80,8 +80,9 @@ export function guardCollection<T extends Document>(
     const admit = (run: Run, args: readonly unknown[]): void => {
       for (const one of args.slice(0, prepare.length - 1))
         refusePromises(one, `${name} on ${collectionName}`);
-      if (isRead) return run.locks.noteRead(namespace);
-      run.noteWrite(namespace);
+      if (isRead) return run.locks.noteRead(namespace, listIds(args));
+      // A lock must not refuse a program only because its collection is new.
+      run.noteWrite(namespace, () => listWritten(collection as never, name, args, true));
       run.attempt.preloaded?.forget(
         namespace,
         listWritten(collection as never, name, args),
@@ -110,6 +111,7 @@ export function guardCollection<T extends Document>(
       const build: Method = Reflect.get(cursor, builder);
       define(cursor, builder, (one) => {
         batch?.read(namespace);
+        run?.locks.noteRead(namespace);
         return build.call(cursor, prepare[0]?.(one, collectionName));
       });
       return run ? queueReads(cursor, run, () => listRead(run)) : noteOrigin(cursor);
@@ -125,9 +127,10 @@ function listWritten(
   collection: Collection,
   method: string,
   args: readonly unknown[],
+  ifUnknown = false,
 ): Ids {
   if (method.startsWith("insert")) return listInsertedIds([args[0]].flat());
-  return isOrdinary(collection) ? listIds(args) : undefined;
+  return isOrdinary(collection, ifUnknown) ? listIds(args) : undefined;
 }
 
 function noteInBatch(

@@ -1,17 +1,32 @@
 /**
  * Keeps a lock between the branches of one function, which MongoDB sees as one transaction. Inner transactions have an end,
  * so they take turns. Other branches have none, so the transaction fails if one of them writes after another holder of its
- * key has changed a collection that it had read.
+ * key has changed what it had read. Documents are told apart by their ids, where the filters name them.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { LockSharedError } from "../util/errors/errors.ts";
 import { inTime } from "../util/time/in-time.ts";
 import { deferred } from "../util/values/deferred.ts";
+import type { Ids } from "./batch.ts";
 
 export const LOCKS = "backbone.locks";
 
-/** How long one waits for the same inner transaction, which may be waiting for it. Milliseconds. */
+/** How many milliseconds a branch waits for an inner transaction, which may itself be waiting for that branch. */
 const TURN_MS = 5_000;
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** A document, or a part of a collection. A write affects a read if the two have a place in common. */
+type Place = string;
+
+const listReadPlaces = (collection: string, ids: Ids): Place[] =>
+  ids
+    ? [`${collection}$unnamed`, ...ids.map((id) => `${collection}$id:${id}`)]
+    : [`${collection}$any`];
+
+const listWrittenPlaces = (collection: string, ids: Ids): Place[] => [
+  `${collection}$any`,
+  ...(ids?.map((id) => `${collection}$id:${id}`) ?? [`${collection}$unnamed`]),
+];
 
 /** One call of `tx.lock`. Times count the operations of the run. */
 export interface Hold {
@@ -19,15 +34,34 @@ export interface Hold {
   readonly calledAt: number;
   /** The calling code had this key already, so it is the same branch. */
   readonly within: Hold | undefined;
-  /** By collection: the first read since the call. */
-  readonly reads: Map<string, number>;
+  /** The time of its first read of each place. */
+  readonly reads: Map<Place, number>;
+  /** How many writes in the log of its key it has been checked against. */
+  checked?: number;
   isGranted: boolean;
 }
 
 interface Inner {
   readonly outer: Inner | undefined;
-  /** undefined: it has ended, and its keys have passed to the outer one. */
+  /** It is undefined after the end, when the keys have passed to the outer one. */
   running: Promise<void> | undefined;
+  /** It is set at the first lock. `wait` is undefined once the turn has come. */
+  turn?: { wait?: Promise<void> | undefined };
+}
+
+/** The last write of a key's holders to a place. */
+interface Write {
+  readonly place: Place;
+  readonly collection: string;
+  by: Hold;
+  at: number;
+}
+
+interface Key {
+  /** The inner transaction that took it last. */
+  taker?: Inner | undefined;
+  readonly writes: Map<Place, Write>;
+  readonly log: Write[];
 }
 
 interface Branch {
@@ -40,10 +74,11 @@ const branches = new AsyncLocalStorage<Branch>();
 
 export class HeldLocks {
   #now = 0;
-  /** By collection: the run's first read. It may be any branch's, because a check may come before its lock. */
-  readonly #reads = new Map<string, number>();
-  /** By key: the inner transaction that took it last, and the last write of a holder to each collection. */
-  #keys: Map<string, { taker?: Inner | undefined; writes: Writes }> | undefined;
+  /** The run's first read of each place, and the holds of its reader as long as it has only one. */
+  readonly #reads = new Map<Place, { at: number; holds: Branch["holds"] }>();
+  #keys: Map<string, Key> | undefined;
+  /** For each outer transaction, the last of its inner ones that has asked for a turn. */
+  #lastInLine: Map<Inner | undefined, Inner> | undefined;
   /** The branch whose operation has ended in this turn of the event loop. */
   #awake: Branch | undefined;
 
@@ -96,61 +131,98 @@ export class HeldLocks {
       calledAt: ++this.#now,
       within,
       reads: new Map(),
+      checked: this.#keys?.get(key)?.log.length ?? 0,
       isGranted: false,
     };
     branches.enterWith({ ...branch, holds: new Map(branch.holds).set(key, hold) });
     this.#keys ??= new Map();
-    if (!this.#keys.has(key)) this.#keys.set(key, { writes: new Map() });
+    if (!this.#keys.has(key)) this.#keys.set(key, { writes: new Map(), log: [] });
     return hold;
   }
 
   /** @returns undefined if the key is the caller's at once @throws LockSharedError */
   takeTurn(key: string): Promise<void> | undefined {
-    const state = this.#keys?.get(key);
     const { inner } = this.#branch;
+    const take = (): Promise<void> | undefined => this.#takeKey(key, inner);
+    return this.#joinLine(inner)?.then(take) ?? take();
+  }
+
+  /** An inner transaction takes one turn for all its keys, so that A→B beside B→A is no deadlock. */
+  #joinLine(inner: Inner | undefined): Promise<void> | undefined {
+    if (!inner || inner.turn) return inner?.turn?.wait;
+    this.#lastInLine ??= new Map();
+    const previous = this.#lastInLine.get(inner.outer);
+    this.#lastInLine.set(inner.outer, inner);
+    const earlier = this.#joinLine(previous ?? inner.outer);
+    const wait = async (): Promise<void> => {
+      await earlier;
+      // If that one takes too long, this one goes on, and each key still keeps its holders apart.
+      if (previous?.running)
+        await inTime(TURN_MS, previous.running, Error).catch(() => {});
+      inner.turn = {};
+    };
+    inner.turn = { wait: earlier || previous?.running ? wait() : undefined };
+    return inner.turn.wait;
+  }
+
+  #takeKey(key: string, inner: Inner | undefined): Promise<void> | undefined {
+    const state = this.#keys?.get(key);
     let taker = state?.taker;
     while (taker && !taker.running) taker = taker.outer;
     let own = inner;
     while (own && own !== taker) own = own.outer;
     if (taker?.running && !own)
       return inTime(TURN_MS, taker.running, () => new LockSharedError(key)).then(() =>
-        this.takeTurn(key),
+        this.#takeKey(key, inner),
       );
     if (state) state.taker = inner;
     return undefined;
   }
 
-  noteRead(collection: string): void {
-    const now = ++this.#now;
-    if (!this.#reads.has(collection)) this.#reads.set(collection, now);
-    if (!this.#keys) return;
-    for (const { reads } of this.#branch.holds?.values() ?? [])
-      if (!reads.has(collection)) reads.set(collection, now);
+  noteRead(collection: string, ids?: Ids): void {
+    const at = ++this.#now;
+    const holds = this.#keys && this.#branch.holds;
+    for (const place of [collection, ...listReadPlaces(collection, ids)]) {
+      const first = this.#reads.get(place);
+      if (!first) this.#reads.set(place, { at, holds });
+      else if (first.holds !== holds) first.holds = undefined;
+      for (const { reads } of holds?.values() ?? [])
+        if (!reads.has(place)) reads.set(place, at);
+    }
   }
 
   /** @returns the error with which the transaction must fail instead */
-  noteWrite(collection: string): Error | undefined {
+  noteWrite(collection: string, listIds?: () => Ids): Error | undefined {
     // Taking a lock relies on no read, and its taker reads again afterwards.
     if (!this.#keys || collection.endsWith(`.${LOCKS}`)) return undefined;
     const at = ++this.#now;
     for (const by of this.#branch.holds?.values() ?? []) {
-      const writes = this.#keys.get(by.key)?.writes as Writes;
-      for (const [written, write] of writes)
-        if (write.at > this.#findRead(by, written) && !isWithin(write.by, by))
-          return new LockSharedError(by.key);
-      writes.set(collection, { by, at });
+      const { writes, log } = this.#keys.get(by.key) as Key;
+      const isMissed = (write: Write): boolean =>
+        write.at > this.#findRead(by, write) && !isWithin(write.by, by);
+      if (log.slice(by.checked).some(isMissed)) return new LockSharedError(by.key);
+      for (const place of listWrittenPlaces(collection, listIds?.())) {
+        const write = Object.assign(writes.get(place) ?? { place, collection }, {
+          by,
+          at,
+        });
+        writes.set(place, write);
+        by.checked = log.push(write);
+      }
     }
     return undefined;
   }
 
-  /** Since when the holder may rely on what the collection contains. */
-  #findRead({ reads, calledAt }: Hold, collection: string): number {
-    const wasReadBefore = (this.#reads.get(collection) ?? calledAt) < calledAt;
-    return reads.get(collection) ?? (wasReadBefore ? calledAt : Number.POSITIVE_INFINITY);
+  /** Since when the holder may rely on what was in the written place. */
+  #findRead({ key, reads, calledAt }: Hold, { place, collection, by }: Write): number {
+    const first = this.#reads.get(place);
+    if (reads.has(place) || !first || first.at > calledAt)
+      return reads.get(place) ?? NEVER;
+    // A read before the lock may have been this branch's check, unless each branch has read its own documents.
+    if (!reads.has(collection)) return calledAt;
+    return first.holds?.get(key) === by ? NEVER : (reads.get(collection) as number);
   }
 }
-
-type Writes = Map<string, { by: Hold; at: number }>;
 
 function isWithin(hold: Hold, outer: Hold): boolean {
   let one: Hold | undefined = hold;

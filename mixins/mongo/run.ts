@@ -1,7 +1,7 @@
 /** One run of a function in an attempt of a transaction. It ends with that function, even if others go on in the attempt. */
 import type { ClientSession, Collection, Document } from "mongodb";
 import { TransactionEndedError } from "../util/errors/errors.ts";
-import { BatchEnded } from "./batch.ts";
+import { BatchEnded, type Ids } from "./batch.ts";
 import { guardEnding, RolledBack } from "./guard-ending.ts";
 import { HeldLocks } from "./held-locks.ts";
 import { Operation, settlePromises } from "./operation-queue.ts";
@@ -97,8 +97,8 @@ export class Run {
   }
 
   /** @throws LockSharedError, which also prevents the commit */
-  noteWrite(namespace: string): void {
-    const refusal = this.locks.noteWrite(namespace);
+  noteWrite(namespace: string, listIds?: () => Ids): void {
+    const refusal = this.locks.noteWrite(namespace, listIds);
     if (refusal) throw this.attempt.abort(refusal);
     this.writes++;
   }
@@ -107,7 +107,7 @@ export class Run {
   add(collection: Collection, write: Write): void {
     const { batch, preloaded, writes } = this.attempt;
     this.assertOpen();
-    this.noteWrite(collection.namespace);
+    this.noteWrite(collection.namespace, () => listWrittenIds(collection, write, true));
     batch?.write(collection.namespace, listWrittenIds(collection, write));
     preloaded?.forget(collection.namespace, listWrittenIds(collection, write));
     writes.add(collection, write);

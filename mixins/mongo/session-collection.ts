@@ -26,6 +26,7 @@ import type {
   WithId,
   WithoutId,
 } from "mongodb";
+import { listMatchedIds } from "./batch.ts";
 import { guardCollection, RUN } from "./guard-collection.ts";
 import { Later } from "./later.ts";
 import type { Run } from "./run.ts";
@@ -122,6 +123,7 @@ export class SessionCollection<T extends Document> {
     const run = this.#run;
     const known =
       !options && run?.attempt.preloaded?.take(this.#collection.namespace, filter);
+    if (known) run?.locks.noteRead(this.#collection.namespace, listMatchedIds(filter));
     return run && known
       ? run.enqueue([], async () => known as WithId<T>)
       : this.#collection.findOne(filter, this.#bind(options));

@@ -108,7 +108,11 @@ export class WriteBuffer {
   }
 }
 
-export function listWrittenIds(collection: Collection, write: Write): Ids {
+export function listWrittenIds(
+  collection: Collection,
+  write: Write,
+  ifUnknown = false,
+): Ids {
   if (write.name === "insertOne") return listInsertedIds([write.document]);
-  return isOrdinary(collection) ? listMatchedIds(write.filter) : undefined;
+  return isOrdinary(collection, ifUnknown) ? listMatchedIds(write.filter) : undefined;
 }

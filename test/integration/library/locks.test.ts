@@ -184,29 +184,79 @@ describe("branches of one function", () => {
   });
 });
 
-it("a time-out names the key, also between inner transactions that wait for each other", async () => {
+describe("branches that hold one key", () => {
+  const take = async (tx, name, read, written = read) => {
+    await tx.lock(name);
+    const [found] = await tx.collection(name).find(read).toArray();
+    await tx
+      .collection(name)
+      .updateOne(written, { $set: { taken: (found?.taken ?? 0) + 1 } }, { upsert: true });
+  };
+  const listTaken = async (name) =>
+    (await ground.all("school", name)).map(({ taken }) => taken);
+
+  it("may each change their own document, whenever they begin", async () => {
+    await transaction((tx) => forAll((_id) => take(tx, "stock", { _id })));
+    await transaction((tx) =>
+      forAll(async (_id) => {
+        for (let left = _id; left > 0; left--) await tx.collection("notes").findOne({});
+        await take(tx, "stock", { _id });
+      }),
+    );
+    expect(await listTaken("stock")).toEqual(Array(6).fill(2));
+  });
+
+  it.each([
+    ["the same id", () => [{ _id: 1 }]],
+    ["a neighbour's id", (_id) => [{ _id: { $in: [_id, _id - 1] } }, { _id }]],
+    ["a read without an id", (_id) => [{}, { _id }]],
+    ["a write without an id", (_id) => [{ _id }, {}]],
+  ])("fail if they may meet through %s", async (_, listFilters) => {
+    const ending = transaction((tx) =>
+      forAll((n) => take(tx, "shelf", ...listFilters(n)).catch(() => {})),
+    );
+    await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
+  });
+
+  it("take turns as inner transactions, in whatever order they lock a second one", async () => {
+    const transfer = (...names) =>
+      transaction(async (tx) => {
+        for (const name of names) await transaction(() => take(tx, name, { _id: 1 }));
+      });
+    await transaction(async (tx) => {
+      await tx.collection("anna").countDocuments({});
+      await forAll((n) =>
+        n % 2 ? transfer("anna", "boris") : transfer("boris", "anna"),
+      );
+    });
+    expect([await listTaken("anna"), await listTaken("boris")]).toEqual([[6], [6]]);
+  });
+});
+
+it("a time-out names the key, also between branches that wait for each other with one key", async () => {
   const [locked, done] = [Promise.withResolvers(), Promise.withResolvers()];
   const holding = transaction(async (tx) => {
     locked.resolve(await tx.lock("busy"));
     await done.promise;
   });
   await locked.promise;
-  const both = (first, second) =>
-    transaction(async (tx) => {
-      await tx.lock(first);
-      await tx.lock(second);
+  const waitForEachOther = (first, lockSecond) =>
+    transaction((outer) => {
+      const other = sleep(0).then(() => lockSecond(outer));
+      return transaction((tx) => tx.lock(first).then(() => other));
     });
+  const withOwnKeys = waitForEachOther("b", () => transaction((tx) => tx.lock("c")));
   const errors = await Promise.all(
     [
       transaction((tx) => tx.lock("busy")),
-      transaction(() => Promise.all([both("a", "b"), both("b", "a")])),
+      waitForEachOther("a", (tx) => tx.lock("a")),
     ].map((ending) => ending.catch((error) => error)),
   );
   done.resolve();
-  await holding;
+  await Promise.all([holding, withOwnKeys]);
   expect(errors).toMatchObject([
     { code: 112, message: expect.stringContaining('holds the lock "busy"') },
-    { code: "TRANSACTION_LOCK_SHARED", message: expect.stringMatching(/lock "[ab]"/) },
+    { code: "TRANSACTION_LOCK_SHARED", message: expect.stringMatching(/lock "a"/) },
   ]);
 });
 
