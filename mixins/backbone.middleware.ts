@@ -13,15 +13,10 @@ import { withIdempotency } from "./idempotency.mixin.ts";
 import { endOrphans } from "./mongo/orphans.ts";
 import { waitForMongo } from "./mongo/wait-for-mongo.ts";
 import type { BackboneOptions } from "./options.ts";
+import { createInputRestorer } from "./outbox/restore-input/input-restorer.ts";
 import { transaction } from "./outbox.mixin.ts";
 import { relayMixin } from "./relay.mixin.ts";
-import {
-  type Call,
-  guardCalls,
-  scopeAction,
-  scopeListener,
-  withWatchedInput,
-} from "./service/calls.ts";
+import { type Call, guardCalls, scopeAction, scopeListener } from "./service/calls.ts";
 import { checkClient, checkMongoose } from "./service/data-layers.ts";
 import { enterInstallation } from "./service/enter-installation.ts";
 import { scopeKeys } from "./service/key-scope.ts";
@@ -29,7 +24,6 @@ import { beginStart, endStart, startStep } from "./service/start-step.ts";
 import { settingsOf } from "./settings.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { middlewareOf, serviceOf } from "./util/process/moleculer.ts";
-import { unwatchRunningCode, watchRunningCode } from "./util/process/running-code.ts";
 import { partOf } from "./util/values/part-of.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
@@ -41,6 +35,11 @@ type Handler = (ctx: Context) => Promise<unknown>;
  */
 export function backbone(options: BackboneOptions): Middleware {
   const settings = settingsOf(options);
+  const restorer = createInputRestorer(settings);
+  const prepareInput = (next: Handler, { schema }: Service): Handler =>
+    restorer?.wrapHandler(next, schema.methods?.transaction === transaction) ?? next;
+  const stop = (broker: ServiceBroker): Promise<void> =>
+    disconnect(broker).finally(() => restorer?.stop(broker));
   return middlewareOf({
     name: "Backbone",
     created(broker: ServiceBroker) {
@@ -58,16 +57,17 @@ export function backbone(options: BackboneOptions): Middleware {
       try {
         if (options.mongoClient) checkClient(broker, options.mongoClient);
         checkMongoose(broker);
+        restorer?.start(broker);
         await connect(broker, beginStart(broker));
       } catch (error) {
         // Open sockets would keep a process alive whose start has failed.
-        await disconnect(broker);
+        await stop(broker);
         throw error;
       }
     },
     started: warnOfUnknownOrdered,
     stopping: endStart,
-    stopped: disconnect,
+    stopped: stop,
     serviceStarting: enterLate,
     serviceCreated(service: Service) {
       if (service.name !== "$node")
@@ -79,7 +79,7 @@ export function backbone(options: BackboneOptions): Middleware {
           "add consumerMixin() to its mixins",
         );
     },
-    call: (next: Call): Call => guardCalls(scopeKeys(next)),
+    call: (next: Call): Call => guardCalls(scopeKeys(restorer?.wrapCall(next) ?? next)),
     localAction(next: Handler, action: ActionSchema & { service: Service }): Handler {
       return scopeAction(withIdempotency(prepareInput(next, action.service), action));
     },
@@ -87,9 +87,6 @@ export function backbone(options: BackboneOptions): Middleware {
       scopeListener(prepareInput(next, service)),
   });
 }
-
-const prepareInput = (next: Handler, { schema }: Service): Handler =>
-  schema.methods?.transaction === transaction ? withWatchedInput(next) : next;
 
 /** For the first service of a node that has started without any. */
 async function enterLate({ broker }: Service): Promise<void> {
@@ -118,7 +115,6 @@ function warnOfUnknownOrdered(broker: ServiceBroker): void {
 
 async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void> {
   const { client, connection, consuming, metrics, record, settings } = broker.backbone;
-  watchRunningCode(client);
   await waitForMongo(client, broker.getLogger("MONGO"), signal);
   await startStep(broker, () => enterInstallation(broker.backbone));
   // Transactions left open by an earlier process of this node would block jobs and requests.
@@ -144,5 +140,4 @@ async function disconnect({ backbone }: ServiceBroker): Promise<void> {
   await backbone.connection.stop();
   await flushFinished();
   await backbone.client.close();
-  unwatchRunningCode(backbone.client);
 }

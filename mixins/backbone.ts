@@ -21,6 +21,7 @@ import type { SendWrites } from "./mongo/write-buffer.ts";
 import type { BackboneOptions, Settings } from "./options.ts";
 import { createHintSender } from "./outbox/commit-hints.ts";
 import { GroupCommit } from "./outbox/group-commit.ts";
+import { createInputRestorer } from "./outbox/restore-input/input-restorer.ts";
 import type { BackgroundStore } from "./outbox/store.ts";
 import { openStore } from "./outbox/store.ts";
 import type { TransactionOptions, WakerOf } from "./outbox/tx.ts";
@@ -145,6 +146,7 @@ export function createBackbone(
     writeOnlyCommits.set(service, known);
     return known;
   };
+  const inputRestorer = createInputRestorer(settings);
   const sendHint = createHintSender(broker);
   const wakers = new Map<string, WakerOf[]>();
   const transactionOptions = (service: string, cause: EventMeta): TransactionOptions => ({
@@ -157,6 +159,7 @@ export function createBackbone(
     writeOnlyCommits: getWriteOnlyCommits(service),
     isPlain: settings.plain,
     isStrict: settings.strict,
+    inputRestorer,
     onCommitted: (row) => {
       const db = database(service);
       activity.committed(db.databaseName, row);

@@ -45,6 +45,11 @@ export interface BackboneOptions {
    * effects outside of `tx`. Default: false.
    */
   strict?: boolean | undefined;
+  /**
+   * Before a function runs again, takes back its changes to `ctx.params`, `meta` and `locals`. New programs should set `false`,
+   * which is faster; `strict` then refuses a function that makes such a change. Default: true.
+   */
+  restoreInput?: boolean | undefined;
   retention?: Partial<Retention> | undefined;
   /** Whether this node runs a relay. One is active among all nodes, the others stand by. Default: true. */
   relay?: boolean | undefined;
@@ -108,6 +113,7 @@ export interface Settings {
   readonly ordered: readonly string[];
   readonly plain?: boolean;
   readonly strict?: boolean;
+  readonly restoreInput?: boolean;
   readonly retention: Readonly<Retention>;
   readonly relay: Readonly<RelayLimits>;
   readonly metaKeys: readonly string[];

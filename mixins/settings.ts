@@ -57,6 +57,7 @@ const RULES: Rules<BackboneOptions> = {
   ordered: listOf("a list of service names", (one) => typeof one === "string"),
   plain: aBoolean,
   strict: aBoolean,
+  restoreInput: aBoolean,
   retention: {
     outboxDays: whole(1, 3_650),
     inboxDays: whole(1, 3_650),
@@ -160,6 +161,7 @@ export function settingsOf(options: BackboneOptions): Settings {
     ordered: options.ordered ?? [],
     plain: options.plain === true,
     strict: options.strict === true,
+    restoreInput: options.restoreInput !== false,
     retention: {
       outboxDays: retention.outboxDays ?? 7,
       inboxDays: retention.inboxDays ?? 30,

@@ -40,7 +40,8 @@ export function guardEnding(
   };
   session.commitTransaction = async (options) => {
     if (attempt.state !== "committing") {
-      if (attempt.isShared || attempt.isRehearsal) throw attempt.abort(new RunRepeated());
+      if (attempt.isShared || attempt.isRehearsal || attempt.mustRepeat)
+        throw attempt.abort(new RunRepeated());
       await attempt.send();
     }
     await driver.commitTransaction.call(session, options);

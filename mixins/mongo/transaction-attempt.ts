@@ -20,6 +20,8 @@ export class TransactionAttempt {
   isShared = false;
   /** The first of two runs under the option `strict`. */
   isRehearsal = false;
+  /** A function has worked on a wrong input. Whatever its result is, another attempt follows instead of the commit. */
+  mustRepeat = false;
   /** An action that a function has called has committed a transaction of its own. */
   hasCalleeCommit = false;
   /** Set while handlers share it. */
@@ -58,6 +60,7 @@ export class TransactionAttempt {
   /** From here on, code that uses `tx` too late can't abort the transaction. @throws the attempt's first failure */
   beginCommit(): void {
     this.queue.throwFailure();
+    if (this.mustRepeat) throw new Error("This attempt is repeated.");
     this.state = "committing";
   }
 

@@ -66,7 +66,7 @@ export async function withTransaction<R>(
     try {
       return await runAttempt(attempt, work, options);
     } catch (error) {
-      if (error instanceof DeferralFailed && mayDefer) {
+      if (repeatsAtOnce(attempt, error, mayDefer)) {
         mayDefer = false;
         continue;
       }
@@ -100,6 +100,12 @@ function rehearse<R>(
       : Promise.reject(error),
   );
 }
+
+const repeatsAtOnce = (
+  attempt: TransactionAttempt,
+  error: unknown,
+  mayDefer: boolean,
+): boolean => attempt.mustRepeat || (error instanceof DeferralFailed && mayDefer);
 
 const mayRetry = (
   error: unknown,

@@ -12,7 +12,7 @@ import { withTransaction } from "../mongo/with-transaction.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import { InputRestorer } from "./restore-input.ts";
+import type { RunFunction } from "./restore-input/input-restorer.ts";
 import { type OpenTx, openTx, type TransactionOptions, type Tx } from "./tx.ts";
 
 type Work<R> = (tx: Tx) => Promise<R>;
@@ -40,24 +40,28 @@ export function joinOrBegin<R>(
   begin: (work: Work<R>) => Promise<R>,
 ): Promise<R> {
   const outer = findOuterTx(options.db, ctx);
-  return outer ? join(outer, options, work) : runOwn(ctx, work, begin);
+  return outer ? join(outer, options, work) : runOwn(options, ctx, work, begin);
 }
 
 async function runOwn<R>(
+  { inputRestorer }: TransactionOptions,
   ctx: Context | null | undefined,
   work: Work<R>,
   begin: (work: Work<R>) => Promise<R>,
 ): Promise<R> {
   const { ctx: running, caller } = getScope();
   const call = ctx ?? running;
-  const input = call && new InputRestorer(call);
   let last: Run | undefined;
-  const result = await begin((tx) => {
-    const run = findRun(tx) as Run;
-    const enter = () => inScope({ ctx: call, tx, run }, () => work(tx));
-    last = run;
-    return (input ? input.run(run.attempt, enter) : enter()).catch(rethrowFromProgram);
-  }).finally(() => input?.close());
+  const transact = (runFunction: RunFunction<R>): Promise<R> =>
+    begin((tx) => {
+      const run = findRun(tx) as Run;
+      const enter = () => inScope({ ctx: call, tx, run }, () => work(tx));
+      last = run;
+      return runFunction(run.attempt, enter).catch(rethrowFromProgram);
+    });
+  const result = await (call && inputRestorer
+    ? inputRestorer.watchTransaction(call, transact)
+    : transact((_, enter) => enter()));
   if (last?.hasSucceeded && last.writes > 0) {
     if (caller) caller.attempt.hasCalleeCommit = true;
     noteCommit(call);

@@ -21,6 +21,7 @@ import {
   replaceJob,
 } from "./job-row.ts";
 import { lock } from "./lock.ts";
+import type { InputRestorer } from "./restore-input/input-restorer.ts";
 import type { OutboxRow, PublishOptions } from "./row.ts";
 import { type OpenTransaction, writeEvent, writeRow } from "./write-event.ts";
 
@@ -83,6 +84,7 @@ export interface TransactionOptions {
   isPlain?: boolean | undefined;
   /** The option `strict`: the function runs twice. */
   isStrict?: boolean | undefined;
+  inputRestorer?: InputRestorer | undefined;
   /** Called for each outbox row after the commit. */
   onCommitted?: (row: OutboxRow) => void;
 }

@@ -1,7 +1,6 @@
 /** What the middleware does around the calls of actions, for the transaction in whose function they are made. */
 import type { CallingOptions, Context } from "moleculer";
 import { enterCall, findRun, getScope } from "../mongo/scope.ts";
-import { noteCallee, watchInput } from "../outbox/restore-input.ts";
 import { isServiceUnavailable } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 
@@ -25,7 +24,6 @@ export const guardCalls =
     const call = (): Promise<unknown> => {
       const calling = next(action, params, options);
       ctx = calling.ctx;
-      noteCallee(ctx);
       return calling.catch(noteOrigin);
     };
     const result = prepareCall()?.then(call) ?? call();
@@ -48,11 +46,3 @@ export const scopeListener =
   (next: Handler): Handler =>
   (ctx) =>
     enterCall(ctx, next);
-
-/** For the actions and listeners of a service that has transactions. */
-export const withWatchedInput =
-  (next: Handler): Handler =>
-  (ctx) => {
-    watchInput(ctx);
-    return next(ctx);
-  };

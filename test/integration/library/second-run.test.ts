@@ -16,7 +16,11 @@ const { broker, db } = await setUp(async (defer) => {
   const schema = {
     name: "shop",
     mixins: [outboxMixin()],
-    actions: { run: (ctx) => program(ctx), warned: (ctx) => program(ctx) },
+    actions: {
+      run: (ctx) => program(ctx),
+      warned: (ctx) => program(ctx),
+      local: (ctx) => turn().then(() => ctx.params.change(ctx.meta)),
+    },
     events: { heard: (ctx) => program(ctx) },
   };
   const service = await isolate(schema, { mongoUrl, broker: cluster });
@@ -368,4 +372,167 @@ it("a long call stops watching what was replaced in its meta, unless the input s
     await conflicting(ctx, convert(row));
   });
   expect([reads, await booked()]).toEqual([0, [700]]);
+});
+
+/** Keeps another transaction of the call open during `work`. */
+async function besideAnother(ctx, work) {
+  const { promise, resolve } = Promise.withResolvers();
+  const other = shop.transaction(ctx, () => promise);
+  try {
+    return await work();
+  } finally {
+    resolve();
+    await other;
+  }
+}
+const alone = (_, work) => work();
+
+describe("meta and locals", () => {
+  it.each([
+    [
+      "keep what was added while another transaction is open",
+      besideAnother,
+      [{ clerk: "Ilka" }, { count: 0, both: 0, token: "new", desk: 1 }],
+    ],
+    [
+      "are put back for a lone transaction",
+      alone,
+      [{}, { count: 0, both: 0, token: "old" }],
+    ],
+  ])("%s", async (_, around, expected) => {
+    const change = (meta) => Object.assign(meta, { token: "new", both: meta.both + 1 });
+    const work = (ctx) => async () => {
+      const found = structuredClone([ctx.params, ctx.locals, ctx.meta]);
+      ctx.params.seen = true;
+      ctx.locals.clerk ??= "Ilka";
+      ctx.meta.desk ??= 1;
+      ctx.meta.count++;
+      ctx.meta.both++;
+      await ctx.call("shop.local", { change });
+      return found;
+    };
+    const meta = { count: 0, both: 0, token: "old" };
+    const found = await run(
+      {},
+      (ctx) => around(ctx, () => conflicting(ctx, work(ctx))),
+      meta,
+    );
+    expect(found).toEqual([{}, ...expected]);
+  });
+
+  it.each([
+    ["ctx.call", (ctx, params) => ctx.call("shop.local", params)],
+    ["this.actions", (parentCtx, params) => shop.actions.local(params, { parentCtx })],
+  ])(
+    "may be changed by a local action that several functions reach by %s",
+    async (_, call) => {
+      const change = ({ trail }) => trail.push(trail.length);
+      const line = (ctx, n) =>
+        conflicting(ctx, (tx) => call(ctx, { change }).then(() => book(tx, n)));
+      await run({}, (ctx) => Promise.all([1, 2, 3].map((n) => line(ctx, n))), {
+        trail: [],
+      });
+      expect((await booked()).sort()).toEqual([1, 2, 3]);
+    },
+  );
+});
+
+describe("a large input", () => {
+  const ballast = Array(100_000).fill(0);
+  /** Runs `work` when the library has stopped comparing the input at every switch. */
+  const runLate = (row, around, work) =>
+    run({ row, ballast }, async (ctx) => {
+      for (let left = 3; left > 0; left--) await shop.transaction(ctx, async () => {});
+      return around(ctx, () => work(ctx));
+    });
+  const store = async (ctx, tx, row) => {
+    ctx.locals.clerk ??= "Ilka";
+    await tx.collection("bookings").insertOne(row);
+  };
+
+  it.each([
+    [
+      "all at once",
+      10,
+      (ctx, rows) =>
+        Promise.all(
+          rows.map((row) => shop.transaction(ctx, (tx) => store(ctx, tx, row))),
+        ),
+    ],
+    [
+      "in one transaction",
+      10,
+      (ctx, rows) =>
+        shop.transaction(ctx, (tx) =>
+          Array.fromAsync(rows, (row) =>
+            store(ctx, tx, row).then(() => tx.collection("turns").findOne({})),
+          ),
+        ),
+    ],
+    [
+      "in turn",
+      10 + 20,
+      (ctx, rows) =>
+        Array.fromAsync(rows, (row) =>
+          shop.transaction(ctx, (tx) => store(ctx, tx, row)),
+        ),
+    ],
+  ])("whose 20 rows are imported %s is read at most %i times", async (_, most, work) => {
+    const get = jest.fn();
+    const probe = Object.defineProperty({}, "value", { get, enumerable: true });
+    const rows = createRows(20);
+    await run({ rows, probe, ballast }, (ctx) => work(ctx, rows));
+    expect(await booked()).toHaveLength(20);
+    expect(get.mock.calls.length).toBeLessThanOrEqual(most);
+  });
+
+  it.each([
+    ["alone", alone],
+    ["beside another", besideAnother],
+  ])("gets a late change once from a function that runs %s", async (_, around) => {
+    const row = { amount: 7 };
+    await runLate(row, around, (ctx) =>
+      conflicting(ctx, async (tx) => {
+        Object.assign(row, { id: crypto.randomUUID(), at: new Date() });
+        row.notes ??= [];
+        row.notes.push("converted");
+        await convert(row)(tx);
+        if (row.amount > 700) throw new Error("The amount is too large.");
+      }),
+    );
+    expect([row.notes, await booked()]).toEqual([["converted"], [700]]);
+  });
+
+  it("gets each late change once in a group of which one is refused", async () => {
+    const rows = createRows(5);
+    const works = [
+      ...rows.map(convert),
+      () => Promise.reject(new Error("No such account.")),
+    ];
+    await runLate(rows, alone, (ctx) =>
+      Promise.allSettled(
+        works.map((work) => shop.transaction(ctx, work, { group: "a" })),
+      ),
+    );
+    expect(await booked()).toEqual(Array(5).fill(700));
+  });
+
+  it("keeps what the caller changes beside several transactions", async () => {
+    const row = { amount: 7 };
+    await runLate(row, besideAnother, (ctx) => {
+      const ending = conflicting(ctx, convert(row));
+      row.status = "begun";
+      return ending;
+    });
+    expect([row.status, await booked()]).toEqual(["begun", [700]]);
+  });
+
+  it("commits nothing if the caller has changed the function's field too", async () => {
+    const row = { amount: 7 };
+    const ending = runLate(row, besideAnother, (ctx) =>
+      Promise.all([conflicting(ctx, convert(row)), row.amount++]),
+    );
+    await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_INPUT_CHANGED" });
+    expect([row.amount, await booked()]).toEqual([701, []]);
+  });
 });

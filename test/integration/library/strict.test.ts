@@ -1,6 +1,6 @@
 /** The option `strict`, which runs every transaction's function twice. */
-import { expect, it } from "@jest/globals";
-import { consumerMixin, jobsMixin } from "#backbone";
+import { describe, expect, it, jest } from "@jest/globals";
+import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
 import { testServers } from "../../../proof/world/servers.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
@@ -57,4 +57,44 @@ it("is off by default", async () => {
     "handler",
     "job",
   ]);
+});
+
+describe("with restoreInput: false", () => {
+  const startShop = async (strict) => {
+    const actions = {
+      run(ctx) {
+        return this.transaction(ctx, (tx) => ctx.params.work(ctx, tx));
+      },
+      note: (ctx) => ctx.meta.trail.push("noted"),
+    };
+    const schema = { name: "shop", mixins: [outboxMixin()], actions };
+    const shop = await isolate(schema, { mongoUrl, strict, restoreInput: false });
+    deferInTest(() => shop.stop());
+    const run = (row, work) =>
+      shop.call("shop.run", { row, work }, { meta: { trail: [] } });
+    return { run, rows: shop.db.collection("rows") };
+  };
+
+  it("refuses a function that changes its input, but not an inserted id, a looked-up value or a call", async () => {
+    const { run, rows } = await startShop(true);
+    const store = async (ctx, tx) => {
+      ctx.locals.clerk ??= await ctx.call("shop.note");
+      await tx.collection("rows").insertOne(ctx.params.row);
+    };
+    await run({ amount: 7 }, store);
+    const converting = run({ amount: 8 }, async (ctx, tx) => {
+      await store(ctx, tx);
+      ctx.params.row.amount *= 100;
+    });
+    await expect(converting).rejects.toThrow("in shop.run changes ctx.params.row.amount");
+    expect(await rows.distinct("amount")).toEqual([7]);
+  });
+
+  it("is the only reason to read the input", async () => {
+    const { run } = await startShop(false);
+    const get = jest.fn();
+    const row = Object.defineProperty({}, "amount", { get, enumerable: true });
+    await run(row, (_, tx) => tx.collection("rows").findOne({}));
+    expect(get).not.toHaveBeenCalled();
+  });
 });

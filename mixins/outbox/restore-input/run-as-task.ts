@@ -7,8 +7,8 @@ import { AsyncLocalStorage, createHook } from "node:async_hooks";
 export interface Task {
   /** The code of others has run last, and its own code follows. */
   resume(): void;
-  /** The opposite. Neither may throw, because an error in a hook ends the process. */
-  suspend(): void;
+  /** Its own code has run last, and that of others follows. Neither method may throw, because an error in a hook ends the process. */
+  suspend?(): void;
   readonly hasEnded: boolean;
 }
 
@@ -69,7 +69,7 @@ function switchTo(tasks: Tasks): void {
   if (tasks === current) return;
   const left = current;
   current = tasks;
-  if (left) for (const task of left.toReversed()) if (!task.hasEnded) task.suspend();
+  if (left) for (const task of left.toReversed()) if (!task.hasEnded) task.suspend?.();
   if (tasks) for (const task of tasks) if (!task.hasEnded) task.resume();
 }
 

@@ -1,8 +1,8 @@
 /** Finds what has changed in plain objects, arrays, dates, maps and sets since the last look, and can take a change back. */
 import { isDeepStrictEqual } from "node:util";
 import { isDate, isMap, isSet } from "node:util/types";
-import { isCopyable } from "../mongo/snapshot.ts";
-import { isPlainObject } from "../util/values/checkpoint.ts";
+import { isCopyable } from "../../mongo/snapshot.ts";
+import { isPlainObject } from "../../util/values/checkpoint.ts";
 
 type Members = Record<string, unknown>;
 
@@ -19,14 +19,14 @@ export interface Watched {
   readonly addedBy: Change | undefined;
   /** How many looks came before it was found. */
   readonly since: number;
-  /** undefined: it is an array, a date, a map or a set. */
+  /** Arrays, dates, maps and sets have no keys. */
   keys: string[] | undefined;
   values: unknown[];
 }
 
 export interface Change {
   readonly of: Watched;
-  /** undefined: the whole content has changed, and `before` and `after` list it. */
+  /** Without a key, the whole content has changed, and `before` and `after` list it. */
   readonly key: string | undefined;
   readonly before: unknown;
   readonly after: unknown;
@@ -35,6 +35,8 @@ export interface Change {
 }
 
 export class ChangeFinder {
+  /** How many values the last look has compared. */
+  size = 0;
   readonly #watched = new Map<object, Watched>();
   /** Whether to look into the objects that this one holds. */
   readonly #isDeep: (live: object) => boolean;
@@ -49,9 +51,12 @@ export class ChangeFinder {
   look(): Change[] {
     const changes: Change[] = [];
     this.#looks++;
-    for (const one of this.#watched.values())
+    this.size = 0;
+    for (const one of this.#watched.values()) {
+      this.size += one.values.length;
       if (!tryTo(isUnchanged, one))
         for (const change of tryTo(this.#update, one) ?? []) changes.push(change);
+    }
     return changes;
   }
 
@@ -135,7 +140,21 @@ export function listPath({ of, key }: Pick<Change, "of" | "key">): string[] {
   return path;
 }
 
-export const isAddition = ({ before }: Change): boolean => before === ABSENT;
+/** The field had no value before. */
+export const isAddition = ({ before }: Change): boolean => (before ?? ABSENT) === ABSENT;
+
+export const isSameField = (one: Change, other: Change): boolean =>
+  one.of === other.of &&
+  (one.key === other.key || one.key === undefined || other.key === undefined);
+
+/** Whether a change that was taken back has been made again. A time or a new id differs in every run, so any will do. */
+export function isMadeAgain(change: Change): boolean {
+  const { of, key, before, after } = change;
+  const isId = typeof after === "string" || (isObject(after) && !isWatchable(after));
+  return isDate(after) || (isId && isAddition(change))
+    ? !hasValue(of.live, key, before)
+    : hasValue(of.live, key, after);
+}
 
 /** What is now at the place where it was found. */
 function resolve(of: Watched): unknown {
@@ -223,14 +242,15 @@ function listChanges(
   });
 }
 
+function hasValue(live: object, key: string | undefined, value: unknown): boolean {
+  if (key !== undefined)
+    return isEqual(Object.hasOwn(live, key) ? (live as Members)[key] : ABSENT, value);
+  const [now, items] = [read(live).values, value as unknown[]];
+  return now.length === items.length && now.every((one, at) => isEqual(one, items[at]));
+}
+
 function undoIn(live: object, { key, before, after }: Change): boolean {
-  const has = (value: unknown): boolean => {
-    if (key !== undefined)
-      return isEqual(Object.hasOwn(live, key) ? (live as Members)[key] : ABSENT, value);
-    const [now, items] = [read(live).values, value as unknown[]];
-    return now.length === items.length && now.every((one, at) => isEqual(one, items[at]));
-  };
-  if (!has(after)) return has(before);
+  if (!hasValue(live, key, after)) return hasValue(live, key, before);
   if (key === undefined) writeContent(live, before as unknown[]);
   else if (before === ABSENT) Reflect.deleteProperty(live, key);
   else Reflect.set(live, key, before);

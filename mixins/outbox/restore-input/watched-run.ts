@@ -1,0 +1,77 @@
+/** One run of a transaction's function, and what is known about the changes of the runs before it. */
+import type { Context } from "moleculer";
+import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
+import { partOf } from "../../util/values/part-of.ts";
+import { type Change, isSameField, listPath, type Watched } from "./change-finder.ts";
+import type { Task } from "./run-as-task.ts";
+
+/** Changes that one comparison has found after several functions had run, so that any of them may have made them. */
+type UnclaimedChanges = Map<Watched, Change[]>;
+
+interface Input {
+  switchTo(run: WatchedRun | undefined): void;
+}
+
+export class WatchedRun implements Task {
+  readonly attempt: TransactionAttempt;
+  readonly previous: WatchedRun | undefined;
+  /** The calls that it has made. Moleculer copies their `meta` into the caller's when they return. */
+  readonly callees: Context[] = [];
+  /** The changes that this run may have made. */
+  readonly unclaimed: UnclaimedChanges[] = [];
+  /** The changes that the earlier runs may have made. */
+  readonly suspected: readonly UnclaimedChanges[];
+  /** The suspected changes that are taken for this function's, oldest first. */
+  readonly claimed: Change[];
+  /** The code that runs is that of an action which the function has called. */
+  isInCallee = false;
+  hasEnded = false;
+  /** Why the transaction must fail. */
+  error: Error | undefined;
+  readonly #input: Input;
+
+  constructor(input: Input, attempt: TransactionAttempt, previous?: WatchedRun) {
+    this.#input = input;
+    this.attempt = attempt;
+    this.previous = previous;
+    this.suspected = previous ? [...previous.suspected, ...previous.unclaimed] : [];
+    this.claimed = previous?.claimed ?? [];
+  }
+
+  resume(): void {
+    this.#input.switchTo(this);
+    this.isInCallee = false;
+  }
+
+  suspend(): void {
+    this.#input.switchTo(undefined);
+  }
+
+  isFromCallee(change: Change): boolean {
+    const [part, key = "", deeper] = listPath(change);
+    const isCopied = ({ meta }: Context): boolean => partOf(meta, key) === change.after;
+    return (
+      part === "meta" && (this.isInCallee || (!deeper && this.callees.some(isCopied)))
+    );
+  }
+
+  /**
+   * The function changes a field again that an earlier run is suspected of having changed, as `amount *= 100` would. This
+   * run has then begun with a wrong value, and must be repeated.
+   * @returns the earlier changes of that field
+   */
+  claimEarlierChanges(change: Change): Change[] {
+    const { state, session } = this.attempt;
+    if (state === "committing" || !session.inTransaction()) return [];
+    const found: Change[] = [];
+    for (const byObject of this.suspected)
+      for (const field of [change.of.addedBy ?? change, change]) {
+        const others = byObject.get(field.of) ?? [];
+        const at = others.findIndex((one) => isSameField(one, field));
+        if (at >= 0) found.push(...others.splice(at, 1));
+      }
+    this.claimed.push(...found);
+    if (found.length > 0) this.attempt.mustRepeat = true;
+    return found;
+  }
+}
