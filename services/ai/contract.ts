@@ -104,6 +104,7 @@ const ModerationResultV1 = { subject: SubjectSchema, ...judgement };
 export const ai = defineContract({
   service: "ai",
   summary: "Moderation, triage and summaries. It advises; people decide.",
+  restoreInput: false,
   settings,
   metrics,
   processing: {

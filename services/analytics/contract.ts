@@ -131,6 +131,7 @@ const range = { from: Type.Optional(Time), to: Type.Optional(Time) };
 export const analytics = defineContract({
   service: "analytics",
   summary: "Event log, daily counts, and the history of every event.",
+  restoreInput: false,
   settings,
   processing: {
     purpose:

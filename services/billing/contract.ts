@@ -62,6 +62,7 @@ export { MoneyOverviewSchema } from "./reports/contract.ts";
 export const billing = defineContract({
   service: "billing",
   summary: "Payments for bookings, jobs and house fees, their refunds, and the ledger.",
+  restoreInput: false,
   settings,
   metrics,
   processing: {

@@ -64,6 +64,7 @@ const changes = Type.Partial(Type.Object(rules)).properties;
 export const booking = defineContract({
   service: "booking",
   summary: "Bookable rooms, courts, desks and other resources of a building.",
+  restoreInput: false,
   processing: {
     purpose: "Residents share rooms and courts.",
     afterDeletion: "Booked times, without the person.",

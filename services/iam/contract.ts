@@ -61,6 +61,7 @@ const ExportSchema = Type.Object({
 export const iam = defineContract({
   service: "iam",
   summary: "Accounts, sessions and roles.",
+  restoreInput: false,
   settings,
   processing: {
     purpose: "People have an account, log in, and get access to what concerns them.",

@@ -33,6 +33,7 @@ const delivery = "/webhook-endpoints/{id}/deliveries";
 export const integrations = defineContract({
   service: "integrations",
   summary: "API keys and webhooks, for connecting other programs.",
+  restoreInput: false,
   settings,
   processing: {
     purpose: "Managers and residents connect their programs to the building.",

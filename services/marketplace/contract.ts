@@ -19,6 +19,7 @@ import { jobStates, listingStates, providerStates, quoteStates } from "./states.
 export const marketplace = defineContract({
   service: "marketplace",
   summary: "Home services: providers, listings, quotes, jobs and reviews.",
+  restoreInput: false,
   metrics,
   processing: {
     purpose: "Residents hire somebody, agree on the work, and pay.",

@@ -37,6 +37,7 @@ const UNSUBSCRIBE = "/notifications/unsubscribe";
 export const notifications = defineContract({
   service: "notifications",
   summary: "Sends notifications in the app, by e-mail, text message and push.",
+  restoreInput: false,
   settings,
   metrics,
   processing: {

@@ -307,6 +307,7 @@ const actions = {
 export const ops = defineContract({
   service: "ops",
   summary: "Operators' access to dead letters, queues, outboxes and the audit log",
+  restoreInput: false,
   settings,
   metrics,
   schemas: {

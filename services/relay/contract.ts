@@ -47,6 +47,7 @@ export const relay = defineContract({
   service: "relay",
   summary:
     "Publishes the outbox rows of all services. One relay is active, others stand by.",
+  restoreInput: false,
   events: {},
   consumes: [],
   actions: {

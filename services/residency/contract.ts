@@ -53,6 +53,7 @@ const byIdWithReason = { id: Id, reason: Reason };
 export const residency = defineContract({
   service: "residency",
   summary: "Buildings, units and their residents.",
+  restoreInput: false,
   processing: {
     purpose: "Residents get access to their unit and building.",
     afterDeletion:

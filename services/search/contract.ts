@@ -93,6 +93,7 @@ const SYNONYMS = "/buildings/{id}/synonyms";
 export const search = defineContract({
   service: "search",
   summary: "Full-text search over what the caller may see.",
+  restoreInput: false,
   settings,
   processing: {
     purpose: "People can search what they may see.",

@@ -188,6 +188,8 @@ declare module "#backbone/contracts" {
     readonly settings?: DomainSettings;
     /** The metrics that only this domain reports. */
     readonly metrics?: MetricTable;
+    /** `false` promises that no function of a transaction changes `params`. The domain's service tests check that. */
+    readonly restoreInput?: boolean;
   }
 }
 

@@ -78,6 +78,7 @@ const Placed = { position: Type.String(), event: StreamEventSchema };
 export const stream = defineContract({
   service: "stream",
   summary: "Informs open apps of changes immediately.",
+  restoreInput: false,
   processing: {
     purpose: "Open apps receive changes immediately, and missed ones for a day.",
     afterDeletion: "Nothing after a day.",

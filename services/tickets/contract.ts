@@ -52,6 +52,7 @@ export { ActivitySchema } from "./desk/schemas.ts";
 export const tickets = defineContract({
   service: "tickets",
   summary: "Maintenance tickets.",
+  restoreInput: false,
   processing: {
     purpose: "Residents report problems in the building, and staff solve them.",
     afterDeletion: "Tickets and comments, as those of a former resident.",

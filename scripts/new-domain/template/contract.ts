@@ -39,6 +39,8 @@ const head = {
 export const things = defineContract({
   service: "things",
   summary: "What this domain is for, in one phrase.",
+  // No transaction changes `params`, so the backbone need not watch them. The service tests check that.
+  restoreInput: false,
   schemas: { Thing: ThingSchema },
   events: {
     "thing.created": event({ ...head, ownerId: Id, title: Type.String() }),

@@ -119,6 +119,8 @@ export function backboneOptions({ env, registry, clock }: NodeOptions): Backbone
     takeOverQueues: env.TAKE_OVER_QUEUES,
     prefetch: env.CONSUMER_PREFETCH,
     ordered: env.ORDERED_SERVICES,
+    // A domain that was written for an earlier release may rely on it.
+    restoreInput: contracts.some(({ restoreInput }) => restoreInput !== false),
     retention: retentionOf(env),
     // `services/relay` runs it, on the nodes that have this service.
     relay: false,

@@ -101,6 +101,7 @@ export const setUpService = (
     const service = await isolateIn(prefix, schema, {
       ...backboneOptions({ env, registry, clock }),
       strict: true,
+      restoreInput: registry.contract(schema.name)?.restoreInput,
       metrics: new PrometheusMetrics(undefined, metricOptionsOf(contracts)),
       broker: {
         logger: {
