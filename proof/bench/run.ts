@@ -21,6 +21,7 @@ import { backlog } from "./backlog.ts";
 import { buildings } from "./buildings.ts";
 import { gateways } from "./gateways.ts";
 import { desk, growth, growthAtFullSize } from "./growth.ts";
+import { imports } from "./imports.ts";
 import type { Bench } from "./lib/bench.ts";
 import { busyRemark, serverVersions } from "./lib/machine.ts";
 import { readArguments } from "./lib/options.ts";
@@ -42,6 +43,7 @@ const LIBRARY: readonly Bench[] = [
   { ...b2, id: "latency" },
   orders,
   reading,
+  imports,
   shards,
 ];
 /** They share installations that run until the end, so nothing follows them. */

@@ -22,6 +22,7 @@ const broker = new ServiceBroker({
       amqpUrl: AMQP_URL,
       database: (name) => `${DB_PREFIX}_${name}`,
       plain: RELAY === "plain",
+      restoreInput: !hasOptions,
       queuePrefix: `${RELAY}.`,
     }),
   ],

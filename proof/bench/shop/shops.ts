@@ -19,7 +19,7 @@ export const BY_HAND = "change stream by hand and a batching inbox (a restart lo
 export const AS_WRITTEN = "this library, as written";
 export const IN_PLAIN_MODE = "this library, as written, with plain: true";
 export const WITH_OPTIONS =
-  "this library, with group, preload, handleAll, pure and later";
+  "this library, with group, preload, handleAll, pure, later and restoreInput: false";
 export const READING_BY_HAND = "by hand: a polling outbox and batching inboxes";
 export const IN_BULK = "by hand, everything in bulk";
 
