@@ -204,6 +204,13 @@ const DIFFERENCES: readonly Difference[] = [
     reason:
       "corrects: a line behind one long job was the stall jobs_growing. It is the warning jobs_waiting, or jobs_stalled if the cause is certain.",
   },
+  {
+    since: "1.5.0",
+    file: "integration/library/locks",
+    tests: ["also between inner transactions that wait for each other"],
+    reason:
+      "accepts more: inner transactions that locked two keys in opposite order failed, and now take turns.",
+  },
 ];
 
 const isLater = (a: string, b: string): boolean =>
