@@ -7,6 +7,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConfirmChannel, Message } from "amqplib";
 import { messageOfError } from "../util/errors/failure.ts";
+import { detach } from "../util/process/async-context.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 import { closeChannel } from "./close-channel.ts";
@@ -76,14 +77,13 @@ export class ConfirmedPublisher {
   start(): void {
     if (!this.#stopped) return;
     this.#stopped = false;
-    this.#timer = setInterval(() => this.#checkTimeouts(), CHECK_MS);
     void this.#open();
   }
 
   /** Abandons unconfirmed messages: their `onSettled` is never called, and `published` rejects. */
   async stop(): Promise<void> {
     this.#stopped = true;
-    clearInterval(this.#timer);
+    this.#stopChecks();
     this.#unconfirmed.clear();
     this.#backlog = [];
     for (const abandon of this.#abandon) abandon(new Error("The publisher was stopped."));
@@ -150,6 +150,7 @@ export class ConfirmedPublisher {
   }
 
   #send(channel: ConfirmChannel, entry: InFlight): void {
+    this.#timer ??= detach(() => setInterval(() => this.#checkTimeouts(), CHECK_MS));
     this.#unconfirmed.sent(entry);
     const { exchange, routingKey, content, options } = entry.message;
     try {
@@ -184,11 +185,18 @@ export class ConfirmedPublisher {
     if (this.hasRoom) this.wake();
   }
 
+  /** A node has two publishers for each consumer, so those that wait for no confirm must not wake it. */
+  #stopChecks(): void {
+    clearInterval(this.#timer);
+    this.#timer = undefined;
+  }
+
   #checkTimeouts(): void {
     const { connection } = this.#options;
     const now = performance.now();
     if (this.#wear === "nacked") this.#wear = "draining";
     this.#replaceIfDrained();
+    if (this.#unconfirmed.size === 0) return this.#stopChecks();
     // The timeout does not run while the broker is unable to respond.
     if (connection.blocked || !connection.connected || this.#onTheWire === 0)
       return this.#pace.begin(now);
