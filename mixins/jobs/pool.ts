@@ -219,7 +219,9 @@ export class JobPool {
 
   async #runAfter(job: JobDoc, inMs: number): Promise<void> {
     if (inMs > 0 && this.#running) await this.#beforeJobs.wait(inMs);
-    if (!this.#running) await this.#work.release(job).catch(() => {});
+    const isThrottled =
+      inMs > 0 && this.#running && (await this.gate?.isPaused?.().catch(() => true));
+    if (!this.#running || isThrottled) await this.#work.release(job).catch(() => {});
     else await this.#work.run(job);
   }
 }
