@@ -8,6 +8,8 @@ import { listHandled } from "./consumer/skipped-events.ts";
 import { nameOf } from "./contracts/schema/checked-action.ts";
 import { deadLetterActions } from "./dead-letters/actions.ts";
 import { DeadLetterArchiver } from "./dead-letters/archiver.ts";
+import { recordService } from "./installation/databases.ts";
+import { checkWhilePaused } from "./installation/pauses.ts";
 import { checkJobsName } from "./jobs/job.ts";
 import { JobRunner } from "./jobs/runner.ts";
 import { outboxMixin } from "./outbox.mixin.ts";
@@ -17,6 +19,7 @@ import { jobActions, keepOwnActions } from "./service/job-actions.ts";
 import { startStep } from "./service/start-step.ts";
 import { SetupError } from "./util/errors/setup-error.ts";
 import { mixinOf } from "./util/process/moleculer.ts";
+import { partOf } from "./util/values/part-of.ts";
 
 export interface ConsumingService extends Service {
   consumer: Consumer;
@@ -74,6 +77,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       await startStep(this.broker, () => declarations.catchUp(connection));
       await startStep(this.broker, () => compensations.get(this)?.makeIndexes());
       await startStep(this.broker, () => pauses.follow());
+      await startStep(this.broker, () => recordPauseEffect(this));
       if (this.broker.started) await begin(this);
     },
     async stopped(this: ConsumingService) {
@@ -84,6 +88,13 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
         compensations.get(this)?.stop(),
       ]);
     },
+  });
+}
+
+function recordPauseEffect(service: Service): Promise<void> {
+  const sentence = checkWhilePaused(service.name, partOf(service.schema, "whilePaused"));
+  return recordService(backboneOf(service), nameOf(service), {
+    whilePaused: sentence ?? null,
   });
 }
 

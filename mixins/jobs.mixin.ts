@@ -1,6 +1,8 @@
 /** `jobsMixin()`: work outside MongoDB, and timers, which a transaction schedules. */
+
 import type { Service, ServiceSchema } from "moleculer";
 import { nameOf } from "./contracts/schema/checked-action.ts";
+import { recordService } from "./installation/databases.ts";
 import type { AnyJobKind } from "./jobs/job.ts";
 import { completeKind, type DeclaredJobKind } from "./jobs/kinds.ts";
 import type { PoolOptions } from "./jobs/pool.ts";
@@ -9,11 +11,13 @@ import { outboxMixin } from "./outbox.mixin.ts";
 import { backboneOf, toolsOf } from "./service/backbone-of-service.ts";
 import { jobActions, keepOwnActions } from "./service/job-actions.ts";
 import { createPendingCheck } from "./service/pending-events.ts";
+import { sampleSchedules } from "./service/metrics.ts";
 import { startStep } from "./service/start-step.ts";
 import { mixinOf } from "./util/process/moleculer.ts";
 
 interface WorkingService extends Service {
   jobs: JobRunner<string>;
+  endScheduleSamples?: (() => void) | undefined;
 }
 
 export interface JobsOptions<K = AnyJobKind<never>> {
@@ -51,13 +55,24 @@ export const jobsMixin = ({
       for (const kind of kinds) this.jobs.add(completeKind(kind));
     },
     async started(this: WorkingService) {
+      const [backbone, service] = [backboneOf(this), nameOf(this)];
       // Here, because a failure in an event handler would only be logged.
       await startStep(this.broker, () => this.jobs.makeIndexes());
-      await startStep(this.broker, () => backboneOf(this).pauses.follow());
+      await startStep(this.broker, () => backbone.pauses.follow());
       await startStep(this.broker, () => this.jobs.beginSchedules());
+      const pauseEffects = this.jobs.listPauseEffects();
+      await startStep(this.broker, () =>
+        recordService(backbone, service, { pauseEffects }),
+      );
+      if (kinds.some(({ repeat }) => repeat))
+        this.endScheduleSamples ??= backbone.metrics.sampleForReaders(() =>
+          sampleSchedules(backbone, service),
+        );
       if (this.broker.started) await this.jobs.start();
     },
     async stopped(this: WorkingService) {
+      this.endScheduleSamples?.();
+      this.endScheduleSamples = undefined;
       await this.jobs.stop();
     },
   });

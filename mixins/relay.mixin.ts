@@ -1,4 +1,5 @@
 /** `relayMixin()`: the relay as a service, with its state for operators. */
+
 import type { Context, Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import { checkedAction } from "./contracts/schema/checked-action.ts";
@@ -6,11 +7,13 @@ import { readFlow } from "./health/flow.ts";
 import { ProgressMonitor } from "./health/monitor.ts";
 import { readDatabases } from "./installation/databases.ts";
 import { retireService } from "./installation/record.ts";
+import { RunNowParams } from "./jobs/action-schemas.ts";
 import { HINT_EVENT, HINT_GROUP, type Hint } from "./outbox/commit-hints.ts";
 import { listQueues } from "./relay/list-queues.ts";
 import { Relay, type RelayStatus } from "./relay/relay.ts";
 import { backboneOf } from "./service/backbone-of-service.ts";
 import { pauseActions } from "./service/pause-actions.ts";
+import { retireSchedules } from "./service/schedule-actions.ts";
 import type { Metrics } from "./telemetry/metrics.ts";
 import { mixinOf } from "./util/process/moleculer.ts";
 
@@ -66,13 +69,18 @@ export const relayMixin = (): Partial<ServiceSchema> =>
         },
       },
       retire: checkedAction(
-        Type.Object({ service: Type.String() }),
-        async ({ self, params }) => ({
-          retired: await retireService(
-            backboneOf(self).database("relay"),
-            params.service,
-          ),
+        Type.Object({
+          service: Type.String(),
+          kind: Type.Optional(RunNowParams.properties.kind),
         }),
+        async ({ self, params: { service, kind } }) => {
+          const backbone = backboneOf(self);
+          const hadReleases =
+            !kind && (await retireService(backbone.database("relay"), service));
+          return {
+            retired: (await retireSchedules(backbone, service, kind)) || hadReleases,
+          };
+        },
       ),
       sweep: {
         visibility: "public",

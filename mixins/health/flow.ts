@@ -1,4 +1,5 @@
 /** Who publishes which events and who gets them, by the installation's record, with the figures of the last minute. */
+
 import { isWildcard } from "../amqp/names.ts";
 import { queueDepths } from "../amqp/queue-depths.ts";
 import type { Subscriber } from "../amqp/topology.ts";
@@ -9,9 +10,24 @@ import { readDatabases } from "../installation/databases.ts";
 import type { NodeReport } from "../installation/reports.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import { withTimedReads } from "../mongo/timed-reads.ts";
+import { LEFT_TO_SWEEP, RETURNED } from "../outbox/row.ts";
+import { countWaiting, oldestWaiting } from "../outbox/waiting-rows.ts";
 import type { Figure, Rate } from "../util/process/traffic.ts";
+import { later } from "../util/time/clock.ts";
 
 export type Flow = Awaited<ReturnType<typeof readFlow>>;
+
+/** An event that a node or an outbox has held for this many milliseconds counts as waiting. */
+const WAITING_FROM_MS = 2_000;
+
+/** Counting an outbox stops here, to limit its cost. */
+const MAX_COUNT = 100_000;
+/** Nobody waits for an optional event that has no queue. */
+const WANTED: typeof RETURNED = {
+  ...LEFT_TO_SWEEP,
+  $nor: [{ ...RETURNED, optional: true }],
+};
 
 const sum = (rates: readonly Rate[]): number =>
   rates.reduce((all, { perMinute }) => all + perMinute, 0);
@@ -62,8 +78,23 @@ export async function readFlow(backbone: Backbone) {
         perMinute: sum(own),
       };
     }),
+    waitingInOutboxes: await countInOutboxes(backbone, new Set(databases.values())),
     queues: await readQueues(backbone, consumers, databases, reports),
   };
+}
+
+async function countInOutboxes(
+  { client, clock }: Backbone,
+  databases: ReadonlySet<string>,
+): Promise<number> {
+  const count = async (name: string): Promise<number> => {
+    const db = withTimedReads(client.db(name));
+    const oldest = await oldestWaiting(db, WANTED);
+    return oldest && later(oldest, WAITING_FROM_MS) < clock()
+      ? countWaiting(db, MAX_COUNT, WANTED)
+      : 0;
+  };
+  return (await Promise.all([...databases].map(count))).reduce((a, b) => a + b, 0);
 }
 
 async function readQueues(
@@ -91,17 +122,19 @@ async function readQueues(
       sum(rates.filter((one) => one.service === service && one.figure === figure));
     const name = main(service);
     const pause = backbone.pauses.find({ service });
-    // A paused consumer keeps what it had prefetched. For a running one, its report is too old.
-    const held = (pause ? reports : [])
+    const subscribed = depths.find((queue) => queue.name === name)?.consumers ?? 0;
+    // RabbitMQ does not count what nodes have prefetched. Without a consumer, those events are back in the queue.
+    const held = (pause || subscribed > 0 ? reports : [])
       .flatMap(({ workers }) => workers)
       .filter((one) => "consumer" in one)
+      .filter((one) => pause || one.holdsForMs >= WAITING_FROM_MS)
       .reduce((all, one) => all + (one.consumer === service ? (one.held ?? 0) : 0), 0);
     const db = client.db(databases.get(service) ?? settings.databaseOf(service));
     return {
       service,
       name,
       bindings: [...consumes],
-      consumers: depths.find((queue) => queue.name === name)?.consumers ?? 0,
+      consumers: subscribed,
       pause: pause
         ? {
             reason: pause.reason,

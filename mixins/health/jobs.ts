@@ -2,7 +2,9 @@
  * Judges a kind of jobs by whether its jobs end. If none does while others wait, they may just be long, so that is a warning.
  * It is a stall once the cause is certain.
  */
+
 import type { Db } from "mongodb";
+import { listLeftovers, type StoredSchedule } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
@@ -11,7 +13,7 @@ import { JobTimeoutError } from "../util/errors/errors.ts";
 import type { RunnerReport } from "../util/process/activity.ts";
 import { DAY_MS, later, MINUTE_MS } from "../util/time/clock.ts";
 import { groupBy } from "../util/values/tables.ts";
-import { findUnclaimed, selectServed } from "./unclaimed-jobs.ts";
+import { findOverdue, findUnclaimed, selectServed } from "./unclaimed-jobs.ts";
 import {
   type Finding,
   GROWTH_PATIENCE,
@@ -22,6 +24,8 @@ import {
 
 /** Twice as many as the default retries allow, so it is a job that is never given up. */
 export const TOO_MANY_FAILURES = 50;
+/** Fewer jobs than this are no backlog, even if they all fail. */
+const SHORT_LINE = 10;
 
 export interface JobsOfDatabase {
   db: Db;
@@ -32,6 +36,7 @@ export interface JobsOfDatabase {
   hasSilentNode: boolean;
   /** The stored kinds that an operator has paused. */
   paused: readonly string[];
+  schedules: readonly StoredSchedule[];
   /** By the domain's clock. */
   now: Date;
   leaseMs: number;
@@ -44,6 +49,9 @@ interface Count {
   waiting: number;
   running: number;
   oldest: Date | null;
+  /** Those that have failed before, and the time of the latest error. */
+  failing: number;
+  failedAt: Date | null;
   /** The most of one job. */
   failures: number;
   /** The latest error that may say why no job ends, and when its job is due again. */
@@ -51,10 +59,12 @@ interface Count {
 }
 
 export async function findJobSymptoms(jobs: JobsOfDatabase): Promise<Finding[]> {
-  const { db, subject, runners, hasSilentNode, paused, now } = jobs;
+  const { db, subject, runners, hasSilentNode, paused, schedules, now } = jobs;
   const findings = hasSilentNode
     ? []
-    : await findUnclaimed(db, subject, runners, paused, now);
+    : await findUnclaimed(db, subject, runners, paused, listLeftovers(schedules), now);
+  for (const one of schedules)
+    if (!paused.includes(one._id)) findings.push(...findOverdue(one, now));
   if (runners.length === 0) return [...findings, { unknown: ["jobs_failing"], subject }];
   const counts = await countJobs(db, runners, now);
   for (const [kind, own] of groupBy(counts, ({ _id }) => _id.kind)) {
@@ -70,7 +80,7 @@ export async function findJobSymptoms(jobs: JobsOfDatabase): Promise<Finding[]> 
 function judgeKind(
   { subject, runners, hasSilentNode, now, leaseMs, measure }: JobsOfDatabase,
   kind: string,
-  own: readonly Count[],
+  ofKind: readonly Count[],
   all: readonly Count[],
 ): Symptom[] {
   const knowing = runners.filter(({ kinds }) => kinds.includes(kind));
@@ -81,17 +91,48 @@ function judgeKind(
   );
   const ended = sum(ends, ({ count }) => count);
   const isOld = (time: Date): boolean => later(time, GROWTH_WINDOW * leaseMs) < now;
+  const isAmong = (list: "limited" | "throttled", { _id }: Count): boolean =>
+    knowing.some(
+      ({ [list]: its }) => its?.kinds.includes(kind) || its?.lanes.includes(_id.lane),
+    );
+  const about = { subject, source: kind };
+  const symptoms: Symptom[] = [];
+  // Whatever errors the jobs behind a throttle have, they wait because the other side has asked for it.
+  const throttled = ofKind.filter(
+    (one) => isAmong("limited", one) && isAmong("throttled", one),
+  );
+  const own = ofKind.filter((one) => !throttled.includes(one));
   const lines = own.filter((one) => one.waiting > 0);
   const waiting = sum(lines, (one) => one.waiting);
   const isGrowing = measure(`${subject} ${kind}`, waiting) === "growing";
   const isEnding = measure(`${subject} ${kind} ended`, ended) === "growing";
-  if (waiting === 0) return [];
-  const about = { subject, source: kind };
-  const some =
-    waiting === 1
-      ? `A job of the kind ${kind} waits`
-      : `${waiting} jobs of the kind ${kind} wait`;
-  const symptoms: Symptom[] = [];
+  const some = countWaiting(waiting, kind);
+  // A line that is worked off within the window is short.
+  const long = lines.filter(({ oldest }) => oldest && isOld(oldest));
+  const atLimit = sum(
+    [...throttled, ...long.filter((one) => isAmong("limited", one))],
+    (one) => one.waiting,
+  );
+  if (atLimit > 0)
+    symptoms.push({
+      subject,
+      source: `${kind} limit`,
+      ...describeLimit(countWaiting(atLimit, kind), throttled.length > 0),
+    });
+  // Jobs that fail slowly hold up the line. Those that fail quickly pile up while they wait for their retries.
+  const backlog = sum(own, (one) =>
+    Math.max(one.failing, isAmong("limited", one) ? 0 : one.waiting),
+  );
+  const isPilingUp = measure(`${subject} ${kind} backlog`, backlog) === "growing";
+  const isFailing = own.some(
+    ({ failedAt }) => failedAt && ends.every(({ at }) => at < failedAt),
+  );
+  const growth = { subject, source: `${kind} growth`, patience: GROWTH_PATIENCE };
+  if (isGrowing && isEnding && long.some((one) => !isAmong("limited", one)))
+    symptoms.push({ ...growth, ...describeGrowth(some) });
+  else if (isPilingUp && isFailing && !isEnding && backlog >= SHORT_LINE)
+    symptoms.push({ ...growth, ...describePileUp(countWaiting(backlog, kind)) });
+  if (waiting === 0) return symptoms;
   // A job keeps its last error. That explains nothing once another job has ended, or the outage is over and jobs run.
   const cause = own.find(
     ({ cause, running }) =>
@@ -110,21 +151,6 @@ function judgeKind(
     symptoms.push({ ...about, marker: String(ended), ...describeWaiting(some) });
   if (cause)
     symptoms.push({ ...about, marker: String(ended), ...describeStalled(some, cause) });
-  // A line that is worked off within the window is short.
-  const isLong = lines.some(({ oldest }) => oldest && isOld(oldest));
-  if (isGrowing && isEnding && isLong) {
-    const isLimited = knowing.some(
-      ({ limited }) =>
-        limited?.kinds.includes(kind) ||
-        lines.every(({ _id }) => limited?.lanes.includes(_id.lane)),
-    );
-    symptoms.push({
-      ...about,
-      source: `${kind} growth`,
-      patience: GROWTH_PATIENCE,
-      ...describeGrowth(some, isLimited),
-    });
-  }
   return symptoms;
 }
 
@@ -154,6 +180,8 @@ function countJobs(
         waiting: { $sum: { $toInt: isWaiting } },
         running: { $sum: { $toInt: isRunning } },
         oldest: { $min: { $cond: [isWaiting, "$dueAt", null] } },
+        failing: { $sum: { $toInt: { $gt: ["$failures", 0] } } },
+        failedAt: { $max: { $cond: ["$failures", "$lastError.at", null] } },
         failures: { $max: { $ifNull: ["$failures", 0] } },
         cause: { $max: { $cond: [hasCause, cause, null] } },
       },
@@ -165,6 +193,11 @@ function countJobs(
 }
 
 type Description = Omit<Symptom, "subject">;
+
+const countWaiting = (count: number, kind: string): string =>
+  count === 1
+    ? `A job of the kind ${kind} waits`
+    : `${count} jobs of the kind ${kind} wait`;
 
 const describeWaiting = (some: string): Description => ({
   code: "jobs_waiting",
@@ -180,12 +213,24 @@ const describeStalled = (some: string, code: string): Description => ({
   remedy: "restore what the console names under Jobs; they then continue by themselves",
 });
 
-const describeGrowth = (some: string, isLimited: boolean): Description => ({
-  code: isLimited ? "jobs_waiting" : "jobs_growing",
-  message: `${some}, because they arrive faster than ${isLimited ? "their rate limit allows" : "they end"}`,
-  remedy: isLimited
-    ? "wait, or raise the limit if the other side permits it"
-    : "raise the kind's concurrency, or run the service on more nodes",
+const describeLimit = (some: string, isThrottled: boolean): Description => ({
+  code: "jobs_waiting",
+  message: `${some}, because ${isThrottled ? "the other side has asked for a break (throttle)" : "they arrive faster than their rate limit allows"}`,
+  remedy: isThrottled
+    ? "wait; if it happens often, lower perSecond"
+    : "wait, or raise the limit if the other side permits it",
+});
+
+const describeGrowth = (some: string): Description => ({
+  code: "jobs_growing",
+  message: `${some}, because they arrive faster than they end`,
+  remedy: "raise the kind's concurrency, or run the service on more nodes",
+});
+
+const describePileUp = (some: string): Description => ({
+  code: "jobs_growing",
+  message: `${some}, because their runs fail while new ones arrive`,
+  remedy: "remove the cause that the console shows under Jobs",
 });
 
 const describeFailing = (subject: string, kind: string, failures: number): Symptom => ({

@@ -2,17 +2,20 @@
  * Looks for work that does not move, in the whole installation. Only the active relay does so, and it stores the problems
  * with its lease, where the health check of every node reads them.
  */
+
 import { isDeepStrictEqual } from "node:util";
 import type { ServiceBroker } from "moleculer";
 import type { Db } from "mongodb";
 import { queueDepths } from "../amqp/queue-depths.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { readDatabases } from "../installation/databases.ts";
+import { readDatabases, readServices } from "../installation/databases.ts";
 import type { NodeReport } from "../installation/reports.ts";
+import { readSchedules } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
+import { withTimedReads } from "../mongo/timed-reads.ts";
 import { listStoredKinds } from "../outbox/job-namespaces.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 import type { Relay, Term } from "../relay/relay.ts";
@@ -48,6 +51,7 @@ const CHECKS = {
     "jobs_stalled",
     "jobs_growing",
     "jobs_failing",
+    "schedule_overdue",
   ],
   outboxes: ["events_unroutable"],
   replicas: ["too_few_replicas"],
@@ -199,6 +203,9 @@ export class ProgressMonitor {
   async #checkJobs(running: Promise<NodeReport[]>, now: number): Promise<Finding[]> {
     const { clock, pauses, settings } = this.#backbone;
     const [reports, inForce] = await Promise.all([running, pauses.refresh()]);
+    const scheduling = (await readServices(this.#backbone)).filter(
+      (one) => one.hasSchedules,
+    );
     const workers = reports
       .flatMap((one) => one.workers)
       .filter((one) => "database" in one);
@@ -214,6 +221,11 @@ export class ProgressMonitor {
           db,
           inForce.filter(({ service, kind }) => kind && services.includes(service)),
         ),
+        schedules: scheduling.some(({ _id }) => services.includes(_id))
+          ? await readSchedules(withTimedReads(db), this.#backbone.reports, {
+              service: { $in: services },
+            })
+          : [],
         now: clock(),
         leaseMs: settings.relay.leaseMs,
         measure: (series, size) => this.#backlogs.measure(series, size, now),

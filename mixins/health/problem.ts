@@ -23,6 +23,7 @@ const KINDS = {
   jobs_failing: "stall",
   jobs_stalled: "stall",
   jobs_growing: "stall",
+  schedule_overdue: "stall",
   queue_growing: "stall",
   outbox_growing: "stall",
   paused: "warning",

@@ -1,6 +1,8 @@
-/** Finds jobs that are due, and that no node will take. */
+/** Finds jobs and schedules that are due, and that no node will take. */
+
 import type { Db, Filter } from "mongodb";
 import { LEASE_MS } from "../jobs/job.ts";
+import type { StoredSchedule } from "../jobs/stored-schedules.ts";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
@@ -12,11 +14,13 @@ const projection = { kind: 1, lane: 1, leasedUntil: 1 };
 /** A node that lives has renewed its leases by then. */
 const IS_ABANDONED = { $lte: ["$leasedUntil", { $add: ["$$NOW", LEASE_MS / 2] }] };
 
+/** @param leftovers the ids of jobs whose schedule was removed */
 export async function findUnclaimed(
   db: Db,
   subject: string,
   runners: readonly RunnerReport[],
   paused: readonly string[],
+  leftovers: readonly string[],
   now: Date,
 ): Promise<Finding[]> {
   const findJob = (filter: Filter<JobDoc>): Promise<JobDoc | null> =>
@@ -28,7 +32,11 @@ export async function findUnclaimed(
   const unserved = { $or: selectUnserved(runners, now), $expr: IS_ABANDONED };
   const served = [...paused];
   for (;;) {
-    const job = await findJob({ ...unserved, kind: { $nin: served } });
+    const job = await findJob({
+      ...unserved,
+      kind: { $nin: served },
+      _id: { $nin: leftovers },
+    });
     if (!job) return [];
     // A node that does not report shows itself by the leases that it renews.
     const { kind, lane = null } = job;
@@ -36,6 +44,16 @@ export async function findUnclaimed(
     if (!(await findJob(running))) return [describeUnclaimed(subject, job, runners)];
     served.push(kind);
   }
+}
+
+export function findOverdue(
+  { service, kind, state, nextAt }: StoredSchedule,
+  now: Date,
+): Symptom[] {
+  if (state !== "orphaned" || !nextAt || nextAt > now) return [];
+  const message = `The schedule ${kind} of ${service} was due at ${nextAt.toISOString()}, and no node runs it`;
+  const remedy = `start a node that has it; if it is gone for good, use \`retire ${service} ${kind}\` in the REPL`;
+  return [{ code: "schedule_overdue", subject: `${service}/${kind}`, message, remedy }];
 }
 
 function describeUnclaimed(

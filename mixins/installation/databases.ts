@@ -15,6 +15,12 @@ interface ServiceDoc {
   database?: string;
   /** The relay's database. In a copy under other names it differs, and `database` is the original's. */
   home?: string;
+  /** It has had a schedule, so health reads its schedules. */
+  hasSchedules?: true;
+  /** What a pause of its consumer stops. */
+  whilePaused?: string | null;
+  /** What a pause of its kinds of jobs stops. */
+  pauseEffects?: { kind: string; effect: string }[];
 }
 
 /** The part of the backbone that is needed. */
@@ -43,6 +49,21 @@ export async function recordDatabase(node: Node, service: string): Promise<void>
   );
 }
 
+/** Stores what operators need to know even while the service is down. Call it after `recordDatabase`. */
+export async function recordService(
+  node: Node,
+  _id: string,
+  facts: Partial<ServiceDoc>,
+): Promise<void> {
+  const services = ownCollection<ServiceDoc>(node.database("relay"), SERVICES);
+  await services.updateOne({ _id }, { $set: facts });
+}
+
+export const readServices = (node: Node): Promise<ServiceDoc[]> =>
+  ownCollection<ServiceDoc>(node.database("relay"), SERVICES)
+    .find({ _id: { $type: "string" } })
+    .toArray();
+
 async function hasOutbox(db: Db): Promise<boolean> {
   try {
     return await db
@@ -57,9 +78,7 @@ async function hasOutbox(db: Db): Promise<boolean> {
 /** By service: those that this node knows, and those that have ever started on another. */
 export async function readDatabases(node: Node): Promise<Map<string, string>> {
   const relay = node.database("relay");
-  const stored = await ownCollection<ServiceDoc>(relay, SERVICES)
-    .find({ _id: { $type: "string" } })
-    .toArray();
+  const stored = await readServices(node);
   const all: ServiceDoc[] = [
     ...node.services().map(({ service }) => ({ _id: service })),
     ...stored,

@@ -1,15 +1,17 @@
 /** The consumers and kinds of jobs that operators have paused. They are in the relay's database, where every node reads them. */
+
 import type { Db } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
 import type { Activity } from "../util/process/activity.ts";
 
 export const PAUSES = "backbone.pauses";
 
-/** A node with a consumer or jobs reads them this often, in milliseconds. */
-export const POLL_MS = 1_000;
+/** A node with a consumer or jobs reads them this often, in milliseconds, so that a pause holds within two seconds. */
+export const POLL_MS = 1_750;
 
 const IN_FORCE = "in force/";
 
@@ -42,6 +44,12 @@ export const nameTarget = ({ service, kind }: PauseTarget): string =>
 /** A sentence without its full stop. */
 export const describePause = (pause: PauseDoc): string =>
   `${nameTarget(pause)} is paused by ${pause.pausedBy} since ${pause.pausedAt.toISOString()}: ${pause.reason}`;
+
+/** @throws SetupError */
+export function checkWhilePaused(about: string, sentence: unknown): string | undefined {
+  if (sentence === undefined || typeof sentence === "string") return sentence;
+  throw new SetupError(`${about} has a wrong whilePaused`, "give one sentence as text");
+}
 
 export class Pauses {
   readonly #db: Db;

@@ -1,11 +1,13 @@
 /** What the workers of each node tell the others, with a heartbeat in the relay's database. */
+
 import type { Collection, Db, MongoClient, ServerHeartbeatSucceededEvent } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
 import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
-import type { Activity, WorkerReport } from "../util/process/activity.ts";
+import type { Activity, RunnerReport, WorkerReport } from "../util/process/activity.ts";
 import type { Rate } from "../util/process/traffic.ts";
 import { DAY_MS } from "../util/time/clock.ts";
+import { inTime } from "../util/time/in-time.ts";
 
 export const REPORTS = "backbone.node_reports";
 
@@ -83,6 +85,20 @@ export class NodeReports {
     );
   }
 
+  /** The job runners of a database on all running nodes. Those of this node are up to date. */
+  async readRunners(database: string): Promise<RunnerReport[]> {
+    const others = (await this.read()).filter(({ _id }) => _id !== this.#describe()._id);
+    return [...this.#listWorkers(), ...others.flatMap(({ workers }) => workers)].flatMap(
+      (one) => ("database" in one && one.database === database ? one : []),
+    );
+  }
+
+  /** Reports a change of the workers at once. A heartbeat that is under way may lack it. Never rejects. */
+  async announce(): Promise<void> {
+    const beating = Promise.resolve(this.#beating).then(() => this.beat());
+    await inTime(CONFIRM_MS, beating, Error).catch(() => {});
+  }
+
   /** MongoDB answers pings and reads while no majority confirms its writes. */
   get isUnconfirmed(): boolean {
     return performance.now() - (this.#unconfirmedSince ?? Number.NaN) >= CONFIRM_MS;
@@ -128,8 +144,12 @@ export class NodeReports {
     this.#heartbeat = undefined;
   }
 
+  #listWorkers(): WorkerReport[] {
+    return [...this.#activity.workers].flatMap((one) => one.report?.() ?? []);
+  }
+
   async #write(): Promise<void> {
-    const workers = [...this.#activity.workers].flatMap((one) => one.report?.() ?? []);
+    const workers = this.#listWorkers();
     const own = { ...this.#describe(), traffic: this.#activity.traffic.measure() };
     const times = {
       at: "$$NOW",

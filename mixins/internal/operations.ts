@@ -71,6 +71,7 @@ export {
   DiscardJobParams,
   FailedJobSchema,
   ListJobsParams,
+  RunNowParams,
 } from "../jobs/action-schemas.ts";
 export { FAILED_JOBS } from "../jobs/failed-jobs.ts";
 export { type JobsOfKind, jobsState } from "../jobs/state.ts";

@@ -1,8 +1,9 @@
-/** Schemas of the actions on failed jobs, used by their owners (`{service}.failedJobs.*`) and by those who call them. */
+/** Schemas of the actions on jobs, used by the services that own them and by those who call them. */
 import Type, { type Static } from "typebox";
 import { closed, Id, nullable, oneOf, Time, text } from "../contracts/schema/fields.ts";
 
 const Status = oneOf("open", "retried", "discarded");
+const Kind = Type.String({ minLength: 1, maxLength: 200 });
 const Cause = Type.Object({
   code: Type.String(),
   message: Type.String(),
@@ -14,7 +15,7 @@ const Cause = Type.Object({
 export const ListJobsParams = Type.Object(
   {
     status: Type.Optional(Status),
-    kind: Type.Optional(Type.String({ minLength: 1, maxLength: 200 })),
+    kind: Type.Optional(Kind),
     limit: Type.Optional(
       Type.Integer({
         minimum: 1,
@@ -25,6 +26,7 @@ export const ListJobsParams = Type.Object(
   },
   closed,
 );
+export const RunNowParams = Type.Object({ kind: Kind }, closed);
 export const RetryJobParams = Type.Object({ id: Id }, closed);
 export const DiscardJobParams = Type.Object({ id: Id, reason: text(500) }, closed);
 

@@ -5,3 +5,6 @@ export const FailedJobStateError = conflict(
   "FAILED_JOB_STATE",
   (message: string) => message,
 );
+
+/** The schedule is paused, or one of its jobs has not ended. */
+export const ScheduleBusyError = conflict("SCHEDULE_BUSY", (message: string) => message);

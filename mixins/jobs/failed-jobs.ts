@@ -15,7 +15,8 @@ import { isPlainObject } from "../util/values/checkpoint.ts";
 import { formatId, newId, UUID } from "../util/values/ids.ts";
 import type { FailedJob, ListJobs } from "./action-schemas.ts";
 import { FailedJobStateError } from "./errors.ts";
-import { isScheduleBusy, REPEAT_KEY } from "./schedule.ts";
+import { requestRun } from "./schedule.ts";
+import { REPEAT_KEY } from "./stored-schedules.ts";
 
 export const FAILED_JOBS = "backbone.failed_jobs";
 
@@ -147,15 +148,18 @@ async function scheduleAgain(tx: Tx, doc: FailedJobDoc): Promise<void> {
       "The job's data were erased with a person's, so it can only be discarded.",
     );
   const _id = `${storedKind(tx.db, kind)}/${key}`;
-  if (key.startsWith(REPEAT_KEY) && (await isScheduleBusy(tx, kind)))
+  const job = { kind, key, data: data as object, cause, ...(lane && { lane }) };
+  if (key.startsWith(REPEAT_KEY)) {
+    if (await requestRun(tx, job)) return;
     throw new FailedJobStateError(
       "A later job of its schedule has not ended. Discard this one, or retry it when that has ended.",
     );
+  }
   if (await ownCollection<JobDoc>(tx, JOBS).findOne({ _id }))
     throw new FailedJobStateError(
       "A new job has the same key. Discard this one, or retry it when that has ended.",
     );
-  await tx.schedule({ kind, key, data: data as object, cause, ...(lane && { lane }) });
+  await tx.schedule(job);
 }
 
 const toView = (doc: FailedJobDoc): FailedJob => ({

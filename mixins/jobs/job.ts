@@ -83,6 +83,8 @@ interface Work<O extends string, D extends object, E> {
   readonly perSecond?: number | undefined;
   /** Makes a job for each due time, whose `data` is `{ dueAt }`. */
   readonly repeat?: Repeat | undefined;
+  /** One sentence that tells an operator what a pause of this kind stops. */
+  readonly whilePaused?: string | undefined;
   /** false: a job that is given up is not kept for operators, because its `giveUp` stores what they need. */
   readonly keepFailed?: boolean;
   /**

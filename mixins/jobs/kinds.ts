@@ -1,5 +1,6 @@
 /** The kinds of jobs as programs declare them, and their defaults. */
 
+import { checkWhilePaused } from "../installation/pauses.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOfUnknownOptions, warnOnce } from "../util/process/warnings.ts";
@@ -25,6 +26,7 @@ const OPTIONS = [
   "perSecond",
   "repeat",
   "waitsFor",
+  "whilePaused",
   "keepFailed",
   "retryAfter",
   "giveUp",
@@ -54,6 +56,7 @@ export function completeKind(declared: DeclaredJobKind): AnyJobKind<never> {
       `The kind of job ${kind} has a wrong concurrency`,
       `give a whole number from 1 to ${MAX_CONCURRENCY}`,
     );
+  checkWhilePaused(`The kind of job ${kind}`, declared.whilePaused);
   warnOfUnknownOptions(`The kind of job ${kind}`, declared, OPTIONS);
   const isComplete = declared.retryAfter && declared.giveUp;
   return (isComplete ? declared : { ...DEFAULTS, ...declared }) as AnyJobKind<never>;

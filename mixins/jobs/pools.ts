@@ -39,6 +39,12 @@ export class JobPools {
     return [DEFAULT_LANE, ...this.#byLane.keys()];
   }
 
+  get throttled(): JobPools["limited"] {
+    const list = (pools: Map<string, JobPool>): string[] =>
+      [...pools].flatMap(([name, { gate }]) => (gate?.wasPaused ? name : []));
+    return { kinds: list(this.#byKind), lanes: list(this.#byLane) };
+  }
+
   addPool(options: PoolOptions): void {
     const lanes = Object.keys(options.lanes);
     const gate = this.#createGate(`pool ${lanes.toSorted()[0]}`, options.perSecond);

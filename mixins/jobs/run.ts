@@ -1,4 +1,5 @@
 /** One run of a claimed job: the work, and then its end, a later retry, or giving up. */
+
 import type { Collection } from "mongodb";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
@@ -12,7 +13,7 @@ import { activeSpan } from "../telemetry/span.ts";
 import { JobTimeoutError } from "../util/errors/errors.ts";
 import { codeOf, isTransient } from "../util/errors/failure.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
-import { describeError, reportError } from "../util/errors/report.ts";
+import { describeError, RecordedError, reportError } from "../util/errors/report.ts";
 import { warnOnce } from "../util/process/warnings.ts";
 import { later } from "../util/time/clock.ts";
 import { inTime } from "../util/time/in-time.ts";
@@ -34,6 +35,12 @@ import {
 } from "./job.ts";
 import { planRetry } from "./kinds.ts";
 import { JobLostError, JobStoppedError, runLeased } from "./run-limits.ts";
+import {
+  REPEAT_KEY,
+  readSchedules,
+  SCHEDULES,
+  type ScheduleDoc,
+} from "./stored-schedules.ts";
 
 /** Jobs that started together usually end within this many milliseconds. */
 const END_LINGER_MS = 10;
@@ -43,6 +50,7 @@ const END_TIMEOUT_MS = 60_000;
 const TELL_FROM = 3;
 /** A job that waits for an event looks again after this many milliseconds. */
 const LOOK_AGAIN_MS = 10_000;
+const CRASHED = { code: "JOB_CRASHED", message: "Its nodes have died during its runs." };
 
 export interface RunOptions<O extends string> {
   service: O;
@@ -88,11 +96,15 @@ export class JobRun<O extends string> {
   readonly #stop = new AbortController();
   /** The job is done or given up. */
   hasEnded = false;
+  /** The stored kind, if the job is a run of a schedule. */
+  readonly #schedule: string | undefined;
 
   constructor(options: RunOptions<O>, kind: AnyJobKind<O>, stored: JobDoc, gate?: Gate) {
     const { backbone, service, tools } = options;
     this.#options = options;
     this.#kind = kind;
+    if (stored._id.startsWith(`${stored.kind}/${REPEAT_KEY}`))
+      this.#schedule = stored.kind;
     this.#job = { ...stored, kind: kind.kind };
     this.#tools = {
       ...tools,
@@ -129,6 +141,7 @@ export class JobRun<O extends string> {
       );
     let done = false;
     try {
+      if (this.#schedule && (await this.#endIfObsolete(this.#schedule))) return;
       const { timeoutMs } = this.#kind;
       const limits = { timeoutMs, renewMs: this.#options.renewMs, stop: this.#stop };
       const ending = await runLeased(this.#jobs, job, limits, async (signal) => {
@@ -141,7 +154,7 @@ export class JobRun<O extends string> {
         return await releaseJob(this.#jobs, job, dueAt);
       }
       done = true;
-      await this.#end(ending);
+      await this.#end({ ...ending, keep: async (tx) => this.#recordRun(tx, "done") });
       this.hasEnded = true;
     } catch (error) {
       if (error instanceof JobLostError || error instanceof JobStoppedError) return;
@@ -160,6 +173,32 @@ export class JobRun<O extends string> {
     const { isEventPending } = this.#options;
     if (!event || !isEventPending) return false;
     return isEventPending(event as AwaitedEvent, this.#job.dueAt);
+  }
+
+  /** Ends a job without running it, if the next run of its schedule is due or the schedule was removed. */
+  async #endIfObsolete(_id: string): Promise<boolean> {
+    const { store, logger } = this.#tools;
+    const job = this.#job;
+    if (job.isOvertaken) {
+      await this.#giveUp(job.failures ?? 0, new RecordedError(job.lastError ?? CRASHED));
+      return true;
+    }
+    if (this.#kind.repeat || job.isRequested) return false;
+    const [schedule] = await readSchedules(store.db, this.#options.backbone.reports, {
+      _id,
+    });
+    if (schedule?.state !== "removed") return false;
+    await store.inTransaction((tx) => deleteClaimed(tx, [job]));
+    logger.info(`job ${job._id}: dropped, because its schedule was removed`);
+    return true;
+  }
+
+  #recordRun(tx: Tx<O>, result: "done" | "failed"): void {
+    if (!this.#schedule) return;
+    ownCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
+      { _id: this.#schedule },
+      { $set: { lastRun: { endedAt: tx.now, result } } },
+    );
   }
 
   async #ask(program: (job: never) => unknown): Promise<Ending<O>> {
@@ -188,7 +227,6 @@ export class JobRun<O extends string> {
             snapshot(job) as never,
             new Date(now),
           );
-    this.hasEnded = retry === null;
     if (retry === null) return this.#giveUp(failures, error);
     const { inMs, free } =
       typeof retry === "number" ? { inMs: retry, free: false } : retry;
@@ -216,18 +254,19 @@ export class JobRun<O extends string> {
   async #giveUp(failures: number, error: unknown): Promise<void> {
     const { logger, store } = this.#tools;
     const job = this.#job;
+    this.hasEnded = true;
     const failure = { service: this.#options.service, job, failures, error };
     logger.warn(
       `job ${job._id}: given up after ${failures} failures (${describeError(error)})`,
     );
-    const keep = (tx: Tx<O>): Promise<void> => keepFailedJob(tx, failure);
+    const keep = async (tx: Tx<O>): Promise<void> => {
+      this.#recordRun(tx, "failed");
+      if (this.#kind.keepFailed !== false) await keepFailedJob(tx, failure);
+    };
     try {
       const asking = this.#ask((own) => this.#kind.giveUp(own, error));
       const ending = await inTime(END_TIMEOUT_MS, asking, endsLate);
-      await this.#end({
-        ...ending,
-        keep: this.#kind.keepFailed === false ? undefined : keep,
-      });
+      await this.#end({ ...ending, keep });
     } catch (again) {
       if (again instanceof JobLostError) return;
       // The lease expires, and the job gets another run and another end.
@@ -235,6 +274,7 @@ export class JobRun<O extends string> {
       logger.warn(`job ${job._id}: giveUp has failed too (${describeError(again)})`);
       await store.inTransaction(async (tx) => {
         await deleteClaimed(tx, [job]);
+        this.#recordRun(tx, "failed");
         await keepFailedJob(tx, { ...failure, giveUpError: reportError(again) });
       });
     }

@@ -1,5 +1,6 @@
 /** Runs a service's jobs so that one kind can't block another, and neither can one pool. */
 
+import { recordService } from "../installation/databases.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { registerKinds, storedKind } from "../outbox/job-namespaces.ts";
@@ -23,6 +24,7 @@ import type { PoolOptions, PoolWork } from "./pool.ts";
 import { JobPools } from "./pools.ts";
 import { JobRun, type RunOptions } from "./run.ts";
 import { Schedule } from "./schedule.ts";
+import { noteRemovals } from "./stored-schedules.ts";
 import { jobSpan } from "./trace.ts";
 
 const CONCURRENCY = 4;
@@ -105,7 +107,10 @@ export class JobRunner<O extends string> implements Worker {
     this.#kinds.set(kind.kind, kind);
     this.#pools.addKind(kind);
     if (kind.repeat !== undefined)
-      this.#schedules.set(kind.kind, new Schedule(this.#options, kind.kind, kind.repeat));
+      this.#schedules.set(
+        kind.kind,
+        new Schedule(this.#options, kind.kind, kind.repeat, () => this.#wake()),
+      );
     return this;
   }
 
@@ -187,20 +192,33 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   report(): WorkerReport {
-    const { lanes, limited } = this.#pools;
+    const { lanes, limited, throttled } = this.#pools;
     return {
       database: this.#db.databaseName,
       kinds: this.#toStored(this.#kinds.keys()),
       lanes,
       ended: [...this.#ended.values()],
       limited: { ...limited, kinds: this.#toStored(limited.kinds) },
+      throttled: { ...throttled, kinds: this.#toStored(throttled.kinds) },
+      schedules: this.#toStored(this.#schedules.keys()),
       fault: this.#pools.all.find(({ fault }) => fault)?.fault,
     };
   }
 
   /** Call it after `makeIndexes`. */
   async beginSchedules(): Promise<void> {
+    const { backbone, service } = this.#options;
+    const own = this.#toStored(this.#schedules.keys());
+    await noteRemovals(this.#db, backbone.reports, service, own, backbone.clock());
+    if (own.length > 0) await recordService(backbone, service, { hasSchedules: true });
     for (const schedule of this.#schedules.values()) await schedule.begin();
+  }
+
+  /** What a pause of each kind stops, for the kinds that say so. */
+  listPauseEffects(): { kind: string; effect: string }[] {
+    return [...this.#kinds.values()].flatMap(({ kind, whilePaused: effect }) =>
+      effect ? { kind, effect } : [],
+    );
   }
 
   /** `start` does it too, unless it has been done. */
@@ -221,6 +239,7 @@ export class JobRunner<O extends string> implements Worker {
     this.followPauses();
     if (this.#running)
       for (const one of [...this.#pools.all, ...this.#schedules.values()]) one.start();
+    if (this.#schedules.size > 0) await backbone.reports.announce();
   }
 
   /** Gives running jobs some time, and then aborts them. */
@@ -234,6 +253,7 @@ export class JobRunner<O extends string> implements Worker {
     }, drainMs);
     await Promise.all(this.#pools.all.map((pool) => pool.stop()));
     clearTimeout(late);
+    if (this.#schedules.size > 0) await backbone.reports.announce();
   }
 
   #run(job: JobDoc): Promise<void> {

@@ -1,35 +1,27 @@
 /**
- * `repeat`: a job for each due time of a cron expression. Nothing is stored ahead, so a release that changes or removes the
- * expression leaves nothing behind. When a time is due, the nodes compete in a transaction over the time of the last run.
+ * `repeat`: a job for each due time of a cron expression. No job is stored ahead. When a time is due, the nodes compete in
+ * a transaction over the time of the last run.
  */
+
 import { Cron } from "croner";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { storedKind } from "../outbox/job-namespaces.ts";
-import { JOBS, type JobDoc } from "../outbox/job-row.ts";
+import { JOBS, type JobDoc, type NewJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { isTransient, messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { detach } from "../util/process/async-context.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
-import type { Repeat } from "./job.ts";
+import { ACCIDENTS, type Repeat } from "./job.ts";
 import { POLL_MS } from "./pool.ts";
-
-export const SCHEDULES = "backbone.schedules";
-
-/** The keys of its jobs begin with it, and end with their due time. */
-export const REPEAT_KEY = "repeat@";
-
-interface ScheduleDoc {
-  /** The kind, as it is stored. */
-  _id: string;
-  /** Of the node that started last. */
-  expression: string;
-  /** Due times up to this one have had their job. */
-  doneUntil: Date;
-  retried?: number;
-}
+import {
+  REPEAT_KEY,
+  SCHEDULES,
+  type ScheduleDoc,
+  selectRuns,
+} from "./stored-schedules.ts";
 
 /** @throws SetupError */
 function parseRepeat(kind: string, repeat: Repeat): Cron {
@@ -48,23 +40,26 @@ function parseRepeat(kind: string, repeat: Repeat): Cron {
   }
 }
 
-/** The job of the kind's schedule that has not ended, if any. */
-function findRepeatedJob(tx: Tx, kind: string): Promise<JobDoc | null> {
-  const first = `${storedKind(tx.db, kind)}/${REPEAT_KEY}`;
-  return ownCollection<JobDoc>(tx, JOBS).findOne({
-    _id: { $gt: first, $lt: `${first}~` },
-  });
-}
-
-/** For an operator's retry, which must not overlap a later run. The write conflicts with a node that makes one now. */
-export async function isScheduleBusy(tx: Tx, kind: string): Promise<boolean> {
-  const _id = storedKind(tx.db, kind);
+/**
+ * Schedules a run that an operator asks for. The write to the schedule conflicts with a node that makes a job now.
+ * @returns false if another job of the schedule has not ended
+ */
+export async function requestRun(tx: Tx, job: NewJob): Promise<boolean> {
+  const _id = storedKind(tx.db, job.kind);
+  const jobs = ownCollection<JobDoc>(tx, JOBS);
+  if (await jobs.findOne(selectRuns(_id))) return false;
   ownCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
     { _id },
     { $inc: { retried: 1 } },
   );
-  return (await findRepeatedJob(tx, kind)) !== null;
+  await tx.schedule(job);
+  await jobs.updateOne({ _id: `${_id}/${job.key}` }, { $set: { isRequested: true } });
+  return true;
 }
+
+/** Outages and a few crashes of nodes are not the job's fault. */
+const hasFailedByItself = ({ failures = 0, lapses = 0 }: JobDoc): boolean =>
+  failures > 0 || lapses > ACCIDENTS;
 
 interface Owner {
   backbone: Backbone;
@@ -78,13 +73,21 @@ export class Schedule {
   readonly #backbone: Backbone;
   readonly #service: string;
   readonly #times: Cron;
+  readonly #wake: () => void;
   readonly #expression: string;
   /** As far as this node knows. Another one may have made that job already. */
   #nextAt: Date | null = null;
   #timer: NodeJS.Timeout | undefined;
   readonly #errorLog = new LogThrottle();
 
-  constructor({ backbone, service, tools }: Owner, kind: string, repeat: Repeat) {
+  /** @param wake makes the runner look for due jobs */
+  constructor(
+    { backbone, service, tools }: Owner,
+    kind: string,
+    repeat: Repeat,
+    wake: () => void,
+  ) {
+    this.#wake = wake;
     this.#kind = kind;
     this.#logger = tools.logger;
     this.#backbone = backbone;
@@ -124,15 +127,16 @@ export class Schedule {
     const [now, expression] = [this.#backbone.clock(), { $literal: this.#expression }];
     const isSame = { $eq: ["$expression", expression] };
     const doneUntil = { $cond: [isSame, "$doneUntil", { $max: ["$doneUntil", now] }] };
+    const names = { service: this.#service, kind: { $literal: this.#kind } };
     const stored = await ownCollection<ScheduleDoc>(db, SCHEDULES).findOneAndUpdate(
       { _id: storedKind(db, this.#kind) },
-      [{ $set: { expression, doneUntil } }],
+      [{ $set: { ...names, expression, doneUntil } }, { $unset: "omittedAt" }],
       { upsert: true, returnDocument: "after" },
     );
     this.#nextAt = this.#times.nextRun(stored?.doneUntil);
   }
 
-  /** Makes one job for all due times that have passed, unless the last one is running. */
+  /** Makes one job for all due times that have passed, as soon as the last job has ended. */
   async advance(): Promise<void> {
     if (this.#leftMs > 0) return;
     const cause = { actorId: `system:${this.#service}` };
@@ -143,15 +147,9 @@ export class Schedule {
       const stored = await schedules.findOne({ _id });
       const dueAt = stored ? this.#times.nextRun(stored.doneUntil) : this.#nextAt;
       if (!dueAt || dueAt > tx.now) return dueAt;
-      const last = await findRepeatedJob(tx, this.#kind);
-      if (last?.token) return dueAt;
-      // One that waits, for its retry or for the end of a pause, serves this due time too.
-      if (last)
-        ownCollection<JobDoc>(tx, JOBS).later.updateOne(
-          { _id: last._id },
-          { $min: { dueAt: tx.now } },
-        );
-      else
+      const last = await ownCollection<JobDoc>(tx, JOBS).findOne(selectRuns(_id));
+      if (last && !this.#reuseOrEnd(tx, last)) return dueAt;
+      if (!last)
         await tx.schedule({
           kind: this.#kind,
           key: `${REPEAT_KEY}${dueAt.toISOString()}`,
@@ -159,10 +157,34 @@ export class Schedule {
         });
       schedules.later.updateOne(
         { _id },
-        { $set: { doneUntil: tx.now }, $setOnInsert: { expression: this.#expression } },
+        {
+          $set: { doneUntil: tx.now },
+          $setOnInsert: {
+            service: this.#service,
+            kind: this.#kind,
+            expression: this.#expression,
+          },
+        },
         { upsert: true },
       );
       return this.#times.nextRun(tx.now);
     });
+  }
+
+  /**
+   * Decides about a job that is still there at the next due time. If it only waits for its start or for the end of an
+   * outage, it serves that time too. If it has failed by itself, the node that claims it next gives it up.
+   * @returns whether it serves the new due time
+   */
+  #reuseOrEnd(tx: Tx, job: JobDoc): boolean {
+    const isBad = hasFailedByItself(job);
+    if (!isBad && (job.token || job.isRequested)) return false;
+    if (isBad && job.isOvertaken && job.dueAt <= tx.now) return false;
+    ownCollection<JobDoc>(tx, JOBS).later.updateOne(
+      { _id: job._id },
+      { $min: { dueAt: tx.now }, $set: { isOvertaken: isBad } },
+    );
+    tx.afterCommit(this.#wake);
+    return !isBad;
   }
 }

@@ -5,6 +5,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { readOthersKinds, storedKind } from "../outbox/job-namespaces.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import { FAILED_JOBS } from "./failed-jobs.ts";
+import { listLeftovers, type StoredSchedule } from "./stored-schedules.ts";
 
 export interface JobsOfKind {
   kind: string;
@@ -20,6 +21,13 @@ export interface JobsOfKind {
   /** Earliest due time of a job that is not running. */
   nextAt: Date | null;
   lastError: JobDoc["lastError"];
+  /** Only for a kind with `repeat`. */
+  schedule?: {
+    cron: string;
+    timeZone: string;
+    nextAt: string | null;
+    lastRun: { endedAt: string; result: "done" | "failed" } | null;
+  };
 }
 
 const NO_JOBS = {
@@ -27,6 +35,7 @@ const NO_JOBS = {
   due: 0,
   running: 0,
   failing: 0,
+  failed: 0,
   nextAt: null,
   lastError: null,
 };
@@ -39,11 +48,17 @@ export async function jobsState(
   db: Db,
   service: string,
   now: Date,
+  schedules: readonly StoredSchedule[] = [],
 ): Promise<JobsOfKind[]> {
   const isDue = { $lte: ["$dueAt", now] };
   const found = await ownCollection<JobDoc>(db, JOBS)
     .aggregate<JobsOfKind & { _id: string }>([
-      { $match: { kind: { $nin: await readOthersKinds(db, service) } } },
+      {
+        $match: {
+          kind: { $nin: await readOthersKinds(db, service) },
+          _id: { $nin: listLeftovers(schedules) },
+        },
+      },
       {
         $group: {
           _id: "$kind",
@@ -71,7 +86,7 @@ export async function jobsState(
       { $sort: { _id: 1 } },
     ])
     .toArray();
-  const states = new Map(
+  const states = new Map<string, JobsOfKind>(
     found.map(({ _id, ...state }) => [_id, { ...state, kind: _id, failed: 0 }]),
   );
   const givenUp = ownCollection(db, FAILED_JOBS).aggregate<{
@@ -81,6 +96,16 @@ export async function jobsState(
   for await (const { _id, count } of givenUp) {
     const kind = storedKind(db, _id);
     states.set(kind, { ...(states.get(kind) ?? { ...NO_JOBS, kind }), failed: count });
+  }
+  for (const { _id: kind, state, cron, timeZone, nextAt, lastRun } of schedules) {
+    if (state === "removed") continue;
+    const schedule = {
+      cron,
+      timeZone,
+      nextAt: nextAt?.toISOString() ?? null,
+      lastRun: lastRun ? { ...lastRun, endedAt: lastRun.endedAt.toISOString() } : null,
+    };
+    states.set(kind, { ...(states.get(kind) ?? { ...NO_JOBS, kind }), schedule });
   }
   return [...states.values()];
 }

@@ -77,6 +77,7 @@ function questionsTo(
     retryFailedRow: (params) => outboxes.retryFailed(params),
     discardFailedRow: (params) => outboxes.discardFailed(params),
     jobs: () => jobs.states(),
+    runSchedule: (params) => jobs.runNow(params),
     listFailedJobs: (params) => jobs.listFailed(params),
     retryFailedJob: (params) => jobs.retryFailed(params),
     discardFailedJob: (params) => jobs.discardFailed(params),

@@ -44,6 +44,15 @@ export class ClusterJobs {
     return { items: answers.flatMap(({ items }) => items), unavailable };
   }
 
+  runNow({
+    service,
+    ...params
+  }: Record<"service" | "kind", string>): Promise<
+    Record<"service" | "kind" | "dueAt", string>
+  > {
+    return this.#askOne(service, "jobsRunNow", params);
+  }
+
   retryFailed({ service, ...params }: OneJob): Promise<FailedJob> {
     return this.#askOne(service, "failedJobs.retry", params);
   }

@@ -42,6 +42,10 @@ export interface JobDoc<D extends object = object> extends Doc {
   awaySince?: Date;
   /** How often it was scheduled while it existed. */
   asked?: number;
+  /** An operator has asked for this run of a schedule, so it stands for no further due time. */
+  isRequested?: true;
+  /** This run of a schedule has failed, and the next one is due, so it is given up. */
+  isOvertaken?: boolean;
 }
 
 export interface NewJob<D extends object = object> {

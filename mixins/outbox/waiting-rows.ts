@@ -8,11 +8,15 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { LEFT_TO_SWEEP, NEW, OUTBOX, type OutboxRow, waitsSince } from "./row.ts";
 
-/** @param limit counting stops there */
-export async function countWaiting(db: Db, limit?: number): Promise<number> {
+/** @param limit counting stops there @param left which of the rows left to the sweep count */
+export async function countWaiting(
+  db: Db,
+  limit?: number,
+  left = LEFT_TO_SWEEP,
+): Promise<number> {
   const options = limit === undefined ? {} : { limit };
   const counts = await Promise.all(
-    [await newRows(db), LEFT_TO_SWEEP].map((group) =>
+    [await newRows(db), left].map((group) =>
       ownCollection<OutboxRow>(db, OUTBOX).countDocuments(group, options),
     ),
   );

@@ -1,4 +1,5 @@
-/** The actions `{service}.jobsState` and `{service}.failedJobs.<verb>`, with which operators reach the jobs of a service. */
+/** The actions `{service}.jobsState`, `.jobsRunNow` and `.failedJobs.<verb>`, with which operators reach the jobs of a service. */
+
 import type { Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import {
@@ -15,9 +16,11 @@ import {
 } from "../jobs/action-schemas.ts";
 import { closeFailedJob, listFailedJobs } from "../jobs/failed-jobs.ts";
 import { jobsState } from "../jobs/state.ts";
+import { readSchedules } from "../jobs/stored-schedules.ts";
 import { moveFailedJobs } from "../jobs/upgrade.ts";
 import { partOf } from "../util/values/part-of.ts";
 import { backboneOf } from "./backbone-of-service.ts";
+import { jobsRunNow } from "./schedule-actions.ts";
 
 async function close(
   { self, service, ctx, params: { id, reason } }: Called<{ id: string; reason?: string }>,
@@ -32,10 +35,12 @@ async function close(
 }
 
 export const jobActions: Actions = {
-  jobsState: checkedAction(Type.Object({}), ({ self, service }) => {
-    const { database, clock } = backboneOf(self);
-    return jobsState(database(service), service, clock());
+  jobsState: checkedAction(Type.Object({}), async ({ self, service }) => {
+    const { database, clock, reports } = backboneOf(self);
+    const db = database(service);
+    return jobsState(db, service, clock(), await readSchedules(db, reports, { service }));
   }),
+  jobsRunNow,
   "failedJobs.list": checkedAction(ListJobsParams, async ({ self, service, params }) => {
     const db = backboneOf(self).database(service);
     // A node of 1.2.0 may have given up a job after this one has started.
@@ -61,8 +66,7 @@ function findOwnAction(schema: unknown, name: string): unknown {
 /** For the hook `merged`. Moleculer would give an application's own `failedJobs.list` our visibility, or replace it. */
 export function keepOwnActions(this: Service, { actions = {} }: ServiceSchema): void {
   for (const name of Object.keys(jobActions)) {
-    const own =
-      name.startsWith("failedJobs.") && findOwnAction(this.originalSchema, name);
+    const own = name !== "jobsState" && findOwnAction(this.originalSchema, name);
     if (own && actions[name]) Object.assign(actions, { [name]: own });
   }
 }

@@ -10,7 +10,7 @@ import {
 } from "../contracts/schema/checked-action.ts";
 import { closed, nullable, Time, text } from "../contracts/schema/fields.ts";
 import { listSilentNodes } from "../health/nodes.ts";
-import { readDatabases } from "../installation/databases.ts";
+import { readDatabases, readServices } from "../installation/databases.ts";
 import {
   nameTarget,
   type PauseDoc,
@@ -69,7 +69,7 @@ export const pauseActions: Actions = {
     logger.info(`${nameTarget(params)} is paused by ${pausedBy}.`);
     for (let looks = 1; ; looks++) {
       // By then, every node that reaches MongoDB has read it, unless it is very busy.
-      await delay(1.5 * POLL_MS);
+      await delay(looks === 1 ? POLL_MS + 250 : 1_250);
       const unable = await findUnable(broker, params);
       if (!unable.warning || unable.unableNodes.length > 0 || looks === 3)
         return { ...toView(pause), ...unable };
@@ -98,10 +98,17 @@ export const pauseActions: Actions = {
     },
   ),
   pauses: checkedAction(ListPausesParams, async ({ self, params: { limit = 100 } }) => {
-    const { pauses } = (self.broker as ServiceBroker).backbone;
+    const { backbone } = self.broker as ServiceBroker;
+    const { pauses } = backbone;
     return {
       items: (await pauses.refresh()).map(toView),
       history: (await pauses.listAll(limit)).map(toView),
+      effects: (await readServices(backbone)).flatMap(
+        ({ _id: service, whilePaused, pauseEffects = [] }) => [
+          ...(whilePaused ? [{ service, kind: null, effect: whilePaused }] : []),
+          ...pauseEffects.map((one) => ({ service, ...one })),
+        ],
+      ),
     };
   }),
 };

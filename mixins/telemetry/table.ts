@@ -72,6 +72,24 @@ export const METRICS = {
     labels: ["consumer"],
     description: "Dead letters that need a decision.",
   },
+  "schedule.next.timestamp.seconds": {
+    type: "gauge",
+    shared: true,
+    labels: ["service", "kind", "expression"],
+    description: "When a schedule is due next.",
+  },
+  "schedule.last.timestamp.seconds": {
+    type: "gauge",
+    shared: true,
+    labels: ["service", "kind"],
+    description: "When the last run of a schedule ended.",
+  },
+  "schedule.last.failed": {
+    type: "gauge",
+    shared: true,
+    labels: ["service", "kind"],
+    description: "1 if the last run of a schedule was given up.",
+  },
   "relay.lost.places": {
     type: "gauge",
     labels: [],

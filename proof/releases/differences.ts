@@ -211,6 +211,13 @@ const DIFFERENCES: readonly Difference[] = [
     reason:
       "accepts more: inner transactions that locked two keys in opposite order failed, and now take turns.",
   },
+  {
+    since: "1.5.0",
+    file: "integration/library/limits-and-schedules",
+    tests: ["goes on after a run that is given up or waits for its retry"],
+    reason:
+      "corrects: a scheduled run that kept failing took the place of all later ones. It is given up at the next due time.",
+  },
 ];
 
 const isLater = (a: string, b: string): boolean =>

@@ -148,6 +148,8 @@ export const ai = defineContract({
       ...made,
     }),
   },
+  whilePaused:
+    "New posts, comments, listings and tickets are not moderated, triaged or summarised, and dangers that only the model finds raise no alarm.",
   consumes: [
     "post.created",
     "message.sent",

@@ -144,6 +144,7 @@ export const analytics = defineContract({
   },
   schemas: { LoggedEvent, EventBiography: EventHistory },
   events: sagaEvents,
+  whilePaused: "The event log, the buildings' audit and the daily counts fall behind.",
   consumes: ["#"],
   actions: {
     listEvents: action({

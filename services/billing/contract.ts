@@ -98,6 +98,8 @@ export const billing = defineContract({
     ...linkEvents,
     ...reminderEvents,
   },
+  whilePaused:
+    "New bookings and jobs can't be paid, cancelled ones are not refunded, and payer accounts do not follow moves.",
   consumes: [
     ...paymentConsumes,
     ...invoicingConsumes,

@@ -209,6 +209,8 @@ export const booking = defineContract({
       version,
     }),
   },
+  whilePaused:
+    "Paid bookings are not confirmed, and residents who have left keep their bookings.",
   consumes: [
     "payment.succeeded",
     "payment.failed",

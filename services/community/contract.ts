@@ -57,6 +57,8 @@ export const community = defineContract({
     Member: MemberSchema,
   },
   events,
+  whilePaused:
+    "The results of moderation are not applied, and changes of names, roles and residents do not reach the feed and the conversations.",
   consumes: [
     "ai.moderation_result",
     "ai.summary_ready",

@@ -89,6 +89,8 @@ export const iam = defineContract({
     AccountExport: ExportSchema,
   },
   events,
+  whilePaused:
+    "Residents who were revoked or have moved out keep reading their building's data, and newly verified ones get no access.",
   consumes: [
     "resident.verified",
     "resident.unverified",

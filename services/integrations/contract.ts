@@ -65,6 +65,7 @@ export const integrations = defineContract({
       host: Type.Optional(Type.String()),
     }),
   },
+  whilePaused: "No webhooks are sent for new events.",
   consumes: [...WEBHOOK_EVENTS, "user.deleted", "user.role_changed"],
   actions: {
     createKey: action({

@@ -28,6 +28,7 @@ const isTaken = ({ answer }: Sent): boolean =>
 
 export const deliver: JobKind<"integrations", DeliverData> = {
   kind: KIND,
+  whilePaused: "No webhooks are sent.",
   async run({ data: { deliveryId } }, { store: { db }, deps, call }) {
     const delivery = await deliveries(db).findOne({ _id: deliveryId });
     const endpoint =

@@ -30,6 +30,8 @@ export const marketplace = defineContract({
     },
   },
   events: { ...providerEvents, ...listingEvents, ...quoteEvents, ...jobEvents },
+  whilePaused:
+    "Jobs do not learn of their payments and refunds, and the results of moderation are not applied to listings and reviews.",
   consumes: [
     "ai.moderation_result",
     "payment.initiated",

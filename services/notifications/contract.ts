@@ -83,6 +83,7 @@ export const notifications = defineContract({
     Delivery: DeliverySchema,
   },
   events,
+  whilePaused: "Nobody is notified of anything new, not even of an emergency.",
   consumes: [
     "*.created",
     "*.status_changed",

@@ -6,6 +6,7 @@ import {
   DiscardJobParams,
   FailedJobSchema,
   ListJobsParams,
+  RunNowParams,
 } from "#backbone/operations";
 import { action } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
@@ -90,6 +91,14 @@ const JobsOfKind = Type.Object({
   lastError: nullable(
     Type.Object({ code: Type.String(), message: Type.String(), at: Time }),
   ),
+  schedule: Type.Optional(
+    Type.Object({
+      cron: Type.String(),
+      timeZone: Type.String(),
+      nextAt: nullable(Time),
+      lastRun: nullable(Type.Object({ endedAt: Time, result: oneOf("done", "failed") })),
+    }),
+  ),
 });
 
 export const OVERVIEW_PARTS = [
@@ -156,6 +165,13 @@ export const clusterActions = {
     params: {},
     result: Type.Object({ items: Type.Array(JobsOfKind), unavailable }),
     rest: { method: "GET", path: "/ops/jobs" },
+  }),
+  runSchedule: action({
+    summary: "Run a schedule now, unless one of its runs has not ended",
+    access: "admin",
+    params: { service: JobOwner, ...RunNowParams.properties },
+    result: Type.Object({ service: Type.String(), kind: Type.String(), dueAt: Time }),
+    rest: { method: "POST", path: "/ops/jobs/run" },
   }),
   listFailedJobs: action({
     summary:

@@ -26,6 +26,12 @@ const Queue = Type.Object({
   deadLetters: Type.Integer({ description: "Open ones." }),
 });
 
+const PauseEffect = Type.Object({
+  service: Type.String(),
+  kind: PauseSchema.properties.kind,
+  effect: Type.String({ description: "What a pause would stop, in one sentence." }),
+});
+
 export const flowActions = {
   flow: action({
     summary:
@@ -43,6 +49,7 @@ export const flowActions = {
           perMinute,
         }),
       ),
+      waitingInOutboxes: Type.Optional(Type.Integer()),
       queues: Type.Array(Queue),
     }),
     rest: { method: "GET", path: "/ops/flow" },
@@ -54,6 +61,7 @@ export const flowActions = {
     result: Type.Object({
       items: Type.Array(PauseSchema),
       history: Type.Array(PauseSchema),
+      effects: Type.Optional(Type.Array(PauseEffect)),
     }),
     rest: { method: "GET", path: "/ops/pauses" },
   }),
@@ -76,9 +84,10 @@ export const flowActions = {
     rest: { method: "POST", path: "/ops/pauses/resume" },
   }),
   retire: action({
-    summary: "Take a service that is gone for good out of the installation's record",
+    summary:
+      "Take a service or a schedule that is gone for good out of the installation's record",
     access: "admin",
-    params: { service: Type.String() },
+    params: { service: Type.String(), kind: PauseParams.properties.kind },
     result: Type.Object({ retired: Type.Boolean() }),
   }),
 };

@@ -77,6 +77,8 @@ export const residency = defineContract({
     DocumentRevision: DocumentRevisionSchema,
   },
   events,
+  whilePaused:
+    "People who verify their address are not linked to their units, and deleted accounts keep their residencies.",
   consumes: ["user.deleted", "user.email_verified", "user.role_changed"],
   states: { "a residency": residencyStates },
   actions: {

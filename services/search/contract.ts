@@ -102,6 +102,8 @@ export const search = defineContract({
   },
   schemas: { SearchHit: Hit, SearchRebuild: RebuildSchema, Synonyms: SynonymsSchema },
   events: {},
+  whilePaused:
+    "New content is not found, and the index keeps what was changed, hidden or deleted.",
   consumes: [
     "post.created",
     "document.created",

@@ -177,6 +177,8 @@ export interface Processing {
 declare module "#backbone/contracts" {
   interface ContractExtras {
     readonly summary: string;
+    /** One sentence that tells an operator what a pause of its consumer stops. */
+    readonly whilePaused?: string;
     /** Required for every domain that stores personal data. */
     readonly processing?: Processing;
     readonly actions: Record<string, ActionDef>;

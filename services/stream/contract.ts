@@ -86,6 +86,7 @@ export const stream = defineContract({
   },
   schemas: { StreamEvent: StreamEventSchema, Start: StartSchema },
   events: {},
+  whilePaused: "Open pages do not update by themselves.",
   consumes: [
     ...CHANGES,
     "resident.verified",

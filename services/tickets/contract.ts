@@ -69,6 +69,8 @@ export const tickets = defineContract({
     ServiceHours: ServiceSchema,
   },
   events,
+  whilePaused:
+    "Tickets get no triage and no news from providers' jobs, and dangers that only the model finds raise no alarm.",
   consumes: [
     "ai.moderation_result",
     "ai.summary_ready",

@@ -17,6 +17,7 @@ const ENDPOINTS = Object.entries({
   "POST /outbox/:service/:id/retry": "retryFailedRow",
   "POST /outbox/:service/:id/discard": "discardFailedRow",
   "GET /jobs": "jobs",
+  "POST /jobs/run": "runSchedule",
   "GET /jobs/failed": "listFailedJobs",
   "POST /jobs/:service/:id/retry": "retryFailedJob",
   "POST /jobs/:service/:id/discard": "discardFailedJob",

@@ -1,7 +1,7 @@
 /** `event-types` and `retire`: what the installation's record has, and how a service leaves it. */
 import { matches } from "../../consumer/handler.ts";
 import type { Flow } from "../../health/flow.ts";
-import { asked, type CommandDef } from "./command.ts";
+import { asked, type CommandDef, defined } from "./command.ts";
 import { table } from "./table.ts";
 
 export const eventTypes: CommandDef = {
@@ -26,13 +26,19 @@ export const eventTypes: CommandDef = {
 };
 
 export const retire: CommandDef = {
-  command: "retire <service>",
-  description: "Takes a service that is gone for good out of the installation's record.",
+  command: "retire <service> [kind]",
+  description:
+    "Takes a service that is gone for good out of the installation's record, or only one of its schedules.",
   example: "retire mail",
-  run: (ask, { service }) =>
-    asked(ask("retire", { service }), ({ retired }: { retired: boolean }) =>
-      retired
-        ? `${service} is retired. Delete its queues in RabbitMQ, or they go on filling.`
-        : `The record has no service named ${service}.`,
+  run: (ask, { service, kind }) =>
+    asked(
+      ask("retire", defined({ service, kind })),
+      ({ retired }: { retired: boolean }) => {
+        if (kind)
+          return `${service} has no schedule ${kind}${retired ? " any more" : ""}.`;
+        return retired
+          ? `${service} is retired. Delete its queues in RabbitMQ, or they go on filling.`
+          : `The record has no service named ${service}.`;
+      },
     ),
 };

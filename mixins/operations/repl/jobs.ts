@@ -4,11 +4,13 @@ import type { ClusterJobs } from "../jobs.ts";
 import {
   type Arguments,
   type Ask,
+  asked,
   type CommandDef,
   defined,
   integerOption,
   type Output,
   stringOption,
+  UsageError,
   verbOf,
 } from "./command.ts";
 import { createSteps } from "./failed-rows.ts";
@@ -24,10 +26,30 @@ async function state(ask: Ask): Promise<Output> {
     { title: "running", value: ({ running }) => running, right: true },
     { title: "failing", value: ({ failing }) => failing, right: true },
     { title: "given up", value: ({ failed }) => failed, right: true },
-    { title: "next", value: ({ nextAt }) => when(nextAt) },
+    { title: "next", value: (one) => when(one.nextAt ?? one.schedule?.nextAt) },
     { title: "last error", value: ({ lastError }) => lastError?.code },
   ]);
-  return { data, text: text + away(data.unavailable) };
+  const rows = data.items.flatMap(({ service, kind, schedule }) =>
+    schedule ? { service, kind, ...schedule } : [],
+  );
+  const schedules = table(rows, [
+    { title: "schedule", value: (one) => `${one.service} ${one.kind}`, whole: true },
+    { title: "repeats", value: (one) => `${one.cron} ${one.timeZone}`, whole: true },
+    { title: "next run", value: (one) => when(one.nextAt), whole: true },
+    { title: "last run", value: (one) => when(one.lastRun?.endedAt), whole: true },
+    { title: "result", value: (one) => one.lastRun?.result, whole: true },
+  ]);
+  const all = rows.length > 0 ? `${text}\n\n${schedules}` : text;
+  return { data, text: all + away(data.unavailable) };
+}
+
+function run(ask: Ask, args: Arguments): Promise<Output> {
+  const [service, kind] = [stringOption(args, "service"), stringOption(args, "kind")];
+  if (!service || !kind) throw new UsageError("jobs run needs --service and --kind.");
+  return asked(
+    ask("runSchedule", { service, kind }),
+    () => `${kind} of ${service} runs now.`,
+  );
 }
 
 async function failed(ask: Ask, args: Arguments): Promise<Output> {
@@ -59,20 +81,23 @@ async function failed(ask: Ask, args: Arguments): Promise<Output> {
 
 const describeJob = ({ kind, key }: FailedJob): string => `${kind}/${key}`;
 
-const verbs = { failed, ...createSteps("jobs", "Job", describeJob, "runs again") };
+const verbs = { failed, run, ...createSteps("jobs", "Job", describeJob, "runs again") };
 
 export const jobs: CommandDef = {
   command: "jobs [verb] [id]",
   description:
-    "Background jobs and timers: waiting, running and failing. `jobs failed` lists those that were given up; " +
-    "`jobs retry` runs one again, `jobs discard` closes it.",
+    "Background jobs, timers and schedules: waiting, running and failing. `jobs failed` lists those that were given up; " +
+    "`jobs retry` runs one again, `jobs discard` closes it. `jobs run` runs a schedule now.",
   example: "jobs failed",
   options: [
     {
       option: "--service <name>",
-      description: "failed: only of this service; retry, discard: whose job it is",
+      description: "failed: only of this service; retry, discard, run: whose job it is",
     },
-    { option: "--kind <kind>", description: "failed: only of this kind" },
+    {
+      option: "--kind <kind>",
+      description: "failed: only of this kind; run: which schedule",
+    },
     {
       option: "--status <status>",
       description: "failed: open (default), retried or discarded",

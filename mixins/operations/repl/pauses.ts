@@ -2,7 +2,15 @@
 import type { Static } from "typebox";
 import { nameTarget } from "../../installation/pauses.ts";
 import type { PauseSchema } from "../../service/pause-actions.ts";
-import { asked, type CommandDef, defined, stringOption, UsageError } from "./command.ts";
+import {
+  type Arguments,
+  type Ask,
+  asked,
+  type CommandDef,
+  defined,
+  stringOption,
+  UsageError,
+} from "./command.ts";
 import { table, when } from "./table.ts";
 
 export type Pause = Static<typeof PauseSchema>;
@@ -12,16 +20,28 @@ const describe = (pause: Pause & { warning?: string | null }): string =>
     ? `${nameTarget(pause)} is resumed.`
     : `${nameTarget(pause)} is paused by ${pause.pausedBy}: ${pause.reason}${pause.warning ? `\nWarning: ${pause.warning}` : ""}`;
 
+/** What the pause stops, as a further line, if the service says so. A relay of 1.4.0 does not know it. */
+async function readEffect(
+  ask: Ask,
+  { service, kind = null }: Arguments,
+): Promise<string> {
+  const { effects = [] }: { effects?: Record<string, unknown>[] } = await ask("pauses");
+  const found = effects.find((one) => one.service === service && one.kind === kind);
+  return found ? `\nWhile it is paused: ${found.effect}` : "";
+}
+
 const createStep = (verb: "pause" | "resume", description: string): CommandDef => ({
   command: `${verb} <service> [kind]`,
   description,
   example: `${verb} search --reason 'Release 4.2'`,
   options: [{ option: "--reason <text>", description: "Why, for the audit" }],
-  run(ask, args) {
+  async run(ask, args) {
     const reason = stringOption(args, "reason");
-    if (verb === "pause" && !reason) throw new UsageError("pause needs --reason 'why'.");
+    const effect = verb === "pause" ? await readEffect(ask, args) : "";
+    if (verb === "pause" && !reason)
+      throw new UsageError(`pause needs --reason 'why'.${effect}`);
     const params = defined({ service: args.service, kind: args.kind, reason });
-    return asked(ask(verb, params), describe);
+    return asked(ask(verb, params), (pause: Pause) => describe(pause) + effect);
   },
 });
 
@@ -42,7 +62,7 @@ const list = ({ items, history }: Record<"items" | "history", Pause[]>): string 
 export const pauseCommands: CommandDef[] = [
   createStep(
     "pause",
-    "Pauses a service's consumer, or a kind of its jobs, on all nodes.",
+    "Pauses a service's consumer, or a kind of its jobs, on all nodes. Without --reason, it only says what the pause would stop.",
   ),
   createStep("resume", "Ends a pause."),
   {

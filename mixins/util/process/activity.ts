@@ -42,6 +42,10 @@ export interface RunnerReport {
   ended?: { kind: string; count: number; at: Date }[];
   /** The stored kinds with `perSecond`, and the lanes of such pools. */
   limited?: { kinds: string[]; lanes: string[] };
+  /** Those of them that a `throttle` holds back. Absent before 1.5.0, as is the next field. */
+  throttled?: { kinds: string[]; lanes: string[] };
+  /** The stored kinds with `repeat`. */
+  schedules?: string[];
   /** The code of the error with which its last claim has failed. */
   fault?: string | undefined;
 }

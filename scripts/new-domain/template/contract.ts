@@ -51,6 +51,7 @@ export const things = defineContract({
       actorId: Type.String(),
     }),
   },
+  whilePaused: "The data of deleted accounts are not erased.",
   consumes: ["user.deleted"],
   states: { "a thing": thingStates },
   actions: {

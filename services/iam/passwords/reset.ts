@@ -7,6 +7,7 @@ export const RESET = "reset";
 
 export const resetJob: JobKind<"iam", { email: string }> = {
   kind: RESET,
+  whilePaused: "Nobody can reset a forgotten password.",
   async run({ data }, { store }) {
     const user = await findUserByEmail(store.db, data.email);
     if (!user) return async () => {};

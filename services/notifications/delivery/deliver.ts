@@ -71,6 +71,8 @@ export function retryAfter(
 
 export const deliver: JobKind<"notifications", DeliverData, Ending> = {
   kind: DELIVER,
+  whilePaused:
+    "No notification goes out by e-mail, text message or push, not even a password reset or an alarm.",
   async endTogether(ends) {
     for (const { tx, end } of ends) if (end.next) await tx.schedule(end.next);
     await recordOutcomes(ends);

@@ -3,6 +3,10 @@ import { jobsIn } from "../owners.ts";
 
 export const jobs = implement("ops.jobs", (asking) => jobsIn(asking).states());
 
+export const runSchedule = implement("ops.runSchedule", ({ params, ...asking }) =>
+  jobsIn(asking).runNow(params),
+);
+
 export const listFailedJobs = implement("ops.listFailedJobs", ({ params, ...asking }) =>
   jobsIn(asking).listFailed(params),
 );

@@ -68,6 +68,7 @@ export function domainOf(contract: Contract, parts: LooseParts): ServiceSchema {
       depsMixin<string>(parts),
     ],
     consumes: handlers,
+    whilePaused: contract.whilePaused,
     actions: { ...schemas, ...operatorActions },
     async started(this: DomainService) {
       const { broker, logger } = this;

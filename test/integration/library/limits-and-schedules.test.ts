@@ -79,6 +79,32 @@ describe("perSecond", () => {
       "give perSecond to the pool",
     );
   });
+
+  it("holds back the jobs that had their slots before a throttle", async () => {
+    const { ground, startNodes, schedule } = await openOffice();
+    let runs = 0;
+    const run = async (_, { throttle }) => {
+      runs++;
+      await waitFor(
+        async () => {
+          const [{ next, at }] = await ground.all("office", "backbone.rate_limits");
+          return next - at > 4_000;
+        },
+        { message: "the second job's slot" },
+      );
+      await throttle(600_000);
+    };
+    await schedule(
+      await startNodes(1, { run, perSecond: 1 / 4 }),
+      { kind: "report" },
+      { kind: "report" },
+    );
+    await ground.settled();
+    expect([runs, await ground.all("office", "jobs")]).toMatchObject([
+      1,
+      [{ attempts: 0 }],
+    ]);
+  });
 });
 
 describe("repeat", () => {
@@ -138,7 +164,18 @@ describe("repeat", () => {
     outcome = "passing";
     await moveTo("2087-03-01T16:00Z");
     await moveTo("2087-03-01T17:00Z");
-    expect(ids).toEqual(["13:00", "14:00", "16:00", "16:00"]);
+    expect(ids).toEqual(["13:00", "14:00", "16:00", "17:00"]);
+    expect((await nodes[0].call("office.failedJobs.list")).items).toMatchObject([
+      {
+        key: "repeat@2087-03-01T16:00:00.000Z",
+        failures: 1,
+        error: { message: "passing" },
+      },
+      { error: { message: "final" } },
+    ]);
+    expect(await nodes[0].call("office.jobsState")).toMatchObject([
+      { failing: 1, failed: 2, schedule: { lastRun: { result: "failed" } } },
+    ]);
     const [{ id }] = (await nodes[0].call("office.failedJobs.list")).items;
     await expect(nodes[0].call("office.failedJobs.retry", { id })).rejects.toThrow(
       "A later job of its schedule",
@@ -159,6 +196,83 @@ describe("repeat", () => {
     await ground.settled();
     await moveTo("2087-03-05T09:00Z");
     expect(runs).toEqual(["02", "05"].map((day) => `2087-03-${day}T01:30:00.000Z`));
+  });
+
+  it("keeps one run through an outage", async () => {
+    const { ground, startNodes, moveTo } = await openOffice();
+    await startNodes(1, { ...daily([]), run: (_, { call }) => call("stock.count") });
+    for (const day of ["02", "03"]) await moveTo(`2087-03-${day}T09:00Z`);
+    expect(await ground.all("office", "jobs")).toMatchObject([
+      { data: { dueAt: new Date("2087-03-02T01:30Z") } },
+    ]);
+  });
+
+  it("shows its next and last run, and runs now, but neither beside another run nor in its place", async () => {
+    const { ground, startNodes, jump } = await openOffice();
+    const [runs, release] = [[], Promise.withResolvers()];
+    const run = (job) => release.promise.then(() => daily(runs).run(job));
+    const nodes = await startNodes(2, { ...daily(runs), run });
+    defer(() => release.resolve());
+    const show = async () => (await nodes[0].call("office.jobsState"))[0].schedule;
+    expect(await show()).toEqual({
+      ...daily(runs).repeat,
+      nextAt: "2087-03-02T01:30:00.000Z",
+      lastRun: null,
+    });
+    const answers = await Promise.all(
+      nodes.map((node) =>
+        node.call("office.jobsRunNow", { kind: "report" }).catch((error) => error),
+      ),
+    );
+    expect(answers.map(({ code, kind }) => code ?? kind).sort()).toEqual([
+      "SCHEDULE_BUSY",
+      "report",
+    ]);
+    jump("2087-03-02T01:31Z");
+    await nodes[0].getLocalService("office").jobs.waiting();
+    release.resolve();
+    await ground.settled();
+    expect(runs).toEqual(["2087-03-01T12:00:00.000Z", "2087-03-02T01:30:00.000Z"]);
+    expect(await show()).toMatchObject({
+      nextAt: "2087-03-03T01:30:00.000Z",
+      lastRun: { endedAt: "2087-03-02T01:31:00.000Z", result: "done" },
+    });
+  });
+
+  it.each(["report", "other"])(
+    "drops its paused run when a release has only the plain kind %s, and begins anew when it returns",
+    async (kind) => {
+      const { ground, startNodes, jump, moveTo } = await openOffice();
+      const runs = [];
+      const [old] = await startNodes(1, daily(runs));
+      const target = { service: "office", kind: "report" };
+      await old.backbone.pauses.begin({ ...target, id: "a", pausedAt: new Date() });
+      await expect(old.call("office.jobsRunNow", { kind: "report" })).rejects.toThrow(
+        "is paused",
+      );
+      jump("2087-03-02T09:00Z");
+      await old.getLocalService("office").jobs.waiting();
+      const [next] = await startNodes(1, { kind, run: daily(runs).run });
+      await old.stop();
+      await next.backbone.pauses.end(target, {});
+      await ground.settled();
+      expect(await next.call("office.jobsState")).toEqual([]);
+      jump("2087-03-20T15:00Z");
+      await startNodes(1, daily(runs));
+      for (const time of ["20T15:01", "21T01:30"]) await moveTo(`2087-03-${time}Z`);
+      expect(runs).toEqual(["2087-03-21T01:30:00.000Z"]);
+    },
+  );
+
+  it("makes up for a downtime, although a node with other kinds starts first", async () => {
+    const { ground, startNodes, jump, stop } = await openOffice();
+    const runs = [];
+    await stop(await startNodes(1, daily(runs)));
+    jump("2087-03-05T12:00Z");
+    await startNodes(1, { kind: "other", run() {} });
+    await startNodes(1, daily(runs));
+    await ground.settled();
+    expect(runs).toEqual(["2087-03-02T01:30:00.000Z"]);
   });
 
   it("changes and ends with its release", async () => {

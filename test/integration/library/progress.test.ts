@@ -59,6 +59,13 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
       worker("overrun", { run: () => sleep(1_500), concurrency: 1 }),
       worker("sound", { run: () => sleep(1_000), concurrency: 1 }),
       worker("throttled", { perSecond: 0.7 }),
+      worker("refused", { run: fail, retryAfter: () => 600_000 }),
+      worker("clogged", { run: () => sleep(1_500).then(fail), concurrency: 1 }),
+      worker("asked", {
+        perSecond: 1,
+        run: (_, { throttle }) => throttle(600_000).then(fail),
+        retryAfter: () => ({ inMs: 0, free: true }),
+      }),
       worker("waiting", { run: (_, { call }) => call("stock.count") }),
       worker("limited", {}, () => [{ concurrency: 1, lanes: { mail: 1 }, gate }]),
     ],
@@ -71,7 +78,14 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     { metrics: true },
   );
   const others = { ...QUICK, ordered: ["ordered"], relay: false };
-  await (await ground.start([consumer("stopped")], others)).stop();
+  const repeating = ["dead", "removed"].map((name) =>
+    worker(name, { repeat: { cron: "0 0 * * *" } }),
+  );
+  const clock = () => new Date("2020-01-01T12:00Z");
+  await (
+    await ground.start([consumer("stopped"), ...repeating], { ...others, clock })
+  ).stop();
+  await ground.start([worker("removed", { kind: "other" })], others);
   const writer = await ground.start([{ name: "printing", mixins: [outboxMixin()] }], {
     ...QUICK,
     amqpUrl: false,
@@ -87,7 +101,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   await twice(shop, "orders", (tx) => tx.publish("order.placed", {}));
   await twice(shop, "orders", (tx) => tx.publish("order.noted", {}, { optional: true }));
   await twice(shop, "long", (tx) => tx.publish("order.plcaed", {}));
-  for (const service of ["long", "retrying", "late", "waiting", "recovered"])
+  for (const service of ["long", "retrying", "late", "waiting", "recovered", "asked"])
     await twice(shop, service, print(undefined));
   await twice(shop, "limited", print("mail"));
   await twice(writer, "printing", print(undefined));
@@ -112,9 +126,13 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     "events_postponed calling.q",
     "events_unroutable long",
     "jobs_failing failing",
+    "jobs_growing clogged",
     "jobs_growing overrun",
+    "jobs_growing refused",
     "jobs_stalled late",
     "jobs_stalled waiting",
+    "jobs_waiting asked",
+    "jobs_waiting clogged",
     "jobs_waiting hanging",
     "jobs_waiting long",
     "jobs_waiting mixed",
@@ -122,6 +140,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     "jobs_waiting throttled",
     "jobs_unclaimed printing",
     "no_consumer stopped.q",
+    "schedule_overdue dead/print",
   ];
   const schedule = (service, length = 1) =>
     shop.getLocalService(service).transaction(null, async (tx) => {
@@ -133,7 +152,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   const arrive = async () => {
     const due = Math.ceil((performance.now() - since) / 500) - arrived;
     arrived += due;
-    for (const service of ["hanging", "overrun", "throttled"])
+    for (const service of ["hanging", "overrun", "throttled", "refused", "clogged"])
       await schedule(service, due);
     // Two wait behind the one that runs, for ever.
     if ((await ground.all("sound", "jobs")).length < 3) await schedule("sound");
@@ -158,16 +177,25 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     "Events of calling keep waiting for something that is unavailable (ServiceNotFoundError)",
     "Events of the type order.plcaed wait in the outbox, because no queue is bound for them",
     "Jobs of the kind print are due and nobody takes them, because no node runs that kind",
+    "The schedule print of dead was due at 2020-01-02T00:00:00.000Z, and no node runs it",
     // A relay that loses its short lease sends some of them twice.
     expect.stringMatching(
       /^stopped.q holds \d events and has no consumer, because no node runs stopped$/,
     ),
     "…, and none ends, because something that they need is unavailable (UNAVAILABLE)",
     "…, and none ends, because they pass their time limit",
-    ...Array(4).fill("…, and none has ended for a while"),
+    ...Array(5).fill("…, and none has ended for a while"),
+    "…, because the other side has asked for a break (throttle)",
+    ...Array(2).fill("…, because their runs fail while new ones arrive"),
     "…, because they arrive faster than their rate limit allows",
     "…, because they arrive faster than they end",
   ]);
+  // The node holds one of the two events of `slow`.
+  const { queues, waitingInOutboxes } = await shop.call("relay.flow");
+  expect(queues.find(({ service }) => service === "slow").waiting).toBeGreaterThanOrEqual(
+    2,
+  );
+  expect(waitingInOutboxes).toBe(2);
   const readGauge = async () => {
     await shop.backbone.metrics.sampleNow();
     const labels = { kind: "stall", code: "no_consumer", subject: "stopped.q" };
@@ -176,14 +204,15 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   await waitFor(async () => (await readGauge()) === 1, { message: "the metric" });
 
   await ground.start([consumer("stopped"), worker("printing", {})], others);
+  await shop.call("relay.retire", { service: "dead", kind: "print" });
   let left = [];
   await waitFor(
     async () => {
       await arrive();
       left = toNames(await checkHealth(writer));
-      return left.join() === stalls.slice(0, -2).join();
+      return left.join() === stalls.slice(0, -3).join();
     },
-    { message: () => `the end of two stalls, and of no other: ${left.join(", ")}` },
+    { message: () => `the end of three stalls, and of no other: ${left.join(", ")}` },
   );
   expect(await readGauge()).toBe(0);
 });

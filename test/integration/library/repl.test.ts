@@ -36,7 +36,7 @@ const { ground, main, other, shell } = await setUp(async (defer) => {
     { transporter },
   );
   const other = await ground.start(
-    [consumer("gift_wrap")],
+    [consumer("gift_wrap", { whilePaused: "Nothing is wrapped." })],
     { relay: false },
     { transporter },
   );
@@ -194,6 +194,8 @@ describe("the REPL of a cluster with only the library", () => {
   it.each([
     ["dlq show", {}, "dlq show needs the id of a dead letter"],
     ["dlq replay", { consumer: "shipping" }, "operationsService()"],
+    ["pause gift_wrap", {}, "While it is paused: Nothing is wrapped."],
+    ["jobs run", { service: "shipping", kind: "mail" }, "The schedule mail of shipping"],
     ["pause shipping", {}, "pause needs --reason"],
     ["pause shipping mail", { reason: "x" }, "shipping has no kind of job mail"],
     ["resume gift_wrap", {}, "is not paused"],

@@ -56,6 +56,10 @@ export const opsRows: Record<string, Row> = {
   "ops.selfCheck": { gets: ADMIN },
   "ops.nodes": { gets: ADMIN },
   "ops.jobs": { gets: ADMIN },
+  "ops.runSchedule": {
+    gets: failingWith(404, ADMIN),
+    asks: () => ({ service: "tickets", kind: "nightly" }),
+  },
   "ops.listFailedJobs": { gets: ADMIN },
   "ops.retryFailedJob": {
     gets: failingWith(404, ADMIN),

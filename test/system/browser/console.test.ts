@@ -157,7 +157,11 @@ describeInChromium("in Chromium", () => {
 
   it("an operator pauses a queue of the picture and a kind of job, and resumes them", async () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
-    page.on("dialog", (dialog) => void dialog.accept("<b>Broken</b>"));
+    const asked: string[] = [];
+    page.on("dialog", (dialog) => {
+      asked.push(dialog.message());
+      void dialog.accept("<b>Broken</b>");
+    });
     const press = (role: "link" | "button", name: string | RegExp) =>
       page.getByRole(role, { name }).first().click();
     await press("link", "search.q");
@@ -183,6 +187,8 @@ describeInChromium("in Chromium", () => {
     await press("link", "Audit");
     await press("button", "Resume the consumer of search");
     await page.getByRole("button", { name: /^Resume/ }).waitFor({ state: "detached" });
+    expect(asked[0]).toContain("While it is paused: New content is not found");
+    expect(asked[1]).toContain("not even a password reset");
     const resumed = { pausedBy: admin.id, resumedBy: admin.id };
     expect((await rest.as(admin).get("/ops/pauses")).body).toMatchObject({
       items: [],

@@ -12,8 +12,12 @@ const describe = ({ service, kind }) =>
   kind ? `the jobs ${kind} of ${service}` : `the consumer of ${service}`;
 
 /** @param {Target} target @param {"Pause" | "Resume"} verb */
-export function askToChange({ service, kind }, verb) {
-  const reason = prompt(`${verb} ${describe({ service, kind })}. Why?`)?.trim();
+export async function askToChange({ service, kind = null }, verb) {
+  /** @type {{ effects?: any[] }} */
+  const { effects = [] } = verb === "Pause" ? await loadPauses() : {};
+  const found = effects.find((one) => one.service === service && one.kind === kind);
+  const effect = found ? `\n\nWhile it is paused: ${found.effect}\n\n` : " ";
+  const reason = prompt(`${verb} ${describe({ service, kind })}.${effect}Why?`)?.trim();
   if (reason === undefined) return;
   if (!reason && verb === "Pause") return fail(new Error("A pause needs a reason."));
   const body = { service, ...(kind && { kind }), ...(reason && { reason }) };

@@ -53,7 +53,7 @@ const drawQueue = (queue, state) => html`<li class=${state}>
   <a class="box queue" href=${linkQueue(queue)}>
     <strong>${queue.name} ${queue.pause ? badge("paused") : queue.consumers ? nothing : badge("no consumer")}
       ${queue.retrying ? html`<span class="badge wait">${queue.retrying} retrying</span>` : nothing}</strong>
-    <small class=${queue.waiting ? "notice" : ""}>${short.format(queue.waiting)} waiting</small>
+    <small class=${queue.waiting + queue.retrying ? "notice" : ""}>${short.format(queue.waiting + queue.retrying)} waiting</small>
     <small>${rate(queue.perMinute)}</small> <small>${time(queue.handlingMs)}</small>
   </a>
   <a class="box letters ${queue.deadLetters ? "filled" : ""}" href=${linkLetters(queue)}
@@ -90,6 +90,7 @@ class FlowPicture extends HTMLElement {
         ${drawWires(sending)}
         <div class="box exchange">
           <strong>${exchange}</strong> ${rate(event?.perMinute ?? total)}
+          ${flow.waitingInOutboxes ? html`<small class="notice">${short.format(flow.waitingInOutboxes)} waiting in outboxes</small>` : nothing}
           <select aria-label="Event type" @change=${choose}>
             <option value="">All event types</option>
             ${events.map((/** @type {any} */ one) => html`<option .selected=${one === event}>${one.eventType}</option>`)}

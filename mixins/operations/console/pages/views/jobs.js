@@ -1,9 +1,9 @@
 /** Background jobs and timers. */
-import { api, mayChange } from "../client.js";
+import { api, command, mayChange } from "../client.js";
 import { html, nothing } from "../lit-html.js";
 import { askToChange, drawPause, drawPauses, loadPauses } from "../pauses.js";
 import { drawSteps } from "../sections.js";
-import { gaps, table, when } from "../ui.js";
+import { agoOf, badge, gaps, table, when } from "../ui.js";
 
 /** @param {{ code: string, message: string, place?: string }} error */
 const cause = ({ code, message, place }) =>
@@ -13,7 +13,7 @@ const cause = ({ code, message, place }) =>
 function pauseNamed(event) {
   event.preventDefault();
   const data = new FormData(/** @type {HTMLFormElement} */ (event.target));
-  askToChange(/** @type {any} */ (Object.fromEntries(data)), "Pause");
+  void askToChange(/** @type {any} */ (Object.fromEntries(data)), "Pause");
 }
 
 /** For a kind that has no jobs at the moment, and so no row. */
@@ -22,6 +22,43 @@ const PAUSE_FORM = html`<form class="filter" @submit=${pauseNamed}>
   <label>Kind <input name="kind" required></label>
   <button>Pause this kind</button>
 </form>`;
+
+/** In a shared database, a kind may be stored under its service's name. @param {any} jobs */
+const toTarget = ({ service, kind }) => ({
+  service,
+  kind: kind.replace(`${service}:`, ""),
+});
+
+/** @param {any[]} kinds @param {import("../shell.js").Visit} visit */
+function drawSchedules(kinds, { reload, fail }) {
+  const rows = kinds.filter((one) => one.schedule);
+  if (rows.length === 0) return nothing;
+  /** @param {any} one */
+  const run = (one) =>
+    confirm(`Run ${one.kind} of ${one.service} now?`) &&
+    command("/jobs/run", toTarget(one)).then(reload, fail);
+  return html`<h2>Schedules</h2>
+    ${table(rows, [
+      ["Service", (one) => one.service],
+      ["Kind", (one) => one.kind, "name"],
+      [
+        "Repeats",
+        ({ schedule }) => html`<code>${schedule.cron}</code> ${schedule.timeZone}`,
+      ],
+      ["Next run (UTC)", ({ schedule }) => when(schedule.nextAt)],
+      ["Last run (UTC)", ({ schedule }) => when(schedule.lastRun?.endedAt)],
+      [
+        "Result",
+        ({ schedule: { lastRun }, failing }) =>
+          html`${lastRun && badge(lastRun.result)} ${failing ? badge("retrying") : nothing}`,
+      ],
+      [
+        "Steps",
+        (one) =>
+          mayChange() ? html`<button @click=${() => run(one)}>Run&nbsp;now</button>` : nothing,
+      ],
+    ])}`;
+}
 
 /** @param {import("../shell.js").Visit} visit */
 export async function jobs(visit) {
@@ -33,9 +70,8 @@ export async function jobs(visit) {
   /** @type {any[]} */
   const paused = pauses.items.filter((/** @type {any} */ one) => one.kind);
   /** @param {any} jobs */
-  const drawState = ({ service, kind: stored }) => {
-    // In a shared database, a kind may be stored under its service's name.
-    const kind = stored.replace(`${service}:`, "");
+  const drawState = (jobs) => {
+    const { service, kind } = toTarget(jobs);
     const pause = paused.find((one) => one.service === service && one.kind === kind);
     return drawPause({ service, kind }, pause);
   };
@@ -54,17 +90,17 @@ export async function jobs(visit) {
         ["Running", (one) => one.running, "number"],
         ["Failing", (one) => one.failing, "number"],
         ["Given up", (one) => one.failed, "number"],
-        ["Next", (one) => when(one.nextAt)],
+        ["Next", (one) => when(one.nextAt ?? one.schedule?.nextAt)],
         [
           "Last error",
           ({ lastError: last }) =>
-            last ? html`${last.code}: ${last.message} (${when(last.at)})` : "–",
+            last ? html`${last.code}: ${last.message} (${agoOf(last.at)})` : "–",
         ],
         ["Pause", drawState],
       ],
       "No jobs are waiting.",
     )}
-    ${gaps(unavailable)}
+    ${gaps(unavailable)} ${drawSchedules(items, visit)}
     <h2>Paused kinds</h2>
     ${mayChange() ? PAUSE_FORM : nothing} ${drawPauses(paused, pauses.unavailable)}
     <h2>Jobs that were given up</h2>

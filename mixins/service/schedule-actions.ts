@@ -1,0 +1,55 @@
+/** An operator's steps on a schedule: running it now, and ending one that no node has any more. */
+import type { Backbone } from "../backbone.ts";
+import { checkedAction, operatorOf } from "../contracts/schema/checked-action.ts";
+import { readDatabases } from "../installation/databases.ts";
+import { describePause } from "../installation/pauses.ts";
+import { RunNowParams } from "../jobs/action-schemas.ts";
+import { ScheduleBusyError } from "../jobs/errors.ts";
+import { requestRun } from "../jobs/schedule.ts";
+import { deleteSchedule, REPEAT_KEY, readSchedules } from "../jobs/stored-schedules.ts";
+import { InvalidInputError, NotFoundError } from "../util/errors/errors.ts";
+import { backboneOf } from "./backbone-of-service.ts";
+
+export const jobsRunNow = checkedAction(
+  RunNowParams,
+  async ({ self, service, ctx, params: { kind } }) => {
+    const actorId = operatorOf(ctx, "Running a schedule requires an actor.");
+    const { database, reports, pauses, store, clock } = backboneOf(self);
+    const [schedule] = await readSchedules(database(service), reports, { service, kind });
+    if (!schedule || schedule.state === "removed")
+      throw new NotFoundError(`The schedule ${kind} of ${service}`);
+    await pauses.refresh();
+    const pause = pauses.find({ service, kind });
+    if (pause) throw new ScheduleBusyError(describePause(pause));
+    const dueAt = clock();
+    const job = { kind, key: `${REPEAT_KEY}${dueAt.toISOString()}/now`, data: { dueAt } };
+    if (!(await store(service, { actorId }).inTransaction((tx) => requestRun(tx, job))))
+      throw new ScheduleBusyError(
+        `A job of the schedule ${kind} is running, or waits for its start or retry. Try again when it has ended.`,
+      );
+    self.logger.info(`${actorId} has asked for a run of the schedule ${kind}.`);
+    return { service, kind, dueAt: dueAt.toISOString() };
+  },
+);
+
+/** @returns whether there was any @throws InvalidInputError while a node has one of them */
+export async function retireSchedules(
+  backbone: Backbone,
+  service: string,
+  kind?: string,
+): Promise<boolean> {
+  const database = (await readDatabases(backbone)).get(service);
+  if (!database) return false;
+  const db = backbone.client.db(database);
+  const found = await readSchedules(db, backbone.reports, {
+    service,
+    ...(kind && { kind }),
+  });
+  const active = found.find(({ state }) => state === "active");
+  if (active)
+    throw new InvalidInputError(
+      `A node still has the schedule ${active.kind} of ${service}. Stop it, and try again.`,
+    );
+  for (const one of found) await deleteSchedule(db, one);
+  return found.length > 0;
+}
