@@ -10,8 +10,8 @@ import { JobRunner } from "./jobs/runner.ts";
 import { outboxMixin } from "./outbox.mixin.ts";
 import { backboneOf, toolsOf } from "./service/backbone-of-service.ts";
 import { jobActions, keepOwnActions } from "./service/job-actions.ts";
-import { createPendingCheck } from "./service/pending-events.ts";
 import { sampleSchedules } from "./service/metrics.ts";
+import { createPendingCheck } from "./service/pending-events.ts";
 import { startStep } from "./service/start-step.ts";
 import { mixinOf } from "./util/process/moleculer.ts";
 

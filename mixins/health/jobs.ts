@@ -77,62 +77,84 @@ export async function findJobSymptoms(jobs: JobsOfDatabase): Promise<Finding[]> 
   return findings;
 }
 
+/** A kind's lanes without the throttled ones, and what its nodes report. */
+interface KindState {
+  kind: string;
+  own: readonly (Count & { isLimited: boolean })[];
+  ends: readonly { count: number; at: Date }[];
+  /** A line that is worked off before its jobs are this old is short. */
+  isOld: (time: Date | null) => boolean;
+}
+
 function judgeKind(
-  { subject, runners, hasSilentNode, now, leaseMs, measure }: JobsOfDatabase,
+  jobs: JobsOfDatabase,
   kind: string,
-  ofKind: readonly Count[],
+  lanes: readonly Count[],
   all: readonly Count[],
 ): Symptom[] {
+  const { subject, runners, hasSilentNode, now, leaseMs } = jobs;
   const knowing = runners.filter(({ kinds }) => kinds.includes(kind));
   // Nodes before 1.4.0 do not say how many of their jobs end.
   if (hasSilentNode || knowing.some((one) => !one.ended)) return [];
   const ends = knowing.flatMap(
     (one) => one.ended?.find((its) => its.kind === kind) ?? [],
   );
-  const ended = sum(ends, ({ count }) => count);
-  const isOld = (time: Date): boolean => later(time, GROWTH_WINDOW * leaseMs) < now;
-  const isAmong = (list: "limited" | "throttled", { _id }: Count): boolean =>
+  const isOld = (time: Date | null): boolean =>
+    time !== null && later(time, GROWTH_WINDOW * leaseMs) < now;
+  const is = (list: "limited" | "throttled", { _id }: Count): boolean =>
     knowing.some(
       ({ [list]: its }) => its?.kinds.includes(kind) || its?.lanes.includes(_id.lane),
     );
-  const about = { subject, source: kind };
-  const symptoms: Symptom[] = [];
   // Whatever errors the jobs behind a throttle have, they wait because the other side has asked for it.
-  const throttled = ofKind.filter(
-    (one) => isAmong("limited", one) && isAmong("throttled", one),
-  );
-  const own = ofKind.filter((one) => !throttled.includes(one));
-  const lines = own.filter((one) => one.waiting > 0);
-  const waiting = sum(lines, (one) => one.waiting);
-  const isGrowing = measure(`${subject} ${kind}`, waiting) === "growing";
-  const isEnding = measure(`${subject} ${kind} ended`, ended) === "growing";
-  const some = countWaiting(waiting, kind);
-  // A line that is worked off within the window is short.
-  const long = lines.filter(({ oldest }) => oldest && isOld(oldest));
-  const atLimit = sum(
-    [...throttled, ...long.filter((one) => isAmong("limited", one))],
-    (one) => one.waiting,
-  );
-  if (atLimit > 0)
-    symptoms.push({
-      subject,
-      source: `${kind} limit`,
-      ...describeLimit(countWaiting(atLimit, kind), throttled.length > 0),
-    });
+  const throttled = lanes.filter((one) => is("limited", one) && is("throttled", one));
+  const own = lanes
+    .filter((one) => !throttled.includes(one))
+    .map((one) => ({ ...one, isLimited: is("limited", one) }));
+  const atLimit = own.filter((one) => one.isLimited && isOld(one.oldest));
+  const heldBack = sum([...throttled, ...atLimit], (one) => one.waiting);
+  const limit = describeLimit(countWaiting(heldBack, kind), throttled.length > 0);
+  const state = { kind, own, ends, isOld };
+  return [
+    ...(heldBack > 0 ? [{ subject, source: `${kind} limit`, ...limit }] : []),
+    ...findGrowth(jobs, state),
+    ...findStandstill(subject, state, all),
+  ];
+}
+
+function findGrowth(
+  { subject, measure }: JobsOfDatabase,
+  { kind, own, ends, isOld }: KindState,
+): Symptom[] {
+  const grows = (series: string, size: number): boolean =>
+    measure(`${subject} ${kind} ${series}`, size) === "growing";
+  const ended = sum(ends, ({ count }) => count);
+  const waiting = sum(own, (one) => one.waiting);
   // Jobs that fail slowly hold up the line. Those that fail quickly pile up while they wait for their retries.
-  const backlog = sum(own, (one) =>
-    Math.max(one.failing, isAmong("limited", one) ? 0 : one.waiting),
-  );
-  const isPilingUp = measure(`${subject} ${kind} backlog`, backlog) === "growing";
+  const pile = sum(own, (one) => Math.max(one.failing, one.isLimited ? 0 : one.waiting));
+  const isEnding = grows("ended", ended);
+  const isGrowing = grows("waiting", waiting);
+  const isPilingUp = grows("pile", pile) && pile >= SHORT_LINE;
+  const about = { subject, source: `${kind} growth`, patience: GROWTH_PATIENCE };
+  if (isGrowing && isEnding && own.some((one) => !one.isLimited && isOld(one.oldest)))
+    return [{ ...about, ...describeGrowth(countWaiting(waiting, kind)) }];
   const isFailing = own.some(
     ({ failedAt }) => failedAt && ends.every(({ at }) => at < failedAt),
   );
-  const growth = { subject, source: `${kind} growth`, patience: GROWTH_PATIENCE };
-  if (isGrowing && isEnding && long.some((one) => !isAmong("limited", one)))
-    symptoms.push({ ...growth, ...describeGrowth(some) });
-  else if (isPilingUp && isFailing && !isEnding && backlog >= SHORT_LINE)
-    symptoms.push({ ...growth, ...describePileUp(countWaiting(backlog, kind)) });
-  if (waiting === 0) return symptoms;
+  if (isPilingUp && isFailing && !isEnding)
+    return [{ ...about, ...describePileUp(countWaiting(pile, kind)) }];
+  return [];
+}
+
+function findStandstill(
+  subject: string,
+  { kind, own, ends, isOld }: KindState,
+  all: readonly Count[],
+): Symptom[] {
+  const lines = own.filter((one) => one.waiting > 0);
+  const waiting = sum(lines, (one) => one.waiting);
+  if (waiting === 0) return [];
+  const about = { subject, source: kind, marker: String(sum(ends, (one) => one.count)) };
+  const some = countWaiting(waiting, kind);
   // A job keeps its last error. That explains nothing once another job has ended, or the outage is over and jobs run.
   const cause = own.find(
     ({ cause, running }) =>
@@ -147,11 +169,9 @@ function judgeKind(
         running > 0 && _id.lane === lane && (_id.kind === kind || lane !== DEFAULT_LANE),
     ),
   );
-  if (cause || isBehindOthers)
-    symptoms.push({ ...about, marker: String(ended), ...describeWaiting(some) });
-  if (cause)
-    symptoms.push({ ...about, marker: String(ended), ...describeStalled(some, cause) });
-  return symptoms;
+  const warning = { ...about, ...describeWaiting(some) };
+  if (cause) return [warning, { ...about, ...describeStalled(some, cause) }];
+  return isBehindOthers ? [warning] : [];
 }
 
 const sum = <T>(all: readonly T[], count: (one: T) => number): number =>

@@ -1,4 +1,5 @@
 /** An operator's steps on a schedule: running it now, and ending one that no node has any more. */
+import type { ActionSchema } from "moleculer";
 import type { Backbone } from "../backbone.ts";
 import { checkedAction, operatorOf } from "../contracts/schema/checked-action.ts";
 import { readDatabases } from "../installation/databases.ts";
@@ -10,7 +11,7 @@ import { deleteSchedule, REPEAT_KEY, readSchedules } from "../jobs/stored-schedu
 import { InvalidInputError, NotFoundError } from "../util/errors/errors.ts";
 import { backboneOf } from "./backbone-of-service.ts";
 
-export const jobsRunNow = checkedAction(
+export const jobsRunNow: ActionSchema = checkedAction(
   RunNowParams,
   async ({ self, service, ctx, params: { kind } }) => {
     const actorId = operatorOf(ctx, "Running a schedule requires an actor.");

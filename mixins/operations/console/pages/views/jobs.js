@@ -55,7 +55,9 @@ function drawSchedules(kinds, { reload, fail }) {
       [
         "Steps",
         (one) =>
-          mayChange() ? html`<button @click=${() => run(one)}>Run&nbsp;now</button>` : nothing,
+          mayChange()
+            ? html`<button @click=${() => run(one)}>Run&nbsp;now</button>`
+            : nothing,
       ],
     ])}`;
 }
