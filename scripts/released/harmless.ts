@@ -9,6 +9,8 @@ export const HARMLESS: Readonly<Record<string, string>> = {
     "The type has always said that later releases may add codes.",
   'type Problem: Type \'"jobs_stalled"\' is not assignable to type \'"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_failing" | "jobs_growing" | "jobs_unclaimed" | "letters_parked" | ... 12 more ... | "writes_unconfirmed"\'.':
     "The type has always said that later releases may add codes.",
+  'type Problem: Type \'"schedule_overdue"\' is not assignable to type \'"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_failing" | "jobs_growing" | "jobs_stalled" | "jobs_unclaimed" | ... 15 more ... | "writes_unconfirmed"\'.':
+    "The type has always said that later releases may add codes.",
   ...Object.fromEntries(
     [
       ...["DeadLetterOperations", "Detail", "questions"].map(

@@ -54,7 +54,7 @@ describe("metrics", () => {
     await waitFor(async () => hasBoth(await page()), { message: "both gauges" });
   });
 
-  it("has every metric of the table, except those of failures, payments and providers, which did not happen", async () => {
+  it("has every metric of the table, except those of failures, schedules, payments and providers, which did not happen", async () => {
     const page = await waitFor(
       async () => {
         const found = await scrape();
@@ -71,6 +71,9 @@ describe("metrics", () => {
     expect(missing).toEqual([
       "consumer.foreign.total",
       "consumer.attempts.failed.total",
+      "schedule.next.timestamp.seconds",
+      "schedule.last.timestamp.seconds",
+      "schedule.last.failed",
       "payments.total",
       "webhooks.lag.seconds",
       "webhooks.total",

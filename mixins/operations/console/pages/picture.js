@@ -92,7 +92,7 @@ class FlowPicture extends HTMLElement {
           <strong>${exchange}</strong> ${rate(event?.perMinute ?? total)}
           ${flow.waitingInOutboxes ? html`<small class="notice">${short.format(flow.waitingInOutboxes)} waiting in outboxes</small>` : nothing}
           <select aria-label="Event type" @change=${choose}>
-            <option value="">All event types</option>
+            <option value="">All types</option>
             ${events.map((/** @type {any} */ one) => html`<option .selected=${one === event}>${one.eventType}</option>`)}
           </select>
           <small role="status">${event && `Goes to ${event.consumers.join(", ") || "no queue"}.`}</small>
