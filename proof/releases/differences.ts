@@ -218,6 +218,12 @@ const DIFFERENCES: readonly Difference[] = [
     reason:
       "corrects: a scheduled run that kept failing took the place of all later ones. It is given up at the next due time.",
   },
+  {
+    since: "1.5.0",
+    file: "integration/backbone/metrics",
+    tests: ["payments and providers, which did not happen"],
+    reason: "insides: it lists the metrics without a value, and three are new.",
+  },
 ];
 
 const isLater = (a: string, b: string): boolean =>
