@@ -28,11 +28,11 @@ const listWrittenPlaces = (collection: string, ids: Ids): Place[] => [
   ...(ids?.map((id) => `${collection}$id:${id}`) ?? [`${collection}$unnamed`]),
 ];
 
-/** One call of `tx.lock`. Times count the operations of the run. */
+/** One call of `tx.lock`. Its times come from a counter of the run's operations, not from a clock. */
 export interface Hold {
   readonly key: string;
   readonly calledAt: number;
-  /** The calling code had this key already, so it is the same branch. */
+  /** The earlier hold of this key by the calling code, if any. Both then belong to the same branch. */
   readonly within: Hold | undefined;
   /** The time of its first read of each place. */
   readonly reads: Map<Place, number>;
@@ -82,7 +82,10 @@ export class HeldLocks {
   /** The branch whose operation has ended in this turn of the event loop. */
   #awake: Branch | undefined;
 
-  /** A helper's async context does not return to its caller, so the code that goes on after an operation takes over its holds. */
+  /**
+   * A lock taken in an async function is missing from its caller's context, so code that resumes after an operation inherits
+   * its holds.
+   */
   get #branch(): Branch {
     const stored = branches.getStore();
     const own = stored?.of === this ? stored : { of: this };
@@ -124,7 +127,7 @@ export class HeldLocks {
   hold(key: string): Hold {
     const branch = this.#branch;
     const earlier = branch.holds?.get(key);
-    // One that is not granted yet may be another branch's, so only what that one has had counts.
+    // A hold that is not granted yet may belong to another branch, so only the granted hold before it counts.
     const within = earlier?.isGranted ? earlier : earlier?.within;
     const hold = {
       key,
@@ -193,7 +196,7 @@ export class HeldLocks {
 
   /** @returns the error with which the transaction must fail instead */
   noteWrite(collection: string, listIds?: () => Ids): Error | undefined {
-    // Taking a lock relies on no read, and its taker reads again afterwards.
+    // The write that takes a lock is not checked: it relies on no read, and its caller reads again afterwards.
     if (!this.#keys || collection.endsWith(`.${LOCKS}`)) return undefined;
     const at = ++this.#now;
     for (const by of this.#branch.holds?.values() ?? []) {

@@ -14,7 +14,7 @@ import { DeferralFailed, listWrittenIds } from "./write-buffer.ts";
 export class Run {
   readonly attempt: TransactionAttempt;
   readonly locks = new HeldLocks();
-  /** How many it has made. */
+  /** The number of writes that this run has made. */
   writes = 0;
   readonly #nested = new Set<Promise<unknown>>();
   #hasEnded = false;
@@ -53,7 +53,8 @@ export class Run {
     while (this.#nested.size > 0)
       await Promise.allSettled(this.#nested).then(settlePromises);
     if (queue.isAwaited) {
-      // Nobody would catch an error in that code, which ends the process. So it may finish before the rollback.
+      // That code may finish before the rollback, because it would otherwise get an error that nobody catches, ending the
+      // process.
       await queue.drain();
       this.attempt.abort(new TransactionEndedError());
     }
@@ -64,8 +65,8 @@ export class Run {
   }
 
   /**
-   * The function is about to call an action, whose effect stays. That must not happen in a run which a plain program would
-   * not have made, or would have left earlier.
+   * The function is about to call an action, whose effect no rollback undoes. So deferred inserts must succeed first, and the
+   * call is refused in a run that batching or deferring may repeat.
    * @returns what the call must wait for; it rejects if the call must not be made
    */
   prepareCall(): Promise<void> | undefined {
@@ -83,7 +84,7 @@ export class Run {
     });
   }
 
-  /** For operations that the attempt may not see. */
+  /** Hands out the session. We may not see what is done with it, so the optimisations that track operations are turned off. */
   lendSession(): ClientSession {
     const { attempt } = this;
     this.assertOpen();
@@ -132,7 +133,7 @@ export class Run {
       });
     }
     const result = toResult();
-    // It takes longer than the pause in `end`, so that stray code which waits for it is noticed.
+    // This resolves later than the pause in `end`, so that `end` notices unawaited code that still waits for the insert.
     const pause = (): Promise<T> =>
       settlePromises()
         .then(settlePromises)

@@ -8,7 +8,7 @@ import type { Run } from "./run.ts";
 export interface Scope {
   readonly ctx?: Context | null | undefined;
   readonly run?: Run | undefined;
-  /** What the function has been given. The backbone's own transactions have none. */
+  /** The `tx` that the function was given. The backbone's own transactions have none. */
   readonly tx?: object | undefined;
   /** The function that has called this action. A call never joins its transaction, because a remote one could not. */
   readonly caller?: Run | undefined;
@@ -44,11 +44,11 @@ export const registerRun = (handle: object, run: Run): void => void runs.set(han
 /** The run behind a session or a `tx`, if that is one of ours. It may have ended. */
 export function findRun(handle: unknown): Run | undefined {
   const { run } = getScope();
-  // Several functions may share a session.
+  // The current run is preferred, because several runs may share one session.
   return run && run.attempt.session === handle ? run : runs.get(handle as object);
 }
 
-/** The batch in whose handlers the caller runs. Their reads beside `tx` have no session that would name it. */
+/** Finds the running handler's batch through the async context, because a read without `tx` has no session to find it by. */
 export function findBatch(): Batch | undefined {
   const { run, caller } = getScope();
   return run?.attempt.batch ?? caller?.attempt.batch;

@@ -20,7 +20,7 @@ type Work<R> = (tx: Tx) => Promise<R>;
 /** The transaction that work on this database is a part of, if any. @param ctx the call that the work belongs to */
 export function findOuterTx(db: Db, ctx?: Context | null): Tx | undefined {
   const { tx, ctx: running } = getScope() as Scope & { tx?: Tx };
-  // A branch that outlives a failed attempt must fail too, because the next attempt repeats it.
+  // Code that outlives a failed attempt still joins it and fails. Otherwise it would commit what the next attempt repeats.
   if (!tx || findRun(tx)?.hasSucceeded) return undefined;
   // A queue or a lock of the application may run one call's code in the scope of another.
   const isOtherCall = ctx && ctx !== running && isCall(ctx);
@@ -84,9 +84,9 @@ function join<R>(outer: Tx, options: TransactionOptions, work: Work<R>): Promise
 
 /** What an action with an idempotency key has put into the `meta` of its calls. */
 export interface KeyedMeta {
-  /** Tells the actions that a running one calls that the key in their `meta` is not theirs. */
+  /** This names the action that owns the key, so that the actions it calls do not take the inherited key for their own. */
   $idempotencyOf?: { action: string; key: string };
-  /** Tells that action, by its key, of a commit that a second run would repeat. */
+  /** A transaction sets this to the key after its commit, so the key's owner knows that a second run would repeat an effect. */
   $idempotencyCommitted?: string;
 }
 

@@ -12,7 +12,7 @@ import type { Run } from "../mongo/run.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { isWriteConflict } from "../util/errors/failure.ts";
 
-/** The databases whose collection is ready. It is made at the first lock, so other programs may use its name. */
+/** These databases have the lock collection. It is made at the first lock, so an application without locks may use its name. */
 const prepared = new WeakSet<Db>();
 
 export function lock(run: Run, db: Db, key: unknown): Promise<unknown> {
@@ -34,7 +34,7 @@ function take(run: Run, db: Db, name: string, hold: Hold): Promise<unknown> {
   const { queue, session } = run.attempt;
   if (!prepared.has(db)) void run.enqueue([], () => prepare(db));
   const earlierFailure = queue.idle.then(() => queue.failure);
-  // A key may be long, or name a person.
+  // The key is hashed, because it may be long or name a person.
   const _id = createHash("sha256").update(name).digest("base64url");
   const locks = ownCollection<Doc>(db, LOCKS);
   const taking = new SessionCollection(locks, session, false, run).updateOne(
@@ -42,7 +42,7 @@ function take(run: Run, db: Db, name: string, hold: Hold): Promise<unknown> {
     { $inc: { taken: 1 }, $currentDate: { lockedAt: true } },
     { upsert: true },
   );
-  // Its own `then` would count as the function waiting for it.
+  // This bypasses `Operation.then`, which would record that the transaction's function awaits the lock.
   void Promise.prototype.then.call(
     taking,
     () => Object.assign(hold, { isGranted: true }),

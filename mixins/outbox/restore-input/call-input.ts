@@ -58,7 +58,7 @@ export class CallInput {
     this.#ctx = ctx;
     this.#refusesChanges = refusesChanges;
     this.#root = { params, meta, locals };
-    // What `locals` refers to may be shared with other calls, such as a cache.
+    // The objects in `locals` are not watched, because other calls may share them, such as a cache.
     this.#finder = new ChangeFinder(this.#root, (live) => live !== ctx.locals);
   }
 
@@ -77,7 +77,7 @@ export class CallInput {
     this.#openTransactions--;
     const first = this.#entries.findIndex(({ by }) => by && !by.hasEnded);
     this.#entries.splice(0, first < 0 ? this.#entries.length : first);
-    // Each remote call brings back a copy, which would make a long loop slower with every step.
+    // Each remote call returns a copy of `meta`. Watching all old copies would make a long loop slower with every step.
     if (this.#budget > 0 || this.#openTransactions === 0)
       this.#finder.forgetReplaced("meta");
   }
@@ -154,7 +154,7 @@ export class CallInput {
         ? by.isFromCallee(change)
         : listPath(change)[0] === "meta",
     }));
-    // A branch that has outlived its run must not reach the next one.
+    // If code of an abandoned run still changes the input, that is undone at once, so that the next run does not see it.
     if (this.#takenBack?.has(by.attempt)) return void this.#undo(entries);
     for (const entry of entries) {
       if (!entry.isFromCallee && !isInsertedId(entry.change))
@@ -229,7 +229,7 @@ const nameField = (change: Change): string => ["ctx", ...listPath(change)].join(
 const describeChange = ({ action }: Context, change: Change): string =>
   `The function of a transaction${action ? ` in ${action.name}` : ""} changes ${nameField(change).replace(/\.\d+\b/g, "[]")}, and may run again`;
 
-/** Callers may choose the names of fields, so one warning for each field could use up those of the process. */
+/** Each action warns once. Callers may choose field names, so a warning for each field could use up the limit of `warnOnce`. */
 const warned = new Set<string | undefined>();
 
 function warnOfChange(ctx: Context, change: Change): void {

@@ -12,7 +12,7 @@ const ABSENT = Symbol("absent");
 /** A watched object, as it was at the last look. */
 export interface Watched {
   readonly live: object;
-  /** Where it was found. */
+  /** The object in which this one was found, under `key`. */
   readonly parent: Watched | undefined;
   readonly key: string;
   /** The change that has brought it in. */
@@ -60,7 +60,7 @@ export class ChangeFinder {
     return changes;
   }
 
-  /** Stops watching what has come and gone under that member of the root, unless another object holds it. */
+  /** Stops watching objects that were added under this member of the root and replaced since, unless a watched one holds them. */
   forgetReplaced(member: string): void {
     const all = [...this.#watched.values()];
     const isReplaced = (one: Watched): boolean =>
@@ -78,7 +78,7 @@ export class ChangeFinder {
   }
 
   /**
-   * Takes a change back, judged by value. A copy that has replaced its object since is put back too.
+   * Restores the old value if the field still has the new one, also in a copy that has since replaced the object.
    * @returns false if there is a value that is neither the one before nor the one after it
    */
   undo(change: Change): boolean {
@@ -166,7 +166,7 @@ function resolve(of: Watched): unknown {
   );
 }
 
-/** Reading a program's object may run its getters. */
+/** Errors are ignored, because reading an application's object may run a getter that throws. */
 function tryTo<A, R>(work: (argument: A) => R, argument: A): R | undefined {
   try {
     return work(argument);
@@ -203,7 +203,7 @@ function read(live: object): Pick<Watched, "keys" | "values"> {
 function listContent(live: object): unknown[] {
   if (isDate(live)) return [live.getTime()];
   if (!isMap(live)) return Array.from(live as Iterable<unknown>);
-  // The methods of a subclass may do more.
+  // Map's own method is used, because that of a subclass may have side effects.
   return [...Map.prototype.entries.call(live)].flat();
 }
 
@@ -236,7 +236,7 @@ function listChanges(
   return [...new Set([...was.keys(), ...is.keys()])].flatMap((key) => {
     const before = was.has(key) ? was.get(key) : ABSENT;
     const after = is.has(key) ? is.get(key) : ABSENT;
-    // Equal items that have changed places are still different rows.
+    // Array items are compared by identity, because two equal items that swap places are still different rows.
     const isSame = keys ? isEqual(before, after) : Object.is(before, after);
     return isSame || isGetter(of.live, key) ? [] : { of, key, before, after, look };
   });
