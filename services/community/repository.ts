@@ -110,6 +110,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { reporterId: 1, _id: -1 } },
     ]),
     cases(db).createIndexes([
+      { key: { contentId: 1 } },
       { key: { open: 1 }, ...unique },
       { key: { buildingId: 1, status: 1, _id: -1 } },
       { key: { buildingId: 1, _id: -1 } },

@@ -4,10 +4,10 @@ import sharp from "sharp";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { FILES } from "../../services/community/repository.ts";
 import { copyUpTo } from "../support/copies.ts";
-import { openHouse } from "../support/fixtures/product.ts";
+import { newStaff, openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
-const { world, rest, manager, ann, bob, buildingId, unitId, photo } = await setUp(
+const { world, rest, admin, manager, ann, bob, buildingId, unitId, photo } = await setUp(
   async (defer) => {
     const photo = await sharp({
       create: { width: 900, height: 600, channels: 3, background: "green" },
@@ -24,7 +24,7 @@ const { world, rest, manager, ann, bob, buildingId, unitId, photo } = await setU
       rest.moveIn(ann, manager, unitId),
       rest.moveIn(bob, manager, unitId),
     ]);
-    return { world, rest, manager, ann, bob, buildingId, unitId, photo };
+    return { world, rest, admin, manager, ann, bob, buildingId, unitId, photo };
   },
 );
 
@@ -76,7 +76,7 @@ describe("files", () => {
     expect(await bytes.countDocuments({})).toBe(0);
   });
 
-  it("go with comments and messages: those of a message are its readers' alone", async () => {
+  it("go with comments and messages: those of a message are its readers' alone, until it is reported", async () => {
     const [one, two] = [await send(ann), await send(ann)];
     const { body: post } = await rest.ok(
       201,
@@ -92,7 +92,7 @@ describe("files", () => {
       rest.as(ann).post("/conversations", { buildingId, participantIds: [bob.id] }),
     );
     const message = { body: "For you alone.", fileIds: [two.id] };
-    await rest.ok(
+    const sent = await rest.ok(
       201,
       rest.as(ann).post(`/conversations/${talk.body.id}/messages`, message),
     );
@@ -100,6 +100,24 @@ describe("files", () => {
       (await linksFor(by, one.id, two.id)).map(({ id }) => id).sort();
     expect(await seen(bob)).toEqual([one.id, two.id].sort());
     expect(await seen(manager)).toEqual([one.id]);
+
+    const other = await send(ann);
+    await rest.ok(
+      201,
+      rest.as(ann).post(`/conversations/${talk.body.id}/messages`, {
+        body: "More.",
+        fileIds: [other.id],
+      }),
+    );
+    await rest.ok(
+      201,
+      rest.as(bob).post(`/messages/${sent.body.id}/flags`, { reason: "harassment" }),
+    );
+    expect(await linksFor(manager, two.id, other.id)).toMatchObject([{ id: two.id }]);
+    expect(
+      await linksFor(await newStaff(rest, admin, "Carl", buildingId), two.id),
+    ).toEqual([]);
+    await rest.ok(404, rest.as(manager).delete(`/files/${two.id}`));
   });
 
   it("of tickets have links too; parts of them are sent, and nothing that the client has already", async () => {

@@ -12,7 +12,7 @@ import { readAll } from "#shared/files/stream";
 import { hasRoom } from "#shared/mongo/limits";
 import { TooManyFilesError } from "../../errors.ts";
 import { type ContentDoc, mayRead } from "../../model.ts";
-import { files, viewerOf } from "../../repository.ts";
+import { cases, files, messages, viewerOf } from "../../repository.ts";
 import { findComment, findMessage, findPost } from "../../texts/access.ts";
 import type { Viewer } from "../../texts/audience.ts";
 import {
@@ -62,6 +62,18 @@ export const createFile = implement("community.createFile", async (context) => {
   }
 });
 
+/** A message is private until it has a case, which shows it to the building's moderators. */
+async function findModerated(
+  db: Db,
+  id: string,
+  actor: Actor,
+): Promise<ContentDoc | null> {
+  const found = await cases(db).findOne({ contentId: id });
+  return found && isManagerOf(actor, found.buildingId)
+    ? messages(db).findOne({ _id: id })
+    : null;
+}
+
 /**
  * A file is visible to everybody who may read the text it belongs to, and before that to its owner. @throws
  * NotFoundError
@@ -82,7 +94,7 @@ async function contentOf(
       ? await findPost(db, id, viewer)
       : type === "comment"
         ? (await findComment(db, id, viewer)).comment
-        : await findMessage(db, id, actor);
+        : ((await findModerated(db, id, actor)) ?? (await findMessage(db, id, actor)));
   if (!mayRead(found, actor)) throw new NotFoundError("The file");
   return found;
 }
