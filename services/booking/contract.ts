@@ -30,6 +30,7 @@ import {
   CancellationSchema,
   ForWhom,
   KindSchema,
+  NextBookingSchema,
   RangeEnd,
   ResourceSchema,
   ResourceStatusSchema,
@@ -41,7 +42,7 @@ import { seriesActions } from "./series/contract.ts";
 import { bookingStates, waitingStates } from "./states.ts";
 import { WaitingSchema, waitingActions } from "./waiting/contract.ts";
 
-export { UsageSchema };
+export { NextBookingSchema, UsageSchema };
 
 const Reason = text(500);
 const version = Type.Integer({ description: "Version of the booking after the change." });
@@ -267,7 +268,17 @@ export const booking = defineContract({
       summary:
         "List the slots of up to 31 days with their free places, or the reason why they can't be booked. Default: the next 7 days",
       access: "user",
-      params: { id: Id, from: Type.Optional(RangeEnd), to: Type.Optional(RangeEnd) },
+      params: {
+        id: Id,
+        from: Type.Optional(RangeEnd),
+        to: Type.Optional(RangeEnd),
+        movedBookingId: Type.Optional(
+          described(
+            Id,
+            "Shows where this booking can be moved: its time and its part of the quota count as free.",
+          ),
+        ),
+      },
       result: AvailabilitySchema,
       rest: { method: "GET", path: "/resources/{id}/availability" },
     }),
@@ -296,6 +307,12 @@ export const booking = defineContract({
         ),
         from: Type.Optional(Time),
         to: Type.Optional(Time),
+        upcoming: Type.Optional(
+          Type.Boolean({
+            description:
+              "true: only those whose end is in the future, the next first. updatedSince keeps its own order.",
+          }),
+        ),
         ...syncParams,
         ...pagingParams,
       },
@@ -391,6 +408,12 @@ export const booking = defineContract({
       access: "internal",
       params: { buildingId: Id },
       result: Type.Object({ bookings: Type.Integer() }),
+    }),
+    getNext: action({
+      summary: "Return a person's running or next booking, unless it is still to be paid",
+      access: "internal",
+      params: { userId: Id },
+      result: Type.Object({ booking: nullable(NextBookingSchema) }),
     }),
     getUsage: action({
       summary: "Sum up how the resources of a building are used in a period",

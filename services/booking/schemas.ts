@@ -243,8 +243,23 @@ export const UsageSchema = Type.Array(
     name: Type.String(),
     bookings: Type.Integer({ description: "Confirmed, checked in or completed." }),
     minutes: Type.Integer({ description: "Their time within the period." }),
+    share: Type.Optional(
+      Type.Number({
+        description:
+          "From 0 to 1: the booked part of the opening hours of all its places, by today's rules. Absent if it was never open.",
+      }),
+    ),
   }),
 );
+
+export const NextBookingSchema = Type.Object({
+  id: Id,
+  buildingId: Id,
+  resourceName: Type.String(),
+  from: Time,
+  to: Time,
+  status: BookingStatusSchema,
+});
 
 /** What happens to bookings affected by a change of their resource. */
 export const AffectedSchema = oneOf("keep", "cancel");

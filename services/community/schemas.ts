@@ -192,4 +192,7 @@ export const MemberSchema = Type.Object({
   userId: Id,
   displayName: Type.String(),
   roles: Type.Array(AudienceRoleSchema),
+  unitIds: Type.Optional(
+    Type.Array(Id, { description: "Their units. Only for the building's staff." }),
+  ),
 });

@@ -206,7 +206,12 @@ describe("community", () => {
     expect(await find("olga")).toEqual([]);
     expect(await find(".*")).toEqual([]);
     const inFlat = (by: Person) => rest.as(by).get(`/members?unitId=${unitId}`);
-    expect((await inFlat(staff)).body.items).toMatchObject([{ userId: ann.id }]);
+    expect((await inFlat(staff)).body.items).toMatchObject([
+      { userId: ann.id, unitIds: [unitId] },
+    ]);
+    expect((await rest.as(bob).get("/members?q=Ann")).body.items[0]).not.toHaveProperty(
+      "unitIds",
+    );
     expect((await inFlat(bob)).status).toBe(403);
     expect(
       (await rest.as(stranger).get(`/members?buildingId=${buildingId}`)).status,

@@ -82,6 +82,7 @@ describe("the start", () => {
 
     expect(await startOf(olga)).toMatchObject({
       tickets: [{ title: "Of Olga", status: "open" }],
+      nextBooking: { resourceName: "Hall", status: "pending_approval" },
       unread: await get(olga, "/unread"),
       work: [],
       incomplete: false,
@@ -91,6 +92,7 @@ describe("the start", () => {
       posts: [],
       claims: [{ unitName: "A1", buildingName: "Lime", status: "pending" }],
     });
+    expect(await startOf(manager)).not.toHaveProperty("nextBooking");
     const desk = [
       ["urgent_tickets", null, 1],
       ["unassigned_tickets", null, 3],

@@ -166,3 +166,100 @@ describe("a booking that is finished early", () => {
     });
   });
 });
+
+describe("bookings that are coming", () => {
+  const postpone = (hour: { from: string; to: string }, hours: number) => ({
+    ...hour,
+    from: new Date(Date.parse(hour.from) + hours * HOUR_MS).toISOString(),
+    to: new Date(Date.parse(hour.to) + hours * HOUR_MS).toISOString(),
+  });
+
+  it("are listed from the next one on, across pages", async () => {
+    const dora = newResident(buildingId, unitId);
+    const asDora = booking.as(dora);
+    const hour = await openRoom("Studio", 0, { capacity: 2 });
+    const ids: string[] = [];
+    for (const hours of [2, 0, 5, 2])
+      ids.push((await asDora("booking.create", postpone(hour, hours))).id);
+    const asked = { upcoming: true, limit: 2 };
+    const first = await asDora("booking.list", asked);
+    const second = await asDora("booking.list", { ...asked, cursor: first.nextCursor });
+    const places = (items) => items.map(({ id }) => ids.indexOf(id));
+    expect(places([...first.items, ...second.items])).toEqual([1, 0, 3, 2]);
+    expect(second.nextCursor).toBeNull();
+    expect(places((await asDora("booking.list", {})).items)).toEqual([3, 2, 1, 0]);
+
+    await asDora("booking.cancel", { id: ids[1] });
+    await asDora("booking.create", await openRoom("Unpaid", 500));
+    expect(await booking.call("booking.getNext", { userId: dora.userId })).toMatchObject({
+      booking: { id: ids[0] },
+    });
+  });
+
+  it("don't stand in the way of their own move", async () => {
+    const hour = await openRoom("Bath", 0, { quotaPerWeek: 1, slotMinutes: 60 });
+    const { id: movedBookingId } = await asAnn("booking.create", hour);
+    await asAnn("booking.create", postpone(hour, 168));
+    const other = await booking.as(manager)("booking.create", postpone(hour, 2));
+    async function listReasons(actor, hours: number, more = {}) {
+      const range = {
+        from: postpone(hour, hours).from,
+        to: postpone(hour, hours + 2).to,
+      };
+      const { days } = await booking.as(actor)("booking.availability", {
+        id: hour.resourceId,
+        ...range,
+        ...more,
+      });
+      return days[0].slots.map(({ reason }) => reason);
+    }
+    expect(await listReasons(ann, 0)).toEqual(["taken", "quota", "taken"]);
+    expect(await listReasons(ann, 0, { movedBookingId })).toEqual([null, null, "taken"]);
+    expect(await listReasons(manager, 168, { movedBookingId })).toEqual([
+      "taken",
+      "quota",
+      "quota",
+    ]);
+    await expect(listReasons(ann, 0, { movedBookingId: other.id })).rejects.toMatchObject(
+      { code: "NOT_FOUND" },
+    );
+  });
+});
+
+it("gives a resource's use as a share of the opening hours of all its places", async () => {
+  booking.answers["residency.getBuilding"].timeZone = "Asia/Tokyo";
+  const id = newId();
+  const asManager = booking.as(newActor("manager", id));
+  const day = (days: number) =>
+    new Date(booking.clock().getTime() + days * DAY_MS).toISOString().slice(0, 10);
+  const { id: resourceId } = await asManager("booking.createResource", {
+    id,
+    name: "Desks",
+    kind: "room",
+    unit: "day",
+    capacity: 2,
+    openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "06:00", to: "23:00" }],
+    exceptions: [{ date: day(6), hours: [] }],
+  });
+  booking.answers["residency.getBuilding"].timeZone = "UTC";
+  await asManager("booking.create", {
+    resourceId,
+    from: `${day(3)}T06:00`,
+    to: `${day(4)}T23:00`,
+  });
+  const readUsage = async (from: number, to: number) =>
+    (
+      await booking.call("booking.getUsage", {
+        buildingId: id,
+        from: `${day(from)}T00:00:00+09:00`,
+        to: `${day(to)}T00:00:00+09:00`,
+      })
+    ).items[0];
+  expect(await readUsage(2, 7)).toMatchObject({
+    bookings: 1,
+    minutes: 41 * 60,
+    share: 0.25,
+  });
+  expect(await readUsage(4, 5)).toMatchObject({ share: 0.5 });
+  expect(await readUsage(-9, -2)).not.toHaveProperty("share");
+});

@@ -6,15 +6,28 @@ import { workOf } from "../start/work.ts";
 
 export const start = implement("stream.start", async ({ actor, call }) => {
   const reader = readerOf(call);
-  const [unread, posts, tickets, awaiting, offers, claims, work] = await Promise.all([
-    reader.one("stream.unread", {}),
-    postsOf(reader),
-    ticketsOf(reader),
-    awaitingOf(reader, actor.userId),
-    offersOf(reader),
-    claimsOf(reader),
-    workOf(reader, actor),
-  ]);
+  const [unread, posts, tickets, awaiting, offers, claims, work, next] =
+    await Promise.all([
+      reader.one("stream.unread", {}),
+      postsOf(reader),
+      ticketsOf(reader),
+      awaitingOf(reader, actor.userId),
+      offersOf(reader),
+      claimsOf(reader),
+      workOf(reader, actor),
+      reader.one("booking.getNext", { userId: actor.userId }),
+    ]);
   const incomplete = reader.hasMissed();
-  return { unread, posts, tickets, awaiting, offers, claims, work, incomplete };
+  const booked = next?.booking && { nextBooking: next.booking };
+  return {
+    unread,
+    posts,
+    tickets,
+    awaiting,
+    ...booked,
+    offers,
+    claims,
+    work,
+    incomplete,
+  };
 });

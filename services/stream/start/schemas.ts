@@ -4,7 +4,7 @@ import Type, { type Static } from "typebox";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { CoverUrl } from "#shared/files/file-links";
 import { MoneyOverviewSchema } from "../../billing/contract.ts";
-import { UsageSchema } from "../../booking/contract.ts";
+import { NextBookingSchema, UsageSchema } from "../../booking/contract.ts";
 import { ActivitySchema, CategorySchema } from "../../tickets/contract.ts";
 
 export const UnreadSchema = Type.Object({
@@ -116,6 +116,12 @@ export const StartSchema = Type.Object({
   awaiting: Type.Array(AwaitingSchema, {
     description: "What the caller has to pay, answer or accept.",
   }),
+  nextBooking: Type.Optional(
+    described(
+      NextBookingSchema,
+      "The caller's running or next one. Unpaid ones are in `awaiting`.",
+    ),
+  ),
   offers: Type.Array(Type.Object({ unitId: Id, ...home }), {
     description: "Units that the caller can claim.",
   }),

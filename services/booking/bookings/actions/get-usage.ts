@@ -1,6 +1,9 @@
+import { setImmediate } from "node:timers/promises";
 import { MINUTE_MS } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { bookings, resources } from "../../repository.ts";
+import type { Window } from "../../resources/calendar.ts";
+import { calculateShare } from "../../resources/usage.ts";
 
 export const getUsage = implement(
   "booking.getUsage",
@@ -11,23 +14,32 @@ export const getUsage = implement(
     const ms = {
       $sum: { $subtract: [{ $min: ["$to", to] }, { $max: ["$from", from] }] },
     };
-    const [all, sums] = await Promise.all([
-      resources(db)
-        .find({ buildingId }, { projection: { name: 1, status: 1 } })
-        .toArray(),
-      bookings(db)
-        .aggregate<{ _id: string; count: number; ms: number }>([
-          { $match: { buildingId, to: { $gt: from }, from: { $lt: to }, status } },
-          { $group: { _id: "$resourceId", count: { $sum: 1 }, ms } },
-        ])
-        .toArray(),
-    ]);
-    return {
-      items: all.flatMap(({ _id: resourceId, name, status }) => {
-        const { count = 0, ms = 0 } = sums.find(({ _id }) => _id === resourceId) ?? {};
-        if (count === 0 && status === "inactive") return [];
-        return { resourceId, name, bookings: count, minutes: Math.round(ms / MINUTE_MS) };
-      }),
-    };
+    const all = await resources(db).find({ buildingId }).toArray();
+    const timezone = all[0]?.timeZone ?? "UTC";
+    const toWallClock = (date: string): object => ({
+      $toDouble: {
+        $toDate: { $dateToString: { date, timezone, format: "%Y-%m-%dT%H:%M:%S" } },
+      },
+    });
+    const booked = { $push: { start: toWallClock("$from"), end: toWallClock("$to") } };
+    const sums = await bookings(db)
+      .aggregate<{ _id: string; booked: Window[]; ms: number }>([
+        { $match: { buildingId, to: { $gt: from }, from: { $lt: to }, status } },
+        { $group: { _id: "$resourceId", booked, ms } },
+      ])
+      .toArray();
+    const items = [];
+    for (const resource of all) {
+      const { _id: resourceId, name, status } = resource;
+      const { booked = [], ms = 0 } = sums.find(({ _id }) => _id === resourceId) ?? {};
+      if (booked.length === 0 && status === "inactive") continue;
+      const share = calculateShare(resource, booked, from, to);
+      const minutes = Math.round(ms / MINUTE_MS);
+      const item = { resourceId, name, bookings: booked.length, minutes };
+      items.push(share === undefined ? item : { ...item, share });
+      // Each share takes some milliseconds, so other requests get a turn.
+      await setImmediate();
+    }
+    return { items };
   },
 );

@@ -5,6 +5,7 @@ export * from "./check-in.ts";
 export * from "./create.ts";
 export * from "./finish.ts";
 export * from "./get.ts";
+export * from "./get-next.ts";
 export * from "./get-usage.ts";
 export * from "./list.ts";
 export * from "./move.ts";

@@ -7,7 +7,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { nameKey } from "#shared/text/name-key";
 import { people } from "../../repository.ts";
 import { placeOf } from "../../texts/place.ts";
-import { type PersonDoc, viewMember } from "../people.ts";
+import { type PersonDoc, unitsOf, viewMember } from "../people.ts";
 
 export const listMembers = implement(
   "community.listMembers",
@@ -37,9 +37,10 @@ export const listMembers = implement(
       q === undefined
         ? members
         : { $and: [members, { _id: { $in: await named(store.db, members, q) } }] };
-    return findPage(people(store.db), filter, request, (person) =>
-      viewMember(person, buildingId),
-    );
+    return findPage(people(store.db), filter, request, (person) => ({
+      ...viewMember(person, buildingId),
+      ...(isStaffOf(actor, buildingId) && { unitIds: unitsOf(person, buildingId) }),
+    }));
   },
 );
 

@@ -1,0 +1,15 @@
+import { implement } from "#shared/domain/implement";
+import { LIVE } from "../../model.ts";
+import { bookings } from "../../repository.ts";
+
+export const getNext = implement("booking.getNext", async ({ params, store, now }) => {
+  const statuses = LIVE.filter((status) => status !== "pending_payment");
+  const next = await bookings(store.db).findOne(
+    { userId: params.userId, to: { $gt: now }, status: { $in: statuses } },
+    { sort: { from: 1, _id: 1 } },
+  );
+  if (!next) return { booking: null };
+  const { _id: id, buildingId, resourceName, status } = next;
+  const [from, to] = [next.from.toISOString(), next.to.toISOString()];
+  return { booking: { id, buildingId, resourceName, from, to, status } };
+});
