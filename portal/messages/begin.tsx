@@ -4,7 +4,8 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Member } from "../api/api.ts";
-import { useAll, useList } from "../api/hooks.ts";
+import { useAll } from "../api/hooks.ts";
+import { useMembers } from "../people/members.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { explain } from "../posts/words.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
@@ -14,6 +15,7 @@ import { Page, Row, Rows } from "../ui/page.tsx";
 import { t } from "./words.ts";
 
 const TYPING_MS = 250;
+const AT_ONCE = 20;
 
 const isStaff = ({ roles }: Member): boolean =>
   roles.includes("manager") || roles.includes("staff");
@@ -28,10 +30,12 @@ export default function Begin(): VNode {
     return () => clearTimeout(timer);
   }, [typed]);
   const staff = useAll("/members", { query: { buildingId, staff: true } });
-  const members = useList("/members", { query: { buildingId, q: q || undefined } });
+  const members = useMembers(buildingId, q || undefined);
+  const [count, setCount] = useState(AT_ONCE);
   const isOther = ({ userId }: Member): boolean => userId !== me.id;
   const management = staff.data?.filter(isOther);
   const neighbours = members.data?.filter((one) => isOther(one) && !isStaff(one));
+  const more = neighbours?.[count] && (async () => setCount(count + AT_ONCE));
   return (
     <Page title={t.begin} back="/app/conversations">
       {management?.length !== 0 && (
@@ -51,14 +55,17 @@ export default function Begin(): VNode {
         placeholder={t.find}
         onInput={({ currentTarget }) => setTyped(currentTarget.value)}
       />
-      <Listed from={{ ...members, data: neighbours }} empty={t.nobody}>
+      <Listed
+        from={{ ...members, data: neighbours?.slice(0, count), more }}
+        empty={t.nobody}
+      >
         {(all) => <People of={all} />}
       </Listed>
     </Page>
   );
 }
 
-function People({ of }: { of: Member[] }): VNode {
+function People({ of }: { of: (Member & { label?: string })[] }): VNode {
   const { route } = useLocation();
   const buildingId = useBuilding().id;
   async function open(userId: string): Promise<void> {
@@ -69,14 +76,14 @@ function People({ of }: { of: Member[] }): VNode {
   }
   return (
     <Rows>
-      {of.map(({ userId, displayName, roles }) => (
+      {of.map(({ userId, displayName, label = displayName, roles }) => (
         <Row
           key={userId}
-          title={displayName}
+          title={label}
           picture={<Avatar name={displayName} userId={userId} />}
           aside={
             <ActionButton
-              label={t.writeTo({ name: displayName })}
+              label={t.writeTo({ name: label })}
               explain={explain}
               onClick={() => open(userId)}
             >

@@ -28,6 +28,13 @@ function formatHours(hours: number): string {
   });
 }
 
+/** A room that is seldom used must not show 0 %. */
+const formatShare = (share: number): string =>
+  share.toLocaleString(locale(), {
+    style: "percent",
+    maximumSignificantDigits: share < 0.1 ? 1 : 2,
+  });
+
 export function Activity({ figures }: { figures: Figures[] }): VNode | null {
   const nameBuilding = useBuildingNames();
   const place = (name: string, id: string): string =>
@@ -43,11 +50,11 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
     )
     .sort((a, b) => a.dueAt.localeCompare(b.dueAt));
   const rooms = figures.flatMap(({ activity, buildingId }) =>
-    (activity?.rooms ?? []).map(({ resourceId, name, bookings, minutes }) => ({
+    (activity?.rooms ?? []).map(({ resourceId, name, bookings, share }) => ({
       name: place(name, buildingId),
       href: inBuilding(buildingId, `/app/bookings?room=${resourceId}&period=${period}`),
-      value: minutes,
-      text: t.roomUse({ bookings, hours: Math.round(minutes / 6) / 10 }),
+      value: share ?? 0,
+      text: t.roomUse({ bookings }) + (share ? ` · ${formatShare(share)}` : ""),
     })),
   );
   return (
@@ -82,7 +89,7 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
               ))}
           </Card>
         )}
-        <Ranking title={t.roomsUsed} rows={rooms} />
+        <Ranking title={t.roomsUsed} rows={rooms} whole={1} note={t.shareOfHours} />
       </div>
     </>
   );
@@ -161,6 +168,9 @@ function Tickets({
 /** Bars, the longest first. */
 function Ranking(props: {
   title: string;
+  note?: string;
+  /** The value of a full bar. Default: the largest. */
+  whole?: number;
   rows: { name: string; href: string; value: number; text?: string }[];
 }): VNode | null {
   if (props.rows.length === 0) return null;
@@ -169,12 +179,13 @@ function Ranking(props: {
   );
   return (
     <Card title={props.title}>
+      {props.note && <p class="small text-body-secondary mb-1">{props.note}</p>}
       {rows.map(({ name, href, value, text = value.toLocaleString(locale()) }) => (
         <a key={href} class="figure-row" href={href}>
           <span>{name}</span> <small>{text}</small>
           <span
             class="figure-bar"
-            style={{ width: `${(100 * value) / (rows[0]?.value || 1)}%` }}
+            style={{ width: `${(100 * value) / (props.whole ?? rows[0]?.value ?? 1)}%` }}
           />
         </a>
       ))}

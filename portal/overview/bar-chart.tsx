@@ -4,7 +4,9 @@ import { useLocation } from "preact-iso/router";
 import uPlot from "uplot";
 import { currencyPlaces, money } from "../language/format.ts";
 import { locale } from "../language/language.ts";
+import { useIsPrinting } from "../print/print.tsx";
 import { Card } from "../ui/page.tsx";
+import { t } from "./words.ts";
 
 const HEIGHT = 190;
 const COUNT_STEPS = [1, 10, 100, 1_000, 10_000].flatMap((one) => [one, 2 * one, 5 * one]);
@@ -21,11 +23,12 @@ interface Props {
   groups: { name: string; tick: string; hrefs: string[]; amounts: number[] }[];
 }
 
-/** The table below the bars is their legend, and has the same figures and links for keyboards and screen readers. */
+/** The folded table below the bars has the same figures and links for keyboards and screen readers. */
 export function BarChart(props: Props): VNode {
   const { title, heading, currency, series, groups } = props;
   const { route } = useLocation();
   const ref = useRef<HTMLDivElement>(null);
+  const isPrinting = useIsPrinting();
   const hasBars = groups.some(({ amounts }) => amounts.some((amount) => amount > 0));
   useEffect(
     () => (ref.current ? draw(ref.current, props, route) : undefined),
@@ -41,41 +44,53 @@ export function BarChart(props: Props): VNode {
           aria-hidden="true"
         />
       )}
-      <table class="table table-sm small mb-0" aria-label={title}>
-        <thead>
-          <tr>
-            <th scope="col">{heading}</th>
-            {series.map(({ name, color }) => (
-              <th key={name} scope="col" class="text-end">
-                <span class="chart-key" style={{ background: `var(${color})` }} />
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {groups.map(({ name, hrefs, amounts }) => (
-            <tr key={name}>
-              <td>{currency ? <a href={hrefs[0] ?? ""}>{name}</a> : name}</td>
-              {amounts.map((amount, index) => (
-                <td key={index} class="text-end">
-                  {currency ? (
-                    money(amount, currency)
-                  ) : (
-                    <a
-                      class="d-block"
-                      href={hrefs[index] ?? ""}
-                      aria-label={`${series[index]?.name}, ${name}: ${amount}`}
-                    >
-                      {amount.toLocaleString(locale())}
-                    </a>
-                  )}
-                </td>
+      {hasBars && series.length > 1 && (
+        <div class="d-flex justify-content-center gap-3 small">
+          {series.map(({ name, color }) => (
+            <span key={name}>
+              <span class="chart-key" style={{ background: `var(${color})` }} />
+              {name}
+            </span>
+          ))}
+        </div>
+      )}
+      <details open={!hasBars || isPrinting}>
+        <summary class="small text-body-secondary d-print-none py-1">{t.asTable}</summary>
+        <table class="table table-sm small mb-0" aria-label={title}>
+          <thead>
+            <tr>
+              <th scope="col">{heading}</th>
+              {series.map(({ name }) => (
+                <th key={name} scope="col" class="text-end">
+                  {name}
+                </th>
               ))}
             </tr>
-          ))}
-        </tbody>
-      </table>
+          </thead>
+          <tbody>
+            {groups.map(({ name, hrefs, amounts }) => (
+              <tr key={name}>
+                <td>{currency ? <a href={hrefs[0] ?? ""}>{name}</a> : name}</td>
+                {amounts.map((amount, index) => (
+                  <td key={index} class="text-end">
+                    {currency ? (
+                      money(amount, currency)
+                    ) : (
+                      <a
+                        class="d-block"
+                        href={hrefs[index] ?? ""}
+                        aria-label={`${series[index]?.name}, ${name}: ${amount}`}
+                      >
+                        {amount.toLocaleString(locale())}
+                      </a>
+                    )}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </details>
     </Card>
   );
 }
@@ -87,7 +102,8 @@ function draw(
   open: (href: string) => void,
 ): () => void {
   const color = (name: string) => () => getComputedStyle(into).getPropertyValue(name);
-  const axis = { stroke: color("--bs-body-color"), ticks: { show: false } };
+  const font = `12px ${getComputedStyle(into).fontFamily}`;
+  const axis = { font, stroke: color("--bs-body-color"), ticks: { show: false } };
   const compact = new Intl.NumberFormat(locale(), {
     notation: "compact",
     maximumFractionDigits: 2,

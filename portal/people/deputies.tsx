@@ -14,6 +14,7 @@ import { Listed, Loaded } from "../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
+import { useMembers } from "./members.ts";
 import { roles, t } from "./words.ts";
 
 type Deputy = Answer<"get", "/deputies/{id}">;
@@ -86,7 +87,7 @@ function Candidates(): VNode {
   const { me, buildings } = usePerson();
   const [buildingId, setBuildingId] = useState(id);
   const own = buildings.filter((one) => manages(me, one.id));
-  const members = useAll("/members", { query: { buildingId } });
+  const members = useMembers(buildingId);
   const choices = (members.data ?? [])
     .filter(
       (one) =>
@@ -96,10 +97,9 @@ function Candidates(): VNode {
       (one) =>
         [
           one.userId,
-          `${one.displayName} (${one.roles.map((role) => roles[role]).join(", ")})`,
+          `${one.label} (${one.roles.map((role) => roles[role]).join(", ")})`,
         ] as const,
-    )
-    .sort(([, a], [, b]) => a.localeCompare(b));
+    );
   return (
     <>
       {own.length > 1 && (

@@ -58,7 +58,9 @@ export default function OneBooking({ id }: { id: string }): VNode {
             />
             {one.status === "pending_payment" && one.holdExpiresAt && (
               <p class="alert alert-warning mt-3 mb-0">
-                {t.heldUntil({ at: time(one.holdExpiresAt, timeZone) })}
+                {(one.userId === me.id ? t.heldUntil : t.lapsesAt)({
+                  at: time(one.holdExpiresAt, timeZone),
+                })}
               </p>
             )}
             {OPEN.includes(one.status) && <Steps of={one} />}
@@ -75,7 +77,8 @@ function Steps({ of }: { of: Booking }): VNode {
   const path = { id: of.id };
   const isOwn = of.userId === me.id;
   const decides = of.status === "pending_approval" && manages(me, of.buildingId);
-  const isRunning = useHasBegun(of) && !of.status.startsWith("pending");
+  const hasBegun = useHasBegun(of);
+  const isRunning = hasBegun && !of.status.startsWith("pending");
   const mayCancel = !isRunning || worksIn(me, of.buildingId);
   return (
     <div class="d-flex flex-wrap gap-2 mt-3">
@@ -104,6 +107,11 @@ function Steps({ of }: { of: Booking }): VNode {
         >
           {t.toCalendar}
         </ActionButton>
+      )}
+      {!hasBegun && of.status !== "checked_in" && (
+        <a class="btn btn-secondary" href={`/app/bookings/${of.id}/move`}>
+          {t.move}
+        </a>
       )}
       {decides ? (
         <>

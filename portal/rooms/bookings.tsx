@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
+import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { useList } from "../api/hooks.ts";
+import { useAll, useList } from "../api/hooks.ts";
 import { formatPeriod } from "../language/format-period.ts";
 import { locale } from "../language/language.ts";
 import { parsePeriod, toInstants } from "../language/period.ts";
@@ -13,19 +14,21 @@ import { t, waits } from "./words.ts";
 export default function Bookings(): VNode {
   const { id: buildingId, timeZone } = useBuilding();
   const { url, query } = useLocation();
-  // To the hour, so that the question stays the same while the view is open.
-  const now = `${new Date().toISOString().slice(0, 13)}:00:00Z`;
+  // The question stays the same while a tab is open.
+  const now = useMemo(() => new Date().toISOString(), [url]);
   // The overview leads to the bookings that it has counted.
   const period = parsePeriod(query.period);
   const filter = period
     ? { resourceId: query.room, ...toInstants(period, timeZone), statuses: USING }
     : query.status === "pending_approval"
-      ? ({ status: "pending_approval" } as const)
-      : { [query.when === "past" ? "to" : "from"]: now };
+      ? ({ status: "pending_approval", upcoming: true } as const)
+      : query.when === "past"
+        ? { to: now }
+        : { upcoming: true };
   const bookings = useList("/bookings", { query: { buildingId, ...filter } });
-  const waiting = useList("/waiting").data?.filter(
-    ({ status }) => status === "waiting" || status === "offered",
-  );
+  const waiting = useAll("/waiting")
+    .data?.filter(({ status }) => status === "waiting" || status === "offered")
+    .sort((a, b) => a.from.localeCompare(b.from));
   const toApprove = usePerson().isManager
     ? [["/app/bookings?status=pending_approval", t.toApprove] as const]
     : [];

@@ -1,14 +1,16 @@
 /** A room's month beside the times of one day. The chosen day is in the address. */
 import type { VNode } from "preact";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { Resource } from "../api/api.ts";
-import { useApi } from "../api/hooks.ts";
+import type { Booking, Resource } from "../api/api.ts";
+import { type Loadable, useApi } from "../api/hooks.ts";
 import { nameDay } from "../language/format.ts";
 import { daysLater, firstOfMonth, parseDay } from "../language/period.ts";
+import { wallClock } from "../marketplace/wall-clock.ts";
 import { periodName } from "../money/calendar.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import {
+  type Day,
   findToday,
   firstOfWeek,
   lastOfMonth,
@@ -39,27 +41,49 @@ const KEYS: Readonly<Record<string, (date: string) => string>> = {
   PageDown: (date) => monthsLater(date, 1),
 };
 
-const useMonth = ({ id }: Resource, from: string | undefined) =>
+const useMonth = ({ id }: Resource, from: string | undefined, moving?: Booking) =>
   useApi(
     "/resources/{id}/availability",
-    { path: { id }, query: { from, to: from && lastOfMonth(from) } },
+    {
+      path: { id },
+      query: { from, to: from && lastOfMonth(from), movedBookingId: moving?.id },
+    },
     { enabled: Boolean(from), keepsPrevious: true },
   );
 
-export function Calendar({ room }: { room: Resource }): VNode {
+/** `hasLoaded` stays true while other months load. */
+function useDays(
+  room: Resource,
+  [first, second]: (string | undefined)[],
+  moving?: Booking,
+): { days: Day[]; loading: Loadable<unknown>; hasLoaded: boolean } {
+  const [month, next] = [useMonth(room, first, moving), useMonth(room, second, moving)];
+  const days = [...(month.data?.days ?? []), ...((second && next.data?.days) || [])];
+  const loading = second && month.data ? next : month;
+  const hasLoaded = useRef(false);
+  hasLoaded.current ||= Boolean(loading.data);
+  return { days, loading, hasLoaded: hasLoaded.current };
+}
+
+export function Calendar({ room, moving }: { room: Resource; moving?: Booking }): VNode {
   const { path, query, route } = useLocation();
   const today = findToday(room.timeZone);
   const lastDay = daysLater(today, room.daysAhead);
   const clamp = (date: string): string =>
     date < today ? today : date > lastDay ? lastDay : date;
-  const asked = parseDay(query.day ?? query.from);
+  const asked =
+    parseDay(query.day ?? query.from) ??
+    (moving && wallClock(moving.from, room.timeZone).slice(0, 10));
   // Where the keys and the arrows have led. It decides which month is shown.
   const [moved, setMoved] = useState<string>();
   const [first, second] = listMonths(clamp(moved ?? asked ?? today), today);
-  const [month, nextMonth] = [useMonth(room, first), useMonth(room, second)];
-  const days = [...(month.data?.days ?? []), ...((second && nextMonth.data?.days) || [])];
+  const { days, loading, hasLoaded } = useDays(room, [first, second], moving);
   const firstOpen = days.find(({ slots }) => slots.some(({ reason }) => reason === null));
-  const chosen = clamp(asked ?? firstOpen?.date ?? first);
+  // Once a day is shown, neither a neighbour's booking nor another month nor midnight replaces it.
+  const chosen = useMemo(
+    () => clamp(asked ?? firstOpen?.date ?? first),
+    [asked, hasLoaded],
+  );
   const cursor = clamp(moved ?? chosen);
   const choose = (date: string): void => route(`${path}?day=${date}`, true);
 
@@ -128,19 +152,18 @@ export function Calendar({ room }: { room: Resource }): VNode {
         <Legend />
       </div>
       <div>
-        <Loaded from={second && month.data ? nextMonth : month}>
-          {() => (
-            <>
-              <h2 class="h5 mb-3">{nameDayInFull(chosen)}</h2>
-              <Slots
-                key={chosen}
-                room={room}
-                date={chosen}
-                onChoose={() => choose(chosen)}
-              />
-            </>
-          )}
-        </Loaded>
+        {(!hasLoaded || loading.error) && <Loaded from={loading}>{() => null}</Loaded>}
+        {hasLoaded && (
+          <>
+            <h2 class="h5 mb-3">{nameDayInFull(chosen)}</h2>
+            <Slots
+              room={room}
+              date={chosen}
+              moving={moving}
+              onChoose={() => choose(chosen)}
+            />
+          </>
+        )}
         <ZoneNote timeZone={room.timeZone} />
       </div>
     </div>

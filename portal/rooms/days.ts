@@ -1,5 +1,5 @@
 /** Days (`2027-03-01`) and their slots. Weeks begin on Monday, like those of the weekly limit. */
-import type { Availability, Resource } from "../api/api.ts";
+import type { Availability, Booking, Resource } from "../api/api.ts";
 import { daysLater, firstOfMonth } from "../language/period.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
 
@@ -68,4 +68,17 @@ export function listRun(
   });
   const run = end === -1 ? later : later.slice(0, end);
   return run.length < room.minSlots ? [] : run;
+}
+
+/** Permits only the booking's length. If the room's rules have changed and no longer offer it, one chooses anew. */
+export function fixLength(
+  room: Resource,
+  { from, to }: Booking,
+  covered: readonly Day[],
+): Resource {
+  const slots = covered.flatMap((day) => day.slots);
+  const { length } = slots;
+  const isWhole = slots[0]?.from === from && slots.at(-1)?.to === to;
+  const isAllowed = length >= room.minSlots && length <= room.maxSlots;
+  return isWhole && isAllowed ? { ...room, minSlots: length, maxSlots: length } : room;
 }

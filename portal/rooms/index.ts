@@ -22,6 +22,11 @@ export const rooms: Feature = {
       record: "/bookings/{id}",
       load: () => import("./booking.tsx"),
     },
+    {
+      path: "/bookings/:id/move",
+      record: "/bookings/{id}",
+      load: () => import("./move.tsx"),
+    },
     { path: "/booking-series/:id", load: () => import("./series.tsx") },
     { path: "/waiting/:id", load: () => import("./waiting.tsx") },
   ],

@@ -112,7 +112,7 @@ const TONES: Partial<Record<Booking["status"], Tone>> = {
   checked_in: "success",
 };
 
-export const Status = ({ of }: { of: Booking }): VNode => (
+export const Status = ({ of }: { of: Pick<Booking, "status"> }): VNode => (
   <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
 );
 

@@ -32,7 +32,7 @@ export default function Room({ id }: { id: string }): VNode {
                 </p>
               </div>
             </div>
-            <Calendar room={room} />
+            <Calendar key={room.id} room={room} />
           </>
         )}
       </Loaded>

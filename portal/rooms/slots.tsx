@@ -1,24 +1,25 @@
 /** The times of a day. One chooses when to begin, and then until when, which may be on a later day. */
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { useLocation } from "preact-iso/router";
-import { api, type Resource } from "../api/api.ts";
+import type { Booking, Resource } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
-import { money, nameDay, time } from "../language/format.ts";
+import { nameDay, time } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { daysLater, toInstants } from "../language/period.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
-import { usePerson, worksIn } from "../shell/person.ts";
-import { ActionButton } from "../ui/button.tsx";
+import { usePerson } from "../shell/person.ts";
 import { Choice } from "../ui/choice.tsx";
 import { Loaded } from "../ui/loaded.tsx";
+import { type Booker, ConfirmBooking, ConfirmMove } from "./confirm.tsx";
 import { type Day, isTaken, listRun, type Slot } from "./days.ts";
-import { HOLDING, span } from "./parts.tsx";
+import { HOLDING } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
 interface Props {
   room: Resource;
   date: string;
+  /** The booking that gets the chosen time. Default: a new one. */
+  moving?: Booking | undefined;
   onChoose?: () => void;
   /** Default: the booking is opened. */
   onBooked?: () => void;
@@ -29,9 +30,19 @@ export function Slots(props: Props): VNode {
   const reach = unit === "hour" ? Math.ceil((maxSlots * slotMinutes) / 1_440) : maxSlots;
   const found = useApi("/resources/{id}/availability", {
     path: { id },
-    query: { from: props.date, to: daysLater(props.date, reach) },
+    query: {
+      from: props.date,
+      to: daysLater(props.date, reach),
+      movedBookingId: props.moving?.id,
+    },
   });
-  return <Loaded from={found}>{({ days }) => <Times {...props} days={days} />}</Loaded>;
+  // It is kept here, so that it stays when staff try another day.
+  const booker = useState(usePerson().me.id);
+  return (
+    <Loaded from={found}>
+      {({ days }) => <Times key={props.date} {...props} days={days} booker={booker} />}
+    </Loaded>
+  );
 }
 
 /** In the night in which the clocks go back, an hour comes twice, and its zone tells which is meant. */
@@ -49,8 +60,12 @@ function nameTime(at: string, timeZone: string): string {
     : time(at, timeZone);
 }
 
-function Times({ days, ...props }: Props & { days: Day[] }): VNode {
-  const { room, date } = props;
+function Times({
+  days,
+  booker,
+  ...props
+}: Props & { days: Day[]; booker: Booker }): VNode {
+  const { room, date, moving } = props;
   const { id: resourceId, timeZone } = room;
   const { me } = usePerson();
   const day = toInstants({ from: date, to: date }, timeZone);
@@ -62,17 +77,19 @@ function Times({ days, ...props }: Props & { days: Day[] }): VNode {
   const shown = all.filter(
     (one) => isTaken(one) || [null, "too_short"].includes(one.reason),
   );
-  const [picked, setStart] = useState<string>();
-  const [only, other] = shown;
-  const start = picked ?? (only && !other && !isTaken(only) ? only.from : undefined);
   const [length, setLength] = useState(room.minSlots);
   const isOwn = (slot: Slot): boolean =>
     bookings.some(
       ({ userId, from, to }) => userId === me.id && from < slot.to && to > slot.from,
     );
-  // Nobody waits for a time that they have themselves.
-  const isKept = (slot: Slot): boolean => isTaken(slot) && isOwn(slot);
-  const run = start ? listRun(days, start, room, isKept) : [];
+  // Nobody waits for a time that they have themselves, and a move can't wait.
+  const isKept = (slot: Slot): boolean =>
+    isTaken(slot) && (Boolean(moving) || isOwn(slot));
+  // The slots stay as they were when they were chosen. If they are gone meanwhile, the server refuses and says why.
+  const [run, setRun] = useState(() => {
+    const [only, other] = shown;
+    return only && !other && !isTaken(only) ? listRun(days, only.from, room, isKept) : [];
+  });
   const chosen = run.slice(0, length);
   const summary = useRef<HTMLDivElement>(null);
 
@@ -87,7 +104,7 @@ function Times({ days, ...props }: Props & { days: Day[] }): VNode {
         aria-pressed={chosen.some(({ from }) => from === slot.from)}
         disabled={listRun(days, slot.from, room, isKept).length === 0}
         onClick={() => {
-          setStart(slot.from);
+          setRun(listRun(days, slot.from, room, isKept));
           setLength(room.minSlots);
           props.onChoose?.();
           requestAnimationFrame(() =>
@@ -137,58 +154,13 @@ function Times({ days, ...props }: Props & { days: Day[] }): VNode {
               choices={run.map(nameEnd).slice(room.minSlots - 1)}
             />
           )}
-          <Summary {...props} slots={chosen} />
+          {moving ? (
+            <ConfirmMove room={room} slots={chosen} booking={moving} />
+          ) : (
+            <ConfirmBooking {...props} slots={chosen} booker={booker} />
+          )}
         </div>
       )}
-    </>
-  );
-}
-
-function Summary({ room, slots, onBooked }: Props & { slots: Slot[] }): VNode {
-  const { route } = useLocation();
-  const { me } = usePerson();
-  const { id, buildingId } = room;
-  const times = { from: slots[0]?.from ?? "", to: slots.at(-1)?.to ?? "" };
-  const units =
-    room.unit === "hour" ? (slots.length * room.slotMinutes) / 60 : slots.length;
-  const waits = slots.some(isTaken);
-  const mayChoose = worksIn(me, buildingId) && !waits;
-  const members =
-    useAll("/members", { query: { buildingId } }, { enabled: mayChoose }).data ?? [];
-  const residents = members
-    .filter(({ userId, roles }) => userId !== me.id && roles.includes("resident"))
-    .map(({ userId, displayName }) => [userId, displayName] as const);
-  const [userId, setUserId] = useState(me.id);
-  async function book(): Promise<void> {
-    const made = await api.post("/bookings", {
-      body: { resourceId: id, ...times, userId },
-    });
-    if (onBooked) onBooked();
-    else route(`/app/bookings/${made.id}`);
-  }
-  async function wait(): Promise<void> {
-    const made = await api.post("/resources/{id}/waiting", { path: { id }, body: times });
-    route(`/app/waiting/${made.id}`);
-  }
-  return (
-    <>
-      {mayChoose && (
-        <Choice
-          label={t.who}
-          value={userId}
-          onChange={setUserId}
-          choices={[[me.id, t.myself], ...residents]}
-        />
-      )}
-      <div role="status">
-        <div class="fw-semibold">{span(times, room.timeZone)}</div>
-        {waits
-          ? t.taken
-          : room.price > 0 && money(Math.round(room.price * units), room.currency)}
-      </div>
-      <ActionButton kind="primary" explain={explain} onClick={waits ? wait : book}>
-        {waits ? t.wait : t.book}
-      </ActionButton>
     </>
   );
 }

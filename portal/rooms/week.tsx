@@ -166,7 +166,8 @@ function RoomRow({
                 >
                   <b>{nameHours(one)}</b>{" "}
                   {[one.userName, one.unitName].filter(Boolean).join(", ")}
-                  {one.status.startsWith("pending") && ` · ${statuses[one.status]}`}
+                  {one.status.startsWith("pending") &&
+                    ` · ${one.status === "pending_payment" && one.holdExpiresAt ? t.payBy({ at: time(one.holdExpiresAt, timeZone) }) : statuses[one.status]}`}
                 </a>
               ))}
             {(day?.closed || (day && room.status === "inactive")) && (

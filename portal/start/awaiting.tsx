@@ -10,10 +10,17 @@ import { t, toDo } from "./words.ts";
 export function Awaiting({ of }: { of: Start["awaiting"] }): VNode | null {
   const zone = usePerson().building?.timeZone;
   if (of.length === 0) return null;
+  // The kinds come in the order of their urgency. Within each, the next deadline is first.
+  const kinds = of.map(({ type }) => type);
+  const sorted = of.toSorted(
+    (a, b) =>
+      kinds.indexOf(a.type) - kinds.indexOf(b.type) ||
+      (a.until ?? "").localeCompare(b.until ?? ""),
+  );
   return (
     <Section title={t.awaiting}>
       <Rows>
-        {of.map(({ type, id, status, title, period, until, toPay }) => (
+        {sorted.map(({ type, id, status, title, period, until, toPay }) => (
           <Row
             key={id}
             title={toDo[status === "delivered" ? status : type]}

@@ -8,6 +8,7 @@ import { EventLink } from "../demo/demo.tsx";
 import { ago } from "../language/format.ts";
 import { Cover } from "../photos/cover.tsx";
 import { Marks } from "../posts/marks.tsx";
+import { Status, span, useTimeZone } from "../rooms/parts.tsx";
 import { SetupPrompt } from "../setup/prompt.tsx";
 import { usePerson } from "../shell/person.ts";
 import { TicketRows } from "../tickets/rows.tsx";
@@ -67,6 +68,7 @@ function Summary({ of }: { of: Start }): VNode {
         <div>
           <Work of={of} />
           <Awaiting of={of.awaiting} />
+          {of.nextBooking && <NextBooking of={of.nextBooking} />}
           {isStaff && <EventLink />}
         </div>
         <div>
@@ -82,6 +84,20 @@ function Summary({ of }: { of: Start }): VNode {
     </>
   );
 }
+
+const NextBooking = ({ of }: { of: NonNullable<Start["nextBooking"]> }): VNode => (
+  <Section title={t.nextBooking}>
+    <Rows>
+      <Row
+        title={of.resourceName}
+        href={`/app/bookings/${of.id}`}
+        aside={of.status !== "confirmed" && <Status of={of} />}
+      >
+        {span(of, useTimeZone(of.buildingId))}
+      </Row>
+    </Rows>
+  </Section>
+);
 
 const News = ({ of }: { of: Start["posts"] }): VNode => (
   <Section title={t.news}>

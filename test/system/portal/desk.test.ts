@@ -94,6 +94,11 @@ describeInChromium("the desk", () => {
     await link(page, /House fee: .* is not charged yet$/).waitFor();
     await look(page, "overview");
     expect(calls.size).toBeLessThanOrEqual(6);
+    expect(await link(page, "31 to 60 days").count()).toBe(0);
+    await page
+      .locator(".card", { hasText: "Arrears by age" })
+      .getByText("As a table")
+      .click();
     await link(page, "31 to 60 days").click();
     await sees(page, "1 of 1");
     await sees(page, "€120.50");

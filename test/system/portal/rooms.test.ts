@@ -2,7 +2,7 @@ import { expect, it } from "@jest/globals";
 import { PNG } from "../../../proof/world/product.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
-import { inDialog, link, sees } from "../../support/fixtures/portal-steps.ts";
+import { inDialog, link, row, sees } from "../../support/fixtures/portal-steps.ts";
 
 const house = await setUpPortal();
 const { rest, clock, admin, manager, unitId, buildingId } = house;
@@ -159,6 +159,60 @@ describeInChromium("rooms", () => {
     ]);
   });
 
+  it("keeps a choice that a neighbour takes, shows the refusal, and moves a booking from the start page", async () => {
+    const room = await newRoom("Studio", { quotaPerWeek: 1 });
+    const gil = await newResident("Gil");
+    const page = await logIn(gil, `/app/rooms/${room.id}`);
+    await chooseAt(page, "10:00");
+    await page.getByLabel("Until").selectOption("12:00");
+    await book(manager, room, `${YEAR}-01-08T11:00`, `${YEAR}-01-08T12:00`);
+    await button(page, "Book").click();
+    await button(page, "11:00 Taken").waitFor();
+    await button(page, "The month after").click();
+    await sees(page, "Somebody was quicker.");
+    await sees(page, /8 Jan.*10:00\s?–\s?12:00/);
+    expect(await button(page, "Join the waiting list").count()).toBe(0);
+
+    await book(gil, room, `${YEAR}-01-08T14:00`, `${YEAR}-01-08T16:00`);
+    await book(gil, room, `${YEAR}-01-20T14:00`, `${YEAR}-01-20T16:00`);
+    await page.goto(`${rest.url}/app/`);
+    await link(page, "Studio").click();
+    await link(page, "Move the booking").click();
+    expect(await button(page, "10:00").isDisabled()).toBe(true);
+    await button(page, "15:00 Yours").click();
+    await look(page, "booking-move");
+    await button(page, "Move the booking").click();
+    await sees(page, "Confirmed");
+    await page.goto(`${rest.url}/app/bookings`);
+    expect(await row(page, "Studio").first().textContent()).toMatch(
+      /8 Jan.*15:00\s?–\s?17:00/,
+    );
+  });
+
+  it("tells staff when a caller must pay, and keeps the week readable", async () => {
+    const name = "Mehrgenerationengemeinschaftsraum";
+    const { id } = await newRoom(name, { price: 600, currency: "EUR" });
+    for (const person of ["Abe", "Zoe"]) await newResident(person);
+    const office = await logIn(manager, `/app/rooms/${id}`, {
+      viewport: { width: 1440, height: 300 },
+    });
+    await button(office, "18:00").click();
+    const field = office.getByLabel("For", { exact: true });
+    await field.selectOption("Zoe, A1");
+    const [, ...names] = await field.locator("option").allTextContents();
+    expect(names).toEqual(names.toSorted());
+    await chooseAt(office, "10:00");
+    await sees(office, "within 15 minutes");
+    await button(office, "Book").click();
+    await sees(office, "unless this person pays in the portal by");
+    await office.goto(`${rest.url}/app/rooms/week?day=${YEAR}-01-08`);
+    await link(office, "Zoe, A1 · Lapses unless paid by").waitFor();
+    const cell = office.getByRole("rowheader", { name });
+    expect(await cell.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+    await office.evaluate(() => scrollTo(0, document.body.scrollHeight));
+    expect((await office.locator("thead").boundingBox()).y).toBeGreaterThanOrEqual(0);
+  });
+
   it("staff book for a resident from the week of all rooms, and she finishes early", async () => {
     const room = await newRoom("Gym");
     const fay = await newResident("Fay");
@@ -167,7 +221,7 @@ describeInChromium("rooms", () => {
     await office.getByRole("button", { name: /^Book: Gym, .* 31 December/ }).click();
     await button(office, "14:00").click();
     await office.getByLabel("Until").selectOption("18:00");
-    await office.getByLabel("For", { exact: true }).selectOption("Fay");
+    await office.getByLabel("For", { exact: true }).selectOption("Fay, A1");
     await look(office, "week-booking");
     await button(office.getByRole("dialog"), "Book").click();
     await link(office, "14:00 – 18:00 Fay, A1").waitFor();

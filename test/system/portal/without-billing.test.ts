@@ -47,6 +47,7 @@ describeInChromium("without billing", () => {
     const page = await logIn(manager, "/app/overview", { viewport: DESK });
     await sees(page, "Tickets by week");
     await look(page, "overview-without-billing");
+    await page.getByText("As a table").click();
     for (const [figure, rows] of [
       [/^Closed, .*: 1$/, ["The radiator is cold"]],
       ["for the one resolved ticket", ["The radiator is cold"]],

@@ -1,0 +1,43 @@
+/** Another time for a booking. It keeps its length, and so its price. */
+import type { VNode } from "preact";
+import type { Booking } from "../api/api.ts";
+import { useApi } from "../api/hooks.ts";
+import { Loaded } from "../ui/loaded.tsx";
+import { Page } from "../ui/page.tsx";
+import { Calendar } from "./calendar.tsx";
+import { fixLength } from "./days.ts";
+import { span } from "./parts.tsx";
+import { t } from "./words.ts";
+
+export default function Move({ id }: { id: string }): VNode {
+  return (
+    <Page title={t.move} back={`/app/bookings/${id}`}>
+      <Loaded from={useApi("/bookings/{id}", { path: { id } })}>
+        {(booking) => <NewTime booking={booking} />}
+      </Loaded>
+    </Page>
+  );
+}
+
+function NewTime({ booking }: { booking: Booking }): VNode {
+  const { resourceId: id, from, to } = booking;
+  const covered = useApi(
+    "/resources/{id}/availability",
+    { path: { id }, query: { from, to } },
+    { keepsPrevious: true },
+  );
+  return (
+    <Loaded from={useApi("/resources/{id}", { path: { id } })}>
+      {(room) => (
+        <>
+          <p>{t.moveHelp({ room: room.name, when: span(booking, room.timeZone) })}</p>
+          <Loaded from={covered}>
+            {({ days }) => (
+              <Calendar room={fixLength(room, booking, days)} moving={booking} />
+            )}
+          </Loaded>
+        </>
+      )}
+    </Loaded>
+  );
+}
