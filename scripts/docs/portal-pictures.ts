@@ -1,6 +1,6 @@
 /** `npm run pictures`: takes the manual's pictures, from the demo of a running `npm start`. It takes an address, and then names of pictures. */
 import { join } from "node:path";
-import { chromium, type Page } from "playwright-core";
+import { type Browser, chromium, type Page } from "playwright-core";
 import sharp from "sharp";
 import { ROOT } from "../../cli/installation/folders.ts";
 import { run, StartError, say } from "../../cli/terminal/say.ts";
@@ -33,6 +33,22 @@ const PICTURES: readonly Picture[] = [
   { name: "payer", path: "/money/payers", press: /Dieter Falk/, height: 760 },
   { name: "closing", path: "/money/books", press: /^Close the month$/, height: 600 },
 ];
+
+/** The pages use Inter where it is installed. Without it, a server's pictures would be in its fallback font. */
+async function requireFont(browser: Browser): Promise<void> {
+  const page = await browser.newPage();
+  const isInstalled = await page.evaluate(`{
+    const pen = new OffscreenCanvas(1, 1).getContext("2d");
+    const measure = (font) => Object.assign(pen, { font }).measureText("illicit").width;
+    measure("16px Inter, monospace") !== measure("16px monospace");
+  }`);
+  await page.close();
+  if (!isInstalled)
+    throw new StartError(
+      "The font Inter is missing",
+      "install it: `apt install fonts-inter`, or `brew install --cask font-inter`",
+    );
+}
 
 async function waitUntilLoaded(page: Page): Promise<void> {
   await page.locator("#content h1").waitFor();
@@ -88,6 +104,18 @@ run(async () => {
   if (!executablePath) throw new StartError("There is no Chromium", "install it");
   const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
   try {
+    await requireFont(browser);
+    // The flow shows the events of the last minute, so it is taken first, soon after the demo has been made.
+    if (isWanted("failing-event")) {
+      const tabs = await browser.newContext({
+        viewport: { width: 1200, height: 1400 },
+        deviceScaleFactor: 2,
+      });
+      const page = await tabs.newPage();
+      await replayFailingEvent(page, url);
+      // Its small marks would lose their colours.
+      await save(page, "console-failing-event", 100);
+    }
     for (const { name, path, height, width = 1440, as = "Manager", press } of PICTURES) {
       if (!isWanted(name)) continue;
       const page = await browser.newPage({
@@ -106,13 +134,6 @@ run(async () => {
         await waitUntilLoaded(page);
       }
       await save(page, `portal-${name}`);
-    }
-    if (isWanted("failing-event")) {
-      const tabs = await browser.newContext({ viewport: { width: 1200, height: 1400 } });
-      const page = await tabs.newPage();
-      await replayFailingEvent(page, url);
-      // Its small marks would lose their colours.
-      await save(page, "console-failing-event", 100);
     }
   } finally {
     await browser.close();

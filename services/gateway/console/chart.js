@@ -134,7 +134,7 @@ function optionsOf(chart, colour, width, onCursor) {
   const line = colour(isBad(chart) ? "bad" : "accent");
   const axis = {
     stroke: colour("quiet"),
-    font: "11px system-ui",
+    font: "11px Inter, system-ui",
     ticks: { show: false },
   };
   /** @param {unknown} _ @param {number | null} _min @param {number | null} max @returns {[number, number]} */
