@@ -66,8 +66,8 @@ export type EndTogether<O extends string, E> = (
 export interface AwaitedEvent {
   /** The exact name of an event that the service consumes. */
   readonly eventType: string;
-  /** Default: every event of that type. */
-  readonly where?: (payload: Untyped) => boolean;
+  /** Selects the events that concern this job. */
+  readonly where: (payload: Untyped) => boolean;
 }
 
 /** Whether the service has yet to handle such an event. It finds at least those that were committed before `dueAt`. */

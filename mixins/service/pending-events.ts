@@ -20,7 +20,13 @@ const SHARED_MS = 1_000;
 
 export function createPendingCheck(backbone: Backbone, consumer: string): IsEventPending {
   const searches = new Map<string, { at: Date; payloads: Promise<unknown[]> }>();
-  return async ({ eventType, where = () => true }, dueAt) => {
+  return async ({ eventType, where }, dueAt) => {
+    // In a busy service, some event of the type is always on its way, so the job would never run.
+    if (typeof where !== "function")
+      throw new SetupError(
+        `A job of ${consumer} does not say which event it waits for`,
+        "let waitsFor return { eventType, where: (payload) => … }",
+      );
     let search = searches.get(eventType);
     if (!search || search.at <= dueAt) {
       search = {
@@ -30,7 +36,7 @@ export function createPendingCheck(backbone: Backbone, consumer: string): IsEven
       searches.set(eventType, search);
       setTimeout(() => searches.delete(eventType), SHARED_MS).unref();
     }
-    return (await search.payloads).some((payload) => where(payload));
+    return (await search.payloads).some((payload) => where(payload as never));
   };
 }
 
@@ -46,7 +52,7 @@ async function listPending(
   if (!known || !isName || !matchesAny(own?.consumes ?? [], eventType))
     throw new SetupError(
       `A job of ${consumer} waits for the event ${eventType}`,
-      "let waitsFor return { eventType }, with the exact name of an event that this service consumes",
+      "let waitsFor return as its eventType the exact name of an event that this service consumes",
     );
   const db = backbone.database(consumer);
   const payloads: unknown[] = [];
