@@ -35,7 +35,7 @@ const READY_MS = 60_000;
  * As docs/operators/deployment.md advises. With MongoDB's defaults (10 s each, and a catch-up that waits for the hung member as
  * well) a set whose primary hangs has no new one for 20 s and more.
  */
-const SETTINGS = {
+export const ELECTION_SETTINGS = {
   electionTimeoutMillis: 5_000,
   heartbeatTimeoutSecs: 5,
   catchUpTimeoutMillis: 2_000,
@@ -217,7 +217,7 @@ export class MongoSet {
       ...(hasArbiter &&
         _id > 0 && { priority: 0, arbiterOnly: _id === this.members.length - 1 }),
     }));
-    const config = { _id: this.#name, members, settings: SETTINGS };
+    const config = { _id: this.#name, members, settings: ELECTION_SETTINGS };
     const deadline = performance.now() + READY_MS;
     const [first] = this.members;
     for (;;) {

@@ -75,6 +75,12 @@ export class Broker {
       ],
     });
     writeFileSync(join(dir, ".erlang.cookie"), SECRET, { mode: 0o400 });
+    await this.launch();
+  }
+
+  /** Starts with the data that it has. */
+  async launch(): Promise<void> {
+    const log = `${this.#dir}.log`;
     const command = commandOn(this.machine, this.#rabbit.server, []);
     this.#pid = pidOf(startServer({ ...command, env: this.#env, log }));
     const listens = `/api/health/checks/port-listener/${PORTS.amqp}`;

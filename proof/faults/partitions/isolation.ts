@@ -41,24 +41,30 @@ export async function findObstacle(): Promise<string | undefined> {
   return `it needs namespaces, util-linux, iproute2 and nftables (${error?.message ?? stderr.trim()})`;
 }
 
-export async function runIsolated(
+export const runIsolated = (
   name: string,
   dataDir: string,
   conditions: Conditions,
-): Promise<Result> {
-  const program = join(ROOT, "proof/faults/partitions/inside.ts");
+): Promise<Result> =>
+  isolate(join(ROOT, "proof/faults/partitions/inside.ts"), [
+    name,
+    dataDir,
+    JSON.stringify(conditions),
+  ]);
+
+/** @returns the message that the program sends to its parent */
+export async function isolate<T>(program: string, args: readonly string[]): Promise<T> {
   // The shell stays the first process, because it collects the orphans.
   const shell = ["bash", "-c", '"$@"; exit', "bash"];
   const node = [process.execPath, "--disable-warning=ExperimentalWarning", program];
-  const args = [name, dataDir, JSON.stringify(conditions)];
   const child = spawn("unshare", [...UNSHARE, ...shell, ...node, ...args], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
-  let result: Result | undefined;
+  let result: T | undefined;
   child.once("message", (message) => {
-    result = message as Result;
+    result = message as T;
   });
   await once(child, "close");
-  if (!result) throw new Error(`The process of ${name} has ended without a result.`);
+  if (!result) throw new Error(`The process of ${args[0]} has ended without a result.`);
   return result;
 }

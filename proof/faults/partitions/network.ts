@@ -27,7 +27,7 @@ export class Network {
     this.machines = machines;
   }
 
-  /** Only for the process of `runIsolated`, whose end removes it all. */
+  /** Only for the process of `isolate`, whose end removes it all. */
   static async create(count: number): Promise<Network> {
     if (process.ppid !== 1) throw new Error("The network needs namespaces of its own.");
     runAll([

@@ -1,0 +1,71 @@
+/** The blocks of docs/operators/several-machines.md, from the package, on three hosts that can reach nothing but each other. */
+import { chmodSync, cpSync, globSync, mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "@jest/globals";
+import { VERSION } from "#shared/node/version";
+import { ROOT } from "../../cli/installation/folders.ts";
+import { findObstacle, isolate } from "../../proof/faults/partitions/isolation.ts";
+import { ensureTool } from "../../scripts/testing/tools.ts";
+import { newFolder, PATH, shell, tarball } from "../support/fixtures/package.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+import { itUnless } from "../support/linux.ts";
+
+const SLOW_MS = 2_400_000;
+const SUPPORT = join(ROOT, "test/support/machines");
+const LOGS = join(ROOT, ".data/three-machines");
+/** The upgrade goes to the same code under this number. Other tests run two releases side by side. */
+const NEXT = VERSION.replace(/\d+$/, (patch) => String(Number(patch) + 1));
+const defer = deferPerTest();
+
+/** Makes both packages, and fills a cache from which npm installs them. @returns the hosts' environment */
+async function prepare(folder: string): Promise<NodeJS.ProcessEnv> {
+  chmodSync(folder, 0o755);
+  await ensureTool("caddy");
+  cpSync(join(SUPPORT, "bin"), join(folder, "bin"), { recursive: true });
+  cpSync(await tarball(defer), join(folder, "present.tgz"));
+  await shell(
+    folder,
+    `tar xzf present.tgz
+    for part in package package/dist; do npm pkg set version=${NEXT} --prefix $part; done
+    tar czf next.tgz package
+    mkdir trial; cd trial; npm init -y; npm install --omit-lockfile-registry-resolved=false --cache ${folder}/cache ../present.tgz
+    rm -r node_modules/residents node_modules/.package-lock.json`,
+  );
+  return {
+    PATH: `${folder}/bin:${PATH}`,
+    NODE_EXTRA_CA_CERTS: join(folder, "ca.pem"),
+    DO_NOT_TRACK: "1",
+    npm_config_cache: join(folder, "cache"),
+    npm_config_registry: (await shell(folder, "npm config get registry")).trim(),
+    npm_config_offline: "true",
+    npm_config_audit: "false",
+    npm_config_update_notifier: "false",
+  };
+}
+
+function keepLogs(folder: string): void {
+  mkdirSync(LOGS, { recursive: true });
+  const logs = ["*.log", "host?/{*.log,srv/journal,srv/residents/.data/logs/*}"];
+  for (const file of globSync(logs, { cwd: folder }))
+    cpSync(join(folder, file), join(LOGS, file.replace(/\/(.*\/)?/, "-")));
+}
+
+itUnless(await findObstacle())(
+  "one server becomes three, which lose nothing in a power cut and an upgrade (logs in .data/three-machines)",
+  async () => {
+    const folder = newFolder(defer);
+    defer(() => keepLogs(folder));
+    const env = JSON.stringify(await prepare(folder));
+    const seen = await isolate(join(SUPPORT, "follow-page.ts"), [folder, env]);
+    const hosts = ["host1", "host2", "host3"];
+    expect(seen.unusedBlocks).toEqual([]);
+    expect(seen.stored.sort()).toEqual(seen.accepted.sort());
+    expect(seen.trace).toMatchObject({ announced: seen.accepted.length, missing: [] });
+    expect(seen.trace.deliveries).toBeGreaterThan(seen.trace.events);
+    expect([...seen.findings, ...seen.upgrade.failures]).toEqual([]);
+    for (const id of hosts)
+      expect(seen.nodes).toContainEqual(expect.objectContaining({ id, version: NEXT }));
+    expect(seen.selfChecks).toEqual(hosts);
+  },
+  SLOW_MS,
+);
