@@ -27,6 +27,7 @@ export const FoundSchema = Type.Object({
     title: Type.String(),
     unitName: Type.String(),
     status: Type.String(),
+    mergedInto: nullable(Type.Object({ id: Id, number: Type.Integer() })),
   }),
   texts: some(Hit.properties),
   exact: Type.Array(Id, {

@@ -27,9 +27,11 @@ async function findTickets({ one }: Reader, text: string) {
   const number = /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined;
   const [alike, numbered] = await Promise.all([
     one("tickets.list", { text, limit }).then(toGroup),
-    number ? one("tickets.list", { text, number, limit }).then(toGroup) : NOTHING,
+    number ? one("tickets.findByNumber", { number, limit }).then(toGroup) : NOTHING,
   ]);
-  const others = alike.items.filter((ticket) => ticket.number !== number);
+  const others = alike.items.filter(
+    ({ id }) => !numbered.items.some((ticket) => ticket.id === id),
+  );
   return {
     items: [...numbered.items, ...others],
     isMore: alike.isMore,

@@ -52,6 +52,12 @@ export const deskActions = {
     result: pageOf(TicketSchema),
     rest: { method: "GET", path: "/tickets" },
   }),
+  findByNumber: action({
+    summary: "Find the caller's tickets with this number, including duplicates",
+    access: "staff",
+    params: { number: Type.Integer({ minimum: 1 }), ...pagingParams },
+    result: pageOf(TicketSchema),
+  }),
   totals: action({
     summary: "Count the tickets that match the filters, by status, priority and category",
     access: "user",
