@@ -22,7 +22,7 @@ export interface Analysis {
   authorId: string | null;
   title: string;
   text: string;
-  /** Of a ticket: when it got this text. */
+  /** Of a ticket: when it got this text. Without it, no danger is reported. */
   writtenAt?: string;
 }
 export type Task = "moderation" | "triage" | "summary";

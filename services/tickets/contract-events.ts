@@ -41,6 +41,10 @@ const isForCaller = Type.Optional(
   }),
 );
 
+const isDangerDenied = Type.Optional(
+  Type.Boolean({ description: "The text's author has said that nobody is in danger." }),
+);
+
 /** Without `dueAt`. Published by earlier versions. */
 const TicketCreatedV1 = {
   ...head,
@@ -56,6 +60,7 @@ const TicketCreatedV2 = {
   ...TicketCreatedV1,
   ...reportedText,
   isForCaller,
+  isDangerDenied,
   dueAt: nullable(Time),
   watcherIds: Type.Optional(
     Type.Array(Id, {
@@ -116,6 +121,7 @@ export const events = {
       status: StatusSchema,
       ...reportedText,
       isForCaller,
+      isDangerDenied,
       actorId: Type.String(),
       version,
     },
@@ -200,6 +206,7 @@ export const events = {
     reporterId: nullable(Id),
     assigneeId: nullable(Id),
     contractorId: Type.Optional(nullable(Id)),
+    isDangerDenied,
     copyOf: Type.Optional(
       described(
         Id,

@@ -11,6 +11,7 @@ import {
   Id,
   nullable,
   Time,
+  text,
 } from "#shared/fields";
 import { FileName, openByLink, PhotoLinksSchema, Sha256 } from "#shared/files/file-links";
 import { areaActions } from "./areas/contract.ts";
@@ -23,12 +24,14 @@ import { ServiceSchema } from "./hours/schemas.ts";
 import { incidentActions } from "./incidents/contract.ts";
 import { IncidentSchema } from "./incidents/schemas.ts";
 import {
+  AdviceSchema,
   AttachmentSchema,
   CallerSchema,
   CategorySchema,
   CommentSchema,
   Description,
   HistorySchema,
+  isEmergency,
   PrioritySchema,
   Reason,
   SourceSchema,
@@ -56,6 +59,7 @@ export const tickets = defineContract({
   processing: {
     purpose: "Residents report problems in the building, and staff solve them.",
     afterDeletion: "Tickets and comments, as those of a former resident.",
+    expires: { alarms: { what: "when a person declared emergencies", period: "1 day" } },
   },
   schemas: {
     Ticket: TicketSchema,
@@ -120,9 +124,17 @@ export const tickets = defineContract({
         ),
         caller: Type.Optional(CallerSchema),
         source: Type.Optional(SourceSchema),
+        isEmergency,
       },
       result: TicketSchema,
       rest: creation("/tickets", "/tickets/{id}"),
+    }),
+    checkDanger: action({
+      summary: "Check whether a text sounds like a danger, without storing it",
+      access: "user",
+      params: { text: text(10_200) },
+      result: Type.Object({ danger: nullable(AdviceSchema) }),
+      rest: { ...command("/danger-checks"), perMinute: 120 },
     }),
     get: action({
       summary: "One ticket",
@@ -144,6 +156,7 @@ export const tickets = defineContract({
         unitId: Type.Optional(
           described(Id, "The right unit or common area, in the same building."),
         ),
+        isEmergency,
       },
       result: TicketSchema,
       rest: { method: "PATCH", path: "/tickets/{id}" },
@@ -206,7 +219,12 @@ export const tickets = defineContract({
     createComment: action({
       summary: "Comment on a ticket. `internal` comments are for staff only",
       access: "user",
-      params: { id: Id, body: Description, visibility: Type.Optional(VisibilitySchema) },
+      params: {
+        id: Id,
+        body: Description,
+        visibility: Type.Optional(VisibilitySchema),
+        isEmergency,
+      },
       result: CommentSchema,
       rest: creation("/tickets/{id}/comments", "/tickets/{id}/comments"),
     }),

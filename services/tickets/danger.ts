@@ -3,6 +3,7 @@ import { adviceOn } from "#shared/danger/advice";
 import { type Danger, type Finding, nameDanger } from "#shared/danger/kinds";
 import { dangersIn } from "#shared/danger/recognise";
 import type { TicketDoc } from "./model.ts";
+import type { DangerAdvice } from "./schemas.ts";
 import { reprioritise } from "./sla.ts";
 import { FINAL } from "./states.ts";
 
@@ -15,6 +16,10 @@ export const dangersOf = ({
 /** The danger that alerts and advice name. */
 export const toldDanger = (ticket: TicketDoc): Danger | undefined =>
   ticket.toldDanger ?? ticket.dangers?.[0];
+
+/** The danger for which staff are woken. */
+export const findAlarm = (ticket: TicketDoc): Danger | undefined =>
+  ticket.isAlarmWithheld ? undefined : toldDanger(ticket);
 
 /** What a ticket keeps of these findings. @param found the gravest first */
 export const noteDangers = (
@@ -37,15 +42,35 @@ export function raise(
   reported: readonly Finding[],
   now: Date,
 ): TicketDoc | undefined {
-  const { dangers = [], sla, priority, calendar, targets } = ticket;
+  const { dangers = [] } = ticket;
   const fresh = reported.filter(({ kind }) => !dangers.includes(kind));
   if (!fresh[0]) return undefined;
   // A guess does not replace the advice on a danger that is known and not over.
   const standing = fresh[0].isSure ? undefined : findStandingDanger(ticket);
   return {
-    ...ticket,
+    ...makeUrgent(ticket, now),
     ...noteDangers(fresh, dangers),
     ...(standing && { toldDanger: standing }),
+    isAlarmWithheld: false,
+  };
+}
+
+/** A person's word raises a ticket every time. It adds nothing to `dangers`, so each kind can still raise it later. */
+export const declareEmergency = (
+  ticket: TicketDoc,
+  [found]: readonly Finding[],
+  isAlarmWithheld: boolean,
+  now: Date,
+): TicketDoc => ({
+  ...makeUrgent(ticket, now),
+  toldDanger: found?.isSure ? found.kind : (findStandingDanger(ticket) ?? "other"),
+  isAlarmWithheld,
+});
+
+function makeUrgent(ticket: TicketDoc, now: Date): TicketDoc {
+  const { sla, priority, calendar, targets } = ticket;
+  return {
+    ...ticket,
     priority: "urgent",
     sla:
       priority === "urgent"
@@ -60,12 +85,10 @@ const isOver = (status: TicketDoc["status"]): boolean =>
   status === "resolved" || FINAL.includes(status);
 
 /** A finding that arrives later overrules no staff who have read the text since, and sounds no second alarm. */
-export function mayRaiseLater(
-  { status, priority, dangers, prioritisedAt }: TicketDoc,
-  writtenAt: Date,
-): boolean {
+export function mayRaiseLater(ticket: TicketDoc, writtenAt: Date): boolean {
+  const { status, priority, prioritisedAt } = ticket;
   const isDecided = prioritisedAt !== undefined && prioritisedAt >= writtenAt;
-  const isRaised = priority === "urgent" && dangers !== undefined;
+  const isRaised = priority === "urgent" && findAlarm(ticket) !== undefined;
   return !isOver(status) && !isDecided && !isRaised;
 }
 
@@ -73,9 +96,20 @@ export function mayRaiseLater(
 export const findStandingDanger = (ticket: TicketDoc): Danger | undefined =>
   ticket.priority === "urgent" && !isOver(ticket.status) ? toldDanger(ticket) : undefined;
 
-export function viewDanger(ticket: TicketDoc, locale?: string) {
-  const kind = findStandingDanger(ticket);
-  if (kind === undefined) return null;
+export function viewAdvice(kind: Danger, locale?: string): DangerAdvice {
   const { name, now } = adviceOn(kind, locale);
   return { kind, name, advice: now };
 }
+
+export function viewDanger(ticket: TicketDoc, locale?: string) {
+  const kind = findStandingDanger(ticket);
+  if (kind === undefined) return null;
+  const { isAlarmWithheld } = ticket;
+  return { ...viewAdvice(kind, locale), ...(isAlarmWithheld && { isAlarmWithheld }) };
+}
+
+export const viewDenial = (
+  { deniedDangers }: Pick<TicketDoc, "deniedDangers">,
+  locale?: string,
+): { deniedDanger?: DangerAdvice } =>
+  deniedDangers?.[0] ? { deniedDanger: viewAdvice(deniedDangers[0], locale) } : {};

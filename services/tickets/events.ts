@@ -5,7 +5,7 @@ import type { PayloadOf } from "#shared/contract";
 import { type Danger, isEmergency } from "#shared/danger/kinds";
 import { aggregateOf } from "#shared/fields";
 import { reportedText } from "./contract-events.ts";
-import { toldDanger } from "./danger.ts";
+import { findAlarm } from "./danger.ts";
 import { type CommentDoc, isForCaller, type TicketDoc } from "./model.ts";
 import type { ClockName } from "./sla.ts";
 
@@ -26,6 +26,7 @@ function content(ticket: TicketDoc) {
     priority,
     ...written,
     ...(isForCaller(ticket) && { isForCaller: true }),
+    ...(ticket.deniedDangers && { isDangerDenied: true }),
   };
 }
 
@@ -35,7 +36,7 @@ export function publishCreated(
   reporterId: string,
   watcherIds: string[],
 ): void {
-  const danger = toldDanger(ticket);
+  const danger = findAlarm(ticket);
   tx.publish(
     "ticket.created",
     {
@@ -83,8 +84,8 @@ export function publishAssigned(
   actorId: string,
   isBulk = false,
 ): void {
-  const { reporterId, version, dangers } = ticket;
-  const isDanger = version === 1 && dangers !== undefined;
+  const { reporterId, version } = ticket;
+  const isDanger = version === 1 && findAlarm(ticket) !== undefined;
   const marks = { ...(isBulk && { isBulk }), ...(isDanger && { isDanger }) };
   tx.publish(
     "ticket.assigned",
@@ -222,6 +223,7 @@ export function publishComment(
       },
     }),
     ...(comment.copyOf && { copyOf: comment.copyOf }),
+    ...(comment.deniedDangers && { isDangerDenied: true }),
   };
   tx.publish(
     "ticket_comment.created",

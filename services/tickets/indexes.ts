@@ -1,5 +1,7 @@
 import type { Db } from "mongodb";
+import { DAY_S } from "#backbone/basics";
 import { dropIndexes } from "#backbone/support";
+import { alarms } from "./alarm-limit.ts";
 import { attachments } from "./attachments.ts";
 import { deskIndexes } from "./desk/indexes.ts";
 import { history } from "./history.ts";
@@ -17,6 +19,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { "incident.id": 1 }, sparse: true },
       ...deskIndexes,
     ]),
+    alarms(db).createIndex({ lastAt: 1 }, { expireAfterSeconds: DAY_S }),
     history(db).createIndexes([
       { key: { ticketId: 1, _id: -1 } },
       { key: { actorId: 1 } },

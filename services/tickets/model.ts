@@ -40,6 +40,10 @@ export interface TicketDoc extends ResourceDoc {
   dangers?: Danger[];
   /** The danger that alerts and advice name: `other` if the latest is a guess. Absent: the latest. */
   toldDanger?: Danger;
+  /** Its latest emergency has woken nobody, because the person who declared it had reached their limit. */
+  isAlarmWithheld?: boolean;
+  /** Set if its author has said of the present text that nobody is in danger: what the rules found in it. */
+  deniedDangers?: Danger[] | null;
   /** When staff last chose its priority. */
   prioritisedAt?: Date;
   /** Absent in older tickets, which came from the app. */
@@ -130,7 +134,7 @@ export const readsDuplicates = (actor: Actor, ticket: TicketDoc): boolean =>
 /** The parameters that are stored as they are. One that `TicketDoc` lacks does not compile. */
 export type NewTicket = Pick<
   TicketDoc,
-  Exclude<keyof ParamsOf<"tickets.create">, keyof Origin | "priority">
+  Exclude<keyof ParamsOf<"tickets.create">, keyof Origin | "priority" | "isEmergency">
 > & { priority?: Priority };
 
 /** Where the ticket comes from, and who is initially responsible. */
@@ -147,6 +151,8 @@ export interface Origin
         | "targets"
         | "dangers"
         | "toldDanger"
+        | "isAlarmWithheld"
+        | "deniedDangers"
       >
     > {
   reporterId: string;
@@ -340,10 +346,12 @@ export interface CommentDoc extends ResourceDoc {
   visibility: Visibility;
   /** On a duplicate: the comment of the main ticket that it repeats. */
   copyOf?: string;
+  /** Set if its author has said that nobody is in danger: what the rules found in it. */
+  deniedDangers?: Danger[];
 }
 
 export type TicketChanges = Partial<
-  Pick<TicketDoc, Exclude<keyof ParamsOf<"tickets.update">, "id">>
+  Pick<TicketDoc, Exclude<keyof ParamsOf<"tickets.update">, "id" | "isEmergency">>
 >;
 
 /** @throws TicketFinalError, NotYourStepError */

@@ -64,6 +64,23 @@ export const CallerSchema = Type.Object(
 );
 export type Caller = Static<typeof CallerSchema>;
 
+export const AdviceSchema = Type.Object({
+  kind: DangerSchema,
+  name: Type.String(),
+  advice: Type.String({ description: "What to do now. Show it at once." }),
+});
+export type DangerAdvice = Static<typeof AdviceSchema>;
+
+export const isEmergency = Type.Optional(
+  Type.Boolean({
+    description:
+      "The author's answer for this text. true: alert the staff, whatever the words. false: nobody is in danger. Absent: the rules decide.",
+  }),
+);
+const deniedDanger = Type.Optional(
+  described(AdviceSchema, "What the rules found, although its author sees no danger."),
+);
+
 export const DuplicateSchema = Type.Object({
   id: Id,
   number: Type.Integer(),
@@ -73,6 +90,7 @@ export const DuplicateSchema = Type.Object({
   unitName: Type.String(),
   reporterName: PersonName,
   caller: nullable(CallerSchema),
+  deniedDanger,
   updatedAt: Time,
 });
 
@@ -155,12 +173,16 @@ export const TicketSchema = Type.Object({
       { description: "The incident that caused the problem." },
     ),
   ),
+  deniedDanger,
   danger: nullable(
     Type.Object(
       {
-        kind: DangerSchema,
-        name: Type.String(),
-        advice: Type.String({ description: "What to do now. Show it at once." }),
+        ...AdviceSchema.properties,
+        isAlarmWithheld: Type.Optional(
+          Type.Boolean({
+            description: "true: nobody was woken, because of the daily limit.",
+          }),
+        ),
       },
       {
         description:
@@ -178,6 +200,7 @@ export const CommentSchema = Type.Object({
   authorName: PersonName,
   body: Type.String(),
   visibility: VisibilitySchema,
+  deniedDanger,
 });
 
 export const AttachmentSchema = Type.Object({

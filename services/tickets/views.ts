@@ -1,7 +1,7 @@
 /** Converts tickets and comments to results. */
 import type { Names } from "#shared/directory/names";
 import { viewOf } from "#shared/view";
-import { viewDanger } from "./danger.ts";
+import { viewDanger, viewDenial } from "./danger.ts";
 import type { CommentDoc, TicketDoc } from "./model.ts";
 import { CommentSchema, DuplicateSchema, TicketSchema } from "./schemas.ts";
 import { CLOCKS } from "./sla.ts";
@@ -32,14 +32,17 @@ export const viewTicket = viewOf(TicketSchema, (ticket: TicketDoc, names: Names)
   mergedInto: ticket.mergedInto ?? null,
   incident: ticket.incident ?? null,
   danger: viewDanger(ticket, names.locale),
+  ...viewDenial(ticket, names.locale),
 }));
 
 export const viewDuplicate = viewOf(DuplicateSchema, (doc: TicketDoc, names: Names) => ({
   unitName: names.place(doc.unitId),
   reporterName: names.person(doc.reporterId),
   caller: doc.caller ?? null,
+  ...viewDenial(doc, names.locale),
 }));
 
 export const viewComment = viewOf(CommentSchema, (doc: CommentDoc, names: Names) => ({
   authorName: names.person(doc.authorId),
+  ...viewDenial(doc, names.locale),
 }));

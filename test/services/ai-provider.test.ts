@@ -38,12 +38,13 @@ it("the rules do not wait for a provider that is down, and their verdict is publ
 });
 
 it.each([
-  ["Something is odd.", "medical", [{ danger: "medical" }]],
-  ["Something is odd.", undefined, [{ danger: "other" }]],
-  ["It smells of gas.", "fire", []],
+  ["Something is odd.", "medical", [{ danger: "medical" }], false],
+  ["Something is odd.", "medical", [], true],
+  ["Something is odd.", undefined, [{ danger: "other" }], false],
+  ["It smells of gas.", "fire", [], false],
 ])(
-  "its urgent reports a danger that the rules have missed: %s %s",
-  async (description, danger, events) => {
+  "its urgent reports a danger that the rules have missed, unless it was denied: %s %s %j",
+  async (description, danger, events, isDangerDenied) => {
     server.behave = (request) =>
       request.system.includes('"category"')
         ? completion({
@@ -54,7 +55,7 @@ it.each([
             because: [],
           })
         : obedient(request);
-    const ticket = ticketCreated({ title: "Kitchen", description });
+    const ticket = ticketCreated({ title: "Kitchen", description, isDangerDenied });
     await ai.deliver("ticket.created", ticket);
     expect(
       await ai.published("ai.danger_found", { ticketId: ticket.ticketId }),

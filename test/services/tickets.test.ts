@@ -2,7 +2,7 @@ import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
-import { newId, UnavailableError } from "#backbone/basics";
+import { DAY_MS, newId, UnavailableError } from "#backbone/basics";
 import { PNG } from "../../proof/world/product.ts";
 import { MAX_ROWS } from "../../services/tickets/desk/page.ts";
 import schema from "../../services/tickets/tickets.service.ts";
@@ -363,4 +363,150 @@ it("says how many tickets are beyond the limit of an export", async () => {
   );
   expect((await exportCsv(tower)).omitted).toBe(2);
   expect(await exportCsv(buildingId)).not.toHaveProperty("omitted");
+});
+
+describe("the author's answer", () => {
+  const [GAS, TAP] = ["There is a strong smell of gas in my kitchen.", "The tap drips."];
+  const asStaff = tickets.as(newActor("staff", buildingId));
+  function newAuthor(as = tickets.as(newResident(buildingId, unitId))) {
+    const get = ({ id }) => as("tickets.get", { id });
+    return {
+      as,
+      get,
+      open: (description: string, more = {}) =>
+        as("tickets.create", {
+          unitId,
+          category: "other",
+          title: "Kitchen",
+          description,
+          ...more,
+        }),
+      say: ({ id }, body: string, more = {}) =>
+        as("tickets.createComment", { id, body, ...more }),
+      edit: ({ id }, changes: object) => as("tickets.update", { id, ...changes }),
+    };
+  }
+  const staff = newAuthor(asStaff);
+  const [YES, NO] = [{ isEmergency: true }, { isEmergency: false }];
+  const listAlarms = async ({ id: ticketId }) =>
+    [
+      ...(await tickets.published("ticket.danger_reported", { ticketId })),
+      ...(await tickets.published("ticket.emergency_reported", { ticketId })),
+    ].map(({ danger }) => danger);
+
+  it("is asked for by a check, in the author's language", async () => {
+    const check = (text: string) =>
+      tickets.as({ ...ann, locale: "de" })("tickets.checkDanger", { text });
+    expect((await check(GAS)).danger.advice).toContain("Gashahn");
+    expect(await check(TAP)).toEqual({ danger: null });
+  });
+
+  it("no: wakes nobody, shows staff the finding, and does not cover a later text", async () => {
+    const { open, say } = newAuthor();
+    const ticket = await open(GAS, NO);
+    const denied = { deniedDanger: { kind: "gas" } };
+    expect(await say(ticket, GAS, NO)).toMatchObject(denied);
+    expect(await staff.get(ticket)).toMatchObject({
+      ...denied,
+      priority: "normal",
+      danger: null,
+    });
+    expect(await listAlarms(ticket)).toEqual([]);
+    await say(ticket, GAS);
+    expect(await listAlarms(ticket)).toEqual(["gas"]);
+    const marked = { ticketId: ticket.id, isDangerDenied: true };
+    for (const type of ["ticket.created", "ticket.updated", "ticket_comment.created"])
+      expect(await tickets.published(type, marked)).toHaveLength(1);
+  });
+
+  it("no: ends when the reporter changes the text, and takes no alarm back", async () => {
+    const { open, edit } = newAuthor();
+    const ticket = await open(TAP);
+    await edit(ticket, { description: GAS, ...NO });
+    await edit(ticket, { description: GAS });
+    await staff.edit(ticket, { title: "Cooker" });
+    expect(await listAlarms(ticket)).toEqual([]);
+    const changed = await edit(ticket, { description: `${GAS} It gets worse.` });
+    expect(changed.deniedDanger).toBeUndefined();
+    expect(await listAlarms(ticket)).toEqual(["gas"]);
+    expect((await edit(ticket, NO)).danger.kind).toBe("gas");
+  });
+
+  it("yes: alerts whatever the words, also after staff have lowered the ticket", async () => {
+    const { open, say, edit } = newAuthor();
+    const ticket = await open(TAP, YES);
+    await findLater(ticket.id, ticket.createdAt, "medical");
+    await staff.edit(ticket, { priority: "low" });
+    expect((await edit(ticket, YES)).priority).toBe("urgent");
+    await say(ticket, TAP, YES);
+    await say(ticket, TAP, YES);
+    expect(await listAlarms(ticket)).toEqual(["other", "other", "other"]);
+  });
+
+  it("yes: alerts three times a day, which holds back no report, advice or recognised danger", async () => {
+    const { open, say, get } = newAuthor();
+    const all = await Promise.all([1, 2, 3, 4, 5].map(() => open(TAP, YES)));
+    expect((await Promise.all(all.map(listAlarms))).flat()).toHaveLength(3);
+    const [first, second] = all.filter(({ danger }) => danger.isAlarmWithheld);
+    expect(first).toMatchObject({ priority: "urgent", danger: { kind: "other" } });
+    // With this field, notifications would leave the ticket to an alert that never comes.
+    const [created] = await tickets.published("ticket.created", { ticketId: first.id });
+    expect(created.emergency).toBeUndefined();
+
+    await say(first, GAS, YES);
+    expect((await get(first)).danger.isAlarmWithheld).toBeUndefined();
+    await findLater(second.id, second.createdAt, "medical");
+    const others = [
+      first,
+      second,
+      await open(GAS, YES),
+      await newAuthor().open(TAP, YES),
+    ];
+    expect((await Promise.all(others.map(listAlarms))).join()).toBe(
+      "gas,medical,gas,other",
+    );
+    await tickets.clock.advance(DAY_MS + 1);
+    expect(await listAlarms(await open(TAP, YES))).toEqual(["other"]);
+  });
+
+  it("yes: has no limit for staff who record calls", async () => {
+    const ticket = await staff.open(TAP, { ...YES, caller: { name: "A caller" } });
+    for (const _ of [1, 2, 3]) await staff.say(ticket, TAP, YES);
+    expect(await listAlarms(ticket)).toHaveLength(4);
+  });
+
+  it("yes: brings a merged or resolved ticket back to the desk", async () => {
+    const { open, say, get } = newAuthor();
+    const [main, duplicate] = [await open(TAP), await open(GAS, NO)];
+    await asStaff("tickets.merge", { id: main.id, duplicateIds: [duplicate.id] });
+    expect(await staff.get(main)).toMatchObject({
+      danger: null,
+      duplicates: [{ deniedDanger: { kind: "gas" } }],
+    });
+    await say(duplicate, TAP, YES);
+    await asStaff("tickets.transition", { id: main.id, to: "in_progress" });
+    await asStaff("tickets.transition", {
+      id: main.id,
+      to: "resolved",
+      resolution: "Done.",
+    });
+    await say(main, TAP, YES);
+    for (const ticket of [main, duplicate])
+      expect(await get(ticket)).toMatchObject({
+        status: "open",
+        mergedInto: null,
+        danger: { kind: "other" },
+        sla: [{}, { paused: false, metAt: null }],
+      });
+  });
+});
+
+it("finds a merged ticket by its number for its own staff, and still lists no duplicate", async () => {
+  const [main, { id, number }] = [await report(), await report()];
+  const asStaff = tickets.as(newActor("staff", buildingId));
+  await asStaff("tickets.merge", { id: main.id, duplicateIds: [id] });
+  const find = async (as) => (await as("tickets.findByNumber", { number })).items;
+  expect(await find(asStaff)).toMatchObject([{ id, mergedInto: { id: main.id } }]);
+  expect(await find(tickets.as(newActor("staff", newId())))).toEqual([]);
+  expect((await asStaff("tickets.list", { number })).items).toEqual([]);
 });

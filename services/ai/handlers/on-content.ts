@@ -24,10 +24,24 @@ type Reading<K extends EventName> = (payload: PayloadOf<K>, at: Date) => Analysi
 
 type TicketText = Pick<
   PayloadOf<"ticket.updated">,
-  "ticketId" | "version" | "buildingId" | "reporterId" | "title" | "description"
+  | "ticketId"
+  | "version"
+  | "buildingId"
+  | "reporterId"
+  | "title"
+  | "description"
+  | "isDangerDenied"
 >;
 const ticket = (
-  { ticketId, version, buildingId, reporterId, title, description }: TicketText,
+  {
+    ticketId,
+    version,
+    buildingId,
+    reporterId,
+    title,
+    description,
+    isDangerDenied,
+  }: TicketText,
   at: Date,
 ): Analysis => ({
   subject: { type: "ticket", id: ticketId },
@@ -36,7 +50,7 @@ const ticket = (
   authorId: reporterId,
   title,
   text: description,
-  writtenAt: at.toISOString(),
+  ...(!isDangerDenied && { writtenAt: at.toISOString() }),
 });
 const post: Reading<"post.created"> = ({
   postId,
@@ -124,7 +138,8 @@ export const onContent = {
     if (!(await isJudged(tx, data))) await judgeAll([{ tx, data }], tools);
   },
   "ticket_comment.created": {
-    when: ({ authorId, reporterId }) => authorId === reporterId,
+    when: ({ authorId, reporterId, isDangerDenied }) =>
+      authorId === reporterId && !isDangerDenied,
     handle: async ({ payload: { ticketId, commentId }, timestamp }, tx, { deps }) => {
       if (!deps.encoder.isAvailable()) return;
       const data: TicketComment = {

@@ -1,7 +1,8 @@
 import { newId } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
+import { nameDanger } from "#shared/danger/kinds";
 import { implement } from "#shared/domain/implement";
-import { raiseFor } from "../alarm.ts";
+import { raiseDeclared, raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
 import { announceComment, copyToDuplicates } from "../merging/comments.ts";
 import {
@@ -16,7 +17,8 @@ import { viewComment } from "../views.ts";
 
 export const createComment = implement("tickets.createComment", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
-  const { id, body, visibility = "public" } = params;
+  const { id, body, visibility = "public", isEmergency } = params;
+  const dangers = dangersOf({ title: "", description: body });
   const stamp = { version: 1, createdAt: now, updatedAt: now };
   const doc: CommentDoc = {
     _id: newId(),
@@ -24,10 +26,10 @@ export const createComment = implement("tickets.createComment", async (context) 
     authorId: actor.userId,
     body: body.trim(),
     visibility,
+    ...(isEmergency === false && { deniedDangers: dangers.map(nameDanger) }),
     ...stamp,
   };
   const names = await namesBefore(context, id, [actor.userId]);
-  const dangers = dangersOf({ title: "", description: body });
   return store.inTransaction(async (tx) => {
     const answer = (ticket: TicketDoc) => decide(ticket, visibility, actor, tx.now);
     const { after } = await changeTicket(tx, { id, actor, ifMatch }, answer, canWorkOn);
@@ -37,8 +39,10 @@ export const createComment = implement("tickets.createComment", async (context) 
       await announceComment(tx, after, doc, actor);
       if (isAnswer || actor.userId !== after.reporterId)
         await copyToDuplicates(tx, doc, actor.userId);
-      if (!isAnswer) await raiseFor(tx, after, dangers, names);
+      if (!isAnswer && isEmergency === undefined)
+        await raiseFor(tx, after, dangers, names);
     }
+    if (isEmergency) await raiseDeclared(tx, after, dangers, actor, names);
     return viewComment(doc, names);
   });
 });

@@ -2,9 +2,11 @@ import type { Tx } from "#backbone";
 import { NotFoundError, newId } from "#backbone/basics";
 import { matching, readTogether } from "#backbone/support";
 import { type Actor, isKey, isStaffOf } from "#shared/actor";
+import { nameDanger } from "#shared/danger/kinds";
 import { namesAmong } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { alertStaff } from "../alarm.ts";
+import { claimAlarm } from "../alarm-limit.ts";
 import { dangersOf, noteDangers } from "../danger.ts";
 import { NotYourStepError, ReporterNotResidentError } from "../errors.ts";
 import { publishAssigned, publishCreated } from "../events.ts";
@@ -28,7 +30,7 @@ const SYSTEM = "system:tickets";
 
 export const create = implement("tickets.create", async (context) => {
   const { params, actor, call, store, now } = context;
-  const { reporterId = actor.userId, caller, source, ...asked } = params;
+  const { reporterId = actor.userId, caller, source, isEmergency, ...asked } = params;
   const site = await siteOf(store.db, call, params.unitId, reporterId);
   checkReporter(site, actor, { reporterId, caller, source });
   const { buildingId } = site;
@@ -55,7 +57,7 @@ export const create = implement("tickets.create", async (context) => {
     named,
   );
   const dangers = dangersOf(asked);
-  const isDanger = dangers.length > 0;
+  const isDanger = isEmergency ?? dangers.length > 0;
   const report = isDanger ? { ...asked, priority: "urgent" as const } : asked;
   const origin: Origin = {
     buildingId,
@@ -64,13 +66,19 @@ export const create = implement("tickets.create", async (context) => {
     calendar: await calendarOf(service, site, now),
     targets: targetsOf(service),
     caller: caller ?? null,
-    ...noteDangers(dangers),
+    ...(isEmergency === false
+      ? { deniedDangers: dangers.map(nameDanger) }
+      : noteDangers(dangers)),
     source: source ?? (caller || recordedById ? "phone" : "app"),
   };
   const insert = async (tx: Tx<"tickets">) => {
     const number = await nextNumber(tx, buildingId);
     const { watcherIds, ...duty } = team ? await takeDuty(tx, team._id) : NO_DUTY;
     const ticket = newTicket(newId(), number, report, { ...origin, ...duty }, now);
+    if (isEmergency && dangers.length === 0) {
+      ticket.toldDanger = "other";
+      ticket.isAlarmWithheld = !(await claimAlarm(tx, actor, buildingId));
+    }
     insertTicket(tx, ticket);
     publishCreated(tx, ticket, reporterId, watcherIds);
     if (duty.assigneeId !== null) publishAssigned(tx, ticket, duty.assigneeId, SYSTEM);

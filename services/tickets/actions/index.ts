@@ -6,6 +6,7 @@ export * from "../merging/actions/index.ts";
 export * from "../teams/actions/index.ts";
 export * from "./assign.ts";
 export * from "./brief.ts";
+export { checkDanger } from "./check-danger.ts";
 export * from "./create.ts";
 export * from "./create-attachment.ts";
 export * from "./create-comment.ts";

@@ -1,9 +1,11 @@
 import { NotFoundError } from "#backbone/basics";
+import { isStaffOf } from "#shared/actor";
+import { nameDanger } from "#shared/danger/kinds";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { raiseFor } from "../alarm.ts";
+import { raiseDeclared, raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
 import { publishUpdated } from "../events.ts";
-import { update as decide } from "../model.ts";
+import { update as decide, type TicketDoc } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
 import { changeTicket, findVisible } from "../repository.ts";
 import { siteOf } from "../site.ts";
@@ -12,18 +14,32 @@ import { viewTicket } from "../views.ts";
 
 export const update = implement("tickets.update", async (context) => {
   const { params, actor, ifMatch, store } = context;
-  const { id, ...changes } = params;
+  const { id, isEmergency, ...changes } = params;
   const names = await namesAfter(context, id, changes.unitId);
   return store.inTransaction(async (tx) => {
-    const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, (ticket) =>
-      decide(ticket, changes, actor, tx.now),
-    );
+    const change = (ticket: TicketDoc): TicketDoc => {
+      const next = decide(ticket, changes, actor, tx.now);
+      if (isEmergency === false)
+        return { ...next, deniedDangers: dangersOf(next).map(nameDanger) };
+      // A "no" holds only for the text that it was given for, but staff who correct a word must wake nobody.
+      const isSame =
+        next.title === ticket.title && next.description === ticket.description;
+      const holds = !isEmergency && (isSame || isStaffOf(actor, ticket.buildingId));
+      return holds ? next : { ...next, deniedDangers: null };
+    };
+    const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);
     await setTimers(tx, after);
     publishUpdated(tx, after, actor.userId);
+    if (isEmergency) {
+      const raised = await raiseDeclared(tx, after, dangersOf(after), actor, names);
+      return viewTicket(raised, names);
+    }
     // Staff who choose a priority have read the text.
     const isNewText = (changes.title ?? changes.description) !== undefined;
-    if (!isNewText || changes.priority !== undefined) return viewTicket(after, names);
-    const known = dangersOf(before).map(({ kind }) => kind);
+    if (!isNewText || changes.priority !== undefined || isEmergency === false)
+      return viewTicket(after, names);
+    const hasLapsed = before.deniedDangers && !after.deniedDangers;
+    const known = hasLapsed ? [] : dangersOf(before).map(({ kind }) => kind);
     const added = dangersOf(after).filter(({ kind }) => !known.includes(kind));
     return viewTicket(await raiseFor(tx, after, added, names), names);
   });

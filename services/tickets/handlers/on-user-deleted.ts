@@ -1,5 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { forgetName } from "#shared/directory/follow";
+import { alarms } from "../alarm-limit.ts";
 import { attachments } from "../attachments.ts";
 import { NOBODY } from "../desk/desk.ts";
 import { leaveViews } from "../desk/views.ts";
@@ -43,6 +44,7 @@ export const onUserDeleted = {
       { recordedById: payload.userId },
       { $set: { recordedById: null }, $inc: { version: 1 } },
     );
+    await alarms(tx).deleteOne({ _id: payload.userId });
     await leaveViews(tx, payload.userId);
     await leaveTeams(tx, payload.userId);
     await forgetInHistory(tx, payload.userId);

@@ -3,7 +3,7 @@
 import { newId } from "#backbone/basics";
 import type { House } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
-import { building, idOf, MANAGER, MEMBER, type Outcomes, type Row } from "./row.ts";
+import { building, idOf, MANAGER, MEMBER, type Outcomes, type Row, SELF } from "./row.ts";
 
 const STAFF: Outcomes = {
   ok: ["staffA", "managerA", "admin"],
@@ -40,6 +40,7 @@ const incident = async ({ as, buildingId }: House) =>
   (await as("staffA").post(`/buildings/${buildingId}/incidents`, OUTAGE)).body;
 
 export const ticketRows: Record<string, Row> = {
+  "tickets.checkDanger": { gets: SELF, asks: () => ({ text: "It smells of gas." }) },
   "tickets.create": {
     gets: SEES_TICKETS,
     asks: ({ unitId }) => ({
