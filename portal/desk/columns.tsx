@@ -1,4 +1,5 @@
 import type { Ticket } from "../api/api.ts";
+import { Denial } from "../danger/advice.tsx";
 import type { Column } from "../data-table/data-table.tsx";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { Ago } from "../print/print.tsx";
@@ -71,6 +72,7 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
             {row.priority !== "normal" && <Priority of={row.priority} />}
             {isOverdue(row) && <Badge tone="danger">{ticket.overdue}</Badge>}
           </div>
+          {!row.danger && <Denial of={row} />}
           {row.duplicates?.map((one) => (
             <div key={one.id} class="small text-body-secondary">
               + {describeDuplicate(one)}

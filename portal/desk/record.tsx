@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
+import { readAnswer } from "../danger/question.tsx";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { type Places, usePlaces } from "../tickets/place-field.tsx";
 import { ProblemFields, problemOf } from "../tickets/problem-fields.tsx";
@@ -60,6 +61,7 @@ function RecordForm({ units, areas }: Places): VNode {
         ...problemOf(values),
         priority,
         caller,
+        isEmergency: readAnswer(values),
         reporterId: values.optional("reporterId"),
       },
     });
@@ -69,7 +71,11 @@ function RecordForm({ units, areas }: Places): VNode {
   return (
     <Card>
       <Form
-        draft={`record/${buildingId}${query.unit ?? ""}`}
+        draft={
+          query.fromPost
+            ? `from-post/${buildingId}`
+            : `record/${buildingId}${query.unit ?? ""}`
+        }
         submit={t.record}
         onSubmit={record}
       >

@@ -2,6 +2,7 @@ import type { VNode } from "preact";
 import { api, type Post, type PostComment } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
+import { ReportOffer } from "../danger/offer.tsx";
 import { ago } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import type { Shown } from "../photos/gallery.tsx";
@@ -45,6 +46,7 @@ export function Comments({ post: { id, expired } }: { post: Post }): VNode {
           }
         >
           <TextArea name="body" label={t.comment} rows={2} maxLength={LONGEST} />
+          <ReportOffer />
         </Form>
       )}
     </Card>

@@ -4,6 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Post } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
+import { ReportOffer } from "../danger/offer.tsx";
 import { moment } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { manages, usePerson } from "../shell/person.ts";
@@ -18,6 +19,9 @@ import { useFiles } from "./files.ts";
 import { Marks } from "./marks.tsx";
 import { QUIET, Remove, Report, Said } from "./said.tsx";
 import { explain, t } from "./words.ts";
+
+/** How long the author still sees the advice on a danger, since they may have published before it appeared. */
+const ADVICE_MS = 15 * 60_000;
 
 export default function PostView({ id }: { id: string }): VNode {
   const post = useApi("/posts/{id}", { path: { id } });
@@ -35,6 +39,10 @@ function Whole({ post }: { post: Post }): VNode {
     // Only the number of readers depends on it.
     if (isCounted) api.post("/posts/{id}/read", { path: { id } }).catch(() => {});
   }, [id, isCounted]);
+  const isJustWritten =
+    post.authorId === me.id &&
+    post.kind === "post" &&
+    Date.now() - Date.parse(editedAt ?? publishedAt) < ADVICE_MS;
   const about = [
     authorName,
     moment(publishedAt, building?.timeZone),
@@ -46,6 +54,7 @@ function Whole({ post }: { post: Post }): VNode {
   ];
   return (
     <Page title={post.title ?? t.post} back={building ? "/app/posts" : "/app/"}>
+      {building && isJustWritten && <ReportOffer of={post} />}
       <Card>
         <div class="d-flex align-items-center gap-2 small text-body-secondary mb-2">
           {authorName && <Avatar name={authorName} userId={post.authorId} />}

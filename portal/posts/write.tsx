@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
+import { ReportOffer } from "../danger/offer.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { Form, type Values } from "../ui/form.tsx";
@@ -25,6 +26,7 @@ export default function Write(): VNode {
       <Card>
         <Form draft={draft} submit={t.publish} onSubmit={publish} explain={explain}>
           <PostFields help={t.readers({ building: name })} />
+          <ReportOffer />
           <PhotoPicker of={photos} />
         </Form>
       </Card>

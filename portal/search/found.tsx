@@ -94,6 +94,7 @@ function Groups({ of, q }: { of: Found; q: string }): VNode {
               where(ticket),
               ticket.unitName,
               statuses[ticket.status as Ticket["status"]],
+              ticket.mergedInto && terms.mergedInto(ticket.mergedInto),
             )}
           </Row>
         )}

@@ -1,6 +1,10 @@
 import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
 import { api, type Ticket, type TicketComment } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
+import { Denial } from "../danger/advice.tsx";
+import { DangerQuestion, readAnswer } from "../danger/question.tsx";
+import { t as danger } from "../danger/words.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { Ago } from "../print/print.tsx";
@@ -29,23 +33,49 @@ export function Comments({
   const isShared = Boolean(ticket.duplicates?.length);
   const { me } = usePerson();
   const isProvider = !isStaff && me.id !== ticket.reporterId;
+  // A summary covers one ticket, because its reporter may read it. It would miss what was said on the merged ones.
+  const isSpread = isShared
+    ? comments.more || comments.data?.some(({ ticketId }) => ticketId !== ticket.id)
+    : isStaff && ticket.mergedInto;
 
-  async function send({ optional, has }: Values): Promise<void> {
-    const body = optional("body");
-    if (!body && photos.files.length === 0) throw new InputError(t.textOrPhoto);
+  // A second attempt must repeat the request of the first, which may have raised the ticket.
+  const wasCalm = useRef<boolean | undefined>(undefined);
+
+  async function sendText(values: Values): Promise<void> {
+    wasCalm.current ??= !ticket.danger;
+    // The rules raise each kind of danger only once, but the form has announced an alarm.
+    const isEmergency =
+      (wasCalm.current && values.has("isAlarming")) || readAnswer(values);
+    const body = values.optional("body") ?? (isEmergency && danger.yes);
+    const visibility = values.has("internal") ? "internal" : "public";
+    if (body)
+      await api.post("/tickets/{id}/comments", {
+        path,
+        body: { body, visibility, isEmergency },
+      });
+  }
+
+  async function send(values: Values): Promise<void> {
+    const { optional, has } = values;
+    if (!optional("body") && photos.files.length === 0)
+      throw new InputError(t.textOrPhoto);
     if (has("internal") && photos.files.length > 0)
       throw new InputError(t.noInternalPhotos);
-    // Photos first, because the comment tells the other side to look.
+    // Photos go first, because the comment tells the other side to look. Only an alarm can't wait for them.
+    if (has("isAlarming")) await sendText(values);
     await photos.send((file) => api.post("/tickets/{id}/attachments", { path, file }));
-    const visibility = has("internal") ? "internal" : "public";
-    if (body)
-      await api.post("/tickets/{id}/comments", { path, body: { body, visibility } });
+    // After an alarm, the advice is at the top of the page.
+    if (has("isAlarming")) scrollTo(0, 0);
+    else await sendText(values);
     photos.set([]);
+    wasCalm.current = undefined;
   }
 
   return (
     <Card title={t.comments}>
-      <ThreadSummary type="ticket" id={ticket.id} comments={comments.data} />
+      {!isSpread && (
+        <ThreadSummary type="ticket" id={ticket.id} comments={comments.data} />
+      )}
       {comments.more && <p class="d-none d-print-block">{common.notAllPrinted}</p>}
       {comments.more && (
         <button
@@ -76,7 +106,7 @@ export function Comments({
             maxLength={5_000}
             optional={photos.files.length > 0}
           />
-          {isStaff && <Check name="internal" label={t.asInternal} />}
+          {isStaff ? <Check name="internal" label={t.asInternal} /> : <DangerQuestion />}
           <PhotoPicker of={photos} />
         </Form>
       )}
@@ -106,6 +136,7 @@ function Comment({ of, ticket }: { of: TicketComment; ticket: Ticket }): VNode {
           )}
         </div>
         <div class="prose">{of.body}</div>
+        <Denial of={of} />
       </div>
     </div>
   );

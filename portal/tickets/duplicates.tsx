@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
+import { Denial } from "../danger/advice.tsx";
 import { Card, Row, Rows } from "../ui/page.tsx";
 import { describeDuplicate, Status, terms } from "./terms.tsx";
 import { t } from "./words.ts";
@@ -36,6 +37,7 @@ export function Duplicates({
               {one.description !== one.title && (
                 <div class="prose">{one.description}</div>
               )}
+              <Denial of={one} />
             </Row>
           ))}
         </Rows>

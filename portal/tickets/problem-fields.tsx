@@ -1,6 +1,7 @@
 /** What residents and staff say about a new problem. */
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
+import { DangerQuestion } from "../danger/question.tsx";
 import { Field, TextArea } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { categories } from "./terms.tsx";
@@ -39,6 +40,7 @@ export const ProblemFields = (): VNode => (
       maxLength={5_000}
       optional
     />
+    <DangerQuestion />
   </>
 );
 

@@ -3,6 +3,8 @@ import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
+import { Advice } from "../danger/advice.tsx";
+import { readAnswer } from "../danger/question.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { withoutBuilding } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
@@ -13,13 +15,13 @@ import { Form, type Values } from "../ui/form.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { tell } from "../ui/toast.tsx";
-import { Danger } from "./danger.tsx";
 import { ProblemFields, problemOf } from "./problem-fields.tsx";
 import { terms } from "./terms.tsx";
 import { explain, t } from "./words.ts";
 
 export default function Report(): VNode {
   const { id } = useBuilding();
+  const draft = `${useLocation().query.fromPost ? "from-post" : "report"}/${id}`;
   const homes = useAll("/residencies", { query: { status: "verified" } });
   const areas = useAll("/buildings/{id}/common-areas", { path: { id } });
   const incidents = useApi("/buildings/{id}/incidents", {
@@ -49,7 +51,7 @@ export default function Report(): VNode {
           <Loaded from={areas}>
             {() =>
               places.length > 0 ? (
-                <ReportForm draft={`report/${id}`} places={places} />
+                <ReportForm draft={draft} places={places} />
               ) : (
                 <Empty>{t.noPlace}</Empty>
               )
@@ -69,9 +71,12 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
 
   async function send(values: Values): Promise<void> {
     const priority = values.has("hurry") ? "high" : "normal";
-    const ticket =
-      arrived ??
-      (await api.post("/tickets", { body: { ...problemOf(values), priority } }));
+    const body = {
+      ...problemOf(values),
+      priority,
+      isEmergency: readAnswer(values),
+    } as const;
+    const ticket = arrived ?? (await api.post("/tickets", { body }));
     setArrived(ticket);
     dropDraft(draft);
     // After a reload, photos that have not arrived wait on the page of the ticket.
@@ -106,18 +111,18 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
       >
         {arrived ? (
           <>
-            <Danger of={arrived} />
+            <Advice of={arrived.danger} />
             <p role="status">{t.arrived({ number: arrived.number })}</p>
           </>
         ) : (
           <>
             <ProblemFields />
+            <Check name="hurry" label={t.cannotWait} />
             {places.length > 1 ? (
               <Select name="unitId" label={t.place} choices={places} />
             ) : (
               <input type="hidden" name="unitId" value={places[0]?.[0]} />
             )}
-            <Check name="hurry" label={t.cannotWait} />
           </>
         )}
         <PhotoPicker of={photos} />

@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
+import { Advice, Denial } from "../danger/advice.tsx";
 import { EventLink } from "../demo/demo.tsx";
 import { deskAddress } from "../desk/address.ts";
 import { moment } from "../language/format.ts";
@@ -12,7 +13,6 @@ import { usePerson, worksIn } from "../shell/person.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Facts, Page } from "../ui/page.tsx";
 import { Comments } from "./comments.tsx";
-import { Danger } from "./danger.tsx";
 import { Duplicates } from "./duplicates.tsx";
 import { Handling } from "./handling.tsx";
 import { History } from "./history.tsx";
@@ -41,7 +41,7 @@ function Whole({ ticket }: { ticket: Ticket }): VNode {
       wide={isStaff}
       actions={!isReporter && <PrintButton />}
     >
-      <Danger of={ticket} />
+      <Advice of={ticket.danger} />
       <div class={isStaff ? "ticket-desk" : ""}>
         <div>
           <Card>
@@ -92,6 +92,7 @@ function Details({
   return (
     <Card title={terms.numbered({ number: ticket.number })}>
       {ticket.description !== ticket.title && <p class="prose">{ticket.description}</p>}
+      {!ticket.danger && <Denial of={ticket} />}
       <Loaded from={photos}>{(all) => <Gallery of={all.toReversed()} />}</Loaded>
       <Facts
         of={[

@@ -32,4 +32,28 @@ describeInChromium("a long thread", () => {
     await summary.getByText("<b>Friday</b>").waitFor();
     await look(page, `summary-${kind}`);
   });
+
+  it("has no summary once somebody has written on a merged ticket, which Find shows by its number", async () => {
+    const create = async (path: string, sent: object) =>
+      (await rest.ok(201, rest.as(manager).post(path, sent))).body;
+    const report = () =>
+      create("/tickets", { unitId, category: "other", title, description: text });
+    const [main, duplicate] = [await report(), await report()];
+    await rest
+      .as(manager)
+      .post(`/tickets/${main.id}/merge`, { duplicateIds: [duplicate.id] });
+    for (const body of COMMENTS) await create(`/tickets/${main.id}/comments`, { body });
+    const page = await logIn(manager, `/app/tickets/${main.id}`);
+    const summary = page.getByRole("region", { name: "In short" });
+    await summary.waitFor();
+    await create(`/tickets/${duplicate.id}/comments`, {
+      body: "Wednesday is impossible.",
+    });
+    await page.getByText("Wednesday is impossible.").waitFor();
+    expect(await summary.count()).toBe(0);
+
+    await page.goto(new URL(`/app/search?q=No.+${duplicate.number}`, page.url()).href);
+    await page.getByText(`merged into no. ${main.number}`).waitFor();
+    await look(page, "find-merged");
+  });
 });

@@ -1,0 +1,54 @@
+import type { RefObject } from "preact";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { type Answer, api } from "../api/api.ts";
+import { pause } from "../api/pause.ts";
+
+export type Danger = Answer<"post", "/danger-checks">["danger"];
+
+/** This pause keeps somebody who types without a break within the route's limit. */
+const PAUSE_MS = 700;
+
+/**
+ * What the text sounds like. A slow check must not hold up sending, so it is no query, for which a form would wait, and
+ * it takes only one of the browser's connections. If it fails, the last advice stays.
+ */
+export function useDangerCheck(text: string): Danger {
+  const [checked, setChecked] = useState({ text: "", danger: null as Danger });
+  const [isBusy, setBusy] = useState(false);
+  useEffect(() => {
+    if (isBusy || text === checked.text) return;
+    if (!text) return setChecked({ text, danger: null });
+    setBusy(true);
+    void api
+      .post("/danger-checks", { body: { text } })
+      .catch(() => checked)
+      .then(({ danger }) => setChecked({ text, danger }))
+      .then(() => pause(PAUSE_MS))
+      .then(() => setBusy(false));
+  }, [text, checked, isBusy]);
+  return text ? checked.danger : null;
+}
+
+type Typed = Partial<Record<"title" | "description" | "body" | "isEmergency", string>>;
+
+/** What the form around an element holds now, also after a draft was restored or the form was emptied. */
+export function useTyped(
+  inside: RefObject<HTMLElement | null>,
+  onInput?: (event: Event) => void,
+): Typed {
+  const [typed, setTyped] = useState<Typed>({});
+  useLayoutEffect(() => {
+    const form = inside.current?.closest("form");
+    const read = (event: Event): void => {
+      onInput?.(event);
+      setTyped(Object.fromEntries(new FormData(form ?? undefined)));
+    };
+    const listening = new AbortController();
+    // The events of a restored draft do not bubble.
+    const options = { capture: true, signal: listening.signal };
+    form?.addEventListener("input", read, options);
+    form?.addEventListener("reset", () => setTyped({}), options);
+    return () => listening.abort();
+  }, []);
+  return typed;
+}

@@ -1,0 +1,44 @@
+/** Shows the advice while somebody writes to the staff, and lets them say whether it is an emergency. */
+import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
+import { Check } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { Advice } from "./advice.tsx";
+import { useDangerCheck, useTyped } from "./hooks.ts";
+import { t } from "./words.ts";
+
+/** undefined: the rules decide. */
+export const readAnswer = ({ has, text }: Values): boolean | undefined =>
+  has("isEmergency") ? text("isEmergency") === "yes" : undefined;
+
+/** An answer replaces the other one, and a "no" ends when the person changes the text that it was given for. */
+function withdrawAnswer({ target, isTrusted }: Event): void {
+  const { name, form } = target as HTMLInputElement;
+  const isNewText = isTrusted && ["title", "description", "body"].includes(name);
+  for (const box of form?.querySelectorAll<HTMLInputElement>("[name=isEmergency]") ?? [])
+    if (name === box.name ? box !== target : isNewText && box.value === "no")
+      box.checked = false;
+}
+
+export function DangerQuestion(): VNode {
+  const ref = useRef<HTMLDivElement>(null);
+  const { title = "", description, body, isEmergency } = useTyped(ref, withdrawAnswer);
+  // The same text as the server will read: a report without details repeats its title.
+  const found = useDangerCheck(`${title}\n${description || body || title}`.trim());
+  const general = { kind: "other", name: t.emergency, advice: t.advice } as const;
+  const danger = found ?? (isEmergency === "yes" ? general : null);
+  const isDenied = isEmergency === "no";
+  return (
+    <div ref={ref}>
+      <Advice of={danger}>
+        <div class="small mt-2">{isDenied ? t.noAlarm : t.alarm}</div>
+        {!isDenied && <input type="hidden" name="isAlarming" />}
+      </Advice>
+      {/* The box always exists, so that a draft can restore it without a connection. */}
+      <div hidden={!found && !isDenied}>
+        <Check name="isEmergency" value="no" label={t.no} />
+      </div>
+      <Check name="isEmergency" value="yes" label={t.yes} />
+    </div>
+  );
+}

@@ -1,0 +1,125 @@
+/** The advice on a danger and the author's answer, in German, and without the service ai. */
+import { expect, it } from "@jest/globals";
+import type { Page } from "playwright-core";
+import { PNG } from "../../../proof/world/product.ts";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { look, openBrowser } from "../../support/fixtures/portal.ts";
+import { openHouse } from "../../support/fixtures/product.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const { rest, admin, manager, unitId } = await setUp((defer) =>
+  openHouse(defer, {}, { services: ["tickets", "community", "stream"] }),
+);
+const { logIn } = await setUp((defer) => openBrowser(defer, rest.url));
+const ann = await rest.newPerson(admin, "Ann");
+await rest.moveIn(ann, manager, unitId);
+await rest.ok(200, rest.as(ann).patch("/users/me", { locale: "de" }));
+
+const GAS = "Es riecht stark nach Gas";
+const [YES, NO] = ["Das ist ein Notfall", "Niemand ist in Gefahr"];
+const open = (path: string) => logIn(ann, path, { locale: "de" });
+const submit = (page: Page) => page.locator("#content [type=submit]").click();
+const advice = (page: Page, text: string) =>
+  page.getByRole("alert").filter({ hasText: text });
+/** What the manager was told about the ticket that the page shows. */
+async function listNotices(page: Page): Promise<string[]> {
+  await page.waitForURL(/tickets\/[\da-f-]{36}/);
+  await rest.settled();
+  const { items } = (await rest.as(manager).get("/notifications?limit=100")).body;
+  return items
+    .filter(({ subject }) => page.url().endsWith(subject?.id))
+    .map(({ template }) => template);
+}
+
+describeInChromium("a text that sounds like a danger", () => {
+  it("wakes nobody after a no, which ends with its text but stays in a draft", async () => {
+    const page = await open("/app/tickets/new");
+    await page.locator("[name=title]").fill(GAS);
+    await advice(page, "Gashahn").waitFor();
+    await look(page, "danger-report");
+    await page.getByLabel(NO).check();
+    await page.locator("[name=description]").fill("In der Küche.");
+    expect(await page.getByLabel(NO).isChecked()).toBe(false);
+    await page.getByLabel(YES).check();
+    await page.getByLabel(NO).check();
+    expect(await page.getByLabel(YES).isChecked()).toBe(false);
+    await page.route("**/danger-checks", (route) => route.abort());
+    await page.reload();
+    await page.getByRole("checkbox", { name: NO, checked: true }).waitFor();
+    await submit(page);
+    expect(await listNotices(page)).toEqual(["ticket_reported"]);
+    const desk = await logIn(manager, "/app/desk");
+    await desk.getByText("Sounds like “Gas”").waitFor();
+    await look(desk, "danger-desk");
+
+    // A later comment needs no click, and does not wait for its photo.
+    await page.unrouteAll();
+    await page.route("**/attachments", () => {});
+    await page.locator("[name=body]").fill(GAS);
+    await page
+      .locator("[type=file]")
+      .last()
+      .setInputFiles({ name: "a.png", mimeType: "image/png", buffer: PNG });
+    await advice(page, "Gashahn").waitFor();
+    await look(page, "danger-comment");
+    await submit(page);
+    await page.getByRole("log").getByText(GAS).waitFor();
+    expect(await listNotices(page)).toContain("danger_alert");
+  });
+
+  it("is sent while the check hangs, and says when the limit has withheld the alarm", async () => {
+    const page = await open("/app/tickets/new");
+    await page.route("**/danger-checks", () => {});
+    await page.locator("[name=title]").fill("Der Wasserhahn tropft");
+    await page.getByLabel(YES).check();
+    await advice(page, "112").waitFor();
+    await submit(page);
+    expect(await listNotices(page)).toContain("danger_alert");
+    for (const body of ["Eins", "Zwei", "Drei"]) {
+      await page.locator("[name=body]").fill(body);
+      await page.getByLabel(YES).check();
+      await submit(page);
+      await page.getByRole("log").getByText(body).waitFor();
+      await page.locator("#content [type=submit][aria-disabled=false]").waitFor();
+    }
+    expect(await advice(page, "Tageslimit").textContent()).toContain("112");
+    expect(
+      (await listNotices(page)).filter((one) => one === "danger_alert"),
+    ).toHaveLength(3);
+    await look(page, "danger-limit");
+  });
+
+  it("in a call that staff record can be denied too", async () => {
+    const page = await logIn(manager, "/app/desk/new");
+    await page.locator("[name=unitId]").selectOption(unitId);
+    await page.locator("[name=title]").fill(GAS);
+    await page.getByLabel("Nobody is in danger").check();
+    await look(page, "danger-record");
+    await submit(page);
+    await page.getByText("Sounds like “Gas”").waitFor();
+  });
+
+  it("in a post becomes a report with two clicks, which a comment raises again after staff have lowered it", async () => {
+    const page = await open("/app/posts/new");
+    await page.locator("[name=title]").fill(GAS);
+    await page.locator("[name=body]").fill("Im Keller.");
+    await advice(page, "Gashahn").waitFor();
+    await look(page, "danger-post");
+    await submit(page);
+    await page.getByRole("heading", { name: GAS }).waitFor();
+    await page.getByRole("link", { name: "Dem Personal melden" }).click();
+    await page.getByLabel(NO).waitFor();
+    await look(page, "danger-from-post");
+    await submit(page);
+    expect(await listNotices(page)).toContain("danger_alert");
+
+    const path = `/tickets/${page.url().slice(-36)}`;
+    await rest.as(manager).patch(path, { priority: "low" });
+    await advice(page, "Gashahn").waitFor({ state: "detached" });
+    await page.locator("[name=body]").fill(GAS);
+    await advice(page, "Gashahn").waitFor();
+    await submit(page);
+    await page.getByRole("log").getByText(GAS).waitFor();
+    expect((await rest.as(manager).get(path)).body.danger.kind).toBe("gas");
+  });
+});
