@@ -1,7 +1,8 @@
 /** Posts alert nobody, so the author of one that sounds like a danger gets the advice and a report that is filled in. */
 import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
-import { useBuilding, usePerson } from "../shell/person.ts";
+import { inBuilding } from "../shell/address.ts";
+import { usePerson, worksIn } from "../shell/person.ts";
 import { keepDraft } from "../ui/drafts.ts";
 import { Advice } from "./advice.tsx";
 import { useDangerCheck, useTyped } from "./hooks.ts";
@@ -9,14 +10,15 @@ import { t } from "./words.ts";
 
 /** @param of a published post; without it, the text is that of the surrounding form */
 export function ReportOffer({
+  buildingId,
   of,
 }: {
+  buildingId: string;
   of?: Record<"title" | "body", string | null>;
 }): VNode {
   const ref = useRef<HTMLDivElement>(null);
   const typed = useTyped(ref);
-  const { id } = useBuilding();
-  const { isStaff } = usePerson();
+  const form = worksIn(usePerson().me, buildingId) ? "desk" : "tickets";
   const [title, body] = [(of ?? typed).title ?? "", (of ?? typed).body ?? ""];
   const danger = useDangerCheck(`${title}\n${body}`.trim());
   function fillReport(): void {
@@ -24,9 +26,9 @@ export function ReportOffer({
       ["title", { value: title || (danger?.name ?? ""), base: "" }],
       ["description", { value: body.slice(0, 5_000), base: "" }],
     ]);
-    keepDraft(`from-post/${id}`, edits);
+    keepDraft(`from-post/${buildingId}`, edits);
   }
-  const href = `/app/${isStaff ? "desk" : "tickets"}/new?fromPost=1`;
+  const href = inBuilding(buildingId, `/app/${form}/new?fromPost=1`);
   return (
     <div ref={ref}>
       <Advice of={danger}>

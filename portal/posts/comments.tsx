@@ -20,7 +20,7 @@ import { explain, t } from "./words.ts";
 
 const LONGEST = 3_000;
 
-export function Comments({ post: { id, expired } }: { post: Post }): VNode {
+export function Comments({ post: { id, buildingId, expired } }: { post: Post }): VNode {
   const path = { id };
   const comments = useList("/posts/{id}/comments", { path });
   const filesOf = useFiles(comments.data);
@@ -46,7 +46,7 @@ export function Comments({ post: { id, expired } }: { post: Post }): VNode {
           }
         >
           <TextArea name="body" label={t.comment} rows={2} maxLength={LONGEST} />
-          <ReportOffer />
+          <ReportOffer buildingId={buildingId} />
         </Form>
       )}
     </Card>

@@ -54,7 +54,7 @@ function Whole({ post }: { post: Post }): VNode {
   ];
   return (
     <Page title={post.title ?? t.post} back={building ? "/app/posts" : "/app/"}>
-      {building && isJustWritten && <ReportOffer of={post} />}
+      {building && isJustWritten && <ReportOffer buildingId={building.id} of={post} />}
       <Card>
         <div class="d-flex align-items-center gap-2 small text-body-secondary mb-2">
           {authorName && <Avatar name={authorName} userId={post.authorId} />}

@@ -26,7 +26,7 @@ export default function Write(): VNode {
       <Card>
         <Form draft={draft} submit={t.publish} onSubmit={publish} explain={explain}>
           <PostFields help={t.readers({ building: name })} />
-          <ReportOffer />
+          <ReportOffer buildingId={buildingId} />
           <PhotoPicker of={photos} />
         </Form>
       </Card>
