@@ -13,18 +13,19 @@ import {
 /** With fewer orders, a single stall decides a round's p99. */
 const LOAD = { orders: 1_000, perSecond: 100 };
 const BOUNDS = [
-  [BY_DEBEZIUM, 0.3],
-  [POLLING, 0.5],
-  [BY_HAND, 1.1],
+  ["p50", BY_DEBEZIUM, 0.3],
+  ["p50", POLLING, 0.5],
+  ["p50", BY_HAND, 1.1],
+  ["p99", POLLING, 1],
 ] as const;
 
 export const b2: Bench = {
   id: "B2",
   title: `the first program of the library's README at ${LOAD.perSecond} orders a second: from the call to the commit of the shipment`,
   units: { p50: "ms", p99: "ms" },
-  goals: BOUNDS.map(([peer, atMost]) => ({
-    name: `p50 relative to ${peer}`,
-    value: (r) => figure(r, LIBRARY, "p50") / figure(r, peer, "p50"),
+  goals: BOUNDS.map(([metric, peer, atMost]) => ({
+    name: `${metric} relative to ${peer}`,
+    value: (r) => figure(r, LIBRARY, metric) / figure(r, peer, metric),
     atMost,
   })),
   limit:
