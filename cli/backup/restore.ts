@@ -11,7 +11,7 @@ import {
   unfinishedRestores,
 } from "#shared/mongo/unfinished-restore";
 import { skipPositions } from "../../services/stream/repository.ts";
-import { findPauses } from "../doctor/pauses.ts";
+import { findPauses } from "../installation/find-pauses.ts";
 import { StartError, say, seconds } from "../terminal/say.ts";
 import { collectionsOf } from "./catalog.ts";
 import { loadFile } from "./load-collection.ts";
