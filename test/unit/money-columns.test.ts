@@ -134,6 +134,8 @@ it.each([
   ["charges", "unit;amount;x|1;150;|2;40;G", "", "G"],
   ["charges", "unit;amount;x|1;150;N|2;40;", "N", ""],
   ["balances", "unit;amount;x|1;150;-|2;40;G", "-", "G"],
+  ["balances", "unit;amount;x|1;150;-|2;40;G|2;10;", "-", "G"],
+  ["charges", "unit;amount;x|1;150;N|2;40;G|2;10;", "N", "G"],
 ])(
   "warns of two values in any words, and takes the answer: %s, %s",
   async (kind, csv, debtWord, creditWord) => {
@@ -150,6 +152,19 @@ it.each([
       [],
       [],
     ]);
+  },
+);
+
+it.each(["", "-", "n/a"])(
+  "warns of two words beside a cell with '%s', and then refuses that balance",
+  async (blank) => {
+    const csv = `unit;amount;x\n1;150;N\n2;40;G\n2;10;${blank}`;
+    expect(await warningsOf("balances", csv)).toEqual([["N", "G"]]);
+    const answer = { columns: "direction:C", debtWord: "N", creditWord: "G" };
+    expect(await READERS.balances({ csv, ...answer })).toMatchObject({
+      faults: [{ path: "line 4, column direction" }],
+      warnings: [],
+    });
   },
 );
 

@@ -23,7 +23,6 @@ import {
   type Sent,
   type Sheet,
   UNIT_COLUMN,
-  UNKNOWN_UNIT,
   type Unit,
 } from "./unit-sheet.ts";
 
@@ -109,7 +108,8 @@ function findUnits(
   const { lines: _, ...sheet } = opened;
   const findUnit = createUnitFinder(units);
   const rows = sheet.rows.flatMap(({ line, values, faults }) => {
-    const [unit, amount] = [findUnit(values.unit, day), toAmount(values)];
+    const { unit, fault: unitFault } = findUnit(values.unit, day);
+    const amount = toAmount(values);
     if (!unit && amount === null && !faults) {
       sheet.leftOut.push(
         toLeftOut(`line ${line}`, finding("AMOUNT_MISSING", "has no amount")),
@@ -117,7 +117,7 @@ function findUnits(
       return [];
     }
     const wrong = Object.entries({
-      ...(!unit && { unit: UNKNOWN_UNIT }),
+      ...(unitFault && { unit: unitFault }),
       ...(Math.abs(amount ?? 0) > MAX_AMOUNT && {
         amount: finding("AMOUNT_TOO_LARGE", "is more than an invoice can have"),
       }),

@@ -25,7 +25,6 @@ import {
   type Sent,
   type Sheet,
   UNIT_COLUMN,
-  UNKNOWN_UNIT,
   type Unit,
 } from "./unit-sheet.ts";
 
@@ -91,8 +90,8 @@ export async function readCharges(
       );
       continue;
     }
-    const unit = findUnit(values.unit, values.due ?? "");
-    const faults = faultsOf(row, unit, house.now);
+    const { unit, fault } = findUnit(values.unit, values.due ?? "");
+    const faults = faultsOf(row, fault, house.now);
     const amount = applySign(values.amount ?? 0, values.direction);
     if (amount === undefined)
       faults.push({ path: `line ${line}, column direction`, ...UNKNOWN_SIDE });
@@ -106,12 +105,12 @@ export async function readCharges(
 
 function faultsOf(
   { line, values, faults }: Row<typeof CHARGES>,
-  unit: Unit | undefined,
+  unitFault: Finding | undefined,
   now: Date,
 ): FieldError[] {
   const { text = "", amount = 1, due = "" } = values;
   const wrong: Partial<Record<Column, Finding | false | undefined>> = {
-    unit: !unit && UNKNOWN_UNIT,
+    unit: unitFault,
     text:
       text.length > MAX_CHARGE_TEXT
         ? finding("TEXT_TOO_LONG", `must have at most ${MAX_CHARGE_TEXT} characters`, {

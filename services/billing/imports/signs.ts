@@ -25,15 +25,15 @@ export const DIRECTION_COLUMN = {
 } as const satisfies ColumnDef;
 export const UNKNOWN_SIDE = finding("BALANCE_SIDE_INVALID", "must be debt or credit");
 
+const isBlank = (text = ""): boolean => text === "" || isNothing({ text });
+
 /** Puts a word that `parseSign` knows in place of the sender's. If they have named one side, a blank is the other. */
 function translateSign(
   text: string | undefined,
   { debtWord, creditWord }: SignWords,
 ): string | undefined {
   const says = (word = ""): boolean =>
-    text === undefined
-      ? word === "" || isNothing({ text: word })
-      : nameKey(word) === nameKey(text);
+    text === undefined ? isBlank(word) : nameKey(word) === nameKey(text);
   if (says(debtWord)) return "debt";
   return says(creditWord) ? "credit" : text;
 }
@@ -51,9 +51,20 @@ export function withSignWords<R extends { values: object }>(
       : layouts.find(({ headings }) => headings === layout?.headings)?.signWords;
   const hasColumn = table?.columns.some(({ readAs }) => readAs === "direction");
   if (!signWords || !layout || !hasColumn) return opened;
+  // Where the sender's word marks credit, a dash stands for an empty cell, not for a minus.
+  const hasCreditWord = rows.some(({ values }) => {
+    const { direction } = values as Unsigned["values"];
+    return (
+      !isBlank(direction) &&
+      nameKey(direction ?? "") === nameKey(signWords.creditWord ?? "")
+    );
+  });
   const translate = ({ direction, ...others }: Unsigned["values"]) => ({
     ...others,
-    direction: translateSign(direction, signWords),
+    direction: translateSign(
+      hasCreditWord && isBlank(direction) ? undefined : direction,
+      signWords,
+    ),
   });
   return {
     ...opened,
@@ -123,18 +134,23 @@ export function warnOfSigns({
   const counted = rows.filter(getAmount);
   const isRead = (name: string) => table?.columns.some(({ readAs }) => readAs === name);
   if (!table || isRead("credit") || counted.some((row) => getAmount(row) < 0)) return [];
-  const isUnderstood = counted.every(({ values }) => parseSign(values.direction));
   const cellsByLine = new Map(lines.map(({ line, cells }) => [line, cells]));
   return table.columns.flatMap(({ column, heading, readAs, code }) => {
     const isOpen = isRead("direction")
-      ? readAs === "direction" && !isUnderstood
+      ? readAs === "direction"
       : readAs === null && code !== "COLUMN_IGNORED";
     const at = indexOfLetter(column);
     const texts = counted.map(({ line }) => cellsByLine.get(line)?.[at]?.text ?? "");
     const distinct = Map.groupBy(isOpen ? texts : [], nameKey);
-    const words = [...distinct.values()].map(([text = ""]) => text);
-    if (words.length !== 2 || words.some(({ length }) => length > MAX_SIGN_WORD))
-      return [];
+    const all = [...distinct.values()].map(([text = ""]) => text);
+    // An empty cell or a dash may be one of the two values, but is never a third.
+    const words = [all, all.filter(Boolean), all.filter((text) => !isBlank(text))].find(
+      ({ length }) => length === 2,
+    );
+    if (!words || words.some(({ length }) => length > MAX_SIGN_WORD)) return [];
+    const isUnderstood = (word: string) =>
+      parseSign(counted[texts.indexOf(word)]?.values.direction);
+    if (words.every(isUnderstood)) return [];
     return {
       path: `line ${table.headerLine}, column ${column}`,
       ...finding(

@@ -3,7 +3,7 @@
 import { type FieldError, InvalidInputError } from "#backbone/basics";
 import type { ColumnDef, Columns } from "#shared/tables/columns";
 import { countryOfZone } from "#shared/tables/conventions";
-import { type Finding, finding } from "#shared/tables/findings";
+import { explainRemovedUnit, type Finding, finding } from "#shared/tables/findings";
 import type { Line } from "#shared/tables/grid";
 import type { Layout, SignWords } from "#shared/tables/layout";
 import type { MoneyRule } from "#shared/tables/money-columns";
@@ -25,10 +25,7 @@ export const UNIT_COLUMN = {
     WE-Nr, Whg, Whg-Nr, Wohnung Nr, Wohnungsnr, Wohnungsnummer, Wohneinheit, Einheit Nr, Mieteinheit, Top, кв, № кв,
     № квартири, номер квартири, приміщення`,
 } as const satisfies ColumnDef;
-export const UNKNOWN_UNIT = finding(
-  "UNIT_UNKNOWN",
-  "does not name one unit of this building",
-);
+const UNKNOWN_UNIT = finding("UNIT_UNKNOWN", "does not name one unit of this building");
 
 export interface Sent<C extends Columns> extends TableOptions, SignWords {
   rows?: readonly Row<C>["values"][] | undefined;
@@ -114,9 +111,10 @@ export async function openSheet<C extends Columns>(
 /** Older units may share a key; then the exact spelling decides. A removed unit's name is its successor's from the day on which that begins. */
 export function createUnitFinder(
   units: readonly Unit[],
-): (written: string | undefined, day: string) => Unit | undefined {
+): (written: string | undefined, day: string) => { unit?: Unit; fault?: Finding } {
   const byKey = Map.groupBy(units, ({ name }) => unitKey(name));
   return (written = "", day) => {
+    const named = byKey.get(unitKey(written)) ?? [];
     const signs: ((unit: Unit) => boolean)[] = [
       ({ firstDay, lastDay }) => (firstDay ?? day) <= day && day <= (lastDay ?? day),
       ({ lastDay }) => !lastDay,
@@ -124,8 +122,11 @@ export function createUnitFinder(
     ];
     const [unit, twin] = signs.reduce(
       (left, fits) => (left.some(fits) ? left.filter(fits) : left),
-      (byKey.get(unitKey(written)) ?? []).filter((one) => existsOn(one, day)),
+      named.filter((one) => existsOn(one, day)),
     );
-    return twin ? undefined : unit;
+    if (twin || named.length === 0) return { fault: UNKNOWN_UNIT };
+    return unit
+      ? { unit }
+      : { fault: explainRemovedUnit(named.map(({ lastDay }) => lastDay)) };
   };
 }

@@ -1,9 +1,10 @@
 /** Finds the units of a building by the names that people write. */
 
 import { tidyLine } from "#backbone/basics";
-import { type Finding, finding } from "#shared/tables/findings";
+import { explainRemovedUnit, type Finding, finding } from "#shared/tables/findings";
 import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "../model.ts";
+import { findLastDay } from "./days.ts";
 
 const bare = (key: string): string =>
   key.replace(/^0+(?=\d)/, "").replace(/^(\d+)[.,]0+$/, "$1");
@@ -12,7 +13,10 @@ export class UnitsByName {
   readonly #byKey = new Map<string, UnitDoc[]>();
   /** Names without leading zeros, and without the `.0` of a number. */
   readonly #byBareKey = new Map<string, UnitDoc[]>();
+  readonly #removed: Map<string, UnitDoc[]>;
   constructor(units: readonly UnitDoc[]) {
+    const removed = units.filter(({ retiredAt }) => retiredAt);
+    this.#removed = Map.groupBy(removed, ({ name }) => unitKey(name));
     for (const unit of units) if (!unit.retiredAt) this.add(unit);
   }
 
@@ -51,6 +55,8 @@ export class UnitsByName {
    * 7 may exist one day.
    */
   #explainUnknown(key: string): Finding {
+    const removed = this.#removed.get(key);
+    if (removed) return explainRemovedUnit(removed.map(findLastDay));
     const message = "is not a unit of this building";
     const [only, ...others] = this.#byBareKey.get(bare(key)) ?? [];
     return only && others.length === 0

@@ -22,6 +22,16 @@ export const toLeftOut = (path: string, { message, ...coded }: Finding): LeftOut
   ...coded,
 });
 
+/** @param lastDays those of the removed units that have the name; null if none was entered */
+export function explainRemovedUnit(
+  lastDays: readonly (string | null | undefined)[],
+): Finding {
+  const lastDay = lastDays.filter(Boolean).sort().at(-1);
+  return lastDay
+    ? finding("UNIT_UNKNOWN", `names a unit whose last day was ${lastDay}`, { lastDay })
+    : finding("UNIT_UNKNOWN", "names a unit that was removed without a last day");
+}
+
 /** @returns undefined for one line of visible text */
 export function findTextFault(text: string): Finding | undefined {
   const message = lineFault(text);

@@ -35,11 +35,10 @@ export const importUnitAmounts = implement(
       { db: store.db, call, now },
       found.buildingId,
     );
-    const units = occupancy
-      .unitsFor(found.payer)
-      .filter((unit) => existsOn(unit, span.from));
+    const all = occupancy.unitsFor(found.payer);
+    const units = all.filter((unit) => existsOn(unit, span.from));
     const sheet = await read(sent, {
-      units,
+      units: all,
       day: span.from,
       currency,
       timeZone: settings.house.timeZone,
