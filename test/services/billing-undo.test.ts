@@ -130,10 +130,22 @@ describe("until its last day", () => {
     expect((await importCharge(house, "2025-04-30")).charges).toMatchObject([
       { name: "Ann" },
     ]);
-    expect((await importCharge(house, "2025-05-01")).rejected).toMatchObject([
-      { code: "UNIT_UNKNOWN" },
-    ]);
     const rows = [{ unit: "A1", amount: 500 }];
+    const contacts = [{ unit: "A1", email: "neo@example.com" }];
+    for (const { rejected } of [
+      await importCharge(house, "2025-05-01"),
+      await bill("importOpeningBalances", { id, day: "2025-05-01", rows, dryRun: true }),
+      await bill("importUnitAmounts", {
+        id: planId,
+        period: "2025-05",
+        rows,
+        dryRun: true,
+      }),
+      await records("importContacts", { id, contacts, dryRun: true }),
+    ])
+      expect(rejected).toMatchObject([
+        { code: "UNIT_UNKNOWN", values: { lastDay: "2025-04-30" } },
+      ]);
     await bill("importOpeningBalances", { id, day: "2025-01-01", rows });
     await bill("importUnitAmounts", { id: planId, period: APRIL, rows });
     await house.charge(APRIL);
@@ -195,6 +207,39 @@ describe("a correction", () => {
     await undoSale(house);
     expect(await house.balances()).toEqual(["Ann 16000", "Bert 0"]);
   });
+
+  it.each([
+    [21_000, 0, [10_000, 10_000, 5_000, 10_000]],
+    [21_000, 500, [9_500, 9_500, 4_500, 9_500]],
+    [3_000, 0, [20_000, 10_000, 5_000, 28_000]],
+  ])(
+    "sets a mistake of %d against the days that leave, and keeps goodwill of %d",
+    async (mistake, goodwill, owed) => {
+      const house = await openCharged({ name: "Ann" }, { payer: "tenant" });
+      await credit(house, mistake, true);
+      if (goodwill) await credit(house, goodwill);
+      for (const [at, to] of ["2025-03-20", "2025-03-10", "2025-03-05", null].entries()) {
+        await house.change({ to });
+        await house.correct();
+        expect([await house.balances(), (await house.preview(MARCH)).missing]).toEqual([
+          [`Ann ${owed[at]}`],
+          [],
+        ]);
+      }
+    },
+  );
+
+  it.each([true, false])(
+    "sets a mistake once against the days of a removed flat; it came first: %s",
+    async (isFirst) => {
+      const house = await openCharged();
+      if (isFirst) await credit(house, 25_000, true);
+      await remove(house.unitId, { lastDay: "2025-03-10" });
+      if (!isFirst) await credit(house, 25_000, true);
+      await house.correct();
+      expect(await house.balances()).toEqual(["Ann 6000"]);
+    },
+  );
 
   it("keeps a credit note and a write-off if the days are drafted again", async () => {
     const house = await openCharged();

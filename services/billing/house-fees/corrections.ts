@@ -15,7 +15,7 @@ import {
   listRecharges,
 } from "./differences.ts";
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
-import { listOwedAgain, Rebates, type Replaced } from "./replaced.ts";
+import { type Grant, listOwedAgain, Rebates, type Replaced } from "./replaced.ts";
 import {
   isTakenBack,
   loadReplaced,
@@ -42,8 +42,7 @@ export interface Correction {
   /** It may be replaced already, if some of its days are owed again. */
   invoice: Standing;
   unitName: string;
-  /** What its credit notes have granted. */
-  granted: number;
+  grant: Grant;
   recharges: Charge[];
   run: RunDoc;
   plan: PlanDoc;
@@ -137,21 +136,23 @@ function checkRun(
       findings.unpriced = [refusalOf(run._id, error)];
     }
   }
-  function sumGranted(invoice: Standing, fitting: Pricing): number {
+  function findGrant(invoice: Standing, fitting: Pricing): Grant {
     const { creditedAt, unitId, accountId, rebate = 0 } = invoice;
     // Release 1.3.0 has noted a rebate only on the replacement.
     const isNoted = replaced.some(
       (one) => one.unitId === unitId && one.accountId === accountId,
     );
     const earlier = isNoted || invoice.number === null ? 0 : rebate;
-    if (!creditedAt) return earlier;
+    if (!creditedAt) return { granted: earlier };
     const then = units.map((unit) => rewind(unit, creditedAt));
     const pricings = [plan.amount, ...formerAmounts].map((amount) =>
       priceAt(amount, then),
     );
-    return (
-      earlier + (findGranted(fitting, invoice) ?? estimateGranted(invoice, pricings))
-    );
+    const { total, credited = 0, goodwill = 0 } = invoice;
+    const kept = findGranted(fitting, invoice) ?? estimateGranted(invoice, pricings);
+    if (kept <= goodwill) return { granted: earlier + kept };
+    const mistake = { amount: kept - goodwill, price: total + rebate - credited + kept };
+    return { granted: earlier + goodwill, mistake };
   }
   for (const one of checkPayers(pricing, standing))
     addFinding(() => {
@@ -163,12 +164,12 @@ function checkRun(
       if (!isWrong && !mayBeRepriced) return undefined;
       const fitting = findFitting(invoice, pricing, former);
       if (!isWrong && !isMispriced(fitting, invoice)) return undefined;
-      const granted = sumGranted(invoice, fitting);
-      rebates.add(invoice, rebate + granted);
+      const grant = findGrant(invoice, fitting);
+      rebates.add(invoice, rebate + grant.granted, grant.mistake);
       return {
         invoice,
         unitName,
-        granted,
+        grant,
         recharges: rebates.deduct(listRecharges(fitting, one)),
       };
     });
@@ -179,8 +180,8 @@ function checkRun(
         return undefined;
       const fitting = findFitting({ ...invoice, credited: 0 }, pricing, former);
       const recharges = rebates.deduct(listOwedAgain(unit, fitting, invoice, standing));
-      const { granted } = invoice;
-      return recharges[0] && { invoice, unitName: unit.name, granted, recharges };
+      const grant = { granted: invoice.granted };
+      return recharges[0] && { invoice, unitName: unit.name, grant, recharges };
     });
   return findings;
 }
@@ -196,7 +197,7 @@ export async function correct(
 ): Promise<InvoiceDoc[]> {
   const revised = new Map<string, RunDoc>();
   const written: InvoiceDoc[] = [];
-  for (const { invoice, granted, recharges, plan, run: before } of corrections) {
+  for (const { invoice, grant, recharges, plan, run: before } of corrections) {
     const wrong = (await invoices(tx).findOne({ _id: invoice._id })) as InvoiceDoc;
     const isDraft = wrong.status === "draft";
     const run = await reviseRun(
@@ -216,7 +217,7 @@ export async function correct(
     written.push(
       ...(isDraft
         ? await replaceDraft(tx, wrong, drafts)
-        : await replaceInvoice(tx, { ...wrong, granted }, drafts, billing)),
+        : await replaceInvoice(tx, { ...wrong, ...grant }, drafts, billing)),
     );
   }
   return written;
@@ -239,7 +240,12 @@ async function cancel(tx: Tx<"billing">, wrong: InvoiceDoc): Promise<InvoiceDoc[
   await suspendWriteOffs(tx, wrong);
   await invoices(tx).updateOne(
     { _id: wrong._id },
-    { $set: { granted: wrong.granted ?? 0 } },
+    {
+      $set: {
+        granted: wrong.granted ?? 0,
+        ...(wrong.mistake && { mistake: wrong.mistake }),
+      },
+    },
   );
   return issueCredits(tx, [wrong], { reason, isMistake: true });
 }

@@ -1,53 +1,86 @@
 /** What outlasts a fee that a correction has replaced: the rebate of its payer, and the day on which it was booked. Pure. */
-import { common, type Span, without } from "./calendar.ts";
+import type { InvoiceDoc } from "../invoices/model.ts";
+import { common, daysOf, type Span, without } from "./calendar.ts";
 import { within } from "./holders.ts";
 import { findCharged } from "./identity.ts";
 import type { Charge, Pricing } from "./plan.ts";
 import type { Standing, UnitFacts } from "./unit-history.ts";
 
-export interface Replaced extends Standing {
-  /** What its credit notes had granted. */
+/** What the credit notes of a fee have granted. */
+export interface Grant extends Pick<InvoiceDoc, "mistake"> {
   granted: number;
+}
+
+export interface Replaced extends Standing, Grant {
   /** Its days, except those of a later invoice that is cancelled too. */
   days: Span[];
 }
 
+/** A credit note for a mistake is first set against the days that have left its payer. @returns what remains of it */
+function setOffMistake(
+  { priceOf }: Pricing,
+  { unitId, holders, joint = [], inUse }: UnitFacts,
+  invoice: Standing,
+  { amount, price }: NonNullable<Grant["mistake"]>,
+): number {
+  const { period } = invoice;
+  const own = inUse ? within(findCharged(invoice, [...holders, ...joint]), inUse) : [];
+  const gone = without(
+    period,
+    own.map(({ days }) => days),
+  );
+  // The note refers to the price of then, so the days count at that price too.
+  const priceDays = (days: Span): number =>
+    priceOf(unitId, period) === price
+      ? priceOf(unitId, days)
+      : Math.ceil((price * daysOf(days)) / daysOf(period));
+  return Math.max(
+    0,
+    gone.reduce((rest, days) => rest - priceDays(days), amount),
+  );
+}
+
 /** What each payer of a unit was granted for a period, less what their invoices have taken off. */
 export class Rebates {
+  readonly #pricing: Pricing;
   readonly #units: Map<string, UnitFacts>;
-  readonly #entries = new Map<string, { invoice: Standing; amount: number }[]>();
+  readonly #entries = new Map<string, (Grant & { invoice: Standing })[]>();
 
   constructor(
-    { units }: Pricing,
+    pricing: Pricing,
     standing: readonly Standing[],
     replaced: readonly Replaced[],
   ) {
-    this.#units = new Map(units.map((unit) => [unit.unitId, unit]));
-    for (const one of replaced) this.add(one, one.granted);
+    this.#pricing = pricing;
+    this.#units = new Map(pricing.units.map((unit) => [unit.unitId, unit]));
+    for (const one of replaced) this.add(one, one.granted, one.mistake);
     for (const one of standing) this.add(one, -(one.rebate ?? 0));
   }
 
-  add(invoice: Standing, amount: number): void {
+  add(invoice: Standing, granted: number, mistake?: Grant["mistake"]): void {
     const { unitId } = invoice;
-    if (amount !== 0)
+    if (granted !== 0 || mistake)
       this.#entries.set(unitId, [
         ...(this.#entries.get(unitId) ?? []),
-        { invoice, amount },
+        { invoice, granted, ...(mistake && { mistake }) },
       ]);
   }
 
-  /** A charge that its rebate covers is left out. */
+  /** A charge that its rebate covers is left out. @throws as `priceOf` */
   deduct(charges: readonly Charge[]): Charge[] {
     return charges.flatMap((charge) => {
       const { unitId, holder, amount } = charge;
-      const { holders = [], joint = [] } = this.#units.get(unitId) ?? {};
+      const unit = this.#units.get(unitId);
+      if (!unit) return charge;
+      const { holders, joint = [] } = unit;
       const own = (this.#entries.get(unitId) ?? []).filter(({ invoice }) =>
         findCharged(invoice, [...holders, ...joint]).includes(holder),
       );
-      const rebate = Math.min(
-        amount,
-        own.reduce((sum, one) => sum + one.amount, 0),
-      );
+      let left = 0;
+      for (const { invoice, granted, mistake } of own)
+        left +=
+          granted + (mistake ? setOffMistake(this.#pricing, unit, invoice, mistake) : 0);
+      const rebate = Math.min(amount, left);
       if (!own[0] || rebate <= 0) return charge;
       this.add(own[0].invoice, -rebate);
       return rebate === amount ? [] : { ...charge, amount: amount - rebate, rebate };
