@@ -4,12 +4,14 @@ import { useLocation } from "preact-iso/router";
 import { type Answer, api, download } from "../api/api.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
+import { Faults } from "../tables/notes.tsx";
 import { TableImport } from "../tables/table-import.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Facts, Page } from "../ui/page.tsx";
 import { tell } from "../ui/toast.tsx";
 import { ValidFromField } from "./flat-forms.tsx";
 import { columns, importing } from "./import-words.ts";
+import { readSamePerson, SamePersonQuestion } from "./same-person.tsx";
 import { t } from "./words.ts";
 
 type Result = Answer<"post", "/buildings/{id}/import">;
@@ -39,10 +41,10 @@ export default function Import(): VNode {
         />
       )}
       <TableImport
-        request={(file, query) =>
+        request={(file, query, values) =>
           api.post("/buildings/{id}/import", {
             path,
-            query: { ...query, validFrom },
+            query: { ...query, validFrom, ...readSamePerson(values) },
             file,
           })
         }
@@ -52,6 +54,14 @@ export default function Import(): VNode {
         help={importing.help}
         submit={importing.submit}
         canSkip
+        ask={({ warnings }) =>
+          warnings && (
+            <>
+              <Faults of={warnings} columns={columns} intro={importing.replaced} />
+              <SamePersonQuestion question={importing.areSame} />
+            </>
+          )
+        }
         onDone={done}
       >
         {({ units, people, residenciesChanged, shareFactor, areas }) => (

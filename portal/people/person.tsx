@@ -1,6 +1,8 @@
 /** A person of a flat. Until they have joined, they are an entry of the contact list. */
 
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { nameKey } from "#shared/text/name-key";
 import { api } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { day } from "../language/format.ts";
@@ -24,6 +26,7 @@ import {
   StatusBadge,
   stayOf,
 } from "./parts.tsx";
+import { readSamePerson, SamePersonQuestion } from "./same-person.tsx";
 import { t } from "./words.ts";
 
 const Fields = ({ of }: { of?: Occupant }): VNode => (
@@ -43,6 +46,25 @@ const Fields = ({ of }: { of?: Occupant }): VNode => (
     <FirstDayField initial={of?.from} />
   </>
 );
+
+function EditFields({ of }: { of: Occupant }): VNode {
+  const [typed, setTyped] = useState({ name: "", from: "" });
+  function readTyped({ target }: Event): void {
+    const data = new FormData((target as HTMLInputElement).form ?? undefined);
+    setTyped({ name: String(data.get("name")), from: String(data.get("from")) });
+  }
+  return (
+    // The form's own changes of a field send events that don't bubble.
+    <div onInputCapture={readTyped}>
+      <Fields of={of} />
+      {of.name &&
+        nameKey(typed.name) !== nameKey(of.name) &&
+        typed.from > (of.from ?? "") && (
+          <SamePersonQuestion question={t.isSamePerson({ name: of.name })} />
+        )}
+    </div>
+  );
+}
 
 const personOf = (values: Values) => ({
   name: values.optional("name") ?? null,
@@ -136,11 +158,15 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
         submit={common.save}
         explain={explain}
         onSubmit={(values) =>
-          patchChanges("/contacts/{id}", { stored: of, path, body: personOf(values) })
+          patchChanges("/contacts/{id}", {
+            stored: of,
+            path,
+            body: { ...personOf(values), ...readSamePerson(values) },
+          })
         }
       >
         <p class="form-text">{t.editHelp({ hasFees: installed.billing })}</p>
-        <Fields of={of} />
+        <EditFields of={of} />
       </DialogButton>
       <DialogButton
         class="btn-sm"

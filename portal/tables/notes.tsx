@@ -40,9 +40,10 @@ function Note(
 export const Faults = (props: {
   of: NonNullable<Told["rejected"]>;
   columns: ColumnNames;
+  intro?: string;
 }): VNode => (
   <div class="alert alert-warning" role="alert" tabIndex={-1} data-outcome>
-    <p class="mb-2">{t.faults}</p>
+    <p class="mb-2">{props.intro ?? t.faults}</p>
     <ul class="mb-0">
       {props.of.map(({ path, message, ...coded }) => (
         <Note

@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Check, Field } from "../ui/fields.tsx";
-import { Form } from "../ui/form.tsx";
+import { Form, type Values } from "../ui/form.tsx";
 import { Loading } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
 import { type Explanations, Problem } from "../ui/problem.tsx";
@@ -20,7 +20,8 @@ import { listSignQuestions, SignQuestion } from "./sign-questions.tsx";
 import { t } from "./words.ts";
 
 interface Props<R extends Told> {
-  request: (file: File, query: TableQuery) => Promise<R>;
+  /** @param values the answers to `ask`; absent in a dry run */
+  request: (file: File, query: TableQuery, values?: Values) => Promise<R>;
   columns: ColumnNames;
   /** Those that several columns of the file may be read as. */
   several?: readonly string[];
@@ -35,6 +36,8 @@ interface Props<R extends Told> {
   /** A value that `request` uses: when it changes, the file is tried again. */
   dependsOn?: string;
   explain?: Explanations;
+  /** Fields above the button that imports. */
+  ask?: (preview: R) => ComponentChildren;
   onDone: (result: R) => void;
   /** What the import would do, from the answer of the dry run. */
   children: (preview: R) => ComponentChildren;
@@ -92,12 +95,10 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
     setAsked({ file, answers: {} });
   }
 
-  async function commit(
-    { file, answers }: ImportParams,
-    partial: boolean,
-  ): Promise<void> {
+  async function commit({ file, answers }: ImportParams, values: Values): Promise<void> {
+    const partial = values.has("partial");
     const query = { ...answers, dryRun: false, ...(partial && { partial }) };
-    const result = await request(file, query);
+    const result = await request(file, query, values);
     setTried(undefined);
     setAsked(undefined);
     props.onDone(result);
@@ -174,8 +175,9 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
             <Form
               submit={props.submit}
               explain={explain}
-              onSubmit={({ has }) => commit(tried, has("partial"))}
+              onSubmit={(values) => commit(tried, values)}
             >
+              {props.ask?.(tried.preview)}
               {faults.length > 0 && <Check name="partial" label={t.skip} required />}
             </Form>
           )}

@@ -47,7 +47,12 @@ const OccupantSchema = Type.Object({
   ),
   predecessors: Type.Optional(
     Type.Array(
-      Type.Object({ ...person, replacedAt: Time, replacedFrom: Type.String() }),
+      Type.Object({
+        ...person,
+        replacedAt: Time,
+        replacedFrom: Type.String(),
+        isConfirmed: Type.Optional(Type.Boolean()),
+      }),
       {
         description:
           "Whom the entry named before it got another name with the first day `replacedFrom`, oldest first.",

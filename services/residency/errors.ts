@@ -122,6 +122,11 @@ export const ContactClaimedError = conflict(
   "CONTACT_CLAIMED",
   "This person already has an account with this flat, so no invitation is needed.",
 );
+export const SuccessorUnclearError = invalid(
+  "SUCCESSOR_UNCLEAR",
+  "Somebody else needs another name and a later first day, and can't take the entry of a person who has joined. Record a move-out, and add the new person.",
+  at("/isSamePerson", "can't be false for this change"),
+);
 export const ContactEmptyError = invalid(
   "CONTACT_EMPTY",
   "A contact needs an e-mail address or a name.",

@@ -6,7 +6,7 @@ import { feeStory, playFees } from "../support/services/fee-model.ts";
 
 const world = await setUpBillingWithResidency();
 
-it.each(fc.sample(feeStory, { seed: 1002, numRuns: 3 }))(
+it.each(fc.sample(feeStory, { seed: 1046, numRuns: 3 }))(
   "fees follow the dated facts, whenever those are entered: %j",
   (told) => playFees(world, told),
 );

@@ -234,6 +234,58 @@ describe("another name with a first day", () => {
     expect([await house.balances(), await house.corrections()]).toEqual([APART, []]);
   });
 
+  describe.each(["contact", "import", "fee unit"])("by %s", (way) => {
+    it.each([
+      [true, "2025-03-11", ["Anna Mayer 21000"], undefined],
+      [false, "2025-03-01", ["Anna Mayer 31000", "Anna Meier 0"], undefined],
+      [
+        undefined,
+        "2025-03-11",
+        ["Anna Mayer 21000", "Anna Meier 10000"],
+        "PERSON_REPLACED",
+      ],
+    ])("follows isSamePerson: %s", async (isSamePerson, from, balances, code) => {
+      const anna = { name: "Anna Meier", email: "anna@example.com" };
+      const { id, unitId, contactId, ...house } = await openCharged(anna);
+      const change = { ...anna, name: "Anna Mayer", from };
+      const said = isSamePerson === undefined ? {} : { isSamePerson };
+      const enter = (holder) =>
+        bill("putFeeUnits", { id, units: [{ unitId, holders: [holder] }] });
+      const { warnings } = await {
+        contact: () => records("updateContact", { id: contactId, ...change, ...said }),
+        import: () =>
+          records("importHouse", { id, rows: [{ unit: "A1", ...change }], ...said }),
+        async "fee unit"() {
+          await enter(anna);
+          const [holder] = (await bill("listFeeUnits", { id })).items[0].holders;
+          return enter({ ...holder, ...change, ...said });
+        },
+      }[way]();
+      await house.correct();
+      expect([await house.balances(), warnings?.[0].code]).toEqual([balances, code]);
+    });
+  });
+
+  it("that was misread as a sale is undone as its warning says, and no answer is ignored", async () => {
+    const { id, unitId, contactId, ...house } = await openCharged();
+    const change = { id: contactId, name: "Anna Mayer", from: "2025-03-11" };
+    await records("updateContact", change);
+    expect(
+      await records("updateContact", { ...change, isSamePerson: true }),
+    ).toHaveProperty("warnings");
+    await rename(contactId, "Anna Meier");
+    expect(await rename(contactId, "Anna Mayer")).not.toHaveProperty("warnings");
+    await house.correct();
+    expect(await house.balances()).toEqual(["Anna Mayer 21000"]);
+    await expect(
+      records("updateContact", { id: contactId, name: "Bert", isSamePerson: false }),
+    ).rejects.toMatchObject({ code: "SUCCESSOR_UNCLEAR" });
+    const holders = [{ name: "Anna", isSamePerson: true }];
+    await expect(
+      bill("putFeeUnits", { id, units: [{ unitId, holders }] }),
+    ).rejects.toMatchObject({ code: "HOLDER_UNKNOWN" });
+  });
+
   it("leaves the seller her opening balance", async () => {
     const house = await openHouse();
     const { contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });
@@ -279,6 +331,38 @@ describe("of joint owners", () => {
     expect(await owing(house, APRIL)).toEqual(["Jan 15500", "Jana 15500"]);
   });
 
+  it("the first keeps their days after the second was charged, and no merge is offered", async () => {
+    const house = await openHouse();
+    const { unitId, contactId: jan } = await house.addFlat("A1", { name: "Jan" });
+    const { id: jana } = await house.list(unitId, { name: "Jana" });
+    await house.charge(MARCH);
+    await records("updateContact", { id: jana, from: "2015-05-01" });
+    const leave = (id, to) => records("updateContact", { id, to });
+    await leave(jan, "2025-04-15");
+    await house.charge(APRIL);
+    for (const to of [null, "2025-05-31"]) {
+      await leave(jana, to);
+      expect(await owing(house, APRIL)).toEqual(["Jan 15500", "Jana 15500"]);
+      expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+    }
+    // It was she who left, not he.
+    await leave(jan, null);
+    await leave(jana, "2025-04-15");
+    await house.correct();
+    expect(await house.balances()).toEqual(["Jan 62000", "Jana 0"]);
+    expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+  });
+
+  it("none is assumed if a seller's wrong last day has cancelled all their fees", async () => {
+    const house = await openCharged({ name: "Sam" });
+    await house.list(house.unitId, { name: "Bea" });
+    for (const to of ["2025-02-10", "2025-03-10"]) {
+      await records("updateContact", { id: house.contactId, to });
+      await house.correct();
+    }
+    expect(await house.balances()).toEqual(["Bea 21000", "Sam 10000"]);
+  });
+
   it("the earlier one pays while nobody was charged", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1", { name: "Jan" });
@@ -311,6 +395,12 @@ describe("a payer who is entered for a fee unit", () => {
       ["Olga", "Olga"],
     ],
     [
+      "is a tenant who pays for the owner",
+      [OLGA, TOM],
+      [{ ...TOM, relation: "owner" }],
+      ["Tom", "Tom"],
+    ],
+    [
       "may share days with the other",
       [],
       [{ ...OLGA, relation: "owner" }, TOM],
@@ -321,7 +411,11 @@ describe("a payer who is entered for a fee unit", () => {
     const { unitId } = await house.addFlat("A1");
     for (const person of listed) await house.list(unitId, person);
     const { id } = await bill("createPlan", { id: house.id, ...HEATING });
-    await bill("putFeeUnits", { id: house.id, units: [{ unitId, holders }] });
+    const { warnings } = await bill("putFeeUnits", {
+      id: house.id,
+      units: [{ unitId, holders }],
+    });
+    expect(warnings?.[0].code).toBe(holders[0].relation ? undefined : "RELATION_ASSUMED");
     const previews = [
       await house.preview(MARCH),
       await bill("previewPlan", { id, period: MARCH }),
@@ -329,6 +423,19 @@ describe("a payer who is entered for a fee unit", () => {
     expect(previews.flatMap(({ charges }) => charges.map(({ name }) => name))).toEqual(
       payers,
     );
+  });
+
+  it("gets a warning without a plan for tenants only if they are the tenant", async () => {
+    const { id, addFlat } = await openHouse();
+    const { unitId } = await addFlat("A1", TOM);
+    for (const [holder, code] of [
+      [OLGA],
+      [{ name: "Tom" }, "RELATION_ASSUMED"],
+      [TOM, "RELATION_UNCHARGED"],
+    ]) {
+      const units = [{ unitId, holders: [holder] }];
+      expect((await bill("putFeeUnits", { id, units })).warnings?.[0].code).toBe(code);
+    }
   });
 
   it("goes on paying the tenants' plan for which they were charged", async () => {
@@ -555,10 +662,10 @@ describe("a sale that is recorded late", () => {
   it.each([
     [34_000, true, 10_000],
     [34_000, false, 10_000],
-    [31_000, true, 7_000],
+    [31_000, true, 10_000],
     [31_000, false, 7_000],
   ])(
-    "keeps a credit note of 30.00 on %d, unless it took back an overcharge; mistake: %s",
+    "keeps a credit note of 30.00 on %d, unless it was for an overcharge or for the days that leave; mistake: %s",
     async (amount, isMistake, owed) => {
       const house = await openCharged({ name: "Anna" }, { amount });
       await bill("updatePlan", { id: house.planId, amount: 31_000 });

@@ -385,3 +385,39 @@ describe("a unit that changes", () => {
     ]);
   });
 });
+
+it.each([
+  [
+    "three joint owners",
+    ["Cy", "Ben", "Ann"],
+    ["2015-01-01", "2016-01-01", null],
+    [null, "2026-02-28", "2026-01-31"],
+    ["Ann", "Ben", "Cy"],
+  ],
+  [
+    "an owner who returns",
+    ["Ann", "Ben", "Ann"],
+    [null, null, null],
+    ["2026-01-31", "2026-02-28", null],
+    ["Ann", "Ben", "Ann"],
+  ],
+])(
+  "keeps the order in which people were charged: %s",
+  (_, names, firstDays, lastDays, order) => {
+    const at = "2026-01-01T00:00:00.000Z";
+    const fees = { Ann: { from: "2026-01-01", at }, Ben: { from: "2026-02-01", at } };
+    const people = names.map((name, n) => ({
+      name,
+      userId: null,
+      relation: "owner",
+      from: firstDays[n],
+      to: lastDays[n],
+      since: at,
+      until: null,
+    }));
+    const holders = holdersOf(people, "owner", "UTC", ({ name }) => fees[name]);
+    expect(
+      holders.filter(({ to }) => to === null || to > at).map(({ name }) => name),
+    ).toEqual(order);
+  },
+);

@@ -3,6 +3,7 @@ import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
 import { byId, command, creation, described, Id, nullable } from "#shared/fields";
+import { RejectedSchema } from "#shared/tables/schemas";
 import { Amount, Currency, Day, Reason } from "../basics/schemas.ts";
 import { InvoiceSchema, LanguageSchema } from "../invoices/schemas.ts";
 import {
@@ -253,7 +254,15 @@ export const feeActions = {
         ),
       ),
     },
-    result: Type.Object({ changed: Type.Integer() }),
+    result: Type.Object({
+      changed: Type.Integer(),
+      warnings: Type.Optional(
+        described(
+          RejectedSchema,
+          "Payers who may not be charged as the request has meant it.",
+        ),
+      ),
+    }),
     rest: { method: "PUT", path: "/buildings/{id}/fee-units" },
   }),
   listFeeUnits: action({

@@ -41,7 +41,7 @@ export function toEntered(
 ): Entered[] {
   // Somebody who is listed twice, as with two addresses, is one payer.
   const newIds = new Map(inputs.map(({ name }) => [name, newId()]));
-  return inputs.map(({ id, ...input }) => {
+  return inputs.map(({ id, isSamePerson: _, ...input }) => {
     const old =
       stored.find(({ name }) => name && name === input.name) ??
       stored.find(

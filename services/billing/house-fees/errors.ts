@@ -53,6 +53,12 @@ export const HoldersOverlapError = invalid(
     `Two people of a unit would pay for the same day, ${day}. End the one before the other begins.`,
   (index, day) => at(`/units/${index}/holders`, `have a day in common: ${day}`),
 );
+export const HolderUnknownError = invalid(
+  "HOLDER_UNKNOWN",
+  (_path: string) =>
+    "isSamePerson needs the id of one of the unit's payers. To undo a sale, first send the earlier name.",
+  (path) => at(`${path}/id`, "is no payer of the unit"),
+);
 export const UnitUnknownError = invalid(
   "FEE_UNIT_UNKNOWN",
   (_index: number) => "This is no unit of the building.",

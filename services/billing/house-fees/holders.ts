@@ -72,23 +72,34 @@ interface Stay {
   began: string;
 }
 
-/** Nobody who was there together with the person who is charged takes their place, whatever first day they get. */
-function preferCharged(
-  inOrder: readonly Stay[],
-  findFirstFee: (one: Occupant) => FirstFee | undefined,
-): Stay[] {
+/** @param isAnyDebt a cancelled fee or an opening balance counts too */
+type FindFirstFee = (one: Occupant, isAnyDebt?: boolean) => FirstFee | undefined;
+
+const compareFees = (a: FirstFee, b: FirstFee): number =>
+  a.from.localeCompare(b.from) || a.at.localeCompare(b.at);
+
+/** Nobody who was there together with the person who was charged first takes their days, whatever first day they get. */
+function preferCharged(inOrder: readonly Stay[], findFirstFee: FindFirstFee): Stay[] {
   const fees = inOrder.map(({ one }) => findFirstFee(one));
   const isBeside = ({ one, to }: Stay, { from, at }: FirstFee): boolean =>
     // A seller who is recorded late had left before they were entered.
     to === null || (to >= from && !(one.since > at && to < one.since.slice(0, 10)));
   const behind = new Map<Stay | undefined, Stay[]>();
   return inOrder.flatMap((stay, at) => {
+    // A seller stays the first, even if a wrong last day has cancelled all their fees.
+    const own = findFirstFee(stay.one, stay.to !== null);
     const charged = inOrder.find((_, later) => {
       const fee = fees[later];
-      return !fees[at] && later > at && fee && isBeside(stay, fee);
+      if (later <= at || !fee || !isBeside(stay, fee)) return false;
+      // The first fee of somebody who has left and returned belongs to their first stay.
+      const isReturn = fees
+        .slice(0, at)
+        .some((one) => one && compareFees(one, fee) === 0);
+      return !own || (compareFees(fee, own) < 0 && !isReturn);
     });
-    if (!charged) return [stay, ...(behind.get(stay) ?? [])];
-    behind.set(charged, [...(behind.get(charged) ?? []), stay]);
+    const group = [stay, ...(behind.get(stay) ?? [])];
+    if (!charged) return group;
+    behind.set(charged, [...(behind.get(charged) ?? []), ...group]);
     const { from } = charged.one;
     if (from === null) return [];
     return {
@@ -99,7 +110,7 @@ function preferCharged(
 }
 
 /**
- * Determines who pays for which days. Of joint owners, one is charged: whoever has been, or else the first. The first holder is assumed to predate
+ * Determines who pays for which days. Of joint owners, one is charged: whoever was charged first, or else the first. The first holder is assumed to predate
  * this system, unless a start date is known. Owners follow each other without a gap, since a unit always has an owner; a
  * tenant pays from their own start date.
  */
@@ -107,7 +118,7 @@ export function holdersOf(
   people: readonly Occupant[],
   payer: Relation,
   timeZone: string,
-  findFirstFee: (one: Occupant) => FirstFee | undefined = () => undefined,
+  findFirstFee: FindFirstFee = () => undefined,
 ): Holder[] {
   const all = people.filter(({ relation }) => relation === payer);
   const inOrder = all

@@ -127,6 +127,10 @@ const HolderRelation = described(
 );
 const holderFields = {
   id: HolderId,
+  isSamePerson: Type.Boolean({
+    description:
+      "What another name for this `id` means. true: a correction. false: a sale or a move. Default: a sale, with a warning, if the first day moves past days that were charged.",
+  }),
   relation: HolderRelation,
   payerId: nullable(described(Id, "The payer's account; null: somebody without one.")),
   name: nullable(line(200)),

@@ -35,14 +35,18 @@ const toHolder = (one: Occupant): Holder => ({ ...toPayer(one), from: null, to: 
 function listOnRecord(
   { people, timeZone, identify }: UnitRecords,
   relation: Relation,
-  fees: readonly PastDebt[],
+  fees: readonly PastDebt[] = [],
+  debts: readonly PastDebt[] = [],
 ): Payers {
   const all = people.filter((one) => one.relation === relation).map(toHolder);
-  const paying = holdersOf(people, relation, timeZone, (one) => {
+  const paying = holdersOf(people, relation, timeZone, (one, isAnyDebt) => {
     if (fees.length === 0) return undefined;
     const { accountIds = [] } = identify(toHolder(one), all);
-    const fee = fees.find(({ accountId }) => accountIds.includes(accountId));
-    return fee && { from: fee.days.from, at: fee.at };
+    const fee = (isAnyDebt ? debts : fees).find(({ accountId }) =>
+      accountIds.includes(accountId),
+    );
+    // An opening balance precedes the fees of its day, whenever it was entered.
+    return fee && { from: fee.days.from, at: fee.payer ? fee.at : "" };
   });
   return {
     holders: paying.map((one) => identify(one, all)),
@@ -50,17 +54,18 @@ function listOnRecord(
   };
 }
 
+const mayOverlap = (a: Occupant, b: Occupant): boolean =>
+  (a.from ?? "") <= (b.to ?? EVER.to) && (b.from ?? "") <= (a.to ?? EVER.to);
+
 /** Whether `findPayers` can come to another result with the unit's past debts than without them. */
 export function needsPastDebts(unit: UnitRecords): boolean {
   const { people, entered = [], removedAt, planned } = unit;
   const hasAccount = ({ accountIds = [] }: Holder): boolean => accountIds.length > 0;
   function isOrderInDoubt(relation: Relation): boolean {
-    if (people.filter((one) => one.relation === relation).length < 2) return false;
-    const { holders, joint } = listOnRecord(unit, relation, []);
-    return [...holders, ...joint].some(
-      (one, at, all) =>
-        (one.to === null || !hasAccount(one)) && all.slice(at + 1).some(hasAccount),
-    );
+    const all = people.filter((one) => one.relation === relation);
+    if (!all.some((a) => all.some((b) => a !== b && mayOverlap(a, b)))) return false;
+    const { holders, joint } = listOnRecord(unit, relation);
+    return [...holders, ...joint].slice(1).some(hasAccount);
   }
   return (
     removedAt !== undefined ||
@@ -70,14 +75,14 @@ export function needsPastDebts(unit: UnitRecords): boolean {
   );
 }
 
-/** Another name with a first day after days that were charged is a sale. Otherwise it has corrected the same person. */
+/** Another name with a later first day is a sale if a manager has said so, or if earlier days were charged. Otherwise it has corrected the same person. */
 function separateSellers(
   { predecessors = [], ...person }: Occupant,
   wasCharged: (seller: Occupant, before: string, at: string) => boolean,
 ): Occupant[] {
   const last = predecessors.at(-1);
   if (!last) return [person];
-  const { replacedAt, replacedFrom, ...record } = last;
+  const { replacedAt, replacedFrom, isConfirmed, ...record } = last;
   const lastDay = dayBefore(person.from ?? replacedFrom);
   const seller: Occupant = {
     ...{ unitId: person.unitId, userId: null, since: person.since, until: null },
@@ -85,7 +90,7 @@ function separateSellers(
     to: record.to !== null && record.to < lastDay ? record.to : lastDay,
     predecessors: predecessors.slice(0, -1),
   };
-  if (wasCharged(seller, replacedFrom, replacedAt))
+  if (isConfirmed || wasCharged(seller, replacedFrom, replacedAt))
     return [...separateSellers(seller, wasCharged), person];
   const knownAs = [...listNames(toHolder(seller)), ...(person.knownAs ?? [])];
   const { formerUserId, predecessors: earlier = [] } = seller;
@@ -133,6 +138,31 @@ const isSamePerson = (a: Holder, b: Holder): boolean =>
   (a.payerId !== null && a.payerId === b.payerId) ||
   listNames(a).some((name) => listNames(b).map(nameKey).includes(nameKey(name)));
 
+/** @returns why an entered payer may not be charged the fees that the manager has in mind */
+export function warnOfRelation(
+  holder: Entered,
+  { people, planned }: Pick<UnitRecords, "people" | "planned">,
+): { code: string; message: string } | undefined {
+  const { relation } = holder;
+  if (relation && planned.size > 0 && !planned.has(relation))
+    return {
+      code: "RELATION_UNCHARGED",
+      message: `says whose fees this payer pays, and no plan charges the ${relation}`,
+    };
+  // A tenant would stop paying the owner's fees as soon as the building gets a plan for tenants.
+  const isInDoubt = planned.has("tenant")
+    ? planned.has("owner")
+    : people.some(
+        (one) => one.relation === "tenant" && isSamePerson(toHolder(one), holder),
+      );
+  if (relation || !isInDoubt) return undefined;
+  return {
+    code: "RELATION_ASSUMED",
+    message:
+      "is missing. With plans for owners and for tenants, the unit's tenant pays only the tenant's fees, and its owner only the owner's. Send owner or tenant to say whose fees this payer pays",
+  };
+}
+
 export function findPayers(
   records: UnitRecords,
   debts: readonly PastDebt[],
@@ -156,7 +186,8 @@ export function findPayers(
     );
   function listOwn(relation: Relation): Payers {
     const fees = listFees(relation);
-    const own = listOnRecord({ ...records, people }, relation, fees);
+    const owed = debts.filter(({ payer = relation }) => payer === relation);
+    const own = listOnRecord({ ...records, people }, relation, fees, owed);
     if (removedAt) own.holders.push(...listInvoiced(own, fees, removedAt));
     return own;
   }

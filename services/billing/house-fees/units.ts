@@ -89,9 +89,7 @@ export async function occupancyOf(
     });
   const inDoubt = all.flatMap(({ id, records }) => (needsPastDebts(records) ? id : []));
   const soleUnits = payers.flatMap(({ _id, unitIds: [unitId = "", other] }) =>
-    !other && byUnit.get(unitId)?.some(({ predecessors }) => predecessors)
-      ? [[_id, unitId] as const]
-      : [],
+    !other && inDoubt.includes(unitId) ? [[_id, unitId] as const] : [],
   );
   const debts = await loadPastDebts(db, buildingId, inDoubt, new Map(soleUnits));
   const facts: Record<PlanDoc["payer"], UnitFacts[]> = { owner: [], tenant: [] };

@@ -28,13 +28,16 @@ async function findFirstDebt(db: Db, accountId: string, unitId: string) {
 /** Whoever pays for the account's first day by now. */
 async function findFirstPayer(
   db: Db,
-  accountId: string,
+  { _id: accountId, recordIds = [] }: AccountDoc,
   unitId: string,
   { unitsFor }: Occupancy,
 ) {
   const { day, payer } = await findFirstDebt(db, accountId, unitId);
   const unit = unitsFor(payer).find((one) => one.unitId === unitId);
   if (!unit || !day) return undefined;
+  // A joint owner or tenant who was charged under their own record is somebody else.
+  if (unit.joint?.some(({ recordId = "" }) => recordIds.includes(recordId)))
+    return undefined;
   const [found] = within(unit.holders, { from: day, to: day });
   return found && { unit, holder: found.holder };
 }
@@ -66,7 +69,7 @@ export async function findSplitAccounts(
     const isInUse = own.some(({ isSecond }) => !isSecond);
     if (!firstUnitId || isSeparate || payerId !== null || isInUse) continue;
     const { unit, holder } =
-      own[0] ?? (await findFirstPayer(db, accountId, firstUnitId, occupancy)) ?? {};
+      own[0] ?? (await findFirstPayer(db, account, firstUnitId, occupancy)) ?? {};
     const name = holder && listNames(holder)[0];
     if (!unit || !name) continue;
     // A login with the account's name is among the links that wait for a decision.

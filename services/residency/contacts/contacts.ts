@@ -57,13 +57,15 @@ export interface ContactDoc extends ContactFields {
   createdAt: Date;
 }
 
-/** Whom an entry named before it got another name and a later first day. Billing knows whether that was a sale. */
+/** Whom an entry named before it got another name and a later first day. Unless it is confirmed, billing decides whether that was a sale. */
 export interface Predecessor
   extends Pick<ContactDoc, "recordId" | "formerNames" | "formerLogin" | "relation">,
     Stay {
   name: string;
   replacedAt: Date;
   replacedFrom: string;
+  /** A manager has said that it was a sale or a move. */
+  isConfirmed?: true;
 }
 
 export const getRecordId = ({

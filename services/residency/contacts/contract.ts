@@ -68,6 +68,18 @@ const person = {
   relation: Type.Optional(RelationSchema),
   ...stayParams,
 };
+const isSamePerson = Type.Optional(
+  Type.Boolean({
+    description:
+      "What another name with a later first day means. true: a correction. false: a sale or a move. Default: a sale or a move if earlier days were charged, with a warning.",
+  }),
+);
+const warnings = Type.Optional(
+  described(
+    RejectedSchema,
+    "The first 100 changes that are read as a sale or a move, although the request does not say so.",
+  ),
+);
 const codeRules = {
   relation: Type.Optional(RelationSchema),
   maxUses: Type.Optional(Type.Integer({ minimum: 1, maximum: 50 })),
@@ -105,6 +117,7 @@ const importOptions = {
     }),
   ),
   ...tableOptions,
+  isSamePerson,
   validFrom: Type.Optional(
     feeDay(
       "The first day of new units, and of changed shares and areas. Default: as for a change without a day.",
@@ -130,6 +143,7 @@ const importResult = {
   areas: Type.Integer({ description: "The units whose area the list gives." }),
   shareFactor: Type.Integer({ description: "By how much the shares were multiplied." }),
   rejected: RejectedSchema,
+  warnings,
   ...tableResult,
 };
 const importRoute = {
@@ -284,8 +298,8 @@ export const listActions = {
     summary:
       "Change a person on the contact list. A new e-mail address invalidates the invitation sent to the old one",
     access: "manager",
-    params: { id: Id, ...person },
-    result: ContactSchema,
+    params: { id: Id, ...person, isSamePerson },
+    result: Type.Object({ ...ContactSchema.properties, warnings }),
     rest: { method: "PATCH", path: "/contacts/{id}" },
   }),
   deleteContact: action({

@@ -1,30 +1,48 @@
+import { type Finding, finding } from "#shared/tables/findings";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactDoc, ContactFields, Predecessor } from "./contacts.ts";
 
+/** Another name together with a later first day may be a correction, or a sale or a move. */
+export const isTypedOver = (
+  old: ContactDoc,
+  { name = old.name, from }: Partial<ContactFields>,
+): boolean =>
+  old.userId === null &&
+  !!old.name &&
+  (from ?? "") > (old.from ?? "") &&
+  nameKey(old.name) !== nameKey(name ?? "");
+
+export const warnOfSale = (formerName: string, name: string): Finding =>
+  finding(
+    "PERSON_REPLACED",
+    `is read as a sale or a move: what ${formerName} was charged before the new first day stays on a separate account. Say which it is with isSamePerson. To undo a saved change, first send the earlier name by itself`,
+    { formerName, name },
+  );
+
 /**
- * The entry with these changes. It remains the same person, unless it gets another name together with a later first
- * day. The earlier name undoes that. Pure.
+ * The entry with these changes. It remains the same person, unless it is typed over without `isSamePerson: true`. The
+ * earlier name undoes that. Pure.
  */
 export function correctContact(
   old: ContactDoc,
   changes: Partial<ContactFields>,
-  { now, newId }: { now: Date; newId(): string },
+  {
+    now,
+    newId,
+    isSamePerson,
+  }: { now: Date; newId(): string; isSamePerson?: boolean | undefined },
 ): ContactDoc {
   const { isRestored: _, ...next } = { ...old, ...changes };
   if (!old.name || old.name === next.name) return next;
   const { recordId, formerNames, formerLogin, predecessors = [], ...entry } = next;
   const isNamed = (name: string): boolean => nameKey(name) === nameKey(next.name ?? "");
-  if (
-    old.userId === null &&
-    next.from &&
-    next.from > (old.from ?? "") &&
-    !isNamed(old.name)
-  ) {
+  if (!isSamePerson && next.from && isTypedOver(old, changes)) {
     const predecessor: Predecessor = {
       ...pickIdentity(old),
       ...{ name: old.name, relation: old.relation ?? null },
       ...{ from: old.from ?? null, to: old.to ?? null },
       ...{ replacedAt: now, replacedFrom: next.from },
+      ...(isSamePerson === false && { isConfirmed: true }),
     };
     return { ...entry, recordId: newId(), predecessors: [...predecessors, predecessor] };
   }

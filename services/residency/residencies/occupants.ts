@@ -70,6 +70,7 @@ function toPredecessors({
       ...(formerUserId && { formerUserId }),
       ...{ name, knownAs: formerNames, relation: relation ?? "tenant", from, to },
       ...{ replacedAt: replacedAt.toISOString(), replacedFrom },
+      ...(one.isConfirmed && { isConfirmed: true }),
     };
   });
   return all.length > 0 ? { predecessors: all } : {};

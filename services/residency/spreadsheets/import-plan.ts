@@ -23,6 +23,7 @@ export interface SentList extends TableOptions {
   file?: string;
   shareFactor?: number;
   validFrom?: string;
+  isSamePerson?: boolean;
 }
 
 export interface PackedHouse {
@@ -49,6 +50,7 @@ export interface ImportPlan {
   /** For the answer, with the beginning of each list. */
   told: {
     rejected: FieldError[];
+    warnings?: FieldError[];
     leftOut: LeftOut[];
     leftOutCount: number;
     shareFactor: number;
@@ -88,6 +90,7 @@ export async function planImport(
       ...rules,
       newId,
       validFrom: list.validFrom,
+      isSamePerson: list.isSamePerson,
       phoneOf: await phoneReader(country),
       today: DateTime.fromJSDate(rules.now, { zone: timeZone }).toISODate() ?? "",
       // In JSON, shares are on the scale in which they are stored.
@@ -105,6 +108,9 @@ export async function planImport(
     faults: plan.faults.length,
     told: {
       rejected: plan.faults.slice(0, TABLE_LIMITS.maxTold),
+      ...(plan.warnings.length > 0 && {
+        warnings: plan.warnings.slice(0, TABLE_LIMITS.maxTold),
+      }),
       leftOut: leftOut.slice(0, TABLE_LIMITS.maxTold),
       leftOutCount: leftOut.length,
       shareFactor: plan.shareFactor,

@@ -12,7 +12,7 @@ import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey, unitKey } from "#shared/text/name-key";
 import { contactKey } from "../contacts/contact-key.ts";
 import type { ContactDoc } from "../contacts/contacts.ts";
-import { correctContact } from "../contacts/correct-contact.ts";
+import { correctContact, isTypedOver, warnOfSale } from "../contacts/correct-contact.ts";
 import type { UnitDoc } from "../model.ts";
 import { MAX_STAIRCASE } from "../schemas.ts";
 import { changeShare } from "../units/history.ts";
@@ -50,6 +50,7 @@ export interface Rules {
   shareFactor?: number | undefined;
   /** The first day of new units, and of changed shares. */
   validFrom?: string | undefined;
+  isSamePerson?: boolean | undefined;
 }
 /** The documents in their new state. */
 export interface Changes<D> {
@@ -66,6 +67,7 @@ export interface ListPlan {
   areas: { unitId: string; area: number }[];
   shareFactor: number;
   faults: FieldError[];
+  warnings: FieldError[];
   leftOut: LeftOut[];
 }
 
@@ -127,6 +129,7 @@ function planWith(
     areas: units.areas(),
     shareFactor: units.shareFactor,
     faults,
+    warnings: people.warnings,
     leftOut,
   };
 }
@@ -294,6 +297,7 @@ class Units {
 
 class People {
   readonly replaced = new Set<string>();
+  readonly warnings: FieldError[] = [];
   readonly #house: House;
   readonly #rules: Rules;
   readonly #known: Changing<ContactDoc>;
@@ -350,6 +354,11 @@ class People {
     const old = this.#known.get(_id);
     if (old) {
       const other = differing<ContactDoc>(old, person);
+      if (this.#rules.isSamePerson === undefined && isTypedOver(old, person))
+        this.warnings.push({
+          path: placeOf(row, "name"),
+          ...warnOfSale(old.name ?? "", name ?? ""),
+        });
       this.#known.set(other ? correctContact(old, other, this.#rules) : old);
       return old;
     }

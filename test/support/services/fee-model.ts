@@ -13,8 +13,10 @@ const CLOSE = { on: 45, until: 20 };
 const AMOUNTS = { unit: 30_000, share: 120_000, area: 600 };
 /** The share, and the area in square metres. */
 const SIZES = [50, 70, 80];
-/** Sam sells the first flat to Bea. Olga owns the second with Otto, and Rita's is removed. */
+/** Sam sells the first flat to Bea. Olga owns the second with Otto, who pays once she has left, and Rita's is removed. */
 const OWNERS = ["Sam", "Olga", "Rita"];
+/** Rita's corrected first day, which lies before the day of every other fact. */
+const LATEST_START = 2;
 const OPENING = 5_000;
 /** Each part of a month is rounded by itself. */
 const ROUNDING = 10;
@@ -37,9 +39,19 @@ export const feeStory = fc.record({
   closes: fc.boolean(),
   /** Opening balances are imported twice, while the first fees are issued. */
   imports: fc.boolean(),
+  /** Sam's days after a sale in the first month are credited by hand, before the sale is recorded. */
+  creditsDays: fc.boolean(),
   facts: fc
     .tuple(
-      often(undoable("sale", { day, isTypedOver: fc.boolean() })),
+      often(
+        undoable("sale", {
+          day: fc.oneof(day, fc.integer({ min: 5, max: 27 })),
+          isTypedOver: fc.boolean(),
+          isSaid: fc.boolean(),
+        }),
+      ),
+      often(fact("leaving", { day, mistake })),
+      often(fact("lateStart", { day: fc.integer({ min: 1, max: LATEST_START }) })),
       often(undoable("removal", { day, isDatedAtFirst: fc.boolean() })),
       often(undoable("address")),
       fc.option(fact("overcharge"), { freq: 2, nil: [] }),
@@ -70,7 +82,13 @@ export const feeStory = fc.record({
     // Sam's entry can't be corrected once it is Bea's.
     .map((all) =>
       all.filter(({ who }) => who !== "Sam" || !all.some((one) => one.isTypedOver)),
-    ),
+    )
+    // Nor can Rita's once her flat is removed.
+    .map((all) => {
+      const removal = all.find(({ kind }) => kind === "removal");
+      const until = removal ? removal.heard - (removal.mistake?.lasted ?? 0) : DAYS;
+      return all.filter(({ kind, heard }) => kind !== "lateStart" || heard < until);
+    }),
 });
 
 const monthOf = (date) => date.slice(0, 7);
@@ -78,13 +96,16 @@ const lengthOf = (date) => Number(dayPlus(nextBegin("month", date), -1).slice(8)
 
 /** What each person is charged for a month. */
 function priceMonth({ basis, facts }, toDay, month) {
-  const [sale, removal] = ["sale", "removal"].map((kind) =>
-    facts.find((one) => one.kind === kind),
-  );
+  const [sale, removal, leaving, lateStart] = [
+    "sale",
+    "removal",
+    "leaving",
+    "lateStart",
+  ].map((kind) => facts.find((one) => one.kind === kind));
   const resizes = facts
     .filter(({ kind }) => kind === "resize")
     .sort((a, b) => a.day - b.day);
-  const owed = { Sam: 0, Bea: 0, Olga: 0, Rita: 0 };
+  const owed = { Sam: 0, Bea: 0, Olga: 0, Otto: 0, Rita: 0 };
   for (let day = 0; monthOf(toDay(day)) <= month; day++) {
     if (monthOf(toDay(day)) < month) continue;
     const sizes = SIZES.slice(0, day > removal?.day ? 2 : 3).map(
@@ -94,7 +115,9 @@ function priceMonth({ basis, facts }, toDay, month) {
     const sum = sizes.reduce((a, b) => a + b);
     for (const [flat, size] of sizes.entries()) {
       const factor = { unit: 1, share: size / sum, area: size }[basis];
-      const payer = flat === 0 && day >= sale?.day ? "Bea" : OWNERS[flat];
+      if (flat === 2 && day < lateStart?.day) continue;
+      const payer =
+        [day >= sale?.day && "Bea", day > leaving?.day && "Otto"][flat] || OWNERS[flat];
       owed[payer] += (AMOUNTS[basis] * factor) / lengthOf(toDay(day));
     }
   }
@@ -128,7 +151,8 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
     records("updateContact", { id: contacts[who], ...fields });
   const findFirstFee = async (flat) =>
     (await house.invoices()).find(
-      ({ unitId, period }) => unitId === flats[flat] && period.from === toDay(0),
+      ({ unitId, period }) =>
+        unitId === flats[flat] && period.from <= toDay(LATEST_START),
     );
   const runs = [];
   const writeOffs = [];
@@ -147,9 +171,19 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
     address: () => change("Olga", { email: "olga@example.com" }),
     purchaseDay: ({ who }) =>
       change(who, { from: who === "Otto" ? "2015-05-01" : "2018-05-01" }),
-    async sale({ day, isTypedOver }) {
+    leaving: ({ day }) => change("Olga", { to: toDay(day) }),
+    /** One save corrects Rita's name and her first day. Nobody owes the days before. */
+    lateStart: ({ day }) =>
+      change("Rita", { name: "Rita Corrected", from: toDay(day), isSamePerson: true }),
+    async unusedDays({ day }) {
+      const { id, total } = await findFirstFee(0);
+      const amount = Math.floor(total * (1 - day / lengthOf(toDay(0))));
+      await bill("creditInvoice", { id, amount, reason: "Sold", isMistake: true });
+    },
+    async sale({ day, isTypedOver, isSaid }) {
       const buyer = { name: "Bea", from: toDay(day) };
-      if (isTypedOver) return change("Sam", buyer);
+      if (isTypedOver)
+        return change("Sam", { ...buyer, ...(isSaid && { isSamePerson: false }) });
       await change("Sam", { to: toDay(day - 1) });
       contacts.Bea = (await house.list(flats[0], buyer)).id;
     },
@@ -214,6 +248,8 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
       bill("reverseAccountItem", { id: writeOffs[flat].id, reason: "Wrong payer" }),
     /** The right size for the same day takes its place. */
     resize() {},
+    /** So does the right last day. */
+    leaving() {},
   };
   return { ...house, steps, undos };
 }
@@ -250,8 +286,13 @@ export async function playFees(world, told): Promise<void> {
   const feeDays = Array.from({ length: DAYS }, (_, day) => day).filter((day) =>
     toDay(day).endsWith("-01"),
   );
+  const sale = story.facts.find(({ kind, day }) => kind === "sale" && day < 28);
+  // A note that was calculated from a wrong price is for no certain number of days.
+  const isCredited =
+    story.creditsDays && sale && !story.facts.some(({ kind }) => kind === "overcharge");
   const all = [
     ...feeDays.map((heard) => ({ kind: "charge", heard })),
+    ...(isCredited ? [{ kind: "unusedDays", heard: 0, day: sale.day }] : []),
     ...told.facts.flatMap(listSteps),
     ...(story.closes ? [{ kind: "close", heard: CLOSE.on }] : []),
     { kind: "finish", heard: DAYS },
@@ -273,6 +314,8 @@ export async function playFees(world, told): Promise<void> {
   }
   if (closed) expect(await readClosedDay()).toEqual(closed);
   expect(await house.corrections()).toEqual([]);
+  const { splitAccounts } = await bill("listPayerLinks", { id: house.id });
+  expect(splitAccounts.filter(({ unitName }) => unitName !== "0")).toEqual([]);
 
   const entries = [
     ...feeDays.flatMap((day) =>
@@ -293,11 +336,16 @@ export async function playFees(world, told): Promise<void> {
   ].filter(({ amount }) => amount !== 0);
   const accounts = await house.accounts();
   const nameOf = (who) =>
-    story.facts.some((one) => one.kind === "rename" && one.who === who)
+    story.facts.some(
+      (one) =>
+        (one.kind === "rename" && one.who === who) ||
+        (one.kind === "lateStart" && who === "Rita"),
+    )
       ? `${who} Corrected`
       : who;
-  // A sale by mistake leaves Bea an account, which must be empty on every day.
-  const isExpected = (name) => name !== "Bea" || entries.some(({ who }) => who === name);
+  // A mistake may leave Bea or Otto an account, which must be empty on every day.
+  const isExpected = (name) =>
+    !/^(Bea|Otto)/.test(name) || entries.some(({ who }) => nameOf(who) === name);
   expect(
     accounts
       .map(({ name }) => name)

@@ -6,7 +6,7 @@ import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 import {
   button,
-  inDialog,
+  fill,
   link,
   sees,
   submitDialog,
@@ -89,10 +89,32 @@ describeInChromium("a manager", () => {
     await writeInvoice("Bea Buyer", "Rest of the month");
     const page = await open("/people");
     await link(page, /^B3$/).click();
-    await inDialog(page, "Edit", { Name: "Bea Buyer", "First day": `${month}-22` });
+    await button(page, "Edit").click();
+    await fill(page.getByRole("dialog"), { Name: "Bea Buyer" });
+    expect(await page.getByRole("radio").count()).toBe(0);
+    await fill(page.getByRole("dialog"), { "First day": `${month}-22` });
+    await page.getByLabel("Somebody else").check();
+    await look(page, "questions-same-person");
+    await submitDialog(page);
     await page.goto(`${rest.url}/app/money/fees`);
     await sees(page, "Bea Buyer · Rest of the month");
     await look(page, "questions-by-hand");
+  });
+
+  it("says whether a list corrects a person", async () => {
+    const rows = [{ unit: "B1", name: "Ann Oak", email: "ann.oak@example.com" }];
+    await ask("POST", `${building}/import`, { rows });
+    const page = await open("/people/import");
+    await uploadCsv(page, [
+      "unit,name,email,from",
+      `B1,Anne Oak,${rows[0].email},${month}-11`,
+    ]);
+    await sees(page, "Ann Oak becomes Anne Oak");
+    await page.getByLabel("Same person:").check();
+    await button(page, "Import").click();
+    await page.waitForURL("**/people");
+    await rest.settled();
+    expect(await findAccount("Anne")).toMatchObject({ name: "Anne Oak" });
   });
 
   it("keeps a transfer that an upgrade has doubted", async () => {

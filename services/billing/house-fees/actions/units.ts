@@ -1,5 +1,6 @@
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
+import type { FieldError } from "#backbone/basics";
 import type { ParamsOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -15,12 +16,12 @@ import {
   toEntered,
   viewEntered,
 } from "../entered-holders.ts";
-import { HoldersOverlapError, UnitUnknownError } from "../errors.ts";
+import { HoldersOverlapError, HolderUnknownError, UnitUnknownError } from "../errors.ts";
 import { overlap } from "../holders.ts";
 import { listNames } from "../identity.ts";
 import { saveFeeUnits } from "../measures.ts";
-import { type FeeUnitDoc, feeUnits } from "../repository.ts";
-import { RELATIONS } from "../unit-payers.ts";
+import { type FeeUnitDoc, feeUnits, plans } from "../repository.ts";
+import { RELATIONS, warnOfRelation } from "../unit-payers.ts";
 
 /** Payers that are stored already may stay, so that a list can be sent back as it was read. @throws PayerUnknownError */
 async function checkPayers(
@@ -45,7 +46,13 @@ async function checkPayers(
   if (refused) throw new PayerUnknownError(refused.path);
 }
 
-/** Another name with a first day after days that were charged is a sale, although it comes with the seller's id. */
+const READ_AS_SALE = {
+  code: "PERSON_REPLACED",
+  message:
+    "is read as a sale or a move, so this payer gets a new account. Say which it is with isSamePerson. To undo the change, first send the earlier name",
+};
+
+/** Unless the request says otherwise, another name with a first day after days that were charged is a sale, despite the seller's id. */
 async function findBuyers(
   db: Db,
   units: ParamsOf<"billing.putFeeUnits">["units"],
@@ -58,6 +65,7 @@ async function findBuyers(
       const fee = { unitId, number: { $ne: null }, "period.from": { $lt: one.from } };
       if (
         old &&
+        one.isSamePerson === undefined &&
         (await invoices(db).findOne({ ...fee, "buyer.name": { $in: listNames(old) } }))
       )
         buyers.add(one);
@@ -78,15 +86,30 @@ export const putFeeUnits = implement(
     const found = await feeUnits(store.db).find({ buildingId }).toArray();
     const stored = new Map(found.map((unit) => [unit._id, listEntered(unit)]));
     const buyers = await findBuyers(store.db, units, stored);
+    const planned = new Set(await plans(store.db).distinct("payer", { buildingId }));
+    const byUnit = Map.groupBy(house.people, ({ unitId }) => unitId);
+    const warnings: FieldError[] = [];
     const changes = units.map(({ unitId, holders, ...rest }, index) => {
       if (!known.has(unitId)) throw new UnitUnknownError(index);
-      const inputs = holders?.map((one) => {
-        const { id: _, ...buyer } = one;
-        return buyers.has(one) ? buyer : one;
+      const toPath = (at: number): string => `/units/${index}/holders/${at}`;
+      const inputs = holders?.map((one, at) => {
+        const { id, ...buyer } = one;
+        const isStored =
+          id && stored.get(unitId)?.some(({ recordId }) => recordId === id);
+        if (one.isSamePerson && !isStored) throw new HolderUnknownError(toPath(at));
+        if (buyers.has(one))
+          warnings.push({ path: `${toPath(at)}/name`, ...READ_AS_SALE });
+        return buyers.has(one) || one.isSamePerson === false ? buyer : one;
       });
       const whole = inputs && toEntered(inputs, stored.get(unitId));
-      for (const [at, holder] of (whole ?? []).entries())
-        checkPlausibleTerm(`/units/${index}/holders/${at}`, holder, now);
+      for (const [at, holder] of (whole ?? []).entries()) {
+        checkPlausibleTerm(toPath(at), holder, now);
+        const doubt = warnOfRelation(holder, {
+          people: byUnit.get(unitId) ?? [],
+          planned,
+        });
+        if (doubt) warnings.push({ path: `${toPath(at)}/relation`, ...doubt });
+      }
       const [day] = RELATIONS.flatMap(
         (payer) =>
           overlap(whole?.filter((one) => (one.relation ?? payer) === payer) ?? []) ?? [],
@@ -103,7 +126,7 @@ export const putFeeUnits = implement(
       await saveFeeUnits(tx, buildingId, changes, { at: tx.now.toISOString(), from });
       if (changes.some(({ holders }) => holders?.some(({ knownAs }) => knownAs)))
         await checkSoon({ payload: { buildingId } }, tx);
-      return { changed: changes.length };
+      return { changed: changes.length, ...(warnings.length > 0 && { warnings }) };
     });
   },
 );

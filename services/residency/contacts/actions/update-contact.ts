@@ -1,19 +1,44 @@
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
+import type { Finding } from "#shared/tables/findings";
 import { placesOf } from "../../buildings/places.ts";
-import { ContactEmptyError } from "../../errors.ts";
+import { ContactEmptyError, SuccessorUnclearError } from "../../errors.ts";
 import { publishListUpdated } from "../../events.ts";
 import { contacts, findManagedContact } from "../../repository.ts";
 import { checkOrder } from "../../residencies/stay.ts";
-import { contactKey, refuseTwin, stayOf, viewContact } from "../contacts.ts";
-import { correctContact } from "../correct-contact.ts";
+import {
+  type ContactDoc,
+  type ContactFields,
+  contactKey,
+  refuseTwin,
+  stayOf,
+  viewContact,
+} from "../contacts.ts";
+import { correctContact, isTypedOver, warnOfSale } from "../correct-contact.ts";
 import { offerJob } from "../offers.ts";
+
+/** @returns a warning if the change counts as a sale without saying so @throws SuccessorUnclearError */
+function checkPerson(
+  old: ContactDoc,
+  changes: Partial<ContactFields>,
+  isSamePerson: boolean | undefined,
+): Finding | undefined {
+  const name = changes.name ?? "";
+  if (isTypedOver(old, changes))
+    return isSamePerson === undefined ? warnOfSale(old.name ?? "", name) : undefined;
+  const last = old.predecessors?.at(-1);
+  // Sending a change again with `isSamePerson` does not undo its sale, so the sender is warned again.
+  if (last && name === old.name && changes.from === last.replacedFrom)
+    return isSamePerson ? warnOfSale(last.name, name) : undefined;
+  if (isSamePerson === false) throw new SuccessorUnclearError();
+  return undefined;
+}
 
 export const updateContact = implement(
   "residency.updateContact",
   async ({ params, actor, store }) => {
-    const { id, ...changes } = params;
+    const { id, isSamePerson, ...changes } = params;
     if (changes.phone) await checkPhone(changes.phone);
     const { buildingId, ...known } = await findManagedContact(
       contacts(store.db),
@@ -26,7 +51,8 @@ export const updateContact = implement(
     return store.inTransaction(async (tx) => {
       const list = contacts(tx);
       const old = await findManagedContact(list, id, actor);
-      const next = correctContact(old, changes, { now: tx.now, newId });
+      const next = correctContact(old, changes, { now: tx.now, newId, isSamePerson });
+      const warning = checkPerson(old, changes, isSamePerson);
       if (next.email === null && !next.name) throw new ContactEmptyError();
       // The record of a deleted login may have a key of its own, beside a namesake.
       if (contactKey(next) !== contactKey(old)) next._id = contactKey(next);
@@ -44,7 +70,10 @@ export const updateContact = implement(
       publishListUpdated(tx, buildingId, actor.userId, { changed: 1 });
       if (isOtherAddress && next.email !== null)
         await tx.schedule(offerJob(buildingId, tx.now));
-      return viewContact(next, (await placesOf(tx, [next]))(next));
+      return {
+        ...viewContact(next, (await placesOf(tx, [next]))(next)),
+        ...(warning && { warnings: [{ path: "/name", ...warning }] }),
+      };
     });
   },
 );
