@@ -82,7 +82,11 @@ export async function recordDropped(
   const { _id: deadLetterId, consumer, eventId, status } = letter;
   await ownCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(
     {
-      ...{ _id: newId(), deadLetterId, consumer, eventId, at },
+      _id: newId(),
+      deadLetterId,
+      consumer,
+      eventId,
+      at,
       step: "dropped",
       actorId: `system:${consumer}`,
       detail: { because: status === "discarded" ? status : "compensated" },

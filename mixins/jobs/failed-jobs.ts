@@ -88,7 +88,14 @@ export async function keepFailedJob(
   const mentions = [...new Set(listMentions([key, data]))].slice(0, MAX_MENTIONS);
   const _id = newId();
   failedJobs(tx).later.insertOne({
-    ...{ _id, service, kind, key, data, cause, mentions, failures },
+    _id,
+    service,
+    kind,
+    key,
+    data,
+    cause,
+    mentions,
+    failures,
     ...(lane && { lane }),
     error: reportError(error),
     ...(giveUpError && { giveUpError }),

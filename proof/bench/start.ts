@@ -45,7 +45,10 @@ async function open(name: string, root: string, form: Form): Promise<Variant> {
   child(world.dispose);
   const { MONGO_URL, AMQP_URL, DB_PREFIX } = world.env;
   const env = {
-    ...{ PATH: process.env.PATH, MONGO_URL, AMQP_URL, DB_PREFIX },
+    PATH: process.env.PATH,
+    MONGO_URL,
+    AMQP_URL,
+    DB_PREFIX,
     TRANSPORTER_URL: AMQP_URL,
     ADMIN_PASSWORD: ADMIN.password,
     SEED_DEMO: "false",

@@ -340,7 +340,10 @@ describe("the notifications of somebody who loses a role", () => {
     const end = await deputise(dora);
     await rest.settled();
     const { id: resourceId } = await made(manager, `${house}/resources`, {
-      ...{ name: "Orangery", kind: "room", unit: "hour", needsApproval: true },
+      name: "Orangery",
+      kind: "room",
+      unit: "hour",
+      needsApproval: true,
       openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }],
     });
     const [from, to] = [12, 13].map(

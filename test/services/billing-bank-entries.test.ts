@@ -376,9 +376,7 @@ describe("money that a manager has recorded", () => {
       createdAt: clock(),
     };
     const payouts = [{ providerId: "p", holder: "Bob", iban: BOB, amount: 300 }];
-    await db
-      .collection<{ _id: string }>("payout_runs")
-      .insertOne({ ...run, ...{ payouts } });
+    await db.collection<{ _id: string }>("payout_runs").insertOne({ ...run, payouts });
     const today = billing.day();
     expect(
       await upload(sent(-3, ANN, today), sent(-3, BOB, today), sent(-3, BOB, today)),

@@ -345,7 +345,9 @@ describe("the check before a close", () => {
     expect(await check(buildingId, 20)).toMatchObject({
       warnings: ["bank_difference"],
       bank: {
-        ...{ balance: 44_000, ledger: -3_300, difference: 47_300 },
+        balance: 44_000,
+        ledger: -3_300,
+        difference: 47_300,
         differences: [opening, gap, { kind: "recorded", to: "2026-03-12", amount: -700 }],
       },
     });

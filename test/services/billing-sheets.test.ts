@@ -518,7 +518,10 @@ it("imports a table whose signs are in doubt with a warning, and remembers the a
   for (const name of ["1", "2"]) addUnit(name, { name: `Owner ${name}` });
   const send = (first, second, options = {}) =>
     asManager("billing.importOpeningBalances", {
-      ...{ id, day: "2026-01-01", replace: true, ...options },
+      id,
+      day: "2026-01-01",
+      replace: true,
+      ...options,
       csv: `unit,balance,status\n1,150.00,${first}\n2,40.00,${second}`,
     });
   const warned = {

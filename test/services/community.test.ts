@@ -89,8 +89,12 @@ it("tells nobody of a notice that has expired before its late timer runs", async
   const { id } = await community.as(newActor("manager", buildingId))(
     "community.createPost",
     {
-      ...{ buildingId, kind: "announcement", title: "No water", body: "Tomorrow." },
-      ...{ publishAt: inDays(1), expiresAt: inDays(4) },
+      buildingId,
+      kind: "announcement",
+      title: "No water",
+      body: "Tomorrow.",
+      publishAt: inDays(1),
+      expiresAt: inDays(4),
     },
   );
   await community.clock.advance(35 * 86_400_000);

@@ -69,8 +69,13 @@ async function addFlat(name, share, more = {}) {
 for (const [name, share] of Object.entries({ Sam: 200, Dirk: 200, Rita: 100 }))
   await addFlat(name, share);
 await post(`${building}/charge-plans`, {
-  ...{ name: "House fee", basis: "share", amount: BUDGET, interval: "month" },
-  ...{ dueDay: 10, from: "2090-01-01", automatic: "issue" },
+  name: "House fee",
+  basis: "share",
+  amount: BUDGET,
+  interval: "month",
+  dueDay: 10,
+  from: "2090-01-01",
+  automatic: "issue",
 });
 const accountOf = async (name) =>
   (await get(`${building}/payer-accounts`)).items.find((one) => one.name === name).id;

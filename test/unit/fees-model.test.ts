@@ -308,14 +308,12 @@ describe("a unit that changes", () => {
     });
   const shared = plan({ basis: "share", amount: 90_000 });
   const invoice = (unitId: string) => ({
-    ...{
-      _id: unitId,
-      unitId,
-      payerId: unitId,
-      number: "1",
-      buyer: { name: unitId },
-      total: 30_000,
-    },
+    _id: unitId,
+    unitId,
+    payerId: unitId,
+    number: "1",
+    buyer: { name: unitId },
+    total: 30_000,
     period: { from: "2027-04-01", to: "2027-04-30" },
     issuedAt: new Date("2027-04-01T06:00Z"),
   });

@@ -134,26 +134,26 @@ describe("a payer without a login", () => {
 
 describe("a transfer", () => {
   const debt = (id: string, open: number, accountId = "ann"): Debt => ({
-    ...{ target: { type: "invoice", id }, accountId, currency: "EUR", open, age: id },
+    target: { type: "invoice", id },
+    accountId,
+    currency: "EUR",
+    open,
+    age: id,
   });
   const [one, two] = [debt("one", 1_000), debt("two", 2_000)];
   const transfer = (more: Partial<TransferDoc>) =>
     ({
-      ...{
-        _id: newId(),
-        buildingId: "b",
-        currency: "EUR",
-        amount: 100,
-        day: "2026-03-02",
-        status: "matched",
-      },
-      ...{
-        name: null,
-        iban: null,
-        text: "",
-        references: referencesIn(more.text ?? ""),
-        ...more,
-      },
+      _id: newId(),
+      buildingId: "b",
+      currency: "EUR",
+      amount: 100,
+      day: "2026-03-02",
+      status: "matched",
+      name: null,
+      iban: null,
+      text: "",
+      references: referencesIn(more.text ?? ""),
+      ...more,
     }) as TransferDoc;
 
   it("belongs to the payer of the invoice that it names, whatever it comes to and whoever sends it", () => {

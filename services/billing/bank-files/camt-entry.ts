@@ -107,7 +107,14 @@ export function entriesOf(
     return {
       ...otherPartyOf(payment, { isCredit: amount > 0, reversal, own }),
       text: textOf(payment, shared.note),
-      ...{ day, amount, currency, pending, reversal, unsplit: false, booking, identity },
+      day,
+      amount,
+      currency,
+      pending,
+      reversal,
+      unsplit: false,
+      booking,
+      identity,
     };
   };
 

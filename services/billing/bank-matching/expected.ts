@@ -113,19 +113,20 @@ async function paidOut(
       const run = { ...usual, kind: "payout" as const, currency, day };
       const parts = payouts.map(({ providerId, holder: name, iban, amount }) => ({
         ...run,
-        ...{ id: `${_id}/${providerId}`, name, amount: -amount, ibans: [iban] },
+        id: `${_id}/${providerId}`,
+        name,
+        amount: -amount,
+        ibans: [iban],
       }));
       return parts.length > 1 ? [...parts, { ...run, id: _id, amount: -amount }] : parts;
     }),
     ...refunds.map(({ entryId: id, amount, currency, at }) => ({
       ...usual,
-      ...{
-        id,
-        kind: "refund" as const,
-        amount,
-        currency,
-        day: dayIn(at, house.timeZone),
-      },
+      id,
+      kind: "refund" as const,
+      amount,
+      currency,
+      day: dayIn(at, house.timeZone),
     })),
   ];
   if (all.length === 0) return [];

@@ -74,7 +74,9 @@ export function findReturnable(
   return transfers(tx)
     .find(
       {
-        ...{ buildingId, currency, day: { $lte: day } },
+        buildingId,
+        currency,
+        day: { $lte: day },
         amount: { $lte: -amount, $gte: Math.max(1, -amount - maxFee(debit)) },
         status: { $in: RETURNABLE },
         isCash: { $ne: true },

@@ -41,7 +41,9 @@ export async function withdraw(
   // Earlier releases did not note which entries a file shared with the files before it.
   await statements(tx).updateMany(
     {
-      ...{ buildingId, _id: { $gt: statementId }, ...STANDING },
+      buildingId,
+      _id: { $gt: statementId },
+      ...STANDING,
       marksOverlaps: { $exists: false },
       $expr: {
         $or: [

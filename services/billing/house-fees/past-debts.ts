@@ -29,8 +29,15 @@ export async function loadPastDebts(
 ): Promise<Map<string, PastDebt[]>> {
   if (unitIds.length === 0) return new Map();
   const projection = {
-    ...{ unitId: 1, payerId: 1, accountId: 1, "buyer.name": 1, period: 1, runId: 1 },
-    ...{ status: 1, createdAt: 1, updatedAt: 1 },
+    unitId: 1,
+    payerId: 1,
+    accountId: 1,
+    "buyer.name": 1,
+    period: 1,
+    runId: 1,
+    status: 1,
+    createdAt: 1,
+    updatedAt: 1,
   };
   const [issued, openings, allPlans, allRuns] = await Promise.all([
     invoices(db)
@@ -74,7 +81,12 @@ export async function loadPastDebts(
       const days = period ?? { from: at.slice(0, 10), to: at.slice(0, 10) };
       const run = byRun.get(runId);
       return {
-        ...{ unitId, payerId, accountId, buyer, days, at },
+        unitId,
+        payerId,
+        accountId,
+        buyer,
+        days,
+        at,
         ...(status === "void" && { voidAt: updatedAt.toISOString() }),
         ...(run && {
           payer: run.payer,
@@ -84,8 +96,11 @@ export async function loadPastDebts(
     }),
     ...openings.map(({ accountId, day, createdAt }) => ({
       unitId: soleUnits.get(accountId) ?? "",
-      ...{ payerId: null, accountId, buyer: { name: "" } },
-      ...{ days: { from: day, to: day }, at: createdAt.toISOString() },
+      payerId: null,
+      accountId,
+      buyer: { name: "" },
+      days: { from: day, to: day },
+      at: createdAt.toISOString(),
     })),
   ].sort((a, b) => a.days.from.localeCompare(b.days.from));
   return Map.groupBy(debts, ({ unitId }) => unitId);

@@ -52,9 +52,21 @@ export interface Finder<D> {
 }
 
 const COMPARED = {
-  ...{ unitId: 1, period: 1, number: 1, total: 1, credited: 1, rebate: 1, granted: 1 },
-  ...{ payerId: 1, account: 1, accountId: 1, recordId: 1, "buyer.name": 1 },
-  ...{ issuedAt: 1, owedSince: 1, createdAt: 1 },
+  unitId: 1,
+  period: 1,
+  number: 1,
+  total: 1,
+  credited: 1,
+  rebate: 1,
+  granted: 1,
+  payerId: 1,
+  account: 1,
+  accountId: 1,
+  recordId: 1,
+  "buyer.name": 1,
+  issuedAt: 1,
+  owedSince: 1,
+  createdAt: 1,
   mistake: 1,
 };
 const OLDEST_FIRST = { projection: COMPARED, sort: { _id: 1 } };

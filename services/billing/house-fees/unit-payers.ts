@@ -85,7 +85,10 @@ function separateSellers(
   const { replacedAt, replacedFrom, isConfirmed, ...record } = last;
   const lastDay = dayBefore(person.from ?? replacedFrom);
   const seller: Occupant = {
-    ...{ unitId: person.unitId, userId: null, since: person.since, until: null },
+    unitId: person.unitId,
+    userId: null,
+    since: person.since,
+    until: null,
     ...record,
     to: record.to !== null && record.to < lastDay ? record.to : lastDay,
     predecessors: predecessors.slice(0, -1),
@@ -128,8 +131,12 @@ function listInvoiced(
     const free = without(lasts ? { ...days, to: EVER.to } : days, taken);
     taken.push(...free);
     return free.map(({ from, to }) => ({
-      ...{ payerId, name: buyer.name, address: null, accountIds: [accountId] },
-      ...{ from, to: to === EVER.to ? null : to },
+      payerId,
+      name: buyer.name,
+      address: null,
+      accountIds: [accountId],
+      from,
+      to: to === EVER.to ? null : to,
     }));
   });
 }

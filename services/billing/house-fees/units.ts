@@ -98,7 +98,12 @@ export async function occupancyOf(
     const { owner, tenant } = findPayers(more.records, debts.get(id) ?? []);
     const last = inUse.changes.at(-1);
     const unit = {
-      ...{ unitId: id, name, share, part, area, isRetired: retired.has(id) },
+      unitId: id,
+      name,
+      share,
+      part,
+      area,
+      isRetired: retired.has(id),
       firstDay: inUse.changes[0]?.from ?? null,
       lastDay: last?.from && !last.value ? dayBefore(last.from) : null,
       undoneRemovals: more.undoneRemovals ?? [],

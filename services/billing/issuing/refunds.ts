@@ -52,7 +52,13 @@ export function draftReversal(
   return newDraft(
     newId(),
     {
-      ...{ buildingId, payerId, account, currency, language, buyer, lines },
+      buildingId,
+      payerId,
+      account,
+      currency,
+      language,
+      buyer,
+      lines,
       ...(accountId && { accountId }),
       ...(unitId && { unitId }),
       ...(isMistake && { bookedLike: `credit_note.issued/${_id}` }),

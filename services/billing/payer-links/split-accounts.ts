@@ -55,7 +55,9 @@ export async function findSplitAccounts(
   const held = RELATIONS.flatMap(occupancy.unitsFor).flatMap((unit) =>
     unit.holders.flatMap((holder) =>
       (holder.accountIds ?? []).map((id, at) => ({
-        ...{ id, unit, holder },
+        id,
+        unit,
+        holder,
         isSecond: at > 0 && hasNoLogin(holder),
       })),
     ),

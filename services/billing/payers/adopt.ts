@@ -85,11 +85,20 @@ async function sourcesOf(
     .toArray();
   const all = [
     ...foundReceipts.map(({ _id, invoiceId, amount, day, way, note }) => ({
-      ...{ _id, invoiceId, amount, day, way, note },
+      _id,
+      invoiceId,
+      amount,
+      day,
+      way,
+      note,
       isManual: true,
     })),
     ...foundTransfers.map(({ _id, invoiceId, amount, day, iban }) => ({
-      ...{ _id, invoiceId, amount, day, iban },
+      _id,
+      invoiceId,
+      amount,
+      day,
+      iban,
       way: "transfer" as const,
       transferId: _id,
     })),

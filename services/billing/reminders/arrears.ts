@@ -86,16 +86,26 @@ export async function loadArrears(
     ...foundItems.map(({ _id, createdAt, reminders = 0, ...item }) => ({
       ...item,
       kind: item.kind as Overdue["kind"],
-      ...{ id: _id, rest: item.open, reminders, isFee: false, isProcessing: false },
-      ...{ dueAt: createdAt, since: item.day, dueOn: toDay(createdAt) },
+      id: _id,
+      rest: item.open,
+      reminders,
+      isFee: false,
+      isProcessing: false,
+      dueAt: createdAt,
+      since: item.day,
+      dueOn: toDay(createdAt),
     })),
     ...foundInvoices.flatMap((invoice) => {
       const { _id: id, accountId, issuedAt, dueAt } = invoice;
       if (!accountId || !issuedAt || !dueAt) return [];
       return {
         ...invoice,
-        ...{ id, accountId, invoice, rest: restOf(invoice) },
-        ...{ since: toDay(issuedAt), dueOn: toDay(dueAt) },
+        id,
+        accountId,
+        invoice,
+        rest: restOf(invoice),
+        since: toDay(issuedAt),
+        dueOn: toDay(dueAt),
         kind: "invoice" as const,
         isFee: isReminderFee(invoice),
         isProcessing: held.has(holdFor(invoice)),

@@ -79,7 +79,12 @@ export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<v
   const draft = newDraft(
     newId(),
     {
-      ...{ buildingId, payerId, account, currency, language, buyer },
+      buildingId,
+      payerId,
+      account,
+      currency,
+      language,
+      buyer,
       ...(accountId && { accountId }),
       lines: lines.map((line) => ({ ...line, unitPrice: note?.total ?? line.unitPrice })),
       source: `${fee.source}/again`,

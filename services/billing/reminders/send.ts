@@ -120,7 +120,13 @@ async function publishReminder(
     tx.publish(
       "invoice.overdue",
       {
-        ...{ invoiceId, number, payerId, buildingId, rest: debt.rest, currency, level },
+        invoiceId,
+        number,
+        payerId,
+        buildingId,
+        rest: debt.rest,
+        currency,
+        level,
         dueAt: debt.dueAt.toISOString(),
         fee: debt === lead.debt ? fee : 0,
         ...((isLetter || !isSentPerInvoice) && { isSentWithAccount: true }),
@@ -131,7 +137,11 @@ async function publishReminder(
   tx.publish(
     "payer_account.reminded",
     {
-      ...{ accountId, buildingId, payerId, currency, fee },
+      accountId,
+      buildingId,
+      payerId,
+      currency,
+      fee,
       overdue: debts.reduce((sum, { rest }) => sum + rest, 0),
       level: Math.max(...steps.map(({ level }) => level)),
       invoiceIds: debts.flatMap(({ invoice }) => invoice?._id ?? []),

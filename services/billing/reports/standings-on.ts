@@ -121,8 +121,14 @@ export async function standingsOn(
   return balances.map(({ accountId, currency, owed }) => {
     const open = Math.max(0, owed);
     const standing: Standing = {
-      ...{ accountId, currency, open, overdue: open, credit: open - owed },
-      ...{ invoices: 0, oldestDueAt: null, reminders: 0 },
+      accountId,
+      currency,
+      open,
+      overdue: open,
+      credit: open - owed,
+      invoices: 0,
+      oldestDueAt: null,
+      reminders: 0,
     };
     let left = open;
     for (const { total, dueAt, isInvoice } of newestFirst.get(accountId + currency) ??

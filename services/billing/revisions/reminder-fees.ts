@@ -31,13 +31,12 @@ export async function reviseFees(tx: Tx<"billing">, accountId: string): Promise<
     ...issued
       .filter((one) => !isReminderFee(one))
       .map((one) => ({
-        ...{
-          id: one._id,
-          side: "debt",
-          currency: one.currency,
-          createdAt: one.createdAt,
-        },
-        ...{ day: issuedOn(one), amount: one.total - one.credited },
+        id: one._id,
+        side: "debt",
+        currency: one.currency,
+        createdAt: one.createdAt,
+        day: issuedOn(one),
+        amount: one.total - one.credited,
       })),
   ].sort((a, b) => (a.day + a.id < b.day + b.id ? -1 : 1));
 

@@ -39,9 +39,12 @@ export function correctContact(
   if (!isSamePerson && next.from && isTypedOver(old, changes)) {
     const predecessor: Predecessor = {
       ...pickIdentity(old),
-      ...{ name: old.name, relation: old.relation ?? null },
-      ...{ from: old.from ?? null, to: old.to ?? null },
-      ...{ replacedAt: now, replacedFrom: next.from },
+      name: old.name,
+      relation: old.relation ?? null,
+      from: old.from ?? null,
+      to: old.to ?? null,
+      replacedAt: now,
+      replacedFrom: next.from,
       ...(isSamePerson === false && { isConfirmed: true }),
     };
     return { ...entry, recordId: newId(), predecessors: [...predecessors, predecessor] };

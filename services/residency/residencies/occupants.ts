@@ -68,8 +68,13 @@ function toPredecessors({
     return {
       ...(recordId && { recordId }),
       ...(formerUserId && { formerUserId }),
-      ...{ name, knownAs: formerNames, relation: relation ?? "tenant", from, to },
-      ...{ replacedAt: replacedAt.toISOString(), replacedFrom },
+      name,
+      knownAs: formerNames,
+      relation: relation ?? "tenant",
+      from,
+      to,
+      replacedAt: replacedAt.toISOString(),
+      replacedFrom,
       ...(one.isConfirmed && { isConfirmed: true }),
     };
   });

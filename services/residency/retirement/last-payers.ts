@@ -21,7 +21,10 @@ export async function keepLastPayers(
     .filter(({ relation }) => PAYING.includes(relation ?? "tenant"))
     .map(({ invitation: _, ...entry }) => ({
       ...entry,
-      ...{ _id: newId(), email: null, phone: null, removedAt: tx.now },
+      _id: newId(),
+      email: null,
+      phone: null,
+      removedAt: tx.now,
       ...((entry.userId || listRecordIds(entry).some((id) => paired.has(id))) && {
         name: null,
         formerNames: [],

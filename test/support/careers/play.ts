@@ -77,8 +77,17 @@ async function setStage({ rest, admin, broker }: Product, seed: number) {
   };
   while (house.people.length < PEOPLE) house.people.push(await newMember());
   const stage: Stage = {
-    ...{ house, buildingId, letId, soldId: sold.unitId, accountId: invoice.accountId },
-    ...{ admin, boss, resident, ask, newMember, settled: rest.settled },
+    house,
+    buildingId,
+    letId,
+    soldId: sold.unitId,
+    accountId: invoice.accountId,
+    admin,
+    boss,
+    resident,
+    ask,
+    newMember,
+    settled: rest.settled,
     pick: (among) => among[numbers.pop() % among.length],
     next: () => ++count,
     accepts: async (token) =>

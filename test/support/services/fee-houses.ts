@@ -18,8 +18,13 @@ export async function setUpBillingWithResidency() {
       "iam.userExists": billing.answers["iam.userExists"],
       "iam.verifiedAccounts": { accounts: [] },
       "tickets.totals": {
-        ...{ total: 0, overdue: 0, breached: 0, unassigned: 0 },
-        ...{ byStatus: {}, byPriority: {}, byCategory: {} },
+        total: 0,
+        overdue: 0,
+        breached: 0,
+        unassigned: 0,
+        byStatus: {},
+        byPriority: {},
+        byCategory: {},
       },
       "iam.people": ({ userIds }) => ({
         people: userIds.flatMap((userId) =>
@@ -60,13 +65,11 @@ export async function setUpBillingWithResidency() {
     });
     const { id: planId, payer } = await bill("createPlan", {
       id,
-      ...{
-        name: "Fee",
-        basis: "unit",
-        amount: 31_000,
-        interval: "month",
-        from: "2020-01-01",
-      },
+      name: "Fee",
+      basis: "unit",
+      amount: 31_000,
+      interval: "month",
+      from: "2020-01-01",
       ...fee,
     });
     const list = (unitId, person) =>

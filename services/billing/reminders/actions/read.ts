@@ -36,7 +36,10 @@ export const listReminders = implement(
       const waitsFor = debt ? findWait(debt, bank) : null;
       const isReachable = account.payerId !== null || emails.has(accountId);
       return {
-        ...{ accountId, name: account.name, currency, isReachable },
+        accountId,
+        name: account.name,
+        currency,
+        isReachable,
         overdue: debts.reduce((sum, { rest }) => sum + rest, 0),
         level: Math.max(...debts.map(({ reminders }) => reminders)),
         remindedAt: findLastReminder(debts)?.toISOString() ?? null,
