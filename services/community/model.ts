@@ -1,5 +1,6 @@
 /** Types and rules for posts, comments and messages. */
 import { type Actor, isManagerOf } from "#shared/actor";
+import { revise } from "#shared/revise";
 import {
   ContentRemovedError,
   IllegalContentStepError,
@@ -152,23 +153,12 @@ export function edit<D extends ContentDoc>(
 ): D {
   if (!isAuthor(doc, actor)) throw new NotAuthorError("edit this");
   if (doc.status === "removed") throw new ContentRemovedError();
-  return {
-    ...doc,
-    ...changes,
-    revision: doc.revision + 1,
-    editedAt: now,
-    version: doc.version + 1,
-    updatedAt: now,
-  };
+  return revise(doc, now, { ...changes, revision: doc.revision + 1, editedAt: now });
 }
 
 /** The summary changes the post's version, but not the text's. */
-export const withSummary = (post: PostDoc, summary: Summary, now: Date): PostDoc => ({
-  ...post,
-  summary,
-  updatedAt: now,
-  version: post.version + 1,
-});
+export const withSummary = (post: PostDoc, summary: Summary, now: Date): PostDoc =>
+  revise(post, now, { summary });
 
 /**
  * Allowed for the author and managers; for messages, only for the sender. @throws NotAuthorError, ContentRemovedError
@@ -191,5 +181,5 @@ export function remove<D extends ContentDoc>(
 export function step<D extends ContentDoc>(doc: D, to: ContentStatus, now: Date): D {
   const legal = content.steps[doc.status];
   if (!legal.includes(to)) throw new IllegalContentStepError(doc.status, to, legal);
-  return { ...doc, status: to, version: doc.version + 1, updatedAt: now };
+  return revise({ ...doc, status: to }, now);
 }

@@ -3,6 +3,7 @@
 import type { Db } from "mongodb";
 import type { ResourceDoc } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
+import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import { PlaceSchema } from "./providers/contract.ts";
 
@@ -33,13 +34,11 @@ export const changePlace = (
   place: PlaceDoc,
   changes: { commissionRate?: number },
   now: Date,
-): PlaceDoc => ({
-  ...place,
-  ...changes,
-  version: place.version + 1,
-  createdAt: place.version === 0 ? now : place.createdAt,
-  updatedAt: now,
-});
+): PlaceDoc =>
+  revise(place, now, {
+    ...changes,
+    createdAt: place.version === 0 ? now : place.createdAt,
+  });
 
 export const viewPlace = viewOf(PlaceSchema, (_: PlaceDoc, currency: string) => ({
   currency,

@@ -4,6 +4,7 @@ import { checkVersion } from "#backbone/basics";
 import { dropIndexes, lifeOf, makeIndexes } from "#backbone/support";
 import { byId } from "#shared/mongo/by-id";
 import { declareCollection } from "#shared/mongo/collection";
+import { revise } from "#shared/revise";
 import { PERSONAL } from "./channels/schemas.ts";
 import { ensureFailureIndexes } from "./delivery/failures.ts";
 import { buildings, ensureDirectoryIndexes } from "./directory/directory.ts";
@@ -170,12 +171,7 @@ export async function changePreferences(
   const before =
     (await collection.findOne({ _id: userId })) ?? defaultPreferences(userId, tx.now);
   checkVersion(before, expected);
-  const next = {
-    ...before,
-    ...change(before),
-    version: before.version + 1,
-    updatedAt: tx.now,
-  };
+  const next = revise(before, tx.now, { ...change(before) });
   const { _id, ...fields } = next;
   await collection.updateOne({ _id }, { $set: fields }, { upsert: true });
   return next;

@@ -2,6 +2,7 @@
 import { adviceOn } from "#shared/danger/advice";
 import { type Danger, type Finding, nameDanger } from "#shared/danger/kinds";
 import { dangersIn } from "#shared/danger/recognise";
+import { revise } from "#shared/revise";
 import type { TicketDoc } from "./model.ts";
 import type { DangerAdvice } from "./schemas.ts";
 import { reprioritise } from "./sla.ts";
@@ -69,16 +70,13 @@ export const declareEmergency = (
 
 function makeUrgent(ticket: TicketDoc, now: Date): TicketDoc {
   const { sla, priority, calendar, targets } = ticket;
-  return {
-    ...ticket,
+  return revise(ticket, now, {
     priority: "urgent",
     sla:
       priority === "urgent"
         ? sla
         : reprioritise(sla, priority, "urgent", calendar, now, targets),
-    version: ticket.version + 1,
-    updatedAt: now,
-  };
+  });
 }
 
 const isOver = (status: TicketDoc["status"]): boolean =>

@@ -6,6 +6,7 @@ import type { Calendar } from "#shared/business-time";
 import type { ParamsOf } from "#shared/contract";
 import type { Danger } from "#shared/danger/kinds";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import {
   AlreadyRatedError,
   DeferInPastError,
@@ -197,12 +198,8 @@ export function newTicket(
   };
 }
 
-const next = (ticket: TicketDoc, changes: Partial<TicketDoc>, now: Date): TicketDoc => ({
-  ...ticket,
-  ...changes,
-  version: ticket.version + 1,
-  updatedAt: now,
-});
+const next = (ticket: TicketDoc, changes: Partial<TicketDoc>, now: Date): TicketDoc =>
+  revise(ticket, now, changes);
 
 export interface Step {
   to: TicketStatus;

@@ -1,5 +1,6 @@
 /** Derives a payment's next state from its state at the provider. Pure. */
 import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
+import { revise } from "#shared/revise";
 import type { FailureCode, PaymentDoc } from "./model.ts";
 import type { Seen } from "./provider.ts";
 import { paymentStates } from "./states.ts";
@@ -57,7 +58,7 @@ export function observe(
   now: Date,
 ): PaymentDoc {
   if (isOver(payment)) return payment;
-  const next = { ...payment, version: payment.version + 1, updatedAt: now };
+  const next = revise(payment, now);
   const wasSlow = payment.status === "processing";
   if (seen.status === "succeeded")
     return {
@@ -85,10 +86,7 @@ const paidAtOf = ({ paidAt }: Seen, wasSlow: boolean, now: Date): Date =>
 
 /** Ends a payment that was never started at a provider, or that the provider does not know. */
 export const dropped = (payment: PaymentDoc, now: Date): PaymentDoc =>
-  ended(
-    { ...payment, version: payment.version + 1, updatedAt: now },
-    payment.withdrawn ? "cancelled" : "expired",
-  );
+  ended(revise(payment, now), payment.withdrawn ? "cancelled" : "expired");
 
 export const ended = (
   payment: PaymentDoc,

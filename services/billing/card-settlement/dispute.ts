@@ -4,6 +4,7 @@
  */
 
 import type { Tx } from "#backbone";
+import { revise } from "#shared/revise";
 import { publishDisputed, publishReturned } from "../card-payments/events.ts";
 import type { Chargeback, PaymentDoc, Purse } from "../card-payments/model.ts";
 import type { SeenDispute } from "../card-payments/provider.ts";
@@ -72,11 +73,7 @@ export async function settleDispute(
   return after;
 }
 
-const changed = (payment: Disputed, now: Date): Disputed => ({
-  ...payment,
-  version: payment.version + 1,
-  updatedAt: now,
-});
+const changed = (payment: Disputed, now: Date): Disputed => revise(payment, now);
 
 const postFees = (
   tx: Tx<"billing">,

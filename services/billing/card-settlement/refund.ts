@@ -2,6 +2,7 @@
 
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
+import { revise } from "#shared/revise";
 import {
   NothingToRefundError,
   PaymentDisputedError,
@@ -94,12 +95,9 @@ export async function acceptRefund(
   refund: RefundDoc,
 ): Promise<PaymentDoc> {
   const { _id, amount } = refund;
-  const after = {
-    ...payment,
+  const after = revise(payment, tx.now, {
     refundedAmount: payment.refundedAmount + amount,
-    version: payment.version + 1,
-    updatedAt: tx.now,
-  };
+  });
   await savePayment(tx, after);
   await refunds(tx).insertOne(refund);
   const lines = [

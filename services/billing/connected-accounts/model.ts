@@ -1,6 +1,7 @@
 /** Connected accounts, and the money that leaves a payment provider. Pure. */
 import type { Static } from "typebox";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import type { ProviderName, Purse } from "../card-payments/model.ts";
 import type { AccountKind, SeenAccount } from "../card-payments/provider.ts";
@@ -31,10 +32,9 @@ export function observed(
     isSubmitted === before.isSubmitted &&
     canPayOut === before.canPayOut &&
     missing.join() === before.missing.join();
-  const stamp = { version: before.version + 1, updatedAt: now };
   return isSame
     ? before
-    : { ...before, status, isSubmitted, canPayOut, missing, ...stamp };
+    : revise(before, now, { status, isSubmitted, canPayOut, missing });
 }
 
 /** How far the history of an account at the provider is booked. */

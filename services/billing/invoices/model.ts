@@ -3,6 +3,7 @@
 import type { Static } from "typebox";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import type { StateOf } from "#shared/states";
 import { endOfDayAfter } from "../basics/days.ts";
 import { MAX_AMOUNT } from "../basics/money.ts";
@@ -269,11 +270,7 @@ export function issue(
   };
 }
 
-const changed = (invoice: InvoiceDoc, now: Date): InvoiceDoc => ({
-  ...invoice,
-  version: invoice.version + 1,
-  updatedAt: now,
-});
+const changed = (invoice: InvoiceDoc, now: Date): InvoiceDoc => revise(invoice, now);
 
 /** null for a draft. */
 export const findOwedSince = ({ owedSince, issuedAt }: InvoiceDoc): Date | null =>

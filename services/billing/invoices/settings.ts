@@ -1,6 +1,7 @@
 /** How a building bills: who owns it, where the money goes, how invoices are numbered. Pure. */
 import type { Static } from "typebox";
 import { type ResourceDoc, viewResource } from "#shared/fields";
+import { revise } from "#shared/revise";
 import { dayIn } from "../basics/days.ts";
 import { DayAheadError } from "../basics/errors.ts";
 import { isIban, plainIban } from "../basics/iban.ts";
@@ -87,16 +88,13 @@ export function changeSettings(
   )
     throw new CurrencyFixedError(settings.currency);
   if (typeof iban === "string" && !isIban(iban)) throw new IbanInvalidError();
-  const after = {
-    ...settings,
+  const after = revise(settings, now, {
     ...changes,
     ...(typeof iban === "string" && { iban: plainIban(iban) }),
     ...(reminderDays && {
       reminderDays: [...new Set(reminderDays)].toSorted((a, b) => a - b),
     }),
-    version: settings.version + 1,
-    updatedAt: now,
-  };
+  });
   if ((after.taxCategory === "S") !== after.taxRate > 0) throw new TaxRateError();
   return after;
 }

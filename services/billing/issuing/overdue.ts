@@ -1,5 +1,6 @@
 /** Marks unpaid invoices overdue once their due day has ended. */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
+import { revise } from "#shared/revise";
 import { endOfDayAfter } from "../basics/days.ts";
 import { aged, type InvoiceDoc, restOf } from "../invoices/model.ts";
 import { scheduleReminders } from "../invoices/reminder-timer.ts";
@@ -30,7 +31,7 @@ export async function scheduleDue(
 function pastDue(invoice: InvoiceDoc, timeZone: string, now: Date): InvoiceDoc {
   const dueAt = endOfDayAfter(invoice.dueAt ?? now, 0, timeZone);
   if (dueAt <= now) return aged(invoice, now);
-  return { ...invoice, dueAt, version: invoice.version + 1, updatedAt: now };
+  return revise(invoice, now, { dueAt });
 }
 
 export const dueInvoices: JobKind<"billing", Data> = {

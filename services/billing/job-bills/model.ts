@@ -4,6 +4,7 @@
  */
 import type { PayloadOf } from "#shared/contract";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
 import { outgoing, payable } from "../ledger/accounts.ts";
@@ -70,10 +71,10 @@ export function billAfter(
     updatedAt: now,
   };
   const amount = costOf(step);
-  const stamp = { jobVersion: step.version, version: bill.version + 1, updatedAt: now };
-  if (amount === undefined) return { ...bill, ...stamp };
+  const next = revise(bill, now, { jobVersion: step.version });
+  if (amount === undefined) return next;
   const status = bill.status === "paid" ? "paid" : amount > 0 ? "open" : "void";
-  return { ...bill, ...stamp, amount, status, costOn: today };
+  return { ...next, amount, status, costOn: today };
 }
 
 const entry = (bill: BillDoc, cause: string, spent: number): Entry => ({

@@ -1,5 +1,6 @@
 /** Finds the payment of a bill among the debits of the building's bank account. */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { revise } from "#shared/revise";
 import { sumOf } from "../bank-files/credit.ts";
 import { transfers } from "../bank-files/repository.ts";
 import { outgoing } from "../ledger/accounts.ts";
@@ -31,13 +32,10 @@ async function settle(
   bill: BillDoc,
   debit?: PostingDoc,
 ): Promise<BillDoc> {
-  const after: BillDoc = {
-    ...bill,
+  const after: BillDoc = revise(bill, tx.now, {
     status: "paid",
     ...(debit && { paidBy: debit.entryId }),
-    version: bill.version + 1,
-    updatedAt: tx.now,
-  };
+  });
   await saveBill(tx, after);
   await postEntry(tx, entryOfSettling(after, debit?.day));
   return after;

@@ -4,6 +4,7 @@
  * same few commands. Pure.
  */
 import { newId } from "#backbone/basics";
+import { revise } from "#shared/revise";
 import {
   credit,
   findOwedSince,
@@ -252,7 +253,7 @@ export class Book {
   }
 
   #next<D extends { version: number; updatedAt: Date }>(doc: D): D {
-    return { ...doc, version: doc.version + 1, updatedAt: this.now };
+    return revise(doc, this.now);
   }
 
   #shrink(itemId: string, amount: number): void {

@@ -2,6 +2,7 @@
 
 import { earlier, MINUTE_MS } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
+import { revise } from "#shared/revise";
 import {
   BookingFinalError,
   BookingNotRunningError,
@@ -193,15 +194,12 @@ export function move(
     resource.needsApproval &&
     !isStaffOf(actor, resource.buildingId);
   const { holdExpiresAt } = booking;
-  return {
-    ...booking,
+  return revise(booking, now, {
     from,
     to,
     status: again ? "pending_approval" : booking.status,
     holdExpiresAt:
       holdExpiresAt && new Date(Math.min(holdExpiresAt.getTime(), from.getTime())),
     checkIn: checkInOf(resource, { from, to }),
-    version: booking.version + 1,
-    updatedAt: now,
-  };
+  });
 }

@@ -1,4 +1,6 @@
 /** Resources and their rules. */
+
+import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import {
   ExceptionTwiceError,
@@ -64,7 +66,7 @@ export function changeBookable(
   changes: Partial<Rules & Pick<BookableDoc, "status">>,
   now: Date,
 ): BookableDoc {
-  const next = { ...old, ...changes, version: old.version + 1, updatedAt: now };
+  const next = revise(old, now, changes);
   checkRules(next);
   return next;
 }

@@ -6,6 +6,7 @@ import { DateTime } from "luxon";
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { AppError } from "#backbone/basics";
 import { save } from "#shared/mongo/save";
+import { revise } from "#shared/revise";
 import { claimSpan, retryOnConflict } from "../bookings/book.ts";
 import { type ClaimDoc, movedClaim } from "../bookings/claims.ts";
 import { drop } from "../bookings/decisions.ts";
@@ -43,8 +44,7 @@ export function shifted(
     new Date(time.getTime() + from.getTime() - booking.from.getTime());
   const { checkIn, holdExpiresAt } = booking;
   const closesAt = checkIn && moved(checkIn.closesAt);
-  return {
-    ...booking,
+  return revise(booking, now, {
     from,
     to,
     // Nobody could check in by a clock that was wrong.
@@ -54,9 +54,7 @@ export function shifted(
         : null,
     holdExpiresAt:
       holdExpiresAt && new Date(Math.min(Number(holdExpiresAt), Number(from))),
-    version: booking.version + 1,
-    updatedAt: now,
-  };
+  });
 }
 
 interface Move {

@@ -4,6 +4,7 @@
  */
 import { MINUTE_MS } from "#backbone/basics";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
 import type { Span } from "../bookings/period.ts";
@@ -60,12 +61,8 @@ export const newWaiting = (
   updatedAt: now,
 });
 
-const step = (entry: WaitingDoc, status: WaitingStatus, now: Date) => ({
-  ...entry,
-  status,
-  version: entry.version + 1,
-  updatedAt: now,
-});
+const step = (entry: WaitingDoc, status: WaitingStatus, now: Date) =>
+  revise(entry, now, { status });
 
 /** Holds the time until then, but no longer than its start. */
 export const offer = (

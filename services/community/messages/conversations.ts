@@ -1,5 +1,6 @@
 /** Rules for conversations and blocks: participants, recipients, unread messages. */
 import { type ResourceDoc, viewResource } from "#shared/fields";
+import { revise } from "#shared/revise";
 import { MessageBlockedError, NobodyLeftError } from "../errors.ts";
 import { type Directory, FORMER, hasLeft } from "../people/people.ts";
 
@@ -96,8 +97,7 @@ export function withMessage(
   recipientIds: readonly string[],
   now: Date,
 ): ConversationDoc {
-  return {
-    ...conversation,
+  return revise(conversation, now, {
     participants: conversation.participants.map((one) =>
       one.userId !== null && recipientIds.includes(one.userId)
         ? { ...one, unread: one.unread + 1 }
@@ -105,9 +105,7 @@ export function withMessage(
     ),
     activity: messageId,
     lastMessageAt: now,
-    version: conversation.version + 1,
-    updatedAt: now,
-  };
+  });
 }
 
 const change = (
@@ -115,14 +113,12 @@ const change = (
   userId: string,
   to: Partial<Participant>,
   now: Date,
-): ConversationDoc => ({
-  ...conversation,
-  participants: conversation.participants.map((one) =>
-    one.userId === userId ? { ...one, ...to } : one,
-  ),
-  version: conversation.version + 1,
-  updatedAt: now,
-});
+): ConversationDoc =>
+  revise(conversation, now, {
+    participants: conversation.participants.map((one) =>
+      one.userId === userId ? { ...one, ...to } : one,
+    ),
+  });
 
 type Counted = Pick<ConversationDoc, "participants">;
 

@@ -1,5 +1,6 @@
 /** Rules for reports and cases: weights, automatic hiding, and the effects of decisions. */
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import type { StateOf } from "#shared/states";
 import { viewOf } from "#shared/view";
 import { CaseDecidedError } from "../errors.ts";
@@ -133,14 +134,12 @@ export const moreOf = (
   doc: ContentDoc,
   reasons: readonly string[],
   now: Date,
-): CaseDoc => ({
-  ...old,
-  revision: doc.revision,
-  score: doc.flagScore,
-  reasons: [...new Set([...old.reasons, ...reasons])],
-  version: old.version + 1,
-  updatedAt: now,
-});
+): CaseDoc =>
+  revise(old, now, {
+    revision: doc.revision,
+    score: doc.flagScore,
+    reasons: [...new Set([...old.reasons, ...reasons])],
+  });
 
 /** @throws CaseDecidedError */
 export function decide(
@@ -152,14 +151,11 @@ export function decide(
   if (!moderationCase.steps[old.status].includes(decision))
     throw new CaseDecidedError(old.status);
   const { open: _, ...rest } = old;
-  return {
-    ...rest,
+  return revise(rest, now, {
     status: decision,
     decidedBy: by.actorId,
     note: by.note ?? null,
-    version: old.version + 1,
-    updatedAt: now,
-  };
+  });
 }
 
 /** The effect of a decision on the content and its reports. */

@@ -2,6 +2,7 @@
 
 import { later, UUID } from "#backbone/basics";
 import { type Actor, isManagerOf, isStaffOf } from "#shared/actor";
+import { revise } from "#shared/revise";
 import {
   ManagersOnlyError,
   NotAuthorError,
@@ -52,11 +53,7 @@ export const placeOfPost = (id: string, isPinned: boolean): string =>
   isPinned ? PINNED + id : id;
 export const PLACE = new RegExp(`^(?:${PINNED})?${UUID}$`);
 
-const next = (post: PostDoc, now: Date) => ({
-  ...post,
-  version: post.version + 1,
-  updatedAt: now,
-});
+const next = (post: PostDoc, now: Date) => revise(post, now);
 
 /** @param until null: until it is unpinned @throws PostExpiredError, NotPublishedError */
 export function pin(post: PostDoc, until: Date | null, now: Date): PostDoc {

@@ -2,6 +2,7 @@
 
 import { DAY_MS } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
+import { revise } from "#shared/revise";
 import { checkHours, type Span } from "../quotes/decisions.ts";
 import {
   DisputeTooLateError,
@@ -108,7 +109,7 @@ export function move(job: JobDoc, { from, to }: Span, actor: Actor, now: Date): 
   const changes = isAccepted
     ? { from, to, proposal: null }
     : { proposal: { from, to, by } };
-  return { ...job, ...changes, version: job.version + 1, updatedAt: now };
+  return revise(job, now, changes);
 }
 
 const NEEDS_REASON: readonly JobStatus[] = ["changes_requested", "disputed"];

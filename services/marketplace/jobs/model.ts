@@ -3,6 +3,7 @@ import type { Static } from "typebox";
 import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import type { Policy } from "../listings/model.ts";
 import type { Span } from "../quotes/decisions.ts";
@@ -122,16 +123,13 @@ export function step(
   legal: readonly JobStatus[] = jobStates.steps[job.status],
 ): JobDoc {
   if (!legal.includes(status)) throw new IllegalJobStepError(job.status, status, legal);
-  return {
-    ...job,
+  return revise(job, now, {
     reason: null,
     proposal: null,
     ...changes,
     status,
     stepAt: now,
-    version: job.version + 1,
-    updatedAt: now,
-  };
+  });
 }
 
 export type Party = "customer" | "provider" | "manager";

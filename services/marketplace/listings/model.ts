@@ -4,6 +4,7 @@ import type { Static } from "typebox";
 import Type from "typebox";
 import { type Actor, belongsTo, buildingsOf, isAdmin, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import { ProviderNotAdmittedError } from "../providers/errors.ts";
 import { checkWorking, viewRating, worksIn } from "../providers/model.ts";
@@ -129,14 +130,7 @@ export function changeListing(
     hidden: listing.hidden && !isRewritten,
     revision: listing.revision + (isRewritten ? 1 : 0),
   };
-  const after = {
-    ...listing,
-    ...changes,
-    ...text,
-    status,
-    version: listing.version + 1,
-    updatedAt: now,
-  };
+  const after = revise(listing, now, { ...changes, ...text, status });
   checkPlaces(after, provider);
   return placed(after, provider);
 }
@@ -151,13 +145,10 @@ export function doubt(
   revision: number,
   now: Date,
 ): ListingDoc | undefined {
-  const { hidden, approvedRevision, version } = listing;
+  const { hidden, approvedRevision } = listing;
   if (hidden || listing.revision !== revision || approvedRevision === revision)
     return undefined;
-  return placed(
-    { ...listing, hidden: true, version: version + 1, updatedAt: now },
-    provider,
-  );
+  return placed(revise(listing, now, { hidden: true }), provider);
 }
 
 export function approve(
@@ -165,11 +156,8 @@ export function approve(
   provider: ProviderDoc,
   now: Date,
 ): ListingDoc {
-  const { revision: approvedRevision, version } = listing;
-  return placed(
-    { ...listing, hidden: false, approvedRevision, version: version + 1, updatedAt: now },
-    provider,
-  );
+  const { revision: approvedRevision } = listing;
+  return placed(revise(listing, now, { hidden: false, approvedRevision }), provider);
 }
 
 /** @throws ListingNotOpenError */

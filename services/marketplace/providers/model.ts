@@ -2,6 +2,7 @@
 
 import type { Static } from "typebox";
 import { type Actor, belongsTo, isAdmin, isManagerOf } from "#shared/actor";
+import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import type { CategorySchema } from "../schemas.ts";
 import { providerStates } from "../states.ts";
@@ -64,12 +65,7 @@ const next = (
   changes: Partial<ProviderDoc>,
   now: Date,
 ): ProviderDoc => {
-  const after = {
-    ...provider,
-    ...changes,
-    version: provider.version + 1,
-    updatedAt: now,
-  };
+  const after = revise(provider, now, changes);
   return { ...after, everIds: [...new Set([...after.everIds, ...worksIn(after)])] };
 };
 

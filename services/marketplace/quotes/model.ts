@@ -5,6 +5,7 @@ import { DAY_MS, later } from "#backbone/basics";
 import { actsForCustomer, type Order } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import type { ListingDoc, Policy } from "../listings/model.ts";
 import { maskContacts } from "../mask.ts";
@@ -144,14 +145,7 @@ export function step(
   const legal = quoteStates.steps[quote.status];
   if (!legal.includes(status))
     throw new IllegalQuoteStepError(quote.status, status, legal);
-  return {
-    ...quote,
-    reason: null,
-    ...changes,
-    status,
-    version: quote.version + 1,
-    updatedAt: now,
-  };
+  return revise(quote, now, { reason: null, ...changes, status });
 }
 
 export const offerOf = ({ offers }: Pick<QuoteDoc, "offers">): Offer | undefined =>

@@ -3,6 +3,7 @@ import type { Static } from "typebox";
 import { DAY_MS, later } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import type { JobDoc } from "../jobs/model.ts";
 import type { Side } from "../quotes/model.ts";
@@ -65,22 +66,17 @@ export const blindUntil = ({
 export const show = (review: ReviewDoc, now: Date): ReviewDoc =>
   review.status !== "waiting"
     ? review
-    : {
-        ...review,
+    : revise(review, now, {
         status: review.flagged ? "hidden" : "shown",
         shownAt: review.flagged ? null : now,
-        version: review.version + 1,
-        updatedAt: now,
-      };
+      });
 
 /** Hides a review that AI doubts until a manager decides. */
-export const doubt = (review: ReviewDoc, now: Date): ReviewDoc => ({
-  ...review,
-  flagged: true,
-  status: review.status === "shown" ? "hidden" : review.status,
-  version: review.version + 1,
-  updatedAt: now,
-});
+export const doubt = (review: ReviewDoc, now: Date): ReviewDoc =>
+  revise(review, now, {
+    flagged: true,
+    status: review.status === "shown" ? "hidden" : review.status,
+  });
 
 /** A review that waits for the other side continues to wait. */
 export function approve(review: ReviewDoc, now: Date): ReviewDoc {
@@ -89,13 +85,7 @@ export function approve(review: ReviewDoc, now: Date): ReviewDoc {
     status: "shown" as const,
     shownAt: review.shownAt ?? now,
   };
-  return {
-    ...review,
-    flagged: false,
-    ...shown,
-    version: review.version + 1,
-    updatedAt: now,
-  };
+  return revise(review, now, { flagged: false, ...shown });
 }
 
 export const canSee = (review: ReviewDoc, actor: Actor): boolean =>

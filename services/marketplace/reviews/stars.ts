@@ -1,3 +1,4 @@
+import { revise } from "#shared/revise";
 import { saveProvider } from "../providers/events.ts";
 import { type MarketTx, providers, reviews } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
@@ -13,10 +14,5 @@ export async function refreshStars(tx: MarketTx, providerId: string): Promise<vo
     count: shown.length,
     sum: shown.reduce((sum, review) => sum + review.stars, 0),
   };
-  await saveProvider(
-    tx,
-    before,
-    { ...before, stars, version: before.version + 1, updatedAt: tx.now },
-    SYSTEM,
-  );
+  await saveProvider(tx, before, revise(before, tx.now, { stars }), SYSTEM);
 }

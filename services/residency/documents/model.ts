@@ -6,6 +6,7 @@ import { findCut } from "#shared/documents/text-of-pdf";
 import type { ResourceDoc } from "#shared/fields";
 import type { FileFacts } from "#shared/files/file";
 import type { linksOf } from "#shared/files/links";
+import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import {
   BuildingDocumentSchema,
@@ -81,12 +82,7 @@ export const changed = (
   document: DocumentDoc,
   changes: Partial<DocumentDoc>,
   now: Date,
-): DocumentDoc => ({
-  ...document,
-  ...changes,
-  version: document.version + 1,
-  updatedAt: now,
-});
+): DocumentDoc => revise(document, now, changes);
 
 type Links = ReturnType<typeof linksOf>;
 const viewFile = viewOf(

@@ -1,5 +1,6 @@
 /** Changes the dates of a residency, for managers and for residents who give notice. */
 import type { Tx } from "#backbone";
+import { revise } from "#shared/revise";
 import { showResidency } from "../buildings/places.ts";
 import { IllegalResidencyStepError, StayBegunError } from "../errors.ts";
 import { publishStayUpdated } from "../events.ts";
@@ -97,14 +98,11 @@ export async function changeStay(
   if (legal.length === 0)
     throw new IllegalResidencyStepError(old.status, old.status, legal);
   const timeZone = await zoneOf(tx, old);
-  const next: ResidencyDoc = {
-    ...old,
+  const next: ResidencyDoc = revise(old, tx.now, {
     ...changes,
     ...(old.status === "verified" && { verifiedAt: verifiedSince(old, timeZone) }),
     actorId,
-    version: old.version + 1,
-    updatedAt: tx.now,
-  };
+  });
   const stay = { from: next.from ?? null, to: next.to ?? null };
   checkStay(stay, timeZone, tx.now);
   if (old.status === "verified" && !hasBegun(stay, timeZone, tx.now))

@@ -1,5 +1,6 @@
 /** A unit is in use, with all its people, until its last day has ended. */
 import { type JobKind, type Tx, untilDone } from "#backbone";
+import { revise } from "#shared/revise";
 import type { UnitDoc } from "../model.ts";
 import { replaceUnit } from "../repository.ts";
 import { unitOf } from "../residencies/decide.ts";
@@ -35,8 +36,7 @@ export const endUnit: JobKind<"residency", { unitId: string; actorId: string }> 
         ...removal,
         clearedAt: tx.now.toISOString(),
       });
-      const stamp = { version: unit.version + 1, updatedAt: tx.now };
-      await retireNow(tx, { ...unit, useChanges: cleared, ...stamp }, actorId);
+      await retireNow(tx, revise({ ...unit, useChanges: cleared }, tx.now), actorId);
     },
   ...untilDone,
 };

@@ -4,6 +4,7 @@ import type { Tx } from "#backbone";
 import { checkVersion } from "#backbone/basics";
 import type { Doc } from "#backbone/support";
 import type { ResourceDoc } from "#shared/fields";
+import { revise } from "#shared/revise";
 import type { DeclaredCollection } from "./collection.ts";
 
 /**
@@ -20,7 +21,7 @@ export async function save<T extends Omit<ResourceDoc, "createdAt">>(
   ifMatch?: number,
 ): Promise<T> {
   checkVersion(before, ifMatch);
-  const after = { ...before, ...changes, version: before.version + 1, updatedAt: tx.now };
+  const after = revise(before, tx.now, changes);
   await overwrite(tx, collection, after);
   return after;
 }

@@ -4,6 +4,7 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { save } from "#shared/mongo/save";
+import { revise } from "#shared/revise";
 import { IncidentResolvedError } from "../errors.ts";
 import { dueStep } from "../model.ts";
 import { saveTicket, tickets } from "../repository.ts";
@@ -42,12 +43,7 @@ export async function linkTo(
     .toArray();
   if (found.length !== new Set(ticketIds).size) throw new NotFoundError("The ticket");
   for (const ticket of found) {
-    const after = {
-      ...ticket,
-      incident: { id, title },
-      version: ticket.version + 1,
-      updatedAt: tx.now,
-    };
+    const after = revise(ticket, tx.now, { incident: { id, title } });
     await saveTicket(tx, ticket, after, { actorId });
   }
 }

@@ -3,6 +3,7 @@
  * reporter is informed.
  */
 import { DANGERS } from "#shared/danger/kinds";
+import { revise } from "#shared/revise";
 import { findStandingDanger } from "../danger.ts";
 import {
   DuplicateElsewhereError,
@@ -98,8 +99,7 @@ export function follow(duplicate: TicketDoc, main: TicketDoc, now: Date): Ticket
   if (FINAL.includes(duplicate.status)) throw new TicketFinalError(duplicate.status);
   const { sla, calendar } = duplicate;
   const { assigneeId, status, resolution, deferUntil } = main;
-  return {
-    ...duplicate,
+  return revise(duplicate, now, {
     assigneeId,
     teamId: main.teamId ?? null,
     status,
@@ -112,7 +112,5 @@ export function follow(duplicate: TicketDoc, main: TicketDoc, now: Date): Ticket
       solution: pause(sla.solution, calendar, now),
     },
     stepAt: now,
-    version: duplicate.version + 1,
-    updatedAt: now,
-  };
+  });
 }

@@ -1,6 +1,7 @@
 import type { Db } from "mongodb";
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { revise } from "#shared/revise";
 import { isExpired, isOver, nextLook } from "../../card-payments/decisions.ts";
 import {
   AlreadyPaidError,
@@ -80,13 +81,8 @@ async function begin(
   };
 }
 
-const begun = (payment: PaymentDoc, provider: There, now: Date): PaymentDoc => ({
-  ...payment,
-  provider,
-  status: "requires_action",
-  version: payment.version + 1,
-  updatedAt: now,
-});
+const begun = (payment: PaymentDoc, provider: There, now: Date): PaymentDoc =>
+  revise(payment, now, { provider, status: "requires_action" });
 
 /** @throws AlreadyPaidError, PaymentEndedError, PaymentUnderWayError, PaymentExpiredError */
 function checkPayable(payment: PaymentDoc, now: Date): void {

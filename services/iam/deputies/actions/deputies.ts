@@ -6,6 +6,7 @@ import { type Actor, isAdmin, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { hasRoom } from "#shared/mongo/limits";
+import { revise } from "#shared/revise";
 import {
   DeputyExistsError,
   DeputyOfDeputyError,
@@ -118,14 +119,11 @@ export const updateDeputy = implement(
       const old = await all.findOne({ _id: id });
       if (!old || !isSeenBy(actor, old)) throw new NotFoundError("The deputy");
       checkVersion(old, ifMatch);
-      const next = {
-        ...old,
+      const next = revise(old, tx.now, {
         to: new Date(to),
         // The added time rests on the right of whoever grants it.
         ...(new Date(to) > old.to && { namedById: actor.userId }),
-        version: old.version + 1,
-        updatedAt: tx.now,
-      };
+      });
       checkPeriod(next, tx.now);
       await checkNaming(tx, actor, next);
       const { _id, ...fields } = next;

@@ -1,5 +1,6 @@
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import { revise } from "#shared/revise";
 import { unitKey } from "#shared/text/name-key";
 import { publishUnitUpdated } from "../../events.ts";
 import { type UnitDoc, viewUnit } from "../../model.ts";
@@ -19,8 +20,7 @@ export const updateUnit = implement(
         name,
         ...(name !== unit.name && { nameKey: unitKey(name) }),
       };
-      const next: UnitDoc = {
-        ...unit,
+      const next: UnitDoc = revise(unit, tx.now, {
         ...others,
         ...(others.firstDay &&
           others.firstDay !== unit.firstDay && { firstDaySetAt: tx.now }),
@@ -31,9 +31,7 @@ export const updateUnit = implement(
           tx.now,
         ),
         ...named,
-        version: unit.version + 1,
-        updatedAt: tx.now,
-      };
+      });
       await replaceUnit(tx, next);
       const fields = ["name", "floor", "share", "staircase", "firstDay"] as const;
       const changed = fields.filter(

@@ -3,6 +3,7 @@ import { can } from "#shared/access/rights";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { revise } from "#shared/revise";
 import { nameKey } from "#shared/text/name-key";
 import { areas, saveArea, viewArea } from "../area.ts";
 
@@ -48,7 +49,7 @@ export const updateArea = implement(
         ...(name !== undefined && { name, nameKey: nameKey(name) }),
         ...(retired !== undefined && { retired }),
       };
-      const next = { ...area, ...changes, version: area.version + 1, updatedAt: tx.now };
+      const next = revise(area, tx.now, changes);
       await saveArea(tx, next);
       return viewArea(next);
     });

@@ -8,6 +8,7 @@ import { keepName } from "#shared/directory/follow";
 import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { revise } from "#shared/revise";
 import { CategoryTakenError, MemberNotStaffError } from "../../errors.ts";
 import { worksFor } from "../../works-for.ts";
 import type { MemberParams } from "../schemas.ts";
@@ -105,7 +106,7 @@ export const updateTeam = implement("tickets.updateTeam", async (context) => {
   return store.inTransaction(async (tx) => {
     const team = await managed(teams(tx), id, actor);
     checkVersion(team, ifMatch);
-    const next = { ...team, ...changes, version: team.version + 1, updatedAt: tx.now };
+    const next = revise(team, tx.now, changes);
     await saveTeam(tx, next);
     return viewTeam(next, names);
   });
