@@ -26,8 +26,8 @@ import {
   deliverySteps,
   waitingSteps,
 } from "./delivery-steps.ts";
-import { isFinalError } from "./handler.ts";
 import { handleEvents } from "./handle-events.ts";
+import { isFinalError } from "./handler.ts";
 import { mayWait } from "./retry-policy.ts";
 import type { RetryRouter } from "./retry-router.ts";
 import { traceMove, traceWorks } from "./tracing.ts";

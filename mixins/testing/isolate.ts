@@ -9,8 +9,8 @@ import {
 import type { Db } from "mongodb";
 import { decode, type Envelope, type IncomingEvent } from "../amqp/envelope.ts";
 import { backbone } from "../backbone.middleware.ts";
-import { concerns, handlerFor, matches } from "../consumer/handler.ts";
 import { handleEvents } from "../consumer/handle-events.ts";
+import { concerns, handlerFor, matches } from "../consumer/handler.ts";
 import type { Untyped } from "../contracts/contract.ts";
 import { nameOf } from "../contracts/schema/checked-action.ts";
 import { isAlreadyDone } from "../idempotency/inbox.ts";
