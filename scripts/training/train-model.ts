@@ -4,16 +4,23 @@ import { parseArgs } from "node:util";
 import { loadModelFolder } from "../../cli/model/folder.ts";
 import { run, StartError, say } from "../../cli/terminal/say.ts";
 import { isInstalled } from "../../services/ai/encoder/files.ts";
+import { ABUSE_HEAD } from "../../services/ai/encoder/heads.ts";
 import { createCachedEmbed } from "./model/cache.ts";
 import { printMeasurement, printValidation } from "./model/figures.ts";
 import { formatHead, readAbuseSets, trainAbuse, trainDanger } from "./model/heads.ts";
 import { examples } from "./triage/train.ts";
 
 run(async () => {
-  const { sets, validate, measure } = parseArgs({
+  const {
+    sets,
+    validate,
+    measure,
+    "danger-only": keepsAbuse,
+  } = parseArgs({
     options: {
       sets: { type: "string" },
       validate: { type: "boolean" },
+      "danger-only": { type: "boolean" },
       measure: { type: "boolean" },
     },
   }).values;
@@ -29,7 +36,9 @@ run(async () => {
   say("embedding the texts, which takes minutes the first time");
   if (validate) return printValidation(embed, sets);
   if (measure) return printMeasurement(embed, sets);
-  const abuse = formatHead(await trainAbuse(embed, readAbuseSets(sets)));
+  const abuse = keepsAbuse
+    ? ABUSE_HEAD.trim()
+    : formatHead(await trainAbuse(embed, readAbuseSets(sets)));
   const danger = formatHead(await trainDanger(embed, examples()));
   writeFileSync(
     new URL("../../services/ai/encoder/heads.ts", import.meta.url),

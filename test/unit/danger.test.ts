@@ -2,14 +2,13 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import { adviceOn } from "#shared/danger/advice";
-import { CONCEPTS } from "#shared/danger/concepts";
+import { AMBIGUOUS, CONCEPTS } from "#shared/danger/concepts";
 import { DANGERS } from "#shared/danger/kinds";
 import { dangersIn } from "#shared/danger/recognise";
 import { SIGNS } from "#shared/danger/signs";
 import { WEIGHTS } from "#shared/danger/weights";
 import { finderOf, wordsIn, writtenIn } from "#shared/text/wording";
-import { examples, train } from "../../scripts/training/triage/train.ts";
-import { isDanger } from "../../scripts/training/triage/validate.ts";
+import { examples, isDanger, train } from "../../scripts/training/triage/train.ts";
 import { moderate } from "../../services/ai/local/moderation.ts";
 import { measure } from "../support/sets/triage-and-moderation.ts";
 
@@ -96,6 +95,75 @@ describe("danger", () => {
     expect(dangersIn(text)).toMatchObject([{ isSure }]),
   );
 
+  describe.each([
+    [
+      "a word with two meanings needs a partner",
+      [
+        "I live on the third floor",
+        "We were shocked by the bill",
+        "The new website is live",
+        "The gap is three inches wide",
+      ],
+      [
+        "I got a shock",
+        "The handrail is live",
+        "Live wires in the yard",
+        "Six inches of water in the garage",
+      ],
+    ],
+    [
+      "a compound is split into its longest words",
+      [
+        "Die Kartenfunktion fehlt",
+        "Der Deckel ist lose",
+        "Brief von der Sparkasse",
+        "Wir brauchen ein Feuerzeug",
+      ],
+      ["Funkenflug", "Gasgeruch", "Wasserrohrbruch", "Kabelbrand"],
+    ],
+    [
+      "a lamp that burns is lit",
+      [
+        "Die Hoflaterne Nr. 7 brennt nicht (seit Mai)",
+        "Flurlampe\nBrennt seit gestern nicht mehr",
+        "Im Flur brennt immer das Licht",
+        "Ліхтар горить цілий день",
+      ],
+      [
+        "Die Lampe brennt, es qualmt",
+        "Kein Licht, im Keller brennt es!",
+        "licht aus im keller brennt es",
+        "Neben der Laterne brennt ein Sofa",
+        "Der Lampenschirm brennt",
+        "Es brennt nicht weit von hier",
+        "Der Kranz brennt und geht nicht aus",
+        "немає світла горить підвал",
+      ],
+    ],
+    [
+      "a real word is no typing error",
+      [
+        "Alright, thanks.",
+        "Wer zahlt den Schaden?",
+        "Spitzenservice!",
+        "Дуже великий проект",
+      ],
+      ["Es riecht nach Gass", "The celing is colapsing"],
+    ],
+    [
+      "everyday talk says nothing",
+      ["Has anyone seen my keys?", "Ich bin zwischen zwei und vier da"],
+      [
+        "A man is lying on the stairs and does not respond",
+        "Hello all, sorry to bother you, but the shed is on fire. Best wishes",
+      ],
+    ],
+  ])("%s", (_, harmless, dangers) => {
+    const isRaised = (text: string): boolean => dangersIn(text).length > 0;
+    it("so these raise nothing", () => expect(harmless.filter(isRaised)).toEqual([]));
+    it("and these still do", () => expect(dangers.filter(isRaised)).toEqual(dangers));
+  });
+
   it("is found at the end of a long report, and not in its harmless beginning", () => {
     const long =
       "The tap in the kitchen drips, and the hall could do with paint. ".repeat(30);
@@ -125,8 +193,10 @@ describe("danger", () => {
     expect(examples().filter(({ text }) => set.includes(`\t${text}\n`))).toEqual([]);
   });
 
-  it("has signs of known concepts only", () => {
+  it("has signs and partners of known concepts only", () => {
     const named = Object.values(SIGNS).flatMap((signs) => signs.join(" ").split(/[ /]/));
+    for (const [concept, , partners] of AMBIGUOUS)
+      named.push(concept, ...partners.split(" "));
     expect(named.filter((name) => !(name.replace("not-", "") in CONCEPTS))).toEqual([]);
   });
 

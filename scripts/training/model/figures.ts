@@ -9,8 +9,8 @@ import {
 } from "../../../services/ai/encoder/classifiers.ts";
 import type { Embed } from "../../../services/ai/encoder/embedding.ts";
 import { moderate, verdictOf } from "../../../services/ai/local/moderation.ts";
-import { examples } from "../triage/train.ts";
-import { isDanger, validate } from "../triage/validate.ts";
+import { examples, isDanger } from "../triage/train.ts";
+import { validate } from "../triage/validate.ts";
 import { readAbuseSets, trainAbuse, trainDanger } from "./heads.ts";
 import { drawLot, type Labelled, readCityRequests, readTestSets } from "./public-sets.ts";
 

@@ -2,13 +2,20 @@
 import { LABELS } from "#shared/danger/model";
 import type { Head } from "../../../services/ai/encoder/classifiers.ts";
 import type { Embed } from "../../../services/ai/encoder/embedding.ts";
-import { type Example, examples, readExamples } from "../triage/train.ts";
+import {
+  type Example,
+  examples,
+  readEverydayTalk,
+  readExamples,
+} from "../triage/train.ts";
 import { fitHead } from "./fit.ts";
 import { type Labelled, readTrainingSets } from "./public-sets.ts";
 
 const PENALTY = { abuse: 1_500, danger: 70 };
 /** The few texts about a house count several times, because the public ones are about other things. */
 const REPEATS: Readonly<Record<string, number>> = { board: 8, reports: 2 };
+/** Most real texts are everyday talk, and few of the examples are. */
+const TALK_REPEATS = 3;
 
 export const readAbuseSets = (clones: string): Record<string, Labelled[]> => ({
   ...readTrainingSets(clones),
@@ -37,10 +44,14 @@ export async function trainDanger(
   embed: Embed,
   reports: readonly Example[],
 ): Promise<Head> {
-  const samples = await Array.fromAsync(reports, async ({ text, label }) => ({
-    embedding: await embed(text),
-    wanted: LABELS.indexOf(label),
-  }));
+  const talk = Array.from({ length: TALK_REPEATS }, readEverydayTalk).flat();
+  const samples = await Array.fromAsync(
+    [...reports, ...talk],
+    async ({ text, label }) => ({
+      embedding: await embed(text),
+      wanted: LABELS.indexOf(label),
+    }),
+  );
   return fitHead(samples, LABELS.length, PENALTY.danger);
 }
 

@@ -1,6 +1,7 @@
 /** Fits the weights of the triage to its examples: logistic regression, without randomness. */
 import { readFileSync } from "node:fs";
 import { featuresOf, read } from "#shared/danger/features";
+import { DANGERS } from "#shared/danger/kinds";
 import { LABELS, type Label, softmax, UNIT } from "#shared/danger/model";
 import { wordsIn } from "#shared/text/wording";
 
@@ -9,11 +10,13 @@ export interface Example {
   text: string;
 }
 
-const ROUNDS = 25;
+const ROUNDS = 15;
+/** One in so many reports is also learnt in the midst of everyday talk. */
+const LENGTHENED = 3;
 const STEP = 0.35;
-const DECAY = 0.004;
+const DECAY = 0.007;
 /** A piece of a word that fewer examples have says nothing about other texts. */
-const MIN_EXAMPLES = 3;
+const MIN_EXAMPLES = 4;
 /** Smaller weights are not worth their place. In units. */
 const MIN_WEIGHT = 2;
 /** A prime. Stepping by it mixes the examples, which are grouped by label. */
@@ -21,6 +24,27 @@ const STRIDE = 7919;
 
 export const examples = (): Example[] =>
   readExamples(new URL("examples.txt", import.meta.url), LABELS);
+
+export const readEverydayTalk = (): Example[] =>
+  readExamples(new URL("everyday.txt", import.meta.url), LABELS);
+
+export const isDanger = (label: string): boolean => DANGERS.some((one) => one === label);
+
+/**
+ * Two in five of the examples are dangers, and few real texts are. Real texts are also longer, so unrelated words meet in
+ * them. Dangers get everyday talk too, or the weights would learn that a polite text is harmless.
+ */
+function addEverydayTalk(reports: readonly Example[]): Example[] {
+  const talk = readEverydayTalk();
+  const others = reports.filter(({ label }) => label === "other");
+  const pick = (from: readonly Example[], at: number): string =>
+    from[(at * STRIDE) % from.length]?.text ?? "";
+  const longer = reports.map(({ label, text }, at) => ({
+    label,
+    text: `${pick(talk, at)} ${text}. ${pick(isDanger(label) ? talk : others, at + 1)}`,
+  }));
+  return [...reports, ...longer.filter((_, at) => at % LENGTHENED === 0), ...talk];
+}
 
 /** A line `# label` begins the examples of that label. */
 export function readExamples<L extends string>(
@@ -48,7 +72,7 @@ interface Row {
 /** @returns the table that `weightsOf` reads */
 export function train(all: readonly Example[]): string {
   const rows = new Map<string, Row>();
-  const cases = all.map(({ label, text }) => {
+  const cases = addEverydayTalk(all).map(({ label, text }) => {
     const words = wordsIn(text);
     const features = [...featuresOf(read(words), { first: 0, last: words.length })];
     const inputs = features.map(([name, strength]) => {

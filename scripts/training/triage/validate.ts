@@ -1,5 +1,4 @@
 /** Cross-validation: each example is judged by weights that were fitted without it. */
-import { DANGERS } from "#shared/danger/kinds";
 import { weightsOf } from "#shared/danger/model";
 import { sortReportWith } from "#shared/danger/recognise";
 import { type Example, train } from "./train.ts";
@@ -12,8 +11,6 @@ export interface Judged extends Example {
   /** Whether the reporter would get the advice for the danger that was found. */
   isSure: boolean;
 }
-
-export const isDanger = (label: string): boolean => DANGERS.some((one) => one === label);
 
 export function validate(all: readonly Example[]): Judged[] {
   return Array.from({ length: FOLDS }, (_, fold) => {

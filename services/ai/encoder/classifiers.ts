@@ -12,13 +12,13 @@ export type Head = readonly ArrayLike<number>[];
 
 /** Log-odds, chosen by cross-validation. `npm run model:train -- --validate` shows their effect. */
 const ABUSE_FROM = 0.2;
-const DANGER_FROM = -0.4;
+const DANGER_FROM = -0.05;
 /** The probability of one kind from which it is sure. */
 const SURE_FROM = 0.8;
 /** In characters. The odds of a longer text shrink with its length: it has more passages, and is seldom an emergency. */
 const BRIEF = 140;
 /** How much the rules' opinion counts beside the model's, which overlooks denials. */
-const RULES_SHARE = 0.2;
+const RULES_SHARE = 0.35;
 
 const parseHead = (table: string): Head =>
   table

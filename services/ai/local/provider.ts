@@ -8,7 +8,7 @@ import { triage } from "./triage.ts";
 /** Needs no network and no key, and always gives the same results. */
 export const localProvider: AiProvider = {
   provider: "local",
-  model: "rules-6",
+  model: "rules-7",
   moderate: async (text) => moderate(text),
   triage: async (text) => triage(text),
   summarise: async (parts) => summarise(parts),

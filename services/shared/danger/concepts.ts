@@ -7,58 +7,58 @@
  */
 
 const THINGS = {
-  gas: `gas. gassy propane butane methane lpg unlit gas_bottle gasflasch gasz gasschl gasg gasl gasr gash gasaus gasal gasm gasw *erdgas propan butan
+  gas: `gas. gassy propane butane methane lpg gas_bottle gasflasch gasz gasschl gasg gasl gasr gashahn gashe gasaus gasal gasm gasw *erdgas propan butan gas_main
     газ. газу газом газі газа. газов загазован пропан метан балон`,
   monoxide:
-    "monoxide co_alarm co_detector co_melder co_warner carbon *monoxid *abgas чадн угар тяги. тяга.",
+    "monoxide co_alarm co_detector co_melder co_warner *monoxid *abgas чадн угар тяги. тяга.",
   sulphur: "egg sulph sulfur eier ei. schwefel faulig яйц яєць сірк тухл",
-  fire: `fire. fires. flame ablaze alight blaz inferno arson smould smold ignit explo torched *feuer *flamm brand_im brand_in brand_auf ein_brand einen_brand brandes brandst *kabelbrand *wohnungsbrand *kellerbrand *schwelbrand *zimmerbrand *stuhlbrand *kokel angezünd entzünd loder glimm glut. *fackel
-    пожеж пожар. пожара. палає палають. спалах зайнявс зайнялас зайнялос займан загорі вогон вогн полум підпал тліє тліют вибух`,
+  fire: `fire. fires. flame ablaze alight blaze. blazing inferno arson smould smold ignit explod explos torched *feuer *flamm brand_im brand_in brand_auf ein_brand einen_brand brandes brandst *kabelbrand *wohnungsbrand *kellerbrand *schwelbrand *zimmerbrand *stuhlbrand *kokel angezünd loder glut. *fackel lichterloh brandausbruch call_the_fire
+    пожеж пожар. пожара. палає палають. зайнявс зайнялас зайнялос займання загорі вогон вогн полумя підпал тліє тліют вибух спалахну палахк`,
   burn: "burning burns. brennt brennen горить горимо горят горіти",
-  burnt: `burnt burned scorch charred singed melt soot blacken bonfire *brannt *schmor *kohlt *schmolz schmilz *sengt brenzlig brandger *ruß verruß
-    пален горіл гар. гару гаром гарі. смал плав оплав розплав підгор обгор почорн кіптяв сажа закопч обвугл`,
+  burnt: `burnt burned scorch charred singed melt soot. sooty blacken bonfire *brannt *schmor *kohlt *schmolz schmilz *sengt brenzlig brandger ruß. rußig rußt rußfl verruß
+    пален горіл гар. гару гаром гарі. смал плавит плавлен плавл оплав розплав підгор обгорі обгоре почорн кіптяв сажа закопч обвугл`,
   smoke:
-    "smoke. smoky smokey fumes haze hazy billow rauch verrauch *qualm *schwaden verräuch дим. диму димом димі димить димит. димн задимл чад. кіптит",
+    "smoke. smoky smokey fumes haze. hazy billow rauch verrauch *qualm *schwaden verräuch дим. диму димом димі димить димит. димн задимл чад. кіптит black_cloud schwarze_wolke vernebelt клуби. rauchentw",
   tobacco:
-    "smoking cigar tobacco weed cannabis smoker vape barbecue bbq joss incense firework *zigarett raucher rauchen *tabak kiff shisha grill kippe feuerwerk цигар сигарет тютюн куря курит курц палять кальян мангал шашлик недопал",
-  safety: `fire_door fire_drill fire_ext fire_esc fire_exit fire_saf fire_ins fire_reg fire_brig fire_risk fire_haz fire_blank fire_pit fireplace extinguisher gas_saf
-    *feuerwehr *feuerlösch *brandschutz fluchtweg пожежн вогнегас`,
+    "smoking cigar tobacco weed cannabis smoker vape barbecue bbq joss incense firework *zigarett raucher rauchen. *tabak kiff shisha grill kippe feuerwerk цигар сигарет тютюн куря курит курц палять кальян мангал шашлик недопал smoke_free i_smoke they_smoke who_smoke people_smoke kaminfeuer lagerfeuer feuerzeug feuerschale feuerstelle rauchfrei rauchverbot allowed_to_smoke",
+  safety: `fire_door fire_drill fire_ext fire_esc fire_exit fire_saf fire_ins fire_reg fire_brig fire_risk fire_haz fire_blank fire_pit fireplace extinguisher gas_saf fire_hydr fire_dep fire_station fire_lane fire_truck fire_engine fire_code fire_marsh fire_place feuergasse feuerleiter feuertreppe feuerschutz rauchabzug rauchschutz fire_bowl fire_basket
+    *feuerwehr *feuerlösch *brandschutz fluchtweg пожежн вогнегас пожежонеб`,
   alarm: `alarm detector sensor siren smoke_alarm smoke_det fire_alarm *melder *warner *rauchmelder *rauchwarnmelder *feuermelder *feueralarm sirene датчик датчик_диму сигналіз сирен`,
-  water: `water rainwater *wasser вода води воду водою воді водичк окріп окроп кипят`,
+  water: `water rainwater *wasser вода води воду водою воді. водичк окріп окроп кипят water_main water_main_break`,
   noWater: "no_water. kein_wasser. немає_води. нема_води.",
   hotWater:
     "hot_water warm_water *warmwasser warmes_wasser гаряча_вод гарячої_вод гарячу_вод",
   sewage:
     "sewage sewer faeces excrement *abwasser fäkal kanalis jauche каналіз нечистот фекал стоки",
-  pipe: "pipe mains hose valve riser tank stopcock *rohr *leitung *schlauch *ventil труб стояк шланг вентил підводк",
+  pipe: "pipe mains. hose. hoses hosepipe valve riser tank stopcock *rohr *leitung *schlauch *ventil труб стояк шланг вентил підводк water_main gas_main pipe_break",
   basin: `tap. taps. faucet toilet loo. wc. sink shower bath. bathtub basin washbasin cistern flush drain plughole plumb limescale u_bend trap.
     *hahn klo. klos toilett *becken spüle. *spülung spülkast dusch *wanne *abfluss siphon armatur brause klempner verkalk
     кран змішув унітаз туалет душ. душі душов раковин умивальн мийк мийц ванна ванну ванни бачок бачк сифон злив сантех`,
   heater: `heating heat. heater radiator boiler thermostat furnace underfloor *heiz *therme kessel entlüft durchlauferh
     опал батарея батареї батарею батареях батарей. радіатор котел котл бойлер колонк термостат терморег рушникосуш`,
-  socket: `socket outlet plug. plugs. plugg switch. switches fuse breaker consumer_unit junction_box electrics extension_lead rcd
-    *steckdose *stecker dose. *schalter *sicherung *verteiler stromkasten zählerschrank zählerkasten elektrik fi. розет вимикач щит електрощит автомат. автомати. подовжув пробки`,
-  wire: "wire wiring cable cord. flex. *kabel draht drähte stromleitung litze ader. adern дріт дрот провід. провод. провода. проводи. проводів проводк проводам кабел",
+  socket: `socket outlet plug. plugs. switch. switches fuse breaker consumer_unit junction_box electrics extension_lead rcd plugged_in fi_schalter der_fi.
+    *steckdose *stecker dose. *schalter *sicherung *verteiler stromkasten zählerschrank zählerkasten elektrik розет вимикач щит електрощит автомат. автомати. подовжув пробки`,
+  wire: "wire wiring cable cord. flex. *kabel draht drähte stromleitung litze. litzen ader. adern дріт дрот провід. провод. провода. проводи. проводів проводк проводам кабел power_line",
   power: "power electric volt current. *strom elektr spannung струм електр напруг",
-  lamp: `light lamp bulb floodlight dark flicker motion_sensor *licht *lampe *birne *leucht latern dunkel finster flacker bewegungsmelder
-    світл ламп ліхтар освітл темно темряв люстр блима мерехт`,
-  lift: "lift. lifts. elevator cabin. *aufzug aufzüg *fahrstuhl kabine ліфт лифт кабін ліфті in_the_lift in_the_elevator in_this_lift im_aufzug im_fahrstuhl im_lift",
+  lamp: `light lamp bulb floodlight dark flicker motion_sensor *licht *lampe *birne *leucht *latern dunkel finster flacker bewegungsmelder streetl led. *strahler *lämpchen *neonröhre
+    світл ламп ліхтар освітл темно темряв люстр блима мерехт свет. света. фонар світильник індикатор`,
+  lift: "lift. lifts. elevator cabin. *aufzug aufzüg *fahrstuhl kabine ліфт лифт кабіна кабіні кабіну кабіни ліфті in_the_lift in_the_elevator in_this_lift im_aufzug im_fahrstuhl im_lift",
   appliance: `oven stove cooker hob. fridge refrigerator freezer dishwasher washing_machine washer dryer drier tumble microwave extractor hood. toaster kettle
     *herd *ofen *kühlschrank gefrier *maschine *spüler *trockner *dunstabzug mikrowell kochfeld ceran wasserkocher
     плита плити плиті плиту плитою духов холодильн морозил пральн пралк посудомий витяжк сушарк сушильн конфорк мікрохвил чайник`,
-  door: "door. doors. gate *tür tor. двер ворот хвіртк",
+  door: "door. doors. gate *tür. *türe. *türen. türs türk türg türr türb türd türa türf tor. двер ворот хвіртк",
   entrance: `entrance entry front_door main_door street_door outer_door building_door flat_door apartment_door back_door communal_door lobby_door my_door our_door
     *haustür *eingang *wohnungstür *hoftür *außentür *hintertür вхідн вхід вход. входу входом входа. входн двері_підїзд дверей_підїзд двері_в_підїзд двері_у_підїзд двері_квартир двері_будин парадн`,
   lock: "lock. locks. latch bolt. deadbolt cylinder closer. magnet *schloss *zylinder *riegel schnapper *schließer замок замк магніт доводчик защіпк серцевин личинк",
   key: `key. keys. fob keycard intercom buzzer doorbell bell. entryphone cctv camera code. *schlüssel *klingel *sprechanlage türöffner kamera transponder chip.
     ключ домофон чип чіп брелок дзвінок камер відеоспост`,
-  masonry: `brick plaster render masonry concrete stucco stone. stones. slab rubble debris cornice tile slate cladding panel pane. glass lintel beam mortar
+  masonry: `brick plaster render masonry concrete stucco stone. stones. slab rubble debris cornice tile slate cladding panel pane. glass lintel beam. beams mortar
     *ziegel putz. *beton *stein *platte *sims schindel *scheibe glas. *fliese kachel balken mörtel *verkleidung blech trümmer
     цегл штукатур бетон камін плитк черепиц шифер карниз облиц утеплюв панел скло. скла. балк. балка уламк ліпнин бляха`,
-  above: `roof facade balcon chimney gutter scaffold canopy awning parapet ledge aerial dish. skylight overhead *dach *fassade *balkon schornstein. kamin. *gerüst markise antenne *schüssel giebel
-    дах покрівл фасад балкон димар ринв риштув козир парапет антен кондиціонер`,
+  above: `roof facade balcon chimney gutter scaffold canopy awning parapet ledge aerial dish. skylight overhead *dach *fassade *balkon schornstein. kamin. *gerüst markise antenne *schüssel giebel pole. lamp_post lamppost mast. *laternenmast
+    дах покрівл фасад балкон димар ринв риштув козир парапет антен кондиціонер стовп вивіск`,
   ceiling: "ceiling *decke стеля стелі стелю стелею перекритт",
-  tree: "tree. trees. branch bough limb. *baum bäume ast. äste дерев. дерево. дерева деревом дереві. гілк гілля топол каштан",
+  tree: "tree. trees. branch bough limb. *baum bäume ast. äste. ästen дерев. дерево. дерева деревом дереві. гілк гілля топол каштан limbs dead_tree dead_limb dead_branch сухе_дерев сухі_дерев гілок",
   ice: "icicle *eiszapfen *lawine schneebrett бурул брил намерз",
   railing:
     "railing banister bannister balustrade handrail *geländer *brüstung handlauf перил поруч огорож",
@@ -69,7 +69,7 @@ const THINGS = {
     вікн вікон жалюзі ролет петл ручк паркан рама сходинк підвіконн плінтус ущільн скриньк`,
   surface:
     "paint wallpaper mould mold mildew damp. draught draft stain condensation *farbe *tapete *schimmel feucht *fleck zugluft zieht. фарб шпалер цвіл плісняв грибок грибк сиріст волог плям протяг",
-  dirt: `clean dirt filth trash garbage waste rubbish litter bin. bins. dump sweep swept mop vomit urine pee. poo. mess. graffiti leaves snow dust cobweb recycling grit grass lawn spinnweb rasen павутин трав покос
+  dirt: `clean dirt filth trash garbage waste rubbish litter bin. bins. dump sweep swept mop vomit urine pee. poo. mess. graffiti leaves snow dust cobweb recycling grit grass lawn spinnweb rasen павутин трав покос *mülleimer *abfalleimer
     putze geputzt putzfr putzd *reinig *schmutz *müll abfall *dreck *tonne gewischt wischen gefegt fegen gekehrt laub. schnee kot. urin staub *container
     прибир прибра прибер бруд сміт мили. помит миют підміт підмет баки баків контейнер сніг листя графіті сеча сечею пил. непотріб`,
   pest: "rat. rats. mice mouse cockroach pigeon wasp bedbug pest ants. ratte mäuse maus kakerlak tauben wespe ungeziefer ameise щур пацюк миші тарган голуб клоп оси. мурах",
@@ -84,68 +84,75 @@ const THINGS = {
     "cellar basement garage attic loft. *keller *garage dachboden підвал паркінг гараж горищ",
   way: `stair landing corridor hall lobby pavement sidewalk footpath path. playground *treppe *flur gehweg bürgersteig *spielplatz sandkasten einfahrt
     сход коридор підїзд тротуар майданчик доріжк`,
+  street: `road street avenue pothole curb kerb crosswalk intersection traffic manhole gully asphalt paving sign. signs. bench *straße *radweg fahrbahn *kreuzung *ampel schlagloch schlaglöch gulli *bordstein *pflasterstein gehwegplatte *schild haltestelle fußweg waldweg feldweg der_weg. den_weg. dem_weg. schranke ave.
+    дорог дороз асфальт яма. ями. ямы. люк перехрест світлофор бордюр зупинк`,
+  vehicle:
+    "car. cars. bike bicycle truck parked auto. autos *fahrrad *fahrräd fahrzeug pkw geparkt автомоб авто. велосипед парку",
+  hedge:
+    "hedge bush shrub weeds nettle overgrow trim prun cut_back *hecke *busch *büsch *strauch *sträuch brombeer brennnessel brennessel unkraut bewuchs *wachsen *schneiden rückschnitt кущ бурян кропив обріз підріз",
   room: "bathroom kitchen bedroom room. lounge flat. apartment bad. *zimmer küche wohnung. ванній кухн кімнат спальн квартир",
 };
 
 const STATES = {
-  smell: `smell smelt stink stank reek odour odor whiff stench riech roch. *geruch gestank stinkt müffel muffig
+  smell: `smell smelt stink stank reek odour odor whiff stench riech roch. *geruch gestank stinkt müffel muffig pong. pongs mief
     запах пахн тхне тхнут смерд сморід чути чутно несе відчува воня вонь відгонит`,
   hiss: "hiss whistl zisch pfeif шип свист сичит",
   leak: "leak escap seep *undicht leck austr ausgetret entweich витік виток витіка протік протек протеч підтік теча",
   drip: "drip trickl dribbl *tropf rinnt sicker капа крапа крапл сочит",
   flow: "running runs. flowing coming_through coming_in coming_out läuft laufen fließ тече. течет. течуть текти потекл біжит стіка",
-  gush: `pour gush spray spurt squirt spew shooting stream cascad torrent fountain jet. rushing raining_in *ström *spritz schießt sprudel plätscher fontäne schwall regnet sturzbach
-    ллє лиє ллют хлещ хлищ хлюп хлин фонтан цебен струмен струмін рікою потік потоком бє_вода вода_бє юшит`,
-  flood: `flood under_water underwater ankle knee_deep submerg swimming floating awash filling_up wading river lake. pond. swamp inches overflow backing_up
-    *schwemm *flut unter_wasser *vollgelaufen läuft_voll abgesoffen säuft knöchel knietief schwimm teich übergelaufen läuft_über rückstau
-    затоп потоп топит топлят залива залило залила залили залит по_колін по_кісточ плава. плавают перелива море басейн повінь`,
-  wet: "wet. soak drench sodden puddle bucket towels nass *nässt klatschnass pfütze lache. *eimer handtücher мокр намок промок калюж відр тазик миски",
+  gush: `pour gush squirt spew cascad torrent raining_in *spritz sprudel plätscher fontäne schwall sturzbach spurting spurts *strömt *strömen regnet_rein regnet_es_rein waterfall wasserfall
+    ллє лиє ллют хлещ хлищ хлюп хлин цебен струмен струмін рікою потоком бє_вода вода_бє юшит фонтаном водоспад`,
+  flood: `flood under_water underwater knee_deep submerg awash wading overflow ankle_deep knöcheltief knöchelhoch flooded flooding land_unter
+    *schwemm *flut unter_wasser *vollgelaufen läuft_voll abgesoffen säuft knietief übergelaufen läuft_über rückstau
+    затоп потоп топить. топит. топлят залива залило залила залили залит по_колін по_кісточ плава. плавают перелива повінь затапл підтоп`,
+  wet: "wet. soak drench sodden puddle bucket towels nass *nässt klatschnass pfütze lache. *eimer handtücher мокр намок промок калюж відро. відра. відер відрами тазик миски",
   burst:
-    "burst ruptur split snapped sheared blew. blown *platzt *bruch geborsten прорва прорив порив лопну лусну розірва зірва",
-  broken: `broke smashed faulty damaged cracked bust. dead. failed fails defect ripped torn drilled nicked missing gone. snapped fehlt eingeschlagen зірван kaputt defekt *brochen hinüber beschädigt *rissen angebohrt erwischt ausgefallen außer_betrieb out_of_order
+    "burst ruptur split snapped sheared blew. blown *platzt *bruch geborsten прорва прорив порив лопну лусну розірва зірва прорыв water_main_break pipe_break",
+  broken: `broke smashed faulty damaged cracked bust. dead. failed fails defect ripped torn drilled nicked missing gone. snapped fehlt eingeschlagen зірван kaputt defekt *brochen hinüber beschädigt *rissen angebohrt erwischt ausgefallen außer_betrieb out_of_order zerstört destroyed
     злама полама вилама вибит вибил пошкод розбит трісн пробил пробит перебит вирва несправн`,
   crack: "crack. cracks. riss. risse sprung тріщин",
-  spark: `spark arcing arcs. flash short_circuit shorted crackl sizzl fizz buzz. buzzes buzzing bang. popped *funk lichtbogen kurzschl blitz *knister *knall brutzel stichflamme
-    іскр замикан коротит коротну тріщит тріск бахну хлопок стріля`,
-  shock: `shock. shocks. shocked. zapp electrocut tingl jolt live. *stromschl schlag. schläge gewischt_bekommen eine_gewischt unter_strom kribbel elektrisier
-    струмом під_напруг щипа поколю пощипу вдарил удар шарахну шандарах`,
-  bare: "bare. exposed naked uncovered copper frayed chewed severed stripped sticking_out poking blank freilieg frei. ragen ragt angenagt durchtrennt kupfer isolier оголен оголи голі голий стирч обірва ізоляц",
+  spark: `spark. sparks sparki sparked arcing arcs. short_circuit shorted sizzl *funken funke. funkt. *funkte gefunkt lichtbogen kurzschl brutzel stichflamme
+    іскр замикан коротит коротну тріщит тріск бахну хлопок искрит`,
+  shock: `zapped zaps zapping electrocut tingl *stromschl gewischt_bekommen eine_gewischt unter_strom kribbel elektrisier electric_shock got_a_shock get_a_shock me_a_shock got_shocked einen_schlag. elektrischen_schlag you_a_shock
+    струмом під_напруг щипа поколю пощипу шарахну шандарах током`,
+  bare: "bare. exposed uncovered frayed chewed severed stripped freilieg angenagt durchtrennt isolier оголен оголи голі. голий стирч обірва ізоляц",
   touch: "touch anfass angefasst berühr торка доторк торкн",
-  hot: "hot. overheat glow heiß glüh гаряч грієт нагріва розжар розпеч",
+  hot: "hot. overheat glow heiß. heiße glüh гаряч грієт нагріва розжар розпеч",
   cold: "cold freez lukewarm chilly warm degrees kalt frier lauwarm grad. холодн мерзн замерз тепл градус гріют гріє",
-  fall: `fall fell. collapsed dropp hit. getroffen влучи collaps crash crumbl caved toppl landed slid came_down come_down coming_down comes_down came_off coming_off come_off
+  fall: `fall. falls falling fell. collapsed dropped dropping. hit. getroffen влучи collaps crash crumbl caved toppl landed slid. sliding came_down come_down coming_down comes_down came_off coming_off come_off zu_fallen could_fall could_collaps
     fällt *fallen *stürz *sturz bröckel *gekracht runtergekommen heruntergekommen kommt_runter rutsch umgekippt *geflogen abgeplatzt
-    пада впав впал впаде упав упал випада випала випав обвал відвал сипл сипет обсип осип відпа обруш валит завали летят летит злет сповз рухн`,
-  loose: `loose wobbl sagg bulg dangl hanging hangs. lean tilt bowing unstable sway detach rusted rotten gives_way gave_way coming_away pulling_away
-    lose. locker wackel *wackel hängt hängen löst lösen gelöst neigt geneigt senkt wölbt schief schwank baumel *gerostet morsch
-    хита розхит провис навис нахил похил просі прогну відірва відійш відшар звиса висит висят ледве_трима проіржав аварійн`,
-  piece: "chunk lump piece bits. part_of *brocken *stück teile. шмат кусок куски частин",
+    пада впав впал впаде упав упал випада випала випав обвал відвал сипл сипет обсип осип відпа обруш валит завали летят летит злет сповз рухн впасти може_впас можуть_впас`,
+  loose: `loose wobbl sagg bulge bulging dangl hanging hangs. lean. leans leaning leaned tilt bowing unstable sway detach rusted rotten gives_way gave_way coming_away pulling_away umsturzgef einsturzgef abgestorben dead_tree dead_limb dead_branch by_a_thread
+    lose. locker wackel *wackel hängt hängen löst_sich sich_löst neigt geneigt senkt wölbt schief schwank baumel *gerostet morsch
+    хита розхит провис навис нахил похил просі прогну відірва відійш відшар звиса висит висят ледве_трима проіржав аварійн сухе_дерев сухі_дерев надлом`,
+  piece:
+    "chunk lump piece bits. part_of *brocken stücke ein_stück großes_stück teile. шмат кусок куски частин",
   stuck:
-    "stuck jam stopped stalled steck *stecken fest. festsitz festgef klemm stehen_geblieben stehengeblieben hängen_geblieben застря заклин зупини став. стала заблок",
+    "stuck jam. jams jammed jamming stopped stalled steck *stecken fest. festsitz festgef klemm stehen_geblieben stehengeblieben hängen_geblieben застря заклин зупини став. стала заблок",
   trapped:
-    "trapped locked_in. locked_himself locked_herself locked_inside shut_in. imprison eingeschlossen eingesperrt gefangen замкнен замкнул зачинен_всеред у_пастц",
+    "trapped locked_in. locked_himself locked_herself locked_inside shut_in. eingeschlossen eingesperrt gefangen. замкнен замкнул зачинен_всеред у_пастц",
   inside:
-    "inside in_it. in_there innen between drin darin zwischen sitz всередин усередин між. сидит сидим сиджу сидят",
+    "inside in_it. in_there innen. drin darin sitz всередин усередин сидит сидим сиджу сидят",
   cabin: "in_the_lift in_the_elevator in_this_lift im_aufzug im_fahrstuhl im_lift ліфті",
-  ajar: `unlocked ajar insecure unsecured wide_open stands_open stays_open stood_open left_open anyone anybody offen. sperrangel unverschlossen jeder. aufdrück aufgedrückt von_allein
-    навстіж відчинені відкриті хто_завгодно хто_хоче будь_хто кожен без_ключ without_a_key without_a_fob offene without_key ohne_schlüssel`,
+  ajar: `unlocked ajar insecure unsecured wide_open stands_open stays_open stood_open left_open sperrangel unverschlossen aufdrück aufgedrückt von_allein
+    навстіж відчинені хто_завгодно хто_хоче будь_хто без_ключ without_a_key without_a_fob without_key ohne_schlüssel`,
   intruder:
-    "burgl break_in broken_into forced kicked stranger intruder thief stolen theft vandal einbr eingebr aufgebroch aufgehebelt eingetret fremde unbefugt obdachlos gestohlen diebstahl злом злодій крад вкра обікра сторонн чужі безхат бомж",
+    "burgl break_in broken_into kicked stranger intruder thief stolen theft vandal einbruch einbrech eingebr aufgebroch aufgehebelt eingetret fremde unbefugt obdachlos gestohlen diebstahl злом злодій крад вкра обікра сторонн чужі безхат бомж",
   blocked:
-    "block. blocked clog gurgl slow pressure *stopf glucker langsam *druck засміч забит забив булька повільн напір напор тиск",
+    "block. blocked clog gurgl slow pressure *stopf glucker langsam *druck засміч забит забив булька повільн напір напор тиск plugged.",
   squeak:
     "squeak creak rattl slam stiff scrap jerk hum. hums quietsch knarr klapper schleif ruckel brumm скрип грюка гуде деренч",
   ringing:
     "going_off went_off sounding ringing blaring screaming beeping heult schrillt losgegangen ausgelöst piept schlägt_alarm спрацюв верещит пищит виє",
-  ill: `dizz headache nause faint cough chok drowsy sick. unwell schwindel kopfschmerz kopfweh übelkeit hust atemnot luft.
+  ill: `dizz headache nause faint cough chok drowsy sick. unwell schwindel kopfschmerz kopfweh übelkeit hust atemnot keine_luft kaum_luft
     паморо нудит нудот голова кашл задих`,
-  lifeless: `unconscious drowning ertrink тоне. passed_out fainted lost_consciousness no_pulse stopped_breathing turning_blue cpr.
+  lifeless: `unconscious drowning ertrink passed_out fainted lost_consciousness no_pulse stopped_breathing turning_blue cpr.
     bewusstlos ohnmächt reglos regungslos leblos nicht_ansprechbar kein_puls keinen_puls atemstillstand непритом знепритом без_свідом втратив_свідом втратила_свідом немає_пульс`,
   acute: `heart_attack cardiac stroke. seizure convuls overdos anaphyla allergic_reaction asthma_attack chest_pain ambulance suicid kill_himself kill_herself kill_myself
     *infarkt herzanfall herzstillstand schlaganfall krampfanfall epilep überdosis brustschmerz atemnot bekommt_keine_luft. bekomme_keine_luft. kriegt_keine_luft. erstick notarzt krankenwagen rettungswagen suizid sich_umbringen
     інфаркт інсульт серцевий_напад з_серцем людині_погано судоми епілеп передозув у_грудях задихаєт швидка_допомог швидку_допомог викличте_швидку викликали_швидку самогубств`,
   injured:
-    "injur hurt. bleeding blood. wounded verletzt blutet blutung blut. кров. кровю крові. кровотеч закривавл поранен травмован",
+    "injur hurt. bleeding blood. wounded verletzt blutet blutung blut. кров. кровю крові. кровотеч закривавл поранен травмован blutüberströmt",
   collapse:
     "collapsed motionless lifeless choking. unresponsive zusammengebrochen kollabiert umgekippt",
   lying: "lying lies. liegt лежить",
@@ -155,26 +162,27 @@ const STATES = {
     "threaten kill_me. kill_us. hurt_us. hurt_me. bedroh umzubringen погрожу вбити убити",
   beating:
     "attack angegriffen beating beats. beaten hitting punched. punching fight hit_me. schlägt geschlagen бє. бють. побив побили",
-  assault: `been_attacked was_attacked being_attacked been_shot was_shot assault stabbed. stabbing strangling strangled. mugged. raped. gunshot shots_fired violence. breaking_in. kicking_the_door. my_door_down. our_door_down. burglar_in.
+  assault: `been_attacked was_attacked being_attacked been_shot was_shot assault stabbed. stabbing strangling strangled. mugged. raped. gunshot shots_fired breaking_in. kicking_the_door. my_door_down. our_door_down. burglar_in. domestic_violence
     überfall. überfallen. raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttät bricht_gerade einbrecher_im. einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться`,
 };
 
 const CIRCUMSTANCES = {
-  person: `someone somebody person people man. woman lady gentleman child kid baby son. daughter mum. mother father dad. wife husband neighbour neighbor caretaker courier
-    jemand leute frau. mann. herr kind. kinder. sohn tochter mutter vater oma. opa. nachbar hausmeister *bote хтось людин люди жінк чоловік дитин діти дітей син. доньк мама бабус дідус сусід`,
-  we: "im. i_am we. us. me. wir. bin. uns. ми. нас. мене",
+  person: `someone somebody person people man. woman lady gentleman child kid. kids baby son. daughter mum. mother father dad. wife husband neighbour neighbor caretaker courier he. she. guy. bloke girl boy.
+    jemand leute frau. mann. herr. herrn kind. kinder. sohn tochter mutter vater oma. opa. nachbar hausmeister *bote хтось людин люди жінк чоловік дитин діти дітей син. доньк мама бабус дідус сусід`,
+  we: "i_am we. us. me. wir. bin. uns. ми. нас. мене",
   nobody: "nobody noone no_one empty niemand leer. keiner нікого ніхто порожн",
   help: `help urgent emergency asap immediately quick hurry danger unsafe scared 999. 112. 911. hilfe dringend notfall sofort schnell *gefahr gefährlich angst
     допомож допомог рятуйте терміново негайно швидше небезпе аварія страшно 101. 104.`,
   calling:
-    "shout scream banging knock crying yelling ruft rufen schrei klopf weint крич крик стука гука плаче",
+    "shout scream banging knock crying yelling ruft rufen schrei. schreie schreit. klopf weint крич крик стука гука плаче",
   much: `everywhere all_over whole massive huge heavy strong thick lots loads big. large spreading rising worse überall ganze komplett stark riesig groß dicht viel. massiv steigt immer_mehr
     всюди скрізь повно повний весь вся. всю. сильн велик величез густ багато дуже прибува`,
   little: `slight bit. little small tiny minor occasional sometimes no_rush no_hurry not_urgent cosmetic leicht etwas bisschen klein manchmal ab_und_zu gelegenheit eilt_nicht nicht_dringend
     трохи трішки невелик маленьк ледь іноді інколи не_терміново злегка`,
-  soon: "about_to any_minute any_moment could_fall droht drohen gleich jeden_moment от_от ось_ось може_впас",
-  past: `last_year last_month last_winter last_summer years_ago months_ago old. dried fixed repaired resolved thanks_for thank_you_for sorted after_the
+  soon: "about_to any_minute any_moment could_fall droht drohen gleich. jeden_moment от_от ось_ось може_впас можуть_впас could_collaps будь_який_момент будь_якої_миті будь_яку_мить",
+  past: `last_year last_month last_winter last_summer years_ago months_ago old. dried fixed repaired resolved thanks_for thank_you_for sorted after_the last_years letzten_jahr letztem_jahr letzten_monat vor_jahren
     letztes_jahr letzten_winter vorjahr damals alte getrocknet behoben repariert erledigt danke_für dank_für торік минулого стар висох полагодил відремонтув усунул дякую_за`,
+  supposed: `if. in_case whenever before_some could_get will_get would_be wenn. im_falle bei_regen wäre якщо у_разі в_разі у_випадку после_дожд після_дощ если в_случае matter_of_time sooner_or_later going_to_get gets_hurt oft. often every_time get_hurt be_hurt get_injured gets_injured be_injured`,
   routine: `when_is when_will when_does can_i may_i allowed question inspect test service maintenance install replace appointment schedul annual would_like
     wann darf erlaubt frage *prüf *wartung gewartet einbau montier tausch *termin jährlich übung коли_буд чи_можна питанн перевірк повірк обслуг встанов замін графік планов`,
 };
@@ -184,14 +192,84 @@ export const FUNCTIONS = {
   close: `lock. locks. latch close closing shut. shuts. shutting locking locked latching secure click catch. schließ *schließen *sperren zusperr absperr verriegel *schnapp *rastet einrast zumach zuzieh zu. ins_schloss
     abschließ зачиня зачинит закрива закрит замика замкнут фіксу защіпа притягу`,
   open: "open öffn auf. aufmach відчиня відчинит відкрива відкрити",
-  leave: "get_out come_out raus heraus rauskomm befrei вийти вибрат вилізт",
+  leave:
+    "get_out come_out raus heraus. herauskomm rauskomm befreien. befreit_uns вийти вибрат вилізт let_us_out let_me_out випустіть",
   stop: "stop. turn_off turn_it_off shut_off turn_the_water abstell abgestellt stoppen abdreh zudreh aufhör перекрит зупинит",
-  move: "move moving budge fährt weiter bewegt їде рухаєт рушає",
-  work: "work funktion geht. gehen reagier працю вмика",
+  move: "move moving budge fährt weiter bewegt їде рухаєт рушає rührt regt.",
+  work: "work funktion geht. gehen reagier працю вмика respond react answer antwortet реагу відповіда відгук",
   breathe: "breath atmet atmen дихає дихат",
   rise: "get_up wake_up aufstehen wacht встати підвестис прокида",
   hold: "hold hält halten трима",
 };
+
+const ELECTRICS = "socket wire power meter appliance heater";
+const INDOORS = "room cellar way floor ceiling";
+
+/** Words with two meanings. They have this one only near one of their partners, which are concepts. */
+export const AMBIGUOUS: readonly [concept: string, entries: string, partners: string][] =
+  [
+    [
+      "shock",
+      "shock. shocks. shocked. jolt schlag. schläge. удар. ударил вдарил",
+      `${ELECTRICS} touch basin lamp railing`,
+    ],
+    [
+      "shock",
+      "is_live. are_live. be_live. its_live. feels_live. still_live. gone_live.",
+      `${ELECTRICS} touch basin lamp railing pipe fitting door`,
+    ],
+    ["shock", "live.", "wire socket"],
+    [
+      "spark",
+      "flash blitz bang. pop. popped *knall buzz. buzzes buzzing fizz стріля спалах",
+      `${ELECTRICS} smoke burnt`,
+    ],
+    ["spark", "crackl *knister", `${ELECTRICS} smoke burnt smell lamp wall ceiling hot`],
+    [
+      "bare",
+      "frei. ragen. ragt. blank naked copper kupfer poking sticking_out",
+      "wire socket",
+    ],
+    ["fire", "entzünd glimm", "dirt smoke smell battery appliance tobacco"],
+    ["leak", "leek", "gas water pipe"],
+    ["burnt", "black. brown. schwarz. чорна.", "socket"],
+    ["gas", "unlit", "appliance heater"],
+    [
+      "gush",
+      "spray stream jet. rushing shooting schießt потік.",
+      "water sewage pipe basin heater gas",
+    ],
+    ["gush", "fountain raining regnet фонтан", "pipe basin heater ceiling room cellar"],
+    [
+      "flood",
+      "inches inch. ankle knöchel filling_up backing_up",
+      "water sewage wet basin",
+    ],
+    [
+      "flood",
+      "swimming floating river. lake. pond. swamp schwimm teich. море. озеро. річка. басейн ein_see. a_pool. paddling",
+      INDOORS,
+    ],
+    ["loose", "gelöst lösen", "masonry above ceiling railing piece wire tree"],
+    ["inside", "between zwischen між.", "lift stuck loose"],
+    [
+      "ajar",
+      "anyone anybody jeder. кожен offen. offene відкриті",
+      "door entrance lock close wire socket",
+    ],
+    ["intruder", "force. forced", "door entrance lock fitting"],
+    ["lifeless", "тоне.", "person"],
+    ["we", "im.", "stuck trapped inside"],
+  ];
+
+/** Words and phrases that contain an entry, and have nothing to do with it. Being longer, they count in its place. */
+export const UNRELATED = `flamenco *flammat *flammab cease_fire fire_away eggplant eggshell watermelon water_fountain spray_paint wireless lightning lighter flashlight
+  gateway rendering ledger fall_asleep fell_asleep trip_and_fall slip_and_fall fall_hazard last_fall this_fall the_fall *flutter floodgate personal personnel ambulance_service
+  gefeuert feuerte *anleitung *umleitung *begleitung *bauleitung *geschäftsleitung *weiterleitung *ventilat drahtlos drahtesel *pflicht *schlicht betont *baustein *festplatte
+  hingeh hingeg hingew hingest hingeri *farbeimer *verdacht *gedacht dachte *deckel *entdeck baumaß baumater baumarkt baumasch baumeister baumwoll baumängel *wander *wandel *wandl *wandt *aufwand *einwand
+  *zahlungseingang *posteingang *ortseingang *wasserstoff lecker austral austria austrag *flutlicht *flutsch *heimer *abbruch *ausbruch *umbruch *durchbruch bürste splitter
+  *aufgefallen *auffallen *entfallen *anfallen *angefallen *abfällen *unfällen gut_gefallen jeden_fall keinen_fall der_fall diesem_fall *sturzgefahr rutschig rutsche. rutschgef
+  *versteck *besteck *angebote *verbote roboter persönlich branntwein spritze. spritzen_liegen водител водиц вентиляц поручи вибухов`;
 
 export const CONCEPTS: Readonly<Record<string, string>> = {
   ...THINGS,

@@ -4,6 +4,7 @@ import { FUNCTIONS } from "./concepts.ts";
 import { denialsIn } from "./denials.ts";
 import { MAX_LETTERS, type Mention, mentionsIn } from "./lexicon.ts";
 import { isName } from "./names.ts";
+import { chooseSenses } from "./senses.ts";
 import { SIGNS } from "./signs.ts";
 
 /** A text as the model sees it. Names and what it denies are not among its words. */
@@ -23,6 +24,8 @@ const PIECE_STRENGTH = 0.25;
 const PAIR_STRENGTH = 0.6;
 
 const SIGN_STRENGTH = 1.5;
+/** In words, for each further concept of a sign. */
+const SIGN_REACH = 12;
 
 const ALL_SIGNS = Object.entries(SIGNS).flatMap(([kind, signs]) =>
   signs.map((sign, at) => ({
@@ -47,7 +50,7 @@ const fits = (slots: readonly string[][], concepts: readonly string[], at = 0): 
 export function read(all: readonly Word[]): Reading {
   const words = all.map((word, at) => (isName(all, at) ? { ...word, spelt: "_" } : word));
   const { absent, negated } = denialsIn(words);
-  const mentions = mentionsIn(words).map((mention) => {
+  const mentions = chooseSenses(words, mentionsIn(words)).map((mention) => {
     const { concept, first } = mention;
     if (absent.has(first)) return { ...mention, concept: "denied" };
     const fails = concept in FUNCTIONS && negated.has(first);
@@ -70,13 +73,24 @@ const conceptsOf = (mentions: readonly Mention[]): string[] => [
   ...new Set(mentions.map(({ concept }) => concept)),
 ];
 
+/** The words of a sign stand together. Those that are merely in the same text are often unrelated. */
+function findSigns(mentions: readonly Mention[]): typeof ALL_SIGNS {
+  if (mentions.length === 0) return [];
+  const all = conceptsOf(mentions);
+  return ALL_SIGNS.filter(
+    ({ slots }) =>
+      fits(slots, all) &&
+      mentions.some(({ first: from }) => {
+        const to = from + SIGN_REACH * (slots.length - 1);
+        const near = mentions.filter(({ first }) => first >= from && first <= to);
+        return fits(slots, conceptsOf(near));
+      }),
+  );
+}
+
 /** @param of only the signs of this danger count */
 export function hasSign(reading: Reading, span: Span, of?: string): boolean {
-  const concepts = conceptsOf(mentionsAt(reading, span));
-  return (
-    concepts.length > 0 &&
-    ALL_SIGNS.some(({ kind, slots }) => (of ?? kind) === kind && fits(slots, concepts))
-  );
+  return findSigns(mentionsAt(reading, span)).some(({ kind }) => (of ?? kind) === kind);
 }
 
 type Feature = [name: string, strength: number];
@@ -95,8 +109,8 @@ const pairsOf = (mentions: readonly Mention[]): Feature[] =>
   );
 
 /** A sign is also paired with every concept, to learn its exceptions: smoke, but of a cigarette. */
-function signsOf(concepts: readonly string[]): Feature[] {
-  const signs = ALL_SIGNS.filter(({ slots }) => fits(slots, concepts));
+function signsOf(mentions: readonly Mention[], concepts: readonly string[]): Feature[] {
+  const signs = findSigns(mentions);
   if (signs.length === 0) return [["calm", SIGN_STRENGTH]];
   return signs.flatMap(({ kind, name }): Feature[] => [
     [`!${kind}`, SIGN_STRENGTH],
@@ -120,7 +134,7 @@ export function featuresOf(reading: Reading, span: Span): Features {
   for (const [name, strength] of [
     ...concepts.map((concept): Feature => [`=${concept}`, 1]),
     ...pairsOf(mentions),
-    ...signsOf(concepts),
+    ...signsOf(mentions, concepts),
     ...reading.words.slice(span.first, span.last + 1).flatMap(piecesOf),
   ])
     features.set(name, Math.max(strength, features.get(name) ?? 0));

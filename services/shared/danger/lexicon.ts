@@ -1,12 +1,17 @@
 /** Finds the concepts in a text, also in compounds and in words with a typing error. */
+import { lazy } from "../flow/lazy.ts";
 import { plainly, type Span, type Word } from "../text/wording.ts";
-import { CONCEPTS } from "./concepts.ts";
+import { AMBIGUOUS, CONCEPTS, UNRELATED } from "./concepts.ts";
+import { REAL_WORDS } from "./real-words.ts";
 
-export interface Mention extends Span {
+interface Meaning {
+  /** Empty for an unrelated word. */
   concept: string;
+  /** The word has this meaning only near one of these concepts. */
+  partners?: readonly string[] | undefined;
 }
-interface Entry {
-  concept: string;
+export interface Mention extends Span, Meaning {}
+interface Entry extends Meaning {
   /** Several words are separated by spaces. */
   stem: string;
   isWhole: boolean;
@@ -15,7 +20,7 @@ interface Entry {
 
 /** Keyboards without umlauts write `Tuer`. */
 const UMLAUTS: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue" };
-const spellingsOf = (entry: string): Set<string> =>
+export const spellingsOf = (entry: string): Set<string> =>
   new Set([entry, entry.replace(/[äöü]/g, (one) => UMLAUTS[one] ?? one)]);
 
 /** Entries are looked up by this many letters. */
@@ -26,42 +31,52 @@ const MAX_PHRASE = 3;
 /** No word is longer; the rest of a longer one is not read. */
 export const MAX_LETTERS = 40;
 
-const ENTRIES = Map.groupBy(
-  Object.entries(CONCEPTS).flatMap(([concept, list]) =>
-    plainly(
-      [...new Set(list.split(/\s+/).flatMap((one) => [...spellingsOf(one)]))].join(" "),
-    )
-      .split(" ")
-      .map(
-        (entry): Entry => ({
-          concept,
-          stem: entry.replace(/[*.]/g, "").replaceAll("_", " "),
-          isWhole: entry.endsWith("."),
-          isAnywhere: entry.startsWith("*"),
-        }),
-      ),
+/** The least length of a word in a compound. Before a stem, only a prefix of a verb is shorter. */
+const MIN_PART = 3;
+const PREFIX = /^(?:ab|an|be|er|ge|um|un|zu|ol|wc|tv|co)?$/;
+
+const parseEntries = (concept: string, list: string, partners?: string): Entry[] =>
+  plainly(
+    [...new Set(list.split(/\s+/).flatMap((one) => [...spellingsOf(one)]))].join(" "),
+  )
+    .split(" ")
+    .map((entry) => ({
+      concept,
+      partners: partners?.split(" "),
+      stem: entry.replace(/[*.]/g, "").replaceAll("_", " "),
+      isWhole: entry.endsWith("."),
+      isAnywhere: entry.startsWith("*"),
+    }));
+
+const loadEntries = lazy(() =>
+  Map.groupBy(
+    [
+      ...Object.entries(CONCEPTS).flatMap((row) => parseEntries(...row)),
+      ...AMBIGUOUS.flatMap((row) => parseEntries(...row)),
+      ...parseEntries("", UNRELATED),
+    ],
+    ({ stem }) => stem.slice(0, KEY),
   ),
-  ({ stem }) => stem.slice(0, KEY),
 );
+const loadRealWords = lazy(() => new Set(REAL_WORDS.trim().split(/\s+/)));
 
 const entriesAt = (text: string, at: number): Entry[] =>
-  ENTRIES.get(text.slice(at, at + KEY)) ?? [];
+  loadEntries().get(text.slice(at, at + KEY)) ?? [];
 
-const standsAt = (
-  text: string,
-  at: number,
-  { stem, isWhole, isAnywhere }: Entry,
-): boolean =>
-  (at === 0 || isAnywhere) &&
-  text.startsWith(stem, at) &&
-  (!isWhole || (text[at + stem.length] ?? " ") === " ");
+const standsAt = (text: string, at: number, { stem, isWhole }: Entry): boolean =>
+  text.startsWith(stem, at) && (!isWhole || (text[at + stem.length] ?? " ") === " ");
 
-/** @param text a word, and those that follow it in its clause */
+/**
+ * Splits a word into the longest known words, so "Kartenfunktion" has a function and no spark.
+ * @param text a word, and those that follow it in its clause
+ */
 function entriesIn(text: string, letters: number): Entry[] {
   const found: Entry[] = [];
   let covered = 0;
   for (let at = 0; at < letters; at++) {
+    if (at < MIN_PART && !PREFIX.test(text.slice(0, at))) continue;
     const here = entriesAt(text, at).filter((entry) => standsAt(text, at, entry));
+    if (at > 0 && !here.some(({ isAnywhere }) => isAnywhere)) continue;
     const longest = Math.max(0, ...here.map(({ stem }) => stem.length));
     if (here.length === 0 || at + longest <= covered) continue;
     covered = at + longest;
@@ -72,29 +87,39 @@ function entriesIn(text: string, letters: number): Entry[] {
 
 const undoubled = (word: string): string => word.replace(/(.)\1/gu, "$1");
 
-/** The word begins with the stem, but for a letter that is added, left out or swapped with the next. */
-function isMisspelt(word: string, { stem, isWhole }: Entry): boolean {
-  if (stem.length < MIN_MISSPELT || isWhole || stem.includes(" ")) return false;
+/** The beginning of the word that is the stem, but for a letter that is added, left out or swapped with the next. */
+function findMisspelling(word: string, { stem, isWhole }: Entry): string | undefined {
+  if (Math.abs(stem.length - word.length) === 1) {
+    const short = undoubled(word);
+    if (short.length > KEY && undoubled(stem) === short) return `${word}.`;
+  }
+  if (stem.length < MIN_MISSPELT || isWhole || stem.includes(" ")) return undefined;
+  // A long word that begins nearly like a short stem is more often a name.
+  if (word.length > stem.length * 1.7) return undefined;
   let at = 0;
   while (at < stem.length && word[at] === stem[at]) at++;
   const rest = stem.slice(at + 1);
-  return (
-    word.startsWith(stem.slice(at), at + 1) ||
-    (rest !== "" && word.startsWith(rest, at)) ||
-    word.startsWith(`${rest.charAt(0)}${stem.charAt(at)}${rest.slice(1)}`, at)
-  );
+  const ending = [
+    word.charAt(at) + stem.slice(at),
+    rest.charAt(0) + stem.charAt(at) + rest.slice(1),
+    rest,
+  ].find((one) => one !== "" && word.startsWith(one, at));
+  return ending && word.slice(0, at) + ending;
 }
 
+/** The entries of which an unknown word could be a typing error, each with what was typed for it. */
+export const findCorrections = (word: string): { entry: Entry; typed: string }[] =>
+  entriesAt(word, 0).flatMap((entry) => {
+    const typed = entry.concept && findMisspelling(word, entry);
+    return typed ? [{ entry, typed }] : [];
+  });
+
+export const isKnown = (word: string): boolean => entriesIn(word, word.length).length > 0;
+
+/** A real word is never corrected: "Schaden" are no "Schwaden". */
 function meant(word: string): Entry[] {
-  const short = undoubled(word);
-  const entry = entriesAt(word, 0).find(
-    (one) =>
-      isMisspelt(word, one) ||
-      (short.length > KEY &&
-        Math.abs(one.stem.length - word.length) === 1 &&
-        undoubled(one.stem) === short),
-  );
-  return entry ? [entry] : [];
+  const found = findCorrections(word).find(({ typed }) => !loadRealWords().has(typed));
+  return found ? [found.entry] : [];
 }
 
 export function mentionsIn(words: readonly Word[]): Mention[] {
@@ -106,9 +131,14 @@ export function mentionsIn(words: readonly Word[]): Mention[] {
       .slice(first + 1, first + MAX_PHRASE)
       .map(({ spelt }) => spelt);
     const exact = entriesIn([word, ...following].join(" "), word.length);
-    for (const { concept, stem } of exact.length > 0 ? exact : meant(word))
-      mentions.push({ concept, first, last: first + stem.split(" ").length - 1 });
+    for (const { concept, partners, stem } of exact.length > 0 ? exact : meant(word))
+      mentions.push({
+        concept,
+        partners,
+        first,
+        last: first + stem.split(" ").length - 1,
+      });
     first = Math.max(first, mentions.at(-1)?.last ?? 0);
   }
-  return mentions;
+  return mentions.filter(({ concept }) => concept !== "");
 }

@@ -8,7 +8,7 @@ const TITLES = toSet(
 );
 /** "Meine Frau Rauch gerochen": these make a title an ordinary noun. */
 const DETERMINERS = toSet("die der eine einer meine meiner seine seiner unsere");
-const STREETS = toSet("street road lane avenue ltd straße gmbh");
+const STREETS = toSet("street road lane avenue ave st rd drive ltd straße gmbh");
 const STREET_ENDING = /.(?:strasse|gasse|allee)$/;
 
 const isCapitalised = (word: Word | undefined): boolean =>

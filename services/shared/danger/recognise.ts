@@ -25,12 +25,14 @@ export interface Sorted {
 
 /** The probability of any danger at which a passage raises its ticket. Low, because a miss costs more than a false alarm. */
 export const ALARMING = 0.3;
+/** Without a sign, one kind must reach this by itself. Unknown words give a little to every kind, and that adds up. */
+const ALARMING_KIND = 0.1;
 /** Each passage of a long text is another chance of a false alarm. */
-const ALARMING_IF_LONG = 0.6;
+const ALARMING_IF_LONG = 0.55;
 /** A sentence that is this alarming by itself is not talked away by those around it. */
-const PLAIN = 0.85;
+const PLAIN = 0.8;
 /** The share of one kind among all dangers from which it is sure, if the text also has a sign of that kind. */
-const SURE = 0.9;
+const SURE = 0.8;
 /** In words and punctuation. The model has learnt from short texts, so a long one is read in overlapping passages. */
 const PASSAGE = 40;
 /** A longer text raises its ticket only with one of the signs. */
@@ -106,11 +108,15 @@ export function sortReportWith(weights: Weights, text: string): Sorted {
     span.first === 0 && span.last >= words.length - 1 ? ofStart : weighSpan(span);
   const found = new Map<number, Span>();
   const sure = new Set<number>();
+  const isAlarming = (span: Span, chances: number[], least: number): boolean =>
+    hasSign(reading, span)
+      ? sumOf(chances) >= least
+      : Math.max(...chances) >= ALARMING_KIND;
   const look = (spans: readonly Span[], least: number): void => {
     for (const span of spans) {
       const chances = weigh(span).slice(0, DANGERS.length);
       const best = placeOfBest(chances);
-      if (sumOf(chances) < least) continue;
+      if (!isAlarming(span, chances, least)) continue;
       if (!found.has(best)) found.set(best, span);
       const share = (chances[best] ?? 0) / sumOf(chances);
       if (share >= SURE && hasSign(reading, span, DANGERS[best])) sure.add(best);

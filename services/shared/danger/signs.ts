@@ -43,6 +43,7 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
     `injured/not-rise ${SOMEBODY}/fall/help/much`,
     "person lying not-move/not-work/help",
     "person collapse",
+    "person calling help",
   ],
   trapped: [
     "trapped",
@@ -60,11 +61,12 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
     "piece masonry way",
     "railing broken/burst",
     "ice",
+    "fall soon",
   ],
   water: [
     "flood",
     "gush",
-    "pipe/heater/water burst",
+    "pipe/heater/water/sewage burst",
     "water/sewage gush/flood/not-stop",
     "water/sewage/wet/flow/leak much/help",
     "water/sewage/drip/flow/leak ceiling/way/wall/floor/wet",
