@@ -6,7 +6,7 @@ import { ROOT } from "../../../proof/world/root.ts";
 import { moderate } from "../../../services/ai/local/moderation.ts";
 import { triage } from "../../../services/ai/local/triage.ts";
 
-/** The triage is never tuned on `unseen`. Moderation is tuned on `tuning` only; `later` was written when it was finished. */
+/** The triage is never trained on `unseen`. Moderation is tuned on `tuning` only; `later` was written when it was finished. */
 export const PARTS = ["unseen", "tuning", "check", "later"] as const;
 export type Part = (typeof PARTS)[number];
 
