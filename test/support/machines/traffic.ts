@@ -75,8 +75,13 @@ export class Traffic {
 
 /** Compares all outboxes with the inboxes of the services that are bound for their events. */
 export async function traceEvents(client: MongoClient) {
+  // The barrier rows of the sweep are no events.
   const read = (service: string, name: string) =>
-    client.db(`app_${service}`).collection(name).find().toArray();
+    client
+      .db(`app_${service}`)
+      .collection(name)
+      .find({ eventType: { $exists: true } })
+      .toArray();
   const rows = (
     await Promise.all(contracts.map(({ service }) => read(service, "outbox")))
   ).flat();
