@@ -224,6 +224,18 @@ const DIFFERENCES: readonly Difference[] = [
     tests: ["payments and providers, which did not happen"],
     reason: "insides: it lists the metrics without a value, and three are new.",
   },
+  {
+    since: "1.5.0",
+    file: "e2e/activity",
+    tests: ["and tells whose booking staff finish"],
+    reason: "accepts more: it lists the fields of a room's use, and share is new.",
+  },
+  {
+    since: "1.5.0",
+    file: "e2e/authorization",
+    tests: ["has a row for every route, and no row without one"],
+    reason: "accepts more: there are new routes.",
+  },
 ];
 
 const isLater = (a: string, b: string): boolean =>

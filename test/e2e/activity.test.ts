@@ -107,8 +107,10 @@ it("sums up the rooms' use without cancelled bookings and freed time, and tells 
   await goTo(at(10, 14));
   await post(`/bookings/${byStaff.id}/finish`);
 
+  // The hall is open for 112 hours from its creation to the end of the week.
+  const share = expect.closeTo(4 / 112, 3);
   expect((await loadActivity()).rooms).toEqual([
-    { resourceId, name: "Hall", bookings: 4, minutes: expect.closeTo(240, -1) },
+    { resourceId, name: "Hall", bookings: 4, minutes: expect.closeTo(240, -1), share },
   ]);
   const statuses = "confirmed,checked_in,completed";
   expect(
