@@ -151,6 +151,16 @@ describe("danger", () => {
       ["Es riecht nach Gass", "The celing is colapsing"],
     ],
     [
+      "what is only supposed is not there",
+      ["Where do we meet in case of fire?", "Куди йти у разі пожежі?"],
+      ["In case you have not heard, the shed is on fire"],
+    ],
+    [
+      "a defect of a path is no emergency",
+      ["Der Radweg ist bei Regen überflutet", "Loose paving slab, trip hazard"],
+      ["Der Keller ist vom Regen überflutet", "Loose bricks are falling on the path"],
+    ],
+    [
       "everyday talk says nothing",
       ["Has anyone seen my keys?", "Ich bin zwischen zwei und vier da"],
       [

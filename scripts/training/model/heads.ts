@@ -11,11 +11,11 @@ import {
 import { fitHead } from "./fit.ts";
 import { type Labelled, readTrainingSets } from "./public-sets.ts";
 
-const PENALTY = { abuse: 1_500, danger: 70 };
+const PENALTY = { abuse: 1_500, danger: 500 };
 /** The few texts about a house count several times, because the public ones are about other things. */
 const REPEATS: Readonly<Record<string, number>> = { board: 8, reports: 2 };
 /** Most real texts are everyday talk, and few of the examples are. */
-const TALK_REPEATS = 3;
+const TALK_REPEATS = 5;
 
 export const readAbuseSets = (clones: string): Record<string, Labelled[]> => ({
   ...readTrainingSets(clones),

@@ -13,8 +13,8 @@ export interface Example {
 const ROUNDS = 15;
 /** One in so many reports is also learnt in the midst of everyday talk. */
 const LENGTHENED = 3;
-const STEP = 0.35;
-const DECAY = 0.007;
+const STEP = 0.7;
+const DECAY = 0.003;
 /** A piece of a word that fewer examples have says nothing about other texts. */
 const MIN_EXAMPLES = 4;
 /** Smaller weights are not worth their place. In units. */
@@ -91,7 +91,8 @@ export function train(all: readonly Example[]): string {
     one.inputs = one.inputs.filter(({ row }) => row.examples >= MIN_EXAMPLES);
   for (let turn = 0; turn < ROUNDS * cases.length; turn++) {
     const one = cases[(turn * STRIDE) % cases.length];
-    if (one) learn(one.inputs, one.wanted);
+    // The steps shrink to nothing, so that the last examples count no more than the others.
+    if (one) learn(one.inputs, one.wanted, STEP * (1 - turn / (ROUNDS * cases.length)));
   }
   return [...rows]
     .map(([name, { weights }]) => [name, ...weights.flatMap(stored)])
@@ -106,7 +107,11 @@ function stored(weight: number, label: number): number[] {
   return Math.abs(units) < MIN_WEIGHT ? [] : [label, units];
 }
 
-function learn(inputs: readonly { row: Row; strength: number }[], wanted: number): void {
+function learn(
+  inputs: readonly { row: Row; strength: number }[],
+  wanted: number,
+  pace: number,
+): void {
   const scores = LABELS.map((_, label) => {
     let score = 0;
     for (const { row, strength } of inputs)
@@ -119,7 +124,7 @@ function learn(inputs: readonly { row: Row; strength: number }[], wanted: number
   const size = errors.reduce((sum, error) => sum + error * error, 0);
   for (const { row, strength } of inputs) {
     row.moved += size * strength * strength;
-    const step = STEP / Math.sqrt(row.moved);
+    const step = pace / Math.sqrt(row.moved);
     for (let label = 0; label < errors.length; label++) {
       const weight = row.weights[label] as number;
       row.weights[label] =

@@ -10,15 +10,15 @@ import { ABUSE_HEAD, DANGER_HEAD } from "./heads.ts";
 /** A row for each class: its weights, then its bias. */
 export type Head = readonly ArrayLike<number>[];
 
-/** Log-odds, chosen by cross-validation. `npm run model:train -- --validate` shows their effect. */
+/** Log-odds, chosen on texts that the heads have not learnt from. `npm run model:train -- --validate` shows their effect. */
 const ABUSE_FROM = 0.2;
 const DANGER_FROM = -0.05;
-/** The probability of one kind from which it is sure. */
-const SURE_FROM = 0.8;
+/** The probability of one kind from which it is sure. The head is fitted cautiously, so its probabilities are low. */
+const SURE_FROM = 0.37;
 /** In characters. The odds of a longer text shrink with its length: it has more passages, and is seldom an emergency. */
 const BRIEF = 140;
 /** How much the rules' opinion counts beside the model's, which overlooks denials. */
-const RULES_SHARE = 0.35;
+const RULES_SHARE = 0.15;
 
 const parseHead = (table: string): Head =>
   table

@@ -18,7 +18,7 @@ const THINGS = {
   burnt: `burnt burned scorch charred singed melt soot. sooty blacken bonfire *brannt *schmor *kohlt *schmolz schmilz *sengt brenzlig brandger ruß. rußig rußt rußfl verruß
     пален горіл гар. гару гаром гарі. смал плавит плавлен плавл оплав розплав підгор обгорі обгоре почорн кіптяв сажа закопч обвугл`,
   smoke:
-    "smoke. smoky smokey fumes haze. hazy billow rauch verrauch *qualm *schwaden verräuch дим. диму димом димі димить димит. димн задимл чад. кіптит black_cloud schwarze_wolke vernebelt клуби. rauchentw",
+    "smoke. smoky smokey fumes haze. hazy billow rauch verrauch *qualm *schwaden verräuch дим. диму димом димі димить димит. димн задимл чад. кіптит black_cloud schwarze_wolke vernebelt rauchentw",
   tobacco:
     "smoking cigar tobacco weed cannabis smoker vape barbecue bbq joss incense firework *zigarett raucher rauchen. *tabak kiff shisha grill kippe feuerwerk цигар сигарет тютюн куря курит курц палять кальян мангал шашлик недопал smoke_free i_smoke they_smoke who_smoke people_smoke kaminfeuer lagerfeuer feuerzeug feuerschale feuerstelle rauchfrei rauchverbot allowed_to_smoke",
   safety: `fire_door fire_drill fire_ext fire_esc fire_exit fire_saf fire_ins fire_reg fire_brig fire_risk fire_haz fire_blank fire_pit fireplace extinguisher gas_saf fire_hydr fire_dep fire_station fire_lane fire_truck fire_engine fire_code fire_marsh fire_place feuergasse feuerleiter feuertreppe feuerschutz rauchabzug rauchschutz fire_bowl fire_basket
@@ -27,9 +27,9 @@ const THINGS = {
   water: `water rainwater *wasser вода води воду водою воді. водичк окріп окроп кипят water_main water_main_break`,
   noWater: "no_water. kein_wasser. немає_води. нема_води.",
   hotWater:
-    "hot_water warm_water *warmwasser warmes_wasser гаряча_вод гарячої_вод гарячу_вод",
+    "hot_water warm_water *warmwasser warmes_wasser гаряча_вод гарячої_вод гарячу_вод горячая_вод горячей_вод горячую_вод горяча_вод",
   sewage:
-    "sewage sewer faeces excrement *abwasser fäkal kanalis jauche каналіз нечистот фекал стоки",
+    "sewage sewer faeces excrement *abwasser fäkal kanalis jauche каналіз нечистот фекал стоки канализ",
   pipe: "pipe mains. hose. hoses hosepipe valve riser tank stopcock *rohr *leitung *schlauch *ventil труб стояк шланг вентил підводк water_main gas_main pipe_break",
   basin: `tap. taps. faucet toilet loo. wc. sink shower bath. bathtub basin washbasin cistern flush drain plughole plumb limescale u_bend trap.
     *hahn klo. klos toilett *becken spüle. *spülung spülkast dusch *wanne *abfluss siphon armatur brause klempner verkalk
@@ -52,26 +52,26 @@ const THINGS = {
   lock: "lock. locks. latch bolt. deadbolt cylinder closer. magnet *schloss *zylinder *riegel schnapper *schließer замок замк магніт доводчик защіпк серцевин личинк",
   key: `key. keys. fob keycard intercom buzzer doorbell bell. entryphone cctv camera code. *schlüssel *klingel *sprechanlage türöffner kamera transponder chip.
     ключ домофон чип чіп брелок дзвінок камер відеоспост`,
-  masonry: `brick plaster render masonry concrete stucco stone. stones. slab rubble debris cornice tile slate cladding panel pane. glass lintel beam. beams mortar
+  masonry: `brick plaster render masonry concrete stucco stone. stones. slab rubble debris cornice tile slate cladding panel pane. glass lintel beam. beams mortar strut. girder *querstrebe strebe. *stahlträger
     *ziegel putz. *beton *stein *platte *sims schindel *scheibe glas. *fliese kachel balken mörtel *verkleidung blech trümmer
     цегл штукатур бетон камін плитк черепиц шифер карниз облиц утеплюв панел скло. скла. балк. балка уламк ліпнин бляха`,
   above: `roof facade balcon chimney gutter scaffold canopy awning parapet ledge aerial dish. skylight overhead *dach *fassade *balkon schornstein. kamin. *gerüst markise antenne *schüssel giebel pole. lamp_post lamppost mast. *laternenmast
     дах покрівл фасад балкон димар ринв риштув козир парапет антен кондиціонер стовп вивіск`,
   ceiling: "ceiling *decke стеля стелі стелю стелею перекритт",
-  tree: "tree. trees. branch bough limb. *baum bäume ast. äste. ästen дерев. дерево. дерева деревом дереві. гілк гілля топол каштан limbs dead_tree dead_limb dead_branch сухе_дерев сухі_дерев гілок",
+  tree: "tree. trees. branch bough limb. *baum bäume ast. äste. ästen дерев. дерево. дерева деревом дереві. гілк гілля топол каштан limbs dead_tree dead_limb dead_branch сухе_дерев сухі_дерев гілок birke. buche. eiche. fichte pappel tanne. kastanie oak. береза",
   ice: "icicle *eiszapfen *lawine schneebrett бурул брил намерз",
   railing:
     "railing banister bannister balustrade handrail *geländer *brüstung handlauf перил поруч огорож",
   wall: "wall. walls. *wand wände *mauer стін",
   floor:
     "floor. floorboard carpet laminate parquet lino *boden teppich parkett laminat підлог підлоз килим паркет ламінат лінолеум",
-  fitting: `window blind shutter hinge handle fence frame. sill cupboard step. steps. skirting seal. letterbox mailbox *fenster rolll rollad jalousie scharnier *griff klinke zaun rahmen stufe *dichtung briefkast
-    вікн вікон жалюзі ролет петл ручк паркан рама сходинк підвіконн плінтус ущільн скриньк`,
+  fitting: `window blind shutter hinge handle fence frame. sill cupboard step. steps. skirting seal. letterbox mailbox *fenster rolll rollad jalousie scharnier *griff klinke zaun rahmen stufe *dichtung briefkast *klettergerüst *sitzbank schaukel wippe swing. rutschstange *maschendraht
+    вікн вікон жалюзі ролет петл ручк паркан рама сходинк підвіконн плінтус ущільн скриньк гойдалк`,
   surface:
     "paint wallpaper mould mold mildew damp. draught draft stain condensation *farbe *tapete *schimmel feucht *fleck zugluft zieht. фарб шпалер цвіл плісняв грибок грибк сиріст волог плям протяг",
-  dirt: `clean dirt filth trash garbage waste rubbish litter bin. bins. dump sweep swept mop vomit urine pee. poo. mess. graffiti leaves snow dust cobweb recycling grit grass lawn spinnweb rasen павутин трав покос *mülleimer *abfalleimer
+  dirt: `clean dirt filth trash garbage waste rubbish litter bin. bins. dump sweep swept mop vomit urine pee. poo. mess. graffiti leaves snow dust cobweb recycling grit grass lawn spinnweb rasen павутин трав покос *mülleimer *abfalleimer *scherbe bauschutt *abgeladen abgelegt entsorgt
     putze geputzt putzfr putzd *reinig *schmutz *müll abfall *dreck *tonne gewischt wischen gefegt fegen gekehrt laub. schnee kot. urin staub *container
-    прибир прибра прибер бруд сміт мили. помит миют підміт підмет баки баків контейнер сніг листя графіті сеча сечею пил. непотріб`,
+    прибир прибра прибер бруд сміт мили. помит миют підміт підмет баки баків контейнер сніг листя графіті сеча сечею пил. непотріб мусор свалк`,
   pest: "rat. rats. mice mouse cockroach pigeon wasp bedbug pest ants. ratte mäuse maus kakerlak tauben wespe ungeziefer ameise щур пацюк миші тарган голуб клоп оси. мурах",
   noise: `nois loud music party parties bark drilling stomp racket bass. tv. television drum piano quiet_hours sleep hammering thump singing violin guitar howl midnight schlafen hämmer gitarre toben gröl mitternacht спати співа барабан гітар *lärm laut. laute lautst *musik *ruhestör nachtruhe bellt bellen gebell krach. *trampel bohrt bohren gebohrt feier fernseher klavier
     шум гучн голосно музик вечірк гавк свердл перфоратор галас тупот тупа стриба телевізор тиш караоке`,
@@ -81,11 +81,11 @@ const THINGS = {
   meter: "meter *zähler лічильник",
   battery: "battery batteries batterie akku батарейк акумулятор",
   cellar:
-    "cellar basement garage attic loft. *keller *garage dachboden підвал паркінг гараж горищ",
+    "cellar basement garage attic loft. *keller *garage dachboden підвал паркінг гараж горищ подвал",
   way: `stair landing corridor hall lobby pavement sidewalk footpath path. playground *treppe *flur gehweg bürgersteig *spielplatz sandkasten einfahrt
     сход коридор підїзд тротуар майданчик доріжк`,
-  street: `road street avenue pothole curb kerb crosswalk intersection traffic manhole gully asphalt paving sign. signs. bench *straße *radweg fahrbahn *kreuzung *ampel schlagloch schlaglöch gulli *bordstein *pflasterstein gehwegplatte *schild haltestelle fußweg waldweg feldweg der_weg. den_weg. dem_weg. schranke ave.
-    дорог дороз асфальт яма. ями. ямы. люк перехрест світлофор бордюр зупинк`,
+  street: `road street avenue pothole curb kerb crosswalk intersection traffic manhole gully asphalt paving sign. signs. bench *straße *radweg fahrbahn *kreuzung *ampel schlagloch schlaglöch gulli *bordstein *pflasterstein gehwegplatte *schild haltestelle fußweg waldweg feldweg der_weg. den_weg. dem_weg. schranke ave. *poller pfosten bollard *pflaster *fahrradweg zebrastreif unterführung *sinkkasten *teerdecke *asphaltdecke *straßendecke trip_haz tripp *stolper
+    дорог дороз асфальт яма. ями. ямы. люк перехрест світлофор бордюр зупинк переход`,
   vehicle:
     "car. cars. bike bicycle truck parked auto. autos *fahrrad *fahrräd fahrzeug pkw geparkt автомоб авто. велосипед парку",
   hedge:
@@ -99,17 +99,17 @@ const STATES = {
   hiss: "hiss whistl zisch pfeif шип свист сичит",
   leak: "leak escap seep *undicht leck austr ausgetret entweich витік виток витіка протік протек протеч підтік теча",
   drip: "drip trickl dribbl *tropf rinnt sicker капа крапа крапл сочит",
-  flow: "running runs. flowing coming_through coming_in coming_out läuft laufen fließ тече. течет. течуть текти потекл біжит стіка",
+  flow: "running runs. flowing coming_through coming_in coming_out läuft fließ тече. течет. течуть текти потекл біжит стіка",
   gush: `pour gush squirt spew cascad torrent raining_in *spritz sprudel plätscher fontäne schwall sturzbach spurting spurts *strömt *strömen regnet_rein regnet_es_rein waterfall wasserfall
     ллє лиє ллют хлещ хлищ хлюп хлин цебен струмен струмін рікою потоком бє_вода вода_бє юшит фонтаном водоспад`,
   flood: `flood under_water underwater knee_deep submerg awash wading overflow ankle_deep knöcheltief knöchelhoch flooded flooding land_unter
     *schwemm *flut unter_wasser *vollgelaufen läuft_voll abgesoffen säuft knietief übergelaufen läuft_über rückstau
-    затоп потоп топить. топит. топлят залива залило залила залили залит по_колін по_кісточ плава. плавают перелива повінь затапл підтоп`,
+    затоп потоп топить. топит. топлят залива залило залила залили залит по_колін по_кісточ плава. плавают перелива повінь затапл підтоп залиття`,
   wet: "wet. soak drench sodden puddle bucket towels nass *nässt klatschnass pfütze lache. *eimer handtücher мокр намок промок калюж відро. відра. відер відрами тазик миски",
   burst:
     "burst ruptur split snapped sheared blew. blown *platzt *bruch geborsten прорва прорив порив лопну лусну розірва зірва прорыв water_main_break pipe_break",
-  broken: `broke smashed faulty damaged cracked bust. dead. failed fails defect ripped torn drilled nicked missing gone. snapped fehlt eingeschlagen зірван kaputt defekt *brochen hinüber beschädigt *rissen angebohrt erwischt ausgefallen außer_betrieb out_of_order zerstört destroyed
-    злама полама вилама вибит вибил пошкод розбит трісн пробил пробит перебит вирва несправн`,
+  broken: `broke smashed faulty damaged cracked bust. dead. failed fails defect ripped torn drilled nicked missing gone. snapped fehlt eingeschlagen зірван kaputt defekt *brochen hinüber beschädigt *rissen angebohrt erwischt ausgefallen außer_betrieb out_of_order zerstört destroyed *astbruch
+    злама полама вилама вибит вибил пошкод розбит трісн пробил пробит перебит вирва несправн прогнил згнил`,
   crack: "crack. cracks. riss. risse sprung тріщин",
   spark: `spark. sparks sparki sparked arcing arcs. short_circuit shorted sizzl *funken funke. funkt. *funkte gefunkt lichtbogen kurzschl brutzel stichflamme
     іскр замикан коротит коротну тріщит тріск бахну хлопок искрит`,
@@ -119,10 +119,10 @@ const STATES = {
   touch: "touch anfass angefasst berühr торка доторк торкн",
   hot: "hot. overheat glow heiß. heiße glüh гаряч грієт нагріва розжар розпеч",
   cold: "cold freez lukewarm chilly warm degrees kalt frier lauwarm grad. холодн мерзн замерз тепл градус гріют гріє",
-  fall: `fall. falls falling fell. collapsed dropped dropping. hit. getroffen влучи collaps crash crumbl caved toppl landed slid. sliding came_down come_down coming_down comes_down came_off coming_off come_off zu_fallen could_fall could_collaps
+  fall: `fall. falls falling fell. collapsed dropped dropping. hit. getroffen влучи collaps crash crumbl caved toppl landed slid. sliding came_down come_down coming_down comes_down came_off coming_off come_off zu_fallen could_fall could_collaps umkipp
     fällt *fallen *stürz *sturz bröckel *gekracht runtergekommen heruntergekommen kommt_runter rutsch umgekippt *geflogen abgeplatzt
     пада впав впал впаде упав упал випада випала випав обвал відвал сипл сипет обсип осип відпа обруш валит завали летят летит злет сповз рухн впасти може_впас можуть_впас`,
-  loose: `loose wobbl sagg bulge bulging dangl hanging hangs. lean. leans leaning leaned tilt bowing unstable sway detach rusted rotten gives_way gave_way coming_away pulling_away umsturzgef einsturzgef abgestorben dead_tree dead_limb dead_branch by_a_thread
+  loose: `loose wobbl sagg bulge bulging dangl hanging hangs. lean. leans leaning leaned tilt bowing unstable sway detach rusted rotten gives_way gave_way coming_away pulling_away umsturzgef einsturzgef abgestorben dead_tree dead_limb dead_branch by_a_thread uproot propped_up precarious entwurzel absterbend hängt_nur_noch angebrochen dead_branches
     lose. locker wackel *wackel hängt hängen löst_sich sich_löst neigt geneigt senkt wölbt schief schwank baumel *gerostet morsch
     хита розхит провис навис нахил похил просі прогну відірва відійш відшар звиса висит висят ледве_трима проіржав аварійн сухе_дерев сухі_дерев надлом`,
   piece:
@@ -132,7 +132,7 @@ const STATES = {
   trapped:
     "trapped locked_in. locked_himself locked_herself locked_inside shut_in. eingeschlossen eingesperrt gefangen. замкнен замкнул зачинен_всеред у_пастц",
   inside:
-    "inside in_it. in_there innen. drin darin sitz всередин усередин сидит сидим сиджу сидят",
+    "inside in_it. in_there innen. drin darin sitze. sitzt sitzen. всередин усередин сидит сидим сиджу сидят",
   cabin: "in_the_lift in_the_elevator in_this_lift im_aufzug im_fahrstuhl im_lift ліфті",
   ajar: `unlocked ajar insecure unsecured wide_open stands_open stays_open stood_open left_open sperrangel unverschlossen aufdrück aufgedrückt von_allein
     навстіж відчинені хто_завгодно хто_хоче будь_хто без_ключ without_a_key without_a_fob without_key ohne_schlüssel`,
@@ -149,10 +149,10 @@ const STATES = {
   lifeless: `unconscious drowning ertrink passed_out fainted lost_consciousness no_pulse stopped_breathing turning_blue cpr.
     bewusstlos ohnmächt reglos regungslos leblos nicht_ansprechbar kein_puls keinen_puls atemstillstand непритом знепритом без_свідом втратив_свідом втратила_свідом немає_пульс`,
   acute: `heart_attack cardiac stroke. seizure convuls overdos anaphyla allergic_reaction asthma_attack chest_pain ambulance suicid kill_himself kill_herself kill_myself
-    *infarkt herzanfall herzstillstand schlaganfall krampfanfall epilep überdosis brustschmerz atemnot bekommt_keine_luft. bekomme_keine_luft. kriegt_keine_luft. erstick notarzt krankenwagen rettungswagen suizid sich_umbringen
+    infarkt *herzinfarkt *hirninfarkt herzanfall herzstillstand schlaganfall krampfanfall epilep überdosis brustschmerz atemnot bekommt_keine_luft. bekomme_keine_luft. kriegt_keine_luft. erstick notarzt krankenwagen rettungswagen suizid sich_umbringen
     інфаркт інсульт серцевий_напад з_серцем людині_погано судоми епілеп передозув у_грудях задихаєт швидка_допомог швидку_допомог викличте_швидку викликали_швидку самогубств`,
   injured:
-    "injur hurt. bleeding blood. wounded verletzt blutet blutung blut. кров. кровю крові. кровотеч закривавл поранен травмован blutüberströmt",
+    "hurt. bleeding blood. wounded verletzt blutet blutung blut. кров. кровю крові. кровотеч закривавл поранен травмован blutüberströmt injur",
   collapse:
     "collapsed motionless lifeless choking. unresponsive zusammengebrochen kollabiert umgekippt",
   lying: "lying lies. liegt лежить",
@@ -163,11 +163,11 @@ const STATES = {
   beating:
     "attack angegriffen beating beats. beaten hitting punched. punching fight hit_me. schlägt geschlagen бє. бють. побив побили",
   assault: `been_attacked was_attacked being_attacked been_shot was_shot assault stabbed. stabbing strangling strangled. mugged. raped. gunshot shots_fired breaking_in. kicking_the_door. my_door_down. our_door_down. burglar_in. domestic_violence
-    überfall. überfallen. raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttät bricht_gerade einbrecher_im. einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться`,
+    überfall. überfallen. raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttätig bricht_gerade einbrecher_im. einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться`,
 };
 
 const CIRCUMSTANCES = {
-  person: `someone somebody person people man. woman lady gentleman child kid. kids baby son. daughter mum. mother father dad. wife husband neighbour neighbor caretaker courier he. she. guy. bloke girl boy.
+  person: `someone somebody person people woman lady gentleman child kid. kids baby son. daughter mum. mother father dad. wife husband neighbour neighbor caretaker courier he. she. guy. bloke girl boy. a_man. the_man. old_man. elderly_man. young_man. this_man. some_man. man_is. man_has. man_with.
     jemand leute frau. mann. herr. herrn kind. kinder. sohn tochter mutter vater oma. opa. nachbar hausmeister *bote хтось людин люди жінк чоловік дитин діти дітей син. доньк мама бабус дідус сусід`,
   we: "i_am we. us. me. wir. bin. uns. ми. нас. мене",
   nobody: "nobody noone no_one empty niemand leer. keiner нікого ніхто порожн",
@@ -183,6 +183,8 @@ const CIRCUMSTANCES = {
   past: `last_year last_month last_winter last_summer years_ago months_ago old. dried fixed repaired resolved thanks_for thank_you_for sorted after_the last_years letzten_jahr letztem_jahr letzten_monat vor_jahren
     letztes_jahr letzten_winter vorjahr damals alte getrocknet behoben repariert erledigt danke_für dank_für торік минулого стар висох полагодил відремонтув усунул дякую_за`,
   supposed: `if. in_case whenever before_some could_get will_get would_be wenn. im_falle bei_regen wäre якщо у_разі в_разі у_випадку после_дожд після_дощ если в_случае matter_of_time sooner_or_later going_to_get gets_hurt oft. often every_time get_hurt be_hurt get_injured gets_injured be_injured`,
+  rain: "rain. rains. rainfall downpour regen. regenf regenw starkregen дощ дожд злива зливи ливн",
+  news: `government minister troops military army rebel guerrilla terrorism nuclear politic president war_in regierung soldaten politi koalition provinz bevölkerung krieg. уряд політи президент`,
   routine: `when_is when_will when_does can_i may_i allowed question inspect test service maintenance install replace appointment schedul annual would_like
     wann darf erlaubt frage *prüf *wartung gewartet einbau montier tausch *termin jährlich übung коли_буд чи_можна питанн перевірк повірк обслуг встанов замін графік планов`,
 };
@@ -193,7 +195,7 @@ export const FUNCTIONS = {
     abschließ зачиня зачинит закрива закрит замика замкнут фіксу защіпа притягу`,
   open: "open öffn auf. aufmach відчиня відчинит відкрива відкрити",
   leave:
-    "get_out come_out raus heraus. herauskomm rauskomm befreien. befreit_uns вийти вибрат вилізт let_us_out let_me_out випустіть",
+    "get_out come_out raus. rauskomm rauszukomm rausgeh rauslass raushol heraus. herauskomm rauskomm befreien. befreit_uns вийти вибрат вилізт let_us_out let_me_out випустіть",
   stop: "stop. turn_off turn_it_off shut_off turn_the_water abstell abgestellt stoppen abdreh zudreh aufhör перекрит зупинит",
   move: "move moving budge fährt weiter bewegt їде рухаєт рушає rührt regt.",
   work: "work funktion geht. gehen reagier працю вмика respond react answer antwortet реагу відповіда відгук",
@@ -231,6 +233,12 @@ export const AMBIGUOUS: readonly [concept: string, entries: string, partners: st
       "wire socket",
     ],
     ["fire", "entzünd glimm", "dirt smoke smell battery appliance tobacco"],
+    [
+      "person",
+      "man.",
+      "collapse lying injured weapon threat beating calling stuck lift fall rise breathe",
+    ],
+    ["flow", "laufen", "water sewage pipe basin heater wet ceiling cellar"],
     ["leak", "leek", "gas water pipe"],
     ["burnt", "black. brown. schwarz. чорна.", "socket"],
     ["gas", "unlit", "appliance heater"],
@@ -269,7 +277,7 @@ export const UNRELATED = `flamenco *flammat *flammab cease_fire fire_away eggpla
   hingeh hingeg hingew hingest hingeri *farbeimer *verdacht *gedacht dachte *deckel *entdeck baumaß baumater baumarkt baumasch baumeister baumwoll baumängel *wander *wandel *wandl *wandt *aufwand *einwand
   *zahlungseingang *posteingang *ortseingang *wasserstoff lecker austral austria austrag *flutlicht *flutsch *heimer *abbruch *ausbruch *umbruch *durchbruch bürste splitter
   *aufgefallen *auffallen *entfallen *anfallen *angefallen *abfällen *unfällen gut_gefallen jeden_fall keinen_fall der_fall diesem_fall *sturzgefahr rutschig rutsche. rutschgef
-  *versteck *besteck *angebote *verbote roboter persönlich branntwein spritze. spritzen_liegen водител водиц вентиляц поручи вибухов`;
+  *versteck *besteck *angebote *verbote roboter persönlich branntwein spritze. spritzen_liegen hochwasserschutz almost_hit nearly_hit opfer_fallen schließlich friendly_fire gefällt затопт похилого водител водиц вентиляц поручи вибухов`;
 
 export const CONCEPTS: Readonly<Record<string, string>> = {
   ...THINGS,

@@ -15,6 +15,13 @@ const findDenialsAfter = finderOf(`
   is/has gone | ist weg | nicht vorhanden/feststellbar/festgestellt/wahrnehmbar
   немає/нема/відсутн*/зник . | не відчува*/виявлен*/пахне/чути`);
 
+/** What is only imagined or feared is not there either. */
+const findSuppositions = finderOf(`
+  in case of | in the event of | im falle eines/einer/von
+  у/в/на разі/випадку/випадок/случае | призвести до | привести к`);
+const findEvents = finderOf(`
+  a/fire/flood* | brand*/feuer* | виникнення/возникновения/пожеж*/пожар*/вибух*/займання`);
+
 /** How many words may stand between a negation and its verb, which in German comes first. */
 const REACH = 3;
 
@@ -28,6 +35,7 @@ export interface Denials {
 /** @returns positions of words */
 export function denialsIn(words: readonly Word[]): Denials {
   const deniable = new Set(findDeniable(words).map(({ first }) => first));
+  const events = new Set(findEvents(words).map(({ first }) => first));
   const negations = findNegations(words).map(({ first }) => first);
   const run = (from: number, step: number, goesOn: (at: number) => boolean): number[] => {
     const reached: number[] = [];
@@ -40,6 +48,9 @@ export function denialsIn(words: readonly Word[]): Denials {
   return {
     absent: new Set([
       ...negations.flatMap((at) => run(at, 1, isDeniable)),
+      ...findSuppositions(words).flatMap(({ last }) =>
+        run(last, 1, (at) => events.has(at)),
+      ),
       ...findDenialsAfter(words).flatMap(({ first }) => run(first, -1, isDeniable)),
     ]),
     negated: new Set(negations.flatMap((at) => [...near(at, 1), ...near(at, -1)])),

@@ -25,7 +25,7 @@ const PAIR_STRENGTH = 0.6;
 
 const SIGN_STRENGTH = 1.5;
 /** In words, for each further concept of a sign. */
-const SIGN_REACH = 12;
+const SIGN_REACH = 18;
 
 const ALL_SIGNS = Object.entries(SIGNS).flatMap(([kind, signs]) =>
   signs.map((sign, at) => ({

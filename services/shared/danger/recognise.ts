@@ -24,13 +24,13 @@ export interface Sorted {
 }
 
 /** The probability of any danger at which a passage raises its ticket. Low, because a miss costs more than a false alarm. */
-export const ALARMING = 0.3;
+export const ALARMING = 0.2;
 /** Without a sign, one kind must reach this by itself. Unknown words give a little to every kind, and that adds up. */
-const ALARMING_KIND = 0.1;
+const ALARMING_KIND = 0.11;
 /** Each passage of a long text is another chance of a false alarm. */
-const ALARMING_IF_LONG = 0.55;
+const ALARMING_IF_LONG = 0.5;
 /** A sentence that is this alarming by itself is not talked away by those around it. */
-const PLAIN = 0.8;
+const PLAIN = 0.75;
 /** The share of one kind among all dangers from which it is sure, if the text also has a sign of that kind. */
 const SURE = 0.8;
 /** In words and punctuation. The model has learnt from short texts, so a long one is read in overlapping passages. */

@@ -12,6 +12,8 @@ const findUnlit = finderOf(`
   brennt/brennen nicht . | brennt/brennen nicht mehr/richtig/seit
   brennt/brennen seit/immer/schon/noch/wieder/leider/nachts/abends/auch .. nicht .
   brennt/brennen seit/schon/leider/nachts/abends/auch .. nicht mehr .`);
+const findDenied = finderOf(`
+  brennt/brennen nicht | brennt/brennen gar/wieder/noch/leider/auch nicht`);
 /** The word after these is a place, or is missing, so it is not what burns: "neben der Lampe", "kein Licht". */
 const findNoSubject = finderOf(`
   neben/an/unter/über/hinter/bei/in/aus der/dem/den/einer/einem | am/beim/im/ohne/kein*
@@ -45,6 +47,7 @@ function findLit(words: readonly Word[], findNear: FindNear): Set<number> {
   if (verbs.length === 0) return new Set();
   const clauses = numberClauses(words);
   const unlit = new Set(findUnlit(words).map(({ first }) => first));
+  const denied = new Set(findDenied(words).map(({ first }) => first));
   const noSubject = new Set(findNoSubject(words).map(({ last }) => last + 1));
   const impersonal = new Set(
     findImpersonal(words).flatMap(({ first, last }) => [first, last]),
@@ -54,7 +57,7 @@ function findLit(words: readonly Word[], findNear: FindNear): Set<number> {
   const isLit = (verb: number): boolean => {
     const near = findNear(verb, SUBJECT_REACH);
     if (hasCry || near.some(({ concept }) => EVIDENCE.has(concept))) return false;
-    if (words[verb + 1]?.spelt === "nicht" && !impersonal.has(verb))
+    if (denied.has(verb) && !impersonal.has(verb))
       return near.some(({ first }) => lamps.has(first));
     const own = near.filter(({ first }) => clauses[first] === clauses[verb]);
     const isSubject = ({ first }: Mention): boolean =>
