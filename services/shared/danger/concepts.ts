@@ -57,7 +57,7 @@ const THINGS = {
     цегл штукатур бетон камін плитк черепиц шифер карниз облиц утеплюв панел скло. скла. балк. балка уламк ліпнин бляха`,
   above: `roof facade balcon chimney gutter scaffold canopy awning parapet ledge aerial dish. skylight overhead *dach *fassade *balkon schornstein. kamin. *gerüst markise antenne *schüssel giebel pole. lamp_post lamppost mast. *laternenmast
     дах покрівл фасад балкон димар ринв риштув козир парапет антен кондиціонер стовп вивіск`,
-  ceiling: "ceiling *decke стеля стелі стелю стелею перекритт",
+  ceiling: "ceiling *decke стеля стелі стелю стелею перекритт потол",
   tree: "tree. trees. branch bough limb. *baum bäume ast. äste. ästen дерев. дерево. дерева деревом дереві. гілк гілля топол каштан limbs dead_tree dead_limb dead_branch сухе_дерев сухі_дерев гілок birke. buche. eiche. fichte pappel tanne. kastanie oak. береза",
   ice: "icicle *eiszapfen *lawine schneebrett бурул брил намерз",
   railing:
@@ -99,7 +99,7 @@ const STATES = {
   hiss: "hiss whistl zisch pfeif шип свист сичит",
   leak: "leak escap seep *undicht leck austr ausgetret entweich витік виток витіка протік протек протеч підтік теча",
   drip: "drip trickl dribbl *tropf rinnt sicker капа крапа крапл сочит",
-  flow: "running runs. flowing coming_through coming_in coming_out läuft fließ тече. течет. течуть текти потекл біжит стіка",
+  flow: "running runs. flowing coming_through coming_in coming_out läuft fließ тече. течет. течь. течуть текти потекл біжит стіка",
   gush: `pour gush squirt spew cascad torrent raining_in *spritz sprudel plätscher fontäne schwall sturzbach spurting spurts *strömt *strömen regnet_rein regnet_es_rein waterfall wasserfall
     ллє лиє ллют хлещ хлищ хлюп хлин цебен струмен струмін рікою потоком бє_вода вода_бє юшит фонтаном водоспад`,
   flood: `flood under_water underwater knee_deep submerg awash wading overflow ankle_deep knöcheltief knöchelhoch flooded flooding land_unter

@@ -67,7 +67,7 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
     "flood",
     "gush",
     "pipe/heater/water/sewage burst",
-    "sewage/pipe flow cellar",
+    "water/sewage/pipe flow cellar",
     "water/sewage gush/flood/not-stop",
     "water/sewage/wet/flow/leak much/help",
     "water/sewage/drip/flow/leak ceiling/way/wall/floor/wet",

@@ -45,7 +45,7 @@ export const WEIGHTS: string = `
 !electricity+past 7 -6 10 5 14 7 18 -5
 !electricity+person 2 15 6 -5 10 -2 11 4 13 -3 15 3 17 -3 18 -5
 !electricity+pipe 2 -6 7 -6 11 10 13 -3 14 7
-!electricity+power 2 -4 10 9 11 6 13 -3 18 -3
+!electricity+power 2 -4 10 10 11 6 13 -3 18 -3
 !electricity+room 9 7 10 -5 14 2 18 -4
 !electricity+routine 9 9 10 5 14 -4 18 -8
 !electricity+shock 2 21 9 -3 13 -3 14 -2 18 -2
@@ -90,7 +90,7 @@ export const WEIGHTS: string = `
 !entrance+door 3 -2 5 -2 9 -2 10 -2 12 3 13 2 14 9 15 -3 17 -3 18 6
 !entrance+entrance 1 -2 3 4 6 -2 7 -2 8 8 12 -2 14 -2 15 -2 16 8 18 -4
 !entrance+fall 8 -2 14 6
-!entrance+fire 8 2
+!entrance+fire 8 3
 !entrance+fitting 8 -4 14 6
 !entrance+floor 8 -3 14 2 16 4
 !entrance+gas 8 -3 14 3
@@ -128,13 +128,13 @@ export const WEIGHTS: string = `
 !entrance+surface 8 5 14 3 15 -2
 !entrance+tree 6 5 16 -4
 !entrance+vehicle 8 -12 14 5 15 -9 16 10 18 14
-!entrance+way 2 3 8 3 10 -2 14 8 16 -2 17 -2 18 -3
+!entrance+way 2 3 8 4 10 -2 14 8 16 -2 17 -2 18 -3
 !entrance+we 6 -2 8 4 12 2 14 -5 16 4 17 4 18 -3
 !entrance+weapon 2 3 3 2 14 -2
 !entrance+wire 2 5 3 -2
 !entrance+work 8 -3 14 -3 16 10
 !entrance:0 1 -2 3 -2 8 32 10 -2 12 -2 14 -10 16 -4 17 7 18 -5
-!entrance:1 0 -2 1 -2 5 -2 6 -2 7 -2 8 17 9 -2 10 -3 12 -2 13 -2 15 -11 16 -4 17 -3 18 21
+!entrance:1 0 -2 1 -2 5 -2 6 -2 7 -2 8 17 9 -2 10 -3 12 -3 13 -2 15 -11 16 -4 17 -3 18 21
 !entrance:2 8 14 14 -4 17 -3
 !entrance:3 0 -2 1 -2 2 -2 3 7 4 -2 6 -4 7 -2 8 2 10 3 12 -2 13 -2 14 3 15 -3 16 15 17 -4 18 -4
 !entrance:4 0 -2 1 -2 2 -2 3 -2 4 -2 5 -3 6 -2 7 -2 8 18 9 -2 10 -3 11 -2 12 5 13 2 14 9 15 -3 17 -4 18 -3
@@ -142,12 +142,12 @@ export const WEIGHTS: string = `
 !falling+above 2 -3 4 7 6 9 7 -2 10 -3 13 -2 14 -14 16 5 18 10
 !falling+acute 4 -2 6 -2 14 5
 !falling+appliance 13 8 14 -2
-!falling+basin 7 3 9 -3
+!falling+basin 7 4 9 -3
 !falling+beating 6 5 14 -2 18 -2
 !falling+blocked 6 -4 9 5
 !falling+broken 4 -3 6 3 8 6 14 -6 16 13 18 -2
 !falling+burst 6 2
-!falling+ceiling 1 3 2 2 6 6 7 2 9 -4 14 -8 16 3
+!falling+ceiling 1 3 2 2 6 6 7 2 9 -4 14 -7 16 3
 !falling+cellar 2 7 6 -3 14 -2
 !falling+collapse 6 2
 !falling+crack 6 2 14 4 16 -2
@@ -173,7 +173,7 @@ export const WEIGHTS: string = `
 !falling+masonry 0 -2 4 -3 6 -3 8 4 14 15 16 2 18 -2
 !falling+meter 16 2
 !falling+move 0 5 2 6 6 -5 14 -5
-!falling+much 4 4 7 4 9 3 10 4 14 -6 16 4 18 -7
+!falling+much 4 4 7 5 9 3 10 4 14 -6 16 4 18 -7
 !falling+nobody 16 2
 !falling+noise 6 -7 7 3 9 -3 14 12 17 -2
 !falling+not-move 14 4 18 -3
@@ -185,7 +185,7 @@ export const WEIGHTS: string = `
 !falling+piece 6 3 14 -5 16 5
 !falling+pipe 0 5 6 -5 7 6 14 -6
 !falling+railing 6 20 14 -2 16 -3
-!falling+room 1 4 6 -6 9 -2 14 13 16 -3
+!falling+room 1 4 6 -6 9 -3 14 13 16 -3
 !falling+routine 10 2 14 2
 !falling+safety 14 3
 !falling+smoke 1 6 6 -2 16 -3
@@ -200,7 +200,7 @@ export const WEIGHTS: string = `
 !falling+tree 6 8 10 3 16 4 18 -7
 !falling+vehicle 6 7 18 -2
 !falling+wall 2 3 7 5 10 -2 16 -2
-!falling+water 6 -5 7 8 9 4 18 -5
+!falling+water 6 -5 7 8 9 3 18 -5
 !falling+way 0 -2 4 -2 6 6 9 2 10 4 14 -2 16 5 18 -5
 !falling+we 0 -2 4 -3 6 -3 8 3 9 5 10 3 16 -2 18 3
 !falling+weapon 6 -5 14 6
@@ -224,7 +224,7 @@ export const WEIGHTS: string = `
 !fire+burn 1 13 10 3 13 7 14 -2 16 -6 18 -3
 !fire+burnt 0 -2 1 10 2 4 10 -3 16 -3
 !fire+cabin 1 6 12 -2
-!fire+ceiling 1 12 2 -5 6 -2 16 -3
+!fire+ceiling 1 12 2 -6 6 -2 16 -3
 !fire+cellar 1 20 2 -3 10 2 16 -2 18 -8
 !fire+close 1 3
 !fire+cold 1 4 18 -2
@@ -239,7 +239,7 @@ export const WEIGHTS: string = `
 !fire+fitting 1 6 16 -2
 !fire+flood 1 -6 7 -3 9 -2 11 2 14 3 18 10
 !fire+floor 1 7 6 -2 16 -3
-!fire+flow 1 11 2 -6 9 4 13 -4 18 -2
+!fire+flow 1 11 2 -6 9 3 13 -4 18 -2
 !fire+gas 1 -7 13 9 18 -2
 !fire+heater 0 2 1 -2 11 8 18 -7
 !fire+hedge 1 8 16 -2
@@ -256,13 +256,13 @@ export const WEIGHTS: string = `
 !fire+little 1 -8 10 4 11 2 14 2 18 5
 !fire+lock 1 -4 10 -6 14 6 18 5
 !fire+loose 1 3 14 7 16 -3 18 -3
-!fire+lying 14 5 18 -4
+!fire+lying 14 5 18 -3
 !fire+monoxide 0 6 1 -5
 !fire+much 1 17 15 -3 16 -3 18 -2
 !fire+news 1 4 14 3 17 -2 18 -5
 !fire+nobody 1 -16 15 5 16 4 18 11
 !fire+noise 1 2 2 -2 14 -2 18 5
-!fire+not-close 8 2
+!fire+not-close 8 3
 !fire+not-leave 1 7 18 -5
 !fire+not-open 1 9 16 -2 18 -2
 !fire+not-stop 0 2
@@ -298,35 +298,35 @@ export const WEIGHTS: string = `
 !fire:2 0 -3 1 17 2 7 10 -6 16 -5 18 -2
 !fire:3 1 17 2 -2 10 -7 11 -2 13 5 15 -3 16 -3 18 2
 !fire:4 0 4 1 12 5 -2 14 -2 15 4 16 -2 17 -2 18 -2
-!gas 0 33 1 -6 2 -3 3 -4 4 -2 5 -2 6 -4 7 -8 8 -3 12 -2 13 -3 16 -2 18 6
+!gas 0 33 1 -6 2 -3 3 -4 4 -2 5 -2 6 -4 7 -9 8 -3 12 -2 13 -3 16 -2 18 6
 !gas+above 0 4 11 -4 14 6 18 -4
 !gas+alarm 0 5 1 -5 3 -2 17 6
 !gas+appliance 0 3 1 -2 11 4
 !gas+assault 3 -2 17 7
-!gas+basin 0 3 7 -2
+!gas+basin 0 3 7 -3 9 2
 !gas+broken 0 12 8 -3 13 -2
 !gas+burnt 0 2
 !gas+burst 0 -3 7 -6 14 6 18 4
 !gas+calling 3 -2 14 -2 17 13 18 -4
 !gas+ceiling 0 -5 16 5
-!gas+cellar 0 5 7 -6 10 5 14 4 15 5 17 -3 18 -6
+!gas+cellar 0 5 7 -7 10 5 14 4 15 5 17 -3 18 -6
 !gas+close 0 2 13 -2
-!gas+cold 0 -2 2 -2 11 8 13 -3
+!gas+cold 0 -2 2 -2 7 -2 9 2 11 8 13 -3
 !gas+crack 14 6 18 -4
 !gas+dirt 16 -2 18 5
 !gas+door 0 -3 8 -3 11 2 14 3
 !gas+fall 0 -2 11 2
 !gas+fire 0 3 1 -5 13 5
 !gas+fitting 0 4 14 -3
-!gas+flood 9 9 14 -4 18 -4
+!gas+flood 9 9 14 -4 18 -5
 !gas+floor 14 6 18 -4
-!gas+flow 0 5 7 -2 11 -3 17 -2
+!gas+flow 0 5 7 -3 9 3 11 -3 17 -2
 !gas+gas 0 8 1 -2 2 -2 3 -2 6 -2 7 -4 8 -2 10 2 16 -2 18 6
-!gas+gush 0 12 7 -8 10 5 18 -8
+!gas+gush 0 12 7 -9 9 2 10 4 18 -8
 !gas+heater 0 3 9 4 11 -9 14 -2 15 3 18 9
 !gas+help 0 -8 1 -2 2 -2 9 2 11 14 18 -3
 !gas+hiss 0 2
-!gas+hot 2 -2 11 7 13 -4
+!gas+hot 2 -2 7 -2 9 2 11 7 13 -4
 !gas+ill 0 12 11 -6 16 3
 !gas+intruder 0 -4 14 6 15 5 18 -6
 !gas+leak 0 13 3 -2 13 -6
@@ -337,25 +337,26 @@ export const WEIGHTS: string = `
 !gas+masonry 0 -3 6 -3 14 -2 16 6 17 6 18 -4
 !gas+meter 0 -5 7 -5 9 3 10 7 14 5 18 -4
 !gas+monoxide 0 16 1 -4 14 -2 18 -2
-!gas+much 0 4 11 2 13 -3 15 4 18 -4
+!gas+much 0 4 7 -2 11 2 13 -3 15 4 18 -4
 !gas+news 3 -3 17 6
 !gas+noWater 0 -3 9 10 11 -3 18 -3
 !gas+noise 0 11 11 -3 17 -7
 !gas+not-close 8 -3 14 3
 !gas+not-stop 0 11 13 -2 18 -3
 !gas+not-work 0 -5 11 5
-!gas+open 0 7 14 -3
+!gas+open 0 7 7 -3 9 2 14 -3
 !gas+paper 0 -8 10 13 16 -3
 !gas+past 0 -4 7 -6 10 4 14 11 17 5 18 -8
 !gas+person 0 3 1 -3 11 10 14 -3 18 -5
 !gas+piece 0 -3 6 -3 16 7
-!gas+pipe 0 7 7 -5 9 -2 11 4 13 -4 14 7
+!gas+pipe 0 7 2 -2 7 -5 9 -2 11 4 13 -4 14 7
 !gas+power 0 -2 2 -2 10 6 11 7 13 -3 18 -4
 !gas+ringing 0 8 1 -5
 !gas+room 0 -7 8 -2 9 6 11 -3 13 -4 14 2 15 2 16 -3 17 2 18 13
 !gas+routine 0 4 3 -2 9 3 10 3 13 -4 18 -2
 !gas+smell 0 14 7 -3 11 -2 16 -3 18 -2
 !gas+socket 10 2
+!gas+soon 7 -3 9 3
 !gas+street 0 4 3 -2 10 -2 14 6 15 4 16 -2 17 4 18 -8
 !gas+stuck 0 3 11 5 16 -3
 !gas+sulphur 0 8 16 -3
@@ -369,9 +370,10 @@ export const WEIGHTS: string = `
 !gas+way 0 6 6 -3 7 -5 14 -2 18 4
 !gas+we 0 9 1 -2 6 -2 7 -5 16 2
 !gas+weapon 0 4 3 -2
+!gas+wet 7 -3 9 3
 !gas+work 0 -7 13 9 17 5
 !gas:0 0 29 7 -5 11 -3 13 2 16 -8 18 -3
-!gas:1 0 16 3 -4 6 -4 7 -7 8 -2 9 4 10 5 11 -5 13 -8 15 2 18 10
+!gas:1 0 16 3 -4 6 -4 7 -7 8 -2 9 5 10 5 11 -5 13 -8 15 2 18 10
 !gas:2 0 4 1 -7 2 -3 3 -2 9 2 10 -3 11 16 17 4 18 -5
 !gas:3 0 11 7 -9 14 5 18 3
 !gas:4 0 19 1 -2 11 -8 14 -2 16 5 17 -2 18 -2
@@ -412,7 +414,7 @@ export const WEIGHTS: string = `
 !medical+move 4 -2 16 7
 !medical+much 1 -2 4 13 6 -2 14 5 18 -5
 !medical+news 4 8 18 -5
-!medical+nobody 4 3 18 -3
+!medical+nobody 4 3 18 -2
 !medical+not-breathe 0 -2 1 9 3 -2 4 11 14 -3 16 3 18 -3
 !medical+not-move 4 5 14 3 16 -2 18 -3
 !medical+not-rise 4 9
@@ -441,22 +443,22 @@ export const WEIGHTS: string = `
 !medical:3 4 16 14 -3 16 -4
 !medical:4 1 -3 3 -2 4 20 14 -3 18 -3
 !medical:5 3 5 4 5 5 7 9 -6 17 -4
-!trapped 0 -2 2 -2 3 -2 4 -3 5 31 6 -2 7 -2 9 -3 10 -2 11 -2 12 -3 14 -2 15 -4 16 -2 17 -2 18 4
+!trapped 0 -2 2 -2 3 -3 4 -3 5 31 6 -2 7 -2 9 -3 10 -2 11 -2 12 -3 14 -2 15 -4 16 -2 17 -2 18 4
 !trapped+above 5 5 15 4 18 -7
 !trapped+appliance 13 6 18 -6
-!trapped+basin 5 2 9 -2 18 5
+!trapped+basin 5 2 18 5
 !trapped+beating 3 -2 18 5
 !trapped+broken 5 -2 14 9 15 -5
 !trapped+burn 1 7 18 -5
 !trapped+cabin 5 9 12 -6 14 4
 !trapped+calling 4 -3 5 6 12 -3
-!trapped+cellar 5 -2 12 4 18 4
+!trapped+cellar 5 -2 12 4 14 -2 18 4
 !trapped+crack 13 6 18 -6
 !trapped+denied 5 -3 18 7
 !trapped+dirt 5 5 12 4 18 -6
 !trapped+door 5 7 12 2 14 -3 18 -2
 !trapped+fall 5 10 14 -3
-!trapped+fitting 5 9 14 -3
+!trapped+fitting 5 10 14 -3
 !trapped+gas 5 2
 !trapped+help 4 -3 5 10 12 -8
 !trapped+inside 4 -2 5 -6 12 3 14 5
@@ -478,7 +480,7 @@ export const WEIGHTS: string = `
 !trapped+open 5 -5 12 3 16 13 18 -8
 !trapped+paper 5 -9 9 -3 13 3 18 14
 !trapped+past 5 -12 8 6 9 -3 12 11 18 5
-!trapped+person 3 -2 4 -2 5 13 14 -2 18 3
+!trapped+person 3 -2 4 -2 5 13 18 3
 !trapped+pipe 5 2
 !trapped+room 5 11 14 -2 18 -2
 !trapped+routine 3 -2 15 4
@@ -501,7 +503,7 @@ export const WEIGHTS: string = `
 !trapped:4 4 -3 5 14 12 -8 14 8 18 -5
 !trapped:5 4 -3 5 4 12 8 18 -5
 !trapped:6 5 7 14 -3
-!violence 0 -2 1 -4 3 31 4 -3 5 -4 6 -5 7 -5 8 -2 9 -2 12 -4 13 -2 14 -4 15 -3 16 -4 17 3 18 11
+!violence 0 -2 1 -4 3 31 4 -3 5 -4 6 -5 7 -5 8 -2 9 -2 12 -4 13 -2 14 -5 15 -3 16 -4 17 3 18 11
 !violence+above 4 3 16 4 17 5 18 -9
 !violence+acute 4 4 18 -2
 !violence+ajar 2 3 3 -2
@@ -548,7 +550,7 @@ export const WEIGHTS: string = `
 !violence+power 2 -2 3 -3 10 7
 !violence+railing 6 -5 14 4 17 -3 18 5
 !violence+ringing 3 5 17 -2
-!violence+room 6 -4 7 -3 10 5 14 2 17 -8 18 14
+!violence+room 6 -4 7 -2 10 5 14 2 17 -8 18 14
 !violence+routine 0 3 3 -9 7 -3 9 -2 14 -2 17 6 18 10
 !violence+safety 3 -3 17 6
 !violence+shock 2 3
@@ -570,38 +572,38 @@ export const WEIGHTS: string = `
 !violence:0 0 -3 1 -2 3 31 5 -2 6 -2 7 -2 9 -3 11 -2 12 -2 13 -2 14 -3 15 -6 16 -3
 !violence:1 1 -2 3 19 6 -5 7 -2 8 -2 9 -2 10 -3 11 2 16 -2 17 -6 18 7
 !violence:2 0 -3 1 -2 2 -2 3 8 5 -3 7 -4 10 2 11 -2 12 -2 14 -4 16 -2 17 5 18 10
-!water 0 -3 1 -4 3 -3 5 -3 6 -4 7 19 8 -3 9 14 10 -4 11 -5 12 -2 13 -3 15 -3 16 -2 18 7
+!water 0 -3 1 -4 3 -3 5 -3 6 -4 7 20 8 -3 9 14 10 -4 11 -5 12 -2 13 -4 15 -3 16 -2 18 7
 !water+above 9 -3 14 -2 18 11
 !water+appliance 2 -2 7 4 9 4 11 4 13 -3
 !water+assault 3 2 9 -2
 !water+basin 4 -2 7 17 16 -3 18 -2
 !water+beating 7 5 9 -7 14 3 18 3
-!water+blocked 7 -5 9 14 12 3 16 -4 18 -3
-!water+broken 7 11 9 -4 14 -2
+!water+blocked 7 -5 9 15 12 3 16 -4 18 -3
+!water+broken 7 10 9 -3 14 -2
 !water+burst 0 -3 7 14 9 -6 11 -4 14 8 16 -3
 !water+cabin 9 2
 !water+calling 4 7 9 -4
 !water+ceiling 1 3 2 6 6 -2 7 5 9 -12 10 -2 14 8
-!water+cellar 7 8 9 -2 16 5 18 -3
+!water+cellar 7 13 9 -6 16 5 18 -3
 !water+close 7 -3 9 10 16 -2 18 -2
-!water+cold 2 -2 7 -12 9 7 11 3 13 2 16 5
+!water+cold 2 -2 7 -13 9 7 11 3 13 2 16 5
 !water+dirt 7 -13 9 14 16 7 18 -3
 !water+door 9 -3 14 13 18 -7
 !water+drip 7 3 9 5 18 -2
 !water+entrance 9 6 16 -5
 !water+fall 14 -2 16 3 18 4
-!water+fire 1 -6 7 -3 9 -2 11 2 14 3 18 10
-!water+fitting 9 7
-!water+flood 0 -2 1 -4 3 -2 4 -2 5 -2 6 -2 7 13 8 -2 9 5 10 -2 17 -2 18 4
+!water+fire 1 -6 7 -4 11 2 14 3 18 10
+!water+fitting 7 -2 9 8
+!water+flood 0 -2 1 -4 3 -2 4 -2 5 -2 6 -2 7 13 8 -2 9 6 10 -2 17 -2 18 4
 !water+floor 7 6 9 -4 14 -2 16 11 18 -2
-!water+flow 1 2 2 -2 7 16 9 -13 16 -4 17 10
+!water+flow 2 -2 7 20 9 -16 14 -2 16 -4 17 10
 !water+gas 0 7 2 -2 7 -4 9 4 10 3 11 4 13 -3 14 -7
 !water+gush 0 3 7 13 9 -4 14 -3 16 -2 18 4
-!water+heater 7 18 9 -2 11 -5 16 -4 18 -2
+!water+heater 7 18 9 -2 11 -6 16 -4 18 -2
 !water+hedge 7 -8 9 16 16 -4 18 -2
 !water+help 2 -2 4 4 7 3 13 -2 14 -3 18 7
-!water+hold 7 3
-!water+hot 2 -2 7 -4 11 5 13 -3 18 5
+!water+hold 7 2
+!water+hot 2 -2 7 -5 11 5 13 -3 18 5
 !water+hotWater 7 4 9 -2
 !water+inside 7 5
 !water+lamp 1 5 2 10 7 -9 10 -2
@@ -613,8 +615,8 @@ export const WEIGHTS: string = `
 !water+lying 0 5 7 -4 9 -3 14 3 17 4 18 -2
 !water+meter 7 -6 9 8 14 4 18 -4
 !water+move 7 8 9 -3 16 -3
-!water+much 2 2 4 -3 7 9 9 11 11 -4 14 -3 16 -2 18 -2
-!water+news 7 5
+!water+much 2 2 4 -3 7 8 9 11 11 -4 14 -3 16 -2 18 -2
+!water+news 7 6
 !water+noWater 7 -3 9 8
 !water+nobody 7 4
 !water+noise 7 2 9 -2 17 4 18 -2
@@ -628,44 +630,44 @@ export const WEIGHTS: string = `
 !water+past 7 -10 10 2 14 17 16 -3 18 2
 !water+person 2 -2 4 3 11 3 13 -2 14 3 16 -3 17 9 18 -5
 !water+pest 7 -4 16 6
-!water+pipe 0 -2 2 -2 7 11 9 -5 13 -2 14 9
+!water+pipe 0 -2 2 -2 7 10 9 -5 13 -2 14 9
 !water+power 2 -2 10 5 11 6 13 -3 18 -4
-!water+rain 2 9 7 -15 9 15 16 -4
+!water+rain 2 9 7 -7 9 8 16 -4
 !water+room 2 -2 7 21 9 -7 11 -2 14 -2 18 3
-!water+routine 7 -6 9 4 10 4 11 -3 16 9 18 -3
-!water+safety 9 2
+!water+routine 7 -6 9 3 10 4 11 -3 16 9 18 -3
+!water+safety 7 -2 9 2
 !water+sewage 7 9 14 -3
 !water+smell 0 5 16 -4
 !water+smoke 1 6 2 -6
 !water+socket 2 8 7 -2 18 -2
-!water+soon 7 -2 11 6 16 -2
+!water+soon 7 -3 9 2 11 6 16 -2
 !water+squeak 7 -5 9 12 14 -3
 !water+stop 7 -5 9 8
-!water+street 7 -11 9 35 14 -6 16 -7 18 -4
+!water+street 7 -6 9 30 14 -7 16 -7 18 -4
 !water+stuck 7 -2 9 9 18 -6
 !water+supposed 7 -7 9 13 11 5 16 -4 18 -2
 !water+surface 7 -3 14 10 18 -2
-!water+tree 7 -3 9 -4 11 2 18 9
+!water+tree 7 -3 9 -4 11 2 16 2 18 9
 !water+vehicle 7 5 9 7 14 -2 16 -4 18 -3
 !water+wall 4 5 7 -6 9 -5 14 8 16 4
-!water+water 6 -2 7 5 9 3 13 -2 18 7
+!water+water 6 -2 7 6 9 2 13 -2 18 7
 !water+way 0 2 2 -2 6 -2 7 8 9 13 14 -2 16 -9 17 7 18 -6
 !water+we 4 4 7 7 9 5 14 2 18 -10
 !water+weapon 14 5
 !water+wet 7 8 9 8 11 -2 14 -2 16 -3
 !water+work 7 -3 9 7 18 -2
-!water:0 0 -3 1 -6 3 -2 4 -3 5 -2 6 -2 7 20 8 -3 9 7 10 -3 11 -2 12 -2 13 -2 15 -2 17 -3 18 6
+!water:0 0 -3 1 -6 3 -2 4 -3 5 -2 6 -2 7 19 8 -3 9 8 10 -3 11 -2 12 -2 13 -2 15 -2 17 -3 18 6
 !water:1 0 4 1 -2 2 -2 4 -2 6 -2 7 18 9 -3 11 -2 14 -3 16 -2 17 -2 18 4
-!water:2 0 -3 4 -2 7 15 9 -4 11 -6 12 2 14 11 16 -4 18 2
-!water:3 7 5 9 -3
-!water:4 0 2 4 -2 7 11 9 -17 10 2 14 -2 16 2 18 11
-!water:5 1 -2 2 -3 4 4 6 -2 7 8 9 6 10 -2 13 -2 14 -4 16 -4 18 6
-!water:6 0 -2 2 2 3 -2 4 4 6 -3 7 13 10 -2 11 -3 16 2 17 5 18 -6
+!water:2 0 -3 4 -2 7 14 9 -4 11 -5 12 2 14 11 16 -4 18 2
+!water:3 7 13 9 -8
+!water:4 0 2 4 -2 7 10 9 -16 10 2 14 -2 16 2 18 11
+!water:5 1 -2 2 -3 4 4 6 -2 7 7 9 7 10 -2 13 -2 14 -4 16 -4 18 6
+!water:6 0 -2 2 2 3 -2 4 4 6 -3 7 12 10 -2 11 -3 16 3 17 5 18 -6
 =above 0 -3 2 -2 3 -3 4 2 6 21 7 -2 8 -2 9 -8 10 -2 11 -5 12 -4 14 12 15 -5 16 7 17 -5 18 -2
 =acute 0 -2 1 -2 2 -2 3 -3 4 21 5 -3 6 -3 7 -2 8 -2 10 -2 11 -2 12 -2 13 -2 17 -2 18 5
 =ajar 0 -2 1 -2 3 -3 5 -2 6 -2 7 -2 8 38 9 -3 10 -4 12 -2 13 -2 14 -3 15 -6 16 -4 17 -2 18 2
 =alarm 0 2 1 5 2 -3 3 -3 4 -2 5 7 6 -2 7 -2 8 -2 9 -4 10 -5 11 -3 12 -5 13 -2 14 -6 15 36 16 -6 17 15 18 -22
-=appliance 0 11 1 -2 2 28 3 -4 4 -3 5 -5 6 -4 7 -3 8 -4 9 -10 10 -4 11 -7 12 -5 13 87 14 -15 15 -8 16 -6 17 -8 18 -37
+=appliance 0 10 1 -2 2 28 3 -4 4 -3 5 -5 6 -4 7 -3 8 -4 9 -10 10 -4 11 -7 12 -5 13 87 14 -15 15 -8 16 -6 17 -8 18 -37
 =assault 0 -2 1 -2 3 27 5 -2 7 -2 9 -2 12 -2 14 -3 15 -5 16 -3
 =bare 2 8 6 -2 10 -8 14 7
 =basin 0 -3 1 -3 3 -2 5 -4 6 -3 7 12 8 -3 9 61 10 -6 11 -5 12 -4 13 -3 14 -6 15 -4 16 -4 17 -4 18 -20
@@ -674,13 +676,13 @@ export const WEIGHTS: string = `
 =blocked 0 -2 1 -4 2 -2 3 -2 4 -4 5 -3 6 -4 9 27 10 5 11 7 12 5 13 -2 14 -7 15 4 16 -8 17 -3 18 -8
 =breathe 0 8 1 15 4 16 7 -2 9 6 10 -2 11 -2 14 -3 15 -2 16 -13 17 -2 18 -14
 =broken 1 2 2 -4 3 -4 4 -2 5 -3 6 -2 8 8 9 10 10 6 11 -3 12 2 13 -3 14 21 15 -2 17 -6 18 -18
-=burn 1 19 5 -2 9 -2 10 3 13 8 14 -3 15 -2 16 -8 18 -3
+=burn 1 19 5 -2 10 3 13 8 14 -3 15 -2 16 -8 18 -3
 =burnt 1 9 2 4 10 11 11 -2 14 -4 16 -4 18 -4
-=burst 0 -3 1 -2 2 -2 4 -2 6 12 7 15 8 -2 9 3 10 -3 11 -7 13 -2 14 9 15 -2 16 -6 17 -3 18 -2
+=burst 0 -3 1 -2 2 -2 4 -2 6 12 7 14 8 -2 9 3 10 -3 11 -7 13 -2 14 9 15 -2 16 -6 17 -3 18 -2
 =cabin 0 -3 3 -2 4 -3 5 7 6 -2 7 -2 8 -2 9 -2 10 -3 12 6 14 -2 16 9 17 -3 18 3
 =calling 0 -3 1 -2 2 -2 3 9 4 2 5 9 6 -2 7 -2 8 -2 9 9 10 -4 11 -3 12 -6 13 -2 14 -7 15 -4 16 -4 17 38 18 -24
 =ceiling 0 -4 1 2 2 3 3 -2 4 -2 5 -2 6 29 7 14 8 -3 9 -13 10 -6 11 -3 12 -2 13 -3 14 18 15 -4 16 4 17 -3 18 -24
-=cellar 1 2 2 -5 3 -4 6 -2 7 26 8 -4 9 -6 10 9 11 -6 12 2 13 -4 15 -3 16 10 17 -5 18 -10
+=cellar 1 2 2 -6 3 -4 6 -2 7 25 8 -4 9 -6 10 9 11 -6 12 2 13 -4 15 -3 16 10 17 -5 18 -10
 =close 0 -2 1 -3 2 -4 3 -2 4 -3 5 7 6 -5 8 3 9 2 10 6 11 -4 13 -4 14 2 15 10 16 -4 17 5
 =cold 0 -3 2 -3 4 -2 5 5 6 -2 7 -13 8 -3 10 -5 11 51 12 -2 13 11 14 -5 15 -4 17 -3 18 -19
 =collapse 0 -2 2 -2 3 -2 4 9 5 -4 7 -2 8 -2 9 -3 10 -3 11 -2 13 10 14 8 15 -4 16 -4 17 -2 18 5
@@ -695,15 +697,15 @@ export const WEIGHTS: string = `
 =fitting 0 -2 1 9 2 -7 3 -3 4 3 5 7 7 -4 8 7 9 -4 10 -9 11 -3 12 -5 14 37 15 5 16 -2 17 -3 18 -28
 =flood 0 -2 1 -5 3 -2 4 -3 5 -2 6 -2 7 17 8 -2 9 7 10 -3 12 -2 13 -2 15 -2 17 -3 18 5
 =floor 0 -3 2 -2 3 -3 4 2 6 -2 7 5 8 -3 9 -5 10 -5 11 -3 12 5 13 -3 14 5 15 5 16 6 17 6 18 -6
-=flow 2 2 3 2 5 -2 6 -4 7 12 8 -2 9 21 10 -6 12 -3 13 2 14 -3 15 -4 16 -7 17 5 18 -11
-=gas 0 14 1 -4 2 -5 3 -3 4 -2 5 -2 6 -4 7 -3 8 -3 9 -5 10 -2 11 3 12 -2 13 9 14 -3 15 -3 18 16
-=gush 0 4 2 -2 4 -2 6 -2 7 17 9 -4 14 -3 16 -2 18 4
+=flow 2 2 3 2 4 -2 5 -2 6 -4 7 11 8 -2 9 21 10 -5 12 -3 13 2 14 -2 15 -4 16 -7 17 5 18 -11
+=gas 0 14 1 -4 2 -5 3 -3 4 -2 5 -2 6 -4 7 -4 8 -3 9 -5 10 -2 11 3 12 -2 13 9 14 -3 15 -3 18 16
+=gush 0 4 2 -2 4 -2 6 -2 7 16 9 -3 14 -3 16 -2 18 4
 =heater 0 13 1 -3 2 -4 3 -3 4 -6 5 -3 6 -3 7 5 8 -2 9 -9 10 -7 11 85 12 -4 14 -10 15 -4 16 -9 17 -6 18 -30
 =hedge 1 3 2 -2 4 -3 5 -2 6 -3 7 -4 9 2 10 -5 11 -2 12 -2 13 -2 15 -2 16 37 17 -2 18 -9
 =help 0 -6 1 -4 2 -3 3 7 4 6 5 2 7 -2 11 9 12 -2 13 -3 14 4 15 -4 16 -5 17 -7 18 7
 =hiss 0 45 2 -2 7 -2 9 -4 10 -2 11 6 13 -9 14 -5 15 -2 16 -3 17 -2 18 -12
 =hold 1 -6 4 -2 6 29 9 -3 10 -3 11 -2 12 -2 14 -4 15 2 16 -5 17 -2 18 5
-=hot 0 -2 1 18 2 -2 3 -3 5 -2 6 -2 7 -6 9 8 11 11 12 -2 13 5 14 -8 15 -3 16 -8 17 -2
+=hot 0 -2 1 19 2 -2 3 -3 5 -2 6 -2 7 -6 9 8 11 11 12 -2 13 5 14 -8 15 -3 16 -8 17 -2
 =hotWater 0 -2 1 -2 2 -2 5 -2 6 -2 7 -2 8 -2 9 23 10 -5 11 55 12 -2 13 -2 14 -6 15 -4 16 -5 17 -3 18 -32
 =ice 0 -2 1 -2 6 21 9 -2 13 9 14 -3 16 -4 17 -2 18 -3
 =ill 0 20 9 -2 10 -2 11 -7 14 2 16 2 18 -4
@@ -719,19 +721,19 @@ export const WEIGHTS: string = `
 =lit 1 -6 9 -2 10 45 11 -2 14 -3 16 -2 18 -20
 =little 0 -2 1 -5 2 -2 4 -3 5 -2 6 2 7 -11 8 -2 9 8 10 12 11 8 13 -2 14 10 15 11 16 -5 17 -3 18 -11
 =lock 0 -2 1 -4 2 -2 3 -2 4 -2 7 -2 8 26 9 -5 10 -7 11 -3 12 -3 14 -5 15 25 16 -6 18 -5
-=loose 0 -3 1 -3 2 -4 3 -2 4 -3 6 24 7 -2 8 -3 9 6 10 -3 11 -3 12 -2 13 -3 14 23 15 -5 16 2 17 -4 18 -17
+=loose 0 -3 1 -3 2 -4 3 -2 4 -3 6 24 7 -2 8 -3 9 6 10 -3 11 -3 12 -2 13 -3 14 24 15 -5 16 2 17 -4 18 -17
 =lying 1 -3 2 9 3 -2 4 13 5 -2 6 -3 7 -6 8 -3 9 -6 10 -6 11 -3 12 -3 13 -3 14 -4 15 -4 16 37 17 -3 18 -10
 =masonry 0 -3 1 -3 2 -3 3 -2 4 -2 5 -3 6 30 7 -4 8 4 9 -5 10 -4 11 -3 13 -3 14 21 15 -4 16 5 17 -3 18 -17
 =meter 0 11 1 -2 2 -2 4 -2 5 -2 6 -2 7 -6 8 -2 10 5 11 -3 12 -2 13 3 14 2 15 -3 17 -2 18 8
 =monoxide 0 21 1 -6 11 -2 14 -2 18 -2
-=move 0 2 2 3 4 -4 5 -3 6 -6 7 3 10 -4 11 -2 15 -2 17 -2 18 19
+=move 0 2 2 3 4 -4 5 -3 6 -6 7 3 9 -2 10 -4 11 -2 15 -2 17 -2 18 19
 =much 0 -2 1 7 3 -2 5 -3 7 4 8 -2 9 2 10 -2 11 -3 12 -2 13 -3 15 -4 17 3 18 8
 =news 2 3 3 -10 4 2 6 2 9 -3 11 -2 12 -4 13 -2 16 -3 17 -4 18 21
 =noWater 0 -3 1 -2 2 -2 4 -2 5 -3 6 -2 7 -6 9 76 10 -5 11 -6 12 -2 14 -7 15 -3 16 -5 17 -2 18 -26
 =nobody 1 -11 2 -2 5 -3 6 -3 8 -5 9 5 10 -3 11 -4 12 15 15 4 16 4 17 -2 18 11
 =noise 1 -3 2 -6 3 -4 4 -3 5 -3 6 -7 7 -3 8 -3 9 -8 10 -2 14 -9 15 -6 16 -7 17 85 18 -23
 =not-breathe 0 -2 1 11 3 -2 4 14 7 -2 10 -2 14 -3 16 3 18 -4
-=not-close 0 -2 1 -3 2 -2 3 -3 4 -2 5 -3 6 -2 8 16 9 -6 10 -4 11 -2 12 3 13 3 14 20 15 -4 16 -6 18 -5
+=not-close 0 -2 1 -3 2 -2 3 -3 4 -2 5 -3 6 -2 8 16 9 -6 10 -3 11 -2 12 3 13 3 14 20 15 -4 16 -6 18 -5
 =not-hold 8 23 9 -2 10 -2 12 8 14 -4 15 -4 16 -3 18 -6
 =not-leave 2 -2 3 -2 4 -2 5 8 6 -2 7 -2 11 -2 12 2 13 -2 14 -4 17 -2 18 13
 =not-move 4 4 5 11 6 -2 9 -2 10 -2 12 10 14 -2 15 -2 16 -4 18 -4
@@ -741,44 +743,44 @@ export const WEIGHTS: string = `
 =not-work 0 -6 2 -3 3 -4 4 13 6 -3 7 -5 9 -2 10 25 12 4 13 5 14 -6 15 7 16 -9 17 -4 18 -12
 =open 1 2 3 -2 5 -4 7 -3 8 8 9 -3 10 -5 13 -3 15 -3 16 20 17 -4 18 -2
 =paper 0 -5 1 -5 2 -5 3 -3 4 -7 5 -5 6 -7 7 -6 8 -4 10 4 13 3 14 5 18 33
-=past 0 -4 1 -5 2 -3 3 -2 4 -8 5 -2 7 -8 8 3 9 5 10 2 11 -3 13 -3 14 9 15 -2 16 7 18 14
-=person 2 -2 3 3 4 11 5 4 6 -4 7 -3 8 -4 9 -3 10 -6 11 -3 13 -4 14 -6 15 -4 16 2 17 10 18 11
+=past 0 -4 1 -5 2 -3 3 -2 4 -8 5 -2 7 -8 8 3 9 4 10 2 11 -3 13 -3 14 9 15 -2 16 7 18 14
+=person 2 -3 3 3 4 11 5 4 6 -4 7 -3 8 -4 9 -3 10 -6 11 -3 13 -4 14 -6 15 -4 16 2 17 10 18 11
 =pest 1 -2 3 -2 6 -2 7 -5 9 -2 10 -3 13 -2 14 -4 15 -2 16 52 17 -2 18 -18
-=piece 3 -3 6 18 7 -2 9 -3 10 -3 14 3 15 -2 16 8 18 -5
+=piece 3 -3 6 18 7 -2 9 -4 10 -3 14 3 15 -2 16 8 18 -5
 =pipe 0 15 1 -3 2 -5 3 -4 4 -3 5 -3 6 -5 7 14 8 -2 9 29 10 -2 11 3 12 -2 13 -5 14 2 15 -4 16 -5 17 -5 18 -14
 =power 0 -3 1 -2 2 -6 3 -3 5 -2 6 -2 7 -2 8 -2 9 -6 10 68 12 -2 13 -2 14 -8 15 -4 17 -3 18 -20
-=railing 0 -2 1 -2 3 -2 5 -2 6 13 7 -2 8 -2 9 -3 10 -6 11 -2 12 5 14 37 15 -3 16 -6 17 -3 18 -16
-=rain 2 7 6 -3 7 14 9 12 10 -4 11 -2 13 3 14 -4 15 -2 16 -6 18 -8
-=ringing 0 3 1 7 2 -2 4 6 5 7 6 -2 7 -2 9 -3 10 2 11 -2 12 -5 13 3 14 -4 16 -4 17 13 18 -19
+=railing 0 -2 1 -2 3 -2 5 -2 6 13 7 -2 8 -2 9 -4 10 -6 11 -2 12 5 14 37 15 -3 16 -6 17 -3 18 -16
+=rain 2 8 6 -3 7 12 9 12 10 -3 11 -2 13 3 14 -3 15 -2 16 -6 18 -8
+=ringing 0 3 1 7 2 -2 3 2 4 6 5 7 6 -2 7 -2 9 -3 10 2 11 -2 12 -5 13 3 14 -4 16 -4 17 13 18 -19
 =room 1 2 2 -5 4 -2 5 5 6 -3 7 7 8 5 9 -3 10 6 11 2 12 -3 15 -3 16 -3 17 -5
-=routine 1 -8 2 -3 3 -5 4 -7 5 -4 6 -4 7 -6 8 -2 9 7 10 8 12 11 13 -4 14 -2 15 5 16 -4 18 19
+=routine 1 -8 2 -3 3 -5 4 -7 5 -4 6 -4 7 -6 8 -2 9 6 10 8 12 11 13 -4 14 -2 15 5 16 -4 18 19
 =safety 0 -2 2 -2 3 -3 4 -2 5 -3 6 -3 7 -3 8 -2 10 -6 11 -4 12 -2 13 -3 14 5 15 40 16 5 18 -11
 =sewage 0 -3 6 -2 7 18 9 22 10 -2 11 -2 14 -6 15 -2 16 -4 17 -2 18 -10
 =shock 2 28 9 -4 10 -2 11 -2 13 -4 14 -3 18 -3
-=smell 0 31 3 -2 4 -4 5 -4 6 -3 7 -5 8 -3 9 7 10 -7 12 -5 14 -9 15 -4 16 30 17 -4 18 -19
+=smell 0 31 3 -2 4 -4 5 -4 6 -3 7 -5 8 -3 9 7 10 -7 12 -5 14 -9 15 -4 16 30 17 -4 18 -18
 =smoke 0 -2 1 17 2 -2 4 -2 5 -2 6 -2 7 -2 9 -2 10 -3 12 -2 13 -5 14 -3 15 -4 16 11 17 -2 18 7
-=socket 0 -3 1 -7 2 25 3 -2 4 -2 5 -3 6 -4 7 -5 8 -3 9 -4 10 61 11 -4 12 -3 13 -7 14 -10 15 -5 16 8 17 -4 18 -29
+=socket 0 -3 1 -7 2 25 3 -2 4 -2 5 -3 6 -4 7 -5 8 -3 9 -4 10 61 11 -4 12 -3 13 -7 14 -10 15 -5 16 9 17 -4 18 -29
 =soon 2 -2 4 -2 5 -3 6 21 7 -3 9 -2 10 2 11 3 14 -7 15 -2 16 -2 18 3
 =spark 0 -2 1 4 2 18 3 -2 5 -2 6 3 10 -5 12 -2 13 2 14 -2 17 -3 18 -4
 =squeak 0 -2 1 -3 2 -5 3 -3 4 -2 6 5 7 -5 8 -4 9 -2 10 17 11 -4 12 6 13 5 14 29 15 -10 16 -9 17 15 18 -28
 =stop 5 -10 7 -7 9 8 12 4 14 2 16 2 18 6
-=street 1 -4 3 2 4 -2 5 -4 6 -3 7 -6 8 2 9 5 10 9 11 -6 12 -4 14 36 15 -5 17 -3 18 -16
-=stuck 1 -2 2 -5 3 -3 4 -2 5 10 7 -2 8 -2 9 3 10 2 12 -2 13 3 14 11 15 -3 16 -5 17 -6 18 3
+=street 1 -4 3 2 4 -2 5 -4 6 -3 7 -7 8 2 9 5 10 9 11 -6 12 -4 14 36 15 -5 17 -3 18 -16
+=stuck 1 -2 2 -5 3 -3 4 -2 5 10 8 -2 9 3 10 2 12 -2 13 3 14 11 15 -3 16 -5 17 -6 18 3
 =sulphur 0 12 14 -3 16 11 17 -2 18 -6
 =supposed 0 2 2 18 3 -3 4 -7 5 -4 6 -4 7 -7 9 3 11 3 13 -2 14 -4 15 2 16 -2 17 -2 18 9
-=surface 0 -2 2 -5 3 -2 4 -2 5 -3 6 -6 7 -6 8 2 9 -6 10 -5 11 -3 12 -2 14 62 15 -5 16 12 17 -2 18 -25
+=surface 0 -2 2 -5 3 -2 4 -2 5 -3 6 -6 7 -6 8 2 9 -7 10 -5 11 -3 12 -2 14 62 15 -5 16 12 17 -2 18 -25
 =threat 1 -2 2 -2 3 27 4 2 5 -2 7 -2 8 -2 9 -3 10 -3 11 3 12 -2 13 -2 14 -3 16 -4 17 -6 18 3
 =tobacco 0 12 1 -12 4 -4 5 -3 6 -3 9 -3 10 -2 12 -3 15 -2 16 39 17 4 18 -17
 =touch 2 33 9 -2 10 -6 13 -8 14 -2 16 -2 18 -5
 =trapped 5 19 9 -4 12 -2 13 3 15 -4
-=tree 0 -4 1 -2 2 -2 3 -2 4 -3 5 -2 6 8 7 -4 8 -2 9 -6 10 -3 11 -2 13 -3 14 9 15 -4 16 21 17 -2 18 6
+=tree 0 -4 1 -2 2 -2 3 -2 4 -3 5 -2 6 8 7 -4 8 -2 9 -7 10 -3 11 -2 13 -3 14 9 15 -4 16 21 17 -2 18 6
 =vehicle 0 -4 1 -2 2 -3 4 -7 5 -6 6 -2 8 -6 9 -2 10 6 11 -2 12 -3 13 -3 15 24 16 5 18 4
 =wall 0 -3 2 3 3 -5 4 3 5 -3 6 22 7 8 8 -2 9 -10 10 -8 11 -4 13 -3 14 22 15 -5 16 17 17 2 18 -34
 =water 1 -4 2 -3 3 -2 5 -3 6 -4 7 12 8 -3 9 45 10 -4 11 -3 12 -3 14 -7 15 -4 16 -5 17 -3 18 -10
 =way 0 -4 1 16 2 5 3 5 4 -6 5 -6 6 4 7 -2 8 -2 10 5 11 -6 12 -3 13 -5 14 4 15 -4 16 19 17 -5 18 -14
 =we 4 -2 5 11 6 4 7 7 8 -5 9 -3 10 -6 12 -5 13 -3 14 -9 16 -3 18 19
 =weapon 1 -2 3 21 4 -2 5 -2 6 -5 7 -3 8 -2 9 -3 12 -2 13 3 14 -2 15 -2 16 -3 17 -6 18 9
-=wet 0 -2 1 -2 4 -2 5 -2 6 -2 7 24 9 6 10 -4 11 -4 12 -2 13 -2 14 18 15 -3 16 9 17 -3 18 -26
+=wet 0 -2 1 -2 4 -2 5 -2 6 -2 7 23 9 6 10 -4 11 -4 12 -2 13 -2 14 18 15 -3 16 9 17 -2 18 -26
 =wire 0 -2 1 -2 2 41 3 -2 4 -2 5 -2 6 -5 7 -3 8 -3 9 -4 10 30 11 -3 12 -3 13 -3 14 -6 15 -4 17 -4 18 -22
 =work 0 -7 2 -2 3 -2 5 -5 6 -4 7 -3 8 7 9 6 10 6 11 -3 12 4 13 5 14 -2 15 3 16 -3 17 -5 18 8
 above+acute 4 2 6 -2 14 9 18 -6
@@ -820,7 +822,7 @@ above+key 1 -5 8 -3 15 11
 above+lamp 6 -2 10 18 13 6 14 -2 18 -10
 above+leak 6 -2 7 11 9 -8 14 9 18 -2
 above+little 6 27 9 -6 10 -2 11 -2 14 9 15 -2 16 -3 18 -12
-above+loose 2 -3 6 19 10 -3 14 -18 16 14
+above+loose 2 -3 6 19 10 -3 14 -18 16 15
 above+masonry 4 -2 6 25 14 10 15 -2 16 -8 18 -10
 above+much 1 19 4 2 6 -8 11 -3 14 3 16 5 18 -10
 above+news 6 7 10 4 18 -6
@@ -841,11 +843,10 @@ above+railing 6 14 14 -3 16 -2 18 -4
 above+rain 6 -2 7 9 9 -6 14 6 18 -2
 above+ringing 10 15 18 -5
 above+room 1 -5 6 3 7 16 9 -2 14 -4 16 5 18 -6
-above+routine 14 3 15 4 16 -3
+above+routine 14 4 15 4 16 -3
 above+safety 1 3 16 7 18 -4
 above+shock 2 5
 above+smoke 1 -17 16 21 18 -3
-above+squeak 9 2
 above+stop 14 4 18 -3
 above+street 6 4 8 12 16 -3 18 -8
 above+stuck 7 5 11 -4 14 3
@@ -860,9 +861,8 @@ above+water 1 3 7 -4 18 7
 above+way 6 14 14 -3 16 -6
 above+we 0 3 4 -5 5 4 6 11 7 -2 9 -2 10 -2 11 -4 16 -4 17 -2 18 10
 above+weapon 10 5 18 -2
-above+wet 7 2
 above+wire 2 -5 6 7 10 18 14 -3 16 -2 18 -7
-above+work 5 -4 6 -6 9 7 12 -2 14 11 18 -3
+above+work 5 -4 6 -5 9 7 12 -2 14 11 18 -3
 acute+basin 9 6 18 -4
 acute+beating 4 4 18 -2
 acute+blocked 4 -6 14 -2 18 12
@@ -928,7 +928,7 @@ alarm+paper 15 5 18 -2
 alarm+person 1 7 5 12 12 -14 15 15 16 -2 18 -9
 alarm+ringing 0 5 1 7 5 -2 15 5 18 -2
 alarm+room 1 13 10 -2 14 -2 15 10 18 -7
-alarm+routine 5 -2 10 -2 12 -9 14 -2 15 38 16 -2 17 -2 18 -14
+alarm+routine 5 -2 9 -2 10 -2 12 -9 14 -2 15 38 16 -2 17 -2 18 -14
 alarm+street 3 -2 17 7
 alarm+supposed 2 -2 15 22 17 -2 18 -10
 alarm+tree 1 5 15 -2
@@ -943,7 +943,7 @@ appliance+broken 0 3 6 7 13 10 14 -16
 appliance+burn 1 -20 13 21
 appliance+burnt 2 3 10 -3
 appliance+cabin 12 -2 13 6 16 -2
-appliance+cellar 1 2 2 -3 7 -2 10 -2 13 19 16 -2 18 -4
+appliance+cellar 1 2 2 -3 7 -2 9 -2 10 -2 13 19 16 -2 18 -4
 appliance+close 0 2 13 -2
 appliance+cold 2 -3 7 -5 9 -3 13 28 14 -2 16 -2 18 -5
 appliance+collapse 13 20 14 -2 18 -8
@@ -986,7 +986,7 @@ appliance+person 9 -2 11 3 12 -3 13 5 14 -2 15 -2 16 21 18 -11
 appliance+pipe 0 5 2 -2 7 3 9 -4 11 5 13 -7
 appliance+power 2 -3 10 -6 11 9 13 2
 appliance+railing 13 5 18 -2
-appliance+rain 9 -8 13 14
+appliance+rain 9 -8 13 13
 appliance+ringing 13 16 14 -2 18 -3
 appliance+room 0 2 7 4 9 -3 10 -3 13 10 18 -2
 appliance+routine 0 7 13 -6
@@ -1003,13 +1003,13 @@ appliance+supposed 2 26 3 -2 9 -4 13 -6 18 -5
 appliance+surface 9 -7 13 10
 appliance+touch 2 33 9 -2 10 -2 13 -9 14 -2 16 -2 18 -6
 appliance+trapped 13 6 18 -6
-appliance+water 0 2 2 -4 9 -6 11 5 13 20 16 -2 18 -3
+appliance+water 0 2 2 -4 9 -6 11 5 13 19 16 -2 18 -3
 appliance+we 0 6 1 -3 2 16 3 -3 9 -3 13 7 14 -2 18 -11
 appliance+weapon 3 -2 13 13 14 -2 18 -4
 appliance+wet 9 6
-appliance+work 0 -12 10 6 13 15 18 -4
+appliance+work 0 -13 10 6 13 15 18 -4
 assault+calling 3 -2 17 7
-assault+cellar 3 11 7 -2 18 -3
+assault+cellar 3 11 18 -3
 assault+dirt 3 7 9 -3 16 -2
 assault+fall 3 7 18 -3
 assault+flow 3 2 9 -2
@@ -1039,33 +1039,33 @@ bare+wire 2 9 6 -2 10 -9 14 8
 basin+beating 7 9 9 -7
 basin+blocked 7 13 9 13 10 -2 14 -2 16 -5 18 -7
 basin+broken 0 3 4 8 7 3 9 19 10 -2 14 -7 15 -2 16 -8 18 -5
-basin+burst 7 4
+basin+burst 7 3
 basin+cabin 9 5 12 -3
 basin+ceiling 7 4 9 -4
-basin+cellar 5 -4 7 -4 9 -12 16 21 18 3
-basin+close 7 -10 9 23 18 -4
-basin+cold 7 -9 9 16 11 -3 18 -2
+basin+cellar 5 -4 7 -4 9 -11 16 21 18 3
+basin+close 7 -10 9 23 14 -2 18 -4
+basin+cold 7 -9 9 17 11 -3 18 -2
 basin+denied 9 10 18 -2
-basin+dirt 7 -5 9 18 16 -10 18 -2
+basin+dirt 7 -5 9 17 16 -10 18 -2
 basin+door 5 -8 9 -5 10 5 14 -2 15 -2 16 6 18 13
 basin+drip 7 -7 9 26 14 -2 18 -6
 basin+entrance 9 6 16 -5
 basin+fall 2 5 5 2 7 5 9 -6 18 -2
 basin+fire 9 4 18 -2
-basin+fitting 5 2 7 -2 9 5 14 -2
+basin+fitting 5 2 7 -3 9 5 14 -2
 basin+flood 7 28 9 -19
 basin+floor 9 5
-basin+flow 7 -3 9 31 14 -3 15 -2 16 -2 18 -10
+basin+flow 7 -2 9 31 14 -3 15 -2 16 -2 18 -10
 basin+gas 0 6 9 -2
-basin+gush 4 -2 7 5 9 12 18 -2
+basin+gush 4 -2 7 4 9 12 18 -2
 basin+help 9 6 12 -2 18 -2
-basin+hot 7 -9 9 17 11 -3 18 -2
+basin+hot 7 -10 9 17 11 -3 18 -2
 basin+key 15 6 18 -6
 basin+lamp 5 -2 10 6 18 -2
 basin+leak 7 -3 9 24 12 -2 14 -2 18 -5
 basin+leave 7 8 9 -7
 basin+lift 9 5 12 -3
-basin+little 7 -12 9 24 14 -2 18 -3
+basin+little 7 -12 9 23 14 -2 18 -3
 basin+lock 5 9 9 -3 18 -2
 basin+loose 6 -2 7 -2 9 26 14 -6 16 -3 18 -5
 basin+lying 7 2 9 -2
@@ -1076,15 +1076,15 @@ basin+noise 7 4 9 -4
 basin+not-close 7 6 9 -5
 basin+not-leave 5 13 8 -2 9 -4 18 -2
 basin+not-open 7 3 9 -9 10 4 14 -2 15 -2 16 3 18 9
-basin+not-rise 4 26 7 -2 9 -11 14 -3 16 -2 18 -2
+basin+not-rise 4 26 7 -2 9 -11 14 -4 16 -2 18 -2
 basin+not-stop 0 2 7 15 9 -4 18 -2
 basin+not-work 9 21 10 -3 15 -2 18 -8
-basin+open 7 7 9 -6
+basin+open 7 6 9 -5
 basin+paper 9 7 16 -5
 basin+past 7 -2 9 10 18 -4
-basin+person 5 -3 7 3 9 18 12 -2 18 -9
-basin+pipe 7 -4 9 19 14 -2 18 -3
-basin+rain 7 -4 9 4
+basin+person 5 -3 7 4 9 18 12 -2 18 -9
+basin+pipe 7 -4 9 19 18 -3
+basin+rain 7 -3 9 3
 basin+room 7 -4 9 23 14 -2 18 -9
 basin+routine 7 -3 9 15 18 -8
 basin+safety 9 3
@@ -1092,19 +1092,20 @@ basin+sewage 7 27 9 -16 16 -6
 basin+shock 2 13 9 -7
 basin+smell 0 -4 7 -3 9 23 10 -2 14 -3 16 8 18 -7
 basin+socket 9 16 10 -7 18 -2
+basin+soon 7 -3 9 3
 basin+squeak 7 -4 9 8 14 -3
 basin+stop 5 -6 9 3 12 -2 18 6
-basin+street 4 2 7 -3 9 -10 14 19 15 -2
+basin+street 4 2 7 -2 9 -10 14 19 15 -2
 basin+stuck 5 -4 7 -3 9 12 10 -6 15 4 18 3
 basin+supposed 2 14 9 -2 13 -9
 basin+trapped 5 6 9 -2
 basin+tree 7 3 9 -4 16 8 18 -4
 basin+vehicle 14 13 15 -2 16 -5 18 -2
-basin+water 7 14 9 5 16 -2 18 -5
-basin+way 7 -5 9 5
+basin+water 7 14 9 6 16 -2 18 -5
+basin+way 7 -4 9 5
 basin+we 0 2 2 8 5 -7 7 -8 9 8 10 2 11 -2 13 -6 14 -2 15 2 18 5
-basin+wet 7 8 9 -6
-basin+work 5 -5 7 -3 9 -6 15 7 18 9
+basin+wet 7 8 9 -5
+basin+work 5 -5 7 -2 9 -6 15 7 18 9
 battery+broken 1 4 15 -2 16 -2
 battery+fire 1 15 15 -3 18 -6
 battery+help 1 -2 15 3
@@ -1120,7 +1121,7 @@ battery+vehicle 1 4 15 -2 16 -2
 battery+way 1 3
 beating+blocked 3 -2 9 -2 18 7
 beating+broken 3 4
-beating+burst 7 13 9 -9 14 -2
+beating+burst 7 12 9 -9 14 -2
 beating+calling 3 26 4 -4 17 -18
 beating+ceiling 14 5
 beating+cellar 18 4
@@ -1172,8 +1173,8 @@ beating+we 3 -7 13 5 17 -3 18 10
 beating+weapon 3 11 7 -2 8 -2 9 -2 10 -2 16 -2 17 -3 18 10
 bias 0 -2 3 -4 4 -3 5 -3 6 -3 8 -4 9 2 11 -2 12 -4 13 -4 14 5 16 2 18 24
 blocked+broken 9 6 15 3 16 -5 18 -3
-blocked+burst 12 6 18 -3
-blocked+close 7 -2 9 14 10 2 18 -8
+blocked+burst 12 6 18 -4
+blocked+close 7 -3 9 14 10 2 18 -8
 blocked+crack 9 -3 14 9 18 -3
 blocked+denied 11 7 14 -2
 blocked+dirt 7 -2 9 9 16 -5
@@ -1183,7 +1184,7 @@ blocked+entrance 9 6 16 -5
 blocked+fall 6 -5 7 -6 9 14 18 -2
 blocked+fire 1 -6 15 2 18 6
 blocked+flood 7 -2 9 4
-blocked+floor 7 -2 9 11
+blocked+floor 7 -2 9 12
 blocked+flow 7 -4 9 12 18 -2
 blocked+heater 9 -3 11 23 14 -4 16 -2 18 -5
 blocked+key 15 4 18 -4
@@ -1192,25 +1193,25 @@ blocked+lift 5 -2 7 -2 9 -5 12 27 18 -9
 blocked+lock 10 3
 blocked+lying 4 2
 blocked+move 9 -3 10 -2 11 -2 12 4 14 5 15 -2 16 -2 18 7
-blocked+much 7 -5 9 10 12 3 16 -5 18 -2
+blocked+much 7 -6 9 10 12 3 16 -5 18 -2
 blocked+nobody 9 7 11 2 18 -4
 blocked+not-open 5 -2 8 8 18 -2
 blocked+not-work 9 -7 10 12 18 -3
 blocked+open 3 -3 9 4 14 -2 16 -3 17 -2 18 17
-blocked+paper 7 -3 10 6 12 8 16 -5 18 -5
+blocked+paper 7 -3 10 6 12 8 16 -5 18 -6
 blocked+person 3 -2 7 -3 9 12
 blocked+pipe 12 6 18 -3
 blocked+power 9 -2 10 16 14 -2 18 -3
-blocked+rain 9 2
-blocked+room 7 -2 9 12 18 -5
+blocked+rain 7 -2 9 3
+blocked+room 9 12 18 -5
 blocked+safety 9 -3 14 -2 15 25 18 -14
 blocked+sewage 7 21 9 -9 16 -6 18 -2
-blocked+street 4 -5 9 18 10 7 14 -4 15 -2 18 -4
+blocked+street 4 -5 9 17 10 7 14 -4 15 -2 18 -4
 blocked+supposed 1 -3 9 -7 10 15
 blocked+tree 7 4 9 -4
 blocked+vehicle 1 -7 4 -8 14 -3 18 21
 blocked+wall 14 5 18 -2
-blocked+water 6 -5 7 -7 9 31 10 3 16 -2 18 -8
+blocked+water 6 -5 7 -7 9 30 10 3 16 -2 18 -8
 blocked+way 9 3
 blocked+we 11 3 18 -2
 blocked+wet 9 6
@@ -1226,7 +1227,7 @@ broken+burn 1 -5 2 5
 broken+burnt 1 -8 2 8
 broken+burst 7 9 9 -7
 broken+cabin 5 -8 10 14 12 5 14 2 16 -2 18 -5
-broken+cellar 9 -2 14 5 15 4 18 -2
+broken+cellar 14 5 15 4 18 -2
 broken+close 8 22 10 -2 14 -11 15 4 16 2 17 -2 18 -6
 broken+cold 7 -4 16 6
 broken+denied 8 -7 10 -4 14 3 18 16
@@ -1252,7 +1253,7 @@ broken+leave 2 6 8 -3 10 -2 14 6
 broken+lift 5 5 9 -3 10 8 11 -2 12 26 14 -5 15 -3 16 -5 18 -12
 broken+lock 1 -5 7 -2 8 23 9 -2 10 -3 14 7 15 13 16 -3 17 -2 18 -16
 broken+loose 2 5 6 31 10 -5 13 -2 14 -20 16 -3
-broken+lying 4 -5 7 -5 8 -3 14 -7 16 32 18 -2
+broken+lying 4 -5 7 -6 8 -3 14 -7 16 32 18 -2
 broken+masonry 4 -3 6 -15 8 8 9 -2 14 8 16 12
 broken+much 6 -6 7 2 9 4 14 -14 16 16 18 3
 broken+nobody 14 10 16 -3 18 -3
@@ -1268,14 +1269,14 @@ broken+past 5 15 9 -2 12 -13 14 16 18 -11
 broken+person 3 3 4 -4 5 11 9 6 10 2 12 -10 14 16 16 -5 18 -13
 broken+pest 7 -6 16 9
 broken+piece 6 -7 14 12 16 4 18 -2
-broken+pipe 0 7 7 24 9 -10 14 -4 16 -2 18 -4
+broken+pipe 0 7 7 24 9 -10 14 -4 18 -4
 broken+power 2 6 10 -12 14 -3 18 12
 broken+railing 6 5 14 11 16 -3
-broken+room 5 -2 8 24 9 3 10 4 12 -2 14 -8 15 -2 16 -3 18 -5
+broken+room 5 -2 8 24 9 2 10 4 12 -2 14 -8 15 -2 16 -3 18 -5
 broken+routine 9 17 18 -13
 broken+safety 5 -2 12 9 18 -2
-broken+sewage 7 -3 9 10 16 -5
-broken+smell 1 -5 2 5 14 -2 16 3
+broken+sewage 7 -3 9 11 16 -5
+broken+smell 1 -5 2 5 14 -2 16 4
 broken+smoke 1 2
 broken+socket 1 -4 2 3 8 -2 9 -2 10 34 14 -6 15 -2 16 -4 18 -8
 broken+street 1 -6 2 3 7 -4 8 -2 10 11 14 12 16 -6 18 -2
@@ -1284,9 +1285,9 @@ broken+trapped 5 9 15 -9
 broken+tree 6 19 14 -3 16 -5 18 -2
 broken+vehicle 8 -4 14 -15 15 5 16 10 18 9
 broken+wall 2 5 6 6 7 -4 10 -2 14 -5 16 4
-broken+water 7 12 14 -2 16 5 18 -4
+broken+water 7 12 14 -2 16 4 18 -4
 broken+way 1 -3 4 -2 5 -5 6 6 7 3 8 -3 9 -4 10 -3 12 -2 14 28 15 -2 18 -7
-broken+we 0 3 1 14 6 -4 7 -2 8 2 9 -2 10 -3 12 3 14 12 15 -6 16 -3 18 -10
+broken+we 0 3 1 14 6 -4 7 -2 8 2 9 -2 10 -3 12 3 14 12 15 -6 16 -4 18 -10
 broken+wire 2 -2 10 4 14 7 17 -2
 broken+work 8 -4 9 16 10 -2 14 -7 16 10 18 -10
 burn+burnt 1 -5 2 5
@@ -1342,47 +1343,46 @@ burnt+way 1 9 16 -4
 burnt+we 1 3
 burnt+wire 2 7 10 -5
 burst+cabin 5 2 12 -2
-burst+cellar 7 18 9 -9 14 -5
+burst+cellar 7 17 9 -9 14 -4
 burst+denied 9 11 18 -5
 burst+door 7 4 8 -2
 burst+entrance 8 -3 14 6
 burst+fall 6 2 7 2 9 -2
-burst+fitting 7 2
 burst+floor 8 -2 14 4
 burst+gas 0 -4 14 -2 18 6
 burst+gush 7 15 9 -10 14 -2
 burst+heater 7 23 9 -7 11 -11
 burst+help 6 10 7 3 11 -4 14 -2 18 -4
 burst+hot 7 3 14 -3
-burst+hotWater 7 3 9 25 11 -5 14 -5 18 -8
+burst+hotWater 7 3 9 26 11 -5 14 -5 18 -8
 burst+leave 0 -3 14 -2 18 6
 burst+lift 12 5 18 -3
 burst+little 7 -2 9 4
 burst+loose 7 7 14 -4
-burst+lying 7 4 9 -4
+burst+lying 7 5 9 -5
 burst+masonry 6 17 14 -8 18 -3
 burst+meter 7 -6 14 7
-burst+much 6 22 7 9 9 -6 14 -6 17 -2 18 -7
+burst+much 6 22 7 9 9 -7 14 -6 17 -2 18 -7
 burst+news 7 3
-burst+noise 7 6 17 -2 18 -2
+burst+noise 7 6 18 -2
 burst+not-move 7 4 14 -2
 burst+paper 0 -4 7 -9 9 -2 12 5 14 -2 18 20
-burst+past 7 -3 9 4 14 7 18 -3
-burst+person 4 -2 7 10 9 -4 14 -3
+burst+past 7 -4 9 5 14 7 18 -3
+burst+person 4 -2 7 11 9 -5 14 -3
 burst+pipe 0 -3 7 6 9 -10 11 -3 12 2 14 14 18 3
 burst+room 7 8 14 -6
 burst+routine 7 4 11 -4
 burst+sewage 7 12 9 -2 16 -7
 burst+smell 7 8 9 -2 16 -4
 burst+soon 6 4
-burst+squeak 6 24 7 -3 8 -2 9 2 10 -2 14 -4 17 -2 18 -6
+burst+squeak 6 24 7 -4 8 -2 9 2 10 -2 14 -4 17 -2 18 -6
 burst+street 6 -4 7 10 9 -6 10 -2 14 19 16 -2 18 -8
 burst+tree 6 3
 burst+vehicle 6 4
 burst+wall 7 -8 14 11
 burst+water 7 15 9 -5 14 -3 18 -3
 burst+way 7 13 9 -5 16 -7
-burst+we 4 -2 7 4 14 4 16 -4
+burst+we 4 -2 7 5 14 4 16 -4
 cabin+calling 5 6 12 -5
 cabin+cellar 5 -5 12 6
 cabin+close 12 -6 18 7
@@ -1453,7 +1453,7 @@ calling+water 4 7 9 -4
 calling+we 4 6 8 -2 9 -4 17 8 18 -3
 calling+work 3 -2 17 7
 calm 0 -9 1 -6 2 -6 3 -11 4 -9 5 -5 6 -4 7 -3 8 -7 9 5 10 4 11 2 12 -4 13 -4 14 10 15 5 16 5 18 38
-ceiling+cellar 2 10 6 8 7 -3 10 -2 14 -8 16 -2
+ceiling+cellar 2 10 6 8 7 -2 10 -2 14 -8 16 -2
 ceiling+collapse 6 4 14 -2
 ceiling+crack 6 -2 14 17 16 -2 18 -3
 ceiling+denied 16 9 18 -4
@@ -1481,8 +1481,8 @@ ceiling+past 7 -8 9 -4 14 20 18 -2
 ceiling+person 6 3 7 10 18 -4
 ceiling+piece 6 12 14 -5 18 -2
 ceiling+pipe 7 5 9 -5
-ceiling+rain 2 7 6 -3 7 26 9 -2 10 -2 14 -6 16 -2 18 -8
-ceiling+room 1 3 6 16 7 15 9 -5 10 -2 14 -7 16 -4 18 -6
+ceiling+rain 2 7 6 -3 7 27 9 -2 10 -2 14 -6 16 -2 18 -8
+ceiling+room 1 3 6 16 7 16 9 -5 10 -2 14 -7 16 -4 18 -6
 ceiling+smell 0 -8 16 8
 ceiling+smoke 1 13 2 -5 6 -2 16 -4
 ceiling+soon 7 5 9 -5
@@ -1503,35 +1503,35 @@ cellar+collapse 14 2
 cellar+denied 9 3
 cellar+dirt 5 2 7 3 16 -2
 cellar+door 1 -3 2 -7 5 16 6 -2 7 -3 8 -2 9 -2 12 -2 14 21 15 -3 16 -5 17 -3
-cellar+drip 7 -3 9 20 10 -2 11 -2 14 -2 16 -2 18 -4
+cellar+drip 7 -2 9 20 10 -2 11 -2 14 -2 16 -2 18 -4
 cellar+fall 5 17 14 -10 18 -2
 cellar+fire 1 29 13 -2 14 -2 15 -2 18 -14
-cellar+fitting 2 -5 5 3 7 -2 8 -2 14 18 15 -2 16 -2 18 -2
-cellar+flood 7 26 9 -4 14 -2 16 -5 18 -6
+cellar+fitting 2 -5 5 3 8 -2 14 18 15 -2 16 -2 18 -2
+cellar+flood 7 25 9 -3 14 -2 16 -5 18 -6
 cellar+floor 7 -11 14 2 16 14
-cellar+flow 7 17 9 -11 14 -2
-cellar+gas 0 9 7 -2 10 4 15 5 16 -2 17 -6 18 -2
+cellar+flow 7 13 9 -10
+cellar+gas 0 9 7 -4 9 2 10 4 15 5 16 -2 17 -6 18 -2
 cellar+gush 7 -4 9 4
-cellar+heater 0 2 11 2 15 6 18 -6
+cellar+heater 0 2 11 2 15 6 18 -5
 cellar+help 4 19 5 -2 10 5 14 2 16 -2 18 -11
-cellar+hot 1 3 2 -3 7 2 14 -2
+cellar+hot 1 3 2 -3 7 3 14 -3
 cellar+inside 12 6
 cellar+intruder 14 -2 15 19 16 -2 18 -12
 cellar+key 15 13 18 -6
 cellar+lamp 10 23 13 -2 14 -2 16 -3 18 -6
 cellar+leave 5 12 12 4 14 -7 18 -5
 cellar+lift 5 -5 9 -2 10 -2 12 22 14 -2 18 -4
-cellar+lit 10 6 18 -5
+cellar+lit 10 6 18 -4
 cellar+little 1 6
 cellar+loose 2 2 10 4
-cellar+lying 2 4 9 -2 10 -3 14 -2 16 17 18 -6
+cellar+lying 2 4 10 -3 14 -2 16 17 18 -6
 cellar+masonry 6 17 7 -3 14 -7 16 -3
-cellar+meter 0 -2 2 -10 7 -8 9 -5 14 7 18 19
+cellar+meter 0 -2 2 -10 7 -8 9 -5 14 7 18 20
 cellar+move 9 4
 cellar+much 1 2 7 2 9 -2 10 6 14 2 15 5 16 -2 18 -9
-cellar+noWater 7 -4 9 34 10 -3 14 -4 15 -2 16 -3 18 -7
+cellar+noWater 7 -4 9 33 10 -3 14 -4 15 -2 16 -3 18 -7
 cellar+noise 0 10 1 4 2 -8 9 -2 10 4 18 -2
-cellar+not-close 5 6 14 -3
+cellar+not-close 5 7 14 -3
 cellar+not-hold 12 11 18 -2
 cellar+not-leave 5 4
 cellar+open 1 4 7 -7 16 8 18 -5
@@ -1541,10 +1541,10 @@ cellar+person 0 2 1 2 3 -6 4 5 5 -10 7 5 9 -3 10 -5 12 3 14 -4 15 4 16 -5 17 -4 
 cellar+pest 7 -2 10 -2 14 -2 16 22 18 -9
 cellar+pipe 7 9 9 14 10 -2 14 -6 16 -2 18 -5
 cellar+power 10 19 14 -2 16 -3 18 -6
-cellar+rain 7 15 9 -10 14 -2
+cellar+rain 7 11 9 -9
 cellar+ringing 4 15 18 -6
 cellar+room 2 -4 12 6 14 3 15 5 18 -6
-cellar+routine 7 -8 10 -2 12 7 16 -2 18 9
+cellar+routine 7 -7 10 -2 12 7 16 -2 18 9
 cellar+safety 14 4
 cellar+sewage 0 -2 7 -6 9 14 14 -2 16 5 18 -2
 cellar+smell 0 12 2 -3 10 -3 11 -2 12 -2 14 -6 15 -2 16 25 17 -2 18 -10
@@ -1553,18 +1553,18 @@ cellar+socket 2 -5 10 6
 cellar+spark 1 4 2 8 10 -2 15 -2
 cellar+squeak 5 10 6 2 14 -6
 cellar+stop 5 -13 12 6 18 13
-cellar+street 2 2 7 13 9 -3 10 5 13 -2 14 -5 15 4 16 -2 18 -6
-cellar+stuck 2 -7 5 -5 7 -2 9 -3 14 39 16 5 18 -16
+cellar+street 2 2 7 8 10 5 13 -2 14 -4 15 4 16 -2 18 -6
+cellar+stuck 2 -7 5 -5 7 -2 9 -3 14 39 16 5 18 -17
 cellar+sulphur 0 2
 cellar+supposed 14 -2 18 7
 cellar+surface 2 -7 14 4 16 12 18 -2
 cellar+tobacco 0 25 16 -16 18 -2
 cellar+trapped 5 11 18 -4
 cellar+tree 6 2 10 6 14 -2 16 -2
-cellar+vehicle 1 2 15 15 18 -10
+cellar+vehicle 1 2 14 -2 15 15 18 -10
 cellar+wall 14 6 16 -2
-cellar+water 0 -2 1 -5 2 -8 6 -2 7 38 9 -20 10 -2 11 -2 12 -2 14 2 15 -2 16 -5 17 4 18 11
-cellar+we 1 4 3 -3 5 16 7 -2 9 -3 12 -2 14 -10 16 3 17 2 18 3
+cellar+water 0 -2 1 -5 2 -8 5 -2 6 -2 7 37 9 -20 11 -2 12 -2 14 2 15 -2 16 -5 17 4 18 11
+cellar+we 1 4 3 -3 5 16 9 -4 12 -2 14 -10 16 3 17 2 18 3
 cellar+weapon 3 -4 18 8
 cellar+wet 7 -3 10 -2 14 -4 16 27 18 -11
 cellar+wire 2 6 6 -4 10 3
@@ -1577,7 +1577,7 @@ close+entrance 5 -2 6 -2 8 -3 9 -2 10 -3 14 -2 15 -2 16 -5 17 21 18 7
 close+fall 10 -2 14 16 16 8 18 -16
 close+fire 1 2
 close+fitting 6 -2 8 -2 14 14 15 8 18 -8
-close+flood 7 2 9 5 16 -2 18 -2
+close+flood 7 2 9 6 16 -2 18 -2
 close+gas 0 2 13 -2
 close+gush 7 -4 9 4
 close+heater 11 5 18 -2
@@ -1597,17 +1597,17 @@ close+past 7 3 12 -6 16 -2 18 7
 close+person 8 2 14 7 18 -7
 close+pipe 7 -2 9 2
 close+power 10 6 18 -3
-close+railing 14 8 18 -5
+close+railing 14 9 18 -5
 close+room 8 12 10 -2 14 -5 17 3 18 -3
-close+routine 7 -4 9 3 14 7 18 -3
+close+routine 7 -3 9 3 14 7 18 -3
 close+safety 14 7 18 -3
 close+smell 0 3 13 -2
 close+squeak 10 -3 14 7 15 9 16 -2 17 -2 18 -4
 close+street 9 9 14 -3 16 5 18 -4
 close+stuck 14 6 18 -5
-close+supposed 7 -3 9 8 18 -2
+close+supposed 7 -3 9 9 18 -2
 close+surface 14 -5 16 12 18 -3
-close+tobacco 14 -5 16 12 18 -3
+close+tobacco 14 -5 16 12 17 -2 18 -3
 close+tree 16 6 18 -2
 close+vehicle 10 6 18 -4
 close+wall 7 13 16 -2 18 -5
@@ -1622,25 +1622,25 @@ cold+fall 0 -4 11 5
 cold+fire 1 4 18 -2
 cold+fitting 8 -3 14 5
 cold+flood 7 -5 13 7
-cold+flow 7 -9 9 9
+cold+flow 7 -9 9 10
 cold+gas 2 -3 11 9 13 -5
-cold+gush 7 -2 9 2
+cold+gush 7 -3 9 3
 cold+heater 0 -2 11 16 18 -5
 cold+help 11 13 13 -3 18 -3
 cold+hot 2 -2 7 -9 9 22 13 -3 18 -3
 cold+hotWater 9 -6 11 9
 cold+ill 0 -4 11 4
-cold+little 7 -6 11 7
+cold+little 7 -5 11 7
 cold+lying 7 -4 16 6
 cold+much 7 -7 9 6 11 8 18 -3
 cold+not-close 8 -5 11 -2 14 10
-cold+open 0 -4 11 6
-cold+paper 7 -4 9 4 13 3 18 -2
+cold+open 0 -4 7 -3 9 2 11 6
+cold+paper 7 -3 9 3 13 3 18 -2
 cold+person 0 -3 2 -2 8 -2 11 16 13 -3 14 2 18 -5
 cold+pest 7 -4 16 6
 cold+pipe 2 -3 7 -2 9 4 11 7 13 -5
 cold+power 2 -3 11 9 13 -5
-cold+rain 7 -4 9 4
+cold+rain 7 -3 9 3
 cold+room 7 -3 8 -2 9 -3 10 -3 11 38 16 -2 18 -15
 cold+routine 11 2
 cold+safety 9 3
@@ -1648,9 +1648,9 @@ cold+sewage 9 3
 cold+supposed 11 8 18 -6
 cold+vehicle 11 11 18 -8
 cold+wall 7 -4 16 6
-cold+water 2 -2 7 -11 9 5 11 15 13 -4 14 -2 16 3 18 3
-cold+we 0 -2 7 -2 9 2 11 27 16 -2 18 -16
-cold+wet 7 -2 9 2
+cold+water 2 -2 7 -12 9 5 11 15 13 -4 14 -2 16 3 18 3
+cold+we 0 -2 7 -3 9 3 11 27 16 -2 18 -16
+cold+wet 7 -3 9 3
 collapse+door 5 -3 12 4 14 -2 18 4
 collapse+fall 1 4 10 -2 14 22 15 -3 16 -3 18 -8
 collapse+fire 1 -2 4 6 18 -4
@@ -1685,11 +1685,11 @@ crack+street 14 13 18 -3
 crack+trapped 13 6 18 -6
 crack+vehicle 6 -2 14 2
 crack+wall 9 -2 14 25 16 -3 18 -9
-crack+we 13 6 14 5 18 -7
+crack+we 13 6 14 4 18 -7
 crack+work 13 6 18 -6
 denied+dirt 9 -2 13 8 16 8 18 -4
 denied+door 8 -5 10 5 14 6 18 -2
-denied+drip 9 8 18 -2
+denied+drip 9 8 14 -2 18 -2
 denied+fire 1 -3 13 3
 denied+gas 1 -3 13 3
 denied+heater 11 23 14 -3 16 -2 18 -9
@@ -1725,7 +1725,7 @@ dirt+entrance 8 -5 9 5 14 -6 16 20 17 3 18 -9
 dirt+fall 9 -2 14 -4 16 26 18 -12
 dirt+fire 1 17 14 -3 16 -4 18 -6
 dirt+fitting 1 -2 12 -4 16 12 18 -2
-dirt+flood 7 -18 16 28 18 -2
+dirt+flood 7 -18 16 27 18 -2
 dirt+floor 7 -11 9 -3 16 20 18 -2
 dirt+flow 3 2 9 7 16 -8
 dirt+gas 0 4 16 8 18 -7
@@ -1760,7 +1760,7 @@ dirt+past 7 3 16 4 18 -4
 dirt+person 1 -5 6 7 9 -2 11 -2 14 -4 16 13 17 -2
 dirt+pest 16 13 18 -4
 dirt+piece 6 -4 14 -8 16 14
-dirt+pipe 7 -3 9 3
+dirt+pipe 7 -2 9 3
 dirt+power 10 -9 16 18 18 -4
 dirt+rain 9 6 16 -6
 dirt+room 4 2 7 -6 9 -2 16 19 18 -6
@@ -1779,9 +1779,9 @@ dirt+trapped 5 13 18 -10
 dirt+tree 6 2 7 -2 11 -7 16 14 18 -3
 dirt+vehicle 4 -7 9 2 14 -2 16 -3 18 12
 dirt+wall 1 4 12 10 14 -3 16 -9
-dirt+water 7 -2 9 2 11 -2 16 8 18 -3
+dirt+water 7 -3 9 2 11 -2 16 8 18 -3
 dirt+way 0 2 1 -3 7 -10 9 13 10 -2 14 -4 16 17 18 -7
-dirt+we 0 -3 1 9 5 5 7 -3 8 -2 10 -2 11 -3 14 -3 15 -2 16 -11 17 4 18 17
+dirt+we 0 -3 1 9 5 5 7 -3 8 -2 10 -2 11 -3 14 -3 15 -2 16 -11 17 4 18 16
 dirt+wet 7 10 9 -3 11 -2
 dirt+wire 16 8
 dirt+work 9 11 16 -3
@@ -1789,8 +1789,8 @@ door+entrance 1 -2 5 -2 6 -2 8 22 9 -2 10 -3 14 5 17 4 18 -10
 door+fall 0 -3 1 -2 5 10 10 -2 14 20 15 -4 16 -2 18 -9
 door+fire 1 10 14 -2 15 4 18 -7
 door+fitting 1 7 6 -2 8 14 10 -5 14 5 15 -2 16 -2 17 -2 18 -5
-door+flood 7 -4 9 -2 14 17 18 -7
-door+floor 8 -3 14 11 16 2 18 -2
+door+flood 7 -5 9 -2 14 17 18 -7
+door+floor 8 -3 14 10 16 2 18 -2
 door+flow 7 5 9 -3
 door+gas 5 2 8 -3 13 2 14 3
 door+heater 0 -2 11 4
@@ -1806,7 +1806,7 @@ door+intruder 8 24 14 -12 17 -2
 door+key 1 -5 5 -3 8 -12 10 -2 12 -2 13 2 14 -6 15 9 16 -3 17 -2 18 28
 door+lamp 1 6 2 -2 5 -2 10 8 14 -2 18 -3
 door+leak 13 4
-door+leave 5 18 14 -7 18 -5
+door+leave 5 17 14 -7 18 -5
 door+lift 5 2 8 -7 10 -2 12 20 14 -5 18 -2
 door+little 13 8 14 -2
 door+lock 5 -2 14 -4 15 -6 17 4 18 14
@@ -1824,7 +1824,7 @@ door+not-open 1 -2 5 10 9 -5 12 -7 13 3 14 -7 15 9 16 2 17 -2 18 2
 door+not-work 5 13 8 -3 10 -3 12 -2 14 9 15 -4 18 -3
 door+open 0 -4 1 -2 5 -5 8 -4 11 4 12 5 14 11 15 4 18 -7
 door+paper 13 2 14 2
-door+past 1 -2 7 -3 9 -2 10 -3 14 9 15 3 16 21 18 -16
+door+past 1 -2 7 -4 9 -2 10 -3 14 9 15 3 16 21 18 -16
 door+person 0 -2 1 -5 8 -2 9 -2 10 -2 12 -2 13 3 14 -4 15 -3 16 5 17 4 18 14
 door+pipe 5 2 7 5 14 -4
 door+power 9 -2 10 16 14 -2 18 -3
@@ -1842,10 +1842,10 @@ door+street 5 -2 6 20 9 -3 10 -2 14 -11 16 11 18 -6
 door+stuck 2 -4 5 -3 13 3 14 16 15 -6
 door+supposed 8 5 14 -5 18 6
 door+surface 1 8 14 3 16 -3 18 -2
-door+threat 3 31 5 -2 14 -3 17 -5 18 -10
+door+threat 3 31 5 -2 14 -3 17 -5 18 -9
 door+tree 1 2 9 -2 14 -2 18 6
 door+vehicle 5 -2 14 -2 15 28 16 -2 17 -2 18 -13
-door+water 7 3 9 -2
+door+water 7 2 9 -2
 door+way 1 5 8 2 10 2 16 10 17 -3 18 -6
 door+we 1 4 3 7 5 19 8 -2 9 -3 14 -7 15 3 16 -6 17 -2 18 -7
 door+wire 2 -4 10 12
@@ -1855,7 +1855,7 @@ drip+flood 11 3 18 -2
 drip+floor 7 -2 9 9
 drip+heater 9 -5 11 17 18 -5
 drip+help 9 3 18 -2
-drip+leak 9 17 11 -2 14 -2 18 -6
+drip+leak 9 18 11 -2 14 -2 18 -6
 drip+little 9 -2 11 13 18 -4
 drip+loose 6 -2 7 10 9 -7
 drip+much 7 2
@@ -1868,7 +1868,7 @@ drip+room 7 6 9 4 18 -4
 drip+socket 2 10 9 -4 10 -4
 drip+street 9 3
 drip+water 2 3 6 -2 7 6 9 3 10 -2
-drip+we 9 5 18 -2
+drip+we 9 4 18 -2
 drip+wet 7 -5 9 11
 drip+work 9 3
 entrance+fall 6 8 14 -6 17 4 18 -3
@@ -1918,7 +1918,7 @@ fall+flow 9 2
 fall+gas 0 15 7 -2 9 2 14 -11
 fall+gush 7 3
 fall+heater 0 -2 11 16 14 -2 18 -5
-fall+hedge 6 2 10 11 14 -2 16 -8 18 -3
+fall+hedge 6 2 10 12 14 -2 16 -8 18 -3
 fall+help 0 -2 4 10 6 -11 11 2 16 5 18 -2
 fall+ice 6 6 17 -2 18 -2
 fall+ill 0 -2 11 2
@@ -1932,24 +1932,24 @@ fall+loose 6 7 8 -2 14 7 16 -4
 fall+lying 14 11 16 -5
 fall+masonry 4 -2 6 15 14 9 16 -9 18 -3
 fall+move 0 6 14 -6
-fall+much 4 4 6 -8 7 -3 9 3 10 6 14 -3 16 4 18 5
+fall+much 4 4 6 -8 7 -3 9 3 10 6 14 -3 16 3 18 5
 fall+news 4 4 18 -3
 fall+nobody 4 2 16 3 18 -3
-fall+noise 6 -5 7 4 9 -5 14 4 16 -2 17 -5 18 14
+fall+noise 6 -5 7 5 9 -6 14 4 16 -2 17 -5 18 14
 fall+not-leave 5 9 14 -3
 fall+not-rise 4 9
 fall+not-stop 6 -5 7 6
-fall+open 0 -2 6 12 7 2 9 -4 16 -9 17 -4 18 9
+fall+open 0 -2 6 12 7 3 9 -4 16 -9 17 -4 18 9
 fall+paper 4 -2 6 2 9 -4 16 7 18 5
 fall+past 4 -3 12 4 14 13 18 -12
-fall+person 1 -2 3 -3 4 19 5 -2 6 -3 7 -3 8 -2 9 -2 10 4 11 3 14 10 15 -3 16 -7 17 -2 18 -4
+fall+person 1 -2 3 -3 4 19 5 -2 6 -3 7 -3 8 -2 9 -2 10 4 11 2 14 10 15 -3 16 -7 17 -2 18 -4
 fall+piece 0 5 6 15 14 -11 16 -2
 fall+pipe 0 29 6 -8 7 23 9 -6 10 -2 11 -2 14 -12 16 -2 18 -13
 fall+railing 6 20 14 -12
 fall+room 1 3 6 -14 9 -3 14 21 16 -2 18 -2
 fall+routine 4 -3 9 -2 12 5 14 5 16 5 18 -2
 fall+safety 16 4 18 -2
-fall+sewage 7 -4 9 9 14 -3
+fall+sewage 7 -3 9 9 14 -3
 fall+smoke 1 7 16 -3 18 -2
 fall+socket 2 6 10 -4
 fall+soon 6 9 10 5 14 -3 18 -3
@@ -1957,17 +1957,17 @@ fall+squeak 7 -2 9 5 14 3 18 -4
 fall+street 0 4 6 -5 9 -2 10 -2 14 27 16 -8 18 -7
 fall+supposed 4 -9 10 2 11 6 14 -5 18 10
 fall+surface 6 2 14 14 16 -2 18 -6
-fall+threat 14 3 18 -2
+fall+threat 14 3
 fall+tobacco 1 7 14 -2 16 -2
 fall+tree 6 22 10 3 14 -3 16 -7 18 -6
 fall+vehicle 4 5 6 5 7 -2 8 -2 11 3 14 8 15 -2 16 -2 18 -9
 fall+wall 2 2 6 25 7 5 10 -3 14 -10 16 -3 18 -8
-fall+water 4 -2 6 -5 7 -3 9 5 16 3 18 8
-fall+way 1 -2 6 14 8 -2 9 -2 10 4 14 -4 16 -5 18 3
+fall+water 4 -2 6 -5 7 -3 9 4 16 3 18 8
+fall+way 1 -2 6 14 8 -2 9 -3 10 4 14 -4 16 -5 18 3
 fall+we 0 -3 4 -3 5 -2 6 -10 7 14 9 -2 10 7 14 5 16 -2
 fall+wire 2 5 10 -4
 fall+work 6 -4 9 7
-fire+flood 1 -9 7 -5 9 -3 11 3 14 4 18 14
+fire+flood 1 -9 7 -5 9 -2 11 3 14 4 18 14
 fire+flow 1 4 9 4 18 -3
 fire+gas 1 -10 11 -2 13 14 18 -2
 fire+heater 0 2 1 -2 11 8 18 -7
@@ -1982,16 +1982,16 @@ fire+lift 1 11 5 -2 12 -4 18 -2
 fire+lit 1 -5 10 6
 fire+little 1 -8 10 6 18 8
 fire+lock 1 -4 10 -6 14 6 18 5
-fire+loose 1 -2 14 9 17 -2 18 -4
+fire+loose 1 -2 14 9 17 -2 18 -3
 fire+lying 1 -2 14 5 18 -3
 fire+much 1 12
 fire+news 1 6 18 -5
 fire+nobody 1 -10 16 12
 fire+noise 1 -4 17 -5 18 11
-fire+not-close 8 2
+fire+not-close 8 3
 fire+not-stop 0 2
 fire+open 1 2 15 6 18 -4
-fire+paper 1 -15 7 -2 9 -2 10 8 11 5 14 4 18 6
+fire+paper 1 -15 7 -3 9 -2 10 8 11 4 14 4 18 6
 fire+past 1 -13 4 -2 14 19 15 3 16 -2
 fire+person 1 16 13 2 14 3 16 -5 17 -4 18 -4
 fire+railing 10 -6 18 6
@@ -2006,18 +2006,18 @@ fire+wall 1 -3 4 -2 14 16 16 -2 18 -7
 fire+water 1 4 18 -2
 fire+way 1 6 10 3 14 8 15 -2 16 -2 18 -5
 fire+we 1 -5 10 -7 13 3 14 6 15 2 17 -7 18 10
-fitting+flood 7 -2 9 -3 14 10 18 -2
+fitting+flood 7 -2 9 -4 14 10 18 -2
 fitting+floor 6 19 9 3 14 -10 16 -3 18 -2
 fitting+flow 7 7 9 -3 14 7 18 -2
 fitting+gas 0 3 14 4 18 -6
-fitting+gush 7 -3 9 6 14 -3
+fitting+gush 7 -3 9 7 14 -3
 fitting+heater 11 6 14 -2 18 -2
 fitting+hedge 14 2 16 9 18 -5
 fitting+hot 1 11 2 -4 10 -4
 fitting+injured 4 -3 14 3
 fitting+key 14 -2 15 7
 fitting+lamp 1 7 2 -2 10 -3
-fitting+leak 7 -2 9 6 14 3
+fitting+leak 7 -3 9 6 14 3
 fitting+lift 12 -3 16 6
 fitting+little 6 -6 7 -4 9 6 14 12
 fitting+lock 8 -4 14 -19 15 36 18 -4
@@ -2043,18 +2043,18 @@ fitting+soon 6 11 14 -7
 fitting+spark 1 7 10 -3 14 -2
 fitting+squeak 5 7 14 -6
 fitting+street 7 -5 9 11 18 -3
-fitting+stuck 2 -6 5 -2 9 -2 10 -2 14 36 15 -2 16 -2 18 -11
+fitting+stuck 2 -7 5 -2 9 -2 10 -2 14 36 15 -2 16 -2 18 -11
 fitting+surface 2 -4 9 -2 14 22 18 -6
 fitting+threat 14 5 18 -4
 fitting+tree 14 -4 16 18 18 -6
-fitting+vehicle 7 -5 9 6
+fitting+vehicle 7 -5 9 7
 fitting+wall 2 7 6 3 10 -2 14 -6
 fitting+water 2 -4 7 4 9 2 14 3
 fitting+way 0 5 1 -2 6 7 7 3 9 -3 10 -3 14 10 15 -2 16 -4 18 -3
 fitting+we 0 4 2 -4 5 2 7 -4 9 6 11 6 14 5 15 -2 16 -2 18 -5
 fitting+wet 7 -4 9 9 14 -2
 fitting+wire 2 -9 14 14
-flood+flow 7 5 9 -3
+flood+flow 7 4 9 -3
 flood+gas 14 -3 18 7
 flood+heater 11 3 18 -2
 flood+hedge 7 -8 9 16 16 -4 18 -2
@@ -2064,43 +2064,43 @@ flood+little 11 3 18 -2
 flood+loose 14 5 18 -3
 flood+lying 14 6 18 -3
 flood+much 2 5 7 9 9 -7 16 5 18 -6
-flood+noise 9 2
+flood+noise 9 3
 flood+not-stop 7 11 9 -3
-flood+paper 1 -3 7 4 9 -7 11 3 14 4 16 7 18 -6
+flood+paper 1 -3 7 4 9 -6 11 3 14 4 16 7 18 -6
 flood+past 7 -7 8 -2 9 -10 14 12 16 -4 18 19
-flood+person 7 12 9 -6 14 9 18 -6
+flood+person 7 11 9 -6 14 9 18 -6
 flood+pipe 7 13 9 -9
-flood+rain 7 -7 9 9
+flood+rain 7 -6 9 9
 flood+room 2 -2 7 8 8 -2 9 5 13 -2 14 2 16 -2 18 2
 flood+routine 7 -5 16 13 18 -5
 flood+sewage 7 4 9 -3
 flood+socket 2 12 7 -4 10 -2 18 -2
-flood+street 2 -2 7 -23 9 44 14 -4 16 -4 18 -4
+flood+street 2 -2 7 -24 9 44 14 -4 16 -4 18 -4
 flood+supposed 7 -2 9 16 14 -2 16 -7 18 -2
 flood+surface 7 -3 14 12 18 -3
 flood+water 7 4 9 -3 16 2 18 -2
 flood+way 7 22 9 9 14 -2 16 -17 18 -3
 flood+we 7 18 9 -4 16 4 18 -10
 flood+weapon 14 5
-flood+work 7 4 9 -4
-floor+flow 7 6 9 -2
+flood+work 7 4 9 -3
+floor+flow 7 7 9 -3
 floor+gas 14 6 18 -4
 floor+gush 7 7 9 -6
 floor+injured 14 -6 16 6
 floor+lamp 10 -3 12 6
 floor+leak 7 -5 9 9 14 -2
 floor+lift 5 6 10 -6 12 17 14 -2 16 -2 18 -6
-floor+little 0 -2 7 -4 9 8 12 7 14 4 18 -6
+floor+little 0 -2 7 -4 9 9 12 7 14 4 18 -6
 floor+loose 1 4 6 -8 14 8 18 -2
 floor+lying 4 2 14 -2 16 2
 floor+masonry 14 10 16 -6
-floor+much 6 -7 7 22 9 -13 10 -2 12 3 16 2
-floor+not-close 7 2 9 -4 14 -3 16 -3 18 15
+floor+much 6 -7 7 22 9 -14 10 -2 12 3 16 2
+floor+not-close 7 3 9 -5 14 -3 16 -3 18 15
 floor+not-move 5 16 12 -10 18 -2
-floor+not-open 7 4 9 -4
+floor+not-open 7 5 9 -5
 floor+not-stop 6 -5 7 6
 floor+not-work 4 22 10 -2 14 -2 16 -3 17 -2 18 -6
-floor+open 7 -3 9 3 16 11
+floor+open 7 -2 9 2 16 11
 floor+paper 9 3
 floor+past 12 4 14 -6 16 6 18 -2
 floor+person 3 -4 4 17 5 -2 7 -2 9 -2 10 -2 12 4 14 -4 15 -2 16 -2 17 21 18 -15
@@ -2115,54 +2115,54 @@ floor+squeak 6 -2 7 -2 9 -2 10 -3 12 -2 14 42 15 -2 16 -4 17 -3 18 -12
 floor+surface 14 -8 16 9
 floor+tree 7 -6 10 -4 12 5 16 6
 floor+wall 6 -5 7 6
-floor+water 7 4 9 4 16 4 18 -2
-floor+way 6 -3 7 -10 9 -2 14 3 16 16
-floor+we 5 6 6 -2 7 -2 14 -4 15 20 16 -2 17 -3 18 -10
-floor+wet 7 2 9 10 14 -5 16 5 18 -2
+floor+water 7 4 9 4 16 5 18 -2
+floor+way 6 -3 7 -10 9 -2 14 3 16 17
+floor+we 5 6 6 -2 14 -4 15 20 16 -2 17 -3 18 -10
+floor+wet 7 3 9 10 14 -4 16 5 18 -2
 floor+work 9 2
 flow+gas 7 5 9 -5
 flow+gush 9 2
-flow+heater 0 7 7 2 9 -4 11 10 17 -3 18 -6
-flow+hot 7 -9 9 10
+flow+heater 0 7 7 2 9 -4 11 9 17 -3 18 -6
+flow+hot 7 -10 9 11
 flow+ill 0 5 11 -3 17 -2
-flow+injured 4 10 11 5 18 -6
+flow+injured 4 11 11 5 18 -6
 flow+inside 9 23 14 -3 18 -7
 flow+key 2 7 15 -5
 flow+lamp 1 5 2 12 7 -5 9 -2 10 -7
-flow+leak 7 3 11 -2
+flow+leak 7 3 11 -3
 flow+leave 7 8 9 -8
 flow+lift 12 -2 13 6 16 -2
-flow+little 3 2 6 -4 7 -9 9 4 14 2 18 10
+flow+little 3 2 6 -4 7 -9 9 3 14 2 18 10
 flow+loose 6 -3 14 3
 flow+lying 9 4 16 -6 17 5
 flow+masonry 6 -8 14 8
 flow+much 7 3 16 -4 17 6
 flow+nobody 9 8 18 -2
-flow+noise 0 5 7 -4 9 -3 11 -3 17 6
-flow+not-close 7 7 9 -6
-flow+open 6 3 7 10 9 -11 14 -4 16 3 17 4 18 -3
-flow+paper 7 -4 9 4
+flow+noise 0 5 7 -4 9 -4 11 -3 17 7
+flow+not-close 7 8 9 -7
+flow+open 6 3 7 10 9 -11 14 -4 16 3 17 3 18 -3
+flow+paper 7 -3 9 4
 flow+person 3 9 4 2 7 -15 9 7 12 -2 13 4 14 -2 16 -6 17 17 18 -8
-flow+pipe 7 11 9 -6
-flow+rain 7 7 9 10 14 -3 16 -7
+flow+pipe 7 10 9 -5
+flow+rain 7 4 9 11 16 -7
 flow+room 7 11 9 -7
 flow+routine 9 4 18 -2
-flow+sewage 7 9 9 -4
+flow+sewage 7 8 9 -3
 flow+smoke 1 14 2 -8 13 -5
 flow+socket 2 8
 flow+soon 7 5 16 -5
 flow+spark 2 7 15 -5
-flow+street 6 4 7 6 9 3 14 -5 16 -4
+flow+street 6 4 9 5 14 -4 16 -4
 flow+stuck 7 -2 9 3
 flow+supposed 0 8 7 2 11 -4 17 -3
 flow+surface 14 9 18 -2
 flow+tobacco 16 6 18 -5
 flow+tree 6 6 14 -6
 flow+vehicle 9 3
-flow+wall 4 -2 7 6 9 -3
-flow+water 0 2 2 9 4 -2 7 29 9 -12 10 -4 11 -3 14 -4 16 -2 17 -2 18 -3
-flow+way 7 14 9 -18 11 -2 14 -2 16 -3 17 21
-flow+we 0 4 4 -2 6 -3 9 -2 11 -3 16 4 17 -2 18 5
+flow+wall 4 -2 7 6 9 -2
+flow+water 0 2 2 9 4 -2 7 28 9 -12 10 -4 11 -4 14 -3 16 -2 17 -2 18 -3
+flow+way 7 14 9 -17 11 -2 14 -2 16 -3 17 21
+flow+we 0 4 4 -2 6 -3 7 -2 11 -3 16 4 17 -2 18 5
 flow+weapon 3 11 18 -6
 flow+wet 7 6 9 -5
 gas+gush 0 16 7 -2 18 -11
@@ -2188,7 +2188,7 @@ gas+noWater 0 -3 9 10 11 -3 18 -3
 gas+noise 0 12 17 -4 18 -4
 gas+not-close 8 -3 14 3
 gas+not-leave 5 2
-gas+not-stop 0 15 7 -2 9 -2 13 -4 18 -3
+gas+not-stop 0 15 9 -2 13 -4 18 -3
 gas+not-work 0 -3 11 5 13 2 18 -2
 gas+open 0 8 9 -3 14 -5 18 3
 gas+paper 0 -8 7 -2 9 -2 10 10 13 7 14 5 16 -2 17 -2
@@ -2219,15 +2219,15 @@ gas+way 0 6 6 -4 7 -4 14 -2 18 3
 gas+we 0 3 1 -3 3 -2 6 -3 11 4 16 4
 gas+work 0 -13 3 -2 10 -2 13 11 14 -3 17 6 18 8
 gush+heater 7 8 9 -5
-gush+hold 7 3
-gush+hot 7 -2 9 2
-gush+leak 7 7 9 -6
-gush+move 7 3
+gush+hold 7 2
+gush+hot 7 -3 9 3
+gush+leak 7 7 9 -7
+gush+move 7 4
 gush+much 7 15 9 -11
 gush+nobody 7 2
-gush+not-close 7 12 9 -10
+gush+not-close 7 12 9 -9
 gush+open 7 -4 9 4
-gush+person 7 14 9 -5 18 -3
+gush+person 7 15 9 -6 18 -3
 gush+pipe 7 18 9 -5 14 -2
 gush+power 10 6 18 -5
 gush+rain 7 -5 9 6
@@ -2238,7 +2238,7 @@ gush+vehicle 7 -8 9 12 14 -3
 gush+wall 7 7
 gush+water 0 3 4 -2 7 2 9 -10 10 2 14 -2 18 13
 gush+way 7 20 9 -4 16 -2 18 -2
-gush+we 7 7 14 -2 18 -2
+gush+we 7 6 9 2 18 -2
 gush+wet 7 11 9 -7
 heater+help 0 -2 7 2 11 4
 heater+hiss 11 13 18 -3
@@ -2248,7 +2248,7 @@ heater+injured 11 16 18 -7
 heater+intruder 15 6 18 -6
 heater+key 11 16 15 -6 18 -4
 heater+lamp 11 5 18 -5
-heater+leak 7 4 9 -7 11 14 18 -3
+heater+leak 7 4 9 -7 11 13 18 -3
 heater+lifeless 0 17 4 -14 11 -3
 heater+lift 5 -2 11 8 12 -3 18 -2
 heater+little 7 -4 9 -4 11 20 18 -3
@@ -2267,7 +2267,7 @@ heater+piece 3 -3 11 4
 heater+pipe 2 -5 7 10 9 -9 11 15 18 -2
 heater+power 11 2
 heater+room 0 13 9 5 11 -19 15 5 18 6
-heater+routine 7 5 9 -2 10 -2 11 24 14 -3 18 -14
+heater+routine 7 5 9 -2 10 -2 11 25 14 -3 18 -15
 heater+shock 2 3 11 -3
 heater+smell 0 4 11 13 16 -14
 heater+soon 7 -4 11 6
@@ -2282,7 +2282,7 @@ heater+vehicle 15 6 18 -6
 heater+water 0 4 7 10 9 2 11 -4 16 -6 17 -2
 heater+way 7 6 9 -4 11 -2
 heater+we 0 20 4 -9 5 -2 11 11 12 -3 14 -3 16 3 18 -10
-heater+wet 7 12 9 -2 11 -4 16 -5
+heater+wet 7 12 9 -2 11 -5 16 -5
 heater+work 0 5 11 -2
 hedge+injured 4 -7 16 11 18 -3
 hedge+lamp 10 -10 14 27 16 -10 18 -4
@@ -2309,7 +2309,7 @@ help+little 7 -3 9 4 11 4 18 -2
 help+lock 8 2 17 -2
 help+loose 6 10 14 -2 16 -5
 help+lying 4 -4 14 11 16 -2
-help+masonry 4 -3 6 5 14 -3 16 12 18 -3
+help+masonry 4 -3 6 5 14 -3 16 11 18 -3
 help+meter 0 -2 9 6 14 -4 18 3
 help+much 1 -2 3 -2 4 5 5 -2 7 -2 8 7 9 3 10 4 13 -3 14 -2 16 -5 17 -2 18 5
 help+noWater 7 -3 9 13 18 -2
@@ -2325,7 +2325,7 @@ help+pipe 0 -2 7 13 11 -9 14 8 18 -4
 help+power 2 -2 11 6 13 -3
 help+ringing 1 -2 3 5 4 19 5 -2 10 -2 15 2 17 -3 18 -9
 help+room 0 -2 3 -3 4 7 5 -3 7 3 9 3 10 -3 11 33 14 -6 18 -21
-help+routine 0 -2 7 6 9 3 10 -2 11 -7 14 -5 18 9
+help+routine 0 -2 7 6 9 3 10 -2 11 -7 14 -5 18 10
 help+sewage 7 6 9 -5
 help+smell 0 4 1 5 11 -2 18 -3
 help+socket 10 15 16 -2 18 -6
@@ -2334,11 +2334,11 @@ help+stop 9 2
 help+street 0 -5 6 -3 8 7 9 -3 11 -2 14 36 15 -2 16 -6 17 -2 18 -14
 help+stuck 11 -5 14 4 18 5
 help+supposed 7 -3 9 4 11 4 18 -3
-help+surface 14 16 16 -2 18 -7
+help+surface 14 16 16 -2 18 -6
 help+tree 4 -2 6 5 7 -6 9 -9 14 -3 16 -2 18 21
 help+vehicle 0 -4 7 -2 9 2 14 6
 help+wall 3 8 4 7 9 -4 17 -5
-help+water 2 -2 4 7 7 -7 9 -7 11 3 13 -2 18 15
+help+water 2 -2 4 7 7 -7 9 -6 11 3 13 -2 18 15
 help+way 4 -5 14 -3 16 18 18 -5
 help+we 0 -5 3 7 4 5 5 2 9 4 11 2 12 -2 13 3 14 3 18 -10
 help+work 9 9 10 -3 12 10 14 -3 18 -7
@@ -2356,7 +2356,7 @@ hold+lock 1 -6 14 9
 hold+person 6 7 16 -4 18 9
 hold+routine 14 -2 15 6 18 5
 hold+street 1 -4 6 15 7 2 18 -4
-hold+water 6 7 7 5 9 -2 18 -5
+hold+water 6 7 7 4 9 -2 18 -5
 hold+way 6 -2 16 -4 18 16
 hold+we 1 -6 6 2 7 2 9 -2 14 6 15 3 18 2
 hot+lamp 1 5 9 -2 10 16 11 -3 14 -2 18 -7
@@ -2364,35 +2364,37 @@ hot+little 7 -6 9 6
 hot+lock 13 5 18 -2
 hot+loose 9 7 16 -2
 hot+masonry 2 2
-hot+much 7 -5 9 6
+hot+much 7 -6 9 6
 hot+noise 1 6 2 -6
+hot+open 7 -3 9 3
 hot+person 2 -2 3 -3 11 13 13 -5
 hot+piece 3 -3 11 4
 hot+pipe 2 -3 11 10 13 -5 14 -2
 hot+power 2 -2 11 7 13 -4
 hot+railing 13 5 18 -2
-hot+rain 7 -4 9 4
+hot+rain 7 -3 9 3
 hot+room 1 22 10 -2 14 -8 18 -4
 hot+safety 9 3
 hot+smell 1 3 2 2 10 -3
 hot+socket 2 12 10 -7
+hot+soon 7 -3 9 3
 hot+spark 1 14 2 -7 10 -4
 hot+squeak 2 3 10 -2
 hot+tree 9 -5 18 7
-hot+wall 1 16 14 -6 18 -3
-hot+water 7 -5 9 8 14 -2
+hot+wall 1 16 14 -7 18 -3
+hot+water 7 -6 9 9 14 -2
 hot+way 1 8 16 -5
-hot+we 1 10 9 5 16 -7 18 -3
+hot+we 1 10 7 -2 9 5 16 -7 18 -2
 hot+weapon 3 -3 11 4
-hot+wet 7 -2 9 2
+hot+wet 7 -3 9 3
 hot+work 9 7 16 -2
 hotWater+little 9 -6 11 9
 hotWater+much 9 7 11 -2
 hotWater+paper 8 -2 14 3 18 5
 hotWater+past 9 15 14 -2 18 -10
-hotWater+pipe 7 6 9 2 14 -4 18 -2
+hotWater+pipe 7 5 9 2 14 -4 18 -2
 hotWater+room 9 26 11 -11 18 -5
-hotWater+street 7 3 9 -2
+hotWater+street 7 3
 hotWater+we 9 27 11 -4 14 -2 18 -16
 ice+much 6 11
 ice+noise 6 2
@@ -2450,7 +2452,7 @@ inside+stuck 12 9 13 3 18 -9
 inside+way 1 10 5 -8 7 3 9 -2 10 -2 14 7 18 -5
 inside+we 5 29 6 -2 7 2 9 -3 12 -8 14 2 15 -2 16 -3 18 -7
 intruder+leave 8 -4 14 7
-intruder+lock 8 -5 14 3 15 -14 18 23
+intruder+lock 8 -6 14 3 15 -14 18 23
 intruder+much 15 6 18 -5
 intruder+noise 8 12 14 -5 17 -4
 intruder+not-close 3 -2 8 24 14 -13 17 -4
@@ -2525,12 +2527,12 @@ lamp+spark 2 7 10 -5
 lamp+squeak 2 -7 10 8
 lamp+street 2 5 9 -2 10 25 13 4 14 -10 16 -2 18 -10
 lamp+stuck 5 -12 10 2 12 12
-lamp+supposed 2 27 10 -12 14 -2 18 -8
+lamp+supposed 2 27 10 -12 18 -8
 lamp+touch 2 7 10 -7
 lamp+tree 10 -12 12 4 13 -2 14 18 16 8 18 -9
 lamp+vehicle 10 17 15 -2 16 -2 18 -7
 lamp+wall 6 8 10 -3 14 -2
-lamp+water 1 -5 2 18 7 -6 9 -2 10 -2
+lamp+water 1 -5 2 18 7 -5 9 -2 10 -2
 lamp+way 1 -3 3 -2 6 -4 10 37 14 -4 16 -5 18 -5
 lamp+we 2 -6 5 -2 6 -3 10 6 11 2 14 -3 16 16 18 -6
 lamp+weapon 10 8 18 -3
@@ -2543,7 +2545,7 @@ leak+news 0 4 3 -2
 leak+person 0 6 3 -7 9 10 17 -2 18 -3
 leak+pipe 0 4 3 -6 7 -2 9 29 11 -2 13 -3 14 -3 17 -2 18 -7
 leak+rain 2 15 6 -2 9 -5 10 -3
-leak+room 7 16 11 -2 14 -6 18 -3
+leak+room 7 16 11 -2 14 -6 18 -2
 leak+routine 0 7 3 -3 18 -2
 leak+soon 7 -4 11 6
 leak+stuck 3 -3 7 6 9 6 11 2 14 -4 18 -2
@@ -2553,7 +2555,7 @@ leak+tree 7 -4 11 6
 leak+water 7 -2 9 -4 11 3 13 11
 leak+way 7 6 9 -4 11 -2
 leak+we 0 3 7 -4 9 5 11 2 18 -3
-leak+wet 7 2 9 5 11 -2 14 -3
+leak+wet 7 3 9 4 11 -2 14 -3
 leak+work 9 2
 leave+lift 5 10 18 -4
 leave+not-leave 10 7 18 -4
@@ -2565,7 +2567,7 @@ leave+socket 5 -2 10 18 16 -2 18 -8
 leave+supposed 10 7 18 -4
 leave+vehicle 5 -2 7 -6 9 8 10 4 15 -3 16 -2 18 7
 leave+wall 2 4
-leave+water 7 8 9 -8
+leave+water 7 9 9 -9
 leave+way 1 2 10 7 16 -2 18 -5
 leave+we 5 30 10 -2 12 -4 18 -14
 leave+wet 7 8 9 -8
@@ -2595,7 +2597,7 @@ lift+open 5 -2 12 9 16 6 18 -8
 lift+paper 5 -5 12 11 18 -3
 lift+past 5 7 12 5 14 -2 16 -2 18 -3
 lift+person 0 -2 1 -2 2 -2 3 -3 4 -4 5 13 10 -4 11 -2 12 6 14 -3 16 7 17 -4 18 3
-lift+pipe 12 6 18 -3
+lift+pipe 12 6 18 -4
 lift+railing 12 9 18 -7
 lift+ringing 5 19 12 -7 16 -3 18 -6
 lift+room 12 13 18 -6
@@ -2627,16 +2629,16 @@ lit+we 10 8 18 -6
 little+lock 8 -2 9 -3 10 -3 11 -3 14 -6 15 44 16 -2 17 -2 18 -15
 little+loose 6 -6 14 17 17 -2 18 -2
 little+masonry 6 -12 14 13
-little+much 3 2 7 -4 9 2
+little+much 3 2 7 -3 9 2
 little+news 6 8 18 -4
 little+noise 1 -3 18 6
-little+open 6 6 9 2 14 -7
-little+paper 7 -4 9 4 11 3 18 -3
+little+open 6 6 14 -7
+little+paper 7 -3 9 4 11 3 18 -3
 little+past 7 -2 9 4
 little+person 1 -5 6 -13 11 -2 14 22 15 7 16 -2 17 -5
 little+pipe 7 -2 9 7 11 7 14 -2 18 -4
 little+railing 6 -7 14 9
-little+rain 6 -2 7 -4 9 -4 14 16
+little+rain 6 -2 7 -3 9 -4 14 16
 little+room 6 -5 7 -5 9 5 14 14 18 -4
 little+routine 1 -9 10 6 14 -2 17 8
 little+socket 9 -2 10 20 14 -3 15 -2 18 -4
@@ -2657,7 +2659,7 @@ lock+masonry 6 5 8 6 14 -5 15 7 16 -2 18 -6
 lock+noise 17 6
 lock+not-close 5 -2 8 19 14 -3 15 -2 17 -2
 lock+not-hold 8 24 14 -2 15 -4 16 -2 18 -5
-lock+not-leave 5 10 8 6 9 -3 15 -2 18 -3
+lock+not-leave 5 10 8 6 9 -2 15 -2 18 -3
 lock+not-work 8 11 14 -3
 lock+past 8 7
 lock+person 5 5 8 5 9 -2 14 -2 15 6 18 -4
@@ -2682,7 +2684,7 @@ loose+nobody 6 -2 12 4 14 2
 loose+noise 2 -7 6 -4 10 8 14 7 17 -2
 loose+not-move 7 7 14 -4
 loose+open 2 7 6 -4 10 -4 14 7 16 -4
-loose+paper 1 -2 6 -9 14 6 16 11 18 -5
+loose+paper 1 -2 6 -9 14 7 16 11 18 -5
 loose+past 6 2 14 -15 16 2 18 17
 loose+person 1 -2 2 2 3 -2 6 12 8 -2 10 -2 14 11 16 -2 17 -2 18 -5
 loose+piece 6 -6 14 11 16 -4
@@ -2690,7 +2692,7 @@ loose+pipe 7 7 14 -4
 loose+power 2 8 10 -6
 loose+railing 6 5 14 2
 loose+room 1 4 6 5 7 -3 14 9 16 -4 18 -4
-loose+routine 14 14 18 -6
+loose+routine 9 -2 14 13 18 -6
 loose+smell 16 6 18 -2
 loose+smoke 1 8 6 -2 16 -4
 loose+socket 2 -7 10 9
@@ -2726,7 +2728,7 @@ lying+pest 7 -6 16 11
 lying+pipe 7 3 9 -3
 lying+rain 9 6 16 -6
 lying+room 4 2 16 -2
-lying+smell 0 6 7 -4 14 -2 16 2
+lying+smell 0 6 7 -5 14 -2 16 3
 lying+socket 2 8 10 -2 16 -2
 lying+street 4 23 9 2 10 -2 14 5 16 -14 18 -6
 lying+tree 6 -2 14 -2 16 13 18 -4
@@ -2747,11 +2749,11 @@ masonry+past 8 4 14 -10 17 4 18 10
 masonry+person 4 -3 6 -2 8 5 14 -5 15 -2 16 8 17 2 18 5
 masonry+piece 0 -3 6 17 14 -14 16 12 18 -4
 masonry+railing 6 3 14 -14 17 -3 18 17
-masonry+room 6 -12 8 5 9 -2 10 -2 14 32 16 -2 18 -8
+masonry+room 6 -12 7 -2 8 5 9 -2 10 -2 14 32 16 -2 18 -8
 masonry+routine 6 -2 12 7 14 -14 16 -3 17 -3 18 21
 masonry+safety 14 -3 16 5
 masonry+socket 2 2
-masonry+soon 6 32 14 -9 16 -2 18 -10
+masonry+soon 6 32 14 -9 18 -10
 masonry+street 6 -14 14 7 15 3 16 6 18 5
 masonry+supposed 6 -4 14 8 18 -2
 masonry+surface 6 -4 8 5 14 -6 16 -3 17 4 18 11
@@ -2771,7 +2773,7 @@ meter+person 9 -4 16 8
 meter+pipe 7 -6 14 7
 meter+power 10 20 14 -4 16 -2 18 -6
 meter+room 0 -3 2 -5 9 -2 14 12
-meter+routine 0 -6 9 2 14 4 18 6
+meter+routine 0 -6 9 2 14 4 18 5
 meter+safety 16 -3 18 6
 meter+smell 0 35 9 -2 14 -2 16 -6 18 -12
 meter+soon 0 4 18 -3
@@ -2783,7 +2785,7 @@ meter+surface 2 -5 14 9 18 -3
 meter+threat 14 4 18 -4
 meter+tree 16 2
 meter+vehicle 16 -3 18 6
-meter+water 2 -15 7 -8 9 7 10 -4 14 7 18 19
+meter+water 2 -15 7 -8 9 7 10 -4 14 7 18 20
 meter+we 0 3 14 -6 18 4
 monoxide+open 0 6
 monoxide+ringing 0 11 1 -7
@@ -2792,7 +2794,7 @@ monoxide+street 0 6
 monoxide+stuck 0 6
 monoxide+wall 0 3
 monoxide+we 0 9 14 -2
-move+much 7 6 9 -3 12 5 14 5 16 -4 18 -5
+move+much 7 6 9 -3 12 5 14 5 16 -3 18 -5
 move+noWater 9 4
 move+open 2 7 6 -7 14 -2 16 -2 18 9
 move+person 4 -2 16 6
@@ -2800,12 +2802,12 @@ move+pipe 0 6 14 -6
 move+routine 10 -2 14 8
 move+street 9 2 10 -3 14 4 16 -2 18 6
 move+tobacco 4 -3 16 7
-move+vehicle 7 6 9 -3 14 4 16 -3 18 -2
+move+vehicle 7 6 9 -3 14 5 16 -3 18 -2
 move+wall 2 6 6 -5 14 4
-move+water 7 6 16 -3 18 -3
+move+water 7 6 9 2 16 -3 18 -3
 move+way 2 6 6 -5
 move+we 6 -2 9 -3 10 -3 14 12 15 -2 16 -3 18 8
-move+wet 7 3
+move+wet 7 4
 move+wire 2 6 6 -5
 much+news 7 3
 much+noWater 7 -4 9 19 11 -2 14 -2 18 -5
@@ -2816,7 +2818,7 @@ much+not-close 8 -2 13 5 14 -2 16 -2 17 6 18 -3
 much+not-open 7 -3 9 5 15 2 18 -2
 much+not-stop 6 -5 7 6
 much+not-work 0 -5 7 -3 9 5 12 4 18 4
-much+open 1 17 7 2 8 -2 9 -9 14 12 16 -3 17 2 18 -12
+much+open 1 17 7 3 8 -2 9 -9 14 12 16 -3 17 2 18 -12
 much+paper 4 -2 6 -5 7 -4 8 -3 10 -2 13 2 14 3 16 -2 17 7 18 14
 much+past 9 3 10 5 12 4 14 -3 16 -3 18 2
 much+person 0 -3 1 8 4 -2 7 -2 9 2 10 -2 13 2 14 -5 15 -2 16 8
@@ -2824,9 +2826,9 @@ much+pest 3 -2 16 6 18 -3
 much+piece 6 9 14 -9
 much+pipe 6 -4 7 7 9 4 14 -2 18 -3
 much+railing 6 10 14 -6
-much+rain 7 -7 9 15 16 -7
+much+rain 7 -6 9 15 16 -7
 much+ringing 9 -2 10 -2 14 -2 15 -2 16 -2 17 33 18 -15
-much+room 0 5 3 5 7 23 9 -21 11 7 13 -3 14 -3 16 -2 17 -3 18 -5
+much+room 0 5 3 5 7 22 9 -21 11 7 13 -3 14 -3 16 -2 17 -3 18 -5
 much+routine 0 6 13 -5 16 5 18 -2
 much+safety 14 2 16 -2 18 5
 much+sewage 7 -5 9 18 14 -3 16 -7
@@ -2845,11 +2847,11 @@ much+trapped 13 6 18 -6
 much+tree 0 -4 6 4 9 3 11 2 12 3 14 -6 16 -8 18 9
 much+vehicle 1 2 7 19 9 -9 14 -3 15 3 16 6 18 -14
 much+wall 6 -5 7 7 16 4
-much+water 4 -4 7 10 9 6 11 -4 14 -2 18 4
-much+way 1 8 2 -2 7 -2 9 17 10 -2 14 -15 16 8 18 -7
-much+we 3 3 4 -2 7 -6 9 8 10 -3 13 -2 14 3 15 -2 17 2 18 -2
+much+water 4 -4 7 9 9 6 11 -4 14 -2 18 4
+much+way 1 8 2 -2 9 17 10 -2 14 -15 16 8 18 -7
+much+we 3 3 4 -2 7 -7 9 8 10 -3 13 -2 14 3 15 -2 17 2 18 -2
 much+weapon 3 -2 13 4 18 -2
-much+wet 7 8 9 4 11 -2 14 -2 18 -2
+much+wet 7 7 9 4 11 -2 14 -2 18 -2
 much+wire 1 3 2 -2
 much+work 7 -4 9 3 10 -2 13 6 14 -4 16 -2 18 7
 news+nobody 7 2
@@ -2881,7 +2883,7 @@ noWater+way 9 12 16 -3 18 -2
 noWater+we 9 4 18 -3
 nobody+not-leave 5 6 8 -4
 nobody+not-move 12 7 18 -2
-nobody+not-open 1 3 5 -2 7 4 9 -2 15 5 18 -4
+nobody+not-open 1 3 5 -2 7 3 15 5 18 -4
 nobody+not-work 1 2 5 7 9 -3 10 -2 12 -6 15 -3 18 8
 nobody+open 5 -6 12 8 14 -2
 nobody+past 1 3 12 4 18 -2
@@ -2913,7 +2915,7 @@ noise+smell 1 3 2 -3
 noise+socket 2 -7 10 9
 noise+spark 1 4 2 4 17 -6
 noise+squeak 17 4
-noise+street 9 7 17 4 18 -6
+noise+street 7 -2 9 7 17 4 18 -6
 noise+stuck 8 2 10 5 14 -2 17 -13 18 19
 noise+supposed 0 8 11 -4 18 -2
 noise+threat 11 9 18 -7
@@ -2921,7 +2923,7 @@ noise+tobacco 16 2
 noise+tree 6 -5 14 7 17 4 18 -5
 noise+water 0 8 9 -5 11 -4 17 5
 noise+way 8 11 14 -5 17 -4
-noise+we 0 2 1 -2 2 2 7 -3 8 -2 9 -2 10 -2 11 -2 14 -3 16 -3 17 29 18 -10
+noise+we 0 2 1 -2 2 2 7 -2 8 -2 9 -3 10 -2 11 -2 14 -3 16 -3 17 29 18 -10
 noise+weapon 3 -7 6 -7 14 5 17 -5 18 14
 noise+wire 2 -13 10 20 17 -2
 noise+work 6 3 17 -21 18 19
@@ -2931,16 +2933,16 @@ not-breathe+street 4 7 14 -2
 not-breathe+way 1 24 4 -17
 not-breathe+we 4 2 18 -2
 not-close+not-leave 5 5 8 6 14 -3
-not-close+not-open 7 7 9 -6
+not-close+not-open 7 8 9 -7
 not-close+not-work 5 -2 12 -3 14 13
-not-close+open 7 4 9 -4
+not-close+open 7 5 9 -4
 not-close+paper 8 -2 16 -2 17 10 18 -3
 not-close+past 8 7
 not-close+person 8 4 12 -2 13 8 14 2 15 -2 16 2 17 -2
 not-close+room 5 -2 8 12 12 -4 13 -2 14 12 18 -2
 not-close+smell 8 -2 14 -3 16 -3 18 16
 not-close+stuck 8 2
-not-close+water 7 7 9 -6
+not-close+water 7 8 9 -7
 not-close+way 8 6 14 4 17 -2
 not-close+we 5 3 12 2 14 -4 16 -2 17 5 18 -4
 not-hold+room 12 6
@@ -2972,17 +2974,17 @@ not-move+way 4 2
 not-move+we 5 15 12 -12 18 -2
 not-move+work 4 2
 not-open+not-work 5 21 10 -2 14 -2 15 -2 16 -2 18 -8
-not-open+open 7 4 8 -2 9 -4 14 6
+not-open+open 7 5 8 -2 9 -5 14 6
 not-open+past 1 9 18 -2
 not-open+person 1 3 5 7 16 -2 18 -2
 not-open+room 5 14 10 -2 14 -3 15 -2 18 -2
 not-open+smell 1 5
 not-open+smoke 1 4 16 -2
-not-open+street 7 -7 9 5 16 8 18 -3
+not-open+street 7 -8 9 5 16 8 18 -3
 not-open+stuck 13 4 14 -2
 not-open+trapped 5 3
 not-open+tree 9 -2 16 8 18 -3
-not-open+water 7 -2 9 5
+not-open+water 9 4
 not-open+we 1 2 5 4 9 -3 10 3
 not-open+work 8 -2 14 6 18 -2
 not-rise+person 4 7
@@ -3009,7 +3011,7 @@ not-work+threat 15 4 18 -3
 not-work+tree 0 -6 11 6
 not-work+water 7 -6 9 10 10 4 11 -7
 not-work+way 1 10 12 3 18 -6
-not-work+we 0 -8 5 2 9 -2 11 8 12 5 16 -2 18 -2
+not-work+we 0 -8 5 2 9 -2 11 7 12 5 16 -2 18 -2
 open+past 6 11 9 -3 16 -5 18 -2
 open+person 1 -4 2 5 4 3 9 -7 11 3 14 -2 16 4 17 -2 18 2
 open+piece 14 -2 16 7 18 -2
@@ -3022,26 +3024,25 @@ open+safety 16 6 18 -5
 open+sewage 7 -11 16 15
 open+smell 1 2 12 -3 16 4
 open+smoke 1 -8 16 11 18 -2
-open+soon 1 2 6 -2 7 2 9 -6 14 -2 18 11
-open+squeak 9 2
+open+soon 1 2 6 -2 9 -4 14 -2 18 11
 open+street 0 5 2 4 3 2 7 -4 9 5 10 -6 11 -2 12 -3 14 -10 16 4 17 -2 18 10
 open+stuck 0 7 5 -3 6 10 11 -2 12 2 14 -3 16 -8 18 2
 open+tobacco 6 3 14 7 16 3 18 -10
 open+tree 6 14 14 -4 16 -6 18 -3
 open+vehicle 5 -2 6 16 14 -5 16 3 18 -10
 open+wall 2 6 3 3 6 -5
-open+water 7 7 9 4
-open+way 2 2 7 -4 9 2 14 4 16 6 18 -4
+open+water 7 6 9 4
+open+way 2 2 7 -3 9 2 14 4 16 6 18 -4
 open+we 0 9 1 -2 5 -4 6 -3 9 -2 11 5 14 -6 16 6 18 2
 open+wet 7 -5 9 11
 open+wire 2 13 6 -5 10 -6
 open+work 8 16 9 -2 14 11 15 -2 16 -3 18 -12
-paper+past 5 -4 9 3 10 3 14 -2 16 8 18 -3
+paper+past 5 -4 9 3 10 4 14 -2 16 8 18 -3
 paper+person 4 -4 5 -7 9 4 12 -2 14 7 15 6 16 3
 paper+pipe 0 -4 7 -9 9 -2 12 6 14 -3 18 13
 paper+power 10 5 18 -5
-paper+railing 14 8 18 -5
-paper+rain 7 -4 9 9 16 -5
+paper+railing 14 9 18 -5
+paper+rain 7 -3 9 9 16 -5
 paper+room 7 14 9 -2 18 -9
 paper+routine 7 -3 9 3 10 3 16 6 18 -2
 paper+safety 15 2 18 3
@@ -3083,7 +3084,7 @@ past+supposed 1 15 14 -5 16 -2 18 -5
 past+surface 7 -5 8 4 9 -2 14 -2 16 3 17 3 18 8
 past+tobacco 6 10 16 -5 18 -3
 past+trapped 5 -4 9 -3 18 7
-past+tree 5 -2 6 12 10 4 12 5 14 -7 16 -10 17 2 18 3
+past+tree 5 -2 6 12 10 4 12 5 14 -6 16 -10 17 2 18 3
 past+vehicle 0 -3 6 11 14 -5 15 -5 16 -2 18 8
 past+wall 1 -10 4 -2 14 20 18 -6
 past+water 7 -10 14 16 16 -3 18 -2
@@ -3093,13 +3094,13 @@ past+wet 16 9 18 -8
 past+wire 2 -4 10 -6 16 19 18 -5
 person+pest 3 -2 16 6 18 -3
 person+piece 14 -8 16 8
-person+pipe 0 10 2 -2 3 -7 7 5 9 6 11 6 13 -4 14 -3 17 -2 18 -5
+person+pipe 0 10 2 -2 3 -7 7 5 9 5 11 6 13 -4 14 -3 17 -2 18 -5
 person+power 2 -2 11 6 13 -3
 person+railing 12 6 14 14 18 -12
 person+rain 9 7 16 -6
 person+ringing 0 -2 1 9 3 4 4 13 5 13 12 -6 14 -2 15 -5 16 -3 17 -3 18 -14
 person+room 4 3 5 14 6 -2 7 4 8 -2 11 -2 14 -5 15 -2 16 -2 17 -4
-person+routine 0 4 3 -8 4 -8 5 -3 7 -3 9 4 12 8 14 -4 15 9 17 9 18 -8
+person+routine 0 4 3 -8 4 -8 5 -3 7 -2 9 4 12 8 14 -4 15 9 17 9 18 -8
 person+safety 1 2 3 -2 14 -6 16 4 17 5
 person+sewage 7 3 9 -3
 person+shock 2 11 18 -4
@@ -3109,7 +3110,7 @@ person+socket 2 2
 person+soon 6 5 10 6 18 -2
 person+spark 2 5 15 8 17 -4 18 -7
 person+squeak 14 10 16 -2 18 -3
-person+stop 5 -10 12 3 18 10
+person+stop 5 -10 9 2 12 3 18 10
 person+street 3 2 4 -12 6 8 10 5 13 4 15 4 16 -2 18 -3
 person+stuck 0 -5 2 2 3 -2 5 12 9 2 11 3 12 -4 17 -3
 person+sulphur 14 -3 16 21 17 -2 18 -7
@@ -3119,11 +3120,11 @@ person+threat 3 17 4 6 17 -2 18 -9
 person+tobacco 0 -2 4 -4 5 -2 12 -5 14 -3 16 28 17 -2 18 -4
 person+trapped 5 7 12 -2 18 3
 person+tree 0 -5 6 15 9 -2 10 4 11 -2 14 6 16 -8
-person+vehicle 3 9 4 -3 5 -4 6 2 8 -2 9 -2 10 -2 11 2 14 -5 15 17 17 -5
-person+wall 2 5 3 -5 4 9 6 -6 9 -6 14 -2 16 4 17 12 18 -5
-person+water 4 5 7 12 9 -2 15 3 16 3 18 -13
+person+vehicle 3 9 4 -3 5 -4 6 2 8 -2 10 -2 11 2 14 -5 15 17 17 -5
+person+wall 2 5 3 -5 4 8 6 -6 7 2 9 -6 14 -2 16 4 17 12 18 -5
+person+water 4 5 7 12 9 -2 14 -2 15 3 16 2 18 -13
 person+way 1 -7 4 -2 5 -2 6 -6 7 -7 8 -2 9 -4 10 -2 11 -2 12 6 14 16 16 7 17 7 18 -3
-person+we 1 -8 3 6 4 2 8 -3 11 4 12 5 14 -3 16 2 18 -8
+person+we 1 -8 3 6 4 2 7 2 8 -3 11 4 12 5 14 -3 16 2 18 -8
 person+weapon 3 7 6 -5 11 3 16 -2 17 -5 18 11
 person+wire 2 10 6 -6
 person+work 5 -4 6 2 14 -2 15 6 16 4 17 -18 18 15
@@ -3146,20 +3147,19 @@ pipe+power 2 -3 11 9 13 -5
 pipe+room 7 9 14 -6
 pipe+routine 0 6 3 -3 9 13 11 -2 14 -2 18 -6
 pipe+sewage 7 5 9 2 14 -2 18 -2
-pipe+smell 7 2
-pipe+spark 2 -9 11 9
+pipe+spark 2 -8 11 9
 pipe+squeak 7 -2 9 4
 pipe+street 0 10 7 4 9 -4 14 5 18 -4
 pipe+stuck 3 -5 9 10
 pipe+supposed 9 5 11 -2 18 -2
-pipe+wall 6 -7 7 3 14 6
+pipe+wall 6 -7 7 3 14 7
 pipe+water 7 14 9 -4 13 -2 18 -2
-pipe+way 7 10 9 -8
+pipe+way 7 11 9 -8
 pipe+we 3 -2 7 18 9 5 11 -2 18 -13
 pipe+weapon 0 3 3 -2 10 8 18 -4
 pipe+wet 7 4 9 -4
 power+room 2 -2 3 -4 10 32 13 -2 14 -2 16 -2 18 -10
-power+routine 10 27 14 -2 18 -14
+power+routine 9 -2 10 27 14 -2 18 -14
 power+socket 10 6 18 -2
 power+street 2 5 10 -4
 power+vehicle 10 3 18 -2
@@ -3175,14 +3175,14 @@ railing+wall 6 4 14 -3
 railing+way 6 19 14 -13 16 -3
 railing+we 6 3 12 9 14 -3 18 -7
 railing+weapon 6 -5 14 4 17 -3 18 5
-rain+room 6 -3 7 22 9 -2 14 -6 18 -4
+rain+room 6 -3 7 23 9 -2 14 -6 18 -4
 rain+soon 9 8 16 -8
-rain+street 9 14 14 -3 16 -4
+rain+street 7 -2 9 15 14 -2 16 -4
 rain+stuck 7 7 14 -4
 rain+supposed 2 2
-rain+water 9 12 10 -2 13 7 14 -4 16 -2 18 -3
+rain+water 7 -3 9 13 10 -2 13 8 14 -3 16 -2 18 -3
 rain+way 7 -6 9 6
-rain+wet 9 3
+rain+wet 7 -2 9 4
 ringing+room 1 14 15 -3
 ringing+tree 1 3
 ringing+wall 0 3
@@ -3195,17 +3195,17 @@ room+socket 2 7 10 3 14 -2
 room+street 7 5 9 -5 14 3 15 6 18 -8
 room+stuck 2 -6 5 7 7 2 8 -2 9 -2 10 15 14 5 16 -2 18 -9
 room+sulphur 0 12 16 -6
-room+supposed 7 2 10 3 14 -2
+room+supposed 10 3 14 -2
 room+surface 2 -5 10 -2 14 26 16 -3 17 4 18 -11
 room+threat 14 -2 17 -3 18 14
 room+tobacco 1 -10 16 14 18 -2
 room+touch 2 7 10 -7
-room+tree 0 6 9 -3 16 -3
+room+tree 0 6 9 -3 16 -2
 room+vehicle 1 2 6 -2 10 -2 14 -3 16 -3 18 14
 room+wall 1 21 6 -8 9 -2 10 -2 11 -2 14 5 16 -2 18 -4
-room+water 2 -4 7 13 9 -4 14 3 18 -3
+room+water 2 -4 7 13 9 -4 14 3 16 2 18 -3
 room+way 1 3 6 -3 7 -6 9 3 10 -2 16 11 18 -3
-room+we 2 -2 3 21 5 3 6 10 7 3 8 -4 9 2 10 -9 13 -4 14 -2 18 -14
+room+we 2 -2 3 21 5 3 6 10 7 3 8 -4 10 -9 13 -4 14 -2 18 -14
 room+weapon 3 -7 6 -7 14 5 17 -5 18 14
 room+wet 2 2 9 2 10 -2 14 4
 room+work 10 22 14 -3 18 -11
@@ -3217,9 +3217,9 @@ routine+squeak 15 2
 routine+street 4 -3 9 -2 12 2 15 2 16 6
 routine+stuck 14 -3 18 9
 routine+surface 14 4 18 -4
-routine+threat 14 4 18 -2
+routine+threat 14 4 18 -3
 routine+tree 10 12 18 -7
-routine+vehicle 3 -2 14 3 15 2 18 2
+routine+vehicle 3 -2 14 3 15 2 16 -2 18 2
 routine+wall 3 -3 12 10 16 -9 17 6
 routine+water 7 -7 9 25 12 -2 18 -10
 routine+way 10 3 12 4 18 -4
@@ -3232,18 +3232,18 @@ safety+tobacco 16 9 18 -6
 safety+tree 18 2
 safety+vehicle 14 -3 15 -8 16 3 18 16
 safety+wall 3 -4 16 -2 17 10
-safety+water 9 11 18 -8
+safety+water 9 12 18 -8
 safety+way 10 -2 14 10 16 2 18 -3
 safety+we 5 -3 7 -2 11 -2 12 4 14 -5 15 -7 16 6 17 -2 18 14
 safety+weapon 18 4
-sewage+smell 0 -4 7 6 9 21 16 -11 18 -4
-sewage+soon 7 -3 16 3
+sewage+smell 0 -3 7 6 9 21 16 -11 18 -4
+sewage+soon 7 -2 16 3
 sewage+squeak 7 -5 9 12 14 -3
 sewage+street 7 -6 9 10 14 -3
 sewage+tree 7 4 9 -4
 sewage+vehicle 7 -3 9 10 14 -2 18 -2
 sewage+water 9 3
-sewage+way 7 8 16 -7
+sewage+way 7 9 16 -7
 sewage+we 7 4 9 13 16 -7 18 -5
 shock+squeak 2 -7 10 8
 shock+supposed 2 10
@@ -3262,7 +3262,7 @@ smell+surface 14 -7 16 12
 smell+tobacco 0 25 16 -16 18 -2
 smell+tree 0 4 16 -3
 smell+wall 0 -2 14 -4 16 22 18 -5
-smell+way 0 4 1 3 2 -2 9 -3 10 -3 12 -3 14 -4 16 25 18 -7
+smell+way 0 4 1 3 2 -2 9 -4 10 -3 12 -3 14 -4 16 25 18 -7
 smell+we 0 5 1 2 7 5 9 3 13 -7 16 2 18 -6
 smell+wire 2 7 10 -5
 smell+work 0 -9 13 10
@@ -3291,7 +3291,7 @@ soon+street 6 3 9 5 14 -3 16 -5
 soon+supposed 0 3 5 -4 7 -5 11 7 18 9
 soon+tree 6 13 14 -3 18 -4
 soon+vehicle 6 3 14 -2
-soon+water 7 4 9 -3
+soon+water 7 3 9 -2
 soon+we 6 -6 10 8
 soon+wire 2 -2 16 9 18 -5
 spark+street 2 2
@@ -3303,23 +3303,23 @@ squeak+supposed 3 -3 13 5
 squeak+tree 6 3 14 -2
 squeak+vehicle 7 -4 9 7 10 -2 14 18 15 -3 16 -2 18 -9
 squeak+way 10 -2 14 10
-squeak+we 2 -5 3 -4 5 9 10 5 13 7 14 -6
+squeak+we 2 -5 3 -4 5 8 10 5 13 7 14 -6
 stop+surface 14 4 18 -3
 stop+vehicle 7 -5 9 7
-stop+water 7 -5 9 10 12 -2
+stop+water 7 -6 9 10 12 -2
 stop+way 7 -7 9 10
 stop+we 14 4
 stop+work 5 -5 18 6
-street+stuck 10 -3 14 -2 18 13
-street+supposed 3 -3 4 -6 7 -2 9 6 10 8 13 4 16 -5 18 3
+street+stuck 10 -3 14 -3 18 13
+street+supposed 3 -3 4 -6 7 -2 9 7 10 8 13 4 16 -5 18 3
 street+tree 6 13 9 -4 10 2 13 -3 14 -16 15 -2 16 31 18 -12
 street+vehicle 0 -3 1 6 4 -4 6 -5 7 -2 9 -2 10 -2 14 4 15 4 16 -3 18 12
 street+wall 3 3 17 -2
-street+water 7 3 9 11 10 2 14 -3 16 -2 18 -3
+street+water 9 12 10 2 14 -2 16 -2 18 -3
 street+way 1 -2 3 5 6 -3 7 -4 9 16 10 -3 12 -2 14 13 16 -2 18 -9
-street+we 1 -3 3 -3 7 -3 9 2 10 -4 13 4 14 -3 16 4 17 -2 18 11
+street+we 1 -3 3 -3 7 -4 9 2 10 -4 13 4 14 -3 16 4 17 -2 18 11
 street+weapon 3 17 14 -2 18 -5
-street+wet 7 -8 9 10
+street+wet 7 -8 9 11
 street+wire 2 25 10 -10 14 -7 18 -2
 street+work 3 -2 10 4 13 -3 14 -6 17 7 18 9
 stuck+sulphur 0 6 16 -6
@@ -3341,9 +3341,9 @@ sulphur+way 0 7 16 -6
 supposed+touch 2 16 13 -4 18 -3
 supposed+tree 7 -3 11 6
 supposed+vehicle 1 -9 11 4 14 -3 16 -2 18 15
-supposed+water 0 8 9 -5 10 5 11 -4 17 -2
+supposed+water 0 8 9 -5 10 4 11 -4 17 -2
 supposed+way 4 -9 6 -4 7 -4 9 5 18 13
-supposed+we 0 3 2 10 3 -4 9 2 11 -4 14 -6 16 -2 18 6
+supposed+we 0 3 2 10 3 -4 11 -4 14 -6 16 -2 18 6
 supposed+wet 7 -4 9 7
 surface+threat 14 6 18 -6
 surface+tobacco 14 -5 16 12 18 -3
@@ -3371,22 +3371,22 @@ vehicle+water 7 5 9 8 14 -2 16 -5 18 -2
 vehicle+way 5 -3 7 -5 8 -2 9 5 14 3 16 3 18 4
 vehicle+we 4 2 15 11 18 -9
 vehicle+work 15 14 18 -12
-wall+water 4 4 7 3 9 -6 16 4
+wall+water 4 4 7 3 9 -5 16 4
 wall+way 2 4 6 10 10 -3 14 -3 16 -2
-wall+we 4 3 6 -3 7 30 9 -5 10 -2 14 4 16 -4 17 -2 18 -15
+wall+we 4 3 6 -3 7 31 9 -5 10 -2 14 4 16 -4 17 -2 18 -15
 wall+wet 6 -2 7 -2 9 -4 10 -2 14 29 16 -4 18 -4
 wall+wire 2 20 6 -8 10 -5 14 -2
-water+way 9 17 18 -4
+water+way 7 -2 9 18 18 -4
 water+we 4 6 6 3 9 -4 10 -2 11 -2 14 -2 18 2
 water+wet 7 11 9 2 11 -2 16 -6
 water+wire 2 5
 water+work 6 -4 9 10 18 -2
 way+we 5 -8 6 13 7 6 9 -3 10 4 16 8 18 -10
 way+weapon 2 2 3 17 10 -2 14 -3 16 -2 18 -4
-way+wet 7 -6 9 10
-way+wire 2 7 3 -2 6 -7 8 -2 10 26 14 -3 16 -4 18 -5
+way+wet 7 -5 9 9
+way+wire 2 7 3 -2 6 -7 8 -2 10 27 14 -3 16 -4 18 -5
 we+weapon 3 -4 18 7
-we+wet 7 -5 9 8 16 7 18 -7
+we+wet 7 -6 9 9 16 6 18 -7
 we+wire 10 15 18 -5
 we+work 5 -5 7 -2 8 6 9 -6 10 -2 13 4 14 -2 15 13
 weapon+wire 2 6 3 -3
@@ -3398,7 +3398,7 @@ weapon+wire 2 6 3 -3
 ~<16> 12 -3 16 -3 18 8
 ~<30> 18 7
 ~<451 10 5 18 -4
-~<ab> 1 -2 5 9 6 -2 7 -2 9 4 14 -4 16 -4 18 9
+~<ab> 1 -2 5 9 6 -2 7 -2 9 3 14 -4 16 -4 18 9
 ~<abe 1 2 3 -2 8 2 14 -3 15 3 16 -3 17 3
 ~<abf 9 4 16 5 18 -3
 ~<abg 5 -4 7 3 8 -3 9 -4 10 -3 14 4 15 7 18 4
@@ -3421,7 +3421,7 @@ weapon+wire 2 6 3 -3
 ~<alt 1 3 2 -2 3 -2 6 2 10 -2 14 -3 16 10
 ~<am> 1 -2 3 5 6 -2 7 -5 8 -4 9 2 10 -2 12 -2 13 3 14 3 15 -2 18 7
 ~<amb 18 5
-~<an> 3 -5 4 -3 5 10 6 5 9 -3 10 -2 11 -2 14 5 15 -2 16 4 18 -4
+~<an> 3 -5 4 -3 5 10 6 5 9 -3 10 -2 11 -2 14 4 15 -2 16 4 18 -4
 ~<anb 0 -3 16 2 18 7
 ~<and 0 2 1 4 3 4 4 4 5 4 6 3 9 -5 10 -2 11 -3 12 -2 13 -2 14 2 15 -4 16 -3 17 3 18 -5
 ~<anf 2 2 12 2
@@ -3431,7 +3431,7 @@ weapon+wire 2 6 3 -3
 ~<any 1 6 6 -2 8 19 13 -2 14 -12 15 -5 16 -2 18 4
 ~<app 6 -6 16 6 18 6
 ~<arb 4 5 7 2 12 -2 14 -4 18 6
-~<are 3 4 4 5 5 2 6 2 7 2 11 -3 12 -4 13 -2 14 -7 15 2 17 4 18 -2
+~<are 3 4 4 5 5 2 6 2 7 2 11 -2 12 -4 13 -2 14 -7 15 2 17 4 18 -2
 ~<arm 2 2 3 2 4 3 18 -2
 ~<aro 15 6
 ~<arr 8 2 14 -2 15 3 18 3
@@ -3444,7 +3444,7 @@ weapon+wire 2 6 3 -3
 ~<at> 0 -3 1 -3 4 -2 5 -3 6 -3 7 -3 8 -6 10 3 12 -2 14 4 15 -8 16 5 17 19 18 2
 ~<att 3 -4 5 5 6 2 8 2 9 -2 10 -2 16 -4 17 -4 18 10
 ~<auc 3 2 8 2 9 -2 10 2 16 -3 18 6
-~<auf 0 2 1 2 5 2 6 -2 8 2 9 -3 11 -2 12 6 13 -3 14 -3 16 10 17 -2 18 -3
+~<auf 0 2 1 2 5 2 6 -2 7 -2 8 2 9 -3 11 -2 12 6 13 -3 14 -3 16 10 17 -2 18 -3
 ~<aus 0 10 1 4 5 5 7 2 8 -3 10 2 13 -2 14 -4 15 6 16 -9 17 -5 18 -3
 ~<aut 1 -3 4 -2 5 -2 6 3 7 -3 9 2 14 -2 16 -2 18 12
 ~<awa 9 -5 12 -2 15 3 18 6
@@ -3456,18 +3456,18 @@ weapon+wire 2 6 3 -3
 ~<bal 1 -4 4 -3 5 3 6 -4 7 -2 8 -2 9 -2 10 -2 14 5 16 2 18 15
 ~<ban 1 -2 2 -3 4 -2 6 -6 7 -2 9 -3 10 -2 14 24 15 -2 16 -5 17 16 18 -11
 ~<bar 1 -3 2 2 16 2 18 4
-~<bas 7 12 9 -3 12 3 14 -2 16 -2 17 6 18 -7
-~<bat 1 -2 3 14 4 4 6 -4 7 2 9 3 15 6 16 -3 17 -3 18 -14
+~<bas 7 13 9 -3 12 3 14 -2 16 -2 17 6 18 -7
+~<bat 1 -2 3 14 4 4 6 -4 7 3 9 3 15 6 16 -3 17 -3 18 -14
 ~<bau 6 -11 7 -2 9 -4 10 -6 12 2 14 16 16 15 17 3 18 -3
 ~<be> 2 -2 3 -3 6 -3 9 4 10 4 11 3 13 2 14 6 15 -2 18 -6
 ~<bea 6 2 14 -2 17 2
 ~<bec 7 -2 9 2 17 2
 ~<bed 1 -3 2 -2 3 7 5 -3 8 -4 10 -2 12 -2 14 6 16 13 18 -7
-~<bee 5 13 6 -3 12 -2 14 -3 15 6 18 -5
+~<bee 5 13 6 -3 7 -2 12 -2 14 -3 15 6 18 -5
 ~<bef 4 -3 5 -6 6 2 12 3 14 -2 16 -3 18 13
-~<beg 9 -2 11 4 14 4 18 -2
+~<beg 11 4 14 4 18 -2
 ~<beh 0 -2 5 5 10 -2 11 -7 13 -2 16 3 18 4
-~<bei 1 9 5 -2 6 -2 7 10 9 -4 11 -2 12 2 14 3 15 -3 16 -9 18 -2
+~<bei 1 9 5 -2 6 -2 7 9 9 -4 11 -2 12 2 14 3 15 -3 16 -9 18 -2
 ~<bek 7 -2 16 -2 18 7
 ~<bel 1 -4 2 12 6 12 7 -3 10 9 13 -9 15 -7 17 3 18 -10
 ~<ben 1 -2 14 8 16 -3 18 2
@@ -3496,11 +3496,11 @@ weapon+wire 2 6 3 -3
 ~<bor 3 -9 7 -3 9 2 11 2 14 3 18 9
 ~<bot 0 2 8 -4 14 -8 16 15
 ~<box 2 11 5 12 10 -8 16 3 18 -9
-~<bra 0 -2 1 -3 3 -2 6 8 7 5 9 -5 10 -4 11 7 14 -5 15 4 16 2 17 -2
+~<bra 0 -2 1 -3 3 -2 6 8 7 5 9 -4 10 -4 11 7 14 -5 15 4 16 2 17 -2
 ~<bre 1 10 3 6 4 4 5 -6 6 -2 7 -2 9 -3 10 3 11 9 12 3 14 4 15 -2 16 -2 17 -2 18 -14
 ~<bri 2 2 6 13 8 -2 9 -3 14 -2 17 -2 18 -2
 ~<bro 1 -3 4 2 5 4 6 5 8 -4 9 -2 12 -3 13 -2 14 3 15 -3 16 10 17 -3
-~<bru 7 -4 9 20 14 -2 16 -2 18 -7
+~<bru 7 -3 9 20 14 -2 16 -2 18 -8
 ~<buc 7 5 9 -2 16 -2
 ~<bui 0 9 1 -2 6 -3 7 -3 8 7 9 2 14 -7 16 2 17 5 18 -3
 ~<bul 7 3 9 -2 10 5
@@ -3511,8 +3511,8 @@ weapon+wire 2 6 3 -3
 ~<buz 9 -2 10 -2 12 -2 15 4 16 -3 17 15 18 -3
 ~<by> 0 5 2 4 5 -2 6 14 7 -4 8 -2 10 -3 12 6 14 -11 15 -2 16 2 17 -3
 ~<cab 2 -10 6 2 10 19 18 -3
-~<cag 7 -2 9 -3 11 -6 16 2 18 12
-~<cal 1 4 6 2 7 2 10 -2 11 -3 12 4 14 -3 15 -2 16 5 17 -2 18 -3
+~<cag 7 -2 9 -4 11 -6 16 2 18 12
+~<cal 1 4 6 2 10 -2 11 -3 12 4 14 -3 15 -2 16 5 17 -2 18 -3
 ~<cam 1 -9 5 2 7 8 9 -2 10 -2 11 2 14 9 15 2 16 -2 18 -2
 ~<can 1 4 2 3 3 -5 4 2 5 8 8 11 9 -4 10 -4 13 -2 14 -10 15 7 16 -3 18 -3
 ~<car 2 -3 7 2 9 -4 10 7 13 6 15 2 16 3 17 3 18 -12
@@ -3528,7 +3528,7 @@ weapon+wire 2 6 3 -3
 ~<cle 0 2 4 2 7 -2 9 7 16 -6
 ~<clo 8 -5 12 -2 13 2 14 4 17 4 18 4
 ~<cod 8 -5 11 4 15 2 18 6
-~<col 5 5 9 3 11 6 16 -3 18 -3
+~<col 5 5 7 -2 9 3 11 6 16 -3 18 -3
 ~<com 1 9 2 -2 5 -3 7 4 8 2 9 -4 10 -3 12 3 13 -3 14 -3 15 -2 18 4
 ~<con 5 -2 6 -3 7 -3 14 4 15 -2 16 8 17 4
 ~<coo 0 9 16 7 17 -4 18 -4
@@ -3543,7 +3543,7 @@ weapon+wire 2 6 3 -3
 ~<cru 14 8 18 -4
 ~<cup 14 4
 ~<cur 1 19 4 -2 14 13 16 -2 18 -16
-~<cut 3 -2 4 3 9 -2 10 4 14 -3 16 14 18 -4
+~<cut 3 -2 4 3 7 -2 10 4 14 -3 16 14 18 -4
 ~<cyc 4 9 14 4 16 -2 18 -4
 ~<da> 1 -2 6 -3 9 -2 10 -2 13 -5 16 17 18 -3
 ~<dac 1 9 6 4 14 -5 15 2 16 -3
@@ -3562,7 +3562,7 @@ weapon+wire 2 6 3 -3
 ~<der 2 3 5 -2 7 -2 9 2 14 7 15 -2 16 3 18 -8
 ~<des 7 -4 9 6 12 2 16 -3 18 2
 ~<det 0 3 1 -2 15 7 18 -3
-~<dic 6 2 8 5 9 9 14 -7 15 -3 16 -3 18 -2
+~<dic 6 3 8 5 9 9 14 -7 15 -3 16 -3 18 -2
 ~<die 0 -3 3 -2 4 -2 6 3 7 2 9 -2 10 2 14 2 16 -3
 ~<dir 0 2 9 -2 10 -2 13 3 14 7 16 -7 18 5
 ~<dis 7 4 9 -2 11 -2 12 3 13 6 14 -3 15 14 16 -3 17 -2 18 -12
@@ -3614,7 +3614,7 @@ weapon+wire 2 6 3 -3
 ~<fee 2 3 3 -2
 ~<feh 6 -3 9 -2 10 -2 13 3 14 16 16 2 18 -9
 ~<fei 6 -3 9 -2 14 5 17 -2 18 3
-~<fel 4 2 7 -5 9 5 10 3 13 5 18 -4
+~<fel 4 2 7 -5 9 6 10 3 13 5 18 -4
 ~<fen 6 -3 14 13 15 -2 16 7 18 -7
 ~<fer 1 4 6 2 7 -3 9 -2 10 8 12 2 14 -2 16 -2
 ~<fes 6 2 12 2 14 -4 16 -3 18 6
@@ -3623,12 +3623,12 @@ weapon+wire 2 6 3 -3
 ~<fig 3 8 7 -2 9 -2 10 -3 12 2 14 -3 16 -2 17 10
 ~<fil 0 -2 1 -9 7 7 9 -7 15 2 17 11
 ~<fin 1 2 7 4 10 -2 12 -2 14 -3 15 -2 18 11
-~<fir 5 -4 7 -2 9 -2 10 -3 13 -3 14 4 15 9 16 -2 17 2 18 7
+~<fir 5 -4 7 -2 9 -3 10 -3 13 -3 14 4 15 9 16 -2 17 2 18 7
 ~<fiv 3 -3 13 4 18 4
 ~<fix 1 4 6 2 7 -2 14 -4 18 7
 ~<fla 0 -2 1 2 3 4 5 -4 6 2 7 -3 9 -4 10 5 12 2 13 2 14 -4 17 -2 18 2
 ~<fle 14 3
-~<fli 7 -3 9 3 10 5 12 3 14 9 18 -7
+~<fli 7 -2 9 2 10 5 12 3 14 9 18 -7
 ~<flo 1 -2 5 4 6 -2 7 11 8 -2 11 -2 12 3 13 -2 15 2 16 4 17 2 18 -13
 ~<flu 1 -2 2 13 6 -2 8 2 9 2 15 3 16 -2 17 -2 18 -5
 ~<foo 1 2 6 16 10 -2 14 -4 16 -6 18 2
@@ -3638,7 +3638,7 @@ weapon+wire 2 6 3 -3
 ~<fra 3 3 12 2 18 -2
 ~<fre 9 -4 10 -2 13 4 14 -3 17 -2 18 11
 ~<fri 7 -2 9 -3 13 10 14 -2 18 4
-~<fro 0 -2 2 2 7 9 8 -4 9 -5 10 -3 11 -2 13 -2 14 6 15 -3 16 3 17 4
+~<fro 0 -2 2 2 7 8 8 -4 9 -5 10 -3 11 -2 13 -2 14 6 15 -3 16 3 17 4
 ~<fru 0 2 5 -2 7 -3 8 -2 14 2 18 8
 ~<ful 0 -2 1 11 6 -2 7 -2 9 3 10 -2 11 -2 14 14 15 -2 16 -5 17 9 18 -13
 ~<fun 0 7 2 4 6 -3 9 -2 10 23 14 -2 15 -3 16 -4 18 -14
@@ -3647,7 +3647,7 @@ weapon+wire 2 6 3 -3
 ~<gab 12 2 18 3
 ~<gan 6 4 7 -6 9 8 14 -5 18 4
 ~<gar 1 -5 6 4 7 -7 9 4 10 4 14 2 15 -3 16 8
-~<gas 0 5 1 -2 7 -2 9 -2 13 3 14 -2 15 -2 18 7
+~<gas 0 5 1 -2 7 -2 13 3 14 -2 15 -2 18 7
 ~<gat 10 5 14 -3 16 6 18 -2
 ~<gav 6 19 10 -2 14 -4 16 -5 18 -3
 ~<geb 9 17 10 -2 14 -5 16 -3 17 3 18 -5
@@ -3659,16 +3659,16 @@ weapon+wire 2 6 3 -3
 ~<gel 0 3 6 7 7 -2 9 -3 10 -3 14 8 15 -2 18 -3
 ~<gem 5 -5 14 2 18 6
 ~<gen 4 2 5 10 12 -9 13 2 14 -2 16 -2 18 3
-~<gep 1 -3 7 5 9 -2 14 -3 15 2 18 6
+~<gep 1 -3 7 5 9 -2 14 -2 15 2 18 6
 ~<ger 10 -4 14 -6 16 5 17 12
 ~<ges 1 -5 4 -2 5 -2 6 5 8 -3 9 -4 11 -2 14 19 15 -2 16 5 17 2 18 -11
 ~<get 1 2 3 -2 7 -2 8 2 9 -4 11 2 12 3 13 3 14 -5 15 -2 16 -5 18 9
 ~<gew 9 3 10 -6 14 4 15 -2 16 10 18 -5
 ~<gib 0 -5 1 -3 7 -7 9 -4 10 2 13 4 17 3 18 15
 ~<gin 6 4 18 2
-~<giv 5 2 11 -5 12 -2 18 12
+~<giv 5 2 9 -2 11 -5 12 -2 18 12
 ~<gla 4 3 6 -2 8 3 14 -13 16 9 18 2
-~<gle 5 -2 9 -2 18 7
+~<gle 5 -2 7 -2 18 7
 ~<glo 1 4 2 -2 5 -4 12 -8 13 2 16 -3 18 14
 ~<glu 3 -8 9 -2 10 4 11 7 14 -2 18 8
 ~<go> 1 3 2 -3 6 5 10 -2 12 6 16 -3
@@ -3682,7 +3682,7 @@ weapon+wire 2 6 3 -3
 ~<gre 1 23 10 -2 14 -4 16 -4 18 -5
 ~<gri 12 5 14 -2 16 6 17 -4 18 -3
 ~<gro 0 -2 4 2 5 2 6 19 7 -3 10 -3 16 -5 17 3 18 -7
-~<gru 1 2 7 -3 9 5 14 -2 16 3
+~<gru 1 2 7 -2 9 5 14 -2 16 3
 ~<gue 1 -11 14 -3 15 3 16 -2 17 6 18 13
 ~<gul 9 11 14 -4 18 -2
 ~<gun 3 -2 17 13 18 -6
@@ -3694,8 +3694,8 @@ weapon+wire 2 6 3 -3
 ~<hal 1 11 2 -4 5 8 7 2 9 -5 10 6 16 -2 17 -2 18 -12
 ~<han 1 8 5 5 6 3 7 -3 8 -2 9 -2 11 -2 12 2 14 -13 16 6 17 -2 18 3
 ~<hap 1 3 4 -3 7 -3 11 2 12 -4 18 14
-~<har 0 2 1 3 7 -14 8 3 14 9 15 -2 16 -3 17 -2 18 6
-~<has 1 2 2 -2 3 5 5 10 6 8 7 -2 9 4 10 -2 11 -3 13 -2 14 3 15 -3 16 -4 17 -5 18 -9
+~<har 0 2 1 3 7 -14 8 3 14 9 15 -2 16 -3 17 -2 18 7
+~<has 1 2 2 -2 3 5 5 10 6 8 7 -3 9 5 10 -2 11 -3 13 -2 14 3 15 -3 16 -4 17 -5 18 -9
 ~<hat 2 7 5 -3 6 -2 7 -2 8 -2 9 -4 10 9 12 2 13 -5 14 2 15 -3 16 2 17 -2
 ~<hau 5 -3 6 -2 7 -2 8 15 9 2 10 -3 11 -2 14 7 16 -3 17 -2 18 -5
 ~<hav 0 -3 1 10 6 -5 7 -6 15 -2 16 -3 18 11
@@ -3706,11 +3706,11 @@ weapon+wire 2 6 3 -3
 ~<hed 14 -2 16 5
 ~<hei 1 -2 9 -2 11 17 13 2 14 -2 18 -3
 ~<hel 1 -3 4 2 5 -2 7 -2 8 5 9 4 15 -2 16 -3 17 -2 18 9
-~<her 0 3 2 6 3 2 4 3 5 6 7 4 8 2 9 -2 10 -6 11 4 12 -2 13 -6 14 -6 15 -4 16 2 17 -3
+~<her 0 4 2 6 3 2 4 3 5 6 7 4 8 2 9 -2 10 -6 11 4 12 -2 13 -6 14 -6 15 -4 16 2 17 -3
 ~<heu 0 2 1 3 5 -2 6 4 7 -3 8 -2 16 -2 18 5
 ~<hi> 7 6
 ~<hid 3 12 6 -2 14 -2 16 13 18 -11
-~<hie 1 -3 3 2 5 7 7 -3 9 -2 10 -2 12 -2 14 -2 16 4 18 5
+~<hie 1 -3 3 2 5 7 7 -2 9 -2 10 -2 12 -2 14 -2 16 4 18 5
 ~<hig 6 16 11 2 14 -9 15 2 16 -5
 ~<hil 1 2 3 2 4 3 5 3 10 -2 12 -3
 ~<him 4 2 5 11 12 -8 16 3 18 -3
@@ -3718,11 +3718,11 @@ weapon+wire 2 6 3 -3
 ~<his 0 8 3 6 4 8 7 4 10 -2 13 -4 14 -2 17 -3 18 -7
 ~<hit 0 14 3 12 6 4 7 -2 9 -2 11 2 14 -4 16 -3 17 -3 18 -13
 ~<hoc 7 14 9 -8 10 -5 16 9 18 -6
-~<hof 1 -2 4 2 6 3 7 -3 14 10 15 3 17 3 18 -9
+~<hof 1 -2 4 2 6 3 7 -2 14 10 15 3 17 3 18 -9
 ~<hol 0 -2 5 6 6 7 7 -5 9 -2 12 -2 14 9 15 -3 16 -3 18 -2
 ~<hom 1 2 3 -2 13 3 16 -2 18 4
 ~<hop 18 4
-~<hos 6 -2 7 2 9 5 18 5
+~<hos 6 -2 7 3 9 5 18 5
 ~<hot 1 9 7 -2 9 2 10 -2 11 10 13 2 14 -4 16 -3 18 -3
 ~<hou 1 -2 5 13 6 4 9 -2 10 -2 12 -2 14 -4 15 -2 16 -4 17 3
 ~<how 1 7 6 2 9 2 10 -2 13 3 14 -4 16 -2 17 7 18 -8
@@ -3764,13 +3764,13 @@ weapon+wire 2 6 3 -3
 ~<kee 2 -2 4 -2 5 -5 10 -7 11 9 12 2 14 2 15 11 18 -2
 ~<kei 0 -5 1 -3 6 -3 7 -2 9 5 10 15 11 9 13 7 14 -4 16 -3 17 2 18 -14
 ~<kel 0 4 3 -2 6 -2 7 9 9 -4 10 7 11 -2 13 -2 14 -4 16 2 18 -3
-~<ken 9 4 16 -2 18 2
+~<ken 7 2 9 3 16 -2 18 2
 ~<key 1 -2 8 6 13 2 14 -3 15 -4 18 8
 ~<kic 3 3
 ~<kid 7 -5 16 -2 17 8 18 2
 ~<kil 4 2 14 -3
 ~<kin 2 2 4 -2 6 -3 8 -2 12 2 16 -3 18 9
-~<kit 3 -5 7 6 9 -2 11 -2 13 -2 14 -2 17 -4 18 15
+~<kit 3 -5 7 6 11 -2 13 -2 14 -2 17 -4 18 15
 ~<kla 1 8 9 -2 10 -2 14 4 16 -2 18 -3
 ~<kle 13 2 14 14 16 -2 18 -6
 ~<kli 0 -2 2 2 4 -3 5 13 13 5 14 -7 15 8 16 -2 18 -6
@@ -3785,7 +3785,7 @@ weapon+wire 2 6 3 -3
 ~<kuc 1 2 7 3 9 -3 10 -3 18 5
 ~<kuh 9 -3 13 6 16 9 18 -5
 ~<kum 0 10 1 -2 11 -2 13 2 14 -2 18 -2
-~<kur 2 2 6 -3 7 2 9 -3 10 11 14 -5 16 -2 18 8
+~<kur 2 2 6 -3 9 -3 10 11 14 -5 16 -2 18 8
 ~<lac 7 5 14 -2 18 3
 ~<lag 6 4 13 2 14 -2 16 -2 18 6
 ~<lam 2 11 10 14 12 -6 14 -2 18 -7
@@ -3804,7 +3804,7 @@ weapon+wire 2 6 3 -3
 ~<leu 1 2 7 2 9 -2 10 3
 ~<lev 7 9 9 4 14 6 15 -2 16 -3 18 -7
 ~<lic 8 -2 14 -2 16 9 18 -4
-~<lie 5 -2 7 -2 9 -2 10 -3 12 3 13 -4 15 -2 16 26 18 -9
+~<lie 5 -2 7 -2 9 -2 10 -4 12 3 13 -4 15 -2 16 26 18 -9
 ~<lif 9 -2 10 -5 12 21 14 3 16 2 17 -3 18 -6
 ~<lig 1 -6 6 -3 7 -3 9 -2 10 2 11 11 12 6 13 4 14 5 15 -2 16 -5 18 -6
 ~<lik 0 2 7 2 9 -4 16 -3 18 10
@@ -3817,7 +3817,7 @@ weapon+wire 2 6 3 -3
 ~<lon 1 3 14 -2 18 6
 ~<loo 1 2 2 -3 6 -3 7 -2 10 4 18 6
 ~<los 9 -2 10 3 11 2 14 9 15 7 16 -7 18 -5
-~<lot 4 2 14 -8 15 2 16 2 18 6
+~<lot 4 2 7 -2 14 -8 15 2 16 2 18 6
 ~<lou 8 -4 10 2 13 4 14 -2 16 -2 17 14 18 -6
 ~<lov 14 -2 16 -3 17 4 18 7
 ~<low 16 7 18 -3
@@ -3840,13 +3840,13 @@ weapon+wire 2 6 3 -3
 ~<met 0 5 2 -2 5 7 7 -3 9 4 10 2 12 -9 14 -3 15 3
 ~<mic 3 10 5 3 9 -3 10 -2 11 -2 14 -9 15 15 16 -3 18 -8
 ~<mie 0 13 13 -6 16 -2 18 2
-~<min 0 2 5 4 7 -6 9 -5 10 2 15 3 16 -3 18 7
+~<min 0 2 5 4 7 -6 9 -4 10 2 15 3 16 -3 18 7
 ~<mir 0 3 1 2 2 10 6 -3 7 2 9 -6 10 -4 13 -8 14 -2 15 -2 16 -5 17 -2 18 17
 ~<mis 1 -3 6 6 8 -3 9 11 10 -3 14 11 15 -5 16 -3 17 -2 18 -3
 ~<mit 0 -4 1 3 3 2 5 -2 7 -2 8 7 9 2 10 -3 11 -5 12 -2 14 -8 15 -2 18 17
-~<mob 5 -2 7 -6 9 6 10 -3 14 -3 15 -2 16 3 17 15
+~<mob 5 -2 7 -5 9 6 10 -3 14 -3 15 -2 16 3 17 15
 ~<mon 1 -2 3 -2 5 -4 6 -4 8 -2 12 9 14 -3 17 -4 18 16
-~<mor 3 -2 4 -3 5 -4 6 -2 7 -4 9 5 14 5 15 -2 16 -8 18 11
+~<mor 3 -2 4 -3 5 -4 6 -2 7 -4 9 5 14 5 15 -2 16 -7 18 11
 ~<mos 14 20 18 -11
 ~<mot 3 -3 11 2 12 5
 ~<mov 9 -2 12 3 14 4 18 2
@@ -3857,7 +3857,7 @@ weapon+wire 2 6 3 -3
 ~<mut 12 10 16 -3 18 -4
 ~<my> 0 2 4 6 5 4 6 2 7 -2 9 -4 10 -4 11 -2 13 2 14 -5 15 -2 16 -3 17 -5 18 13
 ~<nac 0 3 3 -2 4 -3 6 2 7 -4 9 5 10 -2 13 -2 16 -4 17 16 18 -4
-~<nas 7 -3 9 2 14 5
+~<nas 7 -3 9 3 14 5
 ~<nea 4 -6 14 4 16 -3 18 7
 ~<neb 5 -5 7 -2 8 -3 9 -2 14 4 17 7
 ~<nee 0 -2 2 -3 3 -2 5 -2 7 -2 8 2 9 13 10 3 14 7 17 -2 18 -8
@@ -3866,11 +3866,11 @@ weapon+wire 2 6 3 -3
 ~<neu 1 -2 4 -3 5 -4 6 -3 9 -2 12 4 15 3 16 -6 18 20
 ~<nev 7 -2 9 -2 14 5 15 2 16 -2 18 6
 ~<new 5 -2 6 -2 7 -3 10 2 11 -2 12 -9 13 -2 14 9 15 8 16 -3 18 9
-~<nex 1 8 14 -4 16 3 18 3
+~<nex 1 7 14 -4 16 3 18 3
 ~<nic 2 -2 5 3 6 -2 7 -2 9 3 11 4 12 2 13 5 14 -3 15 -4 16 -2 17 -2
 ~<nie 1 -2 2 3 9 -2 18 6
 ~<nig 1 -5 5 -2 7 -3 9 4 10 12 11 -3 12 -2 13 -2 14 -7 15 -6 17 26 18 -12
-~<nin 7 -3 9 4 12 2 17 2 18 -2
+~<nin 7 -4 9 4 12 2 17 2 18 -2
 ~<no> 0 -2 1 -2 5 5 6 -2 7 -2 8 3 9 11 11 13 12 -2 14 -6 15 2 16 -6 17 -3 18 -9
 ~<nob 14 3 18 2
 ~<noc 3 -2 5 2 6 4 7 -3 10 6 11 -2 14 -2 15 -2 18 9
@@ -3883,7 +3883,7 @@ weapon+wire 2 6 3 -3
 ~<obw 9 2
 ~<odd 3 -2 7 -3 9 12 10 2 18 -2
 ~<of> 1 7 6 -3 7 -7 8 -2 9 2 10 -4 14 5 15 2 16 4 17 -2 18 2
-~<off 0 7 1 -2 2 10 4 -2 5 -2 8 12 9 -3 13 -5 14 -7 15 -3 16 -5 17 2 18 3
+~<off 0 7 1 -2 2 10 4 -2 5 -2 8 12 9 -2 13 -5 14 -7 15 -3 16 -5 17 2 18 3
 ~<oft 9 3 16 -2
 ~<ohn 8 17 9 -2 14 -2 15 6 16 -2 18 -12
 ~<oil 0 -3 7 -2 14 -6 16 23 18 -3
@@ -3901,9 +3901,9 @@ weapon+wire 2 6 3 -3
 ~<ora 1 15 10 -2 16 -6 18 -2
 ~<org 16 2 18 4
 ~<oth 5 8 17 3 18 -2
-~<our 3 2 5 -2 6 -6 7 3 8 -3 9 2 12 -7 14 3 15 9 17 -3 18 9
+~<our 3 2 5 -2 6 -6 7 2 8 -3 9 2 12 -7 14 3 15 9 17 -3 18 9
 ~<out 0 2 1 3 2 -2 3 2 4 -2 5 6 6 4 9 -2 10 -2 11 4 12 3 14 -8 15 11 16 -4 17 -3 18 -10
-~<ove 1 2 2 5 5 -3 6 13 7 2 9 -5 11 -3 12 2 14 -3 16 5 17 -2 18 -10
+~<ove 1 2 2 5 5 -3 6 13 7 3 9 -5 11 -3 12 2 14 -3 16 5 17 -2 18 -10
 ~<pai 3 -2 4 2 14 4 16 -2 18 3
 ~<pak 9 2 16 -6 18 8
 ~<pan 1 20 6 8 14 -8 18 -11
@@ -3912,7 +3912,7 @@ weapon+wire 2 6 3 -3
 ~<pas 1 3 6 4 7 -2 9 3 14 -5 16 -3 18 3
 ~<pat 2 6 4 -4 6 -4 7 -2 9 5 10 -4 14 6 16 3 18 -2
 ~<pav 7 -2 9 2 14 8 18 -4
-~<pay 0 -3 7 -2 14 -3 16 3 18 11
+~<pay 0 -3 7 -3 14 -3 16 3 18 11
 ~<peo 14 7 15 -2
 ~<per 18 2
 ~<pfl 9 -2 14 15 18 -5
@@ -3947,8 +3947,8 @@ weapon+wire 2 6 3 -3
 ~<qui 16 10 18 -4
 ~<rab 0 3 3 2 10 -2 14 -2 16 5 17 -2 18 3
 ~<rad 6 3 7 2 9 2 11 13 14 -5 16 -3 18 -5
-~<rai 2 4 4 -3 6 11 10 -2 14 15 15 -2 16 -3 18 -8
-~<ran 0 4 10 2 14 2 16 -2
+~<rai 2 4 4 -3 6 11 7 -2 10 -2 14 15 15 -2 16 -3 18 -8
+~<ran 0 4 9 -2 10 2 14 2 16 -2
 ~<ras 4 -2 18 5
 ~<rat 7 -2 9 3 14 -2 16 10 18 -4
 ~<rau 1 7 5 3 7 -2 8 -2 12 -2 14 -3 15 8
@@ -3973,7 +3973,7 @@ weapon+wire 2 6 3 -3
 ~<roo 1 3 3 -2 5 -2 6 -3 9 -3 11 -4 13 2 14 8 15 -2 16 -2 17 -3 18 6
 ~<rot 2 -3 10 -2 15 6 16 7 18 -2
 ~<rou 6 -2 14 4
-~<rub 6 -3 7 -2 16 12 18 -2
+~<rub 6 -3 16 12 18 -2
 ~<ruc 11 -2 14 2 16 2 18 4
 ~<ruh 17 8 18 -5
 ~<run 6 3 7 2 9 4 10 -2 11 -2 15 -2 16 -3 17 4
@@ -3989,22 +3989,22 @@ weapon+wire 2 6 3 -3
 ~<sco 15 2 16 -3 18 6
 ~<scr 4 6 5 3 6 7 12 10 14 -4 16 -3 18 -13
 ~<sec 2 3 9 -3 16 -2 18 7
-~<see 1 3 2 5 3 -3 5 4 7 3 8 -2 9 -2 10 -5 11 -2 14 4 15 -2 16 -4 17 -5 18 8
+~<see 1 3 2 5 3 -3 5 4 7 4 8 -2 9 -2 10 -5 11 -2 14 4 15 -2 16 -4 17 -5 18 8
 ~<seh 6 -5 9 -2 10 -4 12 2 16 5 18 11
-~<sei 3 2 4 -2 7 -3 8 -2 10 -3 11 -2 12 6 14 -4 15 -2 16 12 17 -2
+~<sei 3 2 4 -2 7 -4 8 -2 10 -3 11 -2 12 6 14 -4 15 -2 16 12 17 -2
 ~<sen 2 -2 5 2 6 -2 12 -2 18 8
 ~<sep 7 2
 ~<ser 11 3
 ~<sev 9 -2 14 8 16 -2 18 -3
-~<sew 7 2 9 14 14 -3 18 -4
-~<sha 9 -2 12 8
+~<sew 9 14 14 -3 18 -4
+~<sha 12 8
 ~<she 1 4 3 -3 4 9 14 -5 15 17 16 -2 17 -7 18 -7
 ~<sho 3 -4 7 2 8 -2 9 6 10 -2 14 -7 15 -2 16 -3 17 8 18 5
 ~<shu 5 10 8 2 16 -2 17 7 18 -9
 ~<sic 0 5 1 -3 6 8 7 -2 9 4 11 2 14 4 15 -2 16 -2 18 -11
 ~<sid 5 2 7 -9 9 12 10 -2 16 10 18 -5
-~<sie 0 6 1 10 3 2 4 2 7 5 10 -2 14 -6 15 -2 16 -4 17 -3 18 -3
-~<sig 3 -2 4 -3 9 -2 10 10 14 15 15 -3 16 8 17 -2 18 -11
+~<sie 0 6 1 10 3 2 4 2 7 5 10 -2 14 -6 15 -2 16 -4 17 -3 18 -2
+~<sig 3 -2 4 -3 9 -3 10 10 14 15 15 -3 16 8 17 -2 18 -11
 ~<sin 0 -2 5 -3 6 -3 9 7 10 2 16 -2 17 -3 18 5
 ~<sit 3 2 7 2 12 -2 18 4
 ~<six 3 -2 5 -7 12 5 17 3 18 6
@@ -4036,7 +4036,7 @@ weapon+wire 2 6 3 -3
 ~<ste 1 4 4 -2 6 2 7 4 8 -2 12 2 13 -2 14 -2 15 -3 16 3 18 5
 ~<sti 1 9 2 -2 6 -2 7 -5 9 3 14 2 16 4 17 -2 18 -3
 ~<sto 0 -3 1 6 2 -2 5 -2 7 7 10 12 12 3 13 6 14 -7 15 -2 17 -2 18 -14
-~<str 3 5 4 2 6 2 8 11 10 -2 11 -2 14 -10 15 -2 16 8 17 -2 18 -6
+~<str 3 5 4 2 6 2 8 11 10 -2 11 -2 14 -9 15 -2 16 8 17 -2 18 -6
 ~<stu 2 -2 4 3 5 -3 6 8 10 -3 16 -2 17 4
 ~<sud 12 2 18 3
 ~<sun 9 9 14 5 18 -5
@@ -4045,17 +4045,17 @@ weapon+wire 2 6 3 -3
 ~<sus 8 2 14 -2 15 3 18 3
 ~<swe 0 8 4 9 14 -3 18 -7
 ~<swi 7 2
-~<tab 5 3 9 -2 12 -2
+~<tab 5 3 7 2 9 -2 12 -2
 ~<tag 0 7 7 -2 14 -3 16 17 17 -2 18 -13
-~<tak 7 -2 9 2 10 -5 11 -2 13 11 14 12 15 -2 16 -4 17 -2
+~<tak 9 2 10 -5 11 -2 13 11 14 12 15 -2 16 -4 17 -2
 ~<tal 6 2
 ~<tan 0 -3 7 2 9 -2 14 2 18 4
-~<tap 2 3 7 -3 9 15 11 -2 13 -3 18 -4
-~<tas 5 -2 7 -4 9 18 12 -7
+~<tap 2 3 7 -4 9 16 11 -2 13 -3 18 -4
+~<tas 5 -2 7 -5 9 18 12 -7
 ~<tax 4 2 15 2
 ~<tea 3 2 9 2 14 -2 16 2 17 -2 18 3
 ~<tel 4 -4 6 2 13 4 18 4
-~<ten 0 2 7 -15 10 2 12 2 18 11
+~<ten 0 2 7 -16 10 2 12 2 18 11
 ~<ter 1 -10 3 -3 6 -4 14 2 15 -2 16 -3 18 24
 ~<tes 12 -4 15 10
 ~<tha 1 -3 2 -2 3 -2 7 9 11 -3 12 -3 14 -6 18 14
@@ -4076,7 +4076,7 @@ weapon+wire 2 6 3 -3
 ~<too 11 4 14 -2 17 -2 18 2
 ~<top 1 3 6 -5 14 2 15 12 16 -2 18 -3
 ~<tou 2 5 10 -2
-~<tow 6 3 7 3 9 -2
+~<tow 6 3 7 4 9 -2
 ~<tra 1 3 6 2 7 -3 10 10 12 3 14 -4 15 -6 18 3
 ~<tre 0 -2 1 8 6 4 9 -4 10 -2 11 -2 12 -2 13 -2 14 4 15 -2 16 6
 ~<tri 0 8 2 -2 3 11 9 -2 10 6 13 -3 14 18 15 -2 16 -7 17 -2 18 -17
@@ -4092,12 +4092,12 @@ weapon+wire 2 6 3 -3
 ~<umg 14 15 16 -2 18 -8
 ~<ums 17 -3 18 4
 ~<umz 15 -2 18 5
-~<und 2 5 3 2 5 -3 6 6 7 5 8 -2 9 -3 10 -2 11 -3 13 -2 14 -3 15 -2 16 2 18 -5
+~<und 2 5 3 2 5 -3 6 6 7 6 8 -2 9 -3 10 -2 11 -3 13 -2 14 -3 15 -2 16 2 18 -5
 ~<unf 12 2 14 -3 18 6
 ~<unl 15 20 18 -15
 ~<unr 12 3 13 2 14 -3 16 -2 18 7
 ~<uns 5 2 6 2 7 9 9 4 11 -2 12 -4 14 -9 15 -2 16 4 17 2 18 -3
-~<unt 1 4 5 -2 6 -2 7 4 8 12 11 -2 14 -4 17 3 18 -5
+~<unt 1 4 5 -2 6 -2 7 3 8 12 11 -2 14 -4 17 3 18 -5
 ~<unu 12 2 14 -3 18 6
 ~<up> 1 23 2 -2 4 4 5 -2 6 8 7 14 9 -6 10 -5 11 -2 12 5 13 3 14 -9 16 -11 17 -2 18 -13
 ~<ups 3 5 14 -2 17 14 18 -8
@@ -4105,20 +4105,20 @@ weapon+wire 2 6 3 -3
 ~<us> 1 -2 3 3 4 -4 5 9 6 5 8 -2 10 -2 15 -2 16 -2 17 5 18 -6
 ~<use 2 -2 5 -4 10 9 11 3 12 -8 13 -3 18 10
 ~<val 7 3 11 3 18 -2
-~<ver 0 -3 1 -3 2 6 5 -3 6 -2 7 -4 9 2 10 3 12 -2 14 -2 15 7 16 5 17 -3 18 2
+~<ver 0 -3 1 -3 2 6 5 -3 6 -2 7 -4 9 2 10 3 12 -2 14 -3 15 7 16 5 17 -3 18 2
 ~<vie 1 5 7 -9 9 -4 11 -2 13 3 14 -4 15 -2 17 -3 18 19
 ~<vol 16 4 17 15 18 -14
 ~<vom 1 -3 6 11 7 -5 10 8 14 -5 18 3
-~<von 4 3 5 2 7 6 9 -6 14 -3 16 7 17 3 18 -6
+~<von 4 3 5 2 7 5 9 -6 14 -3 16 7 17 3 18 -6
 ~<vor 1 7 3 -2 5 -2 6 7 7 -5 14 4 15 -2 16 3 17 -3 18 -2
 ~<wac 6 -4 9 13 16 3
-~<wal 1 2 8 11 9 -3 14 2 15 -2 16 8 17 -2 18 -7
+~<wal 1 2 8 11 9 -3 14 2 15 -2 16 9 17 -2 18 -7
 ~<wan 3 -2 5 -5 6 3 7 7 9 -2 10 -2 14 3 16 -3
 ~<war 1 -4 2 -2 4 2 5 -2 7 -2 8 -2 9 -7 10 3 11 8 13 2 14 -2 16 -3 17 -3 18 14
-~<was 6 -2 7 4 9 7 10 -3 12 2 13 3 14 -5 15 -3 16 6 17 -3
-~<wat 2 -2 6 -2 7 8 9 15 10 -2 11 5 14 -3 16 -5 17 3 18 -10
+~<was 6 -2 7 3 9 7 10 -3 12 2 13 3 14 -5 15 -3 16 6 17 -3
+~<wat 2 -2 6 -2 7 7 9 15 10 -2 11 5 14 -3 16 -5 17 3 18 -10
 ~<way 1 -3 6 15 8 -2 9 2 10 -3 14 -3 16 -2 18 3
-~<we> 0 -2 3 -2 6 -2 7 4 9 2 10 -2 11 3 12 -3 14 -2 15 2 17 -3 18 8
+~<we> 0 -2 3 -2 6 -2 7 4 9 2 10 -2 11 4 12 -3 14 -2 15 2 17 -3 18 8
 ~<wea 3 -2 9 -2 11 8 14 -2 16 -2 18 4
 ~<web 2 2 6 -2 18 5
 ~<wed 6 5 12 2 14 -2 18 2
@@ -4130,15 +4130,15 @@ weapon+wire 2 6 3 -3
 ~<wer 1 -5 9 2 10 2 12 -2 13 -2 14 7 15 4 16 -3 17 8 18 -7
 ~<wet 6 -2 7 -2 10 -2 14 16 15 -2
 ~<wha 0 -2 5 2 7 4 8 -2 12 -4 16 3 17 -2 18 10
-~<whe 2 2 4 -3 5 -2 6 2 7 -3 9 2 10 7 11 -2 12 3 13 -4 15 8 16 -4 18 -4
+~<whe 2 2 4 -3 5 -2 6 2 7 -3 10 7 11 -2 12 3 13 -4 15 8 16 -4 18 -4
 ~<whi 0 -2 1 2 4 2 9 -4 10 10 16 2 18 -3
-~<who 1 -8 4 2 7 -2 13 2 14 -5 16 5 18 11
+~<who 1 -8 4 2 7 -2 9 2 13 2 14 -5 16 5 18 11
 ~<why 16 4 18 4
-~<wie 0 15 1 -2 5 -2 7 -4 11 3 13 -6 14 -6 15 -2 16 5 17 -2 18 3
+~<wie 0 15 1 -2 5 -2 7 -3 11 3 13 -6 14 -6 15 -2 16 5 17 -2 18 3
 ~<wif 1 -2 3 2 4 10 18 -5
 ~<wil 1 3 3 2 4 -2 9 2 10 -2 13 2 15 -2 16 -3 17 -6 18 8
 ~<win 1 -4 2 -2 3 2 6 8 14 5
-~<wir 6 -4 7 5 9 -2 11 -4 13 2 14 2 16 -4 17 2 18 5
+~<wir 6 -4 7 6 9 -2 11 -4 13 2 14 2 16 -4 17 2 18 5
 ~<wit 0 -3 5 -3 6 -4 9 -3 12 2 14 3 17 7 18 7
 ~<woc 9 8 12 2 14 -2 16 3 18 -4
 ~<woh 0 3 1 2 3 -2 5 2 8 5 11 9 13 -2 14 -6 15 -3 16 -2 17 -2 18 -4
@@ -4166,7 +4166,7 @@ weapon+wire 2 6 3 -3
 ~<zis 0 4 18 -2
 ~<zu> 5 -3 7 3 8 -2 10 4 14 2 15 -2 18 8
 ~<zuf 7 -2 9 2 18 3
-~<zug 5 6 6 -2 7 -4 9 7 14 -5
+~<zug 5 6 6 -2 7 -3 9 7 14 -5
 ~<zum 6 2 14 -3 18 6
 ~<zun 0 -2 1 -3 9 -2 11 18 13 9 14 -2 16 -2 18 -10
 ~<zur 6 -3 7 2 9 -2 12 -2 14 -2 16 3 18 7
@@ -4195,7 +4195,7 @@ weapon+wire 2 6 3 -3
 ~<бул 18 9
 ~<бур 6 3
 ~<бют 3 4 17 -2
-~<бє> 2 -2 3 2 7 26 9 -8 13 2 14 -2 18 -11
+~<бє> 2 -2 3 2 7 25 9 -8 13 2 14 -2 18 -11
 ~<біг 6 5 8 -3 17 3
 ~<біж 7 2
 ~<біл 0 4 4 3 5 -3 6 -2 8 -2 10 7 11 -3 12 -6 14 6 16 -3 18 4
@@ -4232,7 +4232,7 @@ weapon+wire 2 6 3 -3
 ~<вос 2 2 3 3 6 -3
 ~<впа 4 2 6 3 14 -4 16 -2 18 5
 ~<все 1 18 5 -4 9 5 10 -4 12 3 14 -4 15 -2 16 -4 17 -2
-~<вст 0 -2 7 19 10 -2 15 2 16 -2 17 -2 18 -5
+~<вст 0 -2 7 20 10 -2 15 2 16 -2 17 -2 18 -5
 ~<всь 3 2 9 4 10 -2 11 -2 18 4
 ~<всі 2 -2 9 -2 11 2 14 2 18 2
 ~<вхо 6 3 14 -5 18 6
@@ -4280,12 +4280,12 @@ weapon+wire 2 6 3 -3
 ~<дод 14 5 16 -2 18 8
 ~<док 9 -2 12 -2 14 7 16 -2 18 4
 ~<дол 6 3 7 -3 13 2 18 4
-~<дом 2 -4 9 12 11 -2 14 -2 15 11 16 6 18 -13
+~<дом 2 -4 9 12 11 -2 14 -2 15 11 16 6 18 -12
 ~<дон 2 2 3 2 5 2 6 -2 12 -2 18 3
 ~<доп 9 2 12 -2 13 -2 14 -4 16 4 18 5
 ~<дор 6 -5 9 -3 10 8 14 18 15 -2 16 10 18 -15
 ~<дос 1 -3 9 2 12 4 16 -3 18 4
-~<дощ 7 16 14 -4 18 -3
+~<дощ 7 17 14 -4 18 -3
 ~<дру 3 5 9 -2 12 3 14 -2 17 -5 18 5
 ~<дуж 7 -5 11 2 14 -4 16 4 17 3 18 3
 ~<душ 9 23 14 -5 18 -10
@@ -4305,7 +4305,7 @@ weapon+wire 2 6 3 -3
 ~<заз 7 2 18 3
 ~<заи 8 4 14 -2 17 2 18 2
 ~<зак 3 -4 5 3 6 -3 12 -2 14 2 15 -3 18 9
-~<зал 2 2 6 9 7 -4 9 5 14 -2 18 -4
+~<зал 2 2 6 9 7 -3 9 5 14 -2 18 -4
 ~<зам 5 3 8 12 11 -2 14 -8 15 7 16 -3 18 -8
 ~<зап 2 -3 5 -3 10 5 11 4 12 7 14 -5 15 2 16 4 17 -2 18 -7
 ~<зас 3 -4 5 7 7 -9 9 7 10 2 14 7 15 -2
@@ -4324,7 +4324,7 @@ weapon+wire 2 6 3 -3
 ~<змі 7 2 12 -2 14 -3 15 16 17 -2 18 -6
 ~<зна 14 9 16 -2 18 3
 ~<зно 0 2 3 -2 14 -4 16 -2 17 -3 18 11
-~<зро 0 -2 6 -3 9 -3 10 -2 11 4 12 4 17 -2 18 11
+~<зро 0 -2 6 -3 9 -2 10 -2 11 4 12 4 17 -2 18 11
 ~<зуп 3 2 4 2 12 2 14 -2
 ~<зі> 7 9 8 2 9 2 14 -4 18 -2
 ~<зір 7 6 8 5 9 -5 14 -5
@@ -4335,7 +4335,7 @@ weapon+wire 2 6 3 -3
 ~<каз 18 4
 ~<кал 7 -2 9 15 14 -2 16 -2 17 2 18 -5
 ~<кам 14 4 15 4 18 -4
-~<кан 7 4 9 6 16 -5
+~<кан 7 3 9 6 16 -5
 ~<кап 12 2 14 7 18 -6
 ~<ква 0 5 7 -3 8 9 9 4 10 -3 14 3 17 2 18 -5
 ~<кви 11 2 14 4 16 -3 18 3
@@ -4362,8 +4362,8 @@ weapon+wire 2 6 3 -3
 ~<кіо 14 -2 18 8
 ~<лам 3 2 10 19 12 -2 14 -2 17 -2 18 -6
 ~<лас 9 3 10 3 11 -2 14 -4 16 3 18 4
-~<лед 1 -7 6 12 7 -2 11 2 13 7 14 -3 18 -4
-~<леж 2 8 10 -2 11 -3 14 2
+~<лед 1 -7 6 12 11 2 13 7 14 -3 18 -4
+~<леж 2 8 9 -2 10 -2 11 -3 14 2
 ~<лет 14 7 18 -3
 ~<лис 1 -3 6 12 9 2 11 -3 14 -3 16 7 18 -6
 ~<ллє 9 2
@@ -4377,12 +4377,12 @@ weapon+wire 2 6 3 -3
 ~<мал 5 10 9 7 11 -2 14 -2 18 -8
 ~<мат 7 2 9 -3 18 2
 ~<маш 2 11 9 -4 10 -2 13 2 14 -2 15 -2 16 -2 17 5
-~<меб 0 -7 14 -2 16 -2 17 18 18 4
+~<меб 0 -7 9 -2 14 -2 16 -2 17 18 18 4
 ~<мен 3 5 5 3 11 2 17 -2 18 -4
-~<мер 7 -2 10 -2 11 12 12 4 14 -5 15 2 16 -2 18 -2
-~<меш 0 2 3 -2 4 2 14 -2 18 10
+~<мер 7 -2 10 -2 11 11 12 4 14 -5 15 2 16 -2 18 -2
+~<меш 0 2 3 -2 4 2 14 -3 18 10
 ~<ми> 0 4 2 -2 4 -3 5 16 6 -2 9 -2 10 -2 12 -2 16 -4
-~<мии 7 6 9 -3
+~<мии 7 6 9 -4
 ~<мин 7 -5 9 13 18 -2
 ~<моб 2 2 3 -2 4 3 13 2 14 -2 18 3
 ~<мов 0 2 9 -2 14 -3 18 7
@@ -4402,7 +4402,7 @@ weapon+wire 2 6 3 -3
 ~<нам 0 14 3 -3 7 -4 8 3 9 5 11 -7 13 3 14 -4
 ~<нап 3 2 10 10 14 4 18 -6
 ~<нар 5 2 9 -6 11 5 12 -2 18 5
-~<нас 3 -3 5 7 7 3 8 -2 9 4 13 -2 14 -3 16 -2
+~<нас 3 -3 5 7 7 3 8 -2 9 4 13 -2 14 -2 16 -2
 ~<нах 6 4 14 -2
 ~<наш 11 3 13 -2 14 3
 ~<не> 1 -2 2 -3 3 -2 4 3 7 2 10 4 12 5 13 5 14 2 17 -2 18 -11
@@ -4434,7 +4434,7 @@ weapon+wire 2 6 3 -3
 ~<пер 2 3 3 -3 4 -2 5 -3 6 -3 7 2 9 -3 10 11 14 3 15 -2 16 3
 ~<пит 1 -3 9 3 14 -2 16 2 18 2
 ~<пиш 2 2 18 5
-~<пла 1 -12 7 3 9 -2 12 -2 14 15 18 6
+~<пла 1 -12 7 3 9 -2 12 -2 14 16 18 6
 ~<пли 0 5 2 -3 6 -3 10 -3 13 2 14 10
 ~<по> 9 6 11 -3
 ~<поб 3 -6 10 4 14 2 17 -5 18 8
@@ -4450,7 +4450,7 @@ weapon+wire 2 6 3 -3
 ~<поп 6 -3 10 2 15 2 16 2
 ~<пор 4 2 7 -4 9 8 12 2 14 -4 18 -2
 ~<пос 2 -3 6 -2 10 4 16 3 18 8
-~<пот 0 2 4 2 7 3 9 -3 11 -2 18 2
+~<пот 0 2 4 2 7 2 9 -3 11 -2 18 2
 ~<поф 8 -2 14 21 18 -8
 ~<пох 6 -6 14 19 18 -5
 ~<поч 14 3 16 -2
@@ -4470,7 +4470,7 @@ weapon+wire 2 6 3 -3
 ~<рак 7 5 9 3 18 -4
 ~<рап 7 -2 14 5 18 2
 ~<реа 18 3
-~<рем 6 -2 9 4 10 -2 14 13 17 7 18 -11
+~<рем 6 -2 7 -2 9 4 10 -2 14 13 17 7 18 -11
 ~<рин 13 2 18 3
 ~<роб 4 2 18 3
 ~<роз 0 -2 2 2 4 -3 5 -2 7 -3 8 -2 10 2 11 -3 12 6 14 -3 15 -2 16 14 18 -4
@@ -4521,7 +4521,7 @@ weapon+wire 2 6 3 -3
 ~<та> 7 -2 9 -2 10 3 13 2 14 -3 16 -8 18 13
 ~<так 0 -2 4 -2 7 -9 10 5 14 12 18 2
 ~<там 1 2 5 2 8 -2 9 2 18 2
-~<тар 7 -2 9 2 14 3
+~<тар 14 3
 ~<те> 12 2 14 -2 18 4
 ~<теж 11 3 18 2
 ~<тел 2 2 3 -2 4 3 13 2 14 -2 18 3
@@ -4536,10 +4536,10 @@ weapon+wire 2 6 3 -3
 ~<тор 2 6 4 -3 7 -3 9 -3 13 -2 14 3 18 5
 ~<тра 9 7 11 -2 16 5 18 -2
 ~<тре 8 -2 9 5 10 3 11 -3 14 16 16 -9 18 -3
-~<три 1 -2 6 8 7 3 8 6 9 -3 10 -2 15 -2 16 -2 18 2
+~<три 1 -2 6 8 7 4 8 6 9 -3 10 -2 15 -2 16 -2 18 2
 ~<тро 6 -3 7 -2 14 9 15 4
 ~<тру 0 2 9 12 13 -2 14 6 18 -8
-~<трі 2 -9 5 -2 6 3 9 15 10 -2 12 4 14 2 15 11 16 -2 18 -13
+~<трі 2 -9 5 -2 6 3 9 15 10 -2 12 4 14 2 15 10 16 -2 18 -13
 ~<тут 5 2 12 -3 15 2 16 -4 18 8
 ~<тяг 0 2 13 6 18 -3
 ~<тяж 1 3 4 -3 11 -3 16 2 18 3
@@ -4547,7 +4547,7 @@ weapon+wire 2 6 3 -3
 ~<уві 0 -4 17 3 18 4
 ~<уде 10 4
 ~<уже 0 -3 3 -2 5 13 8 4 9 2 12 -7 14 -6 16 -2 18 5
-~<уні 7 7 9 5 18 -4
+~<уні 7 6 9 5 18 -4
 ~<упа 18 3
 ~<ура 18 4
 ~<уря 3 -5 5 2 12 -2 15 -2 18 7
@@ -4563,13 +4563,13 @@ weapon+wire 2 6 3 -3
 ~<хол 9 5 11 2 13 8 18 -4
 ~<хоч 6 -3 11 2 16 2 18 4
 ~<хто 3 -4 4 2 5 -2 10 -2 14 -2 16 -2 17 -2 18 17
-~<це> 6 -3 7 -4 9 2 10 -2 11 3 13 -2 14 -2 15 -2 16 4 17 -2 18 14
+~<це> 6 -3 7 -4 10 -2 11 3 13 -2 14 -2 15 -2 16 4 17 -2 18 14
 ~<цег 14 -2 16 3
 ~<цю> 10 2 18 3
 ~<ціл 17 2
 ~<цін 3 2 16 -2 17 -2 18 9
-~<час 0 4 2 -2 6 -4 7 -2 10 4 13 -2 14 4 18 3
-~<чек 5 2 7 -2 8 -2 9 3
+~<час 0 4 2 -2 6 -4 10 4 13 -2 14 4 18 3
+~<чек 5 2 7 -2 8 -2 9 4
 ~<чер 4 -4 5 -2 6 4 7 2 8 -2 9 5 11 -2 18 5
 ~<чи> 4 -3 14 -2 18 5
 ~<чол 18 2
@@ -4592,7 +4592,7 @@ weapon+wire 2 6 3 -3
 ~<щир 8 6 14 -3 18 2
 ~<щит 2 2 10 -2
 ~<що> 0 -2 4 -2 9 14 11 -2 13 -2 14 -2 16 2
-~<щод 7 -3 9 9 16 2 18 -3
+~<щод 7 -4 9 9 16 2 18 -3
 ~<щом 2 -2 9 -2 14 2 18 3
 ~<щон 17 10 18 -2
 ~<щос 0 3 1 15 3 -2 9 -2 10 -5 14 -3 16 7 17 -2 18 -8
@@ -4613,10 +4613,10 @@ weapon+wire 2 6 3 -3
 ~aber 9 2 12 2
 ~abfl 9 5
 ~abge 5 -4 7 3 8 -3 9 -4 10 -3 14 4 15 7 18 4
-~abla 9 11 18 -5
-~able 2 -9 9 -3 10 17 12 -2 14 6 16 -2 18 -3
+~abla 7 -2 9 11 18 -5
+~able 2 -9 9 -4 10 17 12 -2 14 6 16 -2 18 -3
 ~abou 1 -9 4 2 6 3 15 2 16 -2 18 5
-~abov 1 2 6 13 7 4 9 -2 14 -4 16 -4 17 6 18 -8
+~abov 1 2 6 13 7 4 9 -3 14 -4 16 -4 17 6 18 -8
 ~abre 14 6 18 2
 ~abro 8 2 14 -2 15 3 18 3
 ~abwa 9 9 16 -2 18 -2
@@ -4633,7 +4633,7 @@ weapon+wire 2 6 3 -3
 ~ackl 1 4 2 -2 15 11 18 -7
 ~acks 3 -5 4 3 14 6 16 -2 17 -3 18 6
 ~acro 2 11 10 2 14 -4 18 -2
-~act> 5 -2 9 4 16 3
+~act> 5 -2 9 4 16 4
 ~actl 5 3 12 2 14 -2 18 5
 ~addr 5 3 6 -3 7 3 12 -2 18 5
 ~ade> 6 2 10 -3 12 2 14 -3 18 6
@@ -4645,7 +4645,7 @@ weapon+wire 2 6 3 -3
 ~adt> 3 -2 10 4 18 2
 ~adva 8 3 14 -2 16 -2
 ~adwe 6 5 7 -2 9 7 14 -6 18 -2
-~ady> 5 10 6 3 7 2 9 -3 12 -6 14 -2 15 -2 18 2
+~ady> 5 10 6 3 7 3 9 -3 12 -6 14 -2 15 -2 18 2
 ~afet 14 2 18 3
 ~aff> 6 3 16 -2 18 3
 ~affi 14 -2 16 7 18 3
@@ -4664,7 +4664,7 @@ weapon+wire 2 6 3 -3
 ~ahle 0 3 9 -2 10 4 13 4 14 -3 16 -2
 ~ahlt 1 -7 7 -3 10 2 12 2 14 -6 15 2 18 13
 ~ahme 12 2 18 3
-~ahn> 0 2 7 2 14 6 18 -3
+~ahn> 0 2 14 6 18 -3
 ~ahna 7 2 9 4
 ~ahr> 1 -4 6 6 16 -2 18 4
 ~ahre 7 8 9 -2 10 -2 14 7 16 -4 18 -4
@@ -4675,7 +4675,7 @@ weapon+wire 2 6 3 -3
 ~aid> 1 -2 2 2 3 -3 13 2 14 -3 16 -2 17 -2 18 6
 ~ail> 4 -4 12 2 14 17 18 -5
 ~aili 6 3 7 9 18 -5
-~ain> 0 3 1 -3 3 3 4 -2 5 -2 6 -2 7 3 9 12 11 -3 12 2 14 4 15 -4 17 -4 18 -7
+~ain> 0 3 1 -3 3 3 4 -2 5 -2 6 -2 7 3 9 13 11 -3 12 2 14 4 15 -4 17 -4 18 -7
 ~aini 1 4 6 16 9 -2 14 -5 16 -3 18 -3
 ~ains 1 17 4 2 7 -2 9 -7 11 -2 14 2 16 6 18 -8
 ~aint 1 -3 4 2 14 8 16 -4
@@ -4700,7 +4700,7 @@ weapon+wire 2 6 3 -3
 ~alk> 0 -2 1 -2 3 -2 6 -2 8 12 14 -5 16 10 18 -5
 ~alko 5 -2 6 -4 7 -2 11 2 14 10 18 6
 ~alks 6 2
-~all> 1 -4 2 -2 4 -2 6 -5 7 3 8 -2 9 -2 10 9 11 -3 12 -2 14 6 16 3 17 2 18 2
+~all> 1 -4 2 -2 4 -2 6 -5 7 3 8 -2 9 -3 10 9 11 -3 12 -2 14 6 16 3 17 2 18 2
 ~alle 1 4 6 -4 7 -2 8 -2 13 -2 14 2 15 -2 18 3
 ~alli 10 2 12 -2 18 3
 ~allo 0 2 1 -3 7 -2 17 5 18 2
@@ -4760,13 +4760,13 @@ weapon+wire 2 6 3 -3
 ~answ 5 4 7 -2 12 -4 18 7
 ~ant> 0 -2 1 4 2 -2 3 -2 5 7 7 2 9 -3 10 -2 11 -2 13 -2 14 -4 15 4 16 -4 17 2 18 2
 ~ante 6 3 14 7 18 -5
-~ants 4 5 6 2 9 -3 15 2
+~ants 4 5 6 2 9 -4 15 2
 ~antw 8 3 14 -2 18 4
 ~any> 1 5 4 -3 5 -2 8 8 9 -2 12 -2 14 -5 15 -3 16 -2 18 9
 ~anyo 8 11 9 3 10 -2 14 -5 15 -2 18 3
 ~anyt 1 2 11 2 14 -3 18 6
 ~anz> 6 3 7 -3 9 5 16 -2
-~anze 5 -4 7 -4 9 5 11 2 12 4 14 -4 18 4
+~anze 5 -4 7 -5 9 5 11 2 12 4 14 -4 18 4
 ~anzt 18 5
 ~aper 8 2 14 2 15 2
 ~apon 3 -2 18 5
@@ -4777,13 +4777,13 @@ weapon+wire 2 6 3 -3
 ~aput 2 -4 6 -3 8 -3 9 4 14 3 15 -2 16 3 18 7
 ~arag 6 4 7 4 9 -4 10 3 14 4 16 7 18 -9
 ~aran 2 2 10 -2 14 5
-~arbe 1 -2 4 4 6 -3 12 -2 13 -4 16 10 18 3
+~arbe 1 -2 4 4 6 -3 12 -2 13 -4 16 10 18 4
 ~arce 14 3 15 17 16 -2 18 -8
-~ard> 2 4 3 2 5 -5 6 -2 8 -2 9 -2 10 -5 12 -4 13 7 14 12 15 -2 16 -4 17 9 18 -7
+~ard> 2 4 3 2 5 -5 6 -2 8 -2 9 -2 10 -5 12 -4 13 7 14 12 15 -3 16 -4 17 9 18 -7
 ~arde 1 -3 7 -2 10 3 14 -2 15 -2 17 2 18 4
 ~ardl 1 4 12 2 16 -3
 ~ards 5 2 6 2 8 -2 10 -2 14 5 16 -2 18 2
-~are> 0 -2 3 3 4 4 5 2 9 -2 11 -2 12 -3 13 -2 14 -6 15 2 17 4
+~are> 0 -2 3 3 4 4 5 2 7 2 9 -2 11 -2 12 -3 13 -2 14 -6 15 2 17 4
 ~area 6 5 14 -3 18 3
 ~ared 3 4 14 4 18 -3
 ~aret 1 -3 16 10 18 -3
@@ -4791,13 +4791,13 @@ weapon+wire 2 6 3 -3
 ~arie 9 2 12 2 18 -2
 ~arin 0 9 3 -2 7 -2 9 7 14 -2 15 17 16 -7 17 3 18 -15
 ~ark> 1 -2 6 -5 7 2 8 -2 10 18 11 -2 13 -2 14 6 16 2 17 -2 18 -6
-~arke 1 -3 3 3 5 -2 6 4 7 -4 8 3 9 2 11 -2 14 -3 15 -2 16 -3 18 9
+~arke 1 -3 3 3 5 -2 6 4 7 -3 8 3 9 2 11 -2 14 -3 15 -2 16 -3 18 9
 ~arki 14 -2 18 4
 ~arkp 1 -3 10 2 16 21 18 -15
-~arks 2 6 14 -2 15 -5 16 -3 18 9
+~arks 2 7 14 -2 15 -5 16 -3 18 9
 ~arkt 1 -3 4 3 6 -2 16 2 18 4
 ~arly 4 -6 6 4 15 2 16 -2 18 8
-~arm> 1 4 5 5 7 -4 9 -7 10 -4 11 3 12 -4 13 5 14 -3 15 6 16 -2 17 8 18 -8
+~arm> 1 4 5 5 7 -3 9 -8 10 -4 11 3 12 -4 13 5 14 -3 15 6 16 -2 17 8 18 -7
 ~arn> 3 2 16 -4 17 4 18 6
 ~arou 15 6
 ~arpe 3 -2 14 -3 16 3 17 3
@@ -4814,10 +4814,10 @@ weapon+wire 2 6 3 -3
 ~arvi 4 3 14 -2 18 5
 ~arz> 1 9 14 16 16 -2 18 -15
 ~arze 14 -5 18 7
-~arzt 4 3 9 4 18 -3
+~arzt 4 3 7 2 9 4 18 -3
 ~asch 7 3 12 -7 13 11 14 -6 16 5
 ~ase> 4 -4 5 4 6 -2 7 -2 8 -3 9 5 10 -2 11 -2 17 2 18 7
-~asem 7 11 12 4 14 -2 18 -6
+~asem 7 12 12 4 14 -2 18 -6
 ~asen 4 -3 16 -2 18 5
 ~asge 7 -3 13 5
 ~ash> 7 -3 9 3 16 2
@@ -4844,7 +4844,7 @@ weapon+wire 2 6 3 -3
 ~ated 0 -3 1 4 16 2 18 5
 ~atem 2 -2 10 2 16 2
 ~aten 7 2 8 -2 9 -2 10 -4 14 -2 16 4 17 -3 18 10
-~ater 5 -2 6 -2 7 7 9 12 11 5 14 -3 16 -4 17 -2 18 -3
+~ater 5 -2 6 -2 7 6 9 12 11 5 14 -3 16 -4 17 -2 18 -3
 ~ath> 2 4 4 2 7 -3 9 10 10 -5 16 2 18 -4
 ~athe 1 6 4 6 9 -2 14 4 15 -2 16 -3
 ~athr 3 11 6 -3 7 4 10 4 14 4 18 -10
@@ -4852,13 +4852,13 @@ weapon+wire 2 6 3 -3
 ~atio 0 -3 6 2 9 -2 13 3 14 2 16 -2 18 5
 ~ator 7 3 9 -3 10 -2 11 12 12 7 14 -2 16 -5 18 -2
 ~ats> 10 -2 11 9 14 -2 16 2 17 15 18 -12
-~atsc 7 -4 9 6
+~atsc 7 -4 9 7
 ~atsp 11 2 18 3
 ~atta 3 -4 5 6 9 -2 14 3 16 -2 17 -4 18 10
 ~atte 7 -2 9 6 10 -3 11 2 14 7 15 4 16 -7 17 -2
 ~atun 11 6
 ~atur 9 5 10 -4 11 2 18 3
-~atz> 1 -3 3 -2 5 -2 7 -3 9 12 14 -3 15 -2 16 20 18 -9
+~atz> 1 -3 3 -2 5 -2 7 -3 9 12 14 -4 15 -2 16 20 18 -9
 ~atze 3 -2 4 2 16 6
 ~atzt 6 -2 7 5 9 -2 18 4
 ~aub> 9 2 16 2 18 -3
@@ -4867,10 +4867,10 @@ weapon+wire 2 6 3 -3
 ~auch 1 4 6 -3 7 5 9 -7 11 5 12 -2 14 -3 15 5 16 3
 ~auen 0 3 7 -3
 ~auer 5 -3 6 13 14 -6 16 -2 18 7
-~auf> 1 2 6 -3 10 -3 11 -2 14 -2 16 14 17 -2 18 -2
-~aufe 9 -2 12 2 14 -4 15 13 18 -5
+~auf> 1 2 6 -3 7 -2 10 -3 11 -2 14 -2 16 14 17 -2 18 -2
+~aufe 9 -2 12 2 14 -4 15 13 18 -4
 ~aufg 0 12 7 2 8 5 9 -2 12 6 13 -6 14 -6 16 -3
-~auft 7 2 9 8 14 -3 16 2 18 -4
+~auft 7 2 9 8 14 -2 16 2 18 -4
 ~aufz 4 -2 5 3 8 -2 9 -2 10 2 12 15 14 -3 18 -5
 ~augh 1 19 2 -2 6 3 11 -2 14 -2 16 -3 18 -5
 ~ault 11 3 15 -2 18 -2
@@ -4917,39 +4917,39 @@ weapon+wire 2 6 3 -3
 ~barn 3 2 16 -4 17 4 18 6
 ~base 7 11 10 -2 12 3 14 -2 18 -6
 ~basi 7 2 9 2
-~bath 3 9 4 5 6 -3 7 3 9 4 14 2 16 -2 18 -12
+~bath 3 9 4 5 6 -3 7 4 9 4 14 2 16 -2 18 -12
 ~batt 9 16 14 -7 15 9 18 -8
 ~baum 6 -12 7 -2 9 -4 10 -6 12 2 14 11 16 15 18 4
 ~baus 14 9 16 2 18 -7
-~bbis 6 -3 7 -2 16 12 18 -2
+~bbis 6 -3 16 12 18 -2
 ~bbit 0 3 3 2 10 -2 14 -2 16 5 17 -2 18 3
 ~beca 17 2
 ~beck 7 -3 9 3
 ~bed> 14 -2 15 -2 16 20 18 -11
 ~bedi 5 -4 7 3 14 5 16 -3 18 6
 ~bedr 1 -3 2 -2 3 10 8 -3 14 4 15 2 16 2 18 -4
-~been 0 -2 5 13 6 -3 12 -2 14 -3 15 6 18 -5
+~been 0 -2 5 13 6 -3 7 -2 12 -2 14 -3 15 6 18 -5
 ~befo 4 -3 5 -6 6 2 12 3 14 -2 16 -3 18 13
-~bega 9 -2 14 4
+~bega 14 4 18 2
 ~behi 0 3 5 6 9 -2 10 -2 13 -2 16 3 18 -4
-~bei> 0 3 5 -2 6 -3 7 11 9 -4 11 -2 13 -2 14 2 15 -3
+~bei> 0 3 5 -2 6 -3 7 10 9 -4 11 -2 13 -2 14 2 15 -3
 ~beim 0 -5 16 4 18 6
 ~beit 4 5 7 2 12 -2 14 -4 18 6
 ~beko 7 -2 16 -2 18 7
-~bel> 2 5 6 -3 7 -5 14 -4 15 -2 16 5 17 13 18 -3
+~bel> 2 5 6 -3 7 -5 9 2 14 -4 15 -2 16 5 17 13 18 -3
 ~bell 2 4 6 16 7 -2 9 -2 10 9 14 -9 15 7 16 -3 17 2 18 -13
 ~bels 3 -2
-~ben> 0 2 8 -2 9 3 10 -2 11 -2 15 -2 17 -2 18 5
+~ben> 0 2 7 2 8 -2 9 2 10 -2 11 -2 15 -2 17 -2 18 5
 ~bena 3 2 7 -2 17 9 18 -4
 ~benc 1 -2 14 5 16 -2 17 2 18 3
-~bend 3 -2 8 3 14 -2 15 4 16 -2 17 4 18 2
+~bend 3 -2 8 3 14 -2 15 3 16 -2 17 4 18 2
 ~benk 5 -5 13 2 18 5
 ~ber> 1 2 5 -4 6 11 9 -4 14 -6 17 2 18 2
 ~bera 7 4 9 -3 17 2 18 2
 ~bere 18 5
 ~berf 7 -3 9 10 16 -4
-~bers 5 2 7 -2 9 2 18 5
-~besc 2 -2 6 -3 7 4 9 -3 10 -7 11 -2 14 12 15 -2 16 8 17 -2
+~bers 5 2 7 -2 9 3 18 5
+~besc 2 -2 6 -3 7 4 9 -3 10 -7 11 -2 14 11 15 -2 16 8 17 -2
 ~best 9 -2 16 2 18 7
 ~betr 12 2 18 2
 ~bett 0 -2 1 2 11 -2 18 4
@@ -4963,7 +4963,7 @@ weapon+wire 2 6 3 -3
 ~bges 5 -4 6 3 7 3 8 -3 14 2 15 -5 18 7
 ~big> 6 9 16 -3 18 -2
 ~bike 0 -2 15 20 16 -2 18 -10
-~bile 5 -2 9 4 16 5 18 -2
+~bile 5 -2 9 3 16 5 18 -2
 ~bill 4 -5 10 2 15 2 18 5
 ~bin> 1 5 5 3 16 -10 18 8
 ~bins 1 11 7 -3 9 -3 16 2 18 -4
@@ -4972,7 +4972,7 @@ weapon+wire 2 6 3 -3
 ~bis> 1 3 4 -2 14 -8 16 4 17 2 18 4
 ~bish 6 -3 9 -2 16 11 18 3
 ~bit> 0 2 3 2 6 -3 9 -5 10 6 16 2 17 -2 18 8
-~bitt 0 6 1 -2 4 -5 5 -2 6 -4 7 2 11 10 12 -2 14 -3 15 2 16 7 17 -2 18 -7
+~bitt 0 6 1 -2 4 -5 5 -2 6 -4 7 2 11 10 12 -2 14 -3 15 2 16 8 17 -2 18 -7
 ~blac 1 9 4 -6 7 2 9 -3 10 15 14 5 15 -2 16 -2 18 -12
 ~blau 7 -2 9 12 18 -5
 ~ble> 2 -6 6 -2 9 -2 10 8 13 2 14 2 15 -2 17 -2 18 5
@@ -4995,10 +4995,10 @@ weapon+wire 2 6 3 -3
 ~bott 8 -4 14 -7 16 15
 ~bour 1 -9 5 -3 6 -6 7 3 9 2 14 -2 15 -5 16 3 17 13 18 7
 ~bout 1 -9 4 2 6 3 15 2 16 -2 18 5
-~bove 1 2 6 13 7 4 9 -2 14 -4 16 -4 17 6 18 -8
+~bove 1 2 6 13 7 4 9 -3 14 -4 16 -4 17 6 18 -8
 ~box> 2 10 5 11 10 -8 14 3 16 2 18 -10
 ~bran 0 -2 6 10 14 -4 15 4 16 5 18 -3
-~brau 3 -2 7 8 9 -5 10 -3 11 9 14 -2 16 -4 18 3
+~brau 3 -2 7 9 9 -5 10 -3 11 9 14 -2 16 -4 18 3
 ~brea 1 6 3 11 4 7 5 -5 12 4 16 -2 18 -11
 ~brec 14 6 18 2
 ~bren 1 9 10 6 11 13 14 -2 16 -2 18 -13
@@ -5012,7 +5012,7 @@ weapon+wire 2 6 3 -3
 ~broc 1 -2 4 2 6 12 7 -2 9 10 10 -3 13 2 14 4 16 -7 18 -6
 ~brok 1 -2 2 -2 4 3 5 5 8 -5 9 -2 12 -3 13 -2 14 3 15 -3 16 11 17 -2
 ~brot 0 2 17 -2 18 7
-~brow 1 -2 2 3 7 -2 9 3
+~brow 1 -2 2 3 7 -2 9 2
 ~bruc 0 -2 7 -7 12 2 14 4 18 5
 ~bsei 2 3 6 -3 18 3
 ~bsit 18 3
@@ -5022,7 +5022,7 @@ weapon+wire 2 6 3 -3
 ~bula 18 5
 ~bulb 10 5
 ~bung 14 -3 16 3 18 5
-~burn 1 -13 10 17
+~burn 1 -13 10 18
 ~buro 5 -2 8 -2 14 2 18 8
 ~burs 7 6 11 -2 14 3 18 -2
 ~bus> 1 -2 6 7 7 -3 9 2 11 5 14 -5 16 -2 18 6
@@ -5033,8 +5033,8 @@ weapon+wire 2 6 3 -3
 ~bwas 9 9 16 -2 18 -2
 ~bwoh 9 2
 ~cabl 2 -10 6 2 10 20 18 -3
-~cage 7 -2 9 -3 11 -6 16 2 18 12
-~call 1 4 6 2 7 2 10 -2 11 -3 12 4 14 -3 15 -2 16 5 17 -2 18 -3
+~cage 7 -2 9 -4 11 -6 16 2 18 12
+~call 1 4 6 2 10 -2 11 -3 12 4 14 -3 15 -2 16 5 17 -2 18 -3
 ~came 1 -9 5 2 7 8 9 -2 10 -2 11 2 14 10 15 2 16 -2 18 -2
 ~can> 1 2 2 6 3 -6 6 -2 7 -3 8 16 9 -2 10 -4 12 -3 14 -9 18 2
 ~cant 1 5 3 -2 5 11 7 3 9 -3 10 -2 12 2 13 -2 14 -6 15 7 16 -5 18 -5
@@ -5049,16 +5049,16 @@ weapon+wire 2 6 3 -3
 ~ced> 9 3 13 7 14 -2 16 3 18 -4
 ~ceil 0 -2 1 2 2 4 6 12 7 2 9 -4 10 -2 18 -5
 ~cel> 14 4 16 -2 18 5
-~cell 0 2 1 -4 4 3 7 -2 9 -3 18 13
-~ces> 7 2 14 -4 16 5 18 2
+~cell 0 2 1 -4 4 3 7 -3 9 -2 18 13
+~ces> 14 -4 16 5 18 2
 ~chac 1 3 8 -3 14 5
 ~chad 1 -4 6 -3 9 -2 14 13 16 -2
 ~chaf 7 3 14 2 18 2
 ~chal 2 9 10 6 18 -7
 ~chan 5 2 6 -3 7 2 12 -2 15 13
 ~char 10 10 14 10 16 -2 18 -10
-~chau 0 3 6 -2 7 -3 14 9 16 -2 18 -2
-~chba 0 6 1 -2 3 -2 4 -3 9 11 14 -5 16 -3 17 14 18 -7
+~chau 0 3 6 -2 7 -3 14 10 16 -2 18 -2
+~chba 0 6 1 -2 3 -2 4 -3 9 11 14 -5 16 -3 17 14 18 -6
 ~chbo 1 5 18 -3
 ~che> 7 9 9 -7 10 -2 12 -4 14 -3 17 5 18 5
 ~chec 7 -2 16 -3 18 5
@@ -5073,7 +5073,7 @@ weapon+wire 2 6 3 -3
 ~chim 14 4 18 -2
 ~chin 0 -3 2 4 7 2 9 -3 13 22 14 -3 16 -2 17 -2 18 -8
 ~chla 3 -4 4 -2 7 -2 8 5 9 -2 10 -2 14 6 16 -4 17 13 18 -5
-~chle 7 -4 9 4 13 4 18 -2
+~chle 7 -3 9 4 13 4 18 -2
 ~chli 1 -2 8 2 9 -2 10 -2 11 -2 13 5 14 7 15 -3 16 -2 17 -3 18 7
 ~chlo 7 -3 8 6 9 2 10 -3 13 2 14 -6 15 7 16 -2 18 2
 ~chlu 1 -3 7 -7 8 14 9 4 14 -4 15 6 16 -2 18 -3
@@ -5081,7 +5081,7 @@ weapon+wire 2 6 3 -3
 ~chme 0 2 11 -2 15 11 16 -2 18 -3
 ~chne 1 -2 6 3 10 -3 11 -2 12 2 14 -2 16 8
 ~chnu 14 5 18 2
-~chon 7 3 9 -3 12 2 14 -2 18 6
+~chon 7 4 9 -4 12 2 14 -2 18 6
 ~choo 7 2
 ~chor 14 -2 18 5
 ~chos 0 14 7 -3 12 2 18 -7
@@ -5097,7 +5097,7 @@ weapon+wire 2 6 3 -3
 ~chul 18 5
 ~chut 16 3 18 -2
 ~chwa 1 10 6 -2 14 10 18 -9
-~chwe 4 3 7 -2 8 -7 9 4 11 2 14 12 16 -2 18 -2
+~chwe 4 3 7 -3 8 -7 9 4 11 2 14 12 16 -2 18 -2
 ~chwi 0 4 16 -2 18 2
 ~cian 2 -2 10 -4 18 9
 ~cide 18 4
@@ -5128,7 +5128,7 @@ weapon+wire 2 6 3 -3
 ~cold 5 6 9 4 11 7 16 -2 18 -8
 ~coll 17 2 18 4
 ~com> 15 6 18 -5
-~come 1 6 5 -3 7 2 8 3 10 -3 11 2 12 3 13 -2 14 -3
+~come 1 6 5 -3 7 3 8 3 10 -3 11 2 12 3 13 -2 14 -3
 ~comi 1 7 2 -2 6 2 7 5 9 -4 13 -2 15 -2 18 -2
 ~comm 2 2 4 4 7 -2 12 2 18 4
 ~comp 1 4 14 -2 17 -2 18 7
@@ -5160,10 +5160,10 @@ weapon+wire 2 6 3 -3
 ~cupb 14 4
 ~curr 14 -3 18 3
 ~curt 1 21 4 -2 14 15 18 -20
-~cut> 4 3 10 5 14 -3 15 2 16 5
+~cut> 4 3 7 -2 10 5 14 -3 15 2 16 5
 ~cycl 4 9 14 4 16 -2 18 -4
 ~dach 1 8 6 13 14 -9 16 -4 18 -4
-~dame 1 2 6 5 14 -2 18 3
+~dame 1 2 6 4 14 -2 18 3
 ~damn 18 5
 ~damp 14 3
 ~dang 0 -2 4 -2 6 9 14 5 16 -3 18 -3
@@ -5177,7 +5177,7 @@ weapon+wire 2 6 3 -3
 ~daue 5 -3 6 3 14 -2 18 9
 ~daug 7 2 11 -2 18 6
 ~day> 1 -6 3 -2 4 -3 5 -2 6 3 10 4 14 -5 18 15
-~days 0 2 9 5 12 2 14 -2 18 -2
+~days 0 2 9 5 12 2 14 -3 18 -2
 ~ddle 5 20 7 -2 10 -2 14 -6 16 12 18 -12
 ~ddre 5 3 6 -3 7 3 12 -2 18 5
 ~dead 6 17 7 -2 14 -8 15 2 18 -3
@@ -5199,21 +5199,21 @@ weapon+wire 2 6 3 -3
 ~ders 0 10 6 -3 7 -2 9 -2 13 2 14 -3 16 2 17 5 18 -2
 ~dert 7 3 9 -2 13 4 16 -2 18 3
 ~derz 11 2
-~des> 12 2 16 -2 18 2
+~des> 12 2 14 -2 16 -2 18 2
 ~det> 6 9 7 -3 9 2 11 16 13 3 14 -7 16 -2 18 -10
 ~dete 0 2 1 -2 14 -7 15 8 18 2
 ~dewa 7 -5 9 8 10 -2 14 2 16 10 18 -5
 ~dge> 7 -3 9 -3 11 -2 13 9 14 9 16 3 18 -7
 ~dges 0 14 7 -3 12 2 18 -7
 ~diat 7 4 9 -3 11 14 16 -4 18 -3
-~dich 9 12 14 -5
+~dich 9 13 14 -5
 ~die> 0 -3 3 -2 4 -2 6 3 7 2 9 -2 10 2 14 2 16 -4 18 2
 ~dien 5 -4 7 3 14 5 16 -3 18 6
 ~dier 1 -9 4 2 15 2 18 7
 ~dig> 4 -2 10 4 14 -2 18 4
 ~dige 0 2 7 2 13 2 14 -4 18 4
 ~digt 6 -3 14 16 16 -3 18 -3
-~ding 3 5 4 8 5 -2 6 6 7 2 8 4 9 -2 14 -13 15 -2 16 -4 17 -4
+~ding 3 5 4 7 5 -2 6 6 7 2 8 4 9 -2 14 -13 15 -2 16 -4 17 -4
 ~dire 10 -2 12 2 18 8
 ~dirt 0 3 13 4 14 9 16 -7 18 -2
 ~disa 7 5 15 17 16 -3 18 -11
@@ -5241,7 +5241,7 @@ weapon+wire 2 6 3 -3
 ~dran 2 2 6 -3 14 -2 15 -4 18 8
 ~dreh 0 13 1 -3 11 5 13 -7 15 6 16 -2 18 -7
 ~drei 5 -3 6 3 18 4
-~dren 1 -2 2 2 4 -2 6 6 14 -5 18 5
+~dren 1 -2 2 2 4 -2 6 6 14 -4 18 5
 ~dres 5 3 6 -3 7 3 12 -2 18 5
 ~dril 17 4 18 4
 ~drin 0 -2 5 -4 7 -2 9 7 10 -2 11 14 14 2 16 -3 18 -2
@@ -5254,8 +5254,8 @@ weapon+wire 2 6 3 -3
 ~dry> 7 -2 13 18 18 -7
 ~drye 13 6
 ~dump 7 3 14 -3 16 4 18 -3
-~dunk 0 -2 7 -2 10 23 14 -2 16 -2 18 -11
-~durc 4 -2 6 7 10 2 16 -4 18 4
+~dunk 0 -2 7 -2 10 22 14 -2 16 -2 18 -11
+~durc 4 -2 6 7 10 2 14 -2 16 -4 18 4
 ~duri 17 -8 18 8
 ~dusc 7 2
 ~dvan 8 3 14 -2 16 -2
@@ -5269,7 +5269,7 @@ weapon+wire 2 6 3 -3
 ~eaki 2 4 3 9 5 -4 6 6 7 -5 9 4 10 -2 11 3 12 3 14 -3 18 -9
 ~eaks 9 -4 13 4 14 11 15 5 18 -8
 ~eall 1 2 6 2 14 2 16 -4 18 4
-~eam> 6 2 7 3 14 -2
+~eam> 6 2 7 3 9 -2 14 -2
 ~eami 4 6 5 5 7 5 12 -2 18 -6
 ~eane 4 3
 ~eani 6 2 10 -2 14 11 16 -2 18 -4
@@ -5293,17 +5293,17 @@ weapon+wire 2 6 3 -3
 ~ecau 17 2
 ~eces 14 -5 16 6
 ~echn 14 5 18 2
-~echt 0 5 7 -3 9 3 10 -2 11 -2 13 2 14 -3 15 -2 16 4
+~echt 0 5 7 -2 9 3 10 -2 11 -2 13 2 14 -3 15 -2 16 4
 ~ecid 18 4
 ~eck> 7 -2 14 3 15 -2 16 -2 18 7
 ~eckd 10 6 18 -2
 ~ecke 6 7 7 -2 9 9 10 -3 16 6 18 -8
 ~eckt 0 -2 12 2 14 -3 16 8
 ~ecom 2 2 4 5 18 2
-~econ 2 3 9 -3 16 -2 18 8
+~econ 2 3 9 -3 16 -2 18 7
 ~ect> 1 2 9 -2 16 -3 18 9
 ~ecte 7 2 9 2 16 2
-~ecti 7 -3 9 -2 10 10 12 2
+~ecti 7 -2 9 -3 10 10 12 2
 ~ecto 0 3 1 -2 15 7 18 -3
 ~ectr 9 -2 10 3 14 -2 16 3 18 5
 ~ects 8 2 14 -5 15 2 16 -2 18 7
@@ -5318,9 +5318,9 @@ weapon+wire 2 6 3 -3
 ~edne 6 5 12 2 14 -2 18 2
 ~edro 1 -3 2 -2 3 10 8 -3 14 4 15 2 16 2 18 -4
 ~eds> 2 -3 7 -4 9 20 10 -2 14 12 15 4 17 -2 18 -17
-~eed> 0 -2 8 -2 10 4 11 3 14 -4 16 3 17 -2 18 7
+~eed> 0 -2 8 -2 10 5 11 3 14 -4 16 3 17 -2 18 7
 ~eedi 4 5 11 2 18 -3
-~eeds 2 -3 6 2 7 -3 9 18 10 -2 14 12 15 4 17 -2 18 -17
+~eeds 2 -3 6 2 7 -2 9 18 10 -2 14 12 15 4 17 -2 18 -17
 ~eehr 6 4 14 -2 18 3
 ~eek> 14 2 16 -3 17 2 18 4
 ~eeke 4 2 6 2 9 -2 16 -2 17 5
@@ -5344,11 +5344,11 @@ weapon+wire 2 6 3 -3
 ~efor 4 -3 5 -6 6 2 12 3 14 -2 16 -3 18 13
 ~eft> 0 6 1 -4 3 -3 5 -4 6 -4 8 -3 9 -2 10 5 12 -6 13 -4 14 -5 16 16 17 -2 18 13
 ~efun 3 -6 18 7
-~egan 9 -2 14 4
+~egan 14 4 18 2
 ~egar 5 3 8 -2 18 2
 ~egeb 12 2 14 -3 18 6
 ~egel 5 -6 6 15 12 8 14 -3 18 -7
-~egen 1 -2 3 8 5 -2 6 7 9 5 10 -3 12 4 13 -4 14 -6 16 9 17 3 18 -15
+~egen 1 -2 3 8 5 -2 6 7 7 -2 9 5 10 -3 12 4 13 -4 14 -5 16 9 17 3 18 -15
 ~egie 1 2 5 2 12 -2 18 4
 ~egne 6 7 9 3 18 -6
 ~egt> 7 -2 10 2 15 -2 16 16 18 -2
@@ -5364,14 +5364,14 @@ weapon+wire 2 6 3 -3
 ~ehrf 1 2 18 2
 ~ehrt 6 4 14 -2 18 3
 ~ehru 14 -3 16 3 18 5
-~eht> 0 -3 1 8 3 -2 7 3 10 -4 11 -2 12 3 14 -3 15 3 16 6 17 -2 18 -7
+~eht> 0 -3 1 8 3 -2 5 2 7 3 10 -4 11 -2 12 3 14 -3 15 3 16 6 17 -2 18 -7
 ~ehwe 6 -3 7 -2 8 -2 14 11 16 2 18 -2
 ~eibe 6 2 8 5 14 -5 15 2 16 -5 18 4
 ~eibt 10 2 13 2 16 3
-~eich 6 -5 9 -4 14 6 15 -2 18 10
+~eich 6 -5 9 -3 14 5 15 -2 18 10
 ~eid> 1 2 7 3 14 -2 18 3
 ~eide 3 2 4 -2 6 -3 9 -2 10 8 11 -2 14 -3 16 6 18 4
-~eier 6 -2 9 -2 14 2 17 -2 18 5
+~eier 6 -2 7 2 9 -2 14 2 17 -2 18 5
 ~eife 18 3
 ~eige 5 -5 12 5 16 2 17 3 18 -2
 ~eigh 1 -8 5 -3 6 -6 7 2 9 2 14 -4 15 -5 16 2 17 12 18 11
@@ -5417,7 +5417,7 @@ weapon+wire 2 6 3 -3
 ~elf> 4 2 14 -2 15 20 18 -12
 ~ell> 0 4 1 -5 2 2 4 -2 6 2 7 -2 9 -2 10 4 11 -3 13 4 14 -4 15 3 16 2 17 -3
 ~ella 0 2 1 -4 4 4 6 -2 7 -3 9 -2 12 8 18 4
-~elle 0 4 3 -2 4 -2 5 -2 6 2 7 8 8 -2 9 -5 10 4 11 -2 14 5 17 -2 18 -3
+~elle 0 4 3 -2 4 -2 5 -2 6 2 7 7 8 -2 9 -4 10 4 11 -2 14 5 17 -2 18 -3
 ~elli 4 9 9 12 14 -3 18 -9
 ~ello 0 12 5 -2 7 -2 8 2 9 -2 14 -2 16 -2 18 4
 ~ells 0 -3 11 4 13 3 16 8 18 -5
@@ -5444,7 +5444,7 @@ weapon+wire 2 6 3 -3
 ~enab 9 10 18 -5
 ~enan 3 2 7 -2 17 9 18 -4
 ~enau 13 2 18 5
-~ence 6 -2 14 12 18 -4
+~ence 6 -2 14 13 18 -4
 ~ench 1 -2 14 5 16 -2 18 2
 ~ency 12 5 16 -2 18 2
 ~end> 0 -2 4 2 7 -3 9 -5 10 -2 11 10 16 -5 17 2 18 5
@@ -5485,7 +5485,7 @@ weapon+wire 2 6 3 -3
 ~epla 2 -3 7 5 9 5 16 -3 18 -3
 ~eply 6 2 8 2 14 3 16 -2 18 2
 ~epor 6 -2 10 2 18 3
-~eppe 1 9 6 5 7 3 9 -3 12 -2 14 -6 16 3
+~eppe 1 9 6 5 7 2 9 -3 12 -2 14 -6 16 3
 ~eps> 4 -2 5 -5 9 5 10 -8 11 15 12 2 14 6 17 -7
 ~ept> 1 -3 13 4 15 3
 ~epte 7 2
@@ -5503,7 +5503,7 @@ weapon+wire 2 6 3 -3
 ~erdr 1 -3 9 2 15 7 18 -4
 ~ere> 0 -2 6 2 9 2 10 -5 11 2 14 -7 16 5 18 7
 ~ered 4 -2 9 -2 18 8
-~erei 5 -2 9 2 16 -3 18 7
+~erei 5 -2 16 -3 18 7
 ~eren 6 7 7 -2 8 2 10 -2 15 3
 ~eres 1 3 2 -2 5 9 9 -3 12 -5 14 5 15 -2 16 8 18 -7
 ~erfa 7 6 9 -3 13 4
@@ -5520,21 +5520,21 @@ weapon+wire 2 6 3 -3
 ~erly 8 -5 14 5
 ~erme 0 2 11 6 18 -2
 ~ermi 3 -2 7 -2 12 2 14 -2 17 -2 18 14
-~ern> 0 5 6 -2 11 -2 12 -2 14 -2 15 -2 17 -5 18 12
+~ern> 0 5 6 -2 11 -2 12 -2 14 -2 15 -2 17 -6 18 12
 ~erne 1 -2 2 -3 10 11 16 -2
 ~ernm 4 3 6 2
 ~erou 0 -2 4 -2 14 8 18 -3
 ~err> 18 2
 ~erra 1 -9 6 -4 14 3 15 6 16 -3 17 2 18 10
-~erre 6 3 9 -2 12 2 14 -3 15 6 16 -4 18 2
+~erre 6 3 9 -2 12 2 14 -3 15 6 16 -3 18 2
 ~ers> 0 7 1 -8 6 -3 9 -3 11 -3 14 2 15 5 16 -3 18 6
 ~ersa 5 -3 6 3 18 4
-~ersc 7 -3 9 4 14 2
+~ersc 7 -4 9 4 14 2
 ~ersi 0 -2 1 -4 7 -3 10 2 12 4 14 -4 18 11
 ~ersp 11 6
 ~erst 0 -4 6 8 7 -2 9 6 10 -2 13 5 15 -2 18 -2
 ~ert> 1 6 2 6 5 -2 6 -4 9 -3 14 4 16 3 18 -10
-~erta 6 -3 9 -2 14 2 17 -2 18 5
+~erta 6 -3 7 2 9 -2 14 2 17 -2 18 5
 ~erte 3 -2 5 -3 6 2 10 3 18 7
 ~erti 1 4 6 2 12 2 14 -2 16 -2 18 3
 ~ertu 5 5 8 -5 14 5
@@ -5545,9 +5545,9 @@ weapon+wire 2 6 3 -3
 ~erur 18 3
 ~erve 4 -3 18 5
 ~ervi 11 3
-~erwa 1 -3 9 -2 12 2 16 -3 18 12
+~erwa 1 -3 12 2 16 -3 18 12
 ~erwe 14 -3 16 6 18 2
-~ery> 0 2 3 -4 7 -2 10 -3 11 -3 13 2 14 -2 15 3 17 13 18 -5
+~ery> 0 2 3 -4 7 -3 10 -3 11 -3 13 2 14 -2 15 3 17 13 18 -5
 ~eryb 5 4 12 -3 16 -2 18 5
 ~eryo 2 2 13 5 15 -2 18 3
 ~eryt 1 7 4 -6 7 12 16 2 18 -6
@@ -5555,12 +5555,12 @@ weapon+wire 2 6 3 -3
 ~erze 0 15 11 -2 16 -8
 ~erzi 4 3 11 2 18 -3
 ~erzl 1 2 11 2 18 3
-~esch 0 7 2 -2 6 -3 9 -4 10 -7 11 -2 13 3 14 7 15 -4 16 3 17 -2 18 5
+~esch 0 7 2 -2 6 -3 9 -4 10 -7 11 -2 13 3 14 6 15 -4 16 3 17 -2 18 4
 ~esda 3 -3 6 4 10 -2 13 3 14 -2 18 5
 ~ese> 6 -9 7 -3 9 5 14 8 16 18 18 -13
 ~eseh 3 3 14 2 17 -2 18 2
 ~esen 6 8 9 -3 14 4 18 -2
-~esh> 7 -2 9 -3 11 -6 16 2 18 12
+~esh> 7 -2 9 -4 11 -6 16 2 18 12
 ~esid 1 2 3 6 6 3 16 -3
 ~esnt 5 -2 8 5 9 2 10 -3 11 -4 12 9 13 16 14 -4 15 4 16 -2 17 -2 18 -13
 ~espa 13 2 18 4
@@ -5569,7 +5569,7 @@ weapon+wire 2 6 3 -3
 ~ess> 5 2 6 -3 7 2 12 -2 15 3 16 4
 ~essa 9 -2 18 5
 ~esse 3 3 5 -2 8 4 12 -7 13 2 14 -3 16 -2 18 10
-~esst 7 -3 8 -3 9 2 13 3 14 8 15 -2 17 -3 18 3
+~esst 7 -2 8 -3 9 2 13 3 14 8 15 -2 17 -3 18 3
 ~essu 6 -2 9 4 11 3
 ~est> 3 -2 6 2 10 4 11 -2 12 -3 14 -4 15 6 16 2 17 -2
 ~este 3 -2 5 -4 6 -2 9 -3 10 5 14 -5 16 2 18 12
@@ -5586,7 +5586,7 @@ weapon+wire 2 6 3 -3
 ~ethi 0 3 3 -2 4 3 5 -2 7 -3 9 -3 11 -2 12 -3 13 -3 15 -2 16 3 17 11 18 2
 ~etin 15 -2 18 7
 ~etri 12 2 18 3
-~ets> 3 -3 5 -4 9 -6 10 2 11 10 12 5 13 5 14 -2 17 2 18 -2
+~ets> 3 -3 5 -4 9 -5 10 2 11 10 12 5 13 5 14 -2 17 2 18 -2
 ~ett> 5 -4 7 4 9 -4 10 -2 14 18 16 -2
 ~ette 0 -2 5 -8 6 -2 9 2 10 -2 11 -2 12 9 14 -2 16 4 18 4
 ~etti 1 6 10 -3 12 2 14 2 16 -2 18 5
@@ -5615,11 +5615,11 @@ weapon+wire 2 6 3 -3
 ~exce 6 3 16 -2 18 3
 ~expe 0 -2 1 2 11 -2 18 4
 ~expl 1 7 18 -4
-~ext> 1 8 14 -4 16 3 18 3
+~ext> 1 7 14 -4 16 3 18 3
 ~ezah 9 2
 ~face 6 -5 14 5
 ~fach 4 -2 7 3 13 4 14 -2 15 -2 16 -2 18 4
-~fahr 6 8 7 5 8 -4 9 4 10 -3 12 8 14 -2 16 -4 17 -2 18 -6
+~fahr 1 -2 6 8 7 6 8 -4 9 4 10 -3 12 8 14 -2 16 -4 17 -2 18 -6
 ~faka 7 5 9 -8 16 5
 ~fall 1 -2 6 -9 7 2 8 -2 9 -3 10 3 14 7 15 -2 16 3 17 -2 18 8
 ~fals 7 -2 9 2 18 3
@@ -5633,12 +5633,12 @@ weapon+wire 2 6 3 -3
 ~fee> 3 -2 12 -11 16 18 18 -4
 ~feel 2 3
 ~fehl 6 -3 9 -3 10 -2 13 2 14 15 18 -4
-~feie 6 -3 9 -2 14 2 17 -2 18 5
+~feie 6 -3 7 2 9 -2 14 2 17 -2 18 5
 ~fekt 8 -2 10 19 12 -3 14 -13 15 2 16 4 18 -3
-~feld 0 -2 7 -5 9 5 13 12 14 -2 18 -4
+~feld 0 -2 7 -5 9 6 13 12 14 -2 18 -4
 ~fell 4 2 10 3 13 5 18 -4
 ~fen> 5 -2 6 2 7 2 11 -2 14 -9 15 7 17 4
-~fenc 6 -2 14 12 18 -4
+~fenc 6 -2 14 13 18 -4
 ~fene 0 12 1 -4 2 2 16 -6 18 2
 ~fens 14 2 15 -2 16 8 18 -3
 ~fert 1 5 6 2 12 2 14 -2 16 -2 18 3
@@ -5675,8 +5675,8 @@ weapon+wire 2 6 3 -3
 ~flat 0 -3 3 5 5 -2 7 -4 9 -4 10 2 11 2 16 -2 17 -2 18 7
 ~flec 14 3
 ~flic 12 4
-~flie 7 -3 9 3 10 5 14 10 18 -7
-~floo 4 2 5 5 7 4 12 3 13 -2 15 4 16 -7 17 3 18 -6
+~flie 7 -2 9 3 10 5 14 10 18 -7
+~floo 4 2 5 5 7 4 12 4 13 -2 15 4 16 -7 17 3 18 -6
 ~flow 7 -2 8 -2 9 -4 15 -3 16 24 18 -5
 ~flur 1 -2 2 13 6 -3 8 2 9 -3 15 4 17 -2 18 -4
 ~flus 9 11 18 -3
@@ -5693,11 +5693,11 @@ weapon+wire 2 6 3 -3
 ~foun 6 2 7 16 9 11 10 -2 11 -2 14 -5 15 -2 16 -4 17 -4 18 -4
 ~four 6 5
 ~frau 3 3 12 2 18 -2
-~fres 7 -2 9 -3 11 -6 16 2 18 12
+~fres 7 -2 9 -4 11 -6 16 2 18 12
 ~freu 14 -2 18 7
 ~frid 7 -2 9 -3 13 9 16 3 18 -3
 ~frie 6 3 13 5 16 -2 18 2
-~from 0 -2 2 3 6 -5 7 10 8 -3 9 -5 10 -3 14 7 15 -3 18 3
+~from 0 -2 2 3 6 -5 7 9 8 -3 9 -5 10 -3 14 7 15 -3 18 3
 ~fron 5 -2 6 12 8 -4 9 -3 10 -2 16 3 17 8 18 -6
 ~fruh 0 2 5 -2 7 -3 8 -2 14 2 18 8
 ~fter 1 -3 3 -2 13 3 14 5 18 2
@@ -5716,14 +5716,14 @@ weapon+wire 2 6 3 -3
 ~gabe 0 2 2 2 6 -2 7 2 14 -3 18 3
 ~gade 12 2 18 2
 ~gain 1 -4 2 -3 3 4 5 -2 7 -4 8 -2 9 3 11 -2 12 5 14 2 15 -3 16 -2 17 -3 18 12
-~gan> 9 -2 14 4
+~gan> 14 4 18 2
 ~gang 3 3 6 3 8 -6 14 5 17 -2 18 4
 ~ganz 6 4 7 -6 9 8 14 -5 18 4
 ~gara 6 4 7 4 9 -4 10 3 14 4 16 7 18 -9
 ~gard 1 -3 5 2 7 -2 8 -2 10 2 15 -2 18 5
 ~gare 1 -3 16 10 18 -3
 ~gart 1 -5 9 9 14 -2
-~gas> 0 4 11 -2 14 -2 15 -2 16 2 18 8
+~gas> 0 4 11 -2 14 -2 16 2 18 8
 ~gasa 0 3 14 3 17 -3
 ~gasg 7 -3 12 2 13 5
 ~gash 0 -3 1 -3 11 2 13 8 18 -3
@@ -5743,7 +5743,7 @@ weapon+wire 2 6 3 -3
 ~gela 6 9 9 -2 10 -3 14 4 15 11 18 -11
 ~geme 14 -6 15 2 18 7
 ~gemu 5 -5 14 3 18 4
-~gen> 0 -2 1 4 3 4 7 -2 10 -4 12 3 13 -3 14 -8 16 16 18 -6
+~gen> 0 -2 1 4 3 4 7 -3 10 -4 12 3 13 -3 14 -8 16 16 18 -5
 ~gena 13 2 18 5
 ~genc 12 5 16 -2 18 2
 ~gend 0 -2 7 -3 9 -3 10 -2 11 16 16 -2 17 5 18 -3
@@ -5773,7 +5773,7 @@ weapon+wire 2 6 3 -3
 ~gets 9 -7 11 11 13 5 14 -2
 ~gett 1 6 10 -3 12 2 14 2 16 -2 18 5
 ~gewa 7 -3 9 6 11 2 14 6 15 -2 16 -2 18 -2
-~gewi 9 4
+~gewi 9 5
 ~gger 0 7 14 -4
 ~ghbo 1 -9 5 -3 6 -6 7 3 9 2 14 -2 15 -5 16 3 17 13 18 7
 ~ght> 1 2 2 -2 3 5 4 -2 5 -3 6 2 7 -4 8 -3 10 5 11 5 12 2 13 2 15 -6 16 -8 17 16 18 -13
@@ -5783,11 +5783,11 @@ weapon+wire 2 6 3 -3
 ~gibt 0 -5 1 -3 7 -7 9 -4 10 2 13 4 17 3 18 15
 ~gier 4 2 5 2 9 -4 10 5 12 -2 16 -2 18 2
 ~ging 1 13 2 2 6 7 9 -4 14 -6 16 -5 17 -5 18 2
-~give 7 -2 11 -6 16 2 18 11
+~give 7 -2 11 -6 16 2 18 10
 ~givi 5 3 7 2 9 -2 12 -2 18 2
 ~gkei 0 -2 16 -2 18 6
 ~glas 6 -2 8 3 14 -13 16 10 18 3
-~glei 5 -2 9 -2 18 7
+~glei 5 -2 7 -2 18 7
 ~glic 3 3 18 2
 ~glin 4 10 6 9 14 -3 16 -5 18 -5
 ~gloc 7 -2 14 20 18 -10
@@ -5822,8 +5822,8 @@ weapon+wire 2 6 3 -3
 ~hadi 6 -3 14 17 16 -2 18 -7
 ~haft 7 3 14 2 18 2
 ~hahn 0 2 7 2 18 -2
-~halb 7 -3 9 8 16 -2
-~half 5 13 10 2 13 3 14 3 16 -2 18 -11
+~halb 7 -3 9 7 16 -2
+~half 5 13 10 2 13 3 14 2 16 -2 18 -11
 ~hall 1 2 2 -4 7 3 9 -4 10 8 18 -2
 ~halt 2 7 7 -3 9 2 10 4 12 2 14 6 16 -2 18 -11
 ~han> 7 2 9 2 16 2
@@ -5833,7 +5833,7 @@ weapon+wire 2 6 3 -3
 ~happ 1 3 4 -3 7 -3 11 2 12 -4 18 14
 ~hard 0 2 1 3 7 -14 10 2 14 9 16 -3 17 -2 18 8
 ~hare 11 2 18 6
-~has> 1 2 2 -2 3 5 5 9 6 9 7 -2 9 4 10 -2 11 -3 13 -2 14 3 15 -3 16 -4 17 -5 18 -9
+~has> 1 2 2 -2 3 5 5 9 6 9 7 -3 9 5 10 -2 11 -3 13 -2 14 3 15 -3 16 -4 17 -5 18 -9
 ~hat> 2 5 3 -3 5 -2 7 5 9 -3 10 7 11 -3 13 -5 15 -3 16 3 17 -3 18 5
 ~hatt 10 -2 11 5 12 2 14 -3 18 7
 ~hauk 6 -2 14 10 16 -2 18 -2
@@ -5866,7 +5866,7 @@ weapon+wire 2 6 3 -3
 ~herd 0 7 1 -3 2 16 11 -2 13 -5 18 -6
 ~here 0 -2 1 2 2 -2 5 2 10 -4 11 2 12 -3 14 -4 16 8 18 5
 ~herm 0 2 11 16 14 -2 18 -7
-~herr 6 4 15 7 16 -2
+~herr 6 4 14 -2 15 7 16 -2
 ~hers 0 2 17 -2 18 7
 ~heru 0 -2 1 -5 3 2 4 -2 7 10 9 -3 10 4 11 -2 14 -4 15 -2 16 9 17 -2 18 -3
 ~herz 1 2 4 3 11 2
@@ -5878,7 +5878,7 @@ weapon+wire 2 6 3 -3
 ~hick 1 2
 ~hied 5 4 16 -2 18 4
 ~hief 14 8 18 -2
-~hier 1 -3 3 2 5 7 7 -3 9 -2 10 -2 12 -2 14 -2 16 4 18 5
+~hier 1 -3 3 2 5 7 7 -2 9 -2 10 -2 12 -2 14 -2 16 4 18 5
 ~high 6 16 11 2 14 -9 15 2 16 -5
 ~hild 1 -2 3 2 4 -2 16 6 17 -3
 ~hile 4 3 6 3 9 -4 16 2
@@ -5889,13 +5889,13 @@ weapon+wire 2 6 3 -3
 ~hine 0 -3 2 4 7 2 9 -3 13 22 14 -3 16 -2 17 -2 18 -8
 ~hing 1 4 2 2 3 -2 5 -3 7 6 8 6 9 -6 10 -3 11 -2 12 -3 14 -5 15 -3 17 5 18 6
 ~hink 4 9 9 -4 13 2 14 -3 18 3
-~hint 7 -2 9 -3 10 -2 12 5 14 -5 15 5 16 11 18 -4
+~hint 7 -2 9 -2 10 -2 12 5 14 -5 15 5 16 11 18 -4
 ~his> 1 -2 3 3 4 6 5 10 7 2 9 2 10 -2 11 -3 12 -3 14 -6 16 -4 17 -4 18 3
 ~hiss 0 10 13 -5
 ~hit> 0 15 3 3 4 2 6 5 7 -2 9 -2 11 2 14 -4 16 -3 18 -10
 ~hitt 3 12 17 -3 18 -5
-~hlag 3 -4 4 -2 7 -3 8 3 14 7 16 -4 17 10 18 -3
-~hlec 0 2 7 -4 9 5
+~hlag 3 -4 4 -2 7 -2 8 3 14 7 16 -4 17 10 18 -3
+~hlec 0 2 7 -3 9 5
 ~hlen 6 -3 8 -3 9 -3 14 10 18 5
 ~hler 0 3 9 -3 10 4 13 8 14 -3 16 -3
 ~hlie 8 2 13 3 14 5 15 -2 17 -3 18 3
@@ -5917,28 +5917,28 @@ weapon+wire 2 6 3 -3
 ~hock 16 2
 ~hoel 3 -6 4 3 15 3 17 -3 18 4
 ~hoes 10 -2 14 -2 16 -6 18 17
-~hof> 3 2 6 2 7 -3 14 11 15 4 17 4 18 -16
+~hof> 3 2 6 2 7 -2 14 11 15 4 17 4 18 -16
 ~hoff 1 -3 6 2 18 5
 ~hofl 18 2
-~hole 4 -2 7 -5 9 2 10 -2 14 24 16 -3 18 -7
+~hole 4 -2 7 -6 9 2 10 -2 14 24 16 -3 18 -7
 ~holi 15 -2 18 7
 ~holt 5 10 12 -2 14 -4 18 -2
 ~home 1 2 3 -2 13 3 16 -2 18 4
-~hon> 7 3 9 -3 12 2 14 -2 18 6
-~hone 4 -3 9 -3 14 -3 15 8 18 9
+~hon> 7 4 9 -4 12 2 14 -2 18 6
+~hone 4 -3 9 -3 14 -3 15 8 16 -2 18 9
 ~hool 7 2
 ~hop> 12 -3 18 8
 ~hope 18 4
 ~horn 14 -2 18 5
-~hort 2 4 7 4 9 -4 17 -2
-~hose 6 -2 7 2 9 5 18 5
+~hort 2 4 7 5 9 -4 17 -2
+~hose 6 -2 7 3 9 5 18 5
 ~hoss 0 14 7 -3 12 2 18 -7
 ~hot> 1 9 7 -2 9 2 10 -2 11 10 13 2 14 -4 16 -3 18 -3
 ~hoto 1 -3 5 8 14 -3 18 5
 ~houg 0 5 3 -2 9 2 13 -3
 ~houl 1 2 7 -2 8 -2 14 -3 16 4 18 6
 ~hour 1 -2 5 17 12 -2 14 -2 15 -2 16 -2 17 4 18 -4
-~hous 2 2 6 5 7 2 14 -3 16 -3 18 4
+~hous 2 2 6 5 14 -3 16 -3 18 4
 ~hout 8 2 16 -2 17 10 18 -4
 ~how> 1 8 6 2 9 2 13 3 14 -4 18 -4
 ~howe 7 -11 9 15
@@ -5964,7 +5964,7 @@ weapon+wire 2 6 3 -3
 ~hrub 14 -3 16 3 18 5
 ~hst> 9 -2 18 7
 ~hte> 1 2 6 3 10 -3 13 2 14 -4 18 4
-~hten 9 -2 12 3 18 2
+~hten 12 3 18 2
 ~hter 0 10 3 2 11 -2 13 -6 14 -2 17 -2 18 5
 ~htig 1 -3 6 2 8 -2 12 3 18 4
 ~htin 3 14 7 -2 10 -3 12 2 14 -3 16 -2 17 12 18 -8
@@ -5975,7 +5975,7 @@ weapon+wire 2 6 3 -3
 ~hule 16 2 18 5
 ~hund 7 2 9 -2 10 -2 12 -2 16 17 17 3 18 -8
 ~hurt 3 4 4 -7 9 3 14 3 18 4
-~husb 0 3 3 -5 10 2 16 -2 18 7
+~husb 0 4 3 -5 10 2 16 -2 18 7
 ~hut> 5 10 8 2 16 -2 17 7 18 -9
 ~hutc 0 3 3 2 10 -2 14 -2 16 5 17 -2 18 3
 ~hwar 1 9 6 -2 14 10 18 -8
@@ -6004,7 +6004,7 @@ weapon+wire 2 6 3 -3
 ~icks 6 12 18 -5
 ~icle 6 3 18 3
 ~iday 15 -2 16 3 18 5
-~ide> 1 7 3 6 4 -2 5 2 6 2 7 -5 9 3 12 -2 14 -2 15 -2 16 2 18 -8
+~ide> 1 7 3 6 4 -2 5 2 6 2 7 -5 9 4 12 -2 14 -2 15 -2 16 2 18 -8
 ~ided 18 4
 ~iden 1 2 4 -2 6 -3 16 5
 ~ider 3 2 9 -2 10 9 11 -2 14 -2 18 5
@@ -6034,7 +6034,7 @@ weapon+wire 2 6 3 -3
 ~iere 7 -2 8 3 9 2 15 4
 ~ieri 18 3
 ~iers 1 -11 4 2 15 3 18 8
-~iert 2 -2 3 -2 5 2 6 -4 9 -2 10 3 15 -2 16 13 17 -3 18 -3
+~iert 2 -2 3 -2 5 2 6 -5 9 -2 10 3 15 -2 16 13 17 -3 18 -3
 ~ieru 5 2 12 -2 14 -2 18 6
 ~ies> 2 -3 4 3 6 5 10 -3 14 -6 15 2 16 -4 17 10
 ~iese 6 -11 7 -3 9 5 14 10 16 19 18 -13
@@ -6052,18 +6052,18 @@ weapon+wire 2 6 3 -3
 ~igeo 7 -2 16 8 18 -3
 ~igh> 6 16 11 2 14 -9 15 2 16 -5
 ~ighb 1 -9 5 -3 6 -6 7 3 9 2 14 -2 15 -5 16 3 17 13 18 7
-~ight 1 -6 3 9 4 -2 5 -2 7 -5 8 -3 10 8 11 7 12 3 15 -5 16 -7 17 13 18 -7
+~ight 1 -6 3 9 4 -2 5 -3 7 -5 8 -3 10 8 11 7 12 3 15 -5 16 -7 17 13 18 -7
 ~igke 0 -2 16 -2 18 6
 ~ign> 4 -3 6 2 10 -3 14 9 15 -2 16 10 18 -4
 ~igt> 1 6 6 2 11 3 13 2 14 8 15 -2 16 -6 17 -2 18 -5
 ~igun 18 3
 ~ihre 3 -2 10 4 11 2 18 3
-~ike> 2 -2 9 -3 14 -2 15 15 16 -3
+~ike> 2 -2 9 -4 14 -2 15 15 16 -3
 ~ikes 3 2 7 2 18 2
 ~ild> 3 3 6 -5 9 -2 10 -2 14 3 15 2 16 8 17 -2 18 -3
 ~ilde 0 10 6 -3 7 -4 14 -2 16 4 17 6 18 -7
 ~ildi 1 -2 7 -2 8 9 9 4 14 -6 18 3
-~ildr 1 -2 2 2 4 -2 6 6 14 -5 18 5
+~ildr 1 -2 2 2 4 -2 6 6 14 -4 18 5
 ~ile> 0 -2 4 2 5 -2 6 -11 14 16 16 11 18 -6
 ~iler 7 5 9 -3 11 11 15 -2 16 -3 18 -4
 ~iles 14 -2 17 2 18 5
@@ -6075,7 +6075,7 @@ weapon+wire 2 6 3 -3
 ~illa 16 -2 18 6
 ~ille 7 2 9 -2 12 -9 16 15
 ~illi 7 2 17 6 18 -2
-~ills 7 6 9 -5
+~ills 7 6 9 -6
 ~ilm> 1 -11 4 2 15 3 18 8
 ~ilte 6 5 14 -5 18 3
 ~ime> 12 -3 14 -3 16 -4 18 13
@@ -6084,7 +6084,7 @@ weapon+wire 2 6 3 -3
 ~imme 0 -2 1 -2 5 -2 7 3 8 -4 9 -5 10 14 12 -2 14 -4 15 -2 16 -4 18 11
 ~immi 6 2 7 2 14 -2 16 2 18 -2
 ~immt 10 -6 13 5 16 10
-~ince 0 -2 9 12 18 -7
+~ince 0 -2 9 13 18 -7
 ~ind> 5 3 6 -2 8 -2 9 -3 12 -2 14 4 15 -2 18 7
 ~inde 0 4 2 2 12 3 14 -2 16 -2 18 3
 ~indi 12 5 17 -3 18 4
@@ -6104,7 +6104,7 @@ weapon+wire 2 6 3 -3
 ~inin 1 4 6 16 9 -2 14 -5 16 -3 18 -3
 ~inis 3 -2 14 -2 17 2 18 4
 ~inju 4 5 6 -2 13 2 14 -3 16 -2 18 5
-~ink> 4 7 7 2 9 -2 14 -2
+~ink> 4 7 7 3 9 -2 14 -2
 ~inko 5 -2 7 -2 11 2 18 4
 ~inks 0 2 5 -2 16 5 18 2
 ~inkt 9 5 10 4 12 -2 14 -2 15 5 16 5 18 -6
@@ -6112,14 +6112,14 @@ weapon+wire 2 6 3 -3
 ~inne 14 3 16 -3 18 2
 ~ins> 1 23 4 2 6 -2 7 -3 8 12 9 -8 10 -2 11 -2 15 -2 16 6 17 -2 18 -19
 ~insi 1 3 8 2 16 -2 18 2
-~insp 10 11 12 3 18 -8
+~insp 10 12 12 3 18 -8
 ~inst 1 -2 4 -3 6 14 9 3 14 -5 15 3 16 -6 18 2
 ~insu 1 -3 7 4 18 2
-~int> 14 6 18 -3
-~inte 1 -5 2 -2 7 -2 9 -3 10 2 12 4 15 7 16 6 18 -3
+~int> 14 7 18 -3
+~inte 1 -5 2 -2 7 -2 9 -2 10 2 12 4 15 7 16 6 18 -3
 ~intm 18 5
-~into 1 -4 3 10 7 3 8 6 9 -4 14 -6 16 4 18 -4
-~inut 5 4 7 -6 9 -5 15 3 16 -3 18 7
+~into 1 -4 3 10 7 2 8 6 9 -4 14 -6 16 4 18 -4
+~inut 5 4 7 -7 9 -4 15 3 16 -3 18 7
 ~inzi 3 3 18 3
 ~ion> 0 -2 2 5 7 -2 9 -4 10 4 13 2 16 -4
 ~ipe> 0 9 7 3 9 3 18 -6
@@ -6143,7 +6143,7 @@ weapon+wire 2 6 3 -3
 ~isas 7 5 14 2 16 -2
 ~isch 0 3 5 5 6 -2 9 11 10 -2 14 3 15 -2 16 -6 18 -4
 ~ise> 12 5 17 2 18 -2
-~ish> 7 -2 14 -2 16 11 18 -2
+~ish> 14 -2 16 11 18 -2
 ~ishe 6 4 10 -3 14 -4 15 14 16 -2 18 2
 ~ishw 13 7
 ~isis 6 -3 14 -2 16 2 18 6
@@ -6157,14 +6157,14 @@ weapon+wire 2 6 3 -3
 ~isun 13 2 14 -2 18 5
 ~itbr 18 6
 ~itch 6 -3 7 4 9 4 10 12 13 -2 14 -2 15 -2 16 -3 17 -3
-~ite> 3 -2 5 -2 9 -3 10 -2 11 -2 12 4 14 -10 16 3 18 16
+~ite> 3 -2 5 -2 9 -2 10 -2 11 -2 12 4 14 -10 16 3 18 16
 ~iten 0 -2 16 -2 18 5
 ~iter 0 2 2 3 6 -2 7 2 10 -2 12 -2
 ~ith> 0 -3 5 -3 6 -5 9 -3 10 -2 12 3 14 3 17 8 18 8
 ~itho 8 2
 ~itpu 3 -2 7 3 9 2 14 -3 18 5
 ~its> 1 6 5 -3 6 7 7 8 8 9 9 -3 10 -3 11 3 13 -2 14 -8 15 -2 16 -2 17 -3 18 -6
-~itsp 3 -2 4 2 18 3
+~itsp 3 -2 4 2 18 2
 ~itt> 0 10 3 13 14 -3 16 2 18 -13
 ~itte 0 2 1 -2 3 -3 4 -3 5 -2 6 -4 9 2 11 8 12 -2 13 2 16 7 17 -2 18 -4
 ~itti 3 11 16 -2 17 -3
@@ -6177,9 +6177,9 @@ weapon+wire 2 6 3 -3
 ~itzt 2 34 7 -8 9 7 10 -5 14 -3 16 -4 18 -12
 ~ium> 14 -2 18 10
 ~ivat 11 2 18 3
-~ive> 3 -2 5 -3 6 -2 7 -2 9 -4 10 -2 11 -6 12 4 13 3 14 7 15 -3 18 13
-~ived 7 -4 9 4 17 2
-~iver 5 2 7 -10 9 -3 12 -2 13 3 18 14
+~ive> 3 -2 5 -3 6 -2 7 -2 9 -4 10 -2 11 -6 12 4 13 4 14 7 15 -3 18 13
+~ived 7 -4 9 5 17 2
+~iver 5 2 7 -9 9 -3 12 -2 13 3 18 14
 ~ives 3 -2 9 3 14 -2 18 3
 ~ivin 5 2 7 4 9 -2 12 -2 18 2
 ~ixed 12 -2 14 -2 18 6
@@ -6209,17 +6209,17 @@ weapon+wire 2 6 3 -3
 ~kehr 14 6 18 -2
 ~kein 0 -5 1 -3 6 -3 7 -2 9 5 10 15 11 9 13 7 14 -4 16 -3 17 2 18 -14
 ~keit 0 -2 16 -2 18 6
-~kel> 0 -2 6 -2 7 -3 9 15 10 17 14 8 15 -2 16 -3 18 -18
-~kell 0 4 3 -2 6 -2 7 9 9 -4 10 6 11 -2 14 -4 16 2 18 -3
+~kel> 0 -2 6 -2 7 -2 9 15 10 17 14 8 15 -2 16 -3 18 -18
+~kell 0 4 3 -2 6 -2 7 8 9 -4 10 6 11 -2 14 -4 16 2 18 -3
 ~kelt 1 2 6 -3 9 14 10 -2 14 6 16 -2 18 -9
 ~ken> 0 -2 4 2 5 2 6 2 7 2 8 -3 9 -4 12 -4 15 -4 16 9 17 -3 18 4
 ~kend 4 2 6 6 9 -2 16 -4 17 5 18 -3
-~kenn 9 4 16 -2 18 2
+~kenn 7 2 9 3 16 -2 18 2
 ~ker> 0 7 7 -2 10 -2 12 2 14 9 15 -2 16 -5 17 -3
 ~kert 5 -6 10 3 11 5 12 5 18 -3
 ~kes> 5 -3 6 -2 10 -5 11 -2 12 9 13 9 14 6 15 7 16 -6 17 3 18 -14
 ~ket> 1 -2 7 3 8 4 9 -2 10 6 14 -5 16 -7 17 2 18 6
-~kets 10 4
+~kets 10 3
 ~kett 2 -2 10 9 13 -4 14 4 18 -2
 ~key> 1 -2 8 6 13 2 14 -3 15 -4 18 8
 ~kick 3 3
@@ -6259,7 +6259,7 @@ weapon+wire 2 6 3 -3
 ~kuhl 9 -3 13 6 16 9 18 -5
 ~kumm 0 10 1 -2 11 -2 13 2 14 -2 18 -2
 ~kurs 6 -2 10 5 14 -2 18 5
-~kurv 9 -2 18 4
+~kurv 18 4
 ~kurz 2 2 7 2 10 8 14 -3
 ~kwun 1 2 11 2 18 3
 ~lab> 6 15 14 -6 16 -2 18 -4
@@ -6285,20 +6285,20 @@ weapon+wire 2 6 3 -3
 ~lanz 18 5
 ~lapp 6 6 10 -2 14 3 18 -3
 ~laps 14 4
-~lar> 0 2 4 3 6 4 7 -3 9 -3 11 -2 14 -5 17 -2 18 10
+~lar> 0 2 4 3 6 4 7 -4 9 -2 11 -2 14 -5 17 -2 18 10
 ~larg 5 2 6 -2 12 -2 14 -3 16 9
 ~larm 0 2 1 5 5 6 10 -4 12 -4 14 -2 15 9 16 -2 17 11 18 -13
 ~las> 10 2 14 -7 16 8
-~lash 7 -2 9 3 10 4 18 -2
+~lash 7 -3 9 3 10 4 18 -2
 ~lass 6 -2 8 5 9 -2 11 4 12 5 13 -4 14 -8 16 8 18 -4
 ~last 2 -2 4 -3 5 -3 6 -3 7 -6 9 -3 12 2 14 10 15 -3 16 7 17 -2 18 9
 ~lat> 0 -3 3 5 5 -2 7 -4 9 -5 10 2 11 2 16 -2 17 -2 18 7
 ~late 1 -3 5 -3 6 3 9 -6 10 2 14 -2 16 -3 17 3 18 8
 ~lato 16 -2 18 6
-~latt 6 3 7 -2 9 -3 14 13 16 -6
+~latt 6 3 9 -3 14 13 16 -6
 ~latz 1 -3 3 -3 5 -2 6 -2 9 9 14 -2 15 -2 16 17 18 -4
 ~laub 1 -4 4 2 9 3 16 2
-~lauf 7 2 9 11 10 -2 14 -5 15 7 16 2 18 -9
+~lauf 7 2 9 11 10 -2 14 -5 15 7 16 2 18 -8
 ~laun 13 18 14 -2 18 -7
 ~laut 17 4
 ~lawn 6 -6 7 -2 9 13 16 -4
@@ -6312,14 +6312,14 @@ weapon+wire 2 6 3 -3
 ~ldet 7 -2 9 3 14 -7 15 2 18 7
 ~ldie 1 -11 4 2 15 3 18 8
 ~ldin 1 -2 6 7 7 -2 8 8 9 4 14 -9 18 2
-~ldre 1 -2 2 2 4 -2 6 6 14 -5 18 5
+~ldre 1 -2 2 2 4 -2 6 6 14 -4 18 5
 ~leak 2 3 9 14 10 -2 13 3 16 -2 18 -10
 ~lean 0 2 4 2 6 3 10 -2 14 9 16 -4 18 -4
-~lear 7 -2 9 9 12 2 16 -5
+~lear 7 -2 9 8 12 2 16 -5
 ~leas 2 -2 4 -4 5 4 6 -2 7 -2 8 -3 9 5 11 -2 14 2 17 2 18 8
 ~leav 1 4 15 -2 16 5 18 -2
 ~lebe 13 2 17 -3 18 9
-~lech 0 2 7 -4 9 5
+~lech 0 2 7 -3 9 4
 ~leck 14 3
 ~lect 10 2 14 -5 18 8
 ~led> 0 -2 1 5 9 -3 12 -2 15 -2 16 12 18 -6
@@ -6332,7 +6332,7 @@ weapon+wire 2 6 3 -3
 ~leic 6 -5 9 -2 14 8 18 4
 ~leid 3 2 9 -2 10 9 11 -2 14 -2 18 5
 ~leim 9 -2 14 -2 16 13 18 -3
-~leit 0 4 4 4 9 2 14 -2 18 -4
+~leit 0 4 4 4 14 -2 18 -4
 ~lem> 14 12
 ~lemm 13 3 14 14 16 -2 18 -6
 ~len> 1 2 6 -4 8 -3 9 -3 13 -2 14 10 15 -2 16 -2 17 2 18 3
@@ -6342,8 +6342,8 @@ weapon+wire 2 6 3 -3
 ~let> 5 12 9 6 12 -2 14 -2 16 2 18 -8
 ~lett 7 5 14 2 15 2 16 -2 18 -4
 ~letz 1 -7 4 -3 14 9 15 2 18 6
-~leuc 1 3 10 4 18 -2
-~leut 7 2 18 2
+~leuc 1 3 10 5 18 -2
+~leut 7 3 18 2
 ~leva 12 11 18 -5
 ~leve 7 9 9 4 14 6 15 -2 16 -3 18 -7
 ~lfe> 1 2 3 2 4 3 5 3 10 -2 12 -2
@@ -6352,9 +6352,9 @@ weapon+wire 2 6 3 -3
 ~lick 0 -2 8 8 12 3 13 5 14 -7
 ~lida 15 -2 18 7
 ~lieg 5 -2 6 6 7 -2 9 -3 11 -2 12 3 13 -4 15 -2 16 25 18 -12
-~lien 7 4 9 -8 13 2 14 -3 16 4 18 4
+~lien 7 5 9 -8 13 2 14 -3 16 4 18 4
 ~lier 0 -2 4 -5 14 2 16 2 18 7
-~lies 4 2 6 -9 7 -3 10 -2 13 2 14 10 16 -2 17 -3 18 6
+~lies 4 2 6 -9 7 -2 10 -2 13 2 14 10 16 -2 17 -3 18 6
 ~lift 9 -2 10 -5 12 21 14 3 16 2 17 -3 18 -6
 ~lig> 0 4
 ~ligh 1 -5 6 -3 7 -4 9 -2 10 4 11 12 12 6 13 4 14 9 15 -2 16 -7 18 -8
@@ -6362,7 +6362,7 @@ weapon+wire 2 6 3 -3
 ~limb 6 3 16 -3
 ~limm 1 -2 11 -2 13 2 14 2 18 6
 ~line 2 24 9 -2 10 -6 16 -3 18 -2
-~ling 0 -2 1 2 2 2 6 13 7 7 10 -2 11 -2 12 -2 15 5 16 -5 18 -14
+~ling 0 -2 1 2 2 2 6 13 7 6 10 -2 11 -2 12 -2 15 5 16 -5 18 -14
 ~link 1 -2 5 10 7 -2 9 -3 10 4 15 5 16 -2 18 -4
 ~lipp 4 9 9 -4 14 -2 16 3 18 -2
 ~lish 6 5 14 -3 18 3
@@ -6378,7 +6378,7 @@ weapon+wire 2 6 3 -3
 ~llap 14 4
 ~llar 0 2 1 -4 4 4 6 -3 7 -3 9 -2 16 2 18 12
 ~llat 16 -2 18 6
-~lle> 0 2 4 -2 6 -2 7 -2 9 4 14 11 16 -5 18 4
+~lle> 0 2 4 -2 6 -2 7 -3 9 4 14 11 16 -5 18 4
 ~llec 14 -4 17 2 18 5
 ~lled 0 -2 1 5 9 -3 12 -2 15 -2 16 12 18 -6
 ~llei 9 -2 14 -2 16 13 18 -3
@@ -6409,7 +6409,7 @@ weapon+wire 2 6 3 -3
 ~loss 8 5 9 -2 10 -3 13 2 14 -5 15 8 16 -2 18 3
 ~lost 10 4 14 3 15 8 16 -3 18 -4
 ~loth 13 2 14 4
-~lots 4 2 14 -8 15 2 16 2 18 7
+~lots 4 2 7 -2 14 -8 15 2 16 2 18 7
 ~lotz 7 5 14 -2 18 3
 ~loud 8 -4 13 4 14 -2 17 14 18 -6
 ~love 5 -4 12 -8 14 -2 16 -5 17 3 18 19
@@ -6429,7 +6429,7 @@ weapon+wire 2 6 3 -3
 ~lue> 3 -9 4 10 18 5
 ~luft 0 2 1 2 7 -3
 ~lug> 9 3 10 8 18 -5
-~lumb 5 -5 9 -3 10 2 15 2 18 9
+~lumb 5 -5 9 -3 10 2 15 2 18 8
 ~lume 7 -3 11 2 14 -3 16 -2 17 14
 ~lung 1 2 5 -3 6 3 16 -3 18 5
 ~lur> 1 -2 2 13 6 -3 8 2 9 -3 10 -2 15 4 17 -2 18 -4
@@ -6467,7 +6467,7 @@ weapon+wire 2 6 3 -3
 ~mell 0 5 9 -2 11 2 13 2 16 7 18 -6
 ~melt 7 -3 13 4
 ~memb 6 2 14 2 16 -3 18 4
-~men> 1 2 2 2 3 9 6 3 9 -2 10 -3 11 -2 14 3 15 -4 16 -6 17 -4 18 7
+~men> 1 2 2 2 3 9 6 3 9 -2 10 -3 11 -2 14 2 15 -4 16 -6 17 -4 18 7
 ~mend 2 2 18 6
 ~meng 4 4 13 4 14 -2 18 2
 ~ment 2 -2 6 2 7 6 10 -2 12 2 14 2 18 -3
@@ -6479,17 +6479,17 @@ weapon+wire 2 6 3 -3
 ~mess 9 -3 13 2 16 2 18 2
 ~met> 4 6 5 -2 12 -12 15 5 16 -2 18 9
 ~meta 2 2 5 13 14 -2 18 -8
-~mete 0 6 2 -3 7 2 9 3 10 2 14 -2 18 -4
+~mete 0 6 2 -3 7 2 9 3 10 2 14 -2 18 -5
 ~meth 0 3 3 -2 4 3 5 -2 7 -3 9 -3 11 -2 12 -3 13 -3 15 -2 16 3 17 11 18 2
 ~mich 3 10 5 3 9 -3 10 -2 11 -2 14 -9 15 15 16 -3 18 -8
 ~mier 2 -2 5 4 10 -6 12 -3 16 15 18 -2
 ~miet 18 3
 ~mili 4 3 9 -2 10 -2 13 2 14 -7 15 2 16 -2 18 11
-~min> 3 -2 7 -2 14 -2 16 -2 17 -2 18 13
+~min> 3 -2 14 -2 16 -2 17 -2 18 13
 ~ming 1 5 4 4 5 3 6 2 7 9 9 -4 12 -2 13 -2 14 -2 15 -2 18 -7
 ~mini 3 -2
-~minu 5 4 7 -6 9 -5 15 3 16 -3 18 7
-~mir> 0 3 1 2 2 12 5 3 6 -3 7 2 9 -6 10 -4 11 -2 12 -3 13 -8 14 -4 15 -2 16 -3 17 -2 18 17
+~minu 5 4 7 -7 9 -4 15 3 16 -3 18 7
+~mir> 0 3 1 2 2 12 5 3 6 -3 7 3 9 -6 10 -4 11 -2 12 -3 13 -8 14 -4 15 -2 16 -3 17 -2 18 17
 ~mirr 5 -5 11 3 12 6 14 2 16 -3 18 3
 ~miss 1 -2 6 8 8 -3 9 -2 10 -2 14 12 15 -4 16 -2
 ~misu 13 2 14 -2 18 5
@@ -6500,14 +6500,14 @@ weapon+wire 2 6 3 -3
 ~mlun 5 -3 6 3 18 4
 ~mme> 1 -3 5 3 8 -2 13 3 18 5
 ~mmen 1 3 2 4 4 5 7 -2 9 -2 10 -2 14 3 15 -3 16 -6 18 4
-~mmer 0 4 1 -2 5 -2 7 3 8 -4 9 -4 10 11 12 -2 15 -3 16 -8 17 4 18 5
+~mmer 0 4 1 -2 5 -2 7 3 8 -4 9 -5 10 11 12 -2 15 -3 16 -8 17 4 18 5
 ~mmin 6 2 7 2 14 -2 16 2 18 -2
 ~mmlu 5 -3 6 3 18 4
 ~mmt> 1 -2 2 4 5 2 6 -3 7 3 8 6 9 3 10 -5 11 -2 12 2 13 3 14 -2 15 -2 16 5 17 -3 18 -6
 ~mmun 7 3 9 -3
 ~mned 6 2
 ~mobe 7 -6 9 3 10 -2 14 -3 17 16 18 2
-~mobi 5 -2 9 4 16 5 18 -2
+~mobi 5 -2 9 3 16 5 18 -2
 ~moke 1 -5 2 -2 13 -2 14 -2 15 11 16 7 18 2
 ~mona 8 -2 10 -3 13 2 14 -3 15 -2 16 6 18 6
 ~mond 14 -2 15 3 18 3
@@ -6542,7 +6542,7 @@ weapon+wire 2 6 3 -3
 ~nach 0 3 3 -2 4 -3 6 2 7 -4 9 5 10 -2 13 -2 16 -4 17 17 18 -4
 ~nage 3 -6 17 13 18 -3
 ~nahm 12 2 18 3
-~nal> 3 -2 9 8 10 16 16 -2 18 -9
+~nal> 3 -2 9 7 10 16 16 -2 18 -9
 ~nald 14 10 18 -3
 ~nall 17 3
 ~nan> 3 2 7 -2 17 9 18 -4
@@ -6582,7 +6582,7 @@ weapon+wire 2 6 3 -3
 ~near 4 -6 14 4 16 -3 18 7
 ~nebe 5 -4 7 -2 8 -3 9 -2 14 5 17 7
 ~nect 7 -3 9 -2 18 7
-~ned> 6 3 10 -5 12 -2 14 6 15 -2 17 -2 18 9
+~ned> 6 3 10 -4 12 -2 14 6 15 -2 17 -2 18 9
 ~need 0 -2 2 -3 3 -2 5 -2 7 -2 8 2 9 13 10 3 14 7 17 -2 18 -8
 ~nehm 7 2 14 2 16 -2 18 4
 ~neig 1 -9 5 -3 7 3 9 2 14 -5 15 -5 16 3 17 13 18 6
@@ -6590,7 +6590,7 @@ weapon+wire 2 6 3 -3
 ~nel> 6 -2 14 2
 ~nell 1 -2 6 3 10 -2 11 -2 12 2 13 2 14 -2 16 -2 18 6
 ~nem> 0 9 6 -2 7 -4 8 13 12 2 14 -9 16 -6
-~nen> 0 2 3 -2 5 -2 6 -6 7 -6 8 -2 9 5 10 9 11 -2 12 4 16 -4 17 -2 18 2
+~nen> 0 2 3 -2 5 -2 6 -6 7 -5 8 -2 9 4 10 9 11 -2 12 4 16 -4 17 -2 18 2
 ~nend 2 2 18 2
 ~ner> 5 2 11 10 14 -3 16 -3 17 -2 18 -2
 ~nes> 1 -5 6 -2 9 2 14 -2 16 17 18 -2
@@ -6602,8 +6602,8 @@ weapon+wire 2 6 3 -3
 ~neve 0 2 2 5 7 -2 9 -3 10 -2 11 -2 13 -3 14 7 15 6 16 -4 17 -2
 ~new> 5 -2 6 -3 7 -2 9 2 11 -2 12 -10 14 11 15 10 16 -4 18 2
 ~news 7 -2 9 -2 10 2 14 -2 18 10
-~next 1 8 14 -4 16 3 18 3
-~nfac 7 4 9 -2 16 -2 18 4
+~next 1 7 14 -4 16 3 18 3
+~nfac 7 4 16 -2 18 4
 ~nfah 5 -2 6 2 7 -2 9 9 14 -3
 ~nfal 12 2 14 -2 18 5
 ~nfor 5 4 12 -3 18 3
@@ -6630,8 +6630,8 @@ weapon+wire 2 6 3 -3
 ~nige 6 -3 14 3 16 3
 ~nigh 1 -5 2 -2 5 -2 7 -3 9 4 10 12 11 -3 12 -2 13 -2 14 -7 15 -6 17 28 18 -13
 ~nigu 18 3
-~nine 7 -4 9 4 17 2
-~ning 0 4 1 -2 5 -2 6 10 7 -2 9 4 10 4 14 -2 15 -3 16 -8 17 3 18 -3
+~nine 7 -4 9 5 17 2
+~ning 0 4 1 -2 5 -2 6 10 7 -2 9 5 10 4 14 -2 15 -3 16 -8 17 3 18 -2
 ~nis> 6 2 14 -3 16 2 18 2
 ~nist 1 8 2 13 3 -2 6 3 14 -6 15 3 16 -3 18 -10
 ~nitu 2 -2 5 -2 14 -6 16 7 18 10
@@ -6652,7 +6652,7 @@ weapon+wire 2 6 3 -3
 ~nne> 7 -2 9 2 16 10 18 -4
 ~nnec 7 -3 9 -2 18 7
 ~nnen 5 -2 7 -2 9 17 16 -2 18 -5
-~nnin 0 6 6 -2 9 3 14 -2 16 -3 17 6
+~nnin 0 6 6 -2 9 4 14 -2 16 -3 17 6
 ~nnt> 1 9 10 7 14 -3 16 -3 18 -5
 ~nnte 6 5 14 -5 18 3
 ~nob> 0 6 11 4 13 2 18 -3
@@ -6662,7 +6662,7 @@ weapon+wire 2 6 3 -3
 ~not> 0 -4 1 3 3 -2 4 7 5 -4 10 11 12 4 14 -4 15 2 16 2 17 -2 18 -7
 ~noti 0 2 5 -6 9 3 12 -5 16 2 18 8
 ~noug 8 19 14 -4 18 -6
-~now> 3 15 7 -5 8 -7 9 4 10 -2 12 -2 13 2 14 -3 15 -3 17 -2 18 5
+~now> 3 15 7 -5 8 -7 9 5 10 -2 12 -2 14 -3 15 -3 17 -2 18 5
 ~noxi 0 3 1 -2
 ~nres 13 2 14 -2 18 4
 ~nruh 12 2 18 3
@@ -6672,27 +6672,27 @@ weapon+wire 2 6 3 -3
 ~nsib 13 4 18 2
 ~nsid 1 3 8 2 16 -2 18 2
 ~nsiv 13 2 14 -2 18 4
-~nspe 10 11 12 3 18 -8
+~nspe 10 12 12 3 18 -8
 ~nst> 1 -2 7 -2 9 -2 18 11
-~nsta 4 -4 7 16 15 2 17 4 18 -13
+~nsta 4 -4 7 17 15 2 17 4 18 -13
 ~nste 9 3 15 -2 16 2
 ~nsur 1 -3 7 4 18 2
 ~nswe 5 4 7 -2 12 -4 18 7
-~ntag 3 -5 6 -2 9 -3 17 11 18 4
+~ntag 3 -5 6 -3 9 -3 17 11 18 4
 ~ntai 7 17 9 12 14 -3 17 -2 18 -13
 ~nte> 6 4 14 5 18 -2
 ~nted 1 -3 4 2 16 -3 17 2 18 4
 ~nten 8 21 14 -5 15 -4 16 10 17 3 18 -14
-~nter 1 2 6 3 7 10 9 -3 11 -2 12 2 14 -3 15 5 16 -2 17 -2
+~nter 1 2 6 3 7 9 9 -3 11 -2 12 2 14 -3 15 5 16 -2 17 -2
 ~nth> 0 -2 5 -5 6 -2 10 2 12 7 15 -2 18 4
 ~ntil 5 -2 9 2 14 -2 15 4 16 2 17 3 18 -2
 ~ntio 8 3 14 -2 16 -2
 ~ntis 9 4
 ~ntme 18 5
-~nto> 1 -4 3 9 7 2 8 6 9 -4 13 2 14 -7 16 3
+~nto> 1 -4 3 9 7 2 8 6 9 -4 13 2 14 -6 16 3
 ~ntra 2 -2 5 -2 6 9 7 -2 8 -6 10 -2 14 7 16 8 17 -2
 ~ntry 6 -3 8 8 14 -8 15 7
-~nts> 4 5 6 2 9 -3 15 2
+~nts> 4 5 6 2 9 -4 15 2
 ~ntsc 5 4 16 -2 18 4
 ~ntwo 8 3 14 -2 18 4
 ~nube 1 2 12 2 14 -3 18 4
@@ -6700,22 +6700,22 @@ weapon+wire 2 6 3 -3
 ~numm 7 2 9 -2 14 13 16 -8 18 5
 ~nung 0 -4 1 2 3 -2 8 7 11 7 13 -2 14 -2 16 -4 17 -2 18 -2
 ~nur> 0 -2 6 5 9 -3 10 -2 11 2 13 3 14 10 16 -3 17 2 18 -10
-~nute 5 4 7 -6 9 -5 15 3 16 -3 18 7
+~nute 5 4 7 -7 9 -4 15 3 16 -3 18 7
 ~nwar 6 2
 ~nyon 8 11 9 3 10 -2 14 -5 15 -2 18 3
 ~nyth 1 2 11 2 14 -3 18 6
 ~nze> 6 2 7 -2 9 -2 14 -3 16 2 17 2 18 2
 ~nzei 5 -6 12 6 18 3
-~nzen 7 -3 9 7 11 2 13 4 14 -2 16 -2
+~nzen 7 -4 9 7 11 2 13 4 14 -2 16 -2
 ~nzer 17 -8 18 11
 ~nzig 3 3 5 5 14 -2
 ~nzim 11 4 18 -2
-~oad> 0 2 2 5 4 3 6 4 9 -3 10 -3 14 6 18 -6
+~oad> 0 2 2 5 4 3 6 4 9 -3 10 -3 14 5 18 -6
 ~oake 7 4 9 -3
 ~oard 5 -6 12 -5 14 10 18 7
 ~obel 7 -6 9 3 10 -2 14 -3 17 16 18 2
 ~oben 1 2 6 3 14 -2 18 -2
-~obil 5 -2 9 4 16 5 18 -2
+~obil 5 -2 9 3 16 5 18 -2
 ~obod 14 3 18 2
 ~obwo 9 2
 ~och> 1 2 3 -2 6 3 7 6 9 -8 11 -2 12 -2 13 -2 14 11 15 -3 16 4 17 -2
@@ -6758,7 +6758,7 @@ weapon+wire 2 6 3 -3
 ~oise 12 5 18 -2
 ~okay 12 -4 15 5 18 2
 ~oke> 1 -5 3 2 9 -2 15 7 16 6 17 -2 18 3
-~oken 0 -2 1 -2 2 -2 4 3 5 4 8 -5 12 -3 14 3 16 12 17 -2
+~oken 0 -2 1 -2 2 -2 4 3 5 4 8 -5 9 -2 12 -3 14 3 16 12 17 -2
 ~oker 0 10 17 -3
 ~okin 12 -2 16 13 18 -4
 ~oks> 2 -4 10 10
@@ -6782,7 +6782,7 @@ weapon+wire 2 6 3 -3
 ~omet 0 3 3 -2 4 2 5 -2 7 -3 9 -2 11 -2 12 -3 13 -3 15 -2 16 3 17 11 18 2
 ~omin 1 7 2 -2 6 2 7 5 9 -4 13 -2 15 -2 18 -2
 ~omka 10 -9 14 -2 16 21 18 -4
-~omme 1 2 2 5 4 3 6 8 7 -3 8 -2 9 -2 10 -3 11 2 14 -3 15 -3 16 -3
+~omme 1 2 2 5 4 3 6 8 7 -3 8 -2 10 -3 11 2 14 -3 15 -3 16 -3
 ~ommt 2 -2 5 3 6 -2 7 6 8 8 10 -2 12 3 14 -7 15 -3 16 3 17 -2
 ~omor 1 -2 2 2 6 2 13 3 14 -2 17 -2
 ~ompa 1 4 14 -2 17 -2 18 7
@@ -6832,7 +6832,7 @@ weapon+wire 2 6 3 -3
 ~oots 14 10 16 -4 18 -3
 ~ope> 18 4
 ~open 5 -3 8 10 9 -2 14 6 15 -5 16 -5 17 -2 18 2
-~oper 2 16 5 -5 8 -5 12 6 13 -10 14 5 18 -2
+~oper 2 16 5 -5 8 -5 12 6 13 -10 14 4 18 -2
 ~opf> 6 -4 7 -6 9 4 10 6 14 3 18 -2
 ~opfe 9 7 18 -3
 ~opft 9 13 10 -2 18 -5
@@ -6858,7 +6858,7 @@ weapon+wire 2 6 3 -3
 ~orma 14 -2 15 8 16 -2 18 2
 ~ormi 5 4 12 -3
 ~orne 2 2 4 -2 6 -3 14 6 18 4
-~orni 0 2 3 -2 6 5 7 -3 9 7 13 3 14 -5 15 -2 16 -3
+~orni 0 2 3 -2 6 5 7 -3 9 7 13 3 14 -4 15 -2 16 -3
 ~orns 14 -2 18 5
 ~orpe 11 2
 ~orri 1 4 9 -3 14 -3 16 3 17 8 18 -4
@@ -6891,16 +6891,16 @@ weapon+wire 2 6 3 -3
 ~ouch 2 5 10 -2
 ~oud> 13 5 17 7 18 -5
 ~oudl 8 -4 17 8
-~ough 0 4 2 2 3 -2 7 7 8 11 9 -5 10 -2 13 -2 14 -6 17 -2 18 -2
+~ough 0 4 2 2 3 -2 7 7 8 11 9 -5 10 -2 13 -2 14 -6 18 -2
 ~ould 2 -2 5 -3 6 2 7 -4 9 -3 10 3 12 -3 14 10 16 -3 17 -3 18 12
 ~ounc 6 5 14 -3 18 3
 ~ound 0 2 7 -2 9 -2 10 6 12 -3 15 9 16 -3 18 -2
-~ount 6 -3 7 16 9 13 10 -2 11 -2 14 -5 15 -2 17 -2 18 -6
-~our> 1 -4 2 -2 5 4 6 -4 7 -4 11 -2 16 -3 17 -3 18 15
+~ount 6 -3 7 16 9 12 10 -2 11 -2 14 -5 15 -2 17 -2 18 -6
+~our> 1 -4 2 -2 5 4 6 -4 7 -5 11 -2 16 -3 17 -3 18 15
 ~ours 1 -7 4 -2 6 -6 9 2 14 -2 16 5 17 18 18 -4
 ~ourt 3 6 6 4 14 -3 16 -2 17 6 18 -6
 ~ous> 0 -2 14 8 18 -4
-~ouse 2 2 6 5 7 2 14 -3 16 -3 18 4
+~ouse 2 2 6 5 14 -3 16 -3 18 4
 ~out> 0 2 1 -5 2 -2 5 5 6 4 9 -2 11 3 12 3 14 -6 15 11 16 -2 17 -2 18 -7
 ~outs 1 11 3 5 10 2 14 -2 16 -6 18 -6
 ~ove> 5 -6 6 10 7 3 9 -3 12 -2 13 7 14 -4 16 -8 17 5 18 3
@@ -6931,16 +6931,16 @@ weapon+wire 2 6 3 -3
 ~parr 17 -5 18 8
 ~part 3 -3 7 2 8 3 9 -3 17 -3 18 9
 ~pass 1 2 2 16 6 3 7 -3 9 2 13 -9 14 -5 16 -4
-~pate 2 3 7 2 9 -3 18 3
+~pate 2 3 9 -2 18 3
 ~path 2 5 4 -4 7 -2 9 5 10 -4 14 3 16 3 18 -2
 ~patu 11 6
 ~pave 6 2 7 -2 9 2 14 6 18 -4
-~pay> 0 -3 16 3 18 6
+~pay> 0 -3 7 -2 16 3 18 6
 ~pazi 8 4 15 5 18 -4
 ~pboa 14 4
 ~peak 15 8 18 -6
 ~pect 0 -2 1 2 10 8 11 -2 12 2 14 -3 16 -2
-~ped> 4 3 6 -3 9 -2 10 2 11 -2 14 7 17 -4 18 2
+~ped> 4 3 6 -3 9 -2 10 2 11 -2 14 7 17 -4 18 3
 ~peed 11 3
 ~pel> 6 4 9 -4 10 19 14 -10 16 2 18 -6
 ~pen> 5 -2 6 2 8 8 9 -4 14 7 15 -5 16 -6 17 -2
@@ -6978,8 +6978,8 @@ weapon+wire 2 6 3 -3
 ~plit 6 9 7 -8 9 8 14 -2 18 -2
 ~plot 7 5 14 -2 18 3
 ~plug 9 4 10 8 18 -5
-~plum 5 -5 9 -3 10 2 15 2 18 9
-~ply> 6 2 7 -3 8 2 9 2 14 3 16 -2 18 2
+~plum 5 -5 9 -3 10 2 15 2 18 8
+~ply> 6 2 7 -4 8 2 9 2 14 3 16 -2 18 2
 ~poin 18 5
 ~pole 2 -3 6 5 10 3 18 -2
 ~poli 8 2 10 -2 12 4 14 -2 15 2 16 -3 18 4
@@ -6994,7 +6994,7 @@ weapon+wire 2 6 3 -3
 ~powe 2 24 3 -2 9 -2 10 2 14 -5 16 -2 18 -7
 ~ppe> 7 7 9 -4
 ~pped 4 3 6 -2 9 -2 10 2 11 -2 14 9 16 -3 17 -4 18 4
-~ppen 0 -2 1 10 6 8 7 -2 9 -3 10 -2 12 -3 14 -6 18 8
+~ppen 0 -2 1 10 6 8 7 -3 9 -3 10 -2 12 -3 14 -6 18 8
 ~pper 2 9 10 -6 14 8 16 2 18 -5
 ~ppin 6 9 7 2 9 4 14 -8 18 -2
 ~ppli 0 -2 16 2 18 3
@@ -7008,7 +7008,7 @@ weapon+wire 2 6 3 -3
 ~prec 15 10 18 -4
 ~prei 5 -5 13 2 17 3 18 5
 ~pres 5 11 6 -2 9 3 11 3 12 -6 15 -2 16 -2 18 -2
-~pric 2 -2 6 -2 16 2 18 2
+~pric 2 -2 6 -2 16 2 18 3
 ~prin 0 -2 9 4 11 2 16 -3 18 -2
 ~prit 7 -10 9 12
 ~priv 11 2 18 3
@@ -7039,10 +7039,10 @@ weapon+wire 2 6 3 -3
 ~radi 7 4 9 -3 11 14 16 -4 18 -3
 ~radw 6 5 7 -2 9 7 14 -6 18 -2
 ~raff 14 -2 16 7 18 3
-~rage 6 4 7 3 8 -2 9 -5 10 2 14 4 15 -2 16 5 17 -2 18 -2
+~rage 6 4 7 3 8 -2 9 -5 10 2 14 3 15 -2 16 5 17 -2 18 -2
 ~raht 2 -2 14 4
 ~rail 4 -4 6 2 12 2 14 16 16 -2 18 -6
-~rain 1 3 2 3 6 12 7 -2 9 -3 10 -2 14 3 15 -2 17 -2 18 -4
+~rain 1 3 2 3 6 12 7 -3 9 -3 10 -2 14 3 15 -2 17 -2 18 -4
 ~ral> 9 -2 14 8 16 -2 18 -3
 ~rall 7 2 9 -2 17 3
 ~ram> 6 9 14 -5 15 -2 16 -4 18 7
@@ -7056,7 +7056,7 @@ weapon+wire 2 6 3 -3
 ~rans 1 -3 7 -7 9 3 10 13 14 -3 15 -7 17 2 18 8
 ~rant 14 -2 15 -4 18 8
 ~rase 4 -3 16 -2 18 5
-~rass 2 2 7 3 9 2 10 -3 14 -3 16 3 18 2
+~rass 2 2 7 2 9 2 10 -2 14 -3 16 3 18 2
 ~rate 9 13 14 -2 18 -2
 ~ratt 7 -2 9 3 14 -2 16 7 18 -3
 ~rau> 3 3 12 2 18 -2
@@ -7064,7 +7064,7 @@ weapon+wire 2 6 3 -3
 ~rauc 1 5 3 -2 6 -3 7 6 9 -6 10 -4 11 6 12 -2 14 -4 15 7 16 5 17 -2 18 -3
 ~raum 1 6 10 7 12 -7 16 2 18 -4
 ~raus 5 3 8 6 12 -2 14 -3 15 -2 18 3
-~rbei 4 3 7 2 9 -3 10 -2 11 -2 12 -2 13 -5 14 -5 15 -2 16 15 17 -2 18 4
+~rbei 4 3 9 -3 10 -2 11 -2 12 -2 13 -5 14 -5 15 -2 16 15 17 -2 18 4
 ~rbel 2 5 14 -2 15 16 17 -2 18 -7
 ~rben 6 8 14 -7
 ~rbox 2 2 14 4 15 2
@@ -7079,7 +7079,7 @@ weapon+wire 2 6 3 -3
 ~rday 9 5 10 -4 11 2 18 3
 ~rde> 1 -3 3 2 6 -3 7 -2 8 10 9 -2 10 -2 14 6 15 -4 16 4 17 -2
 ~rdec 14 -6 16 14 18 -3
-~rden 1 -3 5 -4 6 -2 7 -2 9 4 14 15 16 5 17 10 18 -15
+~rden 1 -3 5 -4 6 -2 7 -2 9 5 14 15 16 5 17 10 18 -15
 ~rder 12 4 18 2
 ~rdge 0 14 7 -3 12 2 18 -7
 ~rdly 1 4 12 2 16 -3
@@ -7087,7 +7087,7 @@ weapon+wire 2 6 3 -3
 ~rds> 5 2 6 2 8 -2 10 -2 14 5 16 -2 18 2
 ~rea> 6 5 14 -3 18 3
 ~reac 5 18 6 -3 8 2 9 2 14 -5 18 -9
-~read 0 -2 4 3 6 2 9 -4 10 2
+~read 0 -2 4 3 6 2 7 2 9 -4 10 2
 ~reag 4 3 9 -4 10 7 18 -2
 ~reak 3 12 5 -5 6 8 12 5 18 -9
 ~real 1 2 6 2 14 2 16 -4 18 4
@@ -7123,11 +7123,11 @@ weapon+wire 2 6 3 -3
 ~repa 1 -3 9 6 12 4 14 4 18 -6
 ~repl 2 -3 8 2 9 5 14 4 16 -2
 ~repo 6 -2 10 2 18 3
-~repp 1 9 6 5 7 3 9 -3 12 -2 14 -6 16 3
+~repp 1 9 6 5 7 2 9 -3 12 -2 14 -6 16 3
 ~rer> 9 10 14 -6
 ~res> 1 2 2 2 5 8 6 -2 9 -3 10 -2 12 -5 14 3 15 -3 16 7 18 -2
 ~rese 4 -3 5 -5 12 6 18 5
-~resh 7 -2 9 -3 11 -6 16 2 18 12
+~resh 7 -2 9 -4 11 -6 16 2 18 12
 ~resi 1 3 16 -3 18 3
 ~resp 4 16 5 -2 9 -2 10 -3 13 5 14 -3 15 -2 17 -2
 ~ress 5 12 6 -4 7 2 9 2 11 2 12 -7 14 -2 15 -2
@@ -7150,8 +7150,8 @@ weapon+wire 2 6 3 -3
 ~rgot 5 -2 12 14 18 -7
 ~rhan 18 3
 ~ric> 10 5
-~rice 2 -2 6 -2 16 2 18 2
-~rich 1 -6 7 -5 8 -3 9 3 12 2 14 26 16 -3 18 -6
+~rice 2 -2 6 -2 16 2 18 3
+~rich 1 -6 7 -5 8 -3 9 3 12 2 14 25 16 -3 18 -6
 ~rici 2 -2 10 -2 16 3 18 7
 ~rick 6 17 18 -7
 ~rida 16 4 18 -2
@@ -7172,7 +7172,7 @@ weapon+wire 2 6 3 -3
 ~ring 0 -3 5 -2 8 -2 10 3 11 10 12 -2 14 -2 15 5 16 -5 17 -3 18 5
 ~rinn 5 -5 14 3 16 -2 18 4
 ~rip> 14 22 16 -7 18 -7
-~ripp 6 -2 7 2 9 4 14 4 16 -2 18 -3
+~ripp 6 -2 7 3 9 4 14 4 16 -2 18 -3
 ~rips 2 -2 7 -2 9 7 10 8 11 2 13 -3 18 -3
 ~risi 6 -2 7 10 9 -6 14 -2 18 5
 ~riss 2 3 7 2 8 9 9 -3 10 -3 14 4 15 -4 18 -4
@@ -7188,7 +7188,7 @@ weapon+wire 2 6 3 -3
 ~rkpl 1 -3 10 2 16 21 18 -15
 ~rks> 2 5 6 -2 7 -2 9 3 14 -3 15 -5 16 -4 18 15
 ~rkt> 4 3 6 -2 16 2
-~rlag 2 3 7 2 9 -3 18 3
+~rlag 2 3 9 -2 18 3
 ~rlau 1 -5 12 2 18 3
 ~rled 10 2 18 4
 ~rlet 4 -3 14 2 18 4
@@ -7208,15 +7208,15 @@ weapon+wire 2 6 3 -3
 ~rnme 4 3 6 2
 ~rnst 14 -2 18 5
 ~rnt> 10 2
-~road 0 2 2 5 4 3 6 4 9 -3 10 -3 14 6 18 -6
+~road 0 2 2 5 4 3 6 4 9 -3 10 -3 14 5 18 -6
 ~roch 2 -2 4 2 6 4 9 11 10 -3 11 -2 14 2 15 -2 16 -6
 ~rock 6 9 13 3 14 2 18 -7
 ~roff 6 3 14 -2 15 5 18 -2
-~rohr 0 -2 7 -3 9 7 10 4
+~rohr 0 -2 7 -2 9 7 10 4
 ~roht 3 11 4 2 18 -3
 ~roke 1 -2 2 -2 5 5 8 -5 9 -2 12 -3 13 -2 14 4 15 -3 16 10 17 -2
 ~roll 8 5 15 -3 16 -2 18 4
-~rom> 0 -2 2 3 6 -5 7 10 8 -3 9 -5 10 -3 14 7 15 -3 18 3
+~rom> 0 -2 2 3 6 -5 7 9 8 -3 9 -5 10 -3 14 7 15 -3 18 3
 ~romk 10 -9 14 -2 16 21 18 -4
 ~romt 0 4 18 -3
 ~rong 6 -2 7 -5 9 4 10 -2 12 4 14 4 16 6 18 -2
@@ -7225,7 +7225,7 @@ weapon+wire 2 6 3 -3
 ~room 1 3 3 4 6 -4 7 3 8 -3 9 -2 10 5 14 5 17 -3 18 -3
 ~root 14 9 16 -5 18 -3
 ~rop> 6 7 7 2 9 -2 14 -2 16 -3
-~rope 2 16 5 -5 8 -5 12 6 13 -10 14 5 18 -2
+~rope 2 16 5 -5 8 -5 12 6 13 -10 14 4 18 -2
 ~ropf 9 3
 ~roph 3 3 18 3
 ~ropp 2 -3 4 -2 6 3 10 -2 14 -3 18 11
@@ -7238,7 +7238,7 @@ weapon+wire 2 6 3 -3
 ~roun 5 3 6 -3 10 6 12 -3 14 4 15 4 18 -4
 ~rous 0 -2 4 -2 14 8 18 -3
 ~row> 1 -2 2 2 3 -9 6 2 13 2 14 -2 17 -2 18 10
-~rown 1 -2 2 3 7 -2 9 3
+~rown 1 -2 2 3 7 -2 9 2
 ~rper 11 2
 ~rpet 3 -2 14 -3 16 3 17 3
 ~rrac 1 -11 15 -2 16 -2 17 2 18 16
@@ -7261,14 +7261,14 @@ weapon+wire 2 6 3 -3
 ~rsta 6 2 9 -3 13 2 14 -4 18 12
 ~rsto 6 9 9 11 14 -7 18 -5
 ~rstu 2 2 12 14 16 -4 18 -7
-~rtag 6 -3 9 -2 14 2 17 -2 18 5
+~rtag 6 -3 7 2 9 -2 14 2 17 -2 18 5
 ~rtai 1 21 4 -2 14 15 18 -20
 ~rte> 5 -3 6 6 14 -2 16 -2 18 8
 ~rted 6 -2 10 2 18 3
 ~rtei 18 3
 ~rtel 3 -2 10 4 18 2
 ~rten 1 -5 9 9 14 -2
-~rtet 10 15 11 2 14 -11 18 -2
+~rtet 10 15 11 2 14 -10 18 -2
 ~rthd 1 3 4 -3 11 3 12 -2 18 3
 ~rthi 2 4 18 2
 ~rtic 18 3
@@ -7277,7 +7277,7 @@ weapon+wire 2 6 3 -3
 ~rts> 5 -2 9 3 11 2 12 6 14 -4 16 -2 18 3
 ~rtur 5 5 8 -5 14 5
 ~rty> 0 2 1 -2 3 -3 6 -3 13 4 14 8 16 -7 17 -3 18 7
-~rubb 6 -3 7 -2 16 12 18 -2
+~rubb 6 -3 16 12 18 -2
 ~rubu 14 -3 16 3 18 5
 ~ruch 0 -3 1 2 7 -8 9 -2 13 4 14 2 16 -2 18 9
 ~ruck 6 -3 7 5 9 -8 10 3 11 -2 14 -2 15 -4 16 4 17 10 18 5
@@ -7285,18 +7285,18 @@ weapon+wire 2 6 3 -3
 ~rufe 10 2 18 4
 ~ruh> 0 3 7 -3 18 2
 ~ruhe 2 2 5 -2 8 -2 16 -2 17 9 18 2
-~rum> 3 2 4 -2 7 2 14 -2 16 12 18 -5
+~rum> 3 2 4 -2 7 3 14 -2 16 12 18 -5
 ~rumb 14 8 18 -4
-~run> 7 -2 9 9 18 -4
+~run> 9 8 18 -4
 ~rund 7 3 14 2 18 2
 ~rung 0 -2 1 -3 6 -3 7 -3 9 -2 10 5 11 3 12 2 13 3 14 4 15 -2 16 -2 17 5 18 -3
 ~runn 6 -2 7 -2 9 19 10 -2 14 -3 16 -3 17 6 18 -5
-~runs 0 2 14 2
+~runs 0 2 7 -2 14 2
 ~runt 6 7 7 13 9 -2 14 -5 16 -2
 ~rurt 18 3
 ~russ 1 2 14 -2 16 4
 ~rust 14 6 18 -3
-~rve> 9 -2 18 4
+~rve> 18 4
 ~rvic 11 3
 ~rvin 4 3 14 -2 18 5
 ~rwal 1 -3 10 2 18 6
@@ -7311,7 +7311,7 @@ weapon+wire 2 6 3 -3
 ~rzen 0 2 11 -2 14 2 18 3
 ~rzim 11 2
 ~rzli 1 2 11 2 18 3
-~rzt> 4 3 9 4 14 -2 18 -3
+~rzt> 4 3 7 2 9 3 14 -2 18 -3
 ~sade 6 2 14 -2 16 3 18 -2
 ~safe 14 2 18 3
 ~sage 9 -2 18 5
@@ -7324,45 +7324,45 @@ weapon+wire 2 6 3 -3
 ~satu 9 5 10 -4 11 2 18 3
 ~saw> 4 -5 8 -3 14 13 15 -3 18 6
 ~says 3 4 4 2 7 5 14 -3 15 2 16 -2 18 -3
-~sban 0 3 3 -5 10 2 16 -2 18 7
+~sban 0 4 3 -5 10 2 16 -2 18 7
 ~sch> 6 -9 14 22 16 -4 18 -3
 ~scha 2 6 6 -2 8 -3 9 -3 10 3 14 15 16 -4 18 -3
 ~schb 9 19 14 -6 18 -6
 ~sche 5 2 6 3 7 7 8 2 9 -6 10 -3 12 -5 14 -6 15 8 16 -6 18 9
-~schi 4 -3 5 2 6 -4 7 -3 9 2 10 -3 13 9 14 6 15 2 16 6 17 -2 18 -5
+~schi 4 -3 5 2 6 -4 7 -3 9 3 10 -3 13 9 14 6 15 2 16 6 17 -2 18 -5
 ~schk 5 3 7 -3 9 6 13 4 18 -4
-~schl 1 -3 3 -3 4 -2 6 -2 7 -6 8 11 10 -3 11 -2 13 3 14 4 15 4 16 -5 17 7
+~schl 1 -3 3 -3 4 -2 6 -2 7 -6 8 11 10 -3 11 -2 13 3 14 3 15 4 16 -5 17 7
 ~schm 0 2 10 -6 11 -3 13 5 14 -3 16 15 17 -2 18 -4
 ~schn 1 -2 6 2 10 -3 11 -2 14 3 16 11 18 -4
 ~scho 0 9 7 2 9 -3 12 2 14 -4 16 -2 18 3
 ~schp 7 -2 9 2 18 3
 ~schr 3 2 4 -3 6 -2 9 -2 10 -4 13 4 15 -2 16 6 17 5 18 4
 ~scht 0 3 9 6 10 3 14 3 15 2 17 -2 18 -9
-~schu 7 -2 8 11 9 2 10 -2 12 -2 14 -8 15 -2 16 2 18 8
-~schw 0 2 1 6 4 2 6 -2 7 -2 8 -5 9 4 10 -2 14 16 15 -2 16 -4 18 -7
+~schu 7 -3 8 11 9 2 10 -2 12 -2 14 -8 15 -2 16 2 18 8
+~schw 0 2 1 6 4 2 6 -2 7 -3 8 -5 9 4 10 -2 14 15 15 -2 16 -4 18 -7
 ~scoo 15 2 16 -3 18 6
 ~scre 4 6 5 5 6 7 12 -2 14 -4 16 -2 18 -6
 ~sday 3 -3 6 4 10 -2 13 3 14 -2 18 5
-~seco 2 3 9 -3 16 -2 18 8
+~seco 2 3 9 -3 16 -2 18 7
 ~sed> 6 8
 ~see> 1 4 2 8 5 6 10 -5 14 -3 16 -3 18 2
 ~seem 7 5 15 2
 ~seen 3 2 17 -2 18 4
 ~sees 3 -6 4 3 8 -2 14 10 17 -3 18 2
 ~sehe 1 2 3 2 7 -2 9 -2 16 -2 18 6
-~sehr 6 -5 9 -2 10 -5 12 2 16 7 18 10
+~sehr 6 -5 10 -5 12 2 16 7 18 10
 ~sein 3 4 4 -2 6 3 8 -3 9 -2 10 -2 12 8 14 -4 17 -2 18 8
-~seit 5 2 6 -3 7 -3 8 -2 9 2 10 -3 11 -2 14 -2 16 15 18 -4
+~seit 5 2 6 -3 7 -4 8 -2 9 2 10 -3 11 -2 14 -2 16 15 18 -4
 ~sel> 8 16 14 -2 15 8 18 -13
 ~selb 14 -2 18 5
-~seme 7 11 12 4 14 -2 18 -6
+~seme 7 12 12 4 14 -2 18 -6
 ~sen> 0 -2 4 -2 5 -3 8 5 10 -3 13 -2 14 -6 15 -5 16 3 18 15
 ~send 10 2
 ~senk 5 2 6 9 9 -2 12 -2 14 3 16 -2 18 -2
 ~sent 14 -3 18 8
 ~sept 7 2
 ~ser> 7 5 9 15 10 -2 11 10 13 2 14 -4 15 -2 16 -4 17 -2 18 -13
-~sera 1 -3 7 -8 9 3 14 5 17 2 18 6
+~sera 1 -3 7 -7 9 3 14 5 17 2 18 6
 ~serd 9 3 18 -2
 ~sere 9 11 14 -8 16 2 18 2
 ~serv 4 -3 11 3 14 -2 18 5
@@ -7381,7 +7381,7 @@ weapon+wire 2 6 3 -3
 ~shoc 16 2
 ~shoe 3 -6 4 2 10 -2 14 -2 15 2 16 -5 17 -3 18 19
 ~shop 18 7
-~shou 1 2 4 -2 7 -2 8 -2 14 -4 16 2 17 9 18 2
+~shou 1 2 4 -2 7 -2 8 -2 14 -4 16 2 17 8 18 2
 ~show 7 -11 9 14 11 3 12 3 13 3 14 -2 15 -2 18 -3
 ~shut 5 10 8 2 16 -2 17 7 18 -9
 ~shwa 13 7
@@ -7390,12 +7390,12 @@ weapon+wire 2 6 3 -3
 ~sick 0 -2 16 2
 ~side 0 -2 1 9 3 5 4 -2 7 -7 9 8 12 -2 14 -2 15 -2 18 -6
 ~sie> 0 7 3 2 4 2 7 5 10 -2 14 -5 15 -2 16 -2 17 -3 18 2
-~sign 3 -2 4 -3 9 -2 10 10 14 15 15 -3 16 8 17 -2 18 -11
+~sign 3 -2 4 -3 9 -3 10 10 14 15 15 -3 16 8 17 -2 18 -11
 ~sin> 7 2 9 2
-~sinc 0 -2 9 12 18 -7
+~sinc 0 -2 9 13 18 -7
 ~sind 5 -4 6 -5 9 -3 10 4 14 3 16 -3 18 10
 ~sing 0 6 1 -2 3 -2 5 7 6 -3 7 5 8 -2 9 -5 10 11 12 -5 13 -4 14 13 15 -5 16 -5 17 -5 18 -3
-~sink 7 4 9 4 16 -2 18 -2
+~sink 7 4 9 3 16 -2 18 -2
 ~sis> 6 -3 14 -2 16 2 18 5
 ~site 3 -2 14 -2 18 7
 ~sitt 3 2 7 2 18 3
@@ -7415,7 +7415,7 @@ weapon+wire 2 6 3 -3
 ~smal 1 -4 10 2 14 5 18 2
 ~smel 0 5 9 -2 11 2 13 2 16 7 18 -6
 ~smok 1 -4 2 -2 4 -2 13 -2 14 -2 15 10 16 9
-~snt> 5 2 7 -2 8 5 9 2 10 -3 11 -4 12 7 13 15 14 -4 15 4 16 -2 17 -2 18 -13
+~snt> 5 2 8 5 9 2 10 -3 11 -4 12 7 13 15 14 -4 15 4 16 -2 17 -2 18 -13
 ~soak 7 4 9 -3
 ~sock 1 -2 10 11 18 -3
 ~sofa 2 2 8 -3 14 -5 16 16 18 -5
@@ -7443,8 +7443,8 @@ weapon+wire 2 6 3 -3
 ~spli 6 9 7 -8 9 8 14 -2 18 -2
 ~spon 4 16 5 -2 9 -2 10 -3 13 5 14 -3 15 -2 17 -2
 ~spra 7 -9 9 11
-~spre 7 3 9 -3 15 9 18 -4
-~spri 0 -2 7 -8 9 14 11 2 16 -2 18 -2
+~spre 7 4 9 -4 15 9 18 -4
+~spri 0 -2 7 -8 9 15 11 2 16 -2 18 -2
 ~spro 6 -3 9 2 16 2 18 3
 ~spru 2 2 6 -4 7 5 9 -5 12 3 13 5
 ~spul 7 2 9 6 13 7 14 -2 18 -6
@@ -7459,7 +7459,7 @@ weapon+wire 2 6 3 -3
 ~sses 6 3 18 -2
 ~ssga 3 2 6 2 14 -2 18 2
 ~ssin 0 7 1 -2 3 -2 5 8 6 -3 7 -3 8 -3 10 12 12 -5 13 -4 14 16 15 -5 16 -4 18 -9
-~sst> 1 9 2 9 6 6 7 -2 11 3 13 -4 15 -3 16 -6 17 -4 18 -2
+~sst> 1 9 2 9 6 6 11 3 13 -4 15 -3 16 -6 17 -4 18 -2
 ~sste 11 2 14 15 18 -10
 ~ssur 6 -2 9 4 11 3
 ~ssve 6 2 14 -3 16 2 18 2
@@ -7473,8 +7473,8 @@ weapon+wire 2 6 3 -3
 ~stay 5 8 8 -2 10 5 17 -2 18 -3
 ~ste> 6 -6 7 -4 9 5 14 12 16 8 18 -11
 ~stec 0 -2 10 4 15 -2 16 -2 18 4
-~sted 8 2 14 -2 15 3 18 3
-~steh 7 5 8 -2 9 2 10 -2 12 2 14 -8 16 10 17 -2
+~sted 8 2 14 -2 15 2 18 3
+~steh 7 5 8 -2 10 -2 12 2 14 -8 16 10 17 -2
 ~stei 1 8 7 -2 14 8 16 -2 17 2 18 -5
 ~stel 3 -2 4 -2 5 -5 6 2 9 -2 14 12 15 -2 16 -3 17 -2 18 5
 ~sten 0 -2 1 -3 2 16 5 -4 6 -2 7 -3 10 -7 12 -2 14 2 16 11 17 -2 18 -3
@@ -7491,9 +7491,9 @@ weapon+wire 2 6 3 -3
 ~stol 0 -2 18 5
 ~ston 6 -3 14 -2 16 16 18 -4
 ~stop 7 2 9 9 10 4 13 3 14 -3 16 -2 17 -4 18 -2
-~stor 1 11 6 13 7 10 10 -2 11 3 14 -12 16 -8 17 4 18 -14
-~stra 3 6 6 2 7 2 8 -3 9 2 10 -3 14 -7 15 4
-~stre 3 3 7 3 8 19 9 -3 11 -2 13 -2 14 -9 15 -5 16 -2
+~stor 1 10 6 13 7 10 10 -2 11 3 14 -12 16 -8 17 4 18 -14
+~stra 3 6 6 2 8 -3 9 2 10 -3 14 -7 15 4
+~stre 3 3 7 3 8 19 9 -2 11 -2 13 -2 14 -9 15 -5 16 -2
 ~stri 1 -4 6 -3 9 -2 14 33 16 -2 18 -13
 ~stro 3 2 4 -3 7 -3 8 3 15 -3 16 18 17 -2 18 -7
 ~stru 4 9 6 2 14 -3 16 12 18 -12
@@ -7513,7 +7513,7 @@ weapon+wire 2 6 3 -3
 ~sver 6 2 14 -3 16 2 18 2
 ~swer 5 4 7 -2 12 -4 18 7
 ~szah 9 -2 13 5 14 -2 16 -2 18 4
-~tabl 5 3 9 -2 12 -2
+~tabl 5 3 7 2 9 -2 12 -2
 ~tach 5 9 14 -3
 ~tack 3 -5 14 6 17 -3 18 10
 ~tadt 3 -2 10 4 18 2
@@ -7524,17 +7524,17 @@ weapon+wire 2 6 3 -3
 ~tags 3 -4 17 12 18 -5
 ~tain 1 16 4 -2 6 -2 7 11 9 8 10 -2 11 -2 14 3 15 -2 16 10 17 -2 18 -27
 ~tair 1 6 2 3 3 6 4 -4 5 -2 6 8 7 11 9 -3 11 -2 14 -9 15 -2 16 -2 17 5 18 -10
-~take 7 -2 9 2 10 -5 11 -2 13 11 14 12 15 -2 16 -4 17 -2
+~take 9 2 10 -5 11 -2 13 11 14 12 15 -2 16 -4 17 -2
 ~tal> 2 2 5 13 14 -2 18 -8
 ~talk 6 2
 ~tall 0 2 4 -4 14 3 15 3
 ~tan> 18 5
 ~tand 4 -2 18 7
 ~tank 0 -3 7 2 9 -2 14 2 18 4
-~tap> 2 3 7 -3 9 16 11 -2 13 -3 14 -2 18 -3
+~tap> 2 3 7 -4 9 16 11 -2 13 -3 14 -2 18 -3
 ~tare 14 4 18 2
 ~tark 7 -4 9 3 10 3 14 3 16 -4 17 2 18 2
-~tart 9 -2 10 -2 11 2 13 13 14 -4 16 -2 17 4 18 -2
+~tart 9 -2 10 -2 11 2 13 12 14 -4 16 -2 17 4 18 -2
 ~tarv 4 3 14 -2 18 5
 ~tasc 5 -2 12 -8 18 10
 ~tast 3 2 7 -5 9 17 14 -2 17 -2 18 -6
@@ -7550,7 +7550,7 @@ weapon+wire 2 6 3 -3
 ~teck 0 -2 10 4 15 -2 16 -2 18 4
 ~tect 0 3 1 -2 15 7 18 -3
 ~ted> 0 -3 5 11 9 -2 11 -2 16 -4 18 5
-~tehe 2 2 6 -2 18 2
+~tehe 2 2 6 -2 18 3
 ~teht 3 -2 7 5 8 -2 9 2 10 -2 12 2 14 -8 16 11 17 -2
 ~teig 1 10 14 -3 16 -2 17 3 18 -3
 ~teil 6 -2 16 2 18 3
@@ -7567,14 +7567,14 @@ weapon+wire 2 6 3 -3
 ~terc 15 6 18 -5
 ~tere 2 2 6 -2 18 5
 ~terg 0 2 7 2 14 -4 16 3
-~terl 2 3 7 2 9 -3 18 3
+~terl 2 3 9 -2 18 3
 ~term 3 -2 7 -2 12 2 14 -2 16 -2 17 -2 18 13
 ~tern 1 -3 4 -2 6 -2 7 2 9 -3 10 11 14 2 16 -3 18 4
 ~terr 1 -11 6 -4 14 3 15 6 16 -2 17 2 18 10
 ~ters 11 -2 14 14 16 -6
 ~tert 1 9 2 13 6 -2 15 4 16 -3 18 -12
 ~tery 1 2 15 8 18 -3
-~tes> 2 2 6 3 7 -7 8 -2 9 4 13 -2 14 -2 16 4 18 2
+~tes> 2 2 6 3 7 -8 8 -2 9 4 13 -2 14 -2 16 4 18 2
 ~test 12 -4 15 10
 ~tet> 7 -3 9 9 10 13 11 2 14 -10 16 -4 18 -3
 ~teue 1 2 5 2 12 -2 18 2
@@ -7587,7 +7587,7 @@ weapon+wire 2 6 3 -3
 ~thes 13 2 14 4
 ~they 4 -2 9 -2 10 7 14 -4 15 -2 16 -5 17 10 18 3
 ~thic 1 2
-~thin 1 5 3 -2 4 3 5 -2 6 -2 7 4 9 -5 10 -2 12 -3 13 -2 14 -4 15 -3 16 2 17 6 18 4
+~thin 1 5 3 -2 4 3 5 -2 6 -2 7 5 9 -5 10 -2 12 -3 13 -2 14 -4 15 -3 16 2 17 6 18 4
 ~this 1 -2 5 10 9 3 11 -3 12 -3 14 -6 16 -4 17 -2 18 8
 ~thol 4 -3 14 17 18 -8
 ~thou 0 4 3 -2 8 2 9 2 13 -2
@@ -7598,7 +7598,7 @@ weapon+wire 2 6 3 -3
 ~ticl 18 3
 ~tief 6 -6 7 27 9 -3 10 -2 16 4 18 -15
 ~tiff 2 -2 9 2 10 2 15 2
-~tig> 6 3 7 -3 8 -3 9 2 12 4 14 -2 16 -3 18 5
+~tig> 6 3 7 -3 8 -3 9 3 12 4 14 -2 16 -3 18 5
 ~tigt 7 3 14 2 18 2
 ~til> 5 -2 9 2 14 -2 15 4 16 2 17 3 18 -2
 ~tile 6 -12 14 16 16 -2 17 2
@@ -7647,12 +7647,12 @@ weapon+wire 2 6 3 -3
 ~trai 1 5 6 2 12 2 14 -2 16 -2 18 3
 ~tran 2 -2 3 7 6 9 8 -9 9 -3 10 6 11 -2 14 5 16 4 17 -3 18 -3
 ~trap 7 -2 9 2
-~tras 2 2 6 4 7 2 9 2 10 -2 14 -6 18 4
+~tras 2 2 6 4 9 2 10 -2 14 -6 18 4
 ~trau 6 -2 16 5
 ~trea 1 4 7 8 9 -3 14 -2 16 2
-~tree 3 2 8 16 9 -2 10 -2 11 -2 13 -2 15 -5
+~tree 3 2 7 -2 8 16 9 -2 10 -2 11 -2 13 -2 15 -5
 ~trem 14 4 18 2
-~trep 1 9 6 5 7 3 9 -3 12 -2 14 -6 16 3
+~trep 1 9 6 5 7 2 9 -3 12 -2 14 -6 16 3
 ~tric 1 -4 6 -3 7 -2 9 -3 10 2 14 27 18 -7
 ~trif 18 3
 ~trim 6 2 14 -2 16 2
@@ -7667,7 +7667,7 @@ weapon+wire 2 6 3 -3
 ~tsch 5 3 6 2 7 -4 9 4 10 -2 14 6 16 -5 17 -2
 ~tsid 1 11 3 5 10 2 14 -2 16 -6 18 -6
 ~tsph 11 2 18 3
-~tspl 3 -2 4 2 18 3
+~tspl 3 -2 4 2 18 2
 ~ttac 3 -4 5 6 9 -2 14 3 16 -2 17 -4 18 10
 ~tte> 0 5 1 -3 4 -5 5 -2 6 -5 7 2 8 -3 11 7 16 8 17 -2
 ~tten 0 -4 2 -5 3 -4 4 2 6 5 7 -2 8 2 9 -2 10 -2 13 2 14 7 16 5 17 -3
@@ -7700,16 +7700,16 @@ weapon+wire 2 6 3 -3
 ~tzt> 2 25 4 -3 6 -4 7 -3 9 3 10 -5 16 -3 18 -2
 ~tzte 1 -8 14 8 18 4
 ~ualm 1 3 2 2 16 -3
-~ubbi 6 -3 7 -2 16 12 18 -2
+~ubbi 6 -3 16 12 18 -2
 ~ube> 4 2 6 2 18 -2
-~uber 6 10 7 -3 9 3 10 -2 14 -6 16 -2 17 3 18 -2
+~uber 6 10 7 -3 9 4 10 -2 14 -6 16 -2 17 3 18 -2
 ~ubli 6 5 14 -3 18 3
 ~ubt> 1 -5 12 2 16 2 18 3
 ~ubun 14 -3 16 3 18 5
 ~uch> 0 -2 1 8 7 -6 8 2 9 -2 11 -2 12 -2 14 -2 18 6
 ~uche 1 3 4 2 6 -2 7 2 9 -3 10 -5 14 -2 16 3 18 5
 ~uchm 15 12 16 -2 18 -3
-~ucht 7 11 9 -7 10 2 11 10 18 -5
+~ucht 7 11 9 -7 10 2 11 9 18 -5
 ~uck> 2 -2 9 2 10 -3 14 2 15 -2 18 7
 ~ucke 6 2 7 11 9 -8 11 3 14 -2 16 -3 18 -2
 ~uckr 11 -2 14 2 16 -2 18 8
@@ -7729,7 +7729,7 @@ weapon+wire 2 6 3 -3
 ~ufah 7 -2 9 2 18 3
 ~ufen 9 -2 14 -4 15 12
 ~ufge 0 12 7 2 8 5 9 -2 12 6 13 -6 14 -6 16 -3
-~uft> 9 7 14 -3 16 2 18 -5
+~uft> 9 7 14 -2 16 2 18 -5
 ~ufzu 4 -2 5 3 8 -2 9 -2 10 2 12 15 14 -3 18 -5
 ~uge> 0 2 4 -3 8 5 11 -3 14 15 16 -2 18 -8
 ~ugen 1 16 10 -2 14 -2 16 -3 17 7 18 -10
@@ -7763,19 +7763,19 @@ weapon+wire 2 6 3 -3
 ~umzu 15 -2 18 5
 ~unci 6 5 14 -3 18 3
 ~und> 1 2 2 5 5 -2 6 2 7 4 8 -2 9 -3 10 -2 11 -2 13 -2 14 -2 15 2 16 2 18 -5
-~unde 1 -3 2 -2 5 -3 6 9 7 3 9 -6 11 7 12 -2 14 -6 15 -2 16 5 17 3 18 -6
+~unde 1 -3 2 -2 5 -3 6 9 7 4 9 -6 11 7 12 -2 14 -6 15 -2 16 5 17 3 18 -6
 ~undi 0 2 9 3 15 -2 18 3
 ~undl 1 2 7 2 18 3
 ~undr 13 18 14 -2 18 -7
 ~unds 10 3 17 2
 ~unfa 12 2 14 -3 18 6
 ~ung> 0 -3 2 -2 4 2 6 -2 9 -2 10 5 11 10 13 2 14 -2 15 -3 16 -4 18 3
-~unge 7 -7 9 3 10 2 12 3 16 -2 18 8
+~unge 7 -8 9 3 10 2 12 3 16 -2 18 8
 ~ungs 2 2 8 8 14 -3 16 -2
 ~unk> 9 9 14 5 18 -5
 ~unke 0 -2 2 5 7 -2 10 21 14 -2 15 -3 18 -10
 ~unkt 3 -2 7 2 14 -3 18 4
-~unne 7 -4 9 20 14 -2 18 -7
+~unne 7 -3 9 20 14 -2 18 -7
 ~unni 6 -2 9 4 16 -2 17 7
 ~unre 13 2 14 -2 18 4
 ~unru 12 2 18 3
@@ -7790,7 +7790,7 @@ weapon+wire 2 6 3 -3
 ~uppl 0 -2 7 -4 9 4 16 2 18 3
 ~upst 3 5 14 -2 17 14 18 -8
 ~uran 7 5 18 -3
-~urch 4 -2 6 7 10 2 16 -4 18 4
+~urch 4 -2 6 7 10 2 14 -2 16 -4 18 4
 ~urda 9 5 10 -4 11 2 18 3
 ~urde 1 -3 3 2 5 -4 6 -3 8 9 9 -3 10 -2 14 8 15 -4 16 3 17 -2 18 4
 ~ure> 1 6 2 -2 5 -2 6 -2 9 2 11 2 14 -7 16 5 18 3
@@ -7811,11 +7811,11 @@ weapon+wire 2 6 3 -3
 ~urta 1 21 4 -2 14 15 18 -20
 ~urte 18 3
 ~uruc 6 -3 16 5
-~urve 9 -2 18 4
+~urve 18 4
 ~urz> 7 2 10 9 14 -3
 ~urze 6 3 14 3 18 -3
 ~usam 4 3 13 3 14 -4 18 10
-~usba 0 3 3 -5 10 2 16 -2 18 7
+~usba 0 4 3 -5 10 2 16 -2 18 7
 ~usch 9 8 10 4 14 -3 15 3 18 -7
 ~use> 2 2 5 -4 6 4 10 5 12 -6 13 -3 14 -4 16 -5 18 13
 ~usge 8 7 10 3 11 3 14 -4 15 15 16 -2 18 -14
@@ -7823,7 +7823,7 @@ weapon+wire 2 6 3 -3
 ~ushi 7 6 9 -4
 ~usla 17 -8 18 11
 ~uspe 8 3 14 -2 15 2 18 2
-~uss> 1 -3 7 -8 9 15 14 5 15 -2 16 -3 18 -2
+~uss> 1 -3 7 -7 9 15 14 5 15 -2 16 -3 18 -2
 ~usse 6 3 8 13 12 3 14 -5 15 6 18 -13
 ~ussg 3 2 6 2 14 -2 18 2
 ~usst 11 2 14 15 18 -10
@@ -7833,8 +7833,8 @@ weapon+wire 2 6 3 -3
 ~ustu 8 11 10 -2 14 6 16 -3 17 -2 18 -3
 ~utch 0 3 3 2 10 -2 14 -2 16 5 17 -2 18 3
 ~ute> 0 2 5 -2 6 -4 8 -2 9 -2 15 2 16 8 17 3 18 3
-~uten 0 8 1 2 5 4 6 3 7 2 14 -4 16 -3 18 -4
-~utes 0 2 7 -9 9 -3 10 2 16 -2 18 12
+~uten 0 8 1 2 5 4 6 3 7 3 14 -4 16 -3 18 -4
+~utes 0 2 7 -9 9 -2 10 2 16 -2 18 11
 ~utet 7 -3 9 11 16 -4
 ~utli 5 -5 14 3 18 4
 ~uto> 7 -2 16 -2 18 7
@@ -7871,10 +7871,10 @@ weapon+wire 2 6 3 -3
 ~vern 4 3 6 2
 ~verp 2 18 3 2 13 -11 18 -5
 ~verr 1 2 2 2
-~vers 0 -5 1 -2 5 -3 6 3 7 -3 9 5 11 3 13 3 14 -5 15 -2 18 8
+~vers 0 -5 1 -2 5 -2 6 3 7 -3 9 5 11 3 13 3 14 -5 15 -2 18 8
 ~veru 18 3
 ~verw 1 -3 10 2 18 6
-~very 1 3 3 -4 6 -2 7 6 9 -2 10 -4 11 -3 13 3 14 -3 17 9 18 -2
+~very 1 3 3 -4 6 -2 7 5 10 -4 11 -3 13 3 14 -3 17 9 18 -2
 ~ves> 3 -2 9 4 14 -2 16 4
 ~vice 11 3
 ~viel 1 6 4 2 9 -3 10 -2 14 -4 15 -2 17 -3 18 10
@@ -7882,21 +7882,21 @@ weapon+wire 2 6 3 -3
 ~ving 1 2 4 2 6 -2 7 2 9 -3 12 -2 14 2 15 -3 18 7
 ~voll 16 4 17 2 18 -3
 ~vom> 1 -3 6 11 7 -5 10 8 14 -5 18 3
-~von> 4 3 5 2 7 6 9 -6 14 -3 16 7 17 3 18 -6
+~von> 4 3 5 2 7 5 9 -6 14 -3 16 7 17 3 18 -6
 ~vor> 1 10 3 -2 7 -6 9 6 14 12 17 -2 18 -7
 ~vora 11 2 18 2
 ~vorb 2 2 3 2 9 -3 14 -2 16 10
 ~vord 6 14 14 -5 16 -2 18 -3
 ~vorg 3 -2 10 4 18 2
 ~vors 9 -2 18 7
-~wach 7 -4 9 7 14 -6 16 4 18 4
+~wach 7 -3 9 7 14 -6 16 4 18 4
 ~wack 6 -4 9 16 14 5 16 -2 18 -7
-~wage 7 4 9 -5 14 -3 15 -2 16 19 18 -5
+~wage 7 3 9 -5 14 -3 15 -2 16 19 18 -5
 ~walk 0 -2 3 -2 8 12 14 -6 16 10 18 -4
 ~wall 1 2 6 -3 9 -2 10 -2 14 9 16 9 17 -2 18 -6
 ~walt 1 -3 9 -2 14 6 15 -2 18 5
-~wand 2 2 3 -2 6 5 7 10 9 -2 14 6 16 -4 17 2 18 -9
-~wann 11 3 12 3 14 -4
+~wand 2 2 3 -2 6 5 7 10 14 6 16 -4 17 2 18 -9
+~wann 11 3 12 3 14 -4 15 2
 ~want 4 3 5 -6 12 -5 14 3 15 2 18 10
 ~war> 1 -5 4 4 10 -4 11 -2 13 -2 14 -2 16 -3 17 -2 18 19
 ~ward 6 2 8 -3 14 15 16 -2 18 -4
@@ -7906,9 +7906,9 @@ weapon+wire 2 6 3 -3
 ~was> 2 -2 4 3 5 -2 6 -2 10 -4 11 -4 12 5 13 -2 14 -5 16 9 17 -4 18 9
 ~wasc 5 2 7 3 13 9 16 -2 18 -5
 ~wash 0 -4 2 4 9 2 13 9 14 -2 18 -3
-~wass 1 -2 7 3 9 18 10 -2 11 9 14 -4 15 -2 16 -3 18 -8
-~wate 2 -2 6 -2 7 8 9 15 10 -2 11 5 14 -3 16 -4 17 -2 18 -6
-~way> 0 -2 1 -2 5 -2 6 12 7 2 8 -2 9 -4 10 -2 11 -2 12 -2 17 -2 18 4
+~wass 1 -2 7 4 9 18 10 -2 11 9 14 -4 15 -2 16 -3 18 -8
+~wate 2 -2 6 -2 7 7 9 15 10 -2 11 5 14 -3 16 -4 17 -2 18 -6
+~way> 0 -2 1 -2 5 -2 6 12 7 2 8 -2 9 -5 10 -2 11 -2 12 -2 17 -2 18 4
 ~weap 3 -2 18 5
 ~weat 14 -2 17 2 18 5
 ~webs 0 -2 2 2 6 -2 18 5
@@ -7916,7 +7916,7 @@ weapon+wire 2 6 3 -3
 ~wedn 6 5 12 2 14 -2 18 2
 ~week 11 -2 14 3 15 -2 17 5
 ~ween 5 12 9 -2 12 -3 18 -2
-~weg> 7 -6 8 -2 9 9 16 5 18 4
+~weg> 7 -6 8 -2 9 10 16 5 18 4
 ~wege 1 -3 17 7
 ~wegt 18 3
 ~wehr 14 -3 16 2 18 4
@@ -7931,7 +7931,7 @@ weapon+wire 2 6 3 -3
 ~went 1 18 14 -3 15 -2 16 -2 18 -4
 ~wer> 1 -3 2 13 3 -2 5 -2 6 -2 7 -11 8 -6 9 16 11 -2 12 -2 13 -2 15 -3 16 7 17 -2 18 -2
 ~werd 9 6 10 2 14 18 16 -3 17 12 18 -25
-~were 1 -2 7 2 9 -2 10 -2 14 -3 15 4 16 -3 18 11
+~were 1 -2 4 -2 7 2 9 -2 10 -2 14 -3 15 4 16 -3 18 11
 ~werk 16 4 18 2
 ~wet> 9 -2 14 21 18 -10
 ~wful 1 3 16 -2 18 2
@@ -7941,7 +7941,7 @@ weapon+wire 2 6 3 -3
 ~whic 0 -2 1 2 6 -2 10 11 18 -4
 ~whil 4 3 6 3 9 -4 16 2
 ~who> 1 -9 4 2 7 -2 14 -5 16 7 18 11
-~whol 9 4 13 2 14 -2 16 -2 18 3
+~whol 7 -2 9 4 13 2 14 -2 16 -2 18 3
 ~why> 16 4 18 4
 ~wice 5 -5 12 6 18 2
 ~wie> 0 22 1 -3 9 -2 10 2 13 -6 14 -2 16 -9 18 4
@@ -7955,7 +7955,7 @@ weapon+wire 2 6 3 -3
 ~wing 0 9 6 16 7 -3 9 -5 10 -2 14 4 15 -2 16 6 17 -2 18 -12
 ~winz 3 3 18 3
 ~wir> 0 2 6 -3 11 -2 14 2 16 -3 18 5
-~wird 0 -3 1 -2 4 -2 6 -2 7 10 10 -3 11 -4 13 4 16 -4 17 4 18 6
+~wird 0 -3 1 -2 4 -2 6 -3 7 10 10 -3 11 -4 13 4 16 -4 17 4 18 6
 ~wire 2 7 6 -3 10 -2 14 2
 ~wisc 5 7 7 2 9 -2 16 -6 18 8
 ~with 0 -3 5 -3 6 -4 9 -3 12 2 14 3 17 7 18 7
@@ -7985,33 +7985,33 @@ weapon+wire 2 6 3 -3
 ~xes> 14 -2 15 2
 ~xpec 0 -2 1 2 11 -2 18 4
 ~xplo 1 7 18 -4
-~yard 2 7 3 3 7 14 10 -7 14 -5 15 -2 16 -4 17 16 18 -15
+~yard 2 7 3 4 7 14 10 -7 14 -5 15 -2 16 -4 17 16 18 -15
 ~ybod 1 8 5 4 8 7 12 -3 14 -7 16 -2
 ~ycli 4 9 14 4 16 -2 18 -4
 ~ydra 14 -2 15 -4 18 8
 ~year 3 -2 7 -8 14 6 18 5
 ~yell 0 14 7 -2 9 -2 18 -4
 ~yer> 13 6
-~yes> 0 3 1 17 5 3 9 -2 10 -2 13 -3 14 -3 16 -4 18 -2
+~yes> 0 3 1 17 4 -2 5 3 9 -2 10 -2 13 -3 14 -3 16 -4 18 -2
 ~yet> 18 4
 ~ygro 14 6 16 2 18 -2
 ~ying 3 7 4 7 8 -5 9 -2 10 -2 14 -6 15 7 16 6 18 -6
-~yone 8 10 9 2 10 -2 13 3 14 -5 15 -4 18 5
-~you> 1 2 2 5 3 -2 4 3 7 -10 9 -2 10 -4 12 -4 14 -4 18 13
+~yone 8 10 10 -2 13 3 14 -5 15 -4 18 5
+~you> 1 2 2 5 3 -2 4 3 7 -9 9 -2 10 -4 12 -4 14 -4 18 13
 ~your 1 -3 8 3 14 -2 16 -2 18 6
 ~ythi 1 8 4 -6 7 11 10 -2 14 -3 17 -2
 ~ywhe 0 -3 4 2 6 -3 7 4 9 -3 16 10
 ~zahl 1 -6 7 -3 10 5 13 3 14 -7 16 -2 18 11
 ~zahn 7 2 9 4
 ~zaun 2 -4 7 -2 9 2 14 6
-~zehn 6 -3 7 4 14 5 18 -2
+~zehn 6 -3 7 4 9 -2 14 5 18 -2
 ~zeit 1 2 7 3 14 -3 17 -3 18 7
 ~zen> 7 -4 9 6 13 3 18 4
 ~zern 17 -8 18 11
 ~zieg 6 16 14 -3 18 -7
 ~zieh 0 2 1 2 9 -2 13 2 16 3 18 -2
 ~zier 8 4 15 5 18 -4
-~zig> 3 3 5 5 14 -4 16 2
+~zig> 3 3 5 5 14 -3 16 2
 ~zimm 3 2 6 3 8 -4 11 4 14 3
 ~zing 9 -2 10 -2 11 6 12 -3 16 -3 17 15 18 -3
 ~zisc 0 4 18 -2
@@ -8021,7 +8021,7 @@ weapon+wire 2 6 3 -3
 ~ztes 14 8 18 -3
 ~zufa 7 -2 9 2 18 3
 ~zug> 4 -2 5 3 9 -2 10 -2 12 16 14 -3 15 -3
-~zuge 5 6 6 -2 7 -4 9 7 14 -5
+~zuge 5 6 6 -2 7 -3 9 7 14 -5
 ~zum> 6 2 14 -3 18 6
 ~zund 0 -2 9 -2 11 18 13 9 14 -2 16 -2 18 -12
 ~zung 9 -2 10 -2 11 17 14 -4 18 -2
@@ -8053,9 +8053,9 @@ weapon+wire 2 6 3 -3
 ~агин 2 2 18 5
 ~агою 4 2 18 2
 ~агує 18 3
-~адат 6 3 7 -2 9 -4 14 6 18 4
+~адат 6 3 7 -3 9 -4 14 6 18 4
 ~адаю 6 5 14 4 16 -4 18 -2
-~адає 5 -2 6 7 7 -2 10 9 12 4 14 -6 18 -5
+~адає 5 -2 6 7 7 -2 10 8 12 4 14 -6 18 -5
 ~аде> 6 9 18 -4
 ~адит 6 -2 10 4 14 -2 16 -8 18 9
 ~адні 14 6 18 2
@@ -8063,7 +8063,7 @@ weapon+wire 2 6 3 -3
 ~адут 7 -5 9 17 11 -3 18 -5
 ~ажаю 6 -4 14 8 16 2 18 -3
 ~ажки 18 5
-~аза> 7 4 9 -4
+~аза> 7 4 9 -3
 ~азд> 8 6 14 -3 18 2
 ~азда 7 2 18 3
 ~азов 0 3 1 2 11 2 16 -3
@@ -8080,7 +8080,7 @@ weapon+wire 2 6 3 -3
 ~акли 3 -5 15 -2 17 2 18 5
 ~аков 4 14 7 4 9 3 14 -2 18 -10
 ~акон 5 2 6 -11 12 -3 16 11 17 -2 18 9
-~акри 6 -3 7 2 14 2 18 4
+~акри 6 -3 14 2 18 4
 ~акт> 7 -8 9 9 14 2
 ~ала> 1 -2 3 -2 4 7 14 -6 16 3 18 10
 ~алас 10 3 13 6 14 -5
@@ -8097,12 +8097,12 @@ weapon+wire 2 6 3 -3
 ~алка 2 7 13 -3 16 7 18 -5
 ~алко 1 2 4 11 9 -3 13 -2 16 2 18 -2
 ~ало> 1 2 5 -5 6 2 7 9 9 -6 10 -3 12 12 14 -5 16 -3 18 5
-~алос 7 -3 9 -4 14 3 16 2 18 8
+~алос 7 -3 9 -3 14 3 16 2 18 8
 ~альн 2 12 9 -2 13 2 14 5 16 -2 18 -9
 ~альт 14 7 18 -2
 ~алюв 5 -2 6 -2 12 8 14 -5 16 22 18 -12
 ~алюж 7 -2 9 3
-~алі> 0 -3 2 -3 7 -2 9 4 14 -3 16 2 18 12
+~алі> 0 -3 2 -3 7 -2 9 4 14 -4 16 2 18 12
 ~аліз 6 10 7 3 9 5 10 -2 14 -4 16 -5 17 5 18 -5
 ~ама> 6 -11 16 11
 ~амав 9 3 12 3 14 -4 15 5 18 -3
@@ -8119,11 +8119,11 @@ weapon+wire 2 6 3 -3
 ~ампо 10 9 18 -4
 ~амін 9 2 10 2 12 3 14 2 16 -3 18 -4
 ~ана> 5 -4 7 -3 9 5 14 26 15 -2 16 -3 18 -12
-~анал 7 4 9 6 16 -5
+~анал 7 3 9 6 16 -5
 ~анг> 0 2 7 3 9 -3
 ~анду 4 -3 15 2 18 2
 ~анку 3 -4 14 -2 17 15 18 -4
-~ання 1 -3 6 -3 9 8 14 -3 16 3 18 2
+~ання 1 -3 6 -3 7 -2 9 8 14 -3 16 3 18 2
 ~анні 5 3 7 -3 8 -2 9 6 10 3 14 5 18 -5
 ~ано> 0 18 10 -2 11 -8 13 5 14 4 15 -2 16 -2 18 -7
 ~анов 0 -2 4 -3 14 4 15 2 16 -3 18 7
@@ -8148,7 +8148,7 @@ weapon+wire 2 6 3 -3
 ~арея 11 6 17 -2 18 -2
 ~ареі 11 4
 ~ари> 5 3 18 4
-~ариф 7 -2 9 2 14 3
+~ариф 14 3
 ~арка 13 9 18 -4
 ~арко 4 -4 6 3 14 -2 17 2 18 7
 ~арод 5 2 12 -2 18 2
@@ -8161,7 +8161,7 @@ weapon+wire 2 6 3 -3
 ~асил 3 -5 15 -2 17 2 18 5
 ~аска 9 2 10 2 11 -2 14 3 16 3
 ~асну 18 5
-~асти 0 2 6 -4 7 -4 9 10 14 2
+~асти 0 2 6 -4 7 -5 9 10 14 2
 ~астр 5 9 18 -6
 ~астя 5 3 12 -3 14 -2 18 7
 ~асуд 3 -5 15 -2 17 2 18 5
@@ -8182,7 +8182,7 @@ weapon+wire 2 6 3 -3
 ~атчи 1 -2 10 2 15 3
 ~ать> 11 -3 14 3 17 7
 ~атьк 4 2 8 3 14 -2
-~аті> 7 9 9 -2 14 -2
+~аті> 7 10 9 -2 14 -3
 ~афки 1 2
 ~афом 3 -3 18 7
 ~ахил 6 4 14 -2
@@ -8230,7 +8230,7 @@ weapon+wire 2 6 3 -3
 ~бкии 9 4 18 -2
 ~блен 6 -3 12 5 14 -2 18 6
 ~блуп 14 2
-~блі> 0 -7 14 -2 16 -2 17 18 18 4
+~блі> 0 -7 9 -2 14 -2 16 -2 17 18 18 4
 ~бна> 4 3 14 2 16 -2 18 2
 ~боку 1 3 10 -2 14 -3 16 4 18 6
 ~борг 3 -3 11 2 18 6
@@ -8246,7 +8246,7 @@ weapon+wire 2 6 3 -3
 ~бріз 6 -3 14 4 16 4 18 -2
 ~бува 3 8 7 3 8 -2 14 10 16 -2 17 -2 18 -9
 ~буде 0 -3 9 4 10 3 14 -2 16 5
-~буди 6 2 7 -2 9 4 11 -3 18 4
+~буди 6 2 7 -3 9 4 11 -3 18 4
 ~буду 0 2 3 -3 4 2 9 -2 14 -2 17 -3 18 11
 ~будь 9 3 10 2 11 -2 14 -4 16 3 18 4
 ~була 14 -2 18 8
@@ -8261,7 +8261,7 @@ weapon+wire 2 6 3 -3
 ~біль 3 -2 4 5 14 -2 18 3
 ~біля 0 4 5 -3 6 -2 8 -2 10 7 11 -3 12 -6 14 6 16 -2 18 4
 ~білі 5 -2 6 3 9 2 14 -3 15 2 18 3
-~біця 7 2 16 2
+~біця 16 2
 ~вав> 5 -2 12 10 18 -8
 ~ваго 4 2 18 2
 ~важа 2 -2 6 -4 10 8 14 7 18 -4
@@ -8269,14 +8269,14 @@ weapon+wire 2 6 3 -3
 ~вал> 5 -2 14 13 18 -5
 ~вали 3 7 5 -2 6 11 9 -6 10 -2 11 -2 14 -9 15 -2 16 18 17 -3 18 -5
 ~вало 1 2 5 -3 7 11 9 -6 10 -5 12 2 14 -3 18 6
-~валі 0 -3 2 -3 7 -2 9 2 14 -4 16 2 18 15
+~валі 0 -3 2 -3 7 -2 14 -4 16 2 18 15
 ~ванн 5 3 7 2 8 -2 9 4 10 3 14 4 16 -2 18 -5
 ~вані 4 -4 6 3 8 5 14 -5 18 4
 ~варт 0 5 7 -3 8 9 9 4 10 -2 14 -6 17 2
 ~варі 6 -3 7 4 9 3 14 4 16 -2 18 -3
 ~вас> 3 2 10 -2 18 6
 ~вати 7 -6 8 -3 9 9 14 20 16 -6 17 -2 18 -5
-~вач> 7 2 9 2 14 -2
+~вач> 7 2 9 3 14 -2
 ~ваше 18 4
 ~ваю> 18 7
 ~вают 5 2 7 6 9 -3 12 -3 14 4 16 -3 17 18 18 -12
@@ -8339,7 +8339,7 @@ weapon+wire 2 6 3 -3
 ~вода 2 2 7 12 9 11 10 -2 14 -2 16 -2 18 -12
 ~води 2 8 9 10 10 -2 11 8 13 -7 18 -6
 ~водк 2 2 10 -2
-~водо 9 2 16 4
+~водо 7 -2 9 2 16 4
 ~воду 2 -3 4 -2 7 -6 9 16 10 3 11 -3 14 -3 16 3
 ~воді 1 9 7 3 9 -4
 ~вона 3 5 4 2 5 2 12 -2 14 -3 16 -2 17 -5 18 7
@@ -8371,7 +8371,7 @@ weapon+wire 2 6 3 -3
 ~відк 0 -3 5 2 12 -3 14 6 15 3 16 -2 18 3
 ~відн 9 2 14 5 18 -3
 ~відп 14 2 18 6
-~відр 7 18 9 -2 14 -3 18 -8
+~відр 7 19 9 -2 14 -3 18 -8
 ~відт 18 3
 ~відч 0 2 8 -3 14 3 16 2
 ~відь 6 3 14 2
@@ -8384,7 +8384,7 @@ weapon+wire 2 6 3 -3
 ~вімк 0 -4 9 -2 11 5 14 -2 17 2 18 4
 ~він> 3 2 4 12 5 9 7 -2 9 -3 10 -2 12 -6 15 -2 16 -2 18 2
 ~вір> 8 3 9 -2 14 25 15 -2 18 -14
-~віри 7 -2 14 2 18 2
+~віри 14 2 18 2
 ~вірк 0 2 9 3 13 -2 18 -2
 ~віта 3 -6 8 3 17 -3 18 9
 ~віте 5 3 18 3
@@ -8429,9 +8429,9 @@ weapon+wire 2 6 3 -3
 ~дамо 6 4 18 3
 ~данч 10 4 14 -4 16 -4 18 8
 ~дата 6 3 7 -3 13 2 18 4
-~дати 0 -2 6 3 7 -2 9 -4 13 2 14 4 18 6
+~дати 0 -2 6 3 7 -3 9 -4 13 2 14 4 18 6
 ~датч 1 -2 10 2 15 3
-~дах> 3 2 7 3 9 -2 10 -2 14 6 16 12 18 -9
+~дах> 3 2 7 3 9 -2 10 -2 14 6 16 12 17 -2 18 -9
 ~даху 6 14 9 -2 14 -6 16 2
 ~даю> 14 5 16 -2 18 8
 ~дают 5 -2 6 4 7 -3 9 3 14 14 18 -8
@@ -8482,7 +8482,6 @@ weapon+wire 2 6 3 -3
 ~доба 14 -3 16 2 18 3
 ~добр 0 2 2 2 8 -2 10 2 13 -2 14 -4 16 -2 18 7
 ~довг 0 2 5 -2 7 -2 12 3 14 -5 18 11
-~дово 7 -2 9 2
 ~дода 14 5 16 -2 18 8
 ~докл 14 6 18 2
 ~долю 6 3 7 -3 13 2 18 4
@@ -8495,7 +8494,7 @@ weapon+wire 2 6 3 -3
 ~доро 9 -3 10 10 14 17 15 -2 16 -2 18 -11
 ~дорі 1 16 2 -2 6 -5 9 -4 10 4 16 11 18 -13
 ~досі 1 -3 9 2 12 4 16 -3 18 4
-~дощ> 6 -2 7 17 14 -4 18 -3
+~дощ> 6 -2 7 17 14 -5 18 -3
 ~дпал 1 -3 6 -3 10 -2 13 3 14 5 16 3
 ~дпис 0 3 3 -2 14 -3 18 5
 ~дпов 18 5
@@ -8505,26 +8504,26 @@ weapon+wire 2 6 3 -3
 ~дтод 18 3
 ~дуже 7 -5 11 2 14 -4 16 4 17 3 18 3
 ~дус> 4 -3 15 2 18 2
-~дуть 0 14 7 -5 9 28 11 -10 14 -2 16 -2 18 -14
+~дуть 0 14 7 -6 9 28 11 -10 14 -2 16 -2 18 -14
 ~дуют 0 2 3 -2 4 2 17 -2 18 4
 ~дчин 8 -3 14 3 16 2
 ~дяку 5 -2 8 4 13 -3 14 -7 15 -2 17 -2 18 16
 ~дять 6 4 9 2 10 -3 12 6 14 8 16 -3 18 -8
 ~дячн 7 2 18 3
-~дів> 1 11 7 2 9 -2 11 2 13 -2 14 -3 16 -4 17 3
+~дів> 1 11 7 2 9 -3 11 2 13 -2 14 -3 16 -4 17 3
 ~діва 18 4
 ~дід> 18 3
-~дізд 5 -3 8 7 10 -2 14 4 16 2
+~дізд 5 -3 8 7 10 -2 14 4 16 3
 ~діля 0 2 3 -2 4 2 17 -2 18 4
 ~діте 6 6 18 2
 ~діти 9 2 16 -5 17 3
 ~дітя 14 -3 16 2 18 3
 ~еагу 18 3
 ~еба> 8 -2 10 2 14 22 16 -10 18 -4
-~еблі 0 -7 14 -2 16 -2 17 18 18 4
+~еблі 0 -7 9 -2 14 -2 16 -2 17 18 18 4
 ~ева> 6 -2 10 4 14 -2 16 -8 18 9
 ~ево> 6 4 14 11 16 -12
-~евір 0 2 7 -2 9 4 13 -2
+~евір 0 2 9 4 13 -2
 ~егов 3 -5 15 -2 17 2 18 5
 ~егор 10 8 18 -3
 ~егід 7 2 18 3
@@ -8533,11 +8532,11 @@ weapon+wire 2 6 3 -3
 ~един 5 8 12 3 14 -2 18 -4
 ~едст 10 3 14 -2 17 4 18 2
 ~еду> 0 4 10 -2 16 -4 18 7
-~едь> 6 12 7 -2 11 2 14 -3 18 -4
+~едь> 6 12 11 2 14 -3 18 -4
 ~еділ 9 3 12 4 18 -3
 ~ежа> 1 12 18 -7
 ~ежив 18 4
-~ежит 2 9 10 -2 16 -2
+~ежит 2 9 9 -2 10 -2 16 -2
 ~ежі> 1 -14 9 3 14 3 18 11
 ~езак 6 -11 14 -2 16 12 18 7
 ~езпе 9 3 18 -2
@@ -8550,13 +8549,13 @@ weapon+wire 2 6 3 -3
 ~елеф 2 2 3 -2 4 3 13 2 14 -2 18 3
 ~елик 6 3 14 -5 18 5
 ~елич 7 -2 9 2
-~ель> 2 7 8 5 10 7 12 3 14 -5 16 -6 18 -4
+~ель> 2 7 8 5 10 7 12 3 14 -5 16 -7 18 -4
 ~елі> 6 -2 7 11 18 -4
 ~емає 0 2 1 3 5 -2 9 11 11 10 14 -3 15 -2 16 -2 18 -8
 ~емно 1 2 5 -3 6 2 10 -4 12 3 18 7
 ~емо> 9 -2 11 12 16 -2 17 2 18 -4
 ~емож 4 -2 5 -2 7 -4 9 8 16 2 18 3
-~емон 6 -2 9 4 10 -2 12 2 14 13 17 7 18 -11
+~емон 6 -2 7 -2 9 4 10 -2 12 2 14 13 17 7 18 -10
 ~ена> 5 2 6 -5 14 8 18 -2
 ~ене> 1 -3 3 5 5 3 17 -2
 ~енес 4 -3 15 2 18 2
@@ -8571,7 +8570,7 @@ weapon+wire 2 6 3 -3
 ~ені> 3 2 9 -2 10 -2 12 2 14 -2 16 5
 ~еодн 1 3 7 2 16 -4
 ~епер 0 -3 18 5
-~епла 7 -2 11 2
+~епла 11 2
 ~епри 0 5 3 -2 4 -2 9 4 11 -2 14 -3 16 8 18 -3
 ~ерах 0 -2 11 7 18 -2
 ~ерди 12 -2 16 7
@@ -8618,7 +8617,7 @@ weapon+wire 2 6 3 -3
 ~ечер 7 -2 9 2 10 4 18 -2
 ~ечор 17 5 18 -4
 ~ечір 14 -2 18 4
-~ешка 0 2 3 -2 4 2 14 -2 18 10
+~ешка 0 2 3 -2 4 2 14 -3 18 10
 ~жава 7 -8 9 12
 ~жают 6 -4 14 8 16 2 18 -3
 ~жден 7 -2 9 17 11 9 14 -2 18 -13
@@ -8631,13 +8630,13 @@ weapon+wire 2 6 3 -3
 ~жива 14 -2 18 11
 ~живе 15 2 18 2
 ~жити 16 -4 18 9
-~жить 2 9 7 2 9 -2 10 -2 16 -3
+~жить 2 8 7 2 9 -2 10 -2 16 -3
 ~жким 18 5
 ~жко> 0 3 1 2 4 -3 9 2 10 12 11 -3 14 -5
 ~жку> 14 -3 16 13 18 -3
 ~жлив 4 -2 5 -2 7 -4 9 8 16 2 18 3
 ~жна> 4 -3 6 -5 8 3 14 3 18 3
-~жніи 7 8 14 9 18 -8
+~жніи 7 9 14 9 18 -8
 ~жоде 10 3
 ~жуть 5 2 9 5 12 -2 16 -6 18 5
 ~жуют 3 -3 11 2 18 6
@@ -8654,8 +8653,8 @@ weapon+wire 2 6 3 -3
 ~зазд 7 2 18 3
 ~закл 3 -5 15 -2 17 2 18 5
 ~зако 5 2 6 -11 12 -3 16 11 17 -2 18 9
-~закр 6 -3 7 2 14 2 18 4
-~зали 2 2 7 -4 9 6
+~закр 6 -3 14 2 18 4
+~зали 2 2 7 -3 9 6
 ~зами 8 7 14 -4
 ~замк 5 3 8 4 14 -2 18 -2
 ~замо 5 2 8 7 9 -2 14 -4 15 9 18 -5
@@ -8668,7 +8667,7 @@ weapon+wire 2 6 3 -3
 ~зати 6 -2 14 4 16 3 18 -2
 ~захл 5 15 14 -2 18 -6
 ~захо 16 -4 18 7
-~заці 7 3 9 5 16 -5 17 5 18 -2
+~заці 7 3 9 6 16 -5 17 5 18 -2
 ~зачи 8 -2 14 10 15 -2 17 -2 18 2
 ~заяв 0 3 3 -2 11 2 14 -3 18 5
 ~зає> 6 -2 13 4 14 10 18 -3
@@ -8699,7 +8698,7 @@ weapon+wire 2 6 3 -3
 ~зово 1 3 7 2 9 2 11 2 13 -2 16 -3
 ~зом> 0 2 1 -2 18 2
 ~зпек 9 4 18 -2
-~зпов 1 3 4 -3 7 -2 9 4 11 -3 16 2 18 2
+~зпов 1 3 4 -3 7 -3 9 4 11 -3 16 2 18 2
 ~зроб 0 -2 6 -3 9 -2 11 5 12 4 14 -2 18 9
 ~зрос 3 3 14 2 17 -2 18 4
 ~зумі 18 4
@@ -8713,7 +8712,6 @@ weapon+wire 2 6 3 -3
 ~ибок 18 4
 ~ибра 5 5 6 5 8 -2 16 -4 18 -2
 ~ивал 7 3 18 4
-~иват 7 -2 9 2
 ~иваю 5 2 7 2 8 -2 12 -3 14 3 18 6
 ~иває 7 3 9 7 10 8 14 -4 15 2 18 -8
 ~ивез 1 -3 11 -3 16 11 18 -3
@@ -8741,12 +8739,12 @@ weapon+wire 2 6 3 -3
 ~икач 10 10 18 -4
 ~икаю 2 -2 6 -2 10 8 13 -2 14 4
 ~икає 8 4 9 -2 10 13 11 2 13 4 14 -8 18 -4
-~ики> 2 2 3 -5 9 -2 13 2 18 10
+~ики> 2 2 3 -5 7 2 9 -2 13 2 18 10
 ~икии 6 4 9 -4 10 2 14 -4 18 6
 ~икою 7 2
 ~ику> 2 3 14 -3 16 4
 ~ила> 5 2 9 -2 12 -2 14 9 16 -2
-~илас 5 2 8 -3 9 7 14 2 18 2
+~илас 5 2 8 -3 9 7 14 3 18 2
 ~или> 0 -2 2 4 3 4 6 -3 7 -2 9 3 10 -3 12 -2 15 -2 17 -2 18 6
 ~илив 14 13 18 -6
 ~илил 6 -2 14 5
@@ -8767,7 +8765,7 @@ weapon+wire 2 6 3 -3
 ~инил 5 5 8 -3
 ~инит 7 -2 8 -2 9 2 14 -2 16 3 18 4
 ~инка 9 -2 12 2 14 -2 18 6
-~инку 6 3 7 -2 9 3 11 -3 18 2
+~инку 6 3 9 3 11 -3 18 2
 ~ино> 3 11 10 3 13 -2 17 -2 18 -7
 ~инок 7 -2 9 4
 ~ином 6 -3 14 6
@@ -8800,7 +8798,7 @@ weapon+wire 2 6 3 -3
 ~иск> 7 -2 9 4
 ~испе 9 7 11 -2 12 5 18 -3
 ~истр 7 -2 8 -2 9 2 14 -2 16 3 18 4
-~истя 1 -3 9 2 11 -3 16 9 18 -3
+~истя 1 -3 9 2 11 -3 16 10 18 -3
 ~ись> 0 -6 5 3 6 11 8 3 9 -2 14 -7 18 6
 ~иськ 7 2 9 -3 18 2
 ~ися> 5 9 6 -4 9 2 10 -2 14 4 16 -8 18 6
@@ -8816,7 +8814,7 @@ weapon+wire 2 6 3 -3
 ~итов 2 3
 ~иток 14 3
 ~иття 7 -5 9 6 14 2
-~ить> 2 8 6 -2 7 -2 9 2 10 -4 12 -2 13 -2 14 3 15 5 16 2 17 -2 18 -8
+~ить> 2 8 6 -2 7 -2 10 -4 12 -2 13 -2 14 3 15 5 16 2 17 -2 18 -8
 ~итьс 0 2 5 -3 7 -5 9 6 12 6 13 8 18 -5
 ~иті> 10 -3 13 2 14 5
 ~ифон 9 4
@@ -8834,8 +8832,8 @@ weapon+wire 2 6 3 -3
 ~кала 9 13 14 -2 16 -2 17 2 18 -5
 ~калю 7 -2 9 3
 ~ками 9 -2 12 4 14 -2 18 6
-~кана 7 4 9 6 16 -5
-~канц 0 2 3 -2 4 2 14 -2 18 10
+~кана 7 3 9 6 16 -5
+~канц 0 2 3 -2 4 2 14 -3 18 10
 ~капа 18 -2
 ~карб 18 4
 ~кат> 18 4
@@ -8854,7 +8852,7 @@ weapon+wire 2 6 3 -3
 ~клик 3 -5 12 7 15 -2 18 2
 ~кло> 6 8 8 -3 16 5 18 -4
 ~ключ 0 -4 8 2 9 5 10 -2 11 -2 14 10 15 8 16 -2 18 -9
-~кна> 1 11 3 -2 4 9 14 -3 18 -6
+~кна> 1 11 4 9 14 -3 18 -6
 ~кнен 5 2 12 6 18 -4
 ~книж 10 2 18 3
 ~кно> 18 7
@@ -8913,8 +8911,8 @@ weapon+wire 2 6 3 -3
 ~лачу 2 -2 9 -2 14 2 18 3
 ~лдат 6 3 7 -3 13 2 18 4
 ~легі 7 2 18 3
-~ледь 6 12 7 -2 11 2 14 -3 18 -4
-~лежи 2 9 10 -2 16 -2
+~ледь 6 12 11 2 14 -3 18 -4
+~лежи 2 9 9 -2 10 -2 16 -2
 ~лект 9 -2 10 13 11 2 18 -7
 ~лем> 5 3 18 4
 ~лени 14 3 16 -2
@@ -8923,7 +8921,7 @@ weapon+wire 2 6 3 -3
 ~лені 12 4 16 -3
 ~лефо 2 2 3 -2 4 3 13 2 14 -2 18 3
 ~либо 18 4
-~лива 2 3 7 3 9 -4 13 3
+~лива 2 3 7 3 9 -5 13 3
 ~ливо 4 -2 5 -2 7 -4 9 10 18 2
 ~ливс 14 13 18 -6
 ~ливу 9 6 18 3
@@ -8949,7 +8947,7 @@ weapon+wire 2 6 3 -3
 ~лова 0 3 17 2 18 4
 ~лові 6 10 14 -2 18 -3
 ~лога 7 3 9 -3 14 3 18 2
-~логу 7 -2 16 5
+~логу 7 -3 16 5
 ~лоди 13 11 18 -2
 ~лодн 9 3 11 2 13 -2 14 -2 18 2
 ~лозі 7 2 14 2
@@ -8964,7 +8962,7 @@ weapon+wire 2 6 3 -3
 ~льки 6 3
 ~лько 9 8 14 2 18 -4
 ~льни 0 -2 3 -2 13 8 18 5
-~льно 2 12 4 2 12 2 13 -9 14 6 18 -6
+~льно 2 12 4 2 7 -2 12 2 13 -9 14 6 18 -6
 ~льні 13 10 18 -4
 ~льст 3 -5 15 -2 17 2 18 5
 ~льт> 14 3
@@ -8995,17 +8993,17 @@ weapon+wire 2 6 3 -3
 ~матк 16 2
 ~мато 18 3
 ~маши 2 11 9 -4 10 -2 13 2 14 -2 15 -2 16 -2 17 5
-~має> 1 2 5 -2 6 -2 8 4 9 10 10 4 11 8 12 -5 13 4 14 -4 15 -3 16 -3 17 -3 18 -9
+~має> 1 2 5 -2 6 -2 8 4 9 10 10 4 11 8 12 -5 13 5 14 -4 15 -3 16 -3 17 -3 18 -9
 ~маєт 6 12 12 2 14 -3 18 -6
-~мебл 0 -7 14 -2 16 -2 17 18 18 4
+~мебл 0 -7 9 -2 14 -2 16 -2 17 18 18 4
 ~мене 3 6 5 3 18 -3
 ~мені 3 2 10 -2 11 2 18 6
 ~мерд 12 -2 16 7
 ~мерз 6 -3 9 -2 11 13 13 3 14 8 16 -2 18 -9
 ~меры 12 5 14 -3 15 3 16 -2 18 4
-~мешк 0 2 3 -2 4 2 14 -2 18 10
+~мешк 0 2 3 -2 4 2 14 -3 18 10
 ~мива 7 -2 9 15 18 -5
-~миик 7 5 9 -4 13 4
+~миик 7 6 9 -4 13 4
 ~мика 2 -2 8 4 9 -3 10 26 14 -8 15 -2 16 -2 18 -7
 ~мину 7 -5 9 13 18 -2
 ~мить 1 2 11 7 17 -3 18 -3
@@ -9028,7 +9026,7 @@ weapon+wire 2 6 3 -3
 ~мок> 5 2 8 7 9 -2 14 -4 15 9 18 -5
 ~мока 18 4
 ~мом> 2 2
-~монт 6 -2 9 4 10 -2 12 2 14 13 17 7 18 -11
+~монт 6 -2 7 -2 9 4 10 -2 12 2 14 13 17 7 18 -10
 ~море 11 3 18 3
 ~моро 0 2 2 3 6 -2 10 -3 13 6 14 -2 18 2
 ~морі 0 -2 4 -2 7 8 9 -4 16 9 18 -3
@@ -9047,7 +9045,7 @@ weapon+wire 2 6 3 -3
 ~мінн 14 4 16 -2 18 2
 ~міно 9 2 18 3
 ~міст 10 2 14 -2 17 4 18 2
-~міся 2 -2 9 9
+~міся 2 -2 7 -2 9 9
 ~міти 9 8
 ~мітт 1 8 4 -2 9 -2 16 12 18 -7
 ~міхн 0 3 16 2
@@ -9055,15 +9053,15 @@ weapon+wire 2 6 3 -3
 ~нав> 5 3 18 4
 ~наве 5 2 12 -2 18 2
 ~над> 5 2 6 5 9 5 14 -3 15 -2
-~нада 6 3 7 -2 9 -4 14 6 18 4
-~налі 7 3 9 5 16 -5 17 5 18 -2
-~нам> 0 15 3 -3 7 -4 8 3 9 5 11 -7 14 -4
+~нада 6 3 7 -3 9 -4 14 6 18 4
+~налі 7 3 9 6 16 -5 17 5 18 -2
+~нам> 0 15 3 -3 7 -4 8 3 9 6 11 -7 14 -4
 ~напи 14 6 18 2
 ~нара 9 -6 18 6
 ~наро 5 2 12 -2 18 2
 ~нас> 5 8 7 3 8 -2 9 5 10 -2 13 -2 14 -2 16 -2 18 -4
 ~наси 3 -5 15 -2 17 2 18 5
-~наті 7 9 9 -2 14 -2
+~наті 7 10 9 -2 14 -3
 ~нах> 17 2 18 -2
 ~нахи 6 4 14 -2
 ~нашо 14 3
@@ -9091,7 +9089,7 @@ weapon+wire 2 6 3 -3
 ~ник> 0 -2 2 -4 9 -4 10 3 13 7 15 13 16 -3 18 -5
 ~ника 9 2 11 -3 16 4
 ~нила 5 4 8 -2
-~нити 8 -2 9 2 11 -2 14 -2 16 2 18 3
+~нити 8 -2 9 3 11 -2 14 -2 16 2 18 3
 ~нить 10 2 14 2 15 6 16 -3 18 -3
 ~них> 6 -3 8 -2 16 4
 ~ния> 9 8 14 2 16 -3 18 -3
@@ -9116,7 +9114,7 @@ weapon+wire 2 6 3 -3
 ~нопк 5 -2 12 9 16 -4 18 -2
 ~нора 1 3 7 2 16 -4
 ~ночі 14 -5 17 22 18 -6
-~ною> 4 3 5 2 7 2 9 -7 10 -2 16 4 18 -2
+~ною> 4 3 5 2 9 -7 10 -2 16 4 18 -2
 ~ноі> 1 2 2 14 9 3 13 -10 18 -3
 ~нств 1 3 4 -3 11 -3 16 2 18 3
 ~нсул 14 -2 18 5
@@ -9143,10 +9141,10 @@ weapon+wire 2 6 3 -3
 ~ням> 9 3 14 -2 18 2
 ~нять 14 -3 15 4 18 6
 ~няют 5 -3 8 -2 15 -2 16 6 17 -2 18 9
-~няєт 4 2 9 -2 12 2 14 14 18 -9
+~няєт 4 2 9 -2 12 2 14 15 18 -9
 ~ніг> 16 4 18 -2
 ~ніи> 3 -2 5 2 7 6 8 -2 10 2 14 11 16 -2 17 -3 18 -8
-~ніта 7 7 9 5 18 -4
+~ніта 7 6 9 5 18 -4
 ~ніть 5 7 9 -2 11 -3 12 -3 14 -3 15 17 16 -2 18 -4
 ~ніх> 14 3
 ~ніхт 1 -2 8 -2 15 2 16 3 18 4
@@ -9159,7 +9157,7 @@ weapon+wire 2 6 3 -3
 ~обив 3 -14 9 2 10 4 16 2 17 -5 18 16
 ~обил 3 8 17 -2
 ~обит 0 -2 11 7 18 -2
-~обле 6 -3 9 -2 12 5 14 6 18 3
+~обле 6 -3 9 -2 12 5 14 5 18 3
 ~облу 14 2
 ~обот 18 4
 ~обра 0 -7 8 6 14 -3 18 8
@@ -9169,7 +9167,7 @@ weapon+wire 2 6 3 -3
 ~обрі 6 -3 14 4 16 4 18 -2
 ~обус 18 4
 ~обіл 3 -2 5 -2 6 3 14 -2 16 -2 18 4
-~обіц 7 2 16 2
+~обіц 16 2
 ~ова> 0 2 14 15 15 -2 16 -4 18 -7
 ~оваг 4 2 18 2
 ~ован 0 4 4 -4 6 3 14 -2 16 2 18 2
@@ -9182,9 +9180,9 @@ weapon+wire 2 6 3 -3
 ~овка 13 3
 ~овле 0 -2 9 2 16 -2 18 3
 ~овні 8 -2 10 3 18 6
-~ово> 1 2 7 2 16 -4 18 4
+~ово> 1 2 7 2 9 2 16 -4 18 4
 ~овог 9 3
-~овод 1 8 4 -2 7 -2 9 3 10 -2 18 -2
+~овод 1 8 4 -2 9 3 10 -2 18 -2
 ~овор 3 -5 4 2 9 10 11 -2 12 5 14 -2 15 -3 18 -2
 ~овоі 6 -3 14 -3 15 6 16 2
 ~ову> 2 2 3 -2 6 11 10 -2 11 -2 14 -5 16 -3 17 -3 18 4
@@ -9193,7 +9191,7 @@ weapon+wire 2 6 3 -3
 ~овід 1 3 4 -3 7 -2 9 4 11 -2 14 2 18 6
 ~овік 18 2
 ~овір 14 2
-~ога> 7 2 9 -4 14 6 18 2
+~ога> 7 3 9 -4 14 6 18 2
 ~оган 0 16 4 2 9 2 11 -8 13 6 18 -8
 ~ого> 5 -4 6 -3 8 -2 11 -2 12 6 13 -2 14 3 15 -2 16 3 18 6
 ~огол 9 3 18 -2
@@ -9205,7 +9203,7 @@ weapon+wire 2 6 3 -3
 ~одах 1 -2 3 2 10 -2 14 2 16 15 18 -6
 ~одаю 14 5 16 -2 18 8
 ~оден 10 3
-~оди> 2 -3 9 10 10 -2 11 10 16 -2 18 -5
+~оди> 2 -3 9 10 10 -2 11 9 16 -2 18 -5
 ~одил 0 2 5 2 12 -2 13 10 16 -2
 ~один 5 26 7 2 9 -2 12 -8 14 -2 18 -7
 ~одит 2 12 6 -2 7 -6 9 8 10 3 11 -2 12 3 13 -8 14 -3 16 2 18 -4
@@ -9237,9 +9235,9 @@ weapon+wire 2 6 3 -3
 ~озви 10 3 14 -2 17 4 18 2
 ~озет 2 4 10 3
 ~озир 6 5 7 -2 14 4
-~озпо 1 3 4 -3 7 -2 9 4 11 -3 16 2 18 2
+~озпо 1 3 4 -3 7 -3 9 4 11 -3 16 2 18 2
 ~озум 18 4
-~озі> 7 2 9 -2 14 12 18 -4
+~озі> 7 2 14 12 18 -4
 ~озіб 12 2 18 2
 ~оказ 0 -2 11 2 13 2 14 3 16 -3 18 4
 ~окат 18 4
@@ -9252,7 +9250,7 @@ weapon+wire 2 6 3 -3
 ~олем 5 3 18 4
 ~оли> 0 -3 2 5 6 -2 7 -6 9 12 10 2 12 2 13 -4 15 -2 16 -2 18 3
 ~олис 18 3
-~олов 0 3 6 11 14 -4 18 -2
+~олов 0 3 6 11 14 -4
 ~олог 14 -2 18 3
 ~олод 9 2 11 2 13 7 14 -3 16 -2
 ~олон 0 9 4 -5 7 -2 9 4 11 -4
@@ -9288,7 +9286,7 @@ weapon+wire 2 6 3 -3
 ~оньк 2 2 3 2 5 2 6 -2 12 -2 18 3
 ~оня> 18 3
 ~оні> 1 2 5 2 6 -3 9 -3 14 6 18 5
-~опал 11 6 14 -2 16 8 18 -6
+~опал 11 7 14 -2 16 8 18 -6
 ~опер 6 -3 10 2 15 2 16 2
 ~опец 6 6 8 -3 18 3
 ~опла 9 4 11 2 16 2 18 -3
@@ -9296,7 +9294,7 @@ weapon+wire 2 6 3 -3
 ~опну 5 15 7 2 9 -3 14 -2 18 -6
 ~опом 9 2 12 -2 13 -2 14 -4 16 4 18 5
 ~ора> 17 5 18 -5
-~ораз 1 3 7 2 9 3 16 -4 18 -2
+~ораз 1 3 7 2 9 3 16 -3 18 -2
 ~орва 7 8 9 -2 14 -3
 ~орг> 3 -3 11 2 18 6
 ~орем 18 4
@@ -9312,7 +9310,7 @@ weapon+wire 2 6 3 -3
 ~ороз 2 3 6 -2 9 -2 10 -4 13 5 14 8 16 -2
 ~ору> 5 -2 9 2 18 3
 ~орщи 3 -5 9 2 16 2 17 -2 18 6
-~орят 1 2 9 13 10 2 11 -3 18 -5
+~орят 1 2 9 12 10 2 11 -3 18 -5
 ~оряч 9 13 11 -2 18 -5
 ~орі> 1 10 2 -3 5 -2 6 -2 7 19 9 -6 10 8 11 -2 12 -2 13 -2 14 3 15 10 17 -2 18 -27
 ~орів 3 -5 15 -2 17 2 18 5
@@ -9328,7 +9326,7 @@ weapon+wire 2 6 3 -3
 ~осип 14 -3 15 8 16 14 18 -11
 ~оск> 14 -2 18 8
 ~ослу 2 -2 9 -2 14 2 18 3
-~оста 3 2 9 4 14 2 16 -2 17 -2 18 5
+~оста 3 2 9 4 12 -2 14 2 16 -2 17 -2 18 5
 ~осто 1 -2 8 2 9 -3 14 3 16 -2 18 4
 ~ості 10 3 12 2 13 -2
 ~ось> 0 2 1 11 3 -5 4 2 5 -2 6 4 9 -2 10 -5 14 -3 15 -2 16 4 17 -3
@@ -9357,7 +9355,7 @@ weapon+wire 2 6 3 -3
 ~оясн 9 2 14 -3 18 5
 ~оять 18 6
 ~оіде 14 2
-~оіть 5 9 7 -2 9 3 12 -2 14 15 16 -2 18 -15
+~оіть 5 9 7 -3 9 3 12 -2 14 15 16 -2 18 -15
 ~оіха 4 -4 16 2 18 10
 ~пав> 4 17 6 -12 14 -2
 ~пада 5 -2 6 10 7 -2 10 7 12 4 14 -2 16 -4 18 -6
@@ -9382,7 +9380,7 @@ weapon+wire 2 6 3 -3
 ~пита 1 -3 9 3 14 -2 16 2 18 2
 ~пить 0 7 12 2 14 2 18 -3
 ~пишу 2 2 18 5
-~пла> 7 -2 11 2
+~пла> 11 2
 ~плав 7 7 9 -2
 ~план 1 -13 5 2 9 -2 12 -2 14 17 18 7
 ~плат 7 -2 9 6 16 2 18 -2
@@ -9395,7 +9393,7 @@ weapon+wire 2 6 3 -3
 ~поби 3 -6 10 4 16 2 17 -6 18 10
 ~пова 4 2 18 2
 ~пове 1 8 5 13 6 4 9 -2 11 -2 12 8 14 -2 15 2 16 -5 17 -2 18 -15
-~повн 1 2 7 2 9 -4 16 8 18 -3
+~повн 1 2 7 3 9 -4 16 8 18 -3
 ~пові 1 2 4 -3 7 -2 9 4 11 -2 18 5
 ~пога 0 16 4 2 9 2 11 -8 13 6 18 -8
 ~погр 3 9 11 2 17 -3
@@ -9442,12 +9440,12 @@ weapon+wire 2 6 3 -3
 ~пчик 4 17 6 -13
 ~пято 12 2 18 6
 ~пів> 5 14 18 -8
-~під> 1 11 6 3 7 40 9 -12 10 -2 14 -6 15 -2 16 -2 18 -22
+~під> 1 11 6 3 7 40 9 -13 10 -2 14 -6 15 -2 16 -2 18 -22
 ~підв 0 -5 2 -3 5 -2 7 -2 9 2 10 -2 14 4 15 -2 16 4 17 -2 18 13
 ~підл 7 2 9 -4 14 5 16 4
 ~підп 0 2 1 -3 10 -2 13 2 14 -3 16 3 18 4
 ~підт 9 3
-~піді 5 -3 8 7 10 -2 14 4 16 2
+~піді 5 -3 8 7 10 -2 14 4 16 3
 ~пізн 18 4
 ~післ 1 -2 7 -10 8 2 13 -2 14 14 18 2
 ~пішо 1 3 2 3 10 -3 14 -3 16 -3 18 10
@@ -9455,7 +9453,7 @@ weapon+wire 2 6 3 -3
 ~раді 11 2
 ~разд 8 6 14 -3 18 2
 ~разо 7 2 16 -4 18 3
-~разу 9 5 18 -3
+~разу 9 4 18 -3
 ~разі 16 3
 ~раио 10 3 14 -2 17 4 18 2
 ~рако 7 5 9 3 18 -4
@@ -9484,7 +9482,7 @@ weapon+wire 2 6 3 -3
 ~реба 8 -2 10 2 14 22 16 -10 18 -4
 ~рева 6 -2 10 4 14 -2 16 -8 18 9
 ~рево 6 3 14 10 16 -10
-~реві 0 2 7 -2 9 4 13 -2
+~реві 0 2 9 4 13 -2
 ~рего 3 -5 10 8 15 -2 18 2
 ~редз 11 -3 18 7
 ~реди 5 6 12 2 14 -2 15 2 18 -3
@@ -9495,7 +9493,7 @@ weapon+wire 2 6 3 -3
 ~реи> 1 15 5 -2 8 -3 14 -4 18 2
 ~рекр 7 3 9 -3
 ~рем> 18 4
-~ремо 6 -2 9 4 10 -2 12 2 14 13 17 7 18 -11
+~ремо 6 -2 7 -2 9 4 10 -2 12 2 14 13 17 7 18 -10
 ~рене 4 -3 15 2 18 2
 ~рера 0 -2 11 7 18 -2
 ~реть 10 3
@@ -9504,7 +9502,7 @@ weapon+wire 2 6 3 -3
 ~реі> 11 4
 ~ржав 7 -8 9 12
 ~риби 16 3 18 -2
-~рив> 7 6 9 10 11 -3 14 -6 16 -2 18 -2
+~рив> 7 6 9 11 11 -3 14 -6 16 -2 18 -2
 ~рива 7 5 12 -3 15 3 18 2
 ~ригн 7 -2 14 5 18 2
 ~ридо 1 21 2 -2 7 2 9 -4 10 6 14 -2 16 -3 18 -9
@@ -9546,7 +9544,7 @@ weapon+wire 2 6 3 -3
 ~розб 8 -3 14 -3 16 8
 ~розв 10 3 14 -2 17 4 18 2
 ~розе 2 4 10 3
-~розп 1 3 4 -3 7 -2 9 4 11 -3 16 2 18 2
+~розп 1 3 4 -3 7 -3 9 4 11 -3 16 2 18 2
 ~розу 18 4
 ~розі 9 -2 10 -2 14 10
 ~роки 4 14 14 -3 16 -2 18 -2
@@ -9554,7 +9552,7 @@ weapon+wire 2 6 3 -3
 ~ром> 9 -2 14 7 16 5 18 -2
 ~рома 6 3 7 -3 13 2 18 4
 ~рорв 7 8 9 -2 14 -3
-~рори 9 2 11 -3 14 8 16 -2 18 -2
+~рори 11 -3 14 8 16 -2 18 -2
 ~роси 9 3 11 -3 12 3 14 14 15 -2 16 -5 18 -7
 ~рост 3 2 9 -2 15 15 16 -2 17 -2 18 -6
 ~роту 6 -3 7 -2 14 9 18 2
@@ -9568,7 +9566,7 @@ weapon+wire 2 6 3 -3
 ~роід 14 2
 ~роіх 4 -4 16 2 18 10
 ~рсі> 1 11 6 7 9 -2 10 2 14 -3 16 -5
-~ртал 1 3 7 2 16 -4 18 3
+~ртал 1 3 16 -4 18 3
 ~ртаю 3 2 10 -2 18 6
 ~ртир 0 5 7 -3 8 9 9 4 10 -2 14 -6 17 2
 ~руба 9 2
@@ -9589,7 +9587,7 @@ weapon+wire 2 6 3 -3
 ~рях> 14 -3 15 19 18 -8
 ~ряча 9 6
 ~ряче 9 16 11 -3 18 -5
-~рячо 7 -2 9 2 11 13 14 -2 18 -6
+~рячо 11 13 14 -2 18 -6
 ~рібн 4 3 11 -2 14 2 16 -2 18 2
 ~рів> 3 -5 15 -2 17 2 18 5
 ~рід> 0 -2 4 -2 7 2 9 -2 16 9 18 -2
@@ -9620,7 +9618,7 @@ weapon+wire 2 6 3 -3
 ~сере 0 4 5 7 10 -3 12 2 14 -2 16 -4 18 3
 ~серц 17 2 18 4
 ~силк 14 2 16 -2 18 5
-~силь 3 -4 4 2 15 -2 18 4
+~силь 3 -4 4 2 9 2 15 -2 18 4
 ~симо 1 -2 5 9 9 2 11 -3 12 3 14 9 15 -2 16 -5 18 -9
 ~сипа 4 -2 6 5 7 -11 9 2 14 10 18 -2
 ~сить 6 -9 9 3 16 11 18 -2
@@ -9670,8 +9668,8 @@ weapon+wire 2 6 3 -3
 ~стом 18 3
 ~стор 2 2 18 5
 ~стоя 7 4 9 -3 11 3 13 -2 14 5 18 2
-~стоі 1 -2 5 7 7 -2 8 2 12 -2 14 10 16 -3 18 -7
-~стра 9 -4 10 4 14 -2 18 4
+~стоі 1 -2 5 7 7 -3 8 2 12 -2 14 10 16 -3 18 -7
+~стра 9 -3 10 4 14 -2 18 4
 ~стро 7 -2 8 -2 9 4 14 -3 15 16 18 -6
 ~стру 2 2
 ~стря 5 9 18 -6
@@ -9686,12 +9684,12 @@ weapon+wire 2 6 3 -3
 ~сусі 1 11 2 -2 7 2 9 -3 11 2 12 -2 13 -2 14 -3 15 -2 16 -3 17 5
 ~сухе 1 -3 16 8 18 -3
 ~сфал 14 7 18 -2
-~сход 1 -2 3 2 10 -2 12 3 16 12 17 -2 18 -6
+~сход 1 -2 3 2 9 2 10 -2 12 3 16 12 17 -2 18 -6
 ~схож 4 3 7 2 16 -2
 ~счет 14 3 16 -2
 ~ська 7 2 9 -3 18 2
 ~сьог 3 2 10 -2 18 6
-~сьом 5 -2 9 6 12 5 18 -4
+~сьом 5 -2 9 6 11 -2 12 5 18 -4
 ~сять 15 2 18 2
 ~сяць 7 -2 9 8 18 -3
 ~сяця 2 -2 9 2 18 2
@@ -9706,10 +9704,10 @@ weapon+wire 2 6 3 -3
 ~тава 1 3 5 -3 6 2 10 -6 12 3 18 8
 ~тави 10 2 17 4 18 4
 ~таз> 7 3 9 9 18 -5
-~таза 7 4 9 -4
+~таза 7 4 9 -3
 ~так> 7 -10 10 6 14 10
 ~тала 10 2 18 3
-~тали 1 3 7 2 16 -4 18 3
+~тали 1 3 16 -4 18 3
 ~тало 7 -3 9 -4 14 4 16 -2 18 12
 ~там> 1 2 5 2 8 -2 9 2 18 2
 ~тами 3 -5 9 2 16 2 17 -2 18 6
@@ -9720,7 +9718,7 @@ weapon+wire 2 6 3 -3
 ~тані 6 -3 14 8
 ~тар> 10 7 18 -3
 ~таре 1 -2 11 9 15 3 17 -2 18 -3
-~тари 7 -2 9 2 14 3
+~тари 14 3
 ~таю> 3 -2 8 4 18 4
 ~таюс 3 2 10 -2 18 6
 ~тают 3 2 10 -2 15 15 16 -2 17 -2 18 -2
@@ -9770,21 +9768,21 @@ weapon+wire 2 6 3 -3
 ~топл 14 4 16 -2
 ~тори 2 2 18 5
 ~торк 2 8 13 -3 18 -2
-~торі 4 -3 7 -3 9 -2 14 4 15 2 18 7
+~торі 4 -3 7 -3 9 -2 14 3 15 2 18 7
 ~тось 3 -4 4 2 5 -2 17 -2 18 13
 ~тояк 7 5 9 -2 11 3 13 -2
 ~тоят 18 6
 ~тоі> 0 3 1 -2 8 2 9 -2 10 2 14 -4 17 2 18 6
-~тоіт 5 9 7 -2 9 3 12 -2 14 15 16 -2 18 -15
+~тоіт 5 9 7 -3 9 3 12 -2 14 15 16 -2 18 -15
 ~тра> 8 -2 14 -2 16 5 18 3
 ~трав 16 5
 ~траф 3 -3 18 7
 ~траш 9 -3 10 4 14 -2 18 4
 ~треб 8 -2 10 2 14 22 16 -10 18 -4
 ~трет 9 7 11 -4 12 2 14 -2
-~три> 2 3 7 2 10 -2 18 4
+~три> 2 3 7 3 10 -2 18 4
 ~трив 7 4 9 -2 18 4
-~трик 10 12 18 -7
+~трик 10 12 18 -6
 ~трим 1 -2 6 9 8 7 15 -2 16 -2
 ~тров 7 -2 8 -2 9 2 14 -2 16 3 18 4
 ~трот 6 -3 7 -2 14 9 18 2
@@ -9838,7 +9836,7 @@ weapon+wire 2 6 3 -3
 ~уде> 0 -3 9 3 10 2 12 2 13 3 14 -3 15 -2 16 5 18 -2
 ~уден 10 4
 ~удив 3 -5 15 -2 17 2 18 5
-~удин 6 2 7 -2 9 4 11 -3 18 4
+~удин 6 2 7 -3 9 4 11 -3 18 4
 ~удом 11 2 13 4
 ~удую 0 2 3 -2 4 2 17 -2 18 4
 ~удь> 9 3 10 2 11 -2 14 -4 16 3 18 4
@@ -9858,7 +9856,7 @@ weapon+wire 2 6 3 -3
 ~умом 2 2
 ~умін 18 4
 ~унок 0 -2 9 -4 10 2 11 6 14 -2 18 2
-~уніт 7 7 9 5 18 -4
+~уніт 7 6 9 5 18 -4
 ~упав 18 3
 ~упил 14 2
 ~упин 3 2 4 2 12 2 14 -2
@@ -9928,7 +9926,7 @@ weapon+wire 2 6 3 -3
 ~част 0 2 2 -2 3 -2 6 -5 9 -2 10 4 12 5 14 4
 ~чать 17 9 18 -4
 ~чезн 7 -2 9 2
-~чека 5 2 7 -2 8 -2 9 3
+~чека 5 2 7 -2 8 -2 9 4
 ~чер> 9 3 12 5 18 -5
 ~чере 4 -4 5 -2 6 4 7 2 8 -2 9 5 11 -2 18 5
 ~черу 18 4
@@ -9938,7 +9936,7 @@ weapon+wire 2 6 3 -3
 ~чили 0 -4 9 7 14 -2 16 -2 18 5
 ~чиль 0 -2 14 3 18 6
 ~чим> 1 10 8 4 14 -2 16 -6 18 -2
-~чини 5 3 7 -2 8 -3 14 -2 16 3 18 3
+~чини 5 3 7 -2 8 -3 9 2 14 -2 16 3 18 3
 ~чиня 5 -3 8 -2 14 14 17 -2
 ~чист 16 2
 ~чита 10 2 18 3
@@ -9962,7 +9960,7 @@ weapon+wire 2 6 3 -3
 ~шина 2 -2 9 -3 13 14 18 -4
 ~шини 2 13 13 -10 16 -2 17 6 18 3
 ~шипи 0 7 18 -2
-~шкан 0 2 3 -2 4 2 14 -2 18 10
+~шкан 0 2 3 -2 4 2 14 -3 18 10
 ~шкод 0 2 6 -5 7 -5 9 12 14 5 18 -5
 ~школ 2 2 3 3 6 -3
 ~шкір 2 4 10 -3 13 2 18 3
@@ -10037,11 +10035,11 @@ weapon+wire 2 6 3 -3
 ~яють 5 -3 8 -2 9 -2 14 -6 15 -2 16 14 17 -2 18 7
 ~яяли 5 3 12 -3 14 -2 18 7
 ~яємо 1 2 9 2 18 2
-~яєть 4 2 9 -2 12 2 14 14 18 -9
-~ємо> 2 -3 7 25 10 -2 14 -2 16 -2 18 -5
+~яєть 4 2 9 -2 12 2 14 15 18 -9
+~ємо> 2 -3 7 25 9 -2 10 -2 14 -2 16 -2 18 -5
 ~ємос 11 3 13 -2 18 4
 ~єпро 1 10 4 -2 18 -2
-~єтьс 0 3 1 -2 2 11 4 6 5 -2 6 5 7 3 9 -4 10 4 11 3 13 -6 14 3 16 -3 17 -2 18 -18
+~єтьс 0 3 1 -2 2 11 4 6 5 -2 6 5 7 3 9 -3 10 4 11 3 13 -6 14 3 16 -3 17 -2 18 -18
 ~ібна 4 3 14 2 16 -2 18 2
 ~ібра 12 2 18 2
 ~іває 18 4
@@ -10070,10 +10068,10 @@ weapon+wire 2 6 3 -3
 ~ідь> 6 2 7 3 9 -2 18 2
 ~іді> 6 -3 16 2
 ~ідів 1 13 4 -2 7 2 9 -2 11 2 13 -2 14 -2 17 3 18 -7
-~ідіз 5 -3 8 7 10 -2 14 4 16 2
+~ідіз 5 -3 8 7 10 -2 14 4 16 3
 ~іжит 7 2
 ~ізат 6 -2 14 4 16 3 18 -2
-~ізац 7 3 9 5 16 -5 17 5 18 -2
+~ізац 7 3 9 6 16 -5 17 5 18 -2
 ~ізд> 8 8 18 -2
 ~ізду 3 2 5 -4 9 -2 10 -2 14 7 16 -2 18 5
 ~ізді 7 -2 8 2 14 18 16 4 18 -15
@@ -10081,7 +10079,7 @@ weapon+wire 2 6 3 -3
 ~ізни 18 4
 ~ізоч 14 -3 18 8
 ~ізь> 3 3 14 2 17 -2 18 4
-~іина 7 2 9 2
+~іина 7 2 9 3
 ~іино 6 -2 10 3 12 2 13 -2 14 5
 ~іину 6 3 7 -3 13 2 18 4
 ~іись 7 2 9 -3 18 2
@@ -10102,6 +10100,7 @@ weapon+wire 2 6 3 -3
 ~імкн 0 -4 9 -2 11 5 14 -2 17 2 18 4
 ~імна 7 9 8 -4 9 -2 14 4
 ~іна> 6 10 10 -2 14 17 15 -2 16 -3 17 -2 18 -6
+~інах 7 2
 ~іни> 3 2 10 -3 14 15 15 -2 16 12 17 -3 18 -11
 ~інит 5 2 10 2 11 -2 16 -3
 ~інка 4 3
@@ -10114,16 +10113,16 @@ weapon+wire 2 6 3 -3
 ~іоск 14 -2 18 8
 ~ірва 6 2 7 5 8 5 9 -5 14 -5
 ~іржа 7 -8 9 12
-~ірит 7 -2 14 2 18 2
-~ірка 9 3 18 -2
+~ірит 14 2 18 2
+~ірка 9 4 18 -2
 ~ірою 2 4 10 -3 13 2 18 3
 ~іскр 2 6 13 3 15 -8
 ~ісля 1 -2 7 -10 8 2 13 -2 14 14 18 2
 ~існу 5 -2 9 20 10 -2 12 5 16 -2 18 -11
-~істо 2 2 10 2 14 -3 16 -2 17 3 18 6
+~істо 2 2 9 -2 10 2 14 -3 16 -2 17 3 18 6
 ~ість 1 20 10 -3 14 -4 16 3 18 -8
-~ісяц 2 -2 9 9
-~ітаз 7 7 9 5 18 -4
+~ісяц 2 -2 7 -2 9 9
+~ітаз 7 6 9 5 18 -4
 ~ітам 3 -5 9 2 16 2 17 -2 18 6
 ~ітаю 3 -2 8 4 18 4
 ~ітеи 6 6 18 2
