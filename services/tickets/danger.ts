@@ -29,7 +29,7 @@ export const noteDangers = (
 ): Pick<TicketDoc, "dangers" | "toldDanger"> =>
   found[0]
     ? {
-        dangers: [...found.map(({ kind }) => kind), ...earlier],
+        dangers: [...new Set([...found.map(({ kind }) => kind), ...earlier])],
         toldDanger: nameDanger(found[0]),
       }
     : {};
@@ -44,7 +44,11 @@ export function raise(
   now: Date,
 ): TicketDoc | undefined {
   const { dangers = [] } = ticket;
-  const fresh = reported.filter(({ kind }) => !dangers.includes(kind));
+  // A text that confirms a guess is news too, because everybody has had only the general advice.
+  const isGuessed = findStandingDanger(ticket) === "other";
+  const fresh = reported.filter(
+    (one) => !dangers.includes(one.kind) || (isGuessed && nameDanger(one) !== "other"),
+  );
   if (!fresh[0]) return undefined;
   // A guess does not replace the advice on a danger that is known and not over.
   const standing = fresh[0].isSure ? undefined : findStandingDanger(ticket);
