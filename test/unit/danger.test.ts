@@ -5,7 +5,7 @@ import { adviceOn } from "#shared/danger/advice";
 import { AMBIGUOUS, CONCEPTS } from "#shared/danger/concepts";
 import { DANGERS } from "#shared/danger/kinds";
 import { dangersIn } from "#shared/danger/recognise";
-import { SIGNS } from "#shared/danger/signs";
+import { DECISIVE, DOUBTS, SIGNS } from "#shared/danger/signs";
 import { WEIGHTS } from "#shared/danger/weights";
 import { finderOf, wordsIn, writtenIn } from "#shared/text/wording";
 import { examples, isDanger, train } from "../../scripts/training/triage/train.ts";
@@ -55,6 +55,9 @@ describe("danger", () => {
     ["Mr Burns says that it smells of gas", "gas"],
     ["Eben hat meine Frau Rauch im Keller gesehen", "fire"],
     ["Die Haustuer schliesst nicht", "entrance"],
+    ["Gasausströmung im Keller", "gas"],
+    ["The tumble dryer is smoking", "fire"],
+    ["Dusche kaputt, überall Wasser", "water"],
   ])("is not talked away by other words: %s", (text, kind) =>
     expect(dangersIn(text)[0]?.kind).toBe(kind),
   );
@@ -161,6 +164,111 @@ describe("danger", () => {
       ["Der Keller ist vom Regen überflutet", "Loose bricks are falling on the path"],
     ],
     [
+      "escaping water counts whatever fixture is named",
+      [
+        "The bath tap drips all night",
+        "No water anywhere in the flat",
+        "Der Wasserdruck ist überall schwach",
+        "Last year we had water everywhere",
+      ],
+      [
+        "Shower is broken, water all over the place",
+        "Spülkasten defekt, überall Wasser",
+        "Бачок тріснув, скрізь вода",
+        "Tap faulty, the bathroom is flooded",
+      ],
+    ],
+    [
+      "an appliance that burns or smokes is on fire",
+      [
+        "Der Ofen brennt nicht richtig",
+        "An der Waschmaschine brennt die rote Lampe",
+        "На котлі горить зелена лампочка",
+        "The bulbs in the kitchen keep burning out",
+        "The man by the dryer is smoking",
+        "Die Nachbarn rauchen im Hof",
+      ],
+      [
+        "Unsere alte Spülmaschine brennt",
+        "The dishwasher gives off a burning smell",
+        "The freezer in the basement is smoking",
+        "Горить холодильник",
+      ],
+    ],
+    [
+      "an exception swallows no word of danger",
+      [
+        "Auf dem Balkon steht ein Sack mit Gartenabfällen",
+        "Ich dachte, das Dach ist neu",
+        "Sturzgefahr auf der Treppe",
+        "Wir möchten den Baum fällen",
+        "When is the fire inspection?",
+      ],
+      [
+        "Herabfallende Steine im Hof",
+        "Der Schornstein ist absturzgefährdet",
+        "Dachteile fallen herunter",
+        "Betonteile fallen herunter",
+        "Mind the falling tiles",
+        "There is a fire inside the shed",
+      ],
+    ],
+    [
+      "lightning, a glow and a bang are dangers",
+      [
+        "Der Flur ist blitzsauber",
+        "Das ging glimpflich aus",
+        "A light on the boiler is flashing",
+        "I found a lightning cable",
+      ],
+      [
+        "Blitzeinschlag bei uns",
+        "Lightning hit the house",
+        "Блискавка вдарила в балкон",
+        "Die Matratze glimmt",
+        "The lamp popped and flashed",
+      ],
+    ],
+    [
+      "a place or a thing alone is no emergency",
+      [
+        "Ceiling",
+        "Basement walls",
+        "Ceiling tiles",
+        "Our ceiling fan does not work",
+        "The office is downstairs",
+        "The toilet tank does not fill with water",
+      ],
+      [
+        "Our ceiling is leaking",
+        "Water in the basement",
+        "Cable down across the drive",
+        "Holt uns aus dem Aufzug raus",
+      ],
+    ],
+    [
+      "a German Brand is a fire",
+      [
+        "The oven is brand new",
+        "Which brand of paint?",
+        "Ein Brandschutzbeauftragter kommt",
+        "Ich habe Sonnenbrand",
+        "Herr Brand zieht aus",
+        "Viele Grüße, Anna Brand",
+      ],
+      ["Brand!", "Garagenbrand", "Der Schuppen steht in Brand", "Brand in Haus 4"],
+    ],
+    [
+      "one word is enough for escaping gas",
+      ["Gasrechnung", "Wann wird die Gastherme gewartet?", "Eine Kostenexplosion!"],
+      ["Gasleck", "Gasaustritt an der Therme", "Gasausströmung", "Gasexplosion"],
+    ],
+    [
+      "a break-in under way is a danger",
+      ["I have to break in new boots"],
+      ["A stranger is breaking into our flat", "Jemand versucht einzubrechen"],
+    ],
+    [
       "everyday talk says nothing",
       ["Has anyone seen my keys?", "Ich bin zwischen zwei und vier da"],
       [
@@ -204,7 +312,9 @@ describe("danger", () => {
   });
 
   it("has signs and partners of known concepts only", () => {
-    const named = Object.values(SIGNS).flatMap((signs) => signs.join(" ").split(/[ /]/));
+    const named = [...Object.values(SIGNS), DECISIVE, DOUBTS].flatMap((signs) =>
+      signs.join(" ").split(/[ /]/),
+    );
     for (const [concept, , partners] of AMBIGUOUS)
       named.push(concept, ...partners.split(" "));
     expect(named.filter((name) => !(name.replace("not-", "") in CONCEPTS))).toEqual([]);

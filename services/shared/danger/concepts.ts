@@ -7,21 +7,21 @@
  */
 
 const THINGS = {
-  gas: `gas. gassy propane butane methane lpg gas_bottle gasflasch gasz gasschl gasg gasl gasr gashahn gashe gasaus gasal gasm gasw *erdgas propan butan gas_main
+  gas: `gas. gassy propane butane methane lpg gas_bottle gasflasch gasz gasschl gasg gasl gasr gashahn gashe gasaus gasal gasm gasw gasex gasbr gastank gastherm gasleck gasaustr *erdgas propan butan gas_main
     газ. газу газом газі газа. газов загазован пропан метан балон`,
   monoxide:
     "monoxide co_alarm co_detector co_melder co_warner *monoxid *abgas чадн угар тяги. тяга.",
   sulphur: "egg sulph sulfur eier ei. schwefel faulig яйц яєць сірк тухл",
-  fire: `fire. fires. flame ablaze alight blaze. blazing inferno arson smould smold ignit explod explos torched *feuer *flamm brand_im brand_in brand_auf ein_brand einen_brand brandes brandst *kabelbrand *wohnungsbrand *kellerbrand *schwelbrand *zimmerbrand *stuhlbrand *kokel angezünd loder glut. *fackel lichterloh brandausbruch call_the_fire
-    пожеж пожар. пожара. палає палають. зайнявс зайнялас зайнялос займання загорі вогон вогн полумя підпал тліє тліют вибух спалахну палахк`,
-  burn: "burning burns. brennt brennen горить горимо горят горіти",
-  burnt: `burnt burned scorch charred singed melt soot. sooty blacken bonfire *brannt *schmor *kohlt *schmolz schmilz *sengt brenzlig brandger ruß. rußig rußt rußfl verruß
-    пален горіл гар. гару гаром гарі. смал плавит плавлен плавл оплав розплав підгор обгорі обгоре почорн кіптяв сажа закопч обвугл`,
+  fire: `fire. fires. flame ablaze alight blaze. blazes blazing inferno arson smould smold ignit explod *explos verpuff torched *feuer *flamm *brand. *brände. brandes brandst brandherd selbstentzünd *kokel angezünd loder glut. *fackel lichterloh brandausbruch call_the_fire
+    пожеж пожар. пожара. палає палають. зайнявс зайнялас зайнялос займання загорі вогон вогн полумя підпал тліє тліют вибух вибуховий_пристр вибухова_хвил спалахну палахк`,
+  burn: "burning burns. brennt brennen glimmt glimmen. glimmend горить горимо горят горіти",
+  burnt: `burnt burned scorch charred singed melt soot. sooty blacken bonfire *brannt *schmor *kohlt *schmolz schmilz *sengt brenzlig brandger ruß. rußig rußt rußfl rußgeschw verruß
+    пален горіл гар. гару гаром гарі. смал плавит плавил плавлен плавл оплав розплав підгор обгорі обгоре обгоря почорн кіптяв сажа закопч обвугл`,
   smoke:
-    "smoke. smoky smokey fumes haze. hazy billow rauch verrauch *qualm *schwaden verräuch дим. диму димом димі димить димит. димн задимл чад. кіптит black_cloud schwarze_wolke vernebelt rauchentw",
+    "smoke. smoky smokey fumes haze. hazy bin_is_smoking billow rauch verrauch *qualm *schwaden verräuch дим. диму димом димі димить димит. димн задимл задими чад. кіптит black_cloud schwarze_wolke vernebelt rauchentw",
   tobacco:
     "smoking cigar tobacco weed cannabis smoker vape barbecue bbq joss incense firework *zigarett raucher rauchen. *tabak kiff shisha grill kippe feuerwerk цигар сигарет тютюн куря курит курц палять кальян мангал шашлик недопал smoke_free i_smoke they_smoke who_smoke people_smoke kaminfeuer lagerfeuer feuerzeug feuerschale feuerstelle rauchfrei rauchverbot allowed_to_smoke",
-  safety: `fire_door fire_drill fire_ext fire_esc fire_exit fire_saf fire_ins fire_reg fire_brig fire_risk fire_haz fire_blank fire_pit fireplace extinguisher gas_saf fire_hydr fire_dep fire_station fire_lane fire_truck fire_engine fire_code fire_marsh fire_place feuergasse feuerleiter feuertreppe feuerschutz rauchabzug rauchschutz fire_bowl fire_basket
+  safety: `fire_door fire_drill fire_ext fire_esc fire_exit fire_saf fire_insp fire_insur fire_reg fire_brig fire_risk fire_haz fire_blank fire_pit fireplace extinguisher gas_saf fire_hydr fire_dep fire_station fire_lane fire_truck fire_engine fire_code fire_marsh fire_place feuergasse feuerleiter feuertreppe feuerschutz rauchabzug rauchschutz fire_bowl fire_basket
     *feuerwehr *feuerlösch *brandschutz fluchtweg пожежн вогнегас пожежонеб`,
   alarm: `alarm detector sensor siren smoke_alarm smoke_det fire_alarm *melder *warner *rauchmelder *rauchwarnmelder *feuermelder *feueralarm sirene датчик датчик_диму сигналіз сирен`,
   water: `water rainwater *wasser вода води воду водою воді. водичк окріп окроп кипят water_main water_main_break`,
@@ -34,7 +34,7 @@ const THINGS = {
   basin: `tap. taps. faucet toilet loo. wc. sink shower bath. bathtub basin washbasin cistern flush drain plughole plumb limescale u_bend trap.
     *hahn klo. klos toilett *becken spüle. *spülung spülkast dusch *wanne *abfluss siphon armatur brause klempner verkalk
     кран змішув унітаз туалет душ. душі душов раковин умивальн мийк мийц ванна ванну ванни бачок бачк сифон злив сантех`,
-  heater: `heating heat. heater radiator boiler thermostat furnace underfloor *heiz *therme kessel entlüft durchlauferh
+  heater: `heating heat. heater radiator boiler thermostat furnace wood_burning underfloor *heiz *therme kessel entlüft durchlauferh
     опал батарея батареї батарею батареях батарей. радіатор котел котл бойлер колонк термостат терморег рушникосуш`,
   socket: `socket outlet plug. plugs. switch. switches fuse breaker consumer_unit junction_box electrics extension_lead rcd plugged_in fi_schalter der_fi.
     *steckdose *stecker dose. *schalter *sicherung *verteiler stromkasten zählerschrank zählerkasten elektrik розет вимикач щит електрощит автомат. автомати. подовжув пробки`,
@@ -43,8 +43,8 @@ const THINGS = {
   lamp: `light lamp bulb floodlight dark flicker motion_sensor *licht *lampe *birne *leucht *latern dunkel finster flacker bewegungsmelder streetl led. *strahler *lämpchen *neonröhre
     світл ламп ліхтар освітл темно темряв люстр блима мерехт свет. света. фонар світильник індикатор`,
   lift: "lift. lifts. elevator cabin. *aufzug aufzüg *fahrstuhl kabine ліфт лифт кабіна кабіні кабіну кабіни ліфті in_the_lift in_the_elevator in_this_lift im_aufzug im_fahrstuhl im_lift",
-  appliance: `oven stove cooker hob. fridge refrigerator freezer dishwasher washing_machine washer dryer drier tumble microwave extractor hood. toaster kettle
-    *herd *ofen *kühlschrank gefrier *maschine *spüler *trockner *dunstabzug mikrowell kochfeld ceran wasserkocher
+  appliance: `oven stove cooker hob. fridge refrigerator freezer dishwasher washing_machine washer dryer drier tumble microwave extractor hood. toaster kettle the_fan. ceiling_fan exhaust_fan bathroom_fan motor. charger
+    *herd *ofen *kühlschrank gefrier *maschine *spüler *trockner *dunstabzug mikrowell kochfeld ceran wasserkocher lüfter ladegerät
     плита плити плиті плиту плитою духов холодильн морозил пральн пралк посудомий витяжк сушарк сушильн конфорк мікрохвил чайник`,
   door: "door. doors. gate *tür. *türe. *türen. türs türk türg türr türb türd türa türf tor. двер ворот хвіртк",
   entrance: `entrance entry front_door main_door street_door outer_door building_door flat_door apartment_door back_door communal_door lobby_door my_door our_door
@@ -62,7 +62,7 @@ const THINGS = {
   ice: "icicle *eiszapfen *lawine schneebrett бурул брил намерз",
   railing:
     "railing banister bannister balustrade handrail *geländer *brüstung handlauf перил поруч огорож",
-  wall: "wall. walls. *wand wände *mauer стін",
+  wall: "wall. walls. *wand *wandteil *wandelement wände *mauer стін",
   floor:
     "floor. floorboard carpet laminate parquet lino *boden teppich parkett laminat підлог підлоз килим паркет ламінат лінолеум",
   fitting: `window blind shutter hinge handle fence frame. sill cupboard step. steps. skirting seal. letterbox mailbox *fenster rolll rollad jalousie scharnier *griff klinke zaun rahmen stufe *dichtung briefkast *klettergerüst *sitzbank schaukel wippe swing. rutschstange *maschendraht
@@ -70,7 +70,7 @@ const THINGS = {
   surface:
     "paint wallpaper mould mold mildew damp. draught draft stain condensation *farbe *tapete *schimmel feucht *fleck zugluft zieht. фарб шпалер цвіл плісняв грибок грибк сиріст волог плям протяг",
   dirt: `clean dirt filth trash garbage waste rubbish litter bin. bins. dump sweep swept mop vomit urine pee. poo. mess. graffiti leaves snow dust cobweb recycling grit grass lawn spinnweb rasen павутин трав покос *mülleimer *abfalleimer *scherbe bauschutt *abgeladen abgelegt entsorgt
-    putze geputzt putzfr putzd *reinig *schmutz *müll abfall *dreck *tonne gewischt wischen gefegt fegen gekehrt laub. schnee kot. urin staub *container
+    blitzsauber blitzblank putze geputzt putzfr putzd *reinig *schmutz *müll abfall *dreck *tonne gewischt wischen gefegt fegen gekehrt laub. schnee kot. urin staub *container
     прибир прибра прибер бруд сміт мили. помит миют підміт підмет баки баків контейнер сніг листя графіті сеча сечею пил. непотріб мусор свалк`,
   pest: "rat. rats. mice mouse cockroach pigeon wasp bedbug pest ants. ratte mäuse maus kakerlak tauben wespe ungeziefer ameise щур пацюк миші тарган голуб клоп оси. мурах",
   noise: `nois loud music party parties bark drilling stomp racket bass. tv. television drum piano quiet_hours sleep hammering thump singing violin guitar howl midnight schlafen hämmer gitarre toben gröl mitternacht спати співа барабан гітар *lärm laut. laute lautst *musik *ruhestör nachtruhe bellt bellen gebell krach. *trampel bohrt bohren gebohrt feier fernseher klavier
@@ -79,6 +79,9 @@ const THINGS = {
     *rechnung *bescheinig *bestätig *vertrag miete. *kosten *preis ables *zählerstand versicherung kopie erlaubnis kaution stellplatz
     рахун квитанц довідк договір договор оплат тариф показник страхов копі дозвіл нарахув платіж`,
   meter: "meter *zähler лічильник",
+  furniture: "mattress sofa couch curtain *matratze gardine vorhang матрац диван штор",
+  food: "food toast. cake. pizza essen. kuchen. їжа їжу",
+  lightning: "lightning. blitz. blitzeinschl blitzschl блискавк",
   battery: "battery batteries batterie akku батарейк акумулятор",
   cellar:
     "cellar basement garage attic loft. *keller *garage dachboden підвал паркінг гараж горищ подвал",
@@ -90,28 +93,31 @@ const THINGS = {
     "car. cars. bike bicycle truck parked auto. autos *fahrrad *fahrräd fahrzeug pkw geparkt автомоб авто. велосипед парку",
   hedge:
     "hedge bush shrub weeds nettle overgrow trim prun cut_back *hecke *busch *büsch *strauch *sträuch brombeer brennnessel brennessel unkraut bewuchs *wachsen *schneiden rückschnitt кущ бурян кропив обріз підріз",
-  room: "bathroom kitchen bedroom room. lounge flat. apartment bad. *zimmer küche wohnung. ванній кухн кімнат спальн квартир",
+  room: "upstairs downstairs bathroom kitchen bedroom room. lounge flat. apartment bad. *zimmer küche wohnung. ванній кухн кімнат спальн квартир",
 };
 
 const STATES = {
   smell: `smell smelt stink stank reek odour odor whiff stench riech roch. *geruch gestank stinkt müffel muffig pong. pongs mief
     запах пахн тхне тхнут смерд сморід чути чутно несе відчува воня вонь відгонит`,
   hiss: "hiss whistl zisch pfeif шип свист сичит",
-  leak: "leak escap seep *undicht leck austr ausgetret entweich витік виток витіка протік протек протеч підтік теча",
+  leak: "leak escap seep *undicht leck *leck. *leckage gasleck gasaustr austr *austritt *ausström ausgetret entweich витік виток витіка протік протек протеч підтік теча",
   drip: "drip trickl dribbl *tropf rinnt sicker капа крапа крапл сочит",
   flow: "running runs. flowing coming_through coming_in coming_out läuft fließ тече. течет. течь. течуть текти потекл біжит стіка",
-  gush: `pour gush squirt spew cascad torrent raining_in *spritz sprudel plätscher fontäne schwall sturzbach spurting spurts *strömt *strömen regnet_rein regnet_es_rein waterfall wasserfall
+  gush: `pour gush squirt spew cascad torrent raining_in *spritz sprudel plätscher fontäne schwall sturzbach spurt. spurted spurting spurts *strömt *strömen regnet_rein regnet_es_rein waterfall wasserfall
     ллє лиє ллют хлещ хлищ хлюп хлин цебен струмен струмін рікою потоком бє_вода вода_бє юшит фонтаном водоспад`,
   flood: `flood under_water underwater knee_deep submerg awash wading overflow ankle_deep knöcheltief knöchelhoch flooded flooding land_unter
-    *schwemm *flut unter_wasser *vollgelaufen läuft_voll abgesoffen säuft knietief übergelaufen läuft_über rückstau
+    *schwemm *flut *flutschad unter_wasser *vollgelaufen läuft_voll abgesoffen säuft knietief übergelaufen läuft_über rückstau
     затоп потоп топить. топит. топлят залива залило залила залили залит по_колін по_кісточ плава. плавают перелива повінь затапл підтоп залиття`,
+  spill: `water_everywhere water_is_everywhere hot_water_everywhere water_all_over sewage_everywhere sewage_all_over
+    überall_wasser. überall_ist_wasser. überall_steht_wasser. überall_läuft_wasser. wasser_überall wasser_steht_überall wasser_läuft_überall voller_wasser.
+    всюди_вода скрізь_вода повсюди_вода вода_всюди вода_скрізь вода_повсюди повно_води`,
   wet: "wet. soak drench sodden puddle bucket towels nass *nässt klatschnass pfütze lache. *eimer handtücher мокр намок промок калюж відро. відра. відер відрами тазик миски",
   burst:
     "burst ruptur split snapped sheared blew. blown *platzt *bruch geborsten прорва прорив порив лопну лусну розірва зірва прорыв water_main_break pipe_break",
-  broken: `broke smashed faulty damaged cracked bust. dead. failed fails defect ripped torn drilled nicked missing gone. snapped fehlt eingeschlagen зірван kaputt defekt *brochen hinüber beschädigt *rissen angebohrt erwischt ausgefallen außer_betrieb out_of_order zerstört destroyed *astbruch
+  broken: `broke smashed faulty damaged cracked bust. dead. failed fails defect burning_out burns_out ripped torn drilled nicked missing gone. snapped fehlt eingeschlagen зірван kaputt defekt *brochen hinüber beschädigt *rissen angebohrt erwischt ausgefallen außer_betrieb out_of_order zerstört destroyed *astbruch
     злама полама вилама вибит вибил пошкод розбит трісн пробил пробит перебит вирва несправн прогнил згнил`,
   crack: "crack. cracks. riss. risse sprung тріщин",
-  spark: `spark. sparks sparki sparked arcing arcs. short_circuit shorted sizzl *funken funke. funkt. *funkte gefunkt lichtbogen kurzschl brutzel stichflamme
+  spark: `spark. sparks sparki sparked arcing arcs. short_circuit shorted blitzeinschl blitzschl sizzl *funken funke. funkt. *funkte gefunkt lichtbogen kurzschl brutzel stichflamme
     іскр замикан коротит коротну тріщит тріск бахну хлопок искрит`,
   shock: `zapped zaps zapping electrocut tingl *stromschl gewischt_bekommen eine_gewischt unter_strom kribbel elektrisier electric_shock got_a_shock get_a_shock me_a_shock got_shocked einen_schlag. elektrischen_schlag you_a_shock
     струмом під_напруг щипа поколю пощипу шарахну шандарах током`,
@@ -120,11 +126,11 @@ const STATES = {
   hot: "hot. overheat glow heiß. heiße glüh гаряч грієт нагріва розжар розпеч",
   cold: "cold freez lukewarm chilly warm degrees kalt frier lauwarm grad. холодн мерзн замерз тепл градус гріют гріє",
   fall: `fall. falls falling fell. collapsed dropped dropping. hit. getroffen влучи collaps crash crumbl caved toppl landed slid. sliding came_down come_down coming_down comes_down came_off coming_off come_off zu_fallen could_fall could_collaps umkipp
-    fällt *fallen *stürz *sturz bröckel *gekracht runtergekommen heruntergekommen kommt_runter rutsch umgekippt *geflogen abgeplatzt
+    fällt *fallen *draufgefallen *astabbruch *absturzgef *einsturzgef *umsturzgef *stürz *sturz bröckel *gekracht runtergekommen heruntergekommen kommt_runter kommen_runter rutsch umgekippt *geflogen abgeplatzt
     пада впав впал впаде упав упал випада випала випав обвал відвал сипл сипет обсип осип відпа обруш валит завали летят летит злет сповз рухн впасти може_впас можуть_впас`,
-  loose: `loose wobbl sagg bulge bulging dangl hanging hangs. lean. leans leaning leaned tilt bowing unstable sway detach rusted rotten gives_way gave_way coming_away pulling_away umsturzgef einsturzgef abgestorben dead_tree dead_limb dead_branch by_a_thread uproot propped_up precarious entwurzel absterbend hängt_nur_noch angebrochen dead_branches
-    lose. locker wackel *wackel hängt hängen löst_sich sich_löst neigt geneigt senkt wölbt schief schwank baumel *gerostet morsch
-    хита розхит провис навис нахил похил просі прогну відірва відійш відшар звиса висит висят ледве_трима проіржав аварійн сухе_дерев сухі_дерев надлом`,
+  loose: `loose wobbl sagg bulge bulging dangl hanging hangs. lean. leans leaning leaned tilt bowing unstable sway detach rusted rotten gives_way gave_way coming_away pulling_away *absturzgef *umsturzgef *einsturzgef abgestorben dead_tree dead_limb dead_branch by_a_thread uproot propped_up precarious entwurzel absterbend hängt_nur_noch angebrochen dead_branches
+    lose. locker wacklig wackel *wackel hängt hängen löst_sich sich_löst neigt geneigt senkt wölbt schief schwank baumel *gerostet morsch
+    хита розхит провис навис нахил похил просі прогну відірва відійш відшар звиса висит висят ледве_трима проіржав проржав аварійн сухе_дерев сухі_дерев надлом`,
   piece:
     "chunk lump piece bits. part_of *brocken stücke ein_stück großes_stück teile. шмат кусок куски частин",
   stuck:
@@ -134,7 +140,7 @@ const STATES = {
   inside:
     "inside in_it. in_there innen. drin darin sitze. sitzt sitzen. всередин усередин сидит сидим сиджу сидят",
   cabin: "in_the_lift in_the_elevator in_this_lift im_aufzug im_fahrstuhl im_lift ліфті",
-  ajar: `unlocked ajar insecure unsecured wide_open stands_open stays_open stood_open left_open sperrangel unverschlossen aufdrück aufgedrückt von_allein
+  ajar: `unlocked ajar insecure unsecured wide_open stands_open stays_open stood_open left_open off_its_hinges sperrangel unverschlossen aufdrück aufgedrückt von_allein
     навстіж відчинені хто_завгодно хто_хоче будь_хто без_ключ without_a_key without_a_fob without_key ohne_schlüssel`,
   intruder:
     "burgl break_in broken_into kicked stranger intruder thief stolen theft vandal einbruch einbrech eingebr aufgebroch aufgehebelt eingetret fremde unbefugt obdachlos gestohlen diebstahl злом злодій крад вкра обікра сторонн чужі безхат бомж",
@@ -163,7 +169,7 @@ const STATES = {
   beating:
     "attack angegriffen beating beats. beaten hitting punched. punching fight hit_me. schlägt geschlagen бє. бють. побив побили",
   assault: `been_attacked was_attacked being_attacked been_shot was_shot assault stabbed. stabbing strangling strangled. mugged. raped. gunshot shots_fired breaking_in. kicking_the_door. my_door_down. our_door_down. burglar_in. domestic_violence
-    überfall. überfallen. raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttätig bricht_gerade einbrecher_im. einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться`,
+    überfall. überfallen. hund_angefallen raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttätig gewalttäter bricht_gerade einbrecher_im. einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться ломляться вламуєт вламуют вдираєт вдирают`,
 };
 
 const CIRCUMSTANCES = {
@@ -179,9 +185,10 @@ const CIRCUMSTANCES = {
     всюди скрізь повно повний весь вся. всю. сильн велик величез густ багато дуже прибува`,
   little: `slight bit. little small tiny minor occasional sometimes no_rush no_hurry not_urgent cosmetic leicht etwas bisschen klein manchmal ab_und_zu gelegenheit eilt_nicht nicht_dringend
     трохи трішки невелик маленьк ледь іноді інколи не_терміново злегка`,
-  soon: "about_to any_minute any_moment could_fall droht drohen gleich. jeden_moment от_от ось_ось може_впас можуть_впас could_collaps будь_який_момент будь_якої_миті будь_яку_мить",
-  past: `last_year last_month last_winter last_summer years_ago months_ago old. dried fixed repaired resolved thanks_for thank_you_for sorted after_the last_years letzten_jahr letztem_jahr letzten_monat vor_jahren
-    letztes_jahr letzten_winter vorjahr damals alte getrocknet behoben repariert erledigt danke_für dank_für торік минулого стар висох полагодил відремонтув усунул дякую_за`,
+  soon: "about_to any_minute any_moment could_fall droht drohen *absturzgef *einsturzgef *umsturzgef gleich. jeden_moment от_от ось_ось може_впас можуть_впас could_collaps будь_який_момент будь_якої_миті будь_яку_мить",
+  past: `last_year last_month last_winter last_summer years_ago months_ago dried fixed repaired resolved thanks_for thank_you_for sorted after_the last_years letzten_jahr letztem_jahr letzten_monat vor_jahren
+    letztes_jahr letzten_winter vorjahr damals getrocknet behoben repariert erledigt danke_für dank_für торік минулого минулої висох полагодил відремонтув усунул дякую_за`,
+  old: "old. alte стар",
   supposed: `if. in_case whenever before_some could_get will_get would_be wenn. im_falle bei_regen wäre якщо у_разі в_разі у_випадку после_дожд після_дощ если в_случае matter_of_time sooner_or_later going_to_get gets_hurt oft. often every_time get_hurt be_hurt get_injured gets_injured be_injured`,
   rain: "rain. rains. rainfall downpour regen. regenf regenw starkregen дощ дожд злива зливи ливн",
   news: `government minister troops military army rebel guerrilla terrorism nuclear politic president war_in regierung soldaten politi koalition provinz bevölkerung krieg. уряд політи президент`,
@@ -223,8 +230,15 @@ export const AMBIGUOUS: readonly [concept: string, entries: string, partners: st
     ["shock", "live.", "wire socket"],
     [
       "spark",
-      "flash blitz bang. pop. popped *knall buzz. buzzes buzzing fizz стріля спалах",
+      "flash. flashes flashed blitz. blitze blitzt geblitzt bang. pop. popped *knall buzz. buzzes buzzing fizz стріля спалах",
       `${ELECTRICS} smoke burnt`,
+    ],
+    ["spark", "went_bang popped geknallt", `${ELECTRICS} lamp battery`],
+    ["spark", "flashing", "socket wire"],
+    [
+      "spark",
+      "struck strike hit. eingeschlagen schlug schlägt getroffen вдарил ударил влучи",
+      "lightning",
     ],
     ["spark", "crackl *knister", `${ELECTRICS} smoke burnt smell lamp wall ceiling hot`],
     [
@@ -232,13 +246,15 @@ export const AMBIGUOUS: readonly [concept: string, entries: string, partners: st
       "frei. ragen. ragt. blank naked copper kupfer poking sticking_out",
       "wire socket",
     ],
-    ["fire", "entzünd glimm", "dirt smoke smell battery appliance tobacco"],
+    ["fire", "entzünd", "dirt smoke smell battery appliance tobacco furniture"],
     [
       "person",
       "man.",
       "collapse lying injured weapon threat beating calling stuck lift fall rise breathe",
     ],
     ["flow", "laufen", "water sewage pipe basin heater wet ceiling cellar"],
+    ["fall", "downed down_across down_on.", "wire"],
+    ["burnt", "gone_up", "dirt"],
     ["leak", "leek", "gas water pipe"],
     ["burnt", "black. brown. schwarz. чорна.", "socket"],
     ["gas", "unlit", "appliance heater"],
@@ -258,7 +274,18 @@ export const AMBIGUOUS: readonly [concept: string, entries: string, partners: st
       "swimming floating river. lake. pond. swamp schwimm teich. море. озеро. річка. басейн ein_see. a_pool. paddling",
       INDOORS,
     ],
-    ["loose", "gelöst lösen", "masonry above ceiling railing piece wire tree"],
+    [
+      "loose",
+      "gelöst lösen loser. loses. losen.",
+      "masonry above ceiling railing piece wire tree",
+    ],
+    ["masonry", "rendering", "fall loose"],
+    ["fall", "almost_hit nearly_hit geweht wehte", "masonry piece ice"],
+    [
+      "assault",
+      "breaking_into to_break_in einzubrechen bricht_in. bricht_bei. bricht_ein. bricht_jemand brechen_in. brechen_bei.",
+      "person intruder help",
+    ],
     ["inside", "between zwischen між.", "lift stuck loose"],
     [
       "ajar",
@@ -271,13 +298,18 @@ export const AMBIGUOUS: readonly [concept: string, entries: string, partners: st
   ];
 
 /** Words and phrases that contain an entry, and have nothing to do with it. Being longer, they count in its place. */
-export const UNRELATED = `flamenco *flammat *flammab cease_fire fire_away eggplant eggshell watermelon water_fountain spray_paint wireless lightning lighter flashlight
-  gateway rendering ledger fall_asleep fell_asleep trip_and_fall slip_and_fall fall_hazard last_fall this_fall the_fall *flutter floodgate personal personnel ambulance_service
-  gefeuert feuerte *anleitung *umleitung *begleitung *bauleitung *geschäftsleitung *weiterleitung *ventilat drahtlos drahtesel *pflicht *schlicht betont *baustein *festplatte
-  hingeh hingeg hingew hingest hingeri *farbeimer *verdacht *gedacht dachte *deckel *entdeck baumaß baumater baumarkt baumasch baumeister baumwoll baumängel *wander *wandel *wandl *wandt *aufwand *einwand
-  *zahlungseingang *posteingang *ortseingang *wasserstoff lecker austral austria austrag *flutlicht *flutsch *heimer *abbruch *ausbruch *umbruch *durchbruch bürste splitter
-  *aufgefallen *auffallen *entfallen *anfallen *angefallen *abfällen *unfällen gut_gefallen jeden_fall keinen_fall der_fall diesem_fall *sturzgefahr rutschig rutsche. rutschgef
+export const UNRELATED = `flamenco *flammat *flammab cease_fire fire_away eggplant eggshell watermelon water_fountain a_pool_table spray_paint wireless lighter flashlight
+  gateway rendering ledger fall_asleep fell_asleep trip_and_fall slip_and_fall fall_hazard last_fall. this_fall. the_fall. *flutter floodgate personal personnel ambulance_service
+  gefeuert feuerte. feuerten *sonnenbrand *weinbrand *obstbrand *wundbrand hildebrand hillebrand herbrand rebrand firebrand brand_new brand_in_the. brand_in_town *kostenexplos *preisexplos *mietenexplos *anleitung *umleitung *begleitung *bauleitung *geschäftsleitung *weiterleitung *ventilat drahtlos drahtesel *pflicht *schlicht betont. betonte. betonten. *baustein *festplatte
+  hingeh hingeg hingew hingest hingeri *farbeimer *verdacht *gedacht dachte. dachten. dachtest *deckel *entdeck baumaß baumater baumarkt baumasch baumeister baumwoll baumängel *wander *wandel *wandl *wandt *aufwand *einwand
+  *zahlungseingang *posteingang *ortseingang *wasserstoff lecker austral austria austrag *flutlicht *flutsch *heimer *abbruch *ausbruch *umbruch *durchbruch bürste. bürsten splitter
+  *aufgefallen *auffallen *entfallen *anfallen *angefallen gut_gefallen jeden_fall keinen_fall der_fall. diesem_fall *sturzgefahr rutschig rutsche. rutschgef
   *versteck *besteck *angebote *verbote roboter persönlich branntwein spritze. spritzen_liegen hochwasserschutz almost_hit nearly_hit opfer_fallen schließlich friendly_fire gefällt затопт похилого водител водиц вентиляц поручи вибухов`;
+
+/** These need no verb to be a report: "Wasser im Keller". */
+const ELEMENTS = ["gas", "burnt", "water", "sewage"];
+export const isThing = (concept: string): boolean =>
+  concept in THINGS && !ELEMENTS.includes(concept);
 
 export const CONCEPTS: Readonly<Record<string, string>> = {
   ...THINGS,

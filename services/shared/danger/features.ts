@@ -1,17 +1,19 @@
 /** Turns a report into what the model weighs: concepts, their pairs and signs, and pieces of words. */
 import type { Span, Word } from "../text/wording.ts";
-import { FUNCTIONS } from "./concepts.ts";
+import { FUNCTIONS, isThing } from "./concepts.ts";
 import { denialsIn } from "./denials.ts";
 import { MAX_LETTERS, type Mention, mentionsIn } from "./lexicon.ts";
 import { isName } from "./names.ts";
 import { chooseSenses } from "./senses.ts";
-import { SIGNS } from "./signs.ts";
+import { DECISIVE, DOUBTS, SIGNS } from "./signs.ts";
 
 /** A text as the model sees it. Names and what it denies are not among its words. */
 export interface Reading {
   words: readonly string[];
   /** The concepts that begin at each word. */
   byWord: readonly Mention[][];
+  /** The positions near a negation. */
+  negated: ReadonlySet<number>;
 }
 /** The strength of each feature. */
 export type Features = Map<string, number>;
@@ -27,11 +29,17 @@ const SIGN_STRENGTH = 1.5;
 /** In words, for each further concept of a sign. */
 const SIGN_REACH = 18;
 
+/** In words, between the concepts of a decisive sign. */
+const DECISIVE_REACH = 3;
+
+const slotsOf = (sign: string): string[][] =>
+  sign.split(" ").map((slot) => slot.split("/"));
+const DECISIVE_SLOTS = DECISIVE.map(slotsOf);
 const ALL_SIGNS = Object.entries(SIGNS).flatMap(([kind, signs]) =>
   signs.map((sign, at) => ({
     kind,
     name: `!${kind}:${at}`,
-    slots: sign.split(" ").map((slot) => slot.split("/")),
+    slots: slotsOf(sign),
   })),
 );
 
@@ -63,11 +71,19 @@ export function read(all: readonly Word[]): Reading {
       absent.has(at) ? "" : spelt.slice(0, MAX_LETTERS),
     ),
     byWord,
+    negated,
   };
 }
 
 export const mentionsAt = ({ byWord }: Reading, { first, last }: Span): Mention[] =>
   byWord.slice(first, last + 1).flat();
+
+/** The text without all words but those for places and things. */
+export function thingsOf(reading: Reading): Reading {
+  const byWord = reading.byWord.map((all) => all.filter((one) => isThing(one.concept)));
+  const words = reading.words.map((word, at) => (byWord[at]?.length ? word : ""));
+  return { ...reading, words, byWord };
+}
 
 const conceptsOf = (mentions: readonly Mention[]): string[] => [
   ...new Set(mentions.map(({ concept }) => concept)),
@@ -91,6 +107,19 @@ function findSigns(mentions: readonly Mention[]): typeof ALL_SIGNS {
 /** @param of only the signs of this danger count */
 export function hasSign(reading: Reading, span: Span, of?: string): boolean {
   return findSigns(mentionsAt(reading, span)).some(({ kind }) => (of ?? kind) === kind);
+}
+
+/** A negation leaves it to the weights: "Der Ofen brennt nicht". */
+export function hasDecisiveSign(reading: Reading, sentence: Span): boolean {
+  const all = mentionsAt(reading, sentence);
+  if (all.some(({ concept }) => DOUBTS.includes(concept))) return false;
+  const stated = all.filter(({ first }) => !reading.negated.has(first));
+  return stated.some(({ first: from, last }) => {
+    const near = stated.filter(
+      ({ first }) => first >= from && first <= last + DECISIVE_REACH,
+    );
+    return DECISIVE_SLOTS.some((slots) => fits(slots, conceptsOf(near)));
+  });
 }
 
 type Feature = [name: string, strength: number];

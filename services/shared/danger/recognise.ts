@@ -1,7 +1,15 @@
 /** Recognises danger to people or the building in a report, and its subject. Pure, and independent of any AI provider. */
 import { hash } from "node:crypto";
 import { type Span, type Word, wordsIn, writtenIn } from "../text/wording.ts";
-import { featuresOf, hasSign, mentionsAt, type Reading, read } from "./features.ts";
+import {
+  featuresOf,
+  hasDecisiveSign,
+  hasSign,
+  mentionsAt,
+  type Reading,
+  read,
+  thingsOf,
+} from "./features.ts";
 import { DANGERS, type Finding } from "./kinds.ts";
 import { chancesOf, LABELS, ORDINARY, type Weights, weightsOf } from "./model.ts";
 import { WEIGHTS } from "./weights.ts";
@@ -27,6 +35,8 @@ export interface Sorted {
 export const ALARMING = 0.2;
 /** Without a sign, one kind must reach this by itself. Unknown words give a little to every kind, and that adds up. */
 const ALARMING_KIND = 0.11;
+/** And its odds must be this many times those of the text's places and things alone, which are no emergency. */
+const TELLING = 4;
 /** Each passage of a long text is another chance of a false alarm. */
 const ALARMING_IF_LONG = 0.5;
 /** A sentence that is this alarming by itself is not talked away by those around it. */
@@ -65,6 +75,7 @@ function sentencesOf(words: readonly Word[]): Span[] {
 
 const sumOf = (chances: readonly number[]): number =>
   chances.reduce((sum, one) => sum + one, 0);
+const oddsOf = (chance: number): number => chance / (1 - chance);
 const placeOfBest = (chances: readonly number[]): number =>
   chances.indexOf(Math.max(...chances));
 
@@ -108,10 +119,13 @@ export function sortReportWith(weights: Weights, text: string): Sorted {
     span.first === 0 && span.last >= words.length - 1 ? ofStart : weighSpan(span);
   const found = new Map<number, Span>();
   const sure = new Set<number>();
-  const isAlarming = (span: Span, chances: number[], least: number): boolean =>
-    hasSign(reading, span)
-      ? sumOf(chances) >= least
-      : Math.max(...chances) >= ALARMING_KIND;
+  const isAlarming = (span: Span, chances: number[], least: number): boolean => {
+    if (hasSign(reading, span)) return sumOf(chances) >= least;
+    const most = Math.max(...chances);
+    if (most < ALARMING_KIND) return false;
+    const ofThings = chancesOf(weights, featuresOf(thingsOf(reading), span));
+    return oddsOf(most) >= TELLING * oddsOf(ofThings[placeOfBest(chances)] ?? 0);
+  };
   const look = (spans: readonly Span[], least: number): void => {
     for (const span of spans) {
       const chances = weigh(span).slice(0, DANGERS.length);
@@ -128,7 +142,13 @@ export function sortReportWith(weights: Weights, text: string): Sorted {
     passagesOf(words.length).filter((span) => words.length <= BRIEF || isSuspect(span)),
     words.length <= PASSAGE ? ALARMING : ALARMING_IF_LONG,
   );
-  look(sentencesOf(words).filter(isSuspect), PLAIN);
+  const sentences = sentencesOf(words).filter(isSuspect);
+  look(sentences, PLAIN);
+  if (found.size === 0)
+    look(
+      sentences.filter((span) => hasDecisiveSign(reading, span)),
+      0,
+    );
   const dangers = DANGERS.flatMap((kind, label) => {
     const span = found.get(label);
     if (!span) return [];

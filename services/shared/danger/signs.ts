@@ -27,7 +27,7 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
   ],
   electricity: [
     "socket/wire/power/meter spark/burnt/hot/bare/smoke/fire/burn",
-    `${ELECTRICS} water/wet/drip/gush/flood/flow`,
+    `${ELECTRICS} water/wet/drip/gush/flood/spill/flow`,
     "wire loose/broken/fall/ajar",
     "shock",
     "spark",
@@ -64,7 +64,7 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
     "fall soon",
   ],
   water: [
-    "flood",
+    "flood/spill",
     "gush",
     "pipe/heater/water/sewage burst",
     "water/sewage/pipe flow cellar",
@@ -80,3 +80,21 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
     "door/lock/key/room not-close",
   ],
 };
+
+/**
+ * Signs that raise a ticket whatever else it names, if their words stand close together. Most examples with a tap or a
+ * dryer are repairs, so the weights would outvote the water or the smoke beside it.
+ */
+export const DECISIVE: readonly string[] = [
+  "gas leak/gush/hiss",
+  "appliance/heater/battery/furniture/socket/wire burn/smoke",
+  "burn smell",
+  "lightning spark",
+  "spill",
+  "water gush much",
+  "flood room/floor",
+  "drip/leak/gush ceiling",
+];
+/** In a sentence with one of these, the weights decide after all. */
+export const DOUBTS: readonly string[] =
+  "past supposed tobacco food paper street surface".split(" ");
