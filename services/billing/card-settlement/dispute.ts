@@ -60,7 +60,7 @@ export async function settleDispute(
   const isEscalated = chargeback?.kind === "inquiry" && kind !== "inquiry";
   const steps = isEscalated && status === "opened" ? [status] : stepsOf(dispute, status);
   for (const step of steps) {
-    now = { ...changed(now, tx.now), dispute: step, disputedAmount: seen.amount };
+    now = { ...revise(now, tx.now), dispute: step, disputedAmount: seen.amount };
     publishDisputed(tx, now, seen.amount, step, kind);
   }
   if (steps.length > 0 || !chargeback) await savePayment(tx, now);
@@ -72,8 +72,6 @@ export async function settleDispute(
   publishReturned(tx, after, (after.returnedAmount ?? 0) - owed, kind);
   return after;
 }
-
-const changed = (payment: Disputed, now: Date): Disputed => revise(payment, now);
 
 const postFees = (
   tx: Tx<"billing">,
@@ -122,7 +120,7 @@ async function decide(
   { status, changes }: SeenDispute,
 ): Promise<Disputed> {
   const taken = changes.reduce((sum, { amount }) => sum - amount, 0);
-  const after = changed(
+  const after = revise(
     divided(before, status === "lost" ? Math.max(0, taken) : 0),
     tx.now,
   );
