@@ -2,10 +2,11 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, ServiceBroker } from "moleculer";
+import { destroyConnection } from "#backbone/support";
 import { queueOptionsFor, RequestsOnce } from "#shared/node/transporter";
 import { TcpProxy } from "../../proof/world/proxy.ts";
 import { createVhost, management, uniquePrefix } from "../../proof/world/servers.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { waitFor, within } from "../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
 const vhost = await setUp(async (defer) => {
@@ -99,6 +100,20 @@ describe("the transporter", () => {
     ["5.0.0-rc.1", true],
   ])("has queues on %s that are durable instead of exclusive: %s", (version, durable) => {
     expect(queueOptionsFor(version)).toMatchObject({ durable, exclusive: !durable });
+  });
+
+  it("lets a node stop whose connection is lost while it closes", async () => {
+    const transporter = ours();
+    const node = await start(uniquePrefix(), "a", transporter);
+    const { connection } = transporter;
+    const close = connection.close.bind(connection);
+    connection.close = () => {
+      const closing = close();
+      destroyConnection(connection, new Error("The cable is cut."));
+      return closing;
+    };
+    const stopping = node.stop().then(() => true);
+    expect(await within(20_000, stopping)).toBe(true);
   });
 
   it("fails a call to a dead node without a timeout, and finds the node when it is back", async () => {

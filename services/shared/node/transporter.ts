@@ -40,6 +40,7 @@ interface Base {
   opts: { url: string[]; socketOptions: object; queueOptions: Options.AssertQueue };
   init(...given: unknown[]): void;
   connect(onError: (error: Error) => void): Promise<void>;
+  disconnect(): Promise<void> | undefined;
   getTopicName(command: string, nodeID: string): string;
   makeSubscriptions(topics: Topic[]): Promise<unknown>;
   send(topic: string, data: Buffer, meta: Meta): Promise<void>;
@@ -116,7 +117,8 @@ export class RequestsOnce extends AmqpTransporter {
   }
 
   #reconnect(connection: ChannelModel, hostIndex: number, reason: string): void {
-    if (connection !== this.connection) return;
+    // A stop deletes the node's queues too.
+    if (connection !== this.connection || this.transit.disconnecting) return;
     this.connectAttempt = hostIndex;
     destroyConnection(
       connection,
@@ -132,6 +134,12 @@ export class RequestsOnce extends AmqpTransporter {
       else this.connect(onError).catch(onError);
     });
     if (this.opts.url.length > 1) steadyAt = performance.now() + PAUSE_MS;
+  }
+
+  /** amqplib's `close` never ends if the connection is lost before RabbitMQ has answered. */
+  override async disconnect(): Promise<void> {
+    const closed = new Promise((resolve) => this.connection?.once("close", resolve));
+    await Promise.race([super.disconnect(), closed]);
   }
 
   /** Tries every host once. A TLS error ends the start with an explanation. */
