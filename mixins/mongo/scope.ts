@@ -2,6 +2,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Context } from "moleculer";
 import type { MongoClient } from "mongodb";
+import { createHiddenField } from "../util/values/hidden-field.ts";
 import type { Batch } from "./batch.ts";
 import type { Run } from "./run.ts";
 
@@ -17,7 +18,7 @@ export interface Scope {
 const NONE: Scope = {};
 const storage = new AsyncLocalStorage<Scope>();
 const calls = new WeakSet<Context>();
-const runs = new WeakMap<object, Run>();
+const runs = createHiddenField<object, Run>();
 
 export const getScope = (): Scope => storage.getStore() ?? NONE;
 
@@ -39,13 +40,13 @@ export function enterCall<R>(ctx: Context, next: (ctx: Context) => R): R {
 export const isCall = (ctx: Context): boolean => calls.has(ctx);
 
 /** @param handle a session or a `tx` */
-export const registerRun = (handle: object, run: Run): void => void runs.set(handle, run);
+export const registerRun = (handle: object, run: Run): void => runs.set(handle, run);
 
 /** The run behind a session or a `tx`, if that is one of ours. It may have ended. */
 export function findRun(handle: unknown): Run | undefined {
   const { run } = getScope();
   // The current run is preferred, because several runs may share one session.
-  return run && run.attempt.session === handle ? run : runs.get(handle as object);
+  return run && run.attempt.session === handle ? run : runs.get(handle);
 }
 
 /** Finds the running handler's batch through the async context, because a read without `tx` has no session to find it by. */

@@ -103,7 +103,7 @@ export interface OpenTx<O extends string> {
 
 /**
  * Creates the transaction object for a run. Events and jobs join the collected writes. Programs spread it and take it
- * apart, so all its members are its own, and none uses `this`.
+ * apart, so all its members are its own, and no method uses `this`.
  */
 export function openTx<O extends string>(
   { db, service, registry, now, cause, wakerOf, onCommitted }: TransactionOptions,
@@ -138,10 +138,7 @@ export function openTx<O extends string>(
     if (wake) hooks.push(() => wake(dueAt, dueAt <= now));
     return job;
   };
-  const tx: Tx<O> = {
-    get session() {
-      return run.lendSession();
-    },
+  const tx = addSession<O>(run, {
     db,
     // The function gets copies, because it might change them, and other transactions and later runs use the originals.
     now: new Date(now.getTime()),
@@ -162,9 +159,24 @@ export function openTx<O extends string>(
       run.assertOpen();
       hooks.push(hook);
     },
-  };
+  });
   registerRun(tx, run);
   return { tx, committed: () => hooks.forEach(runHook) };
+}
+
+const RUN = Symbol("run");
+const SESSION: PropertyDescriptor = {
+  get(this: { [RUN]: Run }): ClientSession {
+    return this[RUN].lendSession();
+  },
+  enumerable: true,
+  configurable: true,
+};
+
+/** All share one getter, because V8 keeps an object's own getter, and so the whole transaction, until a full collection. */
+function addSession<O extends string>(run: Run, members: Omit<Tx<O>, "session">): Tx<O> {
+  Object.defineProperty(members, RUN, { value: run, configurable: true });
+  return Object.defineProperty(members, "session", SESSION) as Tx<O>;
 }
 
 /** A failing hook must not look like a failed transaction, which would be repeated although it was committed. */

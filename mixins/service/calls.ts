@@ -20,20 +20,16 @@ function noteOrigin(error: unknown): never {
 export const guardCalls =
   (next: Call): Call =>
   (action, params, options) => {
-    let ctx: Context | undefined;
-    const call = (): Promise<unknown> => {
+    const call = (): Calling => {
       const calling = next(action, params, options);
-      ctx = calling.ctx;
-      return calling.catch(noteOrigin);
+      return Object.assign(calling.catch(noteOrigin), { ctx: calling.ctx });
     };
-    const result = prepareCall()?.then(call) ?? call();
-    // Middlewares and `ctx.call` may assign it too.
-    return Object.defineProperty(result, "ctx", {
-      get: () => ctx,
-      set(given: Context) {
-        ctx = given;
-      },
+    const later: Calling | undefined = prepareCall()?.then(() => {
+      const calling = call();
+      (later as Calling).ctx = calling.ctx;
+      return calling;
     });
+    return later ?? call();
   };
 
 /** `this.actions.name()` does not pass `guardCalls`. */

@@ -4,6 +4,7 @@
  */
 import type { Context } from "moleculer";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
+import { createHiddenField } from "../../util/values/hidden-field.ts";
 import { partOf } from "../../util/values/part-of.ts";
 import { CallInput } from "./call-input.ts";
 import {
@@ -22,7 +23,7 @@ export type RunFunction<R> = (
   work: () => Promise<R>,
 ) => Promise<R>;
 
-const inputs = new WeakMap<Context, CallInput>();
+const inputs = createHiddenField<Context, CallInput>();
 
 export class InputRestorer {
   /** Under `strict` with `restoreInput: false`, a change is refused instead of taken back. */

@@ -100,6 +100,13 @@ it.each([
   await expect(async () => use(tx)).rejects.toBeInstanceOf(TransactionEndedError);
 });
 
+it("an heir or a proxy of tx has its session", async () => {
+  await inTransaction(async (tx) => {
+    for (const derived of [Object.create(tx), new Proxy(tx, {})])
+      expect(derived.session).toBe(tx.session);
+  });
+});
+
 it("a copy of tx has all its members, and they belong to the transaction", async () => {
   const ended = inTransaction(async (tx) => {
     const copy = { ...tx, user: "ann" };
