@@ -8,6 +8,7 @@ import { LockSharedError } from "../util/errors/errors.ts";
 import { inTime } from "../util/time/in-time.ts";
 import { deferred } from "../util/values/deferred.ts";
 import type { Ids } from "./batch.ts";
+import type { TransactionAttempt } from "./transaction-attempt.ts";
 
 export const LOCKS = "backbone.locks";
 
@@ -47,6 +48,8 @@ interface Inner {
   running: Promise<void> | undefined;
   /** It is set at the first lock. `wait` is undefined once the turn has come. */
   turn?: { wait?: Promise<void> | undefined };
+  /** Those whose keys it waits for, or one of its own inner transactions does. */
+  awaited?: Set<Inner>;
 }
 
 /** The last write of a key's holders to a place. */
@@ -73,6 +76,7 @@ interface Branch {
 const branches = new AsyncLocalStorage<Branch>();
 
 export class HeldLocks {
+  readonly #attempt: TransactionAttempt;
   #now = 0;
   /** The run's first read of each place, and the holds of its reader as long as it has only one. */
   readonly #reads = new Map<Place, { at: number; holds: Branch["holds"] }>();
@@ -81,6 +85,10 @@ export class HeldLocks {
   #lastInLine: Map<Inner | undefined, Inner> | undefined;
   /** The branch whose operation has ended in this turn of the event loop. */
   #awake: Branch | undefined;
+
+  constructor(attempt: TransactionAttempt) {
+    this.#attempt = attempt;
+  }
 
   /**
    * A lock taken in an async function is missing from its caller's context, so code that resumes after an operation inherits
@@ -147,10 +155,11 @@ export class HeldLocks {
   takeTurn(key: string): Promise<void> | undefined {
     const { inner } = this.#branch;
     const take = (): Promise<void> | undefined => this.#takeKey(key, inner);
-    return this.#joinLine(inner)?.then(take) ?? take();
+    const inLine = this.#attempt.hasOneLine ? this.#joinLine(inner) : undefined;
+    return inLine?.then(take) ?? take();
   }
 
-  /** An inner transaction takes one turn for all its keys, so that A→B beside B→A is no deadlock. */
+  /** After a deadlock, such as A→B beside B→A, an inner transaction takes one turn for all its keys. */
   #joinLine(inner: Inner | undefined): Promise<void> | undefined {
     if (!inner || inner.turn) return inner?.turn?.wait;
     this.#lastInLine ??= new Map();
@@ -172,14 +181,24 @@ export class HeldLocks {
     const state = this.#keys?.get(key);
     let taker = state?.taker;
     while (taker && !taker.running) taker = taker.outer;
-    let own = inner;
-    while (own && own !== taker) own = own.outer;
-    if (taker?.running && !own)
-      return inTime(TURN_MS, taker.running, () => new LockSharedError(key)).then(() =>
-        this.#takeKey(key, inner),
-      );
+    const own: Inner[] = [];
+    for (let one = inner; one; one = one.outer) own.push(one);
+    if (taker && !own.includes(taker))
+      return this.#waitFor(taker, own, key).then(() => this.#takeKey(key, inner));
     if (state) state.taker = inner;
     return undefined;
+  }
+
+  /** @param own the inner transaction that waits, and those around it */
+  async #waitFor(taker: Inner, own: readonly Inner[], key: string): Promise<void> {
+    const attempt = this.#attempt;
+    if (!attempt.hasOneLine && isWaitingFor(taker, own)) {
+      attempt.hasDeadlock = attempt.mustRepeat = true;
+      throw attempt.abort(new LockSharedError(key));
+    }
+    for (const one of own) one.awaited = (one.awaited ?? new Set()).add(taker);
+    await inTime(TURN_MS, taker.running as Promise<void>, () => new LockSharedError(key));
+    for (const one of own) one.awaited?.delete(taker);
   }
 
   noteRead(collection: string, ids?: Ids): void {
@@ -225,6 +244,14 @@ export class HeldLocks {
     if (!reads.has(collection)) return calledAt;
     return first.holds?.get(key) === by ? NEVER : (reads.get(collection) as number);
   }
+}
+
+/** Whether `inner` can't end before one of `others` has. */
+function isWaitingFor(inner: Inner, others: readonly Inner[]): boolean {
+  const reached = new Set([inner]);
+  for (const one of reached)
+    for (const next of one.awaited ?? []) if (next.running) reached.add(next);
+  return others.some((one) => reached.has(one));
 }
 
 function isWithin(hold: Hold, outer: Hold): boolean {

@@ -13,7 +13,7 @@ import { DeferralFailed, listWrittenIds } from "./write-buffer.ts";
 
 export class Run {
   readonly attempt: TransactionAttempt;
-  readonly locks = new HeldLocks();
+  readonly locks: HeldLocks;
   /** The number of writes that this run has made. */
   writes = 0;
   readonly #nested = new Set<Promise<unknown>>();
@@ -22,6 +22,7 @@ export class Run {
 
   constructor(attempt: TransactionAttempt) {
     this.attempt = attempt;
+    this.locks = new HeldLocks(attempt);
   }
 
   /** Its function has returned, and nothing has failed. */

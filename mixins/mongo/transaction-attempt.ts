@@ -20,8 +20,12 @@ export class TransactionAttempt {
   isShared = false;
   /** The first of two runs under the option `strict`. */
   isRehearsal = false;
-  /** A function has worked on a wrong input. Whatever its result is, another attempt follows instead of the commit. */
+  /** A function has worked on a wrong input, or met a deadlock. Whatever its result is, another attempt follows instead of the commit. */
   mustRepeat = false;
+  /** Inner transactions have waited for each other's keys. */
+  hasDeadlock = false;
+  /** An earlier attempt had a deadlock, so inner transactions that lock any key run one after the other. */
+  hasOneLine = false;
   /** An action that a function has called has committed a transaction of its own. */
   hasCalleeCommit = false;
   /** Set while handlers share it. */

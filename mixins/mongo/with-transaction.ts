@@ -58,16 +58,19 @@ export async function withTransaction<R>(
   let seen: Timestamp | undefined;
   let mayDefer = !options.isPlain;
   let mayCreate = true;
+  let hasOneLine = false;
   for (let tries = 1; ; tries++) {
     signal?.throwIfAborted();
     const session = startSession(client, seen);
     const attempt = new TransactionAttempt(client, session);
     attempt.writes.mayDefer = mayDefer;
+    attempt.hasOneLine = hasOneLine;
     try {
       return await runAttempt(attempt, work, options);
     } catch (error) {
       if (repeatsAtOnce(attempt, error, mayDefer)) {
         mayDefer = false;
+        hasOneLine ||= attempt.hasDeadlock;
         continue;
       }
       if (mayCreate && (await createMissingCollections(client, session, error))) {

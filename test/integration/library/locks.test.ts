@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { consumerMixin, outboxMixin } from "#backbone";
+import { within } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
@@ -231,6 +232,31 @@ describe("branches that hold one key", () => {
     });
     expect([await listTaken("anna"), await listTaken("boris")]).toEqual([[6], [6]]);
   });
+});
+
+it("inner transactions with keys of their own run side by side, and once", async () => {
+  const everybody = Promise.withResolvers();
+  let holders = 0;
+  await transaction(() =>
+    forAll((n) =>
+      transaction(async (tx) => {
+        await tx.lock(`article ${n}`);
+        if (++holders === PEOPLE.length) everybody.resolve();
+        await within(4_000, everybody.promise);
+      }),
+    ),
+  );
+  expect(holders).toBe(PEOPLE.length);
+});
+
+it("three inner transactions that wait for each other in a ring all end, also if one catches the error", async () => {
+  const step = (n) =>
+    transaction(async (tx) => {
+      for (const course of [`ring ${n}`, `ring ${(n + 1) % 3}`])
+        await takeSeat(tx, course);
+    }).catch(() => {});
+  await transaction(() => Promise.all([0, 1, 2].map(step)));
+  expect(await taken({ $regex: "^ring" })).toBe(6);
 });
 
 it("a time-out names the key, also between branches that wait for each other with one key", async () => {
