@@ -6,6 +6,7 @@ import { DEAD_LETTERS, type DeadLetter } from "../dead-letters/dead-letter.ts";
 import { doneOf } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
 import type { IsEventPending } from "../jobs/job.ts";
+import { shareSearch } from "../jobs/shared-search.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import { LEFT_TO_SWEEP, NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
@@ -15,11 +16,9 @@ import { inPages } from "../util/time/turns.ts";
 
 /** Documents read at once. */
 const PAGE = 100;
-/** Timers that are due together share a search for this many milliseconds. */
-const SHARED_MS = 1_000;
 
 export function createPendingCheck(backbone: Backbone, consumer: string): IsEventPending {
-  const searches = new Map<string, { at: Date; payloads: Promise<unknown[]> }>();
+  const searches = new Map<string, (dueAt: Date) => Promise<unknown[]>>();
   return async ({ eventType, where }, dueAt) => {
     // In a busy service, some event of the type is always on its way, so the job would never run.
     if (typeof where !== "function")
@@ -27,16 +26,11 @@ export function createPendingCheck(backbone: Backbone, consumer: string): IsEven
         `A job of ${consumer} does not say which event it waits for`,
         "let waitsFor return { eventType, where: (payload) => … }",
       );
-    let search = searches.get(eventType);
-    if (!search || search.at <= dueAt) {
-      search = {
-        at: backbone.clock(),
-        payloads: listPending(backbone, consumer, eventType),
-      };
-      searches.set(eventType, search);
-      setTimeout(() => searches.delete(eventType), SHARED_MS).unref();
-    }
-    return (await search.payloads).some((payload) => where(payload as never));
+    const search =
+      searches.get(eventType) ??
+      shareSearch(() => listPending(backbone, consumer, eventType), backbone.clock);
+    searches.set(eventType, search);
+    return (await search(dueAt)).some((payload) => where(payload as never));
   };
 }
 
@@ -118,7 +112,7 @@ async function* listStages(
     yield { _id: { $in: page.flatMap(({ eventId }) => eventId ?? []) } };
 }
 
-/** Leaves out the events that were handled, or whose dead letter was closed. */
+/** Leaves out the events that were handled, or whose dead letter was closed or compensated. */
 async function keepUnfinished(
   db: Db,
   consumer: string,
@@ -130,7 +124,10 @@ async function keepUnfinished(
   const closed = await ownCollection<DeadLetter>(db, DEAD_LETTERS).distinct("eventId", {
     eventId: { $in: ids },
     consumer,
-    status: { $in: ["discarded", "resolved"] },
+    $or: [
+      { status: { $in: ["discarded", "resolved"] } },
+      { status: "open", compensatedAt: { $exists: true } },
+    ],
   });
   return rows.filter(({ eventId }) => !handled.has(eventId) && !closed.includes(eventId));
 }

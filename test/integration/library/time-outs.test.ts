@@ -10,7 +10,7 @@ import { libraryGround } from "./ground.ts";
 const defer = deferPerTest();
 const HOUR = 3_600_000;
 
-async function openShop({ eventType = "payment.succeeded", ...options } = {}) {
+async function openShop({ awaited = {}, onDeadLetter, ...options } = {}) {
   const ground = await libraryGround(defer);
   const clock = testClock();
   const release = { isBroken: false };
@@ -20,7 +20,11 @@ async function openShop({ eventType = "payment.succeeded", ...options } = {}) {
       .updateOne({ _id }, { $setOnInsert: { status } }, { upsert: true });
   const expire = {
     kind: "expire",
-    waitsFor: ({ data }) => ({ eventType, where: ({ id }) => id === data.id }),
+    waitsFor: ({ data }) => ({
+      eventType: "payment.succeeded",
+      where: ({ id }) => id === data.id,
+      ...awaited,
+    }),
     run:
       async ({ data }) =>
       (tx) =>
@@ -30,9 +34,12 @@ async function openShop({ eventType = "payment.succeeded", ...options } = {}) {
     name: "orders",
     mixins: [consumerMixin(), jobsMixin({ kinds: [expire] })],
     consumes: {
-      "payment.*": async ({ payload }, tx) => {
-        if (release.isBroken) throw new Error("A broken release.");
-        await end(tx, payload.id, "paid");
+      "payment.*": {
+        async handle({ payload }, tx) {
+          if (release.isBroken) throw new Error("A broken release.");
+          await end(tx, payload.id, "paid");
+        },
+        ...(onDeadLetter && { onDeadLetter }),
       },
     },
   };
@@ -125,12 +132,23 @@ it("waits for a dead letter until it is replayed or discarded", async () => {
   expect(await readAnHourLater()).toEqual({ a: "paid", b: "expired", c: "expired" });
 });
 
-it.each(["paymnet.succeeded", "payment.*"])(
-  "fails with a remedy if it names %s",
-  async (eventType) => {
-    const { ground, readAnHourLater } = await openShop({ eventType, relay: false });
-    expect(await readAnHourLater()).toEqual({});
-    const [{ lastError }] = await ground.all("orders", "jobs");
-    expect(lastError.message).toContain("the exact name of an event");
-  },
-);
+it("does not wait for a dead letter that was compensated", async () => {
+  const { ground, release, pay, readAnHourLater } = await openShop({
+    onDeadLetter: async () => {},
+  });
+  release.isBroken = true;
+  await pay("a");
+  await ground.settled();
+  expect(await readAnHourLater()).toEqual({ a: "expired", b: "expired", c: "expired" });
+});
+
+it.each([
+  [{ eventType: "paymnet.succeeded" }, "the exact name of an event"],
+  [{ eventType: "payment.*" }, "the exact name of an event"],
+  [{ where: undefined }, "does not say which event"],
+])("fails with a remedy if it gives %o", async (awaited, message) => {
+  const { ground, readAnHourLater } = await openShop({ awaited, relay: false });
+  expect(await readAnHourLater()).toEqual({});
+  const [{ lastError }] = await ground.all("orders", "jobs");
+  expect(lastError.message).toContain(message);
+});
