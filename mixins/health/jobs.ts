@@ -67,13 +67,20 @@ export async function findJobSymptoms(jobs: JobsOfDatabase): Promise<Finding[]> 
     if (!paused.includes(one._id)) findings.push(...findOverdue(one, now));
   if (runners.length === 0) return [...findings, { unknown: ["jobs_failing"], subject }];
   const counts = await countJobs(db, runners, now);
+  // A schedule's run is given up at the next due time, so its failures are counted across runs.
+  const failuresByKind = new Map(
+    schedules
+      .filter(({ state }) => state === "active")
+      .map(({ _id, failures = 0, job }) => [_id, failures + (job?.failures ?? 0)]),
+  );
   for (const [kind, own] of groupBy(counts, ({ _id }) => _id.kind)) {
-    if (paused.includes(kind)) continue;
-    const failures = Math.max(...own.map((one) => one.failures));
-    if (failures >= TOO_MANY_FAILURES)
-      findings.push(describeFailing(subject, kind, failures));
-    findings.push(...judgeKind(jobs, kind, own, counts));
+    const most = Math.max(...own.map((one) => one.failures));
+    failuresByKind.set(kind, Math.max(most, failuresByKind.get(kind) ?? 0));
+    if (!paused.includes(kind)) findings.push(...judgeKind(jobs, kind, own, counts));
   }
+  for (const [kind, failures] of failuresByKind)
+    if (failures >= TOO_MANY_FAILURES && !paused.includes(kind))
+      findings.push(describeFailing(subject, kind, failures));
   return findings;
 }
 

@@ -193,11 +193,14 @@ export class JobRun<O extends string> {
     return true;
   }
 
-  #recordRun(tx: Tx<O>, result: "done" | "failed"): void {
+  #recordRun(tx: Tx<O>, result: "done" | "failed", failures = 0): void {
     if (!this.#schedule) return;
+    const lastRun = { endedAt: tx.now, result };
     ownCollection<ScheduleDoc>(tx, SCHEDULES).later.updateOne(
       { _id: this.#schedule },
-      { $set: { lastRun: { endedAt: tx.now, result } } },
+      result === "done"
+        ? { $set: { lastRun, failures: 0 } }
+        : { $set: { lastRun }, $inc: { failures } },
     );
   }
 
@@ -260,7 +263,7 @@ export class JobRun<O extends string> {
       `job ${job._id}: given up after ${failures} failures (${describeError(error)})`,
     );
     const keep = async (tx: Tx<O>): Promise<void> => {
-      this.#recordRun(tx, "failed");
+      this.#recordRun(tx, "failed", failures);
       if (this.#kind.keepFailed !== false) await keepFailedJob(tx, failure);
     };
     try {
@@ -274,7 +277,7 @@ export class JobRun<O extends string> {
       logger.warn(`job ${job._id}: giveUp has failed too (${describeError(again)})`);
       await store.inTransaction(async (tx) => {
         await deleteClaimed(tx, [job]);
-        this.#recordRun(tx, "failed");
+        this.#recordRun(tx, "failed", failures);
         await keepFailedJob(tx, { ...failure, giveUpError: reportError(again) });
       });
     }

@@ -30,6 +30,8 @@ export interface ScheduleDoc {
   /** When a node started the service's jobs without this schedule. A start with it deletes the field. */
   omittedAt?: Date;
   lastRun?: { endedAt: Date; result: "done" | "failed" };
+  /** Of all runs that were given up since the last success. */
+  failures?: number;
 }
 
 export interface StoredSchedule extends ScheduleDoc {

@@ -1,13 +1,14 @@
 /** `perSecond` and `repeat` hold across nodes. */
 import { describe, expect, it } from "@jest/globals";
 import { jobsMixin } from "#backbone";
+import { checkHealth } from "#backbone/operations";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
 
-async function openOffice(start = "2087-03-01T12:00:00Z") {
+async function openOffice(start = "2087-03-01T12:00:00Z", options = { amqpUrl: false }) {
   const ground = await libraryGround(defer);
   let now = new Date(start);
   const startNodes = (count, kind, pools = undefined) =>
@@ -20,7 +21,7 @@ async function openOffice(start = "2087-03-01T12:00:00Z") {
           },
         ],
         {
-          amqpUrl: false,
+          ...options,
           clock: () => now,
         },
       ),
@@ -180,6 +181,26 @@ describe("repeat", () => {
     await expect(nodes[0].call("office.failedJobs.retry", { id })).rejects.toThrow(
       "A later job of its schedule",
     );
+  });
+
+  it("is named by health after 50 failures of runs that were given up, until one succeeds", async () => {
+    const withRelay = { relay: true, relayOptions: { leaseMs: 500 } };
+    const { startNodes, moveTo } = await openOffice(undefined, withRelay);
+    let isBroken = true;
+    const [node] = await startNodes(1, {
+      repeat: { cron: "0 * * * *" },
+      run: () => isBroken && Promise.reject(new Error("The token has expired.")),
+      retryAfter: (failures) => (failures < 25 ? 0 : 86_400_000),
+    });
+    const isNamed = async () =>
+      (await checkHealth(node)).problems.some(({ code }) => code === "jobs_failing");
+    await moveTo("2087-03-01T13:00Z");
+    expect(await isNamed()).toBe(false);
+    await moveTo("2087-03-01T14:00Z");
+    await waitFor(isNamed, { message: "the alarm" });
+    isBroken = false;
+    await moveTo("2087-03-01T15:00Z");
+    await waitFor(async () => !(await isNamed()), { message: "its end" });
   });
 
   it("makes one run of the times that pass during a pause", async () => {
