@@ -1,5 +1,5 @@
 /**
- * Importing this entry adds `consumes` and `transaction` to Moleculer's own types. The main entry does not, because a
+ * Importing this entry adds `consumes`, `whilePaused` and `transaction` to Moleculer's own types. The main entry does not, because a
  * service without the mixins may use these names for something else.
  */
 
@@ -10,6 +10,7 @@ import type { BackboneService } from "../service/schema-types.ts";
 declare module "moleculer" {
   interface ServiceSchema {
     consumes?: Consumes<BackboneService>;
+    whilePaused?: string;
   }
   interface Service {
     transaction: OutboxMethods["transaction"];
