@@ -18,7 +18,7 @@ const { world, till, rest, house, market, ann, pat, listing } = await setUp(
     defer(() => world.dispose());
     const till = await startTill(world, {
       clock,
-      services: ["analytics", "billing", "booking", "marketplace", "tickets"],
+      services: ["analytics", "billing", "booking", "marketplace", "ops", "tickets"],
     });
     defer(() => till.close());
     const { rest } = till;
@@ -97,6 +97,28 @@ describe("a saga that is stuck", () => {
     });
     expect((await stepIn(booking.id, "compensate")).body.code).toBe("SAGA_NOT_STUCK");
     expect((await stepIn(newId(), "resume")).status).toBe(404);
+  });
+
+  it("keeps a paid booking whose payment is a dead letter, although an operator resumes it", async () => {
+    const booking = await house.book(ann, await house.newCourt(), 80);
+    const db = world.client.db(`${world.env.DB_PREFIX}_booking`);
+    await db.command({
+      collMod: "bookings",
+      validator: { status: { $ne: "confirmed" } },
+    });
+    const admin = () => rest.as(house.admin);
+    await till.payFor(ann, booking.id);
+    await rest.settled();
+    await wait(40 * MINUTE);
+    await isStuck(booking.id);
+    await rest.ok(200, stepIn(booking.id, "resume"));
+    await rest.settled();
+    const path = `/bookings/${booking.id}`;
+    expect((await admin().get(path)).body.status).toBe("pending_payment");
+    await db.command({ collMod: "bookings", validator: {} });
+    const [{ id }] = (await admin().get("/ops/dead-letters")).body.items;
+    await admin().post(`/ops/dead-letters/${id}/replay`, {});
+    await house.becomes(path, "confirmed");
   });
 
   it("is undone by an operator: the job ends, and neither side waits for the other any more", async () => {

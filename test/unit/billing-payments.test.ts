@@ -120,14 +120,15 @@ describe("a payment", () => {
     });
   });
 
-  it("is looked at after 1, 5 and 30 minutes, then hourly, and when it expires", () => {
+  it("is looked at after 1, 5 and 30 minutes, then hourly, and before and when it expires", () => {
     const endless = { expiresAt: null };
     expect([0, 1, 2, 3, 9].map((looks) => nextLook(endless, looks, now))).toEqual(
       [1, 5, 30, 60, 60].map(later),
     );
     expect([0, 1, 2].map((looks) => nextLook(begun, looks, now))).toEqual(
-      [1, 5, 15].map(later),
+      [1, 5, 14.5].map(later),
     );
+    expect(nextLook(begun, 3, later(14.5))).toEqual(later(15));
     expect(nextLook(begun, 0, later(15))).toEqual(later(16));
   });
 

@@ -103,6 +103,8 @@ const LOOKS_MINUTES = [1, 5, 30];
 export const FIRST_DAY_LOOKS = 27;
 /** Polling ends after about half a year, which is longer than a dispute takes. A webhook starts it again. */
 export const MAX_LOOKS = 210;
+/** A poll this long before a payment expires is in time for the timer that ends the hold of its booking or job. */
+const LAST_LOOK_MS = 30_000;
 
 /** When to poll a payment next, in case a webhook was lost. */
 export function nextLook(
@@ -112,8 +114,9 @@ export function nextLook(
 ): Date {
   const minutes = LOOKS_MINUTES[looks] ?? (looks < FIRST_DAY_LOOKS ? 60 : 24 * 60);
   const next = now.getTime() + minutes * MINUTE_MS;
-  const isToCome = expiresAt !== null && expiresAt > now;
-  return new Date(isToCome ? Math.min(next, expiresAt.getTime()) : next);
+  const end = expiresAt?.getTime() ?? 0;
+  const lastLooks = [end - LAST_LOOK_MS, end].filter((at) => at > now.getTime());
+  return new Date(Math.min(next, ...lastLooks));
 }
 
 /** A fee still unknown after this many polls is assumed to be in another currency. */

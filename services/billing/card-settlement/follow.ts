@@ -25,6 +25,8 @@ const read = (tx: Tx<"billing">, _id: string) => payments(tx).findOne({ _id });
 
 export const followPayment: JobKind<"billing", FollowData> = {
   kind: FOLLOW,
+  whilePaused:
+    "Card payments are not noticed, so bookings and jobs that are paid meanwhile expire, and are refunded afterwards.",
   run: async (
     { data: { paymentId, looks } },
     { store, deps },

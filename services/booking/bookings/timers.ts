@@ -21,7 +21,7 @@ export async function setTimer(tx: Tx<"booking">, booking: BookingDoc): Promise<
 }
 
 /** Makes the automatic change of status if it is due. */
-export async function stepIfDue(tx: Tx<"booking">, bookingId: string): Promise<void> {
+async function stepIfDue(tx: Tx<"booking">, bookingId: string): Promise<void> {
   const booking = await bookings(tx).findOne({ _id: bookingId });
   const due = booking && dueOf(booking);
   if (!due) return;

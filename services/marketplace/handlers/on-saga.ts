@@ -1,6 +1,6 @@
 /** Carries out operators' interventions in stuck quotes and jobs. */
 import type { HandlersOf } from "#backbone";
-import { stepJob, stepJobIfDue } from "../jobs/change.ts";
+import { setJobTimer, stepJob } from "../jobs/change.ts";
 import { undo } from "../jobs/decisions.ts";
 import { stepQuote, stepQuoteIfDue } from "../quotes/change.ts";
 import { abandon } from "../quotes/decisions.ts";
@@ -14,7 +14,9 @@ export const onSaga = {
   "saga.resumed": async ({ payload: { subject } }, tx) => {
     if (subject.type !== "quote") return;
     const quote = await quoteOf(tx, subject.id);
-    if (quote?.jobId) await stepJobIfDue(tx, quote.jobId);
+    const job = quote?.jobId && (await jobs(tx).findOne({ _id: quote.jobId }));
+    // The timer takes the overdue step, because it first waits for a payment that is on its way.
+    if (job) await setJobTimer(tx, job);
     else await stepQuoteIfDue(tx, subject.id);
   },
   "saga.compensated": async ({ payload }, tx) => {

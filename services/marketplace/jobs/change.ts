@@ -64,7 +64,7 @@ function due(job: JobDoc, now: Date): JobDoc | undefined {
   return step(job, to, { reason, ...(to === "completed" && { completedAt: now }) }, now);
 }
 
-export async function stepJobIfDue(tx: MarketTx, jobId: string): Promise<void> {
+async function stepJobIfDue(tx: MarketTx, jobId: string): Promise<void> {
   const job = await jobs(tx).findOne({ _id: jobId });
   if (!job) return;
   const after = due(job, tx.now);
