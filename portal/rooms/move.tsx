@@ -2,6 +2,8 @@
 import type { VNode } from "preact";
 import type { Booking } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { money } from "../language/format.ts";
+import { usePerson } from "../shell/person.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { Calendar } from "./calendar.tsx";
@@ -21,6 +23,7 @@ export default function Move({ id }: { id: string }): VNode {
 
 function NewTime({ booking }: { booking: Booking }): VNode {
   const { resourceId: id, from, to } = booking;
+  const isCapped = booking.userId === usePerson().me.id && booking.paymentId !== null;
   const covered = useApi(
     "/resources/{id}/availability",
     { path: { id }, query: { from, to } },
@@ -31,6 +34,7 @@ function NewTime({ booking }: { booking: Booking }): VNode {
       {(room) => (
         <>
           <p>{t.moveHelp({ room: room.name, when: span(booking, room.timeZone) })}</p>
+          {isCapped && <RefundLimit of={booking} />}
           <Loaded from={covered}>
             {({ days }) => (
               <Calendar room={fixLength(room, booking, days)} moving={booking} />
@@ -39,5 +43,18 @@ function NewTime({ booking }: { booking: Booking }): VNode {
         </>
       )}
     </Loaded>
+  );
+}
+
+/** A later start does not bring back a refund that has lapsed. */
+function RefundLimit({ of: { id, cancellation } }: { of: Booking }): VNode | null {
+  const left = useApi("/bookings/{id}/cancellation-preview", { path: { id } }).data;
+  if (!left || cancellation.every((tier) => tier.refundPercent <= left.refundPercent))
+    return null;
+  const sum = money(left.refundAmount, left.currency);
+  return (
+    <p class="alert alert-warning">
+      {left.refundAmount > 0 ? t.moveRefundsAtMost({ sum }) : t.moveRefundsNothing}
+    </p>
   );
 }

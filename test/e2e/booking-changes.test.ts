@@ -22,6 +22,7 @@ const {
   get,
   command,
   told,
+  notified,
   becomes,
 } = await setUpBookings(allServices);
 
@@ -53,6 +54,15 @@ describe("approval", () => {
     expect((await booked(manager, hall, span(inHours(8)))).status).toBe("confirmed");
     const moved = await rest.ok(200, command(bob, second.id, "move", span(inHours(4))));
     expect(moved.body.status).toBe("pending_approval");
+    const arranged = await rest.ok(
+      201,
+      rest
+        .as(manager)
+        .post("/bookings", { resourceId: hall.id, userId: ann.id, ...span(inHours(10)) }),
+    );
+    expect(arranged.body.status).toBe("confirmed");
+    await rest.ok(200, command(ann, arranged.body.id, "move", span(inHours(12))));
+    await notified(manager, "booking_to_approve", arranged.body.id);
   });
 
   it("that is not given before the start lets the booking expire", async () => {

@@ -8,6 +8,7 @@ import {
   move,
   previewCancel,
 } from "../../services/booking/bookings/decisions.ts";
+import { pay } from "../../services/booking/bookings/payment.ts";
 import {
   nextDrop,
   refundOf,
@@ -136,6 +137,31 @@ describe("a move", () => {
     const asks = bookable({ needsApproval: true });
     expect(move(booking(), asks, other, ann, now).status).toBe("pending_approval");
     expect(move(booking(), asks, other, manager, now).status).toBe("confirmed");
+  });
+  it("of a resident before paying is approved too, although staff have booked it", () => {
+    const asks = bookable({ needsApproval: true });
+    const held = booking({ status: "pending_payment", needsApproval: false });
+    const statusWhenPaid = (actor) =>
+      pay(move(held, asks, other, actor, now), "p", now).booking.status;
+    expect(statusWhenPaid(ann)).toBe("pending_approval");
+    expect(statusWhenPaid(manager)).toBe("confirmed");
+  });
+  it.each([
+    ["in time", ann, 48, { paymentId: "p" }, 100],
+    ["late", ann, 30, { paymentId: "p" }, 50],
+    ["at the last hour", ann, 1, { paymentId: "p" }, 0],
+    ["by staff", manager, 1, { paymentId: "p" }, 100],
+    ["before paying", ann, 1, { status: "pending_payment" }, 100],
+  ])("%s leaves the refund that is due", (_, actor, hoursBefore, state, percent) => {
+    const cancellation = [
+      { hoursBefore: 48, refundPercent: 100 },
+      { hoursBefore: 24, refundPercent: 50 },
+    ];
+    const at = inMs((48 - hoursBefore) * HOUR);
+    const far = { from: inMs(200 * HOUR), to: inMs(202 * HOUR), slots: 2 };
+    const moved = move(booking({ cancellation, ...state }), bookable(), far, actor, at);
+    expect(previewCancel(moved, ann, at).refundPercent).toBe(percent);
+    expect(previewCancel(moved, manager, at).refundPercent).toBe(100);
   });
   it("is for what has not begun and not ended", () => {
     expect(codeOf(() => checkMovable(booking(), now))).toBe("");

@@ -36,6 +36,19 @@ describe("a payment", () => {
     expect(waits).toMatchObject({ late: false, booking: { status: "pending_approval" } });
   });
 
+  it("that is handled after a pause confirms only what can still be used", () => {
+    const checkIn = { opensMinutesBefore: 10, closesMinutesAfter: 15 };
+    const paidAfter = (minutes, rules) =>
+      pay(held(rules), "p", new Date(span.from.getTime() + minutes * 60_000)).booking;
+    expect(paidAfter(14, { checkIn }).status).toBe("confirmed");
+    expect(paidAfter(15, { checkIn })).toMatchObject({
+      status: "expired",
+      paymentId: "p",
+    });
+    expect(paidAfter(59).status).toBe("confirmed");
+    expect(paidAfter(60)).toMatchObject({ status: "expired", paymentId: "p" });
+  });
+
   it("that comes when the booking has ended is late, and is told once", () => {
     for (const status of ["expired", "cancelled", "rejected"] as const) {
       const late = pay({ ...held(), status }, "p", now);

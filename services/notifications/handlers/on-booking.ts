@@ -109,10 +109,11 @@ export const onBooking = {
     const isPaid =
       from === "pending_payment" &&
       (status === "confirmed" || status === "pending_approval");
-    const isPaidAndWaits = isPaid && status === "pending_approval";
     const { refund } = event.payload;
     return [
-      ...(isPaidAndWaits ? await toApprove(tx, event.payload, slot, subject) : []),
+      ...(status === "pending_approval"
+        ? await toApprove(tx, event.payload, slot, subject)
+        : []),
       {
         to: [userId],
         except: actorId,
