@@ -58,6 +58,9 @@ describe("danger", () => {
     ["Gasausströmung im Keller", "gas"],
     ["The tumble dryer is smoking", "fire"],
     ["Dusche kaputt, überall Wasser", "water"],
+    ["Das Vordach droht abzufallen", "falling"],
+    ["Ein Baum ist auf die Garage gestürzt", "falling"],
+    ["Mein Vater ist vom Balkon gestürzt", "medical"],
   ])("is not talked away by other words: %s", (text, kind) =>
     expect(dangersIn(text)[0]?.kind).toBe(kind),
   );
@@ -267,6 +270,94 @@ describe("danger", () => {
       "a break-in under way is a danger",
       ["I have to break in new boots"],
       ["A stranger is breaking into our flat", "Jemand versucht einzubrechen"],
+    ],
+    [
+      "a threat or an attack needs no named victim",
+      [
+        "Die Fensterbank droht zu verrotten",
+        "Die Verwaltung droht mir mit einer Mahnung",
+        "Der Anstrich ist angegriffen",
+        "Mein Nachbar schlägt vor, zu teilen",
+        "Ich habe ein Messer im Keller gefunden",
+        "Краще сьогодні, ніж завтра",
+      ],
+      [
+        "Man bedroht mich",
+        "Mieter mit Schusswaffe im Hof",
+        "Wurde eben im Flur angegriffen",
+        "Mein Partner schlägt mich",
+        "Вона мені погрожує",
+        "Нас пограбували",
+        "We are being threatened",
+      ],
+    ],
+    [
+      "a person who has fallen needs help",
+      [
+        "Mend the step before somebody gets hurt",
+        "Sturzgefahr am Eingang",
+        "Someone could fall on the icy steps",
+        "If somebody fell, who would pay?",
+        "My son fell ill",
+        "Dem Nachbarn ist der Schlüssel runtergefallen",
+        "Niemand ist gestürzt",
+        "У доньки впав телефон",
+      ],
+      [
+        "An old woman fell on the stairs",
+        "Mr Lee has fallen",
+        "Bewohner im Hof gestürzt",
+        "Meine Oma ist die Kellertreppe runtergefallen",
+        "Sie ist gestürzt",
+        "Дідусь упав у дворі",
+        "Впала бабуся",
+      ],
+    ],
+    [
+      "a person who is jammed is trapped",
+      [
+        "Die Zeitung ist im Briefkasten eingeklemmt",
+        "We got caught in the rain",
+        "I pinned a note to the board",
+      ],
+      [
+        "Mädchen im Hoftor eingeklemmt",
+        "My hand is caught in the gate",
+        "Сусіда затиснуло воротами",
+      ],
+    ],
+    [
+      "the words beside a Brand make it a fire",
+      ["Post für Herrn Brand", "A brand new lock", "Die Lampe brannte bis zum Morgen"],
+      [
+        "Brand eines Motorrads",
+        "Brand der Gartenlaube",
+        "Dann kam es zum Brand",
+        "Heute brannte es im Hof",
+      ],
+    ],
+    [
+      "a lamp of the sentence before is lit",
+      [
+        "Kellerlampe\nBrennt rund um die Uhr",
+        "Die Laterne spinnt. Sie brennt auch tagsüber",
+        "Світло в коридорі\nГорить цілодобово",
+      ],
+      [
+        "Kein Licht. Es brennt im Keller",
+        "Flurlampe\nSie brennt!",
+        "Das Licht flackert. Die Laube brennt die ganze Nacht",
+        "Світло зникло. Горить всю ніч сарай",
+      ],
+    ],
+    [
+      "a plain cry needs no second word, and wear is a repair",
+      [
+        "The carpet in our bedroom has a huge hole",
+        "Noisy water in the pipes all day",
+        "An der Bank ist eine Latte lose",
+      ],
+      ["Gas tritt aus", "Das Haus stürzt ein", "Jeder kann ins Haus", "Потрібна швидка"],
     ],
     [
       "everyday talk says nothing",

@@ -6,15 +6,22 @@
  * overlap, the longest counts, so a floodlight is no flood. An entry may stand in several concepts.
  */
 
+/** A phrase hides the shorter entries in it, so these stand in each of the concepts that they speak of. */
+const ESCAPING_GAS = "kommt_gas. йде_газ. іде_газ. виходить_газ. газ_виходить";
+const OPEN_TO_ALL = `anyone_can_walk anyone_can_enter anybody_can_walk anybody_can_enter jeder_kann_ins jeder_kann_rein jeder_kommt_rein jeder_kommt_ins
+  хто_може_зайти завгодно_може_зайти хто_може_увійти`;
+const CAVING_IN = `is_collapsing are_collapsing stairs_collapsed house_collapsed building_collapsed caved_in caving_in eingestürzt stürzt_ein. обвалив обвалил обвалюєт будинок_руйнуєт руйнується_будин`;
+
 const THINGS = {
   gas: `gas. gassy propane butane methane lpg gas_bottle gasflasch gasz gasschl gasg gasl gasr gashahn gashe gasaus gasal gasm gasw gasex gasbr gastank gastherm gasleck gasaustr *erdgas propan butan gas_main
-    газ. газу газом газі газа. газов загазован пропан метан балон`,
+    газ. газу газом газі газа. газов загазован пропан метан балон ${ESCAPING_GAS} turn_the_gas gasalarm`,
   monoxide:
     "monoxide co_alarm co_detector co_melder co_warner *monoxid *abgas чадн угар тяги. тяга.",
   sulphur: "egg sulph sulfur eier ei. schwefel faulig яйц яєць сірк тухл",
   fire: `fire. fires. flame ablaze alight blaze. blazes blazing inferno arson smould smold ignit explod *explos verpuff torched *feuer *flamm *brand. *brände. brandes brandst brandherd selbstentzünd *kokel angezünd loder glut. *fackel lichterloh brandausbruch call_the_fire
-    пожеж пожар. пожара. палає палають. зайнявс зайнялас зайнялос займання загорі вогон вогн полумя підпал тліє тліют вибух вибуховий_пристр вибухова_хвил спалахну палахк`,
-  burn: "burning burns. brennt brennen glimmt glimmen. glimmend горить горимо горят горіти",
+    пожеж пожар. пожара. палає палають. зайнявс зайнялас зайнялос займання загорі вогон вогн полумя підпал тліє тліют вибух вибуховий_пристр вибухова_хвил спалахну палахк
+    ruft_die_feuerwehr feuerwehr_rufen викличте_пожежн викликайте_пожежн`,
+  burn: "burning burns. brennt brennen glimmt glimmen. glimmend горить горимо горят горіти brannte. brannten.",
   burnt: `burnt burned scorch charred singed melt soot. sooty blacken bonfire *brannt *schmor *kohlt *schmolz schmilz *sengt brenzlig brandger ruß. rußig rußt rußfl rußgeschw verruß
     пален горіл гар. гару гаром гарі. смал плавит плавил плавлен плавл оплав розплав підгор обгорі обгоре обгоря почорн кіптяв сажа закопч обвугл`,
   smoke:
@@ -23,7 +30,8 @@ const THINGS = {
     "smoking cigar tobacco weed cannabis smoker vape barbecue bbq joss incense firework *zigarett raucher rauchen. *tabak kiff shisha grill kippe feuerwerk цигар сигарет тютюн куря курит курц палять кальян мангал шашлик недопал smoke_free i_smoke they_smoke who_smoke people_smoke kaminfeuer lagerfeuer feuerzeug feuerschale feuerstelle rauchfrei rauchverbot allowed_to_smoke",
   safety: `fire_door fire_drill fire_ext fire_esc fire_exit fire_saf fire_insp fire_insur fire_reg fire_brig fire_risk fire_haz fire_blank fire_pit fireplace extinguisher gas_saf fire_hydr fire_dep fire_station fire_lane fire_truck fire_engine fire_code fire_marsh fire_place feuergasse feuerleiter feuertreppe feuerschutz rauchabzug rauchschutz fire_bowl fire_basket
     *feuerwehr *feuerlösch *brandschutz fluchtweg пожежн вогнегас пожежонеб`,
-  alarm: `alarm detector sensor siren smoke_alarm smoke_det fire_alarm *melder *warner *rauchmelder *rauchwarnmelder *feuermelder *feueralarm sirene датчик датчик_диму сигналіз сирен`,
+  alarm: `alarm detector sensor siren smoke_alarm smoke_det fire_alarm *melder *warner *rauchmelder *rauchwarnmelder *feuermelder *feueralarm sirene датчик датчик_диму сигналіз сирен
+    gasalarm`,
   water: `water rainwater *wasser вода води воду водою воді. водичк окріп окроп кипят water_main water_main_break`,
   noWater: "no_water. kein_wasser. немає_води. нема_води.",
   hotWater:
@@ -48,7 +56,8 @@ const THINGS = {
     плита плити плиті плиту плитою духов холодильн морозил пральн пралк посудомий витяжк сушарк сушильн конфорк мікрохвил чайник`,
   door: "door. doors. gate *tür. *türe. *türen. türs türk türg türr türb türd türa türf tor. двер ворот хвіртк",
   entrance: `entrance entry front_door main_door street_door outer_door building_door flat_door apartment_door back_door communal_door lobby_door my_door our_door
-    *haustür *eingang *wohnungstür *hoftür *außentür *hintertür вхідн вхід вход. входу входом входа. входн двері_підїзд дверей_підїзд двері_в_підїзд двері_у_підїзд двері_квартир двері_будин парадн`,
+    *haustür *eingang *wohnungstür *hoftür *außentür *hintertür вхідн вхід вход. входу входом входа. входн двері_підїзд дверей_підїзд двері_в_підїзд двері_у_підїзд двері_квартир двері_будин парадн
+    ${OPEN_TO_ALL}`,
   lock: "lock. locks. latch bolt. deadbolt cylinder closer. magnet *schloss *zylinder *riegel schnapper *schließer замок замк магніт доводчик защіпк серцевин личинк",
   key: `key. keys. fob keycard intercom buzzer doorbell bell. entryphone cctv camera code. *schlüssel *klingel *sprechanlage türöffner kamera transponder chip.
     ключ домофон чип чіп брелок дзвінок камер відеоспост`,
@@ -77,7 +86,7 @@ const THINGS = {
     шум гучн голосно музик вечірк гавк свердл перфоратор галас тупот тупа стриба телевізор тиш караоке`,
   paper: `bill invoice statement certificate contract rent. tariff price cost reading insurance copy document permit hausordnung permission lease payment deposit parking_space
     *rechnung *bescheinig *bestätig *vertrag miete. *kosten *preis ables *zählerstand versicherung kopie erlaubnis kaution stellplatz
-    рахун квитанц довідк договір договор оплат тариф показник страхов копі дозвіл нарахув платіж`,
+    рахун квитанц довідк договір договор оплат тариф показник страхов копі дозвіл нарахув платіж evict kündigung mahnung anwalt штраф виселен`,
   meter: "meter *zähler лічильник",
   furniture: "mattress sofa couch curtain *matratze gardine vorhang матрац диван штор",
   food: "food toast. cake. pizza essen. kuchen. їжа їжу",
@@ -100,7 +109,8 @@ const STATES = {
   smell: `smell smelt stink stank reek odour odor whiff stench riech roch. *geruch gestank stinkt müffel muffig pong. pongs mief
     запах пахн тхне тхнут смерд сморід чути чутно несе відчува воня вонь відгонит`,
   hiss: "hiss whistl zisch pfeif шип свист сичит",
-  leak: "leak escap seep *undicht leck *leck. *leckage gasleck gasaustr austr *austritt *ausström ausgetret entweich витік виток витіка протік протек протеч підтік теча",
+  leak: `leak escap seep *undicht leck *leck. *leckage gasleck gasaustr austr *austritt *ausström ausgetret entweich витік виток витіка протік протек протеч підтік теча
+    ${ESCAPING_GAS} tritt_aus. strömt_aus.`,
   drip: "drip trickl dribbl *tropf rinnt sicker капа крапа крапл сочит",
   flow: "running runs. flowing coming_through coming_in coming_out läuft fließ тече. течет. течь. течуть текти потекл біжит стіка",
   gush: `pour gush squirt spew cascad torrent raining_in *spritz sprudel plätscher fontäne schwall sturzbach spurt. spurted spurting spurts *strömt *strömen regnet_rein regnet_es_rein waterfall wasserfall
@@ -127,21 +137,25 @@ const STATES = {
   cold: "cold freez lukewarm chilly warm degrees kalt frier lauwarm grad. холодн мерзн замерз тепл градус гріют гріє",
   fall: `fall. falls falling fell. collapsed dropped dropping. hit. getroffen влучи collaps crash crumbl caved toppl landed slid. sliding came_down come_down coming_down comes_down came_off coming_off come_off zu_fallen could_fall could_collaps umkipp
     fällt *fallen *draufgefallen *astabbruch *absturzgef *einsturzgef *umsturzgef *stürz *sturz bröckel *gekracht runtergekommen heruntergekommen kommt_runter kommen_runter rutsch umgekippt *geflogen abgeplatzt
-    пада впав впал впаде упав упал випада випала випав обвал відвал сипл сипет обсип осип відпа обруш валит завали летят летит злет сповз рухн впасти може_впас можуть_впас`,
+    пада впав впал впаде упав упал випада випала випав обвал відвал сипл сипет обсип осип відпа обруш валит завали летят летит злет сповз рухн впасти може_впас можуть_впас
+    ${CAVING_IN} breaking_off`,
+  caving: CAVING_IN,
   loose: `loose wobbl sagg bulge bulging dangl hanging hangs. lean. leans leaning leaned tilt bowing unstable sway detach rusted rotten gives_way gave_way coming_away pulling_away *absturzgef *umsturzgef *einsturzgef abgestorben dead_tree dead_limb dead_branch by_a_thread uproot propped_up precarious entwurzel absterbend hängt_nur_noch angebrochen dead_branches
     lose. locker wacklig wackel *wackel hängt hängen löst_sich sich_löst neigt geneigt senkt wölbt schief schwank baumel *gerostet morsch
     хита розхит провис навис нахил похил просі прогну відірва відійш відшар звиса висит висят ледве_трима проіржав проржав аварійн сухе_дерев сухі_дерев надлом`,
   piece:
     "chunk lump piece bits. part_of *brocken stücke ein_stück großes_stück teile. шмат кусок куски частин",
-  stuck:
-    "stuck jam. jams jammed jamming stopped stalled steck *stecken fest. festsitz festgef klemm stehen_geblieben stehengeblieben hängen_geblieben застря заклин зупини став. стала заблок",
-  trapped:
-    "trapped locked_in. locked_himself locked_herself locked_inside shut_in. eingeschlossen eingesperrt gefangen. замкнен замкнул зачинен_всеред у_пастц",
+  stuck: `stuck jam. jams jammed jamming stopped stalled steck *stecken fest. festsitz festgef klemm stehen_geblieben stehengeblieben hängen_geblieben застря заклин зупини став. стала заблок
+    jammed_in.`,
+  trapped: `trapped locked_in. locked_himself locked_herself locked_inside shut_in. eingeschlossen eingesperrt gefangen. замкнен замкнул зачинен_всеред у_пастц
+    let_me_out let_us_out holt_mich_hier holt_uns_hier lasst_mich_raus lasst_uns_raus ми_застрягли я_застряг`,
+  pinned: `is_pinned pinned_under pinned_against buried_under eingeklemmt eingequetscht ist_verschüttet sind_verschüttet wurde_verschüttet
+    затисну затисло затисла придавил придавлен притисло прищем защемил`,
   inside:
     "inside in_it. in_there innen. drin darin sitze. sitzt sitzen. всередин усередин сидит сидим сиджу сидят",
   cabin: "in_the_lift in_the_elevator in_this_lift im_aufzug im_fahrstuhl im_lift ліфті",
   ajar: `unlocked ajar insecure unsecured wide_open stands_open stays_open stood_open left_open off_its_hinges sperrangel unverschlossen aufdrück aufgedrückt von_allein
-    навстіж відчинені хто_завгодно хто_хоче будь_хто без_ключ without_a_key without_a_fob without_key ohne_schlüssel`,
+    навстіж відчинені хто_завгодно хто_хоче будь_хто без_ключ without_a_key without_a_fob without_key ohne_schlüssel ${OPEN_TO_ALL}`,
   intruder:
     "burgl break_in broken_into kicked stranger intruder thief stolen theft vandal einbruch einbrech eingebr aufgebroch aufgehebelt eingetret fremde unbefugt obdachlos gestohlen diebstahl злом злодій крад вкра обікра сторонн чужі безхат бомж",
   blocked:
@@ -156,26 +170,42 @@ const STATES = {
     bewusstlos ohnmächt reglos regungslos leblos nicht_ansprechbar kein_puls keinen_puls atemstillstand непритом знепритом без_свідом втратив_свідом втратила_свідом немає_пульс`,
   acute: `heart_attack cardiac stroke. seizure convuls overdos anaphyla allergic_reaction asthma_attack chest_pain ambulance suicid kill_himself kill_herself kill_myself
     infarkt *herzinfarkt *hirninfarkt herzanfall herzstillstand schlaganfall krampfanfall epilep überdosis brustschmerz atemnot bekommt_keine_luft. bekomme_keine_luft. kriegt_keine_luft. erstick notarzt krankenwagen rettungswagen suizid sich_umbringen
-    інфаркт інсульт серцевий_напад з_серцем людині_погано судоми епілеп передозув у_грудях задихаєт швидка_допомог швидку_допомог викличте_швидку викликали_швидку самогубств`,
+    інфаркт інсульт серцевий_напад з_серцем людині_погано судоми епілеп передозув у_грудях задихаєт швидка_допомог швидку_допомог викличте_швидку викликали_швидку самогубств
+    need_a_doctor. needs_a_doctor. call_a_doctor. chest_hurts swallowed_bleach drank_bleach was_run_over been_run_over got_run_over brauche_einen_arzt. brauchen_einen_arzt. braucht_einen_arzt. dringend_einen_arzt. schnell_einen_arzt. ruft_einen_arzt. vergiftung reiniger_getrunken tabletten_geschluckt
+    потрібен_лікар потрібна_швидка викликайте_швидку отруїв отруїл мені_погано мені_дуже_погано стало_погано мамі_погано збила_машина машина_збила
+    broken_my_leg broken_my_arm broken_my_hip broke_my_leg broke_my_arm broken_her_hip broken_his_hip broke_his_leg broke_her_leg hip_is_broken
+    bein_gebrochen arm_gebrochen hüfte_gebrochen зламав_ногу зламала_ногу зламав_руку зламала_руку
+    чоловікові_погано чоловіку_погано жінці_погано дитині_погано бабусі_погано дідусеві_погано татові_погано`,
   injured:
     "hurt. bleeding blood. wounded verletzt blutet blutung blut. кров. кровю крові. кровотеч закривавл поранен травмован blutüberströmt injur",
   collapse:
-    "collapsed motionless lifeless choking. unresponsive zusammengebrochen kollabiert umgekippt",
+    "collapsed motionless lifeless choking. unresponsive zusammengebrochen kollabiert umgekippt liegt_hilflos hilflose_person hilflos_am hilflos_auf hilflos_im",
+  // `senses.ts` finds the other falls of a person.
+  fallen:
+    "hingefallen hingestürzt gestürzte_person person_gestürzt treppensturz treppe_hinunter_gestürzt treppe_runter_gefallen treppe_runtergefallen treppe_gestürzt",
   lying: "lying lies. liegt лежить",
-  weapon:
-    "knife gun. pistol rifle weapon armed. machete axe. messer. waffe. waffen. bewaffn axt. ножем ножа. зброя зброє озброєн пістолет сокир гранатою",
-  threat:
-    "threaten kill_me. kill_us. hurt_us. hurt_me. bedroh umzubringen погрожу вбити убити",
-  beating:
-    "attack angegriffen beating beats. beaten hitting punched. punching fight hit_me. schlägt geschlagen бє. бють. побив побили",
+  weapon: `knife gun. pistol rifle weapon armed. machete axe. messer. waffe. waffen. bewaffn axt. ножем ножа. зброя зброє озброєн пістолет сокир гранатою
+    *schusswaffe *stichwaffe *küchenmesser messerangriff messerattack pistole revolver gewehr. baseballschläger має_ніж дістав_ніж тримає_ніж`,
+  threat: `threaten kill_me. kill_us. hurt_us. hurt_me. bedroh umzubringen погрожу вбити убити
+    death_threat umbringen. abstechen mich_töten uns_töten zu_töten morddroh drohungen погроз розправою вбє. вбю. зарізати заріже`,
+  beating: `attack angegriffen beating beats. beaten hitting punched. punching fight hit_me. schlägt geschlagen бє. бють. побив побили
+    angriff. messerangriff messerattack greift_mich greift_uns schlägen. напад. нападає`,
   assault: `been_attacked was_attacked being_attacked been_shot was_shot assault stabbed. stabbing strangling strangled. mugged. raped. gunshot shots_fired breaking_in. kicking_the_door. my_door_down. our_door_down. burglar_in. domestic_violence
-    überfall. überfallen. hund_angefallen raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttätig gewalttäter bricht_gerade einbrecher_im. einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться ломляться вламуєт вламуют вдираєт вдирают`,
+    überfall. überfallen. hund_angefallen raubüberfall schlägerei *prügel niedergestochen vergewalt schüsse. häusliche_gewalt gewalttätig gewalttäter bricht_gerade einbrecher_im. einbrecher_ist einbrecher_sind burglar_is intruder_in напали. напав. бійка бійку стрілянин постріл насильств ґвалт ломиться ломляться вламуєт вламуют вдираєт вдирают
+    being_threatened been_threatened was_threatened someone_is_shooting somebody_is_shooting they_are_shooting was_robbed been_robbed being_robbed choking_me choking_her
+    wird_bedroht wurde_bedroht bedroht_worden wird_geschossen wurde_geschossen angeschossen messerstech messerstich erstochen ausgeraubt würgt. gewürgt einbrecher_in.
+    стріляють грабіжник пограбували пограбував грабують душить_мене мене_душить її_душить порізали_ножем мене_вдарив. вдарив_мене мене_ударив.
+    werde_angegriffen wurde_angegriffen angegriffen_worden нього_ніж. неї_ніж. they_are_fighting wurde_geschlagen werde_geschlagen
+    schlägt_mich. mich_schlägt hitting_me. beating_me. hits_me.`,
 };
 
 const CIRCUMSTANCES = {
   person: `someone somebody person people woman lady gentleman child kid. kids baby son. daughter mum. mother father dad. wife husband neighbour neighbor caretaker courier he. she. guy. bloke girl boy. a_man. the_man. old_man. elderly_man. young_man. this_man. some_man. man_is. man_has. man_with.
-    jemand leute frau. mann. herr. herrn kind. kinder. sohn tochter mutter vater oma. opa. nachbar hausmeister *bote хтось людин люди жінк чоловік дитин діти дітей син. доньк мама бабус дідус сусід`,
+    jemand leute frau. mann. herr. herrn kind. kinder. sohn tochter mutter vater oma. opa. nachbar hausmeister *bote хтось людин люди жінк чоловік дитин діти дітей син. доньк мама бабус дідус сусід
+    tenant. resident. pensioner grandma grandmother granny grandpa grandad grandfather mom. toddler worker.
+    mieter. mieterin bewohner senior rentner dame. junge. mädchen arbeiter. großmutter großvater mama. papa. мешкан пенсіонер тато. батько дружин хлопчик хлопець дівчин робітник`,
   we: "i_am we. us. me. wir. bin. uns. ми. нас. мене",
+  body: "my_leg my_arm. my_hand. my_finger my_foot. my_hip. his_leg his_arm. his_hand. her_leg her_arm. her_hand. her_hip. bein. fuß. hand. finger. ногу. руку. палець пальці",
   nobody: "nobody noone no_one empty niemand leer. keiner нікого ніхто порожн",
   help: `help urgent emergency asap immediately quick hurry danger unsafe scared 999. 112. 911. hilfe dringend notfall sofort schnell *gefahr gefährlich angst
     допомож допомог рятуйте терміново негайно швидше небезпе аварія страшно 101. 104.`,
@@ -203,7 +233,7 @@ export const FUNCTIONS = {
   open: "open öffn auf. aufmach відчиня відчинит відкрива відкрити",
   leave:
     "get_out come_out raus. rauskomm rauszukomm rausgeh rauslass raushol heraus. herauskomm rauskomm befreien. befreit_uns вийти вибрат вилізт let_us_out let_me_out випустіть",
-  stop: "stop. turn_off turn_it_off shut_off turn_the_water abstell abgestellt stoppen abdreh zudreh aufhör перекрит зупинит",
+  stop: "stop. turn_off turn_it_off shut_off turn_the_water abstell abgestellt stoppen abdreh zudreh aufhör перекрит зупинит turn_the_gas",
   move: "move moving budge fährt weiter bewegt їде рухаєт рушає rührt regt.",
   work: "work funktion geht. gehen reagier працю вмика respond react answer antwortet реагу відповіда відгук",
   breathe: "breath atmet atmen дихає дихат",
@@ -253,7 +283,13 @@ export const AMBIGUOUS: readonly [concept: string, entries: string, partners: st
       "collapse lying injured weapon threat beating calling stuck lift fall rise breathe",
     ],
     ["flow", "laufen", "water sewage pipe basin heater wet ceiling cellar"],
-    ["fall", "downed down_across down_on.", "wire"],
+    ["fall", "downed down_across down_on. is_down. are_down.", "wire"],
+    ["acute", "angefahren überfahren", "person injured"],
+    [
+      "pinned",
+      "caught_in. caught_under caught_between jammed_in. crushed",
+      "door lift body",
+    ],
     ["burnt", "gone_up", "dirt"],
     ["leak", "leek", "gas water pipe"],
     ["burnt", "black. brown. schwarz. чорна.", "socket"],
@@ -295,12 +331,20 @@ export const AMBIGUOUS: readonly [concept: string, entries: string, partners: st
     ["intruder", "force. forced", "door entrance lock fitting"],
     ["lifeless", "тоне.", "person"],
     ["we", "im.", "stuck trapped inside"],
+    ["we", "i. ich. я.", "threat pinned"],
+    ["we", "mich. mir. мені. нам.", "threat beating weapon pinned"],
+    ["assault", "angegriffen", "person we way cellar room help"],
+    ["person", "er. ihn. він. вона. нього. неї.", "threat beating weapon"],
+    ["threat", "droht drohte gedroht загрожу", "weapon beating"],
+    ["rise", "hoch. hochkomm", "fall fallen lying"],
   ];
 
 /** Words and phrases that contain an entry, and have nothing to do with it. Being longer, they count in its place. */
 export const UNRELATED = `flamenco *flammat *flammab cease_fire fire_away eggplant eggshell watermelon water_fountain a_pool_table spray_paint wireless lighter flashlight
   gateway rendering ledger fall_asleep fell_asleep trip_and_fall slip_and_fall fall_hazard last_fall. this_fall. the_fall. *flutter floodgate personal personnel ambulance_service
   gefeuert feuerte. feuerten *sonnenbrand *weinbrand *obstbrand *wundbrand hildebrand hillebrand herbrand rebrand firebrand brand_new brand_in_the. brand_in_town *kostenexplos *preisexplos *mietenexplos *anleitung *umleitung *begleitung *bauleitung *geschäftsleitung *weiterleitung *ventilat drahtlos drahtesel *pflicht *schlicht betont. betonte. betonten. *baustein *festplatte
+  fell_ill fallen_ill fell_sick fallen_sick fell_behind fallen_behind fallen_asleep fell_in_love fallen_in_love fell_for. fallen_for. fell_out_with fallen_out_with
+  schlägt_vor. vorgeschlagen schlägt_mir schlägt_uns не_йде_газ не_іде_газ мені_погано_чу мені_погано_вид allen_wolken_gefallen in_angriff потрібна_швидка_консульт потрібна_швидка_відповід
   hingeh hingeg hingew hingest hingeri *farbeimer *verdacht *gedacht dachte. dachten. dachtest *deckel *entdeck baumaß baumater baumarkt baumasch baumeister baumwoll baumängel *wander *wandel *wandl *wandt *aufwand *einwand
   *zahlungseingang *posteingang *ortseingang *wasserstoff lecker austral austria austrag *flutlicht *flutsch *heimer *abbruch *ausbruch *umbruch *durchbruch bürste. bürsten splitter
   *aufgefallen *auffallen *entfallen *anfallen *angefallen gut_gefallen jeden_fall keinen_fall der_fall. diesem_fall *sturzgefahr rutschig rutsche. rutschgef

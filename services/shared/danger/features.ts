@@ -3,7 +3,7 @@ import type { Span, Word } from "../text/wording.ts";
 import { FUNCTIONS, isThing } from "./concepts.ts";
 import { denialsIn } from "./denials.ts";
 import { MAX_LETTERS, type Mention, mentionsIn } from "./lexicon.ts";
-import { isName } from "./names.ts";
+import { isName, NAME } from "./names.ts";
 import { chooseSenses } from "./senses.ts";
 import { DECISIVE, DOUBTS, SIGNS } from "./signs.ts";
 
@@ -56,7 +56,9 @@ const fits = (slots: readonly string[][], concepts: readonly string[], at = 0): 
   ) ?? true;
 
 export function read(all: readonly Word[]): Reading {
-  const words = all.map((word, at) => (isName(all, at) ? { ...word, spelt: "_" } : word));
+  const words = all.map((word, at) =>
+    isName(all, at) ? { ...word, spelt: NAME } : word,
+  );
   const { absent, negated } = denialsIn(words);
   const mentions = chooseSenses(words, mentionsIn(words)).map((mention) => {
     const { concept, first } = mention;

@@ -1,6 +1,9 @@
 /** Recognises names of people and streets, which say nothing about a report: Mr Burns, Frau Rauch, вулиця Димитрова. */
 import { plainly, type Word } from "../text/wording.ts";
 
+/** Stands in the place of a name. */
+export const NAME = "_";
+
 const toSet = (list: string): ReadonlySet<string> => new Set(plainly(list).split(" "));
 const ABBREVIATIONS = toSet("mr mrs ms dr hr fr вул ул просп пров");
 const TITLES = toSet(

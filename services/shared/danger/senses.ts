@@ -1,12 +1,16 @@
 /** Decides by its neighbours what a word with two meanings says. */
 import { finderOf, type Word } from "../text/wording.ts";
+import { isThing } from "./concepts.ts";
 import type { Mention } from "./lexicon.ts";
+import { NAME } from "./names.ts";
 
 /** In words. */
 const [PARTNER_REACH, SUBJECT_REACH] = [7, 20];
 
 /** In German and Ukrainian, a lamp that "burns" is lit. */
-const findShining = finderOf("brennt/brennen/glimmt/glimmen/горить/горят*/горіти/горит");
+const findShining = finderOf(
+  "brennt/brennen/brannte*/glimmt/glimmen/горить/горят*/горіти/горит",
+);
 /** "Brennt seit Montag nicht", but not "es brennt wir kommen nicht raus" or "brennt nicht weit von hier". */
 const findUnlit = finderOf(`
   brennt/brennen nicht . | brennt/brennen nicht mehr/richtig/seit
@@ -19,7 +23,17 @@ const findNoSubject = finderOf(`
   neben/an/unter/über/hinter/bei/in/aus der/dem/den/einer/einem | am/beim/im/ohne/kein*
   біля/на/під/над/за/без/немає/нема | in/by/near/at/behind the`);
 /** "Es brennt" is a fire, also in a text without commas. */
-const findImpersonal = finderOf("brennt es | es brennt");
+const findImpersonal = finderOf("brennt/brannte es | es brennt/brannte");
+/**
+ * A clause that begins so speaks of the lamp before it: "Flurlicht. Brennt Tag und Nacht". In Ukrainian it must also end
+ * there, because what burns may follow.
+ */
+const HOURS =
+  "tag/tags*/nacht/nachts/dauer*/ständig/durchgehend/ununterbrochen/dunkeln/uhr";
+const HOURS_UK = "день/вдень/ніч/вночі/ночами/постійно/цілодобово";
+const findHours = finderOf(`
+  brennt/brennen .. ${HOURS} | sie/es/er brennt/brennen .. ${HOURS}
+  горить/горят* .. ${HOURS_UK} . | вона/воно/він/вони горить/горят* .. ${HOURS_UK} . | ${HOURS_UK} горить/горят* .`);
 /** The last part of a compound says what it is: a "Lampenschirm" that burns is on fire. */
 const findLamps = finderOf(`
   *licht/*lichter/*lampe/*lampen/*leuchte/*leuchten/*laterne/*laternen/*birne/*birnen/*beleuchtung/*röhre/*röhren/*strahler/*lämpchen/led
@@ -39,8 +53,22 @@ const findSmoking = finderOf(`
   is/are/was/were/been/started/starts/keeps/began smoking | rauchen`);
 /** Elsewhere, "Brand" is a name or the English word. */
 const findBlaze = finderOf(`
-  ein/einen/einem/der/den/dem/vom/in/hilfe/achtung/großer/kleiner brand
-  brand im/in/auf/am/bei/beim/nebenan/hinter/vor/neben`);
+  ein/einen/einem/der/den/dem/vom/zum/beim/in/durch/wegen/hilfe/achtung/großer/kleiner/schwerer brand
+  brand im/in/auf/am/an/bei/beim/nebenan/hinter/vor/neben/unter/über/einer/eines/der/des/von/mehrerer/meine*/unsere*/gelegt/ausgebrochen`);
+const FELL = "fell/впав/впала/впали/упав/упала/упали/випав/випала";
+/** After a person, these say that the person fell, and not a thing of theirs: "Dem Kind ist der Ball runtergefallen". */
+const findFalls = finderOf(`
+  ${FELL}/fallen/gestürzt/stürzte | has/have/just/щойно ${FELL}/fallen | has/have just fallen | had a fall | had a bad fall
+  from/upstairs/downstairs/next/slipped/tripped/з/із/зверху/знизу/послизну* .. ${FELL}/fallen
+  ist/sind/bin/im/in/auf/am/vom/von/aus/die/schwer .. gestürzt/*untergestürzt
+  ist/bin die .. *untergefallen/*abgefallen | ist/bin vom/von/aus .. *gefallen | vom/von/aus .. *gefallen`);
+const FIRST_PERSON = new Set(["i", "ive", "ich", "bin", "я"]);
+/** These also stand for things. */
+const THIRD_PERSON = new Set(["er", "sie", "він", "вона"]);
+/** The person after these only owns what falls, or is only imagined. */
+const findBystander = finderOf(`
+  dem/einem/meinem/unserem/meiner/unserer/beim/vom/у/в/на/до/біля/від
+  if/before/wenn/falls/bevor/якщо/поки/щоб`);
 /** Without their umlaut, "Abfällen", "Unfällen" and "fällen" would be a fall. */
 const NO_FALL = /f(?:ä|ae)llen$/i;
 
@@ -67,6 +95,8 @@ function findLit(words: readonly Word[], findNear: FindNear): Set<number> {
     findImpersonal(words).flatMap(({ first, last }) => [first, last]),
   );
   const lamps = new Set(findLamps(words).map(({ first }) => first));
+  const hours = findHours(words).filter(({ first }) => !words[first - 1]?.spelt);
+  const timed = new Set(hours.flatMap(({ first }) => [first, first + 1]));
   const hasCry = findCries(words).length > 0;
   const isLit = (verb: number): boolean => {
     const near = findNear(verb, SUBJECT_REACH);
@@ -74,6 +104,16 @@ function findLit(words: readonly Word[], findNear: FindNear): Set<number> {
     if (denied.has(verb) && !impersonal.has(verb))
       return near.some(({ first }) => lamps.has(first));
     const own = near.filter(({ first }) => clauses[first] === clauses[verb]);
+    const hasNoSubject = own.every(
+      ({ concept, first }) => first === verb || concept === "lamp" || !isThing(concept),
+    );
+    if (timed.has(verb) && hasNoSubject)
+      return (
+        near.some(({ first }) => lamps.has(first) && !noSubject.has(first)) &&
+        !near.some(
+          ({ concept, first }) => FLAMMABLE.has(concept) && !noSubject.has(first),
+        )
+      );
     const isSubject = ({ first }: Mention): boolean =>
       impersonal.has(verb) || noSubject.has(first)
         ? first > verb && first <= verb + 2
@@ -103,6 +143,32 @@ function findSmokingThings(words: readonly Word[], findNear: FindNear): number[]
   );
 }
 
+/** The positions of the verbs that say that a person has fallen. */
+function findFallenPeople(words: readonly Word[], findNear: FindNear): number[] {
+  const falls = findFalls(words);
+  if (falls.length === 0) return [];
+  const bystanders = new Set(findBystander(words).map(({ last }) => last + 1));
+  const isPerson = (at: number): boolean =>
+    findNear(at, 1).some(({ concept, last }) => concept === "person" && last === at);
+  const isSubject = (at: number): boolean => {
+    const word = words[at]?.spelt ?? "";
+    if (bystanders.has(at)) return false;
+    if (!THIRD_PERSON.has(word))
+      return word === NAME || FIRST_PERSON.has(word) || isPerson(at);
+    return (
+      at === 0 || findNear(at, PARTNER_REACH).some(({ concept }) => concept === "person")
+    );
+  };
+  return falls
+    .filter(
+      ({ first, last }) =>
+        isSubject(first - 1) ||
+        words[first]?.spelt === "bin" ||
+        (first === last && isPerson(last + 1)),
+    )
+    .map(({ last }) => last);
+}
+
 export function chooseSenses(
   words: readonly Word[],
   mentions: readonly Mention[],
@@ -113,6 +179,7 @@ export function chooseSenses(
     byWord.slice(Math.max(0, at - reach), at + reach + 1).flat();
   const lit = findLit(words, findNear);
   const smoking = new Set(findSmokingThings(words, findNear));
+  const fallen = new Set(findFallenPeople(words, findNear));
   const blazes = new Set(findBlaze(words).flatMap(({ first, last }) => [first, last]));
   // A title needs no article: "Brand", "Brand Mülltonne".
   const isTitle = (at: number): boolean =>
@@ -126,6 +193,7 @@ export function chooseSenses(
   return mentions
     .filter((one) => !isMistaken(one))
     .map((one) => (smoking.has(one.first) ? { ...one, concept: "smoke" } : one))
+    .map((one) => (fallen.has(one.first) ? { ...one, concept: "fallen" } : one))
     .filter(
       ({ partners, first }) =>
         !partners ||

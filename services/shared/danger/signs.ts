@@ -12,7 +12,7 @@ const SOMEBODY = "person/we/calling";
 export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>> = {
   gas: [
     "gas/sulphur smell",
-    "gas hiss/leak/gush/not-stop/room/cellar/way",
+    "gas hiss/leak/flow/gush/not-stop/room/cellar/way",
     "gas/monoxide alarm/ringing/ill/help",
     "gas/monoxide/meter pipe broken/burst/crack/hiss",
     "heater/appliance/meter/smell ill",
@@ -34,12 +34,14 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
   ],
   violence: [
     "assault",
-    `weapon ${SOMEBODY}/intruder/threat/way`,
-    `threat/beating ${SOMEBODY}/help`,
+    "threat",
+    `weapon ${SOMEBODY}/intruder/threat/beating/way`,
+    `beating ${SOMEBODY}/help`,
   ],
   medical: [
     "lifeless/not-breathe",
     "acute",
+    "fallen",
     `injured/not-rise ${SOMEBODY}/fall/help/much`,
     "person lying not-move/not-work/help",
     "person collapse",
@@ -48,6 +50,7 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
   trapped: [
     "trapped",
     "not-leave",
+    "pinned person/we/body",
     "lift stuck",
     "person stuck room/cellar",
     `lift ${SOMEBODY} inside/stuck`,
@@ -61,6 +64,7 @@ export const SIGNS: Readonly<Record<(typeof DANGERS)[number], readonly string[]>
     "piece masonry way",
     "railing broken/burst",
     "ice",
+    "caving",
     "fall soon",
   ],
   water: [
@@ -91,6 +95,7 @@ export const DECISIVE: readonly string[] = [
   "burn smell",
   "lightning spark",
   "spill",
+  "assault/fallen/lifeless",
   "water gush much",
   "flood room/floor",
   "drip/leak/gush ceiling",
