@@ -113,9 +113,10 @@ export class Host {
 
   /** The packets stop first, so that nobody hears its connections close. */
   async cutPower(): Promise<void> {
-    const chains = ["input", "output"].map(
-      (hook) =>
-        `add chain ip off ${hook} { type filter hook ${hook} priority 0; policy drop; }`,
+    // Loopback stays open, because epmd outlives the broker, and keeps its name until it sees its connection end.
+    const chains = Object.entries({ input: "iif", output: "oif" }).map(
+      ([hook, side]) =>
+        `add chain ip off ${hook} { type filter hook ${hook} priority 0; policy drop; ${side} lo accept; }`,
     );
     this.#filter(["add table ip off", ...chains].join("\n"));
     this.#init?.kill("SIGKILL");
