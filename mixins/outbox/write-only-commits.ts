@@ -55,8 +55,11 @@ function waitMs(
   running: readonly (readonly WriteOnly[])[],
 ): number {
   const size = waiting.reduce((sum, one) => sum + one.size, 0);
-  const taken = new Set(running.flat().flatMap(({ targets }) => targets));
-  if (waiting.some(({ targets }) => targets.some((one) => taken.has(one))))
+  const wanted = new Set(waiting.flatMap(({ targets }) => targets));
+  const isWanted = ({ targets }: WriteOnly): boolean =>
+    targets.some((one) => wanted.has(one));
+  // Inserts want nothing. An import of them would otherwise look at all running rows for each new one.
+  if (wanted.size > 0 && running.some((members) => members.some(isWanted)))
     return size < 10 * FULL ? CONTENDED_WAIT_MS : 0;
   return running.length < AT_A_TIME || size >= FULL ? 0 : LONGEST_WAIT_MS;
 }

@@ -29,7 +29,7 @@ export const b2: Bench = {
     atMost,
   })),
   limit:
-    "Three waits for the disk, one after the other: the order's commit, the quorum queue, and the shipment's commit.",
+    "Three waits for the disk, one after the other: the order's commit, the quorum queue, and the shipment's commit. The slowest hundredth comes in runs of neighbouring orders that queue after a stall, such as a collection of garbage. It waits longest in the consumer, where an event waits for the running batch and then needs three commands.",
   warmUp: false,
   open: (options) =>
     openShops(

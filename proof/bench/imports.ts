@@ -22,7 +22,7 @@ export const imports: Bench = {
     atMost: 1.5,
   })),
   limit:
-    "When the rows' transactions run in turn, the library compares the whole input before each of them.",
+    "When the rows' transactions run in turn, the library compares the whole input before each of them. With many thousands at once, most of the time goes to the driver, which looks at its whole pool whenever a session ends.",
   warmUp: false,
   maxRounds: 3,
   async open({ against }) {
