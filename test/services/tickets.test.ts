@@ -42,6 +42,23 @@ it("opens a resident's ticket and publishes it", async () => {
   ]);
 });
 
+it.each([
+  ["reporter", "Since the repair it smells strongly of gas.", "urgent"],
+  ["reporter", "It still drips.", "normal"],
+  ["manager", "Since the repair it smells strongly of gas.", "normal"],
+])("lets a %s reopen with “%s” as %s", async (who, reason, priority) => {
+  const [{ id }, manager] = [await report(), newActor("manager", buildingId)];
+  for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "A washer." }])
+    await tickets.as(manager)("tickets.transition", { id, ...step });
+  const actor = who === "manager" ? manager : ann;
+  expect(
+    await tickets.as(actor)("tickets.transition", { id, to: "open", reason }),
+  ).toMatchObject({ status: "open", priority });
+  expect(
+    await tickets.published("ticket.danger_reported", { ticketId: id }),
+  ).toHaveLength(priority === "urgent" ? 1 : 0);
+});
+
 it("takes a ticket from an assignee who has left the staff", async () => {
   const [{ id: ticketId }, manager, userId] = [
     await report(),

@@ -1,4 +1,7 @@
+import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { raiseFor } from "../alarm.ts";
+import { dangersOf } from "../danger.ts";
 import { transition as decide, stepOf } from "../model.ts";
 import { namesBefore } from "../names.ts";
 import { changeTicket } from "../repository.ts";
@@ -9,12 +12,15 @@ export const transition = implement("tickets.transition", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id, ...asked } = params;
   const step = stepOf(asked);
+  const reason = step.to === "open" && step.reason;
+  const dangers = reason ? dangersOf({ title: "", description: reason }) : [];
   const names = await namesBefore(context, id);
   return store.inTransaction(async (tx) => {
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, (ticket) =>
       decide(ticket, step, actor, tx.now),
     );
     await stepTaken(tx, before, after, actor.userId);
-    return viewTicket(after, names);
+    if (isStaffOf(actor, after.buildingId)) return viewTicket(after, names);
+    return viewTicket(await raiseFor(tx, after, dangers, names), names);
   });
 });
