@@ -48,10 +48,14 @@ const Fields = ({ of }: { of?: Occupant }): VNode => (
 );
 
 function EditFields({ of }: { of: Occupant }): VNode {
-  const [typed, setTyped] = useState({ name: "", from: "" });
+  const [typed, setTyped] = useState({ name: "", from: "", dropsEmail: false });
   function readTyped({ target }: Event): void {
     const data = new FormData((target as HTMLInputElement).form ?? undefined);
-    setTyped({ name: String(data.get("name")), from: String(data.get("from")) });
+    setTyped({
+      name: String(data.get("name")),
+      from: String(data.get("from")),
+      dropsEmail: data.get("isSamePerson") === "no" && data.get("email") === of.email,
+    });
   }
   return (
     // The form's own changes of a field send events that don't bubble.
@@ -62,6 +66,11 @@ function EditFields({ of }: { of: Occupant }): VNode {
         typed.from > (of.from ?? "") && (
           <SamePersonQuestion question={t.isSamePerson({ name: of.name })} />
         )}
+      {typed.dropsEmail && (
+        <p class="alert alert-info" role="status">
+          {t.dropsEmail({ name: of.name ?? "" })}
+        </p>
+      )}
     </div>
   );
 }

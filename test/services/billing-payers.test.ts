@@ -286,6 +286,20 @@ describe("another name with a first day", () => {
     ).rejects.toMatchObject({ code: "HOLDER_UNKNOWN" });
   });
 
+  it.each([
+    [{ isSamePerson: false }, false],
+    [{ isSamePerson: true }, true],
+    [{}, true],
+  ])("with %o keeps the address and the phone: %s", async (answer, isKept) => {
+    const { contactId: id } = await openCharged();
+    const reach = { email: `${id}@example.com`, phone: "+4915123456789" };
+    await records("updateContact", { id, ...reach });
+    const change = { id, name: "Bert", from: "2025-03-11", ...answer };
+    expect(await records("updateContact", change)).toMatchObject(
+      isKept ? reach : { email: null, phone: null },
+    );
+  });
+
   it("leaves the seller her opening balance", async () => {
     const house = await openHouse();
     const { contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });

@@ -51,7 +51,10 @@ export const updateContact = implement(
     return store.inTransaction(async (tx) => {
       const list = contacts(tx);
       const old = await findManagedContact(list, id, actor);
-      const next = correctContact(old, changes, { now: tx.now, newId, isSamePerson });
+      // Otherwise the seller would get the buyer's invoices, and could use their invitation.
+      const isSuccessor = isSamePerson === false && isTypedOver(old, changes);
+      const fields = isSuccessor ? { email: null, phone: null, ...changes } : changes;
+      const next = correctContact(old, fields, { now: tx.now, newId, isSamePerson });
       const warning = checkPerson(old, changes, isSamePerson);
       if (next.email === null && !next.name) throw new ContactEmptyError();
       // The record of a deleted login may have a key of its own, beside a namesake.
