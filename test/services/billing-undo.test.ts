@@ -229,6 +229,20 @@ describe("a correction", () => {
     },
   );
 
+  it.each([
+    [3_000, true, 3_000],
+    [25_000, true, 21_000],
+    [3_000, false, undefined],
+  ])(
+    "says how much of %d (a mistake: %s) it sets off",
+    async (amount, isMistake, setOff) => {
+      const house = await openCharged();
+      await credit(house, amount, isMistake);
+      await house.change({ name: "Bert", from: "2025-03-11" });
+      expect((await house.corrections()).map((one) => one.setOff)).toEqual([setOff]);
+    },
+  );
+
   it.each([true, false])(
     "sets a mistake once against the days of a removed flat; it came first: %s",
     async (isFirst) => {

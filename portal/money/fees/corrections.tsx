@@ -58,6 +58,20 @@ function ByHand({ of, currency }: { of: Correction[]; currency: string }): VNode
   );
 }
 
+/** Nothing says what a credit note was for, so the manager is told how it is read. */
+const SetOff = ({ of, currency }: { of: Correction[]; currency: string }): VNode => (
+  <>
+    {of.map(
+      ({ invoiceId, number, setOff }) =>
+        setOff && (
+          <p key={invoiceId} class="alert alert-warning">
+            {t.setOff({ number: number ?? "", sum: money(setOff, currency) })}
+          </p>
+        ),
+    )}
+  </>
+);
+
 export function Corrections({
   currency,
   runId,
@@ -95,6 +109,7 @@ export function Corrections({
               >
                 <p>{t.correctHelp}</p>
                 <Unowed of={corrections} currency={currency} />
+                <SetOff of={corrections} currency={currency} />
                 <ByHand of={corrections} currency={currency} />
               </DialogButton>
             )}

@@ -43,6 +43,8 @@ export interface Correction {
   invoice: Standing;
   unitName: string;
   grant: Grant;
+  /** The part of the grant that no replacement takes off. The note may have been meant otherwise, so managers see it. */
+  setOff?: number;
   recharges: Charge[];
   run: RunDoc;
   plan: PlanDoc;
@@ -170,6 +172,7 @@ function checkRun(
         invoice,
         unitName,
         grant,
+        setOff: rebates.findSetOff(invoice, grant.mistake),
         recharges: rebates.deduct(listRecharges(fitting, one)),
       };
     });

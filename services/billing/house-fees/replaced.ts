@@ -66,6 +66,13 @@ export class Rebates {
       ]);
   }
 
+  /** How much of a note for a mistake counts as being for the days that leave its payer. @throws as `priceOf` */
+  findSetOff(invoice: Standing, mistake: Grant["mistake"]): number {
+    const unit = this.#units.get(invoice.unitId);
+    if (!unit || !mistake) return 0;
+    return mistake.amount - setOffMistake(this.#pricing, unit, invoice, mistake);
+  }
+
   /** A charge that its rebate covers is left out. @throws as `priceOf` */
   deduct(charges: readonly Charge[]): Charge[] {
     return charges.flatMap((charge) => {

@@ -250,6 +250,12 @@ export const correctionFields = {
       number: nullable(Type.String({ description: "null: a draft." })),
       charged: ChargeSchema,
       credited: described(Amount, "What of it has a credit note already."),
+      setOff: Type.Optional(
+        described(
+          Amount,
+          "So much of a credit note for a mistake counts as being for the days that leave the payer. If the note was for something else, credit that again afterwards.",
+        ),
+      ),
       recharges: Type.Array(ChargeSchema, { description: "What replaces it." }),
       byHand: Type.Optional(
         Type.Array(

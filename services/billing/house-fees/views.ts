@@ -14,7 +14,7 @@ export const viewCharge =
 export const viewCorrection =
   (names: Billing["names"], listByHand: (correction: Correction) => InvoiceDoc[]) =>
   (correction: Correction) => {
-    const { invoice, unitName, recharges, run } = correction;
+    const { invoice, unitName, setOff = 0, recharges, run } = correction;
     const { _id: invoiceId, number, unitId, payerId, buyer, period, total } = invoice;
     return {
       runId: run._id,
@@ -22,6 +22,7 @@ export const viewCorrection =
       number,
       charged: { unitId, unitName, payerId, name: buyer.name, ...period, amount: total },
       credited: invoice.credited ?? 0,
+      ...(setOff > 0 && { setOff }),
       recharges: recharges.map(viewCharge(names)),
       byHand: listByHand(correction).map((one) => ({
         id: one._id,

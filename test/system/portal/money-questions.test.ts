@@ -43,6 +43,7 @@ await setUp(async () => {
     unit: `B${at + 1}`,
     name,
     relation: "owner",
+    ...(name === "Sam Seller" && { email: "sam.seller@example.com" }),
   }));
   await ask("POST", `${building}/import`, { rows });
   await ask("PATCH", `${building}/billing`, { currency: "EUR", iban: IBAN });
@@ -87,6 +88,10 @@ describeInChromium("a manager", () => {
 
   it("sees what a buyer was invoiced by hand before correcting the fees", async () => {
     await writeInvoice("Bea Buyer", "Rest of the month");
+    const { items } = await ask("GET", `/invoices?buildingId=${buildingId}`);
+    const { id } = items.find(({ buyer }) => buyer.name === "Sam Seller");
+    const note = { amount: 2_000, reason: "Wrong price", isMistake: true };
+    await ask("POST", `/invoices/${id}/credit-notes`, note);
     const page = await open("/people");
     await link(page, /^B3$/).click();
     await button(page, "Edit").click();
@@ -94,11 +99,17 @@ describeInChromium("a manager", () => {
     expect(await page.getByRole("radio").count()).toBe(0);
     await fill(page.getByRole("dialog"), { "First day": `${month}-22` });
     await page.getByLabel("Somebody else").check();
+    await sees(page, "The e-mail address of Sam Seller is not taken over.");
     await look(page, "questions-same-person");
     await submitDialog(page);
+    await sees(page, "Bea Buyer");
+    expect(await page.getByText("sam.seller@example.com").count()).toBe(0);
     await page.goto(`${rest.url}/app/money/fees`);
     await sees(page, "Bea Buyer · Rest of the month");
     await look(page, "questions-by-hand");
+    await button(page, "Correct these").click();
+    await sees(page, "€20.00 of its credit note count as");
+    await look(page, "questions-set-off");
   });
 
   it("says whether a list corrects a person", async () => {
