@@ -5,6 +5,12 @@ import { pause } from "../api/pause.ts";
 
 export type Danger = Answer<"post", "/danger-checks">["danger"];
 
+interface Checked {
+  text: string;
+  danger: Danger;
+  hasFailed?: true;
+}
+
 /** This pause keeps somebody who types without a break within the route's limit. */
 const PAUSE_MS = 700;
 
@@ -12,8 +18,8 @@ const PAUSE_MS = 700;
  * What the text sounds like. A slow check must not hold up sending, so it is no query, for which a form would wait, and
  * it takes only one of the browser's connections. If it fails, the last advice stays.
  */
-export function useDangerCheck(text: string): Danger {
-  const [checked, setChecked] = useState({ text: "", danger: null as Danger });
+export function useDangerCheck(text: string): { danger: Danger; isCurrent: boolean } {
+  const [checked, setChecked] = useState<Checked>({ text: "", danger: null });
   const [isBusy, setBusy] = useState(false);
   useEffect(() => {
     if (isBusy || text === checked.text) return;
@@ -21,12 +27,17 @@ export function useDangerCheck(text: string): Danger {
     setBusy(true);
     void api
       .post("/danger-checks", { body: { text } })
-      .catch(() => checked)
-      .then(({ danger }) => setChecked({ text, danger }))
+      .then(
+        ({ danger }) => setChecked({ text, danger }),
+        () => setChecked({ ...checked, text, hasFailed: true }),
+      )
       .then(() => pause(PAUSE_MS))
       .then(() => setBusy(false));
   }, [text, checked, isBusy]);
-  return text ? checked.danger : null;
+  return {
+    danger: text ? checked.danger : null,
+    isCurrent: text === checked.text && !checked.hasFailed,
+  };
 }
 
 type Typed = Partial<Record<"title" | "description" | "body" | "isEmergency", string>>;

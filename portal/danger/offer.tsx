@@ -20,7 +20,7 @@ export function ReportOffer({
   const typed = useTyped(ref);
   const form = worksIn(usePerson().me, buildingId) ? "desk" : "tickets";
   const [title, body] = [(of ?? typed).title ?? "", (of ?? typed).body ?? ""];
-  const danger = useDangerCheck(`${title}\n${body}`.trim());
+  const { danger } = useDangerCheck(`${title}\n${body}`.trim());
   function fillReport(): void {
     const edits = new Map([
       ["title", { value: title || (danger?.name ?? ""), base: "" }],

@@ -20,19 +20,26 @@ function withdrawAnswer({ target, isTrusted }: Event): void {
       box.checked = false;
 }
 
-export function DangerQuestion(): VNode {
+/** People go on talking about a danger that is over, so on a resolved ticket no alarm is promised without a tick. */
+export function DangerQuestion({ isResolved = false }: { isResolved?: boolean }): VNode {
   const ref = useRef<HTMLDivElement>(null);
   const { title = "", description, body, isEmergency } = useTyped(ref, withdrawAnswer);
   // The same text as the server will read: a report without details repeats its title.
-  const found = useDangerCheck(`${title}\n${description || body || title}`.trim());
+  const text = `${title}\n${description || body || title}`.trim();
+  const { danger: found, isCurrent } = useDangerCheck(text);
   const general = { kind: "other", name: t.emergency, advice: t.advice } as const;
   const danger = found ?? (isEmergency === "yes" ? general : null);
   const isDenied = isEmergency === "no";
+  const alarm = isResolved && isEmergency !== "yes" ? t.alarmIfTicked : t.alarm;
   return (
     <div ref={ref}>
       <Advice of={danger}>
-        <div class="small mt-2">{isDenied ? t.noAlarm : t.alarm}</div>
+        <div class="small mt-2">{isDenied ? t.noAlarm : alarm}</div>
         {!isDenied && <input type="hidden" name="isAlarming" />}
+        {/* Half a sentence may sound like a danger that the whole one denies. */}
+        {!isDenied && !isResolved && isCurrent && (
+          <input type="hidden" name="isPromised" />
+        )}
       </Advice>
       {/* The box always exists, so that a draft can restore it without a connection. */}
       <div hidden={!found && !isDenied}>

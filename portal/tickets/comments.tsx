@@ -45,7 +45,7 @@ export function Comments({
     wasCalm.current ??= !ticket.danger;
     // The rules raise each kind of danger only once, but the form has announced an alarm.
     const isEmergency =
-      (wasCalm.current && values.has("isAlarming")) || readAnswer(values);
+      (wasCalm.current && values.has("isPromised")) || readAnswer(values);
     const body = values.optional("body") ?? (isEmergency && danger.yes);
     const visibility = values.has("internal") ? "internal" : "public";
     if (body)
@@ -106,7 +106,11 @@ export function Comments({
             maxLength={5_000}
             optional={photos.files.length > 0}
           />
-          {isStaff ? <Check name="internal" label={t.asInternal} /> : <DangerQuestion />}
+          {isStaff ? (
+            <Check name="internal" label={t.asInternal} />
+          ) : (
+            <DangerQuestion isResolved={ticket.status === "resolved"} />
+          )}
           <PhotoPicker of={photos} />
         </Form>
       )}

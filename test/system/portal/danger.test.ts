@@ -122,4 +122,40 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.getByRole("log").getByText(GAS).waitFor();
     expect((await rest.as(manager).get(path)).body.danger.kind).toBe("gas");
   });
+
+  async function report(title: string) {
+    const ticket = { unitId, category: "other", title, description: title };
+    return `/tickets/${(await rest.ok(201, rest.as(ann).post("/tickets", ticket))).body.id}`;
+  }
+
+  it("on a resolved ticket reopens it only after a tick", async () => {
+    const path = await report(GAS);
+    for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Dicht." }])
+      await rest.ok(200, rest.as(manager).post(`${path}/transitions`, step));
+    const page = await open(`/app${path}`);
+    for (const [text, status] of [
+      [`${GAS}, hatte ich gemeldet. Danke!`, "resolved"],
+      [`${GAS}, schon wieder!`, "open"],
+    ]) {
+      await page.locator("[name=body]").fill(text);
+      await advice(page, "Wenn das gerade passiert").waitFor();
+      if (status === "open") await page.getByLabel(YES).check();
+      await submit(page);
+      await page.getByRole("log").getByText(text).waitFor();
+      await page.locator("#content [type=submit][aria-disabled=false]").waitFor();
+      expect((await rest.as(manager).get(path)).body.status).toBe(status);
+    }
+  });
+
+  it("while it is half typed does not make the whole an emergency", async () => {
+    const path = await report("Der Wasserhahn tropft");
+    const page = await open(`/app${path}`);
+    await page.locator("[name=body]").fill(GAS);
+    await advice(page, "Gashahn").waitFor();
+    await page.route("**/danger-checks", () => {});
+    await page.locator("[name=body]").fill("Vielen Dank.");
+    await submit(page);
+    await page.getByRole("log").getByText("Vielen Dank.").waitFor();
+    expect((await rest.as(manager).get(path)).body.danger).toBeNull();
+  });
 });
