@@ -18,6 +18,10 @@ interface Props {
   children: ComponentChildren;
 }
 
+/** On a phone, a refusal below the last button would lie behind the tab bar. */
+const reveal = (element: HTMLElement | null): void =>
+  element?.scrollIntoView({ block: "nearest" });
+
 /** A button that sends requests: it shows that it is busy, ignores a second click, and shows a refusal below itself. */
 export function ActionButton(props: Props): VNode {
   const { run, isBusy, error } = useAction();
@@ -34,7 +38,7 @@ export function ActionButton(props: Props): VNode {
         {props.children}
       </button>
       {error ? (
-        <div class="w-100 mt-2">
+        <div class="w-100 mt-2" ref={reveal}>
           <Problem error={error} explain={props.explain} />
         </div>
       ) : null}

@@ -168,6 +168,14 @@ describeInChromium("rooms", () => {
     await book(manager, room, `${YEAR}-01-08T11:00`, `${YEAR}-01-08T12:00`);
     await button(page, "Book").click();
     await button(page, "11:00 Taken").waitFor();
+    const refusal = await page
+      .getByRole("alert")
+      .getByText("Somebody was quicker.")
+      .elementHandle();
+    await page.waitForFunction((one) => {
+      const { x, bottom } = one.getBoundingClientRect();
+      return one.contains(document.elementFromPoint(x + 20, bottom - 5));
+    }, refusal);
     await button(page, "The month after").click();
     await sees(page, "Somebody was quicker.");
     await sees(page, /8 Jan.*10:00\s?–\s?12:00/);
