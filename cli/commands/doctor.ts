@@ -47,6 +47,9 @@ const AT_ONCE = { waits: false };
 const runs = ({ SERVICES }: Env, service: string): boolean =>
   SERVICES.length === 0 || SERVICES.includes(service);
 
+const isFirstNodeReady = ({ metricsUrl }: RunFile): Promise<boolean> =>
+  areNodesReady([new URL(metricsUrl).origin]);
+
 run(async () => {
   const mailTo = parseArgs({ options: { "mail-to": { type: "string" } } }).values[
     "mail-to"
@@ -88,10 +91,9 @@ async function waitForStart(env: Env, dataDir: string): Promise<void> {
   const isOver = async (): Promise<boolean> => {
     const age = Date.now() - (findStartTime(dataDir)?.getTime() ?? 0);
     if (age > READY_MS) return true;
-    const { url, metricsUrl } = findRunning(dataDir) ?? {};
-    if (metricsUrl && !runs(env, "gateway"))
-      return areNodesReady([new URL(metricsUrl).origin]);
-    const readiness = url ? await fetchReadiness(url) : undefined;
+    const running = findRunning(dataDir);
+    if (running && !runs(env, "gateway")) return isFirstNodeReady(running);
+    const readiness = running && (await fetchReadiness(running.url));
     return servesAll(readiness) && (readiness.status === "ready" || age > CHECK_MS);
   };
   if (await isOver()) return;
@@ -124,16 +126,23 @@ function checkSettings(env: Env, startedAt: Date | undefined): string {
   return "valid for production";
 }
 
-function checkService(
+async function checkService(
   env: Env,
   url: string,
   running?: RunFile,
   readiness?: Health,
-): string {
-  if (!running && !process.env.MONGO_URL)
+): Promise<string> {
+  const { MONGO_URL } = process.env;
+  if (!running && (!MONGO_URL || isInstallation(WORK_DIR)))
     throw new StartError(
-      `Nothing is running in ${WORK_DIR}, so servers, events and backup are not checked`,
+      `Nothing is running in ${WORK_DIR}${MONGO_URL ? "" : ", so servers, events and backup are not checked"}`,
       `${serviceCommand("start")}; if it does not stay up, see ${REMEDIES.logs}`,
+    );
+  // Another machine's gateway is ready without this one.
+  if (running && !runs(env, "gateway") && !(await isFirstNodeReady(running)))
+    throw new StartError(
+      "The node on this machine is not ready",
+      `mend the findings below, or see ${REMEDIES.logs}`,
     );
   if (readiness?.status === "ready") return `${url} is ready`;
   if (!readiness && !runs(env, "gateway") && !process.env.GATEWAY_URL)

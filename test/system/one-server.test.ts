@@ -37,9 +37,10 @@ const publicPort = await randomPort();
 const port = await freePort(publicPort - 1_000);
 const publicUrl = `https://127.0.0.1:${publicPort}`;
 const rest = new Rest(`http://127.0.0.1:${port}`);
-const residents = (line: string) =>
+const residents = (line: string, env = {}) =>
   run([join(home, "node_modules/.bin/residents"), ...line.split(" ")], {
     NODE_EXTRA_CA_CERTS: join(home, "ca.pem"),
+    ...env,
   });
 const running = (): RunFile => JSON.parse(read(".data/run.json"));
 const withoutLogin = (url: string): string => url.replace(/\w+:\w+@/, "");
@@ -211,9 +212,14 @@ it(
 it(
   "is restored and gets a new password while it is stopped, and starts without ADMIN_PASSWORD",
   async () => {
+    const { mongoUrl, amqpUrl } = running();
     expect(await stop(service)).toBe(0);
     expect((await residents("doctor")).output).toMatch(
       /✗ service +Nothing is running.+✗ TLS/s,
+    );
+    const asWorker = { MONGO_URL: mongoUrl, AMQP_URL: amqpUrl, SERVICES: "search" };
+    expect((await residents("doctor", asWorker)).output).toMatch(
+      /✗ service +Nothing is running/,
     );
     expect(await succeed(residents("restore --from backups --replace"))).toMatch(
       /numbers continue.+enable --now residents residents-backup.timer.+npx residents repl/s,
