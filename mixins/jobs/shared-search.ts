@@ -4,6 +4,8 @@
 const KEPT_MS = 1_000;
 /** After a search, the next one waits this many times as long as it took. So searching takes at most a quarter of the time. */
 const REST = 3;
+/** A search may also have taken long because MongoDB was away. */
+const LONGEST_REST_MS = 10_000;
 
 interface Search<R> {
   /** It is absent while the search waits for its turn. */
@@ -32,11 +34,11 @@ export function shareSearch<R>(
       if (latest === search) latest = undefined;
     };
     const rest = (): Promise<unknown> => {
-      const restMs = REST * (performance.now() - since);
+      const restMs = Math.min(REST * (performance.now() - since), LONGEST_REST_MS);
       setTimeout(forget, KEPT_MS + restMs).unref();
       return new Promise((resolve) => setTimeout(resolve, restMs).unref());
     };
-    turn = search.result.then(rest, rest);
+    turn = search.result.then(rest, forget);
     return search;
   }
 

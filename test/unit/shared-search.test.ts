@@ -38,8 +38,8 @@ it("gives a job no result from before it was due, and rests between searches", a
 it("searches again after a failure", async () => {
   const { run, search } = openSearch();
   run.mockRejectedValueOnce(new Error("MongoDB is away."));
-  await expect(search(new Date())).rejects.toThrow("away");
-  const again = search(new Date());
+  await expect(search(new Date(0))).rejects.toThrow("away");
+  const again = search(new Date(0));
   await jest.advanceTimersByTimeAsync(2_000);
   expect(await again).toBe(10_000);
 });
