@@ -1,5 +1,8 @@
 /** Gets a mongod from MongoDB's download site or from conda-forge, and keeps it current. */
+import { once } from "node:events";
 import { existsSync, globSync, lstatSync } from "node:fs";
+import http from "node:http";
+import https from "node:https";
 import { basename, join } from "node:path";
 import type { MongoBinaryOpts } from "mongodb-memory-server-core/lib/util/MongoBinary.js";
 import { inTime } from "#backbone/basics";
@@ -118,14 +121,23 @@ const fromSite = (link: string, version: string): Promise<void> =>
 
 /** The site answers 403 for a file that it does not have, such as one for Debian on Arm. */
 async function checkArchive(url: string): Promise<void> {
-  const signal = AbortSignal.timeout(RESPONSE_MS);
-  const response = await fetch(url, { method: "HEAD", signal }).catch(() => undefined);
-  if (!response) throw new Error("MongoDB's download site does not respond");
-  if ([403, 404].includes(response.status))
+  const status = await readStatus(url).catch(() => undefined);
+  if (!status) throw new Error("MongoDB's download site does not respond");
+  if ([403, 404].includes(status))
     throw new Error(
       `MongoDB's download site has no build for this system and processor (${basename(url)})`,
     );
-  if (!response.ok) throw new Error(`MongoDB's download site answers ${response.status}`);
+  if (status >= 400) throw new Error(`MongoDB's download site answers ${status}`);
+}
+
+/** Asks through the environment's proxy, as the downloader does. `fetch` can use one only for the whole process. */
+async function readStatus(url: string): Promise<number | undefined> {
+  const { request, Agent } = url.startsWith("https:") ? https : http;
+  const agent = new Agent({ proxyEnv: process.env });
+  const signal = AbortSignal.timeout(RESPONSE_MS);
+  const head = request(url, { method: "HEAD", agent, signal }).end();
+  const [response] = (await once(head, "response")) as [http.IncomingMessage];
+  return response.resume().statusCode;
 }
 
 const fromCondaForge = (link: string, name: string): Promise<void> =>

@@ -146,6 +146,19 @@ describe("the mongod of a start", () => {
     await expect(findMongod(bin)).rejects.toThrow(reason);
     expect(readdirSync(bin)).toEqual([]);
   });
+
+  it("is looked for through the environment's proxy, except where that is excluded", async () => {
+    site.status = 503;
+    const nowhere = "http://127.0.0.1:1";
+    setEnv({ MONGOMS_DOWNLOAD_MIRROR: nowhere, http_proxy: site.url, no_proxy: "" });
+    await expect(findMongod(bin)).rejects.toThrow(/site answers 503/);
+    Object.assign(process.env, {
+      MONGOMS_DOWNLOAD_MIRROR: site.url,
+      http_proxy: nowhere,
+      no_proxy: "127.0.0.1",
+    });
+    await expect(findMongod(bin)).rejects.toThrow(/site answers 503/);
+  });
 });
 
 describe("a download from MongoDB's site", () => {
