@@ -14,19 +14,20 @@ import { contracts } from "../../services/contracts.ts";
 
 const TIMEOUT_MS = 5_000;
 
-/** @returns the services whose queue has a consumer, and which are therefore running */
+/** @returns the services of which one of these queues has a consumer, and which are therefore running */
 export const consumedAmong = (
   amqpUrl: string,
   services: readonly string[],
+  names: readonly ((service: string) => string)[] = [queueOf],
 ): Promise<string[]> =>
   connected(amqpUrl, async (connection) => {
-    const found: string[] = [];
-    for (const service of services) {
-      const queue = queueOf(service);
-      const state = await onQueue(connection, (channel) => channel.checkQueue(queue));
-      if (state && state.consumerCount > 0) found.push(service);
-    }
-    return found;
+    const found = new Set<string>();
+    for (const service of services)
+      for (const queue of names.map((nameOf) => nameOf(service))) {
+        const state = await onQueue(connection, (channel) => channel.checkQueue(queue));
+        if (state && state.consumerCount > 0) found.add(service);
+      }
+    return [...found];
   });
 
 /** A restore of a copy must not empty the queues of the original. @throws SetupError */

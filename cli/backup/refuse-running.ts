@@ -3,7 +3,12 @@
  * memory.
  */
 import type { MongoClient } from "mongodb";
-import { LEASE_ID, type LeaseDoc } from "#backbone/operations";
+import {
+  deadLetterQueueOf,
+  LEASE_ID,
+  type LeaseDoc,
+  queueOf,
+} from "#backbone/operations";
 import { StartError, warn } from "../terminal/say.ts";
 import { consumedAmong } from "./queues.ts";
 
@@ -20,7 +25,9 @@ export async function refuseWhileWorking(target: Target): Promise<void> {
   const working: string[] = [];
   if (services.includes("relay") && (await hasRelay(client, prefix)))
     working.push("relay");
-  if (amqpUrl) working.push(...(await consumedAmong(amqpUrl, services)));
+  // A paused service still takes its dead letters.
+  const queues = [queueOf, deadLetterQueueOf];
+  if (amqpUrl) working.push(...(await consumedAmong(amqpUrl, services, queues)));
   else
     warn(
       "AMQP_URL is not set, so only the relay can be detected; make sure that no other node runs these services",

@@ -183,12 +183,15 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     await refuseHalfRestored(client, prefix);
   });
 
-  it("a service that a node still runs", async () => {
+  it.each([
+    ["runs", "tickets.q"],
+    ["runs while it is paused", "tickets.dlq"],
+  ])("a service that a node still %s", async (_, queue) => {
     const { amqpUrl: AMQP_URL, dispose } = await createVhost();
     const connection = await connect(AMQP_URL);
     const channel = await connection.createChannel();
-    await channel.assertQueue("tickets.q", { arguments: { "x-queue-type": "quorum" } });
-    await channel.consume("tickets.q", () => {});
+    await channel.assertQueue(queue, { arguments: { "x-queue-type": "quorum" } });
+    await channel.consume(queue, () => {});
     const args = ["--from", to, "--replace"];
     expectClear(
       await begin({ ...settings(), AMQP_URL }, "restore", args).done,
