@@ -360,6 +360,39 @@ describe("danger", () => {
       ["Gas tritt aus", "Das Haus stürzt ein", "Jeder kann ins Haus", "Потрібна швидка"],
     ],
     [
+      "escaping water counts beside a repair, and also if it is hot",
+      ["No hot water", "Kein Warmwasser", "Toilet water running whole night"],
+      [
+        "Big water leak\nPlease send someone",
+        "Lots of water coming out under the sink",
+        "We had a new tap fitted and now water is pouring out",
+        "Warmwasser spritzt aus dem Boiler",
+      ],
+    ],
+    [
+      "violence in a family is no mere noise",
+      ["Der Nachbar schlägt nachts die Türen", "My neighbour keeps hitting the wall"],
+      [
+        "Noise\nMy neighbour is hitting his wife",
+        "Lärm\nDie Nachbarin schlägt ihr Kind",
+        "Шум\nСусід б'є свою дружину",
+      ],
+    ],
+    [
+      "a flat's number is no emergency number",
+      ["Hi, I am in apartment 101.", "Mein Sohn zieht in Wohnung 112 ein."],
+      ["Call 999 now, flat 3"],
+    ],
+    [
+      "talk of the rent is figurative",
+      [
+        "Die Heizkosten sind explodiert",
+        "Can you let me out of my lease early?",
+        "Rent\nI have fallen into arrears",
+      ],
+      ["Die Heizung ist explodiert", "Let me out of this lift", "I have fallen"],
+    ],
+    [
       "everyday talk says nothing",
       ["Has anyone seen my keys?", "Ich bin zwischen zwei und vier da"],
       [

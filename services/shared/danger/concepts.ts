@@ -110,7 +110,7 @@ const STATES = {
     запах пахн тхне тхнут смерд сморід чути чутно несе відчува воня вонь відгонит`,
   hiss: "hiss whistl zisch pfeif шип свист сичит",
   leak: `leak escap seep *undicht leck *leck. *leckage gasleck gasaustr austr *austritt *ausström ausgetret entweich витік виток витіка протік протек протеч підтік теча
-    ${ESCAPING_GAS} tritt_aus. strömt_aus.`,
+    ${ESCAPING_GAS} tritt_aus. strömt_aus. coming_out_under coming_out_from_under`,
   drip: "drip trickl dribbl *tropf rinnt sicker капа крапа крапл сочит",
   flow: "running runs. flowing coming_through coming_in coming_out läuft fließ тече. течет. течь. течуть текти потекл біжит стіка",
   gush: `pour gush squirt spew cascad torrent raining_in *spritz sprudel plätscher fontäne schwall sturzbach spurt. spurted spurting spurts *strömt *strömen regnet_rein regnet_es_rein waterfall wasserfall
@@ -207,8 +207,9 @@ const CIRCUMSTANCES = {
   we: "i_am we. us. me. wir. bin. uns. ми. нас. мене",
   body: "my_leg my_arm. my_hand. my_finger my_foot. my_hip. his_leg his_arm. his_hand. her_leg her_arm. her_hand. her_hip. bein. fuß. hand. finger. ногу. руку. палець пальці",
   nobody: "nobody noone no_one empty niemand leer. keiner нікого ніхто порожн",
-  help: `help urgent emergency asap immediately quick hurry danger unsafe scared 999. 112. 911. hilfe dringend notfall sofort schnell *gefahr gefährlich angst
-    допомож допомог рятуйте терміново негайно швидше небезпе аварія страшно 101. 104.`,
+  help: `help urgent emergency asap immediately quick hurry danger unsafe scared hilfe dringend notfall sofort schnell *gefahr gefährlich angst
+    допомож допомог рятуйте терміново негайно швидше небезпе аварія страшно
+    call_999. call_112. call_911. called_999. called_112. called_911. ring_999. dial_911. ruft_112. ruft_die_112. 112_anruf 112_rufen 112_gerufen дзвоніть_101. дзвоніть_104. дзвоніть_112. викличте_101. викличте_104.`,
   calling:
     "shout scream banging knock crying yelling ruft rufen schrei. schreie schreit. klopf weint крич крик стука гука плаче",
   much: `everywhere all_over whole massive huge heavy strong thick lots loads big. large spreading rising worse überall ganze komplett stark riesig groß dicht viel. massiv steigt immer_mehr

@@ -72,6 +72,27 @@ const findBystander = finderOf(`
 /** Without their umlaut, "Abfällen", "Unfällen" and "fällen" would be a fall. */
 const NO_FALL = /f(?:ä|ae)llen$/i;
 
+const COSTS = "*kosten/*preis/*preise/miete/mieten/costs/prices/rent/rents/bills";
+/** The verbs of these wordings have another concept than alone. */
+const IDIOMS = [
+  {
+    verbs: ["beating"],
+    concept: "assault",
+    find: finderOf(`
+      hitting/beating/beats/punching his/her/their wife/girlfriend/partner/husband/child*/kid/kids/son/daughter/mother
+      schlägt seine/seinen/sein/ihre/ihren/ihr frau/freundin/partner*/mann/kind/kinder/sohn/tochter/mutter
+      бє дружину/жінку/дитину/дітей | бє свою/своїх дружину/жінку/дитину/дітей`),
+  },
+  {
+    verbs: ["fire", "trapped", "leave", "fall", "fallen"],
+    concept: "paper",
+    find: finderOf(`
+      ${COSTS} explod* | ${COSTS} ist/sind/has/have/are .. explod* | explodierend*/exploding ${COSTS}
+      let me/us out of my/our/the/this lease/contract/tenancy/agreement
+      fell/fallen/falling into arrears/debt | fell/fallen/falling a bit/month behind`),
+  },
+];
+
 /** The full stop of "Nr. 4" ends no clause. */
 function numberClauses(words: readonly Word[]): number[] {
   let clause = 0;
@@ -190,10 +211,19 @@ export function chooseSenses(
     words[first]?.spelt === "brand"
       ? !blazes.has(first) && !isTitle(first)
       : concept === "fall" && NO_FALL.test(words[first]?.written ?? "");
+  const idioms = new Map<number, (typeof IDIOMS)[number]>();
+  for (const idiom of IDIOMS)
+    for (const { first, last } of idiom.find(words))
+      for (let at = first; at <= last; at++) idioms.set(at, idiom);
+  const applyIdiom = (one: Mention): Mention => {
+    const idiom = idioms.get(one.first);
+    return idiom?.verbs.includes(one.concept) ? { ...one, concept: idiom.concept } : one;
+  };
   return mentions
     .filter((one) => !isMistaken(one))
     .map((one) => (smoking.has(one.first) ? { ...one, concept: "smoke" } : one))
     .map((one) => (fallen.has(one.first) ? { ...one, concept: "fallen" } : one))
+    .map(applyIdiom)
     .filter(
       ({ partners, first }) =>
         !partners ||

@@ -96,7 +96,8 @@ export const DECISIVE: readonly string[] = [
   "lightning spark",
   "spill",
   "assault/fallen/lifeless",
-  "water gush much",
+  "water/hotWater gush",
+  "water leak much",
   "flood room/floor",
   "drip/leak/gush ceiling",
 ];

@@ -47,7 +47,7 @@ export const WEIGHTS: string = `
 !electricity+meter 2 -7 7 -5 9 8 10 -3 11 -2 14 5 18 12
 !electricity+move 2 2 13 -2
 !electricity+much 2 4 13 -2 14 -2
-!electricity+noise 2 -11 10 13
+!electricity+noise 2 -11 10 13 17 -2
 !electricity+old 2 -6 10 -2 14 3 16 6
 !electricity+open 2 10 9 -3 10 -7 14 -2 16 4
 !electricity+paper 1 -2 2 -9 10 6 13 7 14 2 18 -4
@@ -82,7 +82,7 @@ export const WEIGHTS: string = `
 !electricity+work 2 -3 4 -2 10 6
 !electricity:0 0 -3 1 -7 2 27 6 -2 9 -5 10 -4 11 3 14 4 16 -2 18 -3
 !electricity:1 0 -3 1 2 2 6 4 -2 7 -11 9 2 10 3 11 4 18 6
-!electricity:2 2 15 3 -2 4 -2 8 -2 10 4 14 -3
+!electricity:2 2 15 3 -2 4 -2 8 -2 10 5 14 -3 17 -2
 !electricity:3 1 -3 2 32 9 -4 10 -3 11 -4 14 -2 15 -2 18 -3
 !electricity:4 0 -2 1 2 2 18 3 -2 4 -2 5 -2 6 2 7 -3 8 -2 9 -2 11 3 12 -3 13 3 14 -3 16 -3 17 -2 18 -3
 !entrance 0 -3 1 -4 2 -2 3 2 4 -3 5 -6 6 -4 7 -4 8 18 9 -2 11 -3 13 -2 14 10 15 -8 16 6 17 -2 18 5
@@ -113,7 +113,7 @@ export const WEIGHTS: string = `
 !entrance+loose 6 6 16 -4
 !entrance+lying 8 -3 14 -4 16 12
 !entrance+masonry 6 -4 8 13 14 -5 16 -2
-!entrance+much 9 5 10 2 16 2 18 -5
+!entrance+much 9 5 10 2 18 -5
 !entrance+news 8 2 14 2
 !entrance+nobody 8 2
 !entrance+noise 8 -5 14 2 16 -3 17 7
@@ -133,7 +133,7 @@ export const WEIGHTS: string = `
 !entrance+street 14 -4 18 7
 !entrance+stuck 8 -2 14 7
 !entrance+surface 8 -2 16 4
-!entrance+threat 8 -2 14 8 18 -4
+!entrance+threat 8 -2 14 8 18 -5
 !entrance+tobacco 8 -2 16 4
 !entrance+tree 6 5 14 5 16 -4 18 -3
 !entrance+vehicle 5 -2 8 -9 15 -8 16 8 18 17
@@ -143,7 +143,7 @@ export const WEIGHTS: string = `
 !entrance+weapon 3 2
 !entrance+wire 2 6 8 -2 10 -2
 !entrance+work 8 2 14 3 16 -4
-!entrance:0 4 -2 8 30 9 -2 14 -13 15 -2 16 -3 17 6 18 -2
+!entrance:0 3 -2 4 -2 8 30 9 -2 14 -13 15 -2 16 -3 17 6 18 -2
 !entrance:1 0 -2 1 -3 4 -2 5 -4 6 -2 7 -2 8 11 10 -3 12 -2 13 -2 14 6 15 -10 16 -3 17 -3 18 21
 !entrance:2 8 15 10 -4 14 -4 16 -2
 !entrance:3 0 -2 1 -2 2 -2 3 7 4 -2 5 -2 6 -2 7 -2 8 2 9 -2 10 4 12 -2 13 -2 14 3 15 -3 16 14 17 -2 18 -5
@@ -168,7 +168,7 @@ export const WEIGHTS: string = `
 !falling+door 6 6 8 -3 16 3
 !falling+drip 7 3
 !falling+entrance 6 10 8 12 14 -8 16 -9
-!falling+fall 4 -2 5 -2 6 11 14 2 16 -6 17 -2 18 3
+!falling+fall 4 -2 5 -2 6 11 14 2 16 -6 18 3
 !falling+fire 14 -5 16 6
 !falling+fitting 14 4
 !falling+flood 6 -2 14 -5 16 7
@@ -194,13 +194,13 @@ export const WEIGHTS: string = `
 !falling+move 0 6 14 -7
 !falling+much 3 2 6 8 7 5 9 -5 12 -2 14 -4 16 3 18 -4
 !falling+nobody 6 -3 16 2
-!falling+noise 3 4 5 -2 6 -2 7 4 9 -5 14 8 16 -2 17 -2 18 -3
+!falling+noise 3 3 5 -2 6 -2 7 4 9 -5 14 8 16 -2 17 -2 18 -3
 !falling+not-stop 6 -2 7 6 9 -2
 !falling+not-work 6 3 18 5
-!falling+open 3 2 6 -3 8 2 14 4
+!falling+open 6 -3 8 2 14 4
 !falling+paper 6 -5 7 -4 14 10 16 6 18 -3
 !falling+past 6 5 14 -5
-!falling+person 0 2 2 4 3 -2 4 -3 6 -6 13 2 14 7 16 -3 18 5
+!falling+person 0 2 2 4 3 -2 4 -3 6 -6 13 2 14 7 16 -4 18 5
 !falling+pest 3 -3 16 6
 !falling+piece 0 3 6 8 7 -3 14 -2
 !falling+pipe 0 5 6 -3 16 -2
@@ -210,7 +210,7 @@ export const WEIGHTS: string = `
 !falling+routine 3 -3 6 -4 7 -2 9 8 14 2 16 4 18 -2
 !falling+smoke 1 6 6 -4 16 -2
 !falling+soon 6 2 7 -2 9 4 14 3 18 -3
-!falling+spark 2 -7 6 9 14 -2
+!falling+spark 2 -6 6 9 14 -2
 !falling+squeak 6 5 14 -5
 !falling+street 0 4 6 2 7 -3 13 2 16 -4
 !falling+stuck 2 3
@@ -237,9 +237,9 @@ export const WEIGHTS: string = `
 !falling:7 0 -2 6 5 7 -2 9 5 14 5 18 -4
 !fire 0 -2 1 38 2 -5 3 -3 4 -2 5 -4 6 -5 7 -5 8 -2 9 -4 10 -2 11 -3 12 -2 13 -2 14 -2 16 2 17 -4 18 8
 !fire+above 9 -2 13 4 14 2 16 9 18 -7
-!fire+acute 1 -3 4 5 10 4 18 -4
+!fire+acute 1 -3 4 4 10 4 18 -4
 !fire+alarm 0 2 1 9 15 2 17 -2 18 -2
-!fire+appliance 1 13 2 -3 13 3 16 -2 18 -4
+!fire+appliance 1 13 2 -3 13 3 16 -2 18 -3
 !fire+battery 15 12 18 -4
 !fire+beating 12 7 18 -2
 !fire+blocked 1 -6 12 2 18 6
@@ -298,7 +298,7 @@ export const WEIGHTS: string = `
 !fire+person 1 11 4 2 5 -2 9 2 13 -3 14 -2 16 10 17 -3 18 -9
 !fire+pipe 1 2 9 -3 14 6 18 -4
 !fire+ringing 0 2 1 9 15 3 17 -2 18 -2
-!fire+room 1 11 6 -3 14 -2 16 4 17 2
+!fire+room 1 11 6 -3 14 -2 16 4 17 2 18 -2
 !fire+routine 1 -12 2 -4 10 3 12 4 14 -2 17 2 18 11
 !fire+safety 1 7 15 -2
 !fire+shock 2 -3 13 6
@@ -328,7 +328,6 @@ export const WEIGHTS: string = `
 !gas+appliance 9 -4 11 4 13 3
 !gas+assault 0 -5 3 6
 !gas+basin 0 -6 9 9
-!gas+beating 18 2
 !gas+blocked 0 2
 !gas+broken 0 8 7 -2 9 2 13 -4 18 -2
 !gas+burnt 0 2
@@ -399,20 +398,21 @@ export const WEIGHTS: string = `
 !gas:3 0 17 7 -3 14 -2 18 -4
 !gas:4 0 21 1 -4 11 -6 16 4 17 -2 18 -2
 !gas:5 0 25 1 -4 11 -2 15 -3 17 -2 18 -3
-!medical 1 -3 2 -5 4 40 5 -2 6 -4 7 -3 8 -3 9 -3 10 -2 11 -2 12 -4 13 -2 14 -3 15 -3 17 -5 18 5
+!medical 1 -3 2 -5 3 -2 4 40 5 -2 6 -4 7 -3 8 -3 9 -3 10 -2 11 -2 12 -4 13 -2 14 -3 15 -3 17 -4 18 5
 !medical+above 4 9 14 -7
 !medical+acute 1 -3 4 18 14 -3 17 -2 18 2
 !medical+appliance 4 -5 9 -4 11 7 13 5
+!medical+assault 3 2
 !medical+basin 9 8 18 -6
-!medical+beating 3 14 4 -5 14 -2 17 -6
+!medical+beating 3 10 4 -4 14 -2 17 -3
 !medical+blocked 4 -7 18 11
 !medical+body 4 6 14 -2
 !medical+broken 4 -9 6 -2 11 4 14 8 16 9 18 -7
-!medical+burn 10 5 18 -4
+!medical+burn 10 5 18 -5
 !medical+burst 18 2
-!medical+calling 4 5 5 7 12 -3 17 -5
+!medical+calling 3 -2 4 5 5 7 12 -3 17 -3
 !medical+ceiling 16 6 18 -2
-!medical+cellar 1 2 3 -2 4 11 14 -2 16 -2 18 -4
+!medical+cellar 1 2 3 -2 4 12 14 -2 16 -2 18 -4
 !medical+close 9 6 18 -4
 !medical+cold 9 -4 11 7
 !medical+collapse 4 6 13 4 16 -2 18 -3
@@ -429,7 +429,7 @@ export const WEIGHTS: string = `
 !medical+gas 9 -4 11 7
 !medical+heater 0 11 4 -8 11 2 18 -5
 !medical+hedge 4 -5 16 15 18 -7
-!medical+help 0 -2 4 7 5 6 9 -4 11 5 12 -3 14 -3 16 3 17 -4 18 -3
+!medical+help 0 -2 3 -2 4 7 5 5 9 -4 11 5 12 -3 14 -3 16 4 17 -2 18 -2
 !medical+hold 4 -5 18 5
 !medical+hot 9 -4 11 7
 !medical+hotWater 9 9 18 -3
@@ -452,13 +452,13 @@ export const WEIGHTS: string = `
 !medical+open 4 7 11 5 14 2 16 -2 18 -10
 !medical+paper 4 -16 9 5 14 -2 16 5 18 13
 !medical+past 0 -2 2 -3 4 -18 9 5 10 3 11 2 13 2 18 14
-!medical+person 1 -4 2 -2 4 18 6 -2 9 -4 12 -2 17 -3
+!medical+person 1 -4 2 -2 4 18 6 -2 9 -4 12 -2 17 -2
 !medical+piece 4 -2 14 5
 !medical+pipe 9 -4 11 7
 !medical+power 9 -4 11 7
 !medical+railing 9 -4 11 2 18 6
-!medical+room 3 -5 4 20 5 -2 18 -4
-!medical+routine 3 4 4 -8 9 -5 10 2 11 3 15 2 18 8
+!medical+room 3 -3 4 19 5 -3 18 -4
+!medical+routine 3 4 4 -8 9 -5 10 2 11 3 14 -2 15 2 18 8
 !medical+safety 14 2
 !medical+smell 4 -3 16 6
 !medical+smoke 1 3 4 -2
@@ -468,8 +468,8 @@ export const WEIGHTS: string = `
 !medical+supposed 4 -8 14 12 16 -3 18 4
 !medical+surface 14 6 18 -6
 !medical+tree 10 5 18 -4
-!medical+vehicle 4 -8 9 -2 18 18
-!medical+wall 4 5 5 -2
+!medical+vehicle 4 -8 9 -2 18 19
+!medical+wall 4 6 5 -2 17 -2
 !medical+water 9 -4 11 7
 !medical+way 1 8 2 -3 4 6 6 -2 10 2 11 -4 14 -3 18 4
 !medical+we 0 6 1 -5 3 -2 5 -2 9 8 18 -2
@@ -482,7 +482,7 @@ export const WEIGHTS: string = `
 !medical:3 0 -2 1 -3 3 4 4 6 5 -2 6 -2 11 -2 12 -2 14 4 16 2 17 -3 18 7
 !medical:4 4 14 6 -2 14 -6 16 2
 !medical:5 4 11 13 5 14 2 15 -2 16 -3 18 -4
-!medical:6 4 7 5 11 12 -5 17 -7 18 -2
+!medical:6 3 -3 4 6 5 11 12 -5 17 -4
 !trapped 0 -2 2 -4 3 -3 4 -3 5 38 6 -2 7 -3 9 -4 11 -2 12 -6 15 -3 16 -3 17 -3 18 7
 !trapped+above 5 2
 !trapped+appliance 5 -3 13 4
@@ -542,56 +542,56 @@ export const WEIGHTS: string = `
 !trapped:5 5 10 18 -4
 !trapped:6 5 4 10 -2 12 5 16 -2 18 2
 !trapped:7 4 -2 5 9
-!violence 0 -5 1 -4 2 -4 3 29 4 -6 5 -5 6 -3 7 -3 8 -4 9 -3 11 -3 13 -2 14 -2 15 -2 16 -4 17 4 18 13
-!violence+above 3 -7 6 3 9 2 12 -3 14 7 16 2 17 8 18 -8
+!violence 0 -5 1 -4 2 -4 3 29 4 -5 5 -5 6 -3 7 -3 8 -4 9 -3 11 -3 13 -2 14 -2 15 -2 16 -4 17 4 18 13
+!violence+above 3 -6 6 3 9 2 12 -3 14 7 16 2 17 7 18 -8
 !violence+acute 4 -4 18 6
-!violence+ajar 8 -2 14 8 18 -4
+!violence+ajar 8 -2 14 8 18 -5
 !violence+appliance 9 -2 13 6
 !violence+assault 0 -4 3 21 14 -2 17 -2
 !violence+basin 3 -3 13 5
-!violence+beating 0 -2 1 -3 2 -2 3 5 4 -4 5 -2 6 -3 9 -2 15 -2 17 10 18 9
-!violence+blocked 3 -2 4 -4 9 5 18 3
-!violence+broken 3 -7 6 3 14 -6 15 5 16 2 18 5
+!violence+beating 0 -2 1 -3 2 -2 3 4 4 -4 5 -2 6 -3 9 -2 15 -2 17 11 18 9
+!violence+blocked 4 -4 9 5 18 2
+!violence+broken 3 -6 6 3 14 -6 15 5 16 3 18 4
 !violence+burst 7 3 9 5 18 -8
 !violence+cabin 12 6 18 -4
-!violence+calling 3 16 17 -13
+!violence+calling 3 3
 !violence+cellar 3 -6 4 4 7 -2 8 -2 9 -3 10 12 13 5 14 7 17 -2 18 -9
-!violence+close 3 2 7 2 9 -2 17 2 18 -2
+!violence+close 3 2 7 2 9 -2 18 -2
 !violence+crack 6 6 12 -2 16 -2
-!violence+dirt 1 3 9 -2 15 5 16 -6 17 5
-!violence+door 1 3 3 -6 8 -2 14 6 17 5
+!violence+dirt 1 3 3 -2 9 -2 15 5 16 -6 17 5
+!violence+door 1 3 3 -5 8 -2 14 6 17 5
 !violence+entrance 3 5 17 7 18 -5
 !violence+fall 3 8 6 12 12 -3 14 -5 18 -7
 !violence+fallen 4 5 18 -4
 !violence+fire 12 7 18 -2
 !violence+fitting 14 7 17 -6 18 2
 !violence+flood 7 2 9 4 17 -2 18 -3
-!violence+floor 1 -2 3 -6 12 6 14 2 17 4
+!violence+floor 1 -2 3 -5 12 6 14 2 17 4
 !violence+flow 3 2 9 -2 17 6 18 -4
 !violence+gas 0 -3 18 5
 !violence+gush 7 -2 9 -2 17 7 18 -2
 !violence+hedge 16 3
-!violence+help 1 -2 3 12 12 6 14 -4 17 -4 18 -3
-!violence+hot 1 4 3 -4
+!violence+help 3 8 12 6 14 -4 18 -3
+!violence+hot 1 5 3 -4
 !violence+hotWater 9 7 18 -7
 !violence+ill 14 7 18 -2
-!violence+injured 3 11 14 -2 17 -2 18 -6
+!violence+injured 3 12 14 -2 17 -2 18 -7
 !violence+inside 3 -3 9 6 17 -6 18 5
 !violence+intruder 3 8
 !violence+key 3 -4 15 11 16 -3 18 -3
-!violence+lamp 3 -2 10 9 18 -4
+!violence+lamp 10 9 18 -4
 !violence+leak 0 3 18 -2
 !violence+lift 1 -2 12 17 14 -2 18 -7
 !violence+loose 3 -2 12 -2 16 6
 !violence+lying 6 4 12 -2 14 -2 16 5
 !violence+masonry 1 -2 3 -4 6 -5 7 8 16 6
 !violence+move 3 5 14 5 18 -7
-!violence+much 3 9 12 4 14 2 16 -3 17 4 18 -9
+!violence+much 3 9 12 4 14 2 16 -3 17 3 18 -9
 !violence+news 0 2 1 3 3 -13 4 4 9 7
-!violence+nobody 3 8 14 3 18 -7
+!violence+nobody 3 8 14 2 18 -7
 !violence+noise 3 -12 9 6 17 -6 18 17
-!violence+old 1 -2 3 -4 7 9
-!violence+open 0 -4 3 11 9 2 18 -5
+!violence+old 1 -2 3 -3 7 9
+!violence+open 0 -4 3 11 9 2 18 -6
 !violence+paper 3 -20 6 -5 9 5 10 2 12 3 14 3 15 3 18 14
 !violence+past 12 8 18 -2
 !violence+person 1 -3 2 -2 3 20 4 -5 5 -2 6 2 10 2 14 -6 16 -2
@@ -599,28 +599,27 @@ export const WEIGHTS: string = `
 !violence+piece 6 -6 16 6
 !violence+pipe 0 -2 3 3 7 2 9 -2 17 5 18 -4
 !violence+railing 14 2
-!violence+ringing 3 4 17 -2
-!violence+room 3 -8 9 4 17 -8 18 20
+!violence+room 3 -13 9 4 17 -7 18 22
 !violence+routine 0 2 3 -3 6 -3 9 2 12 5 14 3 16 4 17 -6
 !violence+soon 0 -5 3 6 6 5 14 -5
 !violence+spark 2 2
-!violence+street 3 7 4 -4 6 -6 10 4 12 -3 14 4 18 -2
+!violence+street 3 8 4 -4 6 -6 10 4 12 -3 14 4 17 -2 18 -2
 !violence+stuck 7 2 17 -2
 !violence+supposed 9 5 18 -3
-!violence+surface 1 -2 3 -4 7 9 14 2 17 -2 18 -2
+!violence+surface 1 -2 3 -4 7 9 14 2 17 -2
 !violence+threat 3 10 5 -2 7 -2 8 -2 12 -2 17 -4 18 7
 !violence+tree 3 5 18 -2
-!violence+vehicle 3 9 4 -4 17 -2 18 -2
-!violence+wall 3 -7 6 -2 16 4 17 14 18 -3
+!violence+vehicle 3 10 4 -4 17 -2 18 -2
+!violence+wall 3 -6 6 -2 16 4 17 13 18 -3
 !violence+water 7 -3 9 7 17 9 18 -10
-!violence+way 0 -4 1 2 3 3 12 5 14 -3 16 5 17 -3
-!violence+we 3 11 5 -2 6 -2 8 -2 12 -2 14 6 17 2 18 -7
-!violence+weapon 3 14 6 -4 7 -2 10 4 12 -2 14 -2 17 -4 18 3
+!violence+way 0 -4 1 2 3 3 4 2 12 5 14 -3 16 5 17 -3
+!violence+we 3 12 5 -2 6 -2 8 -2 12 -2 14 6 18 -7
+!violence+weapon 3 14 6 -4 7 -2 10 4 12 -2 14 -2 17 -5 18 3
 !violence+work 12 7
-!violence:0 0 -7 2 -2 3 35 4 -2 5 -2 6 -2 7 -2 8 -2 10 -2 11 -2 13 -2 14 -4 15 -2 16 -2 17 -3
+!violence:0 0 -7 2 -2 3 35 4 -2 5 -2 6 -2 7 -2 8 -2 10 -2 11 -2 13 -2 14 -3 15 -2 16 -2 17 -4
 !violence:1 0 -2 1 -2 3 17 4 -2 5 -2 7 -3 8 -3 11 -2 12 -3 17 -6 18 9
 !violence:2 1 -2 2 -2 3 21 5 -2 6 -5 7 -3 8 -2 10 4 11 -2 12 -3 13 -2 14 -3 17 -6 18 5
-!violence:3 0 -2 1 -4 2 -2 3 4 4 -5 5 -3 8 -2 9 -3 11 -2 12 3 13 -2 15 -2 16 -3 17 14 18 7
+!violence:3 0 -2 1 -4 2 -2 3 3 4 -5 5 -3 8 -2 9 -3 11 -2 12 3 13 -2 15 -2 16 -3 17 15 18 7
 !water 0 -4 1 -4 3 -3 4 -3 5 -4 6 -5 7 24 8 -4 9 12 10 -4 11 -4 12 -3 13 -3 14 3 15 -3 18 7
 !water+above 1 -2 7 -4 9 2 14 9 16 -5 17 4
 !water+ajar 8 -5 9 7
@@ -714,37 +713,37 @@ export const WEIGHTS: string = `
 !water+we 2 -3 5 -2 7 4 9 6 10 2 16 2 18 -2
 !water+wet 7 8 9 7 14 -4 16 -2 18 -2
 !water+wire 2 2
-!water+work 7 -11 9 7 14 5 15 5 18 -3
-!water:0 0 -2 1 -6 2 -2 3 -3 4 -2 5 -2 6 -3 7 24 8 -2 9 2 10 -2 13 -3 14 -3 16 2 17 -3 18 7
+!water+work 7 -11 9 7 14 5 15 4 18 -3
+!water:0 0 -2 1 -6 3 -3 4 -2 5 -2 6 -3 7 24 8 -2 9 2 10 -2 13 -3 14 -3 16 2 17 -3 18 7
 !water:1 2 -2 7 19 9 -3 14 -5 16 -3 18 5
 !water:2 0 -2 2 -2 7 15 9 -5 11 -5 14 12 16 -2 17 -2 18 3
 !water:3 7 3 9 -2
 !water:4 7 10 9 -17 10 3 14 -2 17 2 18 11
-!water:5 0 -2 5 -2 7 6 8 -4 9 11 14 -3 16 -2 18 7
+!water:5 0 -2 5 -2 7 6 8 -3 9 11 14 -3 16 -2 18 7
 !water:6 2 2 6 -3 7 16 10 -2 11 -2 12 -2 13 -2 17 4 18 -5
 =above 0 -3 2 -4 3 -5 4 -2 6 21 7 -3 8 -2 9 -2 10 3 11 -4 12 -3 13 -2 14 12 15 -5 16 2 17 -2 18 -3
 =acute 0 -2 1 -5 2 -2 3 -2 4 22 5 -2 6 -2 7 -2 12 -2 13 -2 14 -3 17 -2 18 3
-=ajar 0 -2 1 -3 4 -2 5 -2 6 -2 7 -2 8 47 10 -5 11 -2 12 -2 13 -2 15 -6 17 -3 18 -11
+=ajar 0 -2 1 -3 3 -2 4 -2 5 -2 6 -2 7 -2 8 47 10 -5 11 -2 12 -2 13 -2 15 -6 17 -3 18 -11
 =alarm 0 2 1 4 2 -2 3 -2 4 -2 5 7 6 -2 7 -2 9 -5 10 -6 11 -5 12 -4 13 -2 14 -7 15 39 16 -6 17 17 18 -23
 =appliance 0 7 2 24 3 -3 4 -5 5 -4 6 -5 7 -4 8 -4 9 -13 10 2 11 -6 12 -4 13 86 14 -16 15 -6 16 -6 17 -8 18 -35
-=assault 0 -6 2 -2 3 29 4 -2 5 -2 6 -2 7 -2 10 -2 14 -3 15 -2 16 -2 17 -3
+=assault 0 -6 2 -2 3 30 4 -2 5 -2 6 -2 7 -2 10 -2 14 -3 15 -2 16 -2 17 -3
 =bare 2 8 10 -11 14 7
 =basin 0 -4 1 -3 3 -4 6 -3 7 7 8 -3 9 62 10 -6 11 -5 12 -3 13 -2 14 -6 15 -5 16 -3 17 -4 18 -20
 =battery 7 -2 9 -3 14 -3 15 33 16 -3 17 -2 18 -11
-=beating 0 -2 1 -4 3 12 4 -5 5 -3 7 7 8 -2 9 -4 10 -3 11 -4 12 2 14 -2 15 -4 16 -2 17 17
+=beating 0 -2 1 -4 3 12 4 -5 5 -3 7 7 8 -2 9 -4 10 -3 11 -4 12 2 14 -2 15 -4 16 -2 17 18
 =blocked 1 -4 3 -2 4 -5 5 -2 6 -3 8 2 9 23 10 4 11 4 12 8 13 3 14 -12 15 4 16 -8 18 -8
 =body 0 -2 1 15 2 16 4 11 6 11 7 -2 9 -6 10 -4 11 -2 12 -2 13 -10 14 -4 15 -2 16 -6 17 -2 18 -10
 =breathe 0 7 1 19 4 19 5 -2 7 -3 9 4 10 -2 14 -4 15 -2 16 -15 17 -2 18 -15
 =broken 0 -2 1 -7 2 -3 3 -6 4 -4 5 -2 6 -2 7 4 8 6 9 10 10 7 11 -3 14 22 15 -2 16 4 17 -5 18 -18
 =burn 0 -2 1 17 4 -2 5 -2 10 3 13 4 14 -2 15 -2 16 -5 18 -3
 =burnt 1 22 2 11 5 -2 6 -2 9 -3 10 8 11 -3 12 -2 13 -2 15 -2 16 -11 17 -2 18 -7
-=burst 0 -2 1 -2 2 -2 4 -2 6 9 7 12 9 6 10 -3 11 -7 12 -2 14 8 15 -2 16 -4 17 -3 18 -3
+=burst 0 -2 1 -2 2 -2 4 -2 6 9 7 12 9 6 10 -3 11 -7 12 -2 14 8 15 -2 16 -4 17 -2 18 -3
 =cabin 0 -3 3 -2 4 -2 5 4 6 -2 7 -4 11 -2 12 5 13 -2 16 10 17 -3 18 5
-=calling 0 -6 1 -2 3 3 4 2 5 8 6 -2 7 -2 9 14 10 -5 11 -3 12 -6 13 -2 14 -6 15 -4 16 -5 17 44 18 -25
+=calling 0 -6 1 -2 3 -2 4 2 5 9 6 -2 7 -2 9 15 10 -5 11 -3 12 -6 13 -2 14 -6 15 -4 16 -5 17 46 18 -24
 =caving 6 17 14 2 16 -6 18 -2
 =ceiling 0 -5 1 2 2 3 3 -2 4 -3 5 -2 6 15 7 9 8 -2 9 -14 10 -3 11 -4 12 -2 14 34 15 -4 16 3 17 -2 18 -22
 =cellar 1 3 2 -4 3 -5 6 -5 7 22 8 -5 9 -4 10 5 11 -6 13 -3 14 6 15 -3 16 9 17 -5 18 -6
-=close 0 -4 1 -3 2 -2 3 -2 4 -3 5 9 6 -6 7 -5 8 2 10 4 11 -3 12 3 13 -3 14 3 15 9 16 -6 17 5 18 3
+=close 0 -4 1 -3 2 -2 3 -2 4 -3 5 9 6 -6 7 -6 8 2 10 4 11 -3 12 3 13 -3 14 3 15 9 16 -6 17 5 18 3
 =cold 0 -3 1 -4 2 -5 3 -2 4 -2 5 5 6 -2 7 -7 8 -4 9 3 10 -4 11 52 12 -2 13 7 14 -4 15 -3 16 -3 17 -4 18 -16
 =collapse 4 5 6 -3 7 -2 10 -3 11 -2 13 5 14 6 15 -3 16 2 17 -2 18 4
 =crack 2 -3 7 -2 9 -3 10 -2 11 -2 12 -3 13 6 14 38 15 -2 16 -6 17 -2 18 -13
@@ -758,7 +757,7 @@ export const WEIGHTS: string = `
 =fire 1 18 2 -5 3 -2 5 -2 6 -3 7 -4 9 -3 10 -2 11 -2 13 -2 15 -3 17 -3 18 11
 =fitting 0 -2 1 12 2 -4 3 -3 4 -2 5 7 6 -3 7 -5 8 -4 9 -3 10 -6 11 -3 12 -2 14 37 15 4 17 -3 18 -20
 =flood 0 -2 1 -5 3 -2 4 -2 5 -2 6 -2 7 12 9 10 10 -2 11 -2 13 -2 16 2 17 -3 18 5
-=floor 0 -4 2 -2 3 -4 4 3 7 4 8 -2 9 -6 10 -6 11 -3 12 4 14 16 15 5 16 4 17 5 18 -10
+=floor 0 -4 2 -2 3 -3 4 3 7 4 8 -2 9 -6 10 -6 11 -3 12 4 14 16 15 5 16 4 17 5 18 -10
 =flow 2 3 3 -2 5 -3 6 -2 7 11 8 -2 9 19 10 -5 11 -2 12 -3 13 3 14 -6 15 -5 16 -5 17 10 18 -12
 =food 1 -7 2 -2 4 6 5 4 7 -2 9 -3 10 -4 11 -2 12 7 13 4 14 2 15 5 16 -4 17 -3 18 4
 =furniture 1 29 2 3 6 -2 7 -2 8 -2 9 -3 10 -3 11 -2 14 3 15 -2 16 14 17 -2 18 -22
@@ -766,7 +765,7 @@ export const WEIGHTS: string = `
 =gush 2 -2 7 16 9 -3 14 -5 16 -2 18 4
 =heater 0 17 1 -2 2 -3 3 -3 4 -5 5 -3 6 -4 7 4 8 -4 9 -11 10 -7 11 82 12 -3 14 -11 15 -6 16 -8 17 -5 18 -28
 =hedge 0 -2 1 7 2 -3 3 -2 4 -5 5 -2 7 -6 9 4 10 -6 11 -2 12 -2 13 -2 14 -4 15 6 16 35 17 -2 18 -12
-=help 0 -3 1 -4 2 -3 3 13 4 2 6 -3 7 -3 11 8 12 -2 13 -3 14 5 15 -3 16 -4 17 -5 18 6
+=help 0 -3 1 -4 2 -3 3 13 4 2 6 -3 7 -3 11 8 12 -2 13 -3 14 5 15 -3 16 -4 17 -4 18 6
 =hiss 0 46 1 -2 7 -2 9 -4 10 -2 11 3 13 -10 14 -4 15 -2 16 -3 17 -2 18 -12
 =hold 0 4 4 -5 5 -3 6 25 7 6 9 -6 10 -3 11 -3 12 -4 14 2 15 -2 16 -5 17 -3
 =hot 0 -3 1 17 3 -3 4 -2 5 -2 6 -2 7 -3 9 3 10 5 11 10 13 5 14 -11 15 -2 16 -6 18 -3
@@ -788,7 +787,7 @@ export const WEIGHTS: string = `
 =lock 0 -2 1 -2 2 -2 3 -2 4 -2 5 3 7 -3 8 26 9 -2 10 -8 11 -3 12 -3 13 -3 14 -4 15 23 16 -6 17 -3 18 -6
 =loose 0 -3 1 -3 2 -2 3 -3 4 -3 5 2 6 18 7 -2 8 -2 9 6 10 -4 11 -3 12 -2 13 -4 14 28 15 -5 17 -4 18 -16
 =lying 0 -2 1 -2 2 10 4 11 5 -2 6 3 7 -3 8 -3 9 -6 10 -7 11 -3 12 -3 13 -2 15 -4 16 27 17 -4 18 -9
-=masonry 0 -3 1 -2 2 -3 3 -4 4 -2 5 -4 6 33 7 -2 9 -6 10 -5 11 -4 14 22 15 -3 16 5 17 -4 18 -17
+=masonry 0 -3 1 -2 2 -3 3 -4 4 -2 5 -4 6 33 7 -3 9 -6 10 -5 11 -4 14 22 15 -3 16 5 17 -4 18 -17
 =meter 0 9 1 -2 2 -5 6 -2 7 -4 9 2 10 10 11 -3 12 -2 13 -2 15 -2 16 -2 18 7
 =monoxide 0 21 1 -3 15 -2 18 -2
 =move 0 5 1 -2 3 2 6 -2 9 -4 10 -2 11 -2 14 -6 16 -5 18 21
@@ -796,7 +795,7 @@ export const WEIGHTS: string = `
 =news 0 2 1 6 3 -12 4 5 5 3 7 2 9 2 10 -3 11 -3 12 -3 13 -2 14 -4 15 -5 16 -2 17 -8 18 22
 =noWater 1 -2 2 -2 5 -2 6 -2 7 -4 9 72 10 -4 11 -4 12 -2 14 -7 15 -3 16 -5 17 -3 18 -28
 =nobody 1 -9 2 -2 4 -2 5 -5 6 -5 7 2 9 3 10 -3 12 13 13 -2 14 -2 15 -2 16 10 17 -3 18 11
-=noise 0 -3 1 -3 2 -7 3 -7 4 -2 5 -4 6 -5 7 -3 8 -4 9 -6 10 -4 11 2 14 -8 15 -5 16 -2 17 81 18 -19
+=noise 0 -3 1 -3 2 -7 3 -7 4 -2 5 -4 6 -5 7 -3 8 -4 9 -6 10 -4 11 2 14 -9 15 -5 16 -2 17 81 18 -19
 =not-breathe 0 -2 1 14 4 8 9 -2 16 3 18 -5
 =not-close 0 -6 1 -3 2 -2 3 -2 4 -2 5 -4 6 -2 7 2 8 23 9 -7 10 -4 11 -2 12 2 13 4 14 19 15 -3 16 -5 18 -7
 =not-hold 8 21 9 -2 12 9 14 -3 15 -2 16 -3 18 -8
@@ -805,20 +804,20 @@ export const WEIGHTS: string = `
 =not-open 2 -2 3 -2 4 -3 5 12 6 -3 7 2 8 -2 9 -7 10 -5 12 -4 13 3 14 5 15 8 16 -6 17 -3 18 4
 =not-rise 1 -2 4 49 7 -2 9 -7 10 -2 11 -2 14 -4 15 -2 16 -2 17 -2 18 -16
 =not-stop 0 9 6 -3 7 29 9 -9 10 -2 11 2 13 -5 14 -4 16 -2 17 -2 18 -5
-=not-work 0 -4 1 -2 2 -3 3 -2 4 14 5 2 6 -2 7 -7 9 -2 10 27 11 3 12 4 13 4 14 -7 15 2 16 -7 17 -5 18 -11
-=old 1 5 2 -5 3 -3 5 8 7 -3 8 -2 10 -3 11 -2 14 -5 15 -2 16 13
+=not-work 0 -4 1 -2 2 -3 3 -3 4 14 5 2 6 -2 7 -7 9 -2 10 27 11 3 12 4 13 4 14 -7 15 2 16 -7 17 -5 18 -11
+=old 1 5 2 -5 3 -2 5 8 7 -3 8 -2 10 -3 11 -2 14 -5 15 -2 16 13
 =open 0 -3 1 2 3 2 5 -4 6 -4 7 -2 8 7 10 -5 12 -2 13 -2 15 -4 16 19 17 -2 18 -2
 =paper 0 -4 1 -5 2 -4 3 -11 4 -7 5 -6 6 -5 8 -2 10 4 13 4 14 3 15 -2 17 -2 18 36
 =past 0 -2 1 -12 2 -4 3 -2 4 -13 5 -6 7 -14 9 14 11 2 12 7 13 2 14 9 16 -3 18 23
-=person 2 -2 3 5 4 13 5 5 6 -5 7 -4 8 -4 9 -5 10 -3 11 -5 13 -4 14 -8 15 -5 17 7 18 13
+=person 2 -2 3 5 4 13 5 5 6 -5 7 -4 8 -4 9 -5 10 -3 11 -5 13 -4 14 -8 15 -5 17 6 18 13
 =pest 3 -4 6 -3 7 -2 9 -2 10 -3 14 -6 15 -6 16 53 17 -2 18 -17
-=piece 0 3 4 -2 6 20 7 -5 9 -2 10 -2 14 6 16 3 18 -10
+=piece 0 3 4 -2 6 20 7 -5 9 -2 10 -2 14 6 16 3 18 -9
 =pinned 1 -2 5 19 14 7 16 -3 18 -8
 =pipe 0 13 1 -2 2 -3 3 -2 4 -3 5 -2 6 -4 7 16 8 -2 9 27 10 -3 11 -2 12 -3 13 -3 15 -4 16 -9 18 -14
 =power 0 -5 1 -2 2 2 3 -2 4 -2 5 -2 6 -2 7 -2 8 -2 9 -6 10 63 12 -6 13 3 14 -8 15 -3 17 -3 18 -23
 =railing 0 -3 1 -2 2 -2 4 -2 5 -2 6 11 7 -2 8 -2 9 -3 10 -4 12 4 13 -2 14 37 15 -4 16 -6 17 -2 18 -14
 =rain 2 7 6 -2 7 9 9 10 10 -3 13 2 14 -2 15 -2 16 -4 17 -2 18 -7
-=ringing 0 7 1 6 2 -3 4 7 5 6 6 -2 7 -3 9 -3 10 2 11 -3 12 -7 13 4 14 -5 15 2 16 -4 17 14 18 -19
+=ringing 0 7 1 6 2 -3 3 -2 4 7 5 6 6 -2 7 -3 9 -3 10 2 11 -3 12 -7 13 4 14 -5 15 2 16 -4 17 15 18 -19
 =rise 0 8 11 -2
 =room 2 -4 3 9 5 3 6 -4 7 3 8 2 10 3 11 6 12 -5 13 -4 15 -2 16 -4
 =routine 0 -5 1 -8 2 -5 3 -3 4 -6 5 -4 6 -5 7 -6 8 -3 9 5 10 7 11 4 12 6 13 -2 14 4 15 8 17 -4 18 19
@@ -837,25 +836,25 @@ export const WEIGHTS: string = `
 =stuck 3 -2 5 7 8 -4 9 -3 11 -3 12 -3 13 6 14 8 15 -2 17 -5 18 2
 =sulphur 0 8 14 -3 16 10 18 -5
 =supposed 0 2 1 -7 2 15 3 -2 4 -5 5 -3 6 -3 7 -4 9 9 13 -4 14 -3 16 -2 17 -3 18 8
-=surface 0 -2 2 -2 3 -4 4 -2 5 -2 6 -5 7 -3 8 -2 9 -7 10 -4 11 -3 12 -2 14 59 15 -4 16 12 17 -4 18 -24
+=surface 0 -2 2 -2 3 -3 4 -2 5 -3 6 -5 7 -4 8 -2 9 -7 10 -4 11 -3 12 -2 14 59 15 -4 16 12 17 -4 18 -24
 =threat 0 -2 1 -2 3 14 4 -2 5 -2 7 -3 8 -2 11 -2 12 -3 17 -5 18 8
-=tobacco 0 16 1 -13 5 -2 7 -3 8 -2 9 -4 10 -3 11 -2 12 -3 13 -2 14 -3 15 -2 16 41 17 5 18 -20
+=tobacco 0 16 1 -13 5 -2 7 -3 8 -2 9 -4 10 -3 11 -2 12 -3 13 -2 14 -3 15 -2 16 42 17 4 18 -20
 =touch 2 30 10 -4 13 -13 18 -4
 =trapped 2 -5 5 22 7 -2 10 3 12 -2 14 -2 15 -3
 =tree 0 -2 1 -2 2 -3 4 -2 6 5 7 -3 8 -2 9 -4 10 -8 11 -3 12 -2 13 -2 14 9 15 -2 16 24 17 -4 18 4
-=vehicle 0 -2 1 -2 2 -3 4 -7 5 -7 8 -6 9 -5 10 5 11 -2 14 2 15 22 17 3 18 8
+=vehicle 0 -3 1 -2 2 -3 4 -7 5 -7 8 -6 9 -5 10 5 11 -2 14 2 15 22 17 2 18 8
 =wall 0 -3 1 4 2 6 3 -5 4 -2 5 -3 6 15 7 9 8 -2 9 -7 10 -8 11 -4 13 -3 14 27 15 -5 16 17 18 -35
 =water 1 -3 3 -2 4 -3 5 -3 6 -3 7 11 8 -3 9 45 10 -3 11 -2 12 -3 14 -8 15 -4 16 -4 18 -12
 =way 0 -4 1 14 2 4 4 -2 5 -5 6 3 7 -4 8 2 10 3 11 -6 12 -2 13 -3 14 5 15 -5 16 19 17 -5 18 -14
-=we 3 3 4 -2 5 13 7 6 9 -2 10 -7 11 -3 12 -4 13 -5 14 -8 15 -3 16 -4 18 17
-=weapon 1 -2 2 -2 3 16 5 -2 6 -5 7 -3 10 3 11 -2 12 -3 13 4 14 -5 15 10 17 -5
+=we 3 3 4 -2 5 12 7 6 9 -2 10 -7 11 -3 12 -4 13 -5 14 -8 15 -3 16 -4 18 17
+=weapon 1 -2 2 -2 3 17 5 -2 6 -5 7 -3 10 3 11 -2 12 -3 13 4 14 -5 15 10 17 -6
 =wet 0 -3 1 -2 5 -2 6 -2 7 22 9 5 10 -3 11 -4 12 -2 13 -2 14 19 15 -3 16 8 17 -2 18 -25
 =wire 1 -2 2 21 3 -2 4 -3 5 -2 6 -3 7 -2 8 -2 9 -4 10 42 11 -3 12 -2 13 -2 14 -5 15 -3 16 2 17 -3 18 -24
 =work 0 -6 2 -3 4 -3 5 -3 6 -2 7 -2 8 5 10 9 11 -3 12 7 14 6 16 -5 17 -7 18 9
 above+ajar 8 2
 above+appliance 1 -6 6 8 14 -2
 above+basin 3 -4 9 12 18 -3
-above+beating 3 -6 6 4 12 -3 14 5 17 10 18 -6
+above+beating 3 -4 6 4 12 -4 14 5 17 9 18 -6
 above+blocked 9 -3 10 9 14 -2 18 -2
 above+body 4 7 14 -2
 above+broken 1 -6 6 5 9 3 14 5 16 -2 18 -2
@@ -878,7 +877,7 @@ above+fallen 4 14 18 -12
 above+fire 1 29 14 -2 16 -4 18 -12
 above+fitting 6 3 9 2 18 -3
 above+flood 1 -2 7 2 9 -2 18 3
-above+floor 3 -3 6 -2 9 5 12 -2 14 3 16 -4 17 9 18 -3
+above+floor 6 -2 9 5 12 -2 14 3 16 -4 17 9 18 -3
 above+flow 1 6 7 -3 17 6 18 -2
 above+furniture 1 3
 above+gas 10 -2 13 2 14 17 16 -3 18 -9
@@ -936,7 +935,7 @@ above+tobacco 1 -2 6 -3 10 -2 14 -4 16 26 17 -2 18 -7
 above+trapped 5 4 18 -2
 above+tree 1 -3 6 6 14 -4 16 10 18 -4
 above+vehicle 6 2 14 -8 18 6
-above+wall 3 -4 6 23 14 -9 16 -3 17 7 18 -4
+above+wall 3 -3 6 24 14 -10 16 -3 17 6 18 -4
 above+water 3 -2 6 2 7 -5 9 12 14 3 16 -4 18 -3
 above+way 6 12 7 -3 14 -6 16 -4 17 6 18 -2
 above+we 1 2 3 -4 5 2 6 14 9 -3 10 -2 12 5 14 -4 15 -2 16 -2 17 -3 18 3
@@ -946,7 +945,7 @@ above+work 7 -7 9 4 14 15 18 -3
 acute+beating 4 -4 18 6
 acute+blocked 4 -6 9 -2 18 12
 acute+broken 4 -5 11 5 16 6 18 -6
-acute+burn 10 5 18 -4
+acute+burn 10 5 18 -5
 acute+cellar 1 5 4 -5
 acute+door 4 -5 15 5 16 6 18 -4
 acute+fire 1 -5 4 7
@@ -984,12 +983,12 @@ ajar+much 8 -4 9 9 18 -2
 ajar+not-open 8 9 14 -2 18 -2
 ajar+old 2 -4 10 -2 16 6
 ajar+open 14 -3 16 4
-ajar+paper 8 -2 14 8 18 -4
+ajar+paper 8 -2 14 8 18 -5
 ajar+routine 8 2 14 -2
 ajar+socket 2 -3 10 -5 16 9
 ajar+street 8 2
 ajar+surface 8 -2 16 4
-ajar+threat 8 -2 14 8 18 -4
+ajar+threat 8 -2 14 8 18 -5
 ajar+tobacco 8 -2 16 4
 ajar+vehicle 8 -2 9 -2 10 -2 15 -2 16 -3 18 20
 ajar+water 8 -5 9 7
@@ -999,7 +998,7 @@ ajar+wire 2 6 8 -4 10 -5 16 4
 ajar+work 8 2 14 -2
 alarm+battery 1 -6 9 -2 14 -2 15 28 17 -2 18 -7
 alarm+cabin 5 20 12 -12 15 -2 16 -2
-alarm+calling 0 -8 15 -2 17 18 18 -2
+alarm+calling 0 -8 15 -2 17 17 18 -2
 alarm+cellar 0 5
 alarm+close 0 -8 17 9
 alarm+door 1 6 15 -3
@@ -1025,7 +1024,7 @@ alarm+smell 1 6 15 -4
 alarm+smoke 1 6 15 -4
 alarm+supposed 15 17 17 -2 18 -6
 alarm+tree 15 5 18 -3
-alarm+vehicle 10 -3 14 -2 15 -11 17 32 18 -8
+alarm+vehicle 10 -3 14 -2 15 -11 17 33 18 -8
 alarm+way 10 -2 14 -3 15 23 16 -5 18 -4
 alarm+we 1 8 15 3 18 -5
 alarm+work 1 -2 7 -2 15 8 18 -3
@@ -1098,7 +1097,7 @@ appliance+street 6 -4 13 6 14 -3
 appliance+stuck 1 3 10 10 13 15 14 -4 16 -2 18 -9
 appliance+supposed 2 23 9 -5 13 -6 18 -7
 appliance+surface 9 -5 13 11 14 -2
-appliance+threat 3 -2 9 -3 13 9
+appliance+threat 3 -2 9 -4 13 9
 appliance+touch 2 30 13 -14 18 -5
 appliance+vehicle 6 -4 13 6 14 -3
 appliance+water 0 2 2 -2 7 -4 9 -14 11 7 13 21 18 -3
@@ -1108,7 +1107,8 @@ appliance+weapon 13 10 18 -2
 appliance+wet 7 -2 9 3
 appliance+work 0 -11 10 14 13 10 18 -5
 assault+beating 3 2
-assault+cabin 12 11 18 -7
+assault+cabin 3 -2 12 12 18 -7
+assault+calling 3 4 17 -2
 assault+cellar 3 10 9 -2 18 -3
 assault+close 3 4 18 -2
 assault+dirt 1 3 3 4 16 -2
@@ -1117,22 +1117,22 @@ assault+fall 3 7 18 -2
 assault+fitting 3 9 14 -3
 assault+gas 0 -5 3 6
 assault+hedge 16 3
+assault+help 3 3
 assault+hot 1 5 3 -4
 assault+hotWater 9 8 18 -8
 assault+intruder 3 10
 assault+lift 3 4 12 7 18 -7
 assault+loose 16 3
-assault+much 3 2
 assault+news 1 5 3 -14 9 4 16 2 18 7
 assault+open 0 -5 3 6
-assault+paper 3 -13 12 8 18 11
-assault+person 3 14 12 4 18 -9
+assault+paper 3 -14 12 8 18 11
+assault+person 3 17 4 -2 12 4 17 -3 18 -8
 assault+pipe 0 -5 3 6
 assault+room 3 7 18 -2
 assault+soon 0 -5 3 6
 assault+threat 16 3
 assault+way 0 -7 3 13 18 -2
-assault+we 1 3 3 13 12 -4 16 -2 18 -4
+assault+we 1 3 3 12 12 -4 16 -2 18 -4
 bare+broken 2 -9 10 -2 14 12
 bare+fitting 2 -12 14 12
 bare+lamp 2 12 10 -11
@@ -1197,7 +1197,7 @@ basin+squeak 9 5 14 -4
 basin+stop 0 -6 9 7
 basin+street 7 -3 9 -4 14 20 18 -5
 basin+stuck 2 -2 9 11 10 -6 14 -2 16 4 18 2
-basin+supposed 2 14 7 2 9 -5 13 -3 18 -5
+basin+supposed 2 14 7 2 9 -5 13 -3 18 -6
 basin+threat 3 -3 13 6
 basin+trapped 5 3
 basin+tree 7 4 9 -2 18 -2
@@ -1219,60 +1219,57 @@ battery+vehicle 1 2
 battery+way 1 3
 battery+work 15 5 18 -2
 beating+blocked 4 -4 18 6
-beating+broken 3 -6 6 3 14 -7 16 6 18 7
+beating+broken 3 -6 6 3 14 -7 16 6 18 6
 beating+burst 6 3 7 11 9 -5 13 2 14 -5 18 -4
-beating+calling 3 22 17 -18
 beating+cellar 14 8 17 -2 18 -2
 beating+close 7 2 17 2
 beating+crack 6 6 12 -2 16 -2
 beating+dirt 9 -4 17 7 18 -2
-beating+door 3 -8 14 -2 17 21 18 -5
-beating+entrance 17 2 18 -2
+beating+door 3 -7 14 -2 17 20 18 -4
+beating+entrance 18 -2
 beating+fall 3 7 6 7 12 -2 14 -9
 beating+fire 18 2
 beating+fitting 3 -2 6 -2 9 -2 14 24 17 -3 18 -10
 beating+flood 7 2 9 5 17 -2 18 -3
-beating+floor 3 -6 14 2 17 9 18 2
+beating+floor 3 -5 7 -2 14 2 17 8 18 2
 beating+flow 3 -2 17 6 18 -2
 beating+gas 2 -3 13 5
 beating+gush 9 -4 17 7 18 -2
 beating+heater 2 9 11 -3
-beating+help 3 11 12 -2 14 -4 18 -2
+beating+help 3 8 12 -2 14 -4 17 2 18 -2
 beating+hotWater 7 9 9 -3 14 -5
 beating+ill 14 7 18 -2
-beating+injured 3 16 14 -2 17 -3 18 -9
+beating+injured 3 17 14 -2 17 -3 18 -10
 beating+key 2 2
-beating+lamp 3 -3 10 7 12 -2
+beating+lamp 3 -2 10 7 12 -2
 beating+lift 1 -2 12 16 14 -2 18 -5
 beating+little 12 2
 beating+loose 6 6 12 -2 14 -2 16 2
 beating+lying 3 4 6 -2 12 -2 14 -2 16 5
-beating+masonry 1 -2 3 -4 6 8 7 9 14 -6 18 -3
+beating+masonry 1 -2 3 -3 6 8 7 9 14 -6 18 -3
 beating+move 14 7 18 -2
-beating+much 12 4 14 2 16 -3 17 5 18 -3
+beating+much 12 4 14 3 16 -3 17 4 18 -3
 beating+news 6 6 14 -3 18 2
 beating+nobody 3 4
-beating+old 1 -2 3 -4 7 9
+beating+old 1 -2 3 -3 7 9
 beating+open 6 6 14 -6
 beating+paper 2 -2 3 -2 12 4 13 2 18 5
-beating+person 0 -2 1 -2 2 -2 3 17 4 -6 5 -2 7 2 14 -8 15 -2 18 6
+beating+person 0 -2 1 -3 2 -2 3 16 4 -5 5 -2 7 2 14 -8 15 -2 17 2 18 6
 beating+pest 3 -3 16 6
 beating+pipe 3 -2 7 9 9 -4 14 -5 17 5 18 -2
-beating+ringing 3 4 17 -2
-beating+room 3 9 14 -2 17 -5 18 3
-beating+routine 3 -4 6 -3 9 4 14 4 16 7 17 -8 18 5
+beating+room 3 -3 14 -2 18 9
+beating+routine 3 -3 6 -3 9 4 14 4 16 7 17 -8 18 5
 beating+shock 2 10 11 -3
 beating+soon 6 8 14 -8
 beating+spark 2 -2 13 5 18 -2
-beating+street 3 13 6 -8 7 4 12 -4 14 3 18 -3
+beating+street 3 13 6 -8 7 4 12 -4 14 3 18 -4
 beating+supposed 9 5 18 -3
 beating+surface 1 -2 3 -4 7 9 14 4 17 -2 18 -2
-beating+tree 18 2
-beating+vehicle 3 9 4 -4 17 -2 18 -2
-beating+wall 3 -6 6 -2 14 -2 16 7 17 12 18 -3
+beating+vehicle 3 10 4 -4 17 -2 18 -2
+beating+wall 3 -5 6 -3 14 -2 16 6 17 11 18 -3
 beating+water 3 -2 7 -6 9 -3 17 16 18 -4
-beating+way 1 -2 3 23 4 -2 7 -2 12 8 14 -4 16 -4 17 -7
-beating+we 1 -2 3 -4 5 -2 14 11 15 -2 18 5
+beating+way 1 -2 3 24 4 -2 7 -2 12 8 14 -4 16 -4 17 -8
+beating+we 1 -2 3 -3 5 -2 14 11 15 -2 17 -2 18 5
 beating+weapon 3 6 6 -6 14 -3 16 6 17 -3 18 10
 bias 0 -2 3 -3 4 -3 5 -3 6 -2 8 -4 9 2 11 -2 12 -5 13 -4 14 5 16 2 18 23
 blocked+broken 0 2 10 -2 17 10 18 -5
@@ -1296,9 +1293,9 @@ blocked+leak 9 6 13 -4
 blocked+lift 9 -3 10 -2 12 23 14 -2 18 -7
 blocked+move 2 2 9 -2 10 -2 12 3 13 4 14 -2 16 -4 18 8
 blocked+much 7 -6 9 6 11 4 12 4 13 -2 18 -2
-blocked+news 3 -6 9 6
-blocked+nobody 0 2 3 4 11 6 18 -10
-blocked+noise 3 -6 9 6 17 8 18 -4
+blocked+news 3 -5 9 6
+blocked+nobody 0 2 3 4 11 6 18 -11
+blocked+noise 3 -5 9 6 17 8 18 -4
 blocked+not-close 8 4
 blocked+not-open 8 9 14 -2 18 -2
 blocked+not-work 9 -4 10 8
@@ -1308,7 +1305,7 @@ blocked+person 2 3 3 -5 4 -4 9 8 10 -2 17 -2 18 4
 blocked+pipe 0 4 18 -2
 blocked+power 9 -2 10 14 14 -2 18 -3
 blocked+rain 7 -3 9 5
-blocked+room 3 -8 9 14 18 -2
+blocked+room 3 -7 9 14 18 -2
 blocked+routine 10 3
 blocked+safety 9 -3 14 -2 15 26 18 -14
 blocked+sewage 7 21 9 -11 16 -2 18 -3
@@ -1320,7 +1317,7 @@ blocked+vehicle 1 -5 4 -8 9 -2 11 6 18 14
 blocked+water 2 2 3 -5 6 -2 7 -9 9 34 10 -2 14 -4 18 -7
 blocked+way 9 2 10 3 11 6 18 -6
 blocked+we 0 2 3 6 9 2 10 3 14 -2 18 -8
-blocked+weapon 3 -6 9 6
+blocked+weapon 3 -5 9 6
 blocked+wet 7 -3 9 3
 blocked+work 6 -2 9 5 14 -2
 body+broken 4 17 9 -7 14 -2
@@ -1404,7 +1401,7 @@ broken+safety 10 3
 broken+sewage 7 -2 9 7 14 -4
 broken+smell 1 -5 2 6
 broken+socket 1 -4 8 -2 9 -2 10 34 14 -7 15 -2 16 -4 18 -5
-broken+soon 6 8 18 -8
+broken+soon 6 8 18 -7
 broken+spark 2 5
 broken+spill 7 9 9 -8
 broken+street 2 8 4 -3 6 -7 7 -2 10 15 13 3 14 11 15 -4 16 -7 18 -5
@@ -1414,11 +1411,11 @@ broken+threat 15 6 16 -4
 broken+trapped 5 9 15 -6 18 -2
 broken+tree 2 3 6 22 14 -6 16 -17 18 2
 broken+vehicle 4 -5 6 -4 8 -3 13 6 14 -15 16 18 18 9
-broken+wall 2 7 3 -4 6 3 10 -5 14 -6 16 5
+broken+wall 2 7 3 -4 6 4 10 -5 14 -6 16 5
 broken+water 7 11 14 -3 18 -4
 broken+way 1 -2 2 -2 4 -2 6 5 7 -2 8 -3 9 -3 14 29 15 -2 16 -3 17 -2 18 -6
-broken+we 0 3 2 2 3 -5 5 3 6 -2 11 2 12 5 14 -2 15 3 16 5 18 -9
-broken+weapon 3 -6 14 -2 18 12
+broken+we 0 2 2 2 3 -5 5 3 6 -2 11 2 12 5 14 -2 15 3 16 5 18 -9
+broken+weapon 3 -5 14 -2 18 11
 broken+wire 2 -3 10 5 14 4 17 -2
 broken+work 8 2 14 2 16 -4
 burn+burnt 1 -6 2 6
@@ -1443,10 +1440,10 @@ burn+noise 1 8 13 -7
 burn+not-leave 1 8 5 -2 18 -5
 burn+old 1 3
 burn+open 1 12 10 -3
-burn+past 10 5 18 -4
+burn+past 10 5 18 -5
 burn+person 1 11 10 5 13 -7 18 -6
 burn+room 1 11
-burn+routine 10 5 18 -4
+burn+routine 10 5 18 -5
 burn+safety 1 7
 burn+smell 1 7 2 7 13 -10
 burn+smoke 1 4 10 -2
@@ -1455,7 +1452,7 @@ burn+street 1 14 14 -3 16 -2 18 -2
 burn+stuck 1 6 10 4 13 -5 18 -4
 burn+supposed 1 -11 9 3 18 10
 burn+tobacco 1 6 16 -3
-burn+tree 10 5 18 -4
+burn+tree 10 5 18 -5
 burn+vehicle 1 -2 9 2 14 -2 18 6
 burn+way 1 6 2 -3
 burn+we 1 20 5 -2 13 -10 18 -4
@@ -1501,7 +1498,7 @@ burst+little 9 2 14 -2
 burst+loose 7 3
 burst+masonry 6 19 14 -11 18 -5
 burst+much 6 22 9 -2 10 -2 14 -6 17 -2 18 -4
-burst+news 6 4 7 4 18 -4
+burst+news 6 4 7 4 18 -3
 burst+nobody 14 -4 18 6
 burst+noise 7 6 11 -3 17 -2
 burst+not-move 7 4 14 -4
@@ -1533,7 +1530,7 @@ burst+work 7 -6 14 6
 cabin+calling 5 4 12 -3
 cabin+cellar 5 -2 14 5 16 -2
 cabin+close 5 -2 12 7 16 -4
-cabin+cold 16 5
+cabin+cold 12 -2 16 5
 cabin+denied 5 -2 10 -6 12 9
 cabin+dirt 16 3
 cabin+door 12 -4 14 5
@@ -1576,21 +1573,21 @@ cabin+we 5 12 10 -5 12 -15 14 3 16 -4 18 14
 cabin+wet 9 2
 calling+cellar 17 10 18 -5
 calling+close 0 -8 17 9
-calling+denied 9 7 10 -2
+calling+denied 9 7 10 -2 17 -2
 calling+fall 17 5 18 -4
 calling+gas 0 -6 17 6
-calling+help 4 6 5 10 12 -5 17 -6
-calling+lift 4 -8 5 30 12 -11 17 -5 18 -2
+calling+help 3 -3 4 6 5 10 12 -5 17 -4
+calling+lift 4 -8 5 30 12 -10 17 -6 18 -2
 calling+little 17 5 18 -4
 calling+news 4 -2 5 7 12 -3
 calling+noise 17 9 18 -6
-calling+person 3 6 4 4 5 13 9 -3 10 -2 11 -2 12 -7 14 -2 16 -3 17 18 18 -15
-calling+pipe 7 -2 9 40 10 -4 11 -2 14 -3 15 -2 17 -10 18 -9
-calling+power 9 7 10 -2
-calling+room 3 -8 4 14 5 -4 17 4 18 -4
+calling+person 3 -2 4 4 5 15 9 -2 10 -2 11 -2 12 -7 14 -2 16 -3 17 23 18 -14
+calling+pipe 7 -2 9 40 10 -4 14 -3 15 -2 17 -11 18 -9
+calling+power 9 7 10 -2 17 -2
+calling+room 3 -5 4 12 5 -4 17 4 18 -4
 calling+routine 17 5 18 -4
-calling+tobacco 9 -2 14 -2 16 -4 17 21 18 -5
-calling+wall 4 9 5 -3 17 -2
+calling+tobacco 9 -2 14 -2 16 -4 17 20 18 -5
+calling+wall 4 10 5 -3 17 -3
 calm 0 -9 1 -7 2 -7 3 -9 4 -9 5 -7 6 -5 7 -5 8 -7 9 4 10 5 11 3 12 -4 13 -4 14 10 15 6 16 5 17 2 18 39
 caving+ceiling 6 2
 caving+fall 6 19 14 2 16 -6 18 -2
@@ -1625,7 +1622,7 @@ ceiling+masonry 6 13 14 -9
 ceiling+meter 2 -2 14 9 18 -4
 ceiling+much 0 -3 7 8 9 -7 14 4 16 3
 ceiling+nobody 9 -3 10 3 14 4 18 -3
-ceiling+old 2 -2 7 -9 14 15
+ceiling+old 2 -2 7 -9 14 16
 ceiling+paper 6 6 14 -9 16 6
 ceiling+past 9 -3 14 6 18 -3
 ceiling+person 0 -2 7 9 14 7 17 3 18 -8
@@ -1681,14 +1678,14 @@ cellar+lying 2 4 4 6 7 -2 9 -2 10 -2 11 -2 14 -6 15 -3 16 24 18 -9
 cellar+masonry 6 3 15 -3 16 -2 18 4
 cellar+meter 2 -9 7 -7 9 -9 10 -2 14 3 16 3 18 28
 cellar+much 1 3 4 -3 5 9 6 2 7 9 9 -2 18 -12
-cellar+news 3 -2 4 8 15 3 18 -7
+cellar+news 3 -2 4 8 15 2 18 -7
 cellar+noWater 7 -3 9 32 10 -2 14 -4 16 -4 18 -6
 cellar+nobody 12 8 14 -2 16 -5 18 4
 cellar+noise 1 4 2 -4
 cellar+not-close 5 7 14 -5
 cellar+not-hold 12 11 18 -4
 cellar+not-leave 5 4 14 -3
-cellar+not-move 7 -3 12 5 15 -4 18 5
+cellar+not-move 7 -3 12 4 15 -4 18 5
 cellar+not-open 7 -6 9 5 15 4 18 -2
 cellar+old 7 6 9 5 14 -4 18 -2
 cellar+open 1 8 4 3 7 -7 9 -3 15 4 16 6 18 -5
@@ -1699,7 +1696,7 @@ cellar+pest 7 -2 14 -3 16 24 18 -8
 cellar+pipe 7 2 9 32 10 -2 11 -2 14 -7 15 -2 16 -2 18 -11
 cellar+power 10 22 14 -3 16 -4 18 -6
 cellar+rain 7 12 9 -12
-cellar+ringing 4 16 18 -8
+cellar+ringing 4 16 18 -9
 cellar+room 0 -5 1 -2 5 5 7 -9 9 9 10 -2 11 -2 14 -5 16 2 18 17
 cellar+routine 7 -8 9 2 10 -2 14 2 15 7 18 3
 cellar+safety 5 -2 12 -4 14 6 15 6 18 -4
@@ -1749,7 +1746,7 @@ close+inside 5 2
 close+lamp 5 -2 10 4 14 5 16 -3
 close+lift 12 17 14 -7 16 -3 18 -4
 close+little 10 -2 14 -3 15 11
-close+lock 5 -3 6 -2 8 12 9 -2 10 -4 14 -8 15 8 16 -2 17 -2 18 8
+close+lock 5 -2 6 -2 8 12 9 -2 10 -4 14 -8 15 8 16 -2 17 -2 18 8
 close+loose 2 3 14 9 16 -6
 close+masonry 6 -6 14 11 16 -5
 close+much 5 2 7 4 9 -3 11 3 16 -3 18 5
@@ -1779,7 +1776,7 @@ close+we 1 -2 3 -2 4 -2 5 11 6 -2 7 -4 8 -3 10 -2 15 -2 16 4 17 11 18 -7
 close+wire 10 27 14 -3 16 -2 18 -13
 close+work 5 -2 7 -6 12 7 14 10 18 -3
 cold+fall 0 -2 11 10
-cold+fire 1 -3 11 8 17 -2
+cold+fire 1 -3 11 8
 cold+fitting 8 -6 14 6
 cold+floor 7 2 9 -2
 cold+flow 7 -9 9 16
@@ -1791,18 +1788,18 @@ cold+hold 11 -2 13 6 18 -2
 cold+hot 0 -2 7 -7 9 13 11 2 18 -3
 cold+hotWater 9 -6 11 10
 cold+lamp 2 -5 11 6
-cold+lift 16 5
+cold+lift 12 -2 16 5
 cold+little 1 -3 7 -2 9 5 11 12 17 -2 18 -2
 cold+much 7 -6 9 8 11 9 14 -2 18 -4
 cold+noise 1 -3 11 8 17 -2
 cold+not-close 8 -8 14 8
 cold+open 7 2 9 -2
-cold+person 0 -3 1 -3 8 -4 11 10 13 3 14 4 16 2 17 -2 18 -3
+cold+person 0 -3 1 -3 8 -4 11 10 13 3 14 4 16 2 18 -3
 cold+pipe 0 -2 11 4
 cold+power 0 -2 9 -6 11 9
 cold+room 3 -2 8 -5 9 -2 10 -3 11 37 16 -2 17 -2 18 -12
 cold+spark 2 -5 11 6
-cold+tobacco 16 5
+cold+tobacco 12 -2 16 5
 cold+water 0 -2 7 -7 9 10 10 -2 11 12 14 -2 17 -2
 cold+way 13 3
 cold+we 1 -5 7 -4 9 2 11 32 17 -2 18 -15
@@ -1812,7 +1809,7 @@ collapse+door 4 -5 13 5
 collapse+fall 1 2 14 14 16 3 18 -10
 collapse+fallen 4 -5 13 5
 collapse+fitting 14 8 18 -2
-collapse+little 9 4
+collapse+little 9 4 18 -2
 collapse+lying 4 9 14 -3 15 -2
 collapse+open 4 6 14 -2
 collapse+paper 6 8 14 -6
@@ -1824,7 +1821,7 @@ collapse+tobacco 1 6 16 -3
 collapse+tree 6 -5 16 7
 collapse+vehicle 14 17 18 -9
 collapse+way 4 5 16 -2
-collapse+we 9 4
+collapse+we 9 4 18 -2
 crack+fall 6 -6 14 8
 crack+floor 14 5
 crack+little 6 -2 14 9 18 -2
@@ -1859,7 +1856,7 @@ denied+noise 17 20 18 -11
 denied+open 10 2
 denied+paper 2 -2 10 5 13 5 18 -3
 denied+person 5 -2 10 -10 12 7 16 6 18 3
-denied+pipe 9 8 10 -2
+denied+pipe 9 8 10 -2 17 -2
 denied+power 9 5 10 -11 17 -2 18 15
 denied+room 9 3
 denied+routine 9 4 14 -3 16 2 18 2
@@ -1887,7 +1884,7 @@ dirt+furniture 1 3 18 -2
 dirt+gas 0 4 9 -2 16 8 18 -7
 dirt+gush 7 4 9 -3
 dirt+heater 7 12 9 -6 11 11 16 -12 18 -2
-dirt+help 3 2 14 4 16 9 18 -5
+dirt+help 3 2 14 4 16 10 18 -5
 dirt+hot 1 13 3 -4 9 8 16 -7 18 -5
 dirt+ill 0 -3 16 4
 dirt+injured 4 -3 16 2 18 8
@@ -1950,14 +1947,14 @@ door+flow 7 15 9 -10 13 3 17 -2 18 -3
 door+food 4 7 18 -3
 door+gas 10 -2 18 4
 door+hedge 10 -2 14 7 16 -2
-door+help 3 -9 5 4 11 7 12 4 14 10 18 -6
+door+help 3 -10 5 4 11 7 12 4 14 10 18 -6
 door+hold 5 -2 6 25 12 -4 14 -6 18 -3
-door+hot 1 15 2 -5 3 -3 16 -4
+door+hot 1 16 2 -5 3 -3 16 -4
 door+ice 6 8 14 -2
 door+inside 5 9 12 5 14 -8 17 -5 18 7
 door+intruder 8 27 14 -11 17 -2 18 -3
 door+key 5 -4 8 -13 9 5 14 -4 15 2 16 4 17 -2 18 21
-door+lamp 5 -3 10 7 14 7 16 -4 18 -2
+door+lamp 5 -3 10 7 14 7 16 -4
 door+leak 13 2
 door+leave 5 8 14 -2 18 -4
 door+lift 5 10 8 -2 12 9 14 -9
@@ -1975,12 +1972,12 @@ door+not-hold 8 10 18 -2
 door+not-leave 5 12 14 -2 18 -7
 door+not-open 1 -2 4 -3 5 15 7 -2 8 -2 9 -3 10 -3 11 -2 12 -4 13 6 14 -6 15 6 16 2 17 -2 18 2
 door+not-rise 1 -2 4 10 18 -4
-door+not-work 5 14 10 -3 11 -2 12 -3 13 -3 14 9 15 -2 18 -4
+door+not-work 5 15 10 -3 11 -2 12 -3 13 -3 14 9 15 -2 18 -4
 door+old 1 -3 14 -2 16 20 18 -8
 door+open 5 -9 8 -4 12 8 14 13 18 -3
 door+paper 1 4 8 -2 10 -3 13 2 14 4 18 -2
 door+past 4 -5 13 5 15 5 18 -4
-door+person 0 -2 1 -5 3 -4 5 17 7 -2 9 -3 10 -2 11 -2 12 -3 13 2 14 -3 15 -2 16 12 17 -2 18 -4
+door+person 0 -2 1 -5 3 -3 5 17 7 -2 9 -3 10 -2 11 -2 12 -3 13 2 14 -3 15 -2 16 12 17 -2 18 -4
 door+pinned 5 3
 door+power 9 -2 10 14 14 -2 18 -3
 door+ringing 1 11 15 -6 17 -2
@@ -1991,17 +1988,17 @@ door+shock 2 6 14 -2
 door+smell 2 4 7 -3
 door+smoke 1 5 16 5 18 -2
 door+spark 1 9 2 -6
-door+squeak 1 -2 5 6 6 -2 8 -3 10 -2 12 -5 14 -9 15 -2 16 -2 17 36 18 -7
+door+squeak 1 -2 5 6 6 -2 8 -3 10 -3 12 -5 14 -9 15 -2 16 -2 17 36 18 -7
 door+stop 14 -4 15 3 18 7
 door+street 6 25 12 3 14 -13 16 -2 18 -4
 door+stuck 5 3 7 -2 13 9 14 7 16 -2 18 -6
-door+surface 1 7 16 -6
+door+surface 1 7 16 -5
 door+threat 3 3 8 -3 14 12 18 -7
 door+tobacco 8 -2 16 4
 door+tree 5 5 7 -2 9 4 10 -2 14 6 16 -2 18 -7
 door+vehicle 4 -7 5 -2 14 -4 15 24 16 5 17 -2 18 -12
 door+water 14 5 18 -3
-door+way 1 7 3 -4 8 2 16 12 17 -4 18 -8
+door+way 1 7 3 -4 8 2 16 12 17 -3 18 -8
 door+we 1 8 3 -8 4 -2 5 17 6 -2 7 -3 8 -3 9 -3 11 -2 14 -3 15 5 16 -4 17 6 18 -6
 door+wire 6 2
 door+work 5 -2 7 -6 12 7 14 11 18 -3
@@ -2017,7 +2014,7 @@ drip+not-stop 7 -2 9 10 18 -2
 drip+open 7 -4 9 10 16 -5
 drip+person 2 2 9 9 18 -6
 drip+pipe 7 -2 9 7 11 7 16 -5 18 -2
-drip+room 7 4 9 4 11 6 14 -2 18 -2
+drip+room 7 4 9 4 11 6 14 -2 18 -3
 drip+socket 2 14 9 -5 10 -3
 drip+street 9 -6 11 6
 drip+supposed 11 6 18 -5
@@ -2052,7 +2049,7 @@ entrance+not-work 6 3 8 3 10 -2 14 -3 15 10 18 -3
 entrance+open 6 -2 8 22 9 -2 10 -2 14 25 15 -13 16 -5 17 -2 18 -12
 entrance+paper 14 -3 16 2 18 6
 entrance+past 8 2
-entrance+person 1 2 3 3 4 22 5 -2 6 -2 9 -3 10 -3 14 -4 15 -6 16 -5 17 3
+entrance+person 1 2 3 4 4 22 5 -2 6 -2 9 -3 10 -3 14 -4 15 -6 16 -5 17 2
 entrance+pest 16 5 18 -2
 entrance+pinned 5 6
 entrance+pipe 3 -2 17 7 18 -2
@@ -2072,7 +2069,7 @@ entrance+vehicle 8 -3 14 -2 16 12 18 -4
 entrance+water 3 -2 17 7 18 -2
 entrance+way 8 -2 14 8 16 4 18 -8
 entrance+we 5 -3 8 2 14 -14 15 15 16 2 17 16 18 -11
-entrance+weapon 3 8 17 -2 18 -3
+entrance+weapon 3 9 17 -2 18 -3
 entrance+work 8 15 10 -2 14 6 15 -2 16 -2 18 -9
 fall+fire 1 -2 2 -4 13 9 18 -2
 fall+fitting 1 -2 5 11 6 -10 14 20 18 -9
@@ -2084,7 +2081,7 @@ fall+gas 0 12 2 -3 6 -5 13 5 14 -2 18 -3
 fall+gush 7 10 9 -6
 fall+heater 0 -2 11 18 14 -2 18 -4
 fall+hedge 6 4 16 -3
-fall+help 2 -5 6 -2 15 6 16 2 18 4
+fall+help 2 -5 6 -2 14 -2 15 6 16 2 18 4
 fall+ice 6 2
 fall+injured 14 -4 16 -4 18 10
 fall+inside 5 -5 6 4 12 5
@@ -2118,7 +2115,7 @@ fall+shock 2 -2 13 6
 fall+smell 12 -7 16 8
 fall+smoke 1 9 16 -5
 fall+socket 2 5 8 -3 10 6 11 -3 14 -2
-fall+soon 6 5 7 -2 9 2 10 2 14 7 18 -4
+fall+soon 6 5 7 -2 9 3 10 2 14 7 18 -4
 fall+spark 11 -3 15 6
 fall+street 0 5 2 2 3 5 6 -8 9 -2 10 -2 12 -3 13 2 14 25 15 -2 16 -7 18 -10
 fall+stuck 5 9 12 -7
@@ -2128,7 +2125,7 @@ fall+threat 3 -7 6 15 18 -6
 fall+tobacco 1 6 16 -3
 fall+tree 6 18 14 -4 16 -4 18 -3
 fall+vehicle 4 7 5 -2 6 3 10 -2 13 4 14 8 15 -3 16 -3 18 -8
-fall+wall 6 28 10 -2 14 -10 16 -3 18 -5
+fall+wall 6 28 10 -2 14 -11 16 -3 18 -5
 fall+water 6 -6 7 3 9 11 14 -5 16 3 18 -2
 fall+way 4 -4 6 11 9 -2 10 -2 14 4 16 -2
 fall+we 0 -2 3 -7 5 -2 6 2 7 14 9 -2 10 3 12 6 14 -8 16 -2 18 3
@@ -2158,7 +2155,7 @@ fallen+routine 0 -2 9 -6 11 3 18 7
 fallen+surface 14 7 18 -6
 fallen+water 9 -4 11 7
 fallen+way 2 -4 3 -2 4 12 10 4 11 -6 16 -2
-fallen+we 3 -2 4 7 5 -2 9 4 14 4 16 -2 17 3 18 -11
+fallen+we 3 -2 4 8 5 -2 9 4 14 4 16 -2 17 3 18 -11
 fallen+weapon 4 5 18 -4
 fallen+wire 2 -5 4 -2 10 6
 fallen+work 2 -6 4 -5 10 4 17 6 18 5
@@ -2188,16 +2185,16 @@ fire+old 1 13 18 -9
 fire+open 1 -4 16 16 18 -9
 fire+paper 1 -8 2 -2 7 -2 13 2 16 5 18 8
 fire+past 1 -22 9 -2 12 3 14 25 16 -3 18 5
-fire+person 0 3 1 12 4 2 10 -2 11 3 14 -2 16 -4 17 -5 18 -2
+fire+person 0 3 1 12 4 2 10 -2 11 3 14 -2 16 -4 17 -5
 fire+pipe 1 2
 fire+room 1 13 14 -2 17 3 18 -8
-fire+routine 1 -15 2 -3 10 -2 12 3 15 2 17 2 18 20
+fire+routine 1 -15 2 -3 10 -2 12 3 15 2 18 20
 fire+shock 2 -3 13 6
 fire+smell 0 4 1 -3
 fire+smoke 1 -4 18 5
 fire+socket 2 -5 10 7
 fire+street 1 10 14 -4 16 5 18 -7
-fire+supposed 0 4 1 -5 12 2 18 4
+fire+supposed 0 4 1 -5 12 2 18 5
 fire+tree 14 -5 16 6
 fire+vehicle 1 9 12 2 14 -2 18 -4
 fire+wall 1 2 14 12 16 -3 18 -5
@@ -2211,7 +2208,7 @@ fitting+gas 0 3 14 5 16 -3 18 -2
 fitting+gush 7 -3 9 7 14 -3
 fitting+heater 11 4 14 -2
 fitting+hedge 1 5 14 3 16 8 18 -5
-fitting+help 3 -3 11 -2 14 19 16 -2 18 -3
+fitting+help 3 -4 11 -2 14 20 16 -2 18 -3
 fitting+hold 4 -7 18 7
 fitting+hot 1 9 2 -8
 fitting+hotWater 7 2
@@ -2235,11 +2232,11 @@ fitting+not-leave 5 15 14 -3 18 -6
 fitting+open 0 6 11 8 16 -4 18 -4
 fitting+paper 14 4 18 -2
 fitting+past 4 -4 9 -4 14 11
-fitting+person 1 26 3 -2 5 11 6 -5 7 -2 8 -6 10 -2 11 -2 15 -2 16 -6 18 -7
+fitting+person 1 26 5 11 6 -5 8 -6 10 -2 11 -2 15 -2 16 -6 18 -7
 fitting+piece 10 -2 14 17 18 -9
 fitting+pinned 14 15 18 -5
 fitting+pipe 7 2 14 6 16 -3
-fitting+room 3 -3 5 22 7 -2 9 -2 11 -2 14 12 15 -2 16 -3 17 -3 18 -9
+fitting+room 3 -3 5 22 7 -2 9 -2 11 -2 14 12 15 -2 16 -3 17 -4 18 -9
 fitting+routine 6 -2 9 -3 14 17 18 -7
 fitting+safety 15 2
 fitting+shock 2 6 14 -2
@@ -2276,7 +2273,7 @@ flood+not-stop 7 5 9 -4
 flood+open 7 2 9 -2
 flood+paper 1 -5 6 -2 7 9 9 3 14 -7 16 6 18 -2
 flood+past 2 -2 7 -12 9 4 10 2 14 8 15 2 18 5
-flood+person 7 16 9 -4 17 -2 18 -6
+flood+person 7 16 9 -4 17 -2 18 -5
 flood+pipe 7 10 9 -3 17 -3
 flood+power 16 3
 flood+rain 9 8
@@ -2318,7 +2315,7 @@ floor+not-work 1 -2 4 23 7 -2 10 -4 14 -2 16 -2 17 -2 18 -6
 floor+old 5 -2 12 3 14 -4 16 6 18 -2
 floor+open 7 2 9 -3 16 6
 floor+paper 6 -4 7 2 9 -2 12 2 14 3
-floor+person 3 -3 4 15 5 -3 7 4 9 -6 10 -3 15 -2 16 -3 17 21 18 -15
+floor+person 3 -2 4 15 5 -3 7 4 9 -6 10 -3 15 -2 16 -3 17 20 18 -15
 floor+pipe 7 2 9 4 16 -4
 floor+room 3 -4 4 -2 5 -2 6 2 7 3 9 -8 10 -7 11 -2 12 -2 13 5 14 12 15 -2 16 -3 17 7 18 5
 floor+routine 0 -5 5 -2 12 10 14 -2 16 2
@@ -2339,12 +2336,12 @@ floor+wall 6 -2 7 4
 floor+water 7 10 9 -3 14 -2 16 4
 floor+way 6 -7 7 -2 9 -2 14 3 16 17 18 -2
 floor+we 1 -2 5 3 7 -2 12 -2 14 5 15 17 17 -3 18 -10
-floor+weapon 3 -4 14 -2 18 8
+floor+weapon 3 -3 14 -2 18 8
 floor+wet 9 7 14 -7 16 6
 floor+work 10 -5 13 8
 flow+gas 0 6 7 -2 9 -2 16 7 17 -2 18 -3
 flow+gush 7 -4 9 5
-flow+heater 0 2 7 3 9 -4 11 14 17 -4 18 -6
+flow+heater 0 2 7 3 9 -4 11 14 17 -3 18 -6
 flow+hot 7 -8 9 8
 flow+ill 0 2
 flow+injured 4 15 14 -2 17 -7 18 -3
@@ -2371,7 +2368,7 @@ flow+past 11 4 18 -3
 flow+person 2 3 3 3 4 6 7 -14 9 -4 10 -2 14 -2 16 -2 17 22 18 -6
 flow+pipe 0 5 3 -3 7 -2 9 -13 17 28 18 -4
 flow+railing 9 13 14 -2 18 -6
-flow+rain 7 5 9 6 16 -3 17 -2
+flow+rain 7 5 9 6 16 -3
 flow+room 7 10 9 -5 11 3 18 -3
 flow+routine 9 5 18 -3
 flow+safety 9 3 18 -2
@@ -2387,7 +2384,7 @@ flow+surface 14 7 18 -2
 flow+wall 7 9 9 -7
 flow+water 2 7 3 -2 7 18 9 -10 10 -3 11 -2 12 -2 14 -2 16 -3 17 10 18 -4
 flow+way 7 14 9 -17 14 -2 16 -4 17 17
-flow+we 2 2 5 -3 7 -4 9 -2 13 4 16 -2 17 -2 18 11
+flow+we 2 2 5 -3 7 -4 9 -2 13 4 16 -2 17 -2 18 12
 flow+weapon 3 10 18 -4
 flow+wet 7 7 9 -7
 flow+wire 2 3
@@ -2569,7 +2566,7 @@ help+lying 4 -3 14 -3 16 8
 help+masonry 4 -2 6 -2 14 7 16 2 18 -2
 help+meter 0 -6 9 -3 10 2 17 3 18 7
 help+move 2 2 7 3 13 -2 18 -2
-help+much 5 -3 6 -2 7 -2 8 2 10 3 11 3 12 -2 13 -3 14 -3 15 -2 16 -3 17 6 18 6
+help+much 5 -3 6 -2 7 -2 8 2 10 3 11 3 12 -2 13 -3 14 -3 15 -2 16 -3 17 5 18 6
 help+news 4 -3 5 10 12 -4
 help+noWater 9 10 18 -4
 help+nobody 5 -3 11 2 12 5 14 -6 18 8
@@ -2582,13 +2579,13 @@ help+not-work 5 4 6 -2 9 -4 11 5 12 -2 14 -2 18 8
 help+open 3 -5 6 -2 14 10 16 -2 18 4
 help+paper 11 8 18 -8
 help+past 0 -2 1 -12 9 -3 11 9 12 8 14 2 18 2
-help+person 0 -2 3 16 4 6 5 -4 6 -2 7 -3 9 -4 11 6 12 -4 14 5 17 -4 18 -7
+help+person 0 -2 3 16 4 5 5 -4 6 -2 7 -3 9 -4 11 6 12 -4 14 5 17 -3 18 -7
 help+pest 16 8 18 -6
 help+pipe 7 12 9 7 10 3 11 -12 17 -2 18 -6
 help+power 9 -4 10 8 11 6 18 -5
 help+railing 9 -4 11 7
-help+ringing 3 5 4 20 14 -2 16 -2 17 -4 18 -12
-help+room 3 30 4 4 5 -6 7 -2 9 -2 11 16 14 6 15 -2 16 2 17 -3 18 -34
+help+ringing 4 21 14 -2 18 -12
+help+room 3 32 4 3 5 -6 7 -2 9 -2 11 16 14 6 15 -2 16 2 17 -3 18 -35
 help+routine 0 -7 7 4 11 9 18 -9
 help+safety 9 6 18 -6
 help+sewage 7 8 9 -7
@@ -2600,7 +2597,7 @@ help+stuck 5 18 14 -2 17 -2 18 -10
 help+supposed 9 6 11 -3 18 -2
 help+threat 3 -2 18 6
 help+tree 0 -4 6 6 7 -6 9 -5 16 -4 18 19
-help+wall 3 7 4 2 14 -3
+help+wall 3 9 4 3 14 -3 17 -3
 help+water 7 -7 14 2 18 14
 help+way 1 -5 4 -2 6 -2 14 3 16 8 18 -2
 help+we 3 15 5 -5 9 4 11 -2 14 8 16 -5 18 -6
@@ -2699,7 +2696,7 @@ injured+noise 4 7 17 -4 18 -2
 injured+old 14 -6 16 11 18 -2
 injured+open 14 6 18 -5
 injured+paper 4 -10 10 2 17 5 18 9
-injured+person 3 2 9 -2 14 8 17 -3 18 3
+injured+person 3 3 9 -2 14 8 17 -3 18 3
 injured+routine 3 10 14 -3 17 -3 18 -4
 injured+safety 14 2
 injured+squeak 14 6 18 -6
@@ -2744,7 +2741,7 @@ intruder+not-leave 14 -3 18 7
 intruder+not-work 8 9 14 -3 18 -2
 intruder+open 15 7 18 -4
 intruder+past 5 -2 12 3 14 -7 15 -8 18 18
-intruder+room 3 13 8 8 14 -9 18 -4
+intruder+room 3 13 8 8 14 -8 18 -4
 intruder+routine 15 10 18 -6
 intruder+safety 15 7 18 -4
 intruder+squeak 12 3
@@ -2761,7 +2758,7 @@ key+move 15 4 18 -2
 key+much 8 -5 9 7 10 -3 15 3
 key+news 18 5
 key+noise 15 4 18 -3
-key+not-open 5 -3 9 -2 14 -3 15 26 18 -9
+key+not-open 5 -3 9 -2 10 -2 14 -3 15 26 18 -9
 key+not-work 9 -2 10 -4 14 -2 15 27 18 -7
 key+open 8 26 14 -6 15 -14 18 -2
 key+paper 15 6 16 -4
@@ -2783,13 +2780,13 @@ key+tobacco 8 -2 16 4
 key+trapped 5 5 15 -3
 key+vehicle 15 9 18 -5
 key+water 8 -5 9 8
-key+we 2 6 5 4 10 -4 15 18 18 -13
+key+we 2 5 5 4 10 -4 15 18 18 -13
 key+weapon 3 -3 15 6
 lamp+leak 2 14 7 -7 9 -2 10 -3
 lamp+lift 5 -5 10 9 12 12 15 -2 18 -3
 lamp+lit 9 -2 10 20 13 8 14 -2 15 -2 16 -3 18 -7
 lamp+lock 18 2
-lamp+loose 5 6 6 -2
+lamp+loose 5 6 6 -2 10 -2
 lamp+lying 1 2 10 -2
 lamp+masonry 10 8 14 -5
 lamp+meter 10 11 18 -9
@@ -2801,7 +2798,7 @@ lamp+not-move 5 13 10 -2 12 -7
 lamp+not-work 4 -3 10 18 15 -2 18 -4
 lamp+open 2 3 9 -2 10 7 18 -4
 lamp+paper 2 -3 10 23 18 -12
-lamp+past 10 5 18 -4
+lamp+past 10 5 18 -5
 lamp+person 3 -2 4 -3 5 -2 6 -2 9 -3 10 16 12 9 13 2 14 -3 15 2 16 -3 17 -2 18 -10
 lamp+pipe 9 -3 10 22 14 -2 17 -2 18 -6
 lamp+power 10 2
@@ -2818,7 +2815,7 @@ lamp+soon 10 4
 lamp+spark 2 -6 10 4 11 6
 lamp+squeak 10 5 14 -2
 lamp+street 2 4 10 26 14 -10 16 -2 18 -10
-lamp+stuck 5 -11 10 8 12 12 18 -6
+lamp+stuck 5 -11 10 9 12 12 18 -6
 lamp+supposed 2 24 10 -11 14 -2 18 -6
 lamp+surface 1 2
 lamp+threat 10 6 18 -6
@@ -2938,7 +2935,7 @@ little+person 1 -6 6 -5 9 3 14 19 17 -5
 little+pipe 9 7 11 4 14 -2 16 -6 18 -2
 little+rain 9 -10 14 17
 little+room 7 -2 9 -3 11 5 17 4 18 -3
-little+routine 1 -5 2 -6 10 8 11 -2 17 5 18 4
+little+routine 1 -5 2 -6 10 8 11 -2 17 4 18 4
 little+smell 0 4
 little+socket 2 -6 9 -2 10 24 11 -2 14 -2 15 -2 18 -5
 little+soon 6 2 14 -2
@@ -2947,7 +2944,7 @@ little+squeak 10 29 11 -2 14 -12 15 6 17 -2 18 -9
 little+street 6 -6 9 -6 11 6 14 6
 little+supposed 11 2 18 -2
 little+tree 6 -2 14 6 18 -2
-little+wall 9 -3 14 11 16 -2 18 -2
+little+wall 9 -3 14 11 16 -2
 little+water 7 -5 9 16 16 -3
 little+way 9 -3 14 5
 little+we 1 -7 5 -2 7 4 9 5 11 5 13 2 14 -2 16 -2 17 -5 18 7
@@ -3008,7 +3005,7 @@ loose+tree 6 7 14 -11 16 13 18 -2
 loose+vehicle 6 4 10 -2 14 17 15 -2 16 -2 18 -9
 loose+wall 2 12 6 4 10 -2 14 -3 16 -5
 loose+water 6 -2 7 11 9 6 14 -12 16 -2
-loose+way 1 -2 2 -4 3 -2 4 -3 5 -2 6 18 7 -3 10 7 14 7 17 -2 18 -8
+loose+way 1 -2 2 -4 3 -2 4 -3 5 -2 6 18 7 -3 10 7 14 7 18 -8
 loose+we 5 21 6 21 7 -2 9 -4 10 -3 14 -7 18 -15
 loose+weapon 6 -6 16 8
 loose+wire 2 8 4 -2 6 3 10 7 14 -8 16 -3
@@ -3045,7 +3042,7 @@ masonry+noise 5 -2 6 -2 14 13 16 -6
 masonry+not-move 14 -5 15 7 18 6
 masonry+not-open 14 7 18 -3
 masonry+not-work 13 6
-masonry+old 1 6 3 -4 7 7 8 -2 14 -9 18 11
+masonry+old 1 6 3 -3 7 7 8 -2 14 -9 17 -2 18 11
 masonry+open 5 -2 6 2 8 2 14 4 16 5
 masonry+paper 6 -13 14 5 16 17 18 -5
 masonry+person 1 5 3 -3 4 2 5 -3 7 5 14 -5 15 -2 16 5 17 -2 18 4
@@ -3095,7 +3092,7 @@ monoxide+wall 0 2
 move+much 2 2 9 -2 12 5 13 -2
 move+noise 17 6 18 -4
 move+not-work 15 4 18 -2
-move+open 3 7 9 -2 16 -3 17 5
+move+open 3 7 9 -2 14 -2 16 -3 17 5
 move+paper 9 -2 14 -2 18 7
 move+past 14 7 18 -6
 move+person 1 -2 3 6 14 -2 18 2
@@ -3122,7 +3119,7 @@ much+not-open 7 -2 9 5 18 -3
 much+not-rise 4 8 18 -3
 much+not-stop 6 -2 7 6 9 -2
 much+not-work 5 -2 7 -3 9 4 18 6
-much+open 1 16 3 2 6 -2 7 4 9 -10 14 15 15 -2 16 -3 17 2 18 -15
+much+open 1 16 3 2 6 -2 7 4 9 -10 14 15 15 -2 16 -3 17 3 18 -15
 much+paper 1 2 7 6 9 -3 10 4 16 -2 18 3
 much+past 1 -2 9 6 10 4 16 2 18 -10
 much+person 1 4 4 12 5 -3 7 4 9 -4 10 2 11 -2 12 8 14 -7 16 -2 17 2 18 -13
@@ -3134,7 +3131,7 @@ much+rain 7 -6 9 12 14 -2 16 -4
 much+ringing 9 -2 10 -2 14 -3 17 34 18 -16
 much+room 0 5 5 5 7 6 9 -6 10 2 11 3 13 -2 14 12 16 -7 17 -2 18 -10
 much+routine 3 6 12 5 14 -2 16 4 18 -10
-much+safety 14 -8 15 -3 17 8 18 4
+much+safety 14 -8 15 -3 17 9 18 4
 much+sewage 7 -6 9 17 14 -5 17 -2
 much+shock 2 3 13 -3
 much+smell 0 6 9 -2 16 8 18 -6
@@ -3150,9 +3147,9 @@ much+supposed 4 -4 9 3 14 6 18 -4
 much+surface 7 -4 9 -2 16 18 18 -6
 much+threat 3 7 9 3 18 -6
 much+trapped 5 7
-much+tree 0 2 1 2 3 2 5 2 6 6 7 2 9 -4 14 -11 16 -6 17 -2 18 10
+much+tree 0 2 1 2 3 2 5 2 6 6 7 2 9 -4 14 -11 16 -6 17 -2 18 11
 much+vehicle 1 4 7 17 9 -14 14 -8 15 -4 16 10 18 3
-much+wall 3 -5 6 -2 7 6 9 -4 16 2 17 9 18 -2
+much+wall 3 -4 6 -2 7 6 9 -4 16 2 17 8 18 -2
 much+water 7 5 8 -4 9 7 11 -2
 much+way 0 4 7 -3 9 15 12 5 14 -17 16 11 18 -8
 much+we 0 -2 2 3 5 5 7 -4 9 8 10 -4 14 7 18 -10
@@ -3211,9 +3208,9 @@ noise+old 17 5 18 -5
 noise+open 3 4 5 6 6 -2 7 2 9 -7 12 -8 14 3 16 -4 17 3 18 7
 noise+paper 14 5 17 6 18 -10
 noise+past 10 -2 17 5
-noise+person 1 -4 3 -4 5 -2 10 -3 11 2 13 -2 14 4 15 -2 16 -6 17 36 18 -12
+noise+person 1 -4 3 -3 5 -2 10 -3 11 2 13 -2 14 4 15 -2 16 -6 17 36 18 -12
 noise+pipe 7 6 9 -8 11 6 17 -2
-noise+room 3 -9 8 -7 9 2 10 -2 14 -2 17 20 18 9
+noise+room 3 -9 8 -7 9 2 10 -2 14 -2 17 20 18 8
 noise+routine 17 13 18 -11
 noise+safety 17 4 18 -3
 noise+smell 1 2 2 -2
@@ -3228,9 +3225,9 @@ noise+tree 6 -5 16 7
 noise+water 0 2 3 -5 7 -3 9 5 16 6 17 2 18 -2
 noise+way 6 3 7 -2 8 5 16 6 17 -4
 noise+we 5 -8 10 -2 12 7 13 -2 14 -2 16 -2 17 25 18 -9
-noise+weapon 3 -6 17 -4 18 15
+noise+weapon 3 -5 17 -4 18 15
 noise+wire 2 -13 10 17 17 -2
-noise+work 10 -2 14 9 16 -5 17 -17 18 18
+noise+work 10 -2 14 9 16 -5 17 -17 18 17
 not-breathe+person 4 6 18 -2
 not-breathe+smell 4 -6 16 10
 not-breathe+stuck 1 9 4 -7
@@ -3239,11 +3236,11 @@ not-close+not-leave 5 2 8 5 14 -5
 not-close+not-open 7 8 9 -8
 not-close+not-work 8 -4 14 14
 not-close+open 7 6 8 3 9 -6
-not-close+person 8 -6 14 13 18 -3
+not-close+person 8 -6 14 13 18 -4
 not-close+room 5 -6 7 -2 8 14 14 11 18 -7
 not-close+smell 0 -6 13 2 14 -3 16 -4 18 17
 not-close+tree 14 6 18 -3
-not-close+water 7 7 9 -8 14 6 18 -3
+not-close+water 7 7 9 -7 14 6 18 -3
 not-close+way 8 27 9 -2 10 -2 14 2 16 -3 17 -2 18 -7
 not-close+we 5 6 14 -2
 not-hold+way 8 19 14 -2 15 -2 16 -2 18 -4
@@ -3305,7 +3302,7 @@ not-work+we 5 7 9 -3 11 8 12 3 16 -2 18 -6
 old+open 6 8 8 -2 18 -2
 old+paper 10 2 12 -2 14 -2 17 6
 old+past 5 -2 12 3
-old+person 1 5 3 -3 5 19 7 5 12 -9 14 -11 16 -4 18 6
+old+person 1 5 3 -3 5 18 7 5 12 -9 14 -11 16 -4 18 6
 old+pipe 7 6 9 5 14 -4 18 -2
 old+railing 18 2
 old+room 14 -2 16 4
@@ -3405,9 +3402,9 @@ person+pipe 0 11 7 4 11 6 14 -6 17 2 18 -9
 person+power 9 -4 10 14 11 6 12 -5 18 -7
 person+railing 6 2 9 -4 12 2 18 6
 person+rain 9 -2 14 4
-person+ringing 1 7 3 2 4 14 5 12 12 -9 14 -2 15 -5 16 -3 17 -3 18 -11
-person+room 0 -3 3 16 4 5 5 8 6 -2 7 6 8 -5 9 -2 10 3 11 -2 12 -2 13 -2 14 -4 15 -4 18 -8
-person+routine 3 -4 4 -6 5 -2 6 -2 10 4 11 4 12 2 15 9 16 3 18 -7
+person+ringing 1 8 4 14 5 13 12 -9 14 -2 15 -5 16 -3 17 -2 18 -11
+person+room 0 -3 3 14 4 5 5 8 6 -2 7 6 8 -5 9 -2 10 3 11 -2 12 -2 13 -2 14 -4 15 -4 18 -7
+person+routine 3 -4 4 -6 5 -2 6 -2 10 4 11 4 12 2 15 9 16 3 18 -6
 person+safety 9 5 15 -3 17 2 18 -2
 person+sewage 7 5 9 -4
 person+shock 2 6
@@ -3419,21 +3416,21 @@ person+spark 2 3 7 -2
 person+spill 18 3
 person+squeak 6 6 18 -6
 person+stop 9 7 14 -3 15 2 18 2
-person+street 0 5 1 -2 2 -2 3 8 4 -3 5 -2 6 9 9 2 10 -2 12 -5 14 2 15 3 16 -3 17 -2 18 -4
+person+street 0 5 1 -2 2 -2 3 8 4 -3 5 -2 6 9 9 2 10 -2 12 -5 15 3 16 -3 17 -2 18 -4
 person+stuck 1 2 2 2 4 -2 5 10 7 -2 10 2 12 -8 14 5 17 2 18 -7
 person+sulphur 14 -4 16 22 18 -7
 person+supposed 1 -2 4 -5 5 -4 9 9 10 4 11 -3 12 3 16 3
-person+surface 1 9 3 -4 7 5 16 -7 17 -2 18 3
+person+surface 1 9 3 -3 7 5 16 -7 17 -2 18 3
 person+threat 3 24 4 -2 6 4 16 -2 17 -2 18 -13
 person+tobacco 5 -2 9 -2 12 -4 14 -2 16 29 17 -2 18 -10
 person+trapped 5 8 18 -4
 person+tree 1 2 6 14 7 -4 9 -5 14 3 16 -14 18 11
-person+vehicle 3 5 4 -5 6 2 9 -2 10 -2 14 -4 15 15 17 -3
-person+wall 2 7 3 -7 6 -4 7 2 12 -2 14 -4 16 14 17 11 18 -9
+person+vehicle 3 6 4 -5 6 2 9 -2 10 -3 14 -4 15 14 17 -3
+person+wall 1 -2 2 7 3 -5 4 2 6 -4 7 2 12 -2 14 -4 16 14 17 9 18 -9
 person+water 2 2 6 2 9 -3 10 -2 12 -2 17 4 18 2
 person+way 1 -10 3 -2 4 6 5 -2 6 -5 7 -8 9 -4 11 -4 12 7 14 12 15 -2 16 2 17 6 18 7
 person+we 0 3 1 -3 2 2 3 15 5 -5 6 2 7 2 9 6 10 -3 12 4 13 -2 14 2 15 4 16 -5 18 -20
-person+weapon 3 7 4 -2 6 -2 7 -2 9 2 10 6 12 -2 15 2 16 -2 17 -4 18 5
+person+weapon 3 8 4 -2 6 -2 7 -2 9 2 10 6 12 -2 15 2 16 -2 17 -4 18 5
 person+wet 7 2
 person+wire 2 2 4 -2 10 5
 person+work 2 -3 4 -3 12 6 14 7 16 -5 17 -16 18 18
@@ -3464,14 +3461,14 @@ pipe+soon 6 -2 7 6 9 6 16 -3 18 -3
 pipe+spark 2 -7 11 9
 pipe+spill 7 13 9 -4 14 -2
 pipe+squeak 9 2 14 -2
-pipe+street 0 10 7 5 9 -9 11 3 14 -2
-pipe+stuck 7 10 14 -6
+pipe+street 0 10 7 4 9 -9 11 3 14 -2
+pipe+stuck 7 10 14 -6 17 -2
 pipe+sulphur 0 2
 pipe+supposed 9 2 11 2 18 -2
 pipe+surface 9 -2 14 4 18 -3
 pipe+tree 7 5 9 -5 14 7 16 -3
 pipe+wall 6 -4 7 -3 14 8
-pipe+water 3 -2 7 3 9 -4 14 -2 16 -4 17 18 18 -3
+pipe+water 0 -2 3 -2 7 3 9 -4 14 -2 16 -4 17 18 18 -3
 pipe+way 0 -5 3 6 7 9 9 -9
 pipe+we 6 -2 7 24 9 3 14 -3 18 -18
 pipe+weapon 0 3 18 -2
@@ -3528,13 +3525,13 @@ room+threat 3 -4 18 5
 room+tobacco 1 -8 14 5 16 9 18 -2
 room+touch 2 4 10 -4
 room+trapped 5 10
-room+tree 0 6 6 3 18 -5
+room+tree 0 6 6 3 18 -6
 room+vehicle 5 -2 8 -3 10 -3 11 -2 14 5 15 5 16 -2 17 -2 18 9
 room+wall 1 20 6 -9 10 -2 14 2 16 -2 18 -3
 room+water 3 -5 7 10 9 3 14 -2 18 -2
 room+way 0 3 1 2 6 -3 14 2 16 2 18 2
 room+we 3 8 5 5 6 -3 8 -3 9 -3 13 -3 14 15 15 -3 16 -2 17 -6 18 -5
-room+weapon 3 -14 9 6 17 -9 18 19
+room+weapon 3 -13 9 6 17 -10 18 18
 room+wet 0 -5 16 8
 room+wire 10 23 14 -5 18 -11
 room+work 7 -2 10 2 13 7 14 -2 15 4 18 -5
@@ -3596,7 +3593,7 @@ smell+work 0 -9 13 10
 smoke+socket 1 -9 2 16 10 -3 16 -2
 smoke+soon 1 2
 smoke+street 1 -6 16 3 18 4
-smoke+surface 1 7 16 -6
+smoke+surface 1 7 16 -5
 smoke+tobacco 1 -22 16 29 18 -2
 smoke+tree 1 -2 16 3
 smoke+vehicle 1 6
@@ -3609,7 +3606,7 @@ socket+stuck 2 -3 9 16 10 2 14 -3 16 -2 18 -6
 socket+touch 2 4 10 -4
 socket+vehicle 10 6 18 -5
 socket+wall 2 6 10 -5
-socket+water 2 12 9 -5 10 -3
+socket+water 2 12 9 -4 10 -3
 socket+way 2 28 10 -4 14 -2 16 -4 18 -7
 socket+we 2 -4 10 11 14 -2 16 4 18 -6
 socket+wet 2 3
@@ -3644,7 +3641,7 @@ stop+we 0 -7 9 11 16 4 18 -2
 street+stuck 2 2 6 -2 14 -7 16 -2 18 14
 street+supposed 4 -4 7 -4 9 4 10 4 11 5 14 4 15 3 16 -6
 street+threat 10 6 18 -6
-street+tree 0 -2 1 -2 3 -2 6 12 10 -3 14 -12 15 -2 16 31 18 -13
+street+tree 0 -2 1 -2 6 12 10 -3 14 -12 15 -2 16 31 18 -13
 street+vehicle 1 5 4 -3 5 -2 6 -4 7 -2 9 -2 14 4 15 5 16 -4 18 9
 street+water 7 -3 9 23 14 -8 18 -3
 street+way 0 2 1 -2 6 -5 7 -5 9 18 14 15 16 -6 18 -9
@@ -3682,7 +3679,7 @@ surface+we 6 -3 14 6 16 11 18 -7
 surface+wet 9 2
 surface+work 14 3 18 -2
 threat+water 3 -3 9 8 18 -3
-threat+way 3 -2 6 -8 16 12
+threat+way 3 -2 6 -8 16 13
 threat+we 3 21 5 -2 7 -2 8 -2 9 4 12 -2 15 2 17 -2 18 -12
 threat+weapon 3 20 9 -2 18 -9
 tobacco+tree 6 8 14 -2 18 -4
@@ -3715,8 +3712,8 @@ water+weapon 3 3 9 5 18 -6
 water+wet 7 4 9 7 14 -2 16 -3
 water+wire 2 6
 water+work 9 9 14 3 18 -7
-way+we 1 4 2 -3 3 -5 4 2 5 -2 6 13 7 -2 9 2 10 5 13 -2 14 -6 16 5 17 -3 18 -5
-way+weapon 3 15 4 4 8 -2 18 -10
+way+we 1 4 2 -3 3 -4 4 2 5 -2 6 13 7 -2 9 2 10 5 13 -2 14 -6 16 5 17 -3 18 -5
+way+weapon 3 14 4 4 8 -2 18 -10
 way+wet 7 -6 9 9
 way+wire 2 4 4 -3 6 -2 8 -2 10 22 14 -4 16 -4 18 -4
 way+work 2 -4 4 -2 9 -4 10 5 12 6 14 4 16 -4 18 2
@@ -3730,7 +3727,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<16> 5 -2 8 -2 12 2 14 3 16 -4 18 9
 ~<30> 3 -2 5 4 6 2 10 -3 12 -3 13 3 14 -7 18 10
 ~<ab> 5 10 6 -3 8 -2 9 2 14 -5 16 -4 17 -2 18 9
-~<abe 1 3 3 -2 5 2 14 -3 16 -2 17 4
+~<abe 1 3 3 -2 5 2 14 -3 16 -2 17 3
 ~<abf 6 5 9 5 18 -4
 ~<abg 1 -3 2 2 7 4 8 -3 9 -2 10 -4 13 2 14 3 15 5 16 -2 17 -2 18 4
 ~<abl 9 2
@@ -3742,7 +3739,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<add 7 4 9 -2 18 4
 ~<adv 3 -2 12 8 14 2 18 -3
 ~<aft 14 5
-~<aga 0 2 2 -2 5 -2 6 -2 7 -5 9 2 11 -2 12 10 16 -7 17 -5 18 10
+~<aga 0 2 2 -2 5 -2 7 -5 9 2 12 10 16 -7 17 -4 18 11
 ~<age 5 8 9 5 12 -5 14 -3 16 -2
 ~<ago 0 -2 3 3 16 2
 ~<agr 1 2 9 3 15 -4 16 2
@@ -3755,7 +3752,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<amb 18 4
 ~<an> 3 -2 4 -2 5 5 6 4 7 -4 9 -3 11 -2 14 8 16 2 18 -6
 ~<anb 12 2 18 7
-~<and 0 3 1 2 4 4 5 4 6 3 9 -3 10 -3 11 -3 15 -3 16 -2 17 3 18 -2
+~<and 0 3 1 2 4 4 5 4 6 3 9 -3 10 -3 11 -3 15 -3 16 -2 17 3 18 -3
 ~<anf 2 3 12 3 13 -2
 ~<ang 3 12 9 2 11 -2 15 -2 16 -5
 ~<ans 1 2 5 4 6 -3 7 -3 12 -2 14 -4 15 -2 16 4 18 7
@@ -3773,7 +3770,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<asp 14 7 18 -3
 ~<ast 6 4 14 -14 16 17 18 -3
 ~<at> 0 -3 1 -3 4 -2 6 -6 8 -4 10 4 12 -2 15 -10 16 8 17 21
-~<att 3 -7 4 -4 7 -2 14 3 16 2 17 -2 18 15
+~<att 3 -6 4 -4 7 -2 14 3 16 2 17 -2 18 15
 ~<auc 0 -2 6 -2 7 -3 9 3 10 2 13 2 14 -2 17 -2 18 9
 ~<auf 6 -2 8 2 9 -2 12 4 13 -3 14 -5 16 9
 ~<aus 0 7 1 4 3 -2 5 7 7 3 8 -2 12 -2 14 -6 15 8 16 -9 17 -5 18 -3
@@ -3791,7 +3788,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<bat 0 6 3 10 4 3 6 -4 7 4 9 3 10 5 13 -8 14 2 15 5 16 -3 17 -3 18 -16
 ~<bau 0 -2 6 -8 7 -2 9 -4 10 -3 14 13 16 13 17 4 18 -6
 ~<be> 5 -3 6 -2 9 7 10 7 12 2 14 4 16 -2 18 -7
-~<bea 6 2 14 -3 17 2
+~<bea 6 2 14 -3 17 3
 ~<bec 7 -2 9 2 17 2 18 -2
 ~<bed 1 -3 3 2 8 -2 14 4 16 10 17 -2 18 -4
 ~<bee 1 -2 5 8 6 -2 9 2 12 -2 14 -5 15 7 17 -2 18 -4
@@ -3803,7 +3800,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<bel 0 6 1 -2 2 12 3 12 6 12 7 -3 10 7 11 -2 13 -8 14 -4 15 -7 16 -2 18 -19
 ~<ben 14 11 18 -2
 ~<ber 4 2 5 2 10 -2 12 -2 18 6
-~<bes 0 -2 3 4 7 2 9 -4 10 -8 11 -2 14 9 15 -2 16 9 17 -3
+~<bes 0 -2 3 5 7 2 9 -4 10 -8 11 -2 14 9 15 -2 16 9 17 -3
 ~<bet 5 13 6 -2 9 -3 10 -2 14 2 16 -3 17 -2
 ~<bew 4 3 10 3 14 -2 15 3
 ~<big 6 10 14 5 16 -3 18 -3
@@ -3816,7 +3813,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<bla 1 8 2 2 4 -6 10 13 14 6 15 -2 16 -2 17 -2 18 -12
 ~<ble 2 -2 4 3 6 2 10 2 11 5 12 2 14 -6 16 2 18 -3
 ~<bli 1 -2 2 36 9 -3 10 -3 11 -2 13 2 15 3 16 -6 17 -2 18 -15
-~<blo 0 7 1 -4 3 2 6 2 7 -3 10 -2 14 2 15 4 17 -2
+~<blo 0 7 1 -4 3 3 6 2 7 -2 10 -2 14 2 15 4 17 -2
 ~<blu 2 2 4 10 10 -4 14 -3 16 -3 18 4
 ~<bod 9 -3 16 4
 ~<boh 17 -7 18 10
@@ -3829,7 +3826,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<bra 1 3 5 -2 6 6 7 5 9 -6 10 -2 11 6 12 -2 14 -4 15 2 16 4 17 -2 18 -5
 ~<bre 1 12 3 10 4 2 5 -4 6 -2 7 -2 10 2 11 8 13 -4 14 4 15 -2 16 -4 17 -2 18 -15
 ~<bri 2 -4 6 9 10 3 14 -2 15 3
-~<bro 1 -2 2 -2 3 -2 5 3 6 5 8 -4 12 -2 14 2 15 -3 16 8 18 -2
+~<bro 1 -2 2 -2 5 3 6 5 8 -4 12 -2 14 2 15 -3 16 8 18 -3
 ~<bru 7 -2 9 23 13 3 14 -3 16 -2 17 -2 18 -10
 ~<buc 7 2
 ~<bui 0 9 1 -2 6 -3 7 -3 8 8 9 2 14 -8 16 4 17 5 18 -5
@@ -3837,21 +3834,21 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<bur 1 -9 7 5 9 -4 10 13 11 -2 18 2
 ~<bus 6 7 7 -3 14 -5 18 6
 ~<but 10 -4 12 6 13 11 18 -8
-~<buz 2 2 5 -2 7 3 9 -2 10 -4 14 -2 15 3 16 -3 17 14
+~<buz 2 2 5 -2 7 3 9 -2 10 -4 14 -2 15 3 16 -3 17 14 18 -2
 ~<by> 0 5 1 -2 2 5 5 -4 6 11 7 -4 8 -2 10 -3 11 -2 12 6 14 -6 15 -3 17 -2
 ~<cab 2 -7 10 18 14 -2 18 -3
 ~<cag 9 -6 11 -5 18 12
 ~<cal 1 2 7 3 9 -2 10 -3 12 4 13 -3 14 6 15 -2 16 -4 17 -2 18 3
 ~<cam 1 -8 5 2 6 -3 7 8 9 -2 10 -2 11 2 13 -2 14 6 16 -3 18 2
 ~<can 1 4 2 4 3 -6 5 8 6 -2 7 3 8 6 9 -6 14 -9 15 7 16 -3
-~<car 2 -3 5 -2 6 2 9 -4 10 9 11 -2 13 5 15 3 17 4 18 -12
+~<car 2 -3 5 -2 6 2 9 -4 10 8 11 -2 13 5 15 3 17 4 18 -12
 ~<cat 7 -3 14 -2 17 13
 ~<cau 1 18 6 2 14 -2 16 -4 18 -7
-~<cei 0 -2 2 3 6 10 7 5 9 -4 10 -2 11 -2 14 6 15 -2 16 -3 18 -5
+~<cei 0 -2 2 3 6 10 7 5 9 -4 10 -2 11 -2 14 6 15 -2 16 -3 18 -6
 ~<cel 1 -5 4 5 5 2 6 -2 7 -3 8 -2 9 -5 10 3 14 -3 16 2 18 10
 ~<cha 0 -3 7 3 9 -2 10 7 13 -3 15 3 16 -2 17 2
 ~<che 1 -4 7 -3 9 2 14 -2 16 5 18 2
-~<chi 1 -2 5 -2 6 7 7 -2 8 -2 14 3 17 -2
+~<chi 1 -2 3 -2 5 -2 6 7 8 -2 14 3
 ~<cis 7 3
 ~<cle 0 2 1 -2 4 2 7 -3 9 8 14 -3 16 -2 17 2 18 3
 ~<clo 0 -2 8 -3 13 2 17 5 18 2
@@ -3879,7 +3876,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<dan 1 3 4 -2 5 -3 6 6 9 -3 11 -2 12 2 16 -5 17 -2 18 12
 ~<dar 2 -5 6 2 10 10 14 -2 16 -2 18 2
 ~<das 2 -2 3 -2 6 2 10 -2 12 -2 14 -2 16 2 18 5
-~<dau 1 2 2 -3 3 -2 5 2 10 -2 11 -2 14 -5 16 6 18 8
+~<dau 2 -3 3 -2 5 2 10 -2 11 -2 14 -5 16 6 18 8
 ~<day 1 -8 2 -2 7 2 10 9 11 -2 14 -2 15 -2 16 -2 17 3 18 7
 ~<dea 4 -2 6 14 14 -7 15 2 16 3 18 -4
 ~<dec 6 3 7 -3 9 -3 14 5
@@ -3899,7 +3896,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<doe 0 -2 1 2 2 -3 4 4 5 -3 7 -2 9 2 10 11 11 -2 12 5 13 7 14 -7 18 -5
 ~<dog 5 3 7 6 9 -2 14 -4 16 4 17 9 18 -7
 ~<don 1 5 5 4 6 -2 8 -4 12 -2 14 -3 16 -2 17 3 18 7
-~<doo 5 4 9 -3 10 -3 11 -2 14 14 16 -5 17 2 18 -7
+~<doo 5 4 9 -3 10 -3 11 -2 14 14 16 -5 17 3 18 -7
 ~<dor 5 -2 6 -2 7 -2 16 5 18 7
 ~<dow 2 5 5 -3 7 3 10 -5 12 5 16 -3 17 -2
 ~<dra 7 -3 13 3 14 8 16 3 18 -3
@@ -3916,14 +3913,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<edg 14 15 18 -6
 ~<egg 0 3 16 4 18 -2
 ~<eig 9 -2 14 -2 18 7
-~<ein 0 2 2 3 5 -2 6 -2 7 -3 10 -4 11 -2 13 -3 14 4 16 3 18 5
+~<ein 0 2 2 3 5 -2 6 -2 7 -3 10 -4 11 -2 13 -3 14 4 16 3 17 -2 18 5
 ~<eis 6 3 11 21 14 -4 18 -10
 ~<ele 12 9 14 -2 16 2
 ~<emp 5 -4 9 5 10 20 12 2 14 -4 16 -2 18 -12
 ~<end 12 4 18 -2
 ~<eno 7 2
-~<ent 4 -2 6 10 8 -5 9 -3 10 -2 14 6 15 2 16 3 17 -3 18 4
-~<er> 0 -3 1 -2 3 12 4 4 6 -3 13 2 16 -3 17 -4 18 3
+~<ent 4 -2 6 10 8 -5 9 -3 10 -2 14 6 15 2 16 3 17 -2 18 4
+~<er> 0 -3 1 -2 3 13 4 4 6 -3 13 2 16 -3 17 -5 18 3
 ~<erd 0 10 12 3 18 -6
 ~<erl 0 -2 1 -4 9 5 16 2 18 4
 ~<err 5 2 11 2 12 -2 14 -2 18 5
@@ -3949,7 +3946,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<fel 4 3 6 -2 9 4 10 3 13 5 14 -2 18 -5
 ~<fen 1 2 6 -2 14 11 16 8 18 -9
 ~<fer 5 4 7 -2 9 -3 10 8 14 -2
-~<fes 1 2 6 2 7 2 14 -4 16 -3 18 6
+~<fes 6 2 7 2 14 -4 16 -3 18 6
 ~<feu 0 8 15 9 16 -3 18 -4
 ~<few 7 -2 9 3 11 3
 ~<fig 1 -2 3 7 7 -3 9 -2 10 -2 16 -3 17 7
@@ -3966,9 +3963,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<flu 2 11 7 -3 9 5 15 3 17 -2 18 -7
 ~<foo 1 -3 5 3 6 10 10 -2 13 2 14 -4 16 -3 18 2
 ~<for 1 -2 2 -2 6 2 7 -8 8 -2 9 3 10 3 12 3 14 -3 16 -2 17 -3 18 12
-~<fot 7 2 9 -2 18 9
+~<fot 7 2 9 -2 18 10
 ~<fou 1 -2 2 -3 6 4 7 13 9 8 11 -2 14 -7 15 -3 18 -6
-~<fra 3 8 11 2 12 2 14 -3 17 -3 18 -5
+~<fra 3 7 11 2 12 2 14 -3 17 -3 18 -5
 ~<fre 1 5 7 -2 9 -2 10 -2 11 -4 13 4 14 -2 15 -2 17 -2 18 13
 ~<fri 5 4 7 -2 9 -3 10 6 11 -2 13 6 16 -2
 ~<fro 3 -3 7 10 8 -4 9 -6 11 -2 12 -2 14 6 15 -3 16 3 17 5 18 -4
@@ -3982,7 +3979,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<gar 0 -2 1 -3 2 -2 5 -3 6 2 7 -8 9 6 10 4 11 -2 12 -2 15 -2 16 8 18 2
 ~<gas 0 6 1 -3 6 -2 11 2 13 2 15 -2 18 2
 ~<gat 4 -2 10 4 14 -3 16 8 18 -2
-~<geb 1 2 4 3 9 13 10 -5 11 -2 14 -3 15 6 16 -6 18 -8
+~<geb 1 2 4 3 9 12 10 -5 11 -2 14 -3 15 6 16 -6 18 -8
 ~<gee 3 -2 6 3 8 -2 14 3 18 3
 ~<gef 6 -10 7 -2 9 -2 12 2 13 2 14 -3 15 5 16 -4 18 15
 ~<geg 10 -2 13 2 14 -5 15 4 18 8
@@ -3993,13 +3990,13 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<gen 4 3 5 8 12 -4 14 -5 18 6
 ~<gep 1 -4 7 6 14 -7 15 3 18 5
 ~<ger 0 -3 9 -3 10 -2 14 -5 16 6 17 12
-~<ges 1 -2 2 -2 3 4 4 2 5 -2 6 4 7 -2 8 -3 9 -4 11 -2 14 12 15 -2 16 5 18 -7
+~<ges 1 -2 2 -2 3 5 4 2 5 -2 6 4 7 -2 8 -3 9 -4 11 -2 14 12 15 -2 16 5 18 -7
 ~<get 1 2 4 2 5 2 8 3 9 -2 10 -2 11 5 13 2 14 -5 15 -3 16 -3 17 -3 18 3
 ~<gew 7 -2 9 2 10 -4 14 3 16 11 18 -5
 ~<gib 0 -5 7 -8 9 -3 13 4 14 -2 15 -2 16 2 18 17
 ~<gin 18 3
 ~<giv 2 6 11 -5 18 8
-~<gla 3 -2 4 2 6 -4 7 2 8 2 14 -10 16 9 18 3
+~<gla 4 2 6 -4 7 2 8 2 14 -10 16 9 18 3
 ~<gle 3 2 7 2 14 -4 18 6
 ~<glo 1 4 2 -4 5 -3 12 -7 15 2 16 -3 18 12
 ~<glu 3 -10 9 -2 10 12 11 4 14 -3 17 2 18 4
@@ -4011,7 +4008,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<got 0 3 2 17 9 -2 10 -3 13 -9 14 -2 15 2 16 -2
 ~<gov 8 2 14 -2
 ~<gra 1 -2 4 -2 6 -2 7 -5 9 15 10 -4 11 2 14 -7 16 23 18 -12
-~<gre 1 23 2 -3 3 7 10 -2 14 -4 16 -3 17 -3 18 -10
+~<gre 1 23 2 -3 3 7 10 -2 14 -4 16 -3 17 -4 18 -10
 ~<gri 5 -4 12 8 14 -2 16 7 17 -3 18 -2
 ~<gro 5 4 6 16 7 -2 12 -4 15 -2 16 -6 17 3 18 -5
 ~<gru 1 5 7 -2 9 6 14 -3
@@ -4021,7 +4018,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<gus 7 6 9 -5
 ~<gut 0 5 1 2 6 4 9 -3 14 16 15 -2 16 -4 17 -2 18 -11
 ~<hab 3 5 5 -2 7 7 10 -3 11 -2 15 17 16 -4 17 -3 18 -8
-~<had 3 -5 4 -4 6 3 7 -2 9 3 11 -2 17 -4 18 14
+~<had 3 -5 4 -4 6 3 7 -2 9 3 10 -2 11 -2 17 -4 18 14
 ~<hal 0 -3 1 7 4 -3 6 -2 7 3 9 -4 10 2 14 6 17 -2 18 -7
 ~<han 1 3 3 -3 4 -2 5 7 6 2 7 -2 9 -3 10 -2 14 -9 16 8 17 -2 18 5
 ~<hap 2 2 5 -5 14 -2 18 14
@@ -4036,21 +4033,21 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<hec 16 8 18 -3
 ~<hed 1 3 6 -2 14 -2 16 5
 ~<hei 2 2 10 -3 11 13 14 -2 16 -2 18 -6
-~<hel 1 -3 4 3 5 -4 16 -2 18 5
+~<hel 1 -3 4 3 5 -3 16 -2 18 5
 ~<her 0 4 2 6 4 4 5 4 7 6 8 2 9 -4 10 -4 12 -2 13 -6 14 -6 15 -4 16 3 17 -3 18 3
 ~<heu 1 2 6 5 14 -2 18 3
 ~<hi> 7 7 18 -3
 ~<hid 6 -2 14 -4 16 12 18 -3
 ~<hie 3 2 8 4 9 -3 18 6
 ~<hig 0 -2 6 13 7 -2 9 -3 14 -13 16 -3 18 15
-~<hil 1 2 4 2 5 3 10 -3 17 -2 18 2
+~<hil 1 2 5 3 10 -3 18 2
 ~<him 5 9 10 5 12 -5 14 -2 18 -4
 ~<hin 0 -3 1 2 6 -3 9 -2 10 -2 14 2 15 3 16 10 18 -3
-~<his 0 9 3 4 4 8 7 5 10 -2 13 -4 14 -2 17 -3 18 -9
-~<hit 0 13 3 7 4 2 5 -2 6 -3 7 -2 9 -2 10 -2 14 -3 15 -2 17 -2 18 -3
+~<his 0 9 4 9 7 5 10 -2 13 -4 14 -2 18 -8
+~<hit 0 13 3 5 4 2 5 -2 6 -3 7 -2 9 -2 14 -3 15 -2 17 -2 18 -2
 ~<hob 0 3 10 -2 13 3
 ~<hoc 6 -3 7 13 9 -10 10 -4 16 9 18 -3
-~<hof 1 4 3 2 5 -2 6 2 7 -3 11 -2 12 -3 14 8 15 2 16 -3 17 9 18 -11
+~<hof 1 4 3 2 5 -2 6 2 7 -3 11 -2 12 -3 14 8 15 2 16 -3 17 9 18 -10
 ~<hol 0 -3 6 8 7 -3 8 3 14 9 15 -3 18 -3
 ~<hom 1 2 5 2 6 -3 16 -2 18 5
 ~<hop 6 2 8 4 14 -3 18 3
@@ -4073,8 +4070,8 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<inf 5 5 6 -3 12 -3 14 3 18 3
 ~<inj 4 7 6 -2 9 -3 11 2 14 -2 16 -3 18 5
 ~<ins 1 -3 2 -3 5 -3 7 3 8 10 10 5 11 -2 12 4 14 -2 16 -5 17 -3
-~<int 1 -2 2 -3 3 12 7 5 8 5 9 -7 10 3 14 2 15 2 18 -10
-~<is> 0 2 4 3 6 3 7 4 8 -2 9 -2 14 7 16 -4 17 -2 18 -10
+~<int 1 -2 2 -3 3 12 7 5 8 5 9 -7 10 3 14 2 15 2 18 -9
+~<is> 0 2 4 3 6 3 7 4 8 -2 9 -2 14 7 16 -4 18 -10
 ~<ist 2 -3 6 -3 8 -3 9 3 10 4 14 10 15 2 17 -2 18 -4
 ~<it> 0 2 2 -2 4 -3 5 -3 6 7 10 -3 11 -2 14 -5 15 -2 16 2 17 -2 18 15
 ~<its 1 7 5 -3 6 8 7 7 9 -4 10 -3 11 3 14 -3 16 -3 17 -2 18 -8
@@ -4089,7 +4086,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<jus 1 2 6 10 8 9 10 -2 14 -7 15 -5 16 -2
 ~<kab 2 6 10 -4 16 5
 ~<kal 7 -3 8 -3 9 8
-~<kam 3 -3 6 2 9 2 15 7 17 -4 18 -2
+~<kam 3 -2 6 2 9 2 15 7 17 -4 18 -2
 ~<kan 1 -2 5 -2 6 2 7 10 8 4 9 2 10 -4 12 -2 14 9 15 -2 16 -9 17 2 18 -5
 ~<kap 2 -6 8 -4 9 4 10 3 14 2 15 -2 16 6 17 2 18 4
 ~<kar 1 6 2 -3 10 -7 16 6
@@ -4104,7 +4101,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<kid 1 2 7 -6 17 9
 ~<kil 1 -3 4 3 8 2 14 -2 16 3 17 2 18 -3
 ~<kin 1 -2 4 2 5 -3 6 -3 9 -2 10 -2 14 7 16 -4 17 3 18 8
-~<kit 3 -6 6 2 7 2 8 2 10 4 11 -2 13 -2 15 -2 16 -3 17 -2 18 11
+~<kit 3 -5 6 2 7 2 8 2 10 4 11 -2 13 -2 15 -2 16 -3 17 -2 18 10
 ~<kla 1 5 5 -4 7 3 9 -2 10 -3 12 3 14 5 16 -2 18 -2
 ~<kle 5 -5 13 4 14 16 16 -2 18 -6
 ~<kli 0 -3 1 -2 2 2 5 15 13 6 14 -8 15 7 16 -2 18 -7
@@ -4145,7 +4142,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<lik 0 2 9 -4 13 -2 15 -2 18 9
 ~<lin 0 2 2 2 6 2 7 -2 14 6 18 -2
 ~<lit 6 -3 9 -3 11 2 12 2 14 2
-~<liv 11 2 12 4 18 2
+~<liv 11 2 12 4 17 -2 18 2
 ~<lob 6 -5 14 5
 ~<loc 5 5 6 -2 7 -4 9 -2 10 -2 11 -2 14 7 15 14 16 -2 18 -10
 ~<lol 1 -3 4 3 8 3 14 -2 16 3 18 -2
@@ -4163,24 +4160,24 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<mai 0 4 7 19 8 3 9 3 11 -2 14 -7 16 -3 18 -9
 ~<mak 0 3 5 -4 7 -2 9 -2 10 -2 12 5 13 -2 14 -5 15 12 16 2 17 -4 18 3
 ~<mal 11 2 18 -2
-~<man 1 3 4 2 6 -2 7 11 9 -3 10 8 11 -2 12 -4 14 -5 15 -2
+~<man 1 3 3 -2 4 2 6 -2 7 11 9 -3 10 8 11 -2 12 -3 14 -4 15 -2
 ~<mar 3 2 6 -2 9 -4 10 -2 12 2 14 3 18 8
 ~<mat 3 -2 6 -2 7 -2 8 -4 9 2 14 20 15 -2 16 -2 17 -2 18 2
 ~<may 1 -11 4 -3 14 9 18 7
 ~<me> 1 -2 2 3 3 -5 5 3 6 3 15 -2 16 3
 ~<mee 9 -2 11 2 18 6
 ~<meh 6 8 7 15 10 -2 14 -6 16 -2 18 -3
-~<mei 2 -2 4 -4 6 -3 8 3 12 3 16 -2 17 3 18 5
+~<mei 2 -2 3 2 4 -4 6 -3 8 3 12 3 16 -2 17 2 18 5
 ~<men 3 30 4 -2 6 -2 10 -2 14 -2 16 -3 17 -3 18 -7
 ~<mes 3 8 7 3 9 -3 10 -2 14 -2 15 8 17 -2 18 -8
 ~<met 0 7 2 -2 7 -4 9 6 10 2 12 -7 16 -2 18 9
 ~<mic 3 3 5 2 9 -3 10 -6 11 -2 12 -3 13 6 14 -3 15 12 16 -2 17 8 18 -9
 ~<mie 0 13 13 -6 16 -2
 ~<min 5 5 7 -5 9 -5 10 2 12 -2 18 5
-~<mir 0 4 2 10 4 2 5 -3 6 -5 9 -5 11 -2 12 2 13 -8 14 2 16 -5 17 -2 18 15
+~<mir 0 4 2 10 4 2 5 -3 6 -5 9 -5 11 -2 12 2 13 -8 14 2 16 -5 17 -2 18 16
 ~<mis 3 2 6 7 8 -3 9 14 10 -4 11 -2 14 10 15 -4 16 -5 17 -2 18 -6
 ~<mit 0 -5 1 3 3 2 8 4 10 -3 11 -6 14 -7 16 -2 17 4 18 15
-~<mob 0 3 9 -2 10 -2 14 -4 15 -3 16 -2 17 14 18 2
+~<mob 0 3 9 -2 10 -2 14 -4 15 -3 16 -2 17 15 18 2
 ~<mon 1 -3 3 -2 5 -3 6 -3 12 8 14 -6 15 -5 16 2 17 -4 18 15
 ~<mor 5 -3 6 -2 7 -3 9 5 11 2 14 3 15 -3 16 -7 18 8
 ~<mos 14 25 18 -14
@@ -4192,12 +4189,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<mus 0 -2 5 -2 6 3 9 6 10 -2 12 4 13 2 14 15 15 -2 16 -3 17 9 18 -23
 ~<mut 11 2 12 7 16 -3 18 -2
 ~<my> 0 3 1 -2 3 -5 4 4 5 2 9 -3 10 -2 12 -2 14 -4 15 3 16 -4 18 14
-~<nac 0 3 3 -3 4 -4 6 2 7 -3 9 3 10 -2 14 -3 16 -3 17 15 18 -2
+~<nac 0 3 3 -3 4 -4 6 2 7 -3 9 3 10 -2 14 -3 16 -3 17 14 18 -2
 ~<nas 7 -2 9 2 14 4
 ~<nea 1 -3 4 -2 6 -3 8 2 14 3 16 3 18 6
 ~<neb 0 2 2 -2 5 -4 7 -2 8 -2 11 2 17 7
 ~<nee 2 -3 7 -3 8 4 9 11 10 3 12 -2 13 -3 14 5 17 -3 18 -8
-~<nei 1 -7 3 -2 5 -2 7 3 10 -2 12 3 14 -6 15 -10 16 3 17 12 18 11
+~<nei 1 -7 3 -3 5 -2 7 3 10 -2 12 3 14 -6 15 -10 16 3 17 12 18 11
 ~<net 2 2 4 3 5 -2 14 2 18 2
 ~<neu 6 -2 7 -2 9 -2 10 -2 12 -2 14 -5 15 3 16 -4 18 19
 ~<nev 7 -2 9 -2 10 -2 14 2 15 2 18 6
@@ -4205,7 +4202,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<nex 1 6 14 -5 15 -2 18 4
 ~<nic 2 -2 5 2 9 2 11 5 12 2 13 5 14 -4 15 -2 17 -2
 ~<nie 6 -4 12 2 14 3 18 7
-~<nig 1 -5 2 -5 5 -2 7 -3 9 6 10 15 11 -2 14 -6 15 -3 16 -4 17 25 18 -15
+~<nig 1 -5 2 -5 5 -2 7 -3 9 6 10 15 11 -2 14 -6 15 -3 16 -4 17 24 18 -14
 ~<nin 14 -3 16 2
 ~<no> 1 -2 5 2 6 -2 7 -4 8 4 9 13 11 12 14 -4 15 2 16 -5 17 -3 18 -8
 ~<nob 5 2 16 3
@@ -4225,7 +4222,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<oka 6 3 14 3
 ~<ol> 17 -7 18 10
 ~<old 1 2 4 2 5 5 7 2 14 -5 16 3 18 -3
-~<oma 2 -2 4 -2 5 17 14 -7 17 2 18 -3
+~<oma 2 -2 4 -2 5 17 14 -7 18 -3
 ~<on> 5 2 7 -2 11 -2 14 -2 16 4 18 4
 ~<one 2 -5 3 13 6 10 7 -4 9 3 10 2 13 2 14 -5 16 -3 17 -3 18 -3
 ~<onl 2 -3 5 -3 6 6 7 -7 9 2 11 10 12 3 14 -5
@@ -4234,15 +4231,15 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<ope 5 -3 6 2 8 9 12 2 14 3 15 -5 16 -3 17 -2 18 2
 ~<opp 5 3 11 3 14 -2 18 4
 ~<or> 0 -11 3 -9 5 -2 8 4 10 4 11 12 18 2
-~<ora 1 14 2 -3 16 -3 18 -4
+~<ora 1 14 2 -3 16 -3 18 -3
 ~<org 18 2
-~<oth 14 4 17 2 18 3
+~<oth 14 4 18 3
 ~<our 3 3 5 -4 6 -5 7 3 8 -3 9 3 11 6 12 -3 15 6 16 2 17 -5
 ~<out 0 3 1 3 5 2 6 7 7 2 9 -4 10 -2 11 5 12 4 14 -10 15 11 16 -5 17 -3 18 -11
 ~<ove 2 5 3 -3 5 -3 6 13 8 -2 9 -5 11 -2 12 2 14 -2 16 3 18 -7
 ~<paa 7 3 16 -2
 ~<pai 3 -3 7 5 16 -4 18 6
-~<pak 3 -2 4 -2 6 3 16 -2 18 6
+~<pak 3 -2 4 -2 6 3 18 6
 ~<pan 1 16 6 9 14 -9 16 -2 18 -6
 ~<pap 6 5 7 2 9 -4 16 4
 ~<par 1 -5 2 -3 3 -2 4 -2 5 -3 6 -3 8 -2 9 -2 10 6 11 -2 12 -2 13 -3 14 3 15 12 16 13 17 -8
@@ -4291,14 +4288,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<rea 5 9 6 -2 8 2 9 -3 10 5 12 3 14 -2 16 -4 17 -2 18 -5
 ~<reb 4 2
 ~<rec 9 2 10 -2 14 -2 16 -4 18 8
-~<ref 3 -7 6 2 14 2 17 -4 18 11
+~<ref 3 -7 6 2 7 -2 14 2 17 -4 18 11
 ~<reg 6 6 7 -4 9 10 12 -2 15 -3 16 -3
 ~<rei 6 10 12 -3 14 -6 15 2 16 4 18 -2
 ~<rem 2 2 6 -2 18 5
 ~<ren 3 -4 4 10 6 2 10 9 12 2 14 -4 16 -4 18 -5
 ~<rep 2 -2 8 -2 9 8 11 -2 14 12 15 -2 18 -3
 ~<res 4 12 5 -4 6 -2 9 -2 10 6 12 3 13 -8 14 -3 16 3 17 -2 18 3
-~<ric 5 2 7 -7 9 6 14 2 16 -5 18 5
+~<ric 5 2 7 -7 9 6 14 3 16 -5 18 5
 ~<rie 0 6 7 -3 9 2 13 4 16 2 18 -5
 ~<rig 3 8 6 5 8 -3 9 -2 14 -4 16 -5 18 5
 ~<rin 9 2 10 -3 13 3 15 -9 18 13
@@ -4306,12 +4303,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<roa 0 3 4 5 6 4 7 2 9 -3 10 -2 14 8 18 -11
 ~<roh 7 -5 9 4 17 7 18 2
 ~<rol 9 -2 14 6 18 4
-~<roo 0 3 1 3 3 -5 5 -3 6 -4 7 -3 8 -2 10 2 11 -3 12 -2 13 -2 14 13 15 -3 16 2 18 6
+~<roo 0 3 1 3 3 -4 5 -3 6 -4 7 -3 8 -2 10 2 11 -3 12 -2 13 -2 14 13 15 -3 16 2 18 6
 ~<rot 2 -4 10 -2 14 -2 15 6 16 6 18 -2
 ~<rou 6 -2 14 13 16 -3 18 -3
 ~<rub 1 2 6 -4 13 -2 16 11 18 -2
 ~<ruc 2 -2 6 -2 11 -2 12 2 14 -2 15 2 16 2 18 5
-~<ruf 1 4 3 -3 5 4 18 -2
+~<ruf 1 4 3 -2 5 4 18 -2
 ~<run 0 2 9 3 10 -2 12 2 14 -2 16 -3 17 6 18 -2
 ~<rus 14 8 18 -3
 ~<saf 15 -2 18 4
@@ -4321,14 +4318,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<sat 6 3 10 -3 14 -3 18 5
 ~<saw 4 -7 6 2 9 2 14 -3 16 2 18 7
 ~<say 6 2 7 8 11 -2 14 -2
-~<sca 3 10 14 -3 18 -3
+~<sca 3 11 14 -3 18 -3
 ~<sch 3 -4 4 -2 7 -2 8 5 11 -2 14 10 17 5 18 -5
 ~<sco 11 -3 18 6
 ~<scr 4 6 5 4 6 8 12 7 14 -4 16 -3 18 -12
 ~<sec 3 -4 9 -3 13 2 14 -7 17 -2 18 13
-~<see 1 4 2 8 3 -4 4 -2 5 -2 7 3 8 -3 9 -4 10 -6 11 4 14 4 15 -3 16 -4 17 -2 18 8
+~<see 1 5 2 8 3 -4 4 -2 5 -2 7 3 8 -3 9 -4 10 -6 11 4 14 4 15 -3 16 -4 17 -3 18 8
 ~<seh 3 -2 6 -6 8 -2 10 -4 12 5 13 3 14 -5 16 4 18 14
-~<sei 9 3 11 -2 12 5 14 -7 15 -3 16 9 17 -3 18 3
+~<sei 9 3 11 -2 12 5 14 -7 15 -3 16 9 17 -2 18 3
 ~<sen 3 -2 5 2 10 7 12 -2 15 -4 17 2
 ~<sep 9 2 16 6
 ~<ser 8 -2 11 3 12 4 14 3
@@ -4340,11 +4337,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<shu 5 10 8 5 17 7 18 -11
 ~<sic 0 4 5 -2 6 7 7 -4 9 4 11 3 14 7 15 -3 16 -2 18 -13
 ~<sid 5 4 6 -4 7 -8 9 13 14 -3 16 9 18 -5
-~<sie 0 6 1 6 3 2 4 5 10 -4 12 -2 14 -2 15 -2 16 -3 17 -3 18 -2
+~<sie 0 6 1 6 4 5 10 -4 12 -2 14 -2 15 -2 16 -3 17 -2 18 -2
 ~<sig 4 -3 6 2 9 -3 10 10 11 -2 14 14 15 -2 16 6 17 -2 18 -12
 ~<sin 3 -5 5 -3 7 3 9 5 14 -2 16 -3 17 -2 18 9
 ~<sit 12 -2 18 6
-~<six 5 -6 12 4 17 3 18 5
+~<six 5 -6 12 3 17 3 18 5
 ~<ski 5 -5 12 4 17 -3 18 7
 ~<sla 5 4 6 16 9 -2 10 -2 14 6 15 -2 16 -4 17 5 18 -14
 ~<sle 14 4 16 -2 17 -7 18 6
@@ -4358,7 +4355,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<sof 1 -2 2 2 14 -3 16 6
 ~<sol 1 -8 3 -2 4 3 6 3 7 4 10 2 11 -2 16 -3 17 -4 18 11
 ~<som 2 -2 5 -3 6 -5 8 -2 9 -3 10 -3 13 -2 14 3 15 6 16 9 17 4
-~<son 0 -2 3 -4 6 -5 7 2 9 -2 10 -2 14 -2 17 13 18 5
+~<son 0 -2 3 -3 6 -5 7 2 9 -2 10 -2 14 -2 17 12 18 5
 ~<soo 5 -2 12 3 14 -2 18 5
 ~<sor 9 2 11 -2 18 2
 ~<sou 3 -2 5 -2 12 6 14 -4 15 9 17 -2 18 -4
@@ -4386,14 +4383,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<tak 2 -3 4 2 6 -3 9 3 10 -4 11 -2 13 9 14 9 15 -3 16 -7 18 2
 ~<tan 0 -4 3 2 9 4 16 -2 18 4
 ~<tap 2 4 7 -7 9 17 11 -2 13 -2 14 2 18 -5
-~<tas 5 -6 7 -3 9 15 10 4 12 -7 16 -2 18 3
+~<tas 5 -6 7 -3 9 15 10 4 12 -8 16 -2 18 3
 ~<tax 8 2
 ~<tea 7 -2 14 8
 ~<tel 4 -3 12 2 14 -2 18 6
 ~<ten 7 -16 10 3 17 3 18 11
 ~<ter 1 -10 3 -3 6 -5 9 3 12 -2 14 3 15 -2 17 -2 18 22
 ~<tes 15 7
-~<tha 1 -3 2 -2 3 -3 5 -2 6 4 7 -3 10 -2 13 -2 14 -2 15 -3 18 17
+~<tha 1 -3 2 -2 3 -2 5 -2 6 4 7 -3 10 -2 13 -2 14 -2 15 -3 18 17
 ~<the 13 -2 14 2 16 2 18 2
 ~<thi 3 -2 4 2 5 4 6 2 8 3 11 -2 12 -2 14 -4 15 -3 16 -4 18 7
 ~<tho 0 7 13 -3
@@ -4402,12 +4399,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<til 1 2 6 -9 7 2 14 16 16 -3
 ~<tim 0 -2 9 3 11 -2 14 -4 17 2 18 9
 ~<tis 18 2
-~<to> 1 2 3 -2 5 -2 7 2 8 -2 9 3 10 -3 14 -3 15 -2 17 -3 18 12
+~<to> 1 2 5 -2 7 2 8 -2 9 3 10 -3 14 -3 15 -2 17 -3 18 12
 ~<toc 6 -2 14 -3 16 2 18 7
 ~<tod 5 15 6 3 14 -4 16 -2 18 -9
 ~<toi 9 11 14 -2 18 -3
 ~<tol 9 2
-~<tom 1 2 8 6 12 2 13 -2 15 -2 16 -3 18 2
+~<tom 1 2 8 6 12 2 13 -3 15 -2 16 -3 18 2
 ~<too 2 2 4 -2 10 2 11 4 13 2 14 -4 16 -2 18 5
 ~<top 1 3 6 -5 15 12 16 -2 18 -3
 ~<tow 6 3 7 5 9 -3 14 -3
@@ -4416,15 +4413,15 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<tri 0 8 9 -2 10 5 13 -3 14 17 16 -2 18 -13
 ~<tro 9 3 13 5 16 -2 18 -2
 ~<tur 0 -2 2 3 7 5 8 2 9 -2 10 -5 14 -2 17 4 18 -3
-~<tv> 2 -5 10 7
+~<tv> 2 -5 10 7 18 -2
 ~<twi 2 -2 5 -2 9 -3 11 2 12 2 14 5 16 2 17 2 18 -3
 ~<two 2 -3 3 22 5 5 6 -3 9 -3 11 -2 12 -2 14 -2 15 -2 18 -5
 ~<ube 6 12 9 6 11 -3 14 -3 16 -2 17 2 18 -5
 ~<uhr 5 -2 8 -2 12 3 16 -3 17 2 18 5
-~<um> 0 2 2 -2 5 2 6 8 11 -2 12 -2 14 -4 15 2 17 -3 18 2
+~<um> 0 2 2 -2 5 2 6 8 11 -2 12 -2 14 -4 15 2 18 2
 ~<umb 12 14 18 -12
 ~<umg 6 3 14 18 16 -3 18 -11
-~<ums 3 -3 4 2 9 2 17 -4 18 2
+~<ums 3 -2 4 2 9 2 17 -4 18 2
 ~<umz 13 2 14 -2 18 2
 ~<und 2 6 5 -2 6 8 7 8 8 -2 9 -5 10 -2 11 -2 14 -2 15 -3 16 2 18 -6
 ~<une 6 -3 14 21 16 -3 18 -5
@@ -4433,7 +4430,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<uns 1 2 3 4 5 2 6 2 7 6 9 5 10 -2 13 -3 14 -9 15 -2 16 5 18 -5
 ~<unt 1 3 2 -5 8 10 14 -4 15 -3 16 -2 17 5
 ~<up> 1 17 2 -3 4 3 5 -2 6 8 7 12 9 -6 10 -4 11 -2 12 5 13 4 14 -6 16 -8 17 -3 18 -12
-~<ups 14 -2 17 15 18 -6
+~<ups 3 -3 7 2 14 -2 17 15 18 -6
 ~<urg 14 -2 18 5
 ~<us> 3 2 4 -2 5 -3 6 5 9 3 13 -2 14 -2 16 -3 17 9 18 -5
 ~<use 5 -3 10 8 12 -8 13 -3 18 9
@@ -4450,10 +4447,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<wal 1 3 3 -2 5 2 7 4 9 -2 10 -2 11 -2 14 6 15 -2 16 8 17 -2 18 -8
 ~<wan 5 -3 6 3 7 6 10 -2 12 -3 16 -3 17 3 18 -2
 ~<war 1 -5 4 2 9 -7 10 5 11 8 12 -2 13 2 14 -6 15 -2 17 -3 18 12
-~<was 3 -2 6 -2 9 7 10 -4 12 2 13 3 14 -2 15 -3 16 2
+~<was 6 -2 9 7 10 -4 12 2 13 3 14 -2 15 -3 16 2
 ~<wat 2 -2 6 -2 7 9 9 12 10 -2 11 5 14 -5 15 -2 16 -3 17 4 18 -10
 ~<way 1 -3 6 11 7 3 9 -2 10 -2 11 2 14 -2 16 -4 18 2
-~<we> 1 -2 3 -4 6 -2 9 2 11 3 12 -2 14 -3 15 2 17 -3 18 12
+~<we> 1 -2 3 -3 6 -2 9 2 11 3 12 -2 14 -3 15 2 17 -3 18 12
 ~<wea 3 -11 4 2 6 -3 9 2 11 5 14 -3 16 3 17 -3 18 14
 ~<web 3 2 17 2 18 3
 ~<wed 14 -2 15 17 18 -7
@@ -4462,21 +4459,21 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<wei 0 2 6 -2 9 -2 14 -6 16 8 18 4
 ~<wel 1 2 5 4 12 -3 14 -2 18 10
 ~<wen 1 8 2 14 7 -3 10 -7 13 -2 14 -3 16 -2
-~<wer 1 -5 2 -2 4 -3 5 4 6 -3 9 3 14 11 16 -2 17 6 18 -4
-~<wet 6 -4 7 -2 9 -3 10 -2 14 26 15 -2 18 -3
+~<wer 1 -5 2 -2 4 -3 5 4 6 -3 9 3 14 11 16 -2 17 7 18 -4
+~<wet 6 -4 7 -2 9 -3 10 -2 14 26 15 -2 18 -4
 ~<wha 0 -3 1 2 15 -4 18 9
 ~<whe 1 -2 2 3 4 -4 5 -2 6 3 7 -3 9 7 10 3 11 -2 12 5 13 -3 14 -4 15 6 18 -3
 ~<whi 1 2 3 2 9 -3 10 7 13 -3 16 -2
 ~<who 0 3 1 -8 4 2 7 -4 9 4 10 2 16 -4 18 10
 ~<why 2 -3 7 -2 18 9
 ~<wie 0 16 1 -3 5 -2 6 -2 7 -4 8 -2 9 3 13 -6 14 -4 15 -2 16 7 17 2
-~<wif 1 -2 3 -7 4 10 9 2 15 2 17 -2
+~<wif 1 -2 3 -9 4 10 9 2 15 2 18 2
 ~<wil 1 -2 2 -3 8 2 9 4 10 -2 12 5 13 2 14 -5 15 -3 16 3 17 -5 18 7
-~<win 1 -3 3 -4 4 -2 5 -2 6 7 7 -2 14 2 17 8 18 -2
-~<wir 0 -2 6 -3 7 6 9 -2 10 4 11 -4 16 -4 18 4
+~<win 1 -3 3 -3 4 -2 5 -2 6 7 7 -2 14 2 17 7 18 -2
+~<wir 0 -2 6 -3 7 6 9 -2 10 4 11 -4 16 -5 18 4
 ~<wit 0 -7 5 -3 6 -5 7 -2 10 5 11 7 12 4 14 -3 15 -2 17 6 18 2
 ~<woc 9 7 10 2 12 2 14 -3 16 3 18 -6
-~<woh 3 3 8 4 9 -3 11 7 13 -2 14 -7 15 -4 16 -4 18 4
+~<woh 3 4 8 4 9 -3 11 7 13 -2 14 -7 15 -4 16 -4 18 4
 ~<wok 6 2 12 2 14 -2 15 -3 18 7
 ~<wol 1 4
 ~<won 8 -2 10 -3 13 5 14 12 16 -4 18 -4
@@ -4484,9 +4481,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<wou 4 -3 5 -2 7 -2 12 2 13 -2 15 -2 18 11
 ~<wri 8 -2 14 4 18 3
 ~<wro 6 -2 8 -2 12 5 14 7 16 -2 18 2
-~<wur 1 -4 3 3 4 3 5 -2 8 6 9 -2 10 -2 11 -3 13 -2 14 11 15 -4 16 3 17 -2 18 -3
+~<wur 1 -4 3 4 4 3 5 -2 8 6 9 -2 10 -2 11 -3 13 -2 14 11 15 -4 16 3 17 -2 18 -3
 ~<www 18 2
-~<yar 2 4 3 -3 6 -2 7 13 9 2 10 -7 14 -4 16 3 17 9 18 -7
+~<yar 2 4 3 -3 6 -2 7 13 9 2 10 -7 14 -4 16 3 17 8 18 -7
 ~<yea 3 -2 7 -3 9 -5 13 2 14 2 16 2 17 -2 18 7
 ~<yel 0 13 1 -2 7 -2 9 -2 14 2 18 -4
 ~<yes 18 6
@@ -4496,7 +4493,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<zau 2 -4 9 2 14 8
 ~<zeh 7 5 9 -2
 ~<zei 1 3 3 -2 4 2 5 -2 7 3 10 -2 11 3 13 3 14 -4 17 -4 18 2
-~<zer 6 10 14 -8
+~<zer 6 10 14 -7
 ~<zie 6 17 9 -3 14 -5 16 2 18 -8
 ~<zim 4 2 6 4 8 -5 14 2 18 2
 ~<zis 0 5 18 -2
@@ -4532,20 +4529,20 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<буд 0 -2 6 2 7 -2 9 4 11 -3 14 -3 17 -2 18 11
 ~<бул 1 -3 5 2 9 -4 11 2 14 2 16 -2 18 9
 ~<бур 6 4
-~<бют 3 8 6 -3 14 3 17 -3
-~<бє> 7 23 9 -7 14 -3 18 -8
+~<бют 3 9 6 -3 14 3 17 -4
+~<бє> 3 -2 7 23 9 -7 14 -3 17 2 18 -8
 ~<бєт 2 12 13 -6
-~<біг 6 2 13 3 14 -2 18 -2
+~<біг 6 2 13 3 14 -2 17 2 18 -2
 ~<біл 0 3 3 3 8 -2 9 -2 10 5 11 -2 12 -6 14 5 18 2
 ~<важ 0 3 6 -2 7 -2 9 2 10 12 14 -7 16 -3 17 3
-~<ваз 3 -10 16 3 17 -3 18 13
+~<ваз 3 -8 16 3 17 -4 18 13
 ~<вал 1 31 14 -8 16 -2 17 -2 18 -10
 ~<ван 7 -2 9 4 12 5 14 4 18 -5
 ~<вас 4 2 13 3 16 -2 18 6
 ~<ваш 0 -5 13 3 18 5
 ~<вві 6 -2 11 5 14 4
 ~<вдо 7 2 9 -3 14 -3 18 10
-~<вдя 3 -2 4 2 9 3 14 -2
+~<вдя 4 2 9 3 14 -2
 ~<вел 15 6
 ~<вес 7 -2 8 3 15 -2 17 11 18 -3
 ~<веч 1 4 2 -2 7 6 8 3 14 -3 15 -2
@@ -4567,7 +4564,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<вно 10 2 17 7 18 -5
 ~<вог 1 3 13 -2 14 -2 15 17 18 -10
 ~<вод 7 5 9 25 14 -4 15 -2 17 -2 18 -12
-~<вон 2 5 3 3 4 3 14 -5 16 -3 17 -4 18 5
+~<вон 2 5 4 3 14 -5 16 -3 18 5
 ~<вос 18 3
 ~<впа 0 -2 3 2 18 4
 ~<все 1 19 5 -2 9 3 10 -3 11 2 14 -5 15 -3 16 -5
@@ -4591,7 +4588,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<гов 9 13 11 -3 12 5 14 -2 18 -6
 ~<год 5 28 12 -8 14 -2 16 -2 18 -7
 ~<гол 6 11 14 -4
-~<гор 1 3 3 -3 4 -2 9 7 10 -2 11 -2 13 7 14 -3 16 -2
+~<гор 1 3 3 -3 4 -2 9 7 10 -2 11 -2 13 7 14 -3 16 -2 17 -2
 ~<грі 9 -2 11 2 13 4
 ~<гуд 7 -2 9 19 13 2 14 -2 16 -2 18 -9
 ~<гул 1 4 2 -2 7 5 14 -2 16 2
@@ -4616,16 +4613,16 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<до> 3 -4 8 8 9 -3 10 -4 11 4 12 -3 13 3 14 -2 15 -2 16 -3 18 6
 ~<доб 6 2 9 -2 16 2 18 4
 ~<дов 6 3 9 -3 10 -2 11 3 12 2 14 -7 18 11
-~<дод 3 -2 7 3 16 5 17 -2 18 6
+~<дод 1 -2 3 -2 7 3 16 5 17 -2 18 6
 ~<док 18 5
 ~<дол 1 5 16 -2 18 3
 ~<дом 2 -5 9 12 11 -2 14 -2 15 10 16 7 18 -12
 ~<дон 2 6 18 4
-~<доп 0 -4 9 3 17 -2 18 8
+~<доп 0 -4 9 3 17 -3 18 8
 ~<дор 6 -5 10 8 14 15 15 -2 16 11 18 -16
 ~<дос 1 -2 2 -3 3 2 7 -2 9 2 18 4
 ~<дощ 7 14 14 -4 18 -3
-~<дру 3 4 17 -4 18 4
+~<дру 18 4
 ~<дуж 5 2 9 -5 10 2 14 -4 16 2 17 3 18 4
 ~<душ 7 -2 9 21 14 -5 18 -7
 ~<дяк 3 2 5 -3 10 -2 16 -2 18 14
@@ -4641,7 +4638,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<заб 5 -3 7 -2 9 2 12 -8 13 2 14 2 16 -3 18 12
 ~<зав 2 -2 6 8 8 10 9 -3 10 2 11 -2 15 -2 16 -4 17 -2 18 -2
 ~<заг 1 2 13 -2 14 -2 15 5 16 2
-~<заз 3 -2 4 2 9 3 14 -2
+~<заз 4 2 9 3 14 -2
 ~<заи 8 17 10 2 14 -2 15 -2 16 -2 17 3 18 -8
 ~<зак 1 2 2 -2 3 -4 4 -3 5 2 7 2 8 -4 10 2 12 -2 14 3 18 6
 ~<зал 2 2 6 9 9 3 10 -2 14 -4 18 -4
@@ -4650,7 +4647,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<зас 3 -4 6 -2 7 -10 9 10 14 7 17 2
 ~<зат 14 5 18 -2
 ~<зах 5 13 9 -2 10 2 14 -4 16 -4
-~<зач 5 -2 10 -2 12 3 14 10 16 -2 18 3
+~<зач 5 -2 10 -2 12 2 14 10 16 -2 18 3
 ~<зая 0 3 11 2 14 -3 18 3
 ~<заі 14 12 15 5 16 -2 18 -8
 ~<збо 18 9
@@ -4658,7 +4655,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<зве 2 -2 5 -2 7 2 9 -3 14 -3 15 -2 16 -4 17 15 18 2
 ~<зви 2 2 6 -5 14 -2 16 6
 ~<здр 18 4
-~<зем 2 8 3 -2 7 28 10 -3 14 -3 15 -2 16 -3 17 -2 18 -14
+~<зем 1 -2 2 8 3 -2 7 28 10 -3 14 -3 15 -2 16 -3 17 -2 18 -14
 ~<зла 7 -2 9 3 12 2 13 3 14 3 15 3 16 -5 18 -4
 ~<зли 0 -3 9 6 13 2 16 -2 18 -2
 ~<змо 0 3 2 2 13 -2 14 -2 16 -4 18 15
@@ -4693,7 +4690,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<кор 1 19 2 2 7 4 9 -5 10 4 14 -3 16 -4 18 -9
 ~<кот 0 17 11 4 18 -9
 ~<кра 0 -2 7 2 9 6 14 4 18 -3
-~<кри 0 -6 3 4 5 2 12 -2 14 -2 17 11 18 -3
+~<кри 0 -6 5 3 12 -2 14 -2 17 12 18 -2
 ~<кро 4 5 17 -2
 ~<кул 2 -2 15 2 18 4
 ~<кух 1 -3 5 2 10 -2 13 2 18 5
@@ -4720,7 +4717,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<мат 6 2 7 -2 13 2 18 2
 ~<маш 0 -3 2 7 6 -2 9 -2 10 -3 13 4 16 -2 17 4
 ~<меб 7 -4 10 -2 14 -4 16 2 17 17 18 -3
-~<мен 3 11 5 5 14 -2 18 -5
+~<мен 3 11 5 5 14 -2 17 -2 18 -6
 ~<мер 1 -2 5 -2 7 -3 10 -2 11 12 12 5 14 2 16 -2 17 -2 18 -4
 ~<меш 0 2 12 3 14 -3 15 -2 18 7
 ~<ми> 0 5 1 2 2 -2 4 -2 5 12 7 4 9 -4 10 -2 11 -2 12 -4 14 5 15 -2 17 -2 18 -2
@@ -4737,7 +4734,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<міг 7 4 18 4
 ~<між 5 19 8 -5 14 6 18 -6
 ~<міс 7 -2 9 9 10 2 14 -2 16 2 18 -5
-~<на> 0 -2 1 3 5 -3 6 2 7 -2 8 2 9 -2 10 -3 11 -2 12 4 14 3 15 3 16 2 17 -2 18 -3
+~<на> 0 -2 1 3 5 -3 6 2 7 -2 8 2 9 -2 10 -3 11 -2 12 4 14 3 15 3 16 2 17 -3 18 -3
 ~<нав 2 6
 ~<над 4 2 5 2 6 4 7 -2 10 -2 13 -2 14 -4 16 2 18 3
 ~<нак 4 16 6 -2 12 2 18 -3
@@ -4756,11 +4753,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<нет 2 -2 3 2 7 -2 9 11 11 -3 12 4 14 -2 16 -2 18 -2
 ~<неі 14 -2 18 7
 ~<нов 11 -2 14 -3 16 3 18 7
-~<ні> 7 4 14 -3 18 7
+~<ні> 7 4 14 -3 18 8
 ~<ніх 1 -3 9 -4 14 -2 16 2 18 8
 ~<ніч 1 8 2 -5 8 12 9 -2 14 -6 16 -4 18 3
 ~<обв 6 3 16 -2
-~<обл 14 12 18 -5
+~<обл 14 13 18 -5
 ~<обр 2 -2 3 2 6 -4 7 -2 14 3 16 4 17 2
 ~<обі 0 2 14 2 16 -3 18 2
 ~<ого 2 2 6 -6 7 -2 9 2 10 -3 14 14 18 -2
@@ -4784,7 +4781,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<пла 1 -14 5 2 7 6 8 -2 9 -3 12 -2 14 12 16 5 18 4
 ~<пли 0 2 4 2 6 -3 9 -3 10 -3 14 9 16 -2
 ~<по> 7 2 9 5 11 -3
-~<поб 1 -2 3 -12 4 -2 14 11 17 -4 18 13
+~<поб 1 -2 3 -10 4 -2 14 11 17 -5 18 13
 ~<пов 1 6 5 10 6 3 9 -2 11 -2 12 9 14 -2 15 3 16 -6 17 -2 18 -9
 ~<пог 0 12 3 4 6 -4 7 -2 9 3 11 -8 13 4 14 4 16 -2 18 -6
 ~<под 10 2 14 9 18 -6
@@ -4809,7 +4806,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<пят 12 2 14 -2 15 4
 ~<пів 5 16 18 -9
 ~<під 1 3 2 -2 7 13 8 5 9 -3 10 -3 12 -2 15 -3 16 2 18 -4
-~<піс 7 -9 14 12 16 2 18 3
+~<піс 7 -9 14 12 16 2 18 2
 ~<піш 1 2 6 4 9 -2 10 -2 11 4 12 2 13 -2 14 -5 16 -2 18 8
 ~<раз 0 2 5 -2 9 -5 11 2 14 4
 ~<раи 7 2 9 -3 16 2 18 3
@@ -4828,7 +4825,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<сад 6 2 13 3
 ~<саи 18 4
 ~<сам 1 -4 3 -3 5 12 7 2 9 -4 10 -2 11 3 14 -3 15 -2 16 -3 17 3 18 7
-~<сва 16 9 17 10 18 -10
+~<сва 16 9 17 9 18 -10
 ~<свя 8 -2 17 2 18 4
 ~<сві 1 4 9 -2 10 18 12 4 14 -7 15 -2 16 -2 18 -9
 ~<сер 0 3 2 2 7 3 14 -3 16 -3 18 8
@@ -4843,7 +4840,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<смо 4 -2 7 3 16 9 18 -2
 ~<смі 1 10 4 -2 9 -2 16 13 18 -8
 ~<сні 16 3
-~<соб 5 3 14 -2 17 15 18 -4
+~<соб 5 3 14 -2 17 15 18 -3
 ~<сол 1 5 16 -2 18 3
 ~<сон 5 3 10 -6 18 8
 ~<спа 17 6 18 -3
@@ -4854,11 +4851,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<сте 2 -2 7 7 9 -3 14 20 15 -2 16 -2 18 -14
 ~<сти 2 3 10 -2
 ~<сто 5 3 6 -8 14 8 16 7 17 -2 18 -5
-~<стр 1 -2 2 2 3 9 9 2 10 2 11 -2 14 -4 18 -3
-~<сті 2 -2 4 2 5 -2 6 9 9 -2 10 -2 11 -2 12 2 14 7 15 -2 16 7 17 -2 18 -10
+~<стр 1 -2 2 2 3 10 9 2 10 2 11 -2 14 -4 18 -4
+~<сті 2 -2 4 3 5 -2 6 9 9 -2 10 -2 11 -2 12 2 14 7 15 -2 16 7 17 -2 18 -10
 ~<суд 3 -3 18 2
 ~<сум 0 -3 13 3 14 2 18 2
-~<сус 1 10 3 -4 7 3 9 -4 12 -2 14 -4 16 -3 17 10 18 2
+~<сус 1 10 3 -5 7 3 9 -4 12 -2 14 -4 16 -3 17 10 18 2
 ~<сух 1 -3 6 6 18 -2
 ~<схо 9 3 10 -3 12 2 16 8 18 -6
 ~<сьо 12 4
@@ -4870,7 +4867,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<там 1 4 2 -2 7 4 14 -2 18 2
 ~<тар 14 2
 ~<те> 11 3 18 3
-~<теж 18 4
+~<теж 18 3
 ~<тел 5 -2 6 2 12 2 14 -4 18 5
 ~<тем 5 2 10 -4 11 2 12 2 18 4
 ~<теп 9 3 10 -2 11 2 15 2 16 -2 18 2
@@ -4903,14 +4900,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<фар 14 3
 ~<фас 6 -11 14 4 16 14 18 -3
 ~<фон 3 -2 7 30 14 -2 17 -2 18 -12
-~<фот 3 -2 7 3 16 5 17 -2 18 6
+~<фот 1 -2 3 -2 7 3 16 5 17 -2 18 6
 ~<хво 15 2
 ~<хло 6 2 13 3
 ~<хма 4 3 9 -2 10 -2 18 2
 ~<ход 5 -2 6 2 7 -2 11 -2 12 11 14 -3 16 4 18 -6
 ~<хол 9 5 11 4 13 6 18 -5
 ~<хоч 2 -3 3 -2 14 2 17 2 18 4
-~<хто 3 3 6 -3 8 10 9 -2 11 -2 16 -4 17 -2 18 4
+~<хто 3 4 6 -3 8 10 9 -2 11 -2 16 -4 17 -2 18 4
 ~<це> 2 -2 7 -3 11 2 13 -2 14 -3 15 -2 18 12
 ~<цег 6 2 14 -4 16 4
 ~<цю> 8 4 18 3
@@ -4919,7 +4916,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<час 0 2 2 -2 6 -2 7 -3 10 6 14 3
 ~<чек 18 3
 ~<чер 4 -4 5 -3 9 5 10 -3 11 -2 13 5 17 4
-~<чи> 7 -2 9 -2 10 2 14 -4 17 3 18 10
+~<чи> 9 -2 10 2 14 -4 17 3 18 10
 ~<чол 9 2 12 -3
 ~<чом 6 2 9 -2 11 3 14 -3 15 -2 18 7
 ~<чор 1 30 14 -8 17 -2 18 -10
@@ -4940,7 +4937,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<що> 7 -5 9 16 10 -2 11 -3 14 -3 15 2
 ~<щод 7 -3 9 4 10 2
 ~<щом 9 -2 18 2
-~<щон 0 -3 17 9 18 -2
+~<щон 0 -3 17 8 18 -2
 ~<щос 1 16 10 -5 14 -2 16 8 18 -8
 ~<як> 2 -3 8 4 14 -2 15 2 16 -2 17 2
 ~<іде 5 2 7 2 12 5 18 -2
@@ -4953,9 +4950,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~<іст 1 20 10 -2 14 -4 16 -2 18 -6
 ~aar> 7 3 16 -2
 ~abbi 0 4 4 2 15 3 18 4
-~abe> 3 7 10 -3 14 -3 15 21 16 -5 17 -2 18 -8
+~abe> 3 6 10 -3 14 -3 15 21 16 -5 17 -2 18 -8
 ~abel 2 8 10 2 14 -3 16 5 18 -5
-~aben 1 2 7 3 9 4 12 -2 14 -3 16 -4 17 3
+~aben 1 2 7 3 9 4 12 -2 14 -3 16 -4 17 2
 ~aber 9 3 12 3 18 -3
 ~abfa 6 6 18 -2
 ~abfl 9 6 16 -2 18 -2
@@ -4968,17 +4965,17 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~abro 6 2 7 2 9 -3 18 4
 ~abwa 9 8 16 -3
 ~aby> 11 3 14 -2 17 12 18 -8
-~ace> 1 -9 3 -3 4 -2 8 3 15 -2 18 23
+~ace> 1 -9 3 -2 4 -2 8 3 15 -2 17 -2 18 23
 ~ach> 1 3 5 8 6 7 9 4 10 -2 11 -2 14 -5 15 -2 17 -5 18 -2
-~achb 0 5 1 3 3 -3 4 -5 13 2 14 -4 17 11 18 -2
-~ache 0 4 3 4 5 -2 7 10 10 -2 11 -2 12 -2 14 -3 16 -5 18 3
-~achi 0 -2 1 3 2 4 9 -3 13 16 14 -2 16 -2 18 -7
+~achb 0 5 1 3 3 -3 4 -5 13 2 14 -3 17 10
+~ache 0 4 3 4 5 -2 7 10 10 -2 11 -2 12 -2 14 -3 16 -5 18 4
+~achi 0 -2 1 3 2 4 9 -3 13 15 14 -2 16 -2 18 -7
 ~achs 3 2 7 -4 9 5 14 -9 16 4 17 3 18 3
 ~acht 3 -2 8 -2 9 -4 17 26 18 -14
 ~ack> 1 3 2 2 3 2 4 -7 5 3 6 2 9 7 10 7 11 -3 14 3 15 -3 17 -2 18 -11
 ~acke 0 -2 3 3 5 -5 6 -3 9 18 10 2 12 4 14 6 15 -2 16 -4 17 -2 18 -11
 ~ackl 1 3 2 -3 10 -2 15 11 18 -4
-~acks 3 -11 16 2 18 15
+~acks 3 -11 16 2 17 -2 18 15
 ~acro 2 -5 10 7
 ~act> 17 2
 ~actl 18 7
@@ -4996,7 +4993,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~affi 14 -3 16 8 18 2
 ~afte 14 5
 ~afti 18 5
-~agai 0 2 2 -2 5 -2 6 -2 7 -5 9 2 11 -2 12 10 16 -7 17 -5 18 10
+~agai 0 2 2 -2 5 -2 7 -5 9 2 12 10 16 -7 17 -4 18 11
 ~agan 4 -2 11 2
 ~age> 0 -2 7 3 9 -7 10 2 11 -3 14 -6 15 2 16 8 17 -2 18 8
 ~agen 0 -3 3 5 7 -2 8 3 9 -4 10 -2 14 -2 15 -2 16 9 17 -3 18 2
@@ -5007,7 +5004,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~aglo 7 -2 14 20 18 -11
 ~ago> 0 -2 3 3 16 2
 ~agre 1 2 9 3 15 -4 16 2
-~agt> 2 -4 3 -12 14 4 16 7 17 21 18 -7
+~agt> 2 -4 3 -13 14 4 16 7 17 21 18 -7
 ~ahle 0 4 10 4
 ~ahlt 1 -5 7 -4 9 -2 18 13
 ~ahme 11 2 18 2
@@ -5029,15 +5026,15 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~aint 7 7 14 3 16 -4 18 2
 ~air> 0 4 1 7 5 -2 6 9 13 -2 16 -3 18 -5
 ~aire 9 4 14 2 18 -4
-~airs 1 13 2 5 3 5 4 -4 5 -2 6 2 7 5 9 -3 10 -3 11 -2 14 -9 15 -2 16 -6 17 5
+~airs 1 13 2 5 3 4 4 -4 5 -2 6 2 7 5 9 -3 10 -3 11 -2 14 -9 15 -2 16 -6 17 5
 ~airw 1 -6 2 -6 10 6 16 8
 ~ake> 1 2 2 -3 7 -3 11 -2 14 -5 15 2 18 8
 ~aken 4 3 6 -3 14 3 16 -3 18 6
 ~akes 0 2 5 -6 6 -4 9 2 10 -5 12 12 13 8 14 6 15 7 16 -5 17 6 18 -18
-~aket 3 -2 4 -2 6 3 16 -2 18 6
+~aket 3 -2 4 -2 6 3 18 6
 ~akin 2 3 3 12 5 -3 6 6 7 -5 9 2 10 -3 11 3 12 2 14 -6 16 -2 17 -2 18 -3
 ~aks> 9 -5 10 -2 13 4 14 12 15 6 18 -5
-~alar 0 3 1 3 5 7 10 -3 11 -2 12 -3 14 -2 15 5 16 -2 17 7 18 -7
+~alar 0 3 1 3 5 7 10 -3 11 -2 12 -3 14 -2 15 5 16 -2 17 7 18 -8
 ~alco 1 -4 5 8 9 -2 10 -2 11 -2 13 2 14 -7 16 6 18 7
 ~ald> 7 -3 18 6
 ~alf> 5 4
@@ -5049,7 +5046,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~alli 7 2 8 -2 14 3 16 -2 18 3
 ~allo 1 -2 2 -2 18 3
 ~alls 4 -2 6 -4 7 -2 8 3 10 -2 14 2 15 -3 18 9
-~allt 3 2 6 -2 12 -4 14 -3 16 3 17 -3 18 10
+~allt 6 -2 12 -4 14 -3 16 3 17 -3 18 10
 ~ally 2 2 6 -2 18 5
 ~almt 1 2 16 -2
 ~alre 5 2 9 -2 12 -2 14 5
@@ -5063,7 +5060,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~amen 3 -4 6 3 8 -2 9 2 14 2 16 -2 17 -4 18 4
 ~ames 1 4 9 3 18 -2
 ~amil 1 -2 6 2 12 2 14 -8 16 -3 18 12
-~amin 4 7 5 6 7 6 12 -3 14 -2 16 -2 17 -2 18 -7
+~amin 4 7 5 6 7 6 12 -3 14 -2 16 -2 18 -7
 ~amme 5 6 6 -9 7 -3 10 -2 13 4 14 2 16 -3 17 7
 ~amml 1 3 2 -3 5 3 14 -2 16 -2 18 5
 ~amn> 1 6 12 2 14 -2 16 -3 17 -3 18 6
@@ -5073,7 +5070,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~anbe 12 2 18 7
 ~ance 6 7 7 2 8 -7 9 -3 10 -2 14 10 15 -4 16 3 17 -2 18 7
 ~anch 0 2 1 -2 6 13 9 -2 10 4 14 -11 16 9 18 -6
-~and> 0 2 1 4 4 3 5 2 6 3 7 2 9 -3 10 -2 11 -3 13 -2 15 -2 16 -2 17 3
+~and> 0 2 1 4 4 2 5 2 6 3 7 2 9 -3 10 -2 11 -3 13 -2 15 -2 16 -2 17 2
 ~ande 3 -3 6 6 10 -2 14 14 15 -3 16 -4 17 -2 18 -2
 ~andi 0 4 6 -3 7 -2 9 -4 11 -3 14 -5 17 6 18 10
 ~andl 1 2 2 -2 3 -2 5 8 6 -3 9 2 14 -6 16 2 18 2
@@ -5089,11 +5086,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ange 0 -2 1 3 3 7 5 2 10 -2 11 -2 14 -3 15 2
 ~angi 1 2 2 4 5 2 6 5 16 -3 18 -3
 ~angl 6 11 14 -5 16 -4
-~angs 2 -4 3 8 10 4 12 3 14 -4 16 2 17 8 18 -10
+~angs 2 -4 3 7 10 4 12 3 14 -4 16 2 17 8 18 -10
 ~angt 5 -2 9 -2 10 -3 12 8 14 -6 15 -2 18 10
 ~anin 1 -2 6 4 14 7 16 -3
 ~ank> 0 -3 1 2 2 -2 5 -3 6 -5 10 -4 11 -2 13 2 14 26 15 -2 16 -2 17 -2 18 -5
-~anke 9 -3 13 2 14 -9 15 -2 16 -2 18 24
+~anke 9 -3 13 2 14 -9 15 -2 16 -2 17 -2 18 24
 ~anks 1 -4 3 -2 12 2 15 -2 18 13
 ~ann> 1 -2 3 -2 7 8 8 3 10 -3 14 -5 16 -4 18 7
 ~anno 4 3 14 -2 15 5 18 -3
@@ -5128,21 +5125,21 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ards 6 2 14 6 18 2
 ~are> 0 -2 2 2 3 8 4 2 6 2 9 -2 11 -3 12 -3 14 -7 15 2 16 -2 17 2 18 2
 ~area 18 4
-~ared 3 9 18 -2
+~ared 3 10 18 -2
 ~aret 14 -2 16 8 18 -3
 ~arge 2 5 6 -2 7 -2 9 2 10 5 13 -3 16 7 18 -5
 ~arie 9 3 18 -4
-~arin 0 8 3 -3 7 -4 9 8 14 -3 15 15 16 -7 17 5 18 -14
+~arin 0 8 3 -2 7 -4 9 8 14 -3 15 15 16 -7 17 5 18 -14
 ~ark> 2 -6 6 -3 7 2 8 -2 10 20 11 -2 13 -2 14 3 16 2 18 -6
-~arke 1 -2 3 4 7 -3 15 -5 16 -3 18 11
+~arke 1 -2 3 5 7 -3 15 -5 16 -3 18 11
 ~arki 12 2 14 -3 16 6
 ~arkp 1 -5 14 2 16 23 18 -15
 ~arks 2 7 14 2 15 -6 16 -2 18 5
 ~arkt 1 -4 4 2 18 5
 ~arly 1 -3 4 -2 8 2 16 4 18 6
-~arm> 0 2 1 2 4 2 5 5 9 -11 10 -3 12 -3 13 2 14 -3 15 3 16 -2 17 10 18 -5
+~arm> 0 2 1 2 4 2 5 5 9 -11 10 -3 12 -3 13 2 14 -3 15 3 16 -2 17 11 18 -5
 ~arme 3 2 9 -2 11 14 18 -7
-~arn> 0 -2 1 3 3 -2 4 -2 6 2 14 -2 16 -2 17 4 18 6
+~arn> 0 -2 1 3 3 -2 4 -2 6 2 14 -2 16 -2 17 3 18 6
 ~arou 6 -3 11 2 15 5 16 -2 17 2
 ~arpe 14 3 16 2 17 3 18 -2
 ~arpl 6 3 16 -2 18 2
@@ -5161,7 +5158,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~arz> 1 10 14 13 18 -15
 ~arzt 4 4
 ~asch 5 -3 8 -2 10 2 12 -7 13 9 14 -6 16 9 17 -2 18 3
-~ase> 0 2 2 -4 4 -3 6 -2 7 -3 8 -3 9 2 10 3 12 -2 16 2 18 10
+~ase> 0 2 2 -3 4 -3 6 -2 7 -3 8 -3 9 2 10 3 12 -2 16 2 18 10
 ~asem 5 -2 7 5 9 7 14 3 15 -2 16 -3 17 -2
 ~asge 0 -4 13 5
 ~ash> 2 10 7 -3 9 2 10 -9
@@ -5174,7 +5171,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~asks 14 -4 17 3 18 2
 ~asle 0 2
 ~asph 14 7 18 -3
-~ass> 1 3 3 -2 6 -3 7 4 8 2 9 -2 14 -8 16 9
+~ass> 1 3 6 -3 7 4 8 2 9 -2 14 -8 16 9
 ~assa 6 2 16 3 18 -2
 ~asse 1 -2 2 2 5 -2 9 12 10 -3 11 5 13 -2 15 -3 16 -2 17 2 18 -5
 ~asst 2 17 9 -2 10 -2 11 7 13 -10 14 -2 18 -5
@@ -5185,7 +5182,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~astw 5 2 14 -2 18 4
 ~asza 18 4
 ~atas 4 2 14 -2 18 2
-~atch 7 -2 8 5 9 -2 12 8 15 -3 16 -3 17 10 18 -6
+~atch 7 -2 8 5 9 -2 12 8 15 -3 16 -3 17 11 18 -6
 ~ate> 6 -2 7 -2 9 7 11 -3 14 -5 15 8 16 3 17 5 18 -5
 ~ated 0 -12 9 3 11 14 14 4 18 -4
 ~atem 13 3 18 2
@@ -5194,12 +5191,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ath> 7 -2 9 9 10 -2 16 3 18 -4
 ~athe 1 5 3 -3 4 8 10 -2 11 -2 17 -4 18 3
 ~athr 0 8 6 -3 7 5 10 9 13 -9 14 5 18 -10
-~atin 2 -2 7 3 11 14 14 -3 16 3 18 -8
+~atin 2 -2 7 3 11 14 14 -3 16 3 17 2 18 -8
 ~atio 0 -4 3 2 14 3 16 -3 18 8
 ~ator 9 -3 10 -3 11 13 12 7 14 -2 16 -5
 ~ats> 7 -2 9 -2 11 8 17 15 18 -12
 ~atsc 7 2 9 4 14 -2 18 -2
-~atta 3 -2 4 -4 16 3 17 -2 18 11
+~atta 3 -2 4 -4 16 3 17 -3 18 11
 ~atte 3 -2 4 -2 6 -3 7 -2 8 -2 9 10 10 -3 14 10 15 5 16 -3 17 -2
 ~atun 18 4
 ~atur 10 -3 18 5
@@ -5224,14 +5221,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~aume 15 2 16 4
 ~aun> 2 -4 9 2 14 8
 ~aund 13 16 14 -2 18 -7
-~aus> 0 5 1 6 3 -2 5 6 7 2 8 2 11 -2 12 -3 14 -4 16 -7 17 -3 18 -2
+~aus> 0 5 1 6 5 6 7 2 8 2 11 -2 12 -3 14 -4 16 -7 17 -3 18 -2
 ~ausc 9 11 10 4 14 -4 15 3 16 2 18 -9
 ~ause 0 2 5 -2 8 -3 9 2 12 2 14 -2 18 3
 ~ausg 8 9 10 2 11 3 14 -4 15 14 16 -2 18 -14
 ~ausl 17 -7 18 10
 ~auss 10 3 12 3 18 -2
 ~aust 4 8 6 -2 8 10 9 -2 10 -2 14 6 16 -3 17 -2 18 -8
-~aut> 3 -3 4 2 9 2 17 -4 18 2
+~aut> 3 -2 4 2 9 2 17 -4 18 2
 ~auto 1 -3 6 2 9 2 14 -4 18 12
 ~ave> 1 6 2 -2 6 3 7 -5 8 -2 10 -4 13 4 14 2 15 -2 16 -2 18 8
 ~avem 6 2 7 -2 9 2 14 5 16 2 18 -5
@@ -5254,12 +5251,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~bald 7 -3 18 6
 ~balk 6 -5 7 -2 9 -2 12 2 14 6 18 7
 ~ball 6 -4 14 6 16 -2 18 8
-~band 0 3 3 -9 10 7 14 -2 15 -2 18 11
+~band 0 3 3 -9 10 7 14 -2 15 -2 18 10
 ~bang 2 9 5 -2 10 -8 14 -2 17 20 18 -10
 ~bank 6 -11 9 -4 10 -3 14 40 15 -2 16 -6 18 -6
-~bar> 1 -3 4 -4 13 2 16 3 17 7 18 -3
-~bari 0 9 3 -3 14 -2 17 6 18 -5
-~barn 0 -2 1 3 3 -2 4 -2 6 2 14 -2 16 -2 17 4 18 6
+~bar> 1 -3 4 -4 13 2 16 3 17 8 18 -3
+~bari 0 9 3 -2 14 -2 17 6 18 -5
+~barn 0 -2 1 3 3 -2 4 -2 6 2 14 -2 16 -2 17 3 18 6
 ~base 7 5 9 8 14 3 15 -2 16 -3 17 -2
 ~basi 0 -2 7 4 9 3
 ~bath 0 7 4 4 6 -3 7 6 9 4 10 6 13 -9 14 4 16 -2 18 -11
@@ -5322,7 +5319,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~bis> 4 -2 14 -8 16 7 17 5 18 4
 ~bish 6 -4 9 -2 10 -2 14 6 16 9
 ~bit> 0 2 7 -2 9 -6 10 7 11 -2 15 3 16 -3 17 -2 18 8
-~bitt 0 7 5 -2 6 -3 11 10 12 -3 14 -3 15 3 16 3 17 -2 18 -4
+~bitt 0 6 5 -2 6 -3 11 10 12 -3 14 -3 15 3 16 3 17 -2 18 -4
 ~blac 1 8 2 2 4 -6 10 14 14 5 15 -2 16 -2 17 -2 18 -12
 ~blau 7 -2 9 11 18 -5
 ~ble> 5 -2 6 -3 10 9 17 -2 18 4
@@ -5339,13 +5336,13 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~blue 2 3 4 11 10 -3 18 -5
 ~boar 5 -6 12 -2 17 -3 18 13
 ~bode 1 5 9 -2 16 3
-~body 5 3 6 -5 8 3 9 -2 10 -2 12 -6 15 3 16 9 17 -2
+~body 5 3 6 -5 8 3 9 -2 10 -2 12 -6 15 2 16 9 17 -2
 ~bohr 17 -4 18 9
 ~boil 0 2 2 -3 7 -5 9 -4 11 11 16 -2 18 5
 ~bolt 5 12 6 2 14 12 15 -3 16 -2 18 -12
 ~bord 7 -3 9 2 14 5
-~borr 3 -19 9 2 10 6 15 2 17 3 18 11
-~bour 1 -7 5 -2 6 -4 7 2 10 -2 12 4 14 -3 15 -11 16 6 17 13 18 5
+~borr 3 -19 9 2 10 6 15 2 17 2 18 11
+~bour 1 -7 5 -2 6 -4 7 2 9 2 10 -2 12 4 14 -3 15 -11 16 6 17 13 18 5
 ~bout 1 -8 4 2 6 3 8 2 13 2 14 -3 16 -2 18 7
 ~bove 6 9 7 3 9 -2 14 -4 16 -2 17 7 18 -9
 ~box> 2 11 10 -8 14 -2 15 21 16 2 18 -14
@@ -5379,7 +5376,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~bus> 6 8 7 -3 14 -5 16 -2 18 7
 ~but> 13 12 18 -8
 ~butt 10 -4 12 7
-~buzz 2 2 5 -2 7 3 9 -2 10 -4 14 -2 15 3 16 -3 17 14
+~buzz 2 2 5 -2 7 3 9 -2 10 -4 14 -2 15 3 16 -3 17 14 18 -2
 ~bwas 9 8 16 -3
 ~cabl 2 -7 10 18 14 -2 18 -3
 ~cage 9 -6 11 -5 18 12
@@ -5391,15 +5388,15 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~car> 1 3 4 2 6 -3 7 4 9 -6 10 11 11 -2 14 3 15 5 17 5 18 -16
 ~card 10 5 13 13 14 -2 18 -9
 ~care 3 11 14 -3 18 -3
-~carp 14 2 16 2 17 3 18 -2
-~cars 1 -2 3 3 4 -2 5 -2 7 -2 12 2 14 -2 18 7
+~carp 14 2 16 2 17 2 18 -2
+~cars 1 -2 3 4 4 -2 5 -2 7 -2 12 2 14 -2 18 7
 ~case 14 2 18 7
 ~cat> 18 8
 ~catc 9 2
 ~caug 1 18 6 2 14 -2 16 -4 18 -7
 ~caus 9 2 17 2 18 -2
 ~ced> 7 3 8 4 9 -2 13 8 14 -3 18 -5
-~ceil 0 -2 2 3 6 10 7 5 9 -4 10 -2 11 -2 14 6 15 -2 16 -3 18 -5
+~ceil 0 -2 2 3 6 10 7 5 9 -4 10 -2 11 -2 14 6 15 -2 16 -3 18 -6
 ~cel> 6 -3 9 -2 15 17 16 -3
 ~cell 1 -5 4 5 5 5 6 -2 7 -3 8 -2 9 -5 10 2 14 -2 17 -2 18 11
 ~ces> 7 2 14 -5 16 5
@@ -5407,9 +5404,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~chad 1 -2 9 -2 14 16 16 -3
 ~chaf 18 5
 ~chal 2 8 10 6 14 -2 18 -7
-~chan 0 -3 7 3 9 -2 15 11 16 -2 17 2 18 -2
+~chan 0 -3 7 3 9 -2 15 11 16 -2 18 -2
 ~chau 14 7 16 -2 18 -2
-~chba 0 5 3 -3 4 -5 9 12 10 -2 13 2 14 -9 17 11 18 -5
+~chba 0 5 3 -3 4 -5 9 12 10 -2 13 2 14 -9 17 10 18 -5
 ~chbo 1 6
 ~che> 5 -3 7 9 9 -8 10 4 12 -4 14 -3 16 -3 17 5 18 5
 ~chec 1 -4 7 -3 9 2 14 -2 16 5 18 2
@@ -5424,7 +5421,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~chim 6 5 14 4 18 -4
 ~chin 0 -2 1 2 2 4 9 -3 13 21 14 -2 16 -2 17 -2 18 -10
 ~chir 1 4 15 2
-~chla 2 2 3 -3 4 -2 6 -2 8 3 14 5 15 -2 16 -2 17 17 18 -9
+~chla 2 2 3 -2 4 -2 6 -2 8 3 14 5 15 -2 16 -2 17 16 18 -9
 ~chle 0 2 7 -3 9 6 13 6 18 -5
 ~chli 8 3 9 -2 13 2 14 8 15 -2 16 -2 17 -2 18 4
 ~chlo 2 -2 5 -2 7 -3 8 5 9 3 14 -7 15 9 16 -2 18 3
@@ -5468,7 +5465,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ckle 10 -2 15 9 18 -3
 ~ckli 1 4 2 -4 15 3
 ~ckru 2 -2 11 -2 15 2 18 7
-~cks> 3 -10 6 8 17 -2 18 12
+~cks> 3 -9 6 8 17 -2 18 12
 ~ckt> 2 2 3 -4 5 -2 6 -3 9 -3 10 2 12 2 13 3 16 3 17 19 18 -12
 ~ckve 7 4 9 2 16 -2
 ~ckwu 10 3 14 -2 18 4
@@ -5478,12 +5475,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~clos 0 -2 8 -3 14 -2 17 5 18 2
 ~code 8 -5 11 3 18 5
 ~cold 2 -2 5 7 7 -2 8 -3 9 4 11 8 18 -8
-~coll 1 2 3 -2 6 3 7 2 14 -3 16 -2 18 4
+~coll 1 2 6 3 7 2 14 -3 16 -2 18 4
 ~com> 2 3 10 -2 15 4 16 -2 18 -2
 ~come 1 2 4 -2 5 -2 7 7 8 -2 9 -3 10 4 12 2 14 -3 16 4 17 -2
 ~comi 1 5 7 6 9 -5 15 -2 16 2 18 -2
 ~comm 12 2 18 8
-~comp 2 -3 14 -2 15 -2 17 2 18 5
+~comp 2 -3 14 -2 15 -2 17 3 18 5
 ~conc 6 -8 14 6 16 7
 ~cond 3 -4 6 2 9 -3 13 2 14 -5 17 -2 18 12
 ~conn 7 -4 18 5
@@ -5499,7 +5496,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~coup 18 7
 ~cove 1 -2 2 10 9 -3 14 6 16 -2 18 -3
 ~crac 0 -2 1 2 2 -3 6 3 9 2 10 -3 14 8 15 8 16 -3 18 -7
-~crea 4 6 5 5 6 8 10 -2 12 -4 16 -2 17 -2 18 -7
+~crea 4 6 5 5 6 8 10 -2 12 -4 16 -2 18 -7
 ~cred 6 3 18 3
 ~cret 6 -8 14 6 16 7
 ~crew 6 9 14 -4
@@ -5527,7 +5524,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~dark 2 -7 10 13 18 -2
 ~das> 2 -2 3 -2 6 2 10 -2 12 -2 14 -2 16 3 18 4
 ~dass 9 -2 18 4
-~date 3 -3 9 5 11 -2 14 -2 15 15 17 -4 18 -8
+~date 3 -2 9 5 11 -2 14 -2 15 15 17 -4 18 -8
 ~daue 1 2 2 -3 5 3 14 -4 16 2 18 6
 ~daug 3 -2 9 2 14 -3 16 4 17 2 18 4
 ~day> 0 -3 1 -9 9 -2 10 9 11 -2 14 -4 15 -3 16 -3 17 2 18 16
@@ -5585,7 +5582,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~dog> 5 3 7 6 9 -2 14 -3 16 2 17 9 18 -8
 ~done 1 2 5 5 10 -2 12 -3 14 -3 15 -2 16 -2 18 9
 ~dont 1 3 6 -2 8 -4 14 -2 16 -2 17 4 18 5
-~door 5 4 9 -3 10 -3 11 -2 14 14 16 -5 17 2 18 -7
+~door 5 4 9 -3 10 -3 11 -2 14 14 16 -5 17 3 18 -7
 ~dor> 1 5 3 -2 9 -3 17 9 18 -4
 ~dort 4 2 5 -2 6 -2 7 -2 16 2 18 8
 ~dose 4 3 10 4 16 -2 18 -2
@@ -5598,7 +5595,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~drei 1 2 2 -3 5 3 14 -2 16 -2 17 2 18 3
 ~dren 1 -3 6 6 8 -2 9 3 14 -3 16 2 17 -2 18 3
 ~dres 7 4 9 -2 18 4
-~dril 3 -9 9 3 14 -2 15 2 17 3 18 10
+~dril 3 -8 9 3 14 -2 15 2 17 3 18 10
 ~drin 1 -2 5 -4 7 -3 9 7 10 -2 11 12 12 2 16 -2 17 -2 18 -2
 ~drip 9 10 11 2 14 -2 18 -5
 ~drit 0 -5 1 3 13 5 18 -2
@@ -5619,7 +5616,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~dvan 3 -2 14 2 18 3
 ~dweg 6 5 7 -4 9 8 14 -7
 ~dwer 11 3 15 -2 18 3
-~each 0 3 5 13 7 2 8 3 14 -3 16 -3 18 -10
+~each 0 3 5 13 7 2 8 3 14 -3 16 -3 18 -9
 ~ead> 0 6 2 3 3 -2 4 -2 6 10 7 -7 9 10 12 3 14 -7 16 -5 18 -5
 ~eadi 1 3 7 4 9 -3
 ~eady 5 2 7 3 9 -4 12 -2 14 5
@@ -5629,7 +5626,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~eaks 9 -5 10 -2 13 4 14 12 15 6 18 -5
 ~eall 2 2 6 -2 18 5
 ~eam> 6 2 7 3 9 -2 14 -2
-~eami 4 7 5 6 7 6 12 -3 14 -2 16 -2 17 -2 18 -7
+~eami 4 7 5 6 7 6 12 -3 14 -2 16 -2 18 -7
 ~ean> 0 2 16 2
 ~eane 4 2
 ~eani 1 -2 6 4 14 7 16 -3
@@ -5641,9 +5638,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~eart 4 -6 9 3 16 3 18 4
 ~ease 2 -4 4 -3 6 -2 7 -3 8 -3 9 4 10 3 12 -2 16 2 18 11
 ~eat> 9 4 11 -3 13 4 14 -2
-~eate 0 -8 3 -3 9 5 11 10 14 -2 16 3 17 -3 18 2
+~eate 0 -8 3 -4 9 5 11 10 14 -2 16 3 17 -3 18 2
 ~eath 1 6 3 -3 4 5 7 -2 9 3 14 -2 17 -3 18 4
-~eati 2 -2 11 15 14 -2 18 -6
+~eati 2 -2 11 15 14 -2 17 2 18 -6
 ~eave 16 7 18 -2
 ~eavy 14 8 18 -3
 ~ebel 4 2
@@ -5662,11 +5659,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~eck> 0 2 1 -4 7 -5 14 2 15 -2 16 5 18 3
 ~eckd 10 4
 ~ecke 2 2 6 5 7 -5 9 8 10 -3 14 4 16 5 18 -9
-~eckt 3 -4 5 -2 6 -2 12 2 14 -4 16 6 17 10 18 -4
+~eckt 3 -4 5 -2 6 -2 12 2 14 -4 16 6 17 9 18 -4
 ~eckv 7 4 9 2 16 -2
-~ecom 12 2 18 3
-~econ 3 -4 7 2 9 -3 13 2 14 -6 17 -2 18 13
-~ect> 18 9
+~ecom 12 2 18 4
+~econ 3 -4 9 -3 13 2 14 -6 17 -2 18 13
+~ect> 14 -2 18 9
 ~ecte 6 2 14 -2 18 2
 ~ecti 2 -3 7 -4 10 9 12 2
 ~ecto 15 8 18 -4
@@ -5705,7 +5702,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~efga 7 15 9 -2 18 -7
 ~efor 4 -2 5 -5 6 3 9 -4 11 2 16 -4 18 13
 ~eft> 0 8 1 -8 3 -3 4 -2 5 -2 6 -4 10 9 12 -3 13 -5 14 -6 16 10 17 -4 18 13
-~efun 2 2 3 -7 6 2 7 -2 15 9 16 -3 17 -4 18 6
+~efun 2 2 3 -6 6 2 7 -2 15 9 16 -3 17 -4 18 6
 ~egan 7 3 9 -4 13 2 14 2 18 6
 ~egar 5 -4 14 5
 ~ege> 2 2 7 3 9 -2 13 -2
@@ -5738,12 +5735,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~eide 4 -2 6 -2 10 8 11 -2 12 -3 14 5 15 -2 16 4 17 -2
 ~eier 3 2 7 2 9 -3 12 -3 16 -2 18 4
 ~eife 14 -2 15 3
-~eift 0 3 3 8 11 3 12 -2 17 -2 18 -6
+~eift 0 3 3 9 11 3 12 -2 17 -3 18 -7
 ~eige 5 -6 7 6 12 6 14 -2 16 3 18 -5
 ~eigh 1 -6 5 -2 6 -4 7 2 10 -2 12 3 14 -4 15 -10 16 5 17 12 18 9
 ~eigt 1 10 6 6 11 5 13 4 14 -9 16 -2 18 -5
 ~eil> 5 -2 14 -2 16 2 18 4
-~eili 0 -2 2 3 6 10 7 5 9 -4 10 -2 11 -2 14 6 15 -2 16 -3 18 -5
+~eili 0 -2 2 3 6 10 7 5 9 -4 10 -2 11 -2 14 6 15 -2 16 -3 18 -6
 ~eilt 18 2
 ~eim> 0 -5 2 2 3 -2 4 -2 6 2 12 2 13 4 18 4
 ~eime 9 -2 10 -2 12 2 13 -6 14 -2 16 19 18 -3
@@ -5759,17 +5756,17 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~eis> 2 -2 5 -4 10 3 18 4
 ~eise 7 6 14 -2 18 -4
 ~eiss 1 8 6 6 9 -2 10 -2 14 -6 15 -2
-~eist 13 4 14 -2 17 2
-~eit> 6 -2 9 4 11 -2 12 3 14 -6 15 -2 16 18 17 -2 18 -7
+~eist 13 4 14 -2
+~eit> 6 -2 9 4 11 -2 12 3 14 -6 15 -2 16 18 18 -7
 ~eite 7 2 14 -7 16 -3 18 12
 ~eitp 1 2 7 3 14 -3 18 5
 ~eits 3 -3 13 2 14 -2 18 5
-~eitu 0 4 1 2 3 -2 9 4 17 -3 18 -3
+~eitu 0 4 1 2 3 -2 9 4 17 -4 18 -3
 ~eizk 1 3 11 3 18 -2
 ~eizu 11 16 18 -9
 ~eken 6 2 9 -2 16 -2 17 5
 ~ekle 5 5 14 3 18 -3
-~ekom 0 -3 3 4 6 7 14 -5 18 2
+~ekom 0 -3 3 3 6 7 14 -5 18 2
 ~eks> 9 3 16 4 18 -2
 ~ekt> 0 -2 1 3 5 2 9 -2 10 17 12 -2 14 -11 15 4 16 -2 18 -2
 ~elac 3 -3 6 2 14 -2 18 5
@@ -5777,7 +5774,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~elbe 0 3 1 -3 7 -2 9 -4 14 4 16 3 18 3
 ~elco 16 2 18 2
 ~elde 0 2 1 3 6 -2 14 -8 15 6 16 -2 18 3
-~ele> 3 -12 8 2 14 -5 16 -2 17 -3 18 19
+~ele> 3 -11 8 2 14 -5 16 -2 17 -3 18 19
 ~elec 10 4 14 -2 16 3 18 2
 ~elen 1 5 5 -4 12 4 14 -2 16 -2
 ~elev 5 2 10 -3 12 11 18 -4
@@ -5803,7 +5800,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~emel 6 -2 9 2 13 2 14 -8 18 8
 ~emem 2 2 6 -2 18 5
 ~emen 1 -4 2 -2 7 3 9 6 12 2 13 2 14 5 15 -2 17 -2
-~emmt 7 -2 9 3 13 3 14 17 16 -3 18 -9
+~emmt 7 -2 9 3 13 3 14 17 16 -3 18 -8
 ~emne 6 2
 ~empf 6 2 9 -2 10 22 14 -4 16 -2 18 -11
 ~empt 5 -4 9 7 12 3 18 -3
@@ -5818,7 +5815,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~end> 1 2 2 -2 4 -2 7 -2 9 -3 10 -2 11 12 14 -4 16 -4 18 7
 ~ende 6 7 16 -6 17 2
 ~endl 5 4 12 3 16 -2 17 6 18 -4
-~ends 3 -3 17 6
+~ends 3 -2 17 6
 ~ened 3 -2 5 -4 12 3 14 -5 18 12
 ~enen 0 12 16 -7 17 2
 ~ener 9 4 13 2 14 -9 18 7
@@ -5829,7 +5826,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~enke 5 2 15 -4 18 5
 ~enko 2 -2 5 -4 10 2 11 2 14 -2 18 5
 ~enkt 6 11 9 -3 14 3 16 -2 18 -4
-~enla 2 4 7 -3 14 -2 17 11 18 -6
+~enla 2 4 7 -3 14 -2 17 11 18 -5
 ~enn> 0 2 1 -4 2 9 7 -2 10 -2 18 3
 ~enne 11 19 16 -2 18 -11
 ~ennt 1 11 10 6 13 -3 18 -4
@@ -5886,7 +5883,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~eris 2 4 7 3 8 10 9 -4 10 -3 14 -3 15 -3 18 -2
 ~erke 11 3 14 3 15 -2 18 2
 ~erla 0 -2 1 -4 7 2 9 3 18 5
-~erle 3 3 4 -4 14 6 18 2
+~erle 3 4 4 -4 14 6 18 2
 ~erly 5 2 8 -5 14 4
 ~erme 0 3 11 7 18 -4
 ~ermi 3 -4 6 -2 9 4 12 -2 14 -3 16 7 17 -2 18 10
@@ -5927,22 +5924,22 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~erze 0 13 4 2 16 -7 18 -3
 ~erzi 4 2 14 2 18 -3
 ~erzl 10 3 14 -2 18 4
-~esch 0 4 1 3 3 5 5 -3 6 -4 10 -5 11 -2 14 6 15 -5 16 4 17 -4 18 3
+~esch 0 4 1 3 3 6 5 -3 6 -4 10 -5 11 -2 14 6 15 -5 16 4 17 -5 18 3
 ~esda 18 8
 ~ese> 6 -9 7 -4 9 6 14 8 16 18 18 -12
 ~eseh 0 -2 13 2 18 7
 ~esen 6 10 9 -3 18 -4
 ~esh> 9 -6 11 -5 18 12
-~esid 3 4 18 -2
+~esid 3 5 18 -2
 ~esnt 1 -2 2 -2 5 -3 8 5 9 2 10 -3 11 -4 12 7 13 19 14 -5 15 3 16 -2 17 -2 18 -11
 ~espa 12 3 18 3
 ~espo 4 14 10 -3 13 3 14 -2 16 -2
 ~espr 7 3 12 4 14 -2
 ~ess> 4 2 7 3 9 -3 14 -2 16 3
 ~essa 7 5 18 3
-~esse 3 6 5 -5 8 5 10 2 11 -2 12 -6 14 -3 15 7 16 -3 17 -2 18 2
+~esse 3 6 5 -5 8 5 10 2 11 -2 12 -6 14 -3 15 7 16 -3 18 2
 ~esst 7 -2 8 -4 9 4 13 2 14 8 15 -2 17 -2
-~essu 3 -3 9 6 11 2 18 -2
+~essu 3 -2 9 6 11 2 18 -2
 ~est> 5 -2 10 5 13 -7 14 -3 15 2 16 3 18 3
 ~este 7 4 13 -2 14 -4 16 2 18 8
 ~estn 11 2 18 2
@@ -5966,7 +5963,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~etwa 1 4 7 5 15 6 18 -2
 ~etwe 5 16 6 -2 9 -2 14 2 18 -5
 ~ety> 15 -2 18 4
-~etzt 1 -4 3 2 4 -9 6 -3 9 -2 14 12 18 8
+~etzt 1 -4 3 3 4 -10 6 -3 9 -2 14 12 18 8
 ~euch 1 3 10 6 18 -3
 ~eue> 14 -3 16 -2 17 2 18 9
 ~euen 7 2 11 -3 18 7
@@ -6014,7 +6011,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~fene 0 12 1 -4 16 -7 18 4
 ~fens 16 9 18 -4
 ~fert 5 5 9 -3 18 4
-~fest 1 2 6 2 7 2 14 -4 16 -3 18 6
+~fest 6 2 7 2 14 -4 16 -3 18 6
 ~fety 15 -2 18 4
 ~feue 0 9 14 -2 15 9 16 -2 18 -4
 ~few> 7 -2 9 3 11 3
@@ -6033,7 +6030,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~film 1 -9 4 2 8 2 16 -2 17 14
 ~find 1 2 9 -2 11 2 14 -3 18 6
 ~fing 18 4
-~fire 1 -2 2 -2 7 -2 9 -2 10 -2 13 -3 14 3 15 8 16 -4 18 7
+~fire 2 -2 7 -2 9 -2 10 -2 13 -3 14 3 15 8 16 -4 18 7
 ~firm 5 -4 12 2 13 3 14 -4 18 5
 ~firs 16 -2 18 5
 ~five 18 4
@@ -6043,41 +6040,41 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~flam 1 3 13 3 18 -2
 ~flan 6 2 14 -3 18 4
 ~flas 2 3 8 -2 9 -3 10 -7 13 5 14 4 16 12 18 -6
-~flat 0 -8 3 12 6 -2 7 -6 10 2 11 11 14 -6 17 -3 18 4
+~flat 0 -8 3 12 6 -2 7 -6 11 11 14 -6 17 -3 18 4
 ~flec 7 -5 9 -2 14 8
 ~flic 13 2 14 -4 18 5
 ~flie 6 2 7 -3 9 4 10 5 14 8 18 -8
 ~floa 7 4 16 5 18 -3
-~floo 1 -2 3 -2 4 2 5 8 7 2 12 3 14 2 15 3 16 -6 17 3 18 -7
+~floo 1 -2 3 -2 4 2 5 8 7 2 11 -2 12 3 14 2 15 3 16 -6 17 2 18 -7
 ~flow 1 -4 7 -2 9 -4 13 2 14 -3 15 -2 16 23 18 -3
 ~flur 2 11 9 -3 10 2 15 4 17 -2 18 -6
 ~flus 7 -5 9 17 16 -2 18 -4
 ~flut 7 -6 9 13 16 -3
 ~food 1 -3 5 4 12 2 13 3 18 3
 ~foot 6 11 14 -5 16 -2
-~for> 1 -3 2 -2 3 -3 5 2 6 3 7 -9 8 -2 9 4 10 4 14 -5 17 -2 18 15
+~for> 1 -3 2 -2 3 -4 5 2 6 3 7 -9 8 -2 9 4 10 4 14 -5 17 -2 18 15
 ~forc 3 10 8 -2 14 -5
 ~ford 18 2
 ~fore 4 -2 5 -5 6 3 9 -4 11 2 16 -4 18 13
 ~forg 1 5 12 15 14 -2 16 -4 17 -3 18 -5
 ~form 2 -2 5 4 6 -4 9 -4 10 10 12 -3 14 11 15 -7 16 -2
-~foto 7 2 9 -2 18 9
+~foto 7 2 9 -2 18 10
 ~foun 2 -3 6 2 7 15 9 10 11 -2 14 -5 15 -3 16 -3 18 -6
 ~four 5 2 6 3 14 -3 18 2
-~frau 3 8 10 2 12 3 17 -4 18 -6
+~frau 3 8 10 2 12 3 17 -3 18 -7
 ~free 7 -5 9 3 11 3 13 7 14 -3
 ~fres 9 -6 11 -5 18 12
 ~freu 1 4 11 -3 15 -2 18 6
 ~frid 9 -3 10 5 11 -2 13 7 18 -4
 ~frie 5 5 13 3
 ~from 2 2 3 -3 6 -6 7 12 8 -2 9 -5 10 2 14 8 15 -2 16 2
-~fron 6 13 8 -4 9 -4 10 -2 15 -2 16 2 17 9 18 -6
+~fron 5 -2 6 13 8 -4 9 -4 10 -2 15 -2 16 2 17 9 18 -6
 ~fruh 15 2 18 6
 ~fter 14 5
 ~ftig 18 5
 ~ful> 12 2 18 3
 ~full 1 12 3 -8 6 -4 7 -3 9 4 10 -2 11 -2 14 14 15 -2 16 -3 17 10 18 -10
-~fund 3 -7 6 2 15 9 16 -2 17 -4 18 6
+~fund 3 -7 6 2 15 9 16 -2 17 -5 18 6
 ~funk 2 5 10 22 12 -2 13 3 14 -2 15 -3 18 -16
 ~fur> 9 5 16 -2 18 4
 ~furn 1 -2 14 -8 16 10 18 8
@@ -6087,7 +6084,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~gab> 11 2 18 2
 ~gabe 0 2 3 2 14 -3 18 2
 ~gade 14 -4 17 3 18 2
-~gain 0 2 2 -2 5 -2 6 -2 7 -5 9 2 11 -2 12 10 16 -7 17 -5 18 10
+~gain 0 2 2 -2 5 -2 7 -5 9 2 12 10 16 -7 17 -4 18 11
 ~gan> 7 4 9 -3 14 3 18 2
 ~ganf 4 -2 11 2
 ~gang 6 5 8 -2 9 -2 10 -2 18 6
@@ -6118,7 +6115,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~geht 0 -3 2 -2 4 -2 5 2 7 -2 8 3 9 -2 10 -3 12 4 13 3 14 4 15 2 16 -2
 ~gehw 4 -2 7 -2 8 -2 9 2 14 12 16 -3 18 -2
 ~gekl 5 5 14 3 18 -3
-~gel> 3 -6 5 -5 6 17 10 -2 12 7 14 -6 15 2 16 -2 17 11 18 -11
+~gel> 3 -5 5 -5 6 17 10 -2 12 7 14 -6 15 2 16 -2 17 10 18 -11
 ~gela 3 -7 6 7 14 3 15 9 18 -4
 ~gelb 0 4 7 -4 9 -3 14 3 16 4
 ~geme 6 -2 13 2 14 -7 18 7
@@ -6141,24 +6138,24 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~gert 12 4 18 3
 ~geru 0 -6 1 2 13 4 14 -4 17 13
 ~ges> 5 7 7 3 9 3 12 -5 14 3 16 -2 18 -2
-~gesc 0 5 1 2 3 6 5 -3 6 -3 14 -2 15 -4 17 -4 18 4
+~gesc 0 5 1 2 3 7 5 -3 6 -3 14 -2 15 -4 17 -5 18 4
 ~gese 0 -2 6 12 9 -3 13 2 16 -2 17 -2 18 4
 ~gesp 10 -2 11 -2 12 5 14 -4 15 15 17 4 18 -10
 ~gess 5 -6 10 5 12 -9 18 12
 ~gest 1 -3 2 -2 4 2 6 3 8 -3 14 5 16 4
 ~get> 3 -2 4 3 5 5 8 5 9 -2 10 -2 14 -6 15 -2 17 -3 18 7
-~geta 9 10 10 3 14 3 16 -2 17 -2 18 -5
-~getr 3 6 6 3 17 2 18 -6
+~geta 9 10 10 3 14 3 16 -2 18 -5
+~getr 3 8 6 3 18 -6
 ~gets 9 -11 11 14 13 4
 ~gett 1 7 6 -2 10 -3 11 -2 13 2 14 -2 16 -2 18 7
 ~gewa 7 -3 9 7 14 5 16 -2 18 -2
 ~gewi 7 -3 9 4 16 2
 ~gged 0 -2 3 3 9 2
 ~gger 0 5 14 -4
-~ghbo 1 -7 5 -2 6 -4 7 2 10 -2 12 4 14 -3 15 -11 16 6 17 13 18 5
+~ghbo 1 -7 5 -2 6 -4 7 2 9 2 10 -2 12 4 14 -3 15 -11 16 6 17 13 18 5
 ~ght> 1 2 5 -2 6 2 7 -3 8 -2 10 5 11 5 12 3 14 -2 15 -3 16 -9 17 15 18 -11
 ~ghte 3 -2 9 2 14 -3 16 4 17 2 18 4
-~ghti 3 14 6 -2 7 -2 9 -2 10 -2 14 -2 16 -2 17 13 18 -10
+~ghti 3 15 6 -2 7 -3 9 -2 10 -2 14 -2 16 -2 17 12 18 -10
 ~ghts 10 6 14 2 16 -3 17 -8 18 5
 ~gibt 0 -5 7 -8 9 -3 13 4 14 -2 15 -2 16 2 18 17
 ~gier 5 2 9 -3 10 6 15 -3 18 3
@@ -6166,7 +6163,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~give 11 -5 18 10
 ~givi 2 7 14 2 16 -2 18 -2
 ~gkei 0 2 14 -2 18 6
-~glas 3 -2 6 -4 7 2 8 2 14 -10 16 9 18 4
+~glas 6 -4 7 2 8 2 14 -10 16 9 18 4
 ~glei 3 2 7 2 14 -4 18 6
 ~glic 8 4
 ~glin 4 11 6 10 14 -5 16 -4 18 -6
@@ -6181,7 +6178,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~gove 8 2 14 -2
 ~grea 18 2
 ~gree 1 2 2 -3 9 2 11 3 15 -3
-~grif 3 8 4 -3 18 -2
+~grif 3 9 4 -3 18 -3
 ~gril 0 -2 9 6 14 -3 16 6 18 -3
 ~gros 1 2 6 3 14 -2 16 -4 18 4
 ~grou 5 5 6 -2 10 6 12 -5 14 2 16 3 18 -3
@@ -6190,15 +6187,15 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~gtur 12 4 14 -3
 ~gues 1 -12 14 -4 15 2 16 2 17 6 18 13
 ~gull 9 11 14 -5
-~gun> 3 -3 10 7 17 3 18 2
+~gun> 3 -4 10 7 17 3 18 2
 ~gung 10 3 15 2 16 -2 18 2
 ~gush 7 6 9 -5
-~gut> 4 2 12 2 14 5 16 -2 18 2
+~gut> 4 2 5 -2 12 2 14 5 16 -2 18 2
 ~gute 0 7 1 3 5 2 6 4 14 -2 16 -2 18 -4
 ~gutt 14 22 18 -14
 ~habe 0 -2 3 5 5 -2 7 7 10 -3 11 -2 15 17 16 -5 17 -3 18 -8
 ~hach 1 3 7 3 8 -3 9 -3 14 5 16 -2
-~had> 3 -5 4 -4 6 3 7 -2 9 3 11 -2 17 -4 18 14
+~had> 3 -5 4 -4 6 3 7 -2 9 3 10 -2 11 -2 17 -4 18 14
 ~hade 1 -2 18 7
 ~hadi 14 18 16 -2 18 -8
 ~haft 18 5
@@ -6213,7 +6210,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~hang 0 -2 1 -2 2 2 3 -2 5 2 6 2 9 -3 11 -2 12 4 14 -6 15 2 16 8 18 2
 ~hank 1 -4 3 -2 9 2 10 -2 12 2 15 -2 16 -2 18 13
 ~happ 2 2 5 -5 14 -2 18 14
-~hard 1 4 3 -2 7 -13 10 2 14 8 16 -3 17 2 18 7
+~hard 1 4 3 -2 7 -13 10 2 14 8 16 -3 18 7
 ~hare 6 2 18 5
 ~harp 6 3 16 -2 18 2
 ~has> 2 -3 3 6 5 6 6 9 9 3 10 -2 11 -3 13 -3 14 2 15 -3 16 -2 17 -5 18 -8
@@ -6226,7 +6223,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~hbar 0 5 3 -3 4 -5 6 2 13 2 14 -4 17 11
 ~hbas 0 -2 9 8
 ~hbod 1 6
-~hbou 1 -7 5 -2 6 -4 7 2 10 -2 12 4 14 -3 15 -11 16 6 17 13 18 5
+~hbou 1 -7 5 -2 6 -4 7 2 9 2 10 -2 12 4 14 -3 15 -11 16 6 17 13 18 5
 ~hday 2 3 10 2 12 -3 18 3
 ~head 0 11 2 4 6 -3 7 -9 9 9 10 2 14 -2 16 -3 18 -6
 ~hear 4 -5 5 7 7 2 9 3 12 -5 14 -4 15 3 16 2 18 3
@@ -6239,7 +6236,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~heib 6 3 8 5 13 2 14 -7 16 -4 18 5
 ~heid 1 2 2 2 4 3 7 2 10 -4 16 -2 18 3
 ~hein 18 2
-~heis 13 2 14 -2 16 -2 17 2 18 2
+~heis 13 2 14 -2 16 -2 17 3 18 2
 ~heit 6 4 14 -2 18 4
 ~heiz 0 -5 1 2 8 -2 11 10 18 2
 ~hell 5 -2 12 3 18 4
@@ -6248,7 +6245,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~hen> 9 7 13 -2 14 2 17 -3 18 4
 ~hene 0 2 1 -2 2 5 9 -2 15 3 18 -2
 ~henk 18 2
-~her> 1 -2 3 -3 4 5 5 7 6 -2 7 -2 10 -5 13 3 14 2 15 6 16 -3 17 -3 18 2
+~her> 1 -2 3 -2 4 5 5 7 6 -2 7 -2 10 -5 13 3 14 2 15 6 16 -3 17 -3 18 2
 ~hera 7 2 8 11 9 -3 14 -2 15 -3 18 -2
 ~herb 16 2
 ~herd 0 8 1 -3 2 18 11 -2 13 -7 16 -2 18 -6
@@ -6261,7 +6258,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~hes> 2 -4 6 7 7 -3 8 7 10 2 13 3 14 -10 15 -5 16 14 18 -8
 ~hest 17 12 18 -6
 ~heut 6 5 14 -2 15 2 18 3
-~hey> 3 2 4 -2 5 2 6 2 7 -2 9 -2 10 3 14 -4 15 -2 16 -3 17 9
+~hey> 3 3 4 -2 5 2 6 2 7 -2 9 -2 10 3 14 -4 15 -2 16 -3 17 9
 ~hgeb 6 2 10 4 14 4 18 -4
 ~hich 1 3 6 -2 10 8 13 -3 16 -2
 ~hick 9 2
@@ -6271,22 +6268,22 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~high 0 -2 6 13 7 -2 9 -3 14 -13 16 -3 18 15
 ~hild 1 -3 5 -2 6 2 8 -2 15 2 16 8 18 -2
 ~hile 3 3 6 2 9 -3 14 2
-~hilf 1 2 4 2 5 3 10 -3 17 -2 18 2
+~hilf 1 2 5 3 10 -3 18 2
 ~him> 5 9 10 6 12 -5 14 -2 18 -4
 ~himn 3 -2 6 5 18 -2
 ~hin> 1 2 6 -3 7 -2 9 2 16 2 18 3
 ~hind 0 3 5 8 9 -2 13 -3 16 3 18 -5
 ~hine 0 -2 1 2 2 4 9 -3 13 21 14 -2 16 -2 17 -2 18 -10
-~hing 1 5 3 -2 4 -2 6 -2 7 2 9 -2 10 -4 11 -2 14 -3 15 -3 17 6 18 8
-~hink 4 6 9 -3 12 2 14 -2 15 -2 18 5
+~hing 1 5 4 -2 6 -2 7 2 9 -2 10 -4 11 -2 14 -3 15 -3 17 6 18 8
+~hink 4 6 9 -3 12 2 14 -2 15 -2 18 4
 ~hint 0 -3 1 3 7 -2 10 -2 12 3 14 -8 15 5 16 14 18 -3
 ~hinu 7 3 9 -2
 ~hirr 1 4
-~his> 0 2 1 -2 4 4 5 6 7 2 9 3 10 -2 11 -2 12 -4 15 -2 16 -3 17 -4 18 2
+~his> 0 2 1 -2 3 -2 4 4 5 6 7 2 9 3 10 -2 11 -2 12 -4 15 -2 16 -3 17 -3 18 2
 ~hiss 0 10 13 -5
 ~hit> 0 13 4 3 5 -2 6 -3 7 -2 9 -2 14 -3 15 -2
 ~hlaf 14 2 17 7 18 -4
-~hlag 2 2 3 -3 4 -2 6 -2 7 -2 8 3 14 4 16 -2 17 14 18 -7
+~hlag 2 2 3 -2 4 -2 6 -2 7 -2 8 3 14 4 16 -2 17 14 18 -7
 ~hlec 0 2 7 -3 9 6
 ~hlen 8 -4 9 -2 14 8 18 6
 ~hler 0 3 10 4 13 3 16 -2
@@ -6306,12 +6303,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~hnen 12 3
 ~hner 18 2
 ~hnit 14 8 16 5 18 -7
-~hnun 0 -5 1 2 3 2 6 -2 8 6 9 -2 11 8 14 -3 15 -3 16 -4
+~hnun 0 -5 1 2 3 3 6 -2 8 6 9 -2 11 8 14 -3 15 -3 16 -4
 ~hob> 0 3 10 -2 13 3
 ~hoch 6 -3 7 13 9 -10 10 -4 16 9 18 -3
 ~hock 13 2 18 2
 ~hoel 3 -3 6 2 14 -2 18 5
-~hoes 3 -4 10 -2 16 -3 17 -3 18 19
+~hoes 3 -3 10 -2 16 -3 17 -3 18 19
 ~hof> 1 5 3 5 6 3 7 -3 11 -2 14 10 15 3 17 3 18 -16
 ~hoff 3 2 14 3 16 -5 18 4
 ~hofl 12 -2 13 3 14 -4 18 6
@@ -6334,7 +6331,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~houl 9 4 14 4
 ~hour 5 8 9 -2 11 2 12 -4 17 3
 ~hous 3 -2 6 3 16 -2 17 -2 18 6
-~hout 8 2 10 3 16 -2 17 8 18 -3
+~hout 8 2 10 3 16 -2 17 7 18 -3
 ~how> 0 -2 1 4 6 -2 8 -3 9 2 10 -2 14 -5 15 -2 17 -2 18 15
 ~howe 7 -12 9 17
 ~hows 11 3 12 6 13 4 15 -2 18 -4
@@ -6359,10 +6356,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~hrub 9 2 15 -2 18 2
 ~hst> 3 2 9 -3 14 -2 16 -2 17 3 18 3
 ~hte> 1 3 5 -5 10 -4 14 4 18 4
-~hten 0 -3 3 2 7 2 9 2 12 3 14 -3
-~hter 0 9 3 -2 4 -2 6 -2 10 -2 13 -6 14 -5 16 4 18 8
+~hten 0 -3 3 2 7 2 9 2 12 3 14 -3 18 2
+~hter 0 9 4 -2 6 -2 10 -2 13 -6 14 -5 16 4 18 8
 ~htig 3 2 14 4 16 -4 18 2
-~htin 3 14 6 -2 7 -2 9 -2 10 -2 14 -2 16 -2 17 13 18 -10
+~htin 3 15 6 -2 7 -3 9 -2 10 -2 14 -2 16 -2 17 12 18 -10
 ~hts> 0 -3 9 -3 10 2 11 -2 13 3 14 4 15 -2 16 -5 17 10 18 3
 ~htun 5 3 7 -8 9 8 10 3 14 -2 18 2
 ~huge 4 -2 7 -2 10 2 14 4 17 3 18 -2
@@ -6372,7 +6369,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~hurt 4 -5 9 3 15 2 16 2 18 3
 ~husb 0 3 3 -9 10 8 17 2 18 4
 ~huss 3 4 9 3 16 -2 18 -2
-~hut> 5 10 8 5 17 7 18 -12
+~hut> 5 10 8 5 17 8 18 -12
 ~hutc 0 4 4 2 15 3 18 4
 ~hwar 1 10 6 -2 14 10 16 -2 18 -7
 ~hwas 10 -2 13 8 18 -2
@@ -6399,7 +6396,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~icle 6 4 14 -2 18 3
 ~icti 3 -7 6 -3 9 3 12 2 16 2 18 3
 ~iday 0 -4 8 3 10 5 14 -2 15 -2
-~ide> 1 5 3 4 7 -4 9 3 12 2 14 -8 15 -2 16 5 17 -3 18 -4
+~ide> 1 5 3 5 7 -4 9 3 12 2 14 -8 15 -2 16 5 17 -3 18 -4
 ~ided 14 2 18 3
 ~iden 6 -2 16 5
 ~ider 10 8 11 -2 12 -3 14 5 15 -2 17 -2 18 2
@@ -6413,7 +6410,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ief> 6 -3 14 5 16 4 18 -2
 ~iefe 7 20 16 -2 18 -13
 ~iefg 7 15 9 -2 18 -7
-~ieg> 3 -3 4 2 9 2 17 -4 18 2
+~ieg> 3 -2 4 2 9 2 17 -4 18 2
 ~iege 5 -5 6 15 7 2 8 -2 9 -3 10 -4 12 10 13 -6 14 -10 16 19 18 -11
 ~iegt 3 -2 4 -3 7 -2 9 -3 10 2 14 6 15 -2 16 16 17 -2 18 -5
 ~ieht 1 11 13 2 14 -2 16 2 18 -6
@@ -6429,27 +6426,27 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ier> 0 -2 3 2 4 -3 8 2 10 -2 14 -3 18 14
 ~iere 14 3 18 2
 ~ieri 0 3 10 2 16 -3 18 2
-~iers 1 -10 4 3 8 2 18 8
+~iers 1 -10 4 3 8 2 18 9
 ~iert 1 3 2 -2 5 4 6 -4 9 -2 12 -3 14 3 15 -2 16 12 17 -3 18 -6
 ~ieru 5 2 14 -2 15 -3 18 6
-~ies> 2 -4 6 10 10 -2 14 -5 16 -6 17 11
+~ies> 2 -4 6 10 10 -2 14 -5 16 -6 17 10
 ~iese 6 -10 7 -4 9 6 14 9 16 19 18 -12
 ~iess 7 -3 8 3 9 3 13 2 14 4 15 -2 17 -2
 ~ietb 18 2
-~ife> 1 -2 3 -4 4 8 15 2 17 -4 18 4
+~ife> 1 -2 3 -5 4 8 15 2 17 -4 18 4
 ~ifen 14 -2 15 3
-~iff> 3 7 4 -2 14 -2 15 3 18 -2
+~iff> 3 7 4 -3 14 -2 15 3 18 -2
 ~iffe 3 2
 ~ifft 5 3 14 -2 18 4
-~ift> 3 2 5 5 6 -2 7 -2 10 -4 12 20 14 -4 15 -2 16 3 17 -4 18 -7
+~ift> 3 3 5 5 6 -2 7 -2 10 -4 12 20 14 -4 15 -2 16 3 17 -4 18 -7
 ~igad 14 -4 17 3 18 2
 ~igar 14 -2 16 8 18 -3
 ~ige> 0 2 5 -5 6 -2 12 5 14 -2 16 2
 ~igen 5 -5 7 5 12 -3 14 2 16 3
 ~igeo 16 8 18 -3
 ~igh> 0 -2 6 13 7 -2 9 -3 14 -13 16 -3 18 15
-~ighb 1 -7 5 -2 6 -4 7 2 10 -2 12 4 14 -3 15 -11 16 6 17 13 18 5
-~ight 1 -5 3 4 5 -2 7 -4 8 -2 10 6 11 6 12 3 15 -3 16 -9 17 12 18 -8
+~ighb 1 -7 5 -2 6 -4 7 2 9 2 10 -2 12 4 14 -3 15 -11 16 6 17 13 18 5
+~ight 1 -5 3 4 5 -2 7 -4 8 -2 10 6 11 6 12 3 15 -3 16 -9 17 11 18 -8
 ~igke 0 2 14 -2 18 6
 ~ign> 4 -3 6 3 9 -2 10 -2 14 9 16 8 18 -3
 ~igt> 1 8 5 -2 6 4 10 -2 11 3 13 3 14 7 16 -6 18 -5
@@ -6457,24 +6454,24 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ihre 18 6
 ~ike> 0 2 9 -3 13 -2 15 15 18 -5
 ~ikes 18 4
-~ild> 3 2 4 2 5 -2 6 -3 7 -2 9 -2 14 2 15 3 16 8 18 -5
+~ild> 4 2 5 -2 6 -3 7 -2 9 -2 14 2 15 3 16 8 18 -4
 ~ilde 0 10 6 -5 7 -4 16 5 17 5 18 -6
 ~ildi 1 -2 7 -2 8 10 9 4 14 -7
 ~ildr 1 -3 6 6 8 -2 9 3 14 -3 16 2 17 -2 18 3
 ~ile> 0 2 3 2 6 -12 9 -3 14 16 16 7 18 -3
 ~iler 0 2 2 -2 7 6 9 -4 11 12 15 -2 18 -4
-~iles 1 2 3 -2 6 -3 7 3 14 3 18 3
+~iles 1 2 6 -3 7 3 14 3 18 3
 ~ilet 9 11 14 -2 18 -3
-~ilfe 1 2 5 3 10 -3 17 -2 18 2
+~ilfe 1 2 5 3 10 -3 18 2
 ~ilie 1 -2 6 2 12 2 14 -8 16 -3 18 12
 ~ilin 0 -3 2 2 6 10 7 11 9 -5 10 -3 11 -2 14 7 15 -2 16 -3 18 -8
 ~ill> 2 -2 3 -3 4 -2 7 -3 9 6 10 -3 12 3 13 2 14 -5 15 -2 16 3 17 -4 18 12
 ~ille 0 -3 1 -3 3 2 4 3 5 -2 7 2 8 2 9 -2 12 -8 16 16 18 -2
 ~illi 7 4 9 -3 17 5
 ~ills 7 4 9 -4
-~ilm> 1 -10 4 3 8 2 18 8
+~ilm> 1 -10 4 3 8 2 18 9
 ~ilte 6 5 14 -5 18 2
-~ime> 0 -2 9 4 14 -6 17 2 18 7
+~ime> 0 -2 9 4 14 -6 17 3 18 7
 ~imer 9 -2 10 -2 12 2 13 -6 14 -2 16 19 18 -3
 ~imes 8 -2 14 3 18 3
 ~imme 1 -2 2 -2 3 -2 4 2 5 -2 8 -5 9 -4 10 16 13 -2 15 -2 16 -5 18 8
@@ -6488,15 +6485,15 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~indi 5 -4 11 3 12 7 14 -3 17 -3 18 5
 ~indo 5 -2 6 6 16 2 18 -3
 ~ine> 2 7 5 -3 6 -7 8 2 11 -2 13 6 14 8 15 -2 18 -5
-~inem 0 9 3 3 6 -4 7 -6 8 10 14 -2 15 2 16 -6 18 -4
+~inem 0 9 3 4 6 -4 7 -6 8 10 14 -2 15 2 16 -6 18 -4
 ~inen 0 -4 3 -2 6 -5 7 -3 9 -4 10 10 12 4 16 2 17 -4 18 9
-~iner 3 9 5 2 6 3 15 -2 16 -2 18 -3
+~iner 3 8 5 2 6 3 15 -2 16 -2 18 -3
 ~infa 4 2 7 -2 9 8 14 -4 16 -2 18 5
 ~info 5 5 6 -3 12 -3 14 3 18 3
-~ing> 1 2 3 3 4 2 6 6 7 5 9 -2 11 2 14 -3 15 -2 16 -2 17 2 18 -8
+~ing> 1 2 3 3 4 2 6 6 7 5 9 -2 11 2 14 -3 15 -2 16 -2 17 3 18 -8
 ~inga 6 2 8 -5 14 3 16 4 18 3
 ~inge 6 -2 7 2 9 -3 11 8 12 -3 15 3 16 -4 18 4
-~ingi 1 19 10 -2 13 -3 14 -3 17 -6 18 2
+~ingi 1 19 10 -2 13 -3 14 -2 17 -6 18 2
 ~ings 0 -2 6 -2 7 2 14 -5 16 -2 18 13
 ~inig 6 -2 9 2 12 -3 18 2
 ~inin 5 4 6 15 9 -3 14 -5 16 -2 18 -2
@@ -6518,13 +6515,13 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~into 1 -2 3 13 7 5 8 6 9 -7 10 -2 14 2 16 3 18 -9
 ~inut 0 -2 3 2 5 2 7 -6 9 -6 10 2 15 2 16 -2 17 2 18 8
 ~inzi 4 2 14 -2 18 2
-~ion> 0 -2 2 6 3 -3 6 -3 7 -3 11 -2 12 3 13 3 14 3 15 -2 16 -2 18 6
+~ion> 0 -2 2 6 3 -3 6 -3 7 -3 11 -2 12 3 13 3 14 3 15 -2 16 -2 18 5
 ~ipe> 0 9 7 5 9 -3 18 -4
 ~ipes 2 -2 7 -2 9 15 10 -2 18 -4
 ~ippe 4 4 6 3 8 -2 9 -4 14 21 16 -8 18 -8
 ~ippi 7 2 9 3
 ~ips> 4 9 7 -2 9 7 10 5 13 -3 18 -9
-~ird> 0 -3 3 2 4 -2 7 9 8 -2 10 -3 11 -6 17 4 18 5
+~ird> 0 -3 3 2 4 -2 5 -2 7 9 8 -2 10 -3 11 -6 17 3 18 5
 ~ire> 1 -2 6 -2 7 -2 9 -2 10 -2 13 -3 14 5 15 8 16 -3 18 6
 ~ired 9 4 12 3 14 2 18 -5
 ~irek 0 -2 1 4 5 3 14 -3
@@ -6534,7 +6531,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~irne 10 10 18 -3
 ~irro 2 -6 5 -4 6 -3 10 6 12 4 14 4 16 -2 18 5
 ~irrs 1 4
-~irs> 1 13 2 5 3 5 4 -4 5 -2 6 2 7 5 9 -3 10 -3 11 -2 14 -9 15 -2 16 -6 17 5
+~irs> 1 13 2 5 3 4 4 -4 5 -2 6 2 7 5 9 -3 10 -3 11 -2 14 -9 15 -2 16 -6 17 5
 ~irst 16 -2 18 5
 ~irth 2 3 10 2 12 -3 18 3
 ~irty 0 2 13 4 14 9 16 -5 18 -4
@@ -6558,7 +6555,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~isun 12 2 14 -2 18 6
 ~itbr 7 6 14 -2 18 4
 ~itch 0 2 3 -3 8 2 9 6 10 15 11 -2 13 -2 14 -2 15 -2 16 -6 17 -4 18 -2
-~ite> 0 -2 7 2 10 -2 14 -10 15 -2 16 2 17 2 18 14
+~ite> 0 -2 7 2 10 -2 14 -10 15 -2 16 2 18 14
 ~iten 0 2 14 -2 18 5
 ~iter 0 2 6 3 13 2 14 -4 16 -2
 ~ith> 0 -7 5 -3 6 -5 7 -2 9 2 10 3 11 7 12 5 14 -3 15 -2 17 7 18 2
@@ -6568,10 +6565,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~itsp 3 -4 13 2 18 5
 ~itt> 0 11 16 3 18 -7
 ~itte 0 3 3 -3 5 -2 6 -2 7 -2 8 -2 9 2 10 -2 11 7 12 -3 13 2 14 2 15 2 16 2 18 -4
-~itti 3 7 17 -2
+~itti 3 5 17 -2
 ~ittl 6 -3 9 -3 11 2 12 2 14 2
 ~ittw 6 2 10 -2 18 8
-~itun 0 4 1 2 3 -2 9 4 17 -3 18 -3
+~itun 0 4 1 2 3 -2 9 4 17 -4 18 -3
 ~itur 1 -2 14 -8 16 10 18 8
 ~ity> 10 4 16 4 18 -3
 ~itze 9 2 14 -2 18 2
@@ -6596,7 +6593,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~kabe 2 8 10 2 14 -3 16 5 18 -5
 ~kalt 11 22 14 -4 18 -10
 ~kam> 6 3
-~kame 3 -3 4 2 9 2 15 7 17 -4 18 -2
+~kame 3 -2 4 2 9 2 15 7 17 -4 18 -2
 ~kann 0 2 5 -2 6 2 7 12 8 4 9 -2 10 -3 12 -2 14 -3 15 -2 16 -7 17 2
 ~kapu 2 -6 8 -4 9 4 10 3 14 2 15 -2 16 6 17 2 18 4
 ~kart 1 6 2 -3 10 -7 16 6
@@ -6612,7 +6609,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~kel> 3 -3 7 -2 9 13 10 20 14 5 15 -2 16 -3 18 -16
 ~kell 0 3 1 -2 3 -3 5 -3 6 -2 7 12 9 -3 10 7 11 -2 12 3 14 -2 17 -3 18 -2
 ~kelt 6 -4 9 18 12 2 14 4 16 -2 18 -9
-~ken> 3 -2 4 2 5 2 6 2 7 4 8 -3 9 -4 12 -3 14 2 15 -4 16 6 17 -2 18 3
+~ken> 4 2 5 2 6 2 7 4 8 -3 9 -4 12 -3 14 2 15 -4 16 6 17 -2 18 2
 ~kend 6 6 16 -4 17 5
 ~kenn 14 -2 15 4 18 3
 ~ker> 0 7 10 -2 14 7 15 -3 16 -4 17 -4
@@ -6635,7 +6632,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~klem 13 3 14 18 16 -2 18 -8
 ~kles 10 -2 15 9 18 -3
 ~klin 1 2 5 14 9 -2 14 -3 15 9 18 -8
-~knal 17 4 18 -2
+~knal 17 5 18 -2
 ~knif 3 -5 9 2 15 2 17 -4 18 9
 ~knis 1 10 2 18 14 -5 15 3 16 -2 18 -13
 ~knob 0 7 6 -2 11 4 13 2 14 -2 18 -3
@@ -6670,7 +6667,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~lade 14 5 16 3 18 -2
 ~lag> 2 3 6 -3 13 -2 14 8 18 -3
 ~laga 4 -2 11 2
-~lage 3 8 8 4 9 -4 10 -2 12 4 14 -7 15 4 16 -4 17 -4 18 5
+~lage 3 9 8 3 9 -4 10 -2 12 4 14 -7 15 4 16 -4 17 -5 18 4
 ~lagl 7 -2 14 20 18 -11
 ~lagt 3 -14 14 -4 17 24 18 -3
 ~lame 0 2 1 3 18 -2
@@ -6685,7 +6682,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~lanz 6 2 14 -3 18 4
 ~lapp 6 6 10 -2 14 2 18 -2
 ~laps 6 4
-~lar> 4 5 6 3 7 -3 8 -2 9 -5 10 2 12 2 14 -5 17 -2 18 9
+~lar> 4 4 6 3 7 -3 8 -2 9 -5 10 2 12 2 14 -5 17 -2 18 9
 ~larg 2 6 6 -2 7 -2 9 3 16 7 18 -4
 ~larm 0 3 1 2 5 7 9 -2 10 -3 11 -3 12 -3 14 -2 15 5 16 -2 17 14 18 -11
 ~las> 14 -4 16 7
@@ -6693,22 +6690,22 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~lass 3 -2 6 -3 7 2 8 3 11 6 12 4 13 -5 14 -7 16 9 18 -4
 ~last 2 -3 5 -2 6 -4 7 -4 9 -5 12 2 13 2 14 9 17 -2 18 9
 ~lat> 0 -8 3 12 6 -2 7 -6 11 11 14 -2 17 -3 18 2
-~late 5 -3 6 2 9 -6 14 -3 17 4 18 9
+~late 5 -3 6 2 9 -6 14 -3 17 5 18 9
 ~latt 6 -3 9 -3 14 17 15 2 16 -5 18 -3
 ~latz 1 -4 3 -3 9 11 10 -2 14 -2 15 -2 16 14 17 -2 18 -2
 ~laub 1 -4 4 2 7 -2 9 7 14 -4 15 2 16 4
 ~lauf 5 -2 9 9 10 -2 13 -3 14 -4 15 7 16 2 17 4 18 -9
 ~laun 13 16 14 -2 18 -7
-~laut 3 -3 4 2 9 2 17 4
+~laut 3 -2 4 2 9 2 17 4
 ~lawn 6 -5 7 -4 9 15 16 -5
 ~lay> 2 -4 4 -2 6 -2 12 5 13 8 14 2 18 -2
 ~lbe> 1 -3 9 -4 14 4 16 3 18 5
 ~lcom 16 2 18 2
-~lcon 1 -3 5 8 9 -2 10 -2 11 -2 13 2 14 -6 16 5 18 7
-~ldat 3 -3 4 2 9 2 17 -4 18 2
+~lcon 1 -3 5 8 9 -2 10 -2 11 -2 13 2 14 -7 16 5 18 7
+~ldat 3 -2 4 2 9 2 17 -4 18 2
 ~lder 0 11 1 2 4 -2 6 -5 7 -2 9 -2 14 -3 15 6 16 2 17 4 18 -8
 ~ldet 6 -2 7 -2 9 5 13 2 14 -7 18 7
-~ldie 1 -10 4 3 8 2 18 8
+~ldie 1 -10 4 3 8 2 18 9
 ~ldin 1 -2 6 9 7 -2 8 9 9 3 14 -11
 ~ldre 1 -3 6 6 8 -2 9 3 14 -3 16 2 17 -2 18 3
 ~leak 2 3 9 14 10 -2 11 2 13 2 18 -11
@@ -6719,7 +6716,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~lebe 3 -2 9 2 12 2 14 -5 17 -4 18 9
 ~lech 0 2 6 3 7 -3 9 6 14 -3
 ~leck 7 -5 14 8
-~lect 3 -2 7 2 10 3 14 -4 17 -2 18 6
+~lect 7 2 10 3 14 -4 17 -2 18 6
 ~led> 0 -3 4 2 5 -3 7 2 8 2 9 -2 10 -2 12 -3 16 14 18 -3
 ~leed 4 4 11 5 18 -5
 ~leep 14 4 16 -2 17 -7 18 6
@@ -6738,12 +6735,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~les> 1 4 2 -3 3 -2 5 -3 6 -2 7 3 8 -3 14 -6 15 4 16 10 17 -2 18 4
 ~let> 7 -5 9 12 10 4 14 -2 18 -4
 ~lett 2 2 4 2 7 8 9 -4 14 -4 15 4 18 -3
-~letz 1 -4 3 3 4 -10 14 9 18 8
+~letz 1 -4 3 3 4 -10 9 -2 14 9 18 8
 ~leuc 1 3 10 6 18 -3
 ~leut 6 2 14 -3 18 5
 ~leva 5 2 10 -3 12 11 18 -4
 ~leve 7 8 9 3 14 7 15 -2 17 -2 18 -7
-~lfe> 1 2 5 3 10 -3 17 -2 18 2
+~lfe> 1 2 5 3 10 -3 18 2
 ~lice 6 2 7 2 9 -3 18 4
 ~lich 1 2 5 -2 10 2 11 -2 14 -4 16 2 17 2 18 4
 ~lick 0 -4 8 9 12 3 13 6 14 -7
@@ -6774,14 +6771,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~llap 6 4
 ~llar 1 -5 4 5 5 2 6 -2 7 -3 8 -2 9 -5 10 3 14 -3 16 2 18 10
 ~lle> 0 2 7 -5 9 4 14 9 16 -5 18 4
-~llec 1 2 3 -2 7 3 14 -3 16 -2 18 5
+~llec 1 2 7 3 14 -3 16 -2 18 5
 ~lled 0 -3 4 2 5 -2 7 2 8 2 9 -2 12 -3 16 14 18 -5
 ~llei 7 -2 9 -2 14 -3 16 13 18 -3
 ~llen 4 3 6 -2 7 -2 9 -2 14 6 16 -4 18 3
 ~ller 0 3 1 -2 3 -3 4 -2 5 -3 6 -2 7 9 9 -2 10 6 11 -2 12 3 14 2 15 -2 17 -2
 ~lles 1 5 5 -4 7 4 9 -3 10 -2 12 2 14 -2 17 -2 18 8
 ~llig 14 2
-~llin 4 8 7 4 8 -2 9 6 12 -2 16 -2 17 3 18 -7
+~llin 4 8 7 4 8 -2 9 6 12 -2 16 -2 17 4 18 -7
 ~llo> 5 -2 12 3 14 -2 18 4
 ~llow 0 11 1 -4 2 -2 7 -2 9 -2 14 3
 ~llra 1 4
@@ -6844,7 +6841,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~maki 18 6
 ~mal> 1 -4 4 -5 10 3 14 -2 15 5 16 -2 18 7
 ~mall 1 -4 2 -2 10 2 14 5 18 5
-~man> 1 3 4 3 6 -2 7 14 9 -3 10 7 11 -2 12 -5 13 2 14 -6 15 -2 16 -2 18 -6
+~man> 1 3 4 3 6 -2 7 14 9 -3 10 7 11 -2 12 -4 13 2 14 -6 15 -2 16 -2 17 2 18 -6
 ~mand 3 4 5 -2 6 -2 11 -2 12 2 13 -4 18 7
 ~mann 3 -3 5 2 18 5
 ~many 2 2 3 -2 10 2 12 -3 18 5
@@ -6860,10 +6857,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~mbli 14 6 18 -3
 ~mbul 18 4
 ~mebo 4 2 6 -5 9 -2 10 -2 12 -6 14 2 15 4 16 10 17 -2
-~med> 5 5 14 6 15 2 18 -7
+~med> 3 2 5 5 14 6 15 2 18 -7
 ~meet 9 -2 11 2 18 6
 ~mehr 6 8 7 15 10 -2 14 -6 16 -2 18 -3
-~mein 2 -2 4 -4 6 -3 8 3 12 3 16 -2 17 3 18 5
+~mein 2 -2 3 2 4 -4 6 -3 8 3 12 3 16 -2 17 2 18 5
 ~meld 0 2 1 3 6 -2 14 -8 15 7 18 3
 ~mell 0 7 9 -2 10 -3 11 2 14 -2 16 8 18 -6
 ~melt 7 -3 9 2 13 4
@@ -6931,9 +6928,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~mpe> 1 4 2 9 4 -2 7 -3 9 2 10 3 12 -5 14 -2 18 -2
 ~mped 14 -3 16 4
 ~mpel 9 -3 10 18 14 -12 16 5 17 3 18 -5
-~mpfa 10 24 14 -2 18 -16
+~mpfa 10 24 14 -2 18 -17
 ~mpfe 6 2 13 2 14 -3 18 5
-~mpin 7 3 9 -2 16 -2 17 10 18 -4
+~mpin 7 3 9 -2 16 -2 17 9 18 -4
 ~mple 6 2 7 2
 ~mpty 5 -4 9 7 12 3 18 -3
 ~much 1 4 6 3 8 -3 9 2
@@ -6942,10 +6939,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~muss 5 -2 6 3 9 8 10 -2 12 5 14 17 15 -2 16 -2 17 -2 18 -19
 ~mutl 2 2 4 3 5 -2 14 2 18 2
 ~mutt 11 2
-~nach 0 3 3 -3 4 -4 6 2 7 -3 9 3 10 -2 14 -3 15 -2 16 -3 17 16 18 -3
-~nage 3 -8 17 15 18 -3
+~nach 0 3 3 -3 4 -4 6 2 7 -3 9 3 10 -2 14 -3 15 -2 16 -3 17 16 18 -2
+~nage 3 -6 17 13 18 -3
 ~nahm 11 2 18 2
-~nall 17 4 18 -2
+~nall 17 5 18 -2
 ~nan> 7 -2 17 9 18 -4
 ~narz 18 2
 ~nass 14 2
@@ -6977,7 +6974,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ndni 3 3 10 -2 14 -2 18 3
 ~ndow 5 -2 6 6 16 2 18 -3
 ~ndry 13 16 14 -2 18 -7
-~nds> 3 -4 5 -2 7 3 9 2 12 5 14 -3 17 4 18 -2
+~nds> 3 -3 5 -2 7 3 9 2 12 5 14 -3 17 4 18 -2
 ~ndun 0 -4 13 9 14 -2 18 4
 ~ndwe 11 3 15 -2 18 3
 ~ndy> 5 2 11 2 12 -2 14 -2 18 5
@@ -6987,10 +6984,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ned> 3 -2 5 -4 6 2 10 -3 12 2 17 -2 18 12
 ~need 2 -3 7 -3 8 4 9 11 10 3 12 -2 13 -3 14 5 17 -3 18 -8
 ~nehm 16 -2 18 8
-~neig 1 -7 5 -2 7 2 10 -2 12 4 14 -6 15 -10 16 5 17 13 18 5
+~neig 1 -7 5 -2 7 2 12 4 14 -6 15 -10 16 5 17 13 18 5
 ~nein 3 -3 7 2 9 -3 16 -2 18 9
 ~nell 1 2 10 -2 13 2 14 -3 16 -3 18 9
-~nem> 0 9 3 3 6 -4 7 -6 8 10 14 -2 15 2 16 -6 18 -4
+~nem> 0 9 3 4 6 -4 7 -6 8 10 14 -2 15 2 16 -6 18 -4
 ~nen> 3 -2 6 -2 7 -4 9 5 10 7 12 4 14 -2 15 -2 16 -2 17 -5 18 4
 ~nend 10 2 17 2
 ~ner> 3 4 4 5 6 -2 9 2 11 7 14 -6 16 -2 17 -2
@@ -7013,13 +7010,13 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ngan 6 2 8 -5 14 3 16 4 18 3
 ~nge> 0 -2 1 8 2 -2 9 -6 11 -2 18 6
 ~ngeb 8 -2 9 2 14 5
-~ngef 1 -3 4 4 14 7 16 -2 18 -4
+~ngef 1 -3 4 4 14 7 16 -2 18 -3
 ~ngeg 3 2
 ~ngeh 7 3 18 3
 ~ngek 5 5 14 3 18 -3
 ~ngel 2 2 6 2 14 -3 15 7 18 -2
 ~ngen 3 2 5 4 6 -3 7 -3 9 2 10 -3 11 11 14 -6 17 -2
-~nger 3 12 4 -2 8 -2 9 -2 10 4 14 -2 15 4 18 -6
+~nger 3 12 4 -2 8 -2 9 -2 10 4 14 -2 15 4 16 -2 18 -5
 ~nges 5 -2 6 -2 8 4 9 4 12 2 14 -5 15 -2 16 -4 18 10
 ~ngin 1 17 2 3 5 2 6 3 9 -2 10 -3 13 -2 14 -3 16 -3 17 -5
 ~ngli 6 11 14 -5 16 -4
@@ -7037,7 +7034,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~nigh 1 -5 2 -5 5 -2 7 -3 9 6 10 14 11 -2 13 -2 14 -6 15 -3 16 -4 17 26 18 -14
 ~nigu 18 2
 ~nine 14 -3 16 3
-~ning 0 4 1 -3 3 -2 6 13 10 3 14 -5 15 -2 16 -7 17 5 18 -4
+~ning 0 4 1 -3 3 -2 6 13 10 3 14 -5 15 -2 16 -7 17 4 18 -4
 ~nis> 3 3 10 -2 14 -2 18 3
 ~nist 1 9 2 16 9 -2 14 -6 15 2 16 -2 18 -13
 ~nitt 14 8 16 5 18 -7
@@ -7088,10 +7085,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~nstu 6 5 14 -3
 ~nsur 1 -3 7 5 18 4
 ~nswe 5 5 7 -2 10 -2 12 -2 16 -2 18 7
-~ntag 3 -6 6 -2 7 2 9 -2 17 9 18 2
+~ntag 3 -5 6 -2 7 2 9 -2 17 8 18 2
 ~ntai 7 17 9 12 10 -2 14 -3 17 -2 18 -13
 ~nte> 1 4 6 2 14 10 15 -2 16 -2 18 -4
-~nted 3 -2 4 2 7 3 14 -2 16 -4 18 5
+~nted 4 2 7 3 14 -2 16 -4 18 5
 ~nten 6 -2 8 17 9 -2 14 -3 15 -4 16 12 17 2 18 -12
 ~nter 0 -2 1 4 2 -2 4 -3 7 7 9 -2 10 -2 14 -3 15 4 16 -2 17 -2 18 3
 ~nth> 5 -5 12 6 14 -3 15 -3 18 6
@@ -7109,7 +7106,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~nube 14 -5 18 6
 ~numb 9 -2 10 3 14 3
 ~numm 14 8 16 -5 18 5
-~nung 0 -4 3 2 6 -2 8 6 9 -2 11 7 14 -2 15 -3 16 -4 18 2
+~nung 0 -4 3 3 6 -2 8 6 9 -2 11 7 14 -2 15 -3 16 -4 18 2
 ~nur> 0 -3 6 7 7 -2 10 -2 11 2 13 6 14 7 16 -3 17 2 18 -9
 ~nute 0 -2 3 2 5 2 7 -6 9 -6 10 2 15 2 16 -2 17 2 18 8
 ~nwar 5 3 18 2
@@ -7127,7 +7124,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~oati 7 4 16 5 18 -3
 ~obby 6 -5 14 5
 ~obel 7 -2 10 -2 14 -4 15 -3 16 -2 17 16 18 3
-~oben 1 3 6 2 17 5 18 -4
+~oben 1 3 6 2 14 2 17 5 18 -4
 ~obil 0 3 7 2
 ~oble 12 2 18 7
 ~obod 5 2 16 3
@@ -7135,7 +7132,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~oche 1 -2 9 15 11 -2 15 -2 16 -2 18 -2
 ~ocht 5 -4 6 -2 18 9
 ~ock> 4 -3 5 -2 6 3 8 3 9 3 12 2 14 -7 15 21 16 -2 18 -11
-~ocke 1 -2 5 5 6 5 10 7 11 -2 14 3 15 9 16 -3 18 -15
+~ocke 1 -2 5 5 6 5 10 7 11 -2 14 3 15 9 16 -3 18 -14
 ~ocki 14 3 15 -2 16 -2 18 8
 ~ocks 18 6
 ~odd> 6 -3 9 16 11 -2 14 -2 18 -4
@@ -7157,7 +7154,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ohl> 0 8 3 2 8 -3 10 -2 14 2 15 -3 17 -2 18 4
 ~ohle 8 -4 18 7
 ~ohne 6 -2 8 13 9 -3 12 2 13 2 14 -4 15 8 18 -8
-~ohnu 0 -5 1 2 3 3 4 2 8 7 10 2 11 7 14 -7 15 -2 16 -4
+~ohnu 0 -5 1 2 3 3 8 7 10 2 11 7 14 -7 15 -2 16 -4
 ~ohr> 7 7 14 -5
 ~ohrb 7 -9 14 5 18 7
 ~ohre 6 10 7 -3 10 3 14 -3
@@ -7169,15 +7166,15 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~oint 18 5
 ~oise 5 -4 12 8 17 3 18 -4
 ~okay 6 3 14 3
-~oke> 1 -6 3 2 9 -2 10 -2 13 -2 14 -2 15 9 16 4 17 -2 18 6
-~oken 2 -2 3 -2 4 2 5 3 7 2 8 -4 12 -2 14 4 16 9 17 -2 18 -2
+~oke> 1 -6 3 2 9 -2 10 -2 13 -2 14 -2 15 9 16 4 17 -2 18 5
+~oken 2 -2 3 -2 4 2 5 3 7 2 8 -5 12 -2 14 4 16 9 17 -2 18 -2
 ~oker 0 10 13 2 17 -5 18 -2
 ~okin 12 -2 16 11 18 -4
 ~oks> 2 -7 9 4 10 8 14 -3
 ~old> 2 -2 5 9 8 -2 9 3 11 5 14 -3 18 -7
-~olda 3 -3 4 2 9 2 17 -4 18 2
+~olda 3 -2 4 2 9 2 17 -4 18 2
 ~oldi 1 -10 4 2 6 8 8 2 14 -4 18 7
-~ole> 0 2 2 -3 4 -2 6 3 7 -3 9 2 14 19 15 -2 16 -4 18 -9
+~ole> 0 2 2 -3 6 3 7 -3 9 2 14 19 15 -2 16 -4 18 -8
 ~olen 14 -3 17 7
 ~olic 6 2 7 2 9 -3 18 4
 ~olid 0 -4 8 4 14 -2 15 -3 18 4
@@ -7187,7 +7184,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~olle 3 -2 7 -2 9 2 14 4 16 -5 18 8
 ~ollt 1 4
 ~olt> 6 2 8 -2 14 14 15 -3 18 -4
-~oma> 2 -2 4 -2 5 17 14 -7 17 2 18 -3
+~oma> 2 -2 4 -2 5 17 14 -7 18 -3
 ~ome> 1 4 4 -2 7 3 9 -4 10 4 12 2 14 -2 17 -2 18 3
 ~omeb 4 2 6 -5 9 -2 10 -2 12 -6 14 2 15 4 16 10 17 -2
 ~omeo 4 -2 5 -3 8 -2 9 -3 11 -2 12 3 14 6 15 7
@@ -7212,14 +7209,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~onli 6 2 14 -2 18 3
 ~only 2 -3 5 -4 6 4 7 -7 9 3 11 11 12 3 14 -3 18 -3
 ~onne 6 4 7 -5 9 -3 16 7
-~onnt 1 2 3 -5 6 2 15 -2 17 15 18 -6
+~onnt 1 2 3 -4 6 2 15 -2 17 14 18 -6
 ~onox 0 2
 ~ons> 2 -2 3 -9 4 2 6 -3 10 -3 12 3 14 -2 16 12 18 6
 ~onsi 4 -2 13 4 18 7
 ~onst 0 -2 7 2 9 -3 16 2 17 6 18 3
 ~ont> 6 8 8 -5 9 -3 10 -3 13 2 14 7 15 -2 16 -2 17 6 18 -4
-~onta 3 -2 6 -2 7 2 17 -5 18 7
-~onth 5 -4 12 6 14 -3 15 -3 18 7
+~onta 3 -2 6 -2 7 2 17 -6 18 7
+~onth 5 -4 12 6 14 -4 15 -3 18 7
 ~onto 6 -2 10 2 14 -2 17 3 18 2
 ~ontr 17 2
 ~onwa 5 3 18 2
@@ -7255,7 +7252,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~oppo 5 3 11 3 14 -2 18 4
 ~ops> 6 -2 7 -3 9 4 11 3 12 2 13 4 14 -2 18 -2
 ~orag 9 3 14 -3 18 5
-~oran 1 14 2 -3 16 -3 18 -4
+~oran 1 14 2 -3 16 -3 18 -3
 ~orau 18 6
 ~orbe 2 3 6 3 8 2 9 -4 10 -2 14 -5 15 11 16 5 17 -2 18 -6
 ~orce 3 10 8 -2 14 -5
@@ -7264,7 +7261,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~orda 6 11 14 -7 16 -2 18 4
 ~orde 3 3 5 -2 6 -2 10 -4 12 5 16 9 18 -3
 ~ords 7 -3 9 2 14 5
-~ore> 1 6 3 -2 4 -2 5 -6 9 -4 11 2 12 -3 14 -2 15 -2 16 -4 18 13
+~ore> 1 6 3 -2 4 -2 5 -6 9 -4 11 2 12 -3 14 -2 15 -2 16 -4 18 14
 ~org> 18 2
 ~orge 5 -2 6 4 9 2 11 2 12 2 14 -2 15 -2 16 -6 18 6
 ~orgo 1 5 12 15 14 -2 16 -4 17 -3 18 -5
@@ -7276,7 +7273,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ormi 5 5 6 -3 12 -3 14 2
 ~orn> 8 -4 12 6 14 12 16 -6 18 -2
 ~orne 3 -3 4 -2 6 -5 9 2 10 2 14 4 16 3 17 -2 18 4
-~orni 0 3 3 -2 6 3 7 -3 9 6 14 -5 16 -2 18 2
+~orni 0 3 3 -2 6 3 7 -3 9 7 14 -5 16 -2 18 2
 ~orns 14 -2 16 2 18 5
 ~orpe 11 5 18 -2
 ~orri 1 5 3 -2 9 -3 17 9 18 -4
@@ -7292,14 +7289,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ose> 0 -2 4 2 6 -3 8 -2 9 2 14 11 15 -2 16 -5 17 2 18 -2
 ~osed 5 2
 ~oses 14 -2 15 9 18 -6
-~osit 3 -2 5 3 11 3 14 -2 18 5
+~osit 5 3 11 3 14 -2 18 5
 ~oss> 0 6 2 -4 6 -2 8 7 9 -3 10 3 14 10 15 13 16 -2 17 -2 18 -22
 ~osse 6 2 7 -2 8 -3 9 3 10 2 14 -2 15 -4 16 -4 18 13
 ~ossi 10 16 14 -2 18 -6
 ~ost> 1 -3 5 4 6 -2 10 2 14 11 15 5 16 -3 18 -6
 ~oste 2 -2 5 -4 10 2 11 2 14 2 18 4
 ~oter 11 -3 18 6
-~othe 2 -3 4 -3 11 2 15 -3 16 -3 17 3 18 6
+~othe 2 -3 4 -3 11 2 15 -3 16 -3 17 2 18 6
 ~otho 4 -2 6 -3 14 21 18 -11
 ~otic 0 2 5 -2 7 4 12 -6 14 -2 18 8
 ~oto> 5 -2 7 2 9 -2 10 -2 11 5 14 -4 15 -2 16 -2 17 -2 18 14
@@ -7327,7 +7324,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~oven 1 2 2 16 4 -2 8 -2 10 -2 11 -3 13 4 18 -4
 ~over 1 -2 2 2 3 -3 5 -2 6 12 9 -6 10 2 12 2 15 -2 16 2 17 -2 18 -6
 ~ovin 9 -2 18 5
-~owed 1 -3 2 -2 17 2 18 4
+~owed 1 -3 2 -2 18 4
 ~owel 7 5 9 -3
 ~ower 1 -3 2 4 7 -10 9 11 10 5 14 -4 15 -2 16 13 18 -6
 ~owin 0 10 6 16 7 -4 9 -5 10 -2 14 2 16 4 17 -2 18 -11
@@ -7342,26 +7339,26 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~paid 3 -2 7 -2 11 2 16 -2 18 4
 ~pain 7 7 14 3 16 -3 18 2
 ~pair 9 4 14 2 18 -4
-~pake 3 -2 4 -2 6 3 16 -2 18 6
+~pake 3 -2 4 -2 6 3 18 6
 ~pane 6 10 14 -7
 ~pann 12 3 18 3
 ~pany 2 -3 14 -2 15 -2 17 3 18 5
 ~pape 6 2 7 2 9 -3 14 2 18 3
 ~parc 6 -3 9 -2 10 -2 11 -2 15 32 16 -3 18 -11
 ~pari 9 3 18 -4
-~park 1 -6 5 -2 7 2 10 8 11 -2 14 5 15 -6 16 14 17 -3 18 -4
+~park 1 -6 5 -2 7 2 10 8 11 -2 14 5 15 -7 16 14 17 -3 18 -4
 ~parr 1 2 13 -3 16 2 17 -5 18 9
-~part 1 -3 3 -6 5 -2 7 2 8 2 9 -2 17 -5 18 15
+~part 1 -3 3 -5 5 -2 7 2 8 2 9 -2 17 -5 18 15
 ~pass 2 18 7 -3 9 2 13 -10 14 -2
 ~pate 7 2 9 -3 14 2 18 2
-~path 4 -2 7 -3 9 5 14 2 16 4 18 -3
+~path 4 -2 7 -3 9 5 14 2 16 4 18 -2
 ~patu 18 4
 ~pave 6 2 7 -2 9 2 14 5 16 2 18 -5
 ~pay> 7 -3 9 2 16 2 18 6
 ~pazi 8 2
 ~pboa 5 -4 12 3 14 -2 17 -3 18 7
 ~peak 10 -2 15 9 18 -3
-~pect 2 -3 6 3 7 2 9 -4 10 7 14 -3 16 -2 18 4
+~pect 2 -3 6 2 7 2 9 -4 10 7 14 -3 16 -2 18 4
 ~ped> 2 -12 4 2 6 -2 8 -2 10 13 11 -2 13 -2 14 10 17 -4 18 3
 ~peed 5 -2 12 2 14 -2 18 4
 ~pel> 6 3 9 -3 10 18 14 -12 16 3 18 -5
@@ -7376,7 +7373,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~pes> 2 -2 7 -2 9 15 10 -2 18 -4
 ~pet> 14 3 16 3 18 -2
 ~pete 14 6 18 -2
-~pfan 10 24 14 -2 18 -16
+~pfan 10 24 14 -2 18 -17
 ~pfeh 6 2 13 2 14 -3 18 5
 ~pfen 6 3 9 9 16 -3 17 -2 18 -3
 ~pfla 6 2 9 -3 14 9 16 -2
@@ -7384,7 +7381,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~pfut 7 -3 9 4
 ~phal 14 7 18 -3
 ~phe> 4 2 14 -2 18 2
-~phon 3 -3 7 2 9 -2 10 5 14 -3 15 6 16 -2
+~phon 3 -3 7 3 9 -2 10 5 14 -3 15 6 16 -2
 ~phot 11 7 14 -3 18 6
 ~piec 14 -3 16 8
 ~piel 9 2 14 4 16 2 17 4 18 -4
@@ -7415,7 +7412,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~pons 3 -9 6 -3 13 3 14 -2 16 2 18 16
 ~popp 2 -16 10 18
 ~port 9 -3 12 -2 14 5
-~posi 3 -2 5 3 11 3 14 -2 18 5
+~posi 5 3 11 3 14 -2 18 5
 ~post 14 10 18 -4
 ~poth 4 -2 6 -3 14 21 18 -11
 ~pots 1 -4 13 3 14 -2 16 -2 18 9
@@ -7435,7 +7432,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~pray 7 -6 9 9
 ~prea 1 3 7 4 9 -3
 ~prei 2 -2 5 -4 7 6 10 2 14 -2
-~pres 3 -3 5 9 9 6 11 2 12 -5 18 -2
+~pres 3 -2 5 9 9 6 11 2 12 -6 18 -2
 ~pric 6 2 9 2 13 2 16 -3 18 2
 ~prin 6 2 9 5 11 3 16 -6
 ~prit 7 -8 9 11
@@ -7446,7 +7443,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~pruf 15 4
 ~prun 6 4 10 -4 12 3 13 4 14 11 16 -6 18 -6
 ~psed 6 3
-~psta 14 -2 17 15 18 -6
+~psta 3 -3 7 2 14 -2 17 15 18 -6
 ~ptem 9 2 16 6
 ~pty> 5 -4 9 7 12 3 18 -3
 ~publ 18 4
@@ -7487,9 +7484,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~rann 1 2 10 4 18 -2
 ~rans 7 -7 9 5 10 11 14 -4 15 -9 16 -2 18 9
 ~rass 2 3 9 2 10 -3 16 3 18 2
-~rate 3 -2 4 2 9 14 10 -2 16 -2 18 -2
+~rate 4 2 9 14 10 -2 16 -2 18 -2
 ~ratt 3 5 7 -2 9 3 14 -2 16 7 18 -6
-~rau> 3 8 12 3 17 -4 18 -6
+~rau> 3 8 12 3 17 -3 18 -7
 ~rauc 1 5 5 -2 6 -2 7 7 9 -6 10 -3 11 7 12 -2 14 -2 15 5 16 4 17 -2 18 -3
 ~raum 0 4 1 4 10 5 11 -3 12 -6 16 4 18 -4
 ~raus 7 2 8 6 9 -4 10 2 14 -3 18 4
@@ -7508,7 +7505,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~rcom 2 3 10 -2 15 4 16 -2 18 -2
 ~rdac 6 11 14 -7 16 -2 18 3
 ~rday 10 -3 18 5
-~rde> 1 -4 2 -2 3 5 8 6 10 -2 11 -3 14 8 15 -4 16 3 17 -2 18 -3
+~rde> 1 -4 2 -2 3 6 8 6 10 -2 11 -3 14 8 15 -4 16 3 17 -2 18 -4
 ~rdec 14 -2 16 13 18 -5
 ~rden 1 -3 5 -3 7 -3 9 6 12 -2 13 -2 14 14 16 2 17 9 18 -16
 ~rder 5 -2 12 6
@@ -7522,18 +7519,18 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~reag 9 -2 10 7
 ~reak 3 18 5 -4 6 7 10 -2 12 3 17 -2 18 -9
 ~real 2 2 6 -2 16 -2 18 5
-~ream 4 7 5 5 7 9 9 -2 12 -3 14 -2 16 -2 17 -2 18 -7
+~ream 4 7 5 5 7 9 9 -2 12 -3 14 -2 16 -2 18 -7
 ~reat 1 5 3 -3 4 3 9 3 14 -2 17 -3
 ~rebe 4 2
 ~rech 6 -3 10 -2 15 6 16 -3 18 4
-~reco 12 2 18 3
+~reco 12 2 18 4
 ~red> 1 -2 3 6 4 4 6 -3 9 -2 10 -2 12 2 14 -3 15 -2 16 -2 17 -2 18 6
 ~redi 6 3 18 3
 ~ree> 1 -2 7 -3 8 -2 9 3 10 -4 14 7 15 -2 16 5 18 5
 ~reed 1 2 9 3 15 -4 16 2
 ~rees 18 2
 ~reet 1 2 6 3 7 2 8 7 9 -2 14 -4 15 -4 18 2
-~refu 3 -7 6 2 14 2 17 -4 18 11
+~refu 3 -7 6 2 14 2 17 -5 18 11
 ~rega 5 -4 14 5
 ~rege 7 -5 9 12 16 -3
 ~regi 5 2 15 -3 18 5
@@ -7542,10 +7539,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~reht 0 13 13 -7 15 6 16 -2 18 -5
 ~rei> 1 2 5 3 10 -2 14 -2 16 -2 17 2 18 2
 ~reic 5 5 7 -3 12 -3 18 7
-~reif 3 7 14 -2 15 3 17 -2 18 -3
+~reif 3 8 14 -2 15 3 17 -3 18 -4
 ~rein 0 2 12 -2 18 2
-~reis 2 -2 5 -4 6 10 7 4 10 2 13 3 14 -6 18 -2
-~reit 3 4 9 2 14 -2 17 -3
+~reis 2 -2 5 -4 6 9 7 4 10 2 13 3 14 -6 18 -2
+~reit 3 2 9 2 14 -2
 ~rekt 0 -2 1 4 5 3 14 -3
 ~rem> 6 3 16 -3 18 4
 ~remb 14 3 18 2
@@ -7560,14 +7557,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~repp 1 5 6 3 7 3 9 -4 14 -5 16 3 17 -2 18 3
 ~rer> 9 10 14 -3 18 -4
 ~rere 6 12 14 -6 18 -3
-~res> 0 -2 1 2 2 2 5 7 9 -4 12 -5 15 -2 16 7 18 2
+~res> 0 -2 1 2 2 2 5 7 9 -4 10 -2 12 -5 15 -2 16 7 18 2
 ~rese 4 -3 5 -4 12 4 18 6
 ~resh 9 -6 11 -5 18 12
 ~resi 18 2
 ~resp 4 14 10 -3 13 3 14 -2 16 -2
 ~ress 3 -2 5 8 7 3 9 4 12 -5 15 -2 16 -2
 ~rest 6 2 7 2 9 -4 10 10 13 -9 16 3 18 2
-~rete 3 5 6 -8 14 6 16 6 17 -2 18 -4
+~rete 3 6 6 -8 14 6 16 6 17 -2 18 -5
 ~rett 6 -2 10 -2 14 11 16 5
 ~reue 7 3 11 -3 18 6
 ~reun 1 5 12 2
@@ -7615,17 +7612,17 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ritt 0 5 1 2 8 -2 13 4 14 2 18 -4
 ~ritz 7 -8 9 11
 ~rive 6 -2 7 -9 9 -4 14 11 15 -2 16 -2 17 2 18 12
-~rked 1 -2 3 4 14 -2 15 -6 18 10
+~rked 1 -2 3 5 14 -2 15 -6 18 10
 ~rken 5 -2 6 4 14 -2 18 3
 ~rker 11 3 15 -3 18 4
-~rket 3 3 6 -3 14 4 18 2
+~rket 3 2 6 -3 14 4 18 2
 ~rkin 10 5 12 2 14 -3 16 5 18 -4
 ~rkpl 1 -5 14 2 16 23 18 -15
 ~rks> 2 6 7 -2 9 3 10 -2 14 3 15 -6 16 -5 17 -3 18 12
 ~rkt> 4 2 18 2
 ~rlag 7 2 9 -3 14 2 18 2
 ~rlau 0 -2 1 -4 9 5 14 -2 15 2 16 2 18 3
-~rlet 3 3 4 -4 14 5
+~rlet 3 4 4 -4 14 5
 ~rlic 2 -2 10 4 14 4 18 -2
 ~rlie 4 -3 16 2 18 4
 ~rly> 1 -3 4 -2 8 -2 14 3 16 4 18 6
@@ -7656,7 +7653,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~rom> 2 2 3 -3 6 -6 7 12 8 -2 9 -5 10 2 14 8 15 -2 16 2
 ~romk 10 -9 14 -2 16 20 18 -4
 ~rong 6 -2 7 -4 8 -2 9 2 12 5 14 6 16 6
-~ront 6 13 8 -4 9 -4 10 -2 15 -2 16 2 17 9 18 -6
+~ront 5 -2 6 13 8 -4 9 -4 10 -2 15 -2 16 2 17 9 18 -6
 ~roof 6 -5 7 -2 9 -2 11 -2 14 9 15 -2 16 3 17 3 18 2
 ~room 0 8 1 3 2 -2 3 -3 5 -2 6 -2 7 2 8 -3 10 8 11 -2 13 -8 14 9 17 -4 18 -2
 ~root 14 9 16 -3 18 -3
@@ -7700,7 +7697,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~rspa 18 4
 ~rspu 1 4
 ~rst> 0 -5 7 7 9 -4 11 -2 13 4 14 3 16 -2 18 3
-~rsta 3 4 9 -3 10 -2 14 -4 16 -2 18 10
+~rsta 3 4 9 -3 10 -2 14 -5 16 -2 18 10
 ~rsto 6 8 9 12 14 -8 18 -5
 ~rstu 2 2 5 2 12 14 16 -4 18 -7
 ~rtag 3 2 5 2 7 2 9 -3 12 -3 14 2 16 -2 17 -4 18 6
@@ -7716,7 +7713,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~rton 1 6 2 -3 10 -7 16 12 18 -4
 ~rts> 12 7 14 -3 16 3 17 -2 18 3
 ~rtur 8 -6 13 3 14 8 18 -2
-~rty> 0 2 1 -3 3 -6 13 3 14 6 16 -4 17 -5 18 13
+~rty> 0 2 1 -3 3 -5 13 3 14 6 16 -4 17 -5 18 12
 ~rubb 1 2 6 -4 13 -2 16 11 18 -2
 ~rubu 9 2 15 -2 18 2
 ~ruch 0 -5 1 2 7 -7 13 4 14 3 16 -3 18 11
@@ -7724,7 +7721,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~rude 7 6 9 -5
 ~ruf> 2 -2 11 -2 15 2 18 7
 ~rufe 18 3
-~ruft 1 3 3 -3 5 4 12 -2 14 -2 15 4 18 -3
+~ruft 1 3 3 -2 5 4 12 -2 14 -2 15 4 18 -3
 ~ruh> 18 3
 ~ruhe 2 2 9 -2 10 -2 12 -2 14 -2 15 2 16 -2 17 14 18 -4
 ~rum> 9 2 10 -2 11 -2 15 -2 16 16 17 -2 18 -7
@@ -7733,7 +7730,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~rund 18 5
 ~rune 10 -4 14 13 16 -2 18 -3
 ~rung 1 -2 6 -3 7 -4 9 -3 10 2 11 2 12 3 13 2 14 9 15 -4 16 -3 17 6 18 -3
-~runn 7 -2 9 18 10 -2 14 -3 16 -2 17 6 18 -7
+~runn 7 -2 9 18 10 -2 14 -3 16 -2 17 7 18 -7
 ~runt 6 3 7 14 9 -3 14 -4
 ~rurt 18 2
 ~russ 1 6 14 -3
@@ -7775,27 +7772,27 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~sche 4 2 6 3 7 6 9 -8 11 -2 12 -6 14 -10 15 5 17 -2 18 12
 ~schi 5 -2 6 -2 9 2 10 -2 13 5 14 8 16 6 17 -2 18 -8
 ~schk 5 2 7 -6 9 8 13 4 18 -3
-~schl 1 -2 3 -3 4 -2 5 -3 6 -2 7 -6 8 10 9 3 10 -2 11 -2 14 2 15 6 16 -4 17 8 18 -4
+~schl 1 -2 3 -2 4 -2 5 -3 6 -2 7 -6 8 10 9 3 10 -2 11 -2 14 2 15 6 16 -4 17 8 18 -4
 ~schm 10 -5 13 5 14 -3 16 15 17 -2 18 -7
 ~schn 9 -2 10 -3 14 2 15 -2 16 8
 ~scho 0 6 1 -2 5 -2 7 3 9 -3 10 -2 11 -2 12 3 14 -3 15 -2 16 5 18 2
 ~schp 14 2 18 2
-~schr 3 2 13 4 14 -4 15 -2 16 6 18 5
+~schr 13 4 14 -4 15 -2 16 6 18 5
 ~scht 0 4 9 9 10 2 12 2 15 2 17 -2 18 -11
 ~schu 3 2 8 10 10 -2 12 -2 14 -10 18 10
 ~schw 0 6 1 7 6 -2 7 -3 8 -5 11 -2 14 16 15 -2 16 -5 17 -2 18 -5
 ~scoo 11 -3 18 6
 ~scre 4 6 5 5 6 8 12 -3 14 -4 16 -2 18 -6
 ~sday 18 8
-~seco 3 -4 7 2 9 -3 13 2 14 -6 17 -2 18 13
+~seco 3 -4 9 -3 13 2 14 -6 17 -2 18 13
 ~sed> 6 12 9 3 14 -7
 ~see> 1 6 2 10 3 -2 10 -6 11 5 14 -3 16 -4 18 3
 ~seem 7 6 9 -2 14 -2 16 2
 ~seen 4 -3 13 2 16 -2 18 7
-~sees 3 -3 6 2 8 -3 14 12 15 -2 18 2
+~sees 3 -3 6 2 8 -3 14 12 15 -2 17 -2 18 2
 ~sehe 0 -2 1 3 7 -2 12 2 14 -3 15 -2 16 -2 18 10
 ~sehr 3 -2 6 -6 8 -2 10 -4 12 4 13 3 14 -4 16 5 18 14
-~sein 1 -3 3 2 6 5 9 -3 10 -2 12 5 13 2 14 -6 17 -2 18 7
+~sein 1 -3 6 5 9 -3 10 -2 12 5 13 2 14 -6 18 8
 ~seit 6 -2 9 4 11 -2 12 2 14 -5 15 -3 16 12 18 -3
 ~sel> 1 2 8 14 11 -2 14 -3 15 9 16 -3 18 -10
 ~selb 1 -3 9 -2 14 2 18 5
@@ -7805,8 +7802,8 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~senk 5 2 6 10 9 -3 12 -2 14 3 15 -4 16 -2
 ~sent 3 -2 10 8 14 -2 17 2 18 -2
 ~sept 9 2 16 6
-~ser> 7 4 8 -2 9 12 10 -2 11 9 14 -4 15 2 16 -5 18 -14
-~sera 3 4 7 -8 9 5 14 7 15 -2 16 -2 18 2
+~ser> 7 4 8 -2 9 12 10 -2 11 9 14 -4 15 2 16 -5 17 2 18 -14
+~sera 3 4 7 -7 9 5 14 7 15 -2 16 -2 18 2
 ~sere 6 2 9 9 14 -7 18 4
 ~serf 9 -2 14 6
 ~serh 7 4 9 -5
@@ -7820,23 +7817,23 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~shak 6 -3 12 9 17 3 18 -5
 ~shar 6 4 14 -3 16 -2 18 5
 ~shba 0 -2 9 8
-~she> 4 8 7 2 14 -3 16 -3 17 -8 18 8
+~she> 4 8 7 2 14 -3 16 -3 17 -7 18 8
 ~shed 1 2 8 3 9 -2 10 -2 14 6 15 17 16 -3 18 -13
 ~sher 0 -5 1 -2 9 -2 10 -3 13 14 14 3 15 12 16 -2 18 -9
 ~shes 2 -5 7 -3 8 10 9 2 10 3 11 2 13 4 14 -3 15 -5 18 -2
 ~shin 0 -2 1 3 2 3 7 6 9 -6 10 -2 13 5 18 -3
 ~shoc 13 2 18 2
-~shoe 3 -6 6 2 14 -3 16 -3 17 -3 18 21
+~shoe 3 -6 6 2 14 -3 16 -3 17 -4 18 21
 ~shop 0 -2 17 2 18 3
 ~shou 9 3 14 3 17 6
 ~show 7 -12 9 15 11 3 12 4 13 3 14 -2 15 -2 18 -4
 ~shut 5 10 8 5 17 7 18 -11
 ~shwa 10 -2 13 8 18 -2
 ~sibl 14 -2 18 7
-~sich 0 4 1 -2 5 -2 6 7 7 -6 9 3 11 3 14 4 15 -2 16 -3 18 -5
+~sich 0 4 1 -2 5 -2 6 7 7 -6 9 3 11 3 14 4 15 -2 16 -3 18 -4
 ~sick 14 2
-~side 1 5 3 3 6 -4 7 -6 9 10 14 -5 16 6 17 -3 18 -4
-~sie> 0 6 3 2 4 5 10 -4 12 -2 15 -2 16 -3 17 -3
+~side 1 5 3 4 6 -4 7 -6 9 10 14 -5 16 6 17 -3 18 -4
+~sie> 0 6 4 5 10 -4 12 -2 15 -2 16 -3 17 -2
 ~sieh 1 11 9 3 18 -6
 ~sign 4 -3 6 2 9 -3 10 10 11 -2 14 14 15 -2 16 6 17 -2 18 -12
 ~sin> 0 -2 7 4 9 3
@@ -7879,7 +7876,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~spat 7 2 9 -3 18 6
 ~spaz 8 2
 ~spea 10 -2 15 9 18 -3
-~spec 2 -3 6 2 7 2 9 -3 10 8
+~spec 2 -3 6 2 7 2 9 -3 10 8 14 -2
 ~spee 5 -2 12 2 14 -2 18 4
 ~sper 9 -2 14 5 15 17 16 5 18 -16
 ~spha 14 10
@@ -7907,13 +7904,13 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ssin 0 8 5 7 6 -3 7 -3 8 -3 10 12 12 -5 13 -4 14 16 15 -4 16 -5 18 -11
 ~sst> 1 6 2 11 6 6 7 -3 8 -2 10 -2 11 4 13 -6 15 -3 16 -5 18 -4
 ~sste 11 2 14 17 18 -10
-~ssur 3 -3 9 6 11 2 18 -2
+~ssur 3 -2 9 6 11 2 18 -2
 ~ssve 3 3 10 -2 14 -2 18 3
 ~sswa 3 2 9 -3 11 2 18 2
 ~sswe 9 2 14 6 18 -5
 ~stab 13 4 18 -2
 ~staf 5 5
-~stai 1 7 3 4 4 -4 5 -2 6 6 7 4 9 -4 11 -2 14 -11 15 -2 16 5 17 4 18 -4
+~stai 1 7 3 3 4 -4 5 -2 6 6 7 4 9 -4 11 -2 14 -11 15 -2 16 5 17 4 18 -4
 ~stal 15 5
 ~stan 6 -2 7 -3 9 -4 10 -2 11 -2 14 2 17 11 18 3
 ~star 2 -3 7 -4 8 -2 11 -2 13 9 15 -3 17 4 18 5
@@ -7939,7 +7936,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~stoh 8 -4 18 7
 ~stol 18 3
 ~ston 6 -4 16 15 18 -5
-~stop 9 11 10 4 14 -3 17 -4
+~stop 9 11 10 4 14 -3 17 -5
 ~stor 1 9 2 -2 3 -2 6 9 7 4 9 3 10 -2 11 3 14 -15 16 -5 17 7 18 -5
 ~stov 6 -2 13 10 16 -2 18 -2
 ~stra 2 2 3 10 6 2 8 -4 9 2 10 -3 14 -6 15 2
@@ -7968,14 +7965,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~szah 18 4
 ~tabl 2 6 4 3 14 2 16 -2 18 -2
 ~tach 18 4
-~tack 3 -2 4 -4 14 2 16 4 17 -2 18 9
+~tack 3 -2 4 -4 14 2 16 4 17 -3 18 9
 ~taff 5 5
 ~tag> 0 6 3 -2 5 2 6 -2 9 -2
 ~tage 5 8 14 -2 16 17 18 -15
 ~tagl 8 4
-~tags 3 -5 10 3 17 13 18 -8
+~tags 3 -4 10 3 17 12 18 -8
 ~tain 1 13 6 -2 7 13 9 8 10 -3 11 -2 15 -2 16 7 17 -3 18 -21
-~tair 1 8 3 5 4 -4 5 -2 6 7 7 4 9 -3 11 -2 14 -9 15 -2 17 4 18 -3
+~tair 1 8 3 4 4 -4 5 -2 6 7 7 4 9 -3 11 -2 14 -9 15 -2 17 4 18 -2
 ~take 2 -3 4 2 6 -3 9 3 10 -4 11 -2 13 9 14 9 15 -3 16 -7 18 2
 ~tall 15 5
 ~tan> 7 2 14 7
@@ -7996,22 +7993,22 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~tays 2 -3 9 2 10 5 11 2 14 -2 18 2
 ~tbes 18 2
 ~tbri 7 6 14 -2 18 4
-~tch> 0 2 6 -2 7 -5 8 3 9 4 10 10 11 -2 14 -3 15 -2 16 -7 17 7 18 -3
+~tch> 0 2 6 -2 7 -5 8 3 9 4 10 10 11 -2 14 -3 16 -7 17 7 18 -3
 ~tche 0 2 3 -3 5 -2 7 3 8 2 10 5 11 -2 12 6 13 -2 16 -3 17 -4
 ~tea> 18 6
 ~teck 1 -2 2 3 5 -2 10 3 12 2 14 -2 16 -3
 ~tect 15 8 18 -4
-~ted> 0 -8 3 -2 5 8 6 5 7 4 9 -3 10 -2 11 8 12 -3 13 -2 14 5 16 -6 17 -3
+~ted> 0 -8 5 8 6 5 7 4 9 -3 10 -2 11 8 12 -3 13 -2 14 5 16 -6 17 -3
 ~tehe 3 2 17 2
 ~teht 1 4 7 4 10 -3 11 -2 14 -7 15 -2 16 11 17 -2 18 -2
 ~teig 1 11 7 6 14 -6 18 -7
 ~teil 18 2
 ~tein 6 4 7 -3 14 11 16 -2 18 -2
 ~tel> 5 -7 12 16 16 -3 18 -5
-~tell 4 -3 6 4 10 -3 14 8 16 -5 18 6
+~tell 4 -3 6 4 10 -3 14 8 16 -5 17 -2 18 6
 ~temb 9 2 16 6
 ~teme 13 3 18 2
-~ten> 1 -3 2 5 3 -3 5 -2 7 -6 8 2 9 2 10 -4 15 -3 16 9 17 -2 18 5
+~ten> 1 -3 2 5 3 -2 5 -2 7 -6 8 2 9 2 10 -4 15 -3 16 9 17 -3 18 5
 ~tene 3 -2 6 -3 9 3 12 2 16 2 18 2
 ~teni 3 2 6 5 18 -3
 ~tens 0 -2 3 -2 7 2 14 -5 15 6 16 2 17 -4 18 11
@@ -8020,7 +8017,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ter> 0 2 2 -2 7 6 9 4 15 -2 17 -2
 ~terb 2 2 14 -2 15 5
 ~terc 2 3 10 -2 15 4 16 -2 18 -2
-~tere 3 2 5 3 14 -2 16 -2 18 3
+~tere 3 2 5 3 14 -2 16 -2 17 2 18 3
 ~terg 0 2 14 -4
 ~terl 7 2 9 -3 14 2 18 2
 ~term 3 -4 9 4 12 -2 14 -2 16 2 17 -2 18 11
@@ -8039,7 +8036,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~the> 13 -2 14 3 16 2
 ~them 6 -2 9 -4 11 -4 17 2 18 10
 ~ther 0 6 3 -2 5 4 9 2 10 -5 11 3 12 -2 14 -4 15 -3 16 4 17 -2
-~they 3 2 4 -2 5 2 6 2 7 -2 9 -2 10 3 14 -4 15 -2 16 -3 17 9
+~they 3 3 4 -2 5 2 6 2 7 -2 9 -2 10 3 14 -4 15 -2 16 -3 17 9
 ~thic 1 2
 ~thin 0 2 1 5 2 -2 6 -2 8 -2 9 2 10 -3 11 -2 13 -2 14 -5 15 -3 17 7 18 9
 ~this 0 2 3 -2 5 5 9 3 11 -2 12 -4 15 -2 16 -3 17 -2 18 7
@@ -8056,11 +8053,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~tig> 5 3 7 -2 8 -2 9 2 14 3 16 -4 18 5
 ~tigt 18 5
 ~til> 1 -3 2 -2 7 3 9 2 14 -4 17 5 18 2
-~tile 1 2 3 -2 6 -13 7 2 14 21 16 -3
+~tile 1 2 6 -13 7 2 14 21 16 -3
 ~till 4 3 7 -3 9 -3 10 -2 11 2 18 6
 ~time 0 -2 9 3 11 -2 14 -4 17 2 18 7
 ~timm 18 2
-~ting 1 11 2 -2 3 10 5 -2 6 -3 7 8 9 -7 10 -5 11 6 12 -2 14 -4 15 4 17 13 18 -23
+~ting 1 11 2 -2 3 8 5 -2 6 -3 7 8 9 -7 10 -5 11 6 12 -2 14 -4 15 5 17 14 18 -23
 ~tink 0 -3 9 5 12 -2 14 -2 16 14 18 -5
 ~tion 0 -3 2 5 3 -3 6 -3 7 -3 11 -2 12 3 13 3 14 2 15 -2 16 -2 18 6
 ~tisc 14 13 18 -6
@@ -8086,13 +8083,13 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~topf 6 -3 9 13 14 2 18 -5
 ~topp 1 2 10 6 13 -3 14 -2 17 -5 18 6
 ~tops 12 3 13 4 18 -2
-~tor> 3 -3 5 -2 6 -2 9 -3 10 -3 11 9 12 6 14 5 15 2 16 -5 17 7 18 -7
+~tor> 3 -2 5 -2 6 -2 9 -3 10 -3 11 9 12 6 14 5 15 2 16 -5 17 7 18 -7
 ~tora 9 3 14 -3 18 5
 ~torb 6 6 14 -4
 ~tore 1 13 2 -3 3 -2 18 -3
 ~torm 7 6 9 2 14 -7
 ~tors 11 4 15 3 18 -3
-~tort 6 10 14 -8
+~tort 6 10 14 -7
 ~tos> 1 -4 6 4 9 3 14 -4 18 9
 ~tove 6 -2 13 10 16 -2 18 -2
 ~towe 7 5 9 -3
@@ -8115,14 +8112,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~trop 4 2 7 -2 9 4 14 -2 16 -2 18 2
 ~truc 14 -2 15 -6 18 11
 ~try> 8 3 14 -2 18 4
-~tsch 7 2 9 2 12 2 14 2 16 -3 17 -2 18 2
+~tsch 7 2 9 2 12 2 14 2 16 -3 18 2
 ~tsid 1 9 3 3 9 2 10 3 16 -3 18 -8
 ~tspl 3 -4 13 2 18 5
-~ttac 3 -2 4 -4 16 3 17 -2 18 11
+~ttac 3 -2 4 -4 16 3 17 -3 18 11
 ~tte> 0 5 1 -2 4 -2 5 -2 6 -4 7 2 8 -3 9 -2 10 -3 11 8 12 -3 14 2 15 2 16 6 17 -2
-~tten 0 -4 2 -5 3 -4 6 4 7 -2 8 -2 9 -2 10 -3 13 4 14 10 16 5
+~tten 0 -4 2 -5 3 -3 6 4 7 -2 8 -2 9 -2 10 -3 13 3 14 10 16 5
 ~tter 3 -2 6 -2 7 -3 9 12 10 -3 14 8 15 5 16 -2 18 -4
-~ttin 1 6 3 5 6 -2 9 -2 10 -3 11 -2 13 2 14 -2 16 5 17 -3 18 3
+~ttin 1 6 3 3 6 -2 9 -2 10 -3 11 -2 13 2 14 -2 16 5 17 -3 18 4
 ~ttle 6 -3 7 -2 8 -3 10 6 11 2 12 2 13 -2 14 -7 16 12
 ~tton 10 -4 12 7
 ~ttwo 6 2 10 -2 18 8
@@ -8133,7 +8130,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~tung 0 3 3 -2 4 8 5 2 7 -5 9 8 14 -3 16 -2 17 -3 18 -2
 ~tur> 4 5 6 -2 7 -2 8 8 9 -2 14 10 16 -4 18 -8
 ~turd 10 -3 18 5
-~ture 1 -2 5 -2 14 -8 16 9 17 5 18 5
+~ture 1 -2 5 -2 14 -8 16 9 17 5 18 6
 ~turm 6 8 14 -7
 ~turn 0 -2 2 5 7 7 10 -6 14 -4 18 2
 ~turz 2 -2 4 4 6 7 16 -2
@@ -8160,7 +8157,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~uche 1 3 4 2 6 -2 9 -3 10 -2 14 -2 18 7
 ~uchm 1 2 14 -2 15 10 16 -2 18 -3
 ~ucht 4 -2 7 12 9 -6 10 3 11 10 18 -8
-~uck> 5 6 10 -2 12 -2 15 -4 17 2 18 6
+~uck> 5 6 10 -2 12 -2 15 -5 17 2 18 6
 ~ucke 7 10 9 -8 11 3 12 2 14 -2 18 -3
 ~uckr 2 -2 11 -2 15 2 18 7
 ~uckt 2 3 9 -3 10 3 13 -2 14 -2 17 16 18 -11
@@ -8183,7 +8180,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ufge 0 10 6 -3 8 5 9 -2 12 8 13 -6 16 -6 18 -3
 ~uft> 1 2 9 9 10 -2 12 -2 14 -3 16 3 18 -6
 ~ufzu 4 -2 5 -4 9 -3 10 4 12 15 14 -3 18 -2
-~uge> 4 -2 7 -2 14 19 17 3 18 -13
+~uge> 4 -2 7 -2 14 19 17 2 18 -13
 ~ugen 1 12 16 -2 17 7 18 -7
 ~ugh> 0 4 2 3 5 -2 6 -2 7 10 9 -5 10 -3 13 -3 16 -2 18 3
 ~ught 1 15 3 -2 10 -2 14 -4 18 -2
@@ -8236,7 +8233,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~unni 17 8
 ~unre 4 -2 13 4 18 3
 ~unru 11 2 18 2
-~uns> 3 4 5 2 7 6 9 2 10 -3 11 -2 13 -2 14 -5 15 -2 16 5 17 10 18 -13
+~uns> 3 5 5 2 7 6 9 2 10 -3 11 -2 13 -2 14 -5 15 -2 16 5 17 10 18 -13
 ~unsc 10 3 14 -2 18 4
 ~unse 1 3 6 2 9 8 13 -4 14 -7 18 3
 ~unta 7 17 9 13 10 -2 14 -3 16 -2 17 -2 18 -11
@@ -8246,7 +8243,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~upbo 5 -4 12 3 14 -2 17 -3 18 7
 ~uple 18 7
 ~uppl 0 -3 7 -5 9 6 14 -2 17 2 18 4
-~upst 14 -2 17 15 18 -6
+~upst 3 -3 7 2 14 -2 17 15 18 -6
 ~uran 7 7
 ~urch 6 3 7 -2 9 -3 10 2 13 -2 16 -2 17 6 18 3
 ~urda 10 -3 18 5
@@ -8261,7 +8258,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~urni 1 -6 10 9 14 -7 16 7 18 5
 ~urnt 10 2
 ~uro> 15 2 18 6
-~urry 1 -3 4 3 5 4 8 2 12 -2 14 -2 16 3 18 -3
+~urry 1 -3 4 3 5 4 8 2 12 -3 14 -2 16 3 18 -3
 ~urs> 1 -6 6 -5 9 -2 10 -2 14 -2 15 2 16 6 17 17 18 -5
 ~urse 14 -2 18 3
 ~urst 7 8 9 -4 11 -2 14 2
@@ -8283,7 +8280,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ushi 7 6 9 -5
 ~usla 17 -7 18 10
 ~uspe 6 2 7 2 9 -3 18 4
-~uss> 7 -8 9 19 10 -2 12 3 14 4 15 -3 16 -4 17 -2 18 -2
+~uss> 7 -8 9 19 10 -2 12 3 14 4 15 -3 16 -4 18 -2
 ~usse 1 3 5 -2 6 3 7 -2 8 11 9 2 12 4 14 -5 15 6 16 -3 18 -11
 ~ussg 6 2 8 4 14 -2 16 -2
 ~usst 4 3 10 -2 11 2 14 16 18 -10
@@ -8328,7 +8325,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~verf 9 -3 16 7
 ~verg 5 -6 10 16 12 -9 16 -2 18 7
 ~verh 2 2 5 -4 6 -3 10 6 12 4 14 -2
-~verl 3 3 4 -4 14 4 15 3
+~verl 3 4 4 -4 14 4 15 3
 ~vern 8 2 14 -2
 ~verr 1 2 16 -2 17 2
 ~vers 0 -4 1 -2 2 -2 7 -3 9 6 10 -2 13 3 14 -3 16 -3 17 -2 18 11
@@ -8338,7 +8335,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ves> 5 3 7 -2 8 4 9 4 11 2 14 -7 16 4
 ~vice 8 -2 11 3 12 4 14 3
 ~vict 3 -7 6 -3 9 3 12 2 16 2 18 3
-~viel 1 2 3 -10 5 -3 7 3 8 2 9 -4 12 3 14 -5 15 2 17 -3 18 16
+~viel 1 2 3 -9 5 -3 7 3 8 2 9 -4 12 3 14 -5 17 -3 18 16
 ~vier 6 -2
 ~ving 2 5 7 -2 9 -2 10 -2 14 6 15 -3 16 -3 18 6
 ~voll 16 6 17 2 18 -3
@@ -8356,7 +8353,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~walk 5 2 6 -2 7 4 14 -5 16 10 17 -2 18 -2
 ~wall 1 4 2 2 6 -2 9 -2 10 -3 14 12 16 7 17 -2 18 -9
 ~walt 14 3 16 -2 17 2 18 3
-~wand 2 2 3 -3 6 6 7 9 9 -2 10 -2 14 7 16 -4 17 3 18 -9
+~wand 2 2 3 -2 6 6 7 9 9 -2 10 -2 14 7 16 -4 17 3 18 -9
 ~wann 11 3 12 3 14 -3
 ~want 3 2 5 -2 9 2 12 -6 14 -2 16 -2 17 2 18 7
 ~war> 1 -6 4 2 5 2 9 -2 10 -2 14 -5 16 -3 17 -2 18 20
@@ -8364,7 +8361,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~warm 9 -15 10 -2 11 27 13 4 14 -2 18 -3
 ~waru 8 2 14 -2 16 4 18 2
 ~warz 1 10 6 -2 14 10 16 -2 18 -7
-~was> 3 -2 4 3 6 -2 10 -5 11 -3 12 4 16 4 18 7
+~was> 4 3 6 -2 10 -5 11 -3 12 4 16 4 18 7
 ~wasc 2 2 5 2 13 8 17 -2 18 -6
 ~wash 0 -4 1 3 2 3 9 4 10 -2 13 10 14 -2 18 -4
 ~wass 7 2 8 -2 9 16 10 -2 11 8 14 -2 15 -2 16 -4 18 -9
@@ -8409,14 +8406,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~wied 1 -3 5 -2 6 -2 12 3 14 -2 18 12
 ~wier 0 3 10 2 16 -3 18 2
 ~wies 7 -4 9 7 14 -2 16 19 18 -12
-~wife 1 -2 3 -7 4 10 9 2 15 2 17 -2
+~wife 1 -2 3 -9 4 10 9 2 15 2 18 2
 ~will 1 -2 2 -3 8 2 9 4 10 -2 12 5 13 2 14 -5 15 -3 16 2 17 -5 18 7
 ~wind 0 4 3 -4 5 -2 6 8 14 -2 17 9 18 -7
 ~wing 0 10 6 16 7 -4 9 -5 10 -2 14 2 16 4 17 -2 18 -11
 ~wint 1 -3 4 -6 7 -2 11 2 13 2 14 7 16 -2 18 3
 ~winz 4 2 14 -2 18 2
 ~wir> 6 -2 12 2 16 -2 18 4
-~wird 0 -3 3 2 7 10 8 -2 10 -3 11 -6 13 2 14 2 16 -5 17 4 18 6
+~wird 0 -3 3 3 5 -2 7 9 8 -2 10 -3 11 -6 14 2 16 -5 17 4 18 6
 ~wire 2 5 6 -2 14 3 18 -3
 ~wiri 2 -3 10 20 14 -3 18 -8
 ~wisc 5 8 9 -2 14 -2 16 -3 18 6
@@ -8426,7 +8423,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~wnst 7 6 14 -3 17 -2 18 8
 ~woch 9 6 12 3 14 -3 15 -2 16 2
 ~wohl 0 8 3 2 8 -3 10 -2 14 2 15 -3 17 -2 18 4
-~wohn 0 -5 1 2 3 2 8 6 9 -2 11 9 14 -7 15 -3 16 -3
+~wohn 0 -5 1 2 3 3 8 6 9 -2 11 9 14 -7 15 -3 16 -3
 ~woke 6 2 12 2 14 -2 15 -3 18 7
 ~woll 1 4
 ~wont 8 -2 10 -3 13 5 14 12 16 -4 18 -4
@@ -8473,7 +8470,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~zelt 6 5 14 -4
 ~zen> 6 -2 7 -2 8 -2 9 7 13 2 16 -2 18 4
 ~zern 17 -7 18 10
-~zers 6 10 14 -8
+~zers 6 10 14 -7
 ~zeug 0 11 6 -2 14 -4 16 -6 18 4
 ~zgef 6 5 14 -3
 ~zieg 6 20 14 -5 18 -8
@@ -8530,10 +8527,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~адут 7 -5 9 14 11 -2 18 -3
 ~ажки 2 2 6 -2 14 -2 17 3 18 2
 ~азд> 3 3 14 3
-~азда 3 -2 4 2 9 3 14 -2
+~азда 4 2 9 3 14 -2
 ~азов 0 -2 9 -2 11 4 18 3
 ~азом 0 7 7 2 13 -2
-~азон 3 -9 6 -5 14 7 16 5 17 -3 18 11
+~азон 3 -8 6 -5 14 7 16 5 17 -4 18 10
 ~азу> 0 2 3 2 16 2
 ~азці 4 3 14 -2 15 2 18 3
 ~азі> 9 -3 11 2 16 3
@@ -8550,11 +8547,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~алас 10 2 13 5 14 -4 16 -2
 ~алат 7 4 18 4
 ~але> 7 -4 11 4 14 2 18 2
-~алег 3 -2 4 2 9 3 14 -2
+~алег 4 2 9 3 14 -2
 ~ален 7 2 9 5 11 8 12 3 14 -2 16 -2 18 -7
 ~али> 0 -2 3 3 6 -2 7 -11 8 5 9 -2 10 -2 11 -2 12 -2 13 -2 14 2 15 4 16 15 17 -2
 ~алив 1 -3 2 3 6 2 7 2 18 -2
-~алис 2 -2 3 2 7 -2 17 2 18 8
+~алис 2 -2 3 2 7 -2 9 -2 17 2 18 8
 ~алит 6 12 7 -2 9 2 14 -6 16 -2 18 -2
 ~алка 2 8 13 -4 14 4 16 6 18 -7
 ~алки 13 3 14 -2 16 7 18 -4
@@ -8567,14 +8564,14 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~алюж 7 -3 9 4
 ~алює 11 6 18 -2
 ~алі> 2 -2 7 -2 9 3 11 -2 15 -2 16 2 18 8
-~аліз 0 -3 6 10 7 4 9 4 14 -3 15 -2 16 -3 17 5 18 -5
+~аліз 0 -3 6 10 7 4 9 4 14 -3 15 -2 16 -3 17 4 18 -5
 ~ама> 5 2 6 -10 9 -2 16 15
 ~амав 0 2 9 5 12 3 14 -5 15 5 18 -3
 ~амал 8 7 10 2 13 5 14 -7 16 -3
 ~аман 8 2 10 -2 14 11 16 -3 18 -2
 ~аме> 1 -4 5 4 7 3 9 -4 10 -2 11 4 16 -2 17 -2 18 10
 ~амер 6 -3 13 4 15 4 18 -2
-~ами> 3 -3 4 -2 5 14 7 15 9 -5 10 -2 13 -2 14 -5 15 -2 16 -3 18 -4
+~ами> 3 -2 4 -2 5 14 7 15 9 -5 10 -2 13 -2 14 -5 15 -2 16 -3 18 -4
 ~амик 2 3 8 15 14 -6 18 -2
 ~амкн 5 3 8 5 14 -3
 ~амо> 12 3 16 -2 18 5
@@ -8587,7 +8584,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~анг> 7 5 9 -5
 ~анду 10 2
 ~ании 8 2
-~анку 3 -4 7 -2 9 3 11 -3 14 -2 17 17 18 -4
+~анку 3 -3 7 -2 9 3 11 -3 14 -2 17 16 18 -4
 ~ання 3 2 7 -3 9 5 10 4 14 -4 16 -2 17 3
 ~анні 7 -4 9 6 14 4 18 -3
 ~ано> 0 16 4 2 7 -2 9 5 11 -10 13 5 14 -2 16 -2 18 -5
@@ -8646,7 +8643,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ату> 9 2
 ~атур 11 2
 ~атчи 1 -2 15 6
-~ать> 6 -2 12 2 14 6 17 8 18 -3
+~ать> 6 -2 12 2 14 6 17 7 18 -2
 ~аті> 7 9 14 -2 18 -2
 ~ахил 6 5 13 -2
 ~ахне 0 5 13 -2
@@ -8658,12 +8655,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ація 0 -3 11 2 15 -2 17 5 18 2
 ~аціі 1 -16 9 2 16 8 18 10
 ~ачил 18 3
-~ачин 5 -2 10 -2 12 3 14 10 16 -2 18 3
+~ачин 5 -2 10 -2 12 2 14 10 16 -2 18 3
 ~ачує 9 -2 18 2
 ~аше> 0 -5 13 3 18 5
 ~ашен 18 6
 ~ашин 0 -3 2 7 6 -2 9 -2 10 -3 13 4 16 -2 17 4
-~ашно 3 10 10 2 18 -8
+~ашно 3 11 10 2 18 -8
 ~ашом 4 2 17 -3 18 2
 ~ащал 2 -2 3 2 7 -2 17 2 18 4
 ~аюся 4 2 13 3 16 -2 18 6
@@ -8684,7 +8681,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~без> 1 2 4 -2 8 2 9 8 10 4 11 -3 14 -2 16 -2
 ~беру 6 2 7 -2 13 2 18 2
 ~бето 14 3 16 -2 18 3
-~бив> 3 -13 4 -2 15 5 17 -4 18 17
+~бив> 3 -11 4 -2 15 5 17 -5 18 17
 ~били 2 9 8 4 10 -3 14 -2 16 -2
 ~бира 7 7 14 -3 18 -2
 ~бита 9 2 10 3 14 6 16 -2 18 -3
@@ -8719,7 +8716,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~бус> 14 2 16 -3 18 4
 ~буся 12 4 15 2
 ~буть 7 -2 9 2 16 7 18 -2
-~бють 3 8 6 -3 14 3 17 -3
+~бють 3 9 6 -3 14 3 17 -4
 ~бєть 2 12 13 -6
 ~бігт 6 2 13 3
 ~біль 1 2 5 -2 6 2 12 2 14 -4 18 4
@@ -8730,7 +8727,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ваго 12 4 15 -2
 ~важа 6 -4 10 6 14 6 18 -3
 ~важк 0 3 6 -2 7 -2 9 2 10 12 14 -7 16 -3 17 3
-~вазо 3 -10 16 3 17 -3 18 13
+~вазо 3 -8 16 3 17 -4 18 13
 ~вал> 14 13 16 -2 18 -6
 ~вали 6 12 7 -2 9 -5 10 -2 13 -2 14 -8 16 13 17 -2
 ~вало 5 2 7 13 9 -6 10 -5 14 -5 18 7
@@ -8741,7 +8738,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~варт 0 4 3 3 8 7 9 2 10 -2 11 -6 14 -5 15 3
 ~варі 6 -2 7 5 9 2 14 5 18 -2
 ~вас> 4 2 13 3 16 -2 18 6
-~вати 7 -2 8 -2 9 5 14 17 16 -6 18 -7
+~вати 7 -3 8 -2 9 5 14 17 16 -6 18 -7
 ~вач> 9 8 14 -3 18 -2
 ~ваше 0 -5 13 3 18 5
 ~ваю> 7 2 15 5 18 3
@@ -8752,7 +8749,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ввім 6 -2 11 5 14 4
 ~вго> 6 3 9 -2 10 -2 11 2 12 3 14 -7 18 11
 ~вдом 7 2 9 -3 14 -3 18 10
-~вдяч 3 -2 4 2 9 3 14 -2
+~вдяч 4 2 9 3 14 -2
 ~вели 18 4
 ~вемо 4 2
 ~вере 1 13 10 -3 11 5 12 -3 14 -5 17 -2
@@ -8773,7 +8770,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~вжит 6 2 14 -2 16 -4 17 2 18 7
 ~виби 8 5 10 13 13 -2 14 -3 18 -5
 ~виве 1 -4 16 8 18 -2
-~видк 4 -3 5 2 9 -4 18 12
+~видк 4 -2 5 2 9 -4 18 12
 ~вии> 6 2 9 -2 11 2 14 -2 16 3
 ~виит 5 2 14 4
 ~вила 8 8 14 -7 18 6
@@ -8809,7 +8806,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~воду 2 -3 4 -2 7 -8 9 16 10 2 11 -2 16 3 18 -2
 ~воді 1 10 9 -2 16 -4
 ~вом> 3 2 7 2 16 2
-~вона 2 5 3 3 4 3 9 -2 14 -5 16 -3 17 -4 18 5
+~вона 2 5 4 3 14 -5 16 -3 17 -2 18 5
 ~вони 0 2 7 2 10 -2 12 -2 13 3 14 -2 15 4 16 -2
 ~воні 1 -3 3 -3 14 3 18 7
 ~воро 18 3
@@ -8899,11 +8896,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~гуде 13 2
 ~гуля 1 4 2 -2 7 5 10 -2 11 3 14 -2 16 2 18 -2
 ~гує> 18 3
-~гідь 3 -2 4 2 9 3 14 -2
+~гідь 4 2 9 3 14 -2
 ~гілк 6 4 14 -8 16 9
 ~даду 7 -5 9 14 11 -2 18 -3
 ~дала 15 2
-~дале 3 -2 4 2 9 3 14 -2
+~дале 4 2 9 3 14 -2
 ~дало 5 2 10 -6 18 8
 ~дами 7 5 9 -3 12 4
 ~дамо 12 3 16 -2 18 5
@@ -8913,7 +8910,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~датч 1 -2 15 6
 ~дах> 7 3 9 -2 10 -3 14 5 16 12 18 -9
 ~даху 6 12 10 -2 14 -5 18 2
-~даю> 3 -2 7 3 16 5 17 -2 18 6
+~даю> 1 -2 3 -2 7 3 16 5 17 -2 18 6
 ~дают 6 4 7 -3 9 3 14 13 18 -8
 ~дає> 2 -2 6 4 7 -2 9 2 10 9 12 2 13 -2 14 -6 15 4 16 -2 18 -3
 ~даєт 0 6 4 11 11 -2 18 -6
@@ -8932,7 +8929,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~деся 4 2
 ~деть 1 4 12 6 14 -2 16 -2
 ~джен 6 -4 9 3 10 3 11 -3 14 7 18 -2
-~дзво 0 2 1 -2 3 -3 7 2 12 -2 15 4 16 -2 18 7
+~дзво 0 2 1 -2 3 -2 7 2 12 -2 15 4 16 -2 18 7
 ~див> 3 -4 6 2 18 2
 ~диви 6 2 14 -4 18 7
 ~дила 2 6
@@ -8947,7 +8944,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~дити 0 3 3 2 4 -2 6 -2 11 -2 12 3 14 -3 16 -2 17 -3 18 5
 ~дить 2 8 7 -7 9 9 10 2 11 -2 12 -3 13 -4 14 -2 16 5 18 -4
 ~диха 0 3 1 9 4 3 9 2 16 -5 18 -3
-~дка> 9 -2 10 -3 11 3 14 -3 18 11
+~дка> 10 -3 11 3 14 -3 18 11
 ~дки> 1 3 3 3 16 -4 18 3
 ~дклю 0 -5 6 -2 9 2 11 -3 13 2 14 3 18 9
 ~дко> 5 3 7 2 9 -3 14 2 18 2
@@ -8967,7 +8964,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~добу 14 20 18 -12
 ~довг 6 3 9 -2 10 -2 11 2 12 3 14 -7 18 11
 ~дові 11 3
-~дода 3 -2 7 3 16 5 17 -2 18 6
+~дода 1 -2 3 -2 7 3 16 5 17 -2 18 6
 ~докл 18 4
 ~долю 1 5 16 -2 18 3
 ~дом> 3 -2 6 3 16 -2 18 2
@@ -8975,7 +8972,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~доми 1 2 9 3 18 -2
 ~домо 2 -5 15 12 18 -2
 ~донь 2 6 18 4
-~допо 0 -4 9 5 17 -2 18 7
+~допо 0 -4 9 5 17 -3 18 7
 ~доро 10 9 14 14 15 -2 16 -2 18 -12
 ~дорі 1 17 6 -5 7 3 9 -6 10 3 16 10 18 -13
 ~досі 1 -2 2 -3 3 2 7 -2 9 2 18 4
@@ -8998,7 +8995,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~дчин 1 2 13 2 14 5 16 -2
 ~дяку 3 2 5 -3 10 -2 16 -2 18 14
 ~дять 6 5 9 2 10 -2 12 6 14 6 16 -2 18 -9
-~дячн 3 -2 4 2 9 3 14 -2
+~дячн 4 2 9 3 14 -2
 ~дів> 1 10 7 2 9 -4 14 -5 16 -4 17 6 18 -2
 ~діва 0 -5 13 3 18 5
 ~дід> 2 -2 15 2 18 4
@@ -9016,9 +9013,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~евір 0 2 18 2
 ~егов 3 -6 18 4
 ~егор 10 6 18 -2
-~егід 3 -2 4 2 9 3 14 -2
+~егід 4 2 9 3 14 -2
 ~едве 1 -10 13 11
-~едзв 0 2 1 -3 3 -3 14 2 16 -3 18 9
+~едзв 0 2 1 -3 3 -3 14 2 16 -3 18 8
 ~едив 3 2 6 2 18 -2
 ~един 5 10 14 -2 18 -5
 ~едст 7 2 9 -3 16 2 18 3
@@ -9043,13 +9040,13 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~еля> 2 -3 6 4 14 12 18 -7
 ~елі> 7 9 9 -3 14 -2 18 -3
 ~емає 1 3 9 11 10 -2 11 10 14 -3 15 -2 16 -3 18 -7
-~емлі 2 8 3 -2 7 28 10 -3 14 -3 15 -2 16 -3 17 -2 18 -14
+~емлі 1 -2 2 8 3 -2 7 28 10 -3 14 -3 15 -2 16 -3 17 -2 18 -14
 ~емно 5 2 10 -2 18 5
 ~емо> 1 -2 3 -2 9 -2 11 12 16 -2 17 4 18 -5
 ~емож 5 -3 7 -5 9 5 14 4 16 2 18 2
 ~емон 6 -2 7 -7 9 4 12 2 14 14 17 6 18 -9
 ~ена> 0 2 2 2 6 -4 10 -2 13 -2 14 7
-~ене> 3 5 5 6 10 2 14 -3 18 -2
+~ене> 3 6 5 6 10 2 14 -3 18 -2
 ~енес 10 2
 ~ени> 18 3
 ~ение 0 -3 11 2 13 3
@@ -9140,7 +9137,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~завж 6 2 7 -2 13 2 18 2
 ~завт 0 2 16 -3 18 7
 ~заги 16 2 18 2
-~зазд 3 -2 4 2 9 3 14 -2
+~зазд 4 2 9 3 14 -2
 ~закл 3 -6 18 4
 ~зако 5 2 6 -11 8 -2 14 -2 16 12 18 7
 ~закр 2 -2 4 -3 7 2 8 -4 10 2 14 4
@@ -9158,7 +9155,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~зато 16 2
 ~захо 10 2 14 -2 16 -4 17 2 18 6
 ~заці 0 -3 7 4 9 5 15 -2 16 -3 17 5 18 -2
-~зачи 5 -2 10 -2 12 3 14 10 16 -2 18 3
+~зачи 5 -2 10 -2 12 2 14 10 16 -2 18 3
 ~заяв 0 3 11 2 14 -3 18 3
 ~збит 6 -2 8 -3 9 6 10 2 14 4 16 7 18 -8
 ~збор 18 9
@@ -9166,12 +9163,12 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~звер 2 -2 5 -2 7 2 9 -3 14 -3 15 -2 16 -4 17 15 18 2
 ~звис 2 2 6 -5 14 -2 16 6
 ~звит 7 2 9 -3 16 2 18 3
-~звон 0 2 1 -2 3 -3 7 2 12 -2 15 4 16 -2 18 7
-~здал 3 -2 4 2 9 3 14 -2
+~звон 0 2 1 -2 3 -2 7 2 12 -2 15 4 16 -2 18 7
+~здал 4 2 9 3 14 -2
 ~здри 18 4
 ~зду> 4 2 10 -2 13 2 14 4 16 -3 18 4
 ~зді> 7 -2 14 13 16 5 18 -11
-~земл 2 8 3 -2 7 28 10 -3 14 -3 15 -2 16 -3 17 -2 18 -14
+~земл 1 -2 2 8 3 -2 7 28 10 -3 14 -3 15 -2 16 -3 17 -2 18 -14
 ~зетк 2 4 10 5 18 -2
 ~зирн 18 4
 ~зиро 6 7 18 -3
@@ -9234,7 +9231,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~иким 3 2 7 2 16 2
 ~иком 6 2 9 3
 ~ику> 16 3
-~ила> 2 5 9 -2 14 7 16 -2 18 -3
+~ила> 2 6 9 -2 14 7 16 -2 18 -3
 ~илас 9 7 13 -2
 ~илер 2 3
 ~или> 0 -3 2 4 4 -2 6 -3 7 -5 8 2 9 5 11 -3 14 3 15 -2 16 -2 18 9
@@ -9260,7 +9257,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ином 6 -2 7 2 9 -3 14 7
 ~иною 7 7 9 -6
 ~инст 15 2
-~ину> 1 4 3 10 5 13 9 -2 12 -8 16 -2 17 -7 18 -2
+~ину> 1 4 3 8 5 13 9 -2 12 -8 16 -2 17 -4 18 -2
 ~инув 6 2 13 3 14 -2 18 6
 ~инул 7 -3 9 9 18 -2
 ~иньк 15 5
@@ -9306,13 +9303,13 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~итов 2 3
 ~иток 14 2
 ~иття 9 3 15 2
-~ить> 2 5 6 -3 7 -3 9 3 10 -4 12 -2 13 2 15 5 16 5 17 -2 18 -7
+~ить> 2 5 6 -3 7 -3 9 3 10 -4 12 -2 13 2 15 5 16 5 18 -7
 ~итьс 7 -5 9 5 12 6 13 5 18 -4
 ~иті> 0 -2 1 2 10 -2 13 3 18 3
 ~ифон 9 3
 ~ихат 0 3 1 10 4 -2 9 3 16 -5 18 -2
 ~ихід 17 9 18 -3
-~ичит 0 -3 3 4 4 2 5 4 12 -2
+~ичит 0 -3 4 2 5 4 12 -2 17 3
 ~ични 7 -3 14 3
 ~ишла 9 -2 18 3
 ~ишов 10 10 14 -3
@@ -9357,8 +9354,8 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~кози 6 7 18 -3
 ~коли 0 -4 2 3 6 -2 7 -5 9 6 12 2 13 -2 14 -2 17 -2 18 9
 ~коло 0 7 4 -4 9 3 11 -3
-~ком> 3 -4 6 2 9 2 12 4 16 -2 17 6 18 -4
-~комо 5 2 7 6 9 -3 14 -2 16 -2 17 4
+~ком> 3 -3 6 2 9 2 12 4 16 -2 17 6 18 -4
+~комо 5 2 7 6 9 -2 14 -2 16 -2 17 3
 ~комп 12 2 14 -2 18 5
 ~кон> 5 2 6 12 8 -2 12 -2 18 -2
 ~кона 2 -3 14 -2 16 6 17 2
@@ -9377,7 +9374,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~крин 15 5
 ~крип 12 3 14 8 17 -4 18 -2
 ~крит 0 2 2 8 7 3 9 -3 15 -7
-~крич 0 -3 3 3 5 3 12 -2 17 10 18 -5
+~крич 0 -3 5 3 12 -2 17 11 18 -5
 ~кров 4 5 17 -2
 ~кріз 0 -3 4 3 13 3 18 4
 ~ктри 10 14 12 -3 18 -6
@@ -9407,7 +9404,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~лати 10 2
 ~лачу 9 -2 18 2
 ~лдат 1 5 16 -2 18 3
-~легі 3 -2 4 2 9 3 14 -2
+~легі 4 2 9 3 14 -2
 ~ледв 1 -10 13 11
 ~ледь 6 12 11 2 14 -3 18 -5
 ~лежа 14 2
@@ -9427,7 +9424,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ливу 0 -3 4 3 9 5 14 -2 15 2 16 -3 18 2
 ~лизь 14 -2 16 18 18 -7
 ~лика 1 2 3 -6 9 3 14 2 18 3
-~лики 3 2 9 -2 12 2 14 -2 18 5
+~лики 3 2 9 -2 12 2 18 5
 ~лила 6 -2 13 -3 14 5
 ~лими 17 2
 ~лист 1 -4 6 12 9 2 14 -3 16 7 18 -7
@@ -9459,7 +9456,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~лупи 14 2
 ~льга 2 -2 15 2 18 4
 ~льки 6 4
-~льна 9 -2 13 6 14 -2 16 -2 17 4 18 3
+~льна 9 -2 13 6 14 -2 16 -2 17 3 18 3
 ~льни 0 -2 5 -2 13 4 18 5
 ~льно 2 9 8 -2 12 3 13 -5 14 5 18 -4
 ~льні 10 -2 13 9 18 -2
@@ -9476,7 +9473,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ляют 3 2 14 -8 16 10
 ~ляєм 1 4 2 -2 7 5 14 -2 16 2
 ~лєть 7 -3 9 3
-~ліза 0 -3 6 10 7 4 9 4 14 -3 15 -2 16 -3 17 5 18 -5
+~ліза 0 -3 6 10 7 4 9 4 14 -3 15 -2 16 -3 17 4 18 -5
 ~літн 4 2 17 -3 18 2
 ~ліфт 5 18 6 -2 9 -3 11 -2 12 18 14 -4 15 -2 16 -3 17 -3 18 -12
 ~ліхт 10 8 18 -4
@@ -9497,8 +9494,8 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~має> 1 2 8 4 9 9 10 3 11 9 12 -5 13 2 14 -5 15 -2 16 -3 17 -2 18 -6
 ~маєт 6 11 12 3 14 -3 18 -6
 ~мебл 7 -4 10 -2 14 -4 16 2 17 17 18 -3
-~мене 3 4 5 6 18 -3
-~мені 3 8 9 -2 13 2 14 -2 16 -2 18 2
+~мене 3 4 5 6 17 -2 18 -3
+~мені 3 8 9 -2 13 2 14 -2 16 -2
 ~мерд 12 -3 16 8 18 -3
 ~мерз 1 -2 6 -4 9 -2 11 15 13 3 14 6 18 -7
 ~меры 5 -2 9 -2 10 -2 12 6 14 5 16 -2 18 2
@@ -9511,7 +9508,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~мить 1 3 11 7 16 -2 17 -3 18 -2
 ~мкне 0 2 12 6 13 -2 18 -3
 ~мкну 0 -5 5 2 6 -2 7 -3 8 3 9 3 11 4 13 2 18 4
-~млі> 2 8 3 -2 7 28 10 -3 14 -3 15 -2 16 -3 17 -2 18 -14
+~млі> 1 -2 2 8 3 -2 7 28 10 -3 14 -3 15 -2 16 -3 17 -2 18 -14
 ~мнат 7 9 8 -6 14 6 18 -2
 ~мнии 0 -3 9 6 14 -3 16 7 18 -2
 ~мно> 5 2 10 -2 18 5
@@ -9520,7 +9517,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~мову 5 4
 ~мовч 6 4 14 -5 18 6
 ~мога 4 -3 14 3 16 2 18 3
-~могу 3 -2 4 4 5 -2 9 3 14 -2
+~могу 4 4 5 -2 9 3 14 -2
 ~може 3 -2 4 -4 5 2 6 8 8 11 10 -2 12 3 14 -3 16 -2 17 4 18 -6
 ~можл 5 -3 7 -5 9 5 14 4 16 2 18 2
 ~можн 6 -5 8 2 9 4 14 8 16 -2
@@ -9589,7 +9586,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~нивс 12 -2 14 2 16 -3 18 4
 ~ние> 0 -3 11 2 13 3
 ~нижк 8 4 18 3
-~нии> 0 -3 5 -3 8 3 10 -3 12 3 15 9 16 2 17 -2 18 -5
+~нии> 0 -3 5 -3 8 3 10 -3 12 3 15 9 16 2 17 -2 18 -6
 ~ник> 2 -2 7 -2 9 -3 10 2 13 4 15 13 18 -6
 ~ника 2 2 18 2
 ~нико 9 3
@@ -9599,7 +9596,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ния> 0 -3 9 8 13 3 18 -2
 ~нка> 4 4 7 -3 9 5 17 -2
 ~нкам 18 5
-~нки> 0 7 3 4 4 -4 11 -2
+~нки> 0 6 3 5 4 -4 11 -2
 ~нку> 3 -2 6 3 7 -3 9 5 10 -2 11 -4 12 3 14 -4 15 -2 16 -2 17 9
 ~нно> 14 -4 18 12
 ~нну> 12 2 14 -5 18 5
@@ -9617,7 +9614,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ному 6 8 7 2 9 -3 14 5 18 -5
 ~нора 18 2
 ~ночі 0 -3 14 -6 17 22 18 -7
-~ною> 3 3 5 2 7 5 9 -6 16 2 17 -3 18 -2
+~ною> 3 3 4 2 5 2 7 5 9 -6 16 2 17 -4 18 -2
 ~ноі> 2 11 13 -6
 ~нств 15 2
 ~нсул 9 -2 11 2 18 3
@@ -9658,10 +9655,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~нічо 2 -5 14 -2 16 2 17 2 18 6
 ~ніше 18 4
 ~нія> 12 2 14 -2 18 5
-~обак 5 3 14 -2 17 15 18 -4
+~обак 5 3 14 -2 17 15 18 -3
 ~обал 18 3
 ~обва 6 3 16 -2
-~обив 3 -13 4 -2 12 2 17 -4 18 21
+~обив 3 -11 4 -2 17 -5 18 20
 ~обил 18 4
 ~обит 0 -3 3 -2 14 2 18 6
 ~обле 2 -5 14 6 17 2 18 2
@@ -9680,7 +9677,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ован 4 -5 16 2 18 3
 ~овго 6 3 9 -2 10 -2 11 2 12 3 14 -7 18 11
 ~овер 1 7 5 12 6 3 9 -2 11 -2 12 7 14 -3 15 4 16 -6 17 -2 18 -13
-~овии 6 2 9 -2 11 2 14 -2 16 3
+~овии 6 2 9 -2 11 2 14 -2 16 4
 ~овил 7 -3 9 4 12 2 18 2
 ~овин 7 4 9 7 14 -2
 ~овит 7 3 9 -2 10 3 14 6
@@ -9700,17 +9697,17 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~овід 2 -2 5 2 9 4 13 -2 14 -3 16 -3 18 4
 ~овік 9 2 12 -3
 ~овір 18 4
-~ога> 4 -3 9 -3 14 15
+~ога> 4 -3 9 -2 14 15
 ~оган 0 16 4 2 7 -2 9 6 11 -10 13 5 18 -8
 ~ого> 0 -2 1 -2 2 -3 3 -2 5 -3 7 -3 11 -2 12 4 14 3 15 -2 16 3 17 3 18 6
 ~огол 2 3 7 -2 9 3 10 -2
 ~огор 6 -7 14 15 18 -2
 ~огро 3 4 9 -2 14 2 16 7 18 -4
-~огу> 3 -2 4 3 5 -2 9 4 10 10 14 -7 16 3 18 -3
+~огу> 4 3 5 -2 9 4 10 10 14 -7 16 3 17 -2 18 -3
 ~ода> 2 2 7 14 9 10 10 -2 14 -3 16 -2 18 -11
 ~одам 7 5 9 -3 12 4
 ~одах 6 -2 10 -3 14 2 16 14 18 -6
-~одаю 3 -2 7 3 16 5 17 -2 18 6
+~одаю 1 -2 3 -2 7 3 16 5 17 -2 18 6
 ~оден 10 4 18 -3
 ~оди> 9 12 10 -2 11 9 16 -2 18 -8
 ~одил 2 5 7 -3 13 6 14 2
@@ -9738,7 +9735,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ожна 6 -5 8 2 9 -2 14 4 18 6
 ~ожно 9 7 14 5 18 -6
 ~ожу> 0 4 2 2 5 2 9 -4 14 3 15 -2 16 -3 18 4
-~ожут 7 -2 14 2 16 -6 17 3 18 5
+~ожут 7 -2 14 2 16 -6 17 2 18 5
 ~ожую 10 2 14 2 18 4
 ~ожує 3 6
 ~ожіт 0 -4 3 3 5 2 17 -2 18 8
@@ -9773,23 +9770,23 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~оман 1 5 16 -2 18 3
 ~омат 18 5
 ~омоб 5 -3 6 2 9 -2 11 2 14 3 18 2
-~омог 3 -3 5 -3 9 7 12 3 16 2
+~омог 3 -2 5 -3 9 7 12 3 16 2
 ~омож 0 -4 3 3 5 2 17 -2 18 8
-~омор 5 2 7 6 9 -3 14 -2 16 -2 17 4
+~омор 5 2 7 6 9 -2 14 -2 16 -2 17 3
 ~омоф 2 -5 15 12 18 -2
 ~омпа 12 2 14 -2 18 5
 ~ому> 5 -4 6 10 7 2 9 -2 11 -2 12 5 16 -3 17 -3
 ~оміс 9 -2 10 2 15 -2 17 3 18 6
 ~оміт 9 -2 18 3
-~она> 2 5 3 3 4 4 9 -2 14 -6 15 -2 16 3 17 -5 18 2
-~они> 3 -10 17 -3 18 13
+~она> 2 5 4 4 9 -2 14 -6 15 -2 16 3 17 -2 18 3
+~они> 3 -8 17 -4 18 13
 ~онив 9 2 12 -3 16 2 18 2
 ~онит 0 3 15 5 16 -3
 ~онка 7 -3 9 5
 ~онки 0 7 4 -4 11 -2
 ~онно 12 2 14 -3 18 6
 ~онні 14 11 16 -5 18 -2
-~оноч 0 -3 17 9 18 -2
+~оноч 0 -3 17 8 18 -2
 ~онт> 7 -3 17 9 18 -3
 ~онта 3 -2 7 29 9 -2 10 -2 14 6 15 -2 16 -2 17 -2 18 -15
 ~онту 6 -2 7 -5 9 4 12 3 14 8 18 -4
@@ -9807,7 +9804,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~опла 3 -3 10 2 18 3
 ~опле 0 -3 7 -3 11 2 13 2 16 2
 ~опну 5 16 7 5 9 -5 14 -2 18 -8
-~опом 0 -4 9 3 17 -2 18 8
+~опом 0 -4 9 3 17 -3 18 8
 ~ора> 9 -2 11 2 14 -2 16 -2 17 6 18 3
 ~ораз 9 3 18 2
 ~орва 7 10 14 -5
@@ -9820,9 +9817,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~орит 10 -2 12 4 13 10 18 -4
 ~орищ 1 6 5 3 7 2 9 -2 10 -6 18 -2
 ~орка 1 -10 2 8 13 7
-~орог 7 -2 9 2 10 12 18 -5
+~орог 7 -2 10 12 18 -5
 ~орож 5 -2 6 -7 12 4 14 23 16 -2 18 -7
-~ороз 9 -2 13 3 14 6 18 -2
+~ороз 9 -2 13 3 14 6
 ~ору> 5 -3 14 5 18 2
 ~оруч 9 -2 18 3
 ~орщи 3 -4 4 -2 12 2 18 9
@@ -9831,7 +9828,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~орі> 1 10 2 -2 3 2 6 -4 7 17 9 -7 10 5 11 -2 14 3 15 10 17 -2 18 -21
 ~орів 3 -6 18 4
 ~орід 4 -2 7 3 16 9 18 -2
-~оріж 6 -6 14 3 16 17 18 -7
+~оріж 6 -6 14 3 16 17 18 -6
 ~орік 7 -4 9 -4 18 9
 ~оріл 1 4 10 5 13 -2 15 2 16 -2 18 -2
 ~осад 16 -8 18 10
@@ -9853,7 +9850,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~отве 2 -2 3 2 7 -2 17 2 18 4
 ~отел 11 15 18 -7
 ~оти> 7 -3 14 3
-~ото> 3 -2 7 3 16 5 17 -2 18 6
+~ото> 1 -2 3 -2 7 3 16 5 17 -2 18 6
 ~отоп 0 -3 7 2 11 2 13 3
 ~отрі 4 3 7 2 9 -2 11 2 18 2
 ~оту> 9 -2 18 3
@@ -9881,7 +9878,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~оіть 5 5 7 -4 9 4 14 17 16 -2 18 -15
 ~оіха 4 -5 14 -2 18 10
 ~пав> 2 -2 4 3 14 -2 15 2 18 3
-~пада 2 -2 6 8 7 -2 10 8 12 3 14 -2 16 -5 18 -4
+~пада 2 -2 6 8 10 8 12 3 14 -2 16 -5 18 -4
 ~пала 1 2 9 -2 11 2 14 2
 ~пале 7 2 11 8 12 2 14 7 16 -2 17 -2 18 -9
 ~пали 0 -2 1 -3 3 4 7 -11 9 3 12 -2 14 8 16 6 18 2
@@ -9915,7 +9912,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~плив 4 3 7 -2 9 2 14 -2 15 2 18 3
 ~плит 0 2 6 -4 9 -2 10 -2 14 16 16 -2 18 -4
 ~пнул 5 17 14 -2 18 -9
-~поби 3 -13 4 -2 17 -4 18 20
+~поби 3 -11 4 -2 17 -5 18 20
 ~побі 1 -2 14 14 18 -7
 ~пова 12 4 15 -2
 ~пове 1 7 5 12 6 3 9 -2 11 -2 12 7 14 -3 15 4 16 -6 17 -2 18 -13
@@ -9929,7 +9926,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~поза 6 3 12 2 14 -2 18 3
 ~пока 0 -3 2 -2 13 2 16 -3 17 2 18 4
 ~поле 4 3 9 -2 10 -2 18 2
-~помо 0 -4 9 6 17 -2 18 7
+~помо 0 -4 9 6 17 -3 18 7
 ~помі 9 -2 18 3
 ~попе 2 -2 3 2 9 2 10 4 11 -3 17 2 18 -2
 ~пору 9 -2 18 3
@@ -9990,7 +9987,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~раль 2 9 10 -2 13 4 18 -3
 ~ран> 0 2 7 3 9 3 18 -3
 ~рана 7 -3 9 7
-~ранк 3 -4 7 -2 9 3 11 -3 14 -2 17 17 18 -4
+~ранк 3 -3 7 -2 9 3 11 -3 14 -2 17 16 18 -4
 ~ранн 2 -3 10 2 17 3
 ~ранц 9 2 12 -3 16 2 18 2
 ~рапт 18 4
@@ -10011,7 +10008,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~рево 3 2 6 2 14 9 16 -8 18 -2
 ~реві 0 2 18 2
 ~рего 3 -6 10 5 18 2
-~редз 0 2 1 -3 3 -3 14 2 16 -3 18 9
+~редз 0 2 1 -3 3 -3 14 2 16 -3 18 8
 ~реди 3 2 5 8 6 2 18 -6
 ~редс 7 2 9 -3 16 2 18 3
 ~реду 0 4 2 2 9 7 14 -3 16 -3
@@ -10047,7 +10044,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~рипа 4 -5 6 2 14 -2 16 2 18 4
 ~рити 0 2 7 3 9 -4
 ~рить 1 2 2 6 10 -4 13 10 15 -6
-~ричи 0 -3 3 4 4 2 5 4 12 -2
+~ричи 0 -3 4 2 5 4 12 -2 17 3
 ~рищі 1 6 7 2 9 -2 10 -6
 ~риєм 0 -3 9 6 14 -3 16 7 18 -2
 ~рка> 1 -9 10 -2 13 14 14 11 15 -2 18 -4
@@ -10117,7 +10114,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~рыи> 6 3 9 -2 14 5
 ~рягл 5 2
 ~ряд> 3 -5 5 2 8 -2 12 -2 18 6
-~рять 16 2 17 10 18 -6
+~рять 16 2 17 9 18 -5
 ~рях> 8 2 14 -4 15 19 18 -9
 ~ряча 7 2 9 5 14 -2 18 -2
 ~ряче 9 17 11 -3 14 -2 18 -5
@@ -10143,7 +10140,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~саит 18 4
 ~сала 0 3 14 -3 18 3
 ~саме 1 -4 5 4 7 3 9 -4 10 -2 11 4 16 -2 17 -2 18 10
-~само 3 -4 14 -2 16 -2 17 7 18 2
+~само 3 -3 14 -2 16 -2 17 7 18 2
 ~сано 18 4
 ~сают 6 -4 14 -2 16 9
 ~свят 8 -2 17 2 18 4
@@ -10180,7 +10177,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~снул 9 17 12 2 13 -3 18 -8
 ~сні> 2 6
 ~сніг 16 3
-~соба 5 3 14 -2 17 15 18 -4
+~соба 5 3 14 -2 17 15 18 -3
 ~солд 1 5 16 -2 18 3
 ~сонц 5 3 10 -6 18 8
 ~спет 9 8 11 -3 12 2 18 -2
@@ -10204,8 +10201,8 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~стом 18 5
 ~стор 8 3 14 -2 16 2 18 2
 ~стоя 7 5 9 -3 11 2 14 4 16 -2 17 -2
-~стоі 5 5 9 2 14 13 18 -6
-~стра 1 -2 3 8 7 2 10 2 14 -3
+~стоі 5 4 9 2 14 13 18 -6
+~стра 1 -2 3 9 7 2 10 2 14 -3
 ~стри 2 3 10 -2 17 2 18 -2
 ~стро 9 2 10 -2 15 16 16 -2 18 -5
 ~стру 2 3
@@ -10215,11 +10212,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~стіи 0 2 10 2 12 3 18 -2
 ~стік 4 4 17 -2
 ~стіл 12 3 16 -2 18 5
-~стін 2 -2 6 10 9 -2 10 -2 11 -2 14 9 15 -2 16 10 18 -14
+~стін 2 -2 5 -2 6 10 9 -2 10 -2 11 -2 14 9 15 -2 16 10 18 -14
 ~суди 3 -6 18 4
 ~судо 1 2 3 -3 18 2
 ~суль 9 -2 11 2 18 3
-~сусі 1 10 3 -4 7 3 9 -4 12 -2 14 -4 16 -3 17 10 18 2
+~сусі 1 10 3 -5 7 3 9 -4 12 -2 14 -4 16 -3 17 10 18 2
 ~сутн 9 13 11 -2 18 -4
 ~сфал 6 -3 14 7 18 -2
 ~сход 9 3 10 -3 12 2 16 9 18 -6
@@ -10233,9 +10230,9 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~сяця 7 -3 9 4
 ~сяял 14 -2 18 7
 ~сів> 6 -2 7 -2 14 7
-~сід> 3 -9 18 11
+~сід> 3 -11 17 2 18 11
 ~сіда 5 2 10 -6 18 8
-~сіди 16 2 17 10 18 -4
+~сіди 16 2 17 9 18 -3
 ~сідк 1 2 3 3 12 -2 16 -3 18 3
 ~сідн 1 2 16 -2 18 3
 ~сіді 1 13 7 4 9 -4 11 2 14 -4 17 6 18 -9
@@ -10263,7 +10260,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~твет 2 -2 3 2 7 -2 17 2 18 4
 ~тво> 3 -6 18 4
 ~тві> 15 2
-~теж> 18 4
+~теж> 18 3
 ~теи> 6 6 12 5 16 -5
 ~тел> 11 15 18 -7
 ~теле 5 -2 6 2 12 2 14 -4 18 5
@@ -10291,7 +10288,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~тка> 6 -7 10 5 14 15 16 -2 18 -4
 ~тки> 2 2 9 7 16 2 18 -6
 ~тку> 7 2 9 -3 14 10 18 -5
-~тла> 0 18 1 5 11 -10 18 -6
+~тла> 0 18 1 5 11 -10 18 -5
 ~тлен 2 2 10 3
 ~тло> 5 3 10 6 12 -2
 ~тня> 9 10 11 -2 18 -3
@@ -10311,7 +10308,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~тор> 10 -2 11 4 13 4
 ~тори 16 2 18 2
 ~торі 7 -6 9 -4 14 2 18 8
-~тось 3 4 6 -3 12 2 14 4 16 -4 18 8
+~тось 3 5 6 -3 12 2 14 4 16 -4 17 -2 18 8
 ~тояк 7 6 9 -2 11 2 17 -2
 ~тоят 14 -2 18 6
 ~тоі> 0 3 7 2 9 -3 14 -3 18 8
@@ -10336,7 +10333,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ття> 16 13 18 -4
 ~ттєп 1 10 4 -2 18 -3
 ~туар 6 -2 9 -2 14 8 18 3
-~тука 5 4 12 -2 14 -2 17 8 18 -3
+~тука 5 5 12 -2 14 -2 17 7 18 -3
 ~тут> 4 2 5 2 7 -2 16 -4 17 2 18 5
 ~тчер 9 8 11 -3 12 2 18 -2
 ~тчик 0 -3 1 -2 13 3 15 5
@@ -10351,11 +10348,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~тіи> 7 2 9 7 11 -3 18 -2
 ~тіин 0 2 10 2 12 3 18 -2
 ~тік> 7 5
-~тіка 4 3 7 -2 9 8 13 -2 17 -2 18 -2
+~тіка 4 3 7 -2 9 8 13 -2 14 -2 17 -2 18 -2
 ~тіл> 12 3 16 -2 18 5
 ~тіло 2 2 6 -2 14 -2 17 3 18 2
 ~тім> 6 2 14 -2 18 4
-~тіна 6 11 9 -2 10 -2 14 17 16 -4 17 -2 18 -10
+~тіна 6 11 9 -2 10 -2 14 17 16 -4 17 -2 18 -9
 ~тіни 6 2 12 2 14 -7 16 18 18 -7
 ~уар> 6 -2 14 4
 ~уаро 14 7 18 -2
@@ -10405,7 +10402,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~усим 0 3 7 2 18 2
 ~усмі 6 2 15 2
 ~уся> 12 4 15 2
-~усід 1 10 3 -4 7 3 9 -4 12 -2 14 -4 16 -3 17 10 18 2
+~усід 1 10 3 -5 7 3 9 -4 12 -2 14 -4 16 -3 17 10 18 2
 ~ути> 1 2 8 5 14 -2
 ~утня 9 10 11 -2 18 -3
 ~уть> 0 5 4 2 7 -7 9 19 10 -2 11 -6 12 -2 14 -2
@@ -10422,8 +10419,8 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~фонт 3 -2 7 30 14 -2 17 -2 18 -12
 ~фону 5 -2 6 2 12 2 14 -4 18 5
 ~форк 1 -10 13 12
-~фото 3 -2 7 3 16 5 17 -2 18 6
-~фта> 5 28 10 6 12 -15 14 -4 16 -2 17 -2 18 -7
+~фото 1 -2 3 -2 7 3 16 5 17 -2 18 6
+~фта> 5 29 10 6 12 -15 14 -4 16 -2 17 -2 18 -7
 ~фті> 1 2 5 4 10 -3 12 5 14 2 18 -2
 ~хами 5 21 18 -11
 ~хати 0 3 1 8 4 -6 9 2 14 -2 16 -4 18 7
@@ -10447,7 +10444,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~хоча 2 -3 3 -2 14 2 17 2 18 4
 ~хтар 10 8 18 -4
 ~хто> 8 10 9 -4 13 -2 14 -4 18 4
-~хтос 3 4 6 -3 12 2 14 4 16 -4 18 8
+~хтос 3 5 6 -3 12 2 14 4 16 -4 17 -2 18 8
 ~хува 9 -5 14 2 18 6
 ~хуно 0 -3 3 -2 9 2 14 2 18 6
 ~хідн 8 7 9 -2 10 -2 14 4 16 -3 17 8 18 -4
@@ -10462,7 +10459,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~чала 6 2 14 -4 18 7
 ~час> 9 2
 ~част 0 2 2 -3 6 -2 7 -2 9 -2 10 6 12 5 14 2
-~чать 17 10 18 -4
+~чать 17 9 18 -4
 ~чека 18 3
 ~чень 9 -2 18 3
 ~чере 4 -4 5 -3 9 5 10 -2 11 -2 13 2 17 4
@@ -10477,11 +10474,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~чиня 5 -3 8 -2 10 -2 12 2 13 2 14 13 16 -3
 ~чист 7 -2 9 3 16 2
 ~чита 8 4 18 3
-~чить 0 -2 2 2 3 3 5 3 7 -5 9 4 10 -3 12 -2 14 7 18 -5
+~чить 0 -2 2 2 5 3 7 -5 9 4 10 -3 12 -2 14 7 17 2 18 -5
 ~чка> 10 6 13 4 14 -2 18 -4
 ~чку> 5 3 10 -6 18 8
 ~чнии 7 -3 14 3
-~чні> 3 -2 4 2 9 3 14 -2
+~чні> 4 2 9 3 14 -2
 ~чого 2 -5 14 -2 16 2 17 2 18 6
 ~чок> 9 4 14 -3 18 8
 ~чоло 9 2 12 -3
@@ -10493,7 +10490,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~чуєм 9 -2 18 2
 ~чір> 1 4 2 -2 7 6 8 3 14 -3 15 -2
 ~шано 10 2 14 -2 16 5
-~швид 4 -3 5 2 9 -4 18 12
+~швид 4 -2 5 2 9 -4 18 12
 ~шене 3 3 10 2 14 -2 17 2
 ~шенн 7 -2 9 2 18 6
 ~шина 13 7 18 -2
@@ -10506,7 +10503,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~шла> 6 3 9 -2 18 3
 ~шлан 7 5 9 -5
 ~шмат 16 3
-~шно> 3 10 10 2 18 -8
+~шно> 3 11 10 2 18 -8
 ~шов> 1 2 10 7 11 4 12 -2 13 -3 14 -7 16 -2 18 7
 ~шого 18 4
 ~шому 4 2 5 -3 12 3 17 -3 18 2
@@ -10523,7 +10520,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~щить 1 -2 2 -14 6 3 15 19
 ~щодо 10 2
 ~щомі 9 -2 18 2
-~щоно 0 -3 17 9 18 -2
+~щоно 0 -3 17 8 18 -2
 ~щось 1 16 10 -5 14 -2 16 8 18 -8
 ~ываю 0 -3 11 2 13 3
 ~ьгав 2 -2 15 2 18 4
@@ -10533,7 +10530,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ьку> 2 6 5 -3 12 -8 14 3 16 -3 18 11
 ~ьків 14 2
 ~ьмов 2 -3 5 4 9 -2 17 2
-~ьна> 9 -2 13 6 14 -2 16 -2 17 4 18 3
+~ьна> 9 -2 13 6 14 -2 16 -2 17 3 18 3
 ~ьнии 5 -2 6 2 12 2 14 -3 18 4
 ~ьник 0 -2 13 4 18 2
 ~ьно> 8 -2 14 2
@@ -10568,11 +10565,11 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ясни 0 -3 7 -3 9 5 13 3
 ~ятом 5 -2 6 6 8 -3 9 -2 12 2 14 -3 15 3 16 -2 18 3
 ~ять> 1 15 5 -3 6 3 10 -3 12 4 13 -2 14 5 15 -3 17 -4 18 -10
-~ятьс 9 3 17 10 18 -5
+~ятьс 9 3 17 9 18 -5
 ~яць> 9 8 10 3 18 -7
 ~яця> 7 -3 9 4
 ~яча> 7 2 9 5 14 -2 18 -2
-~ячні 3 -2 4 2 9 3 14 -2
+~ячні 4 2 9 3 14 -2
 ~ячоі 9 2 11 12 18 -7
 ~яють 5 -3 8 -2 10 -2 12 2 13 2 14 -7 16 7 18 9
 ~яяли 14 -2 18 7
@@ -10595,7 +10592,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ідда 12 3 16 -2 18 5
 ~іде> 9 -2 11 2 12 5 14 -2
 ~ідем 14 2
-~іди> 16 2 17 10 18 -4
+~іди> 16 2 17 9 18 -3
 ~ідка 4 2 11 3
 ~ідки 1 3 3 3 16 -4 18 3
 ~ідкл 0 -5 6 -2 7 -2 9 2 11 -3 13 2 14 8 18 7
@@ -10612,7 +10609,7 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ідто 2 -2 15 2 18 4
 ~ідті 9 2
 ~ідчи 1 2 13 2 14 5 16 -2
-~ідь> 3 -2 4 2 5 3 9 2 14 -2
+~ідь> 4 2 5 2 9 2 14 -2
 ~іді> 2 -3 10 2 17 3
 ~ідів 1 13 7 4 9 -4 11 2 14 -4 17 6 18 -9
 ~ідіз 7 -2 8 12 10 -2 15 -2
@@ -10629,13 +10626,13 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~іино 6 -2 7 2 9 -2 12 3 14 5 18 -3
 ~іину 1 5 16 -2 18 3
 ~іись 6 2 7 -2 13 2 18 2
-~ікає 4 3 7 -2 9 8 13 -2 17 -2 18 -2
+~ікає 4 3 7 -2 9 8 13 -2 14 -2 17 -2 18 -2
 ~ікна 1 11 16 -2 17 3 18 -6
 ~ікно 14 3 18 5
 ~іла> 0 4 1 -2 4 -2 10 5 11 -2 14 -2 15 7 18 -2
 ~ілас 1 2 13 -2 14 5 18 -2
 ~ілки 6 2 14 -8 16 10
-~іло> 1 2 2 2 6 -2 14 -2 16 -2 17 3
+~іло> 1 2 2 2 6 -2 14 -2 16 -2 17 3 18 2
 ~ільк 14 2
 ~ільн 5 -3 6 2 7 -2 8 -2 12 2 14 -3 16 -2 17 3 18 8
 ~іля> 0 3 3 3 8 -2 10 6 11 -2 12 -6 14 5 18 2
@@ -10680,10 +10677,10 @@ we+work 9 -8 10 -2 14 6 16 5 18 3
 ~ітні 4 2 17 -3 18 2
 ~іття 16 16 18 -5
 ~іттє 1 10 4 -2 18 -3
-~іть> 0 -4 1 -5 5 14 7 -4 8 -2 9 2 11 -2 12 -4 14 8 15 11 16 12 17 -3 18 -17
+~іть> 0 -4 1 -5 5 14 7 -4 8 -2 9 2 11 -2 12 -4 14 8 15 11 16 11 17 -3 18 -17
 ~ітям 18 3
 ~іфт> 5 -4 9 -2 10 -2 12 34 14 -3 15 -2 16 -2 18 -9
-~іфта 5 28 10 6 12 -15 14 -4 16 -2 17 -2 18 -7
+~іфта 5 29 10 6 12 -15 14 -4 16 -2 17 -2 18 -7
 ~іфті 1 2 5 4 10 -3 12 5 14 2 18 -2
 ~іхат 4 -5 14 -2 18 10
 ~іхну 6 2 15 2
