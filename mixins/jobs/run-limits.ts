@@ -30,6 +30,9 @@ interface Limits {
   renewMs?: number | undefined;
 }
 
+/** Waits for work of the library, and then begins the time limit anew. @throws the signal's reason, if the run was ended meanwhile */
+export type WithoutLimit = <R>(work: Promise<R>) => Promise<R>;
+
 /**
  * @param run its signal is aborted when the time is up, or the claim is lost
  * @throws JobTimeoutError, JobLostError, JobStoppedError, also while `run` hangs
@@ -38,7 +41,7 @@ export async function runLeased<R>(
   jobs: Collection<JobDoc>,
   job: JobDoc,
   { timeoutMs = TIMEOUT_MS, renewMs = LEASE_MS / 4, stop }: Limits,
-  run: (signal: AbortSignal) => Promise<R>,
+  run: (signal: AbortSignal, withoutLimit: WithoutLimit) => Promise<R>,
 ): Promise<R> {
   const { _id, token } = job;
   const renew = async (): Promise<void> => {
@@ -55,8 +58,14 @@ export async function runLeased<R>(
       ),
     );
   const renewals = setInterval(() => renew().catch(() => {}), renewMs).unref();
-  const limit = setTimeout(timeOut, timeoutMs).unref();
-  const running = run(stop.signal);
+  let limit = setTimeout(timeOut, timeoutMs).unref();
+  const running = run(stop.signal, async (work) => {
+    clearTimeout(limit);
+    const result = await work;
+    stop.signal.throwIfAborted();
+    limit = setTimeout(timeOut, timeoutMs).unref();
+    return result;
+  });
   try {
     return await abortable(running, stop.signal);
   } catch (error) {

@@ -34,7 +34,12 @@ import {
   unavailablePauseMs,
 } from "./job.ts";
 import { planRetry } from "./kinds.ts";
-import { JobLostError, JobStoppedError, runLeased } from "./run-limits.ts";
+import {
+  JobLostError,
+  JobStoppedError,
+  runLeased,
+  type WithoutLimit,
+} from "./run-limits.ts";
 import {
   REPEAT_KEY,
   readSchedules,
@@ -144,11 +149,17 @@ export class JobRun<O extends string> {
       if (this.#schedule && (await this.#endIfObsolete(this.#schedule))) return;
       const { timeoutMs } = this.#kind;
       const limits = { timeoutMs, renewMs: this.#options.renewMs, stop: this.#stop };
-      const ending = await runLeased(this.#jobs, job, limits, async (signal) => {
-        const tools = { ...this.#tools, signal };
-        if (this.#kind.waitsFor && (await this.#mustWait(tools))) return undefined;
-        return this.#ask((own) => this.#kind.run(own, tools));
-      });
+      const ending = await runLeased(
+        this.#jobs,
+        job,
+        limits,
+        async (signal, withoutLimit) => {
+          const tools = { ...this.#tools, signal };
+          if (this.#kind.waitsFor && (await this.#mustWait(tools, withoutLimit)))
+            return undefined;
+          return this.#ask((own) => this.#kind.run(own, tools));
+        },
+      );
       if (!ending) {
         const dueAt = later(this.#options.backbone.clock(), LOOK_AGAIN_MS);
         return await releaseJob(this.#jobs, job, dueAt);
@@ -168,11 +179,18 @@ export class JobRun<O extends string> {
     }
   }
 
-  async #mustWait(tools: JobTools<O>): Promise<boolean> {
+  async #mustWait(tools: JobTools<O>, withoutLimit: WithoutLimit): Promise<boolean> {
     const { end: event } = await this.#ask((own) => this.#kind.waitsFor?.(own, tools));
     const { isEventPending } = this.#options;
     if (!event || !isEventPending) return false;
-    return isEventPending(event as AwaitedEvent, this.#job.dueAt);
+    const { _id, token, dueAt } = this.#job;
+    const search = async (): Promise<boolean> => {
+      if (await isEventPending(event as AwaitedEvent, dueAt)) return true;
+      // The event's handler may have unscheduled the job during the search.
+      if (await this.#jobs.findOne({ _id, token })) return false;
+      throw new JobLostError();
+    };
+    return withoutLimit(search());
   }
 
   /** Ends a job without running it, if the next run of its schedule is due or the schedule was removed. */

@@ -1,5 +1,7 @@
 /** A time-out with `waitsFor` does not overtake its event, wherever that waits. */
-import { expect, it } from "@jest/globals";
+import { setTimeout as delay } from "node:timers/promises";
+import { expect, it, jest } from "@jest/globals";
+import { Collection } from "mongodb";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { testClock } from "../../../proof/world/clock.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -10,7 +12,7 @@ import { libraryGround } from "./ground.ts";
 const defer = deferPerTest();
 const HOUR = 3_600_000;
 
-async function openShop({ awaited = {}, onDeadLetter, ...options } = {}) {
+async function openShop({ awaited = {}, kind = {}, onDeadLetter, ...options } = {}) {
   const ground = await libraryGround(defer);
   const clock = testClock();
   const release = { isBroken: false };
@@ -29,6 +31,7 @@ async function openShop({ awaited = {}, onDeadLetter, ...options } = {}) {
       async ({ data }) =>
       (tx) =>
         end(tx, data.id, "expired"),
+    ...kind,
   };
   const orders = {
     name: "orders",
@@ -86,6 +89,18 @@ async function openShop({ awaited = {}, onDeadLetter, ...options } = {}) {
   };
 }
 
+/** Every search begins by reading the sweep's position. */
+function holdSearches(hold) {
+  const { findOne } = Collection.prototype;
+  const spy = jest
+    .spyOn(Collection.prototype, "findOne")
+    .mockImplementation(async function (...args) {
+      if (this.collectionName === "outbox_places") await hold();
+      return findOne.apply(this, args);
+    });
+  defer(() => spy.mockRestore());
+}
+
 it("waits for an event in the queue of a paused consumer, without a failure, while other timers run", async () => {
   const { ground, broker, pay, passRows, readAnHourLater } = await openShop();
   await whilePaused(broker, "orders", async () => {
@@ -140,6 +155,43 @@ it("does not wait for a dead letter that was compensated", async () => {
   await pay("a");
   await ground.settled();
   expect(await readAnHourLater()).toEqual({ a: "expired", b: "expired", c: "expired" });
+});
+
+it("does not count the search against the time limit, but its own function", async () => {
+  const waitsFor = ({ data }) =>
+    data.id === "c"
+      ? new Promise(() => {})
+      : { eventType: "payment.succeeded", where: () => false };
+  const { ground, readAnHourLater } = await openShop({
+    kind: { waitsFor, timeoutMs: 500, retryAfter: () => HOUR },
+  });
+  holdSearches(() => delay(600));
+  expect(await readAnHourLater()).toEqual({ a: "expired", b: "expired" });
+  expect(await ground.all("orders", "jobs")).toMatchObject([
+    { lastError: { code: "JOB_TIMEOUT" } },
+  ]);
+});
+
+it("does not run if it was unscheduled during the search", async () => {
+  const begun = [];
+  const { ground, broker, readAnHourLater } = await openShop({
+    kind: { run: async ({ data }) => void begun.push(data.id) },
+    relay: false,
+  });
+  const [{ _id }] = await ground.all("orders", "jobs", { "data.id": "a" });
+  const timer = { kind: "expire", key: _id.slice("expire/".length) };
+  let unscheduling: unknown;
+  holdSearches(() => {
+    unscheduling ??= waitFor(
+      async () => (await ground.all("orders", "jobs", { _id }))[0].token,
+      { message: "the claim" },
+    ).then(() =>
+      broker.getLocalService("orders").transaction(null, (tx) => tx.unschedule(timer)),
+    );
+    return unscheduling;
+  });
+  await readAnHourLater();
+  expect(begun.sort()).toEqual(["b", "c"]);
 });
 
 it.each([
