@@ -66,6 +66,46 @@ it("a paid job is booked afterwards", async () => {
   expect((await market.job(olga, jobId)).status).toBe("booked");
 });
 
+it("a paid job whose hours have passed meanwhile is refunded", async () => {
+  const hours = time();
+  const quote = await market.offered(olga, pat, listing, hours);
+  const { jobId } = await market.ok(200, market.accept(olga, quote));
+  await pause("marketplace", Date.parse(hours.to) - clock().getTime(), () =>
+    pay(olga, quote.id),
+  );
+  expect((await market.job(olga, jobId)).status).toBe("cancelled");
+  const [{ amount, refundedAmount }] = (
+    await read(olga, `/payments?subjectId=${quote.id}`)
+  ).items;
+  expect(refundedAmount).toBe(amount);
+});
+
+it("an offer that is accepted again and paid is not cancelled by its first payment", async () => {
+  const quote = await market.offered(olga, pat, listing, time());
+  await rest.settled();
+  const accept = async () => (await market.ok(200, market.accept(olga, quote))).jobId;
+  const listPayments = async (status) =>
+    (await read(olga, `/payments?subjectId=${quote.id}`)).items.filter(
+      (one) => one.status === status,
+    );
+  const waitForPayment = () =>
+    waitFor(async () => (await listPayments("initiated"))[0], { message: "a payment" });
+  let jobId = "";
+  await pause("marketplace", 0, async () => {
+    await accept();
+    await waitForPayment();
+    clock.jump(HOUR);
+    await rest.renew(olga);
+    for (const service of ["billing", "marketplace"])
+      await runDueJobs(till.broker, service);
+    expect(await listPayments("initiated")).toEqual([]);
+    jobId = await accept();
+    await waitForPayment();
+    await pay(olga, quote.id);
+  });
+  expect((await market.job(olga, jobId)).status).toBe("booked");
+});
+
 it("an announcement that was undone is not mailed, and another one is", async () => {
   const announce = (title) =>
     market.ok(

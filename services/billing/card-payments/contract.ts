@@ -52,6 +52,7 @@ export const paymentEvents = {
     wasProcessing: Type.Optional(
       Type.Boolean({ description: "It failed on its way, as a direct debit can." }),
     ),
+    expiresAt: Type.Optional(described(Time, "As in payment.initiated, if it has one.")),
   }),
   "payment.disputed": event(
     { ...head, status: DisputeStatusSchema, kind: Type.Optional(DisputeKindSchema) },

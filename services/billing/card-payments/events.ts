@@ -37,7 +37,16 @@ export const publishFailed = (
   tx: Tx<"billing">,
   payment: PaymentDoc,
   failure: Failure & { wasProcessing?: true },
-) => tx.publish("payment.failed", { ...head(payment), ...failure }, aggregateOf(payment));
+) =>
+  tx.publish(
+    "payment.failed",
+    {
+      ...head(payment),
+      ...failure,
+      ...(payment.expiresAt && { expiresAt: payment.expiresAt.toISOString() }),
+    },
+    aggregateOf(payment),
+  );
 
 export const publishDisputed = (
   tx: Tx<"billing">,

@@ -6,6 +6,7 @@ import { save } from "#shared/mongo/save";
 import { stepJob } from "../jobs/change.ts";
 import { book, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/events.ts";
+import { hasBegunUnpaid, type JobDoc } from "../jobs/model.ts";
 import { objectionIn } from "../providers/objections.ts";
 import { jobs, type MarketTx, providers, quotes } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
@@ -23,6 +24,21 @@ async function waitingFor(
   return job && (job.paymentId === null || job.paymentId === paymentId) ? job : null;
 }
 
+/** An offer can be accepted again, while events of its earlier payment are on their way. Each payment ends with its job's hold. */
+const isEarlier = (job: JobDoc, { expiresAt }: { expiresAt?: string | null }): boolean =>
+  job.paymentId === null && !!expiresAt && expiresAt !== job.payBefore?.toISOString();
+
+/** Why a job that was paid in time can't be booked. */
+async function findObstacle(tx: MarketTx, job: JobDoc): Promise<string | undefined> {
+  const provider = await providers(tx).findOne({ _id: job.providerId });
+  if (provider?.status !== "verified" || objectionIn(provider, job.buildingId))
+    return "The provider no longer accepts work.";
+  // The hold waits for the payment's event, which a pause or an outage may delay.
+  return hasBegunUnpaid(job, tx.now)
+    ? "The payment could not be confirmed in time."
+    : undefined;
+}
+
 /** If the payment event is repeated, the first one was used. */
 async function whyNot(tx: MarketTx, { subject }: Paid): Promise<string> {
   const booked = await quotes(tx).findOne({ _id: subject.id, booked: true });
@@ -36,7 +52,7 @@ export const onPayment = {
     when: isOurs,
     handle: async ({ payload }, tx) => {
       const job = await waitingFor(tx, payload);
-      if (!job || job.paymentId !== null) return;
+      if (!job || job.paymentId !== null || isEarlier(job, payload)) return;
       await save(tx, jobs, job, { paymentId: payload.paymentId });
     },
   },
@@ -46,9 +62,8 @@ export const onPayment = {
       const job = await waitingFor(tx, payload);
       if (!job || job.amount !== payload.amount || job.currency !== payload.currency)
         return publishRefused(tx, payload, await whyNot(tx, payload));
-      const provider = await providers(tx).findOne({ _id: job.providerId });
-      if (provider?.status !== "verified" || objectionIn(provider, job.buildingId)) {
-        const reason = "The provider no longer accepts work.";
+      const reason = await findObstacle(tx, job);
+      if (reason) {
         await stepJob(tx, job, cancel(job, "provider", reason, tx.now), SYSTEM);
         return publishRefused(tx, payload, reason);
       }
@@ -65,7 +80,7 @@ export const onPayment = {
     when: isOurs,
     handle: async ({ payload }, tx) => {
       const job = await waitingFor(tx, payload);
-      if (job)
+      if (job && !isEarlier(job, payload))
         await stepJob(tx, job, cancel(job, "customer", payload.reason, tx.now), SYSTEM);
     },
   },

@@ -176,6 +176,10 @@ export interface Due {
   reason: string | null;
 }
 
+/** Nobody has told the provider to come, and even a payment of the last moment would have arrived by now. */
+export const hasBegunUnpaid = ({ from }: JobDoc, now: Date): boolean =>
+  later(from, PAY_GRACE_MINUTES * MINUTE_MS) < now;
+
 /** The next automatic change of status. */
 export function dueOf(job: JobDoc): Due | undefined {
   switch (job.status) {
