@@ -300,6 +300,28 @@ describe("another name with a first day", () => {
     );
   });
 
+  it.each([
+    [{}, {}],
+    [{ email: "bert@example.com" }, {}],
+    [{}, { phone: null }],
+  ])(
+    "with %o gives the seller her address back when it is undone with %o",
+    async (buyer, seller) => {
+      const { contactId: id } = await openCharged();
+      const reach = { email: `${id}@example.com`, phone: "+4915123456789" };
+      const { name } = await records("updateContact", { id, ...reach });
+      const sale = { id, name: "Bert", from: "2025-03-11", isSamePerson: false };
+      await records("updateContact", { ...sale, ...buyer });
+      expect(await records("updateContact", { id, name: "Berta" })).toMatchObject({
+        email: buyer.email ?? null,
+      });
+      expect(await records("updateContact", { id, name, ...seller })).toMatchObject({
+        ...reach,
+        ...seller,
+      });
+    },
+  );
+
   it("leaves the seller her opening balance", async () => {
     const house = await openHouse();
     const { contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });

@@ -66,6 +66,8 @@ export interface Predecessor
   replacedFrom: string;
   /** A manager has said that it was a sale or a move. */
   isConfirmed?: true;
+  /** Only then. They return if the change is undone. */
+  contactDetails?: Pick<ContactDoc, "email" | "phone">;
 }
 
 export const getRecordId = ({

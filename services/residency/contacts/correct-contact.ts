@@ -19,6 +19,24 @@ export const warnOfSale = (formerName: string, name: string): Finding =>
     { formerName, name },
   );
 
+/** The address and phone number that follow from a sale, or from its undoing. Otherwise one would get the other's invoices. */
+export function chooseContactDetails(
+  old: ContactDoc,
+  changes: Partial<ContactFields>,
+  isSamePerson: boolean | undefined,
+): Predecessor["contactDetails"] {
+  if (isSamePerson === false && isTypedOver(old, changes))
+    return { email: null, phone: null };
+  const last = old.predecessors?.at(-1);
+  const isUndone =
+    last &&
+    old.userId === null &&
+    changes.name !== old.name &&
+    nameKey(last.name) === nameKey(changes.name ?? "") &&
+    (isSamePerson || !isTypedOver(old, changes));
+  return isUndone ? last.contactDetails : undefined;
+}
+
 /**
  * The entry with these changes. It remains the same person, unless it is typed over without `isSamePerson: true`. The
  * earlier name undoes that. Pure.
@@ -45,7 +63,10 @@ export function correctContact(
       to: old.to ?? null,
       replacedAt: now,
       replacedFrom: next.from,
-      ...(isSamePerson === false && { isConfirmed: true }),
+      ...(isSamePerson === false && {
+        isConfirmed: true,
+        contactDetails: { email: old.email, phone: old.phone ?? null },
+      }),
     };
     return { ...entry, recordId: newId(), predecessors: [...predecessors, predecessor] };
   }

@@ -15,7 +15,12 @@ import {
   stayOf,
   viewContact,
 } from "../contacts.ts";
-import { correctContact, isTypedOver, warnOfSale } from "../correct-contact.ts";
+import {
+  chooseContactDetails,
+  correctContact,
+  isTypedOver,
+  warnOfSale,
+} from "../correct-contact.ts";
 import { offerJob } from "../offers.ts";
 
 /** @returns a warning if the change counts as a sale without saying so @throws SuccessorUnclearError */
@@ -51,9 +56,7 @@ export const updateContact = implement(
     return store.inTransaction(async (tx) => {
       const list = contacts(tx);
       const old = await findManagedContact(list, id, actor);
-      // Otherwise the seller would get the buyer's invoices, and could use their invitation.
-      const isSuccessor = isSamePerson === false && isTypedOver(old, changes);
-      const fields = isSuccessor ? { email: null, phone: null, ...changes } : changes;
+      const fields = { ...chooseContactDetails(old, changes, isSamePerson), ...changes };
       const next = correctContact(old, fields, { now: tx.now, newId, isSamePerson });
       const warning = checkPerson(old, changes, isSamePerson);
       if (next.email === null && !next.name) throw new ContactEmptyError();
