@@ -243,6 +243,24 @@ describe("a correction", () => {
     },
   );
 
+  it.each([
+    [true, [2_000, 8_000]],
+    [false, [undefined, undefined]],
+  ])(
+    "says what each of two corrections sets off (a mistake: %s)",
+    async (isMistake, expected) => {
+      const house = await openCharged();
+      await credit(house, 10_000, isMistake);
+      const setOffs = [];
+      for (const to of ["2025-03-29", "2025-03-15"]) {
+        await house.change({ to });
+        setOffs.push(...(await house.corrections()).map((one) => one.setOff));
+        await house.correct();
+      }
+      expect(setOffs).toEqual(expected);
+    },
+  );
+
   it.each([true, false])(
     "sets a mistake once against the days of a removed flat; it came first: %s",
     async (isFirst) => {

@@ -172,7 +172,7 @@ function checkRun(
         invoice,
         unitName,
         grant,
-        setOff: rebates.findSetOff(invoice, grant.mistake),
+        setOff: rebates.findSetOff(invoice, grant),
         recharges: rebates.deduct(listRecharges(fitting, one)),
       };
     });

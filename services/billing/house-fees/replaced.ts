@@ -40,11 +40,13 @@ function setOffMistake(
   );
 }
 
+type Entry = Grant & { invoice: Standing };
+
 /** What each payer of a unit was granted for a period, less what their invoices have taken off. */
 export class Rebates {
   readonly #pricing: Pricing;
   readonly #units: Map<string, UnitFacts>;
-  readonly #entries = new Map<string, (Grant & { invoice: Standing })[]>();
+  readonly #entries = new Map<string, Entry[]>();
 
   constructor(
     pricing: Pricing,
@@ -66,11 +68,19 @@ export class Rebates {
       ]);
   }
 
-  /** How much of a note for a mistake counts as being for the days that leave its payer. @throws as `priceOf` */
-  findSetOff(invoice: Standing, mistake: Grant["mistake"]): number {
-    const unit = this.#units.get(invoice.unitId);
-    if (!unit || !mistake) return 0;
-    return mistake.amount - setOffMistake(this.#pricing, unit, invoice, mistake);
+  /**
+   * How much of the notes for a mistake newly counts as being for the days that leave the invoice's payer. Its grant must
+   * have been added. @throws as `priceOf`
+   */
+  findSetOff(invoice: Standing, { granted, mistake }: Grant): number {
+    const { unitId, accountId, rebate = 0 } = invoice;
+    const unit = this.#units.get(unitId);
+    const own = (this.#entries.get(unitId) ?? []).filter(
+      (one) => one.invoice.accountId === accountId,
+    );
+    if (!unit || !own.some((one) => one.mistake)) return 0;
+    const had = rebate + granted + (mistake?.amount ?? 0);
+    return Math.max(0, had - Math.max(0, this.#sumLeft(unit, own)));
   }
 
   /** A charge that its rebate covers is left out. @throws as `priceOf` */
@@ -83,15 +93,19 @@ export class Rebates {
       const own = (this.#entries.get(unitId) ?? []).filter(({ invoice }) =>
         findCharged(invoice, [...holders, ...joint]).includes(holder),
       );
-      let left = 0;
-      for (const { invoice, granted, mistake } of own)
-        left +=
-          granted + (mistake ? setOffMistake(this.#pricing, unit, invoice, mistake) : 0);
-      const rebate = Math.min(amount, left);
+      const rebate = Math.min(amount, this.#sumLeft(unit, own));
       if (!own[0] || rebate <= 0) return charge;
       this.add(own[0].invoice, -rebate);
       return rebate === amount ? [] : { ...charge, amount: amount - rebate, rebate };
     });
+  }
+
+  #sumLeft(unit: UnitFacts, entries: readonly Entry[]): number {
+    let left = 0;
+    for (const { invoice, granted, mistake } of entries)
+      left +=
+        granted + (mistake ? setOffMistake(this.#pricing, unit, invoice, mistake) : 0);
+    return left;
   }
 }
 
