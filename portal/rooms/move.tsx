@@ -2,7 +2,6 @@
 import type { VNode } from "preact";
 import type { Booking } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { money } from "../language/format.ts";
 import { usePerson } from "../shell/person.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
@@ -12,18 +11,40 @@ import { span } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export default function Move({ id }: { id: string }): VNode {
+  const { me } = usePerson();
   return (
     <Page title={t.move} back={`/app/bookings/${id}`}>
       <Loaded from={useApi("/bookings/{id}", { path: { id } })}>
-        {(booking) => <NewTime booking={booking} />}
+        {(booking) =>
+          booking.userId === me.id && booking.paymentId !== null ? (
+            <NewTimeIfRefundable booking={booking} />
+          ) : (
+            <NewTime booking={booking} />
+          )
+        }
       </Loaded>
     </Page>
   );
 }
 
+/** A later start would win back a refund that has lapsed. */
+function NewTimeIfRefundable({ booking }: { booking: Booking }): VNode {
+  const { id, cancellation } = booking;
+  return (
+    <Loaded from={useApi("/bookings/{id}/cancellation-preview", { path: { id } })}>
+      {({ refundPercent }) =>
+        cancellation.some((tier) => tier.refundPercent > refundPercent) ? (
+          <p class="alert alert-warning">{t.moveByStaff}</p>
+        ) : (
+          <NewTime booking={booking} />
+        )
+      }
+    </Loaded>
+  );
+}
+
 function NewTime({ booking }: { booking: Booking }): VNode {
   const { resourceId: id, from, to } = booking;
-  const isCapped = booking.userId === usePerson().me.id && booking.paymentId !== null;
   const covered = useApi(
     "/resources/{id}/availability",
     { path: { id }, query: { from, to } },
@@ -34,7 +55,6 @@ function NewTime({ booking }: { booking: Booking }): VNode {
       {(room) => (
         <>
           <p>{t.moveHelp({ room: room.name, when: span(booking, room.timeZone) })}</p>
-          {isCapped && <RefundLimit of={booking} />}
           <Loaded from={covered}>
             {({ days }) => (
               <Calendar room={fixLength(room, booking, days)} moving={booking} />
@@ -43,18 +63,5 @@ function NewTime({ booking }: { booking: Booking }): VNode {
         </>
       )}
     </Loaded>
-  );
-}
-
-/** A later start does not bring back a refund that has lapsed. */
-function RefundLimit({ of: { id, cancellation } }: { of: Booking }): VNode | null {
-  const left = useApi("/bookings/{id}/cancellation-preview", { path: { id } }).data;
-  if (!left || cancellation.every((tier) => tier.refundPercent <= left.refundPercent))
-    return null;
-  const sum = money(left.refundAmount, left.currency);
-  return (
-    <p class="alert alert-warning">
-      {left.refundAmount > 0 ? t.moveRefundsAtMost({ sum }) : t.moveRefundsNothing}
-    </p>
   );
 }

@@ -206,6 +206,9 @@ export const booking = defineContract({
       to: Time,
       previousFrom: Time,
       previousTo: Time,
+      stillAwaitsApproval: Type.Optional(
+        Type.Boolean({ description: "It waited for approval before the move too." }),
+      ),
       actorId,
       version,
     }),

@@ -188,6 +188,7 @@ export function publishMoved(
   const previous = {
     previousFrom: before.from.toISOString(),
     previousTo: before.to.toISOString(),
+    ...(before.status === "pending_approval" && { stillAwaitsApproval: true }),
   };
   tx.publish(
     "booking.moved",

@@ -309,8 +309,7 @@ export const BookingSchema = Type.Object({
   checkInOpensAt: nullable(Time),
   checkInClosesAt: nullable(described(Time, "After this time, the booking is released.")),
   cancellation: Type.Array(TierSchema, {
-    description:
-      "The cancellation policy at the time of booking, without the refunds that had lapsed when its holder moved it.",
+    description: "The cancellation policy at the time of booking.",
   }),
   refundAmount: nullable(
     Type.Integer({ description: "Minor units. Set once the booking is cancelled." }),

@@ -63,6 +63,12 @@ describe("approval", () => {
     expect(arranged.body.status).toBe("confirmed");
     await rest.ok(200, command(ann, arranged.body.id, "move", span(inHours(12))));
     await notified(manager, "booking_to_approve", arranged.body.id);
+    await rest.ok(200, command(ann, arranged.body.id, "move", span(inHours(14))));
+    await rest.settled();
+    const { items } = (await rest.as(manager).get("/notifications?limit=100")).body;
+    expect(items.filter(({ subject }) => subject?.id === arranged.body.id)).toHaveLength(
+      2,
+    );
   });
 
   it("that is not given before the start lets the booking expire", async () => {

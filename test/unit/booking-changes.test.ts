@@ -146,23 +146,6 @@ describe("a move", () => {
     expect(statusWhenPaid(ann)).toBe("pending_approval");
     expect(statusWhenPaid(manager)).toBe("confirmed");
   });
-  it.each([
-    ["in time", ann, 48, { paymentId: "p" }, 100],
-    ["late", ann, 30, { paymentId: "p" }, 50],
-    ["at the last hour", ann, 1, { paymentId: "p" }, 0],
-    ["by staff", manager, 1, { paymentId: "p" }, 100],
-    ["before paying", ann, 1, { status: "pending_payment" }, 100],
-  ])("%s leaves the refund that is due", (_, actor, hoursBefore, state, percent) => {
-    const cancellation = [
-      { hoursBefore: 48, refundPercent: 100 },
-      { hoursBefore: 24, refundPercent: 50 },
-    ];
-    const at = inMs((48 - hoursBefore) * HOUR);
-    const far = { from: inMs(200 * HOUR), to: inMs(202 * HOUR), slots: 2 };
-    const moved = move(booking({ cancellation, ...state }), bookable(), far, actor, at);
-    expect(previewCancel(moved, ann, at).refundPercent).toBe(percent);
-    expect(previewCancel(moved, manager, at).refundPercent).toBe(100);
-  });
   it("is for what has not begun and not ended", () => {
     expect(codeOf(() => checkMovable(booking(), now))).toBe("");
     expect(codeOf(() => checkMovable(booking(), span.from))).toBe("BOOKING_STARTED");

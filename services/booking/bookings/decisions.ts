@@ -18,7 +18,7 @@ import {
 import { type Booker, type BookingDoc, LIVE, step } from "../model.ts";
 import type { BookableDoc } from "../resources/resource.ts";
 import type { BookedSpan, Span } from "./period.ts";
-import { capPolicy, nextDrop, refundOf, refundPercent } from "./policy.ts";
+import { nextDrop, refundOf, refundPercent } from "./policy.ts";
 
 /** Limit of a single payment, in minor units. */
 const MAX_AMOUNT = 99_999_999;
@@ -180,11 +180,7 @@ export function checkMovable(booking: BookingDoc, now: Date): void {
     throw new BookingStartedError();
 }
 
-/**
- * If the resource requires approval, a resident's new time needs it again. Moving one's own paid booking wins back no refund
- * that has lapsed.
- * @throws MoveChangesPriceError
- */
+/** If the resource requires approval, a resident's new time needs it again. @throws MoveChangesPriceError */
 export function move(
   booking: BookingDoc,
   resource: BookableDoc,
@@ -194,14 +190,12 @@ export function move(
 ): BookingDoc {
   if (priceOf(resource, slots) !== booking.amount) throw new MoveChangesPriceError();
   const again = resource.needsApproval && !isStaffOf(actor, resource.buildingId);
-  const isCapped = booking.paymentId !== undefined && !isHouse(booking, actor);
   const { holdExpiresAt } = booking;
   return revise(booking, now, {
     from,
     to,
     status: again && booking.status === "confirmed" ? "pending_approval" : booking.status,
     ...(again && { needsApproval: true }),
-    ...(isCapped && { cancellation: capPolicy(booking.cancellation, booking.from, now) }),
     holdExpiresAt:
       holdExpiresAt && new Date(Math.min(holdExpiresAt.getTime(), from.getTime())),
     checkIn: checkInOf(resource, { from, to }),

@@ -14,12 +14,6 @@ function tierAt(policy: Policy, from: Date, now: Date): Policy[number] | undefin
 export const refundPercent = (policy: Policy, from: Date, now: Date): number =>
   tierAt(policy, from, now)?.refundPercent ?? 0;
 
-/** Leaves out the tiers that refund more than a cancellation does now. */
-export function capPolicy(policy: Policy, from: Date, now: Date): Policy {
-  const most = refundPercent(policy, from, now);
-  return policy.filter((tier) => tier.refundPercent <= most);
-}
-
 /** Minor units, rounded half up. */
 export const refundOf = (amount: number, percent: number): number =>
   Math.floor((amount * percent + 50) / 100);

@@ -125,9 +125,11 @@ export const onBooking = {
     ];
   },
   "booking.moved": async (event, tx) => {
-    const { bookingId, userId, actorId, from, to } = event.payload;
-    if (userId === null || userId === actorId) return [];
+    const { bookingId, userId, actorId, from, to, stillAwaitsApproval } = event.payload;
+    if (userId === null || (userId === actorId && !stillAwaitsApproval)) return [];
     const variables = await slotOf(tx, event.payload, from, to);
+    if (userId === actorId)
+      return toApprove(tx, event.payload, variables, about(bookingId));
     return [
       {
         to: [userId],

@@ -106,24 +106,21 @@ describeInChromium("paying", () => {
     expect(await saved(page, "Download PDF")).toMatch(/^%PDF/);
   });
 
-  it("a resident who moves a booking late is told that this brings no refund back", async () => {
+  it("a resident moves a paid booking only while cancelling it would cost nothing more", async () => {
     const cancellation = [
       { hoursBefore: 96, refundPercent: 100 },
       { hoursBefore: 24, refundPercent: 50 },
     ];
     const court = await house.newCourt({ name: "Tennis", cancellation });
     const cat = await house.moveIn("Cat");
-    const { booking } = await house.bookPaid(cat, court, 48);
-    const page = await logIn(cat, `/app/bookings/${booking.id}/move`);
-    await page.getByText("you get back at most €6.00").waitFor();
+    const late = (await house.bookPaid(cat, court, 48)).booking;
+    const page = await logIn(cat, `/app/bookings/${late.id}/move`);
+    await page.getByText("only the staff can move").waitFor();
     await look(page, "booking-move-late");
-    const [from, to] = [booking.from, booking.to].map((at) =>
-      new Date(Date.parse(at) + 7 * DAY_MS).toISOString(),
-    );
-    const path = `/bookings/${booking.id}`;
-    await rest.ok(200, rest.as(cat).post(`${path}/move`, { from, to }));
-    const { body } = await rest.ok(200, rest.as(cat).post(`${path}/cancel`, {}));
-    expect(body.refundAmount).toBe(600);
+    expect(await page.getByRole("grid").count()).toBe(0);
+    const early = (await house.bookPaid(cat, court, 120)).booking;
+    await page.goto(`${rest.url}/app/bookings/${early.id}/move`);
+    await page.getByRole("grid").waitFor();
   });
 
   it("a resident finds what is open, and pays an invoice by keyboard", async () => {
