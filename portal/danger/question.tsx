@@ -1,6 +1,8 @@
 /** Shows the advice while somebody writes to the staff, and lets them say whether it is an emergency. */
 import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
+import { api } from "../api/api.ts";
+import { pause } from "../api/pause.ts";
 import { Check } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { Advice } from "./advice.tsx";
@@ -10,6 +12,18 @@ import { t } from "./words.ts";
 /** undefined: the rules decide. */
 export const readAnswer = ({ has, text }: Values): boolean | undefined =>
   has("isEmergency") ? text("isEmergency") === "yes" : undefined;
+
+/** How long sending waits for a last check. */
+const LAST_CHECK_MS = 2_000;
+
+/** Half a sentence may sound like a danger that the whole one denies, so advice for an earlier text is checked again. */
+export async function isAlarmPromised({ has, text }: Values): Promise<boolean> {
+  if (!has("promise")) return false;
+  if (text("promise") === "current") return true;
+  const check = api.post("/danger-checks", { body: { text: text("body") } });
+  const answer = await Promise.race([check, pause(LAST_CHECK_MS)]).catch(() => {});
+  return !!answer?.danger;
+}
 
 /** An answer replaces the other one, and a "no" ends when the person changes the text that it was given for. */
 function withdrawAnswer({ target, isTrusted }: Event): void {
@@ -36,9 +50,8 @@ export function DangerQuestion({ isResolved = false }: { isResolved?: boolean })
       <Advice of={danger}>
         <div class="small mt-2">{isDenied ? t.noAlarm : alarm}</div>
         {!isDenied && <input type="hidden" name="isAlarming" />}
-        {/* Half a sentence may sound like a danger that the whole one denies. */}
-        {!isDenied && !isResolved && isCurrent && (
-          <input type="hidden" name="isPromised" />
+        {!isDenied && !isResolved && (
+          <input type="hidden" name="promise" value={isCurrent ? "current" : "earlier"} />
         )}
       </Advice>
       {/* The box always exists, so that a draft can restore it without a connection. */}

@@ -3,7 +3,7 @@ import { useRef } from "preact/hooks";
 import { api, type Ticket, type TicketComment } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { Denial } from "../danger/advice.tsx";
-import { DangerQuestion, readAnswer } from "../danger/question.tsx";
+import { DangerQuestion, isAlarmPromised, readAnswer } from "../danger/question.tsx";
 import { t as danger } from "../danger/words.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
@@ -45,7 +45,8 @@ export function Comments({
     wasCalm.current ??= !ticket.danger;
     // The rules raise each kind of danger only once, but the form has announced an alarm.
     const isEmergency =
-      (wasCalm.current && values.has("isPromised")) || readAnswer(values);
+      readAnswer(values) ??
+      ((wasCalm.current && (await isAlarmPromised(values))) || undefined);
     const body = values.optional("body") ?? (isEmergency && danger.yes);
     const visibility = values.has("internal") ? "internal" : "public";
     if (body)

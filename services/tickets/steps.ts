@@ -7,13 +7,19 @@ import { FINAL } from "./states.ts";
 import { findStandIns } from "./teams/team.ts";
 import { setTimers } from "./timers.ts";
 
+interface Options {
+  isBulk?: boolean;
+  /** A reporter has written it, so the reporters of the duplicates may not read it. */
+  isReasonPrivate?: boolean;
+}
+
 /** @param after the ticket as saved */
 export async function stepTaken(
   tx: Tx<"tickets">,
   before: TicketDoc,
   after: TicketDoc,
   actorId: string,
-  isBulk = false,
+  { isBulk = false, isReasonPrivate = false }: Options = {},
 ): Promise<void> {
   // A reopened ticket needs somebody's attention.
   const watcherIds = after.status === "open" ? await findStandIns(tx, after) : undefined;
@@ -24,7 +30,7 @@ export async function stepTaken(
     const { status: to, reason, resolution, deferUntil } = after;
     const step = {
       to,
-      ...(reason && { reason }),
+      ...(reason && !isReasonPrivate && { reason }),
       ...(resolution && { resolution }),
       ...(deferUntil && { deferUntil }),
     };

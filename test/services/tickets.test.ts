@@ -26,12 +26,13 @@ const tickets = await setUpService(schema, {
   },
 });
 const ann = newResident(buildingId, unitId);
-const report = () =>
+const report = (fields = {}) =>
   tickets.as(ann)("tickets.create", {
     unitId,
     category: "plumbing",
     title: "A tap",
     description: "It drips.",
+    ...fields,
   });
 
 it("opens a resident's ticket and publishes it", async () => {
@@ -57,6 +58,40 @@ it.each([
   expect(
     await tickets.published("ticket.danger_reported", { ticketId: id }),
   ).toHaveLength(priority === "urgent" ? 1 : 0);
+});
+
+it.each([
+  ["It smells strongly of gas again.", 2],
+  ["The tiles are still missing.", 1],
+])(
+  "alarms for a gas ticket that is reopened with “%s” %d times",
+  async (reason, count) => {
+    const { id } = await report({ description: "It smells strongly of gas." });
+    const asManager = tickets.as(newActor("manager", buildingId));
+    for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Sealed." }])
+      await asManager("tickets.transition", { id, ...step });
+    await tickets.as(ann)("tickets.transition", { id, to: "open", reason });
+    expect(
+      await tickets.published("ticket.danger_reported", { ticketId: id }),
+    ).toHaveLength(count);
+  },
+);
+
+it.each([
+  ["reporter", null],
+  ["manager", "The key is under the mat."],
+])("shows a %s's reason on the duplicates as %s", async (who, shown) => {
+  const [{ id }, duplicate] = [await report(), await report()];
+  const asManager = tickets.as(newActor("manager", buildingId));
+  await asManager("tickets.merge", { id, duplicateIds: [duplicate.id] });
+  for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Done." }])
+    await asManager("tickets.transition", { id, ...step });
+  const as = who === "manager" ? asManager : tickets.as(ann);
+  await as("tickets.transition", { id, to: "open", reason: "The key is under the mat." });
+  expect(await asManager("tickets.get", { id: duplicate.id })).toMatchObject({
+    status: "open",
+    reason: shown,
+  });
 });
 
 it("takes a ticket from an assignee who has left the staff", async () => {

@@ -1,6 +1,6 @@
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { raiseFor } from "../alarm.ts";
+import { raiseDeclared } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
 import { transition as decide, stepOf } from "../model.ts";
 import { namesBefore } from "../names.ts";
@@ -19,8 +19,10 @@ export const transition = implement("tickets.transition", async (context) => {
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, (ticket) =>
       decide(ticket, step, actor, tx.now),
     );
-    await stepTaken(tx, before, after, actor.userId);
-    if (isStaffOf(actor, after.buildingId)) return viewTicket(after, names);
-    return viewTicket(await raiseFor(tx, after, dangers, names), names);
+    const isStaff = isStaffOf(actor, after.buildingId);
+    await stepTaken(tx, before, after, actor.userId, { isReasonPrivate: !isStaff });
+    if (isStaff || dangers.length === 0) return viewTicket(after, names);
+    // A danger that has returned is news, although it has raised this ticket before.
+    return viewTicket(await raiseDeclared(tx, after, dangers, actor, names), names);
   });
 });

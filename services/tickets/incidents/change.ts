@@ -67,6 +67,6 @@ export async function resolveTickets(
       tx.now,
     );
     await saveTicket(tx, ticket, after, { actorId });
-    await stepTaken(tx, ticket, after, actorId, true);
+    await stepTaken(tx, ticket, after, actorId, { isBulk: true });
   }
 }

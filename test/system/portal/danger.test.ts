@@ -158,4 +158,19 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.getByRole("log").getByText("Vielen Dank.").waitFor();
     expect((await rest.as(manager).get(path)).body.danger).toBeNull();
   });
+
+  it("raises a lowered ticket as promised, also if it is sent before its check", async () => {
+    const path = await report(GAS);
+    await rest.ok(200, rest.as(manager).patch(path, { priority: "normal" }));
+    const page = await open(`/app${path}`);
+    await page.locator("[name=body]").fill(GAS);
+    await advice(page, "Gashahn").waitFor();
+    await page.route("**/danger-checks", () => {}, { times: 1 });
+    const lost = page.waitForRequest("**/danger-checks");
+    await page.locator("[name=body]").fill(`${GAS}, schon wieder`);
+    await lost;
+    await submit(page);
+    await page.getByRole("log").getByText("schon wieder").waitFor();
+    expect((await rest.as(manager).get(path)).body.priority).toBe("urgent");
+  });
 });

@@ -14,7 +14,7 @@ export const transitionMany = implement(
         actor,
         decide: (ticket) => transition(ticket, step, actor, tx.now),
         done: (before, after) =>
-          stepTaken(tx, before, after, actor.userId, ids.length > 1),
+          stepTaken(tx, before, after, actor.userId, { isBulk: ids.length > 1 }),
       }),
     );
   },
