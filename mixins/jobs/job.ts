@@ -116,8 +116,7 @@ export type JobKind<O extends string, D extends object = never, E = Settle<O>> =
     : { readonly endTogether: EndTogether<O, E> });
 
 /** A job kind with any data and result. */
-export interface AnyJobKind<O extends string, D extends object = never>
-  extends Work<O, D, unknown> {
+export interface AnyJobKind<O extends string> extends Work<O, never, unknown> {
   readonly endTogether?: EndTogether<O, never>;
 }
 

@@ -1,6 +1,5 @@
 /** The kinds of jobs as programs declare them, and their defaults. */
 
-import type { Untyped } from "../contracts/contract.ts";
 import { checkWhilePaused } from "../installation/pauses.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
@@ -9,10 +8,8 @@ import { backOff } from "../util/time/back-off.ts";
 import type { AnyJobKind, Retry } from "./job.ts";
 
 type Defaults = "retryAfter" | "giveUp";
-/** Its `data` is `any`, so that a function may read any field, or declare the type that it expects. */
-type UntypedJobKind = AnyJobKind<never, Untyped[string]>;
-export type DeclaredJobKind = Omit<UntypedJobKind, Defaults> &
-  Partial<Pick<UntypedJobKind, Defaults>>;
+export type DeclaredJobKind = Omit<AnyJobKind<never>, Defaults> &
+  Partial<Pick<AnyJobKind<never>, Defaults>>;
 
 /** With pauses that double from a second to an hour, these take about half a day. */
 const MAX_FAILURES = 25;

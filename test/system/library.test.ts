@@ -208,11 +208,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
         return this.transaction(ctx, async (tx) => tx.publis("a.b", {}));
       } } });
       // @ts-expect-error: options have a type
-      backbone({ mongoUrl: "", amqpUrl: "", prefetch: "many" });
-      (await import("@residents/backbone")).jobsMixin({ kinds: [
-        { kind: "untyped", run: async ({ data }) => console.log(data.sku) },
-        { kind: "typed", run: async ({ data }: { data: { sku: string } }) => console.log(data.sku) },
-      ] });`;
+      backbone({ mongoUrl: "", amqpUrl: "", prefetch: "many" });`;
     expect(
       check("plain", {
         "a.mts": untyped,
