@@ -98,6 +98,7 @@ export class JobRun<O extends string> {
   /** As it was claimed. The program gets copies, which it may change. */
   readonly #job: JobDoc;
   readonly #tools: JobTools<O>;
+  readonly #gate: Gate | undefined;
   readonly #stop = new AbortController();
   /** The job is done or given up. */
   hasEnded = false;
@@ -108,6 +109,7 @@ export class JobRun<O extends string> {
     const { backbone, service, tools } = options;
     this.#options = options;
     this.#kind = kind;
+    this.#gate = gate;
     if (stored._id.startsWith(`${stored.kind}/${REPEAT_KEY}`))
       this.#schedule = stored.kind;
     this.#job = { ...stored, kind: kind.kind };
@@ -186,7 +188,8 @@ export class JobRun<O extends string> {
     const { _id, token, dueAt } = this.#job;
     const search = async (): Promise<boolean> => {
       if (await isEventPending(event as AwaitedEvent, dueAt)) return true;
-      // The event's handler may have unscheduled the job during the search.
+      // During the search, another job may have called `throttle`, or the event's handler may have unscheduled this one.
+      if (await this.#gate?.isPaused?.()) return true;
       if (await this.#jobs.findOne({ _id, token })) return false;
       throw new JobLostError();
     };

@@ -194,6 +194,20 @@ it("does not run if it was unscheduled during the search", async () => {
   expect(begun.sort()).toEqual(["b", "c"]);
 });
 
+it("is put off by a throttle that begins during the search", async () => {
+  const throttled = Promise.withResolvers();
+  const waitsFor = jest.fn(async (_, { throttle }) => {
+    if (waitsFor.mock.calls.length === 3) throttled.resolve(await throttle(HOUR));
+    return { eventType: "payment.succeeded", where: () => false };
+  });
+  const { readAnHourLater } = await openShop({
+    kind: { waitsFor, perSecond: 100 },
+    relay: false,
+  });
+  holdSearches(() => throttled.promise);
+  expect(await readAnHourLater()).toEqual({});
+});
+
 it.each([
   [{ eventType: "paymnet.succeeded" }, "the exact name of an event"],
   [{ eventType: "payment.*" }, "the exact name of an event"],
