@@ -40,7 +40,9 @@ export function useDangerCheck(text: string): { danger: Danger; isCurrent: boole
   };
 }
 
-type Typed = Partial<Record<"title" | "description" | "body" | "isEmergency", string>>;
+type Typed = Partial<
+  Record<"title" | "description" | "body" | "reason" | "isEmergency", string>
+>;
 
 /** What the form around an element holds now, also after a draft was restored or the form was emptied. */
 export function useTyped(

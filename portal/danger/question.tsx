@@ -28,7 +28,8 @@ export async function isAlarmPromised({ has, text }: Values): Promise<boolean> {
 /** An answer replaces the other one, and a "no" ends when the person changes the text that it was given for. */
 function withdrawAnswer({ target, isTrusted }: Event): void {
   const { name, form } = target as HTMLInputElement;
-  const isNewText = isTrusted && ["title", "description", "body"].includes(name);
+  const isNewText =
+    isTrusted && ["title", "description", "body", "reason"].includes(name);
   for (const box of form?.querySelectorAll<HTMLInputElement>("[name=isEmergency]") ?? [])
     if (name === box.name ? box !== target : isNewText && box.value === "no")
       box.checked = false;
@@ -37,9 +38,15 @@ function withdrawAnswer({ target, isTrusted }: Event): void {
 /** People go on talking about a danger that is over, so on a resolved ticket no alarm is promised without a tick. */
 export function DangerQuestion({ isResolved = false }: { isResolved?: boolean }): VNode {
   const ref = useRef<HTMLDivElement>(null);
-  const { title = "", description, body, isEmergency } = useTyped(ref, withdrawAnswer);
+  const {
+    title = "",
+    description,
+    body,
+    reason,
+    isEmergency,
+  } = useTyped(ref, withdrawAnswer);
   // The same text as the server will read: a report without details repeats its title.
-  const text = `${title}\n${description || body || title}`.trim();
+  const text = `${title}\n${description || body || reason || title}`.trim();
   const { danger: found, isCurrent } = useDangerCheck(text);
   const general = { kind: "other", name: t.emergency, advice: t.advice } as const;
   const danger = found ?? (isEmergency === "yes" ? general : null);

@@ -39,6 +39,7 @@ export function ReporterSteps({
             to="open"
             title={t.reopen}
             label={t.stillWrong}
+            asksAboutDanger
           />
         </div>
       )}

@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import { api, type Input, type Ticket } from "../api/api.ts";
+import { DangerQuestion, readAnswer } from "../danger/question.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
 import { explain, t } from "./words.ts";
@@ -16,13 +17,19 @@ export const StepWithReason = (props: {
   title: string;
   label?: string;
   help?: string;
+  /** The reason may report a danger. */
+  asksAboutDanger?: boolean;
 }): VNode => (
   <DialogButton
     title={props.title}
     draft={`ticket/${props.ticket.id}/${props.to}`}
     explain={explain}
-    onSubmit={({ text }) =>
-      takeStep(props.ticket, { to: props.to, reason: text("reason") })
+    onSubmit={(values) =>
+      takeStep(props.ticket, {
+        to: props.to,
+        reason: values.text("reason"),
+        isEmergency: readAnswer(values),
+      })
     }
   >
     <TextArea
@@ -32,5 +39,6 @@ export const StepWithReason = (props: {
       rows={3}
       maxLength={1_000}
     />
+    {props.asksAboutDanger && <DangerQuestion isResolved />}
   </DialogButton>
 );

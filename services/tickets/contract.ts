@@ -311,9 +311,9 @@ export const tickets = defineContract({
     }),
     transition: action({
       summary:
-        "Change the status of a ticket. `resolved` requires a resolution, `deferred` requires deferUntil, `cancelled` and reopening require a reason",
+        "Change the status of a ticket. `resolved` requires a resolution, `deferred` requires deferUntil, `cancelled` and reopening require a reason. `isEmergency` counts only for `open`",
       access: "user",
-      params: { id: Id, ...stepParams },
+      params: { id: Id, ...stepParams, isEmergency },
       result: TicketSchema,
       rest: command("/tickets/{id}/transitions"),
     }),

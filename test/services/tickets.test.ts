@@ -61,16 +61,17 @@ it.each([
 });
 
 it.each([
-  ["It smells strongly of gas again.", 2],
-  ["The tiles are still missing.", 1],
+  ["It smells strongly of gas again.", true, 2],
+  ["The tiles are still missing after the gas leak.", undefined, 1],
+  ["The wall is still black from the fire.", false, 1],
 ])(
-  "alarms for a gas ticket that is reopened with “%s” %d times",
-  async (reason, count) => {
+  "alarms for a gas ticket that is reopened with “%s” and the answer %s %d times",
+  async (reason, isEmergency, count) => {
     const { id } = await report({ description: "It smells strongly of gas." });
     const asManager = tickets.as(newActor("manager", buildingId));
     for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Sealed." }])
       await asManager("tickets.transition", { id, ...step });
-    await tickets.as(ann)("tickets.transition", { id, to: "open", reason });
+    await tickets.as(ann)("tickets.transition", { id, to: "open", reason, isEmergency });
     expect(
       await tickets.published("ticket.danger_reported", { ticketId: id }),
     ).toHaveLength(count);

@@ -1,6 +1,6 @@
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { raiseDeclared } from "../alarm.ts";
+import { raiseDeclared, raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
 import { transition as decide, stepOf } from "../model.ts";
 import { namesBefore } from "../names.ts";
@@ -10,7 +10,7 @@ import { viewTicket } from "../views.ts";
 
 export const transition = implement("tickets.transition", async (context) => {
   const { params, actor, ifMatch, store } = context;
-  const { id, ...asked } = params;
+  const { id, isEmergency, ...asked } = params;
   const step = stepOf(asked);
   const reason = step.to === "open" && step.reason;
   const dangers = reason ? dangersOf({ title: "", description: reason }) : [];
@@ -21,8 +21,9 @@ export const transition = implement("tickets.transition", async (context) => {
     );
     const isStaff = isStaffOf(actor, after.buildingId);
     await stepTaken(tx, before, after, actor.userId, { isReasonPrivate: !isStaff });
-    if (isStaff || dangers.length === 0) return viewTicket(after, names);
-    // A danger that has returned is news, although it has raised this ticket before.
-    return viewTicket(await raiseDeclared(tx, after, dangers, actor, names), names);
+    if (isEmergency && step.to === "open")
+      return viewTicket(await raiseDeclared(tx, after, dangers, actor, names), names);
+    if (isStaff || isEmergency === false) return viewTicket(after, names);
+    return viewTicket(await raiseFor(tx, after, dangers, names), names);
   });
 });

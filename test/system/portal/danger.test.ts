@@ -147,6 +147,31 @@ describeInChromium("a text that sounds like a danger", () => {
     }
   });
 
+  it("in the reason for reopening gets the advice, and alarms again after a tick", async () => {
+    const path = await report(GAS);
+    await rest.ok(200, rest.as(manager).patch(path, { priority: "normal" }));
+    for (const priority of ["normal", "urgent"]) {
+      for (const step of [
+        { to: "in_progress" },
+        { to: "resolved", resolution: "Dicht." },
+      ])
+        await rest.ok(200, rest.as(manager).post(`${path}/transitions`, step));
+      const page = await open(`/app${path}`);
+      await page.getByRole("button", { name: "Es ist nicht behoben" }).click();
+      const dialog = page.getByRole("dialog");
+      await dialog.locator("[name=reason]").fill(GAS);
+      await dialog.getByText("Wenn das gerade passiert").waitFor();
+      if (priority === "urgent") await dialog.getByLabel(YES).check();
+      await look(page, "danger-reopening");
+      await dialog.locator("[type=submit]").click();
+      await dialog.waitFor({ state: "hidden" });
+      expect((await rest.as(manager).get(path)).body).toMatchObject({
+        status: "open",
+        priority,
+      });
+    }
+  });
+
   it("while it is half typed does not make the whole an emergency", async () => {
     const path = await report("Der Wasserhahn tropft");
     const page = await open(`/app${path}`);
