@@ -29,10 +29,11 @@ import {
 const { folder, mongoUrl, client } = await setUp((defer) => installLibrary(ROOT, defer));
 const defer = deferPerTest();
 
+const readAll = (service: string, collection: string) =>
+  client.db(`app_${service}`).collection(collection).find().toArray();
+
 const listArticles = async (service: string, collection: string): Promise<string[]> =>
-  (await client.db(`app_${service}`).collection(collection).find().toArray())
-    .map(({ sku }) => sku)
-    .sort();
+  (await readAll(service, collection)).map(({ sku }) => sku).sort();
 
 describe.each(frozenLibraries())(
   "a program written against %s",
@@ -90,9 +91,8 @@ describe.each(frozenLibraries())(
     });
 
     it("finishes what its shop has left waiting, and does nothing twice", async () => {
-      const { at, collections, rabbit, placed, pause }: ShopRecording = JSON.parse(
-        readFileSync(shopRecordingFile(release), "utf8"),
-      );
+      const { at, collections, rabbit, placed, pause, discarded }: ShopRecording =
+        JSON.parse(readFileSync(shopRecordingFile(release), "utf8"));
       const { amqpUrl, run } = await emptyServers();
       await loadDatabases(client, "app", collections);
       // The resume token is a place in the history of another MongoDB.
@@ -101,6 +101,7 @@ describe.each(frozenLibraries())(
       await putMessages(amqpUrl, rabbit.messages);
       expect(await listArticles("shipping", "shipments")).toEqual(["A-1"]);
       expect(await listArticles("survey", "surveys")).toEqual([]);
+      const earlierDigests = await readAll("digest", "digests");
 
       writeFiles(folder, {
         "later.mjs": `import { travelTo } from "${join(ROOT, "test/support/stored-formats/time.ts")}";
@@ -112,14 +113,19 @@ describe.each(frozenLibraries())(
         placed,
         attempts: { a2: 6, a3: 6 },
         pauses: pause ? [expect.objectContaining(pause)] : [],
-        digestsWhilePaused: 0,
+        digestsWhilePaused: earlierDigests.length,
       });
       // A stored schedule makes up for both missed times with one run. A new one begins now.
-      expect(
-        await client.db("app_digest").collection("digests").find().toArray(),
-      ).toMatchObject(pause ? [{ dueAt: new Date("2080-01-09T10:15:00Z") }] : []);
-      expect(await listArticles("orders", "orders")).toEqual(ordered);
-      expect(await listArticles("survey", "surveys")).toEqual(ordered);
+      expect(await readAll("digest", "digests")).toMatchObject(
+        pause ? [...earlierDigests, { dueAt: new Date("2080-01-09T10:15:00Z") }] : [],
+      );
+      const everOrdered = ordered.concat(discarded ?? []).sort();
+      expect(await listArticles("orders", "orders")).toEqual(everOrdered);
+      expect(await listArticles("survey", "surveys")).toEqual(everOrdered);
+      const audit = await readAll("shipping", "dead_letter_audit");
+      expect(audit.filter(({ step }) => step === "dropped")).toHaveLength(
+        discarded ? 1 : 0,
+      );
       expect(await listArticles("shipping", "shipments")).toEqual([
         "A-1",
         "A-2",

@@ -30,6 +30,10 @@ broker.createService((await import(join(folder, "digest.mjs"))).digest);
 later.defer(() => broker.stop());
 await broker.start();
 
+await broker.call("digest.jobsRunNow", { kind: "write" });
+await waitFor(() => client.db("app_digest").collection("digests").findOne(), {
+  message: "the first digest",
+});
 const pause = { service: "digest", kind: "write", reason: "Its layout is wrong." };
 await broker.call("relay.pause", pause);
 
@@ -57,13 +61,31 @@ await putMessages(amqpUrl, messages);
 broker.createService(shipping);
 await broker.waitForServices("shipping");
 
+const waitForLetter = (): Promise<Body> =>
+  waitFor(
+    async () =>
+      (await broker.call("shipping.deadLetters.list", { status: "open" })).items[0],
+    { message: "the dead letter", deadlineMs: 90_000, everyMs: 500 },
+  );
+
+const discarded = "junk";
+console.log(`${discarded} is edited and discarded, and its first form is sent again`);
+await broker.destroyService("shipping");
+await broker.call("orders.place", { sku: discarded });
+await waitForMessage("shipping.q");
+const [junk] = await takeMessages(amqpUrl);
+await putMessages(amqpUrl, [junk]);
+broker.createService(shipping);
+await broker.waitForServices("shipping");
+const { id } = await waitForLetter();
+await broker.call("shipping.deadLetters.edit", { id, payload: { sku: "B-6" } });
+await broker.call("shipping.deadLetters.discard", { id, reason: "Nobody wants it." });
+const resent = { ...JSON.parse(junk.content), timestamp: new Date() };
+messages.push({ ...junk, content: JSON.stringify(resent) });
+
 console.log("a2 is a dead letter");
 await place("a2");
-await waitFor(async () => (await broker.call("shipping.deadLetters.list")).items[0], {
-  message: "the dead letter",
-  deadlineMs: 90_000,
-  everyMs: 500,
-});
+await waitForLetter();
 
 console.log("a3 waits for its last retry");
 await place("a3");
@@ -86,5 +108,6 @@ const recording: ShopRecording = {
   rabbit: { ...(await topologyAt(amqpUrl)), messages },
   placed,
   pause,
+  discarded,
 };
 writeFileSync(shopRecordingFile(release), `${JSON.stringify(recording)}\n`);

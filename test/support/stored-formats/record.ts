@@ -27,6 +27,7 @@ import { keepBooks } from "./books.ts";
 import { correctBooks } from "./corrections.ts";
 import { dumpDatabases, movePublicationTimes } from "./databases.ts";
 import { effectsOf, replayAll } from "./effects.ts";
+import { declareEmergencies } from "./emergencies.ts";
 import { keepIdentities } from "./identities.ts";
 import { bookSauna, divideBankEntry, pauseConsumers } from "./pauses.ts";
 import { putMessages, takeMessages, topologyAt, withChannel } from "./queues.ts";
@@ -87,6 +88,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
       await giveUpJob(release, node.broker);
     }
     if (format >= 6) await keepIdentities(house, office);
+    if (format >= 8) await declareEmergencies(house);
     if (format >= 7) {
       await divideBankEntry(office);
       await leaveSauna();

@@ -19,6 +19,8 @@ export interface ShopRecording {
   placed: Record<string, { orderId: string }>;
   /** From 1.4.0: the shop has a schedule, whose kind of job is paused. */
   pause?: { service: string; kind: string; reason: string };
+  /** From 1.5.0: the article of a discarded event, whose copy waits in the queue. The schedule has also run once. */
+  discarded?: string;
 }
 
 export const shopRecordingFile = (release: string): string =>
