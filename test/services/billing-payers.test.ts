@@ -291,7 +291,7 @@ describe("another name with a first day", () => {
     [{ isSamePerson: true }, true],
     [{}, true],
   ])("with %o keeps the address and the phone: %s", async (answer, isKept) => {
-    const { contactId: id } = await openCharged();
+    const { contactId: id } = await (await openHouse()).addFlat("A1", { name: "Anna" });
     const reach = { email: `${id}@example.com`, phone: "+4915123456789" };
     await records("updateContact", { id, ...reach });
     const change = { id, name: "Bert", from: "2025-03-11", ...answer };
@@ -307,7 +307,7 @@ describe("another name with a first day", () => {
   ])(
     "with %o gives the seller her address back when it is undone with %o",
     async (buyer, seller) => {
-      const { contactId: id } = await openCharged();
+      const { contactId: id } = await (await openHouse()).addFlat("A1", { name: "Anna" });
       const reach = { email: `${id}@example.com`, phone: "+4915123456789" };
       const { name } = await records("updateContact", { id, ...reach });
       const sale = { id, name: "Bert", from: "2025-03-11", isSamePerson: false };

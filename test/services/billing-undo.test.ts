@@ -209,17 +209,18 @@ describe("a correction", () => {
   });
 
   it.each([
-    [21_000, 0, [10_000, 10_000, 5_000, 10_000]],
-    [21_000, 500, [9_500, 9_500, 4_500, 9_500]],
-    [3_000, 0, [20_000, 10_000, 5_000, 28_000]],
+    [21_000, 0, [10_000, 10_000, 5_000, 10_000], [11_000, 10_000]],
+    [21_000, 500, [9_500, 9_500, 4_500, 9_500], [11_000, 10_000]],
+    [3_000, 0, [20_000, 10_000, 5_000, 28_000], [3_000]],
   ])(
     "sets a mistake of %d against the days that leave, and keeps goodwill of %d",
-    async (mistake, goodwill, owed) => {
+    async (mistake, goodwill, owed, setOffs) => {
       const house = await openCharged({ name: "Ann" }, { payer: "tenant" });
       await credit(house, mistake, true);
       if (goodwill) await credit(house, goodwill);
       for (const [at, to] of ["2025-03-20", "2025-03-10", "2025-03-05", null].entries()) {
         await house.change({ to });
+        expect((await house.corrections())[0].setOff).toBe(setOffs[at]);
         await house.correct();
         expect([await house.balances(), (await house.preview(MARCH)).missing]).toEqual([
           [`Ann ${owed[at]}`],
@@ -230,34 +231,15 @@ describe("a correction", () => {
   );
 
   it.each([
-    [3_000, true, 3_000],
     [25_000, true, 21_000],
     [3_000, false, undefined],
   ])(
-    "says how much of %d (a mistake: %s) it sets off",
+    "says how much of %d (a mistake: %s) a sale sets off",
     async (amount, isMistake, setOff) => {
       const house = await openCharged();
       await credit(house, amount, isMistake);
       await house.change({ name: "Bert", from: "2025-03-11" });
       expect((await house.corrections()).map((one) => one.setOff)).toEqual([setOff]);
-    },
-  );
-
-  it.each([
-    [true, [2_000, 8_000]],
-    [false, [undefined, undefined]],
-  ])(
-    "says what each of two corrections sets off (a mistake: %s)",
-    async (isMistake, expected) => {
-      const house = await openCharged();
-      await credit(house, 10_000, isMistake);
-      const setOffs = [];
-      for (const to of ["2025-03-29", "2025-03-15"]) {
-        await house.change({ to });
-        setOffs.push(...(await house.corrections()).map((one) => one.setOff));
-        await house.correct();
-      }
-      expect(setOffs).toEqual(expected);
     },
   );
 
