@@ -319,8 +319,14 @@ describe("danger", () => {
         "Die Zeitung ist im Briefkasten eingeklemmt",
         "We got caught in the rain",
         "I pinned a note to the board",
+        "Rollladen klemmt\nBei mir ist der Gurt eingeklemmt.",
+        "Fenster\nIch glaube, die Dichtung ist eingeklemmt",
+        "Der Nachbar hat wieder die Fußmatte eingeklemmt",
       ],
       [
+        "Ich wurde eingeklemmt",
+        "Kind im Rollladen eingeklemmt",
+        "Ich habe mir die Hand im Tor eingeklemmt",
         "Mädchen im Hoftor eingeklemmt",
         "My hand is caught in the gate",
         "Сусіда затиснуло воротами",
@@ -361,12 +367,36 @@ describe("danger", () => {
     ],
     [
       "escaping water counts beside a repair, and also if it is hot",
-      ["No hot water", "Kein Warmwasser", "Toilet water running whole night"],
+      [
+        "No hot water",
+        "Kein Warmwasser",
+        "Toilet water running whole night",
+        "Fenster stark undicht",
+        "The tap leak is getting worse",
+      ],
       [
         "Big water leak\nPlease send someone",
         "Lots of water coming out under the sink",
+        "Large leak on the water line",
         "We had a new tap fitted and now water is pouring out",
         "Warmwasser spritzt aus dem Boiler",
+      ],
+    ],
+    [
+      "a hot or smelly room is no emergency",
+      [
+        "Im Treppenhaus ist es sehr heiß",
+        "Too hot in the room",
+        "Geruch\nIm Bad riecht es stark",
+        "Smell\nThere is a strange smell in the bathroom",
+        "Apartment has strong odor",
+      ],
+      [
+        "Im Bad riecht es stark nach Gas",
+        "In der Küche riecht es verbrannt",
+        "Strange smell in the bathroom, and we all feel dizzy",
+        "The socket in the bedroom is too hot",
+        "Im Treppenhaus ist es heiß und voller Rauch",
       ],
     ],
     [

@@ -29,7 +29,7 @@ const SIGN_STRENGTH = 1.5;
 /** In words, for each further concept of a sign. */
 const SIGN_REACH = 18;
 
-/** In words, between the concepts of a decisive sign. */
+/** In words, for each further concept of a decisive sign. */
 const DECISIVE_REACH = 3;
 
 const slotsOf = (sign: string): string[][] =>
@@ -80,9 +80,15 @@ export function read(all: readonly Word[]): Reading {
 export const mentionsAt = ({ byWord }: Reading, { first, last }: Span): Mention[] =>
   byWord.slice(first, last + 1).flat();
 
-/** The text without all words but those for places and things. */
+/** A room may be hot or smelly, also very. Beside any other concept, such as a heater, these may tell of a danger. */
+const DISCOMFORT = new Set(["room", "way", "hot", "smell", "much"]);
+
+/** The text without all words but those for places and things, and for a room's discomfort. */
 export function thingsOf(reading: Reading): Reading {
-  const byWord = reading.byWord.map((all) => all.filter((one) => isThing(one.concept)));
+  const isDiscomfort = reading.byWord.flat().every((one) => DISCOMFORT.has(one.concept));
+  const byWord = reading.byWord.map((all) =>
+    all.filter((one) => isDiscomfort || isThing(one.concept)),
+  );
   const words = reading.words.map((word, at) => (byWord[at]?.length ? word : ""));
   return { ...reading, words, byWord };
 }
@@ -116,12 +122,13 @@ export function hasDecisiveSign(reading: Reading, sentence: Span): boolean {
   const all = mentionsAt(reading, sentence);
   if (all.some(({ concept }) => DOUBTS.includes(concept))) return false;
   const stated = all.filter(({ first }) => !reading.negated.has(first));
-  return stated.some(({ first: from, last }) => {
-    const near = stated.filter(
-      ({ first }) => first >= from && first <= last + DECISIVE_REACH,
-    );
-    return DECISIVE_SLOTS.some((slots) => fits(slots, conceptsOf(near)));
-  });
+  return DECISIVE_SLOTS.some((slots) =>
+    stated.some(({ first: from, last }) => {
+      const to = last + DECISIVE_REACH * (slots.length - 1);
+      const near = stated.filter(({ first }) => first >= from && first <= to);
+      return fits(slots, conceptsOf(near));
+    }),
+  );
 }
 
 type Feature = [name: string, strength: number];

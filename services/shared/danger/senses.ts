@@ -73,6 +73,8 @@ const findBystander = finderOf(`
 const NO_FALL = /f(?:ä|ae)llen$/i;
 
 const COSTS = "*kosten/*preis/*preise/miete/mieten/costs/prices/rent/rents/bills";
+const FITTINGS =
+  "*gurt/*dichtung/*matte/*kabel/*schnur/*band/*schlauch/*schlüssel/*laden/*vorhang/jalousie/markise/zeitung/wäsche";
 /** The verbs of these wordings have another concept than alone. */
 const IDIOMS = [
   {
@@ -90,6 +92,13 @@ const IDIOMS = [
       ${COSTS} explod* | ${COSTS} ist/sind/has/have/are .. explod* | explodierend*/exploding ${COSTS}
       let me/us out of my/our/the/this lease/contract/tenancy/agreement
       fell/fallen/falling into arrears/debt | fell/fallen/falling a bit/month behind`),
+  },
+  {
+    verbs: ["pinned"],
+    concept: "stuck",
+    find: finderOf(`
+      ${FITTINGS} ist eingeklemmt | ist der/die/das ${FITTINGS} eingeklemmt
+      die/das/den ${FITTINGS} eingeklemmt`),
   },
 ];
 

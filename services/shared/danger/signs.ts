@@ -97,7 +97,7 @@ export const DECISIVE: readonly string[] = [
   "spill",
   "assault/fallen/lifeless",
   "water/hotWater gush",
-  "water leak much",
+  "water/hotWater/pipe leak much",
   "flood room/floor",
   "drip/leak/gush ceiling",
 ];
