@@ -8,7 +8,8 @@ export type Danger = Answer<"post", "/danger-checks">["danger"];
 interface Checked {
   text: string;
   danger: Danger;
-  hasFailed?: true;
+  /** The last text whose check has succeeded. */
+  judged: string;
 }
 
 /** This pause keeps somebody who types without a break within the route's limit. */
@@ -18,26 +19,23 @@ const PAUSE_MS = 700;
  * What the text sounds like. A slow check must not hold up sending, so it is no query, for which a form would wait, and
  * it takes only one of the browser's connections. If it fails, the last advice stays.
  */
-export function useDangerCheck(text: string): { danger: Danger; isCurrent: boolean } {
-  const [checked, setChecked] = useState<Checked>({ text: "", danger: null });
+export function useDangerCheck(text: string): Omit<Checked, "text"> {
+  const [checked, setChecked] = useState<Checked>({ text: "", danger: null, judged: "" });
   const [isBusy, setBusy] = useState(false);
   useEffect(() => {
     if (isBusy || text === checked.text) return;
-    if (!text) return setChecked({ text, danger: null });
+    if (!text) return setChecked({ text, danger: null, judged: text });
     setBusy(true);
     void api
       .post("/danger-checks", { body: { text } })
       .then(
-        ({ danger }) => setChecked({ text, danger }),
-        () => setChecked({ ...checked, text, hasFailed: true }),
+        ({ danger }) => setChecked({ text, danger, judged: text }),
+        () => setChecked({ ...checked, text }),
       )
       .then(() => pause(PAUSE_MS))
       .then(() => setBusy(false));
   }, [text, checked, isBusy]);
-  return {
-    danger: text ? checked.danger : null,
-    isCurrent: text === checked.text && !checked.hasFailed,
-  };
+  return { danger: text ? checked.danger : null, judged: checked.judged };
 }
 
 type Typed = Partial<

@@ -16,13 +16,17 @@ export const readAnswer = ({ has, text }: Values): boolean | undefined =>
 /** How long sending waits for a last check. */
 const LAST_CHECK_MS = 2_000;
 
-/** Half a sentence may sound like a danger that the whole one denies, so advice for an earlier text is checked again. */
+/**
+ * Half a sentence may sound like a danger that the whole one denies, so advice for an earlier text is checked again.
+ * Without an answer, the promise holds while that text is still there.
+ */
 export async function isAlarmPromised({ has, text }: Values): Promise<boolean> {
   if (!has("promise")) return false;
-  if (text("promise") === "current") return true;
-  const check = api.post("/danger-checks", { body: { text: text("body") } });
+  const [judged, body] = [text("promise"), text("body")];
+  if (judged === body) return true;
+  const check = api.post("/danger-checks", { body: { text: body } });
   const answer = await Promise.race([check, pause(LAST_CHECK_MS)]).catch(() => {});
-  return !!answer?.danger;
+  return answer ? !!answer.danger : body.includes(judged);
 }
 
 /** An answer replaces the other one, and a "no" ends when the person changes the text that it was given for. */
@@ -47,7 +51,7 @@ export function DangerQuestion({ isResolved = false }: { isResolved?: boolean })
   } = useTyped(ref, withdrawAnswer);
   // The same text as the server will read: a report without details repeats its title.
   const text = `${title}\n${description || body || reason || title}`.trim();
-  const { danger: found, isCurrent } = useDangerCheck(text);
+  const { danger: found, judged } = useDangerCheck(text);
   const general = { kind: "other", name: t.emergency, advice: t.advice } as const;
   const danger = found ?? (isEmergency === "yes" ? general : null);
   const isDenied = isEmergency === "no";
@@ -58,7 +62,7 @@ export function DangerQuestion({ isResolved = false }: { isResolved?: boolean })
         <div class="small mt-2">{isDenied ? t.noAlarm : alarm}</div>
         {!isDenied && <input type="hidden" name="isAlarming" />}
         {!isDenied && !isResolved && (
-          <input type="hidden" name="promise" value={isCurrent ? "current" : "earlier"} />
+          <input type="hidden" name="promise" value={judged} />
         )}
       </Advice>
       {/* The box always exists, so that a draft can restore it without a connection. */}

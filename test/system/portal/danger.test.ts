@@ -184,13 +184,16 @@ describeInChromium("a text that sounds like a danger", () => {
     expect((await rest.as(manager).get(path)).body.danger).toBeNull();
   });
 
-  it("raises a lowered ticket as promised, also if it is sent before its check", async () => {
+  it.each([
+    ["is answered", { times: 1 }],
+    ["gets no answer", {}],
+  ])("raises a lowered ticket as promised, if the last check %s", async (_, limit) => {
     const path = await report(GAS);
     await rest.ok(200, rest.as(manager).patch(path, { priority: "normal" }));
     const page = await open(`/app${path}`);
     await page.locator("[name=body]").fill(GAS);
     await advice(page, "Gashahn").waitFor();
-    await page.route("**/danger-checks", () => {}, { times: 1 });
+    await page.route("**/danger-checks", () => {}, limit);
     const lost = page.waitForRequest("**/danger-checks");
     await page.locator("[name=body]").fill(`${GAS}, schon wieder`);
     await lost;
