@@ -208,7 +208,12 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
         return this.transaction(ctx, async (tx) => tx.publis("a.b", {}));
       } } });
       // @ts-expect-error: options have a type
-      backbone({ mongoUrl: "", amqpUrl: "", prefetch: "many" });`;
+      backbone({ mongoUrl: "", amqpUrl: "", prefetch: "many" });
+      type Tx = import("@residents/backbone").Tx;
+      (await import("@residents/backbone")).jobsMixin({ kinds: [{
+        kind: "ship",
+        async run({ data }: { data: { sku: string } }) { return async (tx: Tx) => tx.publish("a.b", data); },
+      }] });`;
     expect(
       check("plain", {
         "a.mts": untyped,

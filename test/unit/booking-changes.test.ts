@@ -146,6 +146,16 @@ describe("a move", () => {
     expect(statusWhenPaid(ann)).toBe("pending_approval");
     expect(statusWhenPaid(manager)).toBe("confirmed");
   });
+  it("leaves the refund to the new time, also if it is made late", () => {
+    const cancellation = [{ hoursBefore: 48, refundPercent: 100 }];
+    const paid = booking({ cancellation, paymentId: "p" });
+    const at = inMs(47 * HOUR);
+    const far = { from: inMs(200 * HOUR), to: inMs(202 * HOUR), slots: 2 };
+    const refunds = [paid, move(paid, bookable(), far, ann, at)].map(
+      (one) => previewCancel(one, ann, at).refundPercent,
+    );
+    expect(refunds).toEqual([0, 100]);
+  });
   it("is for what has not begun and not ended", () => {
     expect(codeOf(() => checkMovable(booking(), now))).toBe("");
     expect(codeOf(() => checkMovable(booking(), span.from))).toBe("BOOKING_STARTED");

@@ -9,6 +9,7 @@ import {
   transition,
 } from "../../services/marketplace/jobs/decisions.ts";
 import {
+  hasBegunUnpaid,
   type JobDoc,
   type JobStatus,
   newJob,
@@ -111,6 +112,12 @@ describe("a job", () => {
   const { quote, offer, span } = accept(offered, { offerVersion: 1 }, "job", start);
   const pending = newJob("job", quote, offer, span, start);
   const booked = book(pending, "payment", start);
+
+  it("can still be booked by a payment that arrives five minutes after its start", () => {
+    const isTooLate = (ms: number) =>
+      hasBegunUnpaid(pending, new Date(span.from.getTime() + ms));
+    expect([0, 300_000, 300_001].map(isTooLate)).toEqual([false, false, true]);
+  });
 
   it("of one minor unit has a commission of none or all of it, and never loses any", () => {
     fc.assert(
