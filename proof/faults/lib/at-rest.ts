@@ -13,16 +13,19 @@ const isAtRest = ({ jobs, rows, consumers }: Work): boolean =>
   areConsumed(rows, consumers);
 
 /**
- * A timer can fall due between the quiet and the read, so a read that finds work is repeated. That hides no lost event and
- * no stuck job, because with either the system does not become quiet again.
+ * A timer can fall due after the quiet, so a read is repeated if it finds work, or if an event was written during it. That
+ * hides no lost event and no stuck job, because with either the system does not become quiet again.
  */
 export async function readAtRest(
   quiet: () => Promise<boolean>,
   read: () => Promise<Work>,
+  countRows: () => Promise<number>,
 ): Promise<{ isQuiet: boolean; work: Work }> {
   for (let reads = 1; ; reads++) {
     const isQuiet = await quiet();
+    const rowsBefore = await countRows();
     const work = await read();
-    if (!isQuiet || reads === MOST_READS || isAtRest(work)) return { isQuiet, work };
+    const isSettled = isAtRest(work) && (await countRows()) === rowsBefore;
+    if (!isQuiet || reads === MOST_READS || isSettled) return { isQuiet, work };
   }
 }

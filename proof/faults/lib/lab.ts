@@ -41,6 +41,7 @@ import type { KeptPromise, OwnServers } from "./scenario.ts";
 import type { FaultServers } from "./servers.ts";
 import {
   areConsumed,
+  countRows,
   type DatabaseOf,
   openFor,
   readConsumer,
@@ -464,6 +465,7 @@ export class Lab {
     const { isQuiet, work } = await readAtRest(
       () => this.#quietBy(deadline),
       () => this.#readWork(deadline),
+      () => countRows(this.database, this.contracts),
     );
     const wire = this.#wire
       ? new Map([...this.#beforeWire, ...(await this.#wire.counts())])

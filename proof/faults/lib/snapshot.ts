@@ -13,7 +13,22 @@ import { effectsOf } from "./effects.ts";
 
 export type DatabaseOf = (service: string) => Db;
 
-/** Reads all outbox rows, including replays. The relay's fence rows are not events and are skipped. */
+/** The relay's fence rows are not events. */
+const EVENTS = { fence: { $ne: true } };
+
+export async function countRows(
+  database: DatabaseOf,
+  contracts: readonly Contract[],
+): Promise<number> {
+  const counts = await Promise.all(
+    contracts.map(({ service }) =>
+      database(service).collection("outbox").countDocuments(EVENTS),
+    ),
+  );
+  return counts.reduce((sum, count) => sum + count, 0);
+}
+
+/** Reads all outbox rows, including replays. */
 export async function readRows(
   database: DatabaseOf,
   contracts: readonly Contract[],
@@ -21,10 +36,7 @@ export async function readRows(
   const all = await Promise.all(
     contracts.map(async ({ service }) => {
       const db = database(service);
-      const rows = await db
-        .collection("outbox")
-        .find({ fence: { $ne: true } })
-        .toArray();
+      const rows = await db.collection("outbox").find(EVENTS).toArray();
       const waiting = new Set(await unpublished(db));
       return rows.map((row) => rowFacts(row, service, !waiting.has(String(row._id))));
     }),
