@@ -14,6 +14,7 @@ export default scenario({
   row: 6,
   name: "leader-killed",
   fault: "three brokers: SIGKILL of the one that leads every queue, under load",
+  alone: "three brokers leave it no processor time; the scenario clusters covers it",
   deadlineMs: 180_000,
   async own(dataDir) {
     cluster = await RabbitCluster.start({
