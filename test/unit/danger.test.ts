@@ -326,6 +326,9 @@ describe("danger", () => {
       [
         "Ich wurde eingeklemmt",
         "Kind im Rollladen eingeklemmt",
+        "Hilfe, Hand in die Markise eingeklemmt",
+        "Der Mann unter der Markise ist eingeklemmt",
+        "Ein Kind im Laden ist eingeklemmt",
         "Ich habe mir die Hand im Tor eingeklemmt",
         "Mädchen im Hoftor eingeklemmt",
         "My hand is caught in the gate",

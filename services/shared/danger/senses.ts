@@ -75,7 +75,9 @@ const NO_FALL = /f(?:ä|ae)llen$/i;
 const COSTS = "*kosten/*preis/*preise/miete/mieten/costs/prices/rent/rents/bills";
 const FITTINGS =
   "*gurt/*dichtung/*matte/*kabel/*schnur/*band/*schlauch/*schlüssel/*laden/*vorhang/jalousie/markise/zeitung/wäsche";
-/** The verbs of these wordings have another concept than alone. */
+const PLACED = "in/im/an/am/unter/unterm/hinter/zwischen/durch/von/vom/bei/beim/mit";
+const ARTICLES = "der/die/das/dem/den";
+/** The verbs of these wordings have another concept than alone. The last wording that fits counts. */
 const IDIOMS = [
   {
     verbs: ["beating"],
@@ -99,6 +101,13 @@ const IDIOMS = [
     find: finderOf(`
       ${FITTINGS} ist eingeklemmt | ist der/die/das ${FITTINGS} eingeklemmt
       die/das/den ${FITTINGS} eingeklemmt`),
+  },
+  {
+    verbs: ["pinned"],
+    concept: "pinned",
+    find: finderOf(`
+      ${PLACED} ${ARTICLES} ${FITTINGS} eingeklemmt | ${PLACED} ${ARTICLES} ${FITTINGS} ist eingeklemmt
+      ${PLACED} ${FITTINGS} ist eingeklemmt`),
   },
 ];
 
