@@ -101,7 +101,11 @@ export class Run {
   /** @throws LockSharedError, which also prevents the commit */
   noteWrite(namespace: string, listIds?: () => Ids): void {
     const refusal = this.locks.noteWrite(namespace, listIds);
-    if (refusal) throw this.attempt.abort(refusal);
+    if (refusal) {
+      // Had a deferred insert been immediate, it might have thrown before this write.
+      const { isSpeculative } = this.attempt.writes;
+      throw this.attempt.abort(isSpeculative ? new DeferralFailed() : refusal);
+    }
     this.writes++;
   }
 

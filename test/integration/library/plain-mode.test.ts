@@ -91,3 +91,11 @@ it("a call whose parameters can't be restored does not run twice for a deferred 
   programs[0].input.bytes = new Uint8Array(1);
   expect((await compare({ programs })).answers).toEqual(["failed: 1"]);
 });
+
+it.each([
+  [["duplicate", "lockInBranches"], "failed: 11000"],
+  [["insert", "lockInBranches"], "failed: TRANSACTION_LOCK_SHARED"],
+])("a call fails with its first error: %j", async (steps, answer) => {
+  const { answers } = await compare({ programs: crowd("action", 1, steps) });
+  expect(answers).toEqual([answer]);
+});
