@@ -87,6 +87,12 @@ const EXCEPTIONS: readonly Exception[] = [
     why: "It reads them only when its copy is stale, so one measurement may have the read and the one before not.",
   },
   {
+    asked: /^\/ops\/self-check /,
+    reads: "ops.self_check",
+    growsWith: ["scan"],
+    why: "It joins the results of all machines, and each has one row.",
+  },
+  {
     asked: /^\/users\?q /,
     reads: "iam.users",
     growsWith: ["buildings", "years"],
