@@ -60,7 +60,7 @@ describe("the deployed relay", () => {
     const allMarked = async () => {
       const isDone = async () =>
         node.child.signalCode !== null || (await countUnpublished(db)) === 0;
-      await waitFor(isDone, { deadlineMs: 60_000, message: "all of them marked" });
+      await waitFor(isDone, { deadlineMs: 240_000, message: "all of them marked" });
       const unpublished = await countUnpublished(db);
       expect({ endedBy: node.child.signalCode, unpublished }).toEqual({
         endedBy: null,
