@@ -63,7 +63,7 @@ export function follow(child: ChildProcess, dataDir: string): Started {
       typeof wanted === "string" ? text.includes(wanted) : wanted.test(text);
     await waitFor(() => found() || code !== undefined, {
       deadlineMs,
-      message: `${wanted} in:\n${text}`,
+      message: () => `${wanted} in:\n${text}`,
     });
     if (!found())
       throw new Error(`It ended (${code}) without saying ${wanted}:\n${text}`);
@@ -71,7 +71,7 @@ export function follow(child: ChildProcess, dataDir: string): Started {
   const exited = async (deadlineMs = 20_000): Promise<number | null> => {
     await waitFor(() => code !== undefined, {
       deadlineMs,
-      message: `the exit; so far:\n${text}`,
+      message: () => `the exit; so far:\n${text}`,
     });
     return closed;
   };
