@@ -46,8 +46,11 @@ const LIBRARY: readonly Bench[] = [
   imports,
   shards,
 ];
-/** They share installations that run until the end, so nothing follows them. */
-const PRODUCT: readonly Bench[] = [reads, ticket, commands, burst, memory, idle];
+/**
+ * They share installations that run until the end, so nothing follows them. `idle` is the first, because the relay goes on
+ * working through a load's receipts after it.
+ */
+const PRODUCT: readonly Bench[] = [idle, reads, ticket, commands, burst, memory];
 /** They answer the questions of the other pages in docs/. */
 const ON_REQUEST: readonly Bench[] = [
   desk,
