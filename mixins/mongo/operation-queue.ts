@@ -4,6 +4,7 @@ import { BookkeepingError, concernsAll, isDuplicateKey } from "../util/errors/fa
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { inTime } from "../util/time/in-time.ts";
 import { isTransientTransactionError } from "./commit.ts";
+import { DeferralFailed, isOfTheWork, type WriteBuffer } from "./write-buffer.ts";
 
 const CAUGHT =
   ". MongoDB aborts a transaction at a duplicate key, even if the error is caught; remedy: use updateOne with upsert, look first, or catch the error outside of the transaction.";
@@ -42,6 +43,11 @@ export class OperationQueue {
   failure: { readonly error: unknown; readonly wasTold: boolean } | undefined;
   readonly #pending = new Set<Operation<unknown>>();
   readonly #tracked = new Set<Promise<unknown>>();
+  readonly #writes: WriteBuffer;
+
+  constructor(writes: WriteBuffer) {
+    this.#writes = writes;
+  }
 
   /** Whether code waits for an operation, as after `forEach(async …)`. */
   get isAwaited(): boolean {
@@ -58,7 +64,7 @@ export class OperationQueue {
           const wasTold = operation.isAwaited;
           // The driver has sent nothing then, so a function that handles the error can go on.
           const isHarmless = wasTold && error instanceof MongoInvalidArgumentError;
-          if (!isHarmless) this.fail(error, wasTold);
+          if (!isHarmless) this.failStep(error, wasTold);
           operation.markHandled();
           reject(error);
         }
@@ -77,7 +83,7 @@ export class OperationQueue {
       .catch(async (error: unknown) => {
         // An `await` takes a moment to subscribe.
         if (!operation.isAwaited) await Promise.resolve();
-        if (!operation.isAwaited) this.fail(error);
+        if (!operation.isAwaited) this.failStep(error);
       })
       .then(() => this.#tracked.delete(ended));
     this.#tracked.add(ended);
@@ -92,6 +98,16 @@ export class OperationQueue {
       await inTime(STRAY_MS, Promise.all(this.#tracked), Error).catch(() => {});
       await settlePromises();
     }
+  }
+
+  /**
+   * A step of the function has failed. Had a deferred insert been immediate, it might have thrown before that step, so the
+   * function must then run again.
+   * @returns the error to report, which may be an earlier one
+   */
+  failStep(error: unknown, wasTold = false): unknown {
+    if (this.#writes.isSpeculative && isOfTheWork(error)) this.fail(new DeferralFailed());
+    return this.fail(error, wasTold);
   }
 
   /** @returns the error to report, which may be an earlier one */

@@ -57,7 +57,7 @@ export class Run {
       // That code may finish before the rollback, because it would otherwise get an error that nobody catches, ending the
       // process.
       await queue.drain();
-      this.attempt.abort(new TransactionEndedError());
+      this.attempt.abort(queue.failStep(new TransactionEndedError()));
     }
     this.#hasEnded = true;
     if (this.#hasAborted) throw new RolledBack(result);
@@ -79,10 +79,7 @@ export class Run {
     const refusal = attempt.batch?.refuseCall();
     if (refusal) return Promise.reject(attempt.abort(refusal));
     attempt.writes.mayDefer = false;
-    if (!attempt.writes.isSpeculative) return undefined;
-    return attempt.send().then(() => {
-      attempt.writes.isSpeculative = false;
-    });
+    return attempt.writes.isSpeculative ? attempt.send() : undefined;
   }
 
   /** Hands out the session. We may not see what is done with it, so the optimisations that track operations are turned off. */
@@ -101,11 +98,7 @@ export class Run {
   /** @throws LockSharedError, which also prevents the commit */
   noteWrite(namespace: string, listIds?: () => Ids): void {
     const refusal = this.locks.noteWrite(namespace, listIds);
-    if (refusal) {
-      // Had a deferred insert been immediate, it might have thrown before this write.
-      const { isSpeculative } = this.attempt.writes;
-      throw this.attempt.abort(isSpeculative ? new DeferralFailed() : refusal);
-    }
+    if (refusal) throw this.attempt.abort(this.attempt.queue.failStep(refusal));
     this.writes++;
   }
 
@@ -189,7 +182,7 @@ export class Run {
     const inner = this.locks
       .runInner(work)
       .catch((error: unknown) => {
-        if (this.writes > before) queue.fail(error, true);
+        if (this.writes > before) queue.failStep(error, true);
         throw error;
       })
       .finally(() => {

@@ -9,8 +9,8 @@ import { type SendWrites, WriteBuffer } from "./write-buffer.ts";
 export class TransactionAttempt {
   readonly client: MongoClient;
   readonly session: ClientSession;
-  readonly queue = new OperationQueue();
   readonly writes = new WriteBuffer();
+  readonly queue = new OperationQueue(this.writes);
   /** These run after a rollback, the last one first, so that a data layer such as Mongoose can forget what it has written. */
   readonly rollbackHooks: (() => void)[] = [];
   state: "open" | "aborted" | "committing" = "open";

@@ -28,16 +28,20 @@ export class DeferralFailed extends Error {
  */
 const neverDeferring = new WeakSet<Db>();
 
+/** Neither a conflict nor an outage, so immediate inserts may lead to another error. */
+export const isOfTheWork = (error: unknown): boolean =>
+  !isTransientTransactionError(error) && !concernsAll(error);
+
 export type SendWrites = (writes: readonly WritesOf[]) => Promise<void>;
 
 export class WriteBuffer {
   mayDefer = true;
-  /** Inserts have been deferred, and MongoDB may not have accepted them yet. */
-  isSpeculative = false;
   /** Only the order within a collection can matter. */
   readonly #byNamespace = new Map<string, WritesOf>();
   /** Set while deferred inserts wait to be sent. */
   #deferredTo: Db | undefined;
+  /** The number of steps with deferred inserts that have been taken, and have not succeeded. */
+  #unconfirmed = 0;
 
   get isEmpty(): boolean {
     return this.#byNamespace.size === 0;
@@ -45,6 +49,11 @@ export class WriteBuffer {
 
   get hasDeferred(): boolean {
     return this.#deferredTo !== undefined;
+  }
+
+  /** Inserts have been deferred, and MongoDB has not accepted them yet. */
+  get isSpeculative(): boolean {
+    return this.hasDeferred || this.#unconfirmed > 0;
   }
 
   has(namespace: string): boolean {
@@ -82,7 +91,6 @@ export class WriteBuffer {
       );
     if (!isPossible) return false;
     this.#deferredTo = db;
-    this.isSpeculative = true;
     return true;
   }
 
@@ -99,12 +107,17 @@ export class WriteBuffer {
     const { hasDeferred } = this;
     this.#byNamespace.clear();
     this.#deferredTo = undefined;
+    if (hasDeferred) this.#unconfirmed++;
     return () =>
-      send(writes).catch((error: unknown) => {
-        if (hasDeferred && !isTransientTransactionError(error) && !concernsAll(error))
-          throw new DeferralFailed();
-        rethrowFromBackbone(error);
-      });
+      send(writes).then(
+        () => {
+          if (hasDeferred) this.#unconfirmed--;
+        },
+        (error: unknown) => {
+          if (hasDeferred && isOfTheWork(error)) throw new DeferralFailed();
+          rethrowFromBackbone(error);
+        },
+      );
   }
 }
 

@@ -93,9 +93,23 @@ it("a call whose parameters can't be restored does not run twice for a deferred 
 });
 
 it.each([
-  [["duplicate", "lockInBranches"], "failed: 11000"],
-  [["insert", "lockInBranches"], "failed: TRANSACTION_LOCK_SHARED"],
-])("a call fails with its first error: %j", async (steps, answer) => {
-  const { answers } = await compare({ programs: crowd("action", 1, steps) });
-  expect(answers).toEqual([answer]);
+  ["lockInBranches", "TRANSACTION_LOCK_SHARED"],
+  ["throwInside", "BROKEN"],
+  ["badUpdate", 14],
+  ["callAfterFailure", 14],
+  ["strayRead", "TRANSACTION_ENDED"],
+])("a call fails with its first error: %s", async (step, code) => {
+  const programs = crowd("action", 2, ["insert", step], { 1: ["duplicate", step] });
+  const { answers } = await compare({ programs });
+  expect(answers).toEqual([`failed: ${code}`, "failed: 11000"]);
+});
+
+it.each([
+  [["insert", "throw"]],
+  [["insert", "read", "badUpdate"]],
+  [["insertLater", "badUpdate"]],
+])("a failure that can hide no duplicate causes no second run: %j", async (steps) => {
+  const programs = crowd("action", 1, ["countRuns", ...steps]);
+  const { shop } = await compare({ programs });
+  expect(parse(shop.totals)).toContainEqual({ _id: "0.0", n: 1 });
 });

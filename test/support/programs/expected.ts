@@ -1,8 +1,8 @@
 /** What programs must leave, by their steps alone. The comparison can't see what both modes do wrong. */
 import { expect } from "@jest/globals";
+import { ACCIDENTS } from "./generate.ts";
 
-const WITHOUT_EFFECT =
-  "duplicate duplicateCaught changeBytes throw forEach abort lockInBranches".split(" ");
+const WITHOUT_EFFECT = [...ACCIDENTS, "changeBytes", "callAfterFailure"];
 const ADDING = "insert insertLater nest nestOwnContext nestStore compare".split(" ");
 const TAKING_IDS = [...ADDING, "nestOtherService", "schedule", "countEarlier"];
 

@@ -36,11 +36,14 @@ const BESIDE_TX = [
   "compare",
   "changeInputBesideCall",
 ];
-const ACCIDENTS = [
+export const ACCIDENTS = [
   "duplicate",
   "duplicateCaught",
   "throw",
+  "throwInside",
+  "badUpdate",
   "forEach",
+  "strayRead",
   "abort",
   "lockInBranches",
 ];

@@ -155,12 +155,23 @@ export const STEPS = {
     );
   },
   callWriter: ({ call, owner }) => call("other.write", { owner }),
+  /** No rollback undoes this. */
+  countRuns: ({ outside, owner }) =>
+    outside
+      .collection("totals")
+      .updateOne({ _id: owner }, { $inc: { n: 1 } }, { upsert: true }),
 
   duplicate: (run) => rows(run).insertOne({ _id: "taken" }),
   duplicateCaught: (run) => STEPS.duplicate(run).catch(() => {}),
   throw() {
     throw Object.assign(new Error("Broken."), { code: "BROKEN" });
   },
+  throwInside: (run) =>
+    run.service.transaction(run.ctx, (tx) => addRow(run)(tx).then(STEPS.throw)),
+  /** MongoDB refuses it. It needs no row, so deferred inserts go on waiting. */
+  badUpdate: ({ tx, owner }) =>
+    tx.collection("fences").updateOne({ _id: owner }, { $inc: { n: "one" } }),
+  callAfterFailure: (run) => STEPS.badUpdate(run).catch(() => STEPS.callWriter(run)),
   /**
    * The first read sends deferred inserts, and the second those that stray code has made meanwhile. A service that takes the
    * session before that would never defer again, in any later round.
@@ -182,6 +193,10 @@ export const STEPS = {
       await addRow(run)(run.tx);
     };
     run.atEnd(() => [1, 2].forEach(() => void stray().catch(() => {})));
+  },
+  strayRead({ tx, owner, atEnd }) {
+    const stray = async () => await tx.collection("fences").findOne({ _id: owner });
+    atEnd(() => void stray().catch(() => {}));
   },
   /** A real one: somebody else changes a document between the snapshot and the write. */
   async conflict({ tx, outside, owner, isFirst }) {
