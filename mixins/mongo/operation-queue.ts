@@ -1,9 +1,8 @@
 /** Runs the operations of a transaction in the order of their calls, one at a time. After a failure, it sends nothing more. */
 import { MongoInvalidArgumentError } from "mongodb";
-import { BookkeepingError, concernsAll, isDuplicateKey } from "../util/errors/failure.ts";
+import { BookkeepingError, isDuplicateKey } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { inTime } from "../util/time/in-time.ts";
-import { isTransientTransactionError } from "./commit.ts";
 import { DeferralFailed, isOfTheWork, type WriteBuffer } from "./write-buffer.ts";
 
 const CAUGHT =
@@ -114,7 +113,7 @@ export class OperationQueue {
   fail(error: unknown, wasTold = false): unknown {
     this.failure ??= { error, wasTold };
     const first = this.failure.error;
-    if (isTransientTransactionError(first) || concernsAll(first)) return first;
+    if (!isOfTheWork(first)) return first;
     return this.failure.wasTold || error instanceof BookkeepingError ? error : first;
   }
 

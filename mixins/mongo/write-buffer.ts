@@ -28,7 +28,7 @@ export class DeferralFailed extends Error {
  */
 const neverDeferring = new WeakSet<Db>();
 
-/** Neither a conflict nor an outage, so immediate inserts may lead to another error. */
+/** The error is neither a conflict nor an outage, so it depends on what the function has done. */
 export const isOfTheWork = (error: unknown): boolean =>
   !isTransientTransactionError(error) && !concernsAll(error);
 
