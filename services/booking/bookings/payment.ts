@@ -1,4 +1,5 @@
 /** The effects of a payment on its booking. */
+import { MINUTE_MS } from "#backbone/basics";
 import { type BookingDoc, dueOf, step } from "../model.ts";
 
 /** `late`: the booking is no longer available, so the payment is refunded in full. */
@@ -7,6 +8,18 @@ export type Paid =
   | { booking: BookingDoc; late: true; reason: string };
 
 const TOO_LATE = "The payment could not be confirmed in time.";
+/** A payment of the last second before the start is reported within this time. */
+const GRACE_MS = 5 * MINUTE_MS;
+
+/**
+ * The hold waits for the payment's event, which a pause or an outage may delay, and meanwhile the guest can't check in.
+ * At least half of a short booking or check-in period must be left.
+ */
+function isTooLate(paid: BookingDoc, now: Date): boolean {
+  const start = paid.from.getTime();
+  const usableMs = (dueOf(paid)?.at ?? paid.from).getTime() - start;
+  return now.getTime() >= start + Math.min(GRACE_MS, usableMs / 2);
+}
 
 /** @returns undefined if the payment was already processed */
 export function pay(booking: BookingDoc, paymentId: string, now: Date): Paid | undefined {
@@ -14,9 +27,7 @@ export function pay(booking: BookingDoc, paymentId: string, now: Date): Paid | u
   if (booking.status === "pending_payment") {
     const to = booking.needsApproval ? "pending_approval" : "confirmed";
     const paid = step(booking, to, null, now);
-    // The hold waits for this event. After a pause or an outage, the time to check in or to use the room may be over.
-    const isOver = (dueOf(paid)?.at ?? now) <= now;
-    const after = isOver ? step(booking, "expired", TOO_LATE, now) : paid;
+    const after = isTooLate(paid, now) ? step(booking, "expired", TOO_LATE, now) : paid;
     return { booking: { ...after, paymentId }, late: false };
   }
   const reason =
