@@ -14,7 +14,7 @@ import {
   refundOf,
   refundPercent,
 } from "../../services/booking/bookings/policy.ts";
-import { bookable } from "../support/bookable.ts";
+import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 import { codeOf } from "../support/code-of.ts";
 import {
   ann,
@@ -126,12 +126,32 @@ describe("a move", () => {
       status: "confirmed",
       version: 2,
     });
-    const longer = { ...other, slots: 3 };
+    const longer = { ...other, to: inMs(75 * HOUR), slots: 3 };
     expect(
       codeOf(() =>
         move(booking({ amount: 20 }), bookable({ price: 10 }), longer, ann, now),
       ),
     ).toBe("MOVE_CHANGES_PRICE");
+  });
+  it.each([0, 20])("keeps the amount %d after the price has changed", (amount) => {
+    const moved = move(booking({ amount }), bookable({ price: 15 }), other, ann, now);
+    expect(moved).toMatchObject({ from: other.from, amount });
+  });
+  it("counts days, which differ in length when the clocks change", () => {
+    const flat = bookable({ unit: "day", openingHours: ALWAYS_OPEN, price: 5_000 });
+    const days = (first, last) => ({
+      from: new Date(first),
+      to: new Date(last),
+      slots: Math.round((Date.parse(last) - Date.parse(first)) / (24 * HOUR)),
+    });
+    const old = booking({
+      ...days("2027-03-20T00:00+01:00", "2027-03-22T00:00+01:00"),
+      amount: 8_000,
+    });
+    const moveTo = (last) =>
+      move(old, flat, days("2027-03-27T00:00+01:00", last), ann, now);
+    expect(moveTo("2027-03-29T00:00+02:00").amount).toBe(8_000);
+    expect(codeOf(() => moveTo("2027-03-30T00:00+02:00"))).toBe("MOVE_CHANGES_PRICE");
   });
   it("of a resident is approved anew, where that is needed", () => {
     const asks = bookable({ needsApproval: true });

@@ -17,7 +17,7 @@ import {
 } from "../errors.ts";
 import { type Booker, type BookingDoc, LIVE, step } from "../model.ts";
 import type { BookableDoc } from "../resources/resource.ts";
-import type { BookedSpan, Span } from "./period.ts";
+import { type BookedSpan, isSameLength, type Span } from "./period.ts";
 import { nextDrop, refundOf, refundPercent } from "./policy.ts";
 
 /** Limit of a single payment, in minor units. */
@@ -180,7 +180,11 @@ export function checkMovable(booking: BookingDoc, now: Date): void {
     throw new BookingStartedError();
 }
 
-/** If the resource requires approval, a resident's new time needs it again. @throws MoveChangesPriceError */
+/**
+ * The booking keeps its amount, even if the resource's price has changed. If the resource requires approval, a resident's
+ * new time needs it again.
+ * @throws MoveChangesPriceError
+ */
 export function move(
   booking: BookingDoc,
   resource: BookableDoc,
@@ -188,7 +192,9 @@ export function move(
   actor: Actor,
   now: Date,
 ): BookingDoc {
-  if (priceOf(resource, slots) !== booking.amount) throw new MoveChangesPriceError();
+  const hasSamePrice = priceOf(resource, slots) === booking.amount;
+  if (!hasSamePrice && !isSameLength(resource, booking, { from, to, slots }))
+    throw new MoveChangesPriceError();
   const again = resource.needsApproval && !isStaffOf(actor, resource.buildingId);
   const { holdExpiresAt } = booking;
   return revise(booking, now, {

@@ -85,6 +85,19 @@ export function checkSpan(
   return { from, to, slots: booked.length };
 }
 
+/** Days and half-days are counted, because their hours differ from day to day. */
+export function isSameLength(
+  resource: BookableDoc,
+  old: Span,
+  span: BookedSpan,
+): boolean {
+  const [from, to] = [old.from.getTime(), old.to.getTime()];
+  if (resource.unit === "hour")
+    return span.to.getTime() - span.from.getTime() === to - from;
+  const slots = daysOf(resource, from, to).flatMap((day) => day.slots);
+  return slots.filter(({ start, end }) => start < to && end > from).length === span.slots;
+}
+
 function checkMoment(
   { noticeMinutes, daysAhead, timeZone }: BookableDoc,
   from: Date,
