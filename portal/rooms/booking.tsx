@@ -3,6 +3,8 @@ import { useEffect, useState } from "preact/hooks";
 import { api, type Booking, download } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { moment, money, time } from "../language/format.ts";
+import { useIsPaid } from "../payments/paid.ts";
+import { t as payments } from "../payments/words.ts";
 import { manages, usePerson, worksIn } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -33,6 +35,7 @@ export default function OneBooking({ id }: { id: string }): VNode {
   const found = useApi("/bookings/{id}", { path: { id } });
   const timeZone = useTimeZone(found.data?.buildingId);
   const { me } = usePerson();
+  const isPaid = useIsPaid(id, found.data?.status === "pending_payment");
   return (
     <Page title={found.data?.resourceName ?? t.bookings} back="/app/bookings">
       <Loaded from={found}>
@@ -56,14 +59,15 @@ export default function OneBooking({ id }: { id: string }): VNode {
                 [t.reason, one.reason],
               ]}
             />
-            {one.status === "pending_payment" && one.holdExpiresAt && (
+            {isPaid && <p class="alert alert-info mt-3 mb-0">{payments.paidHelp}</p>}
+            {!isPaid && one.status === "pending_payment" && one.holdExpiresAt && (
               <p class="alert alert-warning mt-3 mb-0">
                 {(one.userId === me.id ? t.heldUntil : t.lapsesAt)({
                   at: time(one.holdExpiresAt, timeZone),
                 })}
               </p>
             )}
-            {OPEN.includes(one.status) && <Steps of={one} />}
+            {OPEN.includes(one.status) && <Steps of={one} isPaid={isPaid} />}
             <ZoneNote timeZone={timeZone} />
           </Card>
         )}
@@ -72,7 +76,7 @@ export default function OneBooking({ id }: { id: string }): VNode {
   );
 }
 
-function Steps({ of }: { of: Booking }): VNode {
+function Steps({ of, isPaid }: { of: Booking; isPaid: boolean }): VNode {
   const { me } = usePerson();
   const path = { id: of.id };
   const isOwn = of.userId === me.id;
@@ -82,7 +86,7 @@ function Steps({ of }: { of: Booking }): VNode {
   const mayCancel = !isRunning || worksIn(me, of.buildingId);
   return (
     <div class="d-flex flex-wrap gap-2 mt-3">
-      {isOwn && of.status === "pending_payment" && <Pay bookingId={of.id} />}
+      {isOwn && !isPaid && of.status === "pending_payment" && <Pay bookingId={of.id} />}
       {isOwn && of.status === "confirmed" && of.checkInOpensAt && (
         <ActionButton
           kind="primary"

@@ -4,6 +4,8 @@ import type { Booking, Resource } from "../api/api.ts";
 import { money, nameDay } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
+import { useIsPaid } from "../payments/paid.ts";
+import { t as payments } from "../payments/words.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { Badge, Row, Rows, Tabs, type Tone } from "../ui/page.tsx";
@@ -112,9 +114,13 @@ const TONES: Partial<Record<Booking["status"], Tone>> = {
   checked_in: "success",
 };
 
-export const Status = ({ of }: { of: Pick<Booking, "status"> }): VNode => (
-  <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
-);
+export function Status({ of }: { of: Pick<Booking, "id" | "status"> }): VNode {
+  return useIsPaid(of.id, of.status === "pending_payment") ? (
+    <Badge tone="info">{payments.paidUnconfirmed}</Badge>
+  ) : (
+    <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
+  );
+}
 
 export function BookingRows({ of }: { of: readonly Booking[] }): VNode {
   const { me } = usePerson();

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
 import { day, money, time } from "../../language/format.ts";
+import { t as payments } from "../../payments/words.ts";
 import { installed } from "../../shell/services.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
@@ -13,7 +14,7 @@ import { dotted, ProviderLink, span } from "../parts.tsx";
 import { terms } from "../words.ts";
 import { Proposal } from "./move.tsx";
 import { JobReviews } from "./reviews.tsx";
-import { JobStatus } from "./rows.tsx";
+import { JobStatus, useIsJobPaid } from "./rows.tsx";
 import { Steps } from "./steps.tsx";
 import { hints, t } from "./words.ts";
 
@@ -54,7 +55,7 @@ function Details({ of }: { of: Job }): VNode {
   const party = toParty(of);
   const place = usePlace(of.buildingId);
   const isProvider = party === "provider";
-  const hint = hintOf(of, party, place?.timeZone);
+  const hint = useIsJobPaid(of) ? payments.paidHelp : hintOf(of, party, place?.timeZone);
   const refund = Math.max(of.refundAmount ?? 0, of.refundedAmount);
   return (
     <>

@@ -1,6 +1,8 @@
 import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
 import { money } from "../../language/format.ts";
+import { useIsPaid } from "../../payments/paid.ts";
+import { t as payments } from "../../payments/words.ts";
 import { Badge, Row, Rows, type Tone } from "../../ui/page.tsx";
 import { toParty, usePlace } from "../hooks.ts";
 import { dotted, span } from "../parts.tsx";
@@ -17,9 +19,16 @@ const TONES: Readonly<Record<Job["status"], Tone>> = {
   cancelled: "secondary",
 };
 
-export const JobStatus = ({ of: { status } }: { of: Job }): VNode => (
-  <Badge tone={TONES[status]}>{statuses[status]}</Badge>
-);
+export const useIsJobPaid = ({ quoteId, status }: Job): boolean =>
+  useIsPaid(quoteId, status === "payment_pending");
+
+export function JobStatus({ of }: { of: Job }): VNode {
+  return useIsJobPaid(of) ? (
+    <Badge tone="info">{payments.paidUnconfirmed}</Badge>
+  ) : (
+    <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
+  );
+}
 
 function JobRow({ of }: { of: Job }): VNode {
   const place = usePlace(of.buildingId);

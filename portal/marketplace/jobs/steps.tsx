@@ -13,6 +13,7 @@ import { type Party, usePlace } from "../hooks.ts";
 import { explain } from "../refusals.ts";
 import { terms } from "../words.ts";
 import { Move } from "./move.tsx";
+import { useIsJobPaid } from "./rows.tsx";
 import { hints, t } from "./words.ts";
 
 type Status = Job["status"];
@@ -37,11 +38,12 @@ export function Steps({ of, party }: { of: Job; party: Party }): VNode {
 
 function Customer({ of }: { of: Job }): VNode {
   const { me } = usePerson();
+  const isPaid = useIsJobPaid(of);
   const isFresh =
     isIn(of, "completed") && Date.parse(of.completedAt ?? "") + DISPUTE_MS > Date.now();
   return (
     <>
-      {isIn(of, "payment_pending") && of.customerId === me.id && (
+      {isIn(of, "payment_pending") && !isPaid && of.customerId === me.id && (
         <Pay paymentId={of.paymentId} />
       )}
       {isIn(of, "booked") && <Move of={of} />}
