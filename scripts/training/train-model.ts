@@ -1,4 +1,4 @@
-/** Fits the heads of the language model, or prints how well they do. docs/operators/language-model.md explains the options. */
+/** Fits the heads of the language model, or prints how well they do. docs/contributors/measuring-rules.md explains the options. */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { loadModelFolder } from "../../cli/model/folder.ts";
@@ -42,7 +42,7 @@ run(async () => {
   const danger = formatHead(await trainDanger(embed, examples()));
   writeFileSync(
     new URL("../../services/ai/encoder/heads.ts", import.meta.url),
-    `/** Written by \`npm run model:train\`. docs/operators/language-model.md credits the data sets. */
+    `/** Written by \`npm run model:train\`. docs/contributors/measuring-rules.md credits the data sets. */
 export const ABUSE_HEAD: string = \`\n${abuse}\n\`;
 export const DANGER_HEAD: string = \`\n${danger}\n\`;\n`,
   );

@@ -155,8 +155,11 @@ it("gives up on a model that is too slow, and says so", async () => {
   ]);
 });
 
-describe("is as good as docs/developers/triage.md says", () => {
-  const page = readFileSync(join(ROOT, "docs/developers/triage.md"), "utf8").split("\n");
+describe("is as good as docs/contributors/measuring-rules.md says", () => {
+  const page = readFileSync(
+    join(ROOT, "docs/contributors/measuring-rules.md"),
+    "utf8",
+  ).split("\n");
   /** A text at the threshold may go either way on another processor. */
   function hold(row: string, outcomes: readonly boolean[]): void {
     const good = outcomes.filter(Boolean).length;

@@ -503,9 +503,9 @@ describe("moderation leaves alone", () => {
     expect(moderate("Das ist mein Platz. You are a bastard.").flagged).toBe(true));
 });
 
-it("triage and moderation are as good as docs/developers/triage.md says", () => {
+it("triage and moderation are as good as docs/contributors/measuring-rules.md says", () => {
   const page = readFileSync(
-    new URL("../../docs/developers/triage.md", import.meta.url),
+    new URL("../../docs/contributors/measuring-rules.md", import.meta.url),
     "utf8",
   );
   for (const { what, of, missed } of [...measure("unseen"), ...measure("later")]) {

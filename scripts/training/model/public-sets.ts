@@ -1,4 +1,4 @@
-/** Reads public data sets from clones of their repositories. docs/operators/language-model.md credits them. */
+/** Reads public data sets from clones of their repositories. docs/contributors/measuring-rules.md credits them. */
 import { hash } from "node:crypto";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";

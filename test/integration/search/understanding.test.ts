@@ -1,4 +1,4 @@
-/** Measures search and the built-in answers on the sets, and holds them to the figures in docs/developers/understanding.md. */
+/** Measures search and the built-in answers on the sets, and holds them to the figures in docs/contributors/measuring-rules.md. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
@@ -19,9 +19,10 @@ const searchIn = await setUp(async (defer) => {
   return indexHouses(world.client.db(`${world.env.DB_PREFIX}_search`));
 });
 
-const page = readFileSync(join(ROOT, "docs/developers/understanding.md"), "utf8").split(
-  "\n",
-);
+const page = readFileSync(
+  join(ROOT, "docs/contributors/measuring-rules.md"),
+  "utf8",
+).split("\n");
 /** In the order of the page's columns. */
 const SETS = [
   { house: "known", searches: SEARCHES, questions: QUESTIONS },

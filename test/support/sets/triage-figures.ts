@@ -1,4 +1,4 @@
-/** Prints the figures of docs/developers/triage.md for the parts that are named, or all, with the texts that go wrong. */
+/** Prints the figures of docs/contributors/measuring-rules.md for the parts that are named, or all, with the texts that go wrong. */
 import { dangersIn } from "#shared/danger/recognise";
 import { examples } from "../../../scripts/training/triage/train.ts";
 import { measure, PARTS } from "./triage-and-moderation.ts";
