@@ -1,5 +1,7 @@
 /**
  * The sequence of steps that brings a copy into a queue, or gives up. It is a generator, so the simulation runs it too.
+ * A missing queue is declared again without limit. If the queue keeps rejecting the copy, the caller decides: a retry
+ * becomes a dead letter, a waiting event stays in the consumer, and any other message returns to its queue.
  */
 import type { ConsumeMessage } from "amqplib";
 import { copyTo, plainCopyTo } from "./delivery.ts";

@@ -35,7 +35,10 @@ export interface PublisherOptions {
 const CHECK_MS = 250;
 /** Share of the confirm timeout for which a channel may be silent after a nack. */
 const AFTER_NACK = 0.1;
-/** The broker objects to a message itself, such as its size or its `user_id`. */
+/**
+ * The broker objects to a message itself, such as its size or its `user_id`. It does not say to which one, so the unconfirmed
+ * messages are sent again one at a time.
+ */
 const PRECONDITION_FAILED = 406;
 /** What amqplib throws for values that it can't encode. */
 const ENCODING_ERRORS: readonly unknown[] = ["TypeError", "RangeError", "SyntaxError"];

@@ -1,7 +1,8 @@
 /**
  * Moves messages from `{service}.dlq` to the archive: one document per consumer and event with its audit entry in one
  * transaction, then the ack. A dead letter has nowhere else to go, so the archiver waits for any obstacle: it keeps one
- * letter and retries with back-off, and returns the others to the queue once.
+ * letter and retries with back-off, and returns the others to the queue once. Each minute it tries another letter, in case
+ * only this one can't be stored.
  */
 
 import { setTimeout as delay } from "node:timers/promises";
@@ -44,7 +45,10 @@ const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 export const RENEW_AFTER = 8;
 /** How long a stop waits for the current batch, in milliseconds. */
 const STOP_MS = 8_000;
-/** Interval for checking replays in the inbox, and how often all letters are checked, in milliseconds. */
+/**
+ * Interval for checking replays in the inbox, and how often all letters are checked, in milliseconds. An erasure of stored
+ * responses that has failed is repeated at the same interval.
+ */
 const RESOLVE_MS = 30_000;
 const RESOLVE_ALL_EVERY = 20;
 

@@ -10,6 +10,7 @@ import { Pause } from "../util/time/pause.ts";
 import type { Gate } from "./gate.ts";
 import { Lanes, type Weights } from "./lanes.ts";
 
+/** Also the pause after a failed claim, which is repeated until the jobs can be read again. */
 export const POLL_MS = 1_000;
 
 export interface PoolOptions {

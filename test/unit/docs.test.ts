@@ -227,22 +227,28 @@ describe(".env.example", () => {
 });
 
 describe("docs/contributors/retries.md", () => {
-  const rows = read("docs/contributors/retries.md")
-    .split("\n")
-    .filter((line) => line.startsWith("| ") && !line.startsWith("| What | "))
-    .map((line) => line.slice(2, -2).split(" | "));
+  const [loops, places] = read("docs/contributors/retries.md")
+    .split("## Where the code is")
+    .map((part) =>
+      part
+        .split("\n")
+        .filter((line) => line.startsWith("| ") && !line.startsWith("| Situation | "))
+        .map((line) => line.slice(2, -2).split(" | ")),
+    );
 
-  it("has for each loop what ends it, who sees it, and what waits behind it", () => {
-    expect(rows.length).toBeGreaterThan(25);
-    for (const row of rows)
-      expect([row.length, row.every((cell) => cell.trim() !== "")]).toEqual([8, true]);
+  it("has for each loop its pause, what ends it, and who sees it", () => {
+    expect(loops.length).toBeGreaterThan(25);
+    for (const row of loops)
+      expect([row.length, row.every((cell) => cell.trim() !== "")]).toEqual([4, true]);
   });
 
-  it.each(rows.map((row) => [row[0], row[1], row[7]]))(
-    "%s: its file and its test are there",
-    (_, file, test) => {
-      expect(existsSync(join(ROOT, String(file).replaceAll("`", "")))).toBe(true);
-      expect(existsSync(join(ROOT, String(test).replaceAll("`", "")))).toBe(true);
-    },
-  );
+  it("says for each loop where its code is", () =>
+    expect(places.map(([situation]) => situation)).toEqual(
+      loops.map(([situation]) => situation),
+    ));
+
+  it.each(places)("%s: its file and its test are there", (_, file, test) => {
+    expect(existsSync(join(ROOT, file.replaceAll("`", "")))).toBe(true);
+    expect(existsSync(join(ROOT, test.replaceAll("`", "")))).toBe(true);
+  });
 });

@@ -208,6 +208,7 @@ export class StreamHub {
       if (stream.expiresAt <= clock) stream.end("token_expired", retryMs());
       else if (stream.checkAt <= now) void this.#check(stream);
     }
+    // This also repeats a failed read, for as long as anybody listens. Until then, the streams get only heartbeats.
     this.wake();
   }
 }

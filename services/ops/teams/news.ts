@@ -20,7 +20,7 @@ import { erasePerson, messageOfError } from "#backbone/support";
 import { TEAMS_QUEUE } from "./team.ts";
 
 const PREFETCH = 20;
-/** Pause before a failed message returns to its queue, in milliseconds. The queue's delivery limit ends this. */
+/** Pause before a failed message returns to its queue, in milliseconds. After 1,000 deliveries, it goes to `parked.dlq`. */
 const AGAIN_MS = 5_000;
 
 export function followNews(backbone: Backbone, logger: Logger): Subscription {
