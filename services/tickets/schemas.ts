@@ -108,7 +108,7 @@ export const TicketSchema = Type.Object({
       { email: nullable(Type.String()), phone: nullable(Type.String()) },
       {
         description:
-          "How to reach the reporter, for people who work on the ticket. Only in `GET /tickets/{id}`.",
+          "How to reach the reporter, from their user account or from the unit's contact list. Only in `GET /tickets/{id}`, for staff and the provider who works on the ticket.",
       },
     ),
   ),

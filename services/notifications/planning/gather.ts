@@ -41,6 +41,7 @@ export function gatheredSince(cause: object): Date | undefined {
 /** E-mails with the same time go out as one. Those held by quiet hours share their end already. */
 export function gathered(planned: Planned, since: Date | undefined, now: Date): Planned {
   if (!since || planned.channel !== "email" || planned.digest) return planned;
+  // Events of the same half minute share a time. Those of one action may fall into two, and then make two e-mails.
   const steps = Math.ceil(since.getTime() / GATHER_MS) + 1;
   const dueAt = planned.dueAt > now ? planned.dueAt : new Date(steps * GATHER_MS);
   return { ...planned, dueAt, digest: true };
