@@ -214,9 +214,11 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
   if (format === 2)
     it("takes the manual's requests that apply credit and rebuild the search", async () => {
       const admin = product.rest.as({ token: tokenOf(ADMIN.email) });
-      const page = readFileSync(join(ROOT, "docs/operators/earlier-builds.md"), "utf8");
-      const [, filter, apply] = /apply credit.*`(.+)`, `POST (.+)`/.exec(page);
-      const [, rebuild] = /`GET (\S+)` shows no rebuild.*`POST` one/.exec(page);
+      const page = readFileSync(join(ROOT, "docs/operators/older-releases.md"), "utf8");
+      const [, filter, apply] = /payer-accounts\?(\S+)`.*credit with `POST (\S+)`/.exec(
+        page,
+      );
+      const [, rebuild] = /`GET (\S+)` shows no rebuild.*`POST \1`/.exec(page);
       const { body } = await product.rest
         .as({ token: tokenOf(RESIDENT) })
         .get("/invoices?status=partly_paid");

@@ -28,7 +28,7 @@ ${rows.join("\n")}
 ## Moleculer's names
 
 For dashboards that were made for Moleculer's Prometheus reporter, the page also has these, with the labels \`namespace\` and \`node\`
-([to get \`nodeID\`](earlier-builds.md#metrics)). They are computed when the page is read, and are untyped, because their names do not
+([to get \`nodeID\`](older-releases.md#metrics)). They are computed when the page is read, and are untyped, because their names do not
 follow Prometheus' conventions.
 
 | Names | Labels | Meaning |
