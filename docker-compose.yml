@@ -1,4 +1,4 @@
-# The cluster on one server. Write .env as docs/operators/deployment.md says, then: docker compose up --build --detach
+# The cluster on one server. Write .env as docs/operators/compose.md says, then: docker compose up --build --detach
 # Every node joins through RabbitMQ's vhost `transporter`; events travel through the vhost `events`.
 
 x-service: &service

@@ -57,7 +57,7 @@ async function withRoot(name, url, work) {
     const cause = (error.cause?.message ?? error.message).replace(login, "");
     const remedy =
       error.codeName === "AuthenticationFailed" || error.status === 401
-        ? "the server keeps the root password of its first start, so set that one again; docs/operators/deployment.md says how to change it"
+        ? "the server keeps the root password of its first start, so set that one again; docs/operators/compose.md says how to change it"
         : "check that the server runs, and that this is an administrator's login";
     fail(`${name}: ${cause}; remedy: ${remedy}.`);
   }

@@ -1,4 +1,4 @@
-/** The first section of docs/operators/deployment.md. The tests are its steps, and build on each other. */
+/** The section "On one server" of docs/operators/deployment.md. The tests are its steps, and build on each other. */
 import { chmodSync, cpSync, existsSync, realpathSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
