@@ -184,10 +184,12 @@ export class Subscription {
       return this.#options.onDelivery({ message, channel });
     }
     this.#tell("the broker cancelled the consumer");
-    this.#consumerTag = undefined;
-    if (!this.#wanted) return;
-    void this.#options.repair();
-    this.#again();
+    if (this.#wanted) void this.#options.repair();
+    // At its consumer timeout, RabbitMQ 4.3 takes back only the overdue messages. Closing the channel returns the others too,
+    // which keeps their order. The next subscription waits for that.
+    const closing = closeChannel(channel);
+    this.#chain = this.#chain.then(() => closing);
+    this.#onClosed(channel);
   }
 
   async #cancel(): Promise<void> {

@@ -1,6 +1,8 @@
 /** An operator pauses a consumer or a kind of job, on all nodes. */
-import { describe, expect, it } from "@jest/globals";
+import { once } from "node:events";
+import { describe, expect, it, jest } from "@jest/globals";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { UnavailableError } from "#backbone/basics";
 import { checkHealth } from "#backbone/operations";
 import { settled } from "#backbone/testing";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -8,6 +10,7 @@ import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
+const [BASIC_CANCEL, BASIC_CANCEL_OK] = [0x3c_001e, 0x3c_001f];
 const meta = { user: { id: "kim" } };
 const range = (from, to) => Array.from({ length: to - from }, (_, at) => from + at);
 
@@ -27,6 +30,63 @@ async function openShop(options = {}) {
   const startNode = (schema) => ground.start([schema], { ...options, relay: false });
   return { ground, shop, step, place, startNode };
 }
+
+it("an ordered consumer that the broker cancels returns all its messages, and stays unsubscribed while it is paused", async () => {
+  const { ground, step, place, startNode } = await openShop({ ordered: ["shipping"] });
+  const seen = [];
+  let isAway = true;
+  const handle = async ({ payload: { n } }) => {
+    if (isAway) throw new UnavailableError("The stock is away.");
+    seen.push(n);
+  };
+  const node = await startNode({
+    name: "shipping",
+    mixins: [consumerMixin()],
+    consumes: { "order.placed": { handle, batch: false } },
+  });
+  const { consuming, connection, pauses } = node.backbone;
+  const { consumer } = node.getLocalService("shipping");
+  const probe = await connection.createChannel();
+  const dispatches = jest.spyOn(Object.getPrototypeOf(probe), "dispatchMessage");
+  defer(() => dispatches.mockRestore());
+  /** As RabbitMQ 4.3 at its consumer timeout: the oldest message returns, the consumer is cancelled, and the channel stays open. */
+  const timeOut = async () => {
+    await waitFor(() => consumer.report().held === 3, { message: "three messages" });
+    const at = dispatches.mock.calls.findLastIndex(
+      ([, message]) => message && JSON.parse(message.content).payload?.n === 0,
+    );
+    const [channel, [fields, oldest]] = [
+      dispatches.mock.contexts[at],
+      dispatches.mock.calls[at],
+    ];
+    const closed = once(channel, "close");
+    // amqplib's own cancel would forget the consumer, which a cancel by the broker must still find.
+    const cancel = { consumerTag: fields.consumerTag, nowait: false };
+    await channel.rpc(BASIC_CANCEL, cancel, BASIC_CANCEL_OK);
+    channel.nack(oldest);
+    channel.emit("cancel", fields);
+    await closed;
+  };
+  await place(range(0, 3));
+  await timeOut();
+  await waitFor(() => consumer.report().held === 3, { message: "their return" });
+  await step("pause", { service: "shipping", reason: "A broken release." });
+  await pauses.refresh();
+  await timeOut();
+  await waitFor(
+    async () => {
+      const { messageCount, consumerCount } = await probe.checkQueue("shipping.q");
+      return messageCount === 3 && consumerCount === 0;
+    },
+    { message: "a queue without a consumer" },
+  );
+  expect(consuming.connected).toBe(true);
+  isAway = false;
+  await step("resume", { service: "shipping" });
+  await pauses.refresh();
+  await ground.settled();
+  expect(seen).toEqual([0, 1, 2]);
+});
 
 describe.each([
   ["a consumer", []],
