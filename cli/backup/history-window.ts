@@ -4,6 +4,7 @@
  * `hostManager`, the backup must finish within the existing time.
  */
 import { type Db, MongoServerError } from "mongodb";
+import { isUnauthorized } from "#backbone/support";
 import { say } from "../terminal/say.ts";
 
 const PARAMETER = "minSnapshotHistoryWindowInSeconds";
@@ -62,14 +63,13 @@ export class HistoryWindow {
   }
 }
 
-const UNAUTHORIZED = 13;
 /** Returned by mongos, which does not have the parameter. */
 const INVALID_OPTIONS = 72;
 const DEFAULT_S = 300;
 
 const isRefusal = (error: unknown): boolean =>
   error instanceof MongoServerError &&
-  (error.code === UNAUTHORIZED || error.code === INVALID_OPTIONS);
+  (isUnauthorized(error) || error.code === INVALID_OPTIONS);
 
 function unasked(error: unknown): Record<string, unknown> {
   if (!isRefusal(error)) throw error;

@@ -1,7 +1,7 @@
 /** Checks whether a MongoDB server is suitable. */
 import { setTimeout as delay } from "node:timers/promises";
-import { MongoClient, MongoServerError } from "mongodb";
-import { hintOfTls, MONGO_TLS, tlsFault } from "#backbone/support";
+import { MongoClient } from "mongodb";
+import { hintOfTls, isRefusedLogin, MONGO_TLS, tlsFault } from "#backbone/support";
 import { StartError, warn, warnOnce } from "../terminal/say.ts";
 
 export interface MongoFacts {
@@ -46,8 +46,6 @@ export function mongoVerdict({ version, setName, isMongos }: MongoFacts): Verdic
       };
 }
 
-const AUTHENTICATION_FAILED = 18;
-const UNAUTHORIZED = 13;
 const RETRY_MS = 2_000;
 
 /** Waits until the server answers. Fails if waiting can't help. */
@@ -94,7 +92,7 @@ export async function findStreamRefusal(
   client: MongoClient,
 ): Promise<string | undefined> {
   const changes = client.watch([], { maxAwaitTimeMS: 1 });
-  const isDenied = await changes.tryNext().then(() => false, isRefused);
+  const isDenied = await changes.tryNext().then(() => false, isRefusedLogin);
   await changes.close();
   return isDenied ? "MongoDB refuses the relay's change stream" : undefined;
 }
@@ -102,7 +100,7 @@ export async function findStreamRefusal(
 /** The error to throw if waiting can't help. */
 function finalErrorOf(error: unknown, name: string): StartError | undefined {
   if (error instanceof StartError) return error;
-  if (isRefused(error))
+  if (isRefusedLogin(error))
     return new StartError(
       `MongoDB refuses the login of ${name}`,
       `correct user, password and authSource in ${name}`,
@@ -144,10 +142,6 @@ async function refuseStandalone(url: string, name: string): Promise<void> {
     await client.close();
   }
 }
-
-const isRefused = (error: unknown): boolean =>
-  error instanceof MongoServerError &&
-  (error.code === AUTHENTICATION_FAILED || error.code === UNAUTHORIZED);
 
 const shortReason = (error: unknown): string =>
   (error instanceof Error ? (error.message.split("\n")[0] ?? "") : String(error)).slice(

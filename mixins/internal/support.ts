@@ -66,8 +66,10 @@ export {
   isAllDuplicateKeys,
   isDuplicateKey,
   isInfrastructureFailure,
+  isRefusedLogin,
   isTransient,
   /** @deprecated */ isTransient as isPassing,
+  isUnauthorized,
   isWriteConflict,
   messageOfError,
 } from "../util/errors/failure.ts";

@@ -1,21 +1,11 @@
 import { setTimeout as delay } from "node:timers/promises";
-import {
-  type Document,
-  type MongoClient,
-  MongoServerError,
-  type ServerHeartbeatSucceededEvent,
-} from "mongodb";
+import type { Document, MongoClient, ServerHeartbeatSucceededEvent } from "mongodb";
 import type { Logger } from "../contracts/tools.ts";
-import { messageOfError } from "../util/errors/failure.ts";
+import { isRefusedLogin, messageOfError } from "../util/errors/failure.ts";
 import { MONGO_TLS, tlsFault } from "../util/servers/tls-fault.ts";
 import { isRouter, noteSharded } from "./sharding.ts";
 
 const RETRY_MS = 2_000;
-/** Authentication failed, not authorised: waiting does not help. */
-const FINAL_CODES = new Set<unknown>([18, 13]);
-
-export const isRefusedLogin = (error: unknown): error is MongoServerError =>
-  error instanceof MongoServerError && FINAL_CODES.has(error.code);
 
 /**
  * Connects, and waits until a primary answers. Throws immediately after a refused login, for an invalid certificate and

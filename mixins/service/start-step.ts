@@ -4,8 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
-import { isRefusedLogin } from "../mongo/wait-for-mongo.ts";
-import { isTransient, messageOfError } from "../util/errors/failure.ts";
+import { isRefusedLogin, isTransient, messageOfError } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
 
 /** The pauses between them add up to 16 s, which is longer than an election. */

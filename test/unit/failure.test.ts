@@ -14,6 +14,8 @@ import {
   bookkeeping,
   concernsAll,
   countsAsAttempt,
+  isRefusedLogin,
+  isUnauthorized,
 } from "../../mixins/util/errors/failure.ts";
 
 const server = (code: number) =>
@@ -85,6 +87,23 @@ describe("a failure of MongoDB", () => {
     expect(isInfrastructureFailure(await failed(112))).toBe(false);
   });
 });
+
+it.each([
+  [13, "not authorized on shop to execute command", true, true],
+  [18, "Authentication failed.", false, true],
+  [8_000, "user is not allowed to do action [collMod] on [shop.inbox]", true, true],
+  [8_000, "bad auth : authentication failed", false, true],
+  [8_000, "you are over your space quota, using 513 MB of 512 MB", false, false],
+  [121, "not allowed to do action", false, false],
+])(
+  "tells a missing privilege and a rejected login from other errors: %i %s",
+  (code, errmsg, lacksPrivilege, isRefused) => {
+    const error = new MongoServerError({ ok: 0, code, errmsg });
+    expect(isUnauthorized(error)).toBe(lacksPrivilege);
+    expect([isRefusedLogin(error), concernsAll(error)]).toEqual([isRefused, isRefused]);
+    expect(countsAsAttempt(error)).toBe(!isRefused);
+  },
+);
 
 describe("a failure of a batch", () => {
   it("concerns all of it where the server tells of its state; any other answer may be about one of them", () => {
@@ -163,6 +182,7 @@ describe("a handler's error", () => {
     new MongoNetworkError("reset"),
     server(112),
     server(462),
+    new MongoServerError({ code: 473, errorLabels: ["SystemOverloadedError"] }),
     server(10_107),
   ])("lets the event wait: %s", (error) => expect(countsAsAttempt(error)).toBe(false));
 });

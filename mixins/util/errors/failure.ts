@@ -1,4 +1,4 @@
-/** Classifies errors by their origin, class and code, never by their message. */
+/** Classifies errors by their origin, class and code, never by their message, except for Atlas's catch-all code. */
 import { Errors } from "moleculer";
 import {
   MongoAPIError,
@@ -18,6 +18,9 @@ import { isFromProgram, rethrowFromBackbone } from "./origin.ts";
 
 const WRITE_CONFLICT = 112;
 const UNAUTHORIZED = 13;
+const AUTHENTICATION_FAILED = 18;
+/** The shared tiers of Atlas use this code for all of their own errors, so only the message tells them apart. */
+const ATLAS_ERROR = 8000;
 const DUPLICATE_KEY = 11000;
 /** Node's own errors. mongodb 7 does not wrap them if a connection ends before a command was written. */
 const SOCKET_ENDED: readonly unknown[] = ["EPIPE", "ECONNRESET"];
@@ -26,9 +29,20 @@ const SOCKET_ENDED: readonly unknown[] = ["EPIPE", "ECONNRESET"];
 export const isWriteConflict = (error: unknown): boolean =>
   error instanceof MongoServerError && error.code === WRITE_CONFLICT;
 
+const isAtlasError = (error: unknown, words: string): boolean =>
+  partOf(error, "code") === ATLAS_ERROR && messageOfError(error).includes(words);
+
 /** The user lacks a permission. */
 export const isUnauthorized = (error: unknown): boolean =>
-  partOf(error, "code") === UNAUTHORIZED;
+  partOf(error, "code") === UNAUTHORIZED ||
+  isAtlasError(error, "not allowed to do action");
+
+/** The password is wrong, or the user lacks a permission: waiting does not help. */
+export const isRefusedLogin = (error: unknown): error is MongoServerError =>
+  error instanceof MongoServerError &&
+  (error.code === AUTHENTICATION_FAILED ||
+    isAtlasError(error, "bad auth") ||
+    isUnauthorized(error));
 
 /** A unique index already contains the value. */
 export const isDuplicateKey = (error: unknown): error is MongoServerError =>
@@ -56,7 +70,8 @@ function isMongoUnavailable(error: MongoError): boolean {
 
 const hasRetryLabel = (error: MongoError): boolean =>
   error.hasErrorLabel("TransientTransactionError") ||
-  error.hasErrorLabel("RetryableWriteError");
+  error.hasErrorLabel("RetryableWriteError") ||
+  error.hasErrorLabel("SystemOverloadedError");
 
 /** Misuse errors of the driver that are caused by the state of the client. All others are bugs in our code. */
 const CLOSED = [
@@ -137,23 +152,23 @@ export const isServerOutOfReach = (error: unknown): boolean =>
     : error instanceof CommitUnknownError ||
       SOCKET_ENDED.includes(partOf(error, "code")));
 
-/** States of the server: no primary, stepping or shutting down, missing permissions, full disk, blocked writes. */
+/** States of the server: no primary, stepping or shutting down, full disk, blocked writes. */
 const OF_THE_SERVER = new Set<unknown>([
-  6, 7, 13, 18, 64, 89, 91, 189, 371, 9001, 10107, 11600, 11602, 13435, 13436, 14031,
+  6, 7, 64, 89, 91, 189, 371, 9001, 10107, 11600, 11602, 13435, 13436, 14031,
 ]);
 
 /** Any other operation would fail in the same way. Other errors may concern only one of several operations. */
 export const concernsAll = (error: unknown): boolean =>
   isServerOutOfReach(error) ||
   (error instanceof MongoServerError &&
-    OF_THE_SERVER.has(error.code) &&
+    (OF_THE_SERVER.has(error.code) || isRefusedLogin(error)) &&
     !isFromProgram(error));
 
 /** An outage or a conflict. The work itself is not to blame and can be repeated. */
 export const isTransient = (error: unknown): boolean =>
   isInfrastructureFailure(error) || (isWriteConflict(error) && !isFromProgram(error));
 
-/** MongoDB is overloaded: it has timed out on a lock or a pool, is short of cache, or limits the rate. */
+/** MongoDB is overloaded: it has timed out on a lock or a pool, is short of cache, or limits the rate. Before 8.3, these have no label. */
 const OVERLOADED: readonly unknown[] = [24, 202, 262, 365, 462];
 
 /**
