@@ -75,11 +75,10 @@ describe("another team's event type that matches a wildcard", () => {
 });
 
 describe("a message that can't be copied as it is", () => {
-  // amqplib reads a table with the key "!" as it is, but writes it as a value of that type.
-  const table = (value: object) => ({ "!": "object", value });
+  let deep = {};
+  for (let depth = 0; depth < 9_000; depth++) deep = { a: deep };
   it.each<[string, Options.Publish]>([
-    ["an unknown type", { headers: { odd: table({ "!": "nothing" }) } }],
-    ["a number that is none", { headers: { odd: table({ "!": "long", value: "x" }) } }],
+    ["thousands of nested tables", { headers: { deep } }],
     ["no room for ours", { headers: { large: "x".repeat(65_500) } }],
   ])("becomes a dead letter with its real cause: headers with %s", async (_, options) => {
     const event = envelope(2, { version: "v9" });
@@ -94,4 +93,14 @@ describe("a message that can't be copied as it is", () => {
       },
     });
   });
+});
+
+it("a message whose header has a table with the key ! keeps it as a dead letter", async () => {
+  // Without the wrapper, amqplib would take the key for the name of a type.
+  const odd = { "!": "table", value: { "!": "nothing" } };
+  const event = envelope(2, { version: "v9" });
+  publish(event, { headers: { odd } });
+  expect(
+    await stored("search", "dead_letters", { eventId: event.eventId }),
+  ).toMatchObject({ code: "UNKNOWN_VERSION", properties: { headers: { odd } } });
 });
