@@ -303,7 +303,17 @@ tests:
         values: "0 1 0x12"
       - series: 'residents_health_problems{kind="warning",code="too_few_replicas",subject="rabbitmq"}'
         values: "1x14"
+      - series: 'residents_health_problems{kind="warning",code="schedule_failed",subject="reports/nightly"}'
+        values: "1x11 0x2"
     alert_rule_test:
+      - eval_time: 0m
+        alertname: ScheduleFailed
+        exp_alerts:
+          - exp_labels: { subject: reports/nightly, severity: ticket }
+            exp_annotations:
+              summary: "The last run of the schedule reports/nightly has failed permanently"
+              runbook: docs/operators/operations.md#schedulefailed
+      - { eval_time: 12m, alertname: ScheduleFailed }
       - eval_time: 0m
         alertname: WorkStalled
         exp_alerts:

@@ -10,7 +10,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           runbook: docs/operators/operations.md#nodedown
-      # The next four read the problems of the health check. A stall has already lasted when it appears there.
+      # The next five read the problems of the health check. A stall has already lasted when it appears there.
       - alert: WorkStalled
         expr: max by (code, subject) (residents_health_problems{kind="stall",code!~".*_growing"}) == 1
         labels: { severity: page }
@@ -32,12 +32,18 @@ groups:
           summary: "{{ $labels.subject }} fails: {{ $labels.code }}"
           runbook: docs/operators/operations.md#serverfailing
       - alert: ClusterAtRisk
-        expr: max by (code, subject) (residents_health_problems{kind="warning",code!~"letters_parked|events_unroutable|paused"}) == 1
+        expr: max by (code, subject) (residents_health_problems{kind="warning",code!~"letters_parked|events_unroutable|paused|schedule_failed"}) == 1
         for: 10m
         labels: { severity: ticket }
         annotations:
           summary: "Work moves, but {{ $labels.subject }} needs attention: {{ $labels.code }}"
           runbook: docs/operators/operations.md#clusteratrisk
+      - alert: ScheduleFailed
+        expr: max by (subject) (residents_health_problems{code="schedule_failed"}) == 1
+        labels: { severity: ticket }
+        annotations:
+          summary: "The last run of the schedule {{ $labels.subject }} has failed permanently"
+          runbook: docs/operators/operations.md#schedulefailed
       # Without `for`, whose hour would begin again with every restart of the nodes.
       - alert: PausedForAnHour
         expr: >

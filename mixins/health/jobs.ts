@@ -64,7 +64,8 @@ export async function findJobSymptoms(jobs: JobsOfDatabase): Promise<Finding[]> 
     ? []
     : await findUnclaimed(db, subject, runners, paused, listLeftovers(schedules), now);
   for (const one of schedules)
-    if (!paused.includes(one._id)) findings.push(...findOverdue(one, now));
+    if (!paused.includes(one._id))
+      findings.push(...findOverdue(one, now), ...findFailedRun(one));
   if (runners.length === 0) return [...findings, { unknown: ["jobs_failing"], subject }];
   const counts = await countJobs(db, runners, now);
   // A schedule's run is given up at the next due time, so its failures are counted across runs.
@@ -82,6 +83,15 @@ export async function findJobSymptoms(jobs: JobsOfDatabase): Promise<Finding[]> 
     if (failures >= TOO_MANY_FAILURES && !paused.includes(kind))
       findings.push(describeFailing(subject, kind, failures));
   return findings;
+}
+
+function findFailedRun({ service, kind, state, lastRun }: StoredSchedule): Symptom[] {
+  if (state === "removed" || lastRun?.result !== "failed") return [];
+  const message = `The last run of the schedule ${kind} of ${service} failed permanently at ${lastRun.endedAt.toISOString()}`;
+  const remedy =
+    "remove the cause that the console shows under Jobs, and run the schedule from there or wait for its next run";
+  const subject = `${service}/${kind}`;
+  return [{ code: "schedule_failed", subject, patience: 0, message, remedy }];
 }
 
 /** A kind's lanes without the throttled ones, and what its nodes report. */
@@ -162,12 +172,14 @@ function findStandstill(
   if (waiting === 0) return [];
   const about = { subject, source: kind, marker: String(sum(ends, (one) => one.count)) };
   const some = countWaiting(waiting, kind);
-  // A job keeps its last error. That explains nothing once another job has ended, or the outage is over and jobs run.
+  // A job keeps its last error. That explains nothing once another job has ended, or once its retry has long been due:
+  // the outage is then over and jobs run, or the job waits for its turn under a rate limit.
   const cause = own.find(
-    ({ cause, running }) =>
+    ({ cause, running, isLimited }) =>
       cause &&
       ends.every(({ at }) => at <= cause.at) &&
-      (cause.code === JobTimeoutError.code || running === 0 || !isOld(cause.dueAt)),
+      (!isOld(cause.dueAt) ||
+        (running === 0 ? !isLimited : cause.code === JobTimeoutError.code)),
   )?.cause?.code;
   // In a pool, they also wait behind other kinds.
   const isBehindOthers = lines.some(({ _id: { lane } }) =>

@@ -23,6 +23,7 @@ import { messageOfError } from "../util/errors/failure.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { findJobSymptoms } from "./jobs.ts";
+import { MongoMembers } from "./mongo-members.ts";
 import { findNodeSymptoms, listSilentNodes } from "./nodes.ts";
 import { findUnroutable } from "./outboxes.ts";
 import { type Problem, type ProblemCode, toProblemKey } from "./problem.ts";
@@ -52,6 +53,7 @@ const CHECKS = {
     "jobs_growing",
     "jobs_failing",
     "schedule_overdue",
+    "schedule_failed",
   ],
   outboxes: ["events_unroutable"],
   replicas: ["too_few_replicas"],
@@ -74,6 +76,7 @@ export class ProgressMonitor {
   readonly #backbone: Backbone;
   readonly #relay: Relay;
   readonly #logger: Logger;
+  readonly #mongoMembers: MongoMembers;
   readonly #backlogs = new Backlogs();
   readonly #failuresLog = new LogThrottle();
   #watch = new Watch();
@@ -91,14 +94,17 @@ export class ProgressMonitor {
     this.#backbone = broker.backbone;
     this.#relay = relay;
     this.#logger = logger;
+    this.#mongoMembers = new MongoMembers(broker.backbone.client);
   }
 
   start(): void {
     const { leaseMs } = this.#backbone.settings.relay;
     this.#timer ??= setInterval(() => void this.#look(), leaseMs).unref();
+    this.#mongoMembers.start();
   }
 
   stop(): void {
+    this.#mongoMembers.stop();
     clearInterval(this.#timer);
     this.#timer = undefined;
   }
@@ -120,6 +126,7 @@ export class ProgressMonitor {
       const trend = this.#backlogs.measure("outboxes", term.oldestWaitingSeconds, now);
       const findings = [
         ...findRelaySymptoms(term, trend, leaseMs),
+        ...this.#mongoMembers.findSymptoms(),
         ...(now < this.#dueAt ? [NOT_ASKED] : await this.#askServers(term, now)),
       ];
       const problems = withoutSuperseded(this.#watch.update(findings, now));

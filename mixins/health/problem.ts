@@ -31,6 +31,8 @@ const KINDS = {
   events_unroutable: "warning",
   letters_parked: "warning",
   too_few_replicas: "warning",
+  mongodb_member_down: "warning",
+  schedule_failed: "warning",
   check_failed: "stall",
 } as const;
 

@@ -12,6 +12,12 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   'type Problem: Type \'"schedule_overdue"\' is not assignable to type \'"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_failing" | "jobs_growing" | "jobs_stalled" | "jobs_unclaimed" | ... 15 more ... | "writes_unconfirmed"\'.':
     "The type has always said that later releases may add codes.",
   ...Object.fromEntries(
+    [15, 16].map((more) => [
+      `type Problem: Type '"mongodb_member_down"' is not assignable to type '"check_failed" | "consumer_stalled" | "events_postponed" | "events_refused" | "events_unroutable" | "jobs_failing" | "jobs_growing" | "jobs_stalled" | "jobs_unclaimed" | ... ${more} more ... | "writes_unconfirmed"'.`,
+      "The type has always said that later releases may add codes.",
+    ]),
+  ),
+  ...Object.fromEntries(
     [
       ...["DeadLetterOperations", "Detail", "questions"].map(
         (name) =>

@@ -1,6 +1,8 @@
 /** When work that does not move becomes a problem. Times are leases of 5 s. */
+import { EventEmitter } from "node:events";
 import { describe, expect, it } from "@jest/globals";
 import { buildHeartbeatReport } from "../../mixins/consumer/heartbeat-report.ts";
+import { MongoMembers } from "../../mixins/health/mongo-members.ts";
 import { findNodeSymptoms } from "../../mixins/health/nodes.ts";
 import { listProblems } from "../../mixins/health/outages.ts";
 import { findQueueSymptoms, QUEUE_CODES } from "../../mixins/health/queues.ts";
@@ -187,6 +189,38 @@ describe("replicas", () => {
     expect(find("ab", "ab")).toEqual([expect.stringMatching(/only 2.*run 3 brokers/)]);
     expect(find("ab", "abc", "ab")).toEqual([expect.stringMatching(/start the broker/)]);
   });
+});
+
+describe("the members of MongoDB", () => {
+  const primary = { isWritablePrimary: true, hosts: ["a:1", "B:1"], passives: ["c:1"] };
+  /** @param heartbeats an address with its reply, if it has one */
+  function find(...heartbeats) {
+    const client = new EventEmitter();
+    const members = new MongoMembers(client);
+    members.start();
+    for (const [connectionId, reply] of heartbeats)
+      client.emit(`serverHeartbeat${reply ? "Succeeded" : "Failed"}`, {
+        connectionId,
+        reply,
+      });
+    return members.findSymptoms().map(({ message = "unknown" }) => message.slice(0, 7));
+  }
+
+  it("are missed while they are down or recovering", () => {
+    expect(find(["a:1", primary], ["b:1"])).toEqual(["1 of 3 "]);
+    expect(find(["c:1", { secondary: false }], ["a:1", primary])).toEqual(["1 of 3 "]);
+    expect(find(["b:1"])).toEqual(["unknown"]);
+  });
+
+  it.each([
+    ["has returned", ["a:1", primary], ["b:1"], ["b:1", { secondary: true }]],
+    ["was removed", ["a:1", primary], ["d:1"]],
+    ["is not polled, as with directConnection", ["a:1", primary]],
+    ["is the only one", ["a:1", { ismaster: true, hosts: ["a:1"] }], ["a:1"]],
+    ["is a mongos", ["a:1", { isWritablePrimary: true }], ["b:1"]],
+  ])("cause no warning if one %s", (_, ...heartbeats) =>
+    expect(find(...heartbeats)).toEqual([]),
+  );
 });
 
 it("an outage is named by its first cause", () => {

@@ -203,6 +203,35 @@ describe("repeat", () => {
     await waitFor(async () => !(await isNamed()), { message: "its end" });
   });
 
+  it("is a warning of health from the first run that fails permanently, until one succeeds", async () => {
+    const withRelay = { relay: true, relayOptions: { leaseMs: 500 } };
+    const { startNodes, moveTo } = await openOffice(undefined, withRelay);
+    let isBroken = true;
+    const [node] = await startNodes(1, {
+      repeat: { cron: "0 3 * * *" },
+      run: () => isBroken && Promise.reject(new Error("The template is missing.")),
+      retryAfter: () => null,
+    });
+    const becomes = (expected) =>
+      waitFor(
+        async () => {
+          const { status, problems } = await checkHealth(node);
+          const names = problems.map(({ code, subject }) => `${code} ${subject}`);
+          return [status, ...names].join(", ") === expected;
+        },
+        { message: expected },
+      );
+    await moveTo("2087-03-02T03:00Z");
+    await becomes("ready, schedule_failed office/report");
+    isBroken = false;
+    await node.call(
+      "office.jobsRunNow",
+      { kind: "report" },
+      { meta: { user: { id: "kim" } } },
+    );
+    await becomes("ready");
+  });
+
   it("makes one run of the times that pass during a pause", async () => {
     const { ground, startNodes, jump, moveTo } = await openOffice();
     const runs = [];

@@ -67,6 +67,9 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
         retryAfter: () => ({ inMs: 0, free: true }),
       }),
       worker("waiting", { run: (_, { call }) => call("stock.count") }),
+      // The first keeps meeting an outage. The second has met it once, and waits for its turn.
+      worker("metered", { perSecond: 10, run: (_, { call }) => call("stock.count") }),
+      worker("rare", { perSecond: 1 / 600, run: (_, { call }) => call("stock.count") }),
       worker("limited", {}, () => [{ concurrency: 1, lanes: { mail: 1 }, gate }]),
     ],
     {
@@ -103,6 +106,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   await twice(shop, "long", (tx) => tx.publish("order.plcaed", {}));
   for (const service of ["long", "retrying", "late", "waiting", "recovered", "asked"])
     await twice(shop, service, print(undefined));
+  for (const service of ["metered", "rare"]) await twice(shop, service, print(undefined));
   await twice(shop, "limited", print("mail"));
   await twice(writer, "printing", print(undefined));
   await twice(shop, "failing", print(undefined));
@@ -130,12 +134,14 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     "jobs_growing overrun",
     "jobs_growing refused",
     "jobs_stalled late",
+    "jobs_stalled metered",
     "jobs_stalled waiting",
     "jobs_waiting asked",
     "jobs_waiting clogged",
     "jobs_waiting hanging",
     "jobs_waiting long",
     "jobs_waiting mixed",
+    "jobs_waiting rare",
     "jobs_waiting recovered",
     "jobs_waiting throttled",
     "jobs_unclaimed printing",
@@ -182,12 +188,14 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     expect.stringMatching(
       /^stopped.q holds \d events and has no consumer, because no node runs stopped$/,
     ),
-    "…, and none ends, because something that they need is unavailable (UNAVAILABLE)",
+    ...Array(2).fill(
+      "…, and none ends, because something that they need is unavailable (UNAVAILABLE)",
+    ),
     "…, and none ends, because they pass their time limit",
     ...Array(5).fill("…, and none has ended for a while"),
     "…, because the other side has asked for a break (throttle)",
     ...Array(2).fill("…, because their runs fail while new ones arrive"),
-    "…, because they arrive faster than their rate limit allows",
+    ...Array(2).fill("…, because they arrive faster than their rate limit allows"),
     "…, because they arrive faster than they end",
   ]);
   // The node holds one of the two events of `slow`.
