@@ -25,6 +25,7 @@ export const RUN = Symbol("run");
 type Prepare = (argument: unknown, collection: string) => unknown;
 type Namespaces = readonly string[] | "all";
 type Method = (...args: unknown[]) => unknown;
+type Command = () => Promise<unknown>;
 
 const identity: Prepare = (argument) => argument;
 const BY_FILTER = [keepConditions, identity];
@@ -54,6 +55,7 @@ export const METHODS: Record<string, readonly Prepare[]> = {
 /** These methods return a cursor. Each maps to the cursor's method that can set a filter or add a stage, which is guarded too. */
 const CURSORS: Record<string, string> = { find: "filter", aggregate: "addStage" };
 const READS = ["aggregate", "count", "countDocuments", "distinct", "find", "findOne"];
+const INSERTS = ["bulkWrite", "insertMany", "insertOne"];
 
 const guardedOnes = new WeakSet<object>();
 
@@ -94,6 +96,14 @@ export function guardCollection<T extends Document>(
       if (batch) noteInBatch(batch, collection as never, name, args);
       return batch;
     };
+    const noteInserts = (
+      { attempt: { inserted } }: Run,
+      options: object,
+      call: Command,
+    ): Command =>
+      inserted && (INSERTS.includes(name) || partOf(options, "upsert"))
+        ? () => call().then((result) => inserted.addResult(collection as never, result))
+        : call;
     define(guarded, name, (...given) => {
       const args = given.map((one, place) => prepare[place]?.(one, collectionName));
       const options: { [RUN]?: Run; session?: unknown } = Object(
@@ -105,7 +115,11 @@ export function guardCollection<T extends Document>(
       const call = <R>(): R => Reflect.get(collection, name).apply(collection, args);
       if (!builder)
         return run
-          ? run.enqueue(listRead(run), call, seesWrites(run, args))
+          ? run.enqueue(
+              listRead(run),
+              noteInserts(run, options, call),
+              seesWrites(run, args),
+            )
           : call<Promise<unknown>>().catch(rethrowFromBackbone);
       const cursor: AbstractCursor = call();
       const build: Method = Reflect.get(cursor, builder);

@@ -40,7 +40,8 @@ export function guardEnding(
   };
   session.commitTransaction = async (options) => {
     if (attempt.state !== "committing") {
-      if (attempt.isShared || attempt.isRehearsal || attempt.mustRepeat)
+      const { isShared, isRehearsal, mustRepeat, onlyDeliversError } = attempt;
+      if (isShared || isRehearsal || mustRepeat || onlyDeliversError)
         throw attempt.abort(new RunRepeated());
       await attempt.send();
     }

@@ -155,7 +155,7 @@ export class HeldLocks {
   takeTurn(key: string): Promise<void> | undefined {
     const { inner } = this.#branch;
     const take = (): Promise<void> | undefined => this.#takeKey(key, inner);
-    const inLine = this.#attempt.hasOneLine ? this.#joinLine(inner) : undefined;
+    const inLine = this.#attempt.mode.hasOneLine ? this.#joinLine(inner) : undefined;
     return inLine?.then(take) ?? take();
   }
 
@@ -192,7 +192,7 @@ export class HeldLocks {
   /** @param own the inner transaction that waits, and those around it */
   async #waitFor(taker: Inner, own: readonly Inner[], key: string): Promise<void> {
     const attempt = this.#attempt;
-    if (!attempt.hasOneLine && isWaitingFor(taker, own)) {
+    if (!attempt.mode.hasOneLine && isWaitingFor(taker, own)) {
       attempt.hasDeadlock = attempt.mustRepeat = true;
       throw attempt.abort(new LockSharedError(key));
     }

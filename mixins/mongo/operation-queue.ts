@@ -40,6 +40,8 @@ export class OperationQueue {
   idle: Promise<void> = Promise.resolve();
   /** The first failure. `wasTold`: the transaction's function has received this error, and may throw one of its own instead. */
   failure: { readonly error: unknown; readonly wasTold: boolean } | undefined;
+  /** The function has received an error that does not end the transaction, so it may have handled it. */
+  hasHarmlessError = false;
   readonly #pending = new Set<Operation<unknown>>();
   readonly #tracked = new Set<Promise<unknown>>();
   readonly #writes: WriteBuffer;
@@ -63,7 +65,8 @@ export class OperationQueue {
           const wasTold = operation.isAwaited;
           // The driver has sent nothing then, so a function that handles the error can go on.
           const isHarmless = wasTold && error instanceof MongoInvalidArgumentError;
-          if (!isHarmless) this.failStep(error, wasTold);
+          if (isHarmless) this.hasHarmlessError = true;
+          else this.failStep(error, wasTold);
           operation.markHandled();
           reject(error);
         }
@@ -105,7 +108,12 @@ export class OperationQueue {
    * @returns the error to report, which may be an earlier one
    */
   failStep(error: unknown, wasTold = false): unknown {
-    if (this.#writes.isSpeculative && isOfTheWork(error)) this.fail(new DeferralFailed());
+    if (
+      this.#writes.isSpeculative &&
+      isOfTheWork(error) &&
+      !(error instanceof DeferralFailed)
+    )
+      this.fail(new DeferralFailed({ cause: error }), wasTold);
     return this.fail(error, wasTold);
   }
 
@@ -114,7 +122,11 @@ export class OperationQueue {
     this.failure ??= { error, wasTold };
     const first = this.failure.error;
     if (!isOfTheWork(first)) return first;
-    return this.failure.wasTold || error instanceof BookkeepingError ? error : first;
+    if (error instanceof BookkeepingError) return error;
+    if (!this.failure.wasTold) return first;
+    if (!(first instanceof DeferralFailed)) return error;
+    if (!(error instanceof DeferralFailed)) first.cause = error;
+    return first;
   }
 
   throwFailure(): void {

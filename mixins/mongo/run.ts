@@ -76,6 +76,12 @@ export class Run {
     if (given instanceof DeferralFailed || given instanceof BatchEnded)
       return Promise.reject(given);
     if (!this.#isOpen) return undefined;
+    // The first run has failed before any call, so this run must fail before one too.
+    if (attempt.onlyDeliversError)
+      return attempt.send().then(
+        () => Promise.reject(attempt.abort(attempt.mode.failedBefore?.cause)),
+        () => {},
+      );
     const refusal = attempt.batch?.refuseCall();
     if (refusal) return Promise.reject(attempt.abort(refusal));
     attempt.writes.mayDefer = false;
@@ -104,11 +110,12 @@ export class Run {
 
   /** Collects a write, which must not be changed afterwards. */
   add(collection: Collection, write: Write): void {
-    const { batch, preloaded, writes } = this.attempt;
+    const { batch, inserted, preloaded, writes } = this.attempt;
     this.assertOpen();
     this.noteWrite(collection.namespace, () => listWrittenIds(collection, write, true));
     batch?.write(collection.namespace, listWrittenIds(collection, write));
     preloaded?.forget(collection.namespace, listWrittenIds(collection, write));
+    if (write.name === "insertOne") inserted?.add(collection, write.document._id);
     writes.add(collection, write);
   }
 
@@ -118,6 +125,7 @@ export class Run {
    */
   defer<T>(
     collection: Collection,
+    method: "insertOne" | "insertMany",
     documents: readonly Document[],
     toResult: () => T,
   ): Promise<T> | undefined {
@@ -128,6 +136,7 @@ export class Run {
       this.add(collection, {
         name: "insertOne",
         document: snapshot(document) as Document,
+        method,
       });
     }
     const result = toResult();

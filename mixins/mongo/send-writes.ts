@@ -8,16 +8,22 @@ import {
   type ClientSession,
   type Collection,
   type Document,
+  MongoBulkWriteError,
   type MongoClient,
   MongoClientBulkWriteError,
   MongoServerError,
 } from "mongodb";
-import { isDuplicateKey } from "../util/errors/failure.ts";
 import { inPieces } from "../util/time/turns.ts";
 import { noteNamespaces } from "./sharding.ts";
+import { throwOwnError } from "./write-errors.ts";
 
 export type Write =
-  | { name: "insertOne"; document: Document }
+  | {
+      name: "insertOne";
+      document: Document;
+      /** The method that the function has awaited, if this insert is deferred. */
+      method?: "insertOne" | "insertMany";
+    }
   | {
       name: "updateOne" | "updateMany";
       filter: Document;
@@ -76,13 +82,17 @@ async function toCollection(
   const { insertOne, bulkWrite }: Collection = collection.constructor.prototype;
   const [first] = writes;
   if (writes.length === 1 && first?.name === "insertOne")
-    return void (await insertOne.call(collection, first.document, { session }));
+    return void (await insertOne
+      .call(collection, first.document, { session })
+      .catch((error: unknown) => throwOwnError(error, collection, first)));
   for await (const some of inPieces(writes)) {
     const operations = some.map(({ name, ...write }) => ({ [name]: write }));
     await bulkWrite
       .call(collection, operations as AnyBulkWriteOperation[], { session })
-      .catch(async (error: unknown) => {
-        throw await withKeyPattern(error, collection);
+      .catch((error: unknown) => {
+        const [refused] =
+          error instanceof MongoBulkWriteError ? [error.writeErrors].flat() : [];
+        return throwOwnError(error, collection, refused && some[refused.index]);
       });
   }
 }
@@ -105,7 +115,11 @@ async function together(
       if (!refused) throw ofCommand(client, error.cause ?? error);
       const [index, { code, message }] = refused;
       const of = all.find((one) => one.collection.namespace === some[index]?.namespace);
-      throw await withKeyPattern(new MongoServerError({ code, message }), of?.collection);
+      await throwOwnError(
+        new MongoServerError({ code, message }),
+        of?.collection,
+        some[index],
+      );
     }
   }
 }
@@ -117,15 +131,4 @@ function ofCommand(client: MongoClient, error: Error): Error {
     error.addErrorLabel("TransientTransactionError");
   }
   return error;
-}
-
-/** Callers tell unique indexes apart by `keyPattern`, which the driver leaves out of the errors of bulk writes. */
-async function withKeyPattern(error: unknown, collection?: Collection): Promise<unknown> {
-  if (!isDuplicateKey(error) || error.keyPattern || !collection) return error;
-  const isNamed = (name = ""): boolean => error.message.includes(` index: ${name} `);
-  if (isNamed("_id_")) return Object.assign(error, { keyPattern: { _id: 1 } });
-  const indexes = await collection.indexes().catch(() => []);
-  return Object.assign(error, {
-    keyPattern: indexes.find(({ name }) => isNamed(name))?.key,
-  });
 }

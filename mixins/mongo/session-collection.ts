@@ -66,7 +66,7 @@ export class SessionCollection<T extends Document> {
   insertOne(document: T): Promise<InsertOneResult<T>> {
     const toResult = () => ({ acknowledged: true, insertedId: document._id });
     return (
-      this.#run?.defer(this.#collection as never, [document], toResult) ??
+      this.#run?.defer(this.#collection as never, "insertOne", [document], toResult) ??
       this.#collection.insertOne(document as OptionalUnlessRequiredId<T>, this.#bind())
     );
   }
@@ -77,7 +77,8 @@ export class SessionCollection<T extends Document> {
       insertedIds: { ...documents.map(({ _id }) => _id) },
     });
     return (
-      (!options && this.#run?.defer(this.#collection as never, documents, toResult)) ||
+      (!options &&
+        this.#run?.defer(this.#collection as never, "insertMany", documents, toResult)) ||
       this.#collection.insertMany(
         documents as OptionalUnlessRequiredId<T>[],
         this.#bind(options),

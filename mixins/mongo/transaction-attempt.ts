@@ -1,14 +1,26 @@
 /** One attempt of a transaction. It holds the session, and the state that all functions running in this attempt share. */
 import type { ClientSession, MongoClient } from "mongodb";
 import type { Batch } from "./batch.ts";
+import { RunRepeated } from "./guard-ending.ts";
+import type { InsertedIds } from "./inserted-ids.ts";
 import { OperationQueue } from "./operation-queue.ts";
 import type { Preloaded } from "./preloaded.ts";
 import { sendWrites } from "./send-writes.ts";
-import { type SendWrites, WriteBuffer } from "./write-buffer.ts";
+import { type DeferralFailed, type SendWrites, WriteBuffer } from "./write-buffer.ts";
+
+/** What an attempt does differently because of the attempts before it. */
+export interface AttemptMode {
+  readonly mayDefer: boolean;
+  /** An earlier attempt had a deadlock, so inner transactions that lock any key run one after the other. */
+  readonly hasOneLine: boolean;
+  /** An earlier attempt has failed with its `cause`, and this one runs only to deliver that error. */
+  readonly failedBefore?: DeferralFailed | undefined;
+}
 
 export class TransactionAttempt {
   readonly client: MongoClient;
   readonly session: ClientSession;
+  readonly mode: AttemptMode;
   readonly writes = new WriteBuffer();
   readonly queue = new OperationQueue(this.writes);
   /** These run after a rollback, the last one first, so that a data layer such as Mongoose can forget what it has written. */
@@ -24,18 +36,25 @@ export class TransactionAttempt {
   mustRepeat = false;
   /** Inner transactions have waited for each other's keys. */
   hasDeadlock = false;
-  /** An earlier attempt had a deadlock, so inner transactions that lock any key run one after the other. */
-  hasOneLine = false;
   /** An action that a function has called has committed a transaction of its own. */
   hasCalleeCommit = false;
   /** Set while handlers share it. */
   batch: Batch | undefined;
   /** Set if the members of a group have announced their reads. */
   preloaded: Preloaded | undefined;
+  /** Set if the call's input is watched. */
+  inserted: InsertedIds | undefined;
 
-  constructor(client: MongoClient, session: ClientSession) {
+  constructor(client: MongoClient, session: ClientSession, mode: AttemptMode) {
     this.client = client;
     this.session = session;
+    this.mode = mode;
+    this.writes.mayDefer = mode.mayDefer;
+  }
+
+  /** It may not commit: a function that reads from an iterator would go on behind the bad row, and succeed. */
+  get onlyDeliversError(): boolean {
+    return this.mode.failedBefore !== undefined && !this.queue.hasHarmlessError;
   }
 
   /** Queues the collected writes. */
@@ -64,7 +83,7 @@ export class TransactionAttempt {
   /** From here on, code that uses `tx` too late can't abort the transaction. @throws the attempt's first failure */
   beginCommit(): void {
     this.queue.throwFailure();
-    if (this.mustRepeat) throw new Error("This attempt is repeated.");
+    if (this.mustRepeat || this.onlyDeliversError) throw new RunRepeated();
     this.state = "committing";
   }
 

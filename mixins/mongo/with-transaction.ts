@@ -12,12 +12,12 @@ import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
 import { TRANSACTION } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
-import { RunRepeated } from "./guard-ending.ts";
+import { RolledBack, RunRepeated } from "./guard-ending.ts";
 import { endOrphans } from "./orphans.ts";
 import { Run } from "./run.ts";
 import { getScope, inScope, registerRun } from "./scope.ts";
 import { createMissingCollections } from "./sharding.ts";
-import { TransactionAttempt } from "./transaction-attempt.ts";
+import { type AttemptMode, TransactionAttempt } from "./transaction-attempt.ts";
 import { DeferralFailed, type SendWrites } from "./write-buffer.ts";
 
 export const DEADLINE_MS = 5_000;
@@ -56,25 +56,24 @@ export async function withTransaction<R>(
   if (isStrict) return rehearse(client, work, { ...options, isStrict: false });
   const since = performance.now();
   let seen: Timestamp | undefined;
-  let mayDefer = !options.isPlain;
+  let mode: AttemptMode = { mayDefer: !options.isPlain, hasOneLine: false };
   let mayCreate = true;
-  let hasOneLine = false;
   for (let tries = 1; ; tries++) {
     signal?.throwIfAborted();
     const session = startSession(client, seen);
-    const attempt = new TransactionAttempt(client, session);
-    attempt.writes.mayDefer = mayDefer;
-    attempt.hasOneLine = hasOneLine;
+    const attempt = new TransactionAttempt(client, session, mode);
     try {
       return await runAttempt(attempt, work, options);
-    } catch (error) {
-      if (repeatsAtOnce(attempt, error, mayDefer)) {
-        mayDefer = false;
-        hasOneLine ||= attempt.hasDeadlock;
+    } catch (thrown) {
+      const repeat = planRepeat(attempt, thrown, mode);
+      if (repeat) {
+        mode = repeat;
         continue;
       }
+      const error = chooseError(attempt, thrown);
       if (mayCreate && (await createMissingCollections(client, session, error))) {
         mayCreate = false;
+        mode = { ...mode, failedBefore: undefined };
         continue;
       }
       const spent = performance.now() - since;
@@ -104,11 +103,28 @@ function rehearse<R>(
   );
 }
 
-const repeatsAtOnce = (
+/** @returns the mode of the next attempt, if that follows at once */
+function planRepeat(
   attempt: TransactionAttempt,
-  error: unknown,
-  mayDefer: boolean,
-): boolean => attempt.mustRepeat || (error instanceof DeferralFailed && mayDefer);
+  thrown: unknown,
+  mode: AttemptMode,
+): AttemptMode | undefined {
+  const next = {
+    ...mode,
+    mayDefer: false,
+    hasOneLine: mode.hasOneLine || attempt.hasDeadlock,
+  };
+  if (attempt.mustRepeat) return next;
+  if (!(thrown instanceof DeferralFailed && mode.mayDefer)) return undefined;
+  return "cause" in thrown ? { ...next, failedBefore: thrown } : next;
+}
+
+/** If a run that was to deliver an error has ended without one, the caller gets that of the run before. */
+const chooseError = (attempt: TransactionAttempt, thrown: unknown): unknown =>
+  attempt.onlyDeliversError &&
+  (thrown instanceof RunRepeated || thrown instanceof RolledBack)
+    ? attempt.mode.failedBefore?.cause
+    : thrown;
 
 const mayRetry = (
   error: unknown,

@@ -15,10 +15,13 @@ import { isCopyable } from "./snapshot.ts";
 /** An insert of more documents than this is not deferred, because it is large enough to be worth a command of its own. */
 const MAX_DEFERRED = 100;
 
-/** The function must run again with immediate inserts, so that it sees what they do. */
+/**
+ * The function must run again with immediate inserts, so that it sees what they do. With a `cause`, this run has failed, and
+ * the next one only delivers the error to the right `await`.
+ */
 export class DeferralFailed extends Error {
-  constructor() {
-    super("This run is given up, and repeated with immediate inserts.");
+  constructor(options?: { cause: unknown }) {
+    super("This run is given up, and repeated with immediate inserts.", options);
   }
 }
 
@@ -114,7 +117,8 @@ export class WriteBuffer {
           if (hasDeferred) this.#unconfirmed--;
         },
         (error: unknown) => {
-          if (hasDeferred && isOfTheWork(error)) throw new DeferralFailed();
+          if (hasDeferred && isOfTheWork(error))
+            throw new DeferralFailed({ cause: error });
           rethrowFromBackbone(error);
         },
       );

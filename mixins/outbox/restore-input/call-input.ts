@@ -12,7 +12,9 @@ import { InputChangedError } from "../errors.ts";
 import {
   type Change,
   ChangeFinder,
+  invert,
   isAddition,
+  isInPlace,
   isMadeAgain,
   isSameField,
   listPath,
@@ -112,11 +114,30 @@ export class CallInput {
     if (!foreign) return;
     // Other code had a part in what was put back, so the fields get the values again that they had then.
     this.takeBack(attempt);
-    for (const one of claimed)
-      this.#finder.undo({ ...one, before: one.after, after: one.before });
-    Object.assign(this.#ctx, this.#root);
-    this.#findChanges();
+    this.#undoChanges(claimed.map(invert));
     throw new InputChangedError(nameField(foreign));
+  }
+
+  /**
+   * A repeated run has ended. If it has worked with the id of a document that was rolled back, as after
+   * `row.customerId ??= await insertCustomer(tx)`, that change is undone, and the function runs again. If the function then
+   * leaves the field alone, the value was the caller's, and is put back for a last run.
+   */
+  async checkIds(run: WatchedRun): Promise<void> {
+    const { attempt } = run;
+    if (
+      this.#refusesChanges ||
+      attempt.queue.failure ||
+      attempt.mustRepeat ||
+      !run.mayRepeat
+    )
+      return;
+    const putBack = run.undoneIds.map(invert).filter(isInPlace);
+    run.undoneIds = await run.takeRolledBackIds();
+    if (putBack.length + run.undoneIds.length === 0) return;
+    attempt.mustRepeat = true;
+    this.takeBack(attempt);
+    this.#undoChanges([...putBack, ...run.undoneIds]);
   }
 
   /** Finds the changes since the last comparison, and notes who has made them. */
@@ -128,6 +149,7 @@ export class CallInput {
     this.#unwatched.clear();
     this.#hasOverlap = this.#openTransactions > 1;
     if (changes.length === 0) return;
+    for (const run of by ? [by] : unwatched) run.possibleChanges.push(changes);
     if (by) this.#noteOwnChanges(by, changes);
     else this.#noteOtherChanges(unwatched, changes);
   }
@@ -184,6 +206,12 @@ export class CallInput {
       this.#budget -= this.#finder.size;
     // These keys tell of a called action's commit, which outlives the run.
     return changes.filter(({ key }) => !key?.startsWith("$idempotency"));
+  }
+
+  #undoChanges(changes: readonly Change[]): void {
+    for (const change of changes) this.#finder.undo(change);
+    Object.assign(this.#ctx, this.#root);
+    this.#findChanges();
   }
 
   /** @returns the entries that can't be taken back without undoing a change of somebody else */

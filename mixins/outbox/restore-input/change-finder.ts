@@ -147,6 +147,17 @@ export const isSameField = (one: Change, other: Change): boolean =>
   one.of === other.of &&
   (one.key === other.key || one.key === undefined || other.key === undefined);
 
+/** The field still has the new value. */
+export const isInPlace = ({ of, key, after }: Change): boolean =>
+  hasValue(of.live, key, after);
+
+/** The change that takes this one back. */
+export const invert = (change: Change): Change => ({
+  ...change,
+  before: change.after,
+  after: change.before,
+});
+
 /** Whether a change that was taken back has been made again. A time or a new id differs in every run, so any will do. */
 export function isMadeAgain(change: Change): boolean {
   const { of, key, before, after } = change;

@@ -84,7 +84,10 @@ export class InputRestorer {
         if (!input.mayDefer) attempt.writes.mayDefer = false;
         const run = new WatchedRun(input, attempt, last);
         last = run;
-        const result = await runAsTask(run, work);
+        const running = runAsTask(run, work);
+        const result = await (run.previous
+          ? running.finally(() => input.checkIds(run))
+          : running);
         input.checkRun(run);
         return result;
       });

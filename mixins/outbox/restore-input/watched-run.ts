@@ -1,8 +1,15 @@
 /** One run of a transaction's function, and what is known about the changes of the runs before it. */
 import type { Context } from "moleculer";
+import { InsertedIds } from "../../mongo/inserted-ids.ts";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
 import { partOf } from "../../util/values/part-of.ts";
-import { type Change, isSameField, listPath, type Watched } from "./change-finder.ts";
+import {
+  type Change,
+  isInPlace,
+  isSameField,
+  listPath,
+  type Watched,
+} from "./change-finder.ts";
 import type { Task } from "./run-as-task.ts";
 
 /** Changes that one comparison has found after several functions had run, so that any of them may have made them. */
@@ -23,6 +30,10 @@ export class WatchedRun implements Task {
   readonly suspected: readonly UnclaimedChanges[];
   /** The suspected changes that are taken for this function's, oldest first. */
   readonly claimed: Change[];
+  /** All changes that this run has or may have made, by comparison. */
+  readonly possibleChanges: (readonly Change[])[] = [];
+  /** The ids that were taken out of the input before this run, because their documents were rolled back. */
+  undoneIds: readonly Change[];
   /** The code that runs is that of an action which the function has called. */
   isInCallee = false;
   hasEnded = false;
@@ -36,6 +47,13 @@ export class WatchedRun implements Task {
     this.previous = previous;
     this.suspected = previous ? [...previous.suspected, ...previous.unclaimed] : [];
     this.claimed = previous?.claimed ?? [];
+    this.undoneIds = previous?.undoneIds ?? [];
+    attempt.inserted ??= new InsertedIds();
+  }
+
+  /** False once the function has committed or aborted through the session. */
+  get mayRepeat(): boolean {
+    return this.attempt.state !== "committing" && this.attempt.session.inTransaction();
   }
 
   resume(): void {
@@ -61,8 +79,31 @@ export class WatchedRun implements Task {
    * @returns the earlier changes of that field
    */
   claimEarlierChanges(change: Change): Change[] {
-    const { state, session } = this.attempt;
-    if (state === "committing" || !session.inTransaction()) return [];
+    if (!this.mayRepeat) return [];
+    const found = this.#takeSuspected(change);
+    this.claimed.push(...found);
+    if (found.length > 0) this.attempt.mustRepeat = true;
+    return found;
+  }
+
+  /**
+   * Finds the fields that still hold the id of a document which an earlier run has inserted, and which does not exist. Each is
+   * found once. If the document exists, the caller may have chosen its id before the transaction, and nothing is wrong.
+   */
+  async takeRolledBackIds(): Promise<Change[]> {
+    const found = new Set<Change>();
+    for (let run = this.previous; run; run = run.previous)
+      for (const change of run.possibleChanges.splice(0).flat()) {
+        const id = partOf(change.after, "_id") ?? change.after;
+        const document = run.attempt.inserted?.find(id);
+        if (!document || !isInPlace(change) || this.attempt.inserted?.find(id)) continue;
+        if (!(await document.exists())) found.add(change);
+      }
+    for (const change of found) this.#takeSuspected(change);
+    return [...found];
+  }
+
+  #takeSuspected(change: Change): Change[] {
     const found: Change[] = [];
     for (const byObject of this.suspected)
       for (const field of [change.of.addedBy ?? change, change]) {
@@ -70,8 +111,6 @@ export class WatchedRun implements Task {
         const at = others.findIndex((one) => isSameField(one, field));
         if (at >= 0) found.push(...others.splice(at, 1));
       }
-    this.claimed.push(...found);
-    if (found.length > 0) this.attempt.mustRepeat = true;
     return found;
   }
 }

@@ -35,7 +35,7 @@ const { broker, db } = await setUp(async (defer) => {
   await other.start();
   defer(() => other.stop());
   await service.broker.waitForServices("rates", 0, 20);
-  await service.db.createCollection("bookings");
+  for (const name of ["bookings", "customers"]) await service.db.createCollection(name);
   return service;
 });
 const shop = broker.getLocalService("shop");
@@ -388,6 +388,20 @@ async function besideAnother(ctx, work) {
 const alone = (_, work) => work();
 
 describe("meta and locals", () => {
+  it("keep no id that was rolled back while another transaction is open", async () => {
+    const cartId = await run({}, async (ctx) => {
+      await besideAnother(ctx, () =>
+        conflicting(ctx, async (tx) => {
+          ctx.locals.cartId ??= (await book(tx, 7)).insertedId;
+        }),
+      );
+      return ctx.locals.cartId;
+    });
+    expect(await db.collection("bookings").find().toArray()).toEqual([
+      { _id: cartId, amount: 7 },
+    ]);
+  });
+
   it.each([
     [
       "keep what was added while another transaction is open",
@@ -525,6 +539,80 @@ describe("a large input", () => {
       return ending;
     });
     expect([row.status, await booked()]).toEqual(["begun", [700]]);
+  });
+
+  describe("beside another transaction", () => {
+    const customers = (tx) => tx.collection("customers");
+    const insert = async (tx, document) =>
+      (await customers(tx).insertOne(document)).insertedId;
+    const isStored = async (_id) => (await customers(db).countDocuments({ _id })) === 1;
+    const upsert = () => [
+      { email: crypto.randomUUID() },
+      { $set: { n: 1 } },
+      { upsert: true },
+    ];
+
+    it.each([
+      ["that the driver has made", (tx) => insert(tx, {})],
+      ["that the function has made", (tx) => insert(tx, { _id: crypto.randomUUID() })],
+      [
+        "of insertMany",
+        async (tx) =>
+          (await customers(tx).insertMany([{}], { ordered: true })).insertedIds[0],
+      ],
+      [
+        "of an upsert",
+        async (tx) => (await customers(tx).updateOne(...upsert())).upsertedId,
+      ],
+      ["in a document", (tx) => customers(tx).findOneAndUpdate(...upsert())],
+    ])("keeps no rolled-back id %s", async (_, add) => {
+      const row = { amount: 7 };
+      await runLate(row, besideAnother, (ctx) =>
+        conflicting(ctx, async (tx) => {
+          await customers(tx).findOne({});
+          row.customer ??= await add(tx);
+          const customer = await customers(tx).findOne({
+            _id: row.customer._id ?? row.customer,
+          });
+          await book(tx, customer._id);
+        }),
+      );
+      const ids = await booked();
+      expect([ids, await isStored(ids[0])]).toEqual([
+        [row.customer._id ?? row.customer],
+        true,
+      ]);
+    });
+
+    it.each([
+      ["inserts it again", 2, (tx, { id }) => insert(tx, { _id: id })],
+      [
+        "finds that somebody else has stored it",
+        2,
+        (tx, { id }, isFirst) =>
+          isFirst ? insert(tx, { _id: id }) : insert(db, { _id: id }),
+      ],
+      [
+        "needs no document in the end",
+        4,
+        (tx, { id }, isFirst) => isFirst && insert(tx, { _id: id }),
+      ],
+    ])(
+      "keeps an id that the caller has chosen, if the function %s",
+      async (_, expected, store) => {
+        const [row, id] = [{}, crypto.randomUUID()];
+        let runs = 0;
+        await runLate(row, besideAnother, (ctx) => {
+          row.id = id;
+          return conflicting(ctx, async (tx, isFirst) => {
+            runs++;
+            await store(tx, row, isFirst);
+            await book(tx, row.id);
+          });
+        });
+        expect([row.id, await booked(), runs]).toEqual([id, [id], expected]);
+      },
+    );
   });
 
   it("commits nothing if the caller has changed the function's field too", async () => {

@@ -106,6 +106,21 @@ const calling = fc
     ),
   );
 
+/** Functions that consume an iterator. Only an accident may cause a second run, and that must not commit the rest. */
+const importing = crowd(
+  "action",
+  steps(["insert", "insert", "insertLater", "read", "publish", "nest"]),
+  [
+    "duplicate",
+    "duplicateCaught",
+    "throw",
+    "throwInside",
+    "badUpdate",
+    "strayRead",
+    "lockInBranches",
+  ],
+).map((one) => ({ ...one, isIterator: true, accidents: one.accidents.slice(0, 1) }));
+
 /** Calls that only write, and so can share their commits. */
 const rush = crowd(
   "action",
@@ -118,13 +133,13 @@ const rush = crowd(
 );
 
 const toPrograms = (crowds) =>
-  crowds.flatMap(({ way, size, steps, accidents }, number) =>
+  crowds.flatMap(({ way, size, steps, accidents, isIterator = false }, number) =>
     Array.from({ length: size }, (_, member) => {
       const own = [...steps];
       for (const { at, step } of accidents.filter((one) => one.member % size === member))
         own.splice(at % (own.length + 1), 0, step);
       const input = { owner: `${number}.${member}`, amount: 7, lines: ["a", "b"] };
-      return { way, input: { ...input, crowd: String(number), steps: own } };
+      return { way, input: { ...input, crowd: String(number), steps: own, isIterator } };
     }),
   );
 
@@ -132,7 +147,10 @@ export const rounds = fc.oneof(
   {
     weight: 5,
     arbitrary: fc
-      .array(fc.oneof(mixed, mixed, mixed, calling), { minLength: 1, maxLength: 4 })
+      .array(fc.oneof(mixed, mixed, mixed, calling, importing), {
+        minLength: 1,
+        maxLength: 4,
+      })
       .map((crowds) => ({ programs: toPrograms(crowds), isRush: false })),
   },
   {

@@ -46,6 +46,8 @@ export async function openStage(defer, plain) {
     const isFirst = (what) =>
       !happened.has(`${owner} ${what}`) && Boolean(happened.add(`${owner} ${what}`));
     const given = { service, input, meta, ctx, call, owner, Member, member, isFirst };
+    // As an import reads its rows: a second run gets only the steps that the first has left.
+    const steps = input.isIterator ? input.steps.values() : input.steps;
     return async (tx) => {
       const [seen, last] = [[], []];
       let ids = 0;
@@ -58,7 +60,7 @@ export async function openStage(defer, plain) {
         log: (value) => seen.push(value),
         atEnd: (step) => last.push(step),
       };
-      for (const name of input.steps) await STEPS[name](run);
+      for (const name of steps) await STEPS[name](run);
       tx.collection("logs").later.insertOne({ _id: owner, seen });
       for (const step of last) await step();
       return seen;

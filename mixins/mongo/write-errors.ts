@@ -1,0 +1,52 @@
+/** Makes the error of a write that was sent together with others look like that of a command of its own. */
+import {
+  type BulkWriteResult,
+  type Collection,
+  MongoBulkWriteError,
+  MongoServerError,
+} from "mongodb";
+import { isDuplicateKey } from "../util/errors/failure.ts";
+import { partOf } from "../util/values/part-of.ts";
+import type { Write } from "./send-writes.ts";
+
+/** @param write the one that MongoDB has rejected, if that is known */
+export async function throwOwnError(
+  error: unknown,
+  collection?: Collection,
+  write?: Write,
+): Promise<never> {
+  await addKeyPattern(error, collection);
+  const isDeferred = write?.name === "insertOne" && write.method;
+  // Conflicts and outages keep their class and their labels.
+  if (!isDeferred || !(error instanceof MongoServerError) || error.errorLabels.length > 0)
+    throw error;
+  const { code, message, keyPattern } = error;
+  if (write.method === "insertMany") {
+    if (error instanceof MongoBulkWriteError) throw error;
+    const result = { insertedCount: 0, insertedIds: {} } as BulkWriteResult;
+    const writeErrors = [{ code, errmsg: message }] as never;
+    throw new MongoBulkWriteError({ code: code as number, message, writeErrors }, result);
+  }
+  if (error.keyValue || !(keyPattern || error instanceof MongoBulkWriteError))
+    throw error;
+  const readField = (path: string): unknown =>
+    path.split(".").reduce<unknown>(partOf, write.document) ?? null;
+  const keyValue =
+    keyPattern &&
+    Object.fromEntries(Object.keys(keyPattern).map((path) => [path, readField(path)]));
+  throw new MongoServerError({
+    code,
+    message,
+    ...(keyPattern && { keyPattern, keyValue }),
+  });
+}
+
+/** Callers tell unique indexes apart by `keyPattern`, which the driver leaves out of the errors of bulk writes. */
+async function addKeyPattern(error: unknown, collection?: Collection): Promise<void> {
+  if (!isDuplicateKey(error) || error.keyPattern || !collection) return;
+  const isNamed = (name = ""): boolean => error.message.includes(` index: ${name} `);
+  const indexes = isNamed("_id_")
+    ? [{ name: "_id_", key: { _id: 1 } }]
+    : await collection.indexes().catch(() => []);
+  error.keyPattern = indexes.find(({ name }) => isNamed(name))?.key;
+}
