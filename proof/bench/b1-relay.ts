@@ -18,9 +18,9 @@ const ROWS = 50_000;
 const WINDOW = 1_000;
 const FOREIGN = { isForeign: true } as const;
 
-const RELAY = "relay (resumes, writes receipts)";
-const BARE = "bare change stream with confirms (keeps no position)";
-const BY_DEBEZIUM = "Debezium Server (resumes)";
+const RELAY = "this library's relay";
+const BARE = "a hand-written change stream (a restart loses events)";
+const BY_DEBEZIUM = "Debezium Server";
 const BOUNDS = [
   [BARE, 0.95],
   [BY_DEBEZIUM, 1.3],
@@ -28,17 +28,16 @@ const BOUNDS = [
 
 export const b1: Bench = {
   id: "B1",
-  title: `the relay drains ${ROWS.toLocaleString("en")} outbox rows, receipts included, while they are inserted`,
+  title: `The relay publishes ${ROWS.toLocaleString("en")} outbox rows while they are being inserted, and stores their receipts`,
+  headline: "Events that the relay publishes",
   units: { rate: "events/s" },
   goals: BOUNDS.map(([peer, atLeast]) => ({
-    name: `relative to ${peer}`,
+    name: `The relay's rate, relative to ${peer}`,
     value: (r) => figure(r, RELAY, "rate") / figure(r, peer, "rate"),
     atLeast,
   })),
   limit:
-    "mongod, RabbitMQ and Node on two cores that are all in use. Inserting a row and reading it from the change stream " +
-    "costs MongoDB 8.0 some 65 µs of processor, its receipt 1 to 15 (in batches of 500 and 20). A mark in each row " +
-    "would cost 220, because every update wakes the change stream.",
+    "MongoDB, RabbitMQ and Node.js together use both cores fully. MongoDB 8.0 needs about 65 µs of processor time to insert a row and deliver it through the change stream. The receipt adds 1 µs for each row in batches of 500, and 15 µs in batches of 20. Marking each row as published instead would cost 220 µs, because every update wakes the change stream.",
   async open(options) {
     const lab = await openLab();
     const broker = await lab.world.startBroker({

@@ -21,15 +21,16 @@ const BOUNDS = [
 
 export const b2: Bench = {
   id: "B2",
-  title: `the first program of the library's README at ${LOAD.perSecond} orders a second: from the call to the commit of the shipment`,
+  title: `The shop gets ${LOAD.perSecond} orders a second. We measure the time from the call that places an order until its shipment is committed`,
+  headline: "Median time from an order to its shipment in a small shop",
   units: { p50: "ms", p99: "ms" },
   goals: BOUNDS.map(([metric, peer, atMost]) => ({
-    name: `${metric} relative to ${peer}`,
+    name: `The library's ${metric}, relative to ${peer}`,
     value: (r) => figure(r, LIBRARY, metric) / figure(r, peer, metric),
     atMost,
   })),
   limit:
-    "Three waits for the disk, one after the other: the order's commit, the quorum queue, and the shipment's commit. The slowest hundredth comes in runs of neighbouring orders that queue after a stall, such as a collection of garbage. It waits longest in the consumer, where an event waits for the running batch and then needs three commands.",
+    "An order waits for the disk three times in a row: for its own commit, for RabbitMQ's queue, and for the shipment's commit. The slowest 1 % are orders that pile up behind a short stall, such as a garbage collection. They lose most time in the consumer, where an event waits for the running batch and then needs three commands to MongoDB.",
   warmUp: false,
   open: (options) =>
     openShops(

@@ -44,7 +44,7 @@ export const ratio = (
   small: string,
   atMost: number,
 ): Goal => ({
-  name: `${metric}: ${large}, of ${small}`,
+  name: `Time for ${metric} with ${large}, relative to ${small}`,
   value: (round) => figure(round, large, metric) / figure(round, small, metric),
   atMost,
 });
@@ -83,15 +83,14 @@ const signIn = ({ till, people }: History): Promise<void> =>
 const growthOf = (id: string, small: Size, large: Size): Bench => ({
   id,
   title:
-    "Processor time of a request to every list, search and report, with ten times the data",
+    "We call every list, search and report in a small installation, and in one with ten times as many months of building history. The figures are the average processor time of a request, in the node and MongoDB together. *Desk* is the list of tickets",
   units: Object.fromEntries(KINDS.map((kind) => [kind, "ms"])),
   maxRounds: 3,
   // Finding the questions has asked them all.
   warmUp: false,
   goals: KINDS.map((kind) => ratio(kind, nameOfSize(large), nameOfSize(small), 1.5)),
   limit:
-    "A page reads its rows from an index, whatever else is stored. The search ranks the newest 500 hits, and exports " +
-    "and totals read what they cover, so these grow with a building's own past ([which](../operators/scaling.md#reads)).",
+    "A list reads one page of rows through an index, however much else is stored. A search ranks the newest 500 hits. Exports and totals read all the data that they cover, so [these requests](../operators/scaling.md#reads) get slower as a building's own history grows.",
   async open() {
     const sides = [await grownTo(small), await grownTo(large)];
     const names = sides.map(({ questions }) => new Set(questions.map(nameOf)));

@@ -14,15 +14,15 @@ const PROGRAM = join(import.meta.dirname, "lib/import-rows.mjs");
 
 export const imports: Bench = {
   id: "imports",
-  title: `the node's processor time for one call that imports ${ROWS.toLocaleString("en")} rows from its params`,
+  title: `One call stores ${ROWS.toLocaleString("en")} rows that it gets as parameters, and we measure the processor time of the node. It stores them in three ways: with one transaction for each row, started *all at once*; *in one transaction*; and with one transaction for each row *in turn*. This shows the cost of \`restoreInput\`, with which the library undoes changes to the parameters before it retries a transaction`,
   units: Object.fromEntries(WAYS.map((way) => [way, "ms"])),
   goals: WAYS.slice(0, 2).map((way) => ({
-    name: `${way}, relative to the same ${UNWATCHED}`,
+    name: `Time for *${way}*, relative to the time ${UNWATCHED}`,
     value: (r) => figure(r, THIS_CODE.name, way) / figure(r, UNWATCHED, way),
     atMost: 1.5,
   })),
   limit:
-    "When the rows' transactions run in turn, the library compares the whole input before each of them. With many thousands at once, most of the time goes to the driver, which looks at its whole pool whenever a session ends.",
+    "When the transactions run in turn, the library compares all parameters before each of them. When thousands run at once, most of the time is spent in the MongoDB driver, which looks through its whole pool whenever a session ends.",
   warmUp: false,
   maxRounds: 3,
   async open({ against }) {

@@ -41,15 +41,17 @@ const toFigures = ({ milliseconds, nodeMs }: Measured): Figures => ({
 
 export const orders: Bench = {
   id: "orders",
-  title: `the first program of the library's README: ${LOAD.customers} customers place ${LOAD.orders.toLocaleString("en")} orders, until the last shipment is committed`,
+  title: `${LOAD.customers} customers place ${LOAD.orders.toLocaleString("en")} orders in the shop, as fast as they can. We measure until the last shipment is committed`,
+  headline: "Orders that this shop places and ships",
   units: UNITS,
   goals: [
-    ...PEERS.map(([peer, atLeast]) => compare("relative to", LIBRARY, peer, atLeast)),
-    compare("with keys, relative to", WITH_KEYS, POLLING, 1),
+    ...PEERS.map(([peer, atLeast]) =>
+      compare("The library's rate, relative to", LIBRARY, peer, atLeast),
+    ),
+    compare("Its rate with idempotency keys, relative to", WITH_KEYS, POLLING, 1),
   ],
   limit:
-    "The number of commands to MongoDB. The library commits simultaneous orders together, and their shipments too. " +
-    "The hand-written shops batch their shipments, and need a transaction for every order.",
+    "The number of commands to MongoDB decides the rate. The library commits simultaneous orders together, and their shipments too. The hand-written shops also commit shipments together, but need one transaction for each order.",
   warmUp: false,
   open: (options) =>
     openShops(
@@ -63,18 +65,17 @@ export const orders: Bench = {
 export const reading: Bench = {
   id: "reading",
   title:
-    "the same load for a program that reads: its action reads, updates and inserts, and three services consume its event",
+    "The load is the same as in [orders](#orders), but the shop does more. Its action reads a customer, updates their credit and inserts the order, and three services consume the event. The tuned variant uses the [options for batches](../../mixins/docs/batches.md#on-request) (`group`, `preload`, `handleAll`, `pure` and `later`) and `restoreInput: false`",
+  headline: "The same with database reads and three consumers",
   units: UNITS,
   goals: [
-    compare("as written, relative to", AS_WRITTEN, READING_BY_HAND, 1),
-    compare("as written, relative to", AS_WRITTEN, IN_PLAIN_MODE, 1),
-    compare("with options, relative to", WITH_OPTIONS, READING_BY_HAND, 2.2),
-    compare("with options, relative to", WITH_OPTIONS, IN_BULK, 0.8),
+    compare("The rate with default options, relative to", AS_WRITTEN, READING_BY_HAND, 1),
+    compare("The rate with default options, relative to", AS_WRITTEN, IN_PLAIN_MODE, 1),
+    compare("The tuned rate, relative to", WITH_OPTIONS, READING_BY_HAND, 2.2),
+    compare("The tuned rate, relative to", WITH_OPTIONS, IN_BULK, 0.8),
   ],
   limit:
-    "The node's one thread. As written, the library sends the same six commands as the hand-written shop, and its guards, " +
-    "copies and envelopes come on top; the profile is flat, with about 15 % in the library's own code. With the options, it " +
-    "sends as few commands as the bulk version, and what remains is the work for each call and each delivery.",
+    "The single thread of Node.js is fully used. With its default options, the library sends the same six commands as the hand-written shop, but it also checks and copies data and builds envelopes. No single function stands out in the profile, and about 15 % of the time is in the library's own code. When tuned, it sends as few commands as the hand-written bulk version. The remaining difference is its work for each call and each message.",
   warmUp: false,
   open: (options) =>
     openShops(

@@ -8,6 +8,7 @@
  *   npm run bench -- --minutes 3         a steady load of tickets lasts so long (default 0.1)
  *   npm run bench -- --no-debezium       without Debezium Server as a peer
  *   npm run bench -- --save              five rounds; writes docs/contributors/performance.md, its plots, and proof/bench/results.json
+ *   npm run bench -- --page              measures nothing, and writes that page and its plots from results.json
  *   npm run bench -- backlog --backlog 10000,1000000 --published 10000000    (default 10 k, 100 k, 1 M; 1 M)
  */
 
@@ -26,7 +27,7 @@ import type { Bench } from "./lib/bench.ts";
 import { busyRemark, serverVersions } from "./lib/machine.ts";
 import { readArguments } from "./lib/options.ts";
 import type { Report } from "./lib/report.ts";
-import { Session } from "./lib/session.ts";
+import { Session, writePage } from "./lib/session.ts";
 import { nodes } from "./nodes.ts";
 import { orders, reading } from "./orders.ts";
 import { portal } from "./portal.ts";
@@ -88,6 +89,7 @@ run(async () => {
     all.map(({ id }) => id),
     FORMERLY,
   );
+  if (asked.page) return writePage();
   const wanted = all.filter((bench) =>
     asked.ids.length > 0 ? asked.ids.includes(bench.id) : !ON_REQUEST.includes(bench),
   );

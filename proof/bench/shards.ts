@@ -88,7 +88,7 @@ async function openShop(
 
 export const shards: Bench = {
   id: "shards",
-  title: `${EVENTS} events, ${PAUSE_MS} ms apart, on a sharded MongoDB: from the commit to the handler on another node`,
+  title: `${EVENTS} events are published, ${PAUSE_MS} ms apart, on a replica set and on a sharded MongoDB. We measure the time from each commit until the handler runs on another node`,
   units: { p50: "ms", p99: "ms" },
   goals: Object.keys(SHARDED).map((name) => ({
     name: `p50 on ${name}, relative to ${REPLICA_SET}`,

@@ -92,12 +92,13 @@ const relativeGoal = (form: Form, atMost: number): Goal => ({
 export const start: Bench = {
   id: "start",
   title:
-    "Processor time of a node with every service, from a kill in its first run to the next answer",
+    "A node with all services is killed, and we measure the processor time of its replacement until that responds to a request. The product runs from a git *checkout* or from the built npm *package*, and has never been stopped cleanly before",
+  headline: "Processor time to restart a node with all services",
   units: { node: "s" },
   warmUp: false,
   goals: [relativeGoal("checkout", 0.6), relativeGoal("package", 0.5)],
   limit:
-    "Loading some 2,900 modules from the compile cache, and the commands that make sure of every index and queue.",
+    "The node loads about 2,900 modules from the compile cache, and checks that every index and queue exists.",
   async open({ against }) {
     const codes: Code[] = [THIS_CODE, ...(against ? [codeOf(against)] : [])];
     const folders = codes.map(({ name, folder }) => ({ name, from: folder() }));

@@ -7,8 +7,8 @@ import { run, StartError, say } from "../../cli/terminal/say.ts";
 import { execute, withCleanUp, withReport } from "../../scripts/testing/programs.ts";
 import { withTestServers } from "../../scripts/testing/servers.ts";
 import { printSum } from "../../scripts/testing/tally.ts";
+import { COMMITS } from "../world/releases.ts";
 import { assembleCheckout } from "./checkout.ts";
-import { COMMITS } from "./commits.ts";
 import { findDifference } from "./differences.ts";
 
 const TESTS = "test/{e2e,integration/{library,backbone,dead-letters}}/*.test.ts";

@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import type { Bench } from "../../proof/bench/lib/bench.ts";
@@ -12,6 +14,7 @@ import {
   type Report,
   renewed,
 } from "../../proof/bench/lib/report.ts";
+import { readSaved } from "../../proof/bench/lib/session.ts";
 import {
   type BenchResult,
   figure,
@@ -20,6 +23,7 @@ import {
 } from "../../proof/bench/lib/summary.ts";
 import { codeOf } from "../../proof/bench/product/checkout.ts";
 import { percentile } from "../../proof/world/figures.ts";
+import { ROOT } from "../../proof/world/root.ts";
 
 const OPTIONS = readArguments(["--rounds", "3"], ["B1"]);
 const known = ["B1", "B2"];
@@ -200,7 +204,7 @@ describe("the report", () => {
     for (const part of [
       "> The machine was busy.",
       "mongodb 6.0.5",
-      "|  | rate, events/s |",
+      "|  | rate (events/s) |",
       "| a | 3.00 |",
       "b of a: **10.0** (rounds: 10.0 to 10.0)",
       "![B1](performance/b1.svg)",
@@ -239,6 +243,25 @@ describe("the report", () => {
     ]);
     expect(asMarkdown(next)).toContain("on 2026-01-02, at commit def5678 (B2)");
   });
+
+  it.each([
+    ["0749da82", "79d39ae5", "1.5.0", "1.4.0"],
+    ["abc1234", "79d39ae", "abc1234", "1.4.0"],
+    ["0749da82", "2eaa5db9", "1.5.0", "2eaa5db9"],
+    ["abc1234", "abc1234", "this commit", "abc1234"],
+  ])("calls %s and %s by the names %s and %s", async (commit, other, ...names) => {
+    const rounds = [{ "this commit": { rate: 1 }, [other]: { rate: 2 } }];
+    const results = [summary(counting([]), rounds, [])];
+    const page = asMarkdown(
+      renewed([], { ...(await measured()), commit, results }, ["B1"]),
+    );
+    expect(page).toContain(`| ${names[0]} | 1.00 |\n| ${names[1]} | 2.00 |`);
+  });
+
+  it("of the saved results is the manual's page: else run npm run bench -- --page", () =>
+    expect(readFileSync(join(ROOT, "docs/contributors/performance.md"), "utf8")).toBe(
+      asMarkdown(readSaved()),
+    ));
 
   it("is shown in the terminal too", async () => {
     expect(asText(await result())).toContain(

@@ -140,10 +140,18 @@ describe("the kept results", () => {
     const results = old.results.map((one) => ({ ...one, commit: "one" }));
     const [first] = results;
     const run = { commit: "two", isWhole: false };
-    expect(asPage({ ...old, results })).toContain("On one: ");
+    expect(asPage({ ...old, results })).toContain("- all scenarios: one\n");
     expect(asPage(withRun({ ...old, results }, { results: [first] }, run))).toContain(
-      `On one (${first.name} on two): `,
+      `- ${first.name}: two\n- all other scenarios: one\n`,
     );
+  });
+
+  it("name the release above the tables, and its commit only in the run log", () => {
+    const results = old.results.map((one) => ({ ...one, commit: "79d39ae5" }));
+    const [head, log] = asPage({ ...old, results }).split("## Run log");
+    expect(head).toContain("passed | 1.4.0 |");
+    expect(head).not.toContain("79d39ae5");
+    expect(log).toContain("79d39ae5");
   });
 
   it("a whole run at another commit replaces its table, and no other", () => {

@@ -29,6 +29,8 @@ export interface Bench {
   /** Its name on the command line. */
   readonly id: string;
   readonly title: string;
+  /** If set, the page's first table has the first metric of the first variant, under this label. */
+  readonly headline?: string;
   /** The first metric is plotted. Metrics that are not listed here are a breakdown, which the page leaves out. */
   readonly units: Readonly<Record<string, string>>;
   readonly goals: readonly Goal[];

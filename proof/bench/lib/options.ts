@@ -22,6 +22,8 @@ export interface Arguments extends BenchOptions {
   /** An empty list selects the benchmarks of docs/contributors/performance.md. */
   readonly ids: readonly string[];
   readonly save: boolean;
+  /** Only the page is written, from the saved results. */
+  readonly page?: true;
 }
 
 const FULL = {
@@ -49,6 +51,7 @@ export function readArguments(
     quick: values.quick === true,
     ...(values.against !== undefined && { against: values.against }),
     save: values.save === true,
+    ...(values.page && { page: true }),
     debezium: values["no-debezium"] !== true,
     rounds: numberOf("rounds", given.rounds, 1, 100, true),
     minutes: numberOf("minutes", given.minutes, 0.05, 24 * 60, false),
@@ -72,6 +75,7 @@ function parsed(args: readonly string[]) {
         published: { type: "string" },
         quick: { type: "boolean" },
         save: { type: "boolean" },
+        page: { type: "boolean" },
         "no-debezium": { type: "boolean" },
       },
     });

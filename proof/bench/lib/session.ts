@@ -13,6 +13,7 @@ import {
   asMarkdown,
   asText,
   type Kept,
+  nameReleases,
   plotName,
   type Report,
   renewed,
@@ -118,6 +119,10 @@ export class Session {
   }
 }
 
+export const readSaved = (): Kept[] => readKept(SAVED);
+
+export const writePage = (): void => keep(readSaved(), SAVED);
+
 function keep(kept: readonly Kept[], { results, pages }: Place): void {
   const folder = join(ROOT, pages);
   rmSync(join(folder, "performance"), { recursive: true, force: true });
@@ -127,7 +132,8 @@ function keep(kept: readonly Kept[], { results, pages }: Place): void {
     `${JSON.stringify({ results: kept }, rounded, 2)}\n`,
   );
   writeFileSync(join(folder, "performance.md"), asMarkdown(kept));
-  for (const result of kept) writeFileSync(join(folder, plotName(result)), plot(result));
+  for (const result of kept)
+    writeFileSync(join(folder, plotName(result)), plot(nameReleases(result)));
 }
 
 const rounded = (_: string, value: unknown): unknown =>

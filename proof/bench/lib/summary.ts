@@ -17,6 +17,7 @@ export interface Verdict {
 export interface BenchResult {
   id: string;
   title: string;
+  headline?: string;
   units: Readonly<Record<string, string>>;
   rounds: Round[];
   /** Medians are keyed by variant, then by metric. */
@@ -39,14 +40,14 @@ export function median(values: readonly number[]): number {
     : upper;
 }
 
-type Summed = Pick<Bench, "id" | "title" | "units" | "goals" | "limit">;
+type Summed = Pick<Bench, "id" | "title" | "headline" | "units" | "goals" | "limit">;
 
 export function summary(
   bench: Summed,
   rounds: readonly Round[],
   notes: readonly string[],
 ): BenchResult {
-  const { id, title, units, goals, limit } = bench;
+  const { id, title, headline, units, goals, limit } = bench;
   const names = Object.keys(rounds[0] ?? {});
   const medians = Object.fromEntries(
     names.map((name) => {
@@ -65,6 +66,7 @@ export function summary(
   return {
     id,
     title,
+    ...(headline !== undefined && { headline }),
     units,
     rounds: [...rounds],
     medians,

@@ -40,7 +40,8 @@ async function steadily(estate: Estate, rate: number, minutes: number): Promise<
 
 export const reads: Bench = {
   id: "reads",
-  title: `Processor time of an app's reads: me, tickets, notifications, posts, and a search with ${HITS} hits`,
+  title: `A resident opens the app, which makes five requests: their profile, tickets, notifications, posts, and a search with ${HITS} hits. The figures are for all five together`,
+  headline: "Processor time when a resident opens the app",
   units: { ...timesIn("ms"), commands: "" },
   goals: [
     {
@@ -50,8 +51,7 @@ export const reads: Bench = {
     },
   ],
   limit:
-    "About twenty small commands, and the search, for which MongoDB fetches and groups 500 hits. Only the twenty " +
-    "that are shown reach the node whole.",
+    "The requests need about twenty small commands to MongoDB. For the search, MongoDB also fetches and groups 500 hits. It sends only the twenty that are shown to the node in full.",
   open: (options) =>
     onEachSide(options, async (estate) => {
       const spent = await estate.installation.spentOn(async () => {
@@ -63,7 +63,9 @@ export const reads: Bench = {
 
 export const ticket: Bench = {
   id: "ticket",
-  title: "Processor time of a ticket with all its effects, when 15 a second are sent",
+  title:
+    "Residents report 15 tickets a second. The figures are for one ticket with [all its effects](#method)",
+  headline: "Processor time for a ticket with all its effects",
   units: { ...timesIn("ms"), commands: "", answered: "tickets/s" },
   warmUp: false,
   goals: [
@@ -74,16 +76,14 @@ export const ticket: Bench = {
     },
   ],
   limit:
-    "The number of transactions: each wakes the node, MongoDB, its journal and RabbitMQ. Consumers therefore wait " +
-    "0.1 s (streams), 0.25 s (notifications of tickets, search, triage) or 0.5 s (event log, webhooks) for further " +
-    "events. A ticket that comes alone shares nothing, and costs more.",
+    "The number of transactions decides the cost, because each one wakes the node, MongoDB with its journal, and RabbitMQ. Consumers therefore wait briefly, to handle several events in one transaction: 0.1 s for streams, 0.25 s for ticket notifications, search and triage, and 0.5 s for the event log and webhooks. A ticket that arrives alone shares no transaction, and costs more.",
   open: (options) => onEachSide(options, (one) => steadily(one, 15, options.minutes)),
 };
 
 export const commands: Bench = {
   id: "commands",
   title:
-    "Commands to MongoDB for a ticket with all its effects, when 50 a second are sent",
+    "Residents try to report 50 tickets a second. We count the commands to MongoDB for one ticket with all its effects",
   units: { commands: "", ...timesIn("ms"), answered: "tickets/s" },
   maxRounds: 1,
   warmUp: false,
@@ -95,14 +95,14 @@ export const commands: Bench = {
     },
   ],
   limit:
-    "Creating the ticket takes up to five: two reads, its number, one write and the commit. Its effects share " +
-    "theirs with other tickets, the more the busier the machine is.",
+    "Creating the ticket takes up to five commands: two reads, one to get its number, one write and the commit. Its effects share their commands with those of other tickets. The busier the machine is, the more they share.",
   open: (options) => onEachSide(options, (one) => steadily(one, 50, options.minutes)),
 };
 
 export const burst: Bench = {
   id: "burst",
-  title: `A burst of ${BURST} tickets from 16 clients, until the last effect`,
+  title: `16 clients report ${BURST} tickets as fast as they can. We measure until the last effect is stored. Processor time and commands are for one ticket`,
+  headline: "Tickets that the whole product completes in a burst",
   units: { rate: "tickets/s", ...timesIn("ms"), commands: "" },
   warmUp: false,
   goals: [
@@ -113,9 +113,7 @@ export const burst: Bench = {
     },
   ],
   limit:
-    "What tickets cannot share: the request, and some fifty documents ([decision 15](adr/0015-every-delivery-has-an-inbox-" +
-    "entry.md) lists them). The profile is flat: the node and MongoDB each take about 45 % of the processor time. " +
-    "The indexes over the text's words, and reading it for danger and triage, each take about 5 %.",
+    "Each ticket needs its own request and [about fifty documents](adr/0015-every-delivery-has-an-inbox-entry.md), which batches can't save. No single step stands out: the node and MongoDB each take about 45 % of the processor time. Indexing the ticket's words takes about 5 %, and so does checking its text for danger and triage.",
   open: (options) =>
     onEachSide(options, async (estate) => {
       let tookMs = Number.NaN;
@@ -130,25 +128,26 @@ const [SHORT, LONG] = [`${BURST} tickets`, `${3 * BURST} tickets`];
 
 export const memory: Bench = {
   id: "memory",
-  title: "Memory of a node with every service during a burst",
+  title:
+    "We measure the highest memory use (resident set size, RSS) of a node with all services, during a short and a long burst of tickets",
+  headline: "Memory of a node with all services during that burst",
   units: { "most RSS": "MB" },
   maxRounds: 1,
   warmUp: false,
   goals: [
     {
-      name: "Most RSS, MB",
+      name: "Highest memory use, in MB",
       value: (r) => Math.max(figure(r, SHORT, "most RSS"), figure(r, LONG, "most RSS")),
       atMost: 400,
     },
     {
-      name: "RSS in the long burst, relative to the short one",
+      name: "Memory use in the long burst, relative to the short one",
       value: (r) => figure(r, LONG, "most RSS") / figure(r, SHORT, "most RSS"),
       atMost: 1.1,
     },
   ],
   limit:
-    "The code of all services, and the heap's room for young objects, which saves collections. A backlog waits in " +
-    "RabbitMQ.",
+    "The memory holds the code of all services, and a large heap area for new objects, which makes garbage collections rarer. A backlog does not add to it, because it waits in RabbitMQ.",
   async open(options) {
     const [{ estate }] = (await sidesOf(options)) as [Side];
     const during = async (count: number): Promise<Figures> => {
@@ -169,7 +168,8 @@ export const memory: Bench = {
 
 export const idle: Bench = {
   id: "idle",
-  title: "Processor time of an idle installation",
+  title: "We measure the processor time of an installation that gets no requests",
+  headline: "Processor time of an idle installation",
   units: { ...timesIn("% of a core"), commands: "a second" },
   maxRounds: 1,
   warmUp: false,
@@ -181,8 +181,7 @@ export const idle: Bench = {
     },
   ],
   limit:
-    "What the two servers and Node.js use by themselves, and the relay, which renews its lease and sweeps all " +
-    "outboxes twice a minute.",
+    "The two servers and Node.js use some time even without work. The relay also renews its lease, and searches all outboxes for missed events twice a minute.",
   async open(options) {
     const sides = await sidesOf(options);
     await Promise.all(sides.map(({ estate }) => estate.installation.checkpoint()));

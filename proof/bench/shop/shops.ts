@@ -10,18 +10,17 @@ import { type Lab, openLab } from "../lib/lab.ts";
 import type { BenchOptions } from "../lib/options.ts";
 import { installShops } from "./install.ts";
 
-export const LIBRARY = "this library (exactly once)";
-export const WITH_KEYS = "this library, with idempotency keys";
-export const CHANNELS = "@moleculer/channels (may lose or double)";
-export const BY_DEBEZIUM = "Debezium Server and a batching inbox (exactly once)";
-export const POLLING = "polling outbox and a batching inbox (exactly once)";
-export const BY_HAND = "change stream by hand and a batching inbox (a restart loses)";
-export const AS_WRITTEN = "this library, as written";
-export const IN_PLAIN_MODE = "this library, as written, with plain: true";
-export const WITH_OPTIONS =
-  "this library, with group, preload, handleAll, pure, later and restoreInput: false";
-export const READING_BY_HAND = "by hand: a polling outbox and batching inboxes";
-export const IN_BULK = "by hand, everything in bulk";
+export const LIBRARY = "this library";
+export const WITH_KEYS = "this library with idempotency keys";
+export const CHANNELS = "@moleculer/channels (can lose or repeat events)";
+export const BY_DEBEZIUM = "Debezium Server with an inbox";
+export const POLLING = "a polling outbox";
+export const BY_HAND = "a hand-written change stream (a restart loses events)";
+export const AS_WRITTEN = "this library with default options";
+export const IN_PLAIN_MODE = "this library with plain: true";
+export const WITH_OPTIONS = "this library, tuned";
+export const READING_BY_HAND = "a polling outbox with three consumers";
+export const IN_BULK = "a hand-written shop that does everything in bulk";
 
 const PROGRAMS = {
   [AS_WRITTEN]: { file: "reading-library.mjs", key: "written" },

@@ -11,7 +11,7 @@ export interface Mutant {
 export const mutants: readonly Mutant[] = [
   {
     name: "ack-before-commit",
-    what: "the consumer acks first and commits then",
+    what: "The consumer acknowledges a message before it commits.",
     edits: [
       {
         file: "mixins/consumer/attempt-runner.ts",
@@ -40,7 +40,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "receipt-before-confirm",
-    what: "the relay writes receipts for rows as soon as it has sent them",
+    what: "The relay records events as sent without waiting for RabbitMQ's confirm.",
     edits: [
       {
         file: "mixins/relay/row-publisher.ts",
@@ -53,7 +53,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "only-open-again",
-    what: "a change stream that fails again at its place is only opened again, and the sweep waits for it",
+    what: "A change stream that keeps failing at one position is reopened there for ever, and the sweep waits for it.",
     edits: [
       {
         file: "mixins/relay/stream-position.ts",
@@ -70,7 +70,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "no-mandatory",
-    what: "events are published without the mandatory flag",
+    what: "Events are published without the flag `mandatory`, so RabbitMQ silently drops those that reach no queue.",
     edits: [
       {
         file: "mixins/amqp/message.ts",
@@ -82,7 +82,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "inbox-outside-the-transaction",
-    what: "the inbox entry is written beside the handler's transaction",
+    what: "The inbox entry is written outside the handler's transaction.",
     edits: [
       {
         file: "mixins/consumer/inbox-transaction.ts",
@@ -94,7 +94,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "collected-error-forgotten",
-    what: "a transaction commits after its function has caught the error of a collected write",
+    what: "A transaction commits although one of its delayed writes has failed, because its function caught the error.",
     edits: [
       {
         file: "mixins/mongo/operation-queue.ts",
@@ -107,7 +107,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "unknown-commit-repeated",
-    what: "the transactions of a shared commit whose result is unknown are committed again, in halves",
+    what: "Transactions that shared a commit are run again, although that commit may have succeeded.",
     edits: [
       {
         file: "mixins/outbox/commit-queue.ts",
@@ -119,7 +119,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "batch-members-overlap",
-    what: "a batch commits although a handler has touched what an earlier one has written",
+    what: "A batch commits although one handler has used a document that an earlier handler in the batch has written.",
     edits: [
       {
         file: "mixins/mongo/batch.ts",
@@ -131,7 +131,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "key-without-consumer",
-    what: "the inbox key is the eventId alone",
+    what: "The id of an inbox entry lacks the consumer's name.",
     edits: [
       {
         file: "mixins/idempotency/inbox.ts",
@@ -145,7 +145,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "token-before-confirm",
-    what: "the saved resume token is that of the last event read, confirmed or not",
+    what: "The relay saves its position in the change stream before RabbitMQ has confirmed the events up to there.",
     edits: [
       {
         file: "mixins/relay/publish-pipeline.ts",
@@ -157,7 +157,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "failed-event-overtaken",
-    what: "an ordered service handles later events of an aggregate while an earlier one waits",
+    what: "An ordered service handles later events of an aggregate while an earlier one waits.",
     edits: [
       {
         file: "mixins/consumer/next-batch.ts",
@@ -169,7 +169,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "refund-without-claim",
-    what: "a refund is sent without its amount being claimed in the payment",
+    what: "A refund is sent without reserving its amount in the payment.",
     edits: [
       {
         file: "services/billing/card-settlement/refund.ts",
@@ -181,7 +181,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "webhook-without-dedupe",
-    what: "a webhook that comes again is taken for a new one",
+    what: "A repeated webhook is treated as a new one.",
     edits: [
       {
         file: "services/billing/card-payments/webhooks.ts",
@@ -195,7 +195,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "number-outside-the-transaction",
-    what: "the number of an invoice is taken beside the transaction that issues it",
+    what: "An invoice's number is assigned outside the transaction that issues the invoice.",
     edits: [
       {
         file: "services/billing/invoices/number.ts",
@@ -212,7 +212,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: "late-money-kept",
-    what: "money that comes after the booking's hold has ended is kept",
+    what: "A payment that arrives after its booking has expired is not refunded.",
     edits: [
       {
         file: "services/booking/bookings/payment.ts",

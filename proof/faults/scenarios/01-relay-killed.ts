@@ -16,7 +16,8 @@ const DEATHS: readonly [CrashPoint, number][] = [
 export default scenario({
   row: 1,
   name: "relay-killed",
-  fault: "SIGKILL of the relay before publish, after confirm, before mark, after mark",
+  fault:
+    "The relay is killed four times: before it publishes, after RabbitMQ's confirm, and before and after it stores the receipt.",
   short: "alone",
   async run(lab) {
     const wire = await lab.tapWire();

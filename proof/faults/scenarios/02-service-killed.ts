@@ -10,7 +10,7 @@ export default scenario({
   row: 2,
   name: "service-killed",
   fault:
-    "SIGKILL of a service inside the transaction, and after the commit before the HTTP answer",
+    "A service is killed inside a transaction, and again between the commit and the HTTP response.",
   domain: "product",
   alone: "it starts the whole product itself",
   deadlineMs: 240_000,

@@ -6,7 +6,8 @@ import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 export default scenario({
   row: 3,
   name: "consumer-killed",
-  fault: "SIGKILL of a consumer mid-handler, and between commit and ack",
+  fault:
+    "A consumer is killed inside a handler, and again between its commit and the acknowledgement.",
   short: "alone",
   async run(lab) {
     await lab.start("relay", RELAY_WITHOUT_CHECK);

@@ -10,7 +10,7 @@ export default scenario({
   row: 4,
   name: "consumer-killed-moving-on",
   fault:
-    "SIGKILL of a consumer between the confirm of a retry or dead-letter copy and the ack; of the archiver before its ack",
+    "A consumer is killed after it has copied a message to a retry or dead-letter queue, but before it acknowledges the original. The archiver of dead letters is also killed before it acknowledges.",
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });
     await lab.start("beta", { services: ["beta"] });

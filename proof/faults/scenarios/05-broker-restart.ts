@@ -9,7 +9,7 @@ export default scenario({
   row: 5,
   name: "broker-restart",
   fault:
-    "RabbitMQ killed (SIGKILL) under load and started again; the relay killed meanwhile",
+    "RabbitMQ is killed under load and started again. The relay is killed in between.",
   short: "beside",
   async run(lab) {
     const front = await lab.start("front", { services: ["gateway", "probe"] });

@@ -13,7 +13,8 @@ let cluster: RabbitCluster;
 export default scenario({
   row: 6,
   name: "leader-killed",
-  fault: "three brokers: SIGKILL of the one that leads every queue, under load",
+  fault:
+    "Of three RabbitMQ servers, the one that leads every queue is killed under load.",
   alone: "three brokers leave it no processor time; the scenario clusters covers it",
   deadlineMs: 180_000,
   async own(dataDir) {

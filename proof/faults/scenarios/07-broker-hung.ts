@@ -15,7 +15,7 @@ const HANG_MS = 14_000;
 export default scenario({
   row: 7,
   name: "broker-hung",
-  fault: "broker hung (SIGSTOP) for 14 s under load",
+  fault: "RabbitMQ is frozen for 14 s under load.",
   async run(lab) {
     const node = await lab.start("all", {
       services: ALL,

@@ -25,7 +25,7 @@ let set: MongoSet;
 export default scenario({
   row: 7,
   name: "primary-hung",
-  fault: "three mongods: the primary hung (SIGSTOP) for 25 s under load",
+  fault: "Of three MongoDB servers, the primary is frozen for 25 s under load.",
   deadlineMs: 180_000,
   async own(dataDir) {
     set = await MongoSet.start({

@@ -24,7 +24,8 @@ const ALL_SPACE = "100000GB";
 export default scenario({
   row: 8,
   name: "alarms",
-  fault: "memory alarm for 30 s, then disk alarm for 30 s, under load",
+  fault:
+    "Under load, RabbitMQ has a memory alarm for 30 s, and then a disk alarm for 30 s.",
   deadlineMs: 240_000,
   async run(lab) {
     const node = await lab.start("all", {

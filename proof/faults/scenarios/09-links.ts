@@ -46,7 +46,7 @@ export default scenario({
   row: 9,
   name: "links",
   fault:
-    "200 ms latency, 64 kB/s, reset, black hole, half-open on each link (events, transporter, MongoDB)",
+    "Each connection to RabbitMQ and MongoDB is delayed by 200 ms, limited to 64 kB/s, reset, made to lose all data, and left half-open.",
   deadlineMs: 240_000,
   // The proxies stay open until the lab closes, because the processes keep running during the check.
   own: async () => ({

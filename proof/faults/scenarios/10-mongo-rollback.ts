@@ -15,7 +15,7 @@ export default scenario({
   row: 10,
   name: "mongo-rollback",
   fault:
-    "two nodes on three mongods: the primary is killed with commits that no other member has, and rolls them back",
+    "Of three MongoDB servers, the primary is killed with commits that no other member has, and later rolls them back. Two nodes are running.",
   deadlineMs: 240_000,
   async own(dataDir) {
     set = await MongoSet.start({

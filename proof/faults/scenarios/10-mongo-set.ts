@@ -20,7 +20,8 @@ let set: MongoSet;
 export default scenario({
   row: 10,
   name: "mongo-set",
-  fault: "three mongods: step-down, then SIGKILL of the primary, under load",
+  fault:
+    "Of three MongoDB servers, the primary steps down under load. Then the new primary is killed.",
   deadlineMs: 180_000,
   async own(dataDir) {
     set = await MongoSet.start({ dataDir: join(dataDir, "mongo-set"), binDir: BIN_DIR });

@@ -11,10 +11,11 @@ const ERRORS = [286, 280] as const;
 export default scenario({
   row: 11,
   name: "token-lost",
-  fault: "resume token lost; change stream ends with 286, and with 280",
+  fault:
+    "The relay's resume token is lost. Its change stream also ends with MongoDB's errors 286 (history lost) and 280 (fatal error).",
   short: "alone",
   nearest:
-    "an invalidate event can't be made: a stream over the whole deployment gets none. Error 280, that a stream ends with after one, is made by failCommand, as 286 is",
+    "MongoDB never invalidates a change stream over all databases, so the test can't cause that. It uses MongoDB's test command `failCommand` to produce the errors 280 and 286.",
   async run(lab) {
     // Stream failures are counted from log lines, none of which is suppressed at debug level.
     const relay = await lab.start("relay", {

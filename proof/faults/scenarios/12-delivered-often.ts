@@ -14,7 +14,7 @@ const EVENTS = 5;
 export default scenario({
   row: 12,
   name: "delivered-often",
-  fault: `one event delivered ${TIMES} times, concurrently, to 3 consumer processes`,
+  fault: `One event is delivered ${TIMES} times at once, to three consumer processes.`,
   sharedDatabase: ["alpha", "beta"],
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });

@@ -12,7 +12,7 @@ const LAST = STATES.length + 1;
 export default scenario({
   row: 13,
   name: "reordered",
-  fault: "the events of one ticket in any order, over two consumer processes",
+  fault: "The events of one ticket arrive in any order at two consumer processes.",
   short: "alone",
   domain: "tickets,search,relay",
   alone:

@@ -11,7 +11,7 @@ export default scenario({
   row: 14,
   name: "poison-hangs",
   fault:
-    "one event makes its handler loop for ever, another one makes it take all memory",
+    "One event makes its handler loop for ever. Another one makes it use up all memory.",
   deadlineMs: 180_000,
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });

@@ -16,7 +16,7 @@ export default scenario({
   row: 14,
   name: "poison",
   fault:
-    "one event throws in its handler each time, another one ends the process each time",
+    "One event makes its handler throw every time. Another one crashes the process every time.",
   deadlineMs: 110_000 + DEATHS_MS,
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });

@@ -35,7 +35,8 @@ const BROKEN: readonly [string, Buffer][] = [
 export default scenario({
   row: 15,
   name: "broken-messages",
-  fault: "not JSON, no envelope, unknown type or version, contract violated, too large",
+  fault:
+    "Messages arrive that are not JSON, have no envelope, have an unknown type or version, violate their contract, or are too large.",
   short: "alone",
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });

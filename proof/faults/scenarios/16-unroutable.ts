@@ -13,7 +13,7 @@ const QUEUES = { "alpha.q": "probe.*", "beta.q": HAPPENED };
 export default scenario({
   row: 16,
   name: "unroutable",
-  fault: "no binding for an event; then the exchange deleted under load",
+  fault: "No queue subscribes to an event. Then the exchange is deleted under load.",
   alone: "the event log takes every event, so that none is unroutable",
   async run(lab) {
     const relay = await lab.start("relay", { services: ["relay"] });

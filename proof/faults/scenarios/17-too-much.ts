@@ -4,7 +4,8 @@ import { scenario } from "../lib/scenario.ts";
 export default scenario({
   row: 17,
   name: "too-much",
-  fault: "an event of 257 KiB, a body of 17 MB, JSON nested 10,000 deep",
+  fault:
+    "The product gets an event of 257 KiB, a request body of 17 MB, and JSON that is nested 10,000 levels deep.",
   async run(lab) {
     const front = await lab.start("front", { services: ["gateway", "probe"] });
     await lab.start("relay", { services: ["relay"] });

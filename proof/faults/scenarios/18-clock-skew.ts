@@ -17,7 +17,8 @@ const PRELOAD = pathToFileURL(join(ROOT, "proof/faults/probe/shifted-clock.mjs")
 export default scenario({
   row: 18,
   name: "clock-skew",
-  fault: "clocks an hour fast and an hour slow; the holder's clock jumps back by an hour",
+  fault:
+    "Clocks are an hour fast and an hour slow. The active relay's clock also jumps back by an hour.",
   async run(lab) {
     const wire = await lab.tapWire();
     const start = (name: string, shiftMs: number): Promise<FaultNode> =>

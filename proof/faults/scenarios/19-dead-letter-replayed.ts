@@ -27,7 +27,7 @@ export default scenario({
   row: 19,
   name: "dead-letter-replayed",
   fault:
-    "a dead letter replayed twice, by two operators at once, after success, edited, discarded and restored",
+    "A dead letter is replayed twice, by two operators at once, and after it has succeeded. It is also edited, discarded and restored.",
   domain: "probe,alpha,beta,ops,relay",
   async run(lab) {
     await lab.start("relay", { services: ["relay", "ops", "probe", "beta"] });

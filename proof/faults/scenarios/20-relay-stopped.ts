@@ -13,7 +13,7 @@ const STOPPED_MS = 30_000;
 export default scenario({
   row: 20,
   name: "relay-stopped",
-  fault: "three relays; the holder is stopped (SIGSTOP) for 30 s and woken",
+  fault: "Of three relays, the active one is frozen for 30 s and then continues.",
   async run(lab) {
     const env = { RELAY_LEASE_MS: String(LEASE_MS), RELAY_WINDOW: "50" };
     const names = ["one", "two", "three"];

@@ -15,7 +15,7 @@ const SAMPLES = 7;
 export default scenario({
   row: 21,
   name: "service-stopped",
-  fault: "one service stopped until its queue holds 200,000 messages",
+  fault: "One service is stopped until its queue holds 200,000 messages.",
   domain: BULK_DOMAIN,
   alone: "the event log would keep its 200,000 events as well",
   deadlineMs: 600_000,

@@ -16,7 +16,8 @@ const HANDLER_MS = 10_000;
 export default scenario({
   row: 22,
   name: "slow-handler",
-  fault: "64 handlers that take 10 s, in front of a backlog of 100,000 messages",
+  fault:
+    "64 events whose handlers take 10 s are at the front of a backlog of 100,000 messages.",
   domain: BULK_DOMAIN,
   alone: "the event log would keep its 100,000 events as well",
   deadlineMs: 600_000,

@@ -23,12 +23,10 @@ const WRITES = ["insert", "update", "delete", "findAndModify", "bulkWrite"];
 export default scenario({
   row: 23,
   name: "disk-full",
-  fault: "disk full under load: the broker for 15 s, then MongoDB for 15 s",
+  fault: "Under load, RabbitMQ's disk is full for 15 s, and then MongoDB's for 15 s.",
   deadlineMs: 180_000,
   nearest:
-    "a file system that can be filled needs the right to mount one. The broker's own alarm is raised, by a limit above " +
-    "the space that there is; each write to MongoDB fails by failCommand with OutOfDiskSpace. A mongod that a full " +
-    "disk has ended is the scenario outage-mongo",
+    "Filling a real file system would need the right to mount one. So the test raises RabbitMQ's limit for free space until its alarm goes off, and uses `failCommand` to make each write to MongoDB fail with `OutOfDiskSpace`. The scenario outage-mongo covers a MongoDB that a full disk has stopped.",
   async run(lab) {
     const node = await lab.start("all", {
       services: ALL,

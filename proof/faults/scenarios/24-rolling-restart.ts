@@ -26,7 +26,7 @@ export default scenario({
   row: 24,
   name: "rolling-restart",
   fault:
-    "rolling restart of three nodes under 50 requests/s, old and new version of an event side by side",
+    "Three nodes are restarted in turn at 50 requests a second, while an old and a new version of an event are in use.",
   alone: "it would overload the nodes, whose health checks then go unanswered",
   // The slower the nodes start, the more dead letters there are to replay.
   deadlineMs: 300_000,

@@ -14,7 +14,7 @@ export default scenario({
   row: 25,
   name: "transporter",
   fault:
-    "transporter: channel closed, a node killed, broker restarted; every request crosses it",
+    "The connection for calls between nodes fails: its channel is closed, a node is killed, and RabbitMQ is restarted. Every request needs that connection.",
   deadlineMs: 240_000,
   async run(lab) {
     const front = await lab.start("front", { services: ["gateway"], restart: true });

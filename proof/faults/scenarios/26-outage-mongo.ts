@@ -5,7 +5,7 @@ import { scenario } from "../lib/scenario.ts";
 export default scenario({
   row: 26,
   name: "outage-mongo",
-  fault: "60 s without MongoDB under 50 requests/s",
+  fault: "MongoDB is down for 60 s, at 50 requests a second.",
   deadlineMs: 300_000,
   run: (lab) => {
     const { mongo } = lab.servers;

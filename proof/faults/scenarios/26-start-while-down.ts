@@ -7,7 +7,7 @@ export default scenario({
   row: 26,
   name: "start-while-down",
   fault:
-    "a start while MongoDB and RabbitMQ are down; MongoDB comes first, RabbitMQ 5 s later",
+    "The product starts while both servers are down. MongoDB comes back first, and RabbitMQ 5 s later.",
   async run(lab) {
     const { mongo, rabbit } = lab.servers;
     await Promise.all([mongo.kill(), rabbit.kill()]);

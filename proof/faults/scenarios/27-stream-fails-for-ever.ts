@@ -15,7 +15,7 @@ export default scenario({
   row: 27,
   name: "stream-fails-for-ever",
   fault:
-    "a change stream that fails wherever it is opened, for 20 s; a foreign document whose change event is too large",
+    "For 20 s, the change stream fails at whatever position it is opened. Another application also writes a document whose change event is too large.",
   async run(lab) {
     const relay = await lab.start("relay", { services: ["relay"] });
     await lab.start("work", { services: ["alpha", "beta"] });

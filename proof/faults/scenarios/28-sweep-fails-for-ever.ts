@@ -11,7 +11,7 @@ const UNKNOWN = 8;
 export default scenario({
   row: 28,
   name: "sweep-fails-for-ever",
-  fault: "a sweep that fails for 20 s: the outbox under load can't be read",
+  fault: "For 20 s under load, the relay's sweep can't read the outbox.",
   async run(lab) {
     const relay = await lab.start("relay", { services: ["relay"] });
     await lab.start("work", { services: ["alpha", "beta"] });

@@ -29,7 +29,7 @@ export default scenario({
   row: 29,
   name: "server-kills",
   fault:
-    "`npm start` with its own servers: 12 SIGKILLs in 30 s of nodes, mongod and RabbitMQ, under load",
+    "Under load, the nodes, MongoDB and RabbitMQ of `npm start` are killed 12 times in 30 s.",
   domain: "product",
   alone: "it starts the whole product itself",
   deadlineMs: 300_000,

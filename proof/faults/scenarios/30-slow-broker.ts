@@ -10,7 +10,7 @@ export default scenario({
   row: 30,
   name: "slow-broker",
   fault:
-    "a broker behind 64 kB/s, with 1,200 rows to send: confirms take longer than the confirm's timeout",
+    "1,200 events must be sent to RabbitMQ at 64 kB/s, so its confirms arrive after their timeout.",
   deadlineMs: 240_000,
   own: async () => ({
     stop: async () => void (await Promise.all(proxies.map((proxy) => proxy.close()))),

@@ -25,7 +25,7 @@ export default scenario({
   row: 31,
   name: "writes-refused",
   fault:
-    "MongoDB refuses every write for 20 s while it answers pings, under load, with dead letters on their way",
+    "MongoDB rejects every write for 20 s, but answers pings. There is load, and dead letters are waiting to be archived.",
   deadlineMs: 180_000,
   async run(lab) {
     const node = await lab.start("all", { services: ALL });

@@ -12,7 +12,7 @@ export default scenario({
   row: 32,
   name: "payment-provider",
   fault:
-    "the payment provider is down, slow, and answers 500 to what it has done; the product is killed meanwhile",
+    "The payment provider is down, is slow, and responds with 500 to requests that it has carried out. The product is killed in between.",
   domain: "product",
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 480_000,

@@ -38,7 +38,7 @@ export default scenario({
   row: 33,
   name: "webhooks",
   fault:
-    "webhooks come late, twice, all at once and in reverse, and forged ones among them",
+    "Payment webhooks arrive late, twice, all at once and in reverse order. Some are forged.",
   domain: "product",
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 300_000,

@@ -14,7 +14,7 @@ export default scenario({
   row: 34,
   name: "foreign-login",
   fault:
-    "failing messages with another login's user_id, an expiration, or headers that can't be encoded again",
+    "Failing messages have properties that are hard to copy to a retry queue: another RabbitMQ user's `user_id`, an expiry time, or headers that can't be encoded again.",
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });
     const node = await lab.start("work", { services: ["alpha", "beta"] });

@@ -16,7 +16,7 @@ export default scenario({
   row: 35,
   name: "foreign-queue-full",
   fault:
-    "another team's queue is full and rejects publishes; the relay is killed meanwhile",
+    "Another team's queue is full and rejects messages. The relay is killed during that time.",
   async run(lab) {
     const wire = await lab.tapWire();
     const relay = await lab.start("relay", RELAY);

@@ -30,7 +30,8 @@ function checkOutLibrary(folder: string): string {
 export default scenario({
   row: 36,
   name: "handlers-change",
-  fault: "a release adds one handler and removes another, beside a node of 1.0.0",
+  fault:
+    "A new release adds one handler and removes another, while a node of 1.0.0 is still running.",
   alone: "the node of 1.0.0 runs only the library",
   deadlineMs: 180_000,
   async run(lab) {

@@ -25,7 +25,7 @@ let cluster: ShardedMongo;
 export default scenario({
   row: 37,
   name: "shard-killed",
-  fault: "two shards behind a mongos: SIGKILL of the primary of one, under load",
+  fault: "MongoDB has two shards, and the primary of one is killed under load.",
   deadlineMs: 180_000,
   async own(dataDir) {
     cluster = await startShardedMongo(join(dataDir, "shards"), [3, 1]);

@@ -9,7 +9,7 @@ const MORE = ["gateway", "marketplace"];
 export default scenario({
   row: 40,
   name: "same-hours",
-  fault: `${ACCEPTS} offers over the same hours of one provider are accepted at once, by three processes`,
+  fault: `Three processes accept ${ACCEPTS} offers for the same hours of one provider at once.`,
   domain: "product",
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 400_000,

@@ -17,7 +17,7 @@ const MORE = ["gateway", "marketplace"];
 export default scenario({
   row: 41,
   name: "random-deals",
-  fault: `${STEPS} offers, counter-offers, accepts, withdrawals, payments and expiries at random, by three processes`,
+  fault: `Three processes take ${STEPS} random steps in the marketplace: offers, counter-offers, acceptances, withdrawals, payments and expiries.`,
   domain: "product",
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 900_000,

@@ -14,7 +14,7 @@ export default scenario({
   row: 42,
   name: "last-second",
   fault:
-    "a provider is suspended between payment and booking; both sides act in the second in which an offer ends",
+    "A provider is suspended between a payment and the booking of the job. Customer and provider also both act in the second in which an offer expires.",
   domain: "product",
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 400_000,

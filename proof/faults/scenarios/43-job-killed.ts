@@ -20,7 +20,7 @@ export default scenario({
   row: 43,
   name: "job-killed",
   fault:
-    "SIGKILL of the marketplace and of billing at each step of a job, inside and right after the transaction",
+    "The marketplace and billing are killed at each step of a marketplace job, inside its transaction and right after it.",
   domain: "product",
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 1_200_000,

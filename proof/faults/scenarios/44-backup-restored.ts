@@ -23,7 +23,7 @@ export default scenario({
   row: 44,
   name: "backup-restored",
   fault:
-    "all databases are lost: a backup that was taken under writes is restored, later those of two services alone",
+    "All databases are lost, and are restored from a backup that was taken during writes. Later, only two services' databases are restored.",
   domain: "product",
   alone: "it is the whole product",
   deadlineMs: 300_000,

@@ -36,7 +36,7 @@ export default scenario({
   row: 45,
   name: "clusters",
   fault:
-    "the product on three brokers, three mongods, four nodes and two gateways; one of each is killed on the way of a ticket",
+    "The product has three RabbitMQ servers, three MongoDB servers, four nodes and two gateways. One of each is killed while a ticket is processed.",
   domain: "product",
   alone: "it is the whole product",
   deadlineMs: 600_000,

@@ -27,7 +27,7 @@ export default scenario({
   row: 46,
   name: "replay-killed",
   fault:
-    "SIGKILL of the node that runs and handles a staged replay of 100,000 dead letters, halfway",
+    "A node is killed halfway through a replay of 100,000 dead letters, which it both sends in stages and handles.",
   domain: "probe,alpha,beta,ops,relay",
   alone: "it measures memory, and needs the whole machine for minutes",
   deadlineMs: 2 * PATIENCE_MS,

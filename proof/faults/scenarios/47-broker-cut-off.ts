@@ -17,7 +17,7 @@ export default partitionScenario({
   row: 47,
   name: "broker-cut-off",
   fault:
-    "three machines, RabbitMQ's default settings: the broker that holds all connections loses the other two, but keeps its clients",
+    "On three machines with RabbitMQ's default settings, the RabbitMQ server that has all clients loses contact with the other two.",
   short: "alone",
   layout: { brokers: 3, settings: "default", mongo: "one" },
   async run(lab, { network, machines: [first, second, third] }) {

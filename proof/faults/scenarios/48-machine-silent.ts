@@ -17,7 +17,7 @@ export default partitionScenario({
   row: 48,
   name: "machine-silent",
   fault:
-    "three machines, the advised settings: the one whose broker holds all connections falls silent; later its broker is cut off with the gateway on it",
+    "On three machines with the recommended settings, the machine with all RabbitMQ clients stops responding. Later its RabbitMQ is cut off, together with the gateway on that machine.",
   layout: { brokers: 3, settings: "advised", mongo: "one" },
   async run(lab, { network, machines: [first, second, third] }) {
     const front = await startOn(lab, second, ["gateway"]);

@@ -23,7 +23,7 @@ export default partitionScenario({
   row: 49,
   name: "members-change",
   fault:
-    "the queues are declared on a single broker; two more join, then the first is lost with its data and replaced",
+    "The queues are created on a single RabbitMQ server. Two more servers join, and then the first is lost with its data and replaced.",
   layout: { brokers: 1, settings: "default", mongo: "one" },
   async run(lab, { machines, brokers: [first, second, third] }) {
     const node = await startOn(lab, machines[1], ALL, {

@@ -16,7 +16,8 @@ const LOOKS = 15;
 export default partitionScenario({
   row: 50,
   name: "no-majority",
-  fault: "primary, secondary and arbiter: the secondary is cut off for 40 s, under load",
+  fault:
+    "MongoDB has a primary, a secondary and an arbiter. The secondary is cut off for 40 s under load.",
   layout: { brokers: 1, settings: "default", mongo: "two and an arbiter" },
   async run(lab, { network, machines: [first, second] }) {
     const node = await startOn(lab, first, ALL);

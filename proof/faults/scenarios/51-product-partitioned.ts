@@ -27,7 +27,7 @@ export default partitionScenario({
   row: 51,
   name: "product-partitioned",
   fault:
-    "the product on three machines: the primary's is cut off, then the relay's hears nobody, then a broker loses its peers",
+    "The product runs on three machines. First the machine of MongoDB's primary is cut off, then the relay's machine receives nothing, and then one RabbitMQ server loses the others.",
   domain: "product",
   alone: "it is the whole product",
   layout: { brokers: 3, settings: "advised", mongo: "three" },

@@ -12,7 +12,7 @@ export default scenario({
   row: 52,
   name: "paused",
   fault:
-    "a consumer paused under load; one of its nodes and RabbitMQ killed (SIGKILL) and started again; then resumed",
+    "An operator pauses a consumer under load. One of its nodes and RabbitMQ are killed and started again, and then the consumer is resumed.",
   deadlineMs: 240_000,
   async run(lab) {
     const front = await lab.start("front", { services: ["gateway", "probe"] });

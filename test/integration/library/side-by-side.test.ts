@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 import { expect, it } from "@jest/globals";
 import * as today from "#backbone";
 import { checkHealth } from "#backbone/operations";
-import { COMMITS } from "../../../proof/releases/commits.ts";
+import { COMMITS } from "../../../proof/world/releases.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
