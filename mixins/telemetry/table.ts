@@ -19,7 +19,7 @@ export const METRICS = {
     type: "counter",
     labels: ["consumer"],
     description:
-      "Events that a binding has brought, and that no running release of the service has a handler for.",
+      "Events that arrived in the service's queue, but for which no running release of the service has a handler.",
   },
   "consumer.foreign.total": {
     type: "counter",
@@ -70,7 +70,7 @@ export const METRICS = {
     type: "gauge",
     shared: true,
     labels: ["consumer"],
-    description: "Dead letters that need a decision.",
+    description: "Dead letters that wait for an operator to replay or discard them.",
   },
   "schedule.next.timestamp.seconds": {
     type: "gauge",
@@ -88,13 +88,13 @@ export const METRICS = {
     type: "gauge",
     shared: true,
     labels: ["service", "kind"],
-    description: "1 if the last run of a schedule was given up.",
+    description: "1 if the last run of a schedule failed permanently.",
   },
   "relay.lost.places": {
     type: "gauge",
     labels: [],
     description:
-      "Positions of the change stream that this relay has skipped after repeated failures.",
+      "How often this relay has skipped ahead in MongoDB's change stream, because reading kept failing at one position.",
   },
   "relay.stream.stalled.seconds": {
     type: "gauge",
@@ -105,12 +105,13 @@ export const METRICS = {
   "relay.waiting.seconds": {
     type: "gauge",
     labels: [],
-    description: "Age of the oldest unpublished row of all services.",
+    description: "Age of the oldest unpublished event in the outboxes of all services.",
   },
   "relay.stalled": {
     type: "gauge",
     labels: [],
-    description: "1 while rows are waiting and nothing was published for 15 s.",
+    description:
+      "1 while events are waiting in an outbox and the relay has published nothing for 15 s.",
   },
   "relay.refused.keys": {
     type: "gauge",
@@ -122,13 +123,13 @@ export const METRICS = {
     type: "gauge",
     shared: true,
     labels: ["service"],
-    description: "Unpublished rows.",
+    description: "Events in the outbox that are not published yet.",
   },
   "outbox.oldest.seconds": {
     type: "gauge",
     shared: true,
     labels: ["service"],
-    description: "Age of the oldest unpublished row.",
+    description: "Age of the oldest event in the outbox that is not published yet.",
   },
   "relay.holder": {
     type: "gauge",
@@ -138,12 +139,14 @@ export const METRICS = {
   "relay.epoch": {
     type: "gauge",
     labels: [],
-    description: "Fencing epoch of the lease.",
+    description:
+      "A counter that increases each time a relay takes the lease and becomes the active one.",
   },
   "relay.confirms.inflight": {
     type: "gauge",
     labels: [],
-    description: "Published, but not yet confirmed messages, at most 1,000.",
+    description:
+      "Messages that the relay has sent and RabbitMQ has not confirmed yet. At most 1,000.",
   },
   "relay.published": {
     type: "gauge",

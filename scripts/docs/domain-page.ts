@@ -48,12 +48,20 @@ function index(contracts: Contracts): string {
   return [
     MADE,
     "# Domains",
-    "Each domain is a folder in `services/`. Other domains use only its `contract.ts`.",
+    "A domain is one subject of the product, with its own folder in `services/`, its own service and its own database. Its `contract.ts` declares its actions and events, " +
+      "and is the only file that other domains may import. The pages here are generated from these contracts. The [glossary](../glossary.md) explains the terms.",
     table(
-      ["Domain", "Responsible for", "Events", "Bindings", "Objects with a status"],
+      [
+        "Domain",
+        "Responsible for",
+        "Event types published",
+        "Subscriptions",
+        "Objects with a status",
+      ],
       rows,
     ),
-    "Each page shows calls for the REPL (`npm run repl`). Actions that check permissions take the actor as a second argument:",
+    "Each page ends with a sample call of every action, which you can paste into the REPL (`npm run repl`). If an action checks permissions, add the calling user " +
+      "as a second argument. This example lists the tickets as an administrator:",
     `\`\`\`\nresidents $ call tickets.list '{}' '{"actor":{"userId":"${exampleId}","sessionId":"repl","roles":[{"role":"admin","buildingId":null}],"memberships":[]}}'\n\`\`\``,
     "",
   ].join("\n\n");
@@ -81,25 +89,29 @@ function page(contract: Contract, contracts: Contracts): string {
 /** A large domain explains its folders in a README among them. */
 function folders({ service }: Contract): string {
   const file = new URL(`../../services/${service}/README.md`, import.meta.url);
-  return existsSync(file) ? readFileSync(file, "utf8").trim() : "";
+  if (!existsSync(file)) return "";
+  // The page lies in another folder, so links into the manual need another path.
+  return readFileSync(file, "utf8").trim().replaceAll("](../../docs/", "](../../");
 }
 
 function owned({ service, consumes }: Contract): string {
-  const queue = `, the queue \`${queueOf(service)}\`, and its dead letters in \`${deadLetterQueueOf(service)}\``;
-  return `The database \`{DB_PREFIX}_${service}\`${consumes.length > 0 ? queue : ""}.`;
+  const queue = ` It receives events through the queue \`${queueOf(service)}\`. Events that it fails to handle go to \`${deadLetterQueueOf(service)}\`, and from there into its archive of dead letters.`;
+  return `The service's MongoDB database is \`{DB_PREFIX}_${service}\`, where \`DB_PREFIX\` is a setting.${consumes.length > 0 ? queue : ""}`;
 }
 
 /** "a ticket" -> "Ticket" */
 const titleOf = (name: string): string =>
   name.replace(/^an? /, "").replace(/^./, (letter) => letter.toUpperCase());
 
-const states = (contract: Contract): string =>
-  Object.entries(contract.states ?? {})
-    .map(
-      ([name, machine]) =>
-        `**${titleOf(name)}**\n\n\`\`\`mermaid\n${stateDiagram(machine)}\n\`\`\``,
-    )
-    .join("\n\n");
+function states(contract: Contract): string {
+  const diagrams = Object.entries(contract.states ?? {}).map(
+    ([name, machine]) =>
+      `**${titleOf(name)}**\n\n\`\`\`mermaid\n${stateDiagram(machine)}\n\`\`\``,
+  );
+  const intro =
+    "Each diagram shows the statuses that one type of object can have. An arrow is an allowed change of status.";
+  return diagrams.length === 0 ? "" : [intro, ...diagrams].join("\n\n");
+}
 
 function published({ service }: Contract, contracts: Contracts): string {
   const own = catalogue(contracts).filter(({ owner }) => owner === service);
@@ -112,7 +124,7 @@ function published({ service }: Contract, contracts: Contracts): string {
     ),
     consumers.filter((name) => name !== "analytics").join(", ") || "-",
   ]);
-  return `${table(["Event", "Version", "Fields", "Consumers"], rows)}\n\nThe event log in analytics also stores all of them. Their schemas are in \`test/released/events\`, and at \`/api/v1/asyncapi.json?service=${service}\` on a running gateway.`;
+  return `${table(["Event", "Version", "Fields", "Consumers"], rows)}\n\nThe service \`analytics\` also consumes all these events, and stores them in its event log. Their full schemas are in \`test/released/events\`. A running gateway also serves them at \`/api/v1/asyncapi.json?service=${service}\`.`;
 }
 
 function handled({ service, consumes }: Contract, contracts: Contracts): string {
@@ -125,9 +137,9 @@ function handled({ service, consumes }: Contract, contracts: Contracts): string 
   );
   const later =
     missing.length > 0
-      ? `\n\nBound to events that no service publishes yet: ${names(missing)}.`
+      ? `\n\nThe queue also subscribes to events that no service publishes yet: ${names(missing)}.`
       : "";
-  const bindings = `Bindings of \`${queueOf(service)}\`: ${names(consumes)}.`;
+  const bindings = `The queue \`${queueOf(service)}\` subscribes to these event types or patterns: ${names(consumes)}.`;
   return `${bindings}\n\n${table(
     ["Event", "Published by"],
     heard.map(({ type, owner }) => [code(type), `[${owner}](${owner}.md)`]),
@@ -137,7 +149,7 @@ function handled({ service, consumes }: Contract, contracts: Contracts): string 
 const rest = (contract: Contract): string =>
   routesOf([contract]).length === 0
     ? ""
-    : `The [REST API](../../developers/api.md#${contract.service}) lists them with their actions.`;
+    : `The [API reference](../../developers/api.md#${contract.service}) lists this service's routes, and the action that each one calls.`;
 
 /** The required parameters of an action, with example values. */
 export function sampleParams({ params }: ActionDef): object {
@@ -156,5 +168,7 @@ function calls({ service, actions }: Contract): string {
     const params = Object.keys(sample).length > 0 ? ` '${JSON.stringify(sample)}'` : "";
     return `residents $ call ${service}.${name}${params}`;
   });
-  return lines.length === 0 ? "" : `\`\`\`\n${lines.join("\n")}\n\`\`\``;
+  const intro =
+    "Each line calls one action, with sample values for its required parameters. Replace the ids with real ones. Actions that check permissions also need [the calling user](README.md).";
+  return lines.length === 0 ? "" : `${intro}\n\n\`\`\`\n${lines.join("\n")}\n\`\`\``;
 }

@@ -44,7 +44,7 @@ const STATEMENT = "413 `STATEMENT_TOO_LARGE`";
 function ofRoutes(contracts: readonly Contract[]): string[][] {
   return routesOf(contracts).flatMap(({ method, path, upload, textBody }) => {
     const bytes = (upload ?? textBody)?.maxBytes;
-    const what = `${upload || textBody?.otherBytes ? "File" : "Text"} for ${code(`${method} ${path}`)}`;
+    const what = `${upload || textBody?.otherBytes ? "File" : "Body"} for ${code(`${method} ${path}`)}`;
     return bytes === undefined ? [] : [[what, size(bytes), TOO_LARGE]];
   });
 }
@@ -52,16 +52,22 @@ function ofRoutes(contracts: readonly Contract[]): string[][] {
 export function limitsPage(contracts: readonly Contract[]): string {
   const { threads, maxWaiting, maxMs, maxMb } = POOL_LIMITS;
   const rows = [
-    ["Request line and headers", size(maxHeaderSize), "431, from Node.js"],
+    ["Request line and headers", size(maxHeaderSize), "431, sent by Node.js"],
     ["JSON body", `${size(readEnv({}).BODY_LIMIT)} (\`BODY_LIMIT\`)`, TOO_LARGE],
+    ["Time for sending a request", `${RECEIVE_MS / 1_000} s`, "408"],
     [
-      "Duration of a request",
-      `${RECEIVE_MS / 1_000} s for sending it, then ${readEnv({}).REQUEST_TIMEOUT_MS / 1_000} s (\`REQUEST_TIMEOUT_MS\`); on a route that takes a file ${FILE_REQUEST_MS / 1_000} s`,
-      "503 `UNAVAILABLE`, or 408 while it is being sent",
+      "Time for processing a request",
+      `${readEnv({}).REQUEST_TIMEOUT_MS / 1_000} s (\`REQUEST_TIMEOUT_MS\`)`,
+      "503 `UNAVAILABLE`",
+    ],
+    [
+      "Time for processing a request that uploads a file",
+      `${FILE_REQUEST_MS / 1_000} s`,
+      "503 `UNAVAILABLE`",
     ],
     ["Nesting of JSON", `${MAX_DEPTH} levels`, INVALID],
     [
-      "A text or list in a body or query",
+      "A string or array in a body or query",
       "its `maxLength` or `maxItems` in the OpenAPI document",
       INVALID,
     ],
@@ -70,20 +76,25 @@ export function limitsPage(contracts: readonly Contract[]): string {
     [
       "Picture",
       `${MAX_PIXELS / 1e6} megapixels, converted within ${MAX_SECONDS} s`,
-      "avatar, logo: 415 `PICTURE_UNREADABLE`; others are kept without a thumbnail",
+      "An avatar or logo gets 415 `PICTURE_UNREADABLE`. Other pictures are stored without a thumbnail.",
     ],
     [
       "Text of an uploaded PDF",
       `${count(MAX_TEXT)} characters, read within ${MAX_TEXT_MS / 1_000} s`,
-      "the file is kept whole; the rest can't be searched",
+      "The whole file is stored, but the search does not find the rest of its text.",
     ],
     [
       "Spreadsheet",
-      `${count(TABLE_LIMITS.maxLines)} lines with content (a bank's export: ${count(MAX_EXPORT_LINES)}) and ${TABLE_LIMITS.maxColumns} columns; as .xlsx, ${size(TABLE_LIMITS.maxUnpacked)} unpacked and ${count(TABLE_LIMITS.maxCells)} cells`,
+      `${TABLE_LIMITS.maxColumns} columns, and ${count(TABLE_LIMITS.maxLines)} rows that are not empty (${count(MAX_EXPORT_LINES)} in a bank statement)`,
       "422 `TOO_MUCH_WORK`",
     ],
     [
-      "Spreadsheet of opening balances or of units' amounts",
+      "Spreadsheet as .xlsx",
+      `${count(TABLE_LIMITS.maxCells)} cells, and ${size(TABLE_LIMITS.maxUnpacked)} when unpacked`,
+      "422 `TOO_MUCH_WORK`",
+    ],
+    [
+      "Spreadsheet of opening balances or of fee amounts for single units",
       `${count(MAX_SHEET_ROWS)} rows`,
       "422 `TOO_MUCH_WORK`",
     ],
@@ -105,62 +116,75 @@ export function limitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "A payment in a bank statement",
-      `${count(MAX_PURPOSE)} characters of text, ${MAX_PAYER} of the payer's name or IBAN`,
+      `${count(MAX_PURPOSE)} characters for its text, and ${MAX_PAYER} for the payer's name or IBAN`,
       STATEMENT,
     ],
     [
-      "Code sheet",
+      "PDF with the units' move-in codes (`code-sheet`)",
       `${MAX_PAGES} units`,
-      "the first ones, and the header `Omitted-Count`",
+      "The sheet has the first units. The header `Omitted-Count` says how many are missing.",
     ],
     ["Journal as CSV", `${count(MAX_LINES)} lines`, "422 `JOURNAL_TOO_LONG`"],
     [
       "Tickets as CSV",
       `${count(tickets.MAX_ROWS)} tickets`,
-      "the first ones, and `Omitted-Count`",
+      "The file has the first tickets. `Omitted-Count` says how many are missing.",
     ],
     [
-      "Earnings",
+      "Export of a provider's earnings",
       `${count(earnings.MAX_ROWS)} jobs as CSV, ${count(earnings.MAX_PRINTED)} as PDF`,
-      "the newest, and `Omitted-Count`",
+      "The file has the newest jobs. `Omitted-Count` says how many are missing.",
     ],
     [
       "Payload of an event",
       size(MAX_PAYLOAD_BYTES),
-      "it can't be published; a received one becomes a dead letter",
+      "Publishing it throws an error. If a consumer receives such an event, it becomes a dead letter.",
     ],
     [
-      "One heavy task",
+      "One [heavy task](#heavy-tasks)",
       `${maxMs / 1_000} s, ${maxMb} MB of memory`,
       "422 `TOO_MUCH_WORK`",
     ],
     [
       "Heavy tasks of a node",
       `${threads} running, ${maxWaiting} waiting`,
-      "503 `UNAVAILABLE`; consumers and jobs try again",
+      "A request gets 503 `UNAVAILABLE`. Event handlers and jobs try again later.",
     ],
   ];
   return `<!-- Generated by \`npm run docs\` from the code. Do not edit. -->
 
 # Limits
 
-Past a limit, the refusal is quick and names it. Below it, no request may hold the event loop for more than 100 ms of processor time;
-\`npm run fuzz -- limits\` measures this ([results](../contributors/testing.md#fuzz-tests-npm-run-fuzz)).
+This page lists how large requests, files and exports may be. A request that exceeds a limit is rejected quickly, with an error that names the limit. For example,
+a JSON body of 200 KiB gets the status 413 with the [error code](errors.md) \`BODY_TOO_LARGE\`. Where a setting is named in brackets, the operator can change the limit.
 
-${table(["Input", "Limit", "Past it"], rows)}
+${table(["What", "Limit", "If it is exceeded"], rows)}
 
 ## Heavy tasks
 
-Imports and exports of units and people, bank statements, password strength, PDF and XML invoices, other PDF documents, public holidays,
-the detection of file types and the removal of places from videos run in a pool of threads. A thread starts at the first task
-and ends after a minute without one.
+Some work takes so much processor time that it would delay other requests. These *heavy tasks* therefore run in separate threads:
 
-An import is stored in one transaction, which MongoDB ends after 60 s; the answer is then 503, and nothing is stored. A statement of
-20 MiB with 75,000 payments takes 18 s (\`npm run bench -- statement\`, one run on two cores of an AMD EPYC) if MongoDB's cache has 2 GB. With 1 GB it can fail, and stalls other writes: import shorter periods there.
+- importing and exporting units and people, and reading bank statements
+- creating PDF documents and XML invoices
+- checking the strength of a password, and calculating public holidays
+- detecting the type of a file, and removing the recorded location from a video
 
-Pictures are converted in the threads of libvips, two at a time. Those above ${LARGE_PIXELS / 1e6} megapixels have their own queue and go one at a time,
-because each may need 4 bytes a pixel. The text of an uploaded PDF is read by a job, in a thread of its own.
+A thread starts when the first task arrives, and ends after a minute without a task.
 
-In a domain, \`inWorker\` runs a function in the pool, and \`inPieces\` lets other requests run between the pieces of a long list.
+**Imports.** An import is stored in one transaction, and MongoDB aborts a transaction after 60 seconds. The response is then 503, and nothing is stored.
+
+For example, a bank statement of 20 MiB with 75,000 payments takes 18 seconds if MongoDB has 2 GB of cache (one run of \`npm run bench -- statement\`, on two cores of an AMD EPYC).
+With 1 GB of cache, the same import can fail and delay other writes. On such a server, split the statement into shorter periods.
+
+**Pictures** are converted by the library libvips in its own threads, two at a time. Pictures above ${LARGE_PIXELS / 1e6} megapixels wait in a separate line and are converted one at a time,
+because they can need 4 bytes of memory for each pixel.
+
+**The text of an uploaded PDF** is read later by a background job, in a thread of its own.
+
+## For contributors
+
+A request within the limits must not block the event loop for more than 100 ms of processor time.
+[\`npm run fuzz -- limits\`](../contributors/testing.md#fuzz-tests-npm-run-fuzz) checks this. If your code needs longer, run it as a heavy task with \`inWorker\`.
+Or process a long list with \`inPieces\`, which lets other requests run between the pieces.
 `;
 }

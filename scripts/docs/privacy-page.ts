@@ -21,26 +21,45 @@ export function privacyPage(contracts: readonly Contract[]): string {
   return [
     MADE,
     "# Personal data",
-    "This is the record of processing activities required by article 30 of the GDPR, as far as the software can provide it. The operator must add " +
-      "their name and contact, and the contracts with the recipients of data.",
-    "People can download everything stored about them with `GET /api/v1/users/me/export`, and delete their account with `DELETE " +
-      "/api/v1/users/me`. Administrators can do it for people who can't log in or have died (`DELETE /api/v1/users/{id}`). Every domain then erases their data, within about two minutes ([how this works](../contributors/adr/0010-personal-data-is-declared.md)). " +
-      "For accounts that return with a restored backup, see [backup.md](backup.md#deleted-accounts).",
-    "Who owns or rents a flat is the firm's record, which it needs for its contract (article 6(1)(b)). [It stays](../managers/rights.md#when-an-owner-or-tenant-deletes-their-login) " +
-      "when the person deletes their account, until a manager erases it. [Who may read what](../managers/rights.md) follows from present roles, residencies and open jobs.",
+    "This page lists which personal data Residents stores, why, who receives them, and for how long. It is the part of the record of processing activities " +
+      "(article 30 of the GDPR) that the software can provide. As the operator, you must add your name and contact details, and your contracts with the recipients.",
+    "## Exporting and deleting a person's data",
+    table(
+      ["Who", "Wants to", "Request"],
+      [
+        [
+          "a user",
+          "download everything that is stored about them",
+          code("GET /api/v1/users/me/export"),
+        ],
+        ["a user", "delete their account", code("DELETE /api/v1/users/me")],
+        [
+          "an administrator",
+          "delete the account of somebody who can't log in or has died",
+          code("DELETE /api/v1/users/{id}"),
+        ],
+      ],
+    ),
+    "When an account is deleted, every service erases that person's data within about two minutes ([how this works](../contributors/adr/0010-personal-data-is-declared.md)). " +
+      "Restoring a backup can bring a deleted account back, and [the page on backups](backup.md#deleted-accounts) says what to do then.",
+    "The record of who owns or rents a flat is not deleted with the account, because the property management needs it to fulfil its contract (article 6(1)(b)). " +
+      "[That record stays](../managers/rights.md#when-an-owner-or-tenant-deletes-their-login) until a manager erases it. Another page says [who may read which data](../managers/rights.md).",
     "## Purposes and data",
-    "Data pass between domains in events and in the answers to calls. For example, notifications asks billing for an invoice with its addressee. Besides what is listed, " +
-      "every domain may look up names, roles and residence, a person's export collects their data from all domains, and operators can read events and dead letters.",
+    "Each section below describes one service, with the purpose for which it stores data. Services pass data to each other in two ways: in events, and in their responses " +
+      "to calls. For example, `notifications` calls `billing` to get an invoice and its recipient. Each section names the services that receive data in these ways.",
+    "Three more flows apply to all services, and are not repeated below. Every service may look up a user's name, roles and flat. A person's export collects their data " +
+      "from all services. And operators can read events and dead letters.",
     ...keeping.map((contract) => section(contract, contracts, sources)),
     "## External recipients",
-    "Data are sent to a recipient only after the setting is made.",
+    "Residents sends data to these recipients only if you have configured them with the setting in the last column.",
     recipients(keeping),
     "## Retention",
-    "`retention` in the REPL and `GET /api/v1/ops/retention` show what will be deleted. Before you change a setting, use `--days` to preview " +
-      "the effect.",
+    "The data in this table are deleted automatically. Where it names a setting, you can change the period, and the default is in brackets.",
     expiring(keeping),
+    "To see what will be deleted, use the command `retention` in the REPL, or `GET /api/v1/ops/retention`. Before you change a setting, give the command the option `--days` " +
+      "to preview the effect of another period.",
     "Everything else is kept until the person or a manager deletes it. Invoices, payments, the ledger and audit logs are never deleted " +
-      "automatically, because the law prescribes how long they must be kept. `retentionYears` in a building's billing settings is only a note: nothing is deleted when those years have passed.",
+      "automatically, because the law prescribes how long they must be kept. The field `retentionYears` in a building's billing settings is only a note. Nothing is deleted when those years have passed.",
     "",
   ].join("\n\n");
 }
@@ -55,11 +74,11 @@ function section(
   return [
     `### ${service}`,
     [
-      purpose,
-      `- Data: ${dataOf(contract).join(", ")}`,
-      `- Its events reach: ${listConsumers(contract, contracts).join(", ") || "no other domain"}`,
-      `- It answers calls of: ${listCallers(contract, sources).join(", ") || "no other domain"}`,
-      `- Remains after the account is deleted: ${afterDeletion}`,
+      `Purpose: ${purpose}\n`,
+      `- Personal data: ${dataOf(contract).join(", ")}`,
+      `- Services that receive its events: ${listConsumers(contract, contracts).join(", ") || "none"}`,
+      `- Services that call it: ${listCallers(contract, sources).join(", ") || "none"}`,
+      `- What remains after an account is deleted: ${afterDeletion}`,
     ].join("\n"),
   ].join("\n\n");
 }
@@ -103,12 +122,12 @@ const lifeIn = (days: number): string =>
 
 const recipients = (keeping: readonly Keeping[]): string =>
   table(
-    ["Who", "What", "Setting"],
+    ["Recipient", "Data that it gets", "Setting"],
     keeping.flatMap(({ processing }) =>
       (processing.sentTo ?? []).map(({ who, what, setting }) => [
         who,
         what,
-        setting ? code(setting) : "none: chosen by a manager",
+        setting ? code(setting) : "none, because a manager sets this up",
       ]),
     ),
   );
@@ -124,9 +143,9 @@ function expiring(keeping: readonly Keeping[]): string {
     setting ? `${code(setting)} (${lifeIn(defaults[setting])})` : period,
   ];
   return table(
-    ["What", "Where", "How long"],
+    ["Data", "Service", "Kept for"],
     [
-      ...Object.values(BACKBONE_EXPIRES).map((one) => row("every domain", one)),
+      ...Object.values(BACKBONE_EXPIRES).map((one) => row("all", one)),
       ...keeping.flatMap(({ service, processing }) =>
         Object.values(processing.expires ?? {}).map((one) => row(service, one)),
       ),

@@ -110,7 +110,8 @@ export const ai = defineContract({
   processing: {
     purpose:
       "Texts are moderated, summarised and categorised so that people can decide faster.",
-    afterDeletion: "Results for texts that remain, except private messages.",
+    afterDeletion:
+      "The analyses of texts that other services keep, except those of private messages.",
     sentTo: [
       {
         who: "the provider of the model",

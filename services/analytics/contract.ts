@@ -136,10 +136,13 @@ export const analytics = defineContract({
   processing: {
     purpose:
       "Operators can see how each event was handled, and what an error has affected.",
-    afterDeletion: "Events without the person's texts, and counts.",
+    afterDeletion: "Daily counts, and events from which the person's texts are erased.",
     expires: {
       events: { what: "the event log", setting: "EVENT_LOG_RETENTION_DAYS" },
-      sagas: { what: "what a saga waits for", setting: "EVENT_LOG_RETENTION_DAYS" },
+      sagas: {
+        what: "the next expected step of a process that spans services, such as a paid booking",
+        setting: "EVENT_LOG_RETENTION_DAYS",
+      },
     },
   },
   schemas: { LoggedEvent, EventBiography: EventHistory },

@@ -31,7 +31,8 @@ export const metrics = {
     type: "gauge",
     shared: true,
     labels: [],
-    description: "Difference in the ledger, in minor units. Alert on any value but 0.",
+    description:
+      "The amount by which the ledger does not add up, in minor units such as cents. Alert on any value but 0.",
   },
   "ledger.unallocated": {
     type: "gauge",

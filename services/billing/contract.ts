@@ -67,23 +67,23 @@ export const billing = defineContract({
   metrics,
   processing: {
     purpose:
-      "What costs money is paid, invoiced and kept in the books, as the law wants it.",
+      "Fees, bookings and jobs are invoiced, paid and recorded in the books, as the law requires.",
     data: [
       "who has sent money to a building's bank account",
       "managers' notes on payments and their reasons for corrections",
     ],
     afterDeletion:
-      "Sums in the books, with the name, flat and text of their invoice, bank transfer or payer account. Issued invoices, payouts and bank transfers with name, address and bank account, which nothing leads to from the account any more, and the payer account with its balance. Drafts and the days of fees, without the person. Owners and tenants go on being charged by name, at the postal address that a manager has set.",
+      "The amounts in the books stay, with the name, flat and text of their invoice, bank transfer or payer account. Issued invoices, payouts and bank transfers keep the name, address and bank account, but are not linked to the user account. The payer account and its balance stay. Drafts, and the record of which days were charged, stay without a link to the person. Owners and tenants are still charged by name, at the postal address that a manager has set.",
     sentTo: [
       {
         who: "Stripe",
-        what: "sum, currency and number of a payment; the card is told there, never here. For a connected account: the id of its building or user, the sums transferred, and with Accounts v2 the e-mail address of the person who opens it",
+        what: "the amount, currency and number of a payment. Card details are entered at Stripe and never reach Residents. For a connected account, Stripe also gets the id of its building or user and the amounts transferred. With Stripe's Accounts v2, it also gets the e-mail address of the person who opens it",
         setting: "STRIPE_SECRET_KEY",
       },
     ],
     expires: {
-      webhooks: { what: "notices of the payment provider", period: "90 days" },
-      webhook_refusals: { what: "how many notices were refused", period: "90 days" },
+      webhooks: { what: "webhooks from the payment provider", period: "90 days" },
+      webhook_refusals: { what: "counts of rejected webhooks", period: "90 days" },
     },
   },
   events: {

@@ -68,7 +68,7 @@ export const booking = defineContract({
   restoreInput: false,
   processing: {
     purpose: "Residents share rooms and courts.",
-    afterDeletion: "Booked times, without the person.",
+    afterDeletion: "The times of their bookings, without a link to the person.",
     expires: {
       claims: {
         what: "booked times",

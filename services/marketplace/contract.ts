@@ -24,7 +24,7 @@ export const marketplace = defineContract({
   processing: {
     purpose: "Residents hire somebody, agree on the work, and pay.",
     afterDeletion:
-      "Amounts, hours and reviews, and the titles of quotes and jobs, without the person. What they have ordered for a building goes on, with its texts.",
+      "Amounts, hours, reviews, and the titles of quotes and jobs stay, without a link to the person. Work that the person has ordered for a building continues, and keeps its texts.",
     expires: {
       claims: { what: "reserved hours of providers", period: "1 day after their end" },
     },

@@ -13,7 +13,7 @@ export const metrics = {
     shared: true,
     labels: ["channel"],
     description:
-      "Messages that were given up in the last hour and not sent again, except those to invalid addresses.",
+      "Messages that failed permanently in the last hour and were not sent again. Those to invalid addresses are not counted.",
   },
 } as const satisfies MetricTable;
 

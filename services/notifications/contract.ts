@@ -67,7 +67,7 @@ export const notifications = defineContract({
         setting: "NOTIFICATION_RETENTION_DAYS",
       },
       failed_deliveries: {
-        what: "records of messages that have failed for good",
+        what: "records of messages that have failed permanently",
         period: "14 days",
       },
       deliveries: {

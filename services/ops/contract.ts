@@ -323,10 +323,14 @@ export const ops = defineContract({
   processing: {
     purpose: "Operators repair failures, and their actions are recorded.",
     data: ["operators' actions"],
-    afterDeletion: "Their actions, under an id without a name.",
+    afterDeletion:
+      "The record of what an operator did, with their id but without their name.",
     expires: {
       bulk_operations: { what: "bulk operations on dead letters", period: "180 days" },
-      bulk_chunks: { what: "the letters of such operations", period: "180 days" },
+      bulk_chunks: {
+        what: "the lists of dead letters in such operations",
+        period: "180 days",
+      },
       minutes: {
         what: "metrics for the console's charts",
         period: "`METRICS_HISTORY_DAYS` (7 days)",

@@ -57,11 +57,11 @@ export const residency = defineContract({
   processing: {
     purpose: "Residents get access to their unit and building.",
     afterDeletion:
-      "For owners and tenants: their name, flat and days on the contact list, without e-mail address and phone number, until a manager deletes the entry; a retired flat keeps them. Otherwise, and for others: that somebody lived in a unit, and when, without the name.",
+      "An owner's or tenant's name, flat and dates stay on the contact list, without their e-mail address and phone number, until a manager deletes the entry. A retired flat keeps these entries. Apart from that, only the fact that somebody lived in a unit stays, with the dates but without the name.",
     expires: {
       code_attempts: { what: "attempts to enter codes", period: "15 minutes" },
       removals: {
-        what: "the contact list of a retired flat, for an undo",
+        what: "the contact list of a removed flat, so that the removal can be undone",
         period: "30 days",
       },
     },

@@ -98,7 +98,8 @@ export const search = defineContract({
   processing: {
     purpose: "People can search what they may see.",
     data: ["copies of texts from other domains"],
-    afterDeletion: "Texts that stay in their domain, without the person.",
+    afterDeletion:
+      "Copies of the texts that other services keep, without a link to the person.",
   },
   schemas: { SearchHit: Hit, SearchRebuild: RebuildSchema, Synonyms: SynonymsSchema },
   events: {},

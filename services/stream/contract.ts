@@ -81,8 +81,10 @@ export const stream = defineContract({
   restoreInput: false,
   processing: {
     purpose: "Open apps receive changes immediately, and missed ones for a day.",
-    afterDeletion: "Nothing after a day.",
-    expires: { entries: { what: "changes for open apps", period: "25 hours" } },
+    afterDeletion: "Nothing, once a day has passed.",
+    expires: {
+      entries: { what: "live changes, kept for apps that reconnect", period: "25 hours" },
+    },
   },
   schemas: { StreamEvent: StreamEventSchema, Start: StartSchema },
   events: {},

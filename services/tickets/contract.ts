@@ -58,7 +58,7 @@ export const tickets = defineContract({
   restoreInput: false,
   processing: {
     purpose: "Residents report problems in the building, and staff solve them.",
-    afterDeletion: "Tickets and comments, as those of a former resident.",
+    afterDeletion: "Their tickets and comments, with a former resident as the author.",
     expires: { alarms: { what: "when a person declared emergencies", period: "1 day" } },
   },
   schemas: {

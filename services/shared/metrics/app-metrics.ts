@@ -13,7 +13,8 @@ const REQUEST_METRICS = {
   "http.streams.open": {
     type: "gauge",
     labels: [],
-    description: "Open change streams on this gateway.",
+    description:
+      "Open connections through which apps receive live changes from this gateway.",
   },
   "http.request.seconds": {
     type: "histogram",
