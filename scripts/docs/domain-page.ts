@@ -90,8 +90,11 @@ function page(contract: Contract, contracts: Contracts): string {
 function folders({ service }: Contract): string {
   const file = new URL(`../../services/${service}/README.md`, import.meta.url);
   if (!existsSync(file)) return "";
-  // The page lies in another folder, so links into the manual need another path.
-  return readFileSync(file, "utf8").trim().replaceAll("](../../docs/", "](../../");
+  // The page has its own title, and lies in another folder, so links into the manual need another path.
+  return readFileSync(file, "utf8")
+    .replace(/^# .*/, "")
+    .trim()
+    .replaceAll("](../../docs/", "](../../");
 }
 
 function owned({ service, consumes }: Contract): string {
