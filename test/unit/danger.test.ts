@@ -96,6 +96,7 @@ describe("danger", () => {
   it.each([
     ["It smells of gas in the cellar", true],
     ["We are stuck inside the lift", true],
+    ["Aus dem Heizungskeller kommt heißer Dampf.", false],
     ["smok in bin room\ncant see the back wall, door is hot", false],
   ])("is sure of its kind only on good evidence: %s", (text, isSure) =>
     expect(dangersIn(text)).toMatchObject([{ isSure }]),
@@ -424,6 +425,35 @@ describe("danger", () => {
         "Rent\nI have fallen into arrears",
       ],
       ["Die Heizung ist explodiert", "Let me out of this lift", "I have fallen"],
+    ],
+    [
+      "steam and hot water count if they escape from a cellar or the heating",
+      [
+        "The bathroom mirror steams up because the fan is weak.",
+        "The bathroom is full of steam after a shower, and the radiator is cold",
+        "Steam comes from the boiler flue",
+        "The steam pipe knocks at night",
+        "Who left a steam cleaner in the cellar?",
+        "There is no steam coming from the radiator",
+        "Hot water comes from the boiler only after a minute",
+        "Im Keller steht ein Dampfreiniger",
+        "Aus dem Trockner im Keller kommt Dampf",
+        "Aus der Leitung kommt kein heißes Wasser",
+        "У коридорі стоїть чиясь пара черевиків.",
+        "У підвалі стоїть пара велосипедів",
+      ],
+      [
+        "Steam is coming out of the basement",
+        "The cellar is full of steam",
+        "Heating pipe\nThere is hot steam",
+        "Scalding water is running out of the heating pipe",
+        "Aus dem Heizungskeller kommt heißer Dampf.",
+        "Es dampft aus dem Keller",
+        "Aus dem Heizungsrohr läuft heißes Wasser",
+        "З підвалу валить пара, у під'їзді нічого не видно.",
+        "З труби опалення б'є гаряча пара.",
+        "З батареї тече окріп",
+      ],
     ],
     [
       "everyday talk says nothing",

@@ -12,6 +12,7 @@ import {
 } from "./features.ts";
 import { DANGERS, type Finding } from "./kinds.ts";
 import { chancesOf, LABELS, ORDINARY, type Weights, weightsOf } from "./model.ts";
+import { findEscapingSteam } from "./steam.ts";
 import { WEIGHTS } from "./weights.ts";
 
 export interface Recognised extends Finding {
@@ -149,6 +150,9 @@ export function sortReportWith(weights: Weights, text: string): Sorted {
       sentences.filter((span) => hasDecisiveSign(reading, span)),
       0,
     );
+  // It is never sure, because the advice for water would send people to a valve in the steam.
+  const steam = found.size === 0 && findEscapingSteam(words, reading, sentencesOf(words));
+  if (steam) found.set(DANGERS.indexOf("water"), steam);
   const dangers = DANGERS.flatMap((kind, label) => {
     const span = found.get(label);
     if (!span) return [];
