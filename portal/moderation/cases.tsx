@@ -60,7 +60,9 @@ function Entry({ of, files }: { of: Case; files: Shown[] }): VNode {
           </Badge>
         ))}
         {status === "pending" ? (
-          content.status === "hidden" && <Badge>{t.isHidden}</Badge>
+          content.status !== "visible" && (
+            <Badge>{content.status === "hidden" ? t.isHidden : t.isDeleted}</Badge>
+          )
         ) : (
           <Badge tone="info">{t[status]}</Badge>
         )}

@@ -1,6 +1,6 @@
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
-import { expect, it } from "@jest/globals";
+import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { PNG } from "../../proof/world/product.ts";
 import schema from "../../services/community/community.service.ts";
@@ -169,4 +169,86 @@ it("shows a post's first picture to those who can read the post, and to its mode
   expect(content.files).toHaveLength(3);
   await asManager("community.deletePost", { id });
   expect(await readCover(community.as(ann))).toBeNull();
+});
+
+describe("a message with a photo", () => {
+  const [asBen, asManager] = [ben, newActor("manager", buildingId)].map(community.as);
+  async function send({ isReported }: { isReported: boolean }) {
+    const sender = newResident(buildingId, unitId);
+    const { userId } = sender;
+    await community.deliver("user.created", userCreated(userId));
+    await community.deliver(
+      "resident.verified",
+      residentVerified({ userId, buildingId, unitId }),
+    );
+    const asSender = community.as(sender);
+    const photo = await asSender(
+      "community.createFile",
+      { name: "a.png", sha256: hash("sha256", PNG) },
+      { stream: Readable.from([PNG]) },
+    );
+    const conversation = await asSender("community.createConversation", {
+      buildingId,
+      participantIds: [ben.userId],
+    });
+    const { id } = await asSender("community.sendMessage", {
+      id: conversation.id,
+      body: "Look.",
+      fileIds: [photo.id],
+    });
+    if (isReported) await asBen("community.flagMessage", { id, reason: "harassment" });
+    return {
+      userId,
+      deleteMessage: () => asSender("community.deleteMessage", { id }),
+      deleteFile: () => asSender("community.deleteFile", { id: photo.id }),
+      read: async () =>
+        (await asBen("community.listMessages", { id: conversation.id })).items[0],
+      findCase: async () =>
+        (await asManager("community.listCases", { buildingId })).items.find(
+          ({ contentId }) => contentId === id,
+        ),
+      seesPhoto: async (as) =>
+        (await as("community.linkFiles", { ids: [photo.id] })).items.length > 0,
+      isStored: async () =>
+        (await community.db.collection("files").countDocuments({ _id: photo.id })) > 0,
+    };
+  }
+
+  it.each([
+    ["deleteMessage", "approved", { body: null, status: "removed" }],
+    ["deleteMessage", "rejected", { body: null, status: "removed" }],
+    ["deleteFile", "approved", { body: "Look.", status: "visible" }],
+  ])("stays with moderators after %s, until it is %s", async (step, decision, left) => {
+    const sent = await send({ isReported: true });
+    await sent[step]();
+    expect(await sent.seesPhoto(asBen)).toBe(false);
+    expect(await sent.seesPhoto(asManager)).toBe(true);
+    const kept = await sent.findCase();
+    expect(kept).toMatchObject({
+      status: "pending",
+      content: { body: "Look.", files: [{ name: "a.png" }] },
+    });
+    await asManager("community.decideCase", { id: kept.id, decision });
+    expect(await sent.seesPhoto(asManager)).toBe(false);
+    expect(await sent.read()).toMatchObject({ ...left, files: [] });
+    if (step === "deleteFile") expect(await sent.isStored()).toBe(false);
+  });
+
+  it.each([
+    ["deleteMessage", { status: "removed", decidedBy: null, content: { body: "" } }],
+    ["deleteFile", { status: "pending", content: { files: [] } }],
+  ])("is erased with its sender after %s", async (step, left) => {
+    const sent = await send({ isReported: true });
+    await sent[step]();
+    await community.deliver("user.deleted", { userId: sent.userId, version: 2 });
+    expect(await sent.findCase()).toMatchObject(left);
+    expect(await sent.isStored()).toBe(false);
+  });
+
+  it("that nobody has reported loses its photo at once", async () => {
+    const sent = await send({ isReported: false });
+    expect(await sent.seesPhoto(asManager)).toBe(false);
+    await sent.deleteFile();
+    expect(await sent.isStored()).toBe(false);
+  });
 });

@@ -14,6 +14,13 @@ export const contentIdOf = ({ _id, contentId }: FileDoc): string => contentId ??
 /** Path of the links. */
 export const LINKS = "/shared-files";
 
+export const toAttached = ({ _id: id, name, type, bytes }: FileDoc): AttachedFile => ({
+  id,
+  name,
+  type,
+  bytes,
+});
+
 /** @throws FileUnknownError for missing and used files, and those of others */
 export async function attachFiles(
   tx: Tx<"community">,
@@ -25,7 +32,7 @@ export async function attachFiles(
     const free = { _id, ownerId, subject: null };
     const file = await files(tx).findOneAndUpdate(free, { $set: { subject } });
     if (!file) throw new FileUnknownError(index);
-    attached.push({ id: _id, name: file.name, type: file.type, bytes: file.bytes });
+    attached.push(toAttached(file));
   }
   return attached;
 }
@@ -63,19 +70,24 @@ export const dropUnused = (id: string, now: Date): NewJob =>
 
 /** Removes the file from the text. The content is deleted after the commit, unless another post shares it. */
 export async function deleteFile(tx: Tx<"community">, file: FileDoc): Promise<void> {
-  const { _id, subject } = file;
-  await files(tx).deleteOne({ _id });
-  if (subject) {
-    const change = {
-      $pull: { files: { id: _id } },
-      $inc: { version: 1 },
-      $set: { updatedAt: tx.now },
-    };
-    await tx
-      .collection<ContentDoc>(CONTENT[subject.type])
-      .updateOne({ _id: subject.id }, change as never);
-  }
+  await files(tx).deleteOne({ _id: file._id });
+  await detachFile(tx, file);
   await tx.reschedule(dropping(contentIdOf(file), tx.now));
+}
+
+export async function detachFile(
+  tx: Tx<"community">,
+  { _id, subject }: FileDoc,
+): Promise<void> {
+  if (!subject) return;
+  const change = {
+    $pull: { files: { id: _id } },
+    $inc: { version: 1 },
+    $set: { updatedAt: tx.now },
+  };
+  await tx
+    .collection<ContentDoc>(CONTENT[subject.type])
+    .updateOne({ _id: subject.id, "files.id": _id }, change as never);
 }
 
 export const dropFileJob: JobKind<"community", { id: string }> = {

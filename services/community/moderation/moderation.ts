@@ -46,6 +46,8 @@ export interface CaseDoc extends ResourceDoc, Subject {
   reasons: string[];
   decidedBy: string | null;
   note: string | null;
+  /** Files that the sender has deleted from the message. Moderators see them until they decide. */
+  keptFileIds?: string[];
   /** `{contentType}/{contentId}` with a unique index, while the case is pending. */
   open?: string;
 }

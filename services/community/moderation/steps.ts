@@ -4,6 +4,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { overwrite } from "#shared/mongo/save";
 import { publishCase, publishStatus } from "../events.ts";
+import { deleteFile } from "../files/files.ts";
 import {
   type CommentDoc,
   type ContentDoc,
@@ -11,7 +12,7 @@ import {
   type ContentType,
   step,
 } from "../model.ts";
-import { cases, flags, posts, saveContent } from "../repository.ts";
+import { cases, files, flags, posts, saveContent } from "../repository.ts";
 import {
   type CaseDoc,
   caseKey,
@@ -26,6 +27,11 @@ import {
 } from "./moderation.ts";
 
 type CommunityTx = Tx<"community">;
+
+export const findOpenCase = (
+  tx: CommunityTx,
+  subject: Subject,
+): Promise<CaseDoc | null> => cases(tx).findOne({ open: caseKey(subject) });
 
 async function changeStatus<D extends ContentDoc>(
   tx: CommunityTx,
@@ -75,7 +81,7 @@ export async function suspect<D extends ContentDoc>(
   { source, reasons, hides }: Suspicion,
 ): Promise<D> {
   const subject = { contentType, contentId: doc._id };
-  const old = await cases(tx).findOne({ open: caseKey(subject) });
+  const old = await findOpenCase(tx, subject);
   if (old) await overwrite(tx, cases, moreOf(old, doc, reasons, tx.now));
   else {
     const fresh = newCase(newId(), subject, doc, { source, reasons }, tx.now);
@@ -106,7 +112,7 @@ export async function closeCase(
   by: { actorId: string; note: string },
   flags: FlagStatus,
 ): Promise<void> {
-  const old = await cases(tx).findOne({ open: caseKey(subject) });
+  const old = await findOpenCase(tx, subject);
   if (old) await saveDecided(tx, decide(old, "removed", by, tx.now));
   await closeFlags(tx, subject, flags);
 }
@@ -115,6 +121,10 @@ export async function saveDecided(
   tx: CommunityTx,
   { _id, ...fields }: CaseDoc,
 ): Promise<void> {
+  for (const id of fields.keptFileIds ?? []) {
+    const file = await files(tx).findOne({ _id: id });
+    if (file) await deleteFile(tx, file);
+  }
   await cases(tx).updateOne({ _id }, { $set: fields, $unset: { open: "" } });
 }
 

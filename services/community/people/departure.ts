@@ -3,6 +3,7 @@ import type { Tx } from "#backbone";
 import { deleteFile } from "../files/files.ts";
 import { withoutPerson } from "../messages/conversations.ts";
 import type { ContentDoc } from "../model.ts";
+import { closeCase } from "../moderation/steps.ts";
 import {
   blocks,
   CONTENT,
@@ -42,14 +43,28 @@ export const leaveBuilding = (
   buildingId: string,
 ): Promise<void> => leave(tx, userId, { buildingId }, false);
 
-/** Keeps files of visible texts. Deletes unused files and those of removed texts. */
+/** Keeps files of visible texts. Deletes unused files, those of removed texts, and those kept for moderators. */
 async function forgetFiles(tx: CommunityTx, userId: string): Promise<void> {
   for (const file of await files(tx).find({ ownerId: userId }).toArray()) {
     const shown =
       file.subject && (await loadContent(tx, file.subject.type, file.subject.id));
-    if (!shown || shown.status === "removed") await deleteFile(tx, file);
+    const isShown =
+      shown?.status !== "removed" && shown?.files?.some(({ id }) => id === file._id);
+    if (!isShown) await deleteFile(tx, file);
   }
   await files(tx).updateMany({ ownerId: userId }, { $set: { ownerId: null } });
+}
+
+/** A deleted message that was kept for moderators is erased too, which leaves nothing to decide. */
+async function closeKeptCases(tx: CommunityTx, userId: string): Promise<void> {
+  const deleted = await messages(tx)
+    .find({ authorId: userId, status: "removed" })
+    .toArray();
+  const ids = deleted.map(({ _id }) => _id);
+  const by = { actorId: userId, note: "Removed by its author." };
+  const pending = { contentId: { $in: ids }, status: "pending" as const };
+  for (const kept of await cases(tx).find(pending).toArray())
+    await closeCase(tx, kept, by, "lapsed");
 }
 
 /** Texts remain under "former resident". Removed texts and personal data are deleted. */
@@ -57,6 +72,7 @@ export async function forget(tx: CommunityTx, userId: string): Promise<void> {
   await leave(tx, userId, {}, true);
   const written = { authorId: userId };
   await forgetFiles(tx, userId);
+  await closeKeptCases(tx, userId);
   for (const name of Object.values(CONTENT)) {
     const collection = tx.collection<ContentDoc & { title?: string }>(name);
     await collection.updateMany(

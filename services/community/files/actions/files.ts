@@ -1,6 +1,7 @@
 /** Files of posts, comments and messages: upload, link, download, delete. */
 
 import type { Db } from "mongodb";
+import type { Tx } from "#backbone";
 import { MalformedUploadError, NotFoundError, newId } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
@@ -12,11 +13,13 @@ import { readAll } from "#shared/files/stream";
 import { hasRoom } from "#shared/mongo/limits";
 import { TooManyFilesError } from "../../errors.ts";
 import { type ContentDoc, mayRead } from "../../model.ts";
+import { caseKey } from "../../moderation/moderation.ts";
 import { cases, files, messages, viewerOf } from "../../repository.ts";
 import { findComment, findMessage, findPost } from "../../texts/access.ts";
 import type { Viewer } from "../../texts/audience.ts";
 import {
   contentIdOf,
+  detachFile,
   deleteFile as drop,
   dropUnused,
   type FileDoc,
@@ -62,16 +65,24 @@ export const createFile = implement("community.createFile", async (context) => {
   }
 });
 
-/** A message is private until it has a case, which shows it to the building's moderators. */
-async function findModerated(
+/**
+ * A message is private until it has a case, which shows it to the building's moderators. Until they decide, they also see
+ * what the sender has deleted. @throws NotFoundError
+ */
+async function findMessageOfFile(
   db: Db,
   id: string,
+  fileId: string,
   actor: Actor,
-): Promise<ContentDoc | null> {
-  const found = await cases(db).findOne({ contentId: id });
-  return found && isManagerOf(actor, found.buildingId)
-    ? messages(db).findOne({ _id: id })
-    : null;
+): Promise<ContentDoc> {
+  const own = await cases(db).find({ contentId: id }).toArray();
+  const isModerator = own.some(({ buildingId }) => isManagerOf(actor, buildingId));
+  const moderated = isModerator ? await messages(db).findOne({ _id: id }) : null;
+  if (moderated && own.some(({ status }) => status === "pending")) return moderated;
+  const message = moderated ?? (await findMessage(db, id, actor));
+  if (mayRead(message, actor) && message.files?.some((one) => one.id === fileId))
+    return message;
+  throw new NotFoundError("The file");
 }
 
 /**
@@ -80,7 +91,7 @@ async function findModerated(
  */
 async function contentOf(
   db: Db,
-  { subject, ownerId }: FileDoc,
+  { _id, subject, ownerId }: FileDoc,
   viewer: Viewer,
 ): Promise<ContentDoc | null> {
   const { actor } = viewer;
@@ -89,12 +100,11 @@ async function contentOf(
     return null;
   }
   const { type, id } = subject;
+  if (type === "message") return findMessageOfFile(db, id, _id, actor);
   const found =
     type === "post"
       ? await findPost(db, id, viewer)
-      : type === "comment"
-        ? (await findComment(db, id, viewer)).comment
-        : ((await findModerated(db, id, actor)) ?? (await findMessage(db, id, actor)));
+      : (await findComment(db, id, viewer)).comment;
   if (!mayRead(found, actor)) throw new NotFoundError("The file");
   return found;
 }
@@ -133,11 +143,23 @@ export const deleteFile = implement(
     if (!mayDelete(actor, file, content)) throw new NotFoundError("The file");
     await store.inTransaction(async (tx) => {
       const current = await files(tx).findOne({ _id: id });
-      if (current) await drop(tx, current);
+      if (current && !(await keepForModerators(tx, current))) await drop(tx, current);
     });
     return {};
   },
 );
+
+/** @returns whether the file belongs to a message with an open case, which loses it all the same */
+async function keepForModerators(tx: Tx<"community">, file: FileDoc): Promise<boolean> {
+  if (file.subject?.type !== "message") return false;
+  const open = caseKey({ contentType: "message", contentId: file.subject.id });
+  const kept = await cases(tx).findOneAndUpdate(
+    { open },
+    { $addToSet: { keptFileIds: file._id } },
+  );
+  if (kept) await detachFile(tx, file);
+  return kept !== null;
+}
 
 const mayDelete = (
   actor: Actor,

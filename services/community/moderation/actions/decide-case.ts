@@ -37,5 +37,5 @@ function judged(doc: ContentDoc, decision: Decision, now: Date): ContentDoc {
     flagScore: 0,
     ...(decision === "approved" && { approvedRevision: doc.revision }),
   };
-  return to === doc.status ? settled : step(settled, to, now);
+  return to === doc.status || doc.status === "removed" ? settled : step(settled, to, now);
 }

@@ -3,9 +3,10 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, buildingsOf, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { toAttached } from "../../files/files.ts";
 import type { ContentDoc, PostDoc } from "../../model.ts";
 import { viewAuthor } from "../../people/people.ts";
-import { CONTENT, cases, directoryOf } from "../../repository.ts";
+import { CONTENT, cases, directoryOf, files } from "../../repository.ts";
 import { type CaseDoc, viewCase } from "../moderation.ts";
 
 export const listCases = implement(
@@ -22,6 +23,10 @@ export const listCases = implement(
       db,
       [...contents.values()].map(({ authorId }) => authorId),
     );
+    const keptIds = page.items.flatMap(({ keptFileIds = [] }) => keptFileIds);
+    const kept = await files(db)
+      .find({ _id: { $in: keptIds } })
+      .toArray();
     const items = page.items.map((one) => {
       const doc = contents.get(one.contentId);
       const author = viewAuthor(
@@ -35,7 +40,12 @@ export const listCases = implement(
           ...author,
           title,
           body: doc?.body ?? "",
-          files: doc?.files ?? [],
+          files: [
+            ...(doc?.files ?? []),
+            ...kept
+              .filter(({ subject }) => subject?.id === one.contentId)
+              .map(toAttached),
+          ],
           status: doc?.status ?? "removed",
         },
       };

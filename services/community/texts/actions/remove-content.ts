@@ -3,7 +3,7 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { type ContentType, type PostDoc, remove } from "../../model.ts";
-import { closeCase, saveStep } from "../../moderation/steps.ts";
+import { closeCase, findOpenCase, saveStep } from "../../moderation/steps.ts";
 import { setPostTimer } from "../../notices/post-timers.ts";
 import { loadContent } from "../../repository.ts";
 import { findContent } from "../access.ts";
@@ -23,7 +23,14 @@ async function removeContent(
     const before = await loadContent(tx, contentType, id);
     if (!before) throw new NotFoundError(`The ${contentType}`);
     checkVersion(before, ifMatch);
-    const after = { ...remove(before, contentType, actor, tx.now), flagScore: 0 };
+    const removed = remove(before, contentType, actor, tx.now);
+    // Only its recipients have seen a message, so moderators need it as evidence.
+    if (
+      contentType === "message" &&
+      (await findOpenCase(tx, { contentType, contentId: id }))
+    )
+      return saveStep(tx, contentType, before, removed, actor.userId);
+    const after = { ...removed, flagScore: 0 };
     await saveStep(tx, contentType, before, after, actor.userId);
     if (contentType === "post") await setPostTimer(tx, after as PostDoc);
     const own = before.authorId === actor.userId;
