@@ -1,13 +1,16 @@
-import { TriangleAlert } from "lucide-preact";
+import { Phone, TriangleAlert } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { t } from "./words.ts";
+
+/** Every advice names it. */
+const EMERGENCY_NUMBER = "112";
 
 export const Advice = ({
   of,
   children,
 }: {
-  of: Ticket["danger"];
+  of: Omit<NonNullable<Ticket["danger"]>, "reportedAt"> | null;
   children?: ComponentChildren;
 }): VNode | null =>
   of && (
@@ -16,6 +19,11 @@ export const Advice = ({
         <TriangleAlert aria-hidden="true" /> {of.name}
       </strong>
       {of.advice}
+      <div class="mt-2 d-print-none">
+        <a class="btn btn-danger" href={`tel:${EMERGENCY_NUMBER}`}>
+          <Phone aria-hidden="true" /> {t.call({ number: EMERGENCY_NUMBER })}
+        </a>
+      </div>
       {of.isAlarmWithheld && <strong class="d-block mt-2">{t.withheld}</strong>}
       {children}
     </div>

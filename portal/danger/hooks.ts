@@ -39,8 +39,15 @@ export function useDangerCheck(text: string): Omit<Checked, "text"> {
 }
 
 type Typed = Partial<
-  Record<"title" | "description" | "body" | "reason" | "isEmergency", string>
->;
+  Record<"title" | "description" | "body" | "reason" | "urgency", string>
+> & {
+  /** The name of the text field that the person has last typed in. */
+  typedIn?: string | undefined;
+};
+
+/** The events of a restored draft are not trusted. */
+export const isTyping = ({ target, isTrusted }: Event): boolean =>
+  isTrusted && (target as Element).matches("[name=title], textarea");
 
 /** What the form around an element holds now, also after a draft was restored or the form was emptied. */
 export function useTyped(
@@ -52,7 +59,10 @@ export function useTyped(
     const form = inside.current?.closest("form");
     const read = (event: Event): void => {
       onInput?.(event);
-      setTyped(Object.fromEntries(new FormData(form ?? undefined)));
+      const values = Object.fromEntries(new FormData(form ?? undefined));
+      const { name } = event.target as HTMLInputElement;
+      const isTyped = isTyping(event);
+      setTyped(({ typedIn }) => ({ ...values, typedIn: isTyped ? name : typedIn }));
     };
     const listening = new AbortController();
     // The events of a restored draft do not bubble.

@@ -5,6 +5,7 @@ import { inBuilding } from "../shell/address.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { keepDraft } from "../ui/drafts.ts";
 import { Advice } from "./advice.tsx";
+import { AdvisedFields, type Fields } from "./advised-fields.tsx";
 import { useDangerCheck, useTyped } from "./hooks.ts";
 import { t } from "./words.ts";
 
@@ -12,7 +13,8 @@ import { t } from "./words.ts";
 export function ReportOffer({
   buildingId,
   of,
-}: {
+  ...fields
+}: Fields & {
   buildingId: string;
   of?: Record<"title" | "body", string | null>;
 }): VNode {
@@ -29,14 +31,17 @@ export function ReportOffer({
     keepDraft(`from-post/${buildingId}`, edits);
   }
   const href = inBuilding(buildingId, `/app/${form}/new?fromPost=1`);
+  const advice = danger && (
+    <Advice of={danger}>
+      <div class="small my-2">{t.onlyPost}</div>
+      <a class="btn btn-danger" href={href} onClick={fillReport}>
+        {t.report}
+      </a>
+    </Advice>
+  );
   return (
     <div ref={ref}>
-      <Advice of={danger}>
-        <div class="small my-2">{t.onlyPost}</div>
-        <a class="btn btn-danger" href={href} onClick={fillReport}>
-          {t.report}
-        </a>
-      </Advice>
+      <AdvisedFields {...fields} advice={advice} typedIn={typed.typedIn} />
     </div>
   );
 }

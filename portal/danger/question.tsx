@@ -6,12 +6,21 @@ import { pause } from "../api/pause.ts";
 import { Check } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { Advice } from "./advice.tsx";
-import { useDangerCheck, useTyped } from "./hooks.ts";
+import { AdvisedFields, type Fields } from "./advised-fields.tsx";
+import { isTyping, useDangerCheck, useTyped } from "./hooks.ts";
 import { t } from "./words.ts";
 
+const isDenial = (urgency: string | undefined): boolean =>
+  urgency === "no" || urgency === "harmless-hurry";
+
 /** undefined: the rules decide. */
-export const readAnswer = ({ has, text }: Values): boolean | undefined =>
-  has("isEmergency") ? text("isEmergency") === "yes" : undefined;
+export function readAnswer({ text }: Values): boolean | undefined {
+  if (text("urgency") === "yes") return true;
+  return isDenial(text("urgency")) ? false : undefined;
+}
+
+export const readPriority = ({ text }: Values): "high" | "normal" =>
+  ["hurry", "harmless-hurry"].includes(text("urgency")) ? "high" : "normal";
 
 /** How long sending waits for a last check. */
 const LAST_CHECK_MS = 2_000;
@@ -29,47 +38,67 @@ export async function isAlarmPromised({ has, text }: Values): Promise<boolean> {
   return answer ? !!answer.danger : body.includes(judged);
 }
 
-/** An answer replaces the other one, and a "no" ends when the person changes the text that it was given for. */
-function withdrawAnswer({ target, isTrusted }: Event): void {
-  const { name, form } = target as HTMLInputElement;
-  const isNewText =
-    isTrusted && ["title", "description", "body", "reason"].includes(name);
-  for (const box of form?.querySelectorAll<HTMLInputElement>("[name=isEmergency]") ?? [])
-    if (name === box.name ? box !== target : isNewText && box.value === "no")
-      box.checked = false;
+/** A denial ends when the person changes the text that it was given for. */
+function withdrawDenial(event: Event): void {
+  const { form } = event.target as HTMLInputElement;
+  const choice = form?.elements.namedItem("urgency") as RadioNodeList;
+  if (isTyping(event) && isDenial(choice.value))
+    choice.value = choice.value === "no" ? "normal" : "hurry";
 }
 
-/** People go on talking about a danger that is over, so on a resolved ticket no alarm is promised without a tick. */
-export function DangerQuestion({ isResolved = false }: { isResolved?: boolean }): VNode {
+interface Props extends Fields {
+  /** People go on talking about a danger that is over, so no alarm is promised unless they choose it. */
+  isResolved?: boolean;
+  /** The choice also sets the priority. */
+  offersHurry?: boolean;
+}
+
+export function DangerQuestion({ isResolved, offersHurry, ...fields }: Props): VNode {
   const ref = useRef<HTMLDivElement>(null);
   const {
     title = "",
     description,
     body,
     reason,
-    isEmergency,
-  } = useTyped(ref, withdrawAnswer);
+    urgency,
+    typedIn,
+  } = useTyped(ref, withdrawDenial);
   // The same text as the server will read: a report without details repeats its title.
   const text = `${title}\n${description || body || reason || title}`.trim();
   const { danger: found, judged } = useDangerCheck(text);
   const general = { kind: "other", name: t.emergency, advice: t.advice } as const;
-  const danger = found ?? (isEmergency === "yes" ? general : null);
-  const isDenied = isEmergency === "no";
-  const alarm = isResolved && isEmergency !== "yes" ? t.alarmIfTicked : t.alarm;
+  const danger = found ?? (urgency === "yes" ? general : null);
+  const isDenied = isDenial(urgency);
+  const alarm = isResolved && urgency !== "yes" ? t.alarmIfChosen : t.alarm;
+  const advice = danger && (
+    <Advice of={danger}>
+      <div class="small mt-2">{isDenied ? t.noAlarm : alarm}</div>
+      {!isDenied && <input type="hidden" name="isAlarming" />}
+      {!isDenied && !isResolved && <input type="hidden" name="promise" value={judged} />}
+    </Advice>
+  );
+  // Only an answer that was chosen with the advice in view denies a danger.
+  const isAsked = Boolean(found) || isDenied;
   return (
     <div ref={ref}>
-      <Advice of={danger}>
-        <div class="small mt-2">{isDenied ? t.noAlarm : alarm}</div>
-        {!isDenied && <input type="hidden" name="isAlarming" />}
-        {!isDenied && !isResolved && (
-          <input type="hidden" name="promise" value={judged} />
-        )}
-      </Advice>
-      {/* The box always exists, so that a draft can restore it without a connection. */}
-      <div hidden={!found && !isDenied}>
-        <Check name="isEmergency" value="no" label={t.no} />
-      </div>
-      <Check name="isEmergency" value="yes" label={t.yes} />
+      <AdvisedFields {...fields} advice={advice} typedIn={typedIn} />
+      <fieldset class="mb-3">
+        <legend class="form-label fs-6">{t.question}</legend>
+        {/* All options always exist, so that a draft can restore them without a connection. */}
+        <div hidden={isAsked}>
+          <Option value="normal" label={offersHurry ? t.normal : t.noEmergency} />
+          {offersHurry && <Option value="hurry" label={t.hurry} />}
+        </div>
+        <div hidden={!isAsked}>
+          <Option value="no" label={t.no} />
+          {offersHurry && <Option value="harmless-hurry" label={t.hurryWithoutDanger} />}
+        </div>
+        <Option value="yes" label={t.yes} />
+      </fieldset>
     </div>
   );
 }
+
+const Option = (props: { value: string; label: string }): VNode => (
+  <Check type="radio" name="urgency" initial={props.value === "normal"} {...props} />
+);

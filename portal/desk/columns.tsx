@@ -1,5 +1,6 @@
 import type { Ticket } from "../api/api.ts";
 import { Denial } from "../danger/advice.tsx";
+import { DangerMark } from "../danger/mark.tsx";
 import type { Column } from "../data-table/data-table.tsx";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { Ago } from "../print/print.tsx";
@@ -57,6 +58,7 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
       <div class="d-flex align-items-center gap-2">
         <TicketCover of={row} class="cover-sm" />
         <div class="desk-title text-break">
+          <DangerMark of={row.danger} />
           <a
             class="fw-semibold"
             href={inBuilding(row.buildingId, `/app/tickets/${row.id}`)}

@@ -14,11 +14,26 @@ import { Page } from "../ui/page.tsx";
 import { rememberDesk } from "./address.ts";
 import { BulkActions, type Refusal, Refusals } from "./bulk.tsx";
 import { listColumns } from "./columns.tsx";
-import { addressWith, askedBy, Filters } from "./filters.tsx";
+import { addressWith, askedBy, Filters, type ListParams } from "./filters.tsx";
 import { t } from "./words.ts";
 
 const PAGE = 25;
 const ALL = "/app/desk?status=all";
+
+const isOpenDanger = ({ danger, status }: Ticket): boolean =>
+  danger !== null && status !== "deferred";
+
+/** The first page begins with all open dangers, whatever the order. */
+async function loadPage(asked: ListParams, cursor: string | undefined) {
+  const query = { ...asked, covers: "tiny" } as const;
+  const [dangers, page] = await Promise.all([
+    cursor ? [] : loadAll("/tickets", { query: { ...query, danger: true } }),
+    api.get("/tickets", { query: { ...query, danger: false, cursor, limit: PAGE } }),
+  ]);
+  // A ticket may change between the two requests.
+  const others = page.items.filter(({ id }) => !dangers.some((one) => one.id === id));
+  return { ...page, items: [...dangers, ...others] };
+}
 
 export default function Desk(): VNode {
   const { url, query } = useLocation();
@@ -28,12 +43,11 @@ export default function Desk(): VNode {
     ...askedBy(query, building?.timeZone),
     buildingId,
   };
-  const shown = { duplicates: true, covers: "tiny" } as const;
-  const input = { query: { ...filter, sort, cursor, limit: PAGE, ...shown } };
+  const asked = { ...filter, sort, duplicates: true };
   // The table stays while another order loads, and with it the focus and the selection.
   const page = useQuery({
-    queryKey: ["/tickets", input],
-    queryFn: () => api.get("/tickets", input),
+    queryKey: ["/tickets", { query: { ...asked, cursor } }],
+    queryFn: () => loadPage(asked, cursor),
     placeholderData: keepPreviousData,
   });
   const isPaged = Boolean(cursor || page.data?.nextCursor);
@@ -41,8 +55,10 @@ export default function Desk(): VNode {
   const count = isPaged ? totals.data?.total : page.data?.items.length;
   const [refused, setRefused] = useState<Refusal[]>([]);
   const columns = listColumns(!buildingId);
-  const loadTickets = (): Promise<Ticket[]> =>
-    loadAll("/tickets", { query: { ...filter, sort, duplicates: true } });
+  const loadTickets = async (): Promise<Ticket[]> =>
+    (await loadAll("/tickets", { query: asked })).toSorted(
+      (a, b) => Number(isOpenDanger(b)) - Number(isOpenDanger(a)),
+    );
   const exportAll = async (): Promise<void> =>
     saveCsv(t.desk, columns, await loadTickets());
   useEffect(() => {

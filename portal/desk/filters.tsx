@@ -19,7 +19,7 @@ import { common } from "../ui/words.ts";
 import { t } from "./words.ts";
 
 type Query = Readonly<Record<string, string | undefined>>;
-type ListParams = NonNullable<Input<"get", "/tickets">["query"]>;
+export type ListParams = NonNullable<Input<"get", "/tickets">["query"]>;
 
 /** Another filter begins at the first page. */
 export const addressWith = (query: Query, changes: Query): string =>

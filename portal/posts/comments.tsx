@@ -45,8 +45,9 @@ export function Comments({ post: { id, buildingId, expired } }: { post: Post }):
             api.post("/posts/{id}/comments", { path, body: { body: text("body") } })
           }
         >
-          <TextArea name="body" label={t.comment} rows={2} maxLength={LONGEST} />
-          <ReportOffer buildingId={buildingId} />
+          <ReportOffer buildingId={buildingId}>
+            <TextArea name="body" label={t.comment} rows={2} maxLength={LONGEST} />
+          </ReportOffer>
         </Form>
       )}
     </Card>

@@ -4,23 +4,37 @@ import { Field, TextArea } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { t } from "./words.ts";
 
-export const PostFields = ({ of, help }: { of?: Post; help?: string }): VNode => (
+export const PostTitle = ({ of }: { of?: Post | undefined }): VNode => (
+  <Field
+    name="title"
+    label={t.title}
+    initial={of?.title ?? undefined}
+    maxLength={140}
+    autocomplete="off"
+  />
+);
+
+export const PostBody = ({
+  of,
+  help,
+}: {
+  of?: Post | undefined;
+  help?: string;
+}): VNode => (
+  <TextArea
+    name="body"
+    label={t.text}
+    help={help}
+    initial={of?.body ?? undefined}
+    rows={6}
+    maxLength={10_000}
+  />
+);
+
+export const PostFields = ({ of }: { of?: Post }): VNode => (
   <>
-    <Field
-      name="title"
-      label={t.title}
-      initial={of?.title ?? undefined}
-      maxLength={140}
-      autocomplete="off"
-    />
-    <TextArea
-      name="body"
-      label={t.text}
-      help={help}
-      initial={of?.body ?? undefined}
-      rows={6}
-      maxLength={10_000}
-    />
+    <PostTitle of={of} />
+    <PostBody of={of} />
   </>
 );
 

@@ -6,7 +6,7 @@ import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { Form, type Values } from "../ui/form.tsx";
 import { Card, Page } from "../ui/page.tsx";
-import { PostFields, textOf } from "./fields.tsx";
+import { PostBody, PostTitle, textOf } from "./fields.tsx";
 import { upload } from "./files.ts";
 import { explain, t } from "./words.ts";
 
@@ -25,8 +25,9 @@ export default function Write(): VNode {
     <Page title={t.write} back="/app/posts">
       <Card>
         <Form draft={draft} submit={t.publish} onSubmit={publish} explain={explain}>
-          <PostFields help={t.readers({ building: name })} />
-          <ReportOffer buildingId={buildingId} />
+          <ReportOffer buildingId={buildingId} title={<PostTitle />}>
+            <PostBody help={t.readers({ building: name })} />
+          </ReportOffer>
           <PhotoPicker of={photos} />
         </Form>
       </Card>

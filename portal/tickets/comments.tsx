@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { useRef } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { api, type Ticket, type TicketComment } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { Denial } from "../danger/advice.tsx";
@@ -38,15 +38,17 @@ export function Comments({
     ? comments.more || comments.data?.some(({ ticketId }) => ticketId !== ticket.id)
     : isStaff && ticket.mergedInto;
 
-  // A second attempt must repeat the request of the first, which may have raised the ticket.
-  const wasCalm = useRef<boolean | undefined>(undefined);
+  // A sent comment may turn out to be a danger, whose advice is at the top of the page.
+  const hasSent = useRef(false);
+  useEffect(() => {
+    if (hasSent.current && ticket.danger) scrollTo(0, 0);
+  }, [ticket.danger?.reportedAt]);
 
   async function sendText(values: Values): Promise<void> {
-    wasCalm.current ??= !ticket.danger;
+    hasSent.current = !isStaff;
     // The rules raise each kind of danger only once, but the form has announced an alarm.
     const isEmergency =
-      readAnswer(values) ??
-      ((wasCalm.current && (await isAlarmPromised(values))) || undefined);
+      readAnswer(values) ?? ((await isAlarmPromised(values)) || undefined);
     const body = values.optional("body") ?? (isEmergency && danger.yes);
     const visibility = values.has("internal") ? "internal" : "public";
     if (body)
@@ -69,9 +71,18 @@ export function Comments({
     if (has("isAlarming")) scrollTo(0, 0);
     else await sendText(values);
     photos.set([]);
-    wasCalm.current = undefined;
   }
 
+  const field = (
+    <TextArea
+      name="body"
+      label={t.comment}
+      help={isShared || isProvider ? t.reachesAll : undefined}
+      rows={2}
+      maxLength={5_000}
+      optional={photos.files.length > 0}
+    />
+  );
   return (
     <Card title={t.comments}>
       {!isSpread && (
@@ -99,18 +110,15 @@ export function Comments({
       </Loaded>
       {!hasEnded(ticket) && (
         <Form draft={draft} submit={common.send} onSubmit={send} explain={explain} clears>
-          <TextArea
-            name="body"
-            label={t.comment}
-            help={isShared || isProvider ? t.reachesAll : undefined}
-            rows={2}
-            maxLength={5_000}
-            optional={photos.files.length > 0}
-          />
           {isStaff ? (
-            <Check name="internal" label={t.asInternal} />
+            <>
+              {field}
+              <Check name="internal" label={t.asInternal} />
+            </>
           ) : (
-            <DangerQuestion isResolved={ticket.status === "resolved"} />
+            <DangerQuestion isResolved={ticket.status === "resolved"}>
+              {field}
+            </DangerQuestion>
           )}
           <PhotoPicker of={photos} />
         </Form>
@@ -134,6 +142,7 @@ function Comment({ of, ticket }: { of: TicketComment; ticket: Ticket }): VNode {
             · <Ago at={of.createdAt} />
           </span>{" "}
           {isInternal && <Badge tone="warning">{t.internal}</Badge>}{" "}
+          {of.isWithdrawal && <Badge tone="info">{t.asksToWithdraw}</Badge>}{" "}
           {duplicate && (
             <Badge>
               {terms.numbered({ number: duplicate.number })} · {duplicate.unitName}

@@ -7,9 +7,11 @@ import type { Values } from "../ui/form.tsx";
 import { categories } from "./terms.tsx";
 import { t } from "./words.ts";
 
-export const ProblemFields = (): VNode => (
-  <>
-    <Field name="title" label={t.title} maxLength={140} autocomplete="off" />
+export const ProblemFields = ({ offersHurry = false }): VNode => (
+  <DangerQuestion
+    offersHurry={offersHurry}
+    title={<Field name="title" label={t.title} maxLength={140} autocomplete="off" />}
+  >
     <fieldset class="mb-3">
       <legend class="form-label fs-6">{t.category}</legend>
       <div class="d-flex flex-wrap gap-2">
@@ -40,8 +42,7 @@ export const ProblemFields = (): VNode => (
       maxLength={5_000}
       optional
     />
-    <DangerQuestion />
-  </>
+  </DangerQuestion>
 );
 
 export const problemOf = ({ text, optional }: Values) => ({

@@ -4,13 +4,13 @@ import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
 import { Advice } from "../danger/advice.tsx";
-import { readAnswer } from "../danger/question.tsx";
+import { readAnswer, readPriority } from "../danger/question.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { withoutBuilding } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
 import { dropFiles, keepFiles } from "../ui/draft-files.ts";
 import { dropDraft } from "../ui/drafts.ts";
-import { Check, type Choices, Select } from "../ui/fields.tsx";
+import { type Choices, Select } from "../ui/fields.tsx";
 import { Form, type Values } from "../ui/form.tsx";
 import { Empty, Loaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
@@ -70,12 +70,11 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
   const [arrived, setArrived] = useState<Ticket>();
 
   async function send(values: Values): Promise<void> {
-    const priority = values.has("hurry") ? "high" : "normal";
     const body = {
       ...problemOf(values),
-      priority,
+      priority: readPriority(values),
       isEmergency: readAnswer(values),
-    } as const;
+    };
     const ticket = arrived ?? (await api.post("/tickets", { body }));
     setArrived(ticket);
     dropDraft(draft);
@@ -116,8 +115,7 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
           </>
         ) : (
           <>
-            <ProblemFields />
-            <Check name="hurry" label={t.cannotWait} />
+            <ProblemFields offersHurry />
             {places.length > 1 ? (
               <Select name="unitId" label={t.place} choices={places} />
             ) : (

@@ -22,7 +22,12 @@ export function ReporterSteps({
     <>
       {status === "open" && !isStaff && (
         <div class="mt-3">
-          <StepWithReason ticket={ticket} to="cancelled" title={t.withdraw} />
+          <StepWithReason
+            ticket={ticket}
+            to="cancelled"
+            title={t.withdraw}
+            help={ticket.danger ? t.dangerStays : undefined}
+          />
         </div>
       )}
       {status === "resolved" && !isStaff && (

@@ -3,6 +3,8 @@ import { api, type Input, type Ticket } from "../api/api.ts";
 import { DangerQuestion, readAnswer } from "../danger/question.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
+import type { Values } from "../ui/form.tsx";
+import { tell } from "../ui/toast.tsx";
 import { explain, t } from "./words.ts";
 
 type Step = NonNullable<Input<"post", "/tickets/{id}/transitions">["body"]>;
@@ -11,27 +13,21 @@ export const takeStep = ({ id }: Ticket, body: Step): Promise<Ticket> =>
   api.post("/tickets/{id}/transitions", { path: { id }, body });
 
 /** A change of status that needs a reason. */
-export const StepWithReason = (props: {
+export function StepWithReason(props: {
   ticket: Ticket;
   to: Ticket["status"];
   title: string;
   label?: string;
-  help?: string;
+  help?: string | undefined;
   /** The reason may report a danger. */
   asksAboutDanger?: boolean;
-}): VNode => (
-  <DialogButton
-    title={props.title}
-    draft={`ticket/${props.ticket.id}/${props.to}`}
-    explain={explain}
-    onSubmit={(values) =>
-      takeStep(props.ticket, {
-        to: props.to,
-        reason: values.text("reason"),
-        isEmergency: readAnswer(values),
-      })
-    }
-  >
+}): VNode {
+  const { ticket, to } = props;
+  async function send(values: Values): Promise<void> {
+    const step = { to, reason: values.text("reason"), isEmergency: readAnswer(values) };
+    if ((await takeStep(ticket, step)).status !== to) tell(t.dangerStays);
+  }
+  const field = (
     <TextArea
       name="reason"
       label={props.label ?? t.reason}
@@ -39,6 +35,19 @@ export const StepWithReason = (props: {
       rows={3}
       maxLength={1_000}
     />
-    {props.asksAboutDanger && <DangerQuestion isResolved />}
-  </DialogButton>
-);
+  );
+  return (
+    <DialogButton
+      title={props.title}
+      draft={`ticket/${ticket.id}/${to}`}
+      explain={explain}
+      onSubmit={send}
+    >
+      {props.asksAboutDanger ? (
+        <DangerQuestion isResolved>{field}</DangerQuestion>
+      ) : (
+        field
+      )}
+    </DialogButton>
+  );
+}

@@ -1,14 +1,23 @@
-/** The effects of a danger, in the transaction of the text that reports it. */
+/**
+ * The effects of a danger, in the transaction of the text that reports it. Whatever has alerted staff is an open, urgent
+ * ticket on their desk, until they lower or end it.
+ */
 import type { Tx } from "#backbone";
 import type { Actor } from "#shared/actor";
-import type { Finding } from "#shared/danger/kinds";
+import type { Danger, Finding } from "#shared/danger/kinds";
 import type { Names } from "#shared/directory/names";
 import { claimAlarm } from "./alarm-limit.ts";
-import { declareEmergency, findAlarm, raise } from "./danger.ts";
+import {
+  type Alarm,
+  declareEmergency,
+  findAlarm,
+  findNewDanger,
+  raise,
+} from "./danger.ts";
 import { publishDanger, publishUpdated } from "./events.ts";
-import { dueStep, type TicketDoc } from "./model.ts";
-import { saveTicket } from "./repository.ts";
-import { stepTaken } from "./steps.ts";
+import type { TicketDoc } from "./model.ts";
+import { saveTicket, tickets } from "./repository.ts";
+import { returnToDesk } from "./steps.ts";
 import { findOnDuty } from "./teams/team.ts";
 import { setTimers } from "./timers.ts";
 
@@ -36,8 +45,20 @@ export async function raiseFor(
   dangers: readonly Finding[],
   names: Pick<Names, "place">,
 ): Promise<TicketDoc> {
-  const raised = raise(ticket, dangers, tx.now);
-  return raised ? saveRaised(tx, ticket, raised, names) : ticket;
+  const finished = await loadFinishedDangers(tx, ticket);
+  const reported = dangers.filter(({ kind }) => !finished.includes(kind));
+  const alarm = findNewDanger(ticket, reported);
+  if (!alarm) return ticket;
+  return saveRaised(tx, await returnToDesk(tx, ticket, SYSTEM), alarm, names);
+}
+
+/** The reporter of a resolved duplicate may talk about what was done for the main ticket. */
+async function loadFinishedDangers(
+  tx: Tx<"tickets">,
+  { status, mergedInto }: TicketDoc,
+): Promise<Danger[]> {
+  if (status !== "resolved" || !mergedInto) return [];
+  return (await tickets(tx).findOne({ _id: mergedInto.id }))?.dangers ?? [];
 }
 
 /** For an emergency that somebody declares on an existing ticket. The limit never withholds what the rules would raise. */
@@ -49,33 +70,20 @@ export async function raiseDeclared(
   names: Pick<Names, "place">,
 ): Promise<TicketDoc> {
   const ticket = await returnToDesk(tx, before, actor.userId);
-  const raised = raise(ticket, dangers, tx.now);
-  if (raised) return saveRaised(tx, ticket, raised, names);
-  const isWithheld = !(await claimAlarm(tx, actor, ticket.buildingId));
-  const declared = declareEmergency(ticket, dangers, isWithheld, tx.now);
-  return saveRaised(tx, ticket, declared, names);
+  const alarm =
+    findNewDanger(ticket, dangers) ??
+    declareEmergency(ticket, dangers, !(await claimAlarm(tx, actor, ticket.buildingId)));
+  return saveRaised(tx, ticket, alarm, names);
 }
 
-/** Without an alarm, staff would overlook an emergency on a ticket that is merged, deferred or resolved. */
-async function returnToDesk(
-  tx: Tx<"tickets">,
-  ticket: TicketDoc,
-  actorId: string,
-): Promise<TicketDoc> {
-  const to = ticket.status === "in_progress" ? ticket.status : "open";
-  if (to === ticket.status && !ticket.mergedInto) return ticket;
-  const returned = dueStep({ ...ticket, mergedInto: null }, { to }, tx.now);
-  await saveTicket(tx, ticket, returned, { actorId });
-  if (to !== ticket.status) await stepTaken(tx, ticket, returned, actorId);
-  return returned;
-}
-
+/** @param ticket one that is on the desk, with running clocks, which the new priority shortens */
 async function saveRaised(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
-  raised: TicketDoc,
+  alarm: Alarm,
   names: Pick<Names, "place">,
 ): Promise<TicketDoc> {
+  const raised = raise(ticket, alarm, tx.now);
   await saveTicket(tx, ticket, raised, { actorId: SYSTEM });
   await setTimers(tx, raised);
   publishUpdated(tx, raised, SYSTEM);

@@ -46,7 +46,7 @@ import { teamActions } from "./teams/contract.ts";
 import { TeamSchema } from "./teams/schemas.ts";
 
 /** Exported for ai, which suggests them. */
-export { CategorySchema, PrioritySchema };
+export { CategorySchema, PrioritySchema, TicketSchema };
 
 const Said = nullable(Type.Object({ authorId: Id, text: Type.String() }));
 
@@ -311,7 +311,7 @@ export const tickets = defineContract({
     }),
     transition: action({
       summary:
-        "Change the status of a ticket. `resolved` requires a resolution, `deferred` requires deferUntil, `cancelled` and reopening require a reason. `isEmergency` counts only for `open`",
+        "Change the status of a ticket. `resolved` requires a resolution, `deferred` requires deferUntil, `cancelled` and reopening require a reason. `isEmergency` counts only for `open`. If a reporter cancels a danger, the ticket stays open, and staff get the reason as a comment",
       access: "user",
       params: { id: Id, ...stepParams, isEmergency },
       result: TicketSchema,

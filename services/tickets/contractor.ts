@@ -1,11 +1,12 @@
 /** Tickets that staff have given to a marketplace provider follow the status of the job. */
 import type { PayloadOf } from "#shared/contract";
+import { findStandingDanger } from "./danger.ts";
 import { dueStep, respond, type Step, type TicketDoc } from "./model.ts";
 import { FINAL, ticketStates } from "./states.ts";
 
 type JobStep = Pick<
   PayloadOf<"job.status_changed">,
-  "jobId" | "to" | "providerUserId" | "title" | "reason" | "version"
+  "jobId" | "to" | "providerUserId" | "title" | "reason" | "version" | "actorId"
 >;
 
 /** Returns undefined if the event is outdated. A ticket that has ended only notes the job. */
@@ -26,7 +27,9 @@ export function followJob(
       ? null
       : { jobId, contractorId, isOpen: to !== "completed", version };
   const after = { ...(to === "booked" ? respond(ticket, now) : ticket), work: next };
-  const step = stepFor(job);
+  // A job that nobody accepts is completed after some days, but only staff end a danger.
+  const isUnchecked = to === "completed" && job.actorId.startsWith("system:");
+  const step = isUnchecked && findStandingDanger(ticket) ? undefined : stepFor(job);
   if (step && ticketStates.steps[ticket.status].includes(step.to))
     return dueStep(after, step, now);
   return { ...after, version: ticket.version + 1, updatedAt: now };

@@ -34,15 +34,16 @@ export const noteDangers = (
       }
     : {};
 
+export type Alarm = Pick<TicketDoc, "dangers" | "toldDanger" | "isAlarmWithheld">;
+
 /**
  * Each danger raises a ticket once, so what staff have lowered stays low until something else is reported.
  * @returns undefined: no danger is new
  */
-export function raise(
+export function findNewDanger(
   ticket: TicketDoc,
   reported: readonly Finding[],
-  now: Date,
-): TicketDoc | undefined {
+): Alarm | undefined {
   const { dangers = [] } = ticket;
   // A text that confirms a guess is news too, because everybody has had only the general advice.
   const isGuessed = findStandingDanger(ticket) === "other";
@@ -53,7 +54,6 @@ export function raise(
   // A guess does not replace the advice on a danger that is known and not over.
   const standing = fresh[0].isSure ? undefined : findStandingDanger(ticket);
   return {
-    ...makeUrgent(ticket, now),
     ...noteDangers(fresh, dangers),
     ...(standing && { toldDanger: standing }),
     isAlarmWithheld: false,
@@ -65,16 +65,18 @@ export const declareEmergency = (
   ticket: TicketDoc,
   [found]: readonly Finding[],
   isAlarmWithheld: boolean,
-  now: Date,
-): TicketDoc => ({
-  ...makeUrgent(ticket, now),
+): Alarm => ({
   toldDanger: found?.isSure ? found.kind : (findStandingDanger(ticket) ?? "other"),
   isAlarmWithheld,
 });
 
-function makeUrgent(ticket: TicketDoc, now: Date): TicketDoc {
+export function raise(ticket: TicketDoc, alarm: Alarm, now: Date): TicketDoc {
   const { sla, priority, calendar, targets } = ticket;
   return revise(ticket, now, {
+    ...alarm,
+    // Another alarm for the same danger must not hide how long it has waited.
+    ...(alarm.toldDanger !== findStandingDanger(ticket) && { dangerAt: now }),
+    isDangerInherited: false,
     priority: "urgent",
     sla:
       priority === "urgent"
@@ -98,6 +100,12 @@ export function mayRaiseLater(ticket: TicketDoc, writtenAt: Date): boolean {
 export const findStandingDanger = (ticket: TicketDoc): Danger | undefined =>
   ticket.priority === "urgent" && !isOver(ticket.status) ? toldDanger(ticket) : undefined;
 
+export const hasOwnDanger = (ticket: TicketDoc): boolean =>
+  findStandingDanger(ticket) !== undefined && !ticket.isDangerInherited;
+
+export const dangerReportedAt = (ticket: TicketDoc): Date =>
+  ticket.dangerAt ?? ticket.createdAt;
+
 export function viewAdvice(kind: Danger, locale?: string): DangerAdvice {
   const { name, now } = adviceOn(kind, locale);
   return { kind, name, advice: now };
@@ -107,7 +115,11 @@ export function viewDanger(ticket: TicketDoc, locale?: string) {
   const kind = findStandingDanger(ticket);
   if (kind === undefined) return null;
   const { isAlarmWithheld } = ticket;
-  return { ...viewAdvice(kind, locale), ...(isAlarmWithheld && { isAlarmWithheld }) };
+  return {
+    ...viewAdvice(kind, locale),
+    reportedAt: dangerReportedAt(ticket).toISOString(),
+    ...(isAlarmWithheld && { isAlarmWithheld }),
+  };
 }
 
 export const viewDenial = (

@@ -7,6 +7,7 @@ import type { ParamsOf } from "#shared/contract";
 import type { Danger } from "#shared/danger/kinds";
 import type { ResourceDoc } from "#shared/fields";
 import { revise } from "#shared/revise";
+import { hasOwnDanger, toldDanger } from "./danger.ts";
 import {
   AlreadyRatedError,
   DeferInPastError,
@@ -41,6 +42,10 @@ export interface TicketDoc extends ResourceDoc {
   dangers?: Danger[];
   /** The danger that alerts and advice name: `other` if the latest is a guess. Absent: the latest. */
   toldDanger?: Danger;
+  /** When the danger that they name was reported. Absent: with the ticket. */
+  dangerAt?: Date;
+  /** It has its danger from a duplicate, and none of its own. */
+  isDangerInherited?: boolean;
   /** Its latest emergency has woken nobody, because the person who declared it had reached their limit. */
   isAlarmWithheld?: boolean;
   /** Set if its author has said of the present text that nobody is in danger: what the rules found in it. */
@@ -217,7 +222,10 @@ export const stepOf = ({
   ...(deferUntil !== undefined && { deferUntil: new Date(deferUntil) }),
 });
 
-/** @throws IllegalTransitionError, StepDetailMissingError, DeferInPastError */
+/**
+ * Only staff end a danger, so its reporter's withdrawal leaves the ticket as it is.
+ * @throws IllegalTransitionError, StepDetailMissingError, DeferInPastError
+ */
 export function transition(
   ticket: TicketDoc,
   step: Step,
@@ -235,7 +243,9 @@ export function transition(
   const returned = ticket.status === "resolved" && to === "open";
   if ((to === "cancelled" || returned) && !reason)
     throw new StepDetailMissingError(to, "reason");
-  const answered = isStaffOf(actor, ticket.buildingId) ? respond(ticket, now) : ticket;
+  const isStaff = isStaffOf(actor, ticket.buildingId);
+  if (to === "cancelled" && !isStaff && hasOwnDanger(ticket)) return ticket;
+  const answered = isStaff ? respond(ticket, now) : ticket;
   // A change of its own status makes a duplicate independent.
   return take({ ...answered, mergedInto: null }, step, now);
 }
@@ -257,6 +267,7 @@ function take(
       to === "resolved" ? (resolution ?? null) : returned ? null : ticket.resolution,
     deferUntil: to === "deferred" ? (deferUntil ?? null) : null,
     stepAt: now,
+    ...(returned && toldDanger(ticket) && { dangerAt: now }),
     sla: ticket.mergedInto ? ticket.sla : clocksAfter(ticket, to, now),
     ...(FINAL.includes(to) && ticket.caller && { caller: { name: ticket.caller.name } }),
   };
@@ -343,6 +354,8 @@ export interface CommentDoc extends ResourceDoc {
   visibility: Visibility;
   /** On a duplicate: the comment of the main ticket that it repeats. */
   copyOf?: string;
+  /** The reason with which its author has tried to withdraw a danger. */
+  isWithdrawal?: true;
   /** Set if its author has said that nobody is in danger: what the rules found in it. */
   deniedDangers?: Danger[];
 }

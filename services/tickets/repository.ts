@@ -13,6 +13,7 @@ import {
   readsDuplicates,
   type TicketDoc,
 } from "./model.ts";
+import { FINAL } from "./states.ts";
 
 export const TICKETS = "tickets";
 
@@ -78,6 +79,12 @@ export async function findVisible(db: Db, id: string, actor: Actor): Promise<Tic
   if (!ticket || !canWorkOn(actor, ticket)) throw new NotFoundError("The ticket");
   return ticket;
 }
+
+/** The duplicates that follow a ticket's status. */
+export const loadFollowers = (tx: Tx<"tickets">, id: string): Promise<TicketDoc[]> =>
+  tickets(tx)
+    .find({ "mergedInto.id": id, status: { $nin: [...FINAL] } })
+    .toArray();
 
 /** A filter for attachments or comments. */
 type OfTickets = { ticketId: string | { $in: string[] } };

@@ -178,6 +178,7 @@ export const TicketSchema = Type.Object({
     Type.Object(
       {
         ...AdviceSchema.properties,
+        reportedAt: Time,
         isAlarmWithheld: Type.Optional(
           Type.Boolean({
             description: "true: nobody was woken, because of the daily limit.",
@@ -200,6 +201,12 @@ export const CommentSchema = Type.Object({
   authorName: PersonName,
   body: Type.String(),
   visibility: VisibilitySchema,
+  isWithdrawal: Type.Optional(
+    Type.Boolean({
+      description:
+        "true: the reporter has withdrawn a danger for this reason, and staff decide whether it is over.",
+    }),
+  ),
   deniedDanger,
 });
 

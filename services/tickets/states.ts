@@ -11,4 +11,6 @@ export const ticketStates = stateMachine(["open"], {
 });
 
 export type TicketStatus = StateOf<typeof ticketStates>;
+/** The work in hand, which the desk shows. */
+export const TO_DO: readonly TicketStatus[] = ["open", "in_progress"];
 export const FINAL: readonly TicketStatus[] = ["closed", "cancelled"];

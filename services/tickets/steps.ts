@@ -1,16 +1,17 @@
 /** The effects of a change of status in the same transaction: events, timers, and the same change for all duplicates. */
 import type { Tx } from "#backbone";
-import { publishStep } from "./events.ts";
+import { publishStep, publishUpdated } from "./events.ts";
 import { dueStep, type TicketDoc } from "./model.ts";
-import { saveTicket, tickets } from "./repository.ts";
-import { FINAL } from "./states.ts";
+import { loadFollowers, saveTicket } from "./repository.ts";
 import { findStandIns } from "./teams/team.ts";
 import { setTimers } from "./timers.ts";
 
+const SYSTEM = "system:tickets";
+
 interface Options {
   isBulk?: boolean;
-  /** A reporter has written it, so the reporters of the duplicates may not read it. */
-  isReasonPrivate?: boolean;
+  /** The reporters of the duplicates may not read the reason, and a withdrawal does not end their reports. */
+  isByReporter?: boolean;
 }
 
 /** @param after the ticket as saved */
@@ -19,18 +20,23 @@ export async function stepTaken(
   before: TicketDoc,
   after: TicketDoc,
   actorId: string,
-  { isBulk = false, isReasonPrivate = false }: Options = {},
+  { isBulk = false, isByReporter = false }: Options = {},
 ): Promise<void> {
   // A reopened ticket needs somebody's attention.
   const watcherIds = after.status === "open" ? await findStandIns(tx, after) : undefined;
   publishStep(tx, before, after, actorId, watcherIds, isBulk);
   await setTimers(tx, after);
-  const followers = { "mergedInto.id": after._id, status: { $nin: [...FINAL] } };
-  for (const follower of await tickets(tx).find(followers).toArray()) {
+  for (const follower of await loadFollowers(tx, after._id)) {
+    if (isByReporter && after.status === "cancelled") {
+      const detached = await returnToDesk(tx, follower, SYSTEM);
+      await setTimers(tx, detached);
+      publishUpdated(tx, detached, SYSTEM);
+      continue;
+    }
     const { status: to, reason, resolution, deferUntil } = after;
     const step = {
       to,
-      ...(reason && !isReasonPrivate && { reason }),
+      ...(reason && !isByReporter && { reason }),
       ...(resolution && { resolution }),
       ...(deferUntil && { deferUntil }),
     };
@@ -38,4 +44,18 @@ export async function stepTaken(
     await saveTicket(tx, follower, moved, { actorId });
     publishStep(tx, follower, moved, actorId, undefined, isBulk);
   }
+}
+
+/** Detaches a duplicate, and reopens a deferred or resolved ticket. */
+export async function returnToDesk(
+  tx: Tx<"tickets">,
+  ticket: TicketDoc,
+  actorId: string,
+): Promise<TicketDoc> {
+  const to = ticket.status === "in_progress" ? ticket.status : "open";
+  if (to === ticket.status && !ticket.mergedInto) return ticket;
+  const returned = dueStep({ ...ticket, mergedInto: null }, { to }, tx.now);
+  await saveTicket(tx, ticket, returned, { actorId });
+  if (to !== ticket.status) await stepTaken(tx, ticket, returned, actorId);
+  return returned;
 }

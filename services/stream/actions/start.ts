@@ -2,11 +2,11 @@ import { implement } from "#shared/domain/implement";
 import { readerOf } from "#shared/domain/reader";
 import { awaitingOf } from "../start/awaiting.ts";
 import { claimsOf, offersOf, postsOf, ticketsOf } from "../start/news.ts";
-import { workOf } from "../start/work.ts";
+import { listDangers, workOf } from "../start/work.ts";
 
 export const start = implement("stream.start", async ({ actor, call }) => {
   const reader = readerOf(call);
-  const [unread, posts, tickets, awaiting, offers, claims, work, next] =
+  const [unread, posts, tickets, awaiting, offers, claims, dangers, work, next] =
     await Promise.all([
       reader.one("stream.unread", {}),
       postsOf(reader),
@@ -14,6 +14,7 @@ export const start = implement("stream.start", async ({ actor, call }) => {
       awaitingOf(reader, actor.userId),
       offersOf(reader),
       claimsOf(reader),
+      listDangers(reader, actor),
       workOf(reader, actor),
       reader.one("booking.getNext", { userId: actor.userId }),
     ]);
@@ -27,6 +28,7 @@ export const start = implement("stream.start", async ({ actor, call }) => {
     ...booked,
     offers,
     claims,
+    dangers,
     work,
     incomplete,
   };

@@ -5,7 +5,7 @@ import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { CoverUrl } from "#shared/files/file-links";
 import { MoneyOverviewSchema } from "../../billing/contract.ts";
 import { NextBookingSchema, UsageSchema } from "../../booking/contract.ts";
-import { ActivitySchema, CategorySchema } from "../../tickets/contract.ts";
+import { ActivitySchema, CategorySchema, TicketSchema } from "../../tickets/contract.ts";
 
 export const UnreadSchema = Type.Object({
   notifications: Type.Integer(),
@@ -133,6 +133,17 @@ export const StartSchema = Type.Object({
       status: oneOf("pending", "upcoming"),
     }),
     { description: "The caller's residencies that have not begun." },
+  ),
+  dangers: Type.Array(
+    Type.Pick(TicketSchema, [
+      "id",
+      "title",
+      "buildingId",
+      "buildingName",
+      "unitName",
+      "danger",
+    ]),
+    { description: "For staff: the open dangers of their buildings, at most 100." },
   ),
   work: Type.Array(WorkSchema, {
     description: "For staff, managers and providers. Kinds without work are omitted.",

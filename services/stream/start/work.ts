@@ -1,7 +1,13 @@
 /** How much waits for staff, managers and providers. */
-import { type Actor, isAdmin, isManagerOf, staffBuildingsOf } from "#shared/actor";
+import {
+  type Actor,
+  isAdmin,
+  isManagerOf,
+  isStaffOf,
+  staffBuildingsOf,
+} from "#shared/actor";
 import type { Reader } from "#shared/domain/reader";
-import type { Work } from "./schemas.ts";
+import type { Start, Work } from "./schemas.ts";
 
 /** One page of each list is counted. */
 const limit = 100;
@@ -18,6 +24,25 @@ export async function workOf(reader: Reader, actor: Actor): Promise<Work[]> {
     isProvider ? ofProvider(reader) : [],
   ]);
   return parts.flat().filter(({ count }) => count > 0);
+}
+
+export async function listDangers(
+  { list }: Reader,
+  actor: Actor,
+): Promise<Start["dangers"]> {
+  if (staffBuildingsOf(actor).length === 0 && !isAdmin(actor)) return [];
+  // The index of this order begins with the urgent tickets.
+  const open = await list("tickets.list", { danger: true, sort: "-priority", limit });
+  return open
+    .filter(({ buildingId }) => isStaffOf(actor, buildingId))
+    .map(({ id, title, buildingId, buildingName, unitName, danger }) => ({
+      id,
+      title,
+      buildingId,
+      buildingName,
+      unitName,
+      danger,
+    }));
 }
 
 async function ofDesk({ one }: Reader): Promise<Work[]> {

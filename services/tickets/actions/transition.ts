@@ -1,10 +1,18 @@
-import { isStaffOf } from "#shared/actor";
+import type { Tx } from "#backbone";
+import { newId } from "#backbone/basics";
+import { type Actor, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { raiseDeclared, raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
-import { transition as decide, stepOf } from "../model.ts";
+import { announceComment } from "../merging/comments.ts";
+import {
+  type CommentDoc,
+  transition as decide,
+  stepOf,
+  type TicketDoc,
+} from "../model.ts";
 import { namesBefore } from "../names.ts";
-import { changeTicket } from "../repository.ts";
+import { changeTicket, comments } from "../repository.ts";
 import { stepTaken } from "../steps.ts";
 import { viewTicket } from "../views.ts";
 
@@ -19,11 +27,37 @@ export const transition = implement("tickets.transition", async (context) => {
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, (ticket) =>
       decide(ticket, step, actor, tx.now),
     );
+    if (after === before) {
+      await passOnWithdrawal(tx, after, step.reason ?? "", actor);
+      return viewTicket(after, names);
+    }
     const isStaff = isStaffOf(actor, after.buildingId);
-    await stepTaken(tx, before, after, actor.userId, { isReasonPrivate: !isStaff });
+    await stepTaken(tx, before, after, actor.userId, { isByReporter: !isStaff });
     if (isEmergency && step.to === "open")
       return viewTicket(await raiseDeclared(tx, after, dangers, actor, names), names);
     if (isStaff || isEmergency === false) return viewTicket(after, names);
     return viewTicket(await raiseFor(tx, after, dangers, names), names);
   });
 });
+
+/** The ticket of a danger stays open, and staff read the reason as a comment. */
+async function passOnWithdrawal(
+  tx: Tx<"tickets">,
+  ticket: TicketDoc,
+  reason: string,
+  actor: Actor,
+): Promise<void> {
+  const comment: CommentDoc = {
+    _id: newId(),
+    ticketId: ticket._id,
+    authorId: actor.userId,
+    body: reason.trim(),
+    visibility: "public",
+    isWithdrawal: true,
+    version: 1,
+    createdAt: tx.now,
+    updatedAt: tx.now,
+  };
+  await comments(tx).insertOne(comment);
+  await announceComment(tx, ticket, comment, actor);
+}

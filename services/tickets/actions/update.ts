@@ -1,5 +1,6 @@
+import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
-import { isStaffOf } from "#shared/actor";
+import { type Actor, isStaffOf } from "#shared/actor";
 import { nameDanger } from "#shared/danger/kinds";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { raiseDeclared, raiseFor } from "../alarm.ts";
@@ -7,7 +8,7 @@ import { dangersOf } from "../danger.ts";
 import { publishUpdated } from "../events.ts";
 import { update as decide, type TicketDoc } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
-import { changeTicket, findVisible } from "../repository.ts";
+import { changeTicket, findVisible, loadFollowers, saveTicket } from "../repository.ts";
 import { siteOf } from "../site.ts";
 import { setTimers } from "../timers.ts";
 import { viewTicket } from "../views.ts";
@@ -30,6 +31,8 @@ export const update = implement("tickets.update", async (context) => {
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);
     await setTimers(tx, after);
     publishUpdated(tx, after, actor.userId);
+    if (before.priority === "urgent" && after.priority !== "urgent")
+      await lowerDuplicates(tx, after, actor);
     if (isEmergency) {
       const raised = await raiseDeclared(tx, after, dangersOf(after), actor, names);
       return viewTicket(raised, names);
@@ -44,6 +47,20 @@ export const update = implement("tickets.update", async (context) => {
     return viewTicket(await raiseFor(tx, after, added, names), names);
   });
 });
+
+/** Staff who lower a ticket have judged the dangers that were merged into it too. */
+async function lowerDuplicates(
+  tx: Tx<"tickets">,
+  { _id, priority }: TicketDoc,
+  actor: Actor,
+): Promise<void> {
+  for (const duplicate of await loadFollowers(tx, _id)) {
+    if (duplicate.priority !== "urgent") continue;
+    const lowered = decide(duplicate, { priority }, actor, tx.now);
+    await saveTicket(tx, duplicate, lowered, { actorId: actor.userId });
+    publishUpdated(tx, lowered, actor.userId);
+  }
+}
 
 /** @param unitId the new place @throws NotFoundError, also for a place in another building */
 async function namesAfter(

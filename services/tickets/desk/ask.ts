@@ -1,14 +1,13 @@
 /** Parses a request to the ticket desk. */
 import type { Actor } from "#shared/actor";
-import { filterOf } from "./filter.ts";
+import { filterOf, type ListFilter } from "./filter.ts";
 import { UNFINISHED } from "./indexes.ts";
-import type { DeskFilter } from "./schemas.ts";
 import { ownScopesOf, type Scope, scopesOf } from "./scope.ts";
 import { saying } from "./words.ts";
 
-/** A question about a building's work in hand leaves its past unread. Only unfinished tickets can be overdue. */
-function narrowed(scope: Scope, { status, overdue }: DeskFilter): Scope {
-  const isInHand = overdue || status?.every((one) => UNFINISHED.includes(one));
+/** A question about a building's work in hand leaves its past unread. Only unfinished tickets can be overdue or dangerous. */
+function narrowed(scope: Scope, { status, overdue, danger }: ListFilter): Scope {
+  const isInHand = overdue || danger || status?.every((one) => UNFINISHED.includes(one));
   if (scope.by !== "building" || !isInHand) return scope;
   const filter = { ...scope.filter, status: { $in: [...UNFINISHED] } };
   return { ...scope, filter, isUnfinished: true };
@@ -17,7 +16,7 @@ function narrowed(scope: Scope, { status, overdue }: DeskFilter): Scope {
 /** @throws NotFoundError unless it is one of the caller's buildings */
 export const questionOf = (
   actor: Actor,
-  asked: DeskFilter & { buildingId?: string; own?: boolean },
+  asked: ListFilter & { buildingId?: string; own?: boolean },
   now: Date,
 ) => ({
   scopes: (asked.own ? ownScopesOf : scopesOf)(actor, asked.buildingId).map((scope) =>

@@ -37,6 +37,12 @@ export const deskActions = {
           description: "true: staff get each ticket with what was merged into it.",
         }),
       ),
+      danger: Type.Optional(
+        Type.Boolean({
+          description:
+            "true: only tickets with a `danger` that are open or in progress. false: all others.",
+        }),
+      ),
       number: Type.Optional(
         Type.Integer({
           minimum: 1,

@@ -1,6 +1,7 @@
 /** Converts the filters of a request, except the text, to a MongoDB filter. */
 import type { Filter } from "mongodb";
 import type { TicketDoc } from "../model.ts";
+import { TO_DO } from "../states.ts";
 import { NOBODY, PRIORITIES } from "./desk.ts";
 import type { DeskFilter } from "./schemas.ts";
 
@@ -31,7 +32,16 @@ function ended({ endedFrom, endedTo }: DeskFilter): Filter<TicketDoc>[] {
   return endedTo ? [from, { $expr: { $lt: [ENDED_AT, new Date(endedTo)] } }] : [from];
 }
 
-export function filterOf(asked: DeskFilter, now: Date): Filter<TicketDoc>[] {
+/** Tickets of earlier releases have only `dangers`. */
+const OPEN_DANGER: Filter<TicketDoc> = {
+  status: { $in: TO_DO },
+  "desk.rank": PRIORITIES.indexOf("urgent"),
+  $or: [{ toldDanger: { $exists: true } }, { "dangers.0": { $exists: true } }],
+};
+
+export type ListFilter = DeskFilter & { danger?: boolean };
+
+export function filterOf(asked: ListFilter, now: Date): Filter<TicketDoc>[] {
   const person = asked.assigneeId === "none" ? NOBODY : asked.assigneeId;
   return [
     ...among("status", asked.status),
@@ -45,6 +55,8 @@ export function filterOf(asked: DeskFilter, now: Date): Filter<TicketDoc>[] {
     ...equal("desk.team", asked.teamId === "none" ? NOBODY : asked.teamId),
     ...equal("desk.breached", asked.breached),
     ...overdue(asked.overdue, now),
+    ...(asked.danger === true ? [OPEN_DANGER] : []),
+    ...(asked.danger === false ? [{ $nor: [OPEN_DANGER] }] : []),
     ...within("createdAt", asked.createdFrom, asked.createdTo),
     ...ended(asked),
     ...within("desk.dueAt", asked.dueFrom, asked.dueTo),

@@ -4,7 +4,7 @@
  */
 import { DANGERS } from "#shared/danger/kinds";
 import { revise } from "#shared/revise";
-import { findStandingDanger } from "../danger.ts";
+import { dangerReportedAt, findStandingDanger, hasOwnDanger } from "../danger.ts";
 import {
   DuplicateElsewhereError,
   MergedAlreadyError,
@@ -13,7 +13,7 @@ import {
 } from "../errors.ts";
 import { dueStep, respond, type TicketDoc } from "../model.ts";
 import { type ClockName, type Priority, pause, type SlaClock } from "../sla.ts";
-import { FINAL } from "../states.ts";
+import { FINAL, TO_DO } from "../states.ts";
 
 /** Limit, because all duplicates change in the same transaction. */
 export const MOST_FOLLOWERS = 50;
@@ -27,8 +27,7 @@ export function checkMain(main: TicketDoc): void {
 const PRIORITIES: readonly Priority[] = ["urgent", "high", "normal", "low"];
 const rank = ({ priority }: TicketDoc): number => PRIORITIES.indexOf(priority);
 
-const isOnDesk = ({ status }: TicketDoc): boolean =>
-  status === "open" || status === "in_progress";
+const isOnDesk = ({ status }: TicketDoc): boolean => TO_DO.includes(status);
 
 /** A clock that has stopped keeps its state. */
 function chooseEarliest(
@@ -43,16 +42,21 @@ function chooseEarliest(
     .reduce((best, one) => (one.dueAt < best.dueAt ? one : best), main.sla[name]);
 }
 
-function mergeDangers(
-  all: readonly TicketDoc[],
-): Pick<TicketDoc, "dangers" | "toldDanger"> {
+function mergeDangers(main: TicketDoc, all: readonly TicketDoc[]): Partial<TicketDoc> {
   const standing = all.map(findStandingDanger);
   const toldDanger = [...DANGERS, "other" as const].find((kind) =>
     standing.includes(kind),
   );
-  return toldDanger
-    ? { toldDanger, dangers: [...new Set(all.flatMap(({ dangers = [] }) => dangers))] }
-    : {};
+  if (!toldDanger) return {};
+  const reports = all.filter((one) => findStandingDanger(one) === toldDanger);
+  return {
+    toldDanger,
+    dangers: [...new Set(all.flatMap(({ dangers = [] }) => dangers))],
+    dangerAt: new Date(
+      Math.min(...reports.map((one) => dangerReportedAt(one).getTime())),
+    ),
+    isDangerInherited: !hasOwnDanger(main),
+  };
 }
 
 /**
@@ -77,7 +81,7 @@ export function absorb(
   const inCharge = all.find(({ assigneeId }) => assigneeId !== null) ?? base;
   const merged: TicketDoc = {
     ...base,
-    ...mergeDangers(all),
+    ...mergeDangers(main, all),
     priority: PRIORITIES[Math.min(...all.map(rank))] ?? base.priority,
     assigneeId: inCharge.assigneeId,
     teamId: inCharge.teamId ?? base.teamId ?? null,

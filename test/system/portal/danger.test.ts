@@ -45,7 +45,7 @@ describeInChromium("a text that sounds like a danger", () => {
     expect(await page.getByLabel(YES).isChecked()).toBe(false);
     await page.route("**/danger-checks", (route) => route.abort());
     await page.reload();
-    await page.getByRole("checkbox", { name: NO, checked: true }).waitFor();
+    await page.getByRole("radio", { name: NO, checked: true }).waitFor();
     await submit(page);
     expect(await listNotices(page)).toEqual(["ticket_reported"]);
     const desk = await logIn(manager, "/app/desk");
@@ -128,7 +128,7 @@ describeInChromium("a text that sounds like a danger", () => {
     return `/tickets/${(await rest.ok(201, rest.as(ann).post("/tickets", ticket))).body.id}`;
   }
 
-  it("on a resolved ticket reopens it only after a tick", async () => {
+  it("on a resolved ticket reopens it only if the emergency is chosen", async () => {
     const path = await report(GAS);
     for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Dicht." }])
       await rest.ok(200, rest.as(manager).post(`${path}/transitions`, step));
@@ -147,7 +147,7 @@ describeInChromium("a text that sounds like a danger", () => {
     }
   });
 
-  it("in the reason for reopening gets the advice, and alarms again after a tick", async () => {
+  it("in the reason for reopening gets the advice, and alarms again if the emergency is chosen", async () => {
     const path = await report(GAS);
     await rest.ok(200, rest.as(manager).patch(path, { priority: "normal" }));
     for (const priority of ["normal", "urgent"]) {
@@ -200,5 +200,94 @@ describeInChromium("a text that sounds like a danger", () => {
     await submit(page);
     await page.getByRole("log").getByText("schon wieder").waitFor();
     expect((await rest.as(manager).get(path)).body.priority).toBe("urgent");
+  });
+
+  it("gets its advice under the field that is typed in, above a phone's keyboard", async () => {
+    const page = await open("/app/tickets/new");
+    for (const name of ["title", "description"]) {
+      const field = page.locator(`[name=${name}]`);
+      await field.pressSequentially(GAS);
+      await advice(page, "Gashahn").waitFor();
+      const [typed, shown] = [
+        await field.boundingBox(),
+        await advice(page, "Gashahn").boundingBox(),
+      ];
+      expect(typed.y).toBeGreaterThanOrEqual(0);
+      expect(shown.y).toBeGreaterThan(typed.y);
+      expect(shown.y).toBeLessThan(300);
+      expect(await field.inputValue()).toBe(GAS);
+      expect(await page.evaluate("document.activeElement.name")).toBe(name);
+    }
+    const link = page.getByRole("link", { name: "112 anrufen" });
+    expect(await link.getAttribute("href")).toBe("tel:112");
+  });
+
+  it.each([
+    ["Der Wasserhahn tropft", "Es eilt", "high"],
+    [GAS, "Es eilt, ist aber nicht gefährlich", "high"],
+    ["Es riecht nach Gas", "Es eilt", "urgent"],
+  ])("“%s” with the choice “%s” becomes %s", async (title, name, priority) => {
+    const page = await open("/app/tickets/new");
+    const type = () => page.locator("[name=title]").fill(title);
+    if (title === GAS) await type();
+    await page.getByRole("radio", { name, exact: true }).check();
+    if (title !== GAS) await type();
+    await submit(page);
+    await page.waitForURL(/tickets\/[\da-f-]{36}/);
+    const { body } = await rest.as(manager).get(`/tickets/${page.url().slice(-36)}`);
+    expect(body.priority).toBe(priority);
+  });
+
+  it("alarms again as promised, unlike an ordinary follow-up, and only staff end it", async () => {
+    const ben = await rest.newPerson(admin, "Ben");
+    await rest.moveIn(ben, manager, unitId);
+    const ticket = { unitId, category: "other", title: "Gas", description: GAS };
+    const { id } = (await rest.ok(201, rest.as(ben).post("/tickets", ticket))).body;
+    const page = await logIn(ben, `/app/tickets/${id}`);
+    for (const [text, alarms] of [
+      ["I am waiting at the front door.", 1],
+      ["Nobody has come, and the smell of gas is much stronger now", 2],
+    ]) {
+      await page.locator("[name=body]").fill(text);
+      if (alarms > 1) await advice(page, "will be sent as an emergency").waitFor();
+      await submit(page);
+      await page.getByRole("log").getByText(text).waitFor();
+      await page.locator("#content [type=submit][aria-disabled=false]").waitFor();
+      const notices = await listNotices(page);
+      expect(notices.filter((one) => one === "danger_alert")).toHaveLength(alarms);
+    }
+    await page.getByRole("button", { name: "Withdraw" }).click();
+    await page.getByRole("dialog").locator("[name=reason]").fill("It was the drain.");
+    await page.getByRole("dialog").locator("[type=submit]").click();
+    await page.getByRole("log").getByText("Asks to withdraw").waitFor();
+    await look(page, "danger-withdrawn");
+  });
+
+  it("in a comment that was sent without a check scrolls to its advice", async () => {
+    const page = await open(`/app${await report("Der Wasserhahn tropft")}`);
+    await page.route("**/danger-checks", (route) => route.abort());
+    await page.locator("[name=body]").fill(GAS);
+    await submit(page);
+    await advice(page, "Gashahn").waitFor();
+    await page.waitForFunction(() => scrollY === 0);
+  });
+
+  it("comes first on the desk in any order, and on the staff's start page", async () => {
+    await report("Das Licht im Flur ist aus");
+    const { items } = (await rest.as(manager).get("/tickets?danger=true")).body;
+    const page = await logIn(manager);
+    const section = page.locator("section", { hasText: "Open dangers" });
+    await section.waitFor();
+    expect(await section.getByRole("link").count()).toBe(items.length);
+    await look(page, "danger-start");
+    for (const sort of ["-created", "priority"]) {
+      await page.goto(new URL(`/app/desk?sort=${sort}`, rest.url).href);
+      await page.getByText("Das Licht im Flur").first().waitFor();
+      const rows = await page.locator("tbody .desk-title").allInnerTexts();
+      expect(rows.map((row) => /^\s*(Gas|Possible danger) · /.test(row))).toEqual(
+        rows.map((_, at) => at < items.length),
+      );
+    }
+    await look(page, "danger-first");
   });
 });

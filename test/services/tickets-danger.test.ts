@@ -1,0 +1,291 @@
+/** Whatever has alerted staff is an open, urgent ticket on their desk, until they lower or end it. */
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import { DAY_MS, HOUR_MS, later, newId } from "#backbone/basics";
+import schema from "../../services/tickets/tickets.service.ts";
+import { newActor, newResident } from "../support/services/actors.ts";
+import { setUpService } from "../support/services/service.ts";
+
+const tickets = await setUpService(schema, {
+  answers: {
+    "residency.contactOf": { contact: null },
+    "iam.displayNames": { names: [] },
+    "residency.placeNames": { names: [] },
+  },
+});
+const [TAP, GAS, SMOKE] = [
+  "The tap drips.",
+  "It smells strongly of gas.",
+  "There is thick smoke coming from the boiler room.",
+];
+
+/** A building that is always served, in which each ticket has a reporter of its own. */
+function openDesk() {
+  const [buildingId, unitId] = [newId(), newId()];
+  tickets.answers["residency.membership"] = {
+    verified: true,
+    buildingId,
+    relation: "owner",
+    timeZone: "UTC",
+    businessHours: { days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" },
+  };
+  const staff = tickets.as(newActor("staff", buildingId));
+  async function report(description: string) {
+    const reporter = tickets.as(newResident(buildingId, unitId));
+    const sent = { unitId, category: "other", title: "Come", description };
+    const { id } = await reporter("tickets.create", sent);
+    const step = (to: string, more = {}) =>
+      staff("tickets.transition", { id, to, ...more });
+    return {
+      id,
+      get: () => staff("tickets.get", { id }),
+      say: (body: string, isEmergency?: boolean) =>
+        reporter("tickets.createComment", { id, body, isEmergency }),
+      edit: (description: string) => reporter("tickets.update", { id, description }),
+      withdraw: () =>
+        reporter("tickets.transition", { id, to: "cancelled", reason: "It is gone." }),
+      reopen: (reason: string) =>
+        reporter("tickets.transition", { id, to: "open", reason }),
+      accept: () => reporter("tickets.transition", { id, to: "closed" }),
+      merge: (duplicate) => staff("tickets.merge", { id, duplicateIds: [duplicate.id] }),
+      lower: () => staff("tickets.update", { id, priority: "normal" }),
+      defer: () =>
+        step("deferred", { deferUntil: later(tickets.clock(), DAY_MS).toISOString() }),
+      cancel: () => step("cancelled", { reason: "Nothing found." }),
+      async resolve() {
+        if ((await this.get()).status === "open") await step("in_progress");
+        return step("resolved", { resolution: "Done." });
+      },
+    };
+  }
+  const list = async (asked = {}) =>
+    (await staff("tickets.list", { buildingId, ...asked })).items;
+  const listAlarms = async () =>
+    [
+      ...(await tickets.published("ticket.danger_reported", { buildingId })),
+      ...(await tickets.published("ticket.emergency_reported", { buildingId })),
+    ].map(({ ticketId, version }) => ({ ticketId, key: `${ticketId}/${version}` }));
+  return { buildingId, staff, report, list, listAlarms };
+}
+
+describe("a comment", () => {
+  it.each(["resolve", "defer", "merge"])(
+    "about a new danger brings a ticket back after a %s, with an urgent deadline",
+    async (step) => {
+      const { report, list } = openDesk();
+      const ticket = await report(TAP);
+      await (step === "merge" ? (await report(TAP)).merge(ticket) : ticket[step]());
+      await ticket.say("When do you come?");
+      expect(await list({ danger: true })).toEqual([]);
+      await tickets.clock.advance(HOUR_MS);
+      await ticket.say(SMOKE);
+      const [found] = await list({ danger: true });
+      expect(found).toMatchObject({
+        id: ticket.id,
+        status: "open",
+        priority: "urgent",
+        danger: { kind: "fire", reportedAt: found.updatedAt },
+      });
+      expect(new Date(found.dueAt) <= later(tickets.clock(), 4 * HOUR_MS)).toBe(true);
+    },
+  );
+
+  it("about a finished danger reopens neither its ticket nor a duplicate", async () => {
+    const { report, listAlarms } = openDesk();
+    const [main, duplicate] = [await report(GAS), await report(TAP)];
+    await main.merge(duplicate);
+    await main.resolve();
+    for (const ticket of [main, duplicate]) {
+      await ticket.say(GAS);
+      expect((await ticket.get()).status).toBe("resolved");
+    }
+    expect(await listAlarms()).toHaveLength(1);
+    await duplicate.say(SMOKE);
+    expect((await duplicate.get()).status).toBe("open");
+  });
+
+  it("that repeats an alarm keeps the time of the first, and so does a merge", async () => {
+    const { report, listAlarms } = openDesk();
+    const [main, ticket] = [await report(TAP), await report(GAS)];
+    const { reportedAt } = (await ticket.get()).danger;
+    await tickets.clock.advance(HOUR_MS);
+    await ticket.say(GAS, true);
+    expect(await listAlarms()).toHaveLength(2);
+    expect((await main.merge(ticket)).danger.reportedAt).toBe(reportedAt);
+  });
+});
+
+describe("a withdrawal", () => {
+  async function mergeThree() {
+    const desk = openDesk();
+    const all = [await desk.report(TAP), await desk.report(GAS), await desk.report(TAP)];
+    for (const duplicate of all.slice(1)) await all[0].merge(duplicate);
+    return { ...desk, all, main: all[0] };
+  }
+
+  it("leaves the neighbours' reports open, with running clocks and without its reason", async () => {
+    const { main, list } = await mergeThree();
+    expect((await main.withdraw()).status).toBe("cancelled");
+    const open = { mergedInto: null, reason: null, sla: [{}, { paused: false }] };
+    expect(await list({ status: ["open"], sort: "created" })).toMatchObject([
+      { ...open, danger: { kind: "gas" } },
+      { ...open, danger: null },
+    ]);
+    await tickets.clock.advance(5 * HOUR_MS);
+    expect(await list({ breached: true })).toMatchObject([{ danger: { kind: "gas" } }]);
+  });
+
+  it("brings back no danger that staff have lowered", async () => {
+    const { main, list } = await mergeThree();
+    await main.lower();
+    await main.withdraw();
+    expect(await list({ status: ["open"], danger: false })).toHaveLength(2);
+  });
+
+  it("differs from a cancellation by staff, which ends all reports", async () => {
+    const { main, all } = await mergeThree();
+    await main.cancel();
+    for (const one of all) expect((await one.get()).status).toBe("cancelled");
+  });
+
+  it("of the own danger reaches staff as a comment, and ends the ticket once they have lowered it", async () => {
+    const { report, staff } = openDesk();
+    const ticket = await report(GAS);
+    const { id } = ticket;
+    expect(await ticket.withdraw()).toMatchObject({ status: "open", priority: "urgent" });
+    expect((await staff("tickets.listComments", { id })).items).toMatchObject([
+      { body: "It is gone.", isWithdrawal: true },
+    ]);
+    expect(
+      await tickets.published("ticket_comment.created", { ticketId: id }),
+    ).toHaveLength(1);
+    await ticket.lower();
+    expect((await ticket.withdraw()).status).toBe("cancelled");
+  });
+});
+
+it.each([
+  [GAS, "system:marketplace", "in_progress"],
+  [GAS, newId(), "resolved"],
+  [TAP, "system:marketplace", "resolved"],
+])("“%s” with a job that is completed (%#)", async (text, actorId, status) => {
+  const { report, buildingId } = openDesk();
+  const ticket = await report(text);
+  const now = tickets.clock().toISOString();
+  const job = {
+    jobId: newId(),
+    quoteId: newId(),
+    title: "A new valve",
+    providerId: newId(),
+    providerUserId: newId(),
+    customerId: newId(),
+    buildingId,
+    ticketId: ticket.id,
+    startsAt: now,
+    endsAt: now,
+    reason: null,
+    amount: 5_000,
+    currency: "EUR",
+    commission: 500,
+    refundAmount: null,
+    paymentId: null,
+    actorId,
+  };
+  for (const step of [
+    { from: "payment_pending", to: "booked", version: 2 },
+    { from: "delivered", to: "completed", version: 5 },
+  ])
+    await tickets.deliver("job.status_changed", { ...job, ...step });
+  expect((await ticket.get()).status).toBe(status);
+});
+
+it("lists the dangers of earlier releases, and no ticket that is only urgent", async () => {
+  const { report, list, staff } = openDesk();
+  const [old, urgent] = [await report(GAS), await report(TAP)];
+  await staff("tickets.update", { id: urgent.id, priority: "urgent" });
+  await tickets.db
+    .collection("tickets")
+    .updateOne({ _id: old.id }, { $unset: { toldDanger: "" } });
+  expect(await list({ danger: true })).toMatchObject([{ id: old.id }]);
+  expect(await list({ danger: false })).toMatchObject([{ id: urgent.id }]);
+});
+
+/** `DANGER_SEED` and `DANGER_RUNS` repeat or extend the search. */
+it("holds after each step of random sequences", async () => {
+  const BY_STAFF = ["lower", "defer", "resolve", "cancel"];
+  const weights = { report: 2, say: 5, merge: 4, withdraw: 3, reopen: 2, resolve: 2 };
+  const names = Object.entries(weights).flatMap(([name, n]) => Array(n).fill(name));
+  const texts = fc.constantFrom(TAP, GAS, SMOKE);
+  const steps = fc.record({
+    name: fc.constantFrom(...names, ...BY_STAFF, "edit", "accept", "findLater"),
+    at: fc.nat(11),
+    other: fc.nat(11),
+    text: texts,
+    answer: fc.constantFrom(undefined, undefined, true, false),
+  });
+  const sequences = fc.tuple(
+    fc.array(texts, { minLength: 3, maxLength: 3 }),
+    fc.array(steps, { maxLength: 25, size: "max" }),
+  );
+
+  async function play([first, sequence]) {
+    const { report, list, listAlarms } = openDesk();
+    const all = [];
+    for (const text of first) all.push(await report(text));
+    const [seen, alerted] = [new Set<string>(), new Set<string>()];
+    async function noteAlarms() {
+      for (const { ticketId, key } of await listAlarms())
+        if (!seen.has(key)) {
+          seen.add(key);
+          alerted.add(ticketId);
+        }
+    }
+    const loadAll = () => Promise.all(all.map((one) => one.get()));
+    await noteAlarms();
+    let before = await loadAll();
+    for (const { name, at, other, text, answer } of sequence) {
+      const ticket = all[at % all.length];
+      const special = {
+        report: async () => all.push(await report(text)),
+        merge: () => ticket.merge(all[other % all.length]),
+        findLater: () =>
+          tickets.deliver("ai.danger_found", {
+            ticketId: ticket.id,
+            writtenAt: tickets.clock().toISOString(),
+            danger: "medical",
+            provider: "local",
+            model: "any",
+          }),
+      };
+      const isDone = await (special[name]?.() ?? ticket[name](text, answer)).then(
+        () => true,
+        (error) => (error.status < 500 ? false : Promise.reject(error)),
+      );
+      if (isDone && BY_STAFF.includes(name))
+        for (const { id, mergedInto } of before)
+          if ([id, mergedInto?.id].includes(ticket.id)) alerted.delete(id);
+      const alarmsBefore = seen.size;
+      await noteAlarms();
+
+      const after = await loadAll();
+      const desk = await list({ danger: true });
+      for (const { id, mergedInto } of after.filter(({ id }) => alerted.has(id)))
+        expect(desk.find((one) => one.id === (mergedInto?.id ?? id))).toMatchObject({
+          status: expect.stringMatching(/^(open|in_progress)$/),
+          priority: "urgent",
+          danger: { advice: expect.any(String) },
+        });
+      const changed = before.filter(({ status }, n) => status !== after[n].status);
+      if (name === "withdraw")
+        expect(changed.filter(({ id }) => id !== ticket.id)).toEqual([]);
+      if (name === "say" && !answer && seen.size === alarmsBefore)
+        expect(changed).toEqual([]);
+      before = after;
+    }
+  }
+
+  await fc.assert(fc.asyncProperty(sequences, play), {
+    seed: Number(process.env.DANGER_SEED ?? 1),
+    numRuns: Number(process.env.DANGER_RUNS ?? 20),
+  });
+});
