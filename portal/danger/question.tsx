@@ -83,7 +83,7 @@ export function DangerQuestion({ isResolved, offersHurry, ...fields }: Props): V
     <div ref={ref}>
       <AdvisedFields {...fields} advice={advice} typedIn={typedIn} />
       <fieldset class="mb-3">
-        <legend class="form-label fs-6">{t.question}</legend>
+        <legend class="form-label fs-6 float-none">{t.question}</legend>
         {/* All options always exist, so that a draft can restore them without a connection. */}
         <div hidden={isAsked}>
           <Option value="normal" label={offersHurry ? t.normal : t.noEmergency} />

@@ -36,7 +36,7 @@ const timeColumn = (
     <span
       class={`desk-time ${id === "due" && isOverdue(row) ? "text-danger-emphasis fw-semibold" : ""}`}
     >
-      {at(row) && <Ago at={at(row)} />}
+      {at(row) && (id === "due" && row.danger ? ticket.atOnce : <Ago at={at(row)} />)}
     </span>
   ),
   wideOnly: true,

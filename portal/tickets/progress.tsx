@@ -18,6 +18,8 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
   const { status, assigneeName, deferUntil, mergedInto } = ticket;
   const isRunning = status === "open" || status === "in_progress";
   const next = assigneeName ? t.takesCare({ name: assigneeName }) : !isStaff && t.waits;
+  // Deadlines count service hours, but a danger does not wait for Monday.
+  const due = ticket.danger ? t.atOnce : moment(ticket.dueAt, zone);
   return (
     <div aria-live="polite">
       <div class="d-flex flex-wrap gap-2 fs-5">
@@ -33,7 +35,7 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
       {mergedInto && <p class="mt-2 mb-0">{t.merged({ number: mergedInto.number })}</p>}
       <Facts
         of={[
-          [t.due, isStaff && isRunning && moment(ticket.dueAt, zone)],
+          [t.due, isStaff && isRunning && due],
           [
             t.resolution,
             ticket.resolution && <span class="prose">{ticket.resolution}</span>,
