@@ -7,7 +7,6 @@ import type { ParamsOf } from "#shared/contract";
 import type { Danger } from "#shared/danger/kinds";
 import type { ResourceDoc } from "#shared/fields";
 import { revise } from "#shared/revise";
-import { hasOwnDanger, toldDanger } from "./danger.ts";
 import {
   AlreadyRatedError,
   DeferInPastError,
@@ -222,10 +221,7 @@ export const stepOf = ({
   ...(deferUntil !== undefined && { deferUntil: new Date(deferUntil) }),
 });
 
-/**
- * Only staff end a danger, so its reporter's withdrawal leaves the ticket as it is.
- * @throws IllegalTransitionError, StepDetailMissingError, DeferInPastError
- */
+/** @throws IllegalTransitionError, StepDetailMissingError, DeferInPastError */
 export function transition(
   ticket: TicketDoc,
   step: Step,
@@ -243,9 +239,7 @@ export function transition(
   const returned = ticket.status === "resolved" && to === "open";
   if ((to === "cancelled" || returned) && !reason)
     throw new StepDetailMissingError(to, "reason");
-  const isStaff = isStaffOf(actor, ticket.buildingId);
-  if (to === "cancelled" && !isStaff && hasOwnDanger(ticket)) return ticket;
-  const answered = isStaff ? respond(ticket, now) : ticket;
+  const answered = isStaffOf(actor, ticket.buildingId) ? respond(ticket, now) : ticket;
   // A change of its own status makes a duplicate independent.
   return take({ ...answered, mergedInto: null }, step, now);
 }
@@ -267,7 +261,7 @@ function take(
       to === "resolved" ? (resolution ?? null) : returned ? null : ticket.resolution,
     deferUntil: to === "deferred" ? (deferUntil ?? null) : null,
     stepAt: now,
-    ...(returned && toldDanger(ticket) && { dangerAt: now }),
+    ...(returned && (ticket.toldDanger ?? ticket.dangers) && { dangerAt: now }),
     sla: ticket.mergedInto ? ticket.sla : clocksAfter(ticket, to, now),
     ...(FINAL.includes(to) && ticket.caller && { caller: { name: ticket.caller.name } }),
   };

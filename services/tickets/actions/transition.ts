@@ -3,7 +3,7 @@ import { newId } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { raiseDeclared, raiseFor } from "../alarm.ts";
-import { dangersOf } from "../danger.ts";
+import { dangersOf, hasOwnDanger } from "../danger.ts";
 import { announceComment } from "../merging/comments.ts";
 import {
   type CommentDoc,
@@ -24,9 +24,13 @@ export const transition = implement("tickets.transition", async (context) => {
   const dangers = reason ? dangersOf({ title: "", description: reason }) : [];
   const names = await namesBefore(context, id);
   return store.inTransaction(async (tx) => {
-    const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, (ticket) =>
-      decide(ticket, step, actor, tx.now),
-    );
+    const change = (ticket: TicketDoc): TicketDoc => {
+      const next = decide(ticket, step, actor, tx.now);
+      const isWithdrawal =
+        step.to === "cancelled" && !isStaffOf(actor, ticket.buildingId);
+      return isWithdrawal && hasOwnDanger(ticket) ? ticket : next;
+    };
+    const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);
     if (after === before) {
       await passOnWithdrawal(tx, after, step.reason ?? "", actor);
       return viewTicket(after, names);
@@ -40,7 +44,7 @@ export const transition = implement("tickets.transition", async (context) => {
   });
 });
 
-/** The ticket of a danger stays open, and staff read the reason as a comment. */
+/** Only staff end a danger, so its ticket stays open, and they read the reason as a comment. */
 async function passOnWithdrawal(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
