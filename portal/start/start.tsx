@@ -32,7 +32,7 @@ export default function StartView(): VNode {
       wide={isStaff}
       actions={<Unread count={start.data?.unread?.notifications ?? 0} />}
     >
-      {start.data?.dangers[0] && <Dangers of={start.data.dangers} />}
+      {start.data?.dangers?.[0] && <Dangers of={start.data.dangers} />}
       <SetupPrompt />
       {isResident && (
         <a class="btn btn-primary btn-lg w-100 py-3" href="/app/tickets/new">
