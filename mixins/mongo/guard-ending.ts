@@ -1,6 +1,6 @@
 /** A function may end its transaction through the session, as it may in the driver's `withTransaction`. */
 import type { ClientSession } from "mongodb";
-import type { TransactionAttempt } from "./transaction-attempt.ts";
+import { RunRepeated, type TransactionAttempt } from "./transaction-attempt.ts";
 
 const ABORTED =
   "The transaction was aborted through tx.session while other code still needed it; remedy: abort last, and in the outermost function, or throw an error instead.";
@@ -11,12 +11,6 @@ export class RolledBack extends Error {
   constructor(result: unknown) {
     super("The function has aborted its transaction.");
     this.result = result;
-  }
-}
-
-export class RunRepeated extends Error {
-  constructor() {
-    super("This run is given up, and repeated by itself.");
   }
 }
 

@@ -4,8 +4,8 @@ import { TransactionEndedError } from "../util/errors/errors.ts";
 import { refusePromises } from "../util/values/promises.ts";
 import { keepFilters } from "./filters.ts";
 import type { Run } from "./run.ts";
-import type { Write } from "./send-writes.ts";
 import { snapshot } from "./snapshot.ts";
+import type { Write } from "./write.ts";
 
 type Update<T> = UpdateFilter<T> | UpdateFilter<T>[];
 type Options = Pick<UpdateOptions, "upsert" | "arrayFilters">;

@@ -5,10 +5,10 @@ import { BatchEnded, type Ids } from "./batch.ts";
 import { guardEnding, RolledBack } from "./guard-ending.ts";
 import { HeldLocks } from "./held-locks.ts";
 import { Operation, settlePromises } from "./operation-queue.ts";
-import type { Write } from "./send-writes.ts";
 import { noteNamespaces } from "./sharding.ts";
 import { snapshot } from "./snapshot.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
+import type { Write } from "./write.ts";
 import { DeferralFailed, listWrittenIds } from "./write-buffer.ts";
 
 export class Run {

@@ -15,23 +15,7 @@ import {
 } from "mongodb";
 import { inPieces } from "../util/time/turns.ts";
 import { noteNamespaces } from "./sharding.ts";
-import { throwOwnError } from "./write-errors.ts";
-
-export type Write =
-  | {
-      name: "insertOne";
-      document: Document;
-      /** The method that the function has awaited, if this insert is deferred. */
-      method?: "insertOne" | "insertMany";
-    }
-  | {
-      name: "updateOne" | "updateMany";
-      filter: Document;
-      update: Document | Document[];
-      upsert?: boolean;
-      arrayFilters?: Document[];
-    }
-  | { name: "deleteOne" | "deleteMany"; filter: Document };
+import { throwOwnError, type Write } from "./write.ts";
 
 export interface WritesOf {
   readonly collection: Collection;

@@ -1,12 +1,18 @@
 /** One attempt of a transaction. It holds the session, and the state that all functions running in this attempt share. */
 import type { ClientSession, MongoClient } from "mongodb";
 import type { Batch } from "./batch.ts";
-import { RunRepeated } from "./guard-ending.ts";
 import type { InsertedIds } from "./inserted-ids.ts";
 import { OperationQueue } from "./operation-queue.ts";
 import type { Preloaded } from "./preloaded.ts";
 import { sendWrites } from "./send-writes.ts";
 import { type DeferralFailed, type SendWrites, WriteBuffer } from "./write-buffer.ts";
+
+/** This attempt must not commit. */
+export class RunRepeated extends Error {
+  constructor() {
+    super("This run is given up, and repeated by itself.");
+  }
+}
 
 /** What an attempt does differently because of the attempts before it. */
 export interface AttemptMode {

@@ -12,12 +12,16 @@ import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
 import { TRANSACTION } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
-import { RolledBack, RunRepeated } from "./guard-ending.ts";
+import { RolledBack } from "./guard-ending.ts";
 import { endOrphans } from "./orphans.ts";
 import { Run } from "./run.ts";
 import { getScope, inScope, registerRun } from "./scope.ts";
 import { createMissingCollections } from "./sharding.ts";
-import { type AttemptMode, TransactionAttempt } from "./transaction-attempt.ts";
+import {
+  type AttemptMode,
+  RunRepeated,
+  TransactionAttempt,
+} from "./transaction-attempt.ts";
 import { DeferralFailed, type SendWrites } from "./write-buffer.ts";
 
 export const DEADLINE_MS = 5_000;

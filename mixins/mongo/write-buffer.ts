@@ -9,8 +9,9 @@ import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { type Ids, listInsertedIds, listMatchedIds } from "./batch.ts";
 import { isOrdinary } from "./catalog.ts";
 import { isTransientTransactionError } from "./commit.ts";
-import type { Write, WritesOf } from "./send-writes.ts";
+import type { WritesOf } from "./send-writes.ts";
 import { isCopyable } from "./snapshot.ts";
+import type { Write } from "./write.ts";
 
 /** An insert of more documents than this is not deferred, because it is large enough to be worth a command of its own. */
 const MAX_DEFERRED = 100;

@@ -1,13 +1,29 @@
-/** Makes the error of a write that was sent together with others look like that of a command of its own. */
+/** A write that is sent together with others. Its error looks like that of a command of its own. */
 import {
   type BulkWriteResult,
   type Collection,
+  type Document,
   MongoBulkWriteError,
   MongoServerError,
 } from "mongodb";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 import { partOf } from "../util/values/part-of.ts";
-import type { Write } from "./send-writes.ts";
+
+export type Write =
+  | {
+      name: "insertOne";
+      document: Document;
+      /** The method that the function has awaited, if this insert is deferred. */
+      method?: "insertOne" | "insertMany";
+    }
+  | {
+      name: "updateOne" | "updateMany";
+      filter: Document;
+      update: Document | Document[];
+      upsert?: boolean;
+      arrayFilters?: Document[];
+    }
+  | { name: "deleteOne" | "deleteMany"; filter: Document };
 
 /** @param write the one that MongoDB has rejected, if that is known */
 export async function throwOwnError(
