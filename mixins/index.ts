@@ -13,6 +13,7 @@ export { backbone } from "./backbone.middleware.ts";
 export type { HandlersOf, HandlerTools } from "./consumer/handler.ts";
 export { consumerMixin } from "./consumer.mixin.ts";
 export { type IdempotencyMeta, idempotencyMixin } from "./idempotency.mixin.ts";
+export { jobKind } from "./jobs/job-kind.ts";
 export { type JobsOptions, jobsMixin } from "./jobs.mixin.ts";
 export type { BackboneOptions } from "./options.ts";
 export type { NewJob } from "./outbox/job-row.ts";

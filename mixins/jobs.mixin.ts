@@ -4,6 +4,7 @@ import type { Service, ServiceSchema } from "moleculer";
 import { nameOf } from "./contracts/schema/checked-action.ts";
 import { recordService } from "./installation/databases.ts";
 import type { AnyJobKind } from "./jobs/job.ts";
+import type { JobKindOptions } from "./jobs/job-kind.ts";
 import { completeKind, type DeclaredJobKind } from "./jobs/kinds.ts";
 import type { PoolOptions } from "./jobs/pool.ts";
 import { JobRunner } from "./jobs/runner.ts";
@@ -27,11 +28,11 @@ export interface JobsOptions<K = AnyJobKind<never>> {
 }
 
 /** Runs the jobs that `tx.schedule` has written. It includes `outboxMixin()`. */
-export const jobsMixin = ({
-  kinds,
-  pools,
-}: JobsOptions<DeclaredJobKind>): Partial<ServiceSchema> =>
-  mixinOf({
+export function jobsMixin(options: JobsOptions<JobKindOptions>): Partial<ServiceSchema>;
+export function jobsMixin(options: JobsOptions<DeclaredJobKind>): Partial<ServiceSchema>;
+export function jobsMixin(options: JobsOptions<unknown>): Partial<ServiceSchema> {
+  const { kinds, pools } = options as JobsOptions<DeclaredJobKind>;
+  return mixinOf({
     mixins: [outboxMixin()],
     actions: jobActions,
     merged: keepOwnActions,
@@ -76,3 +77,4 @@ export const jobsMixin = ({
       await this.jobs.stop();
     },
   });
+}

@@ -31,6 +31,8 @@ const OPTIONS = [
   "retryAfter",
   "giveUp",
   "endTogether",
+  // `jobKind` adds it.
+  "job",
 ];
 
 const DEFAULTS: Pick<AnyJobKind<never>, Defaults> = {

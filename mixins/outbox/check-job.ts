@@ -3,7 +3,7 @@
 import { isDate } from "node:util/types";
 import { formatId, newId } from "../util/values/ids.ts";
 import { refuseLoss } from "../util/values/losses.ts";
-import type { JobKey, NewJob } from "./job-row.ts";
+import type { JobKey, JobRequest, NewJob } from "./job-row.ts";
 
 /** A day, or an instant with its zone. Other texts depend on the machine that reads them. */
 const ISO_TIME = /^\d{4}-\d\d-\d\d(T[\d:.]{5,18}(Z|[+-]\d\d:\d\d))?$/;
@@ -13,7 +13,7 @@ const EARLIEST_MS = Date.UTC(2000, 0);
 const OTHER_NAMES = /^(at|when|delay\w*|due\w*|(run|start)_?(at|after))$/i;
 
 /** @throws TypeError */
-export function checkJobKey({ kind, key }: JobKey): JobKey {
+export function checkJobKey({ kind, key }: Pick<JobRequest, "kind" | "key">): JobKey {
   if (typeof kind !== "string")
     throw new TypeError(
       "A job has no kind; remedy: give { kind, key, data }, and several jobs as tx.schedule(...jobs).",
@@ -25,8 +25,11 @@ export function checkJobKey({ kind, key }: JobKey): JobKey {
 }
 
 /** A job without a key gets a unique one, so it never counts as a duplicate of another. @throws TypeError */
-export function checkJob(job: NewJob): NewJob {
-  const checked = { ...job, ...checkJobKey({ ...job, key: job?.key ?? newId() }) };
+export function checkJob(job: JobRequest): NewJob {
+  const checked = {
+    ...job,
+    ...checkJobKey({ ...job, key: job?.key ?? newId() }),
+  } as NewJob;
   refuseLoss(job.data, "BSON", `The data of a job ${job.kind}`);
   if ("dueAt" in job)
     return job.dueAt === undefined ? checked : { ...checked, dueAt: parseDueAt(job) };

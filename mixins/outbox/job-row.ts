@@ -62,6 +62,17 @@ export interface NewJob<D extends object = object> {
   hasNewKey?: true;
 }
 
+/** A job as an application may give it. `check-job.ts` makes a `NewJob` of it. */
+export interface JobRequest extends Omit<NewJob, "key" | "data" | "dueAt"> {
+  /** Only one job of a kind can have a key at a time. Default: a new id. */
+  key?: string | number | { toHexString(): string } | undefined;
+  data?: object | undefined;
+  /** A `Date`, an ISO 8601 string, or milliseconds since 1970. Default: now. */
+  dueAt?: Date | string | number | undefined;
+}
+
+export type KeyedJobRequest = JobRequest & { key: NonNullable<JobRequest["key"]> };
+
 /** The identity of a job. */
 export type JobKey = Pick<NewJob, "kind" | "key">;
 

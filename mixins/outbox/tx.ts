@@ -15,8 +15,9 @@ import {
   DEFAULT_LANE,
   deleteJob,
   insertJobs,
-  type JobKey,
+  type JobRequest,
   type JobWriter,
+  type KeyedJobRequest,
   type NewJob,
   replaceJob,
 } from "./job-row.ts";
@@ -57,11 +58,11 @@ export interface Tx<O extends string = string> {
    * are due. An existing job with the same key is left unchanged.
    * @throws Error if no pool of the service has the lane
    */
-  schedule(...jobs: readonly NewJob[]): Promise<void>;
+  schedule(...jobs: readonly JobRequest[]): Promise<void>;
   /** The same, but replaces an existing job with the same key. */
-  reschedule(job: NewJob): Promise<void>;
+  reschedule(job: KeyedJobRequest): Promise<void>;
   /** Cancels the job with that key, if it exists. */
-  unschedule(job: JobKey): Promise<void>;
+  unschedule(job: Pick<KeyedJobRequest, "kind" | "key">): Promise<void>;
   /** Writes a prepared row, for replays. */
   enqueue(row: OutboxRow): void;
   /** Runs after the commit, unless the process dies. Use it only for optimisations. Must not throw. */
@@ -80,7 +81,7 @@ export interface TransactionOptions {
   wakerOf?: WakerOf;
   /** Lets the write-only transactions of `db` share a commit. If it is absent, every transaction commits by itself. */
   writeOnlyCommits?: SendWrites;
-  /** The option `plain`: nothing is shared or deferred. */
+  /** The option `plain`: no commit is shared, and no awaited insert is deferred. */
   isPlain?: boolean | undefined;
   /** The option `strict`: the function runs twice. */
   isStrict?: boolean | undefined;
