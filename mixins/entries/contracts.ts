@@ -10,7 +10,7 @@ export {
   type PayloadOf,
   versionedEvent,
 } from "../contracts/contract.ts";
-export { Id, nullable, oneOf } from "../contracts/schema/fields.ts";
+export { Id, nullable, oneOf, Type } from "../contracts/schema/fields.ts";
 export { pageOf, pagingParams } from "../contracts/schema/paging.ts";
 export { asyncApiOf } from "../operations/asyncapi/document.ts";
 

@@ -1,5 +1,8 @@
 /** Schema pieces for ids, times and texts. */
-import Type, { type Static, type TSchema } from "typebox";
+import Type, { type Static, type TSchema, type TUnsafe } from "typebox";
+
+/** TypeBox is an ES module, which jest can't load without a transform. The package has a CommonJS copy of it. */
+export { Type };
 
 /** Other fields of an object in the parameters are refused. */
 export const closed = { additionalProperties: false } as const;
@@ -8,9 +11,14 @@ export const closed = { additionalProperties: false } as const;
 export const Id = Type.String({ format: "uuid" });
 /** ISO 8601, UTC in answers and events. */
 export const Time = Type.String({ format: "date-time" });
-/** A field with its own description, such as `described(Time, "Until then ...")`. */
-export const described = <S extends TSchema>(schema: S, description: string) =>
-  Type.Unsafe<Static<S>>({ ...schema, description });
+/**
+ * A field with its own description, such as `described(Time, "Until then ...")`. The result's type is written out, because the
+ * inferred one names internals of TypeBox, which change between its patch versions.
+ */
+export const described = <S extends TSchema>(
+  schema: S,
+  description: string,
+): TUnsafe<Static<S>> => Type.Unsafe<Static<S>>({ ...schema, description });
 export const nullable = <S extends TSchema>(schema: S) =>
   Type.Union([schema, Type.Null()]);
 
