@@ -3,6 +3,7 @@ import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
   cpSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -11,7 +12,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
@@ -31,6 +32,7 @@ import { chromiumPath } from "../../scripts/testing/chromium.ts";
 import { compile } from "../support/compiler.ts";
 import { openChromium } from "../support/fixtures/chromium.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
+import { followTutorial, readTutorial } from "../support/fixtures/tutorial.ts";
 
 const BIN_DIR = join(ROOT, ".data/bin");
 const { NODE_ENV: _, NODE_COMPILE_CACHE: __, ...inherited } = process.env;
@@ -135,8 +137,8 @@ async function emptyServers({ folder, PATH } = newest) {
     await client.db(`app_${service}`).dropDatabase();
   const vhost = await createVhost();
   defer(vhost.dispose);
-  return (args, more = {}) => {
-    const child = spawn("node", args, {
+  return (args, more = {}, command = "node") => {
+    const child = spawn(command, args, {
       cwd: folder,
       env: { ...env, PATH, MONGO_URL: mongoUrl, AMQP_URL: vhost.amqpUrl, ...more },
     });
@@ -223,6 +225,8 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
         ),
       }),
     ).toBe("");
+    const jobs = readFileSync(join(ROOT, "test/support/typed-jobs.txt"), "utf8");
+    expect(check("jobs", { "a.mts": exampleWith("jobKind<"), "b.mts": jobs })).toBe("");
     const typed = `${exampleWith("defineContract")}
       import { ServiceBroker } from "moleculer";
       import { consumerMixin } from "@residents/backbone";
@@ -494,6 +498,39 @@ describe.each(apps)("the example applications with the $name peers", (app) => {
       count: 0,
     });
   });
+});
+
+describe("the tutorial", () => {
+  const blocks = readTutorial();
+
+  it("shows the files of its example", () => {
+    const folder = join(ROOT, "examples/tutorial");
+    const files = globSync("**/*.*", { cwd: folder }).map((file) => [
+      file,
+      readFileSync(join(folder, file), "utf8"),
+    ]);
+    const shown = blocks.flatMap(({ file, text }) => (file ? [[file, text]] : []));
+    expect(Object.fromEntries(shown)).toEqual(Object.fromEntries(files));
+  });
+
+  // One folder, so that the packages are downloaded once. They are the newest in their ranges.
+  it.each(apps)(
+    "has the results that it shows, on the Node of the $name peers",
+    async ({ PATH }) => {
+      const folder = join(newest.folder, "../tutorial");
+      mkdirSync(folder, { recursive: true });
+      cpSync(tarball, join(folder, basename(tarball)));
+      for (const made of ["services", "test", "dist"])
+        rmSync(join(folder, made), { recursive: true, force: true });
+      const start = await emptyServers({ folder, PATH });
+      const more = {
+        npm_config_prefer_offline: "false",
+        npm_config_update_notifier: "false",
+        NODE_OPTIONS: "",
+      };
+      await followTutorial(blocks, folder, (line) => start(["-c", line], more, "bash"));
+    },
+  );
 });
 
 describe("the shop", () => {

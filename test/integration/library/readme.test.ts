@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { format } from "node:util";
 import { expect, it } from "@jest/globals";
 import * as moleculer from "moleculer";
 import { settled } from "#backbone/testing";
@@ -12,7 +13,7 @@ const defer = deferPerTest();
 
 it("the program of the front page stores a fault, and gives the caretaker one task", async () => {
   const { options, all } = await libraryGround(defer);
-  const [, program] = /```js\n(.*?)```/s.exec(
+  const [, program, shown] = /```js\n(.*?)```.*?It prints `(.*?)`/s.exec(
     readFileSync(join(ROOT, "README.md"), "utf8"),
   );
   // Only the databases' names and the log differ, because tests share the servers and the process.
@@ -25,22 +26,23 @@ it("the program of the front page stores a fault, and gives the caretaker one ta
         }
       },
     },
+    "@residents/backbone/testing": { settled },
     "@residents/backbone": {
       ...library,
       backbone: (own) => library.backbone({ ...own, database: options.database }),
     },
   };
+  const printed = [];
   const body = program.replace(/^import (.+) from (".+");$/gm, "const $1 = modules[$2];");
   const run = new Function(
     "modules",
     "process",
-    `return (async () => { ${body} return broker; })()`,
+    "console",
+    `return (async () => { ${body} })()`,
   );
-  await settled(
-    await run(modules, {
-      env: { MONGO_URL: options.mongoUrl, AMQP_URL: options.amqpUrl },
-    }),
-  );
+  const env = { MONGO_URL: options.mongoUrl, AMQP_URL: options.amqpUrl };
+  await run(modules, { env }, { log: (value) => printed.push(format(value)) });
+  expect(printed).toEqual([shown]);
   expect(await all("repairs", "faults")).toMatchObject([{ title: "Blocked drain" }]);
   expect(await all("caretaker", "tasks")).toMatchObject([{ title: "Blocked drain" }]);
 });
