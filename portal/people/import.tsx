@@ -16,6 +16,24 @@ import { t } from "./words.ts";
 
 type Result = Answer<"post", "/buildings/{id}/import">;
 
+function Warnings({ of }: { of: NonNullable<Result["warnings"]> }): VNode {
+  const omitted = of.filter(({ code }) => code === "OWNER_OMITTED");
+  const replaced = of.filter(({ code }) => code === "PERSON_REPLACED");
+  return (
+    <>
+      {omitted[0] && (
+        <Faults of={omitted} columns={columns} intro={importing.ownerOmitted} />
+      )}
+      {replaced[0] && (
+        <>
+          <Faults of={replaced} columns={columns} intro={importing.replaced} />
+          <SamePersonQuestion question={importing.areSame} />
+        </>
+      )}
+    </>
+  );
+}
+
 export default function Import(): VNode {
   const { route, query } = useLocation();
   const back = query.from === "setup" ? "/app/setup" : "/app/people";
@@ -54,14 +72,7 @@ export default function Import(): VNode {
         help={importing.help}
         submit={importing.submit}
         canSkip
-        ask={({ warnings }) =>
-          warnings && (
-            <>
-              <Faults of={warnings} columns={columns} intro={importing.replaced} />
-              <SamePersonQuestion question={importing.areSame} />
-            </>
-          )
-        }
+        ask={({ warnings = [] }) => <Warnings of={warnings} />}
         onDone={done}
       >
         {({ units, people, residenciesChanged, shareFactor, areas }) => (

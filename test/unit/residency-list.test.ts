@@ -281,3 +281,120 @@ it.each([
     areas.map((area) => [area, {}]),
   );
 });
+
+describe("a sale in a list", () => {
+  const sam = {
+    name: "Sam",
+    email: "sam@example.com",
+    phone: "+4930901820",
+    relation: "owner",
+  };
+  const bea = {
+    unit: "1",
+    name: "Bea",
+    email: "bea@example.com",
+    relation: "owner",
+    from: "2026-02-16",
+  };
+  const owned = (...people) => house([unit("1", "1")], people);
+  const listed = owned(contact("1", sam));
+  const joined = (status) => ({
+    ...owned(),
+    joined: [
+      {
+        _id: "r",
+        unitId: "1",
+        userId: "sam",
+        status,
+        relation: "owner",
+        account: { displayName: "Sam", email: sam.email },
+      },
+    ],
+  });
+
+  it.each([listed, joined("verified")])(
+    "is warned of if the file omits the present owner, who stays",
+    (known) => {
+      const { warnings, people, stays } = plan([bea], known);
+      expect(warnings).toMatchObject([
+        { code: "OWNER_OMITTED", values: { formerName: "Sam", name: "Bea" } },
+      ]);
+      expect([people.added.length, people.changed, stays]).toEqual([1, [], []]);
+    },
+  );
+
+  it.each([
+    ["both owners are in the file", [bea, { unit: "1", ...sam }], listed],
+    [
+      "the other owner has joined and is in the file",
+      [bea, { unit: "1", ...sam }],
+      joined("verified"),
+    ],
+    [
+      "the seller has a last day",
+      [bea],
+      owned(contact("1", { ...sam, to: "2026-02-15" })),
+    ],
+    ["the new person is a tenant", [{ ...bea, relation: "tenant" }], listed],
+    [
+      "the omitted person is a tenant",
+      [bea],
+      owned(contact("1", { ...sam, relation: "tenant" })),
+    ],
+    [
+      "both are known",
+      [bea],
+      owned(contact("1", sam), contact("1", { name: "Bea", email: null })),
+    ],
+  ])("is not suspected if %s", (_, rows, known) => {
+    expect(plan(rows, known).warnings).toEqual([]);
+  });
+
+  it.each(["", sam.phone])(
+    "gives the buyer neither the seller's address nor his number, also in the next import",
+    (phone) => {
+      const rows = [{ ...bea, email: sam.email, phone }];
+      const { people, replaced, leftOut, warnings } = plan(rows, listed, true, {
+        isSamePerson: false,
+      });
+      expect(people.added).toMatchObject([
+        {
+          id: listed.people[0].id,
+          name: "Bea",
+          email: null,
+          phone: null,
+          predecessors: [{ name: "Sam", isConfirmed: true }],
+        },
+      ]);
+      expect([replaced, warnings, leftOut[0].code]).toEqual([
+        [listed.people[0]._id],
+        [],
+        "DETAIL_OF_PREDECESSOR",
+      ]);
+      expect(plan(rows, owned(...people.added)).people).toEqual({
+        added: [],
+        changed: [],
+        unchanged: 1,
+      });
+    },
+  );
+
+  it("leaves out the seller's number in the row of a buyer with her own address, but not that of a co-owner", () => {
+    const row = { ...bea, phone: sam.phone };
+    expect(plan([row], listed).people.added[0].phone).toBeNull();
+    expect(plan([row, { unit: "1", ...sam }], listed).people.added[0].phone).toBe(
+      sam.phone,
+    );
+  });
+
+  it("keeps the buyer's own number, and both details of somebody whose name is corrected", () => {
+    const row = { ...bea, email: sam.email };
+    const sold = plan([{ ...row, phone: "+4930901821" }], listed, true, {
+      isSamePerson: false,
+    });
+    expect(sold.people.added[0].phone).toBe("+4930901821");
+    expect(
+      plan([row], listed, true, { isSamePerson: true }).people.changed,
+    ).toMatchObject([{ ...sam, name: "Bea" }]);
+  });
+});

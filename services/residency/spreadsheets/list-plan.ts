@@ -26,6 +26,14 @@ import {
   readPerson,
   textOf,
 } from "./list-rows.ts";
+import {
+  explainOmission,
+  groupOwners,
+  hasSellersPhone,
+  type NewOwner,
+  omitSellersDetails,
+  warnOfOmittedOwner,
+} from "./list-sales.ts";
 import { factorBeside, factorOf, readArea, readShare } from "./list-shares.ts";
 import { type Joined, type StayPlan, Stays } from "./list-stays.ts";
 
@@ -61,7 +69,7 @@ export interface Changes<D> {
 export interface ListPlan {
   units: Changes<UnitDoc>;
   people: Changes<ContactDoc>;
-  /** Keys of contacts that get a new key because their address has become known. */
+  /** Keys of contacts that get a new key, because their address has become known or was the seller's. */
   replaced: string[];
   stays: StayPlan[];
   areas: { unitId: string; area: number }[];
@@ -100,6 +108,8 @@ function planWith(
   const people = new People(house, rules, leftOut);
   const stays = new Stays(house.joined, rules.today, leftOut);
   const faults: FieldError[] = [];
+  const named = new Set<Joined | undefined>();
+  const newOwners: NewOwner[] = [];
   for (const row of rows) {
     const { read, faults: ofUnit } = units.read(row);
     const { person, faults: ofPerson } = readPerson(row, rules);
@@ -118,9 +128,16 @@ function planWith(
     if (wrong.length > 0 || !read) continue;
     const { _id: unitId } = units.put(read);
     if (Object.keys(person).length === 0) continue;
-    const own = people.withOwnAddress(row, unitId, person);
-    stays.put(row, unitId, own, people.put(row, unitId, own));
+    const own = people.withOwnAddress(row, unitId, people.takeOver(row, unitId, person));
+    const isNew = people.isNewOwner(unitId, own);
+    const resident = stays.put(row, unitId, own, people.put(row, unitId, own));
+    named.add(resident);
+    if (isNew && !resident) newOwners.push({ row, unitId, own });
   }
+  people.checkNewOwners(
+    newOwners,
+    house.joined.filter((one) => !named.has(one)),
+  );
   return {
     units: units.changes(),
     people: people.changes(),
@@ -309,6 +326,58 @@ class People {
     this.#rules = rules;
     this.#known = new Changing(house.people);
     this.#leftOut = leftOut;
+  }
+
+  isNewOwner = (
+    unitId: string,
+    { email = null, name = null, relation }: RowPerson,
+  ): boolean =>
+    relation === "owner" &&
+    [email, null].every(
+      (one) => !this.#known.get(contactKey({ unitId, email: one, name })),
+    );
+
+  /** After a confirmed sale, the entry is the buyer's, without the seller's address and phone number. */
+  takeOver(row: PlacedRow, unitId: string, person: RowPerson): RowPerson {
+    const { email = null, name = null, from = null } = person;
+    const old = this.#known.get(contactKey({ unitId, email, name }));
+    const _id = contactKey({ unitId, email: null, name });
+    const isSale = old && this.#rules.isSamePerson === false && isTypedOver(old, person);
+    if (
+      isSale &&
+      this.#known.wasThere(old._id) &&
+      !this.#seen.has(old._id) &&
+      !this.#known.get(_id)
+    ) {
+      const changes = { name, from, email: null, phone: null };
+      const { invitation: _, ...buyer } = correctContact(old, changes, this.#rules);
+      this.replaced.add(old._id);
+      this.#known.forget(old._id);
+      this.#known.set({
+        ...buyer,
+        _id,
+        listedAt: old.listedAt ?? old.createdAt,
+        createdAt: this.#rules.now,
+      });
+    }
+    const seller = this.#known.get(_id)?.predecessors?.at(-1)?.contactDetails;
+    return omitSellersDetails(row, person, seller, this.#leftOut);
+  }
+
+  /** Call it after the last row. @param residents those whom no row names */
+  checkNewOwners(owners: readonly NewOwner[], residents: readonly Joined[]): void {
+    const entries = this.#house.people.filter(
+      ({ _id }) => !this.#seen.has(_id) && !this.replaced.has(_id),
+    );
+    const omitted = groupOwners(entries, residents);
+    for (const { row, unitId, own } of owners) {
+      const others = omitted.get(unitId) ?? [];
+      this.warnings.push(...warnOfOmittedOwner(row, own, others, this.#rules.today));
+      const entry = this.#known.get(contactKey({ unitId, email: null, ...own }));
+      if (!entry || !hasSellersPhone(own, others)) continue;
+      this.#known.set({ ...entry, phone: null });
+      this.#leftOut.push(explainOmission(row, "phone"));
+    }
   }
 
   /** An address stands for one person of a unit. Whoever shares it is listed without it. */

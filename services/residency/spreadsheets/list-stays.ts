@@ -29,15 +29,15 @@ export class Stays {
     this.#leftOut = leftOut;
   }
 
-  /** @param listed the person's entry before this row */
+  /** @param listed the person's entry before this row @returns their residency */
   put(
     row: PlacedRow,
     unitId: string,
     person: RowPerson,
     listed: ContactDoc | undefined,
-  ): void {
+  ): Joined | undefined {
     const resident = this.#find(unitId, person, listed);
-    if (!resident) return;
+    if (!resident) return undefined;
     const { _id: residencyId } = resident;
     const leave = (column: keyof StayPlan["changes"], why: string) =>
       this.#leftOut.push(
@@ -66,6 +66,7 @@ export class Stays {
       }
     if (Object.keys(changes).length > 0 && !this.#obstacle({ ...resident, ...changes }))
       this.#plans.set(residencyId, { residencyId, changes });
+    return resident;
   }
 
   changes = (): StayPlan[] => [...this.#plans.values()];
