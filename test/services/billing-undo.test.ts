@@ -193,6 +193,7 @@ describe("a correction", () => {
     await house.change({ name: "Bert", from });
     await house.correct();
   }
+  const findNoteId = async (house) => (await house.corrections())[0].creditNotes[0].id;
   async function undoSale(house) {
     await house.change({ name: "Ann", from: null });
     await house.correct();
@@ -213,15 +214,17 @@ describe("a correction", () => {
     [21_000, 500, [9_500, 9_500, 4_500, 9_500], [11_000, 10_000]],
     [3_000, 0, [20_000, 10_000, 5_000, 28_000], [3_000]],
   ])(
-    "sets a mistake of %d against the days that leave, and keeps goodwill of %d",
+    "uses up a note of %d that was for the removed days, and keeps goodwill of %d",
     async (mistake, goodwill, owed, setOffs) => {
       const house = await openCharged({ name: "Ann" }, { payer: "tenant" });
       await credit(house, mistake, true);
+      const answers = { usedNoteIds: [] };
       if (goodwill) await credit(house, goodwill);
       for (const [at, to] of ["2025-03-20", "2025-03-10", "2025-03-05", null].entries()) {
         await house.change({ to });
-        expect((await house.corrections())[0].setOff).toBe(setOffs[at]);
-        await house.correct();
+        if (at === 0) answers.usedNoteIds = [await findNoteId(house)];
+        expect((await house.corrections(answers))[0].setOff).toBe(setOffs[at]);
+        await house.correct(answers);
         expect([await house.balances(), (await house.preview(MARCH)).missing]).toEqual([
           [`Ann ${owed[at]}`],
           [],
@@ -230,18 +233,76 @@ describe("a correction", () => {
     },
   );
 
+  /** March costs 930.00, and the days after the 20th 330.00. */
+  const openRented = () =>
+    openCharged({ name: "Ann" }, { payer: "tenant", amount: 93_000 });
+
   it.each([
-    [25_000, true, 21_000],
-    [3_000, false, undefined],
+    [5_000, true, undefined, 55_000],
+    [5_000, false, undefined, 55_000],
+    [33_000, true, undefined, 60_000],
+    [32_999, true, undefined, 27_001],
+    [33_000, false, undefined, 27_000],
+    [33_000, true, "keptNoteIds", 27_000],
+    [33_000, false, "usedNoteIds", 60_000],
+    [5_000, true, "usedNoteIds", 60_000],
   ])(
-    "says how much of %d (a mistake: %s) a sale sets off",
-    async (amount, isMistake, setOff) => {
-      const house = await openCharged();
+    "with a note of %d (a mistake: %s) and the answer %s leaves %d to pay",
+    async (amount, isMistake, answer, owed) => {
+      const house = await openRented();
       await credit(house, amount, isMistake);
-      await house.change({ name: "Bert", from: "2025-03-11" });
-      expect((await house.corrections()).map((one) => one.setOff)).toEqual([setOff]);
+      await house.change({ to: "2025-03-20" });
+      const answers = answer ? { [answer]: [await findNoteId(house)] } : {};
+      expect(await house.corrections(answers)).toMatchObject([
+        {
+          removedDays: [{ from: "2025-03-21", to: "2025-03-31" }],
+          creditNotes: [{ text: "Agreed", amount, isMistake, isUsed: owed === 60_000 }],
+          recharges: [{ amount: owed }],
+        },
+      ]);
+      await house.correct(answers);
+      expect(await house.balances()).toEqual([`Ann ${owed}`]);
     },
   );
+
+  it("uses up only one of two notes that equal the price of the days", async () => {
+    const house = await openRented();
+    for (const _ of [1, 2]) await credit(house, 33_000, true);
+    await house.change({ to: "2025-03-20" });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Ann 27000"]);
+  });
+
+  it("asks about a note of an invoice that was replaced before, until it has an answer", async () => {
+    const house = await openRented();
+    await credit(house, 33_000, true);
+    await credit(house, 5_000);
+    await house.change({ to: "2025-03-25" });
+    const [{ creditNotes }] = await house.corrections();
+    await house.correct({ keptNoteIds: [creditNotes[1].id] });
+    await house.change({ to: "2025-03-20" });
+    expect(await house.corrections()).toMatchObject([{ creditNotes: [creditNotes[0]] }]);
+    await house.correct({ usedNoteIds: [creditNotes[0].id] });
+    expect(await house.balances()).toEqual(["Ann 37000"]);
+  });
+
+  it("asks nothing if no day is removed, and rejects answers that make no sense", async () => {
+    const house = await openRented();
+    await credit(house, 5_000, true);
+    await bill("updatePlan", { id: house.planId, amount: 90_000 });
+    expect((await house.corrections({ runId: house.runId }))[0]).not.toHaveProperty(
+      "creditNotes",
+    );
+    await house.change({ to: "2025-03-20" });
+    const ids = [await findNoteId(house)];
+    for (const answers of [
+      { usedNoteIds: [house.invoiceId] },
+      { usedNoteIds: ids, keptNoteIds: ids },
+    ])
+      await expect(house.correct(answers)).rejects.toMatchObject({
+        code: "NOTE_ANSWER_INVALID",
+      });
+  });
 
   it.each([true, false])(
     "sets a mistake once against the days of a removed flat; it came first: %s",
@@ -250,7 +311,7 @@ describe("a correction", () => {
       if (isFirst) await credit(house, 25_000, true);
       await remove(house.unitId, { lastDay: "2025-03-10" });
       if (!isFirst) await credit(house, 25_000, true);
-      await house.correct();
+      await house.correct({ usedNoteIds: [await findNoteId(house)] });
       expect(await house.balances()).toEqual(["Ann 6000"]);
     },
   );

@@ -1,6 +1,6 @@
 /** Invoices whose days turned out to be somebody else's, or to cost another amount. */
 import type { VNode } from "preact";
-import { type Answer, api } from "../../api/api.ts";
+import { api } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
 import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -9,9 +9,9 @@ import { Loaded } from "../../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { SplitNotice } from "../payers/split-accounts.tsx";
+import { type Correction, NoteQuestions, toNoteAnswers } from "./note-questions.tsx";
 import { explain, t } from "./words.ts";
 
-type Correction = Answer<"get", "/buildings/{id}/fee-corrections">["corrections"][number];
 type Charge = Correction["charged"];
 
 const DAY_MS = 86_400_000;
@@ -58,20 +58,6 @@ function ByHand({ of, currency }: { of: Correction[]; currency: string }): VNode
   );
 }
 
-/** Nothing says what a credit note was for, so the manager is told how it is read. */
-const SetOff = ({ of, currency }: { of: Correction[]; currency: string }): VNode => (
-  <>
-    {of.map(
-      ({ invoiceId, number, setOff }) =>
-        setOff && (
-          <p key={invoiceId} class="alert alert-warning">
-            {t.setOff({ number: number ?? "", sum: money(setOff, currency) })}
-          </p>
-        ),
-    )}
-  </>
-);
-
 export function Corrections({
   currency,
   runId,
@@ -97,19 +83,29 @@ export function Corrections({
                 title={t.correct}
                 opener="primary"
                 explain={explain}
-                onSubmit={async () => {
+                onSubmit={async ({ text }) => {
                   // Only those that the manager has seen.
                   const invoiceIds = corrections.map(({ invoiceId }) => invoiceId);
                   await api.post("/buildings/{id}/fee-corrections", {
                     path,
-                    body: { invoiceIds, runId },
+                    body: { invoiceIds, runId, ...toNoteAnswers(corrections, text) },
                   });
                   tell(t.corrected);
                 }}
               >
                 <p>{t.correctHelp}</p>
                 <Unowed of={corrections} currency={currency} />
-                <SetOff of={corrections} currency={currency} />
+                {corrections.map(
+                  (one) =>
+                    one.creditNotes && (
+                      <NoteQuestions
+                        key={one.invoiceId}
+                        of={one}
+                        currency={currency}
+                        runId={runId}
+                      />
+                    ),
+                )}
                 <ByHand of={corrections} currency={currency} />
               </DialogButton>
             )}

@@ -76,6 +76,8 @@ export const feeConsumes = [
 
 const forPeriod = { id: Id, period: Period };
 const ofBuilding = { id: Id, ...pagingParams };
+const noteIds = (description: string) =>
+  Type.Optional(Type.Array(Id, { maxItems: 1_000, description }));
 const correctionChoice = {
   id: Id,
   unitId: Type.Optional(Id),
@@ -84,6 +86,12 @@ const correctionChoice = {
       Id,
       "Only this run, and also its invoices whose plan has another amount by now.",
     ),
+  ),
+  usedNoteIds: noteIds(
+    "Credit notes that were for the removed days, and are used up. Default for each invoice: a note that is marked as a mistake and equals the price of those days.",
+  ),
+  keptNoteIds: noteIds(
+    "Credit notes that were for something else. The payer keeps them.",
   ),
 };
 

@@ -7,6 +7,7 @@ import { invoices, saveInvoice } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { suspendWriteOffs } from "../payers/write-off.ts";
+import { decideNotes, type NoteAnswers, type NoteDecision } from "./credit-notes.ts";
 import {
   checkPayers,
   estimateGranted,
@@ -15,7 +16,7 @@ import {
   listRecharges,
 } from "./differences.ts";
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
-import { type Grant, listOwedAgain, Rebates, type Replaced } from "./replaced.ts";
+import { listOwedAgain, Rebates, type Replaced } from "./replaced.ts";
 import {
   isTakenBack,
   loadReplaced,
@@ -38,12 +39,11 @@ export const CHECKED_RUNS = 100;
 /** Invoices per request. Each takes up to three documents, during which the building's other invoices wait. */
 export const CORRECTED_AT_ONCE = 50;
 
-export interface Correction {
+export interface Correction extends NoteDecision {
   /** It may be replaced already, if some of its days are owed again. */
   invoice: Standing;
   unitName: string;
-  grant: Grant;
-  /** The part of the grant that no replacement takes off. The note may have been meant otherwise, so managers see it. */
+  /** The part of the grant that no replacement takes off. */
   setOff?: number;
   recharges: Charge[];
   run: RunDoc;
@@ -84,7 +84,11 @@ function findFitting(invoice: Standing, today: Pricing, former: Pricing[]): Pric
  */
 export async function correctionsIn(
   source: DbOrTx,
-  { id: buildingId, runId }: { id: string; runId?: string | undefined },
+  {
+    id: buildingId,
+    runId,
+    ...answers
+  }: NoteAnswers & { id: string; runId?: string | undefined },
   { unitsFor }: Occupancy,
 ): Promise<Findings> {
   const allPlans = await plans(source).find({ buildingId }).toArray();
@@ -102,7 +106,7 @@ export async function correctionsIn(
     const standing = await standingIn(invoices(source), run);
     const replaced = await loadReplaced(invoices(source), run);
     const checked = checkRun(
-      { run, plan, standing, replaced },
+      { run, plan, standing, replaced, answers },
       unitsFor(plan.payer),
       !!runId,
     );
@@ -115,10 +119,11 @@ export async function correctionsIn(
 interface Invoiced extends Pick<Correction, "run" | "plan"> {
   standing: readonly Standing[];
   replaced: readonly Replaced[];
+  answers: NoteAnswers;
 }
 
 function checkRun(
-  { run, plan, standing, replaced }: Invoiced,
+  { run, plan, standing, replaced, answers }: Invoiced,
   units: readonly UnitFacts[],
   isNamed: boolean,
 ): Findings {
@@ -138,23 +143,15 @@ function checkRun(
       findings.unpriced = [refusalOf(run._id, error)];
     }
   }
-  function findGrant(invoice: Standing, fitting: Pricing): Grant {
-    const { creditedAt, unitId, accountId, rebate = 0 } = invoice;
-    // Release 1.3.0 has noted a rebate only on the replacement.
-    const isNoted = replaced.some(
-      (one) => one.unitId === unitId && one.accountId === accountId,
-    );
-    const earlier = isNoted || invoice.number === null ? 0 : rebate;
-    if (!creditedAt) return { granted: earlier };
+  /** What its credit notes have granted beyond taking back an overcharge. */
+  function sumGranted(invoice: Standing, fitting: Pricing): number {
+    const { creditedAt } = invoice;
+    if (!creditedAt) return 0;
     const then = units.map((unit) => rewind(unit, creditedAt));
     const pricings = [plan.amount, ...formerAmounts].map((amount) =>
       priceAt(amount, then),
     );
-    const { total, credited = 0, goodwill = 0 } = invoice;
-    const kept = findGranted(fitting, invoice) ?? estimateGranted(invoice, pricings);
-    if (kept <= goodwill) return { granted: earlier + kept };
-    const mistake = { amount: kept - goodwill, price: total + rebate - credited + kept };
-    return { granted: earlier + goodwill, mistake };
+    return findGranted(fitting, invoice) ?? estimateGranted(invoice, pricings);
   }
   for (const one of checkPayers(pricing, standing))
     addFinding(() => {
@@ -166,12 +163,17 @@ function checkRun(
       if (!isWrong && !mayBeRepriced) return undefined;
       const fitting = findFitting(invoice, pricing, former);
       if (!isWrong && !isMispriced(fitting, invoice)) return undefined;
-      const grant = findGrant(invoice, fitting);
+      const { grant, question } = decideNotes(invoice, sumGranted(invoice, fitting), {
+        pricing,
+        replaced,
+        answers,
+      });
       rebates.add(invoice, rebate + grant.granted, grant.mistake);
       return {
         invoice,
         unitName,
         grant,
+        ...(question && { question }),
         setOff: rebates.findSetOff(invoice, grant),
         recharges: rebates.deduct(listRecharges(fitting, one)),
       };
@@ -247,6 +249,7 @@ async function cancel(tx: Tx<"billing">, wrong: InvoiceDoc): Promise<InvoiceDoc[
       $set: {
         granted: wrong.granted ?? 0,
         ...(wrong.mistake && { mistake: wrong.mistake }),
+        ...(wrong.undecidedNoteIds && { undecidedNoteIds: wrong.undecidedNoteIds }),
       },
     },
   );

@@ -82,3 +82,7 @@ export const RunImportedError = conflict(
   "RUN_IMPORTED",
   "Imported charges have no plan to draft them from. Discard the run, and import the corrected file.",
 );
+export const NoteAnswerInvalidError = invalid(
+  "NOTE_ANSWER_INVALID",
+  "usedNoteIds and keptNoteIds must name credit notes of this building, each in only one of the two lists.",
+);

@@ -7,7 +7,7 @@ import type { Charge, Pricing } from "./plan.ts";
 import type { Standing, UnitFacts } from "./unit-history.ts";
 
 /** What the credit notes of a fee have granted. */
-export interface Grant extends Pick<InvoiceDoc, "mistake"> {
+export interface Grant extends Pick<InvoiceDoc, "mistake" | "undecidedNoteIds"> {
   granted: number;
 }
 
@@ -16,28 +16,31 @@ export interface Replaced extends Standing, Grant {
   days: Span[];
 }
 
-/** A credit note for a mistake is first set against the days that have left its payer. @returns what remains of it */
-function setOffMistake(
-  { priceOf }: Pricing,
-  { unitId, holders, joint = [], inUse }: UnitFacts,
+/** The days of an invoice that its payer does not owe. */
+export function listRemovedDays(
+  { holders, joint = [], inUse }: UnitFacts,
   invoice: Standing,
-  { amount, price }: NonNullable<Grant["mistake"]>,
-): number {
-  const { period } = invoice;
+): Span[] {
   const own = inUse ? within(findCharged(invoice, [...holders, ...joint]), inUse) : [];
-  const gone = without(
-    period,
+  return without(
+    invoice.period,
     own.map(({ days }) => days),
   );
-  // The note refers to the price of then, so the days count at that price too.
+}
+
+/** @param price of all the invoice's days when it was credited, because a note refers to that @throws as `priceOf` */
+export function priceRemovedDays(
+  { priceOf }: Pricing,
+  unit: UnitFacts,
+  invoice: Standing,
+  price: number,
+): number {
+  const { unitId, period } = invoice;
   const priceDays = (days: Span): number =>
     priceOf(unitId, period) === price
       ? priceOf(unitId, days)
       : Math.ceil((price * daysOf(days)) / daysOf(period));
-  return Math.max(
-    0,
-    gone.reduce((rest, days) => rest - priceDays(days), amount),
-  );
+  return listRemovedDays(unit, invoice).reduce((sum, days) => sum + priceDays(days), 0);
 }
 
 type Entry = Grant & { invoice: Standing };
@@ -69,7 +72,7 @@ export class Rebates {
   }
 
   /**
-   * How much of the notes for a mistake newly counts as being for the days that leave the invoice's payer. Its grant must
+   * How much of the credit notes newly counts as being for the days that leave the invoice's payer. Its grant must
    * have been added. @throws as `priceOf`
    */
   findSetOff(invoice: Standing, { granted, mistake }: Grant): number {
@@ -102,9 +105,15 @@ export class Rebates {
 
   #sumLeft(unit: UnitFacts, entries: readonly Entry[]): number {
     let left = 0;
-    for (const { invoice, granted, mistake } of entries)
-      left +=
-        granted + (mistake ? setOffMistake(this.#pricing, unit, invoice, mistake) : 0);
+    for (const { invoice, granted, mistake } of entries) {
+      left += granted;
+      // The payer keeps what a note for the removed days has beyond their price.
+      if (mistake)
+        left += Math.max(
+          0,
+          mistake.amount - priceRemovedDays(this.#pricing, unit, invoice, mistake.price),
+        );
+    }
     return left;
   }
 }

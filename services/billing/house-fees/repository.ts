@@ -14,7 +14,7 @@ import type { Holder } from "./holders.ts";
 import type { Charges, PlanDoc } from "./plan.ts";
 import type { Replaced } from "./replaced.ts";
 import type { FeeUnitSchema, RunStatusSchema } from "./schemas.ts";
-import type { Standing } from "./unit-history.ts";
+import type { CreditNote, Standing } from "./unit-history.ts";
 
 export const RUNS = "charge_runs";
 export const FEE_UNITS = "fee_units";
@@ -68,6 +68,7 @@ const COMPARED = {
   owedSince: 1,
   createdAt: 1,
   mistake: 1,
+  undecidedNoteIds: 1,
 };
 const OLDEST_FIRST = { projection: COMPARED, sort: { _id: 1 } };
 
@@ -77,6 +78,32 @@ function toStanding(invoice: InvoiceDoc): Standing[] {
     ? [{ ...invoice, unitId, period, issuedAt: findOwedSince(invoice) }]
     : [];
 }
+
+const loadNotes = (invoices: Finder<InvoiceDoc>, filter: object): Promise<InvoiceDoc[]> =>
+  invoices
+    .find(
+      { ...filter, kind: "credit_note" },
+      {
+        projection: {
+          corrects: 1,
+          number: 1,
+          "lines.text": 1,
+          total: 1,
+          isMistake: 1,
+          createdAt: 1,
+        },
+        sort: { _id: 1 },
+      },
+    )
+    .toArray();
+
+const toNote = ({ _id, number, lines, total, isMistake }: InvoiceDoc): CreditNote => ({
+  id: _id,
+  number: number ?? "",
+  text: lines[0]?.text ?? "",
+  amount: total,
+  isMistake: isMistake === true,
+});
 
 export async function standingIn(
   invoices: Finder<InvoiceDoc>,
@@ -88,22 +115,17 @@ export async function standingIn(
     .toArray();
   const $in = found.flatMap(({ _id, credited }) => (credited > 0 ? _id : []));
   const notes =
-    $in.length > 0
-      ? await invoices
-          .find(
-            { "subject.id": { $in }, kind: "credit_note" },
-            {
-              projection: { corrects: 1, total: 1, isMistake: 1, createdAt: 1 },
-              sort: { _id: 1 },
-            },
-          )
-          .toArray()
-      : [];
+    $in.length > 0 ? await loadNotes(invoices, { "subject.id": { $in } }) : [];
   const byInvoice = Map.groupBy(notes, ({ corrects }) => corrects?.id);
   return found.flatMap(toStanding).map((invoice) => {
     const own = byInvoice.get(invoice._id) ?? [];
     const goodwill = own.reduce((sum, one) => sum + (one.isMistake ? 0 : one.total), 0);
-    return { ...invoice, goodwill, creditedAt: own.at(-1)?.createdAt };
+    return {
+      ...invoice,
+      goodwill,
+      notes: own.map(toNote),
+      creditedAt: own.at(-1)?.createdAt,
+    };
   });
 }
 
@@ -114,6 +136,8 @@ export async function loadReplaced(
   if (!run?.hasReplaced) return [];
   const cancelled = { runId: run._id, status: "void", number: { $ne: null } };
   const found = await invoices.find(cancelled, OLDEST_FIRST).toArray();
+  const $in = found.flatMap(({ undecidedNoteIds = [] }) => undecidedNoteIds);
+  const notes = $in.length > 0 ? await loadNotes(invoices, { _id: { $in } }) : [];
   return [...Map.groupBy(found, ({ unitId }) => unitId).values()].flatMap((own) =>
     own.flatMap(({ granted, ...invoice }, at) => {
       const later = own.slice(at + 1).flatMap(({ period }) => period ?? []);
@@ -122,6 +146,9 @@ export async function loadReplaced(
         : toStanding(invoice).map((one) => ({
             ...one,
             granted,
+            notes: notes
+              .filter(({ _id }) => invoice.undecidedNoteIds?.includes(_id))
+              .map(toNote),
             days: without(one.period, later),
           }));
     }),

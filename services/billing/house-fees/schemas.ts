@@ -253,7 +253,30 @@ export const correctionFields = {
       setOff: Type.Optional(
         described(
           Amount,
-          "So much of a credit note for a mistake counts as being for the days that leave the payer. If the note was for something else, credit that again afterwards.",
+          "How much of the credit notes is used up, because it was for days that the payer does not owe.",
+        ),
+      ),
+      removedDays: Type.Optional(
+        Type.Array(Type.Pick(ChargeSchema, ["from", "to"]), {
+          description: "With `creditNotes`: the days that the payer does not owe.",
+        }),
+      ),
+      creditNotes: Type.Optional(
+        Type.Array(
+          Type.Object({
+            id: Id,
+            number: Type.String(),
+            text: Type.String(),
+            amount: Amount,
+            isMistake: Type.Boolean(),
+            isUsed: Type.Boolean({
+              description: "It counts as being for `removedDays`.",
+            }),
+          }),
+          {
+            description:
+              "Ask the manager whether each was for `removedDays`, and send the answers as `usedNoteIds` and `keptNoteIds`.",
+          },
         ),
       ),
       recharges: Type.Array(ChargeSchema, { description: "What replaces it." }),

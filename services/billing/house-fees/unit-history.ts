@@ -196,6 +196,14 @@ export interface UnitFacts {
   inUse?: Span | null;
 }
 
+export interface CreditNote {
+  id: string;
+  number: string;
+  text: string;
+  amount: number;
+  isMistake: boolean;
+}
+
 /** A draft or an invoice of a run that is neither discarded nor fully credited. */
 export interface Standing extends Addressed {
   _id: string;
@@ -206,6 +214,8 @@ export interface Standing extends Addressed {
   credited?: number;
   /** The part of `credited` that was not for a mistake. */
   goodwill?: number;
+  /** Its credit notes. Of a replaced invoice: the undecided ones. */
+  notes?: readonly CreditNote[];
   /** When its last credit note was issued. */
   creditedAt?: Date | undefined;
   rebate?: number;

@@ -14,7 +14,7 @@ export const viewCharge =
 export const viewCorrection =
   (names: Billing["names"], listByHand: (correction: Correction) => InvoiceDoc[]) =>
   (correction: Correction) => {
-    const { invoice, unitName, setOff = 0, recharges, run } = correction;
+    const { invoice, unitName, setOff = 0, question, recharges, run } = correction;
     const { _id: invoiceId, number, unitId, payerId, buyer, period, total } = invoice;
     return {
       runId: run._id,
@@ -23,6 +23,7 @@ export const viewCorrection =
       charged: { unitId, unitName, payerId, name: buyer.name, ...period, amount: total },
       credited: invoice.credited ?? 0,
       ...(setOff > 0 && { setOff }),
+      ...question,
       recharges: recharges.map(viewCharge(names)),
       byHand: listByHand(correction).map((one) => ({
         id: one._id,

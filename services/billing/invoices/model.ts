@@ -81,8 +81,10 @@ export interface InvoiceDoc extends ResourceDoc {
   rebate?: number;
   /** Of a fee that a correction has replaced: what its credit notes had granted, which its payer keeps. */
   granted?: number;
-  /** Beside `granted`: what was credited as a mistake without being an overcharge, and what the fee's days cost then. */
+  /** Beside `granted`: what was credited for days that the payer does not owe, and what the fee's days cost then. */
   mistake?: { amount: number; price: number };
+  /** Beside `granted`: its credit notes that nobody has been asked about. A later correction that removes days asks. */
+  undecidedNoteIds?: string[];
   /** The sum of its allocations. It differs from `paid` only after a node of an earlier release has changed that. */
   allocated?: number;
   /** What the payer owed before this invoice was issued, in minor units; below 0 for credit. */

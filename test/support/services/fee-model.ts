@@ -251,7 +251,15 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
     /** So does the right last day. */
     leaving() {},
   };
-  return { ...house, steps, undos };
+  /** The manager knows which note was for the days after the sale. */
+  async function correct(choice = {}) {
+    const notes = (await house.corrections(choice)).flatMap(
+      ({ creditNotes = [] }) => creditNotes,
+    );
+    const usedNoteIds = notes.flatMap(({ id, text }) => (text === "Sold" ? id : []));
+    await house.correct({ ...choice, usedNoteIds });
+  }
+  return { ...house, correct, steps, undos };
 }
 
 /** What the manager does about a fact, in that order. */

@@ -108,8 +108,27 @@ describeInChromium("a manager", () => {
     await sees(page, "Bea Buyer · Rest of the month");
     await look(page, "questions-by-hand");
     await button(page, "Correct these").click();
-    await sees(page, "€20.00 of its credit note count as");
-    await look(page, "questions-set-off");
+    await sees(page, /^Was this credit note for the days after 21 /);
+    const dialog = page.getByRole("dialog");
+    const kept = Math.round((30_000 * 21) / now.minus({ months: 1 }).daysInMonth);
+    for (const [answer, amount] of [
+      ["No:", kept - 2_000],
+      ["Yes:", kept],
+    ]) {
+      await dialog.getByLabel(answer).check();
+      await dialog.getByText(`Sam Seller €${(amount / 100).toFixed(2)}`).waitFor();
+    }
+    await look(page, "questions-credit-note");
+    await submitDialog(page);
+    expect((await findAccount("Sam")).balances).toMatchObject([{ balance: kept }]);
+  });
+
+  it("is warned when a list adds an owner and omits the present one", async () => {
+    const page = await open("/people/import");
+    await uploadCsv(page, ["unit,name,relation,from", `B2,Nia New,owner,${month}-16`]);
+    await sees(page, "Nia New becomes a joint owner with Ben Ash");
+    expect(await page.getByLabel("Same person:").count()).toBe(0);
+    await look(page, "questions-owner-omitted");
   });
 
   it("says whether a list corrects a person", async () => {

@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import type { Asking } from "../../invoices/load-settings.ts";
-import { checkManages } from "../../invoices/repository.ts";
+import { checkManages, invoices } from "../../invoices/repository.ts";
 import { viewInvoice } from "../../invoices/view.ts";
 import { issuingGroup } from "../../issuing/issue.ts";
 import { loadByHand } from "../by-hand.ts";
@@ -11,10 +11,12 @@ import {
   correct,
   correctionsIn,
 } from "../corrections.ts";
+import type { NoteAnswers } from "../credit-notes.ts";
+import { NoteAnswerInvalidError } from "../errors.ts";
 import { namesOf } from "../run.ts";
 import { viewCorrection } from "../views.ts";
 
-interface Choice {
+interface Choice extends NoteAnswers {
   id: string;
   unitId?: string;
   runId?: string;
@@ -27,7 +29,19 @@ const chosenBy =
     (unitId ?? invoice.unitId) === invoice.unitId &&
     (invoiceIds?.includes(invoice._id) ?? true);
 
+/** @throws NoteAnswerInvalidError */
+async function checkAnswers(
+  { db }: Asking,
+  { id: buildingId, usedNoteIds, keptNoteIds }: Choice,
+): Promise<void> {
+  const $in = [...new Set(usedNoteIds), ...new Set(keptNoteIds)];
+  const notes = { _id: { $in }, buildingId, kind: "credit_note" as const };
+  if ($in.length > 0 && (await invoices(db).countDocuments(notes)) < $in.length)
+    throw new NoteAnswerInvalidError();
+}
+
 async function offered(asking: Asking, choice: Choice) {
+  await checkAnswers(asking, choice);
   const house = await houseFor(asking, choice.id);
   const all = await correctionsIn(asking.db, choice, house.occupancy);
   const found = all.found.filter(chosenBy(choice));
