@@ -97,6 +97,18 @@ const whyOf = (args: Arguments, verb: string): string => {
 const mayHaveReason = (args: Arguments) =>
   defined({ reason: stringOption(args, "reason") });
 
+const resolve =
+  (verb: string, outcome: string, done: string) =>
+  (ask: Ask, args: Arguments): Promise<Output> =>
+    asked(
+      ask("billing.resolvePayment", {
+        id: idOf(args, verb),
+        outcome,
+        reason: whyOf(args, verb),
+      }),
+      () => done,
+    );
+
 const verbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
   stuck: (ask) =>
     asked(ask("billing.listStuckPayments"), ({ items }: { items: Stuck[] }) =>
@@ -181,6 +193,12 @@ const verbs: Record<string, (ask: Ask, args: Arguments) => Promise<Output>> = {
       () =>
         "The payment is being cancelled at the provider. If it was paid in the meantime, that counts.",
     ),
+  refund: resolve("refund", "refunded", "What was due is being refunded."),
+  keep: resolve(
+    "keep",
+    "kept",
+    "The money is kept, and the payment is not listed any more.",
+  ),
   settle: (ask, args) =>
     asked(
       ask("billing.settleRefund", {
@@ -209,13 +227,13 @@ export const billing = replCommand({
   command: "billing [verb] [id]",
   description:
     "Payments by status, webhooks, and whether the ledger balances. Verbs: stuck, refunds (failed ones), balance, " +
-    "reconcile (with the payment provider), webhooks; look <payment>, cancel <payment>, retry <refund>, " +
-    "settle <refund> (paid in another way).",
+    "reconcile (with the payment provider), webhooks; look <payment>, cancel <payment>, refund <payment>, " +
+    "keep <payment>, retry <refund>, settle <refund> (paid in another way).",
   example: "billing stuck",
   options: [
     {
       option: "--reason <text>",
-      description: "look, cancel, retry, settle: reason for the audit log",
+      description: "look, cancel, refund, keep, retry, settle: reason for the audit log",
     },
   ],
   words: async (before) => (before.length === 0 ? Object.keys(verbs) : []),

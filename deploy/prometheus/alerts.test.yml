@@ -207,13 +207,13 @@ tests:
             exp_annotations:
               summary: "a keeps its callers waiting for 600ms"
               runbook: docs/operators/operations.md#eventloopslow
-      - { eval_time: 15m, alertname: PaymentsStuck }
-      - eval_time: 16m
+      - { eval_time: 5m, alertname: PaymentsStuck }
+      - eval_time: 6m
         alertname: PaymentsStuck
         exp_alerts:
           - exp_labels: { severity: ticket }
             exp_annotations:
-              summary: "2 payments should have ended by now"
+              summary: "2 payments are overdue, or have neither bought anything nor been refunded"
               runbook: docs/operators/operations.md#paymentsstuck
       - { eval_time: 5m, alertname: RefundsFailed }
       - eval_time: 6m

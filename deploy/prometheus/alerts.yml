@@ -173,10 +173,10 @@ groups:
           runbook: docs/operators/operations.md#ledgerimbalance
       - alert: PaymentsStuck
         expr: max(residents_payments_stuck) > 0
-        for: 15m
+        for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $value }} payments should have ended by now"
+          summary: "{{ $value }} payments are overdue, or have neither bought anything nor been refunded"
           runbook: docs/operators/operations.md#paymentsstuck
       - alert: RefundsFailed
         expr: max(residents_refunds_failed) > 0

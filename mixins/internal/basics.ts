@@ -37,7 +37,7 @@ export {
   MINUTE_MS,
 } from "../util/time/clock.ts";
 export { inTime } from "../util/time/in-time.ts";
-export { inPieces, PIECE } from "../util/time/turns.ts";
+export { inPages, inPieces, PIECE } from "../util/time/turns.ts";
 export { canonicalJson } from "../util/values/canonical.ts";
 export { characterStart, excerpt } from "../util/values/excerpt.ts";
 export { canonicalIds, firstIdAt, isId, newId, UUID } from "../util/values/ids.ts";

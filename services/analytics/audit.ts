@@ -31,7 +31,7 @@ const SHOWN = {
   "resource.updated": ["resourceId", "name"],
   "saga.resumed": ["subject", "reason"],
   "saga.compensated": ["subject", "reason"],
-  "intervention.made": ["step", "subject", "paymentId", "refundId", "reason"],
+  "intervention.made": ["step", "outcome", "subject", "paymentId", "refundId", "reason"],
   "bank_account.opened": ["day", "amount", "currency"],
   "period.closed": ["periodId", "until", "warnings"],
   "statement.withdrawn": ["statementId"],

@@ -7,6 +7,7 @@ import { finishWithdrawal } from "./bank-matching/withdraw.ts";
 import { onBooking } from "./bookings-and-jobs/on-booking.ts";
 import { onJob } from "./bookings-and-jobs/on-job.ts";
 import { onQuoteAccepted } from "./bookings-and-jobs/on-quote-accepted.ts";
+import { refundDueJob } from "./bookings-and-jobs/refund-due.ts";
 import { askAgain } from "./bookings-and-jobs/request-payment.ts";
 import { createDeps } from "./card-payments/deps.ts";
 import { PROVIDER_LANE } from "./card-payments/look.ts";
@@ -43,6 +44,7 @@ import { completePostings } from "./ledger/complete-postings.ts";
 import { ensurePeriodIndexes } from "./ledger/periods.ts";
 import { ensureLedgerIndexes } from "./ledger/postings.ts";
 import { redateReversals } from "./ledger/redate-reversals.ts";
+import { checkPayments } from "./ops/check-payments.ts";
 import { onSaga } from "./ops/on-saga.ts";
 import { sampleBilling } from "./ops/sample.ts";
 import { joinAccount, onResident } from "./payer-links/join.ts";
@@ -90,7 +92,7 @@ export default domain(billing, {
     ...[dueInvoices, remind, remindAsEarlier, chargeReminder, reviseAccount],
     ...[issueRun, creditRun, chargeByItself, checkRuns],
     ...[matchStatement, finishWithdrawal, pairBills, joinAccount, askAgain],
-    addEarlierBuildings,
+    ...[addEarlierBuildings, checkPayments, refundDueJob],
   ],
   actions,
   handlers: {

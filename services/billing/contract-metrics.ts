@@ -11,7 +11,8 @@ export const metrics = {
     type: "gauge",
     shared: true,
     labels: [],
-    description: "Overdue payments. GET /ops/billing/stuck-payments shows the reasons.",
+    description:
+      "Payments that are overdue, or have neither bought anything nor been refunded. GET /ops/billing/stuck-payments shows the reasons.",
   },
   "payments.unreconciled": {
     type: "gauge",

@@ -19,6 +19,7 @@ import {
   Time,
   text,
 } from "#shared/fields";
+import { listPaymentUses } from "#shared/payment-use";
 import { feedActions } from "./feeds/contract.ts";
 import { pictureActions } from "./pictures/contract.ts";
 import {
@@ -406,6 +407,7 @@ export const booking = defineContract({
         status: Type.Optional(BookingStatusSchema),
       }),
     }),
+    listPaymentUses,
     upcoming: action({
       summary: "Count the bookings of a building that are not over",
       access: "internal",

@@ -40,6 +40,8 @@ export interface BookingDoc extends ResourceDoc {
   needsApproval?: boolean;
   /** Absent: not paid, or free. */
   paymentId?: string;
+  /** A payment that arrived when the booking did not wait for one, and so is to be refunded in full. */
+  latePaymentId?: string;
   /** Minor units refunded to the payer. Absent: nothing. */
   refundedAmount?: number;
   /** The payer's bank disputes the payment. */

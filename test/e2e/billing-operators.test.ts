@@ -130,6 +130,31 @@ it("a stuck payment is shown until `look` ends it", async () => {
 });
 
 it.each([
+  ["refund", 1_200],
+  ["keep", 0],
+])(
+  "a payment that has bought nothing is shown until `%s` ends it",
+  async (verb, refundedAmount) => {
+    const { booking, paymentId: id } = await paid();
+    await backbone
+      .database("booking")
+      .collection("bookings")
+      .updateOne({ _id: booking.id }, { $set: { status: "expired" } });
+    await payments(db).updateOne(
+      { _id: id },
+      { $set: { unhonoured: { since: new Date(0), reason: "Lost." } } },
+    );
+    expect(await repl("stuck")).toContain(`${id} succeeded 1200 EUR`);
+    expect(await gauge("payments_stuck")).toBe(1);
+    await repl(verb, id, `To ${verb}.`);
+    await audited("payment_looked_at", `To ${verb}.`);
+    await rest.settled();
+    expect(await payments(db).findOne({ _id: id })).toMatchObject({ refundedAmount });
+    expect(await gauge("payments_stuck")).toBe(0);
+  },
+);
+
+it.each([
   ["retry", "refund_sent_again", "is being sent again"],
   ["settle", "refund_paid_otherwise", "was booked as paid"],
 ])("a failed refund is shown until `%s` ends it", async (verb, step, answer) => {
@@ -180,7 +205,7 @@ it("an imbalance of the ledger is shown, and currencies don't cancel out", async
 
 it("the command explains a missing id, a missing reason and an unknown verb", async () => {
   expect(await repl("look")).toContain("billing look needs an id.");
-  for (const verb of ["cancel", "settle"])
+  for (const verb of ["cancel", "settle", "refund", "keep"])
     expect(await repl(verb, "an-id")).toContain(`billing ${verb} needs --reason`);
   expect(await repl("pay")).toContain("billing has no verb pay; it has stuck, refunds");
 });

@@ -64,11 +64,24 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
     broker.createService(await loadService("relay"));
     await broker.waitForServices("relay", 0, 20);
   };
+  const billing = broker.backbone.database("billing");
+  /** The clock stands still, so the job never becomes due. */
+  async function checkPayments(): Promise<void> {
+    const job = { kind: "check-payments", key: "test", data: {} };
+    await broker.backbone
+      .store("billing", { actorId: "test" })
+      .inTransaction((tx) => tx.schedule(job));
+    await waitFor(
+      async () => !(await billing.collection("jobs").findOne({ kind: job.kind })),
+      { message: "the check of payments" },
+    );
+  }
   return {
     rest: new Rest(urlOf(broker)),
+    checkPayments,
     letEventsGo,
     time,
-    billing: broker.backbone.database("billing"),
+    billing,
   };
 }
 
@@ -197,6 +210,17 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
       expect(accountFaults(books)).toEqual([]);
       expect(findDailyFaults(books)).toEqual([]);
     });
+
+  it("has only payments that the check finds in order", async () => {
+    const payments = product.billing.collection("payments");
+    const paid = { status: "succeeded", "subject.type": { $ne: "invoice" } };
+    // Only a check that gets its answers removes this mark.
+    await payments.updateMany(paid, {
+      $set: { unhonoured: { since: new Date(0), reason: "" } },
+    });
+    await product.checkPayments();
+    expect(await payments.find({ unhonoured: { $exists: true } }).toArray()).toEqual([]);
+  });
 
   it("finds the same once an outdated search index is rebuilt", async () => {
     const { rest, time } = product;

@@ -166,8 +166,10 @@ const CHAPTERS = {
   "payment.returned": (back) => failed(`Taken back by the payer's bank: ${sum(back)}`),
   "payment.reinstated": (paid) => ok(`Given back by the payer's bank: ${sum(paid)}`),
   "refund.issued": (back) => undone(`Paid back: ${sum(back)}`, null),
-  "intervention.made": ({ step, reason }) =>
-    ok(`By an operator: ${step.replaceAll("_", " ")}${why(reason)}`),
+  "intervention.made": ({ step, outcome, reason }) =>
+    ok(
+      `By an operator: ${outcome ? `money ${outcome}` : step.replaceAll("_", " ")}${why(reason)}`,
+    ),
   "saga.resumed": ({ reason }) => ok(`Resumed by an operator: ${reason}`),
   "saga.compensated": ({ reason }) => undone(`Cancelled by an operator: ${reason}`),
   "invoice.created": ({ kind, number, subject }) =>

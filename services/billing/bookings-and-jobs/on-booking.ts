@@ -6,6 +6,7 @@ import { payments } from "../card-payments/repository.ts";
 import { startPayment } from "../card-payments/start.ts";
 import { withdrawPayment } from "../card-payments/withdraw.ts";
 import { refundAsPromised } from "../card-settlement/refund.ts";
+import { scheduleRefundsDue } from "./refund-due.ts";
 
 const about = (id: string) => ({ type: "booking" as const, id });
 
@@ -25,6 +26,12 @@ export const onBooking = {
       currency,
       expiresAt,
     });
+  },
+  /** A hold that ends as unpaid may have been paid: `payment.succeeded` can be a dead letter. */
+  "booking.status_changed": {
+    when: ({ from, to, refund }) =>
+      from === "pending_payment" && (to === "expired" || to === "cancelled") && !refund,
+    handle: ({ payload }, tx) => scheduleRefundsDue(tx, about(payload.bookingId)),
   },
   /** The refund follows the policy that the booking was made under. A pending payment is withdrawn. */
   "booking.cancelled": async ({ payload }, tx) => {

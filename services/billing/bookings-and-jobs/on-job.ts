@@ -9,6 +9,7 @@ import { followBill } from "../job-bills/follow.ts";
 import { postEarned, postReversed } from "../payouts/entries.ts";
 import { afterRefunds, earningAfter, type JobStep } from "../payouts/model.ts";
 import { earnings } from "../payouts/repository.ts";
+import { scheduleRefundsDue } from "./refund-due.ts";
 
 const paymentOf = (tx: Tx<"billing">, _id: string) => payments(tx).findOne({ _id });
 
@@ -34,9 +35,13 @@ export const onJob = {
     await follow(tx, payload);
     const { jobId, quoteId, from, to, paymentId, refundAmount } = payload;
     if (to !== "cancelled") return;
-    // Withdraw the payment. If it succeeds anyway, `job.refused` refunds it.
-    if (from === "payment_pending")
-      return withdrawPayment(tx, holdOf({ type: "quote", id: quoteId }));
+    if (from === "payment_pending") {
+      const subject = { type: "quote" as const, id: quoteId };
+      // It may have been paid: `payment.succeeded` can be a dead letter.
+      await scheduleRefundsDue(tx, subject);
+      // If the payment succeeds after this, `job.refused` refunds it.
+      return withdrawPayment(tx, holdOf(subject));
+    }
     const payment = paymentId === null ? null : await paymentOf(tx, paymentId);
     if (payment && refundAmount)
       await refundAsPromised(tx, payment, `job/${jobId}`, refundAmount);

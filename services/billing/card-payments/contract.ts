@@ -100,6 +100,7 @@ export const paymentStateMachines = {
 
 export const paymentConsumes = [
   "booking.created",
+  "booking.status_changed",
   "booking.cancelled",
   "booking.refund_due",
   "webhook.received",

@@ -31,6 +31,14 @@ export const NothingToRefundError = conflict(
   (status: PaymentStatus) =>
     `The payment is ${status}: nothing was charged that could go back.`,
 );
+export const NoRefundDueError = conflict(
+  "NO_REFUND_DUE",
+  "No refund is missing: the payment has bought what it was for, is refunded, or has not succeeded.",
+);
+export const PaymentUnconfirmedError = conflict(
+  "PAYMENT_UNCONFIRMED",
+  "The booking or job still waits for this payment. Resume its service or replay the dead letter payment.succeeded. If the hold ends instead, the payment is refunded.",
+);
 export const RefundTooHighError = conflict(
   "REFUND_TOO_HIGH",
   (rest: Money) => `Only ${decimal(rest)} ${rest.currency} are left to refund.`,

@@ -78,6 +78,10 @@ export interface PaymentDoc extends ResourceDoc {
   isForTransfer?: true;
   /** The request for payment was withdrawn. */
   withdrawn?: true;
+  /** A successful payment for a booking or job that is not known to have bought it or to be refunded. */
+  unhonoured?: { since: Date; reason: string };
+  /** Its use is final, or an operator has decided to keep the money, so it is not checked any more. */
+  isAccountedFor?: true;
   /** Links later steps to the originating request in the event log. */
   correlationId: string | null;
 }

@@ -21,6 +21,12 @@ export async function ensurePaymentIndexes(db: Db): Promise<void> {
         key: { status: 1, _id: -1, "provider.ref": 1 },
         partialFilterExpression: { "provider.ref": { $exists: true } },
       },
+      // For the check of what successful payments have bought, and for its findings.
+      {
+        key: { status: 1, "subject.type": 1, isAccountedFor: 1, _id: -1 },
+        partialFilterExpression: { status: "succeeded" },
+      },
+      { key: { "unhonoured.since": 1 }, sparse: true },
       { key: { "subject.id": 1, _id: -1 } },
       { key: { "provider.ref": 1 }, sparse: true },
       { key: { "provider.account": 1, _id: 1 } },

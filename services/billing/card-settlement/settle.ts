@@ -11,6 +11,9 @@ import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { invoiceJob } from "./invoice-payment.ts";
 import { receiveCard } from "./payer-items.ts";
 
+const UNCHECKED =
+  "Paid, but not checked yet: the job check-payments, or the service of the booking or job, does not run.";
+
 /**
  * Whether a payment blocks others for its subject: while it is pending, or paid and not fully refunded. A successful
  * invoice payment doesn't, since the invoice tracks its own outstanding amount.
@@ -35,7 +38,10 @@ export async function settle(
   after: PaymentDoc,
 ): Promise<void> {
   if (after === before) return;
-  await savePayment(tx, after);
+  // It counts as stuck until the check has seen its use, so that a check that does not run hides nothing.
+  const awaitsUse = after.status === "succeeded" && after.subject.type !== "invoice";
+  const unhonoured = { since: tx.now, reason: UNCHECKED };
+  await savePayment(tx, awaitsUse ? { ...after, unhonoured } : after);
   if (after.status === before.status) return;
   const { _id, status, amount, account, provider, failure, paidAt } = after;
   if (status === "succeeded" && provider && paidAt) {

@@ -25,6 +25,8 @@ const Reason = text(500);
 const withReason = { id: Id, reason: Reason };
 const mayHaveReason = { id: Id, reason: Type.Optional(Reason) };
 
+const Outcome = oneOf("refunded", "kept");
+
 const day = (description: string) =>
   Type.Optional(Type.String({ format: "date", description }));
 const byDays = {
@@ -43,6 +45,12 @@ export const opsEvents = {
       "payment_cancelled",
       "refund_sent_again",
       "refund_paid_otherwise",
+    ),
+    outcome: Type.Optional(
+      described(
+        Outcome,
+        "With `payment_looked_at`: the decision about money that was due to be refunded.",
+      ),
     ),
     subject: SubjectSchema,
     buildingId: Id,
@@ -66,7 +74,10 @@ export const opsActions = {
         Type.Object({ status: PaymentStatusSchema, count: Type.Integer() }),
         { description: "Created in the last 24 hours." },
       ),
-      stuck: Type.Integer({ description: "Payments that should have ended by now." }),
+      stuck: Type.Integer({
+        description:
+          "Payments that should have ended by now, or have neither bought anything nor been refunded.",
+      }),
       failedRefunds: Type.Integer(),
       webhooks: Type.Array(
         Type.Object({ status: Type.String(), count: Type.Integer() }),
@@ -137,7 +148,8 @@ export const opsActions = {
   }),
   listStuckPayments: action({
     ...observer,
-    summary: "Payments that should have ended by now, and what holds them up",
+    summary:
+      "Payments that should have ended by now, or have neither bought anything nor been refunded, with the reason",
     params: ofPayments,
     result: pageOf(
       Type.Object({
@@ -161,6 +173,14 @@ export const opsActions = {
     params: withReason,
     result: PaymentSchema,
     rest: command(`${OPS}/payments/{id}/cancel`),
+  }),
+  resolvePayment: action({
+    ...admin,
+    summary:
+      "Refund what a stuck successful payment owes its payer, or record that the money is kept",
+    params: { ...withReason, outcome: Outcome },
+    result: PaymentSchema,
+    rest: command(`${OPS}/payments/{id}/resolve`),
   }),
   listAllRefunds: action({
     ...observer,

@@ -4,7 +4,8 @@ import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import type { PaymentDoc } from "../card-payments/model.ts";
 
-interface Intervention extends Pick<PayloadOf<"intervention.made">, "step" | "actorId"> {
+interface Intervention
+  extends Pick<PayloadOf<"intervention.made">, "step" | "actorId" | "outcome"> {
   reason?: string | undefined;
   refundId?: string;
 }
@@ -15,9 +16,10 @@ export function publishIntervention(
   intervention: Intervention,
 ): void {
   const { _id: paymentId, subject, buildingId } = payment;
-  const { step, actorId, reason = null, refundId = null } = intervention;
+  const { step, outcome, actorId, reason = null, refundId = null } = intervention;
   tx.publish("intervention.made", {
     step,
+    ...(outcome && { outcome }),
     subject,
     buildingId,
     paymentId,

@@ -1,5 +1,6 @@
 /** Handles an operator's intervention in a stuck booking, job or invoice, which may be waiting on a payment or refund. */
 import type { HandlersOf, Tx } from "#backbone";
+import { scheduleRefundsDue } from "../bookings-and-jobs/refund-due.ts";
 import { isOver } from "../card-payments/decisions.ts";
 import { lookAt } from "../card-payments/look.ts";
 import { holdOf, type Subject } from "../card-payments/model.ts";
@@ -7,9 +8,10 @@ import { payments, refunds } from "../card-payments/repository.ts";
 import { withdrawPayment } from "../card-payments/withdraw.ts";
 import { sendAgain } from "./refunds.ts";
 
-/** Polls pending payments immediately and retries failed refunds. */
-async function moveMoney(tx: Tx<"billing">, { id }: Subject): Promise<void> {
-  for (const payment of await payments(tx).find({ "subject.id": id }).toArray()) {
+/** Polls pending payments immediately, retries failed refunds, and makes those whose event was lost. */
+async function moveMoney(tx: Tx<"billing">, subject: Subject): Promise<void> {
+  await scheduleRefundsDue(tx, subject);
+  for (const payment of await payments(tx).find({ "subject.id": subject.id }).toArray()) {
     if (!isOver(payment)) await tx.reschedule(lookAt(payment, tx.now));
     for (const refund of await refunds(tx)
       .find({ paymentId: payment._id, status: "failed" })

@@ -1,6 +1,7 @@
 /** The effects of a payment on its booking. */
 import { MINUTE_MS } from "#backbone/basics";
-import { type BookingDoc, dueOf, step } from "../model.ts";
+import type { PaymentUse } from "#shared/payment-use";
+import { type BookingDoc, dueOf, LIVE, step } from "../model.ts";
 
 /** `late`: the booking is no longer available, so the payment is refunded in full. */
 export type Paid =
@@ -36,7 +37,7 @@ export function pay(booking: BookingDoc, paymentId: string, now: Date): Paid | u
       : `The payment arrived when the booking was already ${booking.status}.`;
   const version = booking.version + 1;
   return {
-    booking: { ...booking, paymentId, version, updatedAt: now },
+    booking: { ...booking, paymentId, latePaymentId: paymentId, version, updatedAt: now },
     late: true,
     reason,
   };
@@ -51,3 +52,18 @@ export const payFailed = (
   booking.status === "pending_payment"
     ? step(booking, "expired", reason, now)
     : undefined;
+
+export function findUse(booking: BookingDoc | undefined, paymentId: string): PaymentUse {
+  if (booking?.status === "pending_payment")
+    return { paymentId, bought: "pending", isFinal: false };
+  const isUsed = booking?.paymentId === paymentId && booking.latePaymentId !== paymentId;
+  if (!isUsed || booking.status === "expired" || booking.status === "rejected")
+    return { paymentId, bought: "no", isFinal: true };
+  const refundAmount = booking.refundAmount ?? 0;
+  return {
+    paymentId,
+    bought: "yes",
+    refundAmount,
+    isFinal: !LIVE.includes(booking.status),
+  };
+}

@@ -15,6 +15,7 @@ export * from "./get-quote.ts";
 export * from "./is-provider.ts";
 export * from "./list-jobs.ts";
 export * from "./list-listings.ts";
+export * from "./list-payment-uses.ts";
 export * from "./list-providers.ts";
 export * from "./list-quote-photos.ts";
 export * from "./list-quotes.ts";

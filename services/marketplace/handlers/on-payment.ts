@@ -7,6 +7,7 @@ import { stepJob } from "../jobs/change.ts";
 import { book, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/events.ts";
 import { hasBegunUnpaid, type JobDoc } from "../jobs/model.ts";
+import { waitsFor } from "../jobs/payment.ts";
 import { objectionIn } from "../providers/objections.ts";
 import { jobs, type MarketTx, providers, quotes } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
@@ -21,7 +22,8 @@ async function waitingFor(
   { subject, paymentId }: Pick<Paid, "subject" | "paymentId">,
 ) {
   const job = await jobs(tx).findOne({ quoteId: subject.id, status: "payment_pending" });
-  return job && (job.paymentId === null || job.paymentId === paymentId) ? job : null;
+  const quote = job && (await quotes(tx).findOne({ _id: subject.id }));
+  return quote && waitsFor(quote, job, paymentId) ? job : null;
 }
 
 /** An offer can be accepted again, while events of its earlier payment are on their way. Each payment ends with its job's hold. */

@@ -13,6 +13,7 @@ import {
   Time,
   text,
 } from "#shared/fields";
+import { listPaymentUses } from "#shared/payment-use";
 import { ReviewSchema, reviewFields, SideSchema } from "../reviews/schemas.ts";
 import { Actor, Amount, ForBuilding, Person, span, Version } from "../schemas.ts";
 import {
@@ -178,6 +179,7 @@ export const jobActions = {
     params: byId,
     result: ReceiptSchema,
   }),
+  listPaymentUses,
   previewJobCancellation: action({
     summary: "Show the refund for cancelling now",
     access: "user",

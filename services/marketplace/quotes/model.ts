@@ -86,6 +86,8 @@ export interface QuoteDoc extends ResourceDoc {
   jobId: string | null;
   /** A job is booked, so both sides can see each other's contact details. */
   booked: boolean;
+  /** Payments that billing refunds because they booked no job. They can't book one if the offer is accepted again. */
+  releasedPaymentIds?: string[];
 }
 
 /** Time for the provider to answer. */

@@ -81,6 +81,10 @@ export function paymentRows(till: Till): Record<string, Row> {
       gets: ADMIN,
       asks: idOf(payment(), () => ({ reason: "A test." })),
     },
+    "billing.resolvePayment": {
+      gets: failingWith(404, ADMIN),
+      asks: () => ({ id: newId(), outcome: "refunded", reason: "A test." }),
+    },
     "billing.listAllRefunds": { gets: ADMIN },
     "billing.retryRefund": {
       gets: failingWith(404, ADMIN),

@@ -18,6 +18,14 @@ type Occupancy = ResultOf<"residency.occupancy">;
 
 const ELM = { name: "Elm", address: "1 Elm Street", timeZone: "Europe/Berlin" };
 
+const listAsBought = ({ payments }: ParamsOf<"booking.listPaymentUses">) => ({
+  uses: payments.map(({ paymentId }) => ({
+    paymentId,
+    bought: "yes" as const,
+    isFinal: true,
+  })),
+});
+
 /** After each test, the payer accounts must agree with the ledger, and the ledger with the statements, on every day. */
 export async function setUpBilling(options: ServiceOptions = {}) {
   const houses = new Map<string, Occupancy>();
@@ -46,6 +54,8 @@ export async function setUpBilling(options: ServiceOptions = {}) {
           .filter(({ id }) => unitIds.includes(id))
           .map(({ id, name }) => ({ id, name, version: 1 })),
       }),
+      "booking.listPaymentUses": listAsBought,
+      "marketplace.listPaymentUses": listAsBought,
       "iam.hasRole": { allowed: false },
       "residency.addressOf": ELM,
       "residency.buildingIds": { ids: [] },

@@ -5,10 +5,11 @@ import { openCourt } from "../../../proof/world/court.ts";
 import { CARD, startTill } from "../../../proof/world/paying.ts";
 import { createProductWorld } from "../../../proof/world/product.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
+import { whilePaused } from "../../support/fixtures/pauses.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const { rest, house, sandbox, logIn } = await setUp(async (defer) => {
+const { rest, till, house, sandbox, logIn } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
   const till = await startTill(world);
@@ -25,7 +26,13 @@ const { rest, house, sandbox, logIn } = await setUp(async (defer) => {
     200,
     rest.as(house.manager).patch(`/buildings/${house.buildingId}/billing`, settings),
   );
-  return { rest, house, sandbox, ...(await openBrowser(defer, rest.url, [sandbox.url])) };
+  return {
+    rest,
+    till,
+    house,
+    sandbox,
+    ...(await openBrowser(defer, rest.url, [sandbox.url])),
+  };
 });
 const { manager, buildingId } = house;
 
@@ -55,6 +62,25 @@ async function saved(page, name) {
 }
 
 describeInChromium("paying", () => {
+  it("a paid booking does not ask for payment while its confirmation is delayed", async () => {
+    const pia = await house.moveIn("Pia");
+    const { id } = await house.book(pia, await house.newCourt());
+    const page = await logIn(pia, `/app/bookings/${id}`);
+    await page.getByText("Please pay by").waitFor();
+    await whilePaused(till.broker, "booking", async () => {
+      await till.payFor(pia, id);
+      await page.getByText("Paid, being confirmed").waitFor();
+      expect(
+        await page
+          .getByRole("main")
+          .getByText(/^Pay$|Please pay by/)
+          .count(),
+      ).toBe(0);
+      await look(page, "booking-paid");
+    });
+    await page.getByText("Confirmed", { exact: true }).waitFor();
+  });
+
   it("a resident books a room, pays after a declined card, cancels, and sees the refund", async () => {
     const { id } = await house.newCourt({ name: "Party room" });
     const ann = await house.moveIn("Ann");

@@ -1,11 +1,17 @@
 /** Operator actions for stuck payments. */
 
-import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
+import type { DbOrTx } from "#shared/mongo/collection";
 import { findPage } from "#shared/mongo/find-page";
+import { refundDue, releasePayment, sumDue } from "../../bookings-and-jobs/refund-due.ts";
 import { isOver } from "../../card-payments/decisions.ts";
-import { AlreadyPaidError, PaymentEndedError } from "../../card-payments/errors.ts";
+import {
+  AlreadyPaidError,
+  NoRefundDueError,
+  PaymentEndedError,
+  PaymentUnconfirmedError,
+} from "../../card-payments/errors.ts";
 import { lookAt } from "../../card-payments/look.ts";
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
 import { payments } from "../../card-payments/repository.ts";
@@ -41,11 +47,11 @@ export const listStuckPayments = implement(
 
 /** @throws NotFoundError, PreconditionFailedError */
 async function known(
-  tx: Tx<"billing">,
+  source: DbOrTx,
   id: string,
   ifMatch: number | undefined,
 ): Promise<PaymentDoc> {
-  const payment = await payments(tx).findOne({ _id: id });
+  const payment = await payments(source).findOne({ _id: id });
   if (!payment) throw new NotFoundError("The payment");
   checkVersion(payment, ifMatch);
   return payment;
@@ -81,4 +87,30 @@ export const cancelPayment = implement(
       });
       return viewPayment(payment);
     }),
+);
+
+export const resolvePayment = implement(
+  "billing.resolvePayment",
+  async ({ params: { id, outcome, reason }, actor, store, call, ifMatch }) => {
+    const use = await releasePayment(call, await known(store.db, id, ifMatch));
+    if (use?.bought === "pending") throw new PaymentUnconfirmedError();
+    return store.inTransaction(async (tx) => {
+      const payment = await known(tx, id, ifMatch);
+      if (!use || sumDue(payment, use) <= payment.refundedAmount)
+        throw new NoRefundDueError();
+      if (outcome === "refunded") await refundDue(tx, payment, use);
+      else
+        await payments(tx).updateOne(
+          { _id: id },
+          { $set: { isAccountedFor: true }, $unset: { unhonoured: "" } },
+        );
+      publishIntervention(tx, payment, {
+        step: "payment_looked_at",
+        outcome,
+        actorId: actor.userId,
+        reason,
+      });
+      return viewPayment(await known(tx, id, undefined));
+    });
+  },
 );

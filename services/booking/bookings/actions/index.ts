@@ -8,6 +8,7 @@ export * from "./get.ts";
 export * from "./get-next.ts";
 export * from "./get-usage.ts";
 export * from "./list.ts";
+export * from "./list-payment-uses.ts";
 export * from "./move.ts";
 export * from "./receipt.ts";
 export * from "./upcoming.ts";

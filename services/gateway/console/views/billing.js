@@ -27,8 +27,8 @@ const EVERY_MS = 10_000;
 const COMPARED_EVERY_MS = 5 * 60_000;
 
 /**
- * @typedef {(path: string, question: string, version: number) => () => void} Ask asks for a reason, then sends the
- * request
+ * @typedef {(path: string, question: string, version: number, fields?: object) => () => void} Ask asks for a reason,
+ * then sends the request
  */
 
 /** @param {any} state */
@@ -78,8 +78,13 @@ const drawStuck =
         ["Since", ({ payment }) => when(payment.updatedAt)],
         ["Why", (one) => one.reason],
         ["Next look", (one) => when(one.nextLookAt)],
-        ...steps(
-          (/** @type {any} */ { payment: { id, version } }) => html`<span class="verbs">
+        ...steps((/** @type {any} */ { payment: { id, version, status } }) =>
+          status === "succeeded"
+            ? html`<span class="verbs">
+            <button @click=${ask(`payments/${id}/resolve`, "Reason for paying it back:", version, { outcome: "refunded" })}>Pay back</button>
+            <button @click=${ask(`payments/${id}/resolve`, "Why is no refund needed?", version, { outcome: "kept" })}>Keep the money</button>
+          </span>`
+            : html`<span class="verbs">
             <button @click=${ask(`payments/${id}/look`, "Reason for asking the provider now:", version)}>Ask the provider</button>
             <button @click=${ask(`payments/${id}/cancel`, "Reason for cancelling it:", version)}>Give up</button>
           </span>`,
@@ -162,13 +167,14 @@ const drawWebhooks = ({ items }) =>
 export function billing(visit) {
   const { reload, fail } = visit;
   /** @type {Ask} */
-  const ask = (path, question, version) => () => {
+  const ask = (path, question, version, fields) => () => {
     const reason = prompt(question);
     if (reason)
-      command(`${OPS}/${path}`, { reason }, { "if-match": `"${version}"` }).then(
-        reload,
-        fail,
-      );
+      command(
+        `${OPS}/${path}`,
+        { ...fields, reason },
+        { "if-match": `"${version}"` },
+      ).then(reload, fail);
   };
   // The form leaves out "any", so only the page without filters begins with the failed refunds.
   /** @type {Record<string, string>} */

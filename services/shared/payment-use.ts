@@ -1,0 +1,37 @@
+/** How billing asks booking and marketplace what their successful payments have bought. */
+import Type, { type Static } from "typebox";
+import { action } from "./contract.ts";
+import { described, Id, oneOf } from "./fields.ts";
+
+export const MAX_PAYMENT_USES = 500;
+
+const PaymentUseSchema = Type.Object({
+  paymentId: Id,
+  bought: described(
+    oneOf("yes", "no", "pending"),
+    "pending: the booking or job still waits for `payment.succeeded`.",
+  ),
+  refundAmount: Type.Optional(
+    Type.Integer({ description: "What a cancellation has promised, in minor units." }),
+  ),
+  jobId: Type.Optional(Id),
+  isFinal: Type.Boolean({ description: "No further refund can become due." }),
+});
+export type PaymentUse = Static<typeof PaymentUseSchema>;
+
+export const listPaymentUses = action({
+  summary: "Return what each of these successful payments has bought",
+  access: "internal",
+  params: {
+    payments: Type.Array(Type.Object({ paymentId: Id, subjectId: Id }), {
+      maxItems: MAX_PAYMENT_USES,
+    }),
+    release: Type.Optional(
+      Type.Boolean({
+        description:
+          "A payment that has bought nothing is about to be refunded, so it must not buy anything later.",
+      }),
+    ),
+  },
+  result: Type.Object({ uses: Type.Array(PaymentUseSchema) }),
+});

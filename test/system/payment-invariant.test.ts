@@ -1,0 +1,51 @@
+/**
+ * Within minutes, every successful payment has bought what it was for, has been refunded, or is listed as stuck.
+ * `PAYMENT_SEED` and `PAYMENT_RUNS` search further.
+ */
+import { expect, it } from "@jest/globals";
+import fc from "fast-check";
+import { setUpPaymentSteps } from "../support/fixtures/payment-steps.ts";
+
+const { begin } = await setUpPaymentSteps();
+
+const anyOf = (...names) => fc.constantFrom(...names);
+const anyStep = anyOf(
+  ...["pay", "payIntoDeadLetters", "cancel", "cancelIntoDeadLetters", "acceptAgain"],
+  ...["pauseOwners", "pauseBilling", "resume", "replay", "discard", "restore"],
+  ...["compensate", "refund", "minutesPass", "hoursPass"],
+);
+/** A payment comes early, because a sequence without one shows nothing. */
+const sequences = fc.sample(
+  fc.tuple(
+    anyOf("minutesPass", "pauseOwners", "pauseBilling"),
+    anyOf("pay", "payIntoDeadLetters"),
+    fc.array(anyStep, { minLength: 4, maxLength: 9 }),
+  ),
+  {
+    seed: Number(process.env.PAYMENT_SEED ?? 1),
+    numRuns: Number(process.env.PAYMENT_RUNS ?? 12),
+    unbiased: true,
+  },
+);
+
+it.each(sequences.map((steps) => [steps.flat()]))("holds after %j", async (steps) => {
+  const { take, look } = await begin();
+  await take(...steps);
+  for (const { owed, isStuck } of await look()) {
+    expect(owed).toBeGreaterThanOrEqual(0);
+    expect(isStuck).toBe(owed > 0);
+  }
+  // Whatever has happened, an operator can put it right, and old messages then do no harm.
+  await take(
+    "resume",
+    "discard",
+    "hoursPass",
+    "minutesPass",
+    "refund",
+    "restore",
+    "replay",
+  );
+  const paid = await look();
+  expect(paid.length).toBeGreaterThanOrEqual(2);
+  expect(paid).toMatchObject(paid.map(() => ({ owed: 0, isStuck: false })));
+});
