@@ -381,7 +381,9 @@ describe("a sale in a list", () => {
 
   it("leaves out the seller's number in the row of a buyer with her own address, but not that of a co-owner", () => {
     const row = { ...bea, phone: sam.phone };
-    expect(plan([row], listed).people.added[0].phone).toBeNull();
+    const { added } = plan([row], listed).people;
+    expect(added[0].phone).toBeNull();
+    expect(plan([row], owned(...listed.people, ...added)).people.changed).toEqual([]);
     expect(plan([row, { unit: "1", ...sam }], listed).people.added[0].phone).toBe(
       sam.phone,
     );

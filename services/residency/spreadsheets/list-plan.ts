@@ -30,7 +30,7 @@ import {
   explainOmission,
   groupOwners,
   hasSellersPhone,
-  type NewOwner,
+  type OwnerRow,
   omitSellersDetails,
   warnOfOmittedOwner,
 } from "./list-sales.ts";
@@ -109,7 +109,7 @@ function planWith(
   const stays = new Stays(house.joined, rules.today, leftOut);
   const faults: FieldError[] = [];
   const named = new Set<Joined | undefined>();
-  const newOwners: NewOwner[] = [];
+  const owners: OwnerRow[] = [];
   for (const row of rows) {
     const { read, faults: ofUnit } = units.read(row);
     const { person, faults: ofPerson } = readPerson(row, rules);
@@ -129,13 +129,15 @@ function planWith(
     const { _id: unitId } = units.put(read);
     if (Object.keys(person).length === 0) continue;
     const own = people.withOwnAddress(row, unitId, people.takeOver(row, unitId, person));
-    const isNew = people.isNewOwner(unitId, own);
-    const resident = stays.put(row, unitId, own, people.put(row, unitId, own));
+    const isListed = people.has(unitId, own);
+    const before = people.put(row, unitId, own);
+    const resident = stays.put(row, unitId, own, before);
     named.add(resident);
-    if (isNew && !resident) newOwners.push({ row, unitId, own });
+    if (own.relation === "owner")
+      owners.push({ row, unitId, own, before, isNew: !isListed && !resident });
   }
-  people.checkNewOwners(
-    newOwners,
+  people.checkOwners(
+    owners,
     house.joined.filter((one) => !named.has(one)),
   );
   return {
@@ -328,13 +330,9 @@ class People {
     this.#leftOut = leftOut;
   }
 
-  isNewOwner = (
-    unitId: string,
-    { email = null, name = null, relation }: RowPerson,
-  ): boolean =>
-    relation === "owner" &&
-    [email, null].every(
-      (one) => !this.#known.get(contactKey({ unitId, email: one, name })),
+  has = (unitId: string, { email = null, name = null }: RowPerson): boolean =>
+    [email, null].some((one) =>
+      this.#known.get(contactKey({ unitId, email: one, name })),
     );
 
   /** After a confirmed sale, the entry is the buyer's, without the seller's address and phone number. */
@@ -365,17 +363,20 @@ class People {
   }
 
   /** Call it after the last row. @param residents those whom no row names */
-  checkNewOwners(owners: readonly NewOwner[], residents: readonly Joined[]): void {
+  checkOwners(owners: readonly OwnerRow[], residents: readonly Joined[]): void {
     const entries = this.#house.people.filter(
       ({ _id }) => !this.#seen.has(_id) && !this.replaced.has(_id),
     );
     const omitted = groupOwners(entries, residents);
-    for (const { row, unitId, own } of owners) {
+    for (const { row, unitId, own, before, isNew } of owners) {
       const others = omitted.get(unitId) ?? [];
-      this.warnings.push(...warnOfOmittedOwner(row, own, others, this.#rules.today));
+      if (isNew)
+        this.warnings.push(...warnOfOmittedOwner(row, own, others, this.#rules.today));
       const entry = this.#known.get(contactKey({ unitId, email: null, ...own }));
-      if (!entry || !hasSellersPhone(own, others)) continue;
-      this.#known.set({ ...entry, phone: null });
+      if (!entry || before?.phone === own.phone || !hasSellersPhone(own, others))
+        continue;
+      const after = { ...entry, phone: before?.phone ?? null };
+      this.#known.set(before && !differing(before, after) ? before : after);
       this.#leftOut.push(explainOmission(row, "phone"));
     }
   }

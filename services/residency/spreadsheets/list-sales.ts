@@ -8,10 +8,13 @@ import type { Joined } from "./list-stays.ts";
 
 type Owner = Partial<ContactFields>;
 
-export interface NewOwner {
+export interface OwnerRow {
   row: PlacedRow;
   unitId: string;
   own: RowPerson;
+  /** Their entry before this row. */
+  before: ContactDoc | undefined;
+  isNew: boolean;
 }
 
 /** By unit. Of somebody who has joined, the residency has the days, and the entry only the phone number. */
