@@ -118,3 +118,17 @@ it("stops listing money that an operator keeps, and lets nobody refund a payment
     code: "NO_REFUND_DUE",
   });
 });
+
+it("asks which refund is due until the service answers", async () => {
+  const subject = { type: "quote" as const, id: newId() };
+  const paymentId = await store({}, { subject });
+  const findJob = () => billing.db.collection("jobs").findOne({ kind: "refund-due" });
+  const told = { subject, buildingId: null, reason: "Overdue.", actorId: "operator" };
+  await billing.deliver("saga.resumed", told);
+  expect(await findJob()).toMatchObject({ data: { paymentId } });
+  billing.answers["marketplace.listPaymentUses"] = {
+    uses: [{ paymentId, bought: "yes", isFinal: true }],
+  };
+  await billing.clock.advance(MINUTE_MS);
+  expect(await findJob()).toBeNull();
+});
