@@ -57,8 +57,8 @@ export type Receipt = string;
 export type Progress =
   /** `forwarded`: the carrier has it, and may never report more. */
   | { status: "waiting" | "forwarded" | "delivered" }
-  /** `error` means the same as one that `send` throws. */
-  | { status: "failed"; error: Error; to: string };
+  /** `error` means the same as one that `send` throws. `isBilled`: the provider charges for the message all the same. */
+  | { status: "failed"; error: Error; to: string; isBilled?: boolean };
 
 export interface Sender {
   readonly channel: OutsideChannel;

@@ -131,6 +131,8 @@ function progressIn({ status, to, error_code: code }: TwilioMessage): Progress {
       status: "failed",
       to,
       error: errorOf(code ?? 0, `Twilio ${status} ${code}`),
+      // Twilio charges once it has passed a message to the carrier (its support article 223181728).
+      isBilled: status === "undelivered",
     };
   if (status === "delivered" || status === "read") return { status: "delivered" };
   return { status: status === "sent" ? "forwarded" : "waiting" };

@@ -20,6 +20,8 @@ import { type DeadAddress, recordOutcome } from "./outcomes.ts";
 
 /** Some carriers never confirm a delivery. If they report no failure in this time, the message counts as sent. */
 const SILENCE_MS = HOUR_MS;
+/** A billed failure is sent again only this often. Earlier resends of any kind count. */
+const MAX_BILLED_RESENDS = 2;
 
 const ageOf = ({ takenAt }: FollowData, now: Date): number =>
   now.getTime() - takenAt.getTime();
@@ -73,14 +75,15 @@ function afterFailure(
   data: FollowData,
   { _id, userId, template }: NotificationDoc,
   channel: OutsideChannel,
-  { error, to: address }: Extract<Progress, { status: "failed" }>,
+  { error, to: address, isBilled }: Extract<Progress, { status: "failed" }>,
   now: Date,
 ): Settle<"notifications"> {
   if (error instanceof AddressDeadError)
     return failed(data, error, [{ userId, channel, address, reason: codeOf(error) }]);
   const resent = data.resent + 1;
   const retry = retryAfter(resent, error, data.since, now);
-  if (retry === null) return failed(data, error);
+  if (retry === null || (isBilled && resent > MAX_BILLED_RESENDS))
+    return failed(data, error);
   return (tx) =>
     tx.schedule({
       kind: DELIVER,

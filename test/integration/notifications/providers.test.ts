@@ -116,6 +116,16 @@ describe("a text message", () => {
     expect(await stateOf(sms.person, "sms")).toBe(state);
   });
 
+  it.each([
+    ["undelivered", "which Twilio bills, twice", "failed CHANNEL_AWAY", 3],
+    ["failed", "until it arrives", "sent", 5],
+  ])("is sent again after %s, %s", async (status, _, end, count) => {
+    const sms = await text(...Array(4).fill({ status, error_code: 30008 }));
+    for (let step = 0; step < 10; step++) await clock.advance(HOUR_MS);
+    expect(await sms.statusAfter(MINUTE_MS)).toBe(end);
+    expect(sms.taken()).toHaveLength(count);
+  });
+
   it("is sent again after errors about our sender, at once or later", async () => {
     const sms = await text("sender", { status: "failed", error_code: 21704 });
     for (let step = 0; step < 3; step++) await clock.advance(MINUTE_MS);
