@@ -8,6 +8,7 @@ import { mongoFilesOf } from "#backbone/support";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
 import type { Env } from "#shared/settings/env";
 import { findLatestBackup } from "../../services/ops/backups.ts";
+import { checkAccessControl } from "../doctor/access-control.ts";
 import { checkConsumers, checkDelivery, checkRights } from "../doctor/events.ts";
 import { checkFailedWork, countFailedWork } from "../doctor/failed-work.ts";
 import { checkMail } from "../doctor/mail.ts";
@@ -188,6 +189,7 @@ async function checkServers(
   if (!hasMongo) return;
   const client = new MongoClient(mongoUrl, mongoFilesOf(mongoUrl));
   const databases = { client, prefix: env.DB_PREFIX };
+  await report.check("access control", () => checkAccessControl(mongoUrl, env.DB_PREFIX));
   await report.check("rights", () => checkRights(databases, runs(env, "relay")));
   await report.check("pauses", async () => checkPauses(await findPauses(databases)));
   if (

@@ -28,11 +28,7 @@ export async function checkRights(
   const { authInfo } = await client
     .db("admin")
     .command({ connectionStatus: 1, showPrivileges: true });
-  if (authInfo.authenticatedUsers.length === 0)
-    throw new Advice(
-      "MongoDB asks for no login",
-      "in production, enable its access control",
-    );
+  if (authInfo.authenticatedUsers.length === 0) return "MONGO_URL names no user";
   const privileges: Privilege[] = authInfo.authenticatedUserPrivileges;
   const isGranted = (db: string, action: string): boolean =>
     privileges.some(

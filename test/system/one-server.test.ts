@@ -179,7 +179,9 @@ it.each([
     await page.getByText("We come at noon.").first().waitFor();
 
     const output = await succeed(residents(`doctor --mail-to ${name}@example.com`));
-    expect(output).toMatch(/✓ rights.+✓ events.+✓ streams.+✓ client address.+✓ uploads/s);
+    expect(output).toMatch(
+      /✓ access control.+✓ rights.+✓ events.+✓ streams.+✓ client address.+✓ uploads/s,
+    );
     expect(output).not.toContain("does not offer HTTP/2");
     expect(smtp.mails.map(({ to }) => to)).toContain(`${name}@example.com`);
   },

@@ -1,0 +1,30 @@
+/** `doctor` reads without a login, whatever MONGO_URL says. */
+import { expect, it } from "@jest/globals";
+import { checkAccessControl, removeLogin } from "../../cli/doctor/access-control.ts";
+import { Advice } from "../../cli/terminal/report.ts";
+import { testServers } from "../../proof/world/servers.ts";
+import { guardedMongod } from "../support/fixtures/guarded-mongod.ts";
+import { deferPerTest } from "../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+
+it("warns of a MongoDB without access control, although the URL has a user", async () => {
+  const url = testServers().mongoUrl.replace("//", "//app-relay:secret@");
+  const finding = await checkAccessControl(url, "app").catch((error) => error);
+  expect(finding).toBeInstanceOf(Advice);
+  expect(finding.message).toMatch(/can read the accounts without a login/);
+});
+
+it("is content with a MongoDB that has a key file", async () => {
+  const { urlOf } = await guardedMongod(defer);
+  expect(await checkAccessControl(urlOf("root"), "app")).toMatch(/rejects/);
+});
+
+it.each([
+  ["mongodb://u:p%40@a,b/?replicaSet=rs0&authSource=x", "mongodb://a,b/?replicaSet=rs0"],
+  ["mongodb+srv://u:p@a.example.com/db", "mongodb+srv://a.example.com/db"],
+  ["mongodb://a/?authMechanism=MONGODB-X509&tls=true", "mongodb://a/?tls=true"],
+  ["mongodb://a/?appName=me@home", "mongodb://a/?appName=me@home"],
+])("removes the login from %s", (url, expected) =>
+  expect(removeLogin(url)).toBe(expected),
+);
