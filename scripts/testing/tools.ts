@@ -17,6 +17,12 @@ const TOOLS = {
   "docker-compose": fromCondaForge("docker-compose", "5.5.1"),
   caddy: fromCondaForge("caddy", "2.11.2"),
   nginx: fromCondaForge("nginx", "1.31.1"),
+  mongosh: {
+    version: "2.12.0",
+    needs: "npm",
+    install: (folder: string, version: string) =>
+      npmInstall(folder, `mongosh@${version}`),
+  },
   "stripe-mock": {
     version: "0.203.0",
     needs: "Go",
@@ -49,5 +55,12 @@ export async function ensureTool(name: keyof typeof TOOLS): Promise<string> {
 async function goInstall(folder: string, module: string): Promise<string | undefined> {
   const env = { ...process.env, GOBIN: join(folder, "bin"), CGO_ENABLED: "0" };
   const { code, output } = await runToEnd("go", ["install", module], { env });
+  return code === 0 ? undefined : lastLine(output);
+}
+
+/** @returns the reason if that failed */
+async function npmInstall(folder: string, name: string): Promise<string | undefined> {
+  const options = ["--global", "--prefix", folder, "--ignore-scripts", "--omit=optional"];
+  const { code, output } = await runToEnd("npm", ["install", ...options, name]);
   return code === 0 ? undefined : lastLine(output);
 }

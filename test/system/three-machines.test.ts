@@ -21,6 +21,7 @@ const defer = deferPerTest();
 async function prepare(folder: string): Promise<NodeJS.ProcessEnv> {
   chmodSync(folder, 0o755);
   await ensureTool("caddy");
+  await ensureTool("mongosh");
   cpSync(join(SUPPORT, "bin"), join(folder, "bin"), { recursive: true });
   cpSync(await tarball(defer), join(folder, "present.tgz"));
   await shell(
@@ -45,7 +46,7 @@ async function prepare(folder: string): Promise<NodeJS.ProcessEnv> {
 
 function keepLogs(folder: string): void {
   mkdirSync(LOGS, { recursive: true });
-  const logs = ["*.log", "host?/{*.log,srv/journal,srv/residents/.data/logs/*}"];
+  const logs = ["*.log", "host?/{log/*/*.log,srv/journal,srv/residents/.data/logs/*}"];
   for (const file of globSync(logs, { cwd: folder }))
     cpSync(join(folder, file), join(LOGS, file.replace(/\/(.*\/)?/, "-")));
 }
@@ -59,6 +60,8 @@ itUnless(await findObstacle())(
     const seen = await isolate(join(SUPPORT, "follow-page.ts"), [folder, env]);
     const hosts = ["host1", "host2", "host3"];
     expect(seen.unusedBlocks).toEqual([]);
+    expect(seen.openPorts).toEqual(hosts.map((host) => `${host}:3000`));
+    expect(seen.readWithoutLogin).toBe("Unauthorized");
     expect(seen.stored.sort()).toEqual(seen.accepted.sort());
     expect(seen.trace).toMatchObject({ announced: seen.accepted.length, missing: [] });
     expect(seen.trace.deliveries).toBeGreaterThan(seen.trace.events);

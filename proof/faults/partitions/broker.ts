@@ -16,7 +16,7 @@ export const BETWEEN_BROKERS = [PORTS.distribution, PORTS.epmd];
 /** Nothing outside the scenario's namespaces can reach the brokers. */
 const SECRET = "partitions";
 /** Three brokers share the cores with everything else. */
-const FEW_THREADS = "+S 2:2 +sbwt none +sbwtdcpu none +sbwtdio none";
+export const FEW_THREADS = "+S 2:2 +sbwt none +sbwtdcpu none +sbwtdio none";
 const READY_MS = 240_000;
 
 /** The lines of rabbitmq.conf in our manifests, without those for TLS. */

@@ -3,25 +3,23 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
+import { MongoClient } from "mongodb";
 import { BIN_DIR, ROOT } from "../../../cli/installation/folders.ts";
-import { findRabbit } from "../../../cli/servers/rabbitmq-binary.ts";
 import { fetchReadiness } from "../../../cli/supervisor/readiness.ts";
 import { say, seconds } from "../../../cli/terminal/say.ts";
 import { Network, ROUTER } from "../../../proof/faults/partitions/network.ts";
 import { Rest } from "../../../proof/world/product.ts";
 import { Host, mountEtc } from "./host.ts";
-import {
-  makePassword,
-  startBrokers,
-  startCaddy,
-  startMongoSet,
-  until,
-} from "./servers.ts";
+import { preparePackages } from "./packages.ts";
+import { isOpen, makePassword, startCaddy, until } from "./servers.ts";
 import { Traffic, traceEvents } from "./traffic.ts";
 
 process.on("disconnect", () => process.exit(1));
 
+const WARNINGS = ["mongodb_member_down", "too_few_replicas"];
 const SITE = "residents.example.com";
+/** The address from which the test reads MongoDB. The firewall keeps out the load balancer's own. */
+const OBSERVER = "10.77.0.2";
 const [folder, environment] = process.argv.slice(2);
 const page = readFileSync(join(ROOT, "docs/operators/several-machines.md"), "utf8");
 const blocks = [...page.matchAll(/^```\w+\n(.*?)^```$/gms)].map(([, text]) => text);
@@ -34,6 +32,10 @@ function takeBlock(words: string, tarball = "present.tgz"): string {
   unused.delete(block);
   return block
     .replace("/tmp/residents-<version>.tgz", join(folder, tarball))
+    .replace("<load-balancer-address>", ROUTER)
+    .replace(/<(mongo-key|erlang-cookie)>/, (_, name) =>
+      Buffer.from(name).toString("hex"),
+    )
     .replace(/<([a-z-]+password)>/g, (_, name) => makePassword(name));
 }
 
@@ -47,9 +49,17 @@ const waitUntilWell = ({ name, url }: Host) =>
   });
 
 const { machines } = await Network.create(3);
-const site = { folder, rabbit: await findRabbit(BIN_DIR), env: JSON.parse(environment) };
+execFileSync("ip", ["address", "add", OBSERVER, "dev", "lo"]);
+// Otherwise each host would see the load balancer under another address.
+for (const { address } of machines)
+  execFileSync("ip", ["route", "add", address, "via", address, "src", ROUTER]);
+const packages = await preparePackages(join(folder, "bin"));
+const site = { folder, env: JSON.parse(environment) };
 const hosts = machines.map((machine, at) => new Host(`host${at + 1}`, machine, site));
 const [first, ...others] = hosts;
+const runOnAll = (block: string) => Promise.all(hosts.map((host) => host.run(block)));
+const admitObserver = (host: Host) =>
+  host.run(`nft insert rule inet residents input ip saddr ${OBSERVER} accept`);
 const names = [
   "127.0.0.1 localhost",
   `${ROUTER} ${SITE}`,
@@ -89,6 +99,7 @@ await first.run(`
 await waitUntilWell(first);
 // Only this start needed it, in place of a proxy on the same machine.
 await first.run("sed -i /^HOST=/d residents/.env");
+await first.run("sudo -iu residents npx residents team visits --consumes ticket.created");
 const { ADMIN_EMAIL, ADMIN_PASSWORD } = parseEnv(first.read("residents/.env"));
 const rest = new Rest(`https://${SITE}`);
 const logIn = async (): Promise<Rest> =>
@@ -108,18 +119,44 @@ const traffic = new Traffic(
 await rest.ok(200, admin.post("/ops/pauses", { service: "search", reason: "The move" }));
 await traffic.during(admin, () => traffic.waitForMore());
 
-announce("moving the data");
+announce("building the clusters");
+await runOnAll(packages.firewall);
+await runOnAll(takeBlock("nftables"));
 await first.run(takeBlock("stop residents && sudo systemctl start residents-backup"));
-const [client] = await Promise.all([startMongoSet(hosts), startBrokers(hosts)]);
+await runOnAll(packages.servers);
+await runOnAll(takeBlock("mongod.key"));
+await until("every mongod", () => runOnAll(": </dev/tcp/localhost/27017"));
+await first.run(takeBlock("rs.initiate"));
+await runOnAll(takeBlock("erlang.cookie"));
+for (const host of others) await host.run(takeBlock("join_cluster"));
+await first.run(takeBlock("add_user"));
+for (const host of hosts) await admitObserver(host);
+const connectToMongo = (auth?: { username: string; password: string }) =>
+  new MongoClient("mongodb://host1,host2,host3/?replicaSet=rs0", {
+    ...(auth && { auth }),
+    localAddress: OBSERVER,
+    socketTimeoutMS: 20_000,
+  });
+const client = connectToMongo({
+  username: "root",
+  password: makePassword("mongo-root-password"),
+});
+
+announce("moving the data");
 await first.run(takeBlock("users.mjs"));
-const [republish] = /outbox republish --from \S+/.exec(
+const [, time] = /outbox republish --from (\S+)/.exec(
   await first.run(takeBlock("residents restore")),
 );
 await until(
   "the moved service",
   () => first.read("journal").match(/^ready /gm).length === 2,
 );
-await first.run(`echo '${republish}' | sudo -iu residents npx residents repl`);
+await first.run(takeBlock("residents team"));
+await first.run(takeBlock("outbox republish").replace("<time>", time));
+await until("the events that waited for the other team", async () => {
+  const queues = await first.run("rabbitmqctl list_queues --vhost events name messages");
+  return Number(/^visits\.q\s+(\d+)/m.exec(queues)[1]) >= traffic.accepted.length;
+});
 await rest.ok(200, (await logIn()).post("/ops/pauses/resume", { service: "search" }));
 
 announce("adding two machines");
@@ -131,22 +168,26 @@ const growth = await traffic.during(await logIn(), async () => {
   for (const host of hosts) await waitUntilWell(host);
 });
 
+await first.run(takeBlock("rm -r .data"));
+
 announce(`${JSON.stringify(growth)}; a power cut`);
 const powerCut = await traffic.during(await logIn(), async () => {
-  await first.cutPower();
+  first.cutPower();
   await traffic.waitForMore(20);
   const [id] = traffic.accepted.slice(-1);
   await until("an event to arrive without the first host", () =>
     client.db("app_analytics").collection("events").findOne({ aggregateId: id }),
   );
+  await until("the warnings of both lost members", async () => {
+    const response = await fetch(`${others[0].url}/health/ready`);
+    const codes = (await response.json()).problems.map(({ code }) => code);
+    if (response.ok && WARNINGS.every((code) => codes.includes(code))) return true;
+    throw new Error(`${response.status} ${codes}`);
+  });
   await others[0].run(takeBlock("residents-backup.timer"));
   announce("the power returns");
   await first.boot();
-  await Promise.all([
-    first.startMongod(),
-    first.broker.launch(),
-    first.run("systemctl start residents"),
-  ]);
+  await admitObserver(first);
   // Otherwise its election could fall into the upgrade, where no request may fail.
   await until("the first host to be the primary again", async () =>
     (await client.db("admin").command({ hello: 1 })).me.startsWith(first.name),
@@ -162,6 +203,7 @@ const upgrade = await traffic.during(await logIn(), async () => {
     if (host === first) await host.run(takeBlock("users.mjs"));
     await host
       .run(takeBlock("residents doctor"))
+      .then((output) => findings.push(...(output.match(/^! access control.*/m) ?? [])))
       .catch((error: Error) => findings.push(error.message));
   }
   await traffic.waitForMore();
@@ -173,7 +215,20 @@ const trace = await until("every event", async () => {
   return found;
 });
 announce(JSON.stringify({ upgrade, trace }));
+const openPorts = await Promise.all(
+  hosts.flatMap(({ name }) =>
+    [3000, 4369, 5672, 15672, 25672, 27017].map(async (port) =>
+      (await isOpen(name, port)) ? [`${name}:${port}`] : [],
+    ),
+  ),
+);
 const seen = {
+  openPorts: openPorts.flat(),
+  readWithoutLogin: await connectToMongo()
+    .db("app_iam")
+    .collection("users")
+    .countDocuments()
+    .catch(({ codeName }) => codeName),
   unusedBlocks: [...unused],
   accepted: traffic.accepted,
   stored: await client.db("app_tickets").collection("tickets").distinct("_id"),

@@ -1,15 +1,15 @@
-/** What the page leaves to the operator: both clusters with an administrator, and a Caddy for its site. */
+/** The load balancer, and what the test needs to fill in the page and to wait for its servers. */
+import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
 import { join } from "node:path";
 import { setDefaultCACertificates } from "node:tls";
-import { MongoClient } from "mongodb";
 import { isListening } from "../../../cli/system/ports.ts";
 import { startServer } from "../../../cli/system/processes.ts";
-import { readAdvisedSettings } from "../../../proof/faults/partitions/broker.ts";
-import { ELECTION_SETTINGS } from "../../../proof/world/mongo-set.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { ensureTool } from "../../../scripts/testing/tools.ts";
-import type { Host } from "./host.ts";
+
+const SILENCE_MS = 3_000;
 
 /** For a placeholder of the page. It has characters that mean something to a shell, a URL or `.env`. */
 export const makePassword = (placeholder: string): string => `${placeholder} #$1@/`;
@@ -31,42 +31,14 @@ export function until<T>(
   });
 }
 
-/** @returns a client with the administrator's login */
-export async function startMongoSet(hosts: Host[]): Promise<MongoClient> {
-  for (const host of hosts) await host.startMongod();
-  // Until there is a user, mongod trusts a local connection.
-  const socket = encodeURIComponent(join(hosts[0].folder, "mongodb-27017.sock"));
-  await using local = new MongoClient(`mongodb://${socket}/?directConnection=true`, {
-    serverSelectionTimeoutMS: 120_000,
-  });
-  // The first host is the primary when its power is cut.
-  const members = hosts.map(({ name }, _id) => ({
-    _id,
-    host: name,
-    priority: _id === 0 ? 2 : 1,
-  }));
-  const password = makePassword("mongo-root-password");
-  for (const command of [
-    { replSetInitiate: { _id: "rs0", members, settings: ELECTION_SETTINGS } },
-    { createUser: "root", pwd: password, roles: ["root"] },
-  ])
-    await until("the replica set", () => local.db("admin").command(command));
-  return new MongoClient(`mongodb://${hosts.map(({ name }) => name)}/?replicaSet=rs0`, {
-    auth: { username: "root", password },
-    socketTimeoutMS: 20_000,
-  });
-}
-
-export async function startBrokers([{ broker: seed }, ...others]: Host[]): Promise<void> {
-  await seed.start(readAdvisedSettings());
-  for (const { broker } of others) await broker.start(readAdvisedSettings(), seed);
-  await seed.run(
-    "rabbitmqctl",
-    "add_user",
-    "root",
-    makePassword("rabbitmq-root-password"),
-  );
-  await seed.run("rabbitmqctl", "set_user_tags", "root", "administrator");
+/** Whether a connection from this process, which is the load balancer, gets an answer. */
+export async function isOpen(host: string, port: number): Promise<boolean> {
+  const socket = connect(port, host);
+  const signal = AbortSignal.timeout(SILENCE_MS);
+  // A rejected connection has passed the firewall too.
+  await once(socket, "connect", { signal }).catch(() => {});
+  socket.destroy();
+  return !signal.aborted;
 }
 
 /** Caddy is its own authority here. This process trusts it, and `ca.pem` has its certificate for the hosts. */

@@ -1,0 +1,69 @@
+/** Stands in for the Debian packages that the page asks for: their programs, users, folders and units. It configures nothing. */
+import { realpathSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { BIN_DIR } from "../../../cli/installation/folders.ts";
+import { findMongod } from "../../../cli/servers/mongod-binary.ts";
+import { findRabbit } from "../../../cli/servers/rabbitmq-binary.ts";
+import { which } from "../../../cli/system/processes.ts";
+import { FEW_THREADS } from "../../../proof/faults/partitions/broker.ts";
+import { ensureTool } from "../../../scripts/testing/tools.ts";
+
+const writeUnit = (name: string, ...lines: string[]): string =>
+  `cat >/etc/systemd/system/${name}.service <<'END'\n${lines.join("\n")}\nEND`;
+
+/** Puts the programs into `bin`. @returns the scripts that install the packages on a host */
+export async function preparePackages(bin: string) {
+  const writeProgram = (name: string, line: string): void =>
+    writeFileSync(join(bin, name), `#!/bin/sh -e\n${line} "$@"\n`, { mode: 0o755 });
+  const rabbit = await findRabbit(BIN_DIR);
+  const env = Object.entries({
+    PATH: rabbit.env.PATH ?? process.env.PATH,
+    LC_ALL: "C.UTF-8",
+    RUNNING_UNDER_SYSTEMD: "true",
+    RABBITMQ_CONFIG_FILE: "/etc/rabbitmq/rabbitmq.conf",
+    RABBITMQ_ENABLED_PLUGINS_FILE: "/etc/rabbitmq/enabled_plugins",
+    RABBITMQ_MNESIA_BASE: "/var/lib/rabbitmq/mnesia",
+    RABBITMQ_LOG_BASE: "/var/log/rabbitmq",
+    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: FEW_THREADS,
+    RABBITMQ_CTL_ERL_ARGS: FEW_THREADS,
+  }).map(([name, value]) => `${name}='${value}'`);
+  // The server has another name, or Residents would find it in PATH and take it for its private broker.
+  for (const name of ["rabbitmq-server", "rabbitmqctl", "rabbitmq-plugins"])
+    writeProgram(
+      name.replace("-server", "-service"),
+      `exec ${bin}/sudo -iu rabbitmq env ${env.join(" ")} ${join(dirname(rabbit.server), name)}`,
+    );
+  writeProgram("mongosh", `HOME=/srv exec ${await ensureTool("mongosh")}`);
+
+  const firewall = writeUnit(
+    "nftables",
+    "User=root",
+    "Type=oneshot",
+    `ExecStart=${which("nft")} -f /etc/nftables.conf`,
+  );
+  const servers = [
+    // They are no system users, so that `residents` gets the same id on all hosts, which share npm's cache.
+    `for name in mongodb rabbitmq; do
+      id $name || useradd --no-create-home $name
+      usermod --home /var/lib/$name $name
+      install -d -o $name /var/lib/$name /var/log/$name
+    done
+    rm -rf /etc/rabbitmq; install -d -o rabbitmq /etc/rabbitmq`,
+    // The hosts share /tmp, where the socket would be.
+    writeUnit(
+      "mongod",
+      "User=mongodb",
+      `ExecStart=${realpathSync(await findMongod(BIN_DIR))} --config /etc/mongod.conf --nounixsocket`,
+    ),
+    // The package's unit also returns only when the broker has started.
+    writeUnit(
+      "rabbitmq-server",
+      "User=root",
+      `ExecStart=${bin}/rabbitmq-service`,
+      "ExecStartPost=until : </dev/tcp/localhost/5672; do kill -0 $(cat /srv/rabbitmq-server.service.pid); sleep 1; done 2>/dev/null; rabbitmqctl await_startup",
+    ),
+    // As the package does.
+    "systemctl start rabbitmq-server",
+  ].join("\n");
+  return { firewall, servers };
+}
