@@ -53,11 +53,6 @@ export interface DeadLetterTools<O extends string = string> extends Tools<O> {
   readonly error: ErrorReport;
 }
 
-/** A delay that nobody notices, but that allows several events to be handled together at little extra cost. */
-export const BRIEF = { lingerMs: 30 } as const;
-/** A longer delay, for handlers whose effect takes more than 100 ms anyway. */
-export const SLOW = { lingerMs: 100 } as const;
-
 /** `O` is the consuming service. A handler must write through `tx` only, and may run several times. */
 export type Handle<K extends EventName = EventName, O extends string = string> = (
   event: IncomingEvent<K>,
@@ -99,6 +94,16 @@ export interface EventHandler<K extends EventName = EventName, O extends string 
   ) => Promise<void>;
 }
 
+/** Lets `handle` be left out or undefined. With any narrower type, `entry.handle(…)` would not compile for every entry. */
+// biome-ignore lint/suspicious/noExplicitAny: see above
+export type WithoutHandle = { handle?: any };
+
+/** A handler that gets a single event through `handleAll` too. */
+export type BatchHandler<K extends EventName, O extends string> = Omit<
+  EventHandler<K, O>,
+  "handle"
+> & { readonly handleAll: HandleAll<K, O> };
+
 /** If `when` throws or returns nothing, the event is handled, so that the mistake neither loses it nor ends the process. */
 export function concerns(
   { when }: EventHandler,
@@ -130,7 +135,8 @@ export function isFinalError(handler: EventHandler | undefined, error: unknown):
 /** A plain function is enough for most events. */
 export type HandlerOf<K extends EventName, O extends string> =
   | Handle<K, O>
-  | EventHandler<K, O>;
+  | EventHandler<K, O>
+  | (BatchHandler<K, O> & WithoutHandle);
 
 /**
  * Handlers by event type: `export const onUser = { "user.created": async (event, tx) => ... } satisfies
@@ -139,18 +145,6 @@ export type HandlerOf<K extends EventName, O extends string> =
 export type HandlersOf<O extends string> = {
   readonly [K in EventName]?: HandlerOf<K, O>;
 };
-
-/**
- * Handles several events in one call, for handlers that need the same number of reads and writes for many events as for
- * one.
- */
-export function onTogether<K extends EventName, O extends string>(
-  handleAll: HandleAll<K, O>,
-  options: Omit<HandlerOptions, "batch"> = {},
-): EventHandler<K, O> {
-  const handle: Handle<K, O> = (event, tx, tools) => handleAll([{ event, tx }], tools);
-  return { handle, handleAll, ...options };
-}
 
 /** Keys are event types, or patterns with `*` (one word) or `#` (any number of words). */
 export type Handlers = Readonly<Record<string, Handle | EventHandler>>;
@@ -196,4 +190,18 @@ export function handlerFor(
     .sort((a, b) => rank(b) - rank(a));
   const found = best === undefined ? undefined : handlers[best];
   return typeof found === "function" ? { handle: found } : found;
+}
+
+/** @deprecated write `lingerMs: 30` */
+export const BRIEF = { lingerMs: 30 } as const;
+/** @deprecated write `lingerMs: 100` */
+export const SLOW = { lingerMs: 100 } as const;
+
+/** @deprecated write `{ handleAll, ...options }` */
+export function onTogether<K extends EventName, O extends string>(
+  handleAll: HandleAll<K, O>,
+  options: Omit<HandlerOptions, "batch"> = {},
+): EventHandler<K, O> {
+  const handle: Handle<K, O> = (event, tx, tools) => handleAll([{ event, tx }], tools);
+  return { handle, handleAll, ...options };
 }

@@ -4,15 +4,16 @@ export type { Envelope, EventMeta, IncomingEvent } from "../amqp/envelope.ts";
 export { backbone } from "../backbone.middleware.ts";
 export type { Backbone, BackboneExtras } from "../backbone.ts";
 export {
-  BRIEF,
+  type BatchHandler,
+  /** @deprecated */ BRIEF,
   type EventHandler,
   type Handle,
   type HandlerOf,
   type Handlers,
   type HandlersOf,
   type HandlerTools,
-  onTogether,
-  SLOW,
+  /** @deprecated */ onTogether,
+  /** @deprecated */ SLOW,
 } from "../consumer/handler.ts";
 export { consumerMixin } from "../consumer.mixin.ts";
 export type { Call, Logger, Tools } from "../contracts/tools.ts";

@@ -8,6 +8,7 @@ import {
   type Handlers,
   type HandlerTools,
   matches,
+  type WithoutHandle,
 } from "../consumer/handler.ts";
 import { checkHandlerOptions } from "../consumer/handler-options.ts";
 import type { EventName } from "../contracts/contract.ts";
@@ -44,10 +45,6 @@ type Options<K extends EventName, This> = Omit<
     tools: DeadLetterTools,
   ): unknown;
 };
-
-/** Lets `handle` be left out or undefined. With any narrower type, `entry.handle(…)` would not compile for every entry. */
-// biome-ignore lint/suspicious/noExplicitAny: see above
-type WithoutHandle = { handle?: any };
 
 type Entry<K extends EventName, This> =
   | Consume<K, This>

@@ -33,6 +33,20 @@ it.each(["docs/contributors/recipes.md", ...find("scripts/new-domain/template/**
   (file) => expect(findDeprecated(read(file))).toEqual([]),
 );
 
+it("the product imports no name for which the manual teaches another", () => {
+  const replaced = find("mixins/internal/*.ts").flatMap((file) =>
+    capture(read(file), /@deprecated \*\/ (?:type )?(?:\w+ as )?(\w+)/g),
+  );
+  expect(replaced).toEqual(expect.arrayContaining(["onTogether", "SLOW", "BRIEF"]));
+  const found = find("{services,cli,repl}/**/*.ts").flatMap((file) =>
+    capture(read(file), /import (?:type )?\{([^}]*)\} from "#backbone/g)
+      .flatMap((list) => capture(list, /(\w+)/g))
+      .filter((name) => replaced.includes(name))
+      .map((name) => `${file} imports ${name}; the library's source names its replacement`),
+  );
+  expect(found).toEqual([]);
+});
+
 it("finds them in imports, declarations and sentences", () => {
   const page = [
     '+import { type Handlers, type Tx } from "#backbone";',

@@ -2,13 +2,7 @@
  * Analyses new and changed texts. Jobs ask the language model and the provider, never the transaction. What the rules
  * find waits for neither.
  */
-import {
-  type HandlersOf,
-  type IncomingEvent,
-  onTogether,
-  type Tools,
-  type Tx,
-} from "#backbone";
+import type { BatchHandler, HandlersOf, IncomingEvent, Tools, Tx } from "#backbone";
 import { namesOf, tableOf } from "#backbone/basics";
 import type { EventName, PayloadOf } from "#shared/contract";
 import { SOON } from "#shared/flow/lingering";
@@ -122,14 +116,14 @@ export async function judgeAll(
   await keepAll(judgements);
 }
 
-const onText = onTogether<TextEvent, "ai">(
-  (arrivals, tools) =>
+const onText: BatchHandler<TextEvent, "ai"> = {
+  ...SOON,
+  handleAll: (arrivals, tools) =>
     judgeAll(
       arrivals.map(({ event, tx }) => ({ tx, data: textIn(event) })),
       tools,
     ),
-  SOON,
-);
+};
 
 export const onContent = {
   ...tableOf(namesOf(TEXTS), () => onText),

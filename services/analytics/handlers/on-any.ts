@@ -1,4 +1,4 @@
-import { onTogether, type Tx } from "#backbone";
+import type { BatchHandler, Tx } from "#backbone";
 import { goneIn, type Registry } from "#backbone/contracts";
 import { whoHasLeft } from "#backbone/support";
 import type { EventName } from "#shared/contract";
@@ -13,8 +13,10 @@ import { moveSagas } from "../saga/stories.ts";
 const PORTION = 1_000;
 
 /** Stores and counts every event, also those of other teams, and erases the data of deleted accounts. */
-export const onAny = onTogether<EventName, "analytics">(
-  async (arrivals, { registry }) => {
+export const onAny: BatchHandler<EventName, "analytics"> = {
+  ...UNHURRIED,
+  foreign: true,
+  async handleAll(arrivals, { registry }) {
     const [{ tx }] = arrivals;
     const all = arrivals.map(({ event }) => ({
       event,
@@ -34,8 +36,7 @@ export const onAny = onTogether<EventName, "analytics">(
     await moveSagas(tx, docs);
     await forget(tx, registry, gone);
   },
-  { ...UNHURRIED, foreign: true },
-);
+};
 
 function count(tx: Tx<"analytics">, docs: readonly EventDoc[]): void {
   const { later } = counts(tx);

@@ -2,7 +2,7 @@
  * Applies AI results: it can hide a text until a moderator decides, and it writes summaries. Results for earlier
  * versions of a text are ignored.
  */
-import { type HandlersOf, SLOW } from "#backbone";
+import type { HandlersOf } from "#backbone";
 import { overwrite } from "#shared/mongo/save";
 import { type ContentType, withSummary } from "../model.ts";
 import { suspect } from "../moderation/steps.ts";
@@ -29,7 +29,7 @@ export const onAi = {
         hides: !advisory,
       });
     },
-    ...SLOW,
+    lingerMs: 100,
   },
   "ai.summary_ready": {
     when: ({ subject }) => subject.type === "post",
@@ -47,6 +47,6 @@ export const onAi = {
         withSummary(post, { text: summary, sources, provider, model }, tx.now),
       );
     },
-    ...SLOW,
+    lingerMs: 100,
   },
 } satisfies HandlersOf<"community">;

@@ -1,4 +1,4 @@
-import { onTogether } from "#backbone";
+import type { BatchHandler } from "#backbone";
 import { newId, tableOf } from "#backbone/basics";
 import { personIn } from "#backbone/contracts";
 import { UNHURRIED } from "#shared/flow/lingering";
@@ -8,39 +8,44 @@ import { deliveries, endpoints } from "../repository.ts";
 import { WEBHOOK_EVENTS, type WebhookEvent } from "../schemas.ts";
 
 /** Creates a delivery with its job for each endpoint that has subscribed to the event. */
-const send = onTogether<WebhookEvent, "integrations">(async (arrivals, { registry }) => {
-  const [{ tx }] = arrivals;
-  const buildingIds = [...new Set(arrivals.map(({ event }) => event.payload.buildingId))];
-  const asking = await endpoints(tx)
-    .find({ buildingIds: { $in: buildingIds }, status: "active" })
-    .toArray();
-  for (const { event, tx: own } of arrivals) {
-    const { eventId, eventType, timestamp, payload } = event;
-    const person = personIn(registry.event(eventType)?.def, payload);
-    const made = asking
-      .filter(
-        (one) =>
-          one.buildingIds.includes(payload.buildingId) &&
-          one.eventTypes.includes(eventType),
-      )
-      .map(
-        ({ _id: endpointId }): DeliveryDoc => ({
-          _id: newId(),
-          endpointId,
-          eventId,
-          eventType,
-          occurredAt: timestamp,
-          payload,
-          ...(person && { person }),
-          status: "waiting",
-          tries: [],
-          createdAt: tx.now,
-        }),
-      );
-    if (made.length === 0) continue;
-    deliveries(own).later.insertMany(made);
-    await own.schedule(...made.map(({ _id }) => sendJob(_id)));
-  }
-}, UNHURRIED);
+const send: BatchHandler<WebhookEvent, "integrations"> = {
+  ...UNHURRIED,
+  async handleAll(arrivals, { registry }) {
+    const [{ tx }] = arrivals;
+    const buildingIds = [
+      ...new Set(arrivals.map(({ event }) => event.payload.buildingId)),
+    ];
+    const asking = await endpoints(tx)
+      .find({ buildingIds: { $in: buildingIds }, status: "active" })
+      .toArray();
+    for (const { event, tx: own } of arrivals) {
+      const { eventId, eventType, timestamp, payload } = event;
+      const person = personIn(registry.event(eventType)?.def, payload);
+      const made = asking
+        .filter(
+          (one) =>
+            one.buildingIds.includes(payload.buildingId) &&
+            one.eventTypes.includes(eventType),
+        )
+        .map(
+          ({ _id: endpointId }): DeliveryDoc => ({
+            _id: newId(),
+            endpointId,
+            eventId,
+            eventType,
+            occurredAt: timestamp,
+            payload,
+            ...(person && { person }),
+            status: "waiting",
+            tries: [],
+            createdAt: tx.now,
+          }),
+        );
+      if (made.length === 0) continue;
+      deliveries(own).later.insertMany(made);
+      await own.schedule(...made.map(({ _id }) => sendJob(_id)));
+    }
+  },
+};
 
 export const onEvent = tableOf(WEBHOOK_EVENTS, () => send);

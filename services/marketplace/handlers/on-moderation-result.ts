@@ -1,4 +1,4 @@
-import { type HandlersOf, SLOW } from "#backbone";
+import type { HandlersOf } from "#backbone";
 import { overwrite } from "#shared/mongo/save";
 import { publishListing, publishVisibility } from "../listings/events.ts";
 import { doubt } from "../listings/model.ts";
@@ -36,6 +36,6 @@ export const onModerationResult = {
       if (subject.type === "listing") await hideListing(tx, subject.id, revision);
       if (subject.type === "review") await hideReview(tx, subject.id);
     },
-    ...SLOW,
+    lingerMs: 100,
   },
 } satisfies HandlersOf<"marketplace">;

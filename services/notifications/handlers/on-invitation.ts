@@ -1,5 +1,5 @@
 /** Notifies people about invitations and offered flats. */
-import { type Handle, type HandlersOf, onTogether, type Tx } from "#backbone";
+import type { BatchHandler, Handle, HandlersOf, Tx } from "#backbone";
 import { later } from "#backbone/basics";
 import { SOON } from "#shared/flow/lingering";
 import { findBuilding } from "../directory/directory.ts";
@@ -34,8 +34,9 @@ const inviteToWork: Handle<
 };
 
 /** A whole building is invited at once. In batches its events leave the queue soon, where an emergency may wait behind them. */
-const inviteResidents = onTogether<"invitation.created", "notifications">(
-  async (arrivals) => {
+const inviteResidents: BatchHandler<"invitation.created", "notifications"> = {
+  ...SOON,
+  async handleAll(arrivals) {
     const [{ tx }] = arrivals;
     const locales = new Map<string, string>();
     for (const actorId of new Set(arrivals.map(({ event }) => event.payload.actorId)))
@@ -51,8 +52,7 @@ const inviteResidents = onTogether<"invitation.created", "notifications">(
       })),
     );
   },
-  SOON,
-);
+};
 
 export const onInvitation = {
   "invitation.created": inviteResidents,

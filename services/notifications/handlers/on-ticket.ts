@@ -1,4 +1,4 @@
-import { type HandlersOf, type IncomingEvent, onTogether, type Tx } from "#backbone";
+import type { HandlersOf, IncomingEvent, Tx } from "#backbone";
 import { SOON } from "#shared/flow/lingering";
 import { findBuilding, managersOf, staffOf } from "../directory/directory.ts";
 import {
@@ -50,45 +50,52 @@ async function caring(
 
 export const onTicket = {
   /** The most frequent notification, so several are written together. */
-  "ticket.created": onTogether(async (arrivals) => {
-    const { managersOf, caretakersOf, nameOf } = await peopleOfTickets(
-      arrivals[0].tx,
-      arrivals.map(({ event }) => event.payload),
-    );
-    const announced = arrivals.map(({ tx, event }): Announcement => {
-      const {
-        ticketId,
-        number,
-        title,
-        priority,
-        reporterId,
-        buildingId,
-        watcherIds = [],
-      } = event.payload;
-      const subject = about(ticketId);
-      const isDanger = (event.payload.danger ?? event.payload.emergency) !== undefined;
-      const notices: AddressedNotice[] = [
-        {
-          to: [reporterId],
-          template: "ticket_created",
-          variables: { number, title },
-          subject,
-          coveredBy: isDanger && "danger_advice",
-        },
-        {
-          to: [...managersOf(buildingId), ...watcherIds, ...caretakersOf(event.payload)],
-          except: reporterId,
-          template: "ticket_reported",
-          coveredBy: isDanger && "danger_alert",
-          subject,
-          namedId: reporterId,
-          variables: { number, title, priority, name: nameOf(reporterId) },
-        },
-      ];
-      return { tx, event, notices };
-    });
-    await notifyAll(announced);
-  }, SOON),
+  "ticket.created": {
+    ...SOON,
+    async handleAll(arrivals) {
+      const { managersOf, caretakersOf, nameOf } = await peopleOfTickets(
+        arrivals[0].tx,
+        arrivals.map(({ event }) => event.payload),
+      );
+      const announced = arrivals.map(({ tx, event }): Announcement => {
+        const {
+          ticketId,
+          number,
+          title,
+          priority,
+          reporterId,
+          buildingId,
+          watcherIds = [],
+        } = event.payload;
+        const subject = about(ticketId);
+        const isDanger = (event.payload.danger ?? event.payload.emergency) !== undefined;
+        const notices: AddressedNotice[] = [
+          {
+            to: [reporterId],
+            template: "ticket_created",
+            variables: { number, title },
+            subject,
+            coveredBy: isDanger && "danger_advice",
+          },
+          {
+            to: [
+              ...managersOf(buildingId),
+              ...watcherIds,
+              ...caretakersOf(event.payload),
+            ],
+            except: reporterId,
+            template: "ticket_reported",
+            coveredBy: isDanger && "danger_alert",
+            subject,
+            namedId: reporterId,
+            variables: { number, title, priority, name: nameOf(reporterId) },
+          },
+        ];
+        return { tx, event, notices };
+      });
+      await notifyAll(announced);
+    },
+  },
   "ticket.assigned": async (event, tx) => {
     const {
       ticketId,

@@ -1,12 +1,5 @@
 /** Handlers that only say who is to be notified. The notifications of several events are then written together. */
-import {
-  type EventHandler,
-  type IncomingEvent,
-  type NewJob,
-  onTogether,
-  SLOW,
-  type Tx,
-} from "#backbone";
+import type { BatchHandler, IncomingEvent, NewJob, Tx } from "#backbone";
 import { tableOf } from "#backbone/basics";
 import type { EventName } from "#shared/contract";
 import { type AddressedNotice, type Announcement, notifyAll } from "./notify.ts";
@@ -22,15 +15,18 @@ export type Rules<K extends EventName = EventName> = {
 /** One handler serves all rules, so that the payment, the booking and the invoice of a purchase share their writes. */
 export function notifying<K extends EventName>(
   rules: Rules<K>,
-): Record<K, EventHandler<K, "notifications">> {
-  const handler = onTogether<K, "notifications">(async (arrivals) => {
-    const announcements: Announcement[] = [];
-    for (const { event, tx } of arrivals) {
-      const result = await rules[event.eventType](event, tx);
-      if (Array.isArray(result)) announcements.push({ tx, event, notices: result });
-      else await tx.schedule(result);
-    }
-    await notifyAll(announcements);
-  }, SLOW);
+): Record<K, BatchHandler<K, "notifications">> {
+  const handler: BatchHandler<K, "notifications"> = {
+    lingerMs: 100,
+    async handleAll(arrivals) {
+      const announcements: Announcement[] = [];
+      for (const { event, tx } of arrivals) {
+        const result = await rules[event.eventType](event, tx);
+        if (Array.isArray(result)) announcements.push({ tx, event, notices: result });
+        else await tx.schedule(result);
+      }
+      await notifyAll(announcements);
+    },
+  };
   return tableOf(Object.keys(rules) as K[], () => handler);
 }

@@ -1,5 +1,5 @@
 /** Keeps a service's copies of names up to date. */
-import { BRIEF, type EventHandler, onTogether, type Tx } from "#backbone";
+import type { EventHandler, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import type { NAME_EVENTS } from "./events.ts";
 import { gone, type NameDoc, names, putNewest } from "./name.ts";
@@ -21,11 +21,14 @@ const keep = async (
 export function followNames<O extends string>(): NameHandlers<O> {
   const following = <K extends NameEvent>(
     nameIn: (payload: PayloadOf<K>) => NameDoc | undefined,
-  ): EventHandler<K, O> =>
-    onTogether<K, O>(([first, ...rest]) => {
+  ): EventHandler<K, O> => ({
+    lingerMs: 30,
+    handle: ({ payload }, tx) => keep(tx, [nameIn(payload) ?? []].flat()),
+    handleAll([first, ...rest]) {
       const names = [first, ...rest].flatMap(({ event }) => nameIn(event.payload) ?? []);
       return keep(first.tx, names);
-    }, BRIEF);
+    },
+  });
   return {
     "user.created": following(({ userId, displayName }) => ({
       _id: userId,

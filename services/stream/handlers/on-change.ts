@@ -1,4 +1,4 @@
-import { type HandlersOf, onTogether, SLOW } from "#backbone";
+import type { BatchHandler, HandlersOf } from "#backbone";
 import { tableOf } from "#backbone/basics";
 import { forgetOnceMore } from "#backbone/support";
 import { CHANGES } from "../contract.ts";
@@ -6,16 +6,18 @@ import { entryOf, type Streamed } from "../model.ts";
 import { addEntries, forgetPerson } from "../repository.ts";
 
 /** A single handler, so that events that arrive together get their positions in one step. */
-const add = onTogether<Streamed, "stream">(
-  async (arrivals, { deps }) => {
+const add: BatchHandler<Streamed, "stream"> = {
+  lingerMs: 100,
+  interactive: true,
+  pure: true,
+  async handleAll(arrivals, { deps }) {
     const added = arrivals.flatMap(({ event }) => entryOf(event) ?? []);
     if (added.length === 0) return;
     const [{ tx }] = arrivals;
     await addEntries(tx, added);
     tx.afterCommit(deps.tellGateways);
   },
-  { ...SLOW, interactive: true, pure: true },
-);
+};
 
 export const onChange = {
   ...tableOf(CHANGES, () => add),

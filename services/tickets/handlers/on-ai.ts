@@ -1,7 +1,7 @@
 /**
  * Stores AI hints for staff, without changing the ticket's status or version. Results for outdated texts are ignored.
  */
-import { type HandlersOf, onTogether, type Tx } from "#backbone";
+import type { HandlersOf, Tx } from "#backbone";
 import { UNHURRIED } from "#shared/flow/lingering";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
@@ -30,8 +30,9 @@ async function keep<H extends "flagged" | "summary">(
 }
 
 export const onAi = {
-  "ai.moderation_result": onTogether(
-    (arrivals) =>
+  "ai.moderation_result": {
+    ...UNHURRIED,
+    handleAll: (arrivals) =>
       keep(
         arrivals[0].tx,
         "flagged",
@@ -40,11 +41,11 @@ export const onAi = {
           value: payload.flagged,
         })),
       ),
-    UNHURRIED,
-  ),
+  },
 
-  "ai.summary_ready": onTogether(
-    (arrivals) =>
+  "ai.summary_ready": {
+    ...UNHURRIED,
+    handleAll: (arrivals) =>
       keep(
         arrivals[0].tx,
         "summary",
@@ -53,6 +54,5 @@ export const onAi = {
           value: payload.summary,
         })),
       ),
-    UNHURRIED,
-  ),
+  },
 } satisfies HandlersOf<"tickets">;
