@@ -29,7 +29,7 @@ import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
-import { BatchEnded } from "../mongo/batch.ts";
+import { BatchEnded } from "../mongo/batching/batch.ts";
 import { HandlerTimeoutError, UnavailableError } from "../util/errors/errors.ts";
 import {
   isInfrastructureFailure,
@@ -42,13 +42,18 @@ import { detach } from "../util/process/async-context.ts";
 import { withLogContext } from "../util/process/log-context.ts";
 import { Pause } from "../util/time/pause.ts";
 import { AttemptRunner } from "./attempt-runner.ts";
-import { BatchBackoff } from "./batch-backoff.ts";
+import { BatchBackoff } from "./batching/batch-backoff.ts";
+import {
+  type Limits,
+  lingerOf,
+  type Plan,
+  takeNextBatch,
+} from "./batching/next-batch.ts";
 import { ConsumerMeter } from "./consumer-meter.ts";
 import { foreignEventsOf } from "./foreign-events.ts";
 import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
 import { buildHeartbeatReport } from "./heartbeat-report.ts";
 import { MongoOutage } from "./mongo-outage.ts";
-import { type Limits, lingerOf, type Plan, takeNextBatch } from "./next-batch.ts";
 import { probeInbox } from "./probe-inbox.ts";
 import { RetryRouter } from "./retry-router.ts";
 import { isForOtherRelease } from "./skipped-events.ts";

@@ -1,6 +1,6 @@
 /** One attempt to handle an event, or a batch of events: the inbox transaction, and the cases around it. */
 import { RolledBack } from "../mongo/guard-ending.ts";
-import { tryDeferredClaim } from "./deferred-claim.ts";
+import { tryDeferredClaim } from "./batching/deferred-claim.ts";
 import { runInboxTransaction } from "./inbox-transaction.ts";
 import { withSkipping } from "./skipped-events.ts";
 import type { Handled, WorkContext } from "./work-item.ts";

@@ -1,7 +1,7 @@
 /** Calls the handlers of the events that share one attempt of a transaction. */
 import type { EventName } from "../contracts/contract.ts";
 import { goneIn } from "../contracts/personal.ts";
-import { Batch } from "../mongo/batch.ts";
+import { Batch } from "../mongo/batching/batch.ts";
 import { Run } from "../mongo/run.ts";
 import { inScope } from "../mongo/scope.ts";
 import { snapshot } from "../mongo/snapshot.ts";

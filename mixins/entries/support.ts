@@ -27,6 +27,10 @@ export {
   /** @deprecated */ runOnce,
 } from "../idempotency/command.ts";
 export { /** @deprecated */ RateGate } from "../jobs/gate.ts";
+export {
+  /** @deprecated */ matching,
+  /** @deprecated */ readTogether,
+} from "../mongo/batching/read-together.ts";
 export { /** @deprecated */ WITHOUT_DEADLINE } from "../mongo/client.ts";
 export { /** @deprecated */ dropIndexes } from "../mongo/drop-indexes.ts";
 export {
@@ -38,10 +42,6 @@ export {
   /** @deprecated */ type Migration,
   /** @deprecated */ Migrations,
 } from "../mongo/migrations.ts";
-export {
-  /** @deprecated */ matching,
-  /** @deprecated */ readTogether,
-} from "../mongo/read-together.ts";
 export {
   /** @deprecated */ type Doc,
   /** @deprecated */ SessionCollection,

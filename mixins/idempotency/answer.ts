@@ -1,6 +1,6 @@
 /** The stored response to a command with an idempotency key. */
 import type { Collection, Db } from "mongodb";
-import { oncePerTurn } from "../mongo/once-per-turn.ts";
+import { oncePerTurn } from "../mongo/batching/once-per-turn.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 
 export const IDEMPOTENCY = "idempotency";

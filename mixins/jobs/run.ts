@@ -5,7 +5,7 @@ import type { Backbone } from "../backbone.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { snapshot } from "../mongo/snapshot.ts";
-import type { Member } from "../outbox/group-commit.ts";
+import type { Member } from "../outbox/batching/group-commit.ts";
 import { JOBS, type JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { continueRequest } from "../telemetry/propagation.ts";

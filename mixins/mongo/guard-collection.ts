@@ -7,7 +7,12 @@ import type { AbstractCursor, Collection, Document } from "mongodb";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { partOf } from "../util/values/part-of.ts";
 import { refusePromises } from "../util/values/promises.ts";
-import { type Batch, type Ids, listInsertedIds, listMatchedIds } from "./batch.ts";
+import {
+  type Batch,
+  type Ids,
+  listInsertedIds,
+  listMatchedIds,
+} from "./batching/batch.ts";
 import { isOrdinary } from "./catalog.ts";
 import {
   keepBulkFilters,

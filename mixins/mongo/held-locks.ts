@@ -7,7 +7,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { LockSharedError } from "../util/errors/errors.ts";
 import { inTime } from "../util/time/in-time.ts";
 import { deferred } from "../util/values/deferred.ts";
-import type { Ids } from "./batch.ts";
+import type { Ids } from "./batching/batch.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
 
 export const LOCKS = "backbone.locks";

@@ -1,7 +1,7 @@
 /** The ids of the documents that an attempt has inserted. After a rollback, they name nothing. */
 import type { Collection } from "mongodb";
 import { partOf } from "../util/values/part-of.ts";
-import { toKey } from "./batch.ts";
+import { toKey } from "./batching/batch.ts";
 
 interface Inserted {
   readonly collection: Collection;

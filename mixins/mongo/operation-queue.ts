@@ -3,7 +3,11 @@ import { MongoInvalidArgumentError } from "mongodb";
 import { BookkeepingError, isDuplicateKey } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { inTime } from "../util/time/in-time.ts";
-import { DeferralFailed, isOfTheWork, type WriteBuffer } from "./write-buffer.ts";
+import {
+  DeferralFailed,
+  isOfTheWork,
+  type WriteBuffer,
+} from "./batching/write-buffer.ts";
 
 const CAUGHT =
   ". MongoDB aborts a transaction at a duplicate key, even if the error is caught; remedy: use updateOne with upsert, look first, or catch the error outside of the transaction.";

@@ -1,15 +1,15 @@
 /** One run of a function in an attempt of a transaction. It ends with that function, even if others go on in the attempt. */
 import type { ClientSession, Collection, Document } from "mongodb";
 import { TransactionEndedError } from "../util/errors/errors.ts";
-import { BatchEnded, type Ids } from "./batch.ts";
+import { BatchEnded, type Ids } from "./batching/batch.ts";
+import type { Write } from "./batching/write.ts";
+import { DeferralFailed, listWrittenIds } from "./batching/write-buffer.ts";
 import { guardEnding, RolledBack } from "./guard-ending.ts";
 import { HeldLocks } from "./held-locks.ts";
 import { Operation, settlePromises } from "./operation-queue.ts";
 import { noteNamespaces } from "./sharding.ts";
 import { snapshot } from "./snapshot.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
-import type { Write } from "./write.ts";
-import { DeferralFailed, listWrittenIds } from "./write-buffer.ts";
 
 export class Run {
   readonly attempt: TransactionAttempt;

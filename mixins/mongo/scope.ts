@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import type { Context } from "moleculer";
 import type { MongoClient } from "mongodb";
 import { createHiddenField } from "../util/values/hidden-field.ts";
-import type { Batch } from "./batch.ts";
+import type { Batch } from "./batching/batch.ts";
 import type { Run } from "./run.ts";
 
 export interface Scope {

@@ -26,9 +26,9 @@ import type {
   WithId,
   WithoutId,
 } from "mongodb";
-import { listMatchedIds } from "./batch.ts";
+import { listMatchedIds } from "./batching/batch.ts";
+import { Later } from "./batching/later.ts";
 import { guardCollection, RUN } from "./guard-collection.ts";
-import { Later } from "./later.ts";
 import type { Run } from "./run.ts";
 import { findRun } from "./scope.ts";
 

@@ -1,11 +1,15 @@
 /** One attempt of a transaction. It holds the session, and the state that all functions running in this attempt share. */
 import type { ClientSession, MongoClient } from "mongodb";
-import type { Batch } from "./batch.ts";
+import type { Batch } from "./batching/batch.ts";
+import type { Preloaded } from "./batching/preloaded.ts";
+import { sendWrites } from "./batching/send-writes.ts";
+import {
+  type DeferralFailed,
+  type SendWrites,
+  WriteBuffer,
+} from "./batching/write-buffer.ts";
 import type { InsertedIds } from "./inserted-ids.ts";
 import { OperationQueue } from "./operation-queue.ts";
-import type { Preloaded } from "./preloaded.ts";
-import { sendWrites } from "./send-writes.ts";
-import { type DeferralFailed, type SendWrites, WriteBuffer } from "./write-buffer.ts";
 
 /** This attempt must not commit. */
 export class RunRepeated extends Error {

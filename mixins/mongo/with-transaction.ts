@@ -10,6 +10,7 @@ import { isWriteConflict } from "../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../util/errors/origin.ts";
 import { type CrashPoint, crashPoint } from "../util/process/crash-point.ts";
 import { abortable } from "../util/time/abortable.ts";
+import { DeferralFailed, type SendWrites } from "./batching/write-buffer.ts";
 import { TRANSACTION } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
 import { RolledBack } from "./guard-ending.ts";
@@ -22,7 +23,6 @@ import {
   RunRepeated,
   TransactionAttempt,
 } from "./transaction-attempt.ts";
-import { DeferralFailed, type SendWrites } from "./write-buffer.ts";
 
 export const DEADLINE_MS = 5_000;
 /** After conflicts for this many milliseconds, we look for transactions of dead processes: a live one would have committed. */

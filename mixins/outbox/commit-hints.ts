@@ -4,7 +4,7 @@
  * stream still brings every row.
  */
 import type { ServiceBroker } from "moleculer";
-import { oncePerTurn } from "../mongo/once-per-turn.ts";
+import { oncePerTurn } from "../mongo/batching/once-per-turn.ts";
 
 export const HINT_EVENT = "relay.committed";
 /** Hints go to this Moleculer group only, so that services which listen to all events do not receive them. */

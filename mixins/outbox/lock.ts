@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { toKey } from "../mongo/batch.ts";
+import { toKey } from "../mongo/batching/batch.ts";
 import { lacking, refuseForeignCollections } from "../mongo/foreign-collections.ts";
 import { type Hold, LOCKS } from "../mongo/held-locks.ts";
 import { ownCollection } from "../mongo/own-collection.ts";

@@ -2,10 +2,10 @@
 
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
-import type { Preload } from "../mongo/preloaded.ts";
+import type { Preload } from "../mongo/batching/preloaded.ts";
 import { getScope, inScope } from "../mongo/scope.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
-import type { GroupCommit, Member } from "./group-commit.ts";
+import type { GroupCommit, Member } from "./batching/group-commit.ts";
 import { findOuterTx, inTransaction, joinOrBegin } from "./join-or-begin.ts";
 import type { TransactionOptions, Tx } from "./tx.ts";
 

@@ -4,11 +4,11 @@ import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
+import type { SendWrites } from "../mongo/batching/write-buffer.ts";
 import type { Run } from "../mongo/run.ts";
 import { leaveScope, registerRun } from "../mongo/scope.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { snapshot } from "../mongo/snapshot.ts";
-import type { SendWrites } from "../mongo/write-buffer.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { checkJob, checkJobKey } from "./check-job.ts";
 import {

@@ -8,7 +8,7 @@ import { newId } from "#backbone/basics";
 import { isTransient } from "#backbone/support";
 import { createRegistry } from "#shared/domain/registry";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
-import { GroupCommit } from "../../mixins/outbox/group-commit.ts";
+import { GroupCommit } from "../../mixins/outbox/batching/group-commit.ts";
 import type { TransactionOptions } from "../../mixins/outbox/tx.ts";
 import { BackgroundSlots } from "../../mixins/util/process/background-slots.ts";
 import { testServers } from "../../proof/world/servers.ts";

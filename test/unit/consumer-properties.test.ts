@@ -5,7 +5,6 @@ import fc from "fast-check";
 import type { EventHandler, Handlers } from "#backbone";
 import { backOff } from "#backbone/basics";
 import { matches } from "#backbone/support";
-import { handlerFor } from "../../mixins/consumer/handler.ts";
 import {
   type Candidate,
   IGNORED_LINGER_MS,
@@ -13,7 +12,8 @@ import {
   type Plan,
   SUSPECT_AFTER,
   takeNextBatch,
-} from "../../mixins/consumer/next-batch.ts";
+} from "../../mixins/consumer/batching/next-batch.ts";
+import { handlerFor } from "../../mixins/consumer/handler.ts";
 import {
   MAX_ATTEMPTS,
   mayWait,

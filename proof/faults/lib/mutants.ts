@@ -110,7 +110,7 @@ export const mutants: readonly Mutant[] = [
     what: "Transactions that shared a commit are run again, although that commit may have succeeded.",
     edits: [
       {
-        file: "mixins/outbox/commit-queue.ts",
+        file: "mixins/outbox/batching/commit-queue.ts",
         find: "if (part.length > 1 && !concernsAll(error))",
         replace: "if (part.length > 1)",
       },
@@ -122,7 +122,7 @@ export const mutants: readonly Mutant[] = [
     what: "A batch commits although one handler has used a document that an earlier handler in the batch has written.",
     edits: [
       {
-        file: "mixins/mongo/batch.ts",
+        file: "mixins/mongo/batching/batch.ts",
         find: "if (writer < this.#member) this.#hasOverlap = true;",
         replace: "if (writer < 0) this.#hasOverlap = true;",
       },
@@ -160,7 +160,7 @@ export const mutants: readonly Mutant[] = [
     what: "An ordered service handles later events of an aggregate while an earlier one waits.",
     edits: [
       {
-        file: "mixins/consumer/next-batch.ts",
+        file: "mixins/consumer/batching/next-batch.ts",
         find: "if (mustWait(work)) heldUp.add(aggregate);",
         replace: "if (mustWait(work)) continue;",
       },

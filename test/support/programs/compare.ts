@@ -1,7 +1,7 @@
 /** Runs programs with the option `plain` and without it. Data, events, answers, dead letters and failed jobs must be the same. */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
-import { BatchBackoff } from "../../../mixins/consumer/batch-backoff.ts";
+import { BatchBackoff } from "../../../mixins/consumer/batching/batch-backoff.ts";
 import { checkExpected } from "./expected.ts";
 import { rounds } from "./generate.ts";
 import { openStage } from "./stage.ts";

@@ -3,10 +3,10 @@
  * `findOne`, unless the transaction may have changed it since. So `findOne` always returns what MongoDB would have returned.
  */
 import type { ClientSession, Db, Document } from "mongodb";
-import { isPlainObject } from "../util/values/checkpoint.ts";
-import { groupBy } from "../util/values/tables.ts";
+import { isPlainObject } from "../../util/values/checkpoint.ts";
+import { groupBy } from "../../util/values/tables.ts";
+import { isOrdinary } from "../catalog.ts";
 import { type Ids, toKey } from "./batch.ts";
-import { isOrdinary } from "./catalog.ts";
 
 /** Any ObjectId fits, also that of another copy of the driver. */
 type Id = string | number | { toHexString(): string };

@@ -4,11 +4,11 @@
  * their wait for the disk; otherwise none waits.
  */
 import type { MongoClient } from "mongodb";
-import { sendWrites, type WritesOf } from "../mongo/send-writes.ts";
-import { DEADLINE_MS, withTransaction } from "../mongo/with-transaction.ts";
-import type { SendWrites } from "../mongo/write-buffer.ts";
-import { formatId } from "../util/values/ids.ts";
-import { groupBy } from "../util/values/tables.ts";
+import { sendWrites, type WritesOf } from "../../mongo/batching/send-writes.ts";
+import type { SendWrites } from "../../mongo/batching/write-buffer.ts";
+import { DEADLINE_MS, withTransaction } from "../../mongo/with-transaction.ts";
+import { formatId } from "../../util/values/ids.ts";
+import { groupBy } from "../../util/values/tables.ts";
 import { CommitQueue } from "./commit-queue.ts";
 
 /** With fewer running commits, the next one starts at once. */

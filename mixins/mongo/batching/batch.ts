@@ -4,8 +4,8 @@
  * is not pure touches what an earlier one has written. A batch without such an overlap has the same effect as simultaneous
  * transactions without a conflict.
  */
-import { isPlainObject } from "../util/values/checkpoint.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { isPlainObject } from "../../util/values/checkpoint.ts";
+import { partOf } from "../../util/values/part-of.ts";
 
 /** The ids of the documents that an operation can touch. undefined: any of its collection. */
 export type Ids = readonly string[] | undefined;

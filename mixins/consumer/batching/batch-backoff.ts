@@ -1,5 +1,5 @@
 /** Keeps a consumer from giving up batch after batch. It decides only how fast events are handled, never their result. */
-import type { BatchEnded } from "../mongo/batch.ts";
+import type { BatchEnded } from "../../mongo/batching/batch.ts";
 
 /**
  * Each commit raises `calls` by this factor. If all events touch the same documents, one transaction in 25 is then given up. If
@@ -8,7 +8,7 @@ import type { BatchEnded } from "../mongo/batch.ts";
 const GROWTH = 1.03;
 const MOST = 1_000;
 
-/** What batches that were given up have shown about the handlers (`mongo/batch.ts`). */
+/** What batches that were given up have shown about the handlers (`mongo/batching/batch.ts`). */
 export class BatchBackoff {
   /** Once a batch has this many calls of handlers, only pure handlers may add further calls. */
   calls = MOST;

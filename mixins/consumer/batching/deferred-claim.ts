@@ -2,13 +2,13 @@
  * An optimisation that saves one MongoDB command. A `pure` handler has no effect outside its transaction, so it may run for a
  * duplicate too. Its inbox entry is therefore sent together with its writes, and a duplicate is rolled back as a whole.
  */
-import { isAlreadyDone } from "../idempotency/inbox.ts";
-import { concernsAll, isWriteConflict } from "../util/errors/failure.ts";
+import { isAlreadyDone } from "../../idempotency/inbox.ts";
+import { concernsAll, isWriteConflict } from "../../util/errors/failure.ts";
 import {
   type InboxTransactionOptions,
   runInboxTransaction,
-} from "./inbox-transaction.ts";
-import type { Handled, WorkContext } from "./work-item.ts";
+} from "../inbox-transaction.ts";
+import type { Handled, WorkContext } from "../work-item.ts";
 
 /** @returns false if nothing was committed, and the caller must run the ordinary transaction */
 export async function tryDeferredClaim<W extends Handled>(

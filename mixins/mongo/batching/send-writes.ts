@@ -13,8 +13,8 @@ import {
   MongoClientBulkWriteError,
   MongoServerError,
 } from "mongodb";
-import { inPieces } from "../util/time/turns.ts";
-import { noteNamespaces } from "./sharding.ts";
+import { inPieces } from "../../util/time/turns.ts";
+import { noteNamespaces } from "../sharding.ts";
 import { throwOwnError, type Write } from "./write.ts";
 
 export interface WritesOf {

@@ -1,10 +1,10 @@
 /** `tx.collection(name).later`: writes without a result, which are sent together with the transaction's other ones. */
 import type { Collection, Document, Filter, UpdateFilter, UpdateOptions } from "mongodb";
-import { TransactionEndedError } from "../util/errors/errors.ts";
-import { refusePromises } from "../util/values/promises.ts";
-import { keepFilters } from "./filters.ts";
-import type { Run } from "./run.ts";
-import { snapshot } from "./snapshot.ts";
+import { TransactionEndedError } from "../../util/errors/errors.ts";
+import { refusePromises } from "../../util/values/promises.ts";
+import { keepFilters } from "../filters.ts";
+import type { Run } from "../run.ts";
+import { snapshot } from "../snapshot.ts";
 import type { Write } from "./write.ts";
 
 type Update<T> = UpdateFilter<T> | UpdateFilter<T>[];

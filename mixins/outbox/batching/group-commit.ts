@@ -4,14 +4,14 @@
  * deadline. Other processes still compete for the document, but with fewer and longer transactions.
  */
 
-import { type Preload, Preloaded } from "../mongo/preloaded.ts";
-import { Run } from "../mongo/run.ts";
-import { withTransaction } from "../mongo/with-transaction.ts";
-import { captureContext } from "../util/process/async-context.ts";
-import type { BackgroundSlots } from "../util/process/background-slots.ts";
+import { type Preload, Preloaded } from "../../mongo/batching/preloaded.ts";
+import { Run } from "../../mongo/run.ts";
+import { withTransaction } from "../../mongo/with-transaction.ts";
+import { captureContext } from "../../util/process/async-context.ts";
+import type { BackgroundSlots } from "../../util/process/background-slots.ts";
+import { type Committed, finish } from "../join-or-begin.ts";
+import { openTx, type TransactionOptions, type Tx } from "../tx.ts";
 import { CommitQueue } from "./commit-queue.ts";
-import { type Committed, finish } from "./join-or-begin.ts";
-import { openTx, type TransactionOptions, type Tx } from "./tx.ts";
 
 /** Maximum number of tasks in one transaction. Each has a few writes, so this is well below MongoDB's limits. */
 const GROUP = 25;

@@ -1,9 +1,9 @@
 /** Commits the work of several callers in as few transactions as possible, so that none of them fails because of another. */
 import type { MongoClient } from "mongodb";
-import { endOrphans } from "../mongo/orphans.ts";
-import { concernsAll, isWriteConflict } from "../util/errors/failure.ts";
-import { detach } from "../util/process/async-context.ts";
-import type { BackgroundSlots } from "../util/process/background-slots.ts";
+import { endOrphans } from "../../mongo/orphans.ts";
+import { concernsAll, isWriteConflict } from "../../util/errors/failure.ts";
+import { detach } from "../../util/process/async-context.ts";
+import type { BackgroundSlots } from "../../util/process/background-slots.ts";
 
 export interface SharingRules<T, R> {
   readonly client: MongoClient;

@@ -6,8 +6,8 @@ import {
   MongoBulkWriteError,
   MongoServerError,
 } from "mongodb";
-import { isDuplicateKey } from "../util/errors/failure.ts";
-import { partOf } from "../util/values/part-of.ts";
+import { isDuplicateKey } from "../../util/errors/failure.ts";
+import { partOf } from "../../util/values/part-of.ts";
 
 export type Write =
   | {

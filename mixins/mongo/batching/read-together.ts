@@ -1,10 +1,10 @@
 /** Reads from several collections with one command, which costs half as much as four separate ones (measured). */
 
 import type { ClientSession, Db, Document, Filter, WithId } from "mongodb";
-import { rethrowFromBackbone } from "../util/errors/origin.ts";
-import { MAX_TIME_MS } from "./client.ts";
-import { keepConditions } from "./filters.ts";
-import { findBatch, findRun } from "./scope.ts";
+import { rethrowFromBackbone } from "../../util/errors/origin.ts";
+import { MAX_TIME_MS } from "../client.ts";
+import { keepConditions } from "../filters.ts";
+import { findBatch, findRun } from "../scope.ts";
 
 export interface Query<T> {
   readonly from: string;

@@ -4,13 +4,13 @@
  * again without it.
  */
 import type { Collection, Db, Document } from "mongodb";
-import { concernsAll } from "../util/errors/failure.ts";
-import { rethrowFromBackbone } from "../util/errors/origin.ts";
+import { concernsAll } from "../../util/errors/failure.ts";
+import { rethrowFromBackbone } from "../../util/errors/origin.ts";
+import { isOrdinary } from "../catalog.ts";
+import { isTransientTransactionError } from "../commit.ts";
+import { isCopyable } from "../snapshot.ts";
 import { type Ids, listInsertedIds, listMatchedIds } from "./batch.ts";
-import { isOrdinary } from "./catalog.ts";
-import { isTransientTransactionError } from "./commit.ts";
 import type { WritesOf } from "./send-writes.ts";
-import { isCopyable } from "./snapshot.ts";
 import type { Write } from "./write.ts";
 
 /** An insert of more documents than this is not deferred, because it is large enough to be worth a command of its own. */
