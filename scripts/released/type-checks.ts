@@ -39,14 +39,19 @@ export function toTypeChecks(declarations: Files, entries: readonly string[]): F
   // In release 1.0.0, each entry has a folder.
   const locate = (entry: string): string =>
     toEntryFile(entry) in declarations ? toEntryFile(entry) : join(entry, "index.ts");
-  const exported = entries.flatMap((entry) =>
-    parseStatements(declarations[locate(entry)] ?? "").flatMap((statement) => {
+  const listExports = (
+    entry: string,
+    at = locate(entry),
+  ): (Export & { file: string })[] =>
+    parseStatements(declarations[at] ?? "").flatMap((statement) => {
+      if (statement.type === "ExportAllDeclaration")
+        return listExports(entry, join(at, "..", statement.source.value));
       // An entry that augments Moleculer's types has no names to compare.
       if (["ImportDeclaration", "TSModuleDeclaration"].includes(statement.type))
         return [];
       if (statement.type !== "ExportNamedDeclaration" || !statement.source)
         throw new Error(`The entry ${entry} may only export names from other files.`);
-      const file = join(locate(entry), "..", statement.source.value);
+      const file = join(at, "..", statement.source.value);
       return statement.specifiers.flatMap((one) =>
         one.type === "ExportSpecifier" && one.exported.type === "Identifier"
           ? {
@@ -57,8 +62,8 @@ export function toTypeChecks(declarations: Files, entries: readonly string[]): F
             }
           : [],
       );
-    }),
-  );
+    });
+  const exported = entries.flatMap((entry) => listExports(entry));
   const files = Object.entries(declarations).map(([file, text]) => [
     file,
     rewrite(

@@ -48,7 +48,7 @@ const crossDomain = (all: readonly Import[]): Import[] =>
 /** The library's rooms, from the bottom. */
 const ROOMS =
   `util contracts mongo amqp telemetry outbox idempotency options.ts settings.ts installation backbone.ts
-  jobs dead-letters consumer relay health service db operations testing index.ts entries internal`.split(
+  jobs dead-letters consumer relay health service db operations testing compat index.ts entries internal`.split(
     /\s+/,
   );
 /** The mixins and the middleware lie at the top, and their parts in `service/`. */

@@ -11,7 +11,7 @@ const capture = (text: string, pattern: RegExp): string[] =>
   [...text.matchAll(pattern)].map(([, found = ""]) => found);
 
 const deprecated = new Set(
-  find("mixins/index.ts", "mixins/entries/*.ts").flatMap((file) =>
+  find("mixins/index.ts", "mixins/{entries,compat}/*.ts").flatMap((file) =>
     capture(read(file), /@deprecated \*\/ (?:type )?(\w+)/g),
   ),
 );
@@ -42,7 +42,9 @@ it("the product imports no name for which the manual teaches another", () => {
     capture(read(file), /import (?:type )?\{([^}]*)\} from "#backbone/g)
       .flatMap((list) => capture(list, /(\w+)/g))
       .filter((name) => replaced.includes(name))
-      .map((name) => `${file} imports ${name}; the library's source names its replacement`),
+      .map(
+        (name) => `${file} imports ${name}; the library's source names its replacement`,
+      ),
   );
   expect(found).toEqual([]);
 });

@@ -4,9 +4,14 @@ import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
 import { toEntryFile } from "../../scripts/build/library-entries.ts";
-import { libraryBreaks, writeFiles } from "../../scripts/released/library.ts";
+import {
+  libraryBreaks,
+  readLibrary,
+  writeFiles,
+} from "../../scripts/released/library.ts";
 import { readEntries } from "../../scripts/released/of-library.ts";
 import { frozenLibraries } from "../../scripts/released/releases.ts";
+import { toTypeChecks } from "../../scripts/released/type-checks.ts";
 import { makeScratch } from "../support/compiler.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
@@ -15,6 +20,13 @@ const libraries = frozenLibraries();
 
 it("keeps what the library of each release offered", async () => {
   expect(await libraryBreaks(libraries)).toEqual([]);
+});
+
+it("the next release would freeze the types that the entries pass on from compat/", async () => {
+  const { declarations, entries } = await readLibrary();
+  expect(toTypeChecks(declarations, entries)["names.check.ts"]).toContain(
+    "checks onTogether",
+  );
 });
 
 it("reports planted breaks, and no additions", async () => {
@@ -71,9 +83,11 @@ it("lists every export in the manual, unless it is released and deprecated", () 
   const read = (file) => readFileSync(join(ROOT, "mixins", file), "utf8");
   const released = new Map(libraries).get("1.0.0").declarations;
   for (const entry of readEntries(join(ROOT, "mixins"))) {
-    const names = [
-      ...read(toEntryFile(entry)).matchAll(/^export [^{]*\{([^}]*)\} from/gm),
-    ]
+    const source = read(toEntryFile(entry)).replace(
+      /^export \* from "\.+\/(.*)";/gm,
+      (_, file) => read(file),
+    );
+    const names = [...source.matchAll(/^export [^{]*\{([^}]*)\} from/gm)]
       .flatMap(([, list]) => list.split(","))
       .filter((one) => one.trim());
     const row = read("docs/options.md")

@@ -1,0 +1,109 @@
+/** What earlier releases exported from the entry `/operations`. These names keep working, and nothing is added here. */
+
+export {
+  /** @deprecated */ type FoundQueue,
+  /** @deprecated */ staleIn,
+} from "../amqp/bindings.ts";
+export { /** @deprecated */ closeChannel } from "../amqp/close-channel.ts";
+export { /** @deprecated */ EventConnection } from "../amqp/connection.ts";
+export {
+  /** @deprecated */ decode,
+  /** @deprecated */ MAX_PAYLOAD_BYTES,
+} from "../amqp/envelope.ts";
+export type { /** @deprecated */ HeldMessages } from "../amqp/held-messages.ts";
+export { /** @deprecated */ misroutingOf } from "../amqp/misrouting.ts";
+export {
+  /** @deprecated */ deadLetterQueueOf,
+  /** @deprecated */ EVENTS_EXCHANGE,
+  /** @deprecated */ HEADER,
+  /** @deprecated */ PARKED_QUEUE,
+  /** @deprecated */ queueOf,
+  /** @deprecated */ wantsConsumer,
+} from "../amqp/names.ts";
+export {
+  /** @deprecated */ type QueueDepth,
+  /** @deprecated */ queueDepths,
+} from "../amqp/queue-depths.ts";
+export {
+  /** @deprecated */ type Delivery,
+  /** @deprecated */ Subscription,
+} from "../amqp/subscription.ts";
+export {
+  /** @deprecated */ type BindingSpec,
+  /** @deprecated */ QUORUM,
+  /** @deprecated */ type QueueSpec,
+  /** @deprecated */ queuesOf,
+  /** @deprecated */ topologyOf,
+} from "../amqp/topology.ts";
+export { /** @deprecated */ withHeartbeat } from "../amqp/url.ts";
+export {
+  /** @deprecated */ type DeadLetterAction as QuestionName,
+  /** @deprecated */ type DeadLetterParams as Asked,
+  /** @deprecated */ Detail,
+  /** @deprecated */ deadLetterSchemas as questions,
+  /** @deprecated */ Item,
+} from "../dead-letters/action-schemas.ts";
+export { /** @deprecated */ deadLetterActions } from "../dead-letters/actions.ts";
+export { /** @deprecated */ DeadLetterArchiver } from "../dead-letters/archiver.ts";
+export {
+  /** @deprecated */ BulkVerb,
+  /** @deprecated */ Filter,
+  /** @deprecated */ MOST_IN_STEP,
+  /** @deprecated */ MOST_SELECTED,
+} from "../dead-letters/bulk-action-schemas.ts";
+export {
+  /** @deprecated */ ATTEMPTS,
+  /** @deprecated */ consumerOf,
+  /** @deprecated */ DEAD_LETTERS,
+  /** @deprecated */ type DeadLetter,
+} from "../dead-letters/dead-letter.ts";
+export { /** @deprecated */ DeadLetterNotFoundError } from "../dead-letters/errors.ts";
+export {
+  /** @deprecated */ DeadLetterId,
+  /** @deprecated */ filterFields,
+  /** @deprecated */ page,
+  /** @deprecated */ replayFields,
+  /** @deprecated */ Status,
+} from "../dead-letters/fields.ts";
+export { /** @deprecated */ readable } from "../dead-letters/incoming.ts";
+export { /** @deprecated */ DeadLetterOperations } from "../dead-letters/operations.ts";
+export {
+  /** @deprecated */ INBOX,
+  /** @deprecated */ type InboxEntry,
+  /** @deprecated */ inboxKey,
+} from "../idempotency/inbox.ts";
+export type { /** @deprecated */ JobsOfKind } from "../jobs/state.ts";
+export {
+  /** @deprecated */ type Gathered,
+  /** @deprecated */ gatherFrom,
+} from "../operations/gather.ts";
+export { /** @deprecated */ ClusterLetters } from "../operations/letters.ts";
+export { /** @deprecated */ ClusterOutboxes } from "../operations/outboxes.ts";
+export {
+  /** @deprecated */ discardFields,
+  /** @deprecated */ type FailedRow,
+  /** @deprecated */ FailedRowSchema,
+  /** @deprecated */ listFailedFields,
+  /** @deprecated */ type OutboxState,
+  /** @deprecated */ type Republished,
+  /** @deprecated */ RepublishedSchema,
+  /** @deprecated */ RepublishParams,
+} from "../outbox/action-schemas.ts";
+export {
+  /** @deprecated */ JOBS,
+  /** @deprecated */ type JobDoc,
+} from "../outbox/job-row.ts";
+export { /** @deprecated */ inTransaction } from "../outbox/join-or-begin.ts";
+export { /** @deprecated */ publishedBefore } from "../outbox/retention.ts";
+export { /** @deprecated */ OUTBOX } from "../outbox/row.ts";
+export {
+  /** @deprecated */ FORGOTTEN_TOKEN,
+  /** @deprecated */ LEASE_ID,
+  /** @deprecated */ type LeaseDoc,
+} from "../relay/lease-rules.ts";
+export { /** @deprecated */ jobActions } from "../service/job-actions.ts";
+export {
+  /** @deprecated */ type EventTrace,
+  /** @deprecated */ outboxActions,
+  /** @deprecated */ type TracedRow,
+} from "../service/operator-actions.ts";

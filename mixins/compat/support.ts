@@ -1,0 +1,120 @@
+/** What earlier releases exported from the entry `/support`. These names keep working, and nothing is added here. */
+
+export { /** @deprecated */ erasePerson } from "../consumer/erase-person.ts";
+export {
+  /** @deprecated */ forgetOnceMore,
+  /** @deprecated */ ONCE_MORE_AFTER_MS,
+  /** @deprecated */ onceMoreJob,
+} from "../consumer/erasure-second-pass.ts";
+export { /** @deprecated */ matches } from "../consumer/handler.ts";
+export {
+  /** @deprecated */ callInternal as askInside,
+  /** @deprecated */ callOf,
+} from "../contracts/call.ts";
+export {
+  /** @deprecated */ type Actions,
+  /** @deprecated */ checkedAction,
+  /** @deprecated */ operatorOf,
+} from "../contracts/schema/checked-action.ts";
+export { /** @deprecated */ IDEMPOTENCY } from "../idempotency/answer.ts";
+export { /** @deprecated */ blankAnswersWith } from "../idempotency/blank-answers.ts";
+export {
+  /** @deprecated */ commandKey,
+  /** @deprecated */ runOnce,
+} from "../idempotency/command.ts";
+export { /** @deprecated */ RateGate } from "../jobs/gate.ts";
+export {
+  /** @deprecated */ matching,
+  /** @deprecated */ readTogether,
+} from "../mongo/batching/read-together.ts";
+export { /** @deprecated */ WITHOUT_DEADLINE } from "../mongo/client.ts";
+export { /** @deprecated */ dropIndexes } from "../mongo/drop-indexes.ts";
+export {
+  /** @deprecated */ FOR_EVER_S,
+  /** @deprecated */ lifeOf,
+  /** @deprecated */ makeIndexes,
+} from "../mongo/make-indexes.ts";
+export {
+  /** @deprecated */ type Migration,
+  /** @deprecated */ Migrations,
+} from "../mongo/migrations.ts";
+export {
+  /** @deprecated */ type Doc,
+  /** @deprecated */ SessionCollection,
+} from "../mongo/session-collection.ts";
+export { /** @deprecated */ upgradeDocuments } from "../mongo/upgrade-documents.ts";
+export {
+  /** @deprecated */ ERASED,
+  /** @deprecated */ type ErasedDoc,
+  /** @deprecated */ isErased,
+  /** @deprecated */ whoHasLeft,
+} from "../outbox/erased-people.ts";
+export { /** @deprecated */ toolsOf } from "../service/backbone-of-service.ts";
+export { /** @deprecated */ startStep } from "../service/start-step.ts";
+export { /** @deprecated */ orderedFault } from "../settings.ts";
+export {
+  /** @deprecated */ type MetricDef,
+  /** @deprecated */ type MetricName,
+  /** @deprecated */ type MetricsOf,
+  /** @deprecated */ type MetricTable,
+  /** @deprecated */ SECONDS,
+} from "../telemetry/metric-table.ts";
+export type {
+  /** @deprecated */ Instrument,
+  /** @deprecated */ MetricsOptions,
+} from "../telemetry/metrics.ts";
+export {
+  /** @deprecated */ activeSpan,
+  /** @deprecated */ inSpan,
+  /** @deprecated */ type Span,
+  /** @deprecated */ type SpanStart,
+  /** @deprecated */ type Tracer,
+  /** @deprecated */ traced,
+  /** @deprecated */ withoutSpan,
+  /** @deprecated */ withSpan,
+} from "../telemetry/span.ts";
+export {
+  /** @deprecated */ codeOf,
+  /** @deprecated */ isAllDuplicateKeys,
+  /** @deprecated */ isDuplicateKey,
+  /** @deprecated */ isInfrastructureFailure,
+  /** @deprecated */ isTransient as isPassing,
+  /** @deprecated */ isWriteConflict,
+  /** @deprecated */ messageOfError,
+} from "../util/errors/failure.ts";
+export {
+  /** @deprecated */ armCrashPoint,
+  /** @deprecated */ CRASH_POINTS,
+  /** @deprecated */ isCrashSpec,
+} from "../util/process/crash-point.ts";
+export {
+  /** @deprecated */ contextOf,
+  /** @deprecated */ withLogContext,
+} from "../util/process/log-context.ts";
+export {
+  /** @deprecated */ classOf,
+  /** @deprecated */ middlewareOf,
+  /** @deprecated */ mixinOf,
+  /** @deprecated */ paramsOf,
+  /** @deprecated */ serviceOf,
+} from "../util/process/moleculer.ts";
+export {
+  /** @deprecated */ keyOf,
+  /** @deprecated */ Repeats,
+  /** @deprecated */ timesMore,
+} from "../util/process/repeats.ts";
+export {
+  /** @deprecated */ amqpFault,
+  /** @deprecated */ amqpUrls,
+  /** @deprecated */ mongoFault,
+  /** @deprecated */ mongoFilesOf,
+  /** @deprecated */ plainAmqp,
+  /** @deprecated */ plainMongo,
+  /** @deprecated */ tlsFilesOf,
+} from "../util/servers/server-urls.ts";
+export {
+  /** @deprecated */ AMQP_TLS,
+  /** @deprecated */ hintOfTls,
+  /** @deprecated */ MONGO_TLS,
+  /** @deprecated */ tlsFault,
+} from "../util/servers/tls-fault.ts";
