@@ -93,7 +93,7 @@ export class LeaderTerm {
       databases: [...databases, relayDatabase],
       token,
       mayGoOn,
-      room: () => (rowPublisher.hasRoom ? undefined : rowPublisher.room()),
+      room: () => (rowPublisher.window.hasRoom ? undefined : rowPublisher.window.room()),
       onInsert: (change) => this.#onInsert(change),
       onLost: () => this.#onLost(),
     });
@@ -102,7 +102,9 @@ export class LeaderTerm {
         backbone,
         databases,
         room: (database) =>
-          rowPublisher.room().then(() => mayGoOn() && !rowPublisher.isHeldBack(database)),
+          rowPublisher.window
+            .room()
+            .then(() => mayGoOn() && !rowPublisher.window.isHeldBack(database)),
         publish: (database, row) =>
           rowPublisher.carryOut(rowPublisher.pipeline.swept(row._id), database, row),
       });
@@ -158,7 +160,7 @@ export class LeaderTerm {
     this.#end.resolve();
     this.#barriers.close("the term ended");
     this.#stream.close();
-    this.#rowPublisher.end();
+    this.#rowPublisher.window.end();
   }
 
   sweepNow(): void {
@@ -172,10 +174,10 @@ export class LeaderTerm {
   status(): LeaderTermStatus {
     return {
       inFlight: this.#rowPublisher.publisher.inFlight,
-      unmarked: this.#rowPublisher.receipts.pending,
+      unmarked: this.#rowPublisher.window.receipts.pending,
       pending: this.#rowPublisher.pipeline.pending,
-      ...this.#rowPublisher.counts,
-      refusedKeys: this.#rowPublisher.refusals.routingKeys,
+      ...this.#rowPublisher.outcomes.counts,
+      refusedKeys: this.#rowPublisher.outcomes.refusals.routingKeys,
       lostPlaces: this.#stream.lostPlaces,
       streamStalledSeconds: Math.round(this.#stream.stalledMs / 1000),
       oldestWaitingSeconds: this.#backlog.oldestSeconds,
@@ -211,7 +213,7 @@ export class LeaderTerm {
 
   #onRow(token: ResumeToken, database: string, row: OutboxRow): void {
     this.#backlog.noticed(database);
-    if (this.#rowPublisher.isHeldBack(database))
+    if (this.#rowPublisher.window.isHeldBack(database))
       return this.#rowPublisher.pipeline.leaveToSweep();
     const wasHinted = this.hints?.claim(row._id) === false;
     if (wasHinted && !this.#rowPublisher.pipeline.isInProgress(row._id))
@@ -240,7 +242,7 @@ export class LeaderTerm {
     const report = {
       stalled: this.#backlog.isStalled,
       oldestWaitingSeconds: this.#backlog.oldestSeconds,
-      refusedKeys: this.#rowPublisher.refusals.routingKeys,
+      refusedKeys: this.#rowPublisher.outcomes.refusals.routingKeys,
       streamFault: fault && `${fault.message}. Remedy: ${fault.remedy}.`,
     };
     try {
@@ -279,6 +281,6 @@ export class LeaderTerm {
     if (lease.valid && passed && passed !== this.#savedAt)
       await lease.renew(passed).catch(() => {});
     await this.#rowPublisher.publisher.stop();
-    this.#rowPublisher.receipts.clear();
+    this.#rowPublisher.window.receipts.clear();
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Writes receipts in batches, separately from publishing. One receipt covers all published rows of a batch. A row that is
  * unroutable, was refused or has failed gets the reason written into it instead. Databases are independent of each other.
+ * A failed write is repeated until it succeeds. Meanwhile the saved resume token does not pass these rows.
  */
 import {
   type PendingReceipt,

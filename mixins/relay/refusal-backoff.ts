@@ -26,6 +26,9 @@ export const pauseAfter = (count: number): number =>
 /** A refused row is given up after this share of the inbox's retention, which leaves time to handle its last copy. */
 const SHARE_OF_RETENTION = 0.9;
 
+export const REFUSED_TOO_LONG =
+  "A queue has refused it for so long that consumers which have handled it may not recognise another copy.";
+
 /** Consumers that got the first copy recognise another one only while their inbox has the entry. */
 export function isRefusedTooLong(
   { refused, arrived, timestamp }: Pick<OutboxRow, "refused" | "arrived" | "timestamp">,

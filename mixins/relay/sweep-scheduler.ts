@@ -31,17 +31,23 @@ export class SweepScheduler {
       publishing: (on) => rowPublisher.pipeline.sweepPublishes(on),
       publish: async (database, row) => {
         onRow(database);
-        await rowPublisher.room();
-        if (!rowPublisher.isHeldBack(database))
-          return rowPublisher.publishSwept(database, row);
-        this.#hasLeftOut = true;
-        return undefined;
+        await rowPublisher.window.room();
+        if (rowPublisher.window.isHeldBack(database)) {
+          this.#hasLeftOut = true;
+          return undefined;
+        }
+        // There are none if the row is in progress, or has just been finished.
+        const commands = rowPublisher.pipeline.swept(row._id);
+        if (commands.length === 0) return undefined;
+        const outcome = rowPublisher.probes.add(row._id);
+        rowPublisher.carryOut(commands, database, row);
+        return { outcome };
       },
     });
   }
 
   startTimers(sweepMs: number, stalledMs: () => number): NodeJS.Timeout[] {
-    const { refusals } = this.#options.rowPublisher;
+    const { refusals } = this.#options.rowPublisher.outcomes;
     return [
       setInterval(() => this.run(), sweepMs),
       setInterval(() => stalledMs() >= STALLED_MS && this.run(), STALLED_MS / 2),
@@ -65,7 +71,8 @@ export class SweepScheduler {
 
   async #sweepOnce(): Promise<void> {
     const { rowPublisher, logger, mayGoOn } = this.#options;
-    const { pipeline, refusals, counts } = rowPublisher;
+    const { pipeline } = rowPublisher;
+    const { refusals, counts } = rowPublisher.outcomes;
     try {
       const gaps = pipeline.sweepBegins();
       this.#hasLeftOut = false;
