@@ -5,6 +5,11 @@ import { runInboxTransaction } from "./inbox-transaction.ts";
 import { withSkipping } from "./skipped-events.ts";
 import type { Handled, WorkContext } from "./work-item.ts";
 
+const withIdleHandler = <W extends Handled>(work: W): W => ({
+  ...work,
+  handler: { ...work.handler, handle: async () => {} },
+});
+
 /** @throws what `runInboxTransaction` throws */
 export async function handleEvents<W extends Handled>(
   context: WorkContext,
@@ -19,9 +24,8 @@ export async function handleEvents<W extends Handled>(
         await runInboxTransaction(context, works, options);
     } catch (error) {
       if (!(error instanceof RolledBack) || works.length > 1) throw error;
-      // A handler that aborts its transaction has handled the event without an effect, so the inbox entry is stored without it.
-      const toRun = works.map((work) => ({ ...work, handler: undefined }));
-      await runInboxTransaction(context, works, { ...options, toRun });
+      // A handler that aborts its transaction has handled the event without an effect, so only the inbox entry is stored.
+      await runInboxTransaction(context, works.map(withIdleHandler), options);
     }
   };
   context.running?.add(abort);

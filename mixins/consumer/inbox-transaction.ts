@@ -16,31 +16,35 @@ import type { Handled, WorkContext } from "./work-item.ts";
  * @param works one delivered event with its handler, or a batch of them
  * @throws any error of a handler or MongoDB, including the inbox's duplicate-key error if an event was already handled
  */
-export async function runInboxTransaction<W extends Handled>(
+export const runInboxTransaction = <W extends Handled>(
   context: WorkContext,
   works: readonly W[],
-  { attempt, abort, defersClaim, toRun = works }: InboxTransactionOptions<W>,
-): Promise<void> {
-  const { client, clock, settings } = context.backbone;
-  const handleOnce = async (_: unknown, run: Run): Promise<(() => void)[]> => {
-    const now = clock();
+  { attempt, abort }: InboxTransactionOptions<W>,
+): Promise<void> =>
+  commitDelivery(context, abort, async (run, now) => {
     // 1. Claim the event by inserting its eventId into the inbox. This fails if the event was handled before.
     const entries = works.map((work) => inboxEntry(context, work, attempt(work), now));
     claim(context.db, run, entries);
-    if (!defersClaim) await bookkeeping("The inbox's claim", run.attempt.send());
+    await bookkeeping("The inbox's claim", run.attempt.send());
     await refuseClosedLetters(context, works);
     // 2. Run the handler. Its writes and its own events join this transaction.
-    const hooks = await runHandlers(context, toRun, { attempt: run.attempt, abort, now });
+    return runHandlers(context, works, { attempt: run.attempt, abort, now });
+  });
+
+/** 3. Commit both, or neither. Only then does the caller acknowledge the message. */
+export async function commitDelivery(
+  { backbone: { client, clock, settings } }: WorkContext,
+  { signal }: AbortController,
+  handle: (run: Run, now: Date) => Promise<(() => void)[]>,
+): Promise<void> {
+  const handleOnce = async (_: unknown, run: Run): Promise<(() => void)[]> => {
+    const hooks = await handle(run, clock());
     await run.attempt.send();
     crashPoint("consumer.mid-handler");
     return hooks;
   };
-  // 3. Commit both, or neither. Only then does the caller acknowledge the message.
-  const afterCommit = await withTransaction(client, handleOnce, {
-    signal: abort.signal,
-    isPlain: settings.plain,
-    isStrict: settings.strict,
-  });
+  const options = { signal, isPlain: settings.plain, isStrict: settings.strict };
+  const afterCommit = await withTransaction(client, handleOnce, options);
   crashPoint("consumer.before-ack");
   for (const hook of afterCommit) hook();
 }
@@ -49,14 +53,10 @@ export interface InboxTransactionOptions<W extends Handled> {
   /** Returns the number of this attempt for an event, from 1. */
   attempt: (work: W) => number;
   abort: AbortController;
-  /** Saves a command; see `deferred-claim.ts`. */
-  defersClaim?: boolean;
-  /** The same events without their handlers, if those must not run. */
-  toRun?: readonly Handled[];
 }
 
 /** A late copy of an event must not run after its dead letter was discarded or compensated. @throws LetterClosed */
-function refuseClosedLetters(
+export function refuseClosedLetters(
   { backbone, db, service }: WorkContext,
   works: readonly Handled[],
 ): Promise<void> {
@@ -73,7 +73,7 @@ function refuseClosedLetters(
   return refuseClosed(db, service, copies, backbone.registry);
 }
 
-function inboxEntry(
+export function inboxEntry(
   context: WorkContext,
   { event, handler, state }: Handled,
   attempt: number,

@@ -2,12 +2,15 @@
  * An optimisation that saves one MongoDB command. A `pure` handler has no effect outside its transaction, so it may run for a
  * duplicate too. Its inbox entry is therefore sent together with its writes, and a duplicate is rolled back as a whole.
  */
-import { isAlreadyDone } from "../../idempotency/inbox.ts";
+import { claim, isAlreadyDone } from "../../idempotency/inbox.ts";
 import { concernsAll, isWriteConflict } from "../../util/errors/failure.ts";
 import {
+  commitDelivery,
   type InboxTransactionOptions,
-  runInboxTransaction,
+  inboxEntry,
+  refuseClosedLetters,
 } from "../inbox-transaction.ts";
+import { runHandlers } from "../run-handlers.ts";
 import type { Handled, WorkContext } from "../work-item.ts";
 
 /** @returns false if nothing was committed, and the caller must run the ordinary transaction */
@@ -24,7 +27,15 @@ export async function tryDeferredClaim<W extends Handled>(
     works.every((work) => attempt(work) === 1);
   if (!mayDefer) return false;
   try {
-    await runInboxTransaction(context, works, { attempt, abort, defersClaim: true });
+    await commitDelivery(context, abort, async (run, now) => {
+      claim(
+        context.db,
+        run,
+        works.map((work) => inboxEntry(context, work, 1, now)),
+      );
+      await refuseClosedLetters(context, works);
+      return runHandlers(context, works, { attempt: run.attempt, abort, now });
+    });
     return true;
   } catch (error) {
     const isCertain =
