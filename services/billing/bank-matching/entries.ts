@@ -2,6 +2,7 @@
 
 import type { TransferDoc } from "../bank-files/model.ts";
 import { type Account, bank, outgoing, unallocated } from "../ledger/accounts.ts";
+import { formatDecisionCause } from "../ledger/cause.ts";
 import { credit, debit, type Entry } from "../ledger/postings.ts";
 
 /** Moves the bank account by the amount on the statement. */
@@ -51,7 +52,12 @@ export function entryOfDecision(transfer: TransferDoc, decided: Decided): Entry 
     subject = { type: "transfer", id: _id },
   } = decided;
   return {
-    cause: `transfer.${what}/${_id}/${version}${part ? `/${part}` : ""}`,
+    cause: formatDecisionCause({
+      step: `transfer.${what}`,
+      id: _id,
+      version,
+      part: part ?? 0,
+    }),
     lines: [debit(unallocated(buildingId), amount), credit(account, amount)],
     subject,
     currency,

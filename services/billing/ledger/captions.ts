@@ -10,6 +10,7 @@ import { transfers } from "../bank-files/repository.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoices, settingsOf } from "../invoices/repository.ts";
 import type { Line } from "./accounts.ts";
+import { parseCause } from "./cause.ts";
 import { labelOf } from "./labels.ts";
 
 /** What is not known is empty. */
@@ -39,7 +40,7 @@ interface Reading {
 const MAX_TEXT = 140;
 
 /** `invoice.issued/{id}` names its own document. */
-const idIn = ({ cause }: Captioned): string => cause.split("/")[1] ?? "";
+const idIn = ({ cause }: Captioned): string => parseCause(cause).id;
 const holderOf = ({ lines }: Captioned, kind: string): string | undefined =>
   lines.find(({ account }) => account.startsWith(`${kind}:`))?.account.split(":")[1];
 const payerOf = (entry: Captioned): string | undefined =>

@@ -2,9 +2,11 @@
  * Release 1.0.0 booked a reversal on the day on which it was made, so the days since the mistake kept the wrong amount.
  * Two new entries move it to the day of its original, as far as the days are open. Closed periods get a note of it.
  */
+
 import { type Migration, WITHOUT_DEADLINE } from "#backbone/support";
 import { type Dated, dated } from "./calendar.ts";
 import type { Caption } from "./captions.ts";
+import { parseCause } from "./cause.ts";
 import { inTransaction } from "./migration-transaction.ts";
 import { holdCalendar, periods } from "./periods.ts";
 import {
@@ -41,7 +43,7 @@ async function redate(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
   const { cause, buildingId, at, day, subject, currency, amount } = reversal;
   const { document, name, flat, text } = reversal;
   const postings = tx.collection<Posting>(POSTINGS);
-  const [step = "", id] = cause.split("/");
+  const { step, id } = parseCause(cause);
   const original = await postings.findOne(
     { cause: matchSteps(ORIGINALS[step] ?? [], id), at: { $lte: at } },
     { sort: { at: -1 } },

@@ -1,7 +1,9 @@
 /** Decides what of an account is the login's own, and what is the payer's whom it was taken for. Pure. */
+
 import type { Static } from "typebox";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { receivable } from "../ledger/accounts.ts";
+import { parseCause } from "../ledger/cause.ts";
 import type { PostingDoc } from "../ledger/postings.ts";
 import { type AccountDoc, markOf } from "../payers/account.ts";
 import { NotMovableError } from "../payers/errors.ts";
@@ -23,7 +25,7 @@ export type Share = Pick<Contents, "invoices" | "items" | "postings">;
 type Movable = Static<typeof MovableSchema>;
 
 /** The document that a cause such as `invoice.issued/{id}` names. */
-const causeId = ({ cause }: PostingDoc): string => cause.split("/")[1] ?? "";
+const causeId = ({ cause }: PostingDoc): string => parseCause(cause).id;
 const causeIds = ({ _id, paymentId, transferId }: ItemDoc): string[] =>
   [_id, paymentId ?? [], transferId ?? []].flat();
 

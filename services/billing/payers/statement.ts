@@ -7,6 +7,7 @@ import { dayIn } from "../basics/days.ts";
 import { PeriodBackwardsError } from "../invoices/errors.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
+import { parseCause } from "../ledger/cause.ts";
 import { type PostingDoc, postings } from "../ledger/postings.ts";
 import type { AccountDoc } from "./account.ts";
 import { findCorrectedKind, loadReasons } from "./corrected-lines.ts";
@@ -54,7 +55,7 @@ async function documentsOf(db: Db, postings: readonly PostingDoc[]) {
     ),
   );
   return ({ cause, subject }: PostingDoc) =>
-    byId.get(cause.split("/")[1] ?? "") ?? bySubject.get(subject.id);
+    byId.get(parseCause(cause).id) ?? bySubject.get(subject.id);
 }
 
 /** @throws PeriodBackwardsError, AccountStatementTooLongError */
@@ -91,7 +92,7 @@ export async function statementOf(
     const { day, movedOn, cause, amount } = posting;
     const kind = KINDS.find(([start]) => cause.startsWith(start))?.[1] ?? "correction";
     const corrects = kind === "correction" && findCorrectedKind(posting);
-    const note = kind === "correction" && reasons?.get(cause.split("/")[1] ?? "");
+    const note = kind === "correction" && reasons?.get(parseCause(cause).id);
     const document = documentOf(posting);
     balance += amount;
     return {

@@ -1,5 +1,7 @@
 /** The journal export for accountants: one row per account of an entry. Pure. */
+
 import { decimal } from "#shared/money";
+import { parseCause } from "../ledger/cause.ts";
 import type { PostingDoc } from "../ledger/postings.ts";
 
 export const MAX_LINES = 50_000;
@@ -16,7 +18,7 @@ export function journalRow(
     document: posting.document,
     name: posting.name,
     /** `invoice.issued`, `payment.succeeded` */
-    what: cause.split("/", 1)[0] ?? "",
+    what: parseCause(cause).step,
     account,
     debit: amount > 0 ? decimal({ amount, currency }) : "",
     credit: amount < 0 ? decimal({ amount: -amount, currency }) : "",

@@ -3,12 +3,14 @@
  * later, a transfer is matched later, credit pays a later invoice. So it is looked up while the day is open, and stored
  * when the day is closed.
  */
+
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
 import { declareCollection } from "#shared/mongo/collection";
 import { transfers } from "../bank-files/repository.ts";
 import { invoices } from "../invoices/repository.ts";
+import { parseCause } from "../ledger/cause.ts";
 import type { PeriodDoc } from "../ledger/periods.ts";
 import { type PostingDoc, postings } from "../ledger/postings.ts";
 import { allocations, items } from "../payers/repository.ts";
@@ -25,7 +27,7 @@ interface PeriodDocumentsDoc {
   documents: Paid[];
 }
 
-/** Such a cause goes on with the id of its item or transfer, and that of a decision with a version and a part. */
+/** The causes of entries for received money. Their id is that of the item or the transfer. */
 const RECEIVED =
   /^(?:payment\.succeeded|receipt\.booked|transfer\.(?:arrived|matched|confirmed))\//;
 const PAID_AHEAD = ["booking", "quote"];
@@ -42,7 +44,7 @@ async function lookUp(
     ...(session && { session }),
     projection: Object.fromEntries(fields.map((field) => [field, 1])),
   });
-  const ids = { $in: entries.map(({ cause }) => cause.split("/")[1] ?? "") };
+  const ids = { $in: entries.map(({ cause }) => parseCause(cause).id) };
   const sent = await transfers(db).find({ _id: ids }, only("version", "parts")).toArray();
   const receipts = await items(db)
     .find(
@@ -75,13 +77,12 @@ async function lookUp(
   const byItem = Map.groupBy(applied, ({ itemId }) => itemId);
   const listItemIds = (cause: string): string[] => {
     if (!RECEIVED.test(cause)) return [];
-    const [what, id = "", version, part = 0] = cause.split("/");
+    const { step, id, version, part } = parseCause(cause);
     const transfer = transfersById.get(id);
     if (!transfer) return [id];
     // A decision that was undone keeps the document with which it was posted.
-    if (version && Number(version) !== transfer.version) return [];
-    const payer =
-      what === "transfer.matched" && transfer.parts?.[Number(part)]?.accountId;
+    if (version !== undefined && version !== transfer.version) return [];
+    const payer = step === "transfer.matched" && transfer.parts?.[part]?.accountId;
     return (byTransfer.get(id) ?? []).flatMap(({ _id, accountId }) =>
       !payer || accountId === payer ? _id : [],
     );
