@@ -7,7 +7,7 @@
  *   npm run test:system             test/system/ and the short fault runs
  *   npm test -- --shard=2/6         the second of six parts of the suite; also for the other commands
  *   npm test -- relay               only the files whose path matches, of all tiers
- *   npm test -- --changed           what the uncommitted changes concern; `--changed=main`: those since that commit
+ *   npm test -- --changed           those of its tests that the uncommitted changes concern; `--changed=main`: those since that commit
  */
 
 import { run, say } from "../../cli/terminal/say.ts";
@@ -18,7 +18,15 @@ import { measureCosts } from "./costs.ts";
 import { runFaults } from "./faults.ts";
 import { type JestRun, runJest, selectsFiles } from "./jest.ts";
 import { withTestServers } from "./servers.ts";
-import { isSystemTest, planWork, QUICK, SUITES, testFiles, type Work } from "./suites.ts";
+import {
+  findTier,
+  isSystemTest,
+  planWork,
+  QUICK,
+  SUITES,
+  testFiles,
+  type Work,
+} from "./suites.ts";
 import { printSum, type Tally } from "./tally.ts";
 import type { TestServersFile } from "./test-servers.ts";
 
@@ -64,12 +72,15 @@ type Selection = Pick<JestRun, "files" | "services">;
 /** @returns undefined if the command has no arguments */
 async function select(files: readonly string[]): Promise<Selection | undefined> {
   if (changed) {
-    // Most tests that a change concerns are in the second tier, so `npm test` looks there too.
-    const candidates =
-      suite === QUICK ? testFiles().filter((file) => !isSystemTest(file)) : files;
-    const concern = await concernedBy(changedFiles(changed[1] ?? "HEAD"), candidates);
-    say(`changes concern ${concern.files.length} of ${candidates.length} test files`);
-    return concern;
+    const concern = await concernedBy(changedFiles(changed[1] ?? "HEAD"), testFiles());
+    const own = concern.files.filter((file) => files.includes(file));
+    say(`changes concern ${own.length} of this command's ${files.length} test files`);
+    const inSecondTier = concern.files.filter((file) => findTier(file) === 2).length;
+    if (suite === QUICK && inSecondTier > 0)
+      say(
+        `they also concern ${inSecondTier} of the second tier: npm run test:extended -- ${changed[0]}`,
+      );
+    return { ...concern, files: own };
   }
   if (args.length === 0) return undefined;
   return (await selectsFiles(args)) ? {} : { files };
