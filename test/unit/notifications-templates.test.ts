@@ -100,7 +100,9 @@ describe("templates", () => {
         !isCritical(topic) && CHANNELS.some((channel) => !channels.includes(channel))
       );
     });
-    expect(silent).toEqual([]);
+    const remedy =
+      "needs `channels: CHANNELS`, because users choose the channels of its topic; set the defaults in topics.ts";
+    expect(silent.map((template) => `${template} ${remedy}`)).toEqual([]);
   });
 
   it("no language is another one's copy", () => {

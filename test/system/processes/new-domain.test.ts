@@ -245,6 +245,8 @@ describe("the recipes", () => {
     );
     const { id } = made.body;
     await rest.ok(200, api.patch(`/tickets/${id}`, { title: "Faucet" }));
+    for (const room of ["Pantry", "Scullery"])
+      await rest.ok(200, api.patch(`/tickets/${id}`, { room }));
     await waitFor(
       async () => (await api.get("/search?q=scullery")).body.items[0]?.title === "Faucet",
       { message: "the edited ticket, by its room" },
@@ -263,9 +265,23 @@ describe("the recipes", () => {
       );
       return JSON.stringify(events.map(({ body }) => body)).includes("Scullery");
     };
-    expect(await rooms()).toBe(true);
+    const shown = async () =>
+      JSON.stringify(
+        await Promise.all(
+          ["", "/history"].map(
+            async (path) => (await rest.as(manager).get(`/tickets/${id}${path}`)).body,
+          ),
+        ),
+      );
+    expect([await rooms(), await shown()]).toEqual([
+      true,
+      expect.stringContaining("Pantry"),
+    ]);
     await rest.ok(204, api.delete("/users/me"));
     await waitFor(async () => !(await rooms()), { message: "the erasure of the room" });
+    await waitFor(async () => !/Scullery|Pantry/.test(await shown()), {
+      message: "the ticket and its history without the room",
+    });
   });
 
   it("the portal compiles with the ticket's field", async () => {
@@ -289,6 +305,18 @@ describe("the recipes", () => {
     await rest.ok(200, api.post(`${building}/retire`, { affected }));
     await waitFor(async () => (await rest.as(admin).get(path)).status === 404, {
       message: "the deletion of the parcel",
+    });
+  });
+
+  it("a rule notifies the parcel's owner", async () => {
+    const { api } = await newParcel("Pine");
+    const find = async () =>
+      (await api.get("/notifications")).body.items.find(
+        ({ template }) => template === "parcel_registered",
+      );
+    expect(await waitFor(find, { message: "the notification" })).toMatchObject({
+      title: "Your parcel is registered",
+      body: "A box",
     });
   });
 
