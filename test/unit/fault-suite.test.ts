@@ -160,7 +160,7 @@ describe("the kept results", () => {
       ...old,
       mutants: [{ ...mutant("a", "new"), commit: "two" }],
     });
-    expect(asPage(report)).toContain("1 of 1 were caught.");
+    expect(asPage(report)).toContain("| 1 of 1 were caught | two |");
   });
 
   it("a partial run replaces only its rows, which name their commit", () => {

@@ -141,6 +141,7 @@ describe("npm run new:domain", () => {
   });
 
   it("leaves a repository whose types and lint are clean, and whose references name the domain", async () => {
+    await sh(copy, "npm", "run", "messages");
     const config = {
       extends: "./tsconfig.json",
       include: ["services/**/*.ts"],
