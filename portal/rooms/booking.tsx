@@ -1,5 +1,6 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
 import { api, type Booking, download } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { moment, money, time } from "../language/format.ts";
@@ -56,7 +57,7 @@ export default function OneBooking({ id }: { id: string }): VNode {
                   t.refund,
                   one.refundAmount ? money(one.refundAmount, one.currency) : null,
                 ],
-                [t.reason, one.reason],
+                [t.reason, one.reasonText],
               ]}
             />
             {isPaid && <p class="alert alert-info mt-3 mb-0">{payments.paidHelp}</p>}
@@ -162,13 +163,17 @@ function Steps({ of, isPaid }: { of: Booking; isPaid: boolean }): VNode {
   );
 }
 
-/** Billing creates the payment a moment after the booking. */
+/** Billing creates the payment a moment after the booking. With `?pay=1`, the page then goes on to it. */
 function Pay({ bookingId }: { bookingId: string }): VNode {
   const payment = useApi(
     "/payments",
     { query: { subjectId: bookingId } },
     { pollWhile: ({ items }) => items.length === 0 },
   ).data?.items[0];
+  const { query, route } = useLocation();
+  useEffect(() => {
+    if (payment && query.pay) route(`/app/payments/${payment.id}`, true);
+  }, [payment?.id]);
   return payment ? (
     <a class="btn btn-primary" href={`/app/payments/${payment.id}`}>
       {t.pay}

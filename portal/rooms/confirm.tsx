@@ -9,7 +9,7 @@ import { ActionButton } from "../ui/button.tsx";
 import { Choice } from "../ui/choice.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { isTaken, type Slot } from "./days.ts";
-import { span } from "./parts.tsx";
+import { span, toNextStep } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
 export type Booker = [userId: string, choose: (userId: string) => void];
@@ -42,7 +42,7 @@ export function ConfirmBooking(
       body: { resourceId: id, ...times, userId },
     });
     if (onBooked) onBooked();
-    else route(`/app/bookings/${made.id}`);
+    else route(isOwn ? toNextStep(made) : `/app/bookings/${made.id}`);
   }
   async function wait(): Promise<void> {
     const made = await api.post("/resources/{id}/waiting", { path: { id }, body: times });

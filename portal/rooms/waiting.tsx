@@ -6,7 +6,7 @@ import { moment } from "../language/format.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Facts, Page } from "../ui/page.tsx";
-import { span, useTimeZone } from "./parts.tsx";
+import { span, toNextStep, useTimeZone } from "./parts.tsx";
 import { explain, t, waits } from "./words.ts";
 
 export default function Waiting({ id }: { id: string }): VNode {
@@ -15,7 +15,7 @@ export default function Waiting({ id }: { id: string }): VNode {
   const timeZone = useTimeZone(found.data?.buildingId);
   const { route } = useLocation();
   async function accept(): Promise<void> {
-    route(`/app/bookings/${(await api.post("/waiting/{id}/accept", { path })).id}`, true);
+    route(toNextStep(await api.post("/waiting/{id}/accept", { path })), true);
   }
   return (
     <Page title={found.data?.resourceName ?? t.bookings} back="/app/bookings">

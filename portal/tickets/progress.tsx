@@ -40,7 +40,7 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
             t.resolution,
             ticket.resolution && <span class="prose">{ticket.resolution}</span>,
           ],
-          [t.reason, ticket.reason && <span class="prose">{ticket.reason}</span>],
+          [t.reason, ticket.reasonText && <span class="prose">{ticket.reasonText}</span>],
         ]}
       />
     </div>

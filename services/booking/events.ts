@@ -2,6 +2,7 @@
 
 import type { Tx } from "#backbone";
 import { aggregateOf } from "#shared/fields";
+import { REASONS } from "#shared/reasons";
 import { type BookingDoc, RELEASED } from "./model.ts";
 import type { BookableDoc } from "./resources/resource.ts";
 import type { WaitingDoc } from "./waiting/waitlist-entry.ts";
@@ -145,8 +146,7 @@ export function publishStep(
       { ...about, ...span, ...step, refundAmount, currency },
       aggregateOf(after),
     );
-  } else if (isRefunded)
-    publishRefundDue(tx, after, reason ?? "The booking ended before it began.");
+  } else if (isRefunded) publishRefundDue(tx, after, reason ?? REASONS.endedBeforeStart);
   if (after.status === "checked_in")
     tx.publish(
       "booking.checked_in",

@@ -1,9 +1,11 @@
 /** Types and state machine of bookings. */
+
 import { DateTime } from "luxon";
 import type { Static } from "typebox";
 import { type Actor, isPerson, isStaffOf } from "#shared/actor";
 import type { Names } from "#shared/directory/names";
 import type { ResourceDoc } from "#shared/fields";
+import { REASONS, translateReason } from "#shared/reasons";
 import { viewOf } from "#shared/view";
 import type { Policy } from "./bookings/policy.ts";
 import { IllegalBookingStepError } from "./errors.ts";
@@ -143,20 +145,20 @@ export function dueOf({
       return {
         to: "expired",
         at: holdExpiresAt ?? from,
-        reason: "It was not paid in time.",
+        reason: REASONS.notPaidInTime,
       };
     case "pending_approval":
       return {
         to: "expired",
         at: from,
-        reason: "It was not approved before it was due to begin.",
+        reason: REASONS.notApproved,
       };
     case "confirmed":
       return checkIn
         ? {
             to: "no_show",
             at: checkIn.closesAt,
-            reason: "Nobody checked in in time.",
+            reason: REASONS.noCheckIn,
           }
         : { to: "completed", at: to, reason: null };
     case "checked_in":
@@ -168,6 +170,7 @@ export function dueOf({
 
 export const viewBooking = viewOf(BookingSchema, (doc: BookingDoc, names: Names) => ({
   buildingName: names.place(doc.buildingId),
+  reasonText: translateReason(doc.reason, names.locale),
   userName: names.person(doc.userId),
   unitName: doc.unitId && names.place(doc.unitId),
   bookedBy: doc.bookedBy ?? null,

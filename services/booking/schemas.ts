@@ -9,6 +9,7 @@ import {
   oneOf,
   PersonName,
   patterned,
+  ReasonText,
   resource,
   Time,
   text,
@@ -303,6 +304,7 @@ export const BookingSchema = Type.Object({
   reason: nullable(
     Type.String({ description: "Reason given for the last change of status." }),
   ),
+  reasonText: ReasonText,
   amount: Type.Integer({ description: "Minor units." }),
   currency: Type.String(),
   holdExpiresAt: nullable(Time),

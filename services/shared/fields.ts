@@ -123,3 +123,10 @@ export const creation = (
   location: string,
   more: Partial<RestDef> = {},
 ): RestDef => ({ method: "POST", path, status: 201, location, ...more });
+
+export const ReasonText = nullable(
+  Type.String({
+    description:
+      "`reason` for display: in the reader's language, if the system has given it.",
+  }),
+);

@@ -1,5 +1,7 @@
 /** Tickets that staff have given to a marketplace provider follow the status of the job. */
+
 import type { PayloadOf } from "#shared/contract";
+import { fillReason, REASONS } from "#shared/reasons";
 import { findStandingDanger } from "./danger.ts";
 import { dueStep, respond, type Step, type TicketDoc } from "./model.ts";
 import { FINAL, ticketStates } from "./states.ts";
@@ -39,6 +41,6 @@ function stepFor({ to, title, reason }: JobStep): Step | undefined {
   if (to === "booked") return { to: "in_progress" };
   if (to === "completed") return { to: "resolved", resolution: `Done: ${title}` };
   if (to === "cancelled")
-    return { to: "open", reason: reason ?? `The job was cancelled: ${title}` };
+    return { to: "open", reason: reason ?? fillReason(REASONS.jobCancelled, title) };
   return undefined;
 }

@@ -1,6 +1,8 @@
 /** The actions of a ticket's timers, which run on any node. */
+
 import type { Db } from "mongodb";
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
+import { fillReason, REASONS } from "#shared/reasons";
 import { publishBreach } from "./events.ts";
 import {
   ESCALATE,
@@ -54,14 +56,14 @@ export const ticketTimers = [
     "reopen",
     step("deferred", {
       to: "open",
-      reason: "The date until which it was deferred has been reached.",
+      reason: REASONS.deferralEnded,
     }),
   ),
   timer<StepTimer>(
     "auto-close",
     step("resolved", {
       to: "closed",
-      reason: `Resolved and not reopened for ${AUTO_CLOSE_DAYS} days.`,
+      reason: fillReason(REASONS.notReopened, AUTO_CLOSE_DAYS),
     }),
   ),
   timer<SlaTimer>("sla", async (tx, ticket, { clock, dueAt }) => {

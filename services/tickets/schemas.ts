@@ -8,6 +8,7 @@ import {
   nullable,
   oneOf,
   PersonName,
+  ReasonText,
   resource,
   Time,
   text,
@@ -130,6 +131,7 @@ export const TicketSchema = Type.Object({
   reason: nullable(
     Type.String({ description: "Reason given for the last change of status." }),
   ),
+  reasonText: ReasonText,
   resolution: nullable(Type.String()),
   deferUntil: nullable(Time),
   dueAt: described(Time, "When the solution is due."),

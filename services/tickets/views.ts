@@ -1,5 +1,7 @@
 /** Converts tickets and comments to results. */
+
 import type { Names } from "#shared/directory/names";
+import { translateReason } from "#shared/reasons";
 import { viewOf } from "#shared/view";
 import { viewDanger, viewDenial } from "./danger.ts";
 import type { CommentDoc, TicketDoc } from "./model.ts";
@@ -11,6 +13,7 @@ export const viewTicket = viewOf(TicketSchema, (ticket: TicketDoc, names: Names)
   unitName: names.place(ticket.unitId),
   reporterName: names.person(ticket.reporterId),
   source: ticket.source ?? "app",
+  reasonText: translateReason(ticket.reason, names.locale),
   recordedById: ticket.recordedById ?? null,
   recordedByName: ticket.recordedById ? names.person(ticket.recordedById) : null,
   caller: ticket.caller ?? null,

@@ -116,6 +116,16 @@ describe("the messages of the services", () => {
     expect(faults).toEqual([]);
   });
 
+  it("translate every reason for a booking or a job: add a sentence to #shared/reasons", () => {
+    const sentences = readSources("services/{booking,marketplace}/**/*.ts")
+      .filter(({ file }) => !/(contract|errors|schemas)[\w-]*\.ts$/.test(file))
+      .flatMap(
+        ({ text }) =>
+          text.match(/(?<!description:\s+)["`][A-Z][a-z]* [^"`\n]+\.["`]/g) ?? [],
+      );
+    expect(sentences).toEqual([]);
+  });
+
   it("have current types: else run npm run messages", () => {
     expect(read(`${SERVICES}/messages.d.ts`)).toBe(declareMessages(join(ROOT, SERVICES)));
   });

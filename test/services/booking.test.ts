@@ -82,7 +82,13 @@ it("confirms a booking when it is paid", async () => {
 it("lets an unpaid booking expire", async () => {
   const { id } = await asAnn("booking.create", await openRoom("Court", 1_200));
   await booking.clock.advance(DAY_MS);
-  expect(await asAnn("booking.get", { id })).toMatchObject({ status: "expired" });
+  expect(await booking.as({ ...ann, locale: "de" })("booking.get", { id })).toMatchObject(
+    {
+      status: "expired",
+      reason: "It was not paid in time.",
+      reasonText: "Es wurde nicht rechtzeitig bezahlt.",
+    },
+  );
 });
 
 it.each([

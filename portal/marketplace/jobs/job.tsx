@@ -63,7 +63,7 @@ function Details({ of }: { of: Job }): VNode {
         <Facts
           of={[
             [terms.status, <JobStatus key="status" of={of} />],
-            [terms.reason, of.reason && <span class="prose">{of.reason}</span>],
+            [terms.reason, of.reasonText && <span class="prose">{of.reasonText}</span>],
             [terms.orderedFor, of.forBuilding && !isProvider && terms.building],
             [terms.when, span(of, place?.timeZone)],
             [terms.where, dotted(place?.name, place?.address, of.contact?.unitName)],

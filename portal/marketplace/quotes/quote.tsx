@@ -56,7 +56,10 @@ function Details({ of }: { of: Quote }): VNode {
         <Facts
           of={[
             [terms.status, <QuoteStatus key="status" of={of} />],
-            [terms.reason, of.status !== "expired" && of.reason && unmasked(of.reason)],
+            [
+              terms.reason,
+              of.status !== "expired" && of.reasonText && unmasked(of.reasonText),
+            ],
             [terms.provider, party !== "provider" && <ProviderLink of={of} />],
             [terms.orderedFor, of.forBuilding && party !== "provider" && terms.building],
             [terms.where, dotted(place?.name, place?.address)],

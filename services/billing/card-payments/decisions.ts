@@ -1,5 +1,7 @@
 /** Derives a payment's next state from its state at the provider. Pure. */
+
 import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
+import { REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import type { FailureCode, PaymentDoc } from "./model.ts";
 import type { Seen } from "./provider.ts";
@@ -8,10 +10,10 @@ import { paymentStates } from "./states.ts";
 /** Limits card testing. */
 export const MAX_DECLINES = 5;
 
-const REASONS: Readonly<Record<FailureCode, string>> = {
-  declined: "The bank has declined the card too often.",
-  expired: "It was not paid in time.",
-  cancelled: "It was cancelled.",
+const FAILURES: Readonly<Record<FailureCode, string>> = {
+  declined: REASONS.cardDeclined,
+  expired: REASONS.notPaidInTime,
+  cancelled: REASONS.paymentCancelled,
 };
 
 export const isOver = ({ status }: Pick<PaymentDoc, "status">): boolean =>
@@ -69,7 +71,7 @@ export function observe(
     };
   if (seen.status === "cancelled")
     return wasSlow && end === "declined"
-      ? ended(next, end, seen.declined ?? "The bank has refused the payment.")
+      ? ended(next, end, seen.declined ?? REASONS.paymentRefused)
       : ended(next, end ?? "cancelled");
   const failure =
     seen.declined === null ? null : { code: "declined" as const, reason: seen.declined };
@@ -91,7 +93,7 @@ export const dropped = (payment: PaymentDoc, now: Date): PaymentDoc =>
 export const ended = (
   payment: PaymentDoc,
   code: FailureCode,
-  reason = REASONS[code],
+  reason = FAILURES[code],
 ): PaymentDoc => ({
   ...payment,
   status: code === "declined" ? "failed" : "cancelled",

@@ -7,6 +7,7 @@ import {
   unavailable,
 } from "#backbone/basics";
 import { decimal, type Money } from "#shared/money";
+import { fillReason, REASONS } from "#shared/reasons";
 import type { PaymentStatus, RefundStatus } from "./model.ts";
 
 export const AlreadyPaidError = conflict("ALREADY_PAID", "This is paid already.");
@@ -57,7 +58,7 @@ export const RefundNotFailedError = conflict(
 export const AmountTooSmallError = invalid(
   "AMOUNT_TOO_SMALL",
   (least: Money) =>
-    `Less than ${decimal(least)} ${least.currency} can't be paid through the payment provider.`,
+    fillReason(REASONS.amountTooSmall, `${decimal(least)} ${least.currency}`),
   ({ amount }) => ({ minimum: amount }),
 );
 

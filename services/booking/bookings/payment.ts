@@ -1,6 +1,8 @@
 /** The effects of a payment on its booking. */
+
 import { MINUTE_MS } from "#backbone/basics";
 import type { PaymentUse } from "#shared/payment-use";
+import { fillReason, REASONS } from "#shared/reasons";
 import { type BookingDoc, dueOf, LIVE, step } from "../model.ts";
 
 /** `late`: the booking is no longer available, so the payment is refunded in full. */
@@ -8,7 +10,6 @@ export type Paid =
   | { booking: BookingDoc; late: false }
   | { booking: BookingDoc; late: true; reason: string };
 
-const TOO_LATE = "The payment could not be confirmed in time.";
 /** A payment of the last second before the start is reported within this time. */
 const GRACE_MS = 5 * MINUTE_MS;
 
@@ -28,13 +29,15 @@ export function pay(booking: BookingDoc, paymentId: string, now: Date): Paid | u
   if (booking.status === "pending_payment") {
     const to = booking.needsApproval ? "pending_approval" : "confirmed";
     const paid = step(booking, to, null, now);
-    const after = isTooLate(paid, now) ? step(booking, "expired", TOO_LATE, now) : paid;
+    const after = isTooLate(paid, now)
+      ? step(booking, "expired", REASONS.notConfirmedInTime, now)
+      : paid;
     return { booking: { ...after, paymentId }, late: false };
   }
   const reason =
     booking.status === "expired"
-      ? "The payment arrived after the hold had ended."
-      : `The payment arrived when the booking was already ${booking.status}.`;
+      ? REASONS.paidAfterHold
+      : fillReason(REASONS.paidInOtherStatus, booking.status);
   const version = booking.version + 1;
   return {
     booking: { ...booking, paymentId, latePaymentId: paymentId, version, updatedAt: now },

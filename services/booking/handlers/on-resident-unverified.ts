@@ -1,4 +1,5 @@
 import type { HandlersOf } from "#backbone";
+import { REASONS } from "#shared/reasons";
 import { cancelAll } from "../bookings/cancel-all.ts";
 import { bookings } from "../repository.ts";
 import { waitNoMore } from "../waiting/offers.ts";
@@ -18,7 +19,7 @@ export const onResidentUnverified = {
       if (unitIds.includes(unitId)) return;
       const [other] = unitIds;
       if (other === undefined) {
-        await cancelAll(tx, toCome, "The residency used for the booking has ended.");
+        await cancelAll(tx, toCome, REASONS.residencyEnded);
         await waitNoMore(tx, { userId, buildingId });
       } else await bookings(tx).updateMany(toCome, { $set: { unitId: other } });
     },

@@ -1,5 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { forgetName } from "#shared/directory/follow";
+import { REASONS } from "#shared/reasons";
 import { cancelAll } from "../bookings/cancel-all.ts";
 import { bookings, feeds } from "../repository.ts";
 import { waiting } from "../waiting/freed.ts";
@@ -19,7 +20,7 @@ export const onUserDeleted = {
       { userId },
       { $set: { userId: null, unitId: null, reason: null }, $unset: { quota: "" } },
     );
-    await cancelAll(tx, { _id: { $in: own } }, "The account was deleted.");
+    await cancelAll(tx, { _id: { $in: own } }, REASONS.accountDeleted);
     await bookings(tx).updateMany({ bookedBy: userId }, { $unset: { bookedBy: "" } });
     await feeds(tx).deleteMany({ userId });
     await waitNoMore(tx, { userId });

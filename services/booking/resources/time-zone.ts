@@ -2,10 +2,12 @@
  * The building's time zone was wrong and has been corrected. Opening hours and bookings keep their time on the clock,
  * because that is what people have read and agreed on.
  */
+
 import { DateTime } from "luxon";
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { AppError } from "#backbone/basics";
 import { save } from "#shared/mongo/save";
+import { REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { claimSpan, retryOnConflict } from "../bookings/book.ts";
 import { type ClaimDoc, movedClaim } from "../bookings/claims.ts";
@@ -117,7 +119,7 @@ async function shiftBooking(
   } catch (error) {
     if (!(error instanceof AppError)) throw error;
     // Only possible where the new zone skips an hour.
-    const reason = "This time does not exist in the building's corrected time zone.";
+    const reason = REASONS.timeDoesNotExist;
     const cancelled = drop(before, reason, true, tx.now);
     await saveBooking(tx, cancelled);
     publishStep(tx, before, cancelled, SYSTEM, true);

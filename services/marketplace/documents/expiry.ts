@@ -1,5 +1,7 @@
 /** Reminds providers 30 days before a document expires, and suspends them on expiry unless there is a newer one. */
+
 import { type JobKind, untilDone } from "#backbone";
+import { fillReason, REASONS } from "#shared/reasons";
 import { saveProvider } from "../providers/events.ts";
 import { object } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
@@ -42,7 +44,7 @@ export const documentDue: JobKind<"marketplace", Data> = {
         publishExpiring(tx, provider, document, expiresAt);
         await setDocumentTimer(tx, document);
       } else if (provider.status === "verified") {
-        const reason = `A document has expired: ${document.name}.`;
+        const reason = fillReason(REASONS.documentExpired, document.name);
         await saveProvider(
           tx,
           provider,

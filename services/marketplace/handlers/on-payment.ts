@@ -3,6 +3,7 @@
 import type { HandlersOf } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { save } from "#shared/mongo/save";
+import { REASONS } from "#shared/reasons";
 import { stepJob } from "../jobs/change.ts";
 import { book, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/events.ts";
@@ -34,19 +35,15 @@ const isEarlier = (job: JobDoc, { expiresAt }: { expiresAt?: string | null }): b
 async function findObstacle(tx: MarketTx, job: JobDoc): Promise<string | undefined> {
   const provider = await providers(tx).findOne({ _id: job.providerId });
   if (provider?.status !== "verified" || objectionIn(provider, job.buildingId))
-    return "The provider no longer accepts work.";
+    return REASONS.providerUnavailable;
   // The hold waits for the payment's event, which a pause or an outage may delay.
-  return hasBegunUnpaid(job, tx.now)
-    ? "The payment could not be confirmed in time."
-    : undefined;
+  return hasBegunUnpaid(job, tx.now) ? REASONS.notConfirmedInTime : undefined;
 }
 
 /** If the payment event is repeated, the first one was used. */
 async function whyNot(tx: MarketTx, { subject }: Paid): Promise<string> {
   const booked = await quotes(tx).findOne({ _id: subject.id, booked: true });
-  return booked
-    ? "The job was already paid."
-    : "The payment arrived too late, and the hours are available again.";
+  return booked ? REASONS.paidAlready : REASONS.paidTooLate;
 }
 
 export const onPayment = {

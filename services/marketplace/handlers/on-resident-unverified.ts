@@ -1,4 +1,5 @@
 import type { HandlersOf } from "#backbone";
+import { REASONS } from "#shared/reasons";
 import { endAffairs, PRIVATE } from "../leaving.ts";
 import { jobs, quotes } from "../repository.ts";
 
@@ -18,7 +19,7 @@ export const onResidentUnverified = {
       if (unitIds.includes(unitId)) return;
       const [other] = unitIds;
       if (other === undefined)
-        return endAffairs(tx, "customer", own, "The customer has moved out.");
+        return endAffairs(tx, "customer", own, REASONS.customerMovedOut);
       await quotes(tx).updateMany(own, { $set: { unitId: other } });
       await jobs(tx).updateMany(own, { $set: { unitId: other } });
     },

@@ -1,5 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { blankAnswersWith } from "#backbone/support";
+import { REASONS } from "#shared/reasons";
 import { history } from "../history.ts";
 import { endAffairs, handOver, PRIVATE } from "../leaving.ts";
 import { deletePhotos } from "../listings/photos.ts";
@@ -15,14 +16,17 @@ import {
 } from "../repository.ts";
 import { SYSTEM } from "../system.ts";
 
-const GONE = "The account was deleted.";
-
 export const onUserDeleted = {
   /** Ends everything that has not begun, and keeps the rest without the person. */
   "user.deleted": async ({ payload: { userId } }, tx) => {
-    await endAffairs(tx, "customer", { customerId: userId, ...PRIVATE }, GONE);
-    await endAffairs(tx, "provider", { providerUserId: userId }, GONE);
-    await handOver(tx, { providerUserId: userId }, GONE);
+    await endAffairs(
+      tx,
+      "customer",
+      { customerId: userId, ...PRIVATE },
+      REASONS.accountDeleted,
+    );
+    await endAffairs(tx, "provider", { providerUserId: userId }, REASONS.accountDeleted);
+    await handOver(tx, { providerUserId: userId }, REASONS.accountDeleted);
     // Erases the person's texts. Amounts and hours remain.
     const asked = { description: "", reason: null, "counters.$[].message": null };
     const own = { customerId: userId, ...PRIVATE };

@@ -2,6 +2,7 @@
 
 import { type JobKind, untilDone } from "#backbone";
 import { overwrite } from "#shared/mongo/save";
+import { REASONS } from "#shared/reasons";
 import { recordStep } from "../history.ts";
 import { releaseQuote } from "../quotes/change.ts";
 import { jobs, type MarketTx, quotes } from "../repository.ts";
@@ -40,7 +41,7 @@ export async function stepJob(
   if (before.status !== "payment_pending") return;
   const quote = await quotes(tx).findOne({ _id: after.quoteId });
   if (quote?.jobId === after._id)
-    await releaseQuote(tx, quote, after.reason ?? "It was not paid.");
+    await releaseQuote(tx, quote, after.reason ?? REASONS.notPaid);
 }
 
 /** Writes a proposed or agreed time. @throws HoursTakenError */

@@ -1,8 +1,10 @@
 /** Types and permissions of jobs. */
+
 import type { Static } from "typebox";
 import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
+import { REASONS, translateReason } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import type { Policy } from "../listings/model.ts";
@@ -187,14 +189,14 @@ export function dueOf(job: JobDoc): Due | undefined {
       return {
         to: "cancelled",
         at: later(job.payBefore ?? job.from, PAY_GRACE_MINUTES * MINUTE_MS),
-        reason: "It was not paid in time.",
+        reason: REASONS.notPaidInTime,
       };
     case "booked":
     case "in_progress":
       return {
         to: "disputed",
         at: later(job.to, SILENT_DAYS * DAY_MS),
-        reason: "The provider has not reported that the work is done.",
+        reason: REASONS.workNotReported,
       };
     case "delivered":
       return {
@@ -206,7 +208,7 @@ export function dueOf(job: JobDoc): Due | undefined {
       return {
         to: "disputed",
         at: later(job.stepAt, SILENT_DAYS * DAY_MS),
-        reason: "The provider has not reported that the changes are done.",
+        reason: REASONS.changesNotReported,
       };
     default:
       return undefined;
@@ -224,6 +226,7 @@ export const viewJob = viewOf(
     side: sideOf(doc, actor) ?? null,
     canDecide: doc.status === "disputed" && partiesOf(doc, actor).includes("manager"),
     onAccount: doc.onAccount === true,
+    reasonText: translateReason(doc.reason, actor.locale),
     nextStepAt: dueOf(doc)?.at.toISOString() ?? null,
     proposal: doc.proposal
       ? {

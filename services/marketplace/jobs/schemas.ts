@@ -1,7 +1,15 @@
 /** Schemas for jobs and reviews. */
 
 import Type from "typebox";
-import { described, Id, nullable, oneOf, resource, Time } from "#shared/fields";
+import {
+  described,
+  Id,
+  nullable,
+  oneOf,
+  ReasonText,
+  resource,
+  Time,
+} from "#shared/fields";
 import { OfferSchema } from "../quotes/schemas.ts";
 import { Amount, orderFields, Person, PolicySchema, span } from "../schemas.ts";
 
@@ -47,6 +55,7 @@ export const JobSchema = Type.Object({
   reason: nullable(
     Type.String({ description: "Reason given for the last change of status." }),
   ),
+  reasonText: ReasonText,
   amount: Amount,
   currency: Type.String(),
   commission: Type.Integer({

@@ -1,5 +1,7 @@
 /** Rules for both sides of a quote, and its automatic changes. */
+
 import { DAY_MS, later, MINUTE_MS } from "#backbone/basics";
+import { REASONS } from "#shared/reasons";
 import { MAX_AMOUNT } from "../schemas.ts";
 import {
   HoursOutsideOfferError,
@@ -235,7 +237,7 @@ export function release(quote: QuoteDoc, reason: string, now: Date): QuoteDoc {
 }
 
 export const expire = (quote: QuoteDoc, now: Date): QuoteDoc =>
-  step(quote, "expired", { reason: "Nobody decided in time.", expiresAt: null }, now);
+  step(quote, "expired", { reason: REASONS.notDecided, expiresAt: null }, now);
 
 /** When the quote expires. */
 export const dueOf = ({ status, expiresAt }: QuoteDoc): Date | undefined =>

@@ -5,6 +5,7 @@ import { DAY_MS, later } from "#backbone/basics";
 import { actsForCustomer, type Order } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import type { ResourceDoc } from "#shared/fields";
+import { translateReason } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { viewOf } from "#shared/view";
 import type { ListingDoc, Policy } from "../listings/model.ts";
@@ -192,6 +193,7 @@ export const viewQuote = viewOf(QuoteSchema, (doc: QuoteDoc, actor: Actor) => {
     side: side ?? null,
     description: ofCustomer(doc.description),
     reason: doc.reason === null ? null : maskContacts(doc.reason),
+    reasonText: translateReason(doc.reason && maskContacts(doc.reason), actor.locale),
     offers: doc.offers.map((offer) => viewOffer(offer, doc.currency, ofProvider)),
     counters: doc.counters.map((counter) => viewCounter(counter, ofCustomer)),
   };

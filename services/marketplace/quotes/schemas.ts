@@ -8,6 +8,7 @@ import {
   line,
   nullable,
   oneOf,
+  ReasonText,
   resource,
   Time,
   text,
@@ -139,6 +140,7 @@ export const QuoteSchema = Type.Object({
   reason: nullable(
     Type.String({ description: "Reason given for the last change of status." }),
   ),
+  reasonText: ReasonText,
   offers: Type.Array(OfferSchema, { description: "Only the latest offer is valid." }),
   counters: Type.Array(CounterSchema),
   cancellation: PolicySchema,

@@ -1,6 +1,8 @@
 /** Renders a template for a channel and language. The result is plain text, so variables can't contain markup. Pure. */
+
 import { excerpt } from "#backbone/basics";
 import { findLanguage, type Language } from "#shared/languages";
+import { translateReason } from "#shared/reasons";
 import type { Channel } from "../channels/schemas.ts";
 import { createCatalogue } from "./catalogue.ts";
 import { compose } from "./mail/compose.ts";
@@ -34,6 +36,11 @@ function onTheirClock<V extends object>(variables: V, readerZone: string): V {
     : { ...variables, timeZone: readerZone };
 }
 
+const inTheirLanguage = <V extends object>(variables: V, locale: string): V =>
+  "reason" in variables && typeof variables.reason === "string"
+    ? { ...variables, reason: translateReason(variables.reason, locale) }
+    : variables;
+
 export function render<T extends Template>(
   template: T,
   channel: Channel,
@@ -43,7 +50,7 @@ export function render<T extends Template>(
   details: Details = {},
 ): Rendered {
   const catalogue = catalogueOf(locale);
-  const timed = onTheirClock(variables, readerZone);
+  const timed = onTheirClock(inTheirLanguage(variables, locale), readerZone);
   const text = catalogue.write(template, timed);
   if (channel === "email")
     return compose(template, timed, text, catalogue, details, readerZone);

@@ -544,6 +544,35 @@ export type Messages = {
     "title": (values: { displayName: string | number }) => string;
     "body": string;
   };
+  "reasons": {
+    "notPaidInTime": string;
+    "notPaid": string;
+    "paymentCancelled": string;
+    "cardDeclined": string;
+    "paymentRefused": string;
+    "amountTooSmall": (values: { value: string | number }) => string;
+    "notConfirmedInTime": string;
+    "paidAfterHold": string;
+    "paidInOtherStatus": string;
+    "paidTooLate": string;
+    "paidAlready": string;
+    "notApproved": string;
+    "noCheckIn": string;
+    "endedBeforeStart": string;
+    "residencyEnded": string;
+    "timeDoesNotExist": string;
+    "accountDeleted": string;
+    "customerMovedOut": string;
+    "providerUnavailable": string;
+    "documentExpired": (values: { value: string | number }) => string;
+    "workNotReported": string;
+    "changesNotReported": string;
+    "notDecided": string;
+    "jobCancelled": (values: { value: string | number }) => string;
+    "merged": (values: { value: string | number }) => string;
+    "deferralEnded": string;
+    "notReopened": (values: { value: string | number }) => string;
+  };
   "reminder": {
     "title": string;
     "intro": string;

@@ -2,7 +2,9 @@
  * Several people may report the same problem. Staff work on one ticket; the duplicates follow its status, so every
  * reporter is informed.
  */
+
 import { DANGERS } from "#shared/danger/kinds";
+import { fillReason, REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { dangerReportedAt, findStandingDanger, hasOwnDanger } from "../danger.ts";
 import {
@@ -110,7 +112,7 @@ export function follow(duplicate: TicketDoc, main: TicketDoc, now: Date): Ticket
     resolution,
     deferUntil,
     mergedInto: { id: main._id, number: main.number },
-    reason: `Merged into ticket ${main.number}.`,
+    reason: fillReason(REASONS.merged, main.number),
     sla: {
       first_response: pause(sla.first_response, calendar, now),
       solution: pause(sla.solution, calendar, now),

@@ -88,6 +88,9 @@ describeInChromium("paying", () => {
     const page = await logIn(ann, `/app/rooms/${id}?day=${nextWeek}`);
     await page.getByRole("button", { name: "18:00" }).click();
     await page.getByRole("button", { name: /^Book/ }).click();
+    await page.getByText("Please pay by").waitFor();
+    // Whoever leaves the payment is not sent back to it.
+    await link(page, "Back").click();
     await link(page, "Pay").click();
     await page.getByText("Please pay by").waitFor();
     const payment = page.url();

@@ -1,0 +1,61 @@
+/**
+ * The reasons that the system gives for a change of status. Documents and events hold these sentences in the same field as
+ * people's own reasons, so a sentence must never change. Readers get its message from the catalogues.
+ */
+import { namesOf } from "#backbone/basics";
+import { type Messages, messages } from "./messages.ts";
+
+export const REASONS = {
+  notPaidInTime: "It was not paid in time.",
+  notPaid: "It was not paid.",
+  paymentCancelled: "It was cancelled.",
+  cardDeclined: "The bank has declined the card too often.",
+  paymentRefused: "The bank has refused the payment.",
+  amountTooSmall: "Less than {value} can't be paid through the payment provider.",
+  notConfirmedInTime: "The payment could not be confirmed in time.",
+  paidAfterHold: "The payment arrived after the hold had ended.",
+  paidInOtherStatus: "The payment arrived when the booking was already {value}.",
+  paidTooLate: "The payment arrived too late, and the hours are available again.",
+  paidAlready: "The job was already paid.",
+  notApproved: "It was not approved before it was due to begin.",
+  noCheckIn: "Nobody checked in in time.",
+  endedBeforeStart: "The booking ended before it began.",
+  residencyEnded: "The residency used for the booking has ended.",
+  timeDoesNotExist: "This time does not exist in the building's corrected time zone.",
+  accountDeleted: "The account was deleted.",
+  customerMovedOut: "The customer has moved out.",
+  providerUnavailable: "The provider no longer accepts work.",
+  documentExpired: "A document has expired: {value}.",
+  workNotReported: "The provider has not reported that the work is done.",
+  changesNotReported: "The provider has not reported that the changes are done.",
+  notDecided: "Nobody decided in time.",
+  jobCancelled: "The job was cancelled: {value}",
+  merged: "Merged into ticket {value}.",
+  deferralEnded: "The date until which it was deferred has been reached.",
+  notReopened: "Resolved and not reopened for {value} days.",
+} as const satisfies Record<keyof Messages["reasons"], string>;
+
+export const fillReason = (
+  reason: `${string}{value}${string}`,
+  value: string | number,
+): string => reason.split("{value}").join(String(value));
+
+/** A person's own reason stays as it is. */
+export function translateReason(
+  reason: string | null,
+  locale: string | undefined,
+): string | null {
+  if (reason === null) return null;
+  for (const key of namesOf(REASONS)) {
+    const [start = "", end] = REASONS[key].split("{value}");
+    const fits =
+      end === undefined
+        ? reason === start
+        : reason.startsWith(start) && reason.endsWith(end);
+    if (!fits) continue;
+    const message = messages(locale).reasons[key];
+    const value = reason.slice(start.length, reason.length - (end ?? "").length);
+    return typeof message === "string" ? message : message({ value });
+  }
+  return reason;
+}
