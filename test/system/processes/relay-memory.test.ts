@@ -9,7 +9,7 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import { memoryOf } from "../../../proof/world/deployed.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
 import { countUnpublished } from "../../../proof/world/outbox.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { DEADLINE_MS, waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const ROWS = 600;
@@ -58,10 +58,16 @@ describe("the deployed relay", () => {
       ...memoryOf("relay"),
     });
     const allMarked = async () => {
-      const isDone = async () =>
-        node.child.signalCode !== null || (await countUnpublished(db)) === 0;
-      await waitFor(isDone, { deadlineMs: 240_000, message: "all of them marked" });
-      const unpublished = await countUnpublished(db);
+      let unpublished = await countUnpublished(db);
+      while (unpublished > 0 && node.child.signalCode === null) {
+        const hasProgress = async () =>
+          node.child.signalCode !== null || (await countUnpublished(db)) < unpublished;
+        await waitFor(hasProgress, {
+          deadlineMs: 3 * DEADLINE_MS,
+          message: `fewer than ${unpublished} unpublished rows`,
+        });
+        unpublished = await countUnpublished(db);
+      }
       expect({ endedBy: node.child.signalCode, unpublished }).toEqual({
         endedBy: null,
         unpublished: 0,
