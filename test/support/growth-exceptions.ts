@@ -182,6 +182,18 @@ const EXCEPTIONS: readonly Exception[] = [
     growsWith: ["buildings", "years"],
     why: "It counts the work of all buildings.",
   },
+  {
+    asked: /^\/ops\/jobs[ ?]/,
+    reads: "billing.backbone.schedules",
+    growsWith: ["scan"],
+    why: "There is one document for each repeating kind of job.",
+  },
+  {
+    asked: /^\/ops\/jobs[ ?]/,
+    reads: "relay.backbone.node_reports",
+    growsWith: ["scan"],
+    why: "There is one document for each node.",
+  },
 ];
 
 /** Lists and reports for which the month leaves nothing to ask about. */
