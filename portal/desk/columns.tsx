@@ -1,6 +1,7 @@
 import type { Ticket } from "../api/api.ts";
 import { Denial } from "../danger/advice.tsx";
 import { DangerMark } from "../danger/mark.tsx";
+import { t as danger } from "../danger/words.ts";
 import type { Column } from "../data-table/data-table.tsx";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { Ago } from "../print/print.tsx";
@@ -36,7 +37,7 @@ const timeColumn = (
     <span
       class={`desk-time ${id === "due" && isOverdue(row) ? "text-danger-emphasis fw-semibold" : ""}`}
     >
-      {at(row) && (id === "due" && row.danger ? ticket.atOnce : <Ago at={at(row)} />)}
+      {at(row) && (id === "due" && row.danger ? danger.atOnce : <Ago at={at(row)} />)}
     </span>
   ),
   wideOnly: true,

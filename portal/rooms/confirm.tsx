@@ -9,7 +9,8 @@ import { ActionButton } from "../ui/button.tsx";
 import { Choice } from "../ui/choice.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { isTaken, type Slot } from "./days.ts";
-import { span, toNextStep } from "./parts.tsx";
+import { toNextStep } from "./next-step.ts";
+import { span } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
 export type Booker = [userId: string, choose: (userId: string) => void];

@@ -6,7 +6,8 @@ import { moment } from "../language/format.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Facts, Page } from "../ui/page.tsx";
-import { span, toNextStep, useTimeZone } from "./parts.tsx";
+import { toNextStep } from "./next-step.ts";
+import { span, useTimeZone } from "./parts.tsx";
 import { explain, t, waits } from "./words.ts";
 
 export default function Waiting({ id }: { id: string }): VNode {

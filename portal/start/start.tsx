@@ -1,17 +1,16 @@
 /** One request fills a resident's view, because the frame around it needs five. */
 
+import { useQuery } from "@tanstack/preact-query";
 import { Bell, Megaphone, MessageSquareText, Wrench } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { DangerMark } from "../danger/mark.tsx";
 import { EventLink } from "../demo/demo.tsx";
 import { ago } from "../language/format.ts";
 import { Cover } from "../photos/cover.tsx";
 import { Marks } from "../posts/marks.tsx";
 import { Status, span, useTimeZone } from "../rooms/parts.tsx";
 import { SetupPrompt } from "../setup/prompt.tsx";
-import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
 import { TicketRows } from "../tickets/rows.tsx";
 import { terms } from "../tickets/terms.tsx";
@@ -26,13 +25,19 @@ import { Work } from "./work.tsx";
 export default function StartView(): VNode {
   const { me, isResident, isStaff } = usePerson();
   const start = useApi("/start");
+  // Residents need not load it with their first view.
+  const { data: Dangers } = useQuery({
+    queryKey: ["dangers.tsx"],
+    queryFn: async () => (await import("./dangers.tsx")).Dangers,
+    enabled: Boolean(start.data?.dangers?.length),
+  });
   return (
     <Page
       title={t.hello({ name: me.displayName })}
       wide={isStaff}
       actions={<Unread count={start.data?.unread?.notifications ?? 0} />}
     >
-      {start.data?.dangers?.[0] && <Dangers of={start.data.dangers} />}
+      {Dangers && start.data?.dangers?.[0] && <Dangers of={start.data.dangers} />}
       <SetupPrompt />
       {isResident && (
         <a class="btn btn-primary btn-lg w-100 py-3" href="/app/tickets/new">
@@ -43,19 +48,6 @@ export default function StartView(): VNode {
     </Page>
   );
 }
-
-const Dangers = ({ of }: { of: Start["dangers"] }): VNode => (
-  <Section title={t.dangers}>
-    <Rows>
-      {of.map(({ id, title, buildingId, buildingName, unitName, danger }) => (
-        <Row key={id} title={title} href={inBuilding(buildingId, `/app/tickets/${id}`)}>
-          <DangerMark of={danger} />
-          {unitName}, {buildingName}
-        </Row>
-      ))}
-    </Rows>
-  </Section>
-);
 
 const Unread = ({ count }: { count: number }): VNode => (
   <a class="btn btn-secondary d-lg-none px-2" href="/app/notifications">

@@ -142,7 +142,7 @@ function Comment({ of, ticket }: { of: TicketComment; ticket: Ticket }): VNode {
             · <Ago at={of.createdAt} />
           </span>{" "}
           {isInternal && <Badge tone="warning">{t.internal}</Badge>}{" "}
-          {of.isWithdrawal && <Badge tone="info">{t.asksToWithdraw}</Badge>}{" "}
+          {of.isWithdrawal && <Badge tone="info">{danger.asksToWithdraw}</Badge>}{" "}
           {duplicate && (
             <Badge>
               {terms.numbered({ number: duplicate.number })} · {duplicate.unitName}

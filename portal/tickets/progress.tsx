@@ -3,6 +3,7 @@ import { CalendarClock } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
+import { t as danger } from "../danger/words.ts";
 import { day, moment, time } from "../language/format.ts";
 import { Badge, Facts } from "../ui/page.tsx";
 import { isOverdue, Priority, Status } from "./terms.tsx";
@@ -19,7 +20,7 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
   const isRunning = status === "open" || status === "in_progress";
   const next = assigneeName ? t.takesCare({ name: assigneeName }) : !isStaff && t.waits;
   // Deadlines count service hours, but a danger does not wait for Monday.
-  const due = ticket.danger ? t.atOnce : moment(ticket.dueAt, zone);
+  const due = ticket.danger ? danger.atOnce : moment(ticket.dueAt, zone);
   return (
     <div aria-live="polite">
       <div class="d-flex flex-wrap gap-2 fs-5">

@@ -3,6 +3,7 @@ import { Star } from "lucide-preact";
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
 import { useAction } from "../api/hooks.ts";
+import { t as danger } from "../danger/words.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Problem } from "../ui/problem.tsx";
 import { tell } from "../ui/toast.tsx";
@@ -26,7 +27,7 @@ export function ReporterSteps({
             ticket={ticket}
             to="cancelled"
             title={t.withdraw}
-            help={ticket.danger ? t.dangerStays : undefined}
+            help={ticket.danger ? danger.staysOpen : undefined}
           />
         </div>
       )}

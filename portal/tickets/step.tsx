@@ -1,6 +1,7 @@
 import type { VNode } from "preact";
 import { api, type Input, type Ticket } from "../api/api.ts";
 import { DangerQuestion, readAnswer } from "../danger/question.tsx";
+import { t as danger } from "../danger/words.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
@@ -25,7 +26,7 @@ export function StepWithReason(props: {
   const { ticket, to } = props;
   async function send(values: Values): Promise<void> {
     const step = { to, reason: values.text("reason"), isEmergency: readAnswer(values) };
-    if ((await takeStep(ticket, step)).status !== to) tell(t.dangerStays);
+    if ((await takeStep(ticket, step)).status !== to) tell(danger.staysOpen);
   }
   const field = (
     <TextArea

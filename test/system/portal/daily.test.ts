@@ -437,10 +437,20 @@ describeInChromium("everyday work in the portal", () => {
         );
         await page.goto(`${rest.url}/app/desk`);
         await link(page, "Next page").waitFor();
-        return { asked: [...asked], rows: await page.locator("tbody tr").count() };
+        const isDangers = (url: string) => Number(url.includes("danger=true"));
+        return {
+          asked: [...asked].sort((a, b) => isDangers(a) - isDangers(b)),
+          rows: await page.locator("tbody tr").count(),
+        };
       }
       const few = await openWith(100);
-      expect(few).toEqual({ asked: [expect.stringContaining("limit=25")], rows: 25 });
+      expect(few).toEqual({
+        asked: [
+          expect.stringMatching(/danger=false.*limit=25/),
+          expect.stringContaining("danger=true"),
+        ],
+        rows: 25,
+      });
       expect(await openWith(10_000)).toEqual(few);
       await sees(page, "10,000 tickets");
       await link(page, "Next page").click();

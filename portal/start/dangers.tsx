@@ -1,0 +1,20 @@
+import type { VNode } from "preact";
+import type { Start } from "../api/api.ts";
+import { DangerMark } from "../danger/mark.tsx";
+import { inBuilding } from "../shell/address.ts";
+import { Row, Rows } from "../ui/page.tsx";
+import { Section } from "./section.tsx";
+import { t } from "./words.ts";
+
+export const Dangers = ({ of }: { of: Start["dangers"] }): VNode => (
+  <Section title={t.dangers}>
+    <Rows>
+      {of.map(({ id, title, buildingId, buildingName, unitName, danger }) => (
+        <Row key={id} title={title} href={inBuilding(buildingId, `/app/tickets/${id}`)}>
+          <DangerMark of={danger} />
+          {unitName}, {buildingName}
+        </Row>
+      ))}
+    </Rows>
+  </Section>
+);
