@@ -51,8 +51,8 @@ it.each(SETS.filter(({ searches }) => searches.length > 0))(
       if (text === "-") empty.push(ids.length === 0);
       else found.push(ids.slice(0, 3).includes(`${house}/${text}`));
     }
-    hold("The wanted text is among the first three", house, found);
-    hold("Nothing is shown where the house has nothing", house, empty);
+    hold("The first three search results include the right text", house, found);
+    hold("A search that no text matches shows nothing", house, empty);
   },
 );
 
@@ -83,9 +83,9 @@ it.each(SETS)(
         notMisled.push(!source || source.id === `${house}/${text}`);
       }
     }
-    hold("The answer has the fact, from the right text", house, right);
-    hold("No other text is quoted instead", house, notMisled);
-    hold("Without an answer, the text is among the search's first three", house, listed);
+    hold("The rules quote the right fact from the right text", house, right);
+    hold("The rules quote no wrong text", house, notMisled);
+    hold("The rules give no answer, but a search finds the right text", house, listed);
     hold("A question that no text answers gets no answer", house, declined);
   },
 );
