@@ -1,8 +1,12 @@
 import { it } from "@jest/globals";
+import { aptInstall } from "../../cli/system/apt.ts";
+import { which } from "../../cli/system/processes.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import { ADMIN, createProductWorld } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
-import { expectTour } from "../support/fixtures/tour.ts";
+import { expectShownOutput, expectTour } from "../support/fixtures/tour.ts";
+
+if (!which("jq")) await aptInstall("jq");
 
 const till = await setUp(async (defer) => {
   const world = await createProductWorld();
@@ -15,3 +19,8 @@ const till = await setUp(async (defer) => {
 const env = { API: `${till.rest.url}/api/v1`, ADMIN_PASSWORD: ADMIN.password };
 
 it("the tour of docs/developers/tour.md does what it says", () => expectTour(env));
+
+it.each(["docs/developers/calling-the-api.md", "docs/developers/month-of-fees.md"])(
+  "the commands of %s print what the page shows",
+  (page) => expectShownOutput(page, env),
+);
