@@ -2,8 +2,8 @@
 import Type, { type Static } from "typebox";
 import {
   Detail as AnyDetail,
-  deadLetterSchemas as ofBackbone,
   Item as AnyItem,
+  deadLetterSchemas as ofBackbone,
   page,
 } from "#backbone/operations";
 import { nullable } from "#shared/fields";
