@@ -43,17 +43,12 @@ import { withLogContext } from "../util/process/log-context.ts";
 import { Pause } from "../util/time/pause.ts";
 import { AttemptRunner } from "./attempt-runner.ts";
 import { BatchBackoff } from "./batching/batch-backoff.ts";
-import {
-  type Limits,
-  lingerOf,
-  type Plan,
-  takeNextBatch,
-} from "./batching/next-batch.ts";
 import { ConsumerMeter } from "./consumer-meter.ts";
 import { foreignEventsOf } from "./foreign-events.ts";
 import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
 import { buildHeartbeatReport } from "./heartbeat-report.ts";
 import { MongoOutage } from "./mongo-outage.ts";
+import { type Limits, lingerOf, type Plan, takeNextBatch } from "./next-batch.ts";
 import { probeInbox } from "./probe-inbox.ts";
 import { RetryRouter } from "./retry-router.ts";
 import { isForOtherRelease } from "./skipped-events.ts";

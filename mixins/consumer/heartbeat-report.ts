@@ -1,7 +1,7 @@
 /** What a consumer says about the messages that it holds. It is worked out at the heartbeat, not for each message. */
 import type { ConsumerReport } from "../util/process/activity.ts";
-import type { Plan } from "./batching/next-batch.ts";
 import { HANDLER_TIMEOUT_MS } from "./handler-timeout.ts";
+import type { Plan } from "./next-batch.ts";
 import type { Work } from "./work-item.ts";
 
 /** When a heartbeat first saw each running transaction, in monotonic milliseconds. */

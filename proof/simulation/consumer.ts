@@ -4,15 +4,15 @@ import { deadLetterQueueOf, HEADER, queueOf } from "#backbone/operations";
 import { stateOf } from "../../mixins/amqp/delivery.ts";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
 import { RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
-import {
-  type Candidate,
-  type Plan,
-  takeNextBatch,
-} from "../../mixins/consumer/batching/next-batch.ts";
 import type {
   DeliveryStep,
   DeliverySteps,
 } from "../../mixins/consumer/delivery-steps.ts";
+import {
+  type Candidate,
+  type Plan,
+  takeNextBatch,
+} from "../../mixins/consumer/next-batch.ts";
 import type { Stored } from "./broker.ts";
 import { kindOf } from "./events.ts";
 import { Violation } from "./ledger.ts";

@@ -5,6 +5,7 @@ import fc from "fast-check";
 import type { EventHandler, Handlers } from "#backbone";
 import { backOff } from "#backbone/basics";
 import { matches } from "#backbone/support";
+import { handlerFor } from "../../mixins/consumer/handler.ts";
 import {
   type Candidate,
   IGNORED_LINGER_MS,
@@ -12,8 +13,7 @@ import {
   type Plan,
   SUSPECT_AFTER,
   takeNextBatch,
-} from "../../mixins/consumer/batching/next-batch.ts";
-import { handlerFor } from "../../mixins/consumer/handler.ts";
+} from "../../mixins/consumer/next-batch.ts";
 import {
   MAX_ATTEMPTS,
   mayWait,

@@ -160,7 +160,7 @@ export const mutants: readonly Mutant[] = [
     what: "An ordered service handles later events of an aggregate while an earlier one waits.",
     edits: [
       {
-        file: "mixins/consumer/batching/next-batch.ts",
+        file: "mixins/consumer/next-batch.ts",
         find: "if (mustWait(work)) heldUp.add(aggregate);",
         replace: "if (mustWait(work)) continue;",
       },

@@ -1,8 +1,8 @@
 /** Selects what a consumer handles next. Pure, except that it removes items from the given buffer. */
 
-import { HandlerTimeoutError } from "../../util/errors/errors.ts";
-import type { EventHandler } from "../handler.ts";
-import { BatchBackoff } from "./batch-backoff.ts";
+import { HandlerTimeoutError } from "../util/errors/errors.ts";
+import { BatchBackoff } from "./batching/batch-backoff.ts";
+import type { EventHandler } from "./handler.ts";
 
 /** A message that was delivered this often without being acked is suspected of killing its process. */
 export const SUSPECT_AFTER = 5;
