@@ -264,7 +264,7 @@ describe("the commands in docs/operators/operations.md", () => {
 
   const others = lines.filter((line) => !checks.includes(line));
   it.each(others)("`%s` exists, with its verb and options", async (line) => {
-    const [name, ...words] = line.split(" ");
+    const [name, ...words] = line.replace(/'[^']*'/g, "").split(" ");
     const help = await type(`${name} --help`);
     expect(help).toMatch(new RegExp(`Usage:.* ${name} `));
     const named = words.filter((word) => /^[a-z-]+$/.test(word));
