@@ -54,7 +54,7 @@ describe("metrics", () => {
     await waitFor(async () => hasBoth(await page()), { message: "both gauges" });
   });
 
-  it("has every metric of the table, except those of failures, schedules, payments and providers, which did not happen", async () => {
+  it("has every metric of the table, except those of failures, payments and providers, which did not happen", async () => {
     const page = await waitFor(
       async () => {
         const found = await scrape();
@@ -64,16 +64,18 @@ describe("metrics", () => {
       },
       { message: "an empty outbox" },
     );
+    // These have a line only after a problem, such as a lease that lapsed on a busy machine, or after the turn of a minute.
+    const byChance = [
+      "health.problems",
+      "schedule.last.timestamp.seconds",
+      "schedule.last.failed",
+    ];
     const missing = Object.keys(metrics.table).filter(
-      // It has a line only once there has been a problem, such as a lease that lapsed on a busy machine.
-      (name) => name !== "health.problems" && !page.has(metrics.prometheusName(name)),
+      (name) => !byChance.includes(name) && !page.has(metrics.prometheusName(name)),
     );
     expect(missing).toEqual([
       "consumer.foreign.total",
       "consumer.attempts.failed.total",
-      "schedule.next.timestamp.seconds",
-      "schedule.last.timestamp.seconds",
-      "schedule.last.failed",
       "payments.total",
       "webhooks.lag.seconds",
       "webhooks.total",
