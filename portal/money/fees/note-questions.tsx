@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import type { Answer } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { day, money } from "../../language/format.ts";
+import { daysLater } from "../../language/period.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Check } from "../../ui/fields.tsx";
 import { t } from "./words.ts";
@@ -12,8 +13,6 @@ export type Correction = Answer<
   "get",
   "/buildings/{id}/fee-corrections"
 >["corrections"][number];
-
-const DAY_MS = 86_400_000;
 
 /** @param read gives a note's answer by its id */
 export function toNoteAnswers(
@@ -32,10 +31,8 @@ export function toNoteAnswers(
 
 function ask({ charged, removedDays = [] }: Correction): string {
   const [first] = removedDays;
-  if (first && first.from > charged.from && first.to === charged.to) {
-    const lastDay = new Date(Date.parse(first.from) - DAY_MS).toISOString().slice(0, 10);
-    return t.noteForDaysAfter({ day: day(lastDay) });
-  }
+  if (first && first.from > charged.from && first.to === charged.to)
+    return t.noteForDaysAfter({ day: day(daysLater(first.from, -1)) });
   return t.noteForDays({
     days: removedDays.map(({ from, to }) => `${day(from)} – ${day(to)}`).join(", "),
   });
