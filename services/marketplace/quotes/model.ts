@@ -188,12 +188,13 @@ export const viewQuote = viewOf(QuoteSchema, (doc: QuoteDoc, actor: Actor) => {
   const shown = (by: Side) => (text: string) =>
     doc.booked || side === by ? text : maskContacts(text);
   const [ofCustomer, ofProvider] = [shown("customer"), shown("provider")];
+  const reason = doc.reason === null ? null : maskContacts(doc.reason);
   return {
     forBuilding: doc.forBuilding === true,
     side: side ?? null,
     description: ofCustomer(doc.description),
-    reason: doc.reason === null ? null : maskContacts(doc.reason),
-    reasonText: translateReason(doc.reason && maskContacts(doc.reason), actor.locale),
+    reason,
+    reasonText: translateReason(reason, actor.locale),
     offers: doc.offers.map((offer) => viewOffer(offer, doc.currency, ofProvider)),
     counters: doc.counters.map((counter) => viewCounter(counter, ofCustomer)),
   };
