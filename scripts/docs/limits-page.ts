@@ -180,11 +180,5 @@ With 1 GB of cache, the same import can fail and delay other writes. On such a s
 because they can need 4 bytes of memory for each pixel.
 
 **The text of an uploaded PDF** is read later by a background job, in a thread of its own.
-
-## For contributors
-
-A request within the limits must not block the event loop for more than 100 ms of processor time.
-[\`npm run fuzz -- limits\`](../contributors/testing.md#fuzz-tests-npm-run-fuzz) checks this. If your code needs longer, run it as a heavy task with \`inWorker\`.
-Or process a long list with \`inPieces\`, which lets other requests run between the pieces.
 `;
 }
