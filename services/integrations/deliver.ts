@@ -3,27 +3,27 @@
 import type { JobKind, NewJob } from "#backbone";
 import { whyUnbacked } from "./backing.ts";
 import { NotTakenError } from "./errors.ts";
-import { type DeliveryDoc, isFailing, pauseAfter, signedMessage } from "./model.ts";
-import { post, type Sent } from "./post.ts";
+import { type DeliveryDoc, getRetryDelayMs, isFailing, signedMessage } from "./model.ts";
+import { type PostResult, post } from "./post.ts";
 import { deliveries, disable, endpoints } from "./repository.ts";
 
 export interface DeliverData {
   deliveryId: string;
 }
 const KIND = "webhook";
-/** Separate, because slow external servers must not delay other jobs. */
+/** Webhooks have their own lane, so that a slow external server can't delay other jobs. */
 export const LANE = "webhooks";
 const TRIES_KEPT = 20;
 const GONE = 410;
 
-export const sendJob = (deliveryId: string): NewJob<DeliverData> => ({
+export const newDeliveryJob = (deliveryId: string): NewJob<DeliverData> => ({
   kind: KIND,
   key: deliveryId,
   data: { deliveryId },
   lane: LANE,
 });
 
-const isTaken = ({ answer }: Sent): boolean =>
+const isAccepted = ({ answer }: PostResult): boolean =>
   answer !== null && answer >= 200 && answer < 300;
 
 export const deliver: JobKind<"integrations", DeliverData> = {
@@ -33,35 +33,40 @@ export const deliver: JobKind<"integrations", DeliverData> = {
     const delivery = await deliveries(db).findOne({ _id: deliveryId });
     const endpoint =
       delivery && (await endpoints(db).findOne({ _id: delivery.endpointId }));
-    if (!delivery || !endpoint || endpoint.status === "disabled") return drop(deliveryId);
+    if (!delivery || !endpoint || endpoint.status === "disabled")
+      return markDropped(deliveryId);
     const reason = await whyUnbacked({ db, call, now: deps.clock() }, endpoint);
     if (reason)
       return async (tx) => {
         await disable(tx, endpoint._id, reason);
-        await drop(deliveryId)(tx);
+        await markDropped(deliveryId)(tx);
       };
-    const at = deps.clock();
-    const sent = await post(
+    const attemptedAt = deps.clock();
+    const result = await post(
       endpoint.url,
-      signedMessage(delivery, endpoint, at),
+      signedMessage(delivery, endpoint, attemptedAt),
       deps.isPrivateAllowed,
     );
-    // Recorded immediately, because the job may continue for a day.
+    // The attempt is recorded immediately and not at the end of the job, because the retries may go on for a day.
     await deliveries(db).updateOne(
       { _id: deliveryId },
-      { $push: { tries: { $each: [{ at, ...sent }], $slice: -TRIES_KEPT } } },
+      {
+        $push: {
+          tries: { $each: [{ at: attemptedAt, ...result }], $slice: -TRIES_KEPT },
+        },
+      },
     );
-    if (isTaken(sent)) return delivered(delivery);
-    if (sent.answer === GONE)
+    if (isAccepted(result)) return markDelivered(delivery);
+    if (result.answer === GONE)
       return async (tx) => {
         await disable(tx, endpoint._id, "gone");
-        await drop(deliveryId)(tx);
+        await markDropped(deliveryId)(tx);
       };
     throw new NotTakenError(
-      `The endpoint did not accept it: ${sent.fault ?? sent.answer}.`,
+      `The endpoint did not accept it: ${result.fault ?? result.answer}.`,
     );
   },
-  retryAfter: pauseAfter,
+  retryAfter: getRetryDelayMs,
   keepFailed: false,
   giveUp:
     ({ data: { deliveryId } }) =>
@@ -77,16 +82,16 @@ export const deliver: JobKind<"integrations", DeliverData> = {
     },
 };
 
-type Settled = Awaited<ReturnType<typeof deliver.run>>;
+type Outcome = Awaited<ReturnType<typeof deliver.run>>;
 
-const drop =
-  (deliveryId: string): Settled =>
+const markDropped =
+  (deliveryId: string): Outcome =>
   async (tx) => {
     await deliveries(tx).updateOne({ _id: deliveryId }, { $set: { status: "dropped" } });
   };
 
-const delivered =
-  ({ _id, endpointId }: DeliveryDoc): Settled =>
+const markDelivered =
+  ({ _id, endpointId }: DeliveryDoc): Outcome =>
   async (tx) => {
     await deliveries(tx).updateOne({ _id }, { $set: { status: "delivered" } });
     await endpoints(tx).updateOne({ _id: endpointId }, { $set: { deliveredAt: tx.now } });

@@ -69,16 +69,17 @@ export interface DeliveryDoc {
 
 export const hashKey = (secret: string): string =>
   createHash("sha256").update(secret).digest("base64url");
-export const keyOf = (id: string, secret: string): string =>
+/** Builds the API key that its owner sees, such as `rk_<id>.<secret>`. */
+export const formatApiKey = (id: string, secret: string): string =>
   `${KEY_PREFIX}${id}.${secret}`;
 
 /** Splits a key into id and secret. undefined: not an API key. */
-export function readKey(key: string): { id: string; secret: string } | undefined {
+export function parseApiKey(key: string): { id: string; secret: string } | undefined {
   const [, id, secret] = /^rk_([0-9a-f-]{36})\.([\w-]{43})$/.exec(key) ?? [];
   return id && secret ? { id, secret } : undefined;
 }
 
-export const isRight = (
+export const isValidSecret = (
   { hash, expiresAt }: ApiKeyDoc,
   secret: string,
   now: Date,
@@ -101,10 +102,10 @@ export const managesAll = (actor: Actor, buildingIds: readonly string[]): boolea
 /** Endpoints of which the caller manages all buildings. */
 export function managedBy(actor: Actor): object {
   if (isAdmin(actor)) return {};
-  const mine = actor.roles.flatMap(({ role, buildingId }) =>
+  const managedIds = actor.roles.flatMap(({ role, buildingId }) =>
     role === "manager" ? (buildingId ?? []) : [],
   );
-  return { buildingIds: { $in: mine, $not: { $elemMatch: { $nin: mine } } } };
+  return { buildingIds: { $in: managedIds, $not: { $elemMatch: { $nin: managedIds } } } };
 }
 
 export const viewKey = viewOf(ApiKeySchema);
@@ -118,22 +119,22 @@ export const rotated = ({ secret }: EndpointDoc, next: string, now: Date) => ({
   formerSecret: { secret, until: later(now, OVERLAP_MS) },
 });
 type Secrets = Pick<EndpointDoc, "secret" | "formerSecret">;
-const secretsOf = ({ secret, formerSecret }: Secrets, at: Date): string[] =>
-  formerSecret && formerSecret.until > at ? [secret, formerSecret.secret] : [secret];
+const listValidSecrets = ({ secret, formerSecret }: Secrets, now: Date): string[] =>
+  formerSecret && formerSecret.until > now ? [secret, formerSecret.secret] : [secret];
 
-/** Headers and body as specified by standardwebhooks.com. @param at time of this attempt */
+/** Headers and body as specified by standardwebhooks.com. @param now time of this attempt */
 export function signedMessage(
   { eventId, eventType, occurredAt, payload }: DeliveryDoc,
   secrets: Secrets,
-  at: Date,
+  now: Date,
 ) {
   const body = JSON.stringify({
     type: eventType,
     timestamp: occurredAt.toISOString(),
     data: payload,
   });
-  const seconds = String(Math.floor(at.getTime() / 1_000));
-  const signatures = secretsOf(secrets, at).map((secret) => {
+  const seconds = String(Math.floor(now.getTime() / 1_000));
+  const signatures = listValidSecrets(secrets, now).map((secret) => {
     const key = Buffer.from(secret.replace(/^whsec_/, ""), "base64");
     return `v1,${createHmac("sha256", key).update(`${eventId}.${seconds}.${body}`).digest("base64")}`;
   });
@@ -159,8 +160,8 @@ const PAUSES_MS = [
   6 * HOUR,
   10 * HOUR,
 ];
-/** null: give up. */
-export const pauseAfter = (failures: number): number | null =>
+/** Returns the delay before the next attempt, or null if the delivery has failed permanently. */
+export const getRetryDelayMs = (failures: number): number | null =>
   PAUSES_MS[failures - 1] ?? null;
 
 /** After a message could not be delivered for a day: whether no later message was delivered either. */

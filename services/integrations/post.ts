@@ -8,7 +8,7 @@ import { useAgent } from "request-filtering-agent";
 
 const TIMEOUT_MS = 10_000;
 
-export interface Sent {
+export interface PostResult {
   /** HTTP status. null: there was no response. */
   answer: number | null;
   /** Code for the reason why there was no response. */
@@ -25,13 +25,13 @@ export function post(
   url: string,
   { headers, body }: Message,
   isPrivateAllowed: boolean,
-): Promise<Sent> {
+): Promise<PostResult> {
   const request = url.startsWith("https:") ? requestHttps : requestHttp;
   return new Promise((resolve) => {
     const fail = (error: NodeJS.ErrnoException) =>
-      resolve({ answer: null, fault: faultOf(error) });
+      resolve({ answer: null, fault: classifyError(error) });
     try {
-      const sent = request(url, {
+      const outgoing = request(url, {
         method: "POST",
         headers: { ...headers, "content-length": Buffer.byteLength(body) },
         agent: useAgent(url, {
@@ -40,21 +40,21 @@ export function post(
         }),
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
-      sent.once("error", fail);
-      sent.once("response", (response) => {
+      outgoing.once("error", fail);
+      outgoing.once("response", (response) => {
         resolve({ answer: response.statusCode ?? 0, fault: null });
         // The response body is not needed.
         response.destroy();
       });
-      sent.end(body);
+      outgoing.end(body);
     } catch (error) {
       fail(error as Error);
     }
   });
 }
 
-/** The address filter's error has no code. */
-function faultOf({ name, code, message }: NodeJS.ErrnoException): string {
+/** Returns our code for a failed request. The address filter's error has no code, so it is recognised by its message. */
+function classifyError({ name, code, message }: NodeJS.ErrnoException): string {
   if (/is not allowed/.test(message)) return "ADDRESS_NOT_PUBLIC";
   if (name === "AbortError" || name === "TimeoutError") return "NO_ANSWER_IN_TIME";
   if (code === "ENOTFOUND" || code === "EAI_AGAIN") return "NAME_NOT_FOUND";

@@ -4,8 +4,8 @@ import { Webhook } from "standardwebhooks";
 import {
   type DeliveryDoc,
   type EndpointDoc,
+  getRetryDelayMs,
   isFailing,
-  pauseAfter,
   rotated,
   signedMessage,
 } from "../../services/integrations/model.ts";
@@ -72,7 +72,11 @@ describe("a signed message", () => {
 
   it("is tried for a day, less and less often, and then given up", () => {
     const pauses: number[] = [];
-    for (let pause = pauseAfter(1); pause !== null; pause = pauseAfter(pauses.length + 1))
+    for (
+      let pause = getRetryDelayMs(1);
+      pause !== null;
+      pause = getRetryDelayMs(pauses.length + 1)
+    )
       pauses.push(pause);
     expect(pauses).toEqual([...pauses].sort((a, b) => a - b));
     const hours = pauses.reduce((sum, pause) => sum + pause, 0) / 3_600_000;

@@ -1,16 +1,16 @@
 import { HOUR_MS } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { ApiKeyInvalidError } from "../errors.ts";
-import { actorOfKey, isRight, readKey } from "../model.ts";
+import { actorOfKey, isValidSecret, parseApiKey } from "../model.ts";
 import { findKey, keys } from "../repository.ts";
 
 /** Not cached, so that revoked keys stop working immediately. */
 export const authenticate = implement(
   "integrations.authenticate",
   async ({ params, store: { db }, now, call }) => {
-    const sent = readKey(params.key);
+    const sent = parseApiKey(params.key);
     const key = sent && (await findKey(db, sent.id));
-    if (!key || !isRight(key, sent.secret, now)) throw new ApiKeyInvalidError();
+    if (!key || !isValidSecret(key, sent.secret, now)) throw new ApiKeyInvalidError();
     const owner = await call("iam.getActor", { userId: key.ownerId });
     const actor = actorOfKey(key, owner);
     if (actor.roles.length === 0) throw new ApiKeyInvalidError();

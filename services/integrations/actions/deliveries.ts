@@ -1,7 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { sendJob } from "../deliver.ts";
+import { newDeliveryJob } from "../deliver.ts";
 import { EndpointDisabledError } from "../errors.ts";
 import { viewDelivery } from "../model.ts";
 import { deliveries, findEndpoint } from "../repository.ts";
@@ -28,7 +28,7 @@ export const resend = implement(
         again,
       );
       if (!found) throw new NotFoundError("The delivery");
-      await tx.reschedule(sendJob(deliveryId));
+      await tx.reschedule(newDeliveryJob(deliveryId));
       return viewDelivery(found);
     });
   },

@@ -1,7 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import type { FailedDelivery } from "#shared/operations/failed-deliveries";
-import { sendJob } from "../deliver.ts";
+import { newDeliveryJob } from "../deliver.ts";
 import { EndpointDisabledError } from "../errors.ts";
 import type { DeliveryDoc } from "../model.ts";
 import { deliveries, endpoints } from "../repository.ts";
@@ -44,7 +44,7 @@ export const retryFailed = implement("integrations.retryFailed", ({ params, stor
     if (!found) throw new NotFoundError("The failed delivery");
     const endpoint = await endpoints(tx).findOne({ _id: found.endpointId });
     if (endpoint?.status !== "active") throw new EndpointDisabledError();
-    await tx.reschedule(sendJob(found._id));
+    await tx.reschedule(newDeliveryJob(found._id));
     return view(found);
   }),
 );

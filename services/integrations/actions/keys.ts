@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { DAY_MS, later, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { type ApiKeyDoc, hashKey, keyOf, managesAll, viewKey } from "../model.ts";
+import { type ApiKeyDoc, formatApiKey, hashKey, managesAll, viewKey } from "../model.ts";
 import { disableAll, keys } from "../repository.ts";
 
 export const createKey = implement(
@@ -22,7 +22,7 @@ export const createKey = implement(
       lastUsedAt: null,
     };
     await store.inTransaction((tx) => keys(tx).insertOne(doc));
-    return { ...viewKey(doc), key: keyOf(doc._id, secret) };
+    return { ...viewKey(doc), key: formatApiKey(doc._id, secret) };
   },
 );
 

@@ -2,7 +2,7 @@ import type { BatchHandler } from "#backbone";
 import { newId, tableOf } from "#backbone/basics";
 import { personIn } from "#backbone/contracts";
 import { UNHURRIED } from "#shared/flow/lingering";
-import { sendJob } from "../deliver.ts";
+import { newDeliveryJob } from "../deliver.ts";
 import type { DeliveryDoc } from "../model.ts";
 import { deliveries, endpoints } from "../repository.ts";
 import { WEBHOOK_EVENTS, type WebhookEvent } from "../schemas.ts";
@@ -43,7 +43,7 @@ const send: BatchHandler<WebhookEvent, "integrations"> = {
         );
       if (made.length === 0) continue;
       deliveries(own).later.insertMany(made);
-      await own.schedule(...made.map(({ _id }) => sendJob(_id)));
+      await own.schedule(...made.map(({ _id }) => newDeliveryJob(_id)));
     }
   },
 };
