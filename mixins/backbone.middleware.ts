@@ -7,13 +7,13 @@ import type {
   ServiceBroker,
 } from "moleculer";
 import { type Backbone, createBackbone } from "./backbone.ts";
+import { createInputRestorer } from "./compat/restore-input/input-restorer.ts";
 import { sampleProblems } from "./health/health.ts";
 import { flushFinished } from "./idempotency/finished.ts";
 import { withIdempotency } from "./idempotency.mixin.ts";
 import { endOrphans } from "./mongo/orphans.ts";
 import { waitForMongo } from "./mongo/wait-for-mongo.ts";
 import type { BackboneOptions } from "./options.ts";
-import { createInputRestorer } from "./outbox/restore-input/input-restorer.ts";
 import { transaction } from "./outbox.mixin.ts";
 import { relayMixin } from "./relay.mixin.ts";
 import { type Call, guardCalls, scopeAction, scopeListener } from "./service/calls.ts";

@@ -5,6 +5,7 @@
 
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
+import type { RunFunction } from "../compat/restore-input/input-restorer.ts";
 import { RolledBack } from "../mongo/guard-ending.ts";
 import type { Run } from "../mongo/run.ts";
 import { findRun, getScope, inScope, isCall, type Scope } from "../mongo/scope.ts";
@@ -12,7 +13,6 @@ import { withTransaction } from "../mongo/with-transaction.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { warnOnce } from "../util/process/warnings.ts";
-import type { RunFunction } from "./restore-input/input-restorer.ts";
 import { type OpenTx, openTx, type TransactionOptions, type Tx } from "./tx.ts";
 
 type Work<R> = (tx: Tx) => Promise<R>;

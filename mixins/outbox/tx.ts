@@ -2,6 +2,7 @@
 
 import type { ClientSession, Db, Document, MongoClient } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
+import type { InputRestorer } from "../compat/restore-input/input-restorer.ts";
 import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import type { SendWrites } from "../mongo/batching/write-buffer.ts";
@@ -23,7 +24,6 @@ import {
   replaceJob,
 } from "./job-row.ts";
 import { lock } from "./lock.ts";
-import type { InputRestorer } from "./restore-input/input-restorer.ts";
 import type { OutboxRow, PublishOptions } from "./row.ts";
 import { type OpenTransaction, writeEvent, writeRow } from "./write-event.ts";
 

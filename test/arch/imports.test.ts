@@ -51,9 +51,14 @@ const ROOMS =
   jobs dead-letters consumer relay health service db operations testing compat index.ts entries internal`.split(
     /\s+/,
   );
-/** The mixins and the middleware lie at the top, and their parts in `service/`. */
+/** The mixins and the middleware rank with their parts in `service/`, and `restore-input/` with the transactions that call it. */
 const levelOf = (file: string): number =>
-  ROOMS.indexOf(file.split("/")[1].replace(/^\w+\.(mixin|middleware)\.ts$/, "service"));
+  ROOMS.indexOf(
+    file
+      .replace("/compat/restore-input/", "/outbox/")
+      .split("/")[1]
+      .replace(/^\w+\.(mixin|middleware)\.ts$/, "service"),
+  );
 
 /** A circle of places that import each other, as text; undefined: none. */
 function circleOf(

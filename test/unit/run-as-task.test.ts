@@ -4,7 +4,7 @@ import { expect, it } from "@jest/globals";
 
 // A copy of its own, because brokers of other test files may use the shared one.
 const { runAsTask, unwatchRunningCode, watchRunningCode } = await import(
-  "../../mixins/outbox/restore-input/run-as-task.ts?own"
+  "../../mixins/compat/restore-input/run-as-task.ts?own"
 );
 
 it("is on until its last user stops, and for a task without any", async () => {

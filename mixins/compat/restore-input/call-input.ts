@@ -6,9 +6,9 @@
 import type { Context } from "moleculer";
 import { isCopyable } from "../../mongo/snapshot.ts";
 import type { TransactionAttempt } from "../../mongo/transaction-attempt.ts";
+import { InputChangedError } from "../../outbox/errors.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
 import { warnOnce } from "../../util/process/warnings.ts";
-import { InputChangedError } from "../errors.ts";
 import {
   type Change,
   ChangeFinder,
