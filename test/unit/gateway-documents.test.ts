@@ -80,6 +80,13 @@ describe("the OpenAPI document", () => {
     }
   });
 
+  it("says that an observer may call a route that is open to observers", () => {
+    const paths = document.paths as Record<string, Record<string, JsonObject>>;
+    expect(paths[`${API_PREFIX}/ops/nodes`]?.get?.description).toBe(
+      "Needs: observer or administrator.",
+    );
+  });
+
   it("tells a body only with the fields that come in it", () => {
     const rename = (
       openApi([things]).paths as Record<string, Record<string, JsonObject>>

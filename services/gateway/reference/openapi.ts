@@ -1,5 +1,5 @@
 /** The OpenAPI 3.1 document of the REST API, generated from the schemas that validate requests. */
-import type { Contract } from "#shared/contract";
+import type { Access, Contract } from "#shared/contract";
 import {
   API_PREFIX,
   honoursIfMatch,
@@ -90,11 +90,14 @@ function operation(route: Route, components: Components): JsonObject {
   });
 }
 
-const ACCESS: Readonly<Record<string, string>> = {
+const ACCESS: Readonly<Record<Access, string>> = {
+  public: "nothing",
   user: "a logged-in account",
   staff: "staff or manager of a building, or administrator",
   manager: "manager of a building, or administrator",
+  observer: "observer or administrator",
   admin: "administrator",
+  internal: "another service",
 };
 
 const isList = ({ type, anyOf }: { type?: unknown; anyOf?: unknown }): boolean =>
