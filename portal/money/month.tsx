@@ -6,6 +6,7 @@ import { useApi } from "../api/hooks.ts";
 import { today } from "../invoices/fields.tsx";
 import { day, money } from "../language/format.ts";
 import { type Figures, findWaitingSteps, sumOverdue } from "../overview/figures.ts";
+import { t as toDo } from "../overview/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
@@ -30,6 +31,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
   const links = useApi("/buildings/{id}/payer-links", { path }).data?.items ?? [];
   const corrections =
     useApi("/buildings/{id}/fee-corrections", { path }).data?.corrections ?? [];
+  const failedPayouts = overview.data?.items[0]?.money?.failedPayouts ?? 0;
   const missing = (["ownerName", "country", "iban", "currency"] as const).filter(
     (name) => !settings[name],
   );
@@ -53,6 +55,13 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
       <SplitNotice />
       <WaitingReminders buildingId={id} />
       <DueLetters />
+      {failedPayouts > 0 && (
+        <p class="alert alert-warning">
+          <a class="alert-link" href="/app/money/providers">
+            {toDo.payoutsFailed({ count: failedPayouts })}
+          </a>
+        </p>
+      )}
       {corrections.length > 0 && (
         <p class="alert alert-warning">
           <a class="alert-link" href="/app/money/fees">

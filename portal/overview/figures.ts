@@ -59,6 +59,7 @@ export function findWaitingSteps(money: NonNullable<Figures["money"]>, today: st
     bank: uploadAgain,
     transfers: openTransfers > 0,
     payers: currencies.some((sums) => sumOverdue(sums) > 0),
+    providers: Boolean(money.failedPayouts),
     books: closedUntil === null ? hasEarlierMonth : closedUntil < endOfLastMonth(today),
   };
 }

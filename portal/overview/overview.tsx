@@ -152,7 +152,7 @@ const Tile = (props: {
 function ToDo({ of }: { of: Figures }): VNode | null {
   const { timeZone } = useBuilding();
   if (!of.money) return null;
-  const { uncharged, openTransfers } = of.money;
+  const { uncharged, openTransfers, failedPayouts = 0 } = of.money;
   const next = findNextToCharge(of);
   const waiting = findWaitingSteps(of.money, today(timeZone));
   const others = [
@@ -160,6 +160,7 @@ function ToDo({ of }: { of: Figures }): VNode | null {
     ["bank", t.uploadAgain],
     ["transfers", t.transfersWait({ count: openTransfers })],
     ["payers", t.payersLate],
+    ["providers", t.payoutsFailed({ count: failedPayouts })],
     ["books", t.closeDue],
   ] as const;
   if (!Object.values(waiting).includes(true)) return null;

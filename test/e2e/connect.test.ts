@@ -1,10 +1,12 @@
 /** Whose money it is: connected accounts, transfers to providers, and payouts up to the bank statement. */
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
 import { Market, workTime } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { PAYOUT_TEXT } from "../../sandbox/funds.ts";
+import { ProviderRefusedError } from "../../services/billing/card-payments/errors.ts";
+import { sendTransfer } from "../../services/billing/payouts/send-transfer.ts";
 import { entry, message, payee, payment } from "../support/bank-files.ts";
 import { camt } from "../support/camt.ts";
 import { setUpProviderMoney } from "../support/fixtures/provider-money.ts";
@@ -288,6 +290,100 @@ describe("a provider", () => {
     ).toEqual([bank, 0]);
     await press("payOut");
     expect([SHARED, "payable"].map(await balances())).toEqual([0, 0]);
+    await expectBooksToBalance(world, rest, admin);
+  });
+
+  it("is paid by bank after the payment provider has rejected the transfer, but not while its result is unknown", async () => {
+    const market = new Market(till);
+    const sue = await rest.newPerson(admin, "Sue");
+    people.push(sue);
+    const { listing } = await market.provider(sue, manager, buildingId);
+    const account = await onboard(sue, "/connected-account");
+    const job = await market.booked(ann, sue, listing, workTime(clock(), 48, 2), 8_000);
+    await market.completed(ann, sue, job.id);
+    await quiet();
+    await wait(3 * DAY_MS);
+    await press("payOut");
+    const run = (body = {}) => rest.as(manager).post(`${HOUSE}/payout-runs`, body);
+    const payByBank = () => run({ bankJobIds: [job.id] });
+    const due = async () => (await get(`${HOUSE}/payout-preview`)).items;
+    const toDo = async () =>
+      (await till.broker.call("billing.getOverview", { buildingId })).failedPayouts;
+    const setAccount = () =>
+      rest.ok(
+        200,
+        rest.as(sue).call("PUT", "/payout-account", { holder: "Sue", iban: PATS_IBAN }),
+      );
+    expect((await payByBank()).body.code).toBe("NOT_PAYABLE_BY_BANK");
+
+    const first = (await rest.ok(201, run())).body;
+    await quiet();
+    const failure = expect.stringContaining("The balance does not cover");
+    const failed = {
+      transferred: 0,
+      version: 2,
+      unsentTransfers: [{ jobId: job.id, amount: 7_200, status: "failed", failure }],
+    };
+    expect(await get(`/payout-runs/${first.id}`)).toMatchObject(failed);
+    expect((await get(`${HOUSE}/payout-runs`)).items[0]).toMatchObject(failed);
+    expect(await toDo()).toBe(1);
+    expect(await due()).toMatchObject([
+      { transferFailure: failure, canPayByBank: false },
+    ]);
+    expect((await payByBank()).body.code).toBe("NOT_PAYABLE_BY_BANK");
+    await setAccount();
+    expect(await due()).toMatchObject([{ way: "provider", canPayByBank: true }]);
+
+    const outage = jest.spyOn(sandbox.book, "transfer").mockImplementation(() => {
+      throw new Error("An unknown error occurred.");
+    });
+    const second = (await rest.ok(201, run())).body;
+    expect(await get(`/payout-runs/${second.id}`)).toMatchObject({
+      transferred: 7_200,
+      unsentTransfers: [{ status: "pending" }],
+    });
+    expect((await payByBank()).body.code).toBe("NOT_PAYABLE_BY_BANK");
+    const attemptWithoutAccount = (attempts: number) =>
+      sendTransfer.run(
+        { data: { transferId: second.unsentTransfers[0].id }, attempts },
+        {
+          store: { db: world.client.db(`${world.env.DB_PREFIX}_billing`) },
+          deps: {
+            providerOf: () => ({
+              transfer: () =>
+                Promise.reject(new ProviderRefusedError("No such account.", true)),
+            }),
+          },
+        },
+      );
+    // Only on the first attempt does this rejection prove that nothing was sent.
+    await expect(attemptWithoutAccount(1)).resolves.toBeInstanceOf(Function);
+    await expect(attemptWithoutAccount(2)).rejects.toThrow("No such account.");
+    outage.mockRestore();
+    await house.until(
+      `/payout-runs/${second.id}`,
+      ({ transferred }) => transferred === 0,
+      "to fail",
+    );
+
+    const third = (await rest.ok(201, payByBank())).body;
+    expect(third).toMatchObject({ amount: 7_200, payouts: [{ holder: "Sue" }] });
+    expect((await payByBank()).body.code).toBe("NOT_PAYABLE_BY_BANK");
+    expect([await toDo(), await due()]).toEqual([0, []]);
+    expect(sandbox.book.funds.balances(account).size).toBe(0);
+    expect([SHARED, "payable"].map(await balances())).toEqual([0, 0]);
+
+    const download = async () => {
+      const text = String(
+        (await rest.as(manager).get(`/payout-runs/${third.id}.xml`)).body,
+      );
+      return [/<MsgId>(.*?)</.exec(text)[1], /<Dt>(.*?)</.exec(text)[1]];
+    };
+    const [messageId, day] = await download();
+    await wait(7 * DAY_MS);
+    const [laterId, laterDay] = await download();
+    expect(laterId).toBe(messageId);
+    expect(Date.parse(laterDay) - Date.parse(day)).toBeGreaterThanOrEqual(6 * DAY_MS);
     await expectBooksToBalance(world, rest, admin);
   });
 });

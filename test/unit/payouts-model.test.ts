@@ -122,10 +122,27 @@ describe("a payout run", () => {
       [account],
       now,
     );
-    const xml = painOf(run);
-    expect(xml).toContain("<Nm>Pat &amp; Sons &lt;Ltd&gt;</Nm>");
+    const xml = painOf(run, "2027-03-01");
+    expect(xml).toContain("<Nm>Pat &amp; Sons Ltd</Nm>");
     expect(xml).toContain('<InstdAmt Ccy="EUR">13.50</InstdAmt>');
     expect(xml).toContain("<MsgId>0197b5c4000070008000000000000001</MsgId>");
-    expect(codeOf(() => painOf({ ...run, currency: "USD" }))).toBe("PAYOUT_NOT_SEPA");
+    expect(codeOf(() => painOf({ ...run, currency: "USD" }, "2027-03-01"))).toBe(
+      "PAYOUT_NOT_SEPA",
+    );
+  });
+
+  it.each([
+    ["DE", "Şule Yılmaz’s Fensterdienst 4–6", "Sule Yilmaz's Fensterdienst 4-6"],
+    ["DE", "Müller & Söhne, Straße", "Müller &amp; Söhne, Straße"],
+    ["DE", "Mu\u0308ller", "Müller"],
+    ["DE", "Олена „Шевченко“", "Olena Shevchenko"],
+    ["DE", "Щ".repeat(70), "Shch".repeat(18).slice(0, 70)],
+    ["DE", "@!", "NOTPROVIDED"],
+    ["NL", "Müller & Söhne", "Muller + Sohne"],
+  ])("the file for a bank in %s spells the name %s as %s", (country, name, spelled) => {
+    const payer = { ...house, name, iban: `${country}00` };
+    const run = newRun("run", payer, jobs, [{ ...account, holder: name }], now);
+    const names = painOf(run, "2027-03-01").match(/(?<=<Nm>)[^<]*/g);
+    expect(names).toEqual([spelled, spelled, spelled]);
   });
 });

@@ -21,6 +21,9 @@ export async function ensureConnectIndexes(db: Db): Promise<void> {
       { key: { status: 1, amount: 1 } },
       { key: { "shares.buildingId": 1, _id: -1 } },
     ]),
-    providerTransfers(db).createIndex({ buildingId: 1, _id: -1 }),
+    providerTransfers(db).createIndexes([
+      { key: { buildingId: 1, _id: -1 } },
+      { key: { buildingId: 1, status: 1, _id: 1 } },
+    ]),
   ]);
 }

@@ -12,6 +12,7 @@ import {
   askedAccount,
   EarningSchema,
   EarningStatusSchema,
+  MAX_JOBS,
   RunSchema,
 } from "./schemas.ts";
 import { earningStates } from "./states.ts";
@@ -90,7 +91,17 @@ export const payoutActions = {
   createPayoutRun: action({
     summary: "Pay a building's providers the earnings that can no longer be disputed",
     access: "manager",
-    params: byId,
+    params: {
+      ...byId,
+      bankJobIds: Type.Optional(
+        Type.Array(Id, {
+          minItems: 1,
+          maxItems: MAX_JOBS,
+          description:
+            "Pay only these jobs, and pay them by bank transfer. Each must have `canPayByBank` in the payout preview.",
+        }),
+      ),
+    },
     result: RunSchema,
     rest: creation("/buildings/{id}/payout-runs", "/payout-runs/{id}"),
   }),
@@ -107,6 +118,18 @@ export const payoutActions = {
           way: described(
             oneOf("bank", "provider", "no_account", "held"),
             "By the building's bank, or by the payment provider. A run leaves out the others: the provider has named no account, or the customer's money is not available.",
+          ),
+          transferFailure: Type.Optional(
+            Type.String({
+              description:
+                "Why the payment provider has rejected the job's last transfer.",
+            }),
+          ),
+          canPayByBank: Type.Optional(
+            Type.Boolean({
+              description:
+                "With `transferFailure`: a run accepts the job in `bankJobIds`.",
+            }),
           ),
         }),
       ),

@@ -20,6 +20,10 @@ export const PayoutRunBusyError = conflict(
   "Somebody else pays out these jobs at this moment. Look at the building's payout runs.",
   { retryAfter: 1 },
 );
+export const NotPayableByBankError = conflict(
+  "NOT_PAYABLE_BY_BANK",
+  "bankJobIds may only name jobs that have canPayByBank in the payout preview: the job is unpaid, the payment provider has rejected its transfer, and its provider has entered a bank account.",
+);
 export const NotSepaError = conflict(
   "PAYOUT_NOT_SEPA",
   (currency: string) =>

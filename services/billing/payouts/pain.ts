@@ -1,4 +1,5 @@
 /** Renders a payout run as a SEPA credit transfer file (ISO 20022 pain.001.001.09). Pure. */
+import anyAscii from "any-ascii";
 import { excerpt } from "#backbone/basics";
 import { decimal } from "#shared/money";
 import { xmlOf } from "../basics/xml.ts";
@@ -8,14 +9,35 @@ import type { Payout, RunDoc } from "./run.ts";
 const NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09";
 /** References have at most 35 characters, so a UUID fits without its hyphens. */
 const reference = (id: string): string => id.replaceAll("-", "");
-/** Banks cut longer names, or refuse the file. */
-const nameOf = (text: string): string => excerpt(text, 70, "").trim();
+/** Matches a character outside the set that every SEPA bank accepts (EPC217-08). */
+const NOT_SEPA = /[^a-zA-Z0-9/?:().,'+ -]/gu;
+/** German banks accept these characters too. */
+const GERMAN = "äöüÄÖÜß&*$%";
 
-/** The standard prescribes the element order. @throws NoBankPayoutsError, NotSepaError */
-export function painOf(run: RunDoc): string {
+/** Spells a name so that the building's bank accepts it: "Şule’s" becomes "Sule's", and a name ends after 70 characters. */
+function spellName(name: string, isGermanBank: boolean): string {
+  const spelled = name
+    .normalize()
+    .replace(NOT_SEPA, (character) =>
+      isGermanBank && GERMAN.includes(character)
+        ? character
+        : anyAscii(character).replace("&", "+").replace(NOT_SEPA, " "),
+    );
+  return excerpt(spelled.replace(/ +/g, " ").trim(), 70, "").trim() || "NOTPROVIDED";
+}
+
+/**
+ * The standard prescribes the element order. Every download has the same `MsgId`, by which a bank recognises a file
+ * that it has already got.
+ * @param today the execution date, because banks may reject one in the past
+ * @throws NoBankPayoutsError, NotSepaError
+ */
+export function painOf(run: RunDoc, today: string): string {
   const { _id, house, currency, amount, payouts, createdAt } = run;
   if (payouts.length === 0) throw new NoBankPayoutsError();
   if (currency !== "EUR") throw new NotSepaError(currency);
+  const nameOf = (name: string): string =>
+    spellName(name, house.iban?.startsWith("DE") === true);
   const totals = {
     NbOfTxs: String(payouts.length),
     CtrlSum: decimal({ amount, currency }),
@@ -43,7 +65,7 @@ export function painOf(run: RunDoc): string {
         PmtMtd: "TRF",
         ...totals,
         PmtTpInf: { SvcLvl: { Cd: "SEPA" } },
-        ReqdExctnDt: { Dt: createdAt.toISOString().slice(0, 10) },
+        ReqdExctnDt: { Dt: today },
         Dbtr: { Nm: nameOf(house.name) },
         DbtrAcct: { Id: { IBAN: house.iban } },
         DbtrAgt: { FinInstnId: { Othr: { Id: "NOTPROVIDED" } } },

@@ -2,6 +2,10 @@
 
 import type { ResourceDoc } from "#shared/fields";
 import { viewOf } from "#shared/view";
+import {
+  type ProviderTransferDoc,
+  viewProviderTransfer,
+} from "../connected-accounts/model.ts";
 import { HouseAccountMissingError, NothingToPayOutError } from "./errors.ts";
 import { type EarningDoc, netOf } from "./model.ts";
 import { RunSchema } from "./schemas.ts";
@@ -27,6 +31,7 @@ export interface RunDoc extends ResourceDoc {
   house: { name: string; iban: string | null };
   currency: string;
   amount: number;
+  /** The sum of the transfers that the run has ordered, including those that have failed. */
   transferred?: number;
   payouts: Payout[];
 }
@@ -88,12 +93,22 @@ export function newRun(
   };
 }
 
-export const viewRun = viewOf(RunSchema, ({ payouts }: RunDoc) => ({
-  payouts: payouts.map(({ providerId, holder, iban, amount, jobIds }) => ({
-    providerId,
-    holder,
-    iban,
-    amount,
-    jobs: jobIds.length,
-  })),
-}));
+/** @param unsent the run's transfers that are pending or have failed */
+export const viewRun = viewOf(
+  RunSchema,
+  ({ payouts, transferred }: RunDoc, unsent: readonly ProviderTransferDoc[]) => ({
+    payouts: payouts.map(({ providerId, holder, iban, amount, jobIds }) => ({
+      providerId,
+      holder,
+      iban,
+      amount,
+      jobs: jobIds.length,
+    })),
+    ...(transferred !== undefined && {
+      transferred: unsent
+        .filter(({ status }) => status === "failed")
+        .reduce((rest, { amount }) => rest - amount, transferred),
+    }),
+    ...(unsent.length > 0 && { unsentTransfers: unsent.map(viewProviderTransfer) }),
+  }),
+);

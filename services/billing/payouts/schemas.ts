@@ -2,6 +2,10 @@
 import Type from "typebox";
 import { described, Id, line, nullable, oneOf, resource, Time } from "#shared/fields";
 import { Amount, Currency } from "../basics/schemas.ts";
+import { ProviderTransferSchema } from "../connected-accounts/schemas.ts";
+
+/** The maximum number of jobs per run. The rest go into the next run. */
+export const MAX_JOBS = 300;
 
 export const EarningStatusSchema = oneOf(
   "held",
@@ -50,8 +54,14 @@ export const RunSchema = Type.Object({
   transferred: Type.Optional(
     described(
       Amount,
-      "What the run sends to connected accounts through the payment provider, in minor units.",
+      "What the run sends to connected accounts through the payment provider, in minor units. Transfers that have failed don't count.",
     ),
+  ),
+  unsentTransfers: Type.Optional(
+    Type.Array(ProviderTransferSchema, {
+      description:
+        "The run's transfers to connected accounts that are pending or have failed.",
+    }),
   ),
   currency: Currency,
   payouts: Type.Array(

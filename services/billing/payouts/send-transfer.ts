@@ -1,6 +1,6 @@
 /** Pays a job's earning to its provider's connected account, from the customer's payment. */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
-import { ProviderRefusedError } from "../card-payments/errors.ts";
+import { isUnknownThere, ProviderRefusedError } from "../card-payments/errors.ts";
 import { PROVIDER_LANE } from "../card-payments/look.ts";
 import { payments } from "../card-payments/repository.ts";
 import type { ProviderTransferDoc } from "../connected-accounts/model.ts";
@@ -8,7 +8,7 @@ import { providerTransfers } from "../connected-accounts/repository.ts";
 import { payable } from "../ledger/accounts.ts";
 import { clearingOf, entryOf } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
-import { earnings } from "./repository.ts";
+import { earnings, runs } from "./repository.ts";
 
 const KIND = "send-transfer";
 
@@ -40,7 +40,7 @@ const end = (tx: Tx<"billing">, _id: string, failure: string | null) =>
 export const sendTransfer: JobKind<"billing", Data> = {
   kind: KIND,
   run: async (
-    { data: { transferId } },
+    { data: { transferId }, attempts },
     { store: { db }, deps },
   ): Promise<Settle<"billing">> => {
     const transfer = await providerTransfers(db).findOne({
@@ -56,10 +56,19 @@ export const sendTransfer: JobKind<"billing", Data> = {
       .providerOf(purse.name)
       .transfer({ transferId, paymentRef: purse.ref, destination, amount, currency })
       .catch((error: unknown) => {
-        if (error instanceof ProviderRefusedError) return { failure: error.message };
+        // A payment provider that no longer finds the payment or the account can't say whether an earlier attempt has
+        // sent the money. The transfer then stays pending, so that nobody pays the job a second time.
+        const mayBeSent = attempts > 1 && isUnknownThere(error);
+        if (error instanceof ProviderRefusedError && !mayBeSent)
+          return { failure: error.message };
         throw error;
       });
     return async (tx) => {
+      // The run shows the status of its transfers, so clients that ask for changed runs must get it again.
+      await runs(tx).updateOne(
+        { _id: runId },
+        { $set: { updatedAt: tx.now }, $inc: { version: 1 } },
+      );
       if ("failure" in sent) {
         await end(tx, transferId, sent.failure);
         await earnings(tx).updateOne(

@@ -14,10 +14,12 @@ export interface Sources {
 /**
  * An earning whose payment was taken back is in neither list until the customer has paid again.
  * Nor is one that was charged for a transfer, while the provider's account takes none: the building never got that money.
+ * @param avoidsTransfers a manager has chosen to pay from the building's bank account anyway
  */
 export async function bySource(
   tx: Tx<"billing">,
   due: readonly EarningDoc[],
+  { avoidsTransfers = false } = {},
 ): Promise<Sources> {
   const found = await payments(tx)
     .find({ _id: { $in: due.map(({ paymentId }) => paymentId) } })
@@ -35,7 +37,8 @@ export async function bySource(
     );
     if (payment?.returnedAmount) {
       if ((await stillOwed(tx, payment._id)) === 0) sources.byBank.push(earning);
-    } else if (account && payment?.provider?.account === undefined && netOf(earning) > 0)
+    } else if (avoidsTransfers) sources.byBank.push(earning);
+    else if (account && payment?.provider?.account === undefined && netOf(earning) > 0)
       sources.byTransfer.push({ earning, destination: account.ref });
     else if (!payment?.isForTransfer) sources.byBank.push(earning);
   }

@@ -40,6 +40,12 @@ export const MoneyOverviewSchema = Type.Object({
   openTransfers: Type.Integer({
     description: "Bank transfers that wait for a decision.",
   }),
+  failedPayouts: Type.Optional(
+    Type.Integer({
+      description:
+        "Marketplace jobs that are unpaid because the payment provider has rejected their transfer.",
+    }),
+  ),
   draftRuns: Type.Integer({ description: "Runs with drafts, also of imported charges." }),
   uploadAgain: Type.Boolean({ description: "A statement has to be uploaded again." }),
   closedUntil: nullable(described(Day, "The last closed day.")),

@@ -11,15 +11,17 @@ import { findSettings } from "../../invoices/repository.ts";
 import { sellerOf } from "../../invoices/settings.ts";
 import { bank, payable } from "../../ledger/accounts.ts";
 import { credit, debit, postEntry } from "../../ledger/postings.ts";
-import { NothingToPayOutError, PayoutRunBusyError } from "../errors.ts";
+import { loadDue, loadRejections } from "../due.ts";
+import {
+  NothingToPayOutError,
+  NotPayableByBankError,
+  PayoutRunBusyError,
+} from "../errors.ts";
 import { type EarningDoc, netOf, viewEarning } from "../model.ts";
 import { accounts, earnings, runs } from "../repository.ts";
 import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../run.ts";
 import { transferJob } from "../send-transfer.ts";
 import { bySource, type Sources } from "../sources.ts";
-
-/** The maximum number of jobs per run. The rest go into the next run. */
-const MAX_JOBS = 300;
 
 const serial = new Serial();
 
@@ -30,11 +32,11 @@ const serial = new Serial();
 export const createPayoutRun = implement(
   "billing.createPayoutRun",
   async ({ params, actor, store }) => {
-    const { id: buildingId } = params;
+    const { id: buildingId, bankJobIds } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     try {
       return await serial.run(buildingId, () =>
-        store.inTransaction((tx) => payAll(tx, buildingId)),
+        store.inTransaction((tx) => payAll(tx, buildingId, bankJobIds)),
       );
     } catch (error) {
       throw isWriteConflict(error) ? new PayoutRunBusyError() : error;
@@ -47,9 +49,11 @@ export const previewPayoutRun = implement(
   ({ params: { id }, actor, store }) => {
     if (!isManagerOf(actor, id)) throw new NotFoundError("The building");
     return store.inTransaction(async (tx) => {
-      const due = await dueIn(tx, id);
+      const due = await loadDue(tx, id);
       const { byBank, byTransfer } = await bySource(tx, due);
       const accounts = await loadAccounts(tx, byBank);
+      const rejections = await loadRejections(tx, id);
+      const payableByBank = await findPayableByBank(tx, due, rejections);
       const chooseWay = (
         one: EarningDoc,
       ): "provider" | "bank" | "no_account" | "held" => {
@@ -64,6 +68,10 @@ export const previewPayoutRun = implement(
           ...viewEarning(one),
           providerId: one.providerId,
           way: chooseWay(one),
+          ...(rejections.has(one._id) && {
+            transferFailure: rejections.get(one._id) ?? "",
+            canPayByBank: payableByBank.includes(one),
+          }),
         })),
       };
     });
@@ -78,22 +86,48 @@ const loadAccounts = (
     .find({ _id: { $in: due.flatMap(({ providerUserId }) => providerUserId ?? []) } })
     .toArray();
 
-async function payAll(tx: Tx<"billing">, buildingId: string) {
-  const all = await dueIn(tx, buildingId);
-  if (all.length === 0) throw new NothingToPayOutError(0);
-  const { byBank: due, byTransfer } = await bySource(tx, all);
+/** Returns the due earnings that a manager may pay by bank, because the payment provider has rejected their transfer. */
+async function findPayableByBank(
+  tx: Tx<"billing">,
+  due: readonly EarningDoc[],
+  rejections: ReadonlyMap<string, string>,
+): Promise<EarningDoc[]> {
+  const rejected = due.filter(({ _id }) => rejections.has(_id));
+  const { byBank } = await bySource(tx, rejected, { avoidsTransfers: true });
+  const userIds = (await loadAccounts(tx, byBank)).map(({ _id }) => _id);
+  return byBank.filter(({ providerUserId }) => userIds.includes(providerUserId ?? ""));
+}
+
+/** @throws NothingToPayOutError, NotPayableByBankError */
+async function chooseSources(
+  tx: Tx<"billing">,
+  buildingId: string,
+  bankJobIds: string[] | undefined,
+): Promise<Sources> {
+  const due = await loadDue(tx, buildingId, bankJobIds);
+  if (!bankJobIds) {
+    if (due.length === 0) throw new NothingToPayOutError(0);
+    return bySource(tx, due);
+  }
+  const byBank = await findPayableByBank(tx, due, await loadRejections(tx, buildingId));
+  if (byBank.length < new Set(bankJobIds).size) throw new NotPayableByBankError();
+  return { byBank, byTransfer: [] };
+}
+
+async function payAll(tx: Tx<"billing">, buildingId: string, bankJobIds?: string[]) {
+  const { byBank: due, byTransfer } = await chooseSources(tx, buildingId, bankJobIds);
   const accounts = await loadAccounts(tx, due);
   const house = { buildingId, ...sellerOf(await findSettings(tx, buildingId)) };
   const sent = byTransfer.map(({ earning }) => earning);
   const run = newRun(newId(), house, due, accounts, tx.now, sent);
   await runs(tx).insertOne(run);
   for (const payout of run.payouts) await pay(tx, run, payout, due);
-  await transfer(tx, run, byTransfer);
+  const transfers = await transfer(tx, run, byTransfer);
   publishCorrection(tx, "providers_paid", run, {
     amount: run.amount + (run.transferred ?? 0),
     currency: run.currency,
   });
-  return viewRun(run);
+  return viewRun(run, transfers);
 }
 
 /** Each transfer is posted and announced once the payment provider has made it. */
@@ -101,8 +135,8 @@ async function transfer(
   tx: Tx<"billing">,
   { _id: runId, buildingId, currency }: RunDoc,
   due: Sources["byTransfer"],
-): Promise<void> {
-  if (due.length === 0) return;
+): Promise<ProviderTransferDoc[]> {
+  if (due.length === 0) return [];
   const transfers = due.map(
     ({ earning, destination }): ProviderTransferDoc => ({
       _id: newId(),
@@ -127,22 +161,7 @@ async function transfer(
   );
   await providerTransfers(tx).insertMany(transfers);
   await tx.schedule(...transfers.map(transferJob));
-}
-
-/** Due earnings in one currency; a building can only change it before anything is paid. */
-async function dueIn(tx: Tx<"billing">, buildingId: string): Promise<EarningDoc[]> {
-  const payable = {
-    buildingId,
-    status: "payable" as const,
-    dueAt: { $lte: tx.now },
-    dispute: { $ne: "opened" as const },
-  };
-  const due = await earnings(tx)
-    .find(payable)
-    .sort({ dueAt: 1 })
-    .limit(MAX_JOBS)
-    .toArray();
-  return due.filter(({ currency }) => currency === due[0]?.currency);
+  return transfers;
 }
 
 /** Posts one entry per job, so that each stays traceable. */

@@ -4,7 +4,12 @@ import { NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
+import { readSnapshot } from "#shared/mongo/read-snapshot";
 import { sheetOf, sheetSums } from "#shared/text/spreadsheet";
+import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
+import { providerTransfers } from "../../connected-accounts/repository.ts";
+import { dayIn } from "../../ledger/calendar.ts";
+import { readCalendar } from "../../ledger/periods.ts";
 import { painOf } from "../pain.ts";
 import { runs } from "../repository.ts";
 import { type RunDoc, viewRun } from "../run.ts";
@@ -17,24 +22,47 @@ async function findRun(db: Db, _id: string, actor: Actor): Promise<RunDoc> {
   return run;
 }
 
+const loadUnsent = (db: Db, buildingId: string): Promise<ProviderTransferDoc[]> =>
+  providerTransfers(db)
+    .find({ buildingId, status: { $in: ["pending", "failed"] } })
+    .toArray();
+
+const viewWith = (unsent: readonly ProviderTransferDoc[]) => (run: RunDoc) =>
+  viewRun(
+    run,
+    unsent.filter(({ runId }) => runId === run._id),
+  );
+
 export const listPayoutRuns = implement(
   "billing.listPayoutRuns",
   async ({ params, actor, store }) => {
     const { id: buildingId } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
-    return findPage(runs(store.db), { buildingId }, params, viewRun);
+    return readSnapshot(store.db, async (db) =>
+      findPage(
+        runs(db),
+        { buildingId },
+        params,
+        viewWith(await loadUnsent(db, buildingId)),
+      ),
+    );
   },
 );
 
 export const getPayoutRun = implement(
   "billing.getPayoutRun",
-  async ({ params, actor, store }) => viewRun(await findRun(store.db, params.id, actor)),
+  async ({ params, actor, store }) => {
+    const run = await findRun(store.db, params.id, actor);
+    return viewWith(await loadUnsent(store.db, run.buildingId))(run);
+  },
 );
 
 export const getPayoutRunXml = implement(
   "billing.getPayoutRunXml",
-  async ({ params, actor, store, sendFile }) => {
-    const file = Buffer.from(painOf(await findRun(store.db, params.id, actor)));
+  async ({ params, actor, store, now, sendFile }) => {
+    const run = await findRun(store.db, params.id, actor);
+    const { timeZone } = await readCalendar(store.db, run.buildingId);
+    const file = Buffer.from(painOf(run, dayIn(now, timeZone)));
     sendFile({
       name: `payouts-${params.id}.xml`,
       type: "application/xml",
@@ -47,7 +75,7 @@ export const getPayoutRunXml = implement(
 export const getPayoutRunCsv = implement(
   "billing.getPayoutRunCsv",
   async ({ params, actor, store }) => {
-    const { payouts, currency } = viewRun(await findRun(store.db, params.id, actor));
+    const { payouts, currency } = viewRun(await findRun(store.db, params.id, actor), []);
     const columns = ["holder", "iban", "amount", "currency", "jobs", "providerId"];
     const { acceptLanguage } = params;
     const rows = payouts.map(({ amount, ...one }) => ({

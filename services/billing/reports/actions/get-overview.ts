@@ -8,6 +8,7 @@ import { plans, runs } from "../../house-fees/repository.ts";
 import { invoices } from "../../invoices/repository.ts";
 import { type Calendar, dayIn } from "../../ledger/calendar.ts";
 import { readCalendar } from "../../ledger/periods.ts";
+import { countFailedPayouts } from "../../payouts/due.ts";
 import { AGES, type MoneyOverview } from "../contract.ts";
 import {
   aggregateDebts,
@@ -78,6 +79,7 @@ export const getOverview = implement(
       currencies,
       uncharged,
       openTransfers,
+      failedPayouts: await countFailedPayouts(db, buildingId, now),
       draftRuns: drafted.length,
       uploadAgain: again !== null,
       closedUntil: calendar.closedUntil,
