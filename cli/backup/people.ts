@@ -1,7 +1,7 @@
 /** Deletes accounts again that were deleted after the backup and would return with it. */
 import type { MongoClient } from "mongodb";
 import { ERASED, type ErasedDoc } from "#backbone/support";
-import { DELETE_AGAIN } from "../../services/iam/contract.ts";
+import { DELETE_AGAIN_JOB } from "../../services/iam/contract.ts";
 import { writeAs } from "../installation/transaction.ts";
 
 /** Reads the ids from the databases that will be replaced, before that happens. @returns ids */
@@ -26,6 +26,6 @@ export async function deleteOnceMore(
 ): Promise<void> {
   for (const userId of userIds)
     await writeAs({ client, prefix }, "iam", "system:restore", (tx) =>
-      tx.schedule({ kind: DELETE_AGAIN, key: userId, data: { userId } }),
+      tx.schedule({ kind: DELETE_AGAIN_JOB, key: userId, data: { userId } }),
     );
 }

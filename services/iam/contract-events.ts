@@ -1,4 +1,4 @@
-/** Events of accounts. */
+/** Declares the events that the iam service publishes about user accounts. */
 import Type from "typebox";
 import { event, olderVersion, versionedEvent } from "#shared/contract";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
@@ -6,13 +6,13 @@ import { deputyEvents } from "./deputies/contract.ts";
 import { StaffRole } from "./roles/contract.ts";
 import { RoleSchema } from "./schemas.ts";
 
-const invited = {
+const invitationFields = {
   invitationId: Id,
   buildingId: Id,
   locale: nullable(Type.String()),
   actorId: Type.String(),
 };
-const roleChange = {
+const roleChangeFields = {
   userId: Id,
   role: RoleSchema,
   buildingId: nullable(Id),
@@ -21,7 +21,7 @@ const roleChange = {
   version: Type.Integer(),
   until: Type.Optional(described(Time, "For deputies: their last moment.")),
 };
-const EarlierRole = oneOf("admin", "manager", "staff", "resident", "provider");
+const RoleV1 = oneOf("admin", "manager", "staff", "resident", "provider");
 
 export const events = {
   "user.created": event(
@@ -54,9 +54,9 @@ export const events = {
     { personal: { of: "userId", blank: { changed: {} } } },
   ),
   "user.role_changed": versionedEvent(
-    [olderVersion({ ...roleChange, role: EarlierRole }, (payload) => payload)],
+    [olderVersion({ ...roleChangeFields, role: RoleV1 }, (payload) => payload)],
     {
-      ...roleChange,
+      ...roleChangeFields,
       followsAdmission: Type.Optional(
         Type.Boolean({ description: "A decision in the marketplace has caused it." }),
       ),
@@ -70,18 +70,22 @@ export const events = {
     },
   ),
   "user.email_verified": event({ userId: Id, version: Type.Integer() }),
-  // Address and token are requested when the e-mail is sent.
-  "staff_invitation.created": event({ ...invited, role: StaffRole }),
-  "manager_invitation.created": event(invited),
-  // Somebody has registered with an address that already has an account. Only its owner is informed, by e-mail.
+  // The invitation events contain neither the e-mail address nor the token. The notifications service fetches both when
+  // it sends the e-mail.
+  "staff_invitation.created": event({ ...invitationFields, role: StaffRole }),
+  "manager_invitation.created": event(invitationFields),
+  // Somebody has tried to register an address that already has an account. Only the account's owner is informed, by
+  // e-mail.
   "registration.repeated": event({
     registrationId: Id,
     userId: Id,
     verified: Type.Boolean(),
   }),
-  // Requested by somebody who knows the address. notifications asks for the token, so that no event contains it.
+  // Somebody has used "forgot password" with this account's address. The token is secret, so the notifications service
+  // fetches it instead of reading it from the event.
   "password_reset.created": event({ resetId: Id, userId: Id }),
-  // Both addresses get an e-mail if the new one is free. No event contains the addresses or the tokens.
+  // A change of the e-mail address was requested. `isFree` is true if no verified account has the new address, and both
+  // addresses then get an e-mail. The event contains no addresses or tokens.
   "email_change.created": event({ changeId: Id, userId: Id, isFree: Type.Boolean() }),
   "user.second_factor_changed": event({
     userId: Id,

@@ -1,4 +1,4 @@
-/** Actions with which other services ask about accounts. */
+/** Declares the internal actions with which other services look up accounts and tokens. */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { Id, NameSchema, nullable, Time } from "#shared/fields";
@@ -110,7 +110,7 @@ export const internalActions = {
     result: Type.Object({
       exists: Type.Boolean(),
       displayName: Type.String(),
-      /** null: the address is not verified. */
+      /** The e-mail address, or null if the account does not exist or its address is not verified. */
       email: nullable(Type.String()),
     }),
   }),

@@ -1,11 +1,11 @@
-/** The settings that only iam reads. */
+/** Declares the settings (environment variables) that only the iam service reads. */
 import { createPrivateKey } from "node:crypto";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
 import { normalisePassword } from "#shared/formats/password";
 import type { DomainSettings, ValuesOf } from "#shared/settings/env";
 import { checked, integer, oneOf, pattern, text } from "#shared/settings/setting-readers";
 
-/** An Ed25519 key, as PKCS#8 PEM in base64. */
+/** Returns true if the text is an Ed25519 private key, as a PKCS#8 PEM encoded in base64. */
 function isSigningKey(text: string): boolean {
   try {
     const pem = Buffer.from(text, "base64").toString();

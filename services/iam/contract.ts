@@ -38,16 +38,22 @@ import {
 
 export { ActorSchema };
 
-/** Job that a restore creates for everybody who has deleted their account since the backup. */
-export const DELETE_AGAIN = "delete-again";
+/**
+ * The type of the job that deletes an account again after a backup was restored. The restore schedules this job for
+ * every account that was deleted after the backup was made.
+ */
+export const DELETE_AGAIN_JOB = "delete-again";
 
 /**
- * Broadcast when the permissions or sessions of `userId` have changed, so that caches are cleared. Delivery is not
- * guaranteed.
+ * The Moleculer broadcast that tells all nodes to drop a user's cached permissions, because the user's roles or
+ * sessions have changed. Its payload is `{ userId }`. Delivery is not guaranteed.
  */
 export const SESSION_CHANGED = "iam.session.changed";
 
-/** Everything stored about a person. Every other service adds its part through its action `exportPerson`. */
+/**
+ * The export of all data that is stored about a user. Other services contribute their part through their action
+ * `exportPerson`.
+ */
 const ExportSchema = Type.Object({
   exportedAt: Time,
   account: UserSchema,

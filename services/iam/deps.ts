@@ -1,6 +1,6 @@
 import type { ServiceBroker } from "moleculer";
 import { SESSION_CHANGED } from "./contract.ts";
-import { type Party, partyOf } from "./passkeys/passkeys.ts";
+import { buildRelyingParty, type RelyingParty } from "./passkeys/passkeys.ts";
 import { Sealer } from "./second-factor/sealer.ts";
 import { ActorCache } from "./sessions/actor-cache.ts";
 import { Keyring } from "./sessions/keys.ts";
@@ -8,18 +8,25 @@ import { Tokens } from "./sessions/tokens.ts";
 
 /** Dependencies of iam's actions, created once per broker. */
 export interface IamDeps {
-  /** Loaded on first use, then cached. */
+  /**
+   * Returns the signing keys, and the helpers that sign tokens and encrypt secrets. They are loaded on first use, and
+   * then cached.
+   */
   secrets: () => Promise<{ keys: Keyring; tokens: Tokens; sealer: Sealer }>;
   cache: ActorCache;
-  /** Tells every node, including this one, to clear its cache for a user. Delivery is not guaranteed. */
+  /**
+   * Tells every node, including this one, to drop a user's cached permissions. Delivery to other nodes is not
+   * guaranteed.
+   */
   sessionChanged: (userId: string) => void;
-  /** Tells every node to reload the keys. */
+  /** Tells every node to reload the keys that sign tokens. */
   keysChanged: () => void;
+  /** The lifetime of an access token. */
   ttlSeconds: number;
-  /** Managers' and administrators' roles require a second factor. */
+  /** If true, the roles of managers, observers and administrators take effect only if the account has a second factor. */
   managersNeedSecondFactor: boolean;
-  party: Party;
-  /** Our name in authenticator apps. */
+  party: RelyingParty;
+  /** The name under which this installation appears in authenticator apps. */
   issuer: string;
 }
 
@@ -59,13 +66,14 @@ export function createDeps(broker: ServiceBroker): IamDeps {
       void broker.broadcast(SESSION_CHANGED, { userId });
     },
     keysChanged: () => {
-      // Clears the cache immediately, so that tokens of a revoked key are refused before the response is sent.
+      // Clears this node's cache without waiting for the broadcast, so that tokens signed with a revoked key are
+      // already rejected when the response is sent.
       cache.clear();
       void broker.broadcast(KEYS_CHANGED, {});
     },
     ttlSeconds: backbone.env.JWT_TTL_SECONDS,
     managersNeedSecondFactor: backbone.env.SECOND_FACTOR_FOR === "managers",
-    party: partyOf(backbone.env),
+    party: buildRelyingParty(backbone.env),
     issuer: backbone.env.JWT_ISSUER,
   };
 }

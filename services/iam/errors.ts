@@ -31,16 +31,19 @@ export const ResetExpiredError = invalid(
   "RESET_TOKEN_EXPIRED",
   "The reset token has expired. Request a new e-mail.",
 );
-/** The building names this person as its manager. */
+/** The manager role can't be revoked, because this user is the building's main manager (its `managerId`). */
 export const BuildingManagerError = conflict(
   "IS_BUILDING_MANAGER",
   "This person is the building's manager. Name another one first: PATCH /buildings/{id} with managerId.",
   (buildingId: string) => ({ buildingId }),
 );
-/** @param field in the body @param why a sentence */
+/**
+ * The password is too easy to guess. The arguments are the name of the request's password field, and a sentence with
+ * the reason.
+ */
 export const WeakPasswordError = invalid(
   "WEAK_PASSWORD",
-  (_field: string, why: string) => `This password is easy to guess: ${why}`,
+  (_field: string, reason: string) => `This password is easy to guess: ${reason}`,
   (field) => at(`/${field}`, "is easy to guess"),
 );
 export const WrongPasswordError = invalid(
@@ -79,15 +82,18 @@ export const EmailTokenError = invalid(
   "EMAIL_TOKEN_INVALID",
   "This link is no longer valid: the change was completed or has expired. Request it again.",
 );
-/** The same for unknown and deleted passkeys, and for wrong or outdated signatures. */
+/**
+ * One error for unknown or deleted passkeys and for wrong or outdated signatures, so that the response doesn't reveal
+ * the cause.
+ */
 export const PasskeyInvalidError = unauthenticated(
   "PASSKEY_INVALID",
   "This passkey was not accepted. Try again, or log in with your password.",
 );
 export const TooManyPasskeysError = conflict(
   "TOO_MANY_PASSKEYS",
-  (most: number) =>
-    `The account already has ${most} passkeys, which is the maximum. Delete one first.`,
+  (max: number) =>
+    `The account already has ${max} passkeys, which is the maximum. Delete one first.`,
 );
 export const TokenInvalidError = unauthenticated(
   "TOKEN_INVALID",
@@ -136,7 +142,10 @@ export const LastAdminError = conflict(
   "LAST_ADMIN",
   "The last administrator's role can't be revoked.",
 );
-/** The same for unknown, expired and withdrawn invitations, and for those used by somebody else. */
+/**
+ * One error for invitations that are unknown, expired, withdrawn or used by somebody else, so that the response doesn't
+ * reveal the cause.
+ */
 export const InvitationInvalidError = invalid(
   "INVITATION_INVALID",
   "This invitation is no longer valid. If you have already accepted it, log in; otherwise ask your building's manager for a new one.",

@@ -15,10 +15,10 @@ export function publishCreated(
 export function publishRoleChanged(
   tx: Tx<"iam">,
   { _id: userId, version }: UserDoc,
-  { grant, to: change, until, endsSessions: _, ...by }: RoleChange,
+  { grant, to: change, until, endsSessions: _, ...cause }: RoleChange,
 ): void {
-  const ends = until && { until: until.toISOString() };
-  const payload = { userId, ...grant, change, ...by, version, ...ends };
+  const untilField = until && { until: until.toISOString() };
+  const payload = { userId, ...grant, change, ...cause, version, ...untilField };
   tx.publish("user.role_changed", payload, {
     aggregateId: userId,
     aggregateVersion: version,
@@ -32,10 +32,10 @@ export function publishDeputy(
   actorId: string,
 ): void {
   const { userId, namedById, buildingIds } = deputy;
-  const time = { from: from.toISOString(), to: to.toISOString() };
+  const period = { from: from.toISOString(), to: to.toISOString() };
   tx.publish(
     `deputy.${step}`,
-    { deputyId, userId, namedById, buildingIds, ...time, actorId, version },
+    { deputyId, userId, namedById, buildingIds, ...period, actorId, version },
     { aggregateId: deputyId, aggregateVersion: version },
   );
 }
@@ -52,7 +52,7 @@ export function publishUpdated(
   );
 }
 
-export function publishRepeated(
+export function publishRegistrationRepeated(
   tx: Tx<"iam">,
   { _id: userId, emailVerifiedAt }: UserDoc,
 ): void {
@@ -76,7 +76,10 @@ export function publishSecondFactor(
   );
 }
 
-/** The event does not contain the address. Consumers that need it ask iam. */
+/**
+ * Publishes `user.email_verified`. The event leaves out the address, so consumers that need it must ask the iam
+ * service.
+ */
 export function publishEmailVerified(
   tx: Tx<"iam">,
   { _id: userId, version }: UserDoc,

@@ -1,4 +1,4 @@
-/** Types and rules for accounts and sessions. */
+/** The stored types of user accounts and sessions, and the pure functions that work on them. */
 
 import type { Actor, Membership, Role, RoleGrant } from "#shared/actor";
 import { viewOf } from "#shared/view";
@@ -6,20 +6,26 @@ import { SessionSchema } from "./accounts/contract.ts";
 import { RoleScopeError } from "./errors.ts";
 import { UserSchema } from "./schemas.ts";
 
-/** The latest state of a residency. It is kept after its end, so that a late event can't restore it. */
-export interface KnownResidency extends Membership {
+/**
+ * A copy of a residency's latest state, taken from the residency service's events. The copy is kept after the residency
+ * ends, so that an older event that arrives late can't restore the user's access.
+ */
+export interface ResidencyCopy extends Membership {
   residencyId: string;
   verified: boolean;
   version: number;
 }
 
 export interface SecondFactor {
-  /** Encrypted secret of the authenticator app. */
+  /** The secret shared with the authenticator app, encrypted. */
   secret: string;
   confirmedAt: Date;
-  /** Time step of the latest code used. Earlier codes are refused. */
+  /**
+   * The TOTP time step of the last accepted code. Codes of this step or an earlier one are rejected, so each code works
+   * only once.
+   */
   lastStep: number;
-  /** SHA-256 of the unused recovery codes. */
+  /** The SHA-256 hashes of the unused recovery codes. */
   recovery: string[];
 }
 export interface EmailChange {
@@ -31,7 +37,7 @@ export interface EmailChange {
 
 export interface UserDoc {
   _id: string;
-  /** In lower case; unique. */
+  /** The e-mail address in lower case. It is unique among all accounts. */
   email: string;
   passwordHash: string;
   displayName: string;
@@ -39,26 +45,35 @@ export interface UserDoc {
   locale: string;
   timeZone: string;
   emailVerifiedAt: Date | null;
-  /** Id of the latest registration with this address. Only its own e-mail can verify it. Absent in older accounts. */
+  /**
+   * The id of the latest registration with this address. Only the e-mail sent for that registration can verify the
+   * address. Accounts from earlier releases don't have the field.
+   */
   registrationId?: string;
-  /** null or absent: logins only require the password. */
+  /** The account's authenticator app. If it is null or absent, the password alone is enough to log in. */
   secondFactor?: SecondFactor | null;
-  /** Shown to the user, but not yet confirmed with a first code. */
+  /**
+   * An unfinished setup of an authenticator app. The user has been shown the secret, but has not yet confirmed it with
+   * a code.
+   */
   secondFactorBegun?: { secret: string; at: Date } | null;
-  /** A requested change that is not confirmed by both addresses yet. */
+  /** A requested change of the e-mail address that still waits for confirmation from the old or the new address. */
   emailChange?: EmailChange | null;
-  /** When the owner was last informed about another registration with their address. */
+  /** When the user was last told by e-mail that somebody had registered their address again. */
   repeatedAt?: Date;
   roles: RoleGrant[];
-  residencies: KnownResidency[];
-  /** Part of every access token. Increasing it invalidates all of them. */
+  residencies: ResidencyCopy[];
+  /** A number that every access token contains. Increasing it invalidates all of the user's access tokens. */
   sessionVersion: number;
   version: number;
   createdAt: Date;
   updatedAt: Date;
 }
 
-/** Ends all sessions and a pending change of address, because somebody else may have caused them. */
+/**
+ * Returns the fields to update for a new password. They also invalidate all sessions and cancel a pending change of
+ * address, because an attacker who knew the old password may have started those.
+ */
 export const withPassword = (
   { sessionVersion }: UserDoc,
   passwordHash: string,
@@ -73,7 +88,7 @@ export type Registration = Pick<
   "email" | "passwordHash" | "displayName" | "locale" | "timeZone"
 >;
 
-/** A new account without verification or permissions. */
+/** Builds a new account, which is unverified and has no roles. */
 export const newUser = (id: string, registration: Registration, now: Date): UserDoc => ({
   _id: id,
   ...registration,
@@ -90,53 +105,60 @@ export const newUser = (id: string, registration: Registration, now: Date): User
 export interface SessionDoc {
   _id: string;
   userId: string;
-  /** Version of the account when the password was checked. Absent in older sessions. */
+  /** The account's `sessionVersion` at the time of the login. Sessions from earlier releases don't have the field. */
   sessionVersion?: number;
-  /** SHA-256 of the current refresh token. */
+  /** The SHA-256 hash of the current refresh token. */
   tokenHash: string;
   /**
-   * SHA-256 of the previous refresh token. Within the grace period it gets the same successor; later it ends the
-   * session.
+   * The SHA-256 hash of the previous refresh token. If that token is sent again within the grace period, the client
+   * gets the current refresh token again. If it is sent later, the session ends, because the token may be stolen.
    */
   previousHash: string | null;
   rotatedAt: Date;
   expiresAt: Date;
   endedAt: Date | null;
   createdAt: Date;
-  /** Name of the device, and the IP address of the login. */
+  /** The name that the client gave its device at login. */
   device?: string;
+  /** The IP address from which the user logged in. */
   ip?: string;
 }
 
-/** How long a refresh can be repeated if its response was lost, in milliseconds. */
+/** How long a refresh token still works after its first use, so that a client can retry if the response was lost. */
 export const REFRESH_GRACE_MS = 10_000;
-export const SESSION_LIFE_MS = 30 * 24 * 3600 * 1000;
+export const SESSION_TTL_MS = 30 * 24 * 3600 * 1000;
 
-export type RefreshVerdict = "rotate" | "repeat" | "ended" | "reused";
+export type RefreshDecision = "rotate" | "repeat" | "ended" | "reused";
 
-/** Decides what a refresh token with this hash may do. */
-export function refreshVerdict(
+/**
+ * Decides how to handle the refresh token with this hash. The current token is replaced ("rotate"), and the previous
+ * token is accepted during the grace period ("repeat"). Any other token counts as "reused". Returns "ended" if the
+ * session has ended or expired.
+ */
+export function decideRefresh(
   session: SessionDoc,
   hash: string,
   now: Date,
-): RefreshVerdict {
+): RefreshDecision {
   if (session.endedAt || session.expiresAt <= now) return "ended";
   if (hash === session.tokenHash) return "rotate";
-  const inGrace = now.getTime() - session.rotatedAt.getTime() <= REFRESH_GRACE_MS;
-  return hash === session.previousHash && inGrace ? "repeat" : "reused";
+  const isInGracePeriod = now.getTime() - session.rotatedAt.getTime() <= REFRESH_GRACE_MS;
+  return hash === session.previousHash && isInGracePeriod ? "repeat" : "reused";
 }
 
-const SCOPED: readonly Role[] = ["manager", "staff", "provider"];
+const BUILDING_ROLES: readonly Role[] = ["manager", "staff", "provider"];
 
 /**
- * @throws RoleScopeError: managers, staff and providers need a building, administrators and observers must not have one
+ * Combines a role with its building. Managers, staff and providers need a building, while administrators and observers
+ * must not have one.
+ * @throws RoleScopeError if this rule is broken, or if the role is `resident`
  */
-export function roleGrant(role: Role, buildingId: string | undefined): RoleGrant {
+export function buildRoleGrant(role: Role, buildingId: string | undefined): RoleGrant {
   if (role === "resident")
     throw new RoleScopeError("Residents get their role from a verified residency.");
-  if (SCOPED.includes(role) && !buildingId)
+  if (BUILDING_ROLES.includes(role) && !buildingId)
     throw new RoleScopeError(`The role ${role} needs a buildingId.`);
-  if (!SCOPED.includes(role) && buildingId)
+  if (!BUILDING_ROLES.includes(role) && buildingId)
     throw new RoleScopeError(`The role ${role} can't be restricted to a building.`);
   return { role, buildingId: buildingId ?? null };
 }
@@ -145,54 +167,65 @@ export interface RoleChange {
   grant: RoleGrant;
   to: "granted" | "revoked";
   actorId: string;
-  /** When a deputy's role ends. */
+  /** The time at which the role ends. It is set only for deputies, who are managers for a limited time. */
   until?: Date;
-  /** It follows the marketplace's decision about a provider. */
+  /**
+   * Set if the role changes because the marketplace has admitted a provider to the building, or has ended that
+   * admission.
+   */
   followsAdmission?: true;
-  /** The person must log in again, as after every revocation. */
+  /** Set to end the user's sessions when a role is granted. Revoking a role always ends them. */
   endsSessions?: true;
 }
 
 export const isAdminGrant = ({ role }: RoleGrant): boolean => role === "admin";
-export const sameGrant = (a: RoleGrant, b: RoleGrant): boolean =>
+export const isSameGrant = (a: RoleGrant, b: RoleGrant): boolean =>
   a.role === b.role && a.buildingId === b.buildingId;
 
-/** Ignores events that are not newer than the known state. @returns undefined if nothing changes */
+/**
+ * Returns the user's residencies with the incoming one added or replaced.
+ * @returns undefined if the stored copy has the same or a newer version, so that outdated events change nothing
+ */
 export function withResidency(
-  known: readonly KnownResidency[],
-  incoming: KnownResidency,
-): KnownResidency[] | undefined {
-  const old = known.find((residency) => residency.residencyId === incoming.residencyId);
-  if (old && old.version >= incoming.version) return undefined;
-  return [...known.filter((residency) => residency !== old), incoming];
+  residencies: readonly ResidencyCopy[],
+  incoming: ResidencyCopy,
+): ResidencyCopy[] | undefined {
+  const existing = residencies.find(
+    (residency) => residency.residencyId === incoming.residencyId,
+  );
+  if (existing && existing.version >= incoming.version) return undefined;
+  return [...residencies.filter((residency) => residency !== existing), incoming];
 }
 
-export const membershipsOf = (user: Pick<UserDoc, "residencies">): Membership[] =>
+export const listMemberships = (user: Pick<UserDoc, "residencies">): Membership[] =>
   user.residencies
     .filter((residency) => residency.verified)
     .map(({ buildingId, unitId, relation }) => ({ buildingId, unitId, relation }));
 
-const POWERFUL: readonly Role[] = ["admin", "observer", "manager"];
-/** The roles concerned if the settings require a second factor. */
+const PRIVILEGED_ROLES: readonly Role[] = ["admin", "observer", "manager"];
+/** Returns true if the user has a role for which the settings can require a second factor. */
 export const needsSecondFactor = ({ roles }: Pick<UserDoc, "roles">): boolean =>
-  roles.some(({ role }) => POWERFUL.includes(role));
-/** Removes these roles while the account has no second factor. */
-export const asSecured = (user: UserDoc): UserDoc =>
+  roles.some(({ role }) => PRIVILEGED_ROLES.includes(role));
+/** Returns the user without the privileged roles, unless the account has a confirmed second factor. */
+export const applySecondFactorRule = (user: UserDoc): UserDoc =>
   user.secondFactor?.confirmedAt
     ? user
-    : { ...user, roles: user.roles.filter(({ role }) => !POWERFUL.includes(role)) };
+    : {
+        ...user,
+        roles: user.roles.filter(({ role }) => !PRIVILEGED_ROLES.includes(role)),
+      };
 
-export const actorOf = (user: UserDoc, sessionId: string): Actor => ({
+export const toActor = (user: UserDoc, sessionId: string): Actor => ({
   userId: user._id,
   sessionId,
   roles: user.roles,
-  memberships: membershipsOf(user),
+  memberships: listMemberships(user),
   locale: user.locale,
 });
 
 export const viewUser = viewOf(UserSchema, (user: UserDoc) => ({
   emailVerified: user.emailVerifiedAt !== null,
-  memberships: membershipsOf(user),
+  memberships: listMemberships(user),
 }));
 
 export const viewSession = viewOf(SessionSchema, (session: SessionDoc) => ({

@@ -13,7 +13,10 @@ export const sessions = declareCollection<SessionDoc>("sessions");
 export const findUser = (db: Db, id: string) => users(db).findOne({ _id: id });
 export const findUserByEmail = (db: Db, email: string) => users(db).findOne({ email });
 
-/** @throws EmailTakenError */
+/**
+ * Inserts a new account.
+ * @throws EmailTakenError if the address already has an account
+ */
 export async function insertUser(tx: Tx<"iam">, user: UserDoc): Promise<void> {
   try {
     await users(tx).insertOne(user);
@@ -23,37 +26,44 @@ export async function insertUser(tx: Tx<"iam">, user: UserDoc): Promise<void> {
   }
 }
 
-/** Reads the user, lets `change` decide, and writes the next version. @throws NotFoundError, VersionMismatchError */
+/**
+ * Loads the user, applies the fields that `change` returns, and saves the user with the next version number.
+ * @throws NotFoundError, VersionMismatchError
+ */
 export async function changeUser(
   tx: Tx<"iam">,
   id: string,
   change: (user: UserDoc) => Partial<UserDoc>,
-  expected?: number,
+  expectedVersion?: number,
 ): Promise<UserDoc> {
   const user = await users(tx).findOne({ _id: id });
   if (!user) throw new NotFoundError("The user");
-  checkVersion(user, expected);
+  checkVersion(user, expectedVersion);
   return save(tx, users, user, change(user));
 }
 
 /** Stores the new hash of the same password, unless the password was changed in the meantime. */
-export const renewHash = (db: Db, { _id, passwordHash }: UserDoc, renewed: string) =>
-  users(db).updateOne({ _id, passwordHash }, { $set: { passwordHash: renewed } });
+export const renewHash = (db: Db, { _id, passwordHash }: UserDoc, newHash: string) =>
+  users(db).updateOne({ _id, passwordHash }, { $set: { passwordHash: newHash } });
 
-/** Ends every session: refresh tokens here, access tokens through the version that `changeUser` has increased. */
+/**
+ * Ends all of the user's sessions, so that their refresh tokens stop working. Callers also increase the account's
+ * `sessionVersion`, which invalidates the access tokens.
+ */
 export const endSessions = (tx: Tx<"iam">, userId: string) =>
   sessions(tx).updateMany({ userId, endedAt: null }, { $set: { endedAt: tx.now } });
 
 /**
- * Call it after revoking an administrator's role. It writes a guard document, so that two simultaneous changes
- * conflict. @throws LastAdminError
+ * Checks that at least one administrator is left. Call it after removing an administrator. It writes to a shared guard
+ * document, so that two concurrent removals conflict and can't both pass the check.
+ * @throws LastAdminError
  */
-export async function keepAnAdmin(tx: Tx<"iam">): Promise<void> {
+export async function checkAdminRemains(tx: Tx<"iam">): Promise<void> {
   await tx
     .collection<{ _id: string; changes: number }>("guards")
     .updateOne({ _id: "admins" }, { $inc: { changes: 1 } }, { upsert: true });
-  const admins = await users(tx).countDocuments({ "roles.role": "admin" });
-  if (admins === 0) throw new LastAdminError();
+  const adminCount = await users(tx).countDocuments({ "roles.role": "admin" });
+  if (adminCount === 0) throw new LastAdminError();
 }
 
 export const endSession = (tx: Tx<"iam">, id: string) =>

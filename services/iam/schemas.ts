@@ -28,8 +28,8 @@ export const Password = Type.String({
     "The length is that of the normalised form (NFKC, all kinds of spaces alike). Passwords that are easy to guess are refused with 422: leaked ones, keyboard patterns, the user's own name.",
 });
 /**
- * An existing password, as typed. It is normalised before the check; decomposed letters make it longer, so the limit is
- * higher.
+ * An existing password, as the user types it. The limit is higher than for a new password, because it applies before
+ * Unicode normalisation, when an accented letter can take several characters.
  */
 export const OldPassword = Type.String({ maxLength: 1_024 });
 export const MailedToken = Type.String({ minLength: 20, maxLength: 2000 });

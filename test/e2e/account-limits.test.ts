@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { MOST_FEEDS } from "../../services/booking/feeds/feed.ts";
 import { FEEDS } from "../../services/booking/repository.ts";
-import { MOST_PASSKEYS } from "../../services/iam/passkeys/passkeys.ts";
+import { MAX_PASSKEYS } from "../../services/iam/passkeys/passkeys.ts";
 import { Authenticator } from "../support/authenticator.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { setUpAccountSafety } from "../support/fixtures/account-safety.ts";
@@ -31,7 +31,7 @@ it("a passkey above the limit is refused, even if it was begun while there was r
     world,
     ["iam", "passkeys"],
     { userId: ann.id },
-    MOST_PASSKEYS - 1,
+    MAX_PASSKEYS - 1,
     () => ({ id: newId() }),
   );
   const [last, extra] = [await begin(), await begin()];

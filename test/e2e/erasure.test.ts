@@ -5,9 +5,9 @@ import type { Contract } from "#shared/contract";
 import { BACKBONE_EXPIRES } from "#shared/domain/retention";
 import { databasesOf } from "../../proof/world/databases.ts";
 import { contracts } from "../../services/contracts.ts";
-import { STAFF_INVITATION_LIFE_MS } from "../../services/iam/invitations/staff-invitations.ts";
-import { SESSION_LIFE_MS } from "../../services/iam/model.ts";
-import { CHALLENGE_LIFE_MS } from "../../services/iam/passkeys/passkeys.ts";
+import { STAFF_INVITATION_TTL_MS } from "../../services/iam/invitations/staff-invitations.ts";
+import { SESSION_TTL_MS } from "../../services/iam/model.ts";
+import { CHALLENGE_TTL_MS } from "../../services/iam/passkeys/passkeys.ts";
 import { WINDOW_MS } from "../../services/iam/sessions/attempt-limits.ts";
 import { doBusiness, names } from "../support/fixtures/canary-business.ts";
 import { openHouse } from "../support/fixtures/product.ts";
@@ -123,10 +123,10 @@ describe("the stated retention periods", () => {
   };
   /** Collections whose documents are stored with the time of their end. */
   const DOCUMENT_LIFE_MS: Readonly<Record<string, number>> = {
-    sessions: SESSION_LIFE_MS,
-    staff_invitations: STAFF_INVITATION_LIFE_MS,
+    sessions: SESSION_TTL_MS,
+    staff_invitations: STAFF_INVITATION_TTL_MS,
     tries: WINDOW_MS,
-    challenges: CHALLENGE_LIFE_MS,
+    challenges: CHALLENGE_TTL_MS,
   };
   const stated = (contracts as readonly Contract[]).flatMap(({ service, processing }) =>
     Object.entries({ ...(service === "iam" && BACKBONE_EXPIRES), ...processing?.expires })

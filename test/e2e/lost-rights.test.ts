@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { type Body, type Person, PNG } from "../../proof/world/product.ts";
-import { dropUnbackedInvitations } from "../../services/iam/invitations/staff-invitations.ts";
+import { deleteOrphanedInvitations } from "../../services/iam/invitations/staff-invitations.ts";
 import { planMissedWithdrawals } from "../../services/notifications/withdrawal/withdraw.ts";
 import { newStaff, openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -275,7 +275,7 @@ it("the migration deletes only the stored invitations whose author is no manager
   await db("iam")
     .collection("staff_invitations")
     .updateOne({ email: emails[0] }, { $set: { invitedBy: dora.id } });
-  await dropUnbackedInvitations(db("iam"));
+  await deleteOrphanedInvitations(db("iam"));
   expect(await Promise.all(tokens.map(opens))).toEqual([false, true]);
 });
 

@@ -8,7 +8,10 @@ import {
 import schema from "../../services/iam/iam.service.ts";
 import { hashPassword } from "../../services/iam/passwords/hash.ts";
 import { findUserByEmail, users } from "../../services/iam/repository.ts";
-import { loginLimits, tries } from "../../services/iam/sessions/attempt-limits.ts";
+import {
+  attemptCounters,
+  loginLimits,
+} from "../../services/iam/sessions/attempt-limits.ts";
 import { residentVerified } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
 
@@ -146,7 +149,7 @@ describe("the operator", () => {
       recovery: [],
     };
     await users(iam.db).updateOne({ email }, { $set: { secondFactor } });
-    await tries(iam.db).insertMany(
+    await attemptCounters(iam.db).insertMany(
       loginLimits(email, "").map(({ key, max }) => ({
         _id: key,
         count: max,

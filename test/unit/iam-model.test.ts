@@ -2,11 +2,11 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
-  type KnownResidency,
-  membershipsOf,
+  buildRoleGrant,
+  decideRefresh,
+  listMemberships,
   REFRESH_GRACE_MS,
-  refreshVerdict,
-  roleGrant,
+  type ResidencyCopy,
   type SessionDoc,
   withResidency,
 } from "../../services/iam/model.ts";
@@ -26,19 +26,19 @@ const session: SessionDoc = {
 
 describe("a refresh token", () => {
   it("rotates once, may be repeated for 10 s, and gives the session away when it is used later", () => {
-    expect(refreshVerdict(session, "present", now)).toBe("rotate");
-    expect(refreshVerdict(session, "previous", at(REFRESH_GRACE_MS))).toBe("repeat");
-    expect(refreshVerdict(session, "previous", at(REFRESH_GRACE_MS + 1))).toBe("reused");
-    expect(refreshVerdict(session, "long ago", now)).toBe("reused");
-    expect(refreshVerdict({ ...session, previousHash: null }, "other", now)).toBe(
+    expect(decideRefresh(session, "present", now)).toBe("rotate");
+    expect(decideRefresh(session, "previous", at(REFRESH_GRACE_MS))).toBe("repeat");
+    expect(decideRefresh(session, "previous", at(REFRESH_GRACE_MS + 1))).toBe("reused");
+    expect(decideRefresh(session, "long ago", now)).toBe("reused");
+    expect(decideRefresh({ ...session, previousHash: null }, "other", now)).toBe(
       "reused",
     );
   });
 
   it("does nothing for a session that has ended or run out", () => {
     for (const hash of ["present", "previous", "long ago"]) {
-      expect(refreshVerdict({ ...session, endedAt: now }, hash, now)).toBe("ended");
-      expect(refreshVerdict(session, hash, session.expiresAt)).toBe("ended");
+      expect(decideRefresh({ ...session, endedAt: now }, hash, now)).toBe("ended");
+      expect(decideRefresh(session, hash, session.expiresAt)).toBe("ended");
     }
   });
 });
@@ -46,21 +46,24 @@ describe("a refresh token", () => {
 describe("roles", () => {
   it("managers, staff and providers belong to a building, administrators to none, residents are never granted", () => {
     for (const role of ["manager", "staff", "provider"] as const) {
-      expect(roleGrant(role, "house")).toEqual({ role, buildingId: "house" });
-      expect(() => roleGrant(role, undefined)).toThrow(
+      expect(buildRoleGrant(role, "house")).toEqual({ role, buildingId: "house" });
+      expect(() => buildRoleGrant(role, undefined)).toThrow(
         `The role ${role} needs a buildingId.`,
       );
     }
-    expect(roleGrant("admin", undefined)).toEqual({ role: "admin", buildingId: null });
-    expect(() => roleGrant("admin", "house")).toThrow(
+    expect(buildRoleGrant("admin", undefined)).toEqual({
+      role: "admin",
+      buildingId: null,
+    });
+    expect(() => buildRoleGrant("admin", "house")).toThrow(
       "can't be restricted to a building",
     );
-    expect(() => roleGrant("resident", "house")).toThrow("verified residency");
+    expect(() => buildRoleGrant("resident", "house")).toThrow("verified residency");
   });
 });
 
 describe("what is known of residencies", () => {
-  const news = (residencyId: string, version: number): KnownResidency => ({
+  const news = (residencyId: string, version: number): ResidencyCopy => ({
     residencyId,
     version,
     verified: version % 2 === 0,
@@ -73,12 +76,9 @@ describe("what is known of residencies", () => {
     const events = ["a", "b", "c"].flatMap((id) =>
       [1, 2, 3].map((version) => news(id, version)),
     );
-    const apply = (all: readonly KnownResidency[]) =>
-      all.reduce<KnownResidency[]>(
-        (known, one) => withResidency(known, one) ?? known,
-        [],
-      );
-    const byId = (known: KnownResidency[]) =>
+    const apply = (all: readonly ResidencyCopy[]) =>
+      all.reduce<ResidencyCopy[]>((known, one) => withResidency(known, one) ?? known, []);
+    const byId = (known: ResidencyCopy[]) =>
       Object.fromEntries(known.map((one) => [one.residencyId, one.version]));
     fc.assert(
       fc.property(
@@ -89,7 +89,7 @@ describe("what is known of residencies", () => {
   });
 
   it("only what is verified makes a member", () => {
-    expect(membershipsOf({ residencies: [news("a", 1), news("b", 2)] })).toEqual([
+    expect(listMemberships({ residencies: [news("a", 1), news("b", 2)] })).toEqual([
       { buildingId: "house", unitId: "unit", relation: "tenant" },
     ]);
   });

@@ -1,12 +1,12 @@
 /** Secrets at rest, and the tokens of mailed links. */
 import { describe, expect, it } from "@jest/globals";
 import {
-  confirmedBy,
-  emailTokenOf,
+  buildEmailToken,
+  confirmSide,
   readEmailToken,
 } from "../../services/iam/accounts/email-change.ts";
 import {
-  invitationTokenOf,
+  buildInvitationToken,
   readInvitationToken,
 } from "../../services/iam/invitations/token.ts";
 import { Sealer } from "../../services/iam/second-factor/sealer.ts";
@@ -36,7 +36,7 @@ describe("a sealed secret", () => {
 
 describe("a mailed token", () => {
   it("of an invitation is of no use for another one, or for a change of address", () => {
-    const token = invitationTokenOf(keys, A);
+    const token = buildInvitationToken(keys, A);
     expect(readInvitationToken(keys, token)).toBe(A);
     for (const bad of [
       "",
@@ -45,7 +45,7 @@ describe("a mailed token", () => {
       `${B}${token.slice(36)}`,
       `${token}x`,
       token.slice(0, -1),
-      emailTokenOf(keys, A, B, "old"),
+      buildEmailToken(keys, A, B, "old"),
     ])
       expect(() => readInvitationToken(keys, bad)).toThrow(
         expect.objectContaining({ code: "INVITATION_INVALID" }),
@@ -53,7 +53,7 @@ describe("a mailed token", () => {
   });
 
   it("of a change of address speaks for one side of one change of one person", () => {
-    const token = emailTokenOf(keys, A, B, "old");
+    const token = buildEmailToken(keys, A, B, "old");
     expect(readEmailToken(keys, token)).toEqual({ userId: A, changeId: B, side: "old" });
     for (const bad of [
       "",
@@ -74,11 +74,11 @@ describe("a mailed token", () => {
       confirmed: [],
       expiresAt: new Date(0),
     };
-    const once = confirmedBy(change, "new");
-    expect([once.waitingFor, confirmedBy(once.next, "new").waitingFor]).toEqual([
+    const once = confirmSide(change, "new");
+    expect([once.waitingFor, confirmSide(once.next, "new").waitingFor]).toEqual([
       "old",
       "old",
     ]);
-    expect(confirmedBy(once.next, "old").waitingFor).toBeNull();
+    expect(confirmSide(once.next, "old").waitingFor).toBeNull();
   });
 });

@@ -1,60 +1,69 @@
-/** What `residents admin` does. Whoever can run it has the database, so nothing is proven by e-mail. */
+/**
+ * Implements the command line's `residents admin` commands. They need no confirmation by e-mail, because whoever runs
+ * them already has access to the database.
+ */
 import type { Tx } from "#backbone";
 import {
   publishEmailVerified,
   publishRoleChanged,
   publishSecondFactor,
 } from "../events.ts";
-import { isAdminGrant, roleGrant, withPassword } from "../model.ts";
+import { buildRoleGrant, isAdminGrant, withPassword } from "../model.ts";
 import { passkeys } from "../passkeys/passkeys.ts";
 import { changeUser, endSessions, users } from "../repository.ts";
-import { forgetTries } from "../sessions/attempt-limits.ts";
+import { resetLoginAttempts } from "../sessions/attempt-limits.ts";
 import { ADMIN_PROFILE } from "./first-admin.ts";
-import { registerInvited } from "./registration.ts";
+import { registerVerifiedUser } from "./registration.ts";
 
-export interface Login {
+export interface Credentials {
   email: string;
   passwordHash: string;
 }
 
-/** A verified account keeps its password. An unverified one may be a stranger's, so it is replaced. */
+/**
+ * Makes the account with this address an administrator, and creates the account if necessary. A verified account keeps
+ * its password. An unverified account gets the new password, because a stranger may have registered it.
+ */
 export async function makeAdmin(
   tx: Tx<"iam">,
-  login: Login,
+  credentials: Credentials,
   actorId: string,
 ): Promise<"created" | "promoted" | "unchanged"> {
-  const known = await users(tx).findOne({ email: login.email });
-  if (known?.roles.some(isAdminGrant)) return "unchanged";
-  const userId = await registerInvited(tx, { ...ADMIN_PROFILE, ...login });
-  const grant = roleGrant("admin", undefined);
-  const changed = await changeUser(tx, userId, ({ roles, sessionVersion }) => ({
+  const existingUser = await users(tx).findOne({ email: credentials.email });
+  if (existingUser?.roles.some(isAdminGrant)) return "unchanged";
+  const userId = await registerVerifiedUser(tx, { ...ADMIN_PROFILE, ...credentials });
+  const grant = buildRoleGrant("admin", undefined);
+  const updatedUser = await changeUser(tx, userId, ({ roles, sessionVersion }) => ({
     roles: [...roles, grant],
     sessionVersion: sessionVersion + 1,
   }));
   await endSessions(tx, userId);
-  publishRoleChanged(tx, changed, { grant, to: "granted", actorId: actorId });
-  if (known?.emailVerifiedAt) return "promoted";
-  if (known) await resetLogin(tx, login);
+  publishRoleChanged(tx, updatedUser, { grant, to: "granted", actorId });
+  if (existingUser?.emailVerifiedAt) return "promoted";
+  if (existingUser) await resetLogin(tx, credentials);
   return "created";
 }
 
-/** Afterwards the new password is the only way into the account. Its roles stay as they are. */
+/**
+ * Sets a new password, and removes the account's second factor, passkeys and sessions. The new password is then the
+ * only way to log in. The account keeps its roles.
+ */
 export async function resetLogin(
   tx: Tx<"iam">,
-  { email, passwordHash }: Login,
+  { email, passwordHash }: Credentials,
 ): Promise<"reset" | "unknown"> {
-  const known = await users(tx).findOne({ email });
-  if (!known) return "unknown";
-  const changed = await changeUser(tx, known._id, (user) => ({
+  const existingUser = await users(tx).findOne({ email });
+  if (!existingUser) return "unknown";
+  const updatedUser = await changeUser(tx, existingUser._id, (user) => ({
     ...withPassword(user, passwordHash),
     emailVerifiedAt: user.emailVerifiedAt ?? tx.now,
     secondFactor: null,
     secondFactorBegun: null,
   }));
-  await passkeys(tx).deleteMany({ userId: known._id });
-  await endSessions(tx, known._id);
-  await forgetTries(tx, email);
-  if (!known.emailVerifiedAt) publishEmailVerified(tx, changed);
-  if (known.secondFactor) publishSecondFactor(tx, changed, "reset");
+  await passkeys(tx).deleteMany({ userId: existingUser._id });
+  await endSessions(tx, existingUser._id);
+  await resetLoginAttempts(tx, email);
+  if (!existingUser.emailVerifiedAt) publishEmailVerified(tx, updatedUser);
+  if (existingUser.secondFactor) publishSecondFactor(tx, updatedUser, "reset");
   return "reset";
 }

@@ -1,11 +1,11 @@
-/** Actions for one's own account: sessions, second factor, change of e-mail address. */
+/** Declares the actions for the security of an account: sessions, the second factor, and changing the e-mail address. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
 import { byId, command, Email, Id, line, nullable, oneOf, Time } from "#shared/fields";
 import { MailedToken, OldPassword } from "../schemas.ts";
 
-const SecondCode = Type.String({
+const SecondFactorCode = Type.String({
   minLength: 6,
   maxLength: 40,
   description: "Six digits from the authenticator app, or a recovery code.",
@@ -13,7 +13,7 @@ const SecondCode = Type.String({
 export const loginParams = {
   email: Type.String({ maxLength: 254 }),
   password: OldPassword,
-  code: Type.Optional(SecondCode),
+  code: Type.Optional(SecondFactorCode),
   device: Type.Optional({
     ...line(80),
     description: "Name of this device in the list of sessions, such as Olga's phone.",
@@ -24,7 +24,10 @@ const RecoveryCodes = Type.Object({
     description: "Each can be used once if the app is lost. They can't be shown again.",
   }),
 });
-const Secured = { currentPassword: OldPassword, code: Type.Optional(SecondCode) };
+const reauthenticationParams = {
+  currentPassword: OldPassword,
+  code: Type.Optional(SecondFactorCode),
+};
 
 export const SessionSchema = Type.Object({
   id: Id,
@@ -73,7 +76,7 @@ export const accountActions = {
     summary:
       "Start the setup of an authenticator app. Returns its secret, also as the content of a QR code; nothing is enabled yet",
     access: "user",
-    params: Secured,
+    params: reauthenticationParams,
     result: Type.Object({ secret: Type.String(), uri: Type.String() }),
     rest: { ...command("/users/me/second-factor"), perMinute: 10, shownOnce: true },
   }),
@@ -81,7 +84,7 @@ export const accountActions = {
     summary:
       "Enable the second factor with a first code from the app. Returns the recovery codes",
     access: "user",
-    params: { code: SecondCode },
+    params: { code: SecondFactorCode },
     result: RecoveryCodes,
     rest: {
       ...command("/users/me/second-factor/confirm"),
@@ -92,7 +95,7 @@ export const accountActions = {
   renewRecoveryCodes: action({
     summary: "Create new recovery codes; the old ones become invalid",
     access: "user",
-    params: Secured,
+    params: reauthenticationParams,
     result: RecoveryCodes,
     rest: {
       ...command("/users/me/second-factor/recovery-codes"),
@@ -103,7 +106,7 @@ export const accountActions = {
   disableSecondFactor: action({
     summary: "Disable the second factor with one of its codes",
     access: "user",
-    params: Secured,
+    params: reauthenticationParams,
     rest: { ...command("/users/me/second-factor/disable"), status: 204, perMinute: 10 },
   }),
   resetSecondFactor: action({
@@ -120,7 +123,7 @@ export const accountActions = {
     params: {
       email: Email,
       currentPassword: OldPassword,
-      code: Type.Optional(SecondCode),
+      code: Type.Optional(SecondFactorCode),
     },
     rest: { method: "POST", path: "/users/me/email", status: 202, perMinute: 5 },
   }),

@@ -1,18 +1,24 @@
-/** Deletes an account. It disappears immediately; other services erase the person's data when they receive the event. */
+/**
+ * Deletes a user account. The account is gone at once, and the other services erase the user's data when they receive
+ * `user.deleted`.
+ */
 
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import type { Registry } from "#backbone/contracts";
 import { blankAnswersWith, erasePerson } from "#backbone/support";
 import { avatars } from "../avatars/avatars.ts";
-import { DELETE_AGAIN } from "../contract.ts";
+import { DELETE_AGAIN_JOB } from "../contract.ts";
 import { deputies } from "../deputies/deputy.ts";
 import { staffInvitations } from "../invitations/staff-invitations.ts";
 import { isAdminGrant } from "../model.ts";
 import { passkeys } from "../passkeys/passkeys.ts";
-import { keepAnAdmin, sessions, users } from "../repository.ts";
-import { FORGET_ADDRESS } from "./forget-address.ts";
+import { checkAdminRemains, sessions, users } from "../repository.ts";
+import { FORGET_ADDRESS_JOB } from "./forget-address.ts";
 
-/** @returns false if the account does not exist */
+/**
+ * Deletes the account with its sessions, picture, passkeys and invitations, and publishes `user.deleted`.
+ * @returns false if the account does not exist
+ */
 export async function deleteAccount(
   tx: Tx<"iam">,
   registry: Registry,
@@ -21,7 +27,7 @@ export async function deleteAccount(
   const user = await users(tx).findOne({ _id: userId });
   if (!user) return false;
   await users(tx).deleteOne({ _id: userId });
-  if (user.roles.some(isAdminGrant)) await keepAnAdmin(tx);
+  if (user.roles.some(isAdminGrant)) await checkAdminRemains(tx);
   await sessions(tx).deleteMany({ userId });
   await avatars(tx).deleteOne({ _id: userId });
   await passkeys(tx).deleteMany({ userId });
@@ -30,12 +36,13 @@ export async function deleteAccount(
   });
   const version = user.version + 1;
   await deputies(tx).deleteMany({ userId });
-  // They remain until the end of their time, because the buildings now need them.
+  // The deputies whom this user has appointed stay until their term ends, because the buildings need a stand-in for the
+  // deleted manager.
   await deputies(tx).updateMany({ namedById: userId }, { $set: { namedById: null } });
   await erasePerson(tx, registry, userId);
   await blankAnswersWith(tx, userId, [user.email]);
   await tx.schedule({
-    kind: FORGET_ADDRESS,
+    kind: FORGET_ADDRESS_JOB,
     key: userId,
     data: { email: user.email, account: { userId, displayName: user.displayName } },
   });
@@ -47,9 +54,12 @@ export async function deleteAccount(
   return true;
 }
 
-/** Scheduled by a restore, because a backup contains accounts that have been deleted since. */
-export const deleteAgain: JobKind<"iam", { userId: string }> = {
-  kind: DELETE_AGAIN,
+/**
+ * The job that deletes an account a second time. Restoring a backup schedules it, because the backup brings back
+ * accounts that were deleted after it was made.
+ */
+export const deleteAgainJob: JobKind<"iam", { userId: string }> = {
+  kind: DELETE_AGAIN_JOB,
   run:
     async ({ data: { userId } }, { registry }) =>
     async (tx) =>

@@ -1,6 +1,6 @@
 /**
- * A change of the e-mail address must be confirmed through links to both the old and the new address. The second
- * confirmation changes it.
+ * The tokens and rules for changing an e-mail address. The old and the new address each get a confirmation link, and
+ * the address changes when both links have been used.
  */
 import { DAY_MS, isId } from "#backbone/basics";
 import { isSame } from "#shared/access/signed";
@@ -8,44 +8,50 @@ import { EmailTokenError } from "../errors.ts";
 import type { EmailChange } from "../model.ts";
 import type { Keyring } from "../sessions/keys.ts";
 
-export const EMAIL_CHANGE_LIFE_MS = DAY_MS;
-export type Side = "old" | "new";
-const SIDES: readonly Side[] = ["old", "new"];
+export const EMAIL_CHANGE_TTL_MS = DAY_MS;
+export type AddressSide = "old" | "new";
+const SIDES: readonly AddressSide[] = ["old", "new"];
 
-type Proofs = Pick<Keyring, "proofOf">;
+type HmacKeys = Pick<Keyring, "proofOf">;
 
-/** `{user}.{change}.{side}.{proof}` */
-export function emailTokenOf(
-  keys: Proofs,
+/** Builds the token for a confirmation link, in the form `{userId}.{changeId}.{old or new}.{HMAC}`. */
+export function buildEmailToken(
+  keys: HmacKeys,
   userId: string,
   changeId: string,
-  side: Side,
+  side: AddressSide,
 ): string {
-  const claim = `${userId}.${changeId}.${side}`;
-  return `${claim}.${keys.proofOf("email-change", claim)}`;
+  const payload = `${userId}.${changeId}.${side}`;
+  return `${payload}.${keys.proofOf("email-change", payload)}`;
 }
 
-/** @throws EmailTokenError */
+/**
+ * Verifies the token of a confirmation link, and returns its parts.
+ * @throws EmailTokenError if the token is malformed or forged
+ */
 export function readEmailToken(
-  keys: Proofs,
+  keys: HmacKeys,
   token: string,
-): { userId: string; changeId: string; side: Side } {
-  const [userId = "", changeId = "", named] = token.split(".");
-  const side = SIDES.find((one) => one === named);
+): { userId: string; changeId: string; side: AddressSide } {
+  const [userId = "", changeId = "", sideText] = token.split(".");
+  const side = SIDES.find((candidate) => candidate === sideText);
   if (!isId(userId) || !isId(changeId) || !side) throw new EmailTokenError();
-  if (!isSame(token, emailTokenOf(keys, userId, changeId, side)))
+  if (!isSame(token, buildEmailToken(keys, userId, changeId, side)))
     throw new EmailTokenError();
   return { userId, changeId, side };
 }
 
-/** @returns the change with this side confirmed, and the side that is still missing */
-export function confirmedBy(
+/**
+ * Marks the old or the new address as confirmed. Returns the updated change, and the address that is still unconfirmed
+ * (null if both are confirmed).
+ */
+export function confirmSide(
   change: EmailChange,
-  side: Side,
-): { next: EmailChange; waitingFor: Side | null } {
+  side: AddressSide,
+): { next: EmailChange; waitingFor: AddressSide | null } {
   const confirmed = [...new Set([...change.confirmed, side])];
   return {
     next: { ...change, confirmed },
-    waitingFor: SIDES.find((one) => !confirmed.includes(one)) ?? null,
+    waitingFor: SIDES.find((candidate) => !confirmed.includes(candidate)) ?? null,
   };
 }

@@ -1,4 +1,7 @@
-/** Creates the first administrator. The last one can't be removed, so this happens once in an installation's life. */
+/**
+ * Creates the first administrator at startup. This happens only once for an installation, because the last
+ * administrator can't be removed.
+ */
 import type { Db } from "mongodb";
 import type { Backbone } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -20,7 +23,10 @@ export const ADMIN_PROFILE = {
 export const hasAdmin = async (db: Db): Promise<boolean> =>
   (await users(db).findOne({ "roles.role": "admin" })) !== null;
 
-/** @throws SettingsError if production has no administrator yet, and no strong password for one */
+/**
+ * Returns true if no administrator exists yet, and the settings have a password for the first one.
+ * @throws SettingsError in production, if an administrator is needed but ADMIN_PASSWORD is missing or weak
+ */
 export async function needsFirstAdmin(
   db: Db,
   { NODE_ENV, ADMIN_EMAIL, ADMIN_PASSWORD }: Env,
@@ -61,7 +67,7 @@ export async function ensureFirstAdmin(backbone: Backbone): Promise<void> {
       publishCreated(tx, user);
     });
   } catch (error) {
-    // Another node was faster.
+    // A taken address is ignored, because it means that another node has created the administrator first.
     if (!(error instanceof EmailTakenError)) throw error;
   }
 }

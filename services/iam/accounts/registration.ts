@@ -1,7 +1,7 @@
 /**
- * Registering an address that has a verified account changes nothing; the owner is informed by e-mail. If the account
- * is unverified, the latest registration replaces it, and only its own e-mail can verify it. So nobody gets an account
- * with a stranger's password.
+ * Registers accounts. If the address already has a verified account, that account stays as it is, and its owner gets an
+ * e-mail. An unverified account is replaced by the latest registration, and only that registration's e-mail can verify
+ * it. This prevents an account with a password that a stranger has chosen.
  */
 
 import type { Tx } from "#backbone";
@@ -9,66 +9,76 @@ import { newId } from "#backbone/basics";
 import {
   publishCreated,
   publishEmailVerified,
-  publishRepeated,
+  publishRegistrationRepeated,
   publishUpdated,
 } from "../events.ts";
 import { newUser, type Registration, type UserDoc } from "../model.ts";
 import { changeUser, endSessions, insertUser, users } from "../repository.ts";
 
-/** Minimum interval between such e-mails to the owner, in milliseconds. */
-const TELL_EVERY_MS = 10 * 60_000;
+/** The minimum time between two e-mails that tell a user that their address was registered again. */
+const MIN_NOTICE_INTERVAL_MS = 10 * 60_000;
 
-/** @throws EmailTakenError if somebody else takes the address at the same moment; start again */
-export async function registerOnce(tx: Tx<"iam">, user: UserDoc): Promise<void> {
-  const known = await users(tx).findOne({ email: user.email });
-  if (!known) {
+/**
+ * Inserts the user, or handles a repeated registration if the address already has an account.
+ * @throws EmailTakenError if a concurrent request has inserted the same address; the caller should then try again
+ */
+export async function saveRegistration(tx: Tx<"iam">, user: UserDoc): Promise<void> {
+  const existingUser = await users(tx).findOne({ email: user.email });
+  if (!existingUser) {
     await insertUser(tx, user);
     return publishCreated(tx, user);
   }
-  const { emailVerifiedAt, repeatedAt } = known;
-  if (repeatedAt && tx.now.getTime() - repeatedAt.getTime() < TELL_EVERY_MS) return;
+  const { emailVerifiedAt, repeatedAt } = existingUser;
+  if (repeatedAt && tx.now.getTime() - repeatedAt.getTime() < MIN_NOTICE_INTERVAL_MS)
+    return;
   const { passwordHash, displayName, locale, timeZone, registrationId } = user;
-  const latest = {
+  const latestRegistration = {
     passwordHash,
     displayName,
     locale,
     timeZone,
     ...(registrationId && { registrationId }),
   };
-  const changed = await changeUser(tx, known._id, () => ({
+  const updatedUser = await changeUser(tx, existingUser._id, () => ({
     repeatedAt: tx.now,
-    ...(!emailVerifiedAt && latest),
+    ...(!emailVerifiedAt && latestRegistration),
   }));
-  if (!emailVerifiedAt) publishUpdated(tx, changed, { displayName, locale, timeZone });
-  publishRepeated(tx, changed);
+  if (!emailVerifiedAt)
+    publishUpdated(tx, updatedUser, { displayName, locale, timeZone });
+  publishRegistrationRepeated(tx, updatedUser);
 }
 
 /**
- * For people who have proven that they own the address. Replaces an unverified account, and leaves a verified one
- * unchanged. @returns its id @throws EmailTakenError as above
+ * Creates a verified account for somebody whose address needs no verification, such as an invited person. An unverified
+ * account with this address is overwritten, and a verified one stays unchanged.
+ * @returns the account's id
+ * @throws EmailTakenError if a concurrent request has inserted the same address
  */
-export async function registerInvited(
+export async function registerVerifiedUser(
   tx: Tx<"iam">,
   registration: Registration,
 ): Promise<string> {
-  const known = await users(tx).findOne({ email: registration.email });
-  if (known?.emailVerifiedAt) return known._id;
-  const verified = { emailVerifiedAt: tx.now };
-  if (!known) {
-    const user: UserDoc = { ...newUser(newId(), registration, tx.now), ...verified };
+  const existingUser = await users(tx).findOne({ email: registration.email });
+  if (existingUser?.emailVerifiedAt) return existingUser._id;
+  const verifiedFields = { emailVerifiedAt: tx.now };
+  if (!existingUser) {
+    const user: UserDoc = {
+      ...newUser(newId(), registration, tx.now),
+      ...verifiedFields,
+    };
     await insertUser(tx, user);
     publishCreated(tx, user);
     publishEmailVerified(tx, user);
     return user._id;
   }
   const { displayName, locale, timeZone } = registration;
-  const changed = await changeUser(tx, known._id, ({ sessionVersion }) => ({
+  const updatedUser = await changeUser(tx, existingUser._id, ({ sessionVersion }) => ({
     ...registration,
-    ...verified,
+    ...verifiedFields,
     sessionVersion: sessionVersion + 1,
   }));
-  await endSessions(tx, known._id);
-  publishUpdated(tx, changed, { displayName, locale, timeZone });
-  publishEmailVerified(tx, changed);
-  return known._id;
+  await endSessions(tx, existingUser._id);
+  publishUpdated(tx, updatedUser, { displayName, locale, timeZone });
+  publishEmailVerified(tx, updatedUser);
+  return existingUser._id;
 }

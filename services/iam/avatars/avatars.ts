@@ -1,17 +1,20 @@
-/** Profile pictures, small enough for a document and deleted together with the account. */
+/**
+ * Stores profile pictures. A picture is small enough for one MongoDB document, and is deleted together with its
+ * account.
+ */
 
 import { canFindAnywhere } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import type { PictureDoc } from "#shared/files/inline-pictures";
 import { declareCollection } from "#shared/mongo/collection";
-import { membershipsOf, type UserDoc } from "../model.ts";
+import { listMemberships, type UserDoc } from "../model.ts";
 
 export const AVATARS = "avatars";
 export const avatars = declareCollection<PictureDoc>(AVATARS);
 
-export const isNeighbour = (
+export const canSeeAvatar = (
   actor: Actor,
   user: Pick<UserDoc, "_id" | "residencies" | "roles">,
 ): boolean =>
   user._id === actor.userId ||
-  canFindAnywhere(actor, { roles: user.roles, memberships: membershipsOf(user) });
+  canFindAnywhere(actor, { roles: user.roles, memberships: listMemberships(user) });

@@ -1,4 +1,4 @@
-/** Actions for profile pictures. */
+/** Declares the actions for profile pictures. */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { Id } from "#shared/fields";

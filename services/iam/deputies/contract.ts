@@ -1,4 +1,4 @@
-/** Deputies of managers, for holidays and illness. */
+/** Declares the actions and events for deputies, who stand in for a manager during a holiday or an illness. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
@@ -13,7 +13,7 @@ import {
   Time,
 } from "#shared/fields";
 
-const time = {
+const termFields = {
   userId: Id,
   namedById: nullable(Id),
   buildingIds: Type.Array(Id),
@@ -22,17 +22,23 @@ const time = {
 };
 export const DeputySchema = Type.Object({
   ...resource,
-  ...time,
+  ...termFields,
   displayName: Type.String(),
   status: oneOf("planned", "active"),
 });
 
-const named = { deputyId: Id, ...time, actorId: Type.String(), version: Type.Integer() };
+const deputyEventFields = {
+  deputyId: Id,
+  ...termFields,
+  actorId: Type.String(),
+  version: Type.Integer(),
+};
 export const deputyEvents = {
-  "deputy.created": event(named),
-  "deputy.updated": event(named),
-  // Their time is over, or was ended early. The role was revoked with user.role_changed.
-  "deputy.ended": event(named),
+  "deputy.created": event(deputyEventFields),
+  "deputy.updated": event(deputyEventFields),
+  // The deputy's term has expired or was ended early. The loss of the manager role is published separately, as
+  // `user.role_changed`.
+  "deputy.ended": event(deputyEventFields),
 };
 
 export const deputyActions = {

@@ -5,14 +5,18 @@ import { viewOf } from "#shared/view";
 import { DeputyPeriodError } from "../errors.ts";
 import { DeputySchema } from "./contract.ts";
 
+/** One term of a deputy: the user has the manager role in the buildings between `from` and `to`. */
 export interface DeputyDoc extends ResourceDoc {
   userId: string;
-  /** A manager or administrator. null: the account was deleted. */
+  /** The manager or administrator who appointed the deputy, or null if that person's account was deleted. */
   namedById: string | null;
   buildingIds: string[];
   from: Date;
   to: Date;
-  /** Buildings where the role will be revoked, because it was granted for this purpose. Absent: not begun. */
+  /**
+   * The buildings in which this term gave the user the manager role, which is revoked there when the term ends. The
+   * field is absent until the term begins.
+   */
   granted?: string[];
 }
 
@@ -23,10 +27,14 @@ export const viewDeputy = viewOf(DeputySchema, (doc: DeputyDoc, displayName: str
   status: doc.granted ? ("active" as const) : ("planned" as const),
 }));
 
-const MOST_DAYS = 100;
+const MAX_TERM_DAYS = 100;
 
-/** @throws DeputyPeriodError */
+/**
+ * Checks that a deputy's term ends in the future and after its start, and is not too long.
+ * @throws DeputyPeriodError
+ */
 export function checkPeriod({ from, to }: Pick<DeputyDoc, "from" | "to">, now: Date) {
   const days = (to.getTime() - from.getTime()) / DAY_MS;
-  if (to <= now || days <= 0 || days > MOST_DAYS) throw new DeputyPeriodError(MOST_DAYS);
+  if (to <= now || days <= 0 || days > MAX_TERM_DAYS)
+    throw new DeputyPeriodError(MAX_TERM_DAYS);
 }

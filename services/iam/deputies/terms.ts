@@ -1,28 +1,31 @@
-/** Grants and revokes the roles of deputies when their time begins and ends. */
+/** Grants a deputy the manager role when the deputy's term begins, and revokes the role when the term ends. */
 
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { isManagerOf } from "#shared/actor";
 import type { IamDeps } from "../deps.ts";
 import { publishDeputy } from "../events.ts";
-import { roleGrant, type UserDoc } from "../model.ts";
+import { buildRoleGrant, type UserDoc } from "../model.ts";
 import { changeRole } from "../roles/change-role.ts";
 import { type DeputyDoc, deputies } from "./deputy.ts";
 
 const DEPUTY_TIMER = "deputy";
-/** The actor when the time is over. */
-const BY_CALENDAR = "system:iam";
-/** Begins or ends the time if it is due, and sets the timer for the next step. */
-export async function advance(
+/** The actor id for changes that no user makes, such as the expiry of a deputy's term. */
+const SYSTEM_ACTOR_ID = "system:iam";
+/**
+ * Begins or ends the deputy's term if that is due. Unless the term has ended, it sets a timer for the term's start or
+ * end.
+ */
+export async function advanceTerm(
   tx: Tx<"iam">,
   deps: IamDeps,
   deputy: DeputyDoc,
 ): Promise<DeputyDoc> {
   if (deputy.to <= tx.now) {
-    await leaveBuildings(tx, deps, deputy, deputy.buildingIds, BY_CALENDAR);
+    await endTermInBuildings(tx, deps, deputy, deputy.buildingIds, SYSTEM_ACTOR_ID);
     return deputy;
   }
-  const begins = deputy.granted === undefined && deputy.from <= tx.now;
-  const next = begins ? await begin(tx, deps, deputy) : deputy;
+  const shouldBegin = deputy.granted === undefined && deputy.from <= tx.now;
+  const next = shouldBegin ? await beginTerm(tx, deps, deputy) : deputy;
   await tx.reschedule({
     kind: DEPUTY_TIMER,
     key: next._id,
@@ -32,63 +35,70 @@ export async function advance(
   return next;
 }
 
-async function begin(
+async function beginTerm(
   tx: Tx<"iam">,
   deps: IamDeps,
   deputy: DeputyDoc,
 ): Promise<DeputyDoc> {
   const { _id, userId, namedById, buildingIds, to } = deputy;
-  const actorId = namedById ?? BY_CALENDAR;
+  const actorId = namedById ?? SYSTEM_ACTOR_ID;
   const granted: string[] = [];
   for (const id of buildingIds) {
-    const grant = roleGrant("manager", id);
+    const grant = buildRoleGrant("manager", id);
     const isNew = await changeRole(tx, deps, userId, {
       grant,
       to: "granted",
       actorId,
       until: to,
     });
-    // Otherwise the end of an earlier time, which comes at the same moment, would revoke it.
-    if (isNew || (await keepRole(tx, userId, id))) granted.push(id);
+    // If the user still has the role from a previous term that ends at this moment, this term takes the role over.
+    // Otherwise the end of the previous term would revoke the role.
+    if (isNew || (await cancelRoleRevocation(tx, userId, id))) granted.push(id);
   }
   await deputies(tx).updateOne({ _id }, { $set: { granted } });
   return { ...deputy, granted };
 }
 
-/** Ends the deputy's time in some of the buildings. */
-export async function leaveBuildings(
+/**
+ * Ends the deputy's term in the given buildings, and revokes the roles that the term granted there. Deletes the term if
+ * no building remains.
+ */
+export async function endTermInBuildings(
   tx: Tx<"iam">,
   deps: IamDeps,
   deputy: DeputyDoc,
-  left: readonly string[],
+  endedBuildingIds: readonly string[],
   actorId: string,
 ): Promise<void> {
   const { _id, userId, buildingIds, granted = [] } = deputy;
-  for (const id of granted.filter((one) => left.includes(one)))
+  for (const id of granted.filter((buildingId) => endedBuildingIds.includes(buildingId)))
     await changeRole(tx, deps, userId, {
-      grant: roleGrant("manager", id),
+      grant: buildRoleGrant("manager", id),
       to: "revoked",
       actorId,
     });
-  const all = deputies(tx);
-  const stays = (id: string): boolean => !left.includes(id);
-  if (buildingIds.some(stays)) {
-    const rest = {
-      buildingIds: buildingIds.filter(stays),
-      ...(deputy.granted && { granted: granted.filter(stays) }),
+  const collection = deputies(tx);
+  const isRemaining = (id: string): boolean => !endedBuildingIds.includes(id);
+  if (buildingIds.some(isRemaining)) {
+    const remainingFields = {
+      buildingIds: buildingIds.filter(isRemaining),
+      ...(deputy.granted && { granted: granted.filter(isRemaining) }),
     };
-    await all.updateOne(
+    await collection.updateOne(
       { _id },
-      { $set: { ...rest, updatedAt: tx.now }, $inc: { version: 1 } },
+      { $set: { ...remainingFields, updatedAt: tx.now }, $inc: { version: 1 } },
     );
     return;
   }
-  await all.deleteOne({ _id });
+  await collection.deleteOne({ _id });
   await tx.unschedule({ kind: DEPUTY_TIMER, key: _id });
   publishDeputy(tx, "ended", { ...deputy, version: deputy.version + 1 }, actorId);
 }
 
-/** When somebody no longer manages a building, they are no deputy there, and neither are those they have named. */
+/**
+ * Call it when a user loses the manager role in a building. It ends the user's own terms as a deputy there, and the
+ * terms of the deputies whom the user appointed there.
+ */
 export async function endDeputies(
   tx: Tx<"iam">,
   deps: IamDeps,
@@ -96,31 +106,39 @@ export async function endDeputies(
   buildingId: string,
   actorId: string,
 ): Promise<void> {
-  const found = await deputies(tx)
+  const affectedDeputies = await deputies(tx)
     .find({ buildingIds: buildingId, $or: [{ userId }, { namedById: userId }] })
     .toArray();
-  for (const one of found) await leaveBuildings(tx, deps, one, [buildingId], actorId);
+  for (const deputy of affectedDeputies)
+    await endTermInBuildings(tx, deps, deputy, [buildingId], actorId);
 }
 
-/** The deputies that a former administrator has named stay only where that person is a manager. */
-export async function endNamedBy(
+/**
+ * Ends the terms of the deputies whom a former administrator appointed, except in buildings that this person still
+ * manages.
+ */
+export async function endDeputiesOfFormerAdmin(
   tx: Tx<"iam">,
   deps: IamDeps,
-  namer: UserDoc,
+  formerAdmin: UserDoc,
   actorId: string,
 ): Promise<void> {
-  const all = deputies(tx);
-  for (const one of await all.find({ namedById: namer._id }).toArray()) {
-    const left = one.buildingIds.filter((id) => !isManagerOf(namer, id));
-    if (left.length > 0) await leaveBuildings(tx, deps, one, left, actorId);
+  const collection = deputies(tx);
+  for (const deputy of await collection.find({ namedById: formerAdmin._id }).toArray()) {
+    const endedBuildingIds = deputy.buildingIds.filter(
+      (id) => !isManagerOf(formerAdmin, id),
+    );
+    if (endedBuildingIds.length > 0)
+      await endTermInBuildings(tx, deps, deputy, endedBuildingIds, actorId);
   }
 }
 
 /**
- * The end of their current time no longer revokes the role: they have become a manager for good, or deputy once more.
- * @returns false if they are no deputy there
+ * Prevents the end of the user's current term as a deputy from revoking the manager role in this building. Call it when
+ * the user becomes a permanent manager there, or begins a further term.
+ * @returns false if no current term has granted the role in this building
  */
-export async function keepRole(
+export async function cancelRoleRevocation(
   tx: Tx<"iam">,
   userId: string,
   buildingId: string,
@@ -138,7 +156,7 @@ export const deputyTimer: JobKind<"iam", { deputyId: string }> = {
     async ({ data: { deputyId } }, { deps }) =>
     async (tx) => {
       const deputy = await deputies(tx).findOne({ _id: deputyId });
-      if (deputy) await advance(tx, deps, deputy);
+      if (deputy) await advanceTerm(tx, deps, deputy);
     },
   ...untilDone,
 };

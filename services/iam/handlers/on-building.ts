@@ -1,12 +1,15 @@
-/** residency names the manager of a building; iam grants and revokes the corresponding role. */
+/**
+ * Handles the residency service's building events. When a building gets a new manager, the manager role moves to that
+ * user. When its time zone is corrected, a job corrects the residents' time zones.
+ */
 import type { HandlersOf } from "#backbone";
-import { correctZones } from "../accounts/correct-time-zones.ts";
-import { nameManager } from "../roles/managers.ts";
+import { buildTimeZoneJob } from "../accounts/correct-time-zones.ts";
+import { syncMainManager } from "../roles/managers.ts";
 
 export const onBuilding = {
   "building.created": async (event, tx, { deps }) => {
     const { buildingId, managerId } = event.payload;
-    await nameManager(
+    await syncMainManager(
       tx,
       deps,
       { buildingId, managerId, version: 1 },
@@ -17,7 +20,7 @@ export const onBuilding = {
     const { buildingId, managerId, version, actorId } = payload;
     const { previousTimeZone: before, timeZone: after } = payload;
     if (before !== undefined)
-      await tx.schedule(correctZones({ buildingId, before, after }));
-    await nameManager(tx, deps, { buildingId, managerId, version }, actorId);
+      await tx.schedule(buildTimeZoneJob({ buildingId, before, after }));
+    await syncMainManager(tx, deps, { buildingId, managerId, version }, actorId);
   },
 } satisfies HandlersOf<"iam">;

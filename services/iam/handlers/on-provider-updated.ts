@@ -1,10 +1,18 @@
 import type { HandlersOf } from "#backbone";
-import { placeProvider } from "../roles/providers.ts";
+import { syncProviderRoles } from "../roles/providers.ts";
 
 export const onProviderUpdated = {
-  /** Providers have the role in all buildings that have admitted them. */
+  /**
+   * Gives a tradesperson the role `provider` in each building that has admitted them, and revokes it where the
+   * admission has ended.
+   */
   "provider.updated": async ({ payload }, tx, { deps }) => {
     const { providerId, userId, buildingIds, version, actorId } = payload;
-    await placeProvider(tx, deps, { providerId, userId, buildingIds, version }, actorId);
+    await syncProviderRoles(
+      tx,
+      deps,
+      { providerId, userId, buildingIds, version },
+      actorId,
+    );
   },
 } satisfies HandlersOf<"iam">;

@@ -1,14 +1,14 @@
-/** Updates memberships when residencies change. */
+/** Keeps a copy of each user's residencies in the account, because they decide which buildings the user can access. */
 import type { HandlersOf, Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
 import { publishUpdated } from "../events.ts";
-import { type KnownResidency, withResidency } from "../model.ts";
+import { type ResidencyCopy, withResidency } from "../model.ts";
 import { changeUser, users } from "../repository.ts";
 
-async function remember(
+async function saveResidency(
   tx: Tx<"iam">,
   userId: string,
-  incoming: KnownResidency,
+  incoming: ResidencyCopy,
   { sessionChanged }: IamDeps,
 ): Promise<void> {
   const user = await users(tx).findOne({ _id: userId });
@@ -21,7 +21,10 @@ async function remember(
   tx.afterCommit(() => sessionChanged(userId));
 }
 
-/** Accounts start with UTC if the app sends no time zone. Quiet hours and digests would then come at the wrong time. */
+/**
+ * Gives the user the building's time zone if the account still has the default, UTC. Otherwise the user's quiet hours
+ * and digest e-mails would be at the wrong local time.
+ */
 async function adoptTimeZone(
   tx: Tx<"iam">,
   userId: string,
@@ -35,7 +38,7 @@ async function adoptTimeZone(
 export const onResident = {
   "resident.verified": async ({ payload }, tx, { deps }) => {
     const { residencyId, userId, buildingId, unitId, relation, version } = payload;
-    await remember(
+    await saveResidency(
       tx,
       userId,
       { residencyId, buildingId, unitId, relation, verified: true, version },
@@ -45,19 +48,22 @@ export const onResident = {
   },
   "resident.unverified": async ({ payload }, tx, { deps }) => {
     const { residencyId, userId, buildingId, unitId, version } = payload;
-    await remember(
+    await saveResidency(
       tx,
       userId,
       { residencyId, buildingId, unitId, relation: "", verified: false, version },
       deps,
     );
   },
-  /** Only a change between owner and tenant matters; other dates are irrelevant here. */
+  /**
+   * Copies the residency's relation (such as owner or tenant) and status. The event's dates are not copied, because
+   * permissions don't use them.
+   */
   "residency.updated": async ({ payload }, tx, { deps }) => {
     const { residencyId, userId, buildingId, unitId, relation, version, status } =
       payload;
     const verified = status === "verified";
-    await remember(
+    await saveResidency(
       tx,
       userId,
       { residencyId, buildingId, unitId, relation, verified, version },

@@ -1,6 +1,7 @@
 /**
- * Accepting an invitation by e-mail creates an account and a residency. residency stores whom the invitation is for;
- * iam issues and checks the token in the link.
+ * Declares the actions for invitations by e-mail. Accepting an invitation creates an account if necessary, and a
+ * residency or a staff role. The iam service creates and checks the token in the link, while the residency service
+ * stores the invitations to units.
  */
 import Type from "typebox";
 import { action } from "#shared/contract";

@@ -1,4 +1,7 @@
-/** Invitations to work for a building. They are deleted when accepted or withdrawn; only the event remains. */
+/**
+ * Stores invitations to work for a building. An invitation is deleted when it is accepted or withdrawn, so the event
+ * log is its only lasting record.
+ */
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { DAY_MS, ForbiddenError, NotFoundError } from "#backbone/basics";
@@ -12,67 +15,91 @@ import { StaffInvitationSchema } from "../roles/contract.ts";
 export interface StaffInvitationDoc {
   _id: string;
   buildingId: string;
-  /** In canonical form. */
+  /** The invited address, in canonical form (lower case). */
   email: string;
   role: "staff" | "provider" | "manager";
   invitedBy: string;
   sentAt: Date;
-  /** Used by the TTL index. */
+  /** A TTL index deletes the invitation at this time. */
   expiresAt: Date;
 }
 
 export const staffInvitations =
   declareCollection<StaffInvitationDoc>("staff_invitations");
 
-export const STAFF_INVITATION_LIFE_MS = 14 * DAY_MS;
-export const AGAIN_AFTER_MS = DAY_MS;
+export const STAFF_INVITATION_TTL_MS = 14 * DAY_MS;
+export const MIN_RESEND_INTERVAL_MS = DAY_MS;
 
 export const viewStaffInvitation = viewOf(StaffInvitationSchema);
 
-/** @throws NotFoundError */
+/**
+ * Checks that the actor manages the building.
+ * @throws NotFoundError otherwise, which does not reveal whether the building exists
+ */
 export function checkManages(actor: Actor, buildingId: string): void {
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
 }
 
-type Invited = Pick<StaffInvitationDoc, "role" | "buildingId">;
+type InvitedPosition = Pick<StaffInvitationDoc, "role" | "buildingId">;
 
 const mayInvite = (
   inviter: Pick<Actor, "roles">,
-  { role, buildingId }: Invited,
+  { role, buildingId }: InvitedPosition,
 ): boolean => (role === "manager" ? isAdmin(inviter) : isManagerOf(inviter, buildingId));
 
-/** Also for replacing or withdrawing an invitation. @throws ForbiddenError */
-export function checkMayInvite(actor: Actor, invited: Invited): void {
-  if (!mayInvite(actor, invited))
+/**
+ * Checks that the actor may send, replace or withdraw an invitation for this role. Only administrators may invite
+ * managers.
+ * @throws ForbiddenError
+ */
+export function checkMayInvite(actor: Actor, position: InvitedPosition): void {
+  if (!mayInvite(actor, position))
     throw new ForbiddenError("Only administrators decide who is invited as a manager.");
 }
 
-/** Restricted to people in the manager's buildings, so that managers can't look up others by id. @throws NotFoundError */
-export async function findKnown(
+/**
+ * Loads a user who has a role or a residency in one of the manager's buildings. The restriction keeps managers from
+ * looking up strangers by id, and does not apply to administrators.
+ * @throws NotFoundError
+ */
+export async function loadManagedUser(
   tx: Tx<"iam">,
   manager: Actor,
   userId: string,
 ): Promise<UserDoc> {
   const user = await users(tx).findOne({ _id: userId });
-  const isKnown = [...(user?.roles ?? []), ...(user?.residencies ?? [])].some(
+  const isInManagedBuilding = [...(user?.roles ?? []), ...(user?.residencies ?? [])].some(
     ({ buildingId }) => buildingId !== null && isManagerOf(manager, buildingId),
   );
-  if (!user || !(isKnown || isAdmin(manager)))
+  if (!user || !(isInManagedBuilding || isAdmin(manager)))
     throw new NotFoundError("A person with this userId in your buildings");
   return user;
 }
 
-/** Call it after revoking a role. It ends the invitations that the person could not send without that role. */
-export async function endInvitations(tx: Tx<"iam">, inviter: UserDoc): Promise<void> {
+/**
+ * Deletes the invitations that this user has sent, but could not send with their current roles. Call it after revoking
+ * one of the user's roles.
+ */
+export async function deleteUnauthorizedInvitations(
+  tx: Tx<"iam">,
+  inviter: UserDoc,
+): Promise<void> {
   const invitations = staffInvitations(tx);
-  const sent = await invitations.find({ invitedBy: inviter._id }).toArray();
-  const ended = sent.filter((invitation) => !mayInvite(inviter, invitation));
-  if (ended.length > 0)
-    await invitations.deleteMany({ _id: { $in: ended.map(({ _id }) => _id) } });
+  const sentInvitations = await invitations.find({ invitedBy: inviter._id }).toArray();
+  const unauthorizedInvitations = sentInvitations.filter(
+    (invitation) => !mayInvite(inviter, invitation),
+  );
+  if (unauthorizedInvitations.length > 0)
+    await invitations.deleteMany({
+      _id: { $in: unauthorizedInvitations.map(({ _id }) => _id) },
+    });
 }
 
-/** An invitation that a later decision has overtaken must not give a role. */
-export async function dropInvitationsTo(
+/**
+ * Deletes the user's open invitation to the building if it offers one of these roles. Call it after granting or
+ * revoking a role, so that an older invitation can't override that decision.
+ */
+export async function deleteInvitationsToUser(
   tx: Tx<"iam">,
   userId: string,
   buildingId: string | null,
@@ -80,12 +107,15 @@ export async function dropInvitationsTo(
 ): Promise<void> {
   if (buildingId === null) return;
   const user = await users(tx).findOne({ _id: userId });
-  const overtaken: object = { buildingId, email: user?.email, role: { $in: roles } };
-  if (user) await staffInvitations(tx).deleteMany(overtaken);
+  const filter: object = { buildingId, email: user?.email, role: { $in: roles } };
+  if (user) await staffInvitations(tx).deleteMany(filter);
 }
 
-/** Migration: earlier versions kept the invitations of people who had lost the role or deleted their account. */
-export async function dropUnbackedInvitations(db: Db): Promise<void> {
+/**
+ * A migration that deletes invitations whose sender no longer manages the building or has deleted their account.
+ * Earlier releases kept such invitations.
+ */
+export async function deleteOrphanedInvitations(db: Db): Promise<void> {
   for await (const { _id, invitedBy, buildingId } of staffInvitations(db).find()) {
     const inviter = await users(db).findOne({ _id: invitedBy });
     if (!inviter || !isManagerOf(inviter, buildingId))

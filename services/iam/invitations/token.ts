@@ -1,4 +1,7 @@
-/** `{invitation id}.{proof}`. Having it proves access to the invited address. */
+/**
+ * Builds and verifies the token in an invitation's link, which has the form `{invitation id}.{HMAC}`. The token is sent
+ * only by e-mail, so whoever has it can read the invited address's mail.
+ */
 import { isId } from "#backbone/basics";
 import { isSame } from "#shared/access/signed";
 import { InvitationInvalidError } from "../errors.ts";
@@ -6,16 +9,21 @@ import type { Keyring } from "../sessions/keys.ts";
 
 const PURPOSE = "invitation";
 
-export const invitationTokenOf = (keys: Pick<Keyring, "proofOf">, id: string): string =>
-  `${id}.${keys.proofOf(PURPOSE, id)}`;
+export const buildInvitationToken = (
+  keys: Pick<Keyring, "proofOf">,
+  id: string,
+): string => `${id}.${keys.proofOf(PURPOSE, id)}`;
 
-/** @throws InvitationInvalidError */
+/**
+ * Verifies the token, and returns the invitation's id.
+ * @throws InvitationInvalidError if the token is malformed or forged
+ */
 export function readInvitationToken(
   keys: Pick<Keyring, "proofOf">,
   token: string,
 ): string {
   const id = token.slice(0, token.indexOf("."));
-  if (!isId(id) || !isSame(token, invitationTokenOf(keys, id)))
+  if (!isId(id) || !isSame(token, buildInvitationToken(keys, id)))
     throw new InvitationInvalidError();
   return id;
 }

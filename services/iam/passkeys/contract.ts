@@ -1,5 +1,6 @@
 /**
- * Passkeys (WebAuthn) replace the password. The device asks for a fingerprint or a PIN, so they count as two factors.
+ * Declares the actions for passkeys (WebAuthn), with which users log in without a password. The device asks for a
+ * fingerprint or a PIN, so such a login needs no separate second factor.
  */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
@@ -8,36 +9,36 @@ import { byId, Id, line, nullable, Time } from "#shared/fields";
 import { loginParams } from "../accounts/contract.ts";
 import { TokensSchema } from "../schemas.ts";
 
-const Options = (method: string) =>
+const buildOptionsSchema = (method: string) =>
   Type.Object({
     options: Type.Record(Type.String(), Type.Unknown(), {
       description: `The publicKey argument of navigator.credentials.${method}, in JSON form.`,
     }),
   });
 
-const bytes = (maxLength: number) => Type.String({ minLength: 1, maxLength });
-const head = {
-  id: bytes(1_400),
-  rawId: bytes(1_400),
+const encodedBytes = (maxLength: number) => Type.String({ minLength: 1, maxLength });
+const credentialFields = {
+  id: encodedBytes(1_400),
+  rawId: encodedBytes(1_400),
   type: Type.Literal("public-key"),
   clientExtensionResults: Type.Object({}),
 };
-const Created = Type.Object({
-  ...head,
+const RegistrationCredential = Type.Object({
+  ...credentialFields,
   response: Type.Object({
-    clientDataJSON: bytes(4_000),
-    attestationObject: bytes(20_000),
+    clientDataJSON: encodedBytes(4_000),
+    attestationObject: encodedBytes(20_000),
     transports: Type.Optional(
       Type.Array(Type.String({ maxLength: 40 }), { maxItems: 10 }),
     ),
   }),
 });
-const Signed = Type.Object({
-  ...head,
+const LoginCredential = Type.Object({
+  ...credentialFields,
   response: Type.Object({
-    clientDataJSON: bytes(4_000),
-    authenticatorData: bytes(4_000),
-    signature: bytes(4_000),
+    clientDataJSON: encodedBytes(4_000),
+    authenticatorData: encodedBytes(4_000),
+    signature: encodedBytes(4_000),
     userHandle: Type.Optional(nullable(Type.String({ maxLength: 200 }))),
   }),
 });
@@ -53,7 +54,7 @@ export const passkeyActions = {
     summary: "Start adding a passkey to the caller's account",
     access: "user",
     params: { currentPassword: loginParams.password, code: loginParams.code },
-    result: Options("create"),
+    result: buildOptionsSchema("create"),
     rest: {
       method: "POST",
       path: "/users/me/passkeys/options",
@@ -64,7 +65,7 @@ export const passkeyActions = {
   createPasskey: action({
     summary: "Add the passkey created by the device",
     access: "user",
-    params: { name: line(80), credential: Created },
+    params: { name: line(80), credential: RegistrationCredential },
     result: PasskeySchema,
     rest: { method: "POST", path: "/users/me/passkeys", status: 201, perMinute: 10 },
   }),
@@ -86,13 +87,13 @@ export const passkeyActions = {
       "Start a login with a passkey. The response is the same for everybody; the device knows the account",
     access: "public",
     params: {},
-    result: Options("get"),
+    result: buildOptionsSchema("get"),
     rest: { method: "POST", path: "/auth/passkey/options" },
   }),
   passkeyLogin: action({
     summary: "Log in with the device's signature",
     access: "public",
-    params: { credential: Signed, device: loginParams.device },
+    params: { credential: LoginCredential, device: loginParams.device },
     result: TokensSchema,
     rest: {
       method: "POST",

@@ -1,4 +1,4 @@
-/** Stored passkeys and challenges. A challenge can be used once within five minutes. */
+/** Stores passkeys and WebAuthn challenges. A challenge can be used once, and expires after five minutes. */
 
 import type { Db } from "mongodb";
 import { later } from "#backbone/basics";
@@ -7,56 +7,62 @@ import { viewOf } from "#shared/view";
 import { PasskeySchema } from "./contract.ts";
 
 export interface PasskeyDoc {
-  /** Credential id created by the device, in base64url. */
+  /** The credential id that the device created, in base64url. */
   _id: string;
-  /** Public id. */
+  /** The id under which the API shows this passkey. */
   id: string;
   userId: string;
   name: string;
-  /** COSE, base64url. */
+  /** The public key in COSE format, encoded in base64url. */
   publicKey: string;
-  /** Signature counter, if the device has one. A decreasing value indicates a copied passkey. */
+  /** The device's signature counter, if it keeps one. A counter that goes down indicates a cloned passkey. */
   counter: number;
   transports: string[];
   createdAt: Date;
   lastUsedAt: Date | null;
 }
-/** The domain of passkeys, and the origins that may use them. */
-export interface Party {
+/** The WebAuthn relying party: the domain that passkeys are bound to (`id`), and the origins that may use them. */
+export interface RelyingParty {
   id: string;
   origins: string[];
 }
 interface ChallengeDoc {
-  /** base64url */
+  /** The challenge itself, in base64url. */
   _id: string;
-  /** The user adding a passkey. null: a login. */
+  /** The user who is adding a passkey, or null if the challenge is for a login. */
   userId: string | null;
-  /** Used by the TTL index. */
+  /** A TTL index deletes the challenge at this time. */
   expiresAt: Date;
 }
 
-export const CHALLENGE_LIFE_MS = 5 * 60_000;
-/** Limit per account. */
-export const MOST_PASSKEYS = 20;
+export const CHALLENGE_TTL_MS = 5 * 60_000;
+/** The maximum number of passkeys for one account. */
+export const MAX_PASSKEYS = 20;
 
 export const passkeys = declareCollection<PasskeyDoc>("passkeys");
 export const challenges = declareCollection<ChallengeDoc>("challenges");
 
-/** Loaded on first use, because it contains certificates of all manufacturers. */
-export const webauthn = () => import("@simplewebauthn/server");
+/**
+ * Imports the WebAuthn library on first use, because it is large: it contains the certificates of the device
+ * manufacturers.
+ */
+export const loadWebauthn = () => import("@simplewebauthn/server");
 
-export async function keepChallenge(
+export async function saveChallenge(
   db: Db,
   challenge: string,
   userId: string | null,
   now: Date,
 ): Promise<void> {
-  const expiresAt = later(now, CHALLENGE_LIFE_MS);
+  const expiresAt = later(now, CHALLENGE_TTL_MS);
   await challenges(db).insertOne({ _id: challenge, userId, expiresAt });
 }
 
-/** Deletes the challenge, so that a signature can't be used twice. */
-export const takeChallenge =
+/**
+ * Returns a callback that checks whether a challenge is valid. The callback also deletes the challenge, so that a
+ * signature can't be replayed.
+ */
+export const consumeChallenge =
   (db: Db, userId: string | null, now: Date) =>
   async (challenge: string): Promise<boolean> =>
     (await challenges(db).findOneAndDelete({
@@ -65,19 +71,22 @@ export const takeChallenge =
       expiresAt: { $gt: now },
     })) !== null;
 
-/** The origins that may use the passkeys: the app, and this server's own pages. */
-export function partyOf(env: {
+/**
+ * Builds the WebAuthn relying party from the settings. Passkeys can be used from the app (APP_URL) and from this
+ * server's own pages (PUBLIC_URL).
+ */
+export function buildRelyingParty(env: {
   APP_URL: string;
   PUBLIC_URL: string;
   PORT: number;
-}): Party {
-  const homes = [env.APP_URL, env.PUBLIC_URL]
+}): RelyingParty {
+  const urls = [env.APP_URL, env.PUBLIC_URL]
     .filter((url) => url !== "")
     .map((url) => new URL(url));
-  const [first = new URL(`http://localhost:${env.PORT}`)] = homes;
+  const [primaryUrl = new URL(`http://localhost:${env.PORT}`)] = urls;
   return {
-    id: first.hostname,
-    origins: [...new Set([first, ...homes].map(({ origin }) => origin))],
+    id: primaryUrl.hostname,
+    origins: [...new Set([primaryUrl, ...urls].map(({ origin }) => origin))],
   };
 }
 

@@ -1,4 +1,7 @@
-/** Hashes passwords with argon2id and OWASP's parameters: 19 MiB, 2 passes, 1 lane. */
+/**
+ * Hashes passwords with argon2id, using the parameters that OWASP recommends: 19 MiB of memory, 2 iterations,
+ * parallelism 1.
+ */
 import { createHash } from "node:crypto";
 import { hash, verify } from "@node-rs/argon2";
 import pLimit from "p-limit";
@@ -6,31 +9,38 @@ import { normalisePassword } from "#shared/formats/password";
 
 const OPTIONS = { memoryCost: 19_456, timeCost: 2, parallelism: 1 };
 
-/** Leaves one of libuv's threads free, because signing and verifying tokens needs it too. */
-const THREADS = Number(process.env.UV_THREADPOOL_SIZE) || 4;
-const inTurn = pLimit(Math.max(1, THREADS - 1));
+/**
+ * The size of libuv's thread pool. Hashing leaves one thread free, because signing and verifying tokens use the same
+ * pool.
+ */
+const THREAD_POOL_SIZE = Number(process.env.UV_THREADPOOL_SIZE) || 4;
+const limitConcurrency = pLimit(Math.max(1, THREAD_POOL_SIZE - 1));
 
 export const hashPassword = (password: string): Promise<string> =>
-  inTurn(() => hash(normalisePassword(password), OPTIONS));
+  limitConcurrency(() => hash(normalisePassword(password), OPTIONS));
 
-let dummy: Promise<string> | undefined;
+let dummyHash: Promise<string> | undefined;
 
 /**
- * `outdated`: the password is correct, but was hashed without normalisation by an earlier version, and should be hashed
- * again. Unknown users (`undefined`) take as long as wrong passwords.
+ * Compares a password with its stored hash. For an unknown user (no hash), it checks a dummy hash, so that the call
+ * takes as long as for a wrong password.
+ * @returns "outdated" if the password is correct, but an earlier release hashed it without Unicode normalisation; the
+ * caller should then hash it again
  */
 export async function matchPassword(
   storedHash: string | undefined,
   password: string,
 ): Promise<"right" | "outdated" | "wrong"> {
-  dummy ??= hashPassword("nobody has this password");
-  const stored = storedHash ?? (await dummy);
-  const normal = normalisePassword(password);
-  const isRight = await inTurn(() => verify(stored, normal));
+  dummyHash ??= hashPassword("nobody has this password");
+  const hashToCheck = storedHash ?? (await dummyHash);
+  const normalised = normalisePassword(password);
+  const isCorrect = await limitConcurrency(() => verify(hashToCheck, normalised));
   const isOutdated =
-    !isRight && normal !== password && (await inTurn(() => verify(stored, password)));
+    !isCorrect &&
+    normalised !== password &&
+    (await limitConcurrency(() => verify(hashToCheck, password)));
   if (storedHash === undefined) return "wrong";
-  return isRight ? "right" : isOutdated ? "outdated" : "wrong";
+  return isCorrect ? "right" : isOutdated ? "outdated" : "wrong";
 }
 
 export const passwordMatches = async (
@@ -38,6 +48,8 @@ export const passwordMatches = async (
   password: string,
 ): Promise<boolean> => (await matchPassword(storedHash, password)) !== "wrong";
 
-/** Differs for every stored hash and reveals nothing about it. */
-export const fingerprintOf = (storedHash: string): string =>
+/**
+ * Returns a short digest of a password hash. The digest changes with the password, but reveals nothing about the hash.
+ */
+export const computeFingerprint = (storedHash: string): string =>
   createHash("sha256").update(storedHash).digest("base64url").slice(0, 22);

@@ -1,12 +1,15 @@
-/** The job behind "forgot password". Publishes the request if the account exists. */
+/**
+ * The background job for "forgot password". If the address has an account, the job publishes the event that causes the
+ * reset e-mail.
+ */
 import { type JobKind, untilDone } from "#backbone";
 import { newId } from "#backbone/basics";
 import { findUserByEmail } from "../repository.ts";
 
-export const RESET = "reset";
+export const RESET_JOB = "reset";
 
 export const resetJob: JobKind<"iam", { email: string }> = {
-  kind: RESET,
+  kind: RESET_JOB,
   whilePaused: "Nobody can reset a forgotten password.",
   async run({ data }, { store }) {
     const user = await findUserByEmail(store.db, data.email);

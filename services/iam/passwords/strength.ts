@@ -1,31 +1,42 @@
-/** Checks the strength of passwords with zxcvbn, including lists of leaked and common ones. */
+/** Checks the strength of passwords with zxcvbn, which also compares them with lists of leaked and common passwords. */
 
 import { normalisePassword } from "#shared/formats/password";
 import { inWorker } from "#shared/workers/pool";
 import { WeakPasswordError } from "../errors.ts";
 import type { scoreOf } from "./score.ts";
 
-/** From 0 to 4. Lower scores mean that fewer than a million guesses are sufficient. */
+/**
+ * The lowest accepted zxcvbn score, on a scale from 0 to 4. A password with a lower score can be found in fewer than a
+ * million guesses.
+ */
 const MIN_SCORE = 2;
 
-const score = inWorker<typeof scoreOf>(new URL("./score.ts", import.meta.url), "scoreOf");
+const scoreInWorker = inWorker<typeof scoreOf>(
+  new URL("./score.ts", import.meta.url),
+  "scoreOf",
+);
 
-const words = (about: readonly string[]): string[] =>
-  about
+const splitIntoWords = (userDetails: readonly string[]): string[] =>
+  userDetails
     .flatMap((text) => [text, ...text.split(/[^\p{L}\p{N}]+/u)])
     .filter((word) => word.length > 2);
 
 /**
- * @param about public data of the user: address, name
- * @param field of the body, for the error
+ * Rejects a password that is easy to guess.
+ * @param userDetails what an attacker knows about the user, such as the e-mail address and the name
+ * @param field the name of the request's password field, which the error points to
  * @throws WeakPasswordError
  */
 export async function checkPassword(
   password: string,
-  about: readonly string[],
+  userDetails: readonly string[],
   field = "password",
 ): Promise<void> {
-  if ((await score(normalisePassword(password), words(about))) >= MIN_SCORE) return;
+  if (
+    (await scoreInWorker(normalisePassword(password), splitIntoWords(userDetails))) >=
+    MIN_SCORE
+  )
+    return;
   throw new WeakPasswordError(
     field,
     "it was leaked or consists of common words. Use four unrelated words.",

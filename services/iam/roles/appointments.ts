@@ -1,15 +1,25 @@
-/** Gives and takes roles, with all that follows. It is the same whichever route, event or invitation asks for it. */
+/**
+ * Grants and revokes roles, and updates the deputies and invitations that depend on them. Routes, event handlers and
+ * invitations all use these functions, so a role change always has the same effects.
+ */
 import type { Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
-import { endDeputies, endNamedBy, keepRole } from "../deputies/terms.ts";
-import { dropInvitationsTo } from "../invitations/staff-invitations.ts";
+import {
+  cancelRoleRevocation,
+  endDeputies,
+  endDeputiesOfFormerAdmin,
+} from "../deputies/terms.ts";
+import { deleteInvitationsToUser } from "../invitations/staff-invitations.ts";
 import { isAdminGrant, type RoleChange, type UserDoc } from "../model.ts";
-import { keepAnAdmin } from "../repository.ts";
+import { checkAdminRemains } from "../repository.ts";
 import { changeRole } from "./change-role.ts";
 
 type Appointment = Omit<RoleChange, "to" | "until">;
 
-/** @returns undefined if nothing changes, or they no longer exist */
+/**
+ * Grants a role permanently, and deletes the user's open invitation to that role.
+ * @returns the updated user, or undefined if nothing changed or the account does not exist
+ */
 export async function appoint(
   tx: Tx<"iam">,
   deps: IamDeps,
@@ -17,12 +27,17 @@ export async function appoint(
   appointment: Appointment,
 ): Promise<UserDoc | undefined> {
   const { role, buildingId } = appointment.grant;
-  if (role === "manager" && buildingId !== null) await keepRole(tx, userId, buildingId);
-  await dropInvitationsTo(tx, userId, buildingId, [role]);
+  if (role === "manager" && buildingId !== null)
+    await cancelRoleRevocation(tx, userId, buildingId);
+  await deleteInvitationsToUser(tx, userId, buildingId, [role]);
   return changeRole(tx, deps, userId, { ...appointment, to: "granted" });
 }
 
-/** @returns false if they do not have the role @throws LastAdminError */
+/**
+ * Revokes a role, and ends the deputies' terms and the invitations that depended on it.
+ * @returns false if the user does not have the role
+ * @throws LastAdminError
+ */
 export async function dismiss(
   tx: Tx<"iam">,
   deps: IamDeps,
@@ -35,11 +50,12 @@ export async function dismiss(
   if (role === "manager" && buildingId !== null)
     await endDeputies(tx, deps, userId, buildingId, actorId);
   if (!user) return false;
-  // An invitation to manage is an administrator's decision, which the end of a lower role does not undo.
-  await dropInvitationsTo(tx, userId, buildingId, [role, "staff", "provider"]);
+  // Deletes the user's open invitations to the building. An invitation as manager survives the loss of a lower role,
+  // because an administrator has sent it.
+  await deleteInvitationsToUser(tx, userId, buildingId, [role, "staff", "provider"]);
   if (isAdminGrant(grant)) {
-    await keepAnAdmin(tx);
-    await endNamedBy(tx, deps, user, actorId);
+    await checkAdminRemains(tx);
+    await endDeputiesOfFormerAdmin(tx, deps, user, actorId);
   }
   return true;
 }

@@ -1,15 +1,16 @@
-/** Writes a change of a person's roles, and tells their sessions and the other services. */
+/** Saves a change of a user's roles, publishes it, and clears the user's cached permissions. */
 
 import type { Tx } from "#backbone";
 import type { IamDeps } from "../deps.ts";
 import { publishRoleChanged } from "../events.ts";
-import { endInvitations } from "../invitations/staff-invitations.ts";
-import { type RoleChange, sameGrant, type UserDoc } from "../model.ts";
+import { deleteUnauthorizedInvitations } from "../invitations/staff-invitations.ts";
+import { isSameGrant, type RoleChange, type UserDoc } from "../model.ts";
 import { changeUser, endSessions, users } from "../repository.ts";
 
 /**
- * For a deputy's time. Everything else calls `appoint` or `dismiss`.
- * @returns undefined if the user no longer exists, or nothing changes
+ * Grants or revokes one role. Only the code for deputies calls this function directly. Other code calls `appoint` or
+ * `dismiss`, which also update the deputies and invitations that depend on the role.
+ * @returns the updated user, or undefined if nothing changed or the account does not exist
  */
 export async function changeRole(
   tx: Tx<"iam">,
@@ -20,16 +21,16 @@ export async function changeRole(
   const { grant, to, endsSessions = to === "revoked" } = change;
   const user = await users(tx).findOne({ _id: userId });
   if (!user) return undefined;
-  const others = user.roles.filter((role) => !sameGrant(role, grant));
-  const holds = others.length < user.roles.length;
-  if (holds === (to === "granted") && !change.endsSessions) return undefined;
-  const changed = await changeUser(tx, userId, ({ sessionVersion }) => ({
-    roles: to === "granted" ? [...others, grant] : others,
+  const otherRoles = user.roles.filter((role) => !isSameGrant(role, grant));
+  const hasRole = otherRoles.length < user.roles.length;
+  if (hasRole === (to === "granted") && !change.endsSessions) return undefined;
+  const updatedUser = await changeUser(tx, userId, ({ sessionVersion }) => ({
+    roles: to === "granted" ? [...otherRoles, grant] : otherRoles,
     sessionVersion: sessionVersion + (endsSessions ? 1 : 0),
   }));
   if (endsSessions) await endSessions(tx, userId);
-  if (to === "revoked") await endInvitations(tx, changed);
-  publishRoleChanged(tx, changed, change);
+  if (to === "revoked") await deleteUnauthorizedInvitations(tx, updatedUser);
+  publishRoleChanged(tx, updatedUser, change);
   tx.afterCommit(() => sessionChanged(userId));
-  return changed;
+  return updatedUser;
 }

@@ -1,4 +1,4 @@
-/** Managers appoint and dismiss the staff of their buildings. */
+/** Declares the actions with which managers appoint, invite and dismiss the staff of their buildings. */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";

@@ -1,43 +1,45 @@
-/** The manager named by a building, and the corresponding role. */
+/**
+ * Gives the manager role to each building's main manager (its `managerId`), and revokes the role from the predecessor.
+ */
 
 import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
 import type { IamDeps } from "../deps.ts";
-import { roleGrant } from "../model.ts";
+import { buildRoleGrant } from "../model.ts";
 import { appoint, dismiss } from "./appointments.ts";
 
 export const managers = declareCollection<ManagerDoc>("building_managers");
 
-/** The latest state known from residency. */
+/** A copy of a building's main manager, taken from the residency service's latest event. */
 export interface ManagerDoc {
-  /** buildingId */
+  /** The building's id. */
   _id: string;
   managerId: string;
   version: number;
 }
 
-interface Naming {
+interface ManagerUpdate {
   buildingId: string;
   managerId: string;
-  /** Version of the building, because events may arrive late. */
+  /** The building's version, which is used to ignore events that arrive out of order. */
   version: number;
 }
 
-export async function nameManager(
+export async function syncMainManager(
   tx: Tx<"iam">,
   deps: IamDeps,
-  { buildingId, managerId, version }: Naming,
+  { buildingId, managerId, version }: ManagerUpdate,
   actorId: string,
 ): Promise<void> {
-  const known = await managers(tx).findOne({ _id: buildingId });
-  if (known && known.version >= version) return;
+  const stored = await managers(tx).findOne({ _id: buildingId });
+  if (stored && stored.version >= version) return;
   await managers(tx).updateOne(
     { _id: buildingId },
     { $set: { managerId, version } },
     { upsert: true },
   );
-  if (known?.managerId === managerId) return;
-  const grant = roleGrant("manager", buildingId);
+  if (stored?.managerId === managerId) return;
+  const grant = buildRoleGrant("manager", buildingId);
   await appoint(tx, deps, managerId, { grant, actorId });
-  if (known) await dismiss(tx, deps, known.managerId, { grant, actorId });
+  if (stored) await dismiss(tx, deps, stored.managerId, { grant, actorId });
 }

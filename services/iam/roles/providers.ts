@@ -1,49 +1,49 @@
-/** Marketplace providers, and their roles in the buildings that have admitted them. */
+/** Gives the marketplace's providers (tradespeople) the role `provider` in the buildings that have admitted them. */
 
 import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
 import type { IamDeps } from "../deps.ts";
-import { roleGrant } from "../model.ts";
+import { buildRoleGrant } from "../model.ts";
 import { appoint, dismiss } from "./appointments.ts";
 
 const providers = declareCollection<ProviderDoc>("provider_places");
 
-/** The latest state known from the marketplace. */
+/** A copy of the buildings that have admitted a provider, taken from the marketplace's latest event. */
 interface ProviderDoc {
-  /** providerId */
+  /** The provider's id. */
   _id: string;
   buildingIds: string[];
   version: number;
 }
 
-interface Placing {
+interface ProviderUpdate {
   providerId: string;
-  /** null: they have deleted their account. */
+  /** The provider's user account, or null if it was deleted. */
   userId: string | null;
   buildingIds: string[];
-  /** Version of the provider, because events may arrive late. */
+  /** The provider's version, which is used to ignore events that arrive out of order. */
   version: number;
 }
 
-export async function placeProvider(
+export async function syncProviderRoles(
   tx: Tx<"iam">,
   deps: IamDeps,
-  { providerId, userId, buildingIds, version }: Placing,
+  { providerId, userId, buildingIds, version }: ProviderUpdate,
   actorId: string,
 ): Promise<void> {
-  const known = await providers(tx).findOne({ _id: providerId });
-  if (known && known.version >= version) return;
+  const stored = await providers(tx).findOne({ _id: providerId });
+  if (stored && stored.version >= version) return;
   await providers(tx).updateOne(
     { _id: providerId },
     { $set: { buildingIds, version } },
     { upsert: true },
   );
   if (userId === null) return;
-  const before = known?.buildingIds ?? [];
-  const granted = buildingIds.filter((id) => !before.includes(id));
-  const revoked = before.filter((id) => !buildingIds.includes(id));
-  const at = (id: string) =>
-    ({ grant: roleGrant("provider", id), actorId, followsAdmission: true }) as const;
-  for (const id of granted) await appoint(tx, deps, userId, at(id));
-  for (const id of revoked) await dismiss(tx, deps, userId, at(id));
+  const previousIds = stored?.buildingIds ?? [];
+  const addedIds = buildingIds.filter((id) => !previousIds.includes(id));
+  const removedIds = previousIds.filter((id) => !buildingIds.includes(id));
+  const buildAppointment = (id: string) =>
+    ({ grant: buildRoleGrant("provider", id), actorId, followsAdmission: true }) as const;
+  for (const id of addedIds) await appoint(tx, deps, userId, buildAppointment(id));
+  for (const id of removedIds) await dismiss(tx, deps, userId, buildAppointment(id));
 }

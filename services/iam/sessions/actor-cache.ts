@@ -1,38 +1,50 @@
-/** Results of `authenticate` are cached for at most a second, and cleared when a session or role changes. */
+/**
+ * Caches the user and roles of each access token for at most a second. A user's entries are dropped when their sessions
+ * or roles change.
+ */
 import type { Actor } from "#shared/actor";
 
-const LIFE_MS = 1_000;
+const TTL_MS = 1_000;
 const MAX_ENTRIES = 10_000;
 
 export class ActorCache {
   readonly #entries = new Map<string, { actor: Actor; until: number; readAt: Date }>();
-  #changes = 0;
+  #invalidationCount = 0;
 
-  /** @param now by the clock that lets tokens expire. It may jump back, so the monotonic one ends an entry too. */
+  /**
+   * Returns the cached actor, or undefined if there is none or the entry has expired.
+   * @param now the wall-clock time; it can jump backwards, so the entry also expires by `performance.now()`
+   */
   get(token: string, now: Date): Actor | undefined {
     const entry = this.#entries.get(token);
-    return entry && entry.until > performance.now() && +now - +entry.readAt < LIFE_MS
+    return entry && entry.until > performance.now() && +now - +entry.readAt < TTL_MS
       ? entry.actor
       : undefined;
   }
 
-  /** A read that a change has overtaken may hold the old rights, and is not kept. */
+  /**
+   * Calls `read`, and caches the result. The result is not cached if entries were invalidated during the read, because
+   * it may then contain outdated permissions.
+   */
   async load(token: string, now: Date, read: () => Promise<Actor>): Promise<Actor> {
-    const [changes, until] = [this.#changes, performance.now() + LIFE_MS];
+    const [invalidationsBefore, until] = [
+      this.#invalidationCount,
+      performance.now() + TTL_MS,
+    ];
     const actor = await read();
-    if (changes !== this.#changes) return actor;
+    if (invalidationsBefore !== this.#invalidationCount) return actor;
     if (this.#entries.size >= MAX_ENTRIES) this.#entries.clear();
     this.#entries.set(token, { actor, until, readAt: now });
     return actor;
   }
 
   clear(): void {
-    this.#changes++;
+    this.#invalidationCount++;
     this.#entries.clear();
   }
 
   drop(userId: string): void {
-    this.#changes++;
+    this.#invalidationCount++;
     for (const [token, { actor }] of this.#entries)
       if (actor.userId === userId) this.#entries.delete(token);
   }

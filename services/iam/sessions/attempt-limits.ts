@@ -1,4 +1,7 @@
-/** Counts failed password attempts in MongoDB, so that limits apply across nodes and restarts. */
+/**
+ * Limits attempts, such as wrong passwords. The counters are stored in MongoDB, so that the limits apply across nodes
+ * and restarts.
+ */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
@@ -7,137 +10,159 @@ import { isDuplicateKey } from "#backbone/support";
 import { Serial } from "#shared/flow/serial";
 import { TooManyTriesError } from "../errors.ts";
 
-export interface TriesDoc {
-  /** What is counted. Addresses are hashed. */
+export interface AttemptCounterDoc {
+  /** The key of the limit that is counted, such as `login/{hash of the e-mail address}/{IP address}`. */
   _id: string;
   count: number;
-  /** End of the window; used by the TTL index. */
+  /** The end of the time window, at which a TTL index deletes the counter. */
   until: Date;
 }
-export interface Limit {
+export interface AttemptLimit {
   key: string;
-  /** Maximum per window. */
+  /** The maximum number of attempts in one time window. */
   max: number;
 }
 
 export const WINDOW_MS = 15 * 60_000;
 
 /**
- * Does not wait for the disk: a crash of MongoDB may lose the latest counts, which is acceptable. Uses local reads,
- * because majority reads may be outdated.
+ * Returns the collection of attempt counters. Writes don't wait for the disk, because losing the latest counts in a
+ * crash is acceptable. Reads use the read concern "local", because a majority read could miss the latest counts.
  */
-export const tries = (db: Db) =>
-  db.collection<TriesDoc>("tries", {
+export const attemptCounters = (db: Db) =>
+  db.collection<AttemptCounterDoc>("tries", {
     writeConcern: { w: 1, journal: false },
     readConcern: { level: "local" },
   });
 
-const hashed = (text: string): string =>
+const sha256 = (text: string): string =>
   createHash("sha256").update(text).digest("base64url");
 
 /**
- * The limit for one account from one address is narrow, so that a stranger elsewhere can't lock the owner out. The
- * limits for the account and the address alone are wider. `ip` is empty for internal calls.
+ * Returns the limits for wrong passwords. The strict limit applies to one account from one IP address, so that a
+ * stranger elsewhere can't easily lock the owner out. Higher limits apply to the account alone and to the IP address
+ * alone. `ip` is empty for internal calls.
  */
-export const loginLimits = (email: string, ip: string): [Limit, ...Limit[]] => [
-  { key: `login/${hashed(email)}/${ip}`, max: 10 },
-  { key: `login/${hashed(email)}`, max: 100 },
+export const loginLimits = (
+  email: string,
+  ip: string,
+): [AttemptLimit, ...AttemptLimit[]] => [
+  { key: `login/${sha256(email)}/${ip}`, max: 10 },
+  { key: `login/${sha256(email)}`, max: 100 },
   ...(ip === "" ? [] : [{ key: `login/ip/${ip}`, max: 100 }]),
 ];
 
-/** Ends the lock that wrong passwords have put on an account. */
-export async function forgetTries(tx: Tx<"iam">, email: string): Promise<void> {
-  const key = `login/${hashed(email)}`;
+/** Deletes an account's counters of wrong passwords, which unlocks the account. */
+export async function resetLoginAttempts(tx: Tx<"iam">, email: string): Promise<void> {
+  const key = `login/${sha256(email)}`;
   await tx
-    .collection<TriesDoc>("tries")
+    .collection<AttemptCounterDoc>("tries")
     .deleteMany({ _id: { $gte: key, $lt: `${key}~` } });
 }
 
-/** Limits for codes of the second factor. Whoever gets here knows the password. */
-export const codeLimits = (userId: string, ip: string): [Limit, ...Limit[]] => [
+/**
+ * Returns the limits for wrong second-factor codes. They are strict, because whoever is asked for a code already knows
+ * the password.
+ */
+export const codeLimits = (
+  userId: string,
+  ip: string,
+): [AttemptLimit, ...AttemptLimit[]] => [
   { key: `code/${userId}/${ip}`, max: 5 },
   { key: `code/${userId}`, max: 30 },
 ];
 
-/** Limits requests to change the e-mail address. */
-export const emailChangeLimit = (userId: string): Limit => ({
+/** Returns the limit on a user's requests to change their e-mail address. */
+export const emailChangeLimit = (userId: string): AttemptLimit => ({
   key: `email-change/${userId}`,
   max: 5,
 });
 
-/** Limits e-mails for resetting a password, per address. */
-export const resetLimit = (email: string): Limit => ({
-  key: `reset/${hashed(email)}`,
+/** Returns the limit on the password reset e-mails that one address receives. */
+export const resetLimit = (email: string): AttemptLimit => ({
+  key: `reset/${sha256(email)}`,
   max: 3,
 });
 
-/** Counts attempts regardless of their result. @throws TooManyTriesError */
-export async function countTry(db: Db, { key, max }: Limit, now: Date): Promise<void> {
+/**
+ * Counts an attempt, whether or not it succeeds.
+ * @throws TooManyTriesError if the limit is exceeded
+ */
+export async function countAttempt(
+  db: Db,
+  { key, max }: AttemptLimit,
+  now: Date,
+): Promise<void> {
   const doc = await increment(db, key, now);
-  if (doc.count > max) throw tooMany(doc, now);
+  if (doc.count > max) throw buildLimitError(doc, now);
 }
 
 const serial = new Serial();
 
 /**
- * Runs a password check that is refused after too many failures. A success resets the narrowest counter. Checks under
- * the same narrowest limit run one after the other within a process, so simultaneous attempts can't exceed it; each
- * further process may permit one more.
+ * Runs `check`, which tests a password or a code, unless one of the limits has been reached. A failure counts towards
+ * all limits, and a success resets the first (strictest) limit.
+ * Within a process, checks with the same first limit run one at a time, so that concurrent attempts can't exceed that
+ * limit. Each further process may allow one extra attempt.
  * @throws TooManyTriesError
  */
-export const guess = (
+export const checkWithLimits = (
   db: Db,
-  limits: readonly [Limit, ...Limit[]],
+  limits: readonly [AttemptLimit, ...AttemptLimit[]],
   now: Date,
-  isRight: () => Promise<boolean>,
+  check: () => Promise<boolean>,
 ): Promise<boolean> =>
   serial.run(limits[0].key, async () => {
-    const counted = await refuseSpent(db, limits, now);
-    const right = await isRight();
-    if (!right) await Promise.all(limits.map(({ key }) => increment(db, key, now)));
-    else if (counted.some(({ _id }) => _id === limits[0].key))
-      await tries(db).deleteOne({ _id: limits[0].key });
-    return right;
+    const counters = await checkLimitsNotReached(db, limits, now);
+    const isCorrect = await check();
+    if (!isCorrect) await Promise.all(limits.map(({ key }) => increment(db, key, now)));
+    else if (counters.some(({ _id }) => _id === limits[0].key))
+      await attemptCounters(db).deleteOne({ _id: limits[0].key });
+    return isCorrect;
   });
 
-async function refuseSpent(
+async function checkLimitsNotReached(
   db: Db,
-  limits: readonly Limit[],
+  limits: readonly AttemptLimit[],
   now: Date,
-): Promise<TriesDoc[]> {
+): Promise<AttemptCounterDoc[]> {
   const ids = limits.map(({ key }) => key);
-  const counted = await tries(db)
+  const counters = await attemptCounters(db)
     .find({ _id: { $in: ids }, until: { $gt: now } })
     .toArray();
-  const spent = counted.find(({ _id, count }) =>
+  const exhaustedCounter = counters.find(({ _id, count }) =>
     limits.some(({ key, max }) => key === _id && count >= max),
   );
-  if (spent) throw tooMany(spent, now);
-  return counted;
+  if (exhaustedCounter) throw buildLimitError(exhaustedCounter, now);
+  return counters;
 }
 
-const tooMany = ({ until }: TriesDoc, now: Date): AppError =>
+const buildLimitError = ({ until }: AttemptCounterDoc, now: Date): AppError =>
   new TooManyTriesError(Math.ceil((until.getTime() - now.getTime()) / 1000));
 
-async function increment(db: Db, key: string, now: Date): Promise<TriesDoc> {
-  const over = { $lte: [{ $ifNull: ["$until", now] }, now] };
-  const next = [
+async function increment(db: Db, key: string, now: Date): Promise<AttemptCounterDoc> {
+  const isWindowOver = { $lte: [{ $ifNull: ["$until", now] }, now] };
+  const updatePipeline = [
     {
       $set: {
-        count: { $cond: [over, 1, { $add: ["$count", 1] }] },
-        until: { $cond: [over, later(now, WINDOW_MS), "$until"] },
+        count: { $cond: [isWindowOver, 1, { $add: ["$count", 1] }] },
+        until: { $cond: [isWindowOver, later(now, WINDOW_MS), "$until"] },
       },
     },
   ];
   for (;;) {
     try {
-      const doc = await tries(db).findOneAndUpdate({ _id: key }, next, {
-        upsert: true,
-        returnDocument: "after",
-      });
+      const doc = await attemptCounters(db).findOneAndUpdate(
+        { _id: key },
+        updatePipeline,
+        {
+          upsert: true,
+          returnDocument: "after",
+        },
+      );
       if (doc) return doc;
     } catch (error) {
-      // Another attempt has created the counter at the same time.
+      // A duplicate key means that a concurrent attempt has just created the counter, so the loop tries again.
       if (!isDuplicateKey(error)) throw error;
     }
   }

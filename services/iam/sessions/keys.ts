@@ -1,7 +1,7 @@
 /**
- * The service's secrets: Ed25519 keys for tokens, and a key for deriving refresh tokens. They are stored in iam's
- * database, so that all nodes share them. The newest key signs. Older ones remain valid for a day, which is longer than
- * any token, unless they were revoked.
+ * Manages the Ed25519 keys that sign tokens, and the secret from which refresh tokens are derived. They are stored in
+ * MongoDB, so that all nodes share them. The newest key signs. A replaced key stays valid for 25 hours unless it is
+ * revoked, which is longer than any signed token lives.
  */
 import {
   createHash,
@@ -17,60 +17,75 @@ import type { Collection, Db } from "mongodb";
 import { isDuplicateKey } from "#backbone/support";
 
 interface KeyDoc {
-  /** `active` for the first key, which also contains the refresh secret; otherwise the key id. */
+  /** The key id, or "active" for the first key that was ever created. That first document also holds `refreshSecret`. */
   _id: string;
-  /** PKCS#8 PEM. */
+  /** The private key as a PKCS#8 PEM. */
   privateKey: string;
-  /** base64 */
+  /**
+   * The secret from which refresh tokens and the tokens in links are derived, in base64. Only the first key's document
+   * has it.
+   */
   refreshSecret?: string;
   createdAt: Date;
   revokedAt?: Date;
 }
 
 export interface SigningKey {
-  /** Key id in the header of every token. */
+  /** The key id, which the header of every token contains. */
   kid: string;
   privateKey: KeyObject;
   publicKey: KeyObject;
   createdAt: Date;
 }
 
-const FIRST = "active";
-/** How long a key remains valid after a newer one was created, in milliseconds. */
-const OVERLAP_MS = 25 * 3600 * 1000;
-/** A token with an unknown key makes a node reload the keys, but no more often than this. Milliseconds. */
-const RELOAD_MS = 1_000;
+const FIRST_KEY_ID = "active";
+/** How long a signing key stays valid after a newer key was created. */
+const KEY_OVERLAP_MS = 25 * 3600 * 1000;
+/** A token with an unknown key id makes the node reload the keys. This is the minimum time between such reloads. */
+const MIN_RELOAD_INTERVAL_MS = 1_000;
 
-/** The keys valid at `now`, oldest first. The last one signs. */
-const validKeys = <K extends { createdAt: Date }>(keys: readonly K[], now: Date): K[] =>
+/**
+ * Returns the keys that are valid at `now`: the newest key, and keys that were replaced only recently. `keys` must be
+ * sorted oldest first.
+ */
+const filterValidKeys = <K extends { createdAt: Date }>(
+  keys: readonly K[],
+  now: Date,
+): K[] =>
   keys.filter((_, index) => {
     const next = keys[index + 1];
-    return next === undefined || now.getTime() - next.createdAt.getTime() < OVERLAP_MS;
+    return (
+      next === undefined || now.getTime() - next.createdAt.getTime() < KEY_OVERLAP_MS
+    );
   });
 
 export class Keyring {
   readonly #collection: Collection<KeyDoc>;
-  readonly #configured: SigningKey | undefined;
+  readonly #configuredKey: SigningKey | undefined;
   #keys: SigningKey[] = [];
   #refreshSecret = Buffer.alloc(0);
-  #readAt = 0;
-  /** Number of started reloads, and of the latest one applied. */
-  #begun = 0;
-  #applied = 0;
+  #reloadedAt = 0;
+  /** Reloads are numbered, so that a slow reload can't overwrite the result of a later one. */
+  #lastStartedReload = 0;
+  #lastAppliedReload = 0;
 
-  private constructor(collection: Collection<KeyDoc>, configured: string) {
+  private constructor(collection: Collection<KeyDoc>, configuredPem: string) {
     this.#collection = collection;
-    // A configured key replaces the stored ones, which become invalid.
-    if (configured)
-      this.#configured = signingKey(
-        Buffer.from(configured, "base64").toString(),
+    // A key from the settings becomes the signing key. It counts as created long ago, so the last stored key, which it
+    // replaces, is invalid at once.
+    if (configuredPem)
+      this.#configuredKey = parseSigningKey(
+        Buffer.from(configuredPem, "base64").toString(),
         new Date(0),
       );
   }
 
-  /** @param configured private key from the settings (PEM in base64), or an empty string */
-  static async load(db: Db, configured: string): Promise<Keyring> {
-    const keyring = new Keyring(db.collection<KeyDoc>("signing_keys"), configured);
+  /**
+   * Loads the keys from the database, and creates the first key if there is none.
+   * @param configuredPem the private key from the settings (PEM in base64), or an empty string
+   */
+  static async load(db: Db, configuredPem: string): Promise<Keyring> {
+    const keyring = new Keyring(db.collection<KeyDoc>("signing_keys"), configuredPem);
     await keyring.reload();
     return keyring;
   }
@@ -79,9 +94,9 @@ export class Keyring {
     return this.#keys.at(-1) as SigningKey;
   }
 
-  /** The currently valid keys as a JSON Web Key Set (RFC 7517). */
+  /** Returns the public keys that are currently valid, for a JSON Web Key Set (RFC 7517). */
   jwks(now: Date): JsonWebKey[] {
-    return validKeys(this.#keys, now).map(({ kid, publicKey }) => ({
+    return filterValidKeys(this.#keys, now).map(({ kid, publicKey }) => ({
       ...publicKey.export({ format: "jwk" }),
       kid,
       alg: "EdDSA",
@@ -89,19 +104,23 @@ export class Keyring {
     }));
   }
 
-  /** @returns undefined if the key is unknown, too old or revoked */
+  /**
+   * Returns the public key with this id. An unknown id causes a reload, because another node may have created the key.
+   * @returns undefined if the key is unknown, too old or revoked
+   */
   async verifying(kid: string, now: Date): Promise<KeyObject | undefined> {
     const find = () =>
-      validKeys(this.#keys, now).find((key) => key.kid === kid)?.publicKey;
-    const known = find();
-    if (known || performance.now() - this.#readAt < RELOAD_MS) return known;
+      filterValidKeys(this.#keys, now).find((key) => key.kid === kid)?.publicKey;
+    const publicKey = find();
+    if (publicKey || performance.now() - this.#reloadedAt < MIN_RELOAD_INTERVAL_MS)
+      return publicKey;
     await this.reload();
     return find();
   }
 
   /**
-   * Derives the successor of a refresh token. A repeated refresh gets the same one, and no token is stored in plain
-   * text.
+   * Derives the next refresh token from the current one with an HMAC. A retried refresh therefore gets the same token
+   * again, although only hashes of tokens are stored.
    */
   successor(refreshToken: string): string {
     const sessionPart = refreshToken.slice(0, refreshToken.indexOf("."));
@@ -109,7 +128,8 @@ export class Keyring {
   }
 
   /**
-   * Proves that a link was created here. It is derived instead of stored, so a repeated e-mail contains the same link.
+   * Returns an HMAC of the purpose and the id, which proves that this server created a link. The value is computed and
+   * not stored, so an e-mail that is sent again contains the same link.
    */
   proofOf(purpose: string, id: string): string {
     return createHmac("sha256", this.#refreshSecret)
@@ -117,10 +137,13 @@ export class Keyring {
       .digest("base64url");
   }
 
-  /** @param revoke invalidates all older keys, for use after a leak */
+  /**
+   * Creates a new signing key.
+   * @param revoke if true, all older keys become invalid at once, as is needed after a leak
+   */
   async rotate(now: Date, revoke: boolean): Promise<void> {
     const privateKey = newPrivateKey();
-    const { kid } = signingKey(privateKey, now);
+    const { kid } = parseSigningKey(privateKey, now);
     await this.#collection.insertOne({ _id: kid, privateKey, createdAt: now });
     if (revoke)
       await this.#collection.updateMany(
@@ -131,22 +154,23 @@ export class Keyring {
   }
 
   async reload(): Promise<void> {
-    this.#readAt = performance.now();
-    const turn = ++this.#begun;
+    this.#reloadedAt = performance.now();
+    const reloadNumber = ++this.#lastStartedReload;
     let docs = await this.#read();
-    if (!docs.some(({ _id }) => _id === FIRST)) {
-      await this.#makeFirst();
+    if (!docs.some(({ _id }) => _id === FIRST_KEY_ID)) {
+      await this.#createFirstKey();
       docs = await this.#read();
     }
-    // A reload that started before a revocation would restore the revoked key.
-    if (turn < this.#applied) return;
-    this.#applied = turn;
-    const stored = docs
+    // Discards the result if a later reload has finished first, because the older result could bring back a revoked
+    // key.
+    if (reloadNumber < this.#lastAppliedReload) return;
+    this.#lastAppliedReload = reloadNumber;
+    const storedKeys = docs
       .filter(({ revokedAt }) => !revokedAt)
-      .map((doc) => signingKey(doc.privateKey, doc.createdAt));
-    this.#keys = this.#configured ? [...stored, this.#configured] : stored;
+      .map((doc) => parseSigningKey(doc.privateKey, doc.createdAt));
+    this.#keys = this.#configuredKey ? [...storedKeys, this.#configuredKey] : storedKeys;
     this.#refreshSecret = Buffer.from(
-      docs.find(({ _id }) => _id === FIRST)?.refreshSecret ?? "",
+      docs.find(({ _id }) => _id === FIRST_KEY_ID)?.refreshSecret ?? "",
       "base64",
     );
   }
@@ -155,12 +179,15 @@ export class Keyring {
     return this.#collection.find().sort({ createdAt: 1, _id: 1 }).toArray();
   }
 
-  /** Several nodes that start at once end up with the same keys. */
-  async #makeFirst(): Promise<void> {
+  /**
+   * Creates the first key. Its id is fixed, so if several nodes start at once, only one insert succeeds and all nodes
+   * use that key.
+   */
+  async #createFirstKey(): Promise<void> {
     const refreshSecret = randomBytes(32).toString("base64");
     try {
       await this.#collection.insertOne({
-        _id: FIRST,
+        _id: FIRST_KEY_ID,
         privateKey: newPrivateKey(),
         refreshSecret,
         createdAt: new Date(),
@@ -176,7 +203,7 @@ const newPrivateKey = (): string =>
     .privateKey.export({ format: "pem", type: "pkcs8" })
     .toString();
 
-function signingKey(pem: string, createdAt: Date): SigningKey {
+function parseSigningKey(pem: string, createdAt: Date): SigningKey {
   const privateKey = createPrivateKey(pem);
   const publicKey = createPublicKey(privateKey);
   const spki = publicKey.export({ format: "der", type: "spki" });

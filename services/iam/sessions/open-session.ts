@@ -1,4 +1,4 @@
-/** The last step of every kind of login. */
+/** Creates a session and its tokens. This is the last step of a login, whether by password or by passkey. */
 import type { ActionContext } from "#shared/domain/implement";
 import type { UserDoc } from "../model.ts";
 import { sessions } from "../repository.ts";
@@ -12,8 +12,11 @@ export async function openSession(
   device?: string,
 ) {
   const { tokens } = await deps.secrets();
-  const from = { ...(device !== undefined && { device }), ...(ip !== "" && { ip }) };
-  const { session, refreshToken } = newSession(user, now, from);
+  const clientInfo = {
+    ...(device !== undefined && { device }),
+    ...(ip !== "" && { ip }),
+  };
+  const { session, refreshToken } = newSession(user, now, clientInfo);
   const claims = {
     userId: user._id,
     sessionId: session._id,

@@ -1,4 +1,4 @@
-/** Protects sensitive changes from stolen sessions by asking for the password, and the second factor if there is one. */
+/** Asks for the password again before a sensitive change, so that a stolen session is not enough to make the change. */
 
 import type { ActionName } from "#shared/contract";
 import type { ActionContext } from "#shared/domain/implement";
@@ -6,25 +6,28 @@ import { SessionEndedError, WrongPasswordError } from "../errors.ts";
 import type { UserDoc } from "../model.ts";
 import { passwordMatches } from "../passwords/hash.ts";
 import { findUser } from "../repository.ts";
-import { passSecondFactor } from "../second-factor/codes.ts";
-import { guess, loginLimits } from "./attempt-limits.ts";
+import { checkSecondFactor } from "../second-factor/codes.ts";
+import { checkWithLimits, loginLimits } from "./attempt-limits.ts";
 
 type Context = Pick<
   ActionContext<Extract<ActionName, `iam.${string}`>>,
   "actor" | "store" | "now" | "clientIp" | "deps"
 >;
 
-/** @throws SessionEndedError, WrongPasswordError, TooManyTriesError, and the errors of `passSecondFactor` */
-export async function prove(
+/**
+ * Checks the caller's password, and their second factor if they have one. Returns the caller's account.
+ * @throws SessionEndedError, WrongPasswordError, SecondFactorNeededError, SecondFactorWrongError, TooManyTriesError
+ */
+export async function reauthenticate(
   { actor, store: { db }, now, clientIp: ip, deps: { secrets } }: Context,
   { currentPassword, code }: { currentPassword: string; code?: string },
 ): Promise<UserDoc> {
   const user = await findUser(db, actor.userId);
   if (!user) throw new SessionEndedError();
-  const isRight = () => passwordMatches(user.passwordHash, currentPassword);
-  if (!(await guess(db, loginLimits(user.email, ip), now, isRight)))
+  const isCorrect = () => passwordMatches(user.passwordHash, currentPassword);
+  if (!(await checkWithLimits(db, loginLimits(user.email, ip), now, isCorrect)))
     throw new WrongPasswordError();
   const { sealer } = await secrets();
-  await passSecondFactor({ db, sealer, now, ip }, user, code);
+  await checkSecondFactor({ db, sealer, now, ip }, user, code);
   return user;
 }

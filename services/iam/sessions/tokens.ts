@@ -1,6 +1,6 @@
 /**
- * Signed tokens for access, e-mail verification and password reset, with one algorithm, one issuer and a type each (RFC
- * 8725).
+ * Signs and verifies the JWTs for access, e-mail verification and password reset. As RFC 8725 recommends, the algorithm
+ * and the issuer are fixed, and each purpose has its own token type.
  */
 import { errors, type JWTPayload, jwtVerify, SignJWT } from "jose";
 import type { Env } from "#shared/settings/env";
@@ -19,8 +19,8 @@ const ACCESS_TYPE = "at+jwt";
 const VERIFY_TYPE = "verify-email+jwt";
 const RESET_TYPE = "reset-password+jwt";
 const CLOCK_TOLERANCE_S = 5;
-export const VERIFICATION_LIFE_S = 24 * 3600;
-export const RESET_LIFE_S = 30 * 60;
+export const VERIFICATION_TTL_S = 24 * 3600;
+export const RESET_TTL_S = 30 * 60;
 
 export interface AccessClaims {
   userId: string;
@@ -38,7 +38,10 @@ export class Tokens {
     this.#settings = settings;
   }
 
-  /** Contains only identity and session. Roles are read for each request. */
+  /**
+   * Signs an access token. It contains only the user and the session. Roles are loaded for each request, so that a
+   * change applies at once.
+   */
   access(
     { userId, sessionId, sessionVersion }: AccessClaims,
     now: Date,
@@ -52,7 +55,10 @@ export class Tokens {
     );
   }
 
-  /** @throws TokenExpiredError, TokenInvalidError */
+  /**
+   * Verifies an access token, and returns its claims.
+   * @throws TokenExpiredError, TokenInvalidError
+   */
   async readAccess(token: string, now: Date): Promise<AccessClaims> {
     const { sub, sid, sv } = await this.#verify(
       token,
@@ -66,23 +72,30 @@ export class Tokens {
     return { userId: sub, sessionId: sid, sessionVersion: sv };
   }
 
-  /** @param registration whose password becomes valid with the address */
+  /**
+   * Signs the token that verifies an e-mail address.
+   * @param registrationId ties the token to one registration, so that it can't activate a password from a later
+   * registration
+   */
   verification(
     userId: string,
     email: string,
-    registration: string,
+    registrationId: string,
     now: Date,
   ): Promise<string> {
     return this.#sign(
-      { email, reg: registration },
+      { email, reg: registrationId },
       VERIFY_TYPE,
       userId,
-      VERIFICATION_LIFE_S,
+      VERIFICATION_TTL_S,
       now,
     );
   }
 
-  /** @throws VerificationExpiredError, VerificationTokenError */
+  /**
+   * Checks a token for e-mail verification, and returns its claims.
+   * @throws VerificationExpiredError, VerificationTokenError
+   */
   async readVerification(
     token: string,
     now: Date,
@@ -103,12 +116,19 @@ export class Tokens {
     return { userId: sub, email, registration: reg };
   }
 
-  /** @param password fingerprint of the current one, which invalidates the token after its first use */
-  reset(userId: string, password: string, now: Date): Promise<string> {
-    return this.#sign({ pw: password }, RESET_TYPE, userId, RESET_LIFE_S, now);
+  /**
+   * Signs the token for a password reset.
+   * @param passwordFingerprint a digest of the current password hash; it changes with the password, so the token works
+   * only once
+   */
+  reset(userId: string, passwordFingerprint: string, now: Date): Promise<string> {
+    return this.#sign({ pw: passwordFingerprint }, RESET_TYPE, userId, RESET_TTL_S, now);
   }
 
-  /** @throws ResetExpiredError, ResetTokenError */
+  /**
+   * Verifies a token for a password reset, and returns its claims.
+   * @throws ResetExpiredError, ResetTokenError
+   */
   async readReset(
     token: string,
     now: Date,
@@ -128,7 +148,7 @@ export class Tokens {
     claims: JWTPayload,
     typ: string,
     subject: string,
-    lifeS: number,
+    ttlSeconds: number,
     now: Date,
   ): Promise<string> {
     const issuedAt = Math.floor(now.getTime() / 1000);
@@ -138,7 +158,7 @@ export class Tokens {
       .setIssuer(this.#settings.JWT_ISSUER)
       .setAudience(this.#settings.JWT_AUDIENCE)
       .setIssuedAt(issuedAt)
-      .setExpirationTime(issuedAt + lifeS)
+      .setExpirationTime(issuedAt + ttlSeconds)
       .sign(this.#keys.signing.privateKey);
   }
 
@@ -146,17 +166,17 @@ export class Tokens {
     token: string,
     typ: string,
     now: Date,
-    Expired: new () => Error,
-    Invalid: new () => Error,
+    ExpiredError: new () => Error,
+    InvalidError: new () => Error,
   ): Promise<JWTPayload> {
     try {
-      const key = async ({ kid }: { kid?: string }) => {
-        const known =
+      const resolveKey = async ({ kid }: { kid?: string }) => {
+        const publicKey =
           kid === undefined ? undefined : await this.#keys.verifying(kid, now);
-        if (!known) throw new Invalid();
-        return known;
+        if (!publicKey) throw new InvalidError();
+        return publicKey;
       };
-      const { payload } = await jwtVerify(token, key, {
+      const { payload } = await jwtVerify(token, resolveKey, {
         algorithms: [ALGORITHM],
         typ,
         issuer: this.#settings.JWT_ISSUER,
@@ -167,7 +187,7 @@ export class Tokens {
       });
       return payload;
     } catch (error) {
-      throw error instanceof errors.JWTExpired ? new Expired() : new Invalid();
+      throw error instanceof errors.JWTExpired ? new ExpiredError() : new InvalidError();
     }
   }
 }

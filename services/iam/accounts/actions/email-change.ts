@@ -3,60 +3,74 @@ import { later, newId } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
 import { EmailTakenError, EmailTokenError, SameEmailError } from "../../errors.ts";
-import { publishEmailVerified, publishRepeated, publishUpdated } from "../../events.ts";
+import {
+  publishEmailVerified,
+  publishRegistrationRepeated,
+  publishUpdated,
+} from "../../events.ts";
 import type { EmailChange } from "../../model.ts";
 import { changeUser, findUser, users } from "../../repository.ts";
-import { countTry, emailChangeLimit } from "../../sessions/attempt-limits.ts";
-import { prove } from "../../sessions/reauthenticate.ts";
+import { countAttempt, emailChangeLimit } from "../../sessions/attempt-limits.ts";
+import { reauthenticate } from "../../sessions/reauthenticate.ts";
 import {
-  confirmedBy,
-  EMAIL_CHANGE_LIFE_MS,
-  emailTokenOf,
+  type AddressSide,
+  buildEmailToken,
+  confirmSide,
+  EMAIL_CHANGE_TTL_MS,
   readEmailToken,
-  type Side,
 } from "../email-change.ts";
 
-/** Whether the new address has an account is revealed to its owner only. */
+/**
+ * Starts a change of the caller's e-mail address. The response is the same whether or not the new address already has
+ * an account, so that only the owner of that address finds out.
+ */
 export const changeEmail = implement("iam.changeEmail", async (context) => {
-  const { email, ...proof } = context.params;
-  const { _id: userId, email: known } = await prove(context, proof);
-  if (email === known) throw new SameEmailError();
-  await countTry(context.store.db, emailChangeLimit(userId), context.now);
-  await context.store.inTransaction((tx) => begin(tx, userId, email, []));
+  const { email, ...credentials } = context.params;
+  const { _id: userId, email: currentEmail } = await reauthenticate(context, credentials);
+  if (email === currentEmail) throw new SameEmailError();
+  await countAttempt(context.store.db, emailChangeLimit(userId), context.now);
+  await context.store.inTransaction((tx) => startEmailChange(tx, userId, email, []));
   return {};
 });
 
-/** For people who have lost access to the old address. The administrator, who knows them, confirms in its place. */
+/**
+ * Lets an administrator start a change of address for a user who has lost access to the old address. The administrator
+ * vouches for the user, so the old address counts as confirmed.
+ */
 export const replaceEmail = implement(
   "iam.replaceEmail",
   async ({ params: { id, email }, store }) => {
-    await store.inTransaction((tx) => begin(tx, id, email, ["old"]));
+    await store.inTransaction((tx) => startEmailChange(tx, id, email, ["old"]));
     return {};
   },
 );
 
-/** @throws NotFoundError, SameEmailError */
-async function begin(
+/**
+ * Stores a pending change of address, and publishes the event that causes the confirmation e-mails.
+ * @param confirmed the addresses that need no confirmation
+ * @throws NotFoundError, SameEmailError
+ */
+async function startEmailChange(
   tx: Tx<"iam">,
   userId: string,
   email: string,
   confirmed: EmailChange["confirmed"],
 ): Promise<void> {
-  const taken = await users(tx).findOne({ email });
-  const expiresAt = later(tx.now, EMAIL_CHANGE_LIFE_MS);
+  const existingUser = await users(tx).findOne({ email });
+  const expiresAt = later(tx.now, EMAIL_CHANGE_TTL_MS);
   const emailChange: EmailChange = { id: newId(), email, confirmed, expiresAt };
   await changeUser(tx, userId, (user) => {
     if (user.email === email) throw new SameEmailError();
     return { emailChange };
   });
   const changeId = emailChange.id;
-  const isFree = !taken?.emailVerifiedAt;
+  const isFree = !existingUser?.emailVerifiedAt;
   tx.publish(
     "email_change.created",
     { changeId, userId, isFree },
     { aggregateId: changeId },
   );
-  if (!isFree) publishRepeated(tx, taken);
+  if (!isFree) publishRegistrationRepeated(tx, existingUser);
 }
 
 export const confirmEmail = implement(
@@ -67,11 +81,11 @@ export const confirmEmail = implement(
     return store
       .inTransaction(async (tx) => {
         const user = await users(tx).findOne({ _id: userId });
-        const asked = user?.emailChange;
-        if (asked?.id !== changeId || asked.expiresAt <= tx.now)
+        const pendingChange = user?.emailChange;
+        if (pendingChange?.id !== changeId || pendingChange.expiresAt <= tx.now)
           throw new EmailTokenError();
-        const { next, waitingFor } = confirmedBy(asked, side);
-        if (waitingFor === null) await move(tx, userId, asked.email);
+        const { next, waitingFor } = confirmSide(pendingChange, side);
+        if (waitingFor === null) await applyEmailChange(tx, userId, pendingChange.email);
         else await changeUser(tx, userId, () => ({ emailChange: next }));
         return { changed: waitingFor === null, waitingFor };
       })
@@ -81,11 +95,15 @@ export const confirmEmail = implement(
   },
 );
 
-async function move(tx: Tx<"iam">, userId: string, email: string): Promise<void> {
-  // An unverified account can't keep the address from its owner.
-  const squatter = await users(tx).findOne({ email, emailVerifiedAt: null });
-  if (squatter) {
-    const { _id, version } = squatter;
+async function applyEmailChange(
+  tx: Tx<"iam">,
+  userId: string,
+  email: string,
+): Promise<void> {
+  // Deletes an unverified account with the new address, so that such an account can't block the address's real owner.
+  const unverifiedUser = await users(tx).findOne({ email, emailVerifiedAt: null });
+  if (unverifiedUser) {
+    const { _id, version } = unverifiedUser;
     await users(tx).deleteOne({ _id });
     tx.publish(
       "user.deleted",
@@ -93,13 +111,13 @@ async function move(tx: Tx<"iam">, userId: string, email: string): Promise<void>
       { aggregateId: _id, aggregateVersion: version + 1 },
     );
   }
-  const changed = await changeUser(tx, userId, () => ({
+  const updatedUser = await changeUser(tx, userId, () => ({
     email,
     emailVerifiedAt: tx.now,
     emailChange: null,
   }));
-  publishUpdated(tx, changed, { email });
-  publishEmailVerified(tx, changed);
+  publishUpdated(tx, updatedUser, { email });
+  publishEmailVerified(tx, updatedUser);
 }
 
 export const emailChange = implement(
@@ -109,14 +127,15 @@ export const emailChange = implement(
     const { emailChange: change } = (await findUser(store.db, userId)) ?? {};
     if (change?.id !== changeId || change.expiresAt <= now) return { change: null };
     const { keys } = await deps.secrets();
-    const tokenOf = (side: Side): string => emailTokenOf(keys, userId, changeId, side);
+    const buildToken = (side: AddressSide): string =>
+      buildEmailToken(keys, userId, changeId, side);
     const { email, expiresAt } = change;
     return {
       change: {
         email,
         tokens: {
-          old: change.confirmed.includes("old") ? null : tokenOf("old"),
-          new: tokenOf("new"),
+          old: change.confirmed.includes("old") ? null : buildToken("old"),
+          new: buildToken("new"),
         },
         expiresAt: expiresAt.toISOString(),
       },

@@ -7,22 +7,34 @@ import { viewSession, viewUser } from "../../model.ts";
 import { passkeys, viewPasskey } from "../../passkeys/passkeys.ts";
 import { findUser, sessions } from "../../repository.ts";
 
-/** Asks every service whose contract has an `exportPerson`. If one is unavailable, the result is a 503. */
+/**
+ * Returns all data that is stored about the caller. It collects the data from every service that has the action
+ * `exportPerson`, and fails with 503 if one of these services is unavailable.
+ */
 export const exportMe = implement(
   "iam.exportMe",
   async ({ actor, store, now, registry, call }) => {
     const { userId } = actor;
     const user = await findUser(store.db, userId);
     if (!user) throw new SessionEndedError();
-    const own = await sessions(store.db).find({ userId }).sort({ _id: 1 }).toArray();
-    const keys = await passkeys(store.db).find({ userId }).sort({ id: 1 }).toArray();
-    const times = await deputies(store.db).find({ userId }).sort({ _id: 1 }).toArray();
+    const userSessions = await sessions(store.db)
+      .find({ userId })
+      .sort({ _id: 1 })
+      .toArray();
+    const userPasskeys = await passkeys(store.db)
+      .find({ userId })
+      .sort({ id: 1 })
+      .toArray();
+    const deputyTerms = await deputies(store.db)
+      .find({ userId })
+      .sort({ _id: 1 })
+      .toArray();
     const avatar = await avatars(store.db).findOne({ _id: userId });
-    const asked = registry.contracts
+    const exportingServices = registry.contracts
       .filter(({ actions }) => "exportPerson" in actions)
       .map(({ service }) => service);
     const parts = await Promise.all(
-      asked.map(async (service) => [
+      exportingServices.map(async (service) => [
         service,
         await call(`${service}.exportPerson` as ActionName, { userId } as never),
       ]),
@@ -30,9 +42,9 @@ export const exportMe = implement(
     return {
       exportedAt: now.toISOString(),
       account: viewUser(user),
-      sessions: own.map(viewSession),
-      passkeys: keys.map(viewPasskey),
-      deputies: times.map((one) => viewDeputy(one, user.displayName)),
+      sessions: userSessions.map(viewSession),
+      passkeys: userPasskeys.map(viewPasskey),
+      deputies: deputyTerms.map((term) => viewDeputy(term, user.displayName)),
       avatar:
         avatar &&
         `data:image/webp;base64,${Buffer.from(avatar.picture.buffer).toString("base64")}`,

@@ -4,7 +4,7 @@ import { AlreadyVerifiedError, VerificationTokenError } from "../../errors.ts";
 import { publishEmailVerified } from "../../events.ts";
 import { viewUser } from "../../model.ts";
 import { changeUser, findUser } from "../../repository.ts";
-import { VERIFICATION_LIFE_S } from "../../sessions/tokens.ts";
+import { VERIFICATION_TTL_S } from "../../sessions/tokens.ts";
 
 export const verificationToken = implement(
   "iam.verificationToken",
@@ -21,7 +21,7 @@ export const verificationToken = implement(
         now,
       ),
       email: user.email,
-      expiresAt: later(now, VERIFICATION_LIFE_S * 1000).toISOString(),
+      expiresAt: later(now, VERIFICATION_TTL_S * 1000).toISOString(),
     };
   },
 );
@@ -30,16 +30,18 @@ export const verifyEmail = implement(
   "iam.verifyEmail",
   async ({ deps: { secrets }, params, store, now }) => {
     const { tokens } = await secrets();
-    const { userId, email, registration } = await tokens.readVerification(
-      params.token,
-      now,
-    );
+    const {
+      userId,
+      email,
+      registration: registrationId,
+    } = await tokens.readVerification(params.token, now);
     return store.inTransaction(async (tx) => {
-      const user = await changeUser(tx, userId, (found) => {
-        if (found.email !== email) throw new VerificationTokenError();
-        if (found.emailVerifiedAt) throw new AlreadyVerifiedError();
-        // Somebody has registered this address again since; only the latest e-mail is valid.
-        if ((found.registrationId ?? "") !== registration)
+      const user = await changeUser(tx, userId, (storedUser) => {
+        if (storedUser.email !== email) throw new VerificationTokenError();
+        if (storedUser.emailVerifiedAt) throw new AlreadyVerifiedError();
+        // Rejects the token if the address has been registered again since, because only the latest registration's
+        // e-mail is valid.
+        if ((storedUser.registrationId ?? "") !== registrationId)
           throw new VerificationTokenError();
         return { emailVerifiedAt: now };
       });

@@ -1,4 +1,4 @@
-/** Profile pictures: set, link, show, delete. */
+/** Actions that upload, delete and serve profile pictures, and create links to them. */
 import { implement } from "#shared/domain/implement";
 import {
   type PictureDoc,
@@ -9,10 +9,10 @@ import {
 import { fileSecret } from "#shared/files/links";
 import { SessionEndedError } from "../../errors.ts";
 import { users } from "../../repository.ts";
-import { avatars, isNeighbour } from "../avatars.ts";
+import { avatars, canSeeAvatar } from "../avatars.ts";
 
-const BOX = { width: 256, height: 256 };
-const urlOf = (
+const AVATAR_SIZE = { width: 256, height: 256 };
+const buildAvatarUrl = (
   secret: string,
   avatar: Pick<PictureDoc, "_id" | "tag">,
   now: Date,
@@ -21,17 +21,18 @@ const urlOf = (
 export const putAvatar = implement(
   "iam.putAvatar",
   async ({ actor: { userId }, store, upload, now }) => {
-    const avatar = await readPicture(upload, BOX);
+    const avatar = await readPicture(upload, AVATAR_SIZE);
     const secret = await fileSecret(store.db);
     return store.inTransaction(async (tx) => {
-      // Changes the account too, so that no picture remains if the account is deleted at the same moment.
+      // Writes to the account too, so that this transaction conflicts with a concurrent deletion of the account.
+      // Otherwise the picture could outlive the account.
       const { matchedCount } = await users(tx).updateOne(
         { _id: userId },
         { $set: { updatedAt: tx.now } },
       );
       if (matchedCount === 0) throw new SessionEndedError();
       await avatars(tx).updateOne({ _id: userId }, { $set: avatar }, { upsert: true });
-      return { url: urlOf(secret, { _id: userId, tag: avatar.tag }, now) };
+      return { url: buildAvatarUrl(secret, { _id: userId, tag: avatar.tag }, now) };
     });
   },
 );
@@ -47,22 +48,25 @@ export const deleteAvatar = implement(
 export const linkAvatars = implement(
   "iam.linkAvatars",
   async ({ params, actor, store: { db }, now }) => {
-    const asked = { _id: { $in: params.userIds } };
-    const [known, secret] = await Promise.all([
+    const requestedFilter = { _id: { $in: params.userIds } };
+    const [avatarDocs, secret] = await Promise.all([
       avatars(db)
-        .find(asked, { projection: { tag: 1 } })
+        .find(requestedFilter, { projection: { tag: 1 } })
         .toArray(),
       fileSecret(db),
     ]);
-    const shown = { _id: { $in: known.map(({ _id }) => _id) } };
-    const people = await users(db)
-      .find(shown, { projection: { residencies: 1, roles: 1 } })
+    const ownersFilter = { _id: { $in: avatarDocs.map(({ _id }) => _id) } };
+    const owners = await users(db)
+      .find(ownersFilter, { projection: { residencies: 1, roles: 1 } })
       .toArray();
-    const neighbours = people.filter((person) => isNeighbour(actor, person));
+    const visibleOwners = owners.filter((person) => canSeeAvatar(actor, person));
     return {
-      items: known
-        .filter(({ _id }) => neighbours.some((person) => person._id === _id))
-        .map((avatar) => ({ userId: avatar._id, url: urlOf(secret, avatar, now) })),
+      items: avatarDocs
+        .filter(({ _id }) => visibleOwners.some((person) => person._id === _id))
+        .map((avatar) => ({
+          userId: avatar._id,
+          url: buildAvatarUrl(secret, avatar, now),
+        })),
     };
   },
 );

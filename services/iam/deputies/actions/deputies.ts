@@ -1,4 +1,7 @@
-/** Managers name deputies, change their time and end it. */
+/**
+ * Actions for deputies, who have a manager's role for a limited term: appoint a deputy, list the terms, change a term,
+ * and end it.
+ */
 
 import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError, newId } from "#backbone/basics";
@@ -14,33 +17,39 @@ import {
   SecondFactorMissingError,
 } from "../../errors.ts";
 import { publishDeputy } from "../../events.ts";
-import { checkManages, findKnown } from "../../invitations/staff-invitations.ts";
+import { checkManages, loadManagedUser } from "../../invitations/staff-invitations.ts";
 import { users } from "../../repository.ts";
 import { checkPeriod, type DeputyDoc, deputies, viewDeputy } from "../deputy.ts";
-import { advance, leaveBuildings } from "../terms.ts";
+import { advanceTerm, endTermInBuildings } from "../terms.ts";
 
-/** Their time, or in a building that the caller manages. */
-const isSeenBy = (actor: Actor, { userId, buildingIds }: DeputyDoc): boolean =>
+/** Returns true if the actor is the deputy, or manages one of the deputy's buildings. */
+const canSeeDeputy = (actor: Actor, { userId, buildingIds }: DeputyDoc): boolean =>
   userId === actor.userId || buildingIds.some((id) => isManagerOf(actor, id));
 
 /**
- * Deputies can't name others or extend their own time. @throws NotFoundError, OwnRoleError, DeputyOfDeputyError,
- * DeputyExistsError
+ * Checks that the actor may create or change this deputy's term. The actor must manage all its buildings, and not just
+ * as a deputy. Nobody can appoint themselves, and a user's terms in one building must not overlap.
+ * @throws NotFoundError, OwnRoleError, DeputyOfDeputyError, DeputyExistsError
  */
-async function checkNaming(
+async function checkCanAppoint(
   tx: Tx<"iam">,
   actor: Actor,
   { _id, userId, buildingIds, from, to }: DeputyDoc,
 ): Promise<void> {
   for (const id of buildingIds) checkManages(actor, id);
   if (userId === actor.userId) throw new OwnRoleError();
-  const all = deputies(tx);
-  const there = { buildingIds: { $in: buildingIds } };
-  if (await all.findOne({ userId: actor.userId, granted: { $in: buildingIds } }))
+  const collection = deputies(tx);
+  const inSameBuildings = { buildingIds: { $in: buildingIds } };
+  if (await collection.findOne({ userId: actor.userId, granted: { $in: buildingIds } }))
     throw new DeputyOfDeputyError();
-  const meanwhile = { from: { $lt: to }, to: { $gt: from } };
-  const others = { ...there, ...meanwhile, _id: { $ne: _id } };
-  const limit = { collection: deputies, per: { userId }, where: others, most: 1 };
+  const overlapsInTime = { from: { $lt: to }, to: { $gt: from } };
+  const conflictingTerms = { ...inSameBuildings, ...overlapsInTime, _id: { $ne: _id } };
+  const limit = {
+    collection: deputies,
+    per: { userId },
+    where: conflictingTerms,
+    most: 1,
+  };
   if (!(await hasRoom(tx, limit))) throw new DeputyExistsError();
 }
 
@@ -60,17 +69,18 @@ export const nameDeputy = implement(
       updatedAt: now,
     };
     checkPeriod(deputy, now);
-    // Administrators can name any id. Throws NotFoundError if the building does not exist.
+    // An administrator passes the permission check for any building id, so check that the buildings exist. The call
+    // throws NotFoundError otherwise.
     if (isAdmin(actor))
       for (const id of buildingIds) await call("residency.getBuilding", { id });
     return store.inTransaction(async (tx) => {
-      await checkNaming(tx, actor, deputy);
-      const { displayName, secondFactor } = await findKnown(tx, actor, userId);
+      await checkCanAppoint(tx, actor, deputy);
+      const { displayName, secondFactor } = await loadManagedUser(tx, actor, userId);
       if (deps.managersNeedSecondFactor && !secondFactor?.confirmedAt)
         throw new SecondFactorMissingError();
       await deputies(tx).insertOne(deputy);
       publishDeputy(tx, "created", deputy, actor.userId);
-      return viewDeputy(await advance(tx, deps, deputy), displayName);
+      return viewDeputy(await advanceTerm(tx, deps, deputy), displayName);
     });
   },
 );
@@ -78,15 +88,15 @@ export const nameDeputy = implement(
 export const listDeputies = implement(
   "iam.listDeputies",
   async ({ params, actor, store: { db } }) => {
-    const managed = actor.roles.flatMap(({ role, buildingId }) =>
+    const managedBuildingIds = actor.roles.flatMap(({ role, buildingId }) =>
       role === "manager" ? (buildingId ?? []) : [],
     );
-    const seen = {
-      $or: [{ userId: actor.userId }, { buildingIds: { $in: managed } }],
+    const visibleFilter = {
+      $or: [{ userId: actor.userId }, { buildingIds: { $in: managedBuildingIds } }],
     };
     const page = await findPage(
       deputies(db),
-      isAdmin(actor) ? {} : seen,
+      isAdmin(actor) ? {} : visibleFilter,
       params,
       (doc) => doc,
     );
@@ -105,7 +115,7 @@ export const getDeputy = implement(
   "iam.getDeputy",
   async ({ params: { id }, actor, store: { db } }) => {
     const deputy = await deputies(db).findOne({ _id: id });
-    if (!deputy || !isSeenBy(actor, deputy)) throw new NotFoundError("The deputy");
+    if (!deputy || !canSeeDeputy(actor, deputy)) throw new NotFoundError("The deputy");
     const person = await users(db).findOne({ _id: deputy.userId });
     return viewDeputy(deputy, person?.displayName ?? "");
   },
@@ -115,22 +125,24 @@ export const updateDeputy = implement(
   "iam.updateDeputy",
   ({ params: { id, to }, actor, ifMatch, store, deps }) =>
     store.inTransaction(async (tx) => {
-      const all = deputies(tx);
-      const old = await all.findOne({ _id: id });
-      if (!old || !isSeenBy(actor, old)) throw new NotFoundError("The deputy");
-      checkVersion(old, ifMatch);
-      const next = revise(old, tx.now, {
+      const collection = deputies(tx);
+      const current = await collection.findOne({ _id: id });
+      if (!current || !canSeeDeputy(actor, current))
+        throw new NotFoundError("The deputy");
+      checkVersion(current, ifMatch);
+      const updated = revise(current, tx.now, {
         to: new Date(to),
-        // The added time rests on the right of whoever grants it.
-        ...(new Date(to) > old.to && { namedById: actor.userId }),
+        // Whoever extends the term becomes its appointer, so the term ends early if that person stops managing the
+        // building.
+        ...(new Date(to) > current.to && { namedById: actor.userId }),
       });
-      checkPeriod(next, tx.now);
-      await checkNaming(tx, actor, next);
-      const { _id, ...fields } = next;
-      await all.updateOne({ _id }, { $set: fields });
-      publishDeputy(tx, "updated", next, actor.userId);
-      const { displayName } = await findKnown(tx, actor, old.userId);
-      return viewDeputy(await advance(tx, deps, next), displayName);
+      checkPeriod(updated, tx.now);
+      await checkCanAppoint(tx, actor, updated);
+      const { _id, ...fields } = updated;
+      await collection.updateOne({ _id }, { $set: fields });
+      publishDeputy(tx, "updated", updated, actor.userId);
+      const { displayName } = await loadManagedUser(tx, actor, current.userId);
+      return viewDeputy(await advanceTerm(tx, deps, updated), displayName);
     }),
 );
 
@@ -139,12 +151,12 @@ export const endDeputy = implement(
   ({ params: { id }, actor, store, deps }) =>
     store.inTransaction(async (tx) => {
       const deputy = await deputies(tx).findOne({ _id: id });
-      if (!deputy || !isSeenBy(actor, deputy)) throw new NotFoundError("The deputy");
-      const ended =
+      if (!deputy || !canSeeDeputy(actor, deputy)) throw new NotFoundError("The deputy");
+      const buildingsToLeave =
         deputy.userId === actor.userId
           ? deputy.buildingIds
-          : deputy.buildingIds.filter((one) => isManagerOf(actor, one));
-      await leaveBuildings(tx, deps, deputy, ended, actor.userId);
+          : deputy.buildingIds.filter((buildingId) => isManagerOf(actor, buildingId));
+      await endTermInBuildings(tx, deps, deputy, buildingsToLeave, actor.userId);
       return {};
     }),
 );

@@ -1,5 +1,5 @@
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { registerInvited } from "../../accounts/registration.ts";
+import { registerVerifiedUser } from "../../accounts/registration.ts";
 import {
   AccountNeededError,
   EmailTakenError,
@@ -8,21 +8,30 @@ import {
 import { hashPassword } from "../../passwords/hash.ts";
 import { checkPassword } from "../../passwords/strength.ts";
 import { findUserByEmail } from "../../repository.ts";
-import { openInvitation, takeHome, takeWork } from "../kinds.ts";
-import { invitationTokenOf, readInvitationToken } from "../token.ts";
+import { acceptStaffInvitation, acceptUnitInvitation, findInvitation } from "../kinds.ts";
+import { buildInvitationToken, readInvitationToken } from "../token.ts";
 
 type Context =
   | ActionContext<"iam.showInvitation">
   | ActionContext<"iam.acceptInvitation">;
 
-/** @throws InvitationInvalidError */
-async function read({ deps: { secrets }, call, params, store, now }: Context) {
+/**
+ * Loads the invitation that the request's token refers to, and the verified account (if any) with the invited address.
+ * @throws InvitationInvalidError
+ */
+async function loadInvitationAndOwner({
+  deps: { secrets },
+  call,
+  params,
+  store,
+  now,
+}: Context) {
   const { keys } = await secrets();
   const id = readInvitationToken(keys, params.token);
-  const invitation = await openInvitation({ db: store.db, call, now }, id);
+  const invitation = await findInvitation({ db: store.db, call, now }, id);
   if (!invitation) throw new InvitationInvalidError();
   const user = await findUserByEmail(store.db, invitation.email);
-  // An unverified account may have been created by a stranger.
+  // An unverified account doesn't count as the address's owner, because a stranger may have registered it.
   const owner = user?.emailVerifiedAt ? user : null;
   if (invitation.acceptedBy !== null && invitation.acceptedBy !== owner?._id)
     throw new InvitationInvalidError();
@@ -30,24 +39,33 @@ async function read({ deps: { secrets }, call, params, store, now }: Context) {
 }
 
 export const showInvitation = implement("iam.showInvitation", async (context) => {
-  const { invitation, owner } = await read(context);
+  const { invitation, owner } = await loadInvitationAndOwner(context);
   return { ...invitation, hasAccount: owner !== null };
 });
 
-/** If the second step fails, the request can be repeated: the account exists then, and needs no password. */
+/**
+ * Creates the account if necessary, and then gives it the residency or the role. If that second step fails, the client
+ * can repeat the request, which then finds the account and needs no password.
+ */
 export const acceptInvitation = implement("iam.acceptInvitation", async (context) => {
-  const { id, invitation, owner } = await read(context);
-  const userId = owner?._id ?? (await makeAccount(context, invitation.email));
-  const accepted =
+  const { id, invitation, owner } = await loadInvitationAndOwner(context);
+  const userId = owner?._id ?? (await createAccount(context, invitation.email));
+  const result =
     invitation.role === null
-      ? await takeHome(context.call, id, userId)
-      : await context.store.inTransaction((tx) => takeWork(tx, context.deps, id, userId));
+      ? await acceptUnitInvitation(context.call, id, userId)
+      : await context.store.inTransaction((tx) =>
+          acceptStaffInvitation(tx, context.deps, id, userId),
+        );
   context.deps.sessionChanged(userId);
-  return { created: owner === null, ...accepted };
+  return { created: owner === null, ...result };
 });
 
-/** @throws AccountNeededError, WeakPasswordError */
-async function makeAccount(
+/**
+ * Creates a verified account for the invited address, and returns its id.
+ * @throws AccountNeededError if the request has no password or no name
+ * @throws WeakPasswordError
+ */
+async function createAccount(
   context: ActionContext<"iam.acceptInvitation">,
   email: string,
 ): Promise<string> {
@@ -57,8 +75,8 @@ async function makeAccount(
   await checkPassword(password, [email, displayName]);
   const passwordHash = await hashPassword(password);
   const account = { email, passwordHash, displayName, locale, timeZone };
-  const save = () => store.inTransaction((tx) => registerInvited(tx, account));
-  // If two requests accept at once, the second finds the first one's account.
+  const save = () => store.inTransaction((tx) => registerVerifiedUser(tx, account));
+  // Tries once more if a concurrent request has just created the account. The second attempt finds that account.
   return save().catch((error: unknown) =>
     error instanceof EmailTakenError ? save() : Promise.reject(error),
   );
@@ -68,6 +86,6 @@ export const invitationToken = implement(
   "iam.invitationToken",
   async ({ deps: { secrets }, params }) => {
     const { keys } = await secrets();
-    return { token: invitationTokenOf(keys, params.id) };
+    return { token: buildInvitationToken(keys, params.id) };
   },
 );

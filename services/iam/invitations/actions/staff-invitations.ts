@@ -4,10 +4,10 @@ import { findPage } from "#shared/mongo/find-page";
 import { OwnRoleError, StaffInvitedError } from "../../errors.ts";
 import { findUser } from "../../repository.ts";
 import {
-  AGAIN_AFTER_MS,
   checkManages,
   checkMayInvite,
-  STAFF_INVITATION_LIFE_MS,
+  MIN_RESEND_INTERVAL_MS,
+  STAFF_INVITATION_TTL_MS,
   type StaffInvitationDoc,
   staffInvitations,
   viewStaffInvitation,
@@ -21,30 +21,34 @@ export const inviteStaff = implement(
     checkMayInvite(actor, { role, buildingId });
     if ((await findUser(store.db, actor.userId))?.email === email)
       throw new OwnRoleError();
-    // Throws if an administrator names a building that does not exist.
+    // Checks that the building exists, because an administrator passes the permission checks for any building id.
     await call("residency.getBuilding", { id: buildingId });
     return store.inTransaction(async (tx) => {
       const invitations = staffInvitations(tx);
-      const old = await invitations.findOne({ buildingId, email });
-      if (old) checkMayInvite(actor, old);
-      const left = old ? old.sentAt.getTime() + AGAIN_AFTER_MS - tx.now.getTime() : 0;
-      if (left > 0) throw new StaffInvitedError(Math.ceil(left / 1000));
-      const next: StaffInvitationDoc = {
-        _id: old?._id ?? newId(),
+      const previous = await invitations.findOne({ buildingId, email });
+      if (previous) checkMayInvite(actor, previous);
+      const remainingWaitMs = previous
+        ? previous.sentAt.getTime() + MIN_RESEND_INTERVAL_MS - tx.now.getTime()
+        : 0;
+      if (remainingWaitMs > 0)
+        throw new StaffInvitedError(Math.ceil(remainingWaitMs / 1000));
+      const invitation: StaffInvitationDoc = {
+        _id: previous?._id ?? newId(),
         buildingId,
         email,
         role,
         invitedBy: actor.userId,
         sentAt: tx.now,
-        expiresAt: later(tx.now, STAFF_INVITATION_LIFE_MS),
+        expiresAt: later(tx.now, STAFF_INVITATION_TTL_MS),
       };
-      const { _id, ...fields } = next;
+      const { _id, ...fields } = invitation;
       await invitations.updateOne({ _id }, { $set: fields }, { upsert: true });
       const payload = { invitationId: _id, buildingId, locale, actorId: actor.userId };
-      const about = { aggregateId: _id };
-      if (role === "manager") tx.publish("manager_invitation.created", payload, about);
-      else tx.publish("staff_invitation.created", { ...payload, role }, about);
-      return viewStaffInvitation(next);
+      const publishOptions = { aggregateId: _id };
+      if (role === "manager")
+        tx.publish("manager_invitation.created", payload, publishOptions);
+      else tx.publish("staff_invitation.created", { ...payload, role }, publishOptions);
+      return viewStaffInvitation(invitation);
     });
   },
 );
@@ -70,9 +74,9 @@ export const withdrawStaffInvitation = implement(
     checkManages(actor, buildingId);
     await store.inTransaction(async (tx) => {
       const invitations = staffInvitations(tx);
-      const found = await invitations.findOne({ _id, buildingId });
-      if (!found) throw new NotFoundError("The invitation");
-      checkMayInvite(actor, found);
+      const invitation = await invitations.findOne({ _id, buildingId });
+      if (!invitation) throw new NotFoundError("The invitation");
+      checkMayInvite(actor, invitation);
       await invitations.deleteOne({ _id });
     });
     return {};
@@ -82,8 +86,8 @@ export const withdrawStaffInvitation = implement(
 export const staffInvitation = implement(
   "iam.staffInvitation",
   async ({ params, store, now }) => {
-    const open = { _id: params.id, expiresAt: { $gt: now } };
-    const doc = await staffInvitations(store.db).findOne(open);
+    const unexpiredFilter = { _id: params.id, expiresAt: { $gt: now } };
+    const doc = await staffInvitations(store.db).findOne(unexpiredFilter);
     return { invitation: doc && viewStaffInvitation(doc) };
   },
 );

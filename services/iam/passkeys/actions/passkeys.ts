@@ -4,33 +4,41 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { hasRoom } from "#shared/mongo/limits";
 import { PasskeyInvalidError, TooManyPasskeysError } from "../../errors.ts";
-import { prove } from "../../sessions/reauthenticate.ts";
+import { reauthenticate } from "../../sessions/reauthenticate.ts";
 import {
-  keepChallenge,
-  MOST_PASSKEYS,
+  consumeChallenge,
+  loadWebauthn,
+  MAX_PASSKEYS,
   type PasskeyDoc,
   passkeys,
-  takeChallenge,
+  saveChallenge,
   viewPasskey,
-  webauthn,
 } from "../passkeys.ts";
 
 export const passkeyOptions = implement("iam.passkeyOptions", async (context) => {
-  const { _id: userId, email, displayName } = await prove(context, context.params);
+  const {
+    _id: userId,
+    email,
+    displayName,
+  } = await reauthenticate(context, context.params);
   const { db } = context.store;
-  const known = await passkeys(db).find({ userId }).toArray();
-  if (known.length >= MOST_PASSKEYS) throw new TooManyPasskeysError(MOST_PASSKEYS);
-  const { generateRegistrationOptions } = await webauthn();
+  const existingPasskeys = await passkeys(db).find({ userId }).toArray();
+  if (existingPasskeys.length >= MAX_PASSKEYS)
+    throw new TooManyPasskeysError(MAX_PASSKEYS);
+  const { generateRegistrationOptions } = await loadWebauthn();
   const options = await generateRegistrationOptions({
     rpName: context.deps.issuer,
     rpID: context.deps.party.id,
     userName: email,
     userDisplayName: displayName,
     userID: new TextEncoder().encode(userId),
-    excludeCredentials: known.map(({ _id: id, transports }) => ({ id, transports })),
+    excludeCredentials: existingPasskeys.map(({ _id: id, transports }) => ({
+      id,
+      transports,
+    })),
     authenticatorSelection: { residentKey: "required", userVerification: "required" },
   });
-  await keepChallenge(db, options.challenge, userId, context.now);
+  await saveChallenge(db, options.challenge, userId, context.now);
   return { options: { ...options } };
 });
 
@@ -38,20 +46,20 @@ export const createPasskey = implement(
   "iam.createPasskey",
   async ({ deps, params, actor, store, now }) => {
     const { userId } = actor;
-    const { verifyRegistrationResponse } = await webauthn();
-    const verified = await verifyRegistrationResponse({
+    const { verifyRegistrationResponse } = await loadWebauthn();
+    const verification = await verifyRegistrationResponse({
       response: params.credential,
-      expectedChallenge: takeChallenge(store.db, userId, now),
+      expectedChallenge: consumeChallenge(store.db, userId, now),
       expectedOrigin: deps.party.origins,
       expectedRPID: deps.party.id,
     }).catch(() => undefined);
-    if (!verified?.verified) throw new PasskeyInvalidError();
+    if (!verification?.verified) throw new PasskeyInvalidError();
     const {
       id,
       publicKey,
       counter,
       transports = [],
-    } = verified.registrationInfo.credential;
+    } = verification.registrationInfo.credential;
     const doc: PasskeyDoc = {
       _id: id,
       id: newId(),
@@ -64,11 +72,12 @@ export const createPasskey = implement(
       lastUsedAt: null,
     };
     return store.inTransaction(async (tx) => {
-      const all = passkeys(tx);
-      // Several passkeys may have been begun while there was room for one.
-      const limit = { collection: passkeys, per: { userId }, most: MOST_PASSKEYS };
-      if (!(await hasRoom(tx, limit))) throw new TooManyPasskeysError(MOST_PASSKEYS);
-      await all.insertOne(doc).catch((error: unknown) => {
+      const collection = passkeys(tx);
+      // Checks the limit again, because the user may have started adding several passkeys while only one more was
+      // allowed.
+      const limit = { collection: passkeys, per: { userId }, most: MAX_PASSKEYS };
+      if (!(await hasRoom(tx, limit))) throw new TooManyPasskeysError(MAX_PASSKEYS);
+      await collection.insertOne(doc).catch((error: unknown) => {
         throw isDuplicateKey(error) ? new PasskeyInvalidError() : error;
       });
       return viewPasskey(doc);

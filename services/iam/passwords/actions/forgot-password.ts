@@ -1,22 +1,25 @@
 import { implement } from "#shared/domain/implement";
 import { TooManyTriesError } from "../../errors.ts";
-import { countTry, resetLimit } from "../../sessions/attempt-limits.ts";
-import { RESET } from "../reset.ts";
+import { countAttempt, resetLimit } from "../../sessions/attempt-limits.ts";
+import { RESET_JOB } from "../reset.ts";
 
-/** Does the same work for every address; a job checks later whether an account exists. */
+/**
+ * Schedules the e-mail for a password reset. Only the background job checks whether the account exists, so the response
+ * and its timing are the same for every address.
+ */
 export const forgotPassword = implement(
   "iam.forgotPassword",
   async ({ params, store, now }) => {
     const { email } = params;
     try {
-      await countTry(store.db, resetLimit(email), now);
+      await countAttempt(store.db, resetLimit(email), now);
     } catch (error) {
-      // Enough e-mails have been sent.
+      // This address has reached its limit of reset e-mails, so send no more, but respond as usual.
       if (error instanceof TooManyTriesError) return {};
       throw error;
     }
     await store.inTransaction((tx) =>
-      tx.schedule({ kind: RESET, key: email, data: { email } }),
+      tx.schedule({ kind: RESET_JOB, key: email, data: { email } }),
     );
     return {};
   },

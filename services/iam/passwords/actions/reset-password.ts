@@ -3,28 +3,33 @@ import { ResetTokenError } from "../../errors.ts";
 import { publishEmailVerified } from "../../events.ts";
 import { withPassword } from "../../model.ts";
 import { changeUser, endSessions, findUser } from "../../repository.ts";
-import { fingerprintOf, hashPassword } from "../hash.ts";
+import { computeFingerprint, hashPassword } from "../hash.ts";
 import { checkPassword } from "../strength.ts";
 
 export const resetPassword = implement(
   "iam.resetPassword",
   async ({ deps: { secrets, sessionChanged }, params, store, now }) => {
     const { tokens } = await secrets();
-    const { userId, password } = await tokens.readReset(params.token, now);
-    const known = await findUser(store.db, userId);
-    if (!known || fingerprintOf(known.passwordHash) !== password)
+    const { userId, password: passwordFingerprint } = await tokens.readReset(
+      params.token,
+      now,
+    );
+    const account = await findUser(store.db, userId);
+    if (!account || computeFingerprint(account.passwordHash) !== passwordFingerprint)
       throw new ResetTokenError();
-    await checkPassword(params.password, [known.email, known.displayName]);
+    await checkPassword(params.password, [account.email, account.displayName]);
     const passwordHash = await hashPassword(params.password);
     await store.inTransaction(async (tx) => {
-      const changed = await changeUser(tx, userId, (user) => {
-        // If a token is used twice at once, the second request finds a different password.
-        if (fingerprintOf(user.passwordHash) !== password) throw new ResetTokenError();
-        // Receiving the e-mail proves ownership of the address.
+      const updatedUser = await changeUser(tx, userId, (user) => {
+        // Checks again inside the transaction. If two requests use the same token at once, the second one finds the
+        // password changed, and fails.
+        if (computeFingerprint(user.passwordHash) !== passwordFingerprint)
+          throw new ResetTokenError();
+        // The reset token came by e-mail, so using it also verifies the address.
         const emailVerifiedAt = user.emailVerifiedAt ?? now;
         return { ...withPassword(user, passwordHash), emailVerifiedAt };
       });
-      if (!known.emailVerifiedAt) publishEmailVerified(tx, changed);
+      if (!account.emailVerifiedAt) publishEmailVerified(tx, updatedUser);
       await endSessions(tx, userId);
     });
     sessionChanged(userId);

@@ -1,8 +1,8 @@
 import { later, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findUser } from "../../repository.ts";
-import { RESET_LIFE_S } from "../../sessions/tokens.ts";
-import { fingerprintOf } from "../hash.ts";
+import { RESET_TTL_S } from "../../sessions/tokens.ts";
+import { computeFingerprint } from "../hash.ts";
 
 export const resetToken = implement(
   "iam.resetToken",
@@ -11,8 +11,8 @@ export const resetToken = implement(
     if (!user) throw new NotFoundError("The user");
     const { tokens } = await secrets();
     return {
-      token: await tokens.reset(user._id, fingerprintOf(user.passwordHash), now),
-      expiresAt: later(now, RESET_LIFE_S * 1000).toISOString(),
+      token: await tokens.reset(user._id, computeFingerprint(user.passwordHash), now),
+      expiresAt: later(now, RESET_TTL_S * 1000).toISOString(),
     };
   },
 );

@@ -1,13 +1,13 @@
 import { implement } from "#shared/domain/implement";
 import { users } from "../../repository.ts";
 
-/** More than any platform has. */
-const MOST = 100;
+/** The maximum number of administrators that are listed. No real installation is expected to have that many. */
+const MAX_ADMINISTRATORS = 100;
 
 export const administrators = implement("iam.administrators", async ({ store }) => {
-  const admins = { roles: { $elemMatch: { role: "admin" as const, buildingId: null } } };
-  const found = await users(store.db)
-    .find(admins, { projection: { _id: 1 }, limit: MOST })
+  const filter = { roles: { $elemMatch: { role: "admin" as const, buildingId: null } } };
+  const admins = await users(store.db)
+    .find(filter, { projection: { _id: 1 }, limit: MAX_ADMINISTRATORS })
     .toArray();
-  return { userIds: found.map(({ _id }) => _id) };
+  return { userIds: admins.map(({ _id }) => _id) };
 });

@@ -1,7 +1,7 @@
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { OwnRoleError } from "../../errors.ts";
-import { roleGrant, viewUser } from "../../model.ts";
+import { buildRoleGrant, viewUser } from "../../model.ts";
 import { users } from "../../repository.ts";
 import { appoint } from "../appointments.ts";
 
@@ -9,8 +9,8 @@ export const grantRole = implement(
   "iam.grantRole",
   async ({ deps, params, actor, ifMatch, store, call }) => {
     if (params.id === actor.userId) throw new OwnRoleError();
-    const grant = roleGrant(params.role, params.buildingId);
-    // Throws NotFoundError if the building does not exist, because the role would have no meaning.
+    const grant = buildRoleGrant(params.role, params.buildingId);
+    // Prevents a role in a building that does not exist. The call throws NotFoundError in that case.
     if (grant.buildingId !== null)
       await call("residency.getBuilding", { id: grant.buildingId });
     return store.inTransaction(async (tx) => {

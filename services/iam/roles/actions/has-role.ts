@@ -1,15 +1,16 @@
 import { hasRole as holds } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { actorOf } from "../../model.ts";
+import { toActor } from "../../model.ts";
 import { findUser } from "../../repository.ts";
 
 /**
- * Whether somebody was appointed, also if `SECOND_FACTOR_FOR` withholds their permissions at the moment: their webhooks
- * and assigned tickets remain. Permissions to act come from `authenticate` and `getActor`.
+ * Returns whether the user has one of the roles in the building. A role counts even while it is suspended for lack of a
+ * second factor, so that the user keeps their webhooks and assigned tickets. To check what a user may do right now, use
+ * `iam.authenticate` or `iam.getActor`.
  */
 export const hasRole = implement("iam.hasRole", async ({ params, store }) => {
   const user = await findUser(store.db, params.userId);
   return {
-    allowed: user !== null && holds(actorOf(user, ""), params.buildingId, params.roles),
+    allowed: user !== null && holds(toActor(user, ""), params.buildingId, params.roles),
   };
 });

@@ -2,7 +2,7 @@ import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { BuildingManagerError, OwnRoleError } from "../../errors.ts";
-import { roleGrant } from "../../model.ts";
+import { buildRoleGrant } from "../../model.ts";
 import { dismiss } from "../appointments.ts";
 import { managers } from "../managers.ts";
 
@@ -10,10 +10,10 @@ export const revokeRole = implement(
   "iam.revokeRole",
   async ({ deps, params, actor, store }) => {
     if (params.id === actor.userId) throw new OwnRoleError();
-    const grant = roleGrant(params.role, params.buildingId);
+    const grant = buildRoleGrant(params.role, params.buildingId);
     await store.inTransaction(async (tx) => {
       if (grant.role === "manager" && grant.buildingId !== null)
-        await refuseNamed(tx, params.id, grant.buildingId);
+        await checkNotMainManager(tx, params.id, grant.buildingId);
       if (!(await dismiss(tx, deps, params.id, { grant, actorId: actor.userId })))
         throw new NotFoundError("The role");
     });
@@ -22,14 +22,15 @@ export const revokeRole = implement(
 );
 
 /**
- * residency stores the building's manager, so revoking the role would cause a contradiction. @throws
- * BuildingManagerError
+ * Checks that the user is not the building's main manager (its `managerId`). Otherwise the residency service would name
+ * a manager who lacks the manager role.
+ * @throws BuildingManagerError
  */
-async function refuseNamed(
+async function checkNotMainManager(
   tx: Tx<"iam">,
   userId: string,
   buildingId: string,
 ): Promise<void> {
-  const named = await managers(tx).findOne({ _id: buildingId, managerId: userId });
-  if (named) throw new BuildingManagerError(named._id);
+  const mainManager = await managers(tx).findOne({ _id: buildingId, managerId: userId });
+  if (mainManager) throw new BuildingManagerError(mainManager._id);
 }

@@ -2,8 +2,8 @@ import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { OwnRoleError } from "../../errors.ts";
-import { checkManages, findKnown } from "../../invitations/staff-invitations.ts";
-import { roleGrant, type UserDoc } from "../../model.ts";
+import { checkManages, loadManagedUser } from "../../invitations/staff-invitations.ts";
+import { buildRoleGrant, type UserDoc } from "../../model.ts";
 import { users } from "../../repository.ts";
 import { appoint, dismiss } from "../appointments.ts";
 
@@ -29,12 +29,12 @@ export const appointStaff = implement(
     checkManages(actor, id);
     if (userId === actor.userId) throw new OwnRoleError();
     return store.inTransaction(async (tx) => {
-      await findKnown(tx, actor, userId);
+      await loadManagedUser(tx, actor, userId);
       await appoint(tx, deps, userId, {
-        grant: roleGrant(role, id),
+        grant: buildRoleGrant(role, id),
         actorId: actor.userId,
       });
-      return viewMember(id)(await findKnown(tx, actor, userId));
+      return viewMember(id)(await loadManagedUser(tx, actor, userId));
     });
   },
 );
@@ -46,10 +46,13 @@ export const dismissStaff = implement(
     checkManages(actor, id);
     if (userId === actor.userId) throw new OwnRoleError();
     await store.inTransaction(async (tx) => {
-      const take = (role: "staff" | "provider") =>
-        dismiss(tx, deps, userId, { grant: roleGrant(role, id), actorId: actor.userId });
-      const wasStaff = await take("staff");
-      const wasProvider = await take("provider");
+      const revoke = (role: "staff" | "provider") =>
+        dismiss(tx, deps, userId, {
+          grant: buildRoleGrant(role, id),
+          actorId: actor.userId,
+        });
+      const wasStaff = await revoke("staff");
+      const wasProvider = await revoke("provider");
       if (!wasStaff && !wasProvider) throw new NotFoundError("The member of staff");
     });
     return {};

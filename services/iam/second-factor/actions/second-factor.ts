@@ -8,21 +8,21 @@ import {
 import { publishSecondFactor } from "../../events.ts";
 import { needsSecondFactor, type SecondFactor, type UserDoc } from "../../model.ts";
 import { changeUser, endSessions, findUser } from "../../repository.ts";
-import { codeLimits, guess } from "../../sessions/attempt-limits.ts";
-import { prove } from "../../sessions/reauthenticate.ts";
-import { newRecoveryCodes, newSecret, stepOf, uriOf } from "../codes.ts";
+import { checkWithLimits, codeLimits } from "../../sessions/attempt-limits.ts";
+import { reauthenticate } from "../../sessions/reauthenticate.ts";
+import { buildOtpUri, newRecoveryCodes, newSecret, verifyTotpCode } from "../codes.ts";
 
-const readMe = async ({
+const loadCaller = async ({
   actor,
   store,
-}: Parameters<typeof prove>[0]): Promise<UserDoc> => {
+}: Parameters<typeof reauthenticate>[0]): Promise<UserDoc> => {
   const user = await findUser(store.db, actor.userId);
   if (!user) throw new SessionEndedError();
   return user;
 };
 
 export const getSecondFactor = implement("iam.getSecondFactor", async (context) => {
-  const user = await readMe(context);
+  const user = await loadCaller(context);
   const enabled = Boolean(user.secondFactor?.confirmedAt);
   const required = context.deps.managersNeedSecondFactor && needsSecondFactor(user);
   return {
@@ -32,48 +32,54 @@ export const getSecondFactor = implement("iam.getSecondFactor", async (context) 
   };
 });
 
-/** An existing second factor remains active until the new one is confirmed. */
+/**
+ * Starts the setup of an authenticator app, and returns its secret. An existing second factor stays active until the
+ * new one is confirmed.
+ */
 export const beginSecondFactor = implement("iam.beginSecondFactor", async (context) => {
-  const { email, _id } = await prove(context, context.params);
+  const { email, _id } = await reauthenticate(context, context.params);
   const { sealer } = await context.deps.secrets();
   const secret = newSecret();
-  const begun = { secret: sealer.seal(secret, _id), at: context.now };
+  const pendingSetup = { secret: sealer.seal(secret, _id), at: context.now };
   await context.store.inTransaction((tx) =>
-    changeUser(tx, _id, () => ({ secondFactorBegun: begun })),
+    changeUser(tx, _id, () => ({ secondFactorBegun: pendingSetup })),
   );
-  return { secret, uri: uriOf(secret, context.deps.issuer, email) };
+  return { secret, uri: buildOtpUri(secret, context.deps.issuer, email) };
 });
 
 export const confirmSecondFactor = implement(
   "iam.confirmSecondFactor",
   async (context) => {
     const { params, store, now, clientIp, deps } = context;
-    const { _id, secondFactorBegun: begun } = await readMe(context);
+    const { _id, secondFactorBegun: pendingSetup } = await loadCaller(context);
     const { sealer } = await deps.secrets();
     let step: number | undefined;
-    const isRight = async () => {
-      step = begun
-        ? await stepOf(
+    const isCorrect = async () => {
+      step = pendingSetup
+        ? await verifyTotpCode(
             sealer,
             _id,
-            { secret: begun.secret, lastStep: 0 },
+            { secret: pendingSetup.secret, lastStep: 0 },
             params.code,
             now,
           )
         : undefined;
       return step !== undefined;
     };
-    if (!(await guess(store.db, codeLimits(_id, clientIp), now, isRight)) || !begun)
+    if (
+      !(await checkWithLimits(store.db, codeLimits(_id, clientIp), now, isCorrect)) ||
+      !pendingSetup
+    )
       throw new SecondFactorWrongError();
     const { codes, hashes } = newRecoveryCodes();
     await store.inTransaction(async (tx) => {
-      const next: SecondFactor = {
-        secret: begun.secret,
+      const secondFactor: SecondFactor = {
+        secret: pendingSetup.secret,
         confirmedAt: now,
         lastStep: step ?? 0,
         recovery: hashes,
       };
-      await setFactor(tx, _id, next, "enabled");
+      await saveSecondFactor(tx, _id, secondFactor, "enabled");
     });
     deps.sessionChanged(_id);
     return { recoveryCodes: codes };
@@ -81,7 +87,7 @@ export const confirmSecondFactor = implement(
 );
 
 export const renewRecoveryCodes = implement("iam.renewRecoveryCodes", async (context) => {
-  const { _id } = await prove(context, context.params);
+  const { _id } = await reauthenticate(context, context.params);
   const { codes, hashes } = newRecoveryCodes();
   await context.store.inTransaction(async (tx) => {
     await changeUser(tx, _id, ({ secondFactor }) => {
@@ -95,8 +101,10 @@ export const renewRecoveryCodes = implement("iam.renewRecoveryCodes", async (con
 export const disableSecondFactor = implement(
   "iam.disableSecondFactor",
   async (context) => {
-    const { _id } = await prove(context, context.params);
-    await context.store.inTransaction((tx) => setFactor(tx, _id, null, "disabled"));
+    const { _id } = await reauthenticate(context, context.params);
+    await context.store.inTransaction((tx) =>
+      saveSecondFactor(tx, _id, null, "disabled"),
+    );
     context.deps.sessionChanged(_id);
     return {};
   },
@@ -107,7 +115,7 @@ export const resetSecondFactor = implement(
   async ({ params: { id }, actor, store, deps: { sessionChanged } }) => {
     if (id === actor.userId) throw new OwnSecondFactorError();
     await store.inTransaction(async (tx) => {
-      await setFactor(tx, id, null, "reset");
+      await saveSecondFactor(tx, id, null, "reset");
       await changeUser(tx, id, ({ sessionVersion }) => ({
         sessionVersion: sessionVersion + 1,
       }));
@@ -118,15 +126,15 @@ export const resetSecondFactor = implement(
   },
 );
 
-async function setFactor(
+async function saveSecondFactor(
   tx: Tx<"iam">,
   userId: string,
   secondFactor: SecondFactor | null,
   change: "enabled" | "disabled" | "reset",
 ): Promise<void> {
-  const changed = await changeUser(tx, userId, () => ({
+  const updatedUser = await changeUser(tx, userId, () => ({
     secondFactor,
     secondFactorBegun: null,
   }));
-  publishSecondFactor(tx, changed, change);
+  publishSecondFactor(tx, updatedUser, change);
 }

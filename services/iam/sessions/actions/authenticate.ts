@@ -2,18 +2,21 @@ import type { Actor } from "#shared/actor";
 import { type ActionContext, implement } from "#shared/domain/implement";
 import { byId } from "#shared/mongo/by-id";
 import { SessionEndedError } from "../../errors.ts";
-import { actorOf, asSecured } from "../../model.ts";
+import { applySecondFactorRule, toActor } from "../../model.ts";
 import { sessions, users } from "../../repository.ts";
 
-/** Runs for every request: a cached result, or one signature check and one read, which simultaneous requests share. */
+/**
+ * Returns the user of an access token, with their current roles. This runs for every request, so the result is cached
+ * briefly. On a cache miss, concurrent requests share their database reads.
+ */
 export const authenticate = implement("iam.authenticate", async (context) => {
   const { cache } = context.deps;
   const { token, isFresh } = context.params;
   const cached = isFresh ? undefined : cache.get(token, context.now);
-  return cached ?? cache.load(token, context.now, () => readActor(context));
+  return cached ?? cache.load(token, context.now, () => loadActor(context));
 });
 
-async function readActor(context: ActionContext<"iam.authenticate">): Promise<Actor> {
+async function loadActor(context: ActionContext<"iam.authenticate">): Promise<Actor> {
   const { deps, params, store, now } = context;
   const { secrets, managersNeedSecondFactor } = deps;
   const { tokens } = await secrets();
@@ -25,12 +28,15 @@ async function readActor(context: ActionContext<"iam.authenticate">): Promise<Ac
     byId(sessions(store.db))(sessionId),
     byId(users(store.db))(userId),
   ]);
-  const ended =
+  const hasEnded =
     !session ||
     session.endedAt !== null ||
     session.expiresAt <= now ||
     session.userId !== userId;
-  if (ended || !user || user.sessionVersion !== sessionVersion)
+  if (hasEnded || !user || user.sessionVersion !== sessionVersion)
     throw new SessionEndedError();
-  return actorOf(managersNeedSecondFactor ? asSecured(user) : user, sessionId);
+  return toActor(
+    managersNeedSecondFactor ? applySecondFactorRule(user) : user,
+    sessionId,
+  );
 }

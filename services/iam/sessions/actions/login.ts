@@ -3,26 +3,30 @@ import { canonicalEmail } from "#shared/formats/email";
 import { EmailNotVerifiedError, WrongCredentialsError } from "../../errors.ts";
 import { hashPassword, matchPassword } from "../../passwords/hash.ts";
 import { findUserByEmail, renewHash } from "../../repository.ts";
-import { passSecondFactor } from "../../second-factor/codes.ts";
-import { guess, loginLimits } from "../attempt-limits.ts";
+import { checkSecondFactor } from "../../second-factor/codes.ts";
+import { checkWithLimits, loginLimits } from "../attempt-limits.ts";
 import { openSession } from "../open-session.ts";
 
 export const login = implement("iam.login", async (context) => {
   const { deps, params, store, now, clientIp } = context;
   const email = canonicalEmail(params.email);
   const user = await findUserByEmail(store.db, email);
-  // Does the same work whether the account exists or not.
+  // The password is checked even if the account does not exist, so that the response time doesn't reveal which
+  // addresses have an account.
   let isOutdated = false;
-  const isRight = async () => {
+  const isCorrect = async () => {
     const match = await matchPassword(user?.passwordHash, params.password);
     isOutdated = match === "outdated";
     return match !== "wrong";
   };
-  if (!(await guess(store.db, loginLimits(email, clientIp), now, isRight)) || !user)
+  if (
+    !(await checkWithLimits(store.db, loginLimits(email, clientIp), now, isCorrect)) ||
+    !user
+  )
     throw new WrongCredentialsError();
   if (!user.emailVerifiedAt) throw new EmailNotVerifiedError();
   if (isOutdated) await renewHash(store.db, user, await hashPassword(params.password));
   const { sealer } = await deps.secrets();
-  await passSecondFactor({ db: store.db, sealer, now, ip: clientIp }, user, params.code);
+  await checkSecondFactor({ db: store.db, sealer, now, ip: clientIp }, user, params.code);
   return openSession(context, user, params.device);
 });

@@ -1,22 +1,28 @@
 import type { Store } from "#backbone";
 import { implement } from "#shared/domain/implement";
 import { RefreshReusedError, SessionEndedError } from "../../errors.ts";
-import { refreshVerdict } from "../../model.ts";
+import { decideRefresh } from "../../model.ts";
 import { endSession, findUser, sessions } from "../../repository.ts";
-import { hashToken, sessionIdOf } from "../sessions.ts";
+import { hashToken, parseSessionId } from "../sessions.ts";
 
 export const refresh = implement(
   "iam.refresh",
   async ({ deps: { secrets, sessionChanged, ttlSeconds }, params, store, now }) => {
     const { tokens, keys } = await secrets();
-    const successor = keys.successor(params.refreshToken);
-    const { verdict, session } = await rotate(store, params.refreshToken, successor, now);
+    const nextToken = keys.successor(params.refreshToken);
+    const { verdict, session } = await rotateRefreshToken(
+      store,
+      params.refreshToken,
+      nextToken,
+      now,
+    );
     if (verdict === "reused") {
       sessionChanged(session.userId);
       throw new RefreshReusedError();
     }
     const user = await findUser(store.db, session.userId);
-    // A login that started before a password change has a session with the old version.
+    // Rejects a session with an outdated `sessionVersion`. Such a session exists if a login was in progress while the
+    // password was changed.
     if (!user || (session.sessionVersion ?? user.sessionVersion) !== user.sessionVersion)
       throw new SessionEndedError();
     const claims = {
@@ -28,31 +34,40 @@ export const refresh = implement(
       accessToken: await tokens.access(claims, now),
       tokenType: "Bearer" as const,
       expiresIn: ttlSeconds,
-      refreshToken: successor,
+      refreshToken: nextToken,
     };
   },
 );
 
 /**
- * Ending the sessions after a reused token must be committed, so this returns the result instead of throwing. @throws
- * SessionEndedError
+ * Replaces the session's refresh token, or ends the session if an old token was reused. Reuse is returned and not
+ * thrown, because an error would roll back the ending of the session.
+ * @throws SessionEndedError
  */
-function rotate(store: Store<"iam">, token: string, successor: string, now: Date) {
+function rotateRefreshToken(
+  store: Store<"iam">,
+  token: string,
+  nextToken: string,
+  now: Date,
+) {
   return store.inTransaction(async (tx) => {
     const collection = sessions(tx);
-    const session = await collection.findOne({ _id: sessionIdOf(token) });
+    const session = await collection.findOne({ _id: parseSessionId(token) });
     if (!session) throw new SessionEndedError();
     const hash = hashToken(token);
-    const verdict = refreshVerdict(session, hash, now);
+    const verdict = decideRefresh(session, hash, now);
     if (verdict === "ended") throw new SessionEndedError();
     if (verdict === "reused") await endSession(tx, session._id);
     if (verdict === "rotate") {
-      const next = {
-        tokenHash: hashToken(successor),
+      const rotatedFields = {
+        tokenHash: hashToken(nextToken),
         previousHash: hash,
         rotatedAt: now,
       };
-      await collection.updateOne({ _id: session._id, tokenHash: hash }, { $set: next });
+      await collection.updateOne(
+        { _id: session._id, tokenHash: hash },
+        { $set: rotatedFields },
+      );
     }
     return { verdict, session };
   });

@@ -7,12 +7,12 @@ import { endSession as end, sessions } from "../../repository.ts";
 export const listSessions = implement(
   "iam.listSessions",
   ({ params, actor, store, now }) => {
-    const live = { userId: actor.userId, endedAt: null, expiresAt: { $gt: now } };
+    const activeFilter = { userId: actor.userId, endedAt: null, expiresAt: { $gt: now } };
     const view = (session: SessionDoc) => ({
       ...viewSession(session),
       current: session._id === actor.sessionId,
     });
-    return findPage(sessions(store.db), live, params, view);
+    return findPage(sessions(store.db), activeFilter, params, view);
   },
 );
 
