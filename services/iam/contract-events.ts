@@ -19,7 +19,12 @@ const roleChangeFields = {
   change: oneOf("granted", "revoked"),
   actorId: Type.String(),
   version: Type.Integer(),
-  until: Type.Optional(described(Time, "For deputies: their last moment.")),
+  until: Type.Optional(
+    described(
+      Time,
+      "The time at which the role ends. It is set only when a deputy gets the role.",
+    ),
+  ),
 };
 const RoleV1 = oneOf("admin", "manager", "staff", "resident", "provider");
 
@@ -58,7 +63,10 @@ export const events = {
     {
       ...roleChangeFields,
       followsAdmission: Type.Optional(
-        Type.Boolean({ description: "A decision in the marketplace has caused it." }),
+        Type.Boolean({
+          description:
+            "True if the role changed because the marketplace admitted the provider to the building or ended that admission.",
+        }),
       ),
     },
   ),

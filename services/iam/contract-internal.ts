@@ -32,7 +32,8 @@ export const internalActions = {
       token: Type.String(),
       isFresh: Type.Optional(
         Type.Boolean({
-          description: "Bypasses the cache, because something has just changed.",
+          description:
+            "If true, the cache is bypassed. Use it when the user's roles or sessions have just changed.",
         }),
       ),
     },
@@ -88,7 +89,7 @@ export const internalActions = {
       userIds: Type.Optional(
         Type.Array(Type.String({ maxLength: 36 }), {
           maxItems: 100_000,
-          description: "Default: all.",
+          description: "The accounts to search. By default, all accounts are searched.",
         }),
       ),
       limit: Type.Integer({ minimum: 1, maximum: 100 }),

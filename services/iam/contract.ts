@@ -59,9 +59,14 @@ const ExportSchema = Type.Object({
   account: UserSchema,
   sessions: Type.Array(SessionSchema),
   passkeys: Type.Array(PasskeySchema),
-  deputies: Type.Array(DeputySchema, { description: "Times as deputy manager." }),
+  deputies: Type.Array(DeputySchema, {
+    description: "The user's current and planned terms as a deputy manager.",
+  }),
   avatar: nullable(Type.String({ description: "The profile picture as a data URL." })),
-  services: Type.Record(Type.String(), Type.Unknown(), { description: "By service." }),
+  services: Type.Record(Type.String(), Type.Unknown(), {
+    description:
+      "The data that the other services store about the user, keyed by the service's name.",
+  }),
 });
 
 export const iam = defineContract({

@@ -25,7 +25,7 @@ export const Password = Type.String({
   maxLength: 128,
   format: "password",
   description:
-    "The length is that of the normalised form (NFKC, all kinds of spaces alike). Passwords that are easy to guess are refused with 422: leaked ones, keyboard patterns, the user's own name.",
+    "The length is counted after Unicode normalisation (NFKC), with all types of space treated alike. A password that is easy to guess is rejected with 422, such as a leaked password, a keyboard pattern, or the user's own name.",
 });
 /**
  * An existing password, as the user types it. The limit is higher than for a new password, because it applies before
@@ -47,7 +47,8 @@ export const Phone = patterned(
   "must be an E.164 phone number: +, country code, and the number without its leading zero and spaces, such as +4930901820",
   {
     examples: ["+4930901820"],
-    description: "E.164 number that exists in its country's numbering plan.",
+    description:
+      "A phone number in E.164 format. It must be valid in its country's numbering plan.",
   },
 );
 
@@ -75,7 +76,9 @@ export const UserSchema = Type.Object({
 export const TokensSchema = Type.Object({
   accessToken: Type.String(),
   tokenType: Type.Literal("Bearer"),
-  expiresIn: Type.Integer({ description: "Seconds." }),
+  expiresIn: Type.Integer({
+    description: "The lifetime of the access token, in seconds.",
+  }),
   refreshToken: Type.String(),
 });
 

@@ -21,7 +21,8 @@ export const loginParams = {
 };
 const RecoveryCodes = Type.Object({
   recoveryCodes: Type.Array(Type.String(), {
-    description: "Each can be used once if the app is lost. They can't be shown again.",
+    description:
+      "Each code can be used once, in place of a code from the authenticator app. The codes can't be shown again.",
   }),
 });
 const reauthenticationParams = {
@@ -32,7 +33,9 @@ const reauthenticationParams = {
 export const SessionSchema = Type.Object({
   id: Id,
   device: nullable(Type.String()),
-  ip: nullable(Type.String({ description: "IP address of the login." })),
+  ip: nullable(
+    Type.String({ description: "The IP address from which the user logged in." }),
+  ),
   createdAt: Time,
   lastUsedAt: Time,
   endedAt: nullable(Time),
@@ -46,7 +49,9 @@ export const accountActions = {
     result: pageOf(
       Type.Object({
         ...SessionSchema.properties,
-        current: Type.Boolean({ description: "The session of this request." }),
+        current: Type.Boolean({
+          description: "True for the session that made this request.",
+        }),
       }),
     ),
     rest: { method: "GET", path: "/users/me/sessions" },
@@ -66,7 +71,7 @@ export const accountActions = {
       enabled: Type.Boolean(),
       required: Type.Boolean({
         description:
-          "The settings require it: without a second factor, manager and administrator roles have no effect.",
+          "True if the installation requires a second factor for one of the caller's roles. Without a second factor, the roles manager, observer and administrator then have no effect.",
       }),
       recoveryCodesLeft: Type.Integer(),
     }),
@@ -155,7 +160,10 @@ export const accountActions = {
           email: Type.String(),
           tokens: Type.Object({
             old: nullable(
-              Type.String({ description: "null if this side has already agreed." }),
+              Type.String({
+                description:
+                  "The token for the old address, or null if that address needs no further confirmation.",
+              }),
             ),
             new: Type.String(),
           }),

@@ -6,7 +6,7 @@ import { linkParams, Sha256 } from "#shared/files/file-links";
 
 const Url = Type.String({
   description:
-    "Path on this server that shows the picture for 15 minutes without a token.",
+    "A path on this server that serves the picture. It works for 15 minutes, and needs no access token.",
 });
 
 export const avatarActions = {

@@ -49,7 +49,9 @@ export const deputyActions = {
     params: {
       userId: Id,
       buildingIds: Type.Array(Id, { minItems: 1, maxItems: 100, uniqueItems: true }),
-      from: Type.Optional(described(Time, "Default: now.")),
+      from: Type.Optional(
+        described(Time, "The start of the deputy's term. The default is now."),
+      ),
       to: Time,
     },
     result: DeputySchema,

@@ -16,16 +16,26 @@ export const invitationActions = {
     params: { token: MailedToken },
     result: Type.Object({
       email: Type.String(),
-      name: nullable(Type.String({ description: "The name entered by the manager." })),
+      name: nullable(
+        Type.String({
+          description: "The invited person's name, as the manager entered it.",
+        }),
+      ),
       unitName: nullable(
-        Type.String({ description: "null: the invitation is for staff." }),
+        Type.String({
+          description: "The name of the unit, or null if the invitation is for staff.",
+        }),
       ),
       buildingName: Type.String(),
       role: nullable(
-        Type.String({ description: "null: the invitation is for a resident." }),
+        Type.String({
+          description:
+            "The role that is offered, or null if the invitation is for a resident.",
+        }),
       ),
       hasAccount: Type.Boolean({
-        description: "true: the token is sufficient to accept the invitation.",
+        description:
+          "True if the address already has a verified account. The invitation can then be accepted with the token alone.",
       }),
       expiresAt: Time,
     }),
@@ -43,7 +53,7 @@ export const invitationActions = {
       timeZone: Type.Optional(TimeZone),
     },
     result: Type.Object({
-      created: Type.Boolean({ description: "true: a new account was created." }),
+      created: Type.Boolean({ description: "True if a new account was created." }),
       buildingId: Id,
       residencyId: nullable(Id),
       unitId: nullable(Id),
