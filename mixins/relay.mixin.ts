@@ -1,4 +1,7 @@
-/** `relayMixin()`: the relay as a service, with its state for operators. */
+/**
+ * Defines the relay as a Moleculer service. The relay publishes outbox rows to RabbitMQ, and its actions show its state
+ * to operators.
+ */
 
 import type { Context, Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
@@ -23,19 +26,25 @@ interface RelayService extends Service {
   endSamples?: () => void;
 }
 
-function sampleRelay(metrics: Metrics, { state, epoch, tenure }: RelayStatus): void {
+function setRelayMetrics(
+  metrics: Metrics,
+  { state, epoch, tenure: term }: RelayStatus,
+): void {
   metrics.set("relay.holder", state === "holder" ? 1 : 0, {});
   metrics.set("relay.epoch", epoch ?? 0, {});
-  metrics.set("relay.confirms.inflight", tenure?.inFlight ?? 0, {});
-  metrics.set("relay.published", tenure?.published ?? 0, {});
-  metrics.set("relay.lost.places", tenure?.lostPlaces ?? 0, {});
-  metrics.set("relay.stream.stalled.seconds", tenure?.streamStalledSeconds ?? 0, {});
-  metrics.set("relay.waiting.seconds", tenure?.oldestWaitingSeconds ?? 0, {});
-  metrics.set("relay.refused.keys", tenure?.refusedKeys.length ?? 0, {});
-  metrics.set("relay.stalled", tenure?.stalled ? 1 : 0, {});
+  metrics.set("relay.confirms.inflight", term?.inFlight ?? 0, {});
+  metrics.set("relay.published", term?.published ?? 0, {});
+  metrics.set("relay.lost.places", term?.lostPlaces ?? 0, {});
+  metrics.set("relay.stream.stalled.seconds", term?.streamStalledSeconds ?? 0, {});
+  metrics.set("relay.waiting.seconds", term?.oldestWaitingSeconds ?? 0, {});
+  metrics.set("relay.refused.keys", term?.refusedKeys.length ?? 0, {});
+  metrics.set("relay.stalled", term?.stalled ? 1 : 0, {});
 }
 
-/** `backbone()` creates a service `relay` with it, unless its option `relay` is false. */
+/**
+ * Returns the mixin of the relay, the service that publishes stored events to RabbitMQ. `backbone()` creates a service
+ * named `relay` with this mixin, unless its option `relay` is false.
+ */
 export const relayMixin = (): Partial<ServiceSchema> =>
   mixinOf({
     actions: {
@@ -62,7 +71,9 @@ export const relayMixin = (): Partial<ServiceSchema> =>
             ([service, database]) => ({
               service,
               database,
-              releases: backbone.record.releases.filter((one) => one.service === service),
+              releases: backbone.record.releases.filter(
+                (release) => release.service === service,
+              ),
             }),
           );
           return { items };
@@ -112,7 +123,7 @@ export const relayMixin = (): Partial<ServiceSchema> =>
       this.monitor.start();
       const { metrics } = this.broker.backbone;
       this.endSamples = metrics.sample(async () =>
-        sampleRelay(metrics, await this.relay.status()),
+        setRelayMetrics(metrics, await this.relay.status()),
       );
     },
     async stopped(this: RelayService) {

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import type { Db, MongoClient } from "mongodb";
 import pLimit from "p-limit";
-import { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "#backbone/operations";
+import { FORGET_TOKEN_UPDATE, LEASE_ID, type LeaseDoc } from "#backbone/operations";
 import {
   type UnfinishedRestore,
   unfinishedRestores,
@@ -86,7 +86,7 @@ const forgetPlace = async (client: MongoClient, prefix: string): Promise<void> =
   void (await client
     .db(`${prefix}_relay`)
     .collection<LeaseDoc>("leases")
-    .updateOne({ _id: LEASE_ID }, FORGOTTEN_TOKEN, DURABLE));
+    .updateOne({ _id: LEASE_ID }, FORGET_TOKEN_UPDATE, DURABLE));
 
 /** @returns the remaining work, including services restored by an interrupted run */
 async function begin(options: RestoreOptions): Promise<UnfinishedRestore> {

@@ -97,7 +97,7 @@ export { /** @deprecated */ inTransaction } from "../outbox/join-or-begin.ts";
 export { /** @deprecated */ publishedBefore } from "../outbox/retention.ts";
 export { /** @deprecated */ OUTBOX } from "../outbox/row.ts";
 export {
-  /** @deprecated */ FORGOTTEN_TOKEN,
+  /** @deprecated */ FORGET_TOKEN_UPDATE as FORGOTTEN_TOKEN,
   /** @deprecated */ LEASE_ID,
   /** @deprecated */ type LeaseDoc,
 } from "../relay/lease-rules.ts";

@@ -18,7 +18,7 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { withTimedReads } from "../mongo/timed-reads.ts";
 import { listStoredKinds } from "../outbox/job-namespaces.ts";
 import { LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
-import type { Relay, Term } from "../relay/relay.ts";
+import type { Relay, TermSnapshot } from "../relay/relay.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { groupBy } from "../util/values/tables.ts";
@@ -151,7 +151,7 @@ export class ProgressMonitor {
     this.#dueAt = 0;
   }
 
-  async #askServers({ returned }: Term, now: number): Promise<Finding[]> {
+  async #askServers({ returned }: TermSnapshot, now: number): Promise<Finding[]> {
     const heard = this.#broker.registry.getNodeList({ onlyAvailable: true });
     const all = this.#backbone.reports.read(heard.flatMap((one) => one.instanceID ?? []));
     const running = all.then((reports) => reports.filter((one) => one.isRunning));

@@ -1,12 +1,12 @@
 /** Finds a relay that holds its lease, but publishes nothing or too little. */
-import type { Term } from "../relay/relay.ts";
+import type { TermSnapshot } from "../relay/relay.ts";
 import type { ProblemCode } from "./problem.ts";
 import { type Finding, GROWTH_PATIENCE, type Symptom, type Trend } from "./watch.ts";
 
 const STANDSTILL_MS = 15_000;
 
 export function findRelaySymptoms(
-  { backlog, streamFault, oldestWaitingSeconds: seconds }: Term,
+  { backlog, streamFault, oldestWaitingSeconds: seconds }: TermSnapshot,
   trend: Trend,
   leaseMs: number,
 ): Finding[] {

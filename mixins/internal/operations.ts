@@ -106,7 +106,7 @@ export { JOBS, type JobDoc } from "../outbox/job-row.ts";
 export { inTransaction } from "../outbox/join-or-begin.ts";
 export { publishedBefore } from "../outbox/retention.ts";
 export { OUTBOX, type OutboxRow } from "../outbox/row.ts";
-export { FORGOTTEN_TOKEN, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
+export { FORGET_TOKEN_UPDATE, LEASE_ID, type LeaseDoc } from "../relay/lease-rules.ts";
 export { jobActions } from "../service/job-actions.ts";
 export {
   type EventTrace,

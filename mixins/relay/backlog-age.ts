@@ -1,11 +1,17 @@
-/** Measures how long the oldest row of the outboxes has waited. `health/` judges it. */
+/**
+ * Measures how long the oldest unpublished outbox row has been waiting. The health check uses this age to detect a
+ * stalled relay.
+ */
 import type { MongoClient } from "mongodb";
 import { REQUESTED } from "../outbox/row.ts";
 import { oldestWaiting } from "../outbox/waiting-rows.ts";
 import type { Clock } from "../util/time/clock.ts";
 
-/** Rows that the change stream has not shown are noticed after this long at most. Milliseconds. */
-export const ALL_AFTER_MS = 60_000;
+/**
+ * How often every outbox is read, even if it seems idle. This finds waiting rows that the change stream has not
+ * reported.
+ */
+export const FULL_READ_INTERVAL_MS = 60_000;
 
 export interface BacklogAgeOptions {
   client: MongoClient;
@@ -15,63 +21,79 @@ export interface BacklogAgeOptions {
 
 export class BacklogAge {
   readonly #options: BacklogAgeOptions;
-  /** The number of rows that have had an outcome. `health/` sees from it whether the relay makes progress. */
+  /**
+   * The number of publish attempts that have ended, successfully or not. The health check sees progress if this number
+   * grows.
+   */
   answers = 0;
-  /** `health/` sets this when rows are waiting and the relay makes no progress. */
+  /** Set by the health check when rows are waiting and the relay makes no progress. */
   isStalled = false;
-  /** When the oldest row began to wait. null: no row waits. undefined: no call of `look` has succeeded yet. */
-  #oldest: Date | null | undefined;
-  /** Outboxes in which a row was waiting at the last look, or has arrived since. */
-  readonly #busy = new Set<string>();
-  readonly #noticedSinceLook = new Set<string>();
-  #allReadAt = Number.NEGATIVE_INFINITY;
+  /**
+   * When the oldest unpublished row began to wait. It is null if no row is waiting, and undefined until `refresh` first
+   * succeeds.
+   */
+  #oldestWaitingSince: Date | null | undefined;
+  /** The databases whose outbox had a waiting row at the last `refresh`, or has received a row since then. */
+  readonly #activeDatabases = new Set<string>();
+  readonly #activeSinceRefresh = new Set<string>();
+  #lastFullReadAt = Number.NEGATIVE_INFINITY;
 
   constructor(options: BacklogAgeOptions) {
     this.#options = options;
   }
 
-  /** The relay has come across a row. */
+  /** Records that the relay has seen a row in this database's outbox, so that the next `refresh` reads that outbox. */
   noticed(database: string): void {
-    this.#busy.add(database);
-    this.#noticedSinceLook.add(database);
+    this.#activeDatabases.add(database);
+    this.#activeSinceRefresh.add(database);
   }
 
   get oldestSeconds(): number {
     const { clock } = this.#options;
-    return this.#oldest
-      ? Math.max(0, Math.round((clock().getTime() - this.#oldest.getTime()) / 1000))
+    return this.#oldestWaitingSince
+      ? Math.max(
+          0,
+          Math.round((clock().getTime() - this.#oldestWaitingSince.getTime()) / 1000),
+        )
       : 0;
   }
 
-  /** undefined: not known yet. */
+  /** Whether no row is waiting to be published. It is undefined until the outboxes have been read for the first time. */
   get isEmpty(): boolean | undefined {
-    return this.#oldest === undefined ? undefined : this.#oldest === null;
+    return this.#oldestWaitingSince === undefined
+      ? undefined
+      : this.#oldestWaitingSince === null;
   }
 
   /**
-   * Reads the oldest row of the outboxes. If one can't be read, the previous age is kept.
-   * @param hasNoticedAll the change stream is up to date, so quiet outboxes are read less often
+   * Finds the oldest waiting row of all outboxes. If an outbox can't be read, the previous result is kept.
+   * @param isStreamCurrent true if the change stream has reported all new rows. Idle outboxes are then read only once a
+   * minute.
    */
-  async look(hasNoticedAll = false): Promise<void> {
+  async look(isStreamCurrent = false): Promise<void> {
     const { client, databases } = this.#options;
-    const isForAll =
-      !hasNoticedAll || performance.now() - this.#allReadAt >= ALL_AFTER_MS;
-    if (isForAll) this.#allReadAt = performance.now();
-    const read = async (database: string): Promise<Date | null> => {
-      // The outbox counts as busy until it proves empty, so that it is read again if this read fails or hangs.
-      this.#busy.add(database);
-      const at = await oldestWaiting(client.db(database), REQUESTED);
-      if (at === null && !this.#noticedSinceLook.has(database))
-        this.#busy.delete(database);
-      return at;
+    const isFullRead =
+      !isStreamCurrent ||
+      performance.now() - this.#lastFullReadAt >= FULL_READ_INTERVAL_MS;
+    if (isFullRead) this.#lastFullReadAt = performance.now();
+    const readOldest = async (database: string): Promise<Date | null> => {
+      // The database counts as active until its outbox is found empty, so that it is read again if this read fails or
+      // hangs.
+      this.#activeDatabases.add(database);
+      const waitingSince = await oldestWaiting(client.db(database), REQUESTED);
+      if (waitingSince === null && !this.#activeSinceRefresh.has(database))
+        this.#activeDatabases.delete(database);
+      return waitingSince;
     };
-    this.#noticedSinceLook.clear();
+    this.#activeSinceRefresh.clear();
     try {
-      const found = await Promise.all((isForAll ? databases : [...this.#busy]).map(read));
-      const times = found.flatMap((at) => at?.getTime() ?? []);
-      this.#oldest = times.length > 0 ? new Date(Math.min(...times)) : null;
+      const dates = await Promise.all(
+        (isFullRead ? databases : [...this.#activeDatabases]).map(readOldest),
+      );
+      const times = dates.flatMap((date) => date?.getTime() ?? []);
+      this.#oldestWaitingSince = times.length > 0 ? new Date(Math.min(...times)) : null;
     } catch {
-      // An outage of MongoDB is already reported by the lease's renewals.
+      // Not logged, because the relay already reports a MongoDB outage when it fails to renew its lease.
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The change stream over all outboxes. When it ends, it is reopened after the last event read, or at the present if the
- * server no longer knows that event.
+ * Reads the new rows of all outboxes from one MongoDB change stream. If the stream ends, it is reopened after the last
+ * event that was read. If MongoDB can't resume there, the stream restarts at the current time.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type {
@@ -17,176 +17,213 @@ import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { isUnauthorized, messageOfError } from "../util/errors/failure.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { ReadAheadBuffer } from "./read-ahead-buffer.ts";
-import { isSamePosition, StreamPosition, type Verdict } from "./stream-position.ts";
+import {
+  isSamePosition,
+  StreamPosition,
+  type StreamRecovery,
+} from "./stream-position.ts";
 import type { BarrierRow } from "./sweep.ts";
 import { LONGEST_TRANSACTION_MS } from "./sweep-range.ts";
 
-export type Insert = ChangeStreamInsertDocument<OutboxRow & Partial<BarrierRow>>;
+export type InsertEvent = ChangeStreamInsertDocument<OutboxRow & Partial<BarrierRow>>;
 
 export interface ChangeStreamReaderOptions {
   client: MongoClient;
   logger: Logger;
-  /** All databases whose `outbox` is watched, including the relay's own. */
+  /** The names of all databases whose `outbox` collection is watched, including the relay's own database. */
   databases: readonly string[];
-  /** Starting point. undefined: now. */
+  /** The resume token after which reading starts. If it is undefined, reading starts at the current time. */
   token: ResumeToken | undefined;
   mayGoOn: () => boolean;
-  /** Resolves when another event can be accepted. undefined: immediately. */
+  /**
+   * Returns a promise that resolves when `onInsert` can accept another event, or undefined if there is no need to wait.
+   */
   room: () => Promise<void> | undefined;
-  onInsert: (change: Insert) => void;
-  /** The stream has lost its position, so everything until now must be swept. */
+  onInsert: (change: InsertEvent) => void;
+  /**
+   * Called when the stream could not resume and restarts at the current time. The caller must find the skipped rows in
+   * the outboxes.
+   */
   onLost: () => Promise<void>;
 }
 
 /**
- * The filter of the stream, which MongoDB tests on every oplog entry. A filter on `ns` becomes some forty regular
- * expressions (22 µs per entry); a field takes one comparison (5 µs). A foreign document of 16 MiB that passes the
- * filter would end the stream, so it requires three fields that only our rows have together. Most documents fail at the
- * first. The namespace is checked afterwards in our code.
+ * Selects the change events that look like the insert of an outbox row. `isOutboxInsert` checks the namespace
+ * afterwards.
+ *
+ * MongoDB tests this filter on every oplog entry, so it compares fields (5 µs per entry). A filter on `ns` would become
+ * about forty regular expressions (22 µs). The filter requires three fields that only our rows have together, because
+ * another application's 16 MiB document would end the stream if it matched. Most documents already fail the test for
+ * the first field.
  */
-export const LOOKS_LIKE_A_ROW = {
+export const OUTBOX_ROW_FILTER = {
   operationType: "insert",
   "fullDocument.meta": { $exists: true },
   "fullDocument.eventId": { $exists: true },
   "fullDocument.body": { $exists: true },
 };
-/** `ns` is missing in fragments of a split change event. They can be ignored, because our rows are too small to be split. */
-export const isRowOf = (
+/**
+ * Returns whether a change event comes from the outbox of one of the databases. The fragments of an oversized change
+ * event may lack `ns`. They are ignored, because an outbox row is too small to be split into fragments.
+ */
+export const isOutboxInsert = (
   databases: readonly string[],
-  { ns }: Partial<Pick<Insert, "ns">>,
+  { ns }: Partial<Pick<InsertEvent, "ns">>,
   outbox = OUTBOX,
 ): boolean => ns?.coll === outbox && databases.includes(ns.db);
-/** A restored row keeps its old `arrived`. So a row is from a backup if it is older than any transaction can last. */
-export const isFromBackup = ({ clusterTime, fullDocument: row }: Insert): boolean =>
+/**
+ * Returns whether the row was inserted by restoring a backup. A restored row keeps its original insert time, `arrived`,
+ * so it is older than any transaction can last. Rows of earlier releases have no `arrived`, and count as restored if
+ * already published.
+ */
+export const isFromBackup = ({ clusterTime, fullDocument: row }: InsertEvent): boolean =>
   row.arrived
     ? ((clusterTime?.t ?? 0) - row.arrived.t) * 1_000 > LONGEST_TRANSACTION_MS
     : Boolean(row.publishedAt);
-/** Since MongoDB 7.0, oversized change events can be split instead of ending the stream. */
-export const streamOf = (version: string): Document[] => [
-  { $match: LOOKS_LIKE_A_ROW },
+/**
+ * Builds the stream's pipeline for a MongoDB version. From 7.0 on, it splits oversized events, which would otherwise
+ * end the stream.
+ */
+export const buildStreamPipeline = (version: string): Document[] => [
+  { $match: OUTBOX_ROW_FILTER },
   ...(Number.parseInt(version, 10) >= 7 ? [{ $changeStreamSplitLargeEvent: {} }] : []),
 ];
-/** Limits for events read in advance: about one batch of the stream. */
-const READ_AHEAD = { items: 1_000, bytes: 8 * 1024 * 1024 };
+/** Limits the change events that are buffered ahead of the publisher to about one batch of the stream. */
+const READ_AHEAD_LIMITS = { items: 1_000, bytes: 8 * 1024 * 1024 };
 
-/** Why the stream does not work. Health checks show it to anybody, so it does not quote MongoDB. */
+/**
+ * Explains why the change stream does not work. Anybody can read it in the health check, so it never quotes MongoDB's
+ * error.
+ */
 export interface StreamFault {
   message: string;
   remedy: string;
 }
 
-const UNAUTHORIZED: StreamFault = {
+const UNAUTHORIZED_FAULT: StreamFault = {
   message: "The relay may not read the change stream, so events are late",
   remedy:
     "allow its user find and changeStream on all databases, or give the relay and all services one database",
 };
-const FAILING: StreamFault = {
+const REPEATED_FAILURE_FAULT: StreamFault = {
   message: "The change stream keeps failing, so events are late",
   remedy: "remove the cause that the relay's log names",
 };
 
 export class ChangeStreamReader {
   readonly #options: ChangeStreamReaderOptions;
-  readonly #ahead = new ReadAheadBuffer<Insert>(READ_AHEAD);
-  #stream: ChangeStream<OutboxRow, Insert> | undefined;
-  /** Position of the stream: the last event, or what the server has scanned since. */
+  readonly #buffer = new ReadAheadBuffer<InsertEvent>(READ_AHEAD_LIMITS);
+  #stream: ChangeStream<OutboxRow, InsertEvent> | undefined;
+  /** The resume token of the last event that was read, or of a later position up to which MongoDB has found no event. */
   #readToken: ResumeToken | undefined;
   readonly #position = new StreamPosition<ResumeToken>();
   #pipeline: Document[] = [];
-  #progressAt = performance.now();
+  #lastProgressAt = performance.now();
   readonly #errorLog = new LogThrottle();
   #lostPositions = 0;
   #fault: StreamFault | undefined;
-  /** Set if the user may not watch the whole server, and this database has all outboxes. */
-  #onlyDatabase: string | undefined;
+  /**
+   * The database to watch instead of the whole server. It is set if the MongoDB user may not watch the server, and one
+   * database has all outboxes.
+   */
+  #singleDatabase: string | undefined;
   readonly #closing = new AbortController();
-  #from: { resumeAfter: ResumeToken } | { startAtOperationTime: Timestamp } | undefined;
+  #startOptions:
+    | { resumeAfter: ResumeToken }
+    | { startAtOperationTime: Timestamp }
+    | undefined;
 
   constructor(options: ChangeStreamReaderOptions) {
     this.#options = options;
     this.#readToken = options.token;
   }
 
-  /** The stream's own position. undefined while some events have not been handed over yet. */
+  /**
+   * The stream's current resume token. It is undefined while events are still buffered, because resuming from it would
+   * skip them.
+   */
   get idleToken(): ResumeToken | undefined {
-    return this.#ahead.isEmpty ? this.#stream?.resumeToken : undefined;
+    return this.#buffer.isEmpty ? this.#stream?.resumeToken : undefined;
   }
 
-  /** Milliseconds since it last read or handed over an event, or learned that there is none. */
+  /**
+   * The milliseconds since the stream last made progress: it read or dispatched an event, or MongoDB replied that there
+   * is none.
+   */
   get stalledMs(): number {
-    return performance.now() - this.#progressAt;
+    return performance.now() - this.#lastProgressAt;
   }
   get fault(): StreamFault | undefined {
     return this.#fault;
   }
-  /** How often the stream could not resume at its position, and restarted at the present. */
+  /** How often the stream could not resume at its position, and restarted at the current time. */
   get lostPlaces(): number {
     return this.#lostPositions;
   }
 
-  /** Determines the starting point: everything committed afterwards will be read. */
+  /** Determines where the stream starts. Every row that is committed after this call will be read. */
   async begin(): Promise<void> {
     const { token, client } = this.#options;
     const { version } = await client.db("admin").command({ buildInfo: 1 });
-    this.#pipeline = streamOf(String(version));
-    this.#from = token
+    this.#pipeline = buildStreamPipeline(String(version));
+    this.#startOptions = token
       ? { resumeAfter: token }
-      : { startAtOperationTime: await this.#operationTime() };
+      : { startAtOperationTime: await this.#readClusterTime() };
   }
 
-  /** Reads until it is told to stop. */
+  /** Reads the stream and passes each new outbox row to `onInsert`, until `shouldContinue` returns false. */
   async read(): Promise<void> {
-    await Promise.all([this.#readOn(), this.#handOver()]);
+    await Promise.all([this.#readLoop(), this.#dispatchLoop()]);
   }
 
   close(): void {
     this.#closing.abort();
-    this.#ahead.close();
+    this.#buffer.close();
     void this.#stream?.close().catch(() => {});
   }
 
-  async #handOver(): Promise<void> {
-    const { mayGoOn, room, onInsert } = this.#options;
-    while (mayGoOn()) {
-      // Avoids an event-loop turn per event if there is room.
-      const full = room();
-      if (full) await full;
-      if (!mayGoOn()) return;
-      const change = this.#ahead.take();
+  async #dispatchLoop(): Promise<void> {
+    const { mayGoOn: shouldContinue, room: waitForCapacity, onInsert } = this.#options;
+    while (shouldContinue()) {
+      // Awaits only if the publisher is full, because an `await` for every event would be slow.
+      const capacityPromise = waitForCapacity();
+      if (capacityPromise) await capacityPromise;
+      if (!shouldContinue()) return;
+      const change = this.#buffer.take();
       if (change) {
-        this.#progressAt = performance.now();
+        this.#lastProgressAt = performance.now();
         onInsert(change);
-      } else await this.#ahead.arrival();
+      } else await this.#buffer.arrival();
     }
   }
 
-  async #readOn(): Promise<void> {
+  async #readLoop(): Promise<void> {
     while (this.#options.mayGoOn()) {
       try {
         await this.#readStream();
       } catch (error) {
         if (!this.#options.mayGoOn()) return;
-        await this.#afterError(error);
+        await this.#handleError(error);
       }
     }
   }
 
   async #readStream(): Promise<void> {
-    const { mayGoOn, client, databases } = this.#options;
+    const { mayGoOn: shouldContinue, client, databases } = this.#options;
     const outbox = ownName(client.db("admin"), OUTBOX);
     const stream = this.#watch();
     this.#stream = stream;
     try {
-      while (mayGoOn()) {
-        if (!this.#ahead.hasRoom) await this.#ahead.room();
-        if (!mayGoOn()) return;
+      while (shouldContinue()) {
+        if (!this.#buffer.hasRoom) await this.#buffer.room();
+        if (!shouldContinue()) return;
         const change = await stream.tryNext();
-        if (!mayGoOn()) return;
-        if (this.#onlyDatabase && !change && stream.closed)
+        if (!shouldContinue()) return;
+        if (this.#singleDatabase && !change && stream.closed)
           throw new Error("its database was dropped");
-        this.#gotTo(change?._id ?? stream.resumeToken, change !== null);
-        if (change && isRowOf(databases, change, outbox))
-          this.#ahead.push(change, change.fullDocument.body.length);
+        this.#recordPosition(change?._id ?? stream.resumeToken, change !== null);
+        if (change && isOutboxInsert(databases, change, outbox))
+          this.#buffer.push(change, change.fullDocument.body.length);
       }
     } finally {
       await stream.close().catch(() => {});
@@ -194,37 +231,41 @@ export class ChangeStreamReader {
   }
 
   /**
-   * Notes the stream's position. After a failure, an empty response counts as progress only if the server has scanned further,
-   * because the stream may still stand before the entry that made it fail.
+   * Records the stream's position after a response from MongoDB. After a failure, an empty response counts as progress
+   * only if the position has moved. Otherwise the oplog entry that caused the failure may still lie ahead.
    */
-  #gotTo(token: ResumeToken | undefined, isEvent: boolean): void {
+  #recordPosition(token: ResumeToken | undefined, isEvent: boolean): void {
     if (isEvent || !isSamePosition(token, this.#readToken)) this.#position.progressed();
     this.#fault = undefined;
-    if (this.#position.failures === 0) this.#progressAt = performance.now();
+    if (this.#position.failures === 0) this.#lastProgressAt = performance.now();
     this.#readToken = token ?? this.#readToken;
   }
 
-  #watch(): ChangeStream<OutboxRow, Insert> {
+  #watch(): ChangeStream<OutboxRow, InsertEvent> {
     const { client } = this.#options;
-    const source = this.#onlyDatabase ? client.db(this.#onlyDatabase) : client;
-    return source.watch<OutboxRow, Insert>(this.#pipeline, {
+    const source = this.#singleDatabase ? client.db(this.#singleDatabase) : client;
+    return source.watch<OutboxRow, InsertEvent>(this.#pipeline, {
       batchSize: 1_000,
       maxAwaitTimeMS: 1_000,
-      ...this.#from,
+      ...this.#startOptions,
     });
   }
 
-  async #afterError(error: unknown): Promise<void> {
-    const [first, ...others] = new Set(this.#options.databases);
-    if (isUnauthorized(error) && others.length === 0 && this.#onlyDatabase !== first) {
-      this.#onlyDatabase = first;
+  async #handleError(error: unknown): Promise<void> {
+    const [firstDatabase, ...otherDatabases] = new Set(this.#options.databases);
+    if (
+      isUnauthorized(error) &&
+      otherDatabases.length === 0 &&
+      this.#singleDatabase !== firstDatabase
+    ) {
+      this.#singleDatabase = firstDatabase;
       return;
     }
-    const verdict = this.#position.failed(error, this.#readToken);
-    this.#tell(error, verdict);
-    if (isUnauthorized(error)) this.#fault = UNAUTHORIZED;
-    else if (this.#position.failures > 2) this.#fault = FAILING;
-    if (verdict === "lost") {
+    const recovery = this.#position.failed(error, this.#readToken);
+    this.#logError(error, recovery);
+    if (isUnauthorized(error)) this.#fault = UNAUTHORIZED_FAULT;
+    else if (this.#position.failures > 2) this.#fault = REPEATED_FAILURE_FAULT;
+    if (recovery === "lost") {
       this.#lostPositions += 1;
       this.#readToken = undefined;
     }
@@ -232,26 +273,29 @@ export class ChangeStreamReader {
       signal: this.#closing.signal,
     }).catch(() => {});
     if (!this.#options.mayGoOn()) return;
-    if (verdict === "lost") {
-      this.#from = { startAtOperationTime: await this.#operationTime() };
+    if (recovery === "lost") {
+      this.#startOptions = { startAtOperationTime: await this.#readClusterTime() };
       await this.#options.onLost();
-    } else if (this.#readToken) this.#from = { resumeAfter: this.#readToken };
+    } else if (this.#readToken) this.#startOptions = { resumeAfter: this.#readToken };
   }
 
-  /** Logged once, then once a minute, because the error may persist until somebody fixes its cause. */
-  #tell(error: unknown, verdict: Verdict): void {
+  /**
+   * Logs the first two failures in a row, and then one a minute, because the error may persist until somebody fixes its
+   * cause.
+   */
+  #logError(error: unknown, recovery: StreamRecovery): void {
     if (!this.#errorLog.isDue(this.#position.failures <= 2)) return;
-    const then =
-      verdict === "lost"
+    const nextStep =
+      recovery === "lost"
         ? "it can't continue there, so it restarts at the present, and the sweep publishes the gap"
         : "reopening it";
-    const remedy = isUnauthorized(error) ? ` Remedy: ${UNAUTHORIZED.remedy}.` : "";
+    const remedy = isUnauthorized(error) ? ` Remedy: ${UNAUTHORIZED_FAULT.remedy}.` : "";
     this.#options.logger.warn(
-      `Relay: change stream ended (${messageOfError(error)}), ${this.#position.failures} failures without progress; ${then}.${remedy}`,
+      `Relay: change stream ended (${messageOfError(error)}), ${this.#position.failures} failures without progress; ${nextStep}.${remedy}`,
     );
   }
 
-  async #operationTime(): Promise<Timestamp> {
+  async #readClusterTime(): Promise<Timestamp> {
     const reply = await this.#options.client.db("admin").command({ ping: 1 });
     return reply.operationTime as Timestamp;
   }

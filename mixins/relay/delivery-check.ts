@@ -1,8 +1,11 @@
 /**
- * Finds events that were published but never reached a service. RabbitMQ confirms an event that reaches any queue, and tells
- * nobody that a binding or an idle queue was deleted. So a receipt names the services that expect its events. Once a service's
- * queue has been empty, and its nodes have finished what they had taken by then, each earlier event must be in its inbox, among
- * its dead letters, or waiting for a retry. Any other event is sent straight to its queue, once.
+ * Finds published events that never reached a service, and sends them once more, directly to that service's queue.
+ *
+ * This is needed because RabbitMQ confirms an event that reaches any queue, and does not report a deleted binding or
+ * idle queue. So each receipt (the relay's record of published events) also lists the services that should get its
+ * events. The check waits until a service's queue has been empty, and its nodes have finished the messages that they
+ * held then. Each earlier event must now be in the service's inbox, among its dead letters, or waiting for a retry.
+ * Otherwise the event is missing.
  */
 import type { Db } from "mongodb";
 import { ignoreReplies, onOwnChannel, REPLY } from "../amqp/own-channel.ts";
@@ -18,52 +21,63 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { type Expected, RECEIPTS, type Receipt } from "../outbox/receipts.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 import { DAY_MS } from "../util/time/clock.ts";
-import { type Resending, resendToQueue } from "./resend-to-queue.ts";
+import { type LeaderTaskContext, resendToQueue } from "./resend-to-queue.ts";
 
-/** Consumers get at least this many lease lengths to finish their messages. Nodes before 1.2.0 do not report what they hold. */
-const GRACE_LEASES = 8;
-/** The check waits up to this many lease lengths for the dead letter queue to empty, because it can't search a queue. */
-const ARCHIVING_LEASES = 120;
-/** Receipts read at once, of up to 1,000 events each. */
-const PAGE = 20;
+/**
+ * How long consumers get to finish their messages before an event can count as missing, in multiples of the setting
+ * `leaseMs`. A fixed wait is needed because nodes before release 1.2.0 don't report their unfinished messages.
+ */
+const MIN_WAIT_LEASES = 8;
+/**
+ * How long the check for missing events waits for the dead letter queue to empty, in multiples of the setting
+ * `leaseMs`. The check waits because it can search only the dead letters that are already stored in MongoDB.
+ */
+const MAX_DLQ_WAIT_LEASES = 120;
+/** The number of receipts that are read at once. A receipt is a document that lists up to 1,000 published events. */
+const RECEIPTS_PER_PAGE = 20;
 
-/** Lists the services whose queues are bound for these events, each with the ids that it should receive. */
-export function listExpected(
+/** Lists the services that subscribe to any of these events, each with the ids of the events that it should receive. */
+export function listExpectedEvents(
   subscribers: readonly Subscriber[],
   rows: readonly Pick<OutboxRow, "_id" | "eventType" | "target">[],
 ): Expected[] {
   const events = rows.filter(({ target }) => !target);
   const types = [...new Set(events.map(({ eventType }) => eventType))];
   return subscribers.flatMap(({ service, consumes }) => {
-    const bound = new Set(types.filter((type) => matchesAny(consumes, type)));
-    if (bound.size === 0) return [];
-    const own = events.filter(({ eventType }) => bound.has(eventType));
-    return { service, eventIds: own.map(({ _id }) => _id) };
+    const boundTypes = new Set(types.filter((type) => matchesAny(consumes, type)));
+    if (boundTypes.size === 0) return [];
+    const serviceEvents = events.filter(({ eventType }) => boundTypes.has(eventType));
+    return { service, eventIds: serviceEvents.map(({ _id }) => _id) };
   });
 }
 
+/** Returns the ids of the events that the consumer has neither processed nor stored as a dead letter. */
 async function findMissing(
   db: Db,
   consumer: string,
   eventIds: readonly string[],
 ): Promise<string[]> {
-  // Nearly always the inbox has all the events. A count shows that from the index, without reading documents.
+  // The inbox (the consumer's record of handled events) nearly always has all the events. A count shows that without
+  // reading documents.
   const count = await ownCollection<InboxEntry>(db, INBOX).countDocuments({
     _id: { $in: eventIds.map((eventId) => inboxKey(consumer, eventId)) },
   });
   if (count === eventIds.length) return [];
-  const done = await doneOf(db, consumer, eventIds);
-  const open = eventIds.filter((eventId) => !done.has(eventId));
-  const dead = new Set<unknown>(
+  const processedIds = await doneOf(db, consumer, eventIds);
+  const unprocessedIds = eventIds.filter((eventId) => !processedIds.has(eventId));
+  const deadLetterIds = new Set<unknown>(
     await ownCollection(db, DEAD_LETTERS).distinct("eventId", {
-      eventId: { $in: open },
+      eventId: { $in: unprocessedIds },
       consumer,
     }),
   );
-  return open.filter((eventId) => !dead.has(eventId));
+  return unprocessedIds.filter((eventId) => !deadLetterIds.has(eventId));
 }
 
-/** @param since an event that has failed or begun to wait after this time may still be in a retry queue */
+/**
+ * Returns the ids of the events that may still be in one of the consumer's retry queues.
+ * @param since only events that have failed or begun to wait after this time are returned
+ */
 async function findRetrying(
   db: Db,
   consumer: string,
@@ -78,54 +92,67 @@ async function findRetrying(
 }
 
 export class DeliveryCheck {
-  readonly #options: Resending;
-  /** When each service's queue was seen empty. `at` is by MongoDB's clock, like the receipts, and `since` is monotonic. */
-  readonly #drained = new Map<string, { at: Date; since: number }>();
+  readonly #options: LeaderTaskContext;
+  /**
+   * When each service's queue was seen empty. `serverTime` is MongoDB's time, and `monotonicMs` is this process's
+   * `performance.now()`.
+   */
+  readonly #queueSeenEmpty = new Map<string, { at: Date; since: number }>();
 
-  constructor(options: Resending) {
+  constructor(options: LeaderTaskContext) {
     this.#options = options;
   }
 
-  /** @returns the outboxes with events to check. On an idle installation there are none, and nothing else is read. */
+  /**
+   * Returns the databases with published events whose arrival at a consumer has not been checked yet. On an idle system
+   * there are none, so the check needs no further reads.
+   */
   async findOpen(onError: (error: unknown) => undefined): Promise<string[]> {
     const { backbone, databases } = this.#options;
     const filter = { "expected.service": { $in: backbone.record.consumers } };
-    const found = await Promise.all(
+    const receipts = await Promise.all(
       databases.map((name) =>
         ownCollection(backbone.client.db(name), RECEIPTS)
           .findOne(filter, { projection: { _id: 1 } })
           .catch(onError),
       ),
     );
-    if (!found.some(Boolean)) this.#drained.clear();
-    return databases.filter((_, at) => found[at]);
-  }
-
-  /** @param db the database that has the service's inbox */
-  async check(service: string, db: Db, outboxes: readonly string[]): Promise<void> {
-    const { backbone, logger } = this.#options;
-    // A service that only a contract names has no inbox, or none yet.
-    if (outboxes.length === 0 || !backbone.record.consumers.includes(service)) return;
-    const queue = backbone.settings.queues.main(service);
-    const drained = this.#drained.get(service);
-    if (drained && !this.#hasRestarted(service, drained.at)) {
-      if (!(await this.#isDue(service, drained))) return;
-      let sent = 0;
-      for (const outbox of outboxes)
-        sent += await this.#sendMissing(service, db, outbox, drained.at);
-      this.#drained.delete(service);
-      if (sent > 0)
-        logger.warn(
-          `Relay: sent ${service} ${sent} events again that had not reached it. One of its queues was deleted or purged, or ${queue} was unbound.`,
-        );
-    }
-    const { localTime: at } = await db.command({ hello: 1 });
-    if (await this.#areEmpty([queue]))
-      this.#drained.set(service, { at, since: performance.now() });
+    if (!receipts.some(Boolean)) this.#queueSeenEmpty.clear();
+    return databases.filter((_, index) => receipts[index]);
   }
 
   /**
-   * A restart postpones the check: a dead node's messages return, and a copy of one that kills nodes would double the crashes.
+   * Checks that a service has received its events, and resends the missing events. One call notes that the service's
+   * queue is empty, and a later call checks the events that were published before that time.
+   * @param db the service's database, whose inbox records the events that the service has handled
+   */
+  async check(service: string, db: Db, outboxes: readonly string[]): Promise<void> {
+    const { backbone, logger } = this.#options;
+    // Skips a service that is declared in a contract but has never run as a consumer, because it has no record of
+    // handled events.
+    if (outboxes.length === 0 || !backbone.record.consumers.includes(service)) return;
+    const queue = backbone.settings.queues.main(service);
+    const seenEmpty = this.#queueSeenEmpty.get(service);
+    if (seenEmpty && !this.#hasRestarted(service, seenEmpty.at)) {
+      if (!(await this.#isDue(service, seenEmpty))) return;
+      let sentCount = 0;
+      for (const outbox of outboxes)
+        sentCount += await this.#resendMissing(service, db, outbox, seenEmpty.at);
+      this.#queueSeenEmpty.delete(service);
+      if (sentCount > 0)
+        logger.warn(
+          `Relay: sent ${service} ${sentCount} events again that had not reached it. One of its queues was deleted or purged, or ${queue} was unbound.`,
+        );
+    }
+    const { localTime: serverTime } = await db.command({ hello: 1 });
+    if (await this.#areEmpty([queue]))
+      this.#queueSeenEmpty.set(service, { at: serverTime, since: performance.now() });
+  }
+
+  /**
+   * Returns whether a node of the service has started after the given time, which postpones the check for missing
+   * events. RabbitMQ redelivers a crashed node's messages anyway. If one of them caused the crash, a second copy would
+   * double the crashes.
    */
   #hasRestarted(name: string, after: Date): boolean {
     return this.#options.backbone.record.releases.some(
@@ -136,90 +163,111 @@ export class DeliveryCheck {
 
   async #isDue(
     service: string,
-    { at, since }: { at: Date; since: number },
+    { at: serverTime, since: monotonicMs }: { at: Date; since: number },
   ): Promise<boolean> {
     const { settings, reports } = this.#options.backbone;
     const { queues, relay } = settings;
-    const leases = (performance.now() - since) / relay.leaseMs;
-    if (leases < GRACE_LEASES) return false;
-    // A message may have been on its way to a node when the queue was seen empty, so it gets one lease length to arrive.
-    const arrivedBy = at.getTime() + relay.leaseMs;
-    const isHeld = (await reports.read()).some((node) =>
+    const elapsedLeases = (performance.now() - monotonicMs) / relay.leaseMs;
+    if (elapsedLeases < MIN_WAIT_LEASES) return false;
+    // A message may have been on its way to a node when the queue was seen empty, so allow `leaseMs` for it to arrive.
+    const arrivedBy = serverTime.getTime() + relay.leaseMs;
+    const isStillProcessing = (await reports.read()).some((node) =>
       node.workers.some(
-        (one) =>
-          "consumer" in one &&
-          one.consumer === service &&
-          node.at.getTime() - one.holdsForMs <= arrivedBy,
+        (worker) =>
+          "consumer" in worker &&
+          worker.consumer === service &&
+          node.at.getTime() - worker.holdsForMs <= arrivedBy,
       ),
     );
-    // What a node has held may have returned to the queue.
-    const waiting = [
+    // The main queue is checked again, because a node may have requeued a message since the queue was seen empty.
+    const queueNames = [
       queues.main(service),
-      ...(leases < ARCHIVING_LEASES ? [queues.deadLetters(service)] : []),
+      ...(elapsedLeases < MAX_DLQ_WAIT_LEASES ? [queues.deadLetters(service)] : []),
     ];
-    return !isHeld && this.#areEmpty(waiting);
+    return !isStillProcessing && this.#areEmpty(queueNames);
   }
 
-  /** A queue that is missing holds nothing. */
+  /** Returns whether all these queues are empty. A queue that does not exist counts as empty. */
   async #areEmpty(queues: readonly string[]): Promise<boolean> {
     for (const queue of queues) {
-      const found = await onOwnChannel(this.#options.backbone.connection, (channel) =>
+      const queueInfo = await onOwnChannel(this.#options.backbone.connection, (channel) =>
         channel.checkQueue(queue),
       ).catch(ignoreReplies(REPLY.notFound));
-      if (found?.messageCount) return false;
+      if (queueInfo?.messageCount) return false;
     }
     return true;
   }
 
-  /** @returns the number of events that were sent again */
-  async #sendMissing(
+  /**
+   * Resends the events of one outbox that were published before `before` and have not reached the service.
+   * @returns the number of events that were sent again
+   */
+  async #resendMissing(
     service: string,
     db: Db,
     outbox: string,
     before: Date,
   ): Promise<number> {
-    const { backbone, mayGoOn } = this.#options;
+    const { backbone, mayGoOn: shouldContinue } = this.#options;
     const { client, connection, settings, declarations } = backbone;
     const receipts = ownCollection<Receipt>(client.db(outbox), RECEIPTS);
-    // Receipts older than half the inbox's retention, as in an old backup, are not checked. The inbox may have forgotten that
-    // their events were handled, and they must not take effect again.
-    const oldest = before.getTime() - (settings.retention.inboxDays * DAY_MS) / 2;
+    // The inbox forgets handled events after its retention period, so resending an old event could make it take effect
+    // twice. Events that were published more than half that period ago, as in an old backup, are therefore not checked.
+    const oldestAllowed = before.getTime() - (settings.retention.inboxDays * DAY_MS) / 2;
     const delayMs = 1_000 * Math.max(0, ...declarations.listDelays(service));
     const retryingSince = new Date(before.getTime() - delayMs - settings.relay.leaseMs);
-    let sent = 0;
-    /** Receipts that stay open, because some of their events wait for a retry. */
-    const kept: Receipt["_id"][] = [];
-    while (mayGoOn()) {
+    let sentCount = 0;
+    /**
+     * The receipts (lists of published events) that must be checked again later, because some of their events wait for
+     * a retry.
+     */
+    const deferredReceiptIds: Receipt["_id"][] = [];
+    while (shouldContinue()) {
       const page = await receipts
         .find<Required<Pick<Receipt, "_id" | "at" | "expected">>>(
-          { "expected.service": service, at: { $lt: before }, _id: { $nin: kept } },
+          {
+            "expected.service": service,
+            at: { $lt: before },
+            _id: { $nin: deferredReceiptIds },
+          },
           { projection: { at: 1, expected: { $elemMatch: { service } } } },
         )
-        .limit(PAGE)
+        .limit(RECEIPTS_PER_PAGE)
         .toArray();
       if (page.length === 0) break;
-      const listIds = (one: (typeof page)[number]): string[] =>
-        +one.at > oldest ? one.expected.flatMap(({ eventIds }) => eventIds) : [];
-      const open = await findMissing(db, service, [...new Set(page.flatMap(listIds))]);
-      const retrying = new Set(await findRetrying(db, service, open, retryingSince));
-      const missing = open.filter((eventId) => !retrying.has(eventId));
-      if (missing.length > 0 && sent === 0) await connection.repair();
-      const from = { ...this.#options, databases: [outbox] };
-      sent += (await resendToQueue(from, missing, settings.queues.main(service))).size;
+      const listIds = (receipt: (typeof page)[number]): string[] =>
+        +receipt.at > oldestAllowed
+          ? receipt.expected.flatMap(({ eventIds }) => eventIds)
+          : [];
+      const unprocessedIds = await findMissing(db, service, [
+        ...new Set(page.flatMap(listIds)),
+      ]);
+      const retrying = new Set(
+        await findRetrying(db, service, unprocessedIds, retryingSince),
+      );
+      const missingIds = unprocessedIds.filter((eventId) => !retrying.has(eventId));
+      if (missingIds.length > 0 && sentCount === 0) await connection.repair();
+      const outboxContext = { ...this.#options, databases: [outbox] };
+      sentCount += (
+        await resendToQueue(outboxContext, missingIds, settings.queues.main(service))
+      ).size;
       await receipts.bulkWrite(
-        page.map((one) => {
-          const left = listIds(one).filter((eventId) => retrying.has(eventId));
-          if (left.length > 0) kept.push(one._id);
+        page.map((receipt) => {
+          const retryingIds = listIds(receipt).filter((eventId) => retrying.has(eventId));
+          if (retryingIds.length > 0) deferredReceiptIds.push(receipt._id);
           const update =
-            left.length > 0
-              ? { $set: { "expected.$.eventIds": left } }
+            retryingIds.length > 0
+              ? { $set: { "expected.$.eventIds": retryingIds } }
               : { $pull: { expected: { service } } };
           return {
-            updateOne: { filter: { _id: one._id, "expected.service": service }, update },
+            updateOne: {
+              filter: { _id: receipt._id, "expected.service": service },
+              update,
+            },
           };
         }),
       );
     }
-    return sent;
+    return sentCount;
   }
 }

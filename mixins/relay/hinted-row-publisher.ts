@@ -1,7 +1,8 @@
 /**
- * The change stream of a sharded cluster is slow, so nodes send the relay hints: the ids of the rows that they have committed.
- * This publishes those rows ahead of the stream. It reads them from the outbox, because a hint is no proof that a row exists. If
- * anything fails here, the stream still brings the rows.
+ * Publishes outbox rows before the change stream reports them, because the stream of a sharded cluster is slow. After a
+ * commit, a node sends the relay a hint: a message with the ids of its new rows. The rows are then read from the
+ * outbox, because a hint does not prove that they exist. If anything fails here, the change stream still delivers the
+ * rows.
  */
 import type { Backbone } from "../backbone.ts";
 import { matchesAny } from "../consumer/handler.ts";
@@ -9,27 +10,36 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import type { Hint } from "../outbox/commit-hints.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 
-/** Rows read at once; with the largest events this is 25 MB. */
-const PAGE = 100;
-/** With more ids waiting for one outbox, the relay is behind anyway. */
-const MAX_WAITING = 20_000;
-/** At least so many ids are remembered. A row that was forgotten is published twice. */
-const REMEMBERED = 100_000;
+/** The number of outbox rows that are read at once. With the largest events, this is 25 MB. */
+const ROWS_PER_READ = 100;
+/**
+ * The maximum number of row ids that are queued for one outbox. Further ids are dropped, and the change stream delivers
+ * those rows.
+ */
+const MAX_QUEUED_IDS = 20_000;
+/**
+ * The minimum number of published row ids that are remembered to avoid duplicates. A row whose id was forgotten is
+ * published twice.
+ */
+const MIN_REMEMBERED_IDS = 100_000;
 
 export interface HintedRowPublisherOptions {
   backbone: Backbone;
   databases: readonly string[];
-  /** Waits for room. @returns whether a row of this database may be published */
+  /** Waits until the publisher can take another row, and then returns whether rows of this database may be published. */
   room: (database: string) => Promise<boolean>;
   publish: (database: string, row: OutboxRow) => void;
 }
 
 export class HintedRowPublisher {
   readonly #options: HintedRowPublisherOptions;
-  /** The hinted ids of each database that is being read. They are kept apart, so a shard that is down holds up no other. */
-  readonly #waiting = new Map<string, string[]>();
-  #recent = new Set<string>();
-  #earlier = new Set<string>();
+  /**
+   * The ids of the rows that are still to be read, by database. Each database has its own list, so that a shard that is
+   * down delays no other shard.
+   */
+  readonly #queuedIds = new Map<string, string[]>();
+  #recentClaims = new Set<string>();
+  #olderClaims = new Set<string>();
 
   constructor(options: HintedRowPublisherOptions) {
     this.#options = options;
@@ -37,49 +47,52 @@ export class HintedRowPublisher {
 
   add({ database, ids }: Hint): void {
     if (!this.#options.databases.includes(database)) return;
-    const waiting = this.#waiting.get(database);
-    if (waiting) waiting.push(...ids.slice(0, MAX_WAITING - waiting.length));
-    else void this.#drain(database, ids.slice(0, MAX_WAITING));
+    const queuedIds = this.#queuedIds.get(database);
+    if (queuedIds) queuedIds.push(...ids.slice(0, MAX_QUEUED_IDS - queuedIds.length));
+    else void this.#drain(database, ids.slice(0, MAX_QUEUED_IDS));
   }
 
-  /** Both the hint and the stream bring a row, in either order. @returns true for the first caller, which must publish it */
+  /**
+   * Returns true if the caller is the first to see this row, and must publish it. A row normally arrives twice, in
+   * either order: from the change stream, and from a hint (a node's message about its new rows).
+   */
   claim(id: string): boolean {
-    if (this.#recent.delete(id) || this.#earlier.delete(id)) return false;
-    if (this.#recent.size >= REMEMBERED)
-      [this.#earlier, this.#recent] = [this.#recent, new Set()];
-    this.#recent.add(id);
+    if (this.#recentClaims.delete(id) || this.#olderClaims.delete(id)) return false;
+    if (this.#recentClaims.size >= MIN_REMEMBERED_IDS)
+      [this.#olderClaims, this.#recentClaims] = [this.#recentClaims, new Set()];
+    this.#recentClaims.add(id);
     return true;
   }
 
   async #drain(database: string, ids: string[]): Promise<void> {
-    const { room, publish } = this.#options;
-    this.#waiting.set(database, ids);
+    const { room: waitForCapacity, publish } = this.#options;
+    this.#queuedIds.set(database, ids);
     try {
       while (ids.length > 0)
-        for (const row of await this.#read(database, ids.splice(0, PAGE))) {
-          if (!(await room(database))) return;
+        for (const row of await this.#loadRows(database, ids.splice(0, ROWS_PER_READ))) {
+          if (!(await waitForCapacity(database))) return;
           if (this.claim(row._id)) publish(database, row);
         }
     } catch {
-      // The stream and the sweep report an outage.
+      // Not logged, because the change stream reader already reports a MongoDB outage, and delivers these rows later.
     } finally {
-      this.#waiting.delete(database);
+      this.#queuedIds.delete(database);
     }
   }
 
-  async #read(database: string, ids: string[]): Promise<OutboxRow[]> {
+  async #loadRows(database: string, ids: string[]): Promise<OutboxRow[]> {
     const { client, record, settings } = this.#options.backbone;
     const rows = await ownCollection<OutboxRow>(client.db(database), OUTBOX)
       .find({ _id: { $in: ids }, ...NEW })
       .toArray();
     rows.sort((a, b) => a.arrived.compare(b.arrived));
     if (settings.ordered.length === 0) return rows;
-    // Events for ordered services are left to the stream, because only it knows the order of all commits. Here, an event could
-    // overtake one whose hint is late or lost.
+    // Events for services that need them in order are left to the change stream, because only the stream knows the
+    // order of all commits. If such an event were published here, it could overtake an earlier event.
     await record.refreshIfStale();
-    const inOrder = record.subscribers.flatMap(({ service, consumes }) =>
+    const orderedPatterns = record.subscribers.flatMap(({ service, consumes }) =>
       settings.ordered.includes(service) ? consumes : [],
     );
-    return rows.filter(({ eventType }) => !matchesAny(inOrder, eventType));
+    return rows.filter(({ eventType }) => !matchesAny(orderedPatterns, eventType));
   }
 }

@@ -1,27 +1,31 @@
-/** What the holder of the lease does besides publishing, because one node is enough for it. */
+/**
+ * Starts periodic maintenance tasks. One node is enough for them, so they run only on the leader, the relay that
+ * currently publishes.
+ */
 
 import { refuseSharded } from "../mongo/refuse-sharded.ts";
 import { expirePublished } from "../outbox/retention.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { DAY_MS, MINUTE_MS } from "../util/time/clock.ts";
-import type { Resending } from "./resend-to-queue.ts";
+import type { LeaderTaskContext } from "./resend-to-queue.ts";
 import { SkippedResender } from "./skipped-resender.ts";
 import { UNSHARDED } from "./unsharded-collections.ts";
 
-export function startLeaderTasks(options: Resending): NodeJS.Timeout[] {
+export function startLeaderTasks(options: LeaderTaskContext): NodeJS.Timeout[] {
   const { settings, connection } = options.backbone;
   const resender = new SkippedResender(options);
   return [
     repeat(settings.relay.sweepMs, () => resender.run()),
-    repeat(MINUTE_MS, () => expire(options)),
-    repeat(MINUTE_MS, () => reportSharded(options)),
-    // RabbitMQ tells nobody that a binding, or a queue without a consumer, was deleted.
+    repeat(MINUTE_MS, () => deleteExpiredEvents(options)),
+    repeat(MINUTE_MS, () => logShardedCollections(options)),
+    // Recreates missing queues and bindings, because RabbitMQ does not report that a binding or an unused queue was
+    // deleted.
     setInterval(() => void connection.repair(), MINUTE_MS),
   ];
 }
 
-/** Skips a turn while the last run goes on. `task` must not reject. */
+/** Runs `task` every `ms` milliseconds, unless its previous run is still in progress. `task` must not reject. */
 function repeat(ms: number, task: () => Promise<void>): NodeJS.Timeout {
   let isRunning = false;
   return setInterval(async () => {
@@ -32,29 +36,36 @@ function repeat(ms: number, task: () => Promise<void>): NodeJS.Timeout {
   }, ms);
 }
 
-/** Deletes published events after their retention period. If a database refuses, the next run continues there. */
-async function expire({
+/**
+ * Deletes published events after their retention period. If this fails for a database, the next run tries that database
+ * again.
+ */
+async function deleteExpiredEvents({
   backbone,
   databases,
   logger,
-  mayGoOn,
-}: Resending): Promise<void> {
+  mayGoOn: shouldContinue,
+}: LeaderTaskContext): Promise<void> {
   const { client, clock, settings } = backbone;
   const before = new Date(clock().getTime() - settings.retention.outboxDays * DAY_MS);
   for (const name of databases)
-    await expirePublished(client.db(name), before, mayGoOn).catch((error: unknown) =>
-      logger.warn(
-        `Relay: expired events of ${name} are deleted later (${messageOfError(error)}).`,
-      ),
+    await expirePublished(client.db(name), before, shouldContinue).catch(
+      (error: unknown) =>
+        logger.warn(
+          `Relay: expired events of ${name} are deleted later (${messageOfError(error)}).`,
+        ),
     );
 }
 
-/** A node refuses to start if one of our collections is sharded, but an operator may shard one while the nodes run. */
-async function reportSharded({
+/**
+ * Logs an error if one of the library's collections is sharded. Nodes check this when they start, but an operator may
+ * shard it later.
+ */
+async function logShardedCollections({
   backbone: { client },
   databases,
   logger,
-}: Resending): Promise<void> {
+}: LeaderTaskContext): Promise<void> {
   for (const name of databases)
     await refuseSharded(client, client.db(name), UNSHARDED.service).catch(
       (error: unknown) => {

@@ -1,4 +1,8 @@
-/** The time from taking the lease to losing or releasing it. */
+/**
+ * Runs one term of the relay's leader. A term lasts from acquiring the lease (a lock that expires) until losing or
+ * releasing it. During the term, the leader reads the change stream, publishes the outbox rows, and saves its position
+ * in the stream.
+ */
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { ResumeToken } from "mongodb";
@@ -11,7 +15,7 @@ import { deferred } from "../util/values/deferred.ts";
 import { BacklogAge } from "./backlog-age.ts";
 import {
   ChangeStreamReader,
-  type Insert,
+  type InsertEvent,
   isFromBackup,
   type StreamFault,
 } from "./change-stream-reader.ts";
@@ -19,8 +23,8 @@ import { HintedRowPublisher } from "./hinted-row-publisher.ts";
 import { startLeaderTasks } from "./leader-tasks.ts";
 import type { Lease } from "./lease.ts";
 import { RowPublisher } from "./row-publisher.ts";
-import { STALLED_MS, SweepBarriers } from "./sweep-barriers.ts";
-import { Horizon, SweepRange } from "./sweep-range.ts";
+import { STREAM_STALL_TIMEOUT_MS, SweepBarriers } from "./sweep-barriers.ts";
+import { CommitHorizon, SweepRange } from "./sweep-range.ts";
 import { SweepScheduler } from "./sweep-scheduler.ts";
 
 export interface LeaderTermOptions {
@@ -28,55 +32,69 @@ export interface LeaderTermOptions {
   logger: Logger;
   lease: Lease;
   databases: readonly string[];
-  /** Saved by the previous holder. undefined: start now and sweep all older rows. */
+  /**
+   * The resume token that the previous leader saved. Without one, the change stream starts now, and the outboxes are
+   * searched for older rows.
+   */
   token: ResumeToken | undefined;
 }
 
 export interface LeaderTermStatus {
-  /** Published, but not confirmed. */
+  /** The number of rows that were sent to RabbitMQ and are not confirmed yet. */
   inFlight: number;
-  /** Confirmed, but without a receipt. */
+  /** The number of rows whose publishing result is known, but is not yet stored in MongoDB. */
   unmarked: number;
-  /** Read from the change stream, but not finished. */
+  /** The number of change events that were read, and that the saved resume token can't move past yet. */
   pending: number;
+  /** The number of rows that were published successfully since this relay became the leader. */
   published: number;
+  /** The number of times that RabbitMQ returned a row because no queue was bound for it. */
   returned: number;
+  /** The number of rows that can't be published at all. */
   failed: number;
+  /** The number of rows that were sent by the sweep, the periodic search for unpublished rows. */
   swept: number;
-  /** Routing keys of rows that wait because a queue refuses them. */
+  /** The routing keys of the rows that are waiting for a retry because a queue has rejected them. */
   refusedKeys: string[];
-  /** Positions of the change stream that were skipped after repeated failures. */
+  /** How often the change stream could not resume at its position, and restarted at the current time. */
   lostPlaces: number;
-  /** Seconds since the change stream last made progress. */
+  /** The number of seconds since the change stream last made progress. */
   streamStalledSeconds: number;
-  /** Age of the oldest waiting row in seconds. 0: none is waiting. */
+  /** How many seconds the oldest unpublished row has been waiting, or 0 if no row is waiting. */
   oldestWaitingSeconds: number;
-  /** Publishable rows are waiting, and nothing was published for a while. */
+  /** True if rows are ready to be published, but the relay has published nothing for a while. */
   stalled: boolean;
+  /** True while RabbitMQ blocks publishing on this connection, for example because it is low on memory. */
   blocked: boolean;
 }
 
-/** Interval for saving the checkpoint. */
-const SAVE_MS = 250;
-/** Interval for checking waiting rows. */
-const WAITING_MS = 5_000;
-/** Maximum wait for confirms and receipts at the end of a term. Shorter than the lease. */
-const FINISH_MS = 3_000;
+/** How often the change stream's resume token is saved, if it has advanced. */
+const CHECKPOINT_INTERVAL_MS = 250;
+/** How often the age of the oldest unpublished row is measured. */
+const BACKLOG_CHECK_INTERVAL_MS = 5_000;
+/**
+ * How long a leader that stops waits for outstanding confirms and for storing their results. This is shorter than the
+ * default lease.
+ */
+const DRAIN_TIMEOUT_MS = 3_000;
 
 export class LeaderTerm {
-  /** Only on a sharded cluster. */
+  /**
+   * Publishes the rows that nodes announce directly to the relay. It exists only on a sharded cluster, where the change
+   * stream is slow.
+   */
   readonly hints: HintedRowPublisher | undefined;
   readonly #options: LeaderTermOptions;
   readonly #rowPublisher: RowPublisher;
-  readonly #sweeps: SweepScheduler;
+  readonly #sweepScheduler: SweepScheduler;
   readonly #barriers = new SweepBarriers(() => this.#stream.stalledMs);
   readonly #backlog: BacklogAge;
   readonly #stream: ChangeStreamReader;
   #ended = false;
-  readonly #end = deferred<void>();
-  /** The last saved watermark. */
-  #savedAt: ResumeToken | undefined;
-  readonly #range: SweepRange;
+  readonly #endSignal = deferred<void>();
+  /** The resume token that `#saveCheckpoint` saved last. */
+  #savedToken: ResumeToken | undefined;
+  readonly #sweepRange: SweepRange;
 
   constructor(options: LeaderTermOptions) {
     const { backbone, logger, databases, token } = options;
@@ -85,17 +103,17 @@ export class LeaderTerm {
     this.#backlog = new BacklogAge({ client, databases, clock: backbone.clock });
     const rowPublisher = new RowPublisher(options, this.#backlog);
     this.#rowPublisher = rowPublisher;
-    const mayGoOn = (): boolean => this.#mayGoOn;
+    const shouldContinue = (): boolean => this.#isActive;
     const relayDatabase = backbone.database("relay").databaseName;
     this.#stream = new ChangeStreamReader({
       client,
       logger,
       databases: [...databases, relayDatabase],
       token,
-      mayGoOn,
+      mayGoOn: shouldContinue,
       room: () => (rowPublisher.window.hasRoom ? undefined : rowPublisher.window.room()),
       onInsert: (change) => this.#onInsert(change),
-      onLost: () => this.#onLost(),
+      onLost: () => this.#onPositionLost(),
     });
     if (isSharded(client))
       this.hints = new HintedRowPublisher({
@@ -104,50 +122,54 @@ export class LeaderTerm {
         room: (database) =>
           rowPublisher.window
             .room()
-            .then(() => mayGoOn() && !rowPublisher.window.isHeldBack(database)),
+            .then(() => shouldContinue() && !rowPublisher.window.isHeldBack(database)),
         publish: (database, row) =>
           rowPublisher.carryOut(rowPublisher.pipeline.swept(row._id), database, row),
       });
-    this.#range = new SweepRange(
-      new Horizon(),
+    this.#sweepRange = new SweepRange(
+      new CommitHorizon(),
       () => performance.now(),
       token !== undefined,
     );
-    this.#sweeps = new SweepScheduler({
+    this.#sweepScheduler = new SweepScheduler({
       client,
       databases,
       relayDatabase,
       rowPublisher,
       logger,
-      range: this.#range,
+      range: this.#sweepRange,
       onRow: (database) => this.#backlog.noticed(database),
       barrierPassed: (id) => this.#barriers.wait(id),
-      mayGoOn,
+      mayGoOn: shouldContinue,
     });
   }
 
-  /** Runs until `end` is called or the lease is lost. */
+  /** Publishes outbox rows until `end` is called or this relay loses its lease as the leader. */
   async run(): Promise<void> {
     const { backbone, lease } = this.#options;
     const { publisher } = this.#rowPublisher;
     publisher.start();
     const timers = [
-      setInterval(() => void this.#renew(), lease.ms / 3),
-      setInterval(() => void this.#save(), SAVE_MS),
-      setInterval(() => void this.#backlog.look(this.#isUpToDate), WAITING_MS),
-      ...this.#sweeps.startTimers(
+      setInterval(() => void this.#renewLease(), lease.ms / 3),
+      setInterval(() => void this.#saveCheckpoint(), CHECKPOINT_INTERVAL_MS),
+      setInterval(
+        () => void this.#backlog.look(this.#isStreamCurrent),
+        BACKLOG_CHECK_INTERVAL_MS,
+      ),
+      ...this.#sweepScheduler.startTimers(
         backbone.settings.relay.sweepMs,
         () => this.#stream.stalledMs,
       ),
-      ...startLeaderTasks({ ...this.#options, publisher, mayGoOn: () => this.#mayGoOn }),
+      ...startLeaderTasks({ ...this.#options, publisher, mayGoOn: () => this.#isActive }),
     ];
     if (this.#options.token === undefined) this.#rowPublisher.pipeline.beginAnew();
     try {
       await this.#stream.begin();
-      // The sweep starts only when the stream has its starting point, so that every row is seen by one of them.
-      this.#sweeps.run();
-      // Does not wait for a read on a hanging server.
-      await Promise.race([this.#stream.read(), this.#end.promise]);
+      // The sweep (a search for unpublished rows) starts only after the stream's starting point is fixed, so that no
+      // row is missed by both.
+      this.#sweepScheduler.run();
+      // The race lets the leader stop even if a read hangs on an unresponsive MongoDB server.
+      await Promise.race([this.#stream.read(), this.#endSignal.promise]);
     } finally {
       for (const timer of timers) clearInterval(timer);
       this.#stream.close();
@@ -157,14 +179,14 @@ export class LeaderTerm {
 
   end(): void {
     this.#ended = true;
-    this.#end.resolve();
+    this.#endSignal.resolve();
     this.#barriers.close("the term ended");
     this.#stream.close();
     this.#rowPublisher.window.end();
   }
 
   sweepNow(): void {
-    this.#sweeps.run();
+    this.#sweepScheduler.run();
   }
 
   get measures(): { backlog: BacklogAge; streamFault: StreamFault | undefined } {
@@ -186,27 +208,31 @@ export class LeaderTerm {
     };
   }
 
-  /** Ends the term if the lease has lapsed. */
-  get #mayGoOn(): boolean {
+  /**
+   * Whether this relay is still the leader. If its lease has expired, reading this property also stops the publishing.
+   */
+  get #isActive(): boolean {
     if (!this.#ended && !this.#options.lease.valid) this.end();
     return !this.#ended;
   }
 
-  /** The change stream has handed over every row that was committed. */
-  get #isUpToDate(): boolean {
+  /** Whether the change stream has caught up: no event is buffered, and the stream has made progress recently. */
+  get #isStreamCurrent(): boolean {
     return (
-      this.#stream.idleToken !== undefined && this.#stream.stalledMs < STALLED_MS / 2
+      this.#stream.idleToken !== undefined &&
+      this.#stream.stalledMs < STREAM_STALL_TIMEOUT_MS / 2
     );
   }
 
-  #onInsert(change: Insert): void {
+  #onInsert(change: InsertEvent): void {
     const { _id: token, fullDocument: row, ns } = change;
     if (row.fence) {
       this.#barriers.passed(row._id);
       return this.#rowPublisher.pipeline.passed(token);
     }
-    // Most rows of a restored backup were published already, so they are skipped here. The sweep finds those that were not.
-    if (isFromBackup(change)) this.#range.startOver();
+    // Rows from a restored backup are skipped, because most were published already. The sweep, which searches the
+    // outboxes for unpublished rows, starts over to find the rest.
+    if (isFromBackup(change)) this.#sweepRange.startOver();
     else if (!row.failed) return this.#onRow(token, ns.db, row);
     this.#rowPublisher.pipeline.passed(token);
   }
@@ -225,17 +251,18 @@ export class LeaderTerm {
     );
   }
 
-  async #onLost(): Promise<void> {
+  async #onPositionLost(): Promise<void> {
     this.#rowPublisher.pipeline.beginAnew();
-    this.#range.startOver();
+    this.#sweepRange.startOver();
     await this.#options.lease.forgetToken();
-    // Barriers sent before this moment will never arrive.
+    // A running sweep may be waiting for its barrier, a marker row. The restarted stream would never deliver that row,
+    // so the wait is rejected.
     this.#barriers.cut("the change stream starts again");
-    void this.#sweeps.runNext();
+    void this.#sweepScheduler.runNext();
   }
 
-  async #renew(): Promise<void> {
-    if (!this.#mayGoOn) return;
+  async #renewLease(): Promise<void> {
+    if (!this.#isActive) return;
     const { lease, logger } = this.#options;
     const token = this.#rowPublisher.pipeline.safeToken(this.#stream.idleToken);
     const { fault } = this.#stream;
@@ -257,18 +284,24 @@ export class LeaderTerm {
     this.end();
   }
 
-  /** Saves the checkpoint between the regular renewals of the lease, if it has advanced since the last save. */
-  async #save(): Promise<void> {
-    const passed = this.#rowPublisher.pipeline.passedToken;
-    if (!passed || passed === this.#savedAt || !this.#mayGoOn) return;
-    this.#savedAt = passed;
-    await this.#renew();
+  /**
+   * Saves the resume token if it has advanced since the last save. The token is stored in the lease document, so this
+   * also renews the lease.
+   */
+  async #saveCheckpoint(): Promise<void> {
+    const finishedToken = this.#rowPublisher.pipeline.passedToken;
+    if (!finishedToken || finishedToken === this.#savedToken || !this.#isActive) return;
+    this.#savedToken = finishedToken;
+    await this.#renewLease();
   }
 
-  /** Clean end: waits briefly for confirms and receipts, then saves the token. */
+  /**
+   * Stops publishing cleanly. It waits briefly until the rows in progress are confirmed and recorded, and then saves
+   * the resume token.
+   */
   async #finish(): Promise<void> {
     const { lease } = this.#options;
-    const deadline = performance.now() + FINISH_MS;
+    const deadline = performance.now() + DRAIN_TIMEOUT_MS;
     while (
       this.#rowPublisher.pipeline.size > 0 &&
       lease.valid &&
@@ -276,10 +309,11 @@ export class LeaderTerm {
     ) {
       await delay(20);
     }
-    const passed = this.#rowPublisher.pipeline.passedToken;
-    // A token is not saved twice, because it could overwrite a later position that the idle stream has saved since.
-    if (lease.valid && passed && passed !== this.#savedAt)
-      await lease.renew(passed).catch(() => {});
+    const finishedToken = this.#rowPublisher.pipeline.passedToken;
+    // The same token is not saved twice, because it could overwrite a later position that was saved while the stream
+    // was idle.
+    if (lease.valid && finishedToken && finishedToken !== this.#savedToken)
+      await lease.renew(finishedToken).catch(() => {});
     await this.#rowPublisher.publisher.stop();
     this.#rowPublisher.window.receipts.clear();
   }

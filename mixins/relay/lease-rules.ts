@@ -1,49 +1,51 @@
 /**
- * Decides who may hold the lease, with filters and updates for MongoDB. The holder also has its own, earlier deadline,
- * based on its monotonic clock.
+ * The rules of the relay's lease, a lock in MongoDB that expires unless it is renewed. Only the relay that holds the
+ * lease publishes. The filters and updates in this file decide who gets the lease. The holder also keeps an earlier
+ * deadline on its own monotonic clock.
  */
 import type { ResumeToken } from "mongodb";
 
-/** Stored with the lease, for operators. */
+/** The state of the publishing relay. It is stored in the lease document, so that operators can read it from any node. */
 export interface RelayReport {
   stalled: boolean;
   oldestWaitingSeconds: number;
-  /** Routing keys of rows that wait because a queue refuses them. */
+  /** The routing keys of the rows that are waiting for a retry because a queue has rejected them. */
   refusedKeys?: string[];
-  /** Why the change stream does not work. The sweep publishes meanwhile. */
+  /** Why the change stream does not work. Until it works again, the relay finds new rows by searching the outboxes. */
   streamFault?: string | undefined;
 }
 
 export interface LeaseDoc {
   _id: string;
   holder: string;
-  /** Increased whenever the holder changes. */
+  /** A fencing token. It increases each time the lease is acquired, so that a former holder's writes no longer match. */
   epoch: number;
   expiresAt: Date;
   token?: ResumeToken;
-  /** The holder's state at its last renewal. */
+  /** The state that the holder reported when it last renewed the lease. */
   report?: RelayReport;
 }
 
 export const LEASE_ID = "relay";
 
-/** This is longer than any lease (`RELAY_LEASE_MS`), so an expiry this far ahead must be wrong. Milliseconds. */
-const TOO_LONG_MS = 120_000;
+/** No lease lasts this long. If a lease expires this far in the future, MongoDB's clock must have been set back. */
+const IMPLAUSIBLE_EXPIRY_MS = 120_000;
 
 /**
- * Matches if the lease is already ours, or has expired by the server's clock. It also matches if the expiry is too far ahead:
- * that clock has then been set back, and a living holder would have corrected the expiry with its next renewal.
+ * Builds a filter that matches the lease if `holder` may acquire it: `holder` already has it, or it has expired by
+ * MongoDB's clock. The filter also matches if the expiry is implausibly far ahead. The clock has then been set back,
+ * and a running holder would have corrected the expiry with its next renewal.
  */
-export const grantable = (holder: string) => ({
+export const acquireFilter = (holder: string) => ({
   _id: LEASE_ID,
   $or: [
     { holder },
     { $expr: { $lte: ["$expiresAt", "$$NOW"] } },
-    { $expr: { $lte: [{ $add: ["$$NOW", TOO_LONG_MS] }, "$expiresAt"] } },
+    { $expr: { $lte: [{ $add: ["$$NOW", IMPLAUSIBLE_EXPIRY_MS] }, "$expiresAt"] } },
   ],
 });
 
-export const granted = (holder: string, leaseMs: number) => [
+export const acquireUpdate = (holder: string, leaseMs: number) => [
   {
     $set: {
       holder: { $literal: holder },
@@ -53,15 +55,21 @@ export const granted = (holder: string, leaseMs: number) => [
   },
 ];
 
-/** Matches only if nobody else has held the lease since, so writes with an older epoch have no effect. */
-export const heldBy = (holder: string, epoch: number) => ({
+/**
+ * Builds a filter that matches the lease only if nobody has acquired it since `epoch`, so that a former holder's writes
+ * have no effect.
+ */
+export const holderFilter = (holder: string, epoch: number) => ({
   _id: LEASE_ID,
   holder,
   epoch,
 });
 
-/** The resume token is saved with the renewal, so nobody can save one after losing the lease. */
-export const renewed = (
+/**
+ * Builds the update that extends the lease. It also saves the change stream's resume token, so that only the lease's
+ * holder can save one.
+ */
+export const renewUpdate = (
   leaseMs: number,
   token: ResumeToken | undefined,
   report?: RelayReport,
@@ -75,67 +83,79 @@ export const renewed = (
   },
 ];
 
-export const FORGOTTEN_TOKEN = { $unset: { token: "" as const } };
-export const RELEASED = [{ $set: { expiresAt: "$$NOW" } }];
+export const FORGET_TOKEN_UPDATE = { $unset: { token: "" as const } };
+export const RELEASE_UPDATE = [{ $set: { expiresAt: "$$NOW" } }];
 
-/** A longer lease would delay the takeover from a dead relay too much. Milliseconds. */
+/** The limit up to which a lease is lengthened. A longer lease would delay the takeover from a crashed relay too much. */
 export const LONGEST_LEASE_MS = 30_000;
-/** After a term of this length, the next lease is as short as usual. Milliseconds. */
-const STEADY_MS = 60_000;
+/** If a relay has held the lease for this long, its next lease has the default length again. */
+const STABLE_TERM_MS = 60_000;
 
 /**
- * The length of the next lease. On a machine that is too busy, renewals come too late. Each new term first has to find
- * its position in the change stream, so very short ones would never publish anything. Therefore a lease that has lapsed
- * doubles the next one.
+ * Chooses the length of the next lease, and doubles it whenever a lease has expired. On an overloaded machine, renewals
+ * come too late. A new holder must first find its position in the change stream, so with very short leases it would
+ * never publish anything.
  */
 export class LeaseLength {
-  readonly #usualMs: number;
+  readonly #defaultMs: number;
   #ms: number;
-  #beganAt = 0;
+  #termStartedAt = 0;
 
-  constructor(usualMs: number) {
-    this.#usualMs = usualMs;
-    this.#ms = usualMs;
+  constructor(defaultMs: number) {
+    this.#defaultMs = defaultMs;
+    this.#ms = defaultMs;
   }
 
   get ms(): number {
     return this.#ms;
   }
   began(now: number): void {
-    this.#beganAt = now;
+    this.#termStartedAt = now;
   }
-  /** @param hasLapsed the lease was not renewed in time */
-  ended(now: number, hasLapsed: boolean): void {
-    if (now - this.#beganAt >= STEADY_MS) this.#ms = this.#usualMs;
-    if (hasLapsed)
-      this.#ms = Math.min(2 * this.#ms, Math.max(this.#usualMs, LONGEST_LEASE_MS));
+  /**
+   * Adjusts the length of the next lease when this relay stops being the holder.
+   * @param hasExpired true if the lease was not renewed in time
+   */
+  ended(now: number, hasExpired: boolean): void {
+    if (now - this.#termStartedAt >= STABLE_TERM_MS) this.#ms = this.#defaultMs;
+    if (hasExpired)
+      this.#ms = Math.min(2 * this.#ms, Math.max(this.#defaultMs, LONGEST_LEASE_MS));
   }
 }
 
-/** The holder's own view. Times are monotonic milliseconds. */
-export class Tenancy {
+/** Tracks in memory until when this process holds the lease. All times are milliseconds on the monotonic clock. */
+export class LocalLease {
   #epoch = 0;
   #validUntil = 0;
 
   get epoch(): number {
     return this.#epoch;
   }
-  /** @param asked when the request was sent; the server counts from a later time, so our deadline comes first */
-  granted(epoch: number, asked: number, leaseMs: number): void {
+  /**
+   * Records that the lease was acquired.
+   * @param requestedAt when the request was sent. MongoDB starts counting later, so the local deadline comes before
+   * MongoDB's.
+   */
+  granted(epoch: number, requestedAt: number, leaseMs: number): void {
     this.#epoch = epoch;
-    this.#validUntil = asked + leaseMs;
+    this.#validUntil = requestedAt + leaseMs;
   }
   /**
-   * A lapse is final, because parts of the term may have seen it and stopped. Answers can arrive out of order.
-   * @param now when the answer arrived
+   * Extends the local deadline after a renewal. An expired lease stays expired, because parts of the relay may already
+   * have stopped. The deadline never moves back, because responses can arrive out of order.
+   * @param now when MongoDB's response arrived
    */
-  renewed(asked: number, now: number, leaseMs: number): void {
-    if (this.isValid(now)) this.#validUntil = Math.max(this.#validUntil, asked + leaseMs);
+  renewed(requestedAt: number, now: number, leaseMs: number): void {
+    if (this.isValid(now))
+      this.#validUntil = Math.max(this.#validUntil, requestedAt + leaseMs);
   }
   lost(): void {
     this.#validUntil = 0;
   }
-  /** This turns false before the lease expires on the server, so two relays never both believe that they hold it. */
+  /**
+   * Returns whether the lease is still held. This turns false before the lease expires in MongoDB, so two relays never
+   * both act as the holder.
+   */
   isValid(now: number): boolean {
     return now < this.#validUntil;
   }

@@ -1,7 +1,10 @@
 /**
- * The relay's lease with its fencing epoch. The same document contains the resume token, so nobody can save one after
- * losing the lease. The server's clock decides when it expires. The holder has its own, earlier deadline on the
- * monotonic clock, which also works after the process was suspended.
+ * Acquires, renews and releases the relay's lease, a lock in MongoDB that expires. Only the relay that holds the lease
+ * publishes. The lease document also stores the change stream's resume token, so that a relay can't save a token after
+ * losing the lease.
+ *
+ * MongoDB's clock decides when the lease expires. The holder also keeps an earlier deadline on its monotonic clock, so
+ * that it notices the expiry even after its process was suspended.
  */
 import type {
   Collection,
@@ -15,36 +18,36 @@ import { withDeadline } from "../mongo/deadline.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 import {
-  FORGOTTEN_TOKEN,
-  grantable,
-  granted,
-  heldBy,
+  acquireFilter,
+  acquireUpdate,
+  FORGET_TOKEN_UPDATE,
+  holderFilter,
   LEASE_ID,
   type LeaseDoc,
   LeaseLength,
   LONGEST_LEASE_MS,
-  RELEASED,
+  LocalLease,
+  RELEASE_UPDATE,
   type RelayReport,
-  renewed,
-  Tenancy,
+  renewUpdate,
 } from "./lease-rules.ts";
 
 export interface LeaseOptions {
   client: MongoClient;
-  /** The relay's database, `{prefix}_relay`. */
+  /** The name of the relay's database, such as `app_relay`. */
   database: string;
-  /** Unique per process start. */
+  /** The id of this relay as a holder of the lease. It is different each time the process starts. */
   holder: string;
-  /** Usual length in milliseconds. */
+  /** The default length of the lease, in milliseconds. */
   leaseMs: number;
 }
 
 export class Lease {
   readonly #options: LeaseOptions;
   readonly #collection: Collection<LeaseDoc>;
-  readonly #tenancy = new Tenancy();
+  readonly #localLease = new LocalLease();
   readonly #length: LeaseLength;
-  #exists = false;
+  #documentExists = false;
 
   constructor(options: LeaseOptions) {
     this.#options = options;
@@ -55,83 +58,104 @@ export class Lease {
     );
   }
 
-  /** Fencing token of the current or last term. */
+  /**
+   * The fencing token of this relay's current or last lease. The number increases each time a relay acquires the lease.
+   */
   get epoch(): number {
-    return this.#tenancy.epoch;
+    return this.#localLease.epoch;
   }
   /** Whether this relay holds the lease. It turns false before another relay could take the lease over. */
   get valid(): boolean {
-    return this.#tenancy.isValid(performance.now());
+    return this.#localLease.isValid(performance.now());
   }
 
-  /** Length of the current lease, or of the next one. Milliseconds. */
+  /**
+   * The length of the current lease in milliseconds. If this relay holds no lease, it is the length of the next lease.
+   */
   get ms(): number {
     return this.#length.ms;
   }
 
-  /** Takes the lease if it is free, expired or ours. @returns the saved resume token, or false */
+  /**
+   * Acquires the lease if it is free, has expired, or is already held by this relay.
+   * @returns the change stream's saved resume token, or false if another relay holds the lease
+   */
   async acquire(): Promise<{ token: ResumeToken | undefined } | false> {
     const { holder } = this.#options;
     await this.#ensureDocument();
-    const asked = performance.now();
-    // The deadline is generous, because a slow server must be able to grant a lease: only its lapse makes the next one longer.
+    const requestedAt = performance.now();
+    // The timeout is long, so that even a slow MongoDB can grant the lease. Leases get longer only after a granted
+    // lease has expired.
     const doc = await withDeadline(Math.max(this.ms, LONGEST_LEASE_MS), (deadline) =>
-      this.#collection.findOneAndUpdate(grantable(holder), granted(holder, this.ms), {
-        returnDocument: "after",
-        ...deadline,
-      }),
+      this.#collection.findOneAndUpdate(
+        acquireFilter(holder),
+        acquireUpdate(holder, this.ms),
+        {
+          returnDocument: "after",
+          ...deadline,
+        },
+      ),
     );
     if (!doc) return false;
-    this.#length.began(asked);
-    this.#tenancy.granted(doc.epoch, asked, this.ms);
+    this.#length.began(requestedAt);
+    this.#localLease.granted(doc.epoch, requestedAt, this.ms);
     return { token: doc.token };
   }
 
-  /** The document is created first, because an upsert can't use the server's clock. */
+  /**
+   * Creates the lease document if it is missing. `acquire` can't do that with an upsert, because an upsert's filter
+   * can't use MongoDB's clock.
+   */
   async #ensureDocument(): Promise<void> {
-    if (this.#exists) return;
-    const nobody = { holder: "", epoch: 0, expiresAt: new Date(0) };
+    if (this.#documentExists) return;
+    const unheldLease = { holder: "", epoch: 0, expiresAt: new Date(0) };
     await withDeadline(this.ms, (deadline) =>
       this.#collection.updateOne(
         { _id: LEASE_ID },
-        { $setOnInsert: nobody },
+        { $setOnInsert: unheldLease },
         { upsert: true, ...deadline },
       ),
     ).catch((error: unknown) => {
       if (!isDuplicateKey(error)) throw error;
     });
-    this.#exists = true;
+    this.#documentExists = true;
   }
 
-  /** Renews the lease and saves the token, if there is one. @returns false if somebody else holds the lease */
+  /**
+   * Renews the lease, and saves the change stream's resume token if one is given.
+   * @returns false if another relay has acquired the lease
+   */
   async renew(token: ResumeToken | undefined, report?: RelayReport): Promise<boolean> {
-    const asked = performance.now();
-    const { matchedCount } = await this.#updateHeld(renewed(this.ms, token, report));
-    if (matchedCount === 1) this.#tenancy.renewed(asked, performance.now(), this.ms);
-    else this.#tenancy.lost();
+    const requestedAt = performance.now();
+    const { matchedCount } = await this.#updateIfHolder(
+      renewUpdate(this.ms, token, report),
+    );
+    if (matchedCount === 1)
+      this.#localLease.renewed(requestedAt, performance.now(), this.ms);
+    else this.#localLease.lost();
     return matchedCount === 1;
   }
 
-  /** Deletes a token from which the stream can't resume. */
+  /** Deletes the saved resume token. Call it when the change stream can't resume from that token. */
   async forgetToken(): Promise<void> {
-    await this.#updateHeld(FORGOTTEN_TOKEN);
+    await this.#updateIfHolder(FORGET_TOKEN_UPDATE);
   }
 
-  /** Ends the term and releases the lease, so that the next relay need not wait for its expiry. */
+  /** Releases the lease, so that the next relay does not have to wait until it expires. */
   async release(): Promise<void> {
     this.#length.ended(performance.now(), !this.valid);
-    this.#tenancy.lost();
-    await this.#updateHeld(RELEASED);
+    this.#localLease.lost();
+    await this.#updateIfHolder(RELEASE_UPDATE);
   }
 
-  #updateHeld(update: UpdateFilter<LeaseDoc> | Document[]): Promise<UpdateResult> {
-    const held = heldBy(this.#options.holder, this.epoch);
+  #updateIfHolder(update: UpdateFilter<LeaseDoc> | Document[]): Promise<UpdateResult> {
+    const filter = holderFilter(this.#options.holder, this.epoch);
     return withDeadline(this.ms, (deadline) =>
-      this.#collection.updateOne(held, update, deadline),
+      this.#collection.updateOne(filter, update, deadline),
     );
   }
 
-  /** For operators. */
+  /** Reads the lease document without its resume token, to show operators which relay is publishing. */
   async read(): Promise<Omit<LeaseDoc, "_id" | "token"> | null> {
     return this.#collection.findOne({ _id: LEASE_ID }, { projection: { token: 0 } });
   }

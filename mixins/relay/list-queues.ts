@@ -1,13 +1,16 @@
-/** The queues of the installation, with their depths. */
+/** Lists the RabbitMQ queues of all services, with the number of messages in each queue. */
 import { type QueueDepth, queueDepths } from "../amqp/queue-depths.ts";
 import { queuesOf } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
 import { readDatabases } from "../installation/databases.ts";
 
-/** @throws BrokerUnavailableError */
+/**
+ * Returns the queues of all consuming services, each with its number of messages and consumers.
+ * @throws BrokerUnavailableError if RabbitMQ can't be reached
+ */
 export async function listQueues(backbone: Backbone): Promise<{ items: QueueDepth[] }> {
   const { connection, heldMessages, declarations, settings } = backbone;
-  const consumers = await consumersOf(backbone);
+  const consumers = await findConsumers(backbone);
   const names = consumers
     .flatMap((service) =>
       queuesOf(service, false, declarations.listDelays(service), settings.queues),
@@ -17,23 +20,32 @@ export async function listQueues(backbone: Backbone): Promise<{ items: QueueDept
   return { items: await queueDepths(connection, names, heldMessages) };
 }
 
-/** `backbone.record` does not say what a retired service, or one on 1.0.0, consumes. It counts if it has a dead letter queue. */
-async function consumersOf(backbone: Backbone): Promise<string[]> {
+/**
+ * Returns the names of the services that consume events. No subscriptions are recorded for a service that an operator
+ * has removed, or that runs release 1.0.0. Such a service counts as a consumer if it has a dead letter queue.
+ */
+async function findConsumers(backbone: Backbone): Promise<string[]> {
   await backbone.record.refresh();
-  const known = new Map(
-    [...backbone.services(), ...backbone.record.subscribers].map((one) => [
-      one.service,
-      one.consumes,
+  const patternsByService = new Map(
+    [...backbone.services(), ...backbone.record.subscribers].map((subscriber) => [
+      subscriber.service,
+      subscriber.consumes,
     ]),
   );
-  const all = [...(await readDatabases(backbone)).keys()].sort();
-  const others = all.filter((service) => !known.has(service));
+  const serviceNames = [...(await readDatabases(backbone)).keys()].sort();
+  const unknownServices = serviceNames.filter(
+    (service) => !patternsByService.has(service),
+  );
   const depths = await queueDepths(
     backbone.connection,
-    others.map(backbone.settings.queues.deadLetters),
+    unknownServices.map(backbone.settings.queues.deadLetters),
   );
-  const withQueue = others.filter((_, at) => depths[at]?.messages !== null);
-  return all.filter(
-    (service) => withQueue.includes(service) || (known.get(service) ?? []).length > 0,
+  const servicesWithQueue = unknownServices.filter(
+    (_, index) => depths[index]?.messages !== null,
+  );
+  return serviceNames.filter(
+    (service) =>
+      servicesWithQueue.includes(service) ||
+      (patternsByService.get(service) ?? []).length > 0,
   );
 }

@@ -1,4 +1,7 @@
-/** Decides when optional events stop waiting for a queue. They wait at first, because their consumer may be about to start. */
+/**
+ * Decides when the relay stops retrying an event for which no queue is bound. An event that was published with
+ * `optional: true` is retried for an hour, because its consumer may be about to start.
+ */
 import type { Outcome } from "../amqp/publisher.ts";
 import type { Subscriber } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
@@ -6,62 +9,70 @@ import { matchesAny } from "../consumer/handler.ts";
 import type { Logger } from "../contracts/tools.ts";
 import type { OutboxRow } from "../outbox/row.ts";
 
-const PATIENCE_MS = 3_600_000;
+const DROP_AFTER_MS = 3_600_000;
 
 /**
- * Whether only services that this installation omits consume the event, so that no queue will ever be bound for it. An event for
- * a service that merely has not started yet must wait.
+ * Returns whether the event type is consumed only by services that this deployment leaves out, so that no queue will
+ * ever be bound for it. Returns false if a consuming service has merely not started yet, because the event must wait
+ * for that service.
  */
-function isOnlyForOmitted(
+function isOnlyForOmittedServices(
   { registry, record, services }: Backbone,
   eventType: string,
 ): boolean {
-  const wants = ({ consumes }: Subscriber): boolean => matchesAny(consumes, eventType);
+  const isSubscribed = ({ consumes }: Subscriber): boolean =>
+    matchesAny(consumes, eventType);
   return (
-    registry.omitted.some(wants) && ![...services(), ...record.subscribers].some(wants)
+    registry.omitted.some(isSubscribed) &&
+    ![...services(), ...record.subscribers].some(isSubscribed)
   );
 }
 
 export class OptionalEvents {
   readonly #backbone: Backbone;
   readonly #logger: Logger;
-  /** By event type: since when no queue is bound for it, in milliseconds. */
-  readonly #since = new Map<string, number>();
+  /** For each event type, the time since which no queue has been bound for it, in milliseconds since 1970. */
+  readonly #unroutableSince = new Map<string, number>();
 
   constructor(backbone: Backbone, logger: Logger) {
     this.#backbone = backbone;
     this.#logger = logger;
   }
 
-  /** Whether the row counts as published although no queue is bound for it. */
+  /** Returns whether the outbox row may count as published even if RabbitMQ has routed it to no queue. */
   needsNoQueue(
     { eventType, target, optional, unroutable }: Omit<OutboxRow, "body" | "meta">,
     outcome: Outcome,
   ): boolean {
     const backbone = this.#backbone;
     if (!target && backbone.settings.relay.unrouted === "drop") return true;
-    if (!target && outcome.kind === "unroutable" && isOnlyForOmitted(backbone, eventType))
+    if (
+      !target &&
+      outcome.kind === "unroutable" &&
+      isOnlyForOmittedServices(backbone, eventType)
+    )
       return true;
     return !!optional && this.#mayDrop(eventType, outcome, unroutable?.since);
   }
 
   /**
-   * Notes the outcome of an optional event, and returns whether its type has been without a queue for long enough to drop it.
-   * @param returnedAt when this event was first returned, which an earlier relay may have seen
+   * Records the result of publishing an optional event. Returns true if no queue has been bound for its type for an
+   * hour, so that it can be dropped.
+   * @param returnedAt when RabbitMQ first returned this event as unroutable, possibly to a previous relay
    */
   #mayDrop(eventType: string, outcome: Outcome, returnedAt?: Date): boolean {
     if (outcome.kind !== "unroutable") {
-      this.#since.delete(eventType);
+      this.#unroutableSince.delete(eventType);
       return false;
     }
     const now = this.#backbone.clock().getTime();
-    const known = this.#since.get(eventType);
-    if (known === undefined)
+    const typeUnroutableSince = this.#unroutableSince.get(eventType);
+    if (typeUnroutableSince === undefined)
       this.#logger.info(
         `Relay: nobody consumes ${eventType}. After an hour without a consumer, such events count as published.`,
       );
-    const since = Math.min(known ?? now, returnedAt?.getTime() ?? now);
-    this.#since.set(eventType, since);
-    return now - since >= PATIENCE_MS;
+    const since = Math.min(typeUnroutableSince ?? now, returnedAt?.getTime() ?? now);
+    this.#unroutableSince.set(eventType, since);
+    return now - since >= DROP_AFTER_MS;
   }
 }

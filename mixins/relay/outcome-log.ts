@@ -1,4 +1,4 @@
-/** Counts what has become of published rows, and logs those that RabbitMQ has not taken. */
+/** Counts the results of publishing outbox rows, and logs the rows that RabbitMQ has not accepted. */
 import type { Outcome } from "../amqp/publisher.ts";
 import type { Logger } from "../contracts/tools.ts";
 import type { OutboxRow } from "../outbox/row.ts";

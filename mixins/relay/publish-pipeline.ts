@@ -1,68 +1,94 @@
 /**
- * Decides which rows are published, when their receipts are written, and how far the checkpoint can advance. It returns commands
- * that the term carries out, and is told the outcomes. A row is finished when its receipt is stored or, if it was not published,
- * when the reason is stored in the row.
+ * Tracks the outbox rows that are being published, and decides how far the change stream's saved resume token may
+ * advance. The class does no I/O. It returns commands, and its caller executes them and reports the results.
+ *
+ * A row is finished when its result is stored in MongoDB. For a published row, the result is a receipt (a document that
+ * lists published rows). For any other row, the reason for the failure is stored in the row itself.
  */
 import type { Outcome } from "../amqp/publisher.ts";
 import { type Entry, Watermark } from "./watermark.ts";
 
-export type Command = { do: "publish" } | ReceiptCommand;
-/** Asks for the row's receipt. If the row was not published, the reason is written into the row instead. */
+export type PipelineCommand = { do: "publish" } | ReceiptCommand;
+/**
+ * Tells the caller to store a receipt, which records that the row was published. After a failure, the reason is stored
+ * in the row instead.
+ */
 export interface ReceiptCommand {
   do: "write-receipt";
   outcome: Outcome;
 }
 
-const isClosed = ({ isSwept, waiting }: Gap<unknown>): boolean =>
-  isSwept && waiting.size === 0;
+const isClosed = ({ isSwept, waiting: pendingRowIds }: Gap<unknown>): boolean =>
+  isSwept && pendingRowIds.size === 0;
 
-const NOTHING: readonly Command[] = [];
-const PUBLISH: readonly Command[] = [{ do: "publish" }];
+const NO_COMMANDS: readonly PipelineCommand[] = [];
+const PUBLISH_COMMANDS: readonly PipelineCommand[] = [{ do: "publish" }];
 
 /**
- * The change stream started without a token. Older rows are left to the sweep, and the checkpoint must not advance before
- * it has finished.
+ * A gap stands for outbox rows that the change stream has skipped, for example because it started without a resume
+ * token. The sweep, a search for unpublished rows, must publish them. Until it has, the saved resume token must not
+ * move past the gap.
  */
 interface Gap<T> {
   handle: Entry<T | undefined>;
-  /** The gap stays open until these rows are finished: those in progress when it began, and those swept since. */
+  /**
+   * The rows that must finish before the gap closes: those in progress when the gap opened, and those that the sweep
+   * has found since.
+   */
   waiting: Set<string>;
   isSwept: boolean;
 }
 
-/** `T`: resume token of the change stream. */
+/**
+ * Tracks the outbox rows that are being published, and the resume token that is safe to save. `T` is the type of the
+ * resume token.
+ */
 export class PublishPipeline<T> {
   readonly #watermark = new Watermark<T | undefined>();
   #gaps: Gap<T>[] = [];
-  /** Row id -> its watermark entries. A row can arrive through the change stream, the sweep, or both. */
-  readonly #onTheWay = new Map<string, Entry<T | undefined>[]>();
-  /** These rows were finished while the sweep was publishing. It may have read them earlier, and must not send them again. */
-  readonly #finishedMeanwhile = new Set<string>();
-  #sweepPublishes = false;
+  /**
+   * The ids of the rows being published, each with its positions in the change stream. A row that only the sweep (a
+   * search for unpublished rows) has found has no position.
+   */
+  readonly #inProgress = new Map<string, Entry<T | undefined>[]>();
+  /**
+   * The ids of the rows that finished while the sweep was publishing. The sweep may have read them earlier, and must
+   * not send them again.
+   */
+  readonly #finishedDuringSweep = new Set<string>();
+  #isSweepPublishing = false;
 
   /**
-   * Call it before the change stream starts without a token. If nothing was read since the last time, the same gap is swept
-   * again.
+   * Opens a gap, which holds back the saved resume token until a sweep has searched the outboxes for older unpublished
+   * rows. Call it before the change stream starts without a token. If no event was read since the last gap opened, that
+   * gap is reused.
    */
   beginAnew(): void {
-    const last = this.#gaps.at(-1);
-    const isSame = last !== undefined && this.#watermark.isLast(last.handle);
-    const handle = isSame ? last.handle : this.#watermark.add(undefined);
-    const gap = { handle, waiting: new Set(this.#onTheWay.keys()), isSwept: false };
-    this.#gaps = [...(isSame ? this.#gaps.slice(0, -1) : this.#gaps), gap];
+    const lastGap = this.#gaps.at(-1);
+    const isSameGap = lastGap !== undefined && this.#watermark.isLast(lastGap.handle);
+    const entry = isSameGap ? lastGap.handle : this.#watermark.add(undefined);
+    const gap = {
+      handle: entry,
+      waiting: new Set(this.#inProgress.keys()),
+      isSwept: false,
+    };
+    this.#gaps = [...(isSameGap ? this.#gaps.slice(0, -1) : this.#gaps), gap];
   }
 
   /**
-   * The change stream skips a row. The checkpoint must not pass it until a later sweep has finished. All such rows share
-   * one gap.
+   * Call it when a row from the change stream is left to the sweep, the periodic search for unpublished rows. The saved
+   * resume token is held back until a later sweep has finished. All such rows share one gap.
    */
   leaveToSweep(): void {
-    const last = this.#gaps.at(-1);
-    if (!last) return this.beginAnew();
-    this.#gaps = [...this.#gaps.slice(0, -1), { ...last, isSwept: false }];
+    const lastGap = this.#gaps.at(-1);
+    if (!lastGap) return this.beginAnew();
+    this.#gaps = [...this.#gaps.slice(0, -1), { ...lastGap, isSwept: false }];
   }
 
-  /** @returns the gaps that this sweep will close; later ones need another sweep */
+  /**
+   * Returns the gaps (ranges that the change stream has skipped) that the starting sweep will cover. A gap that opens
+   * later needs another sweep.
+   */
   sweepBegins(): readonly Gap<T>[] {
     return [...this.#gaps];
   }
@@ -72,82 +98,101 @@ export class PublishPipeline<T> {
   }
 
   #closeGaps(): void {
-    for (const { handle } of this.#gaps.filter(isClosed)) this.#watermark.done(handle);
+    for (const { handle: entry } of this.#gaps.filter(isClosed))
+      this.#watermark.done(entry);
     this.#gaps = this.#gaps.filter((gap) => !isClosed(gap));
   }
 
-  /** The change stream has read a row. If it is already in progress, it is not sent again. */
-  read(token: T, id: string): readonly Command[] {
-    const handle = this.#watermark.add(token);
-    const handles = this.#onTheWay.get(id);
-    if (handles) {
-      handles.push(handle);
-      return NOTHING;
+  /**
+   * Call it when the change stream has delivered an outbox row. Returns the command to publish the row, unless it is
+   * already in progress.
+   */
+  read(token: T, id: string): readonly PipelineCommand[] {
+    const entry = this.#watermark.add(token);
+    const entries = this.#inProgress.get(id);
+    if (entries) {
+      entries.push(entry);
+      return NO_COMMANDS;
     }
-    this.#onTheWay.set(id, [handle]);
-    return PUBLISH;
+    this.#inProgress.set(id, [entry]);
+    return PUBLISH_COMMANDS;
   }
 
-  /** The change stream has read something that is not published. */
+  /** Call it for a change event that needs no publishing, so that the saved resume token can move past the event. */
   passed(token: T): void {
     this.#watermark.done(this.#watermark.add(token));
   }
 
   isInProgress(id: string): boolean {
-    return this.#onTheWay.has(id);
+    return this.#inProgress.has(id);
   }
 
-  /** The sweep can ignore the row: it is in progress, or was finished since the sweep read it. */
+  /**
+   * Returns whether the sweep (the search for unpublished rows) must skip this row, because it is in progress or has
+   * just finished.
+   */
   isKnown(id: string): boolean {
-    return this.#onTheWay.has(id) || this.#finishedMeanwhile.has(id);
+    return this.#inProgress.has(id) || this.#finishedDuringSweep.has(id);
   }
 
-  /** The sweep has found a row, or a hint has named it. */
-  swept(id: string): readonly Command[] {
-    if (this.isKnown(id)) return NOTHING;
-    this.#onTheWay.set(id, []);
-    for (const { waiting } of this.#gaps) waiting.add(id);
-    return PUBLISH;
+  /**
+   * Call it for a row that was found without the change stream, by a search of the outbox or through a node's message.
+   * Returns the command to publish the row, unless it is in progress or has just finished.
+   */
+  swept(id: string): readonly PipelineCommand[] {
+    if (this.isKnown(id)) return NO_COMMANDS;
+    this.#inProgress.set(id, []);
+    for (const { waiting: pendingRowIds } of this.#gaps) pendingRowIds.add(id);
+    return PUBLISH_COMMANDS;
   }
 
-  /** The broker has answered, or the row can't be sent. */
+  /** Call it when RabbitMQ has responded, or when the row can't be sent. Returns the command to store that result. */
   settled(_id: string, outcome: Outcome): readonly ReceiptCommand[] {
     return [{ do: "write-receipt", outcome }];
   }
 
-  /** Call it when the row's receipt, or the reason why it was not published, is durable. Only now can the checkpoint pass it. */
+  /**
+   * Call it when the result of publishing the row is stored in MongoDB. Only then may the saved resume token move past
+   * the row.
+   */
   finished(id: string): void {
-    const handles = this.#onTheWay.get(id);
-    this.#onTheWay.delete(id);
-    if (this.#sweepPublishes) this.#finishedMeanwhile.add(id);
-    for (const handle of handles ?? []) this.#watermark.done(handle);
+    const entries = this.#inProgress.get(id);
+    this.#inProgress.delete(id);
+    if (this.#isSweepPublishing) this.#finishedDuringSweep.add(id);
+    for (const entry of entries ?? []) this.#watermark.done(entry);
     if (this.#gaps.length === 0) return;
-    for (const { waiting } of this.#gaps) waiting.delete(id);
+    for (const { waiting: pendingRowIds } of this.#gaps) pendingRowIds.delete(id);
     this.#closeGaps();
   }
 
-  /** The sweep sets this from before it reads its rows until it has published them. */
-  sweepPublishes(publishes: boolean): void {
-    this.#sweepPublishes = publishes;
-    if (!publishes) this.#finishedMeanwhile.clear();
+  /**
+   * The sweep (the search for unpublished rows) calls this with true before it loads its rows, and with false after it
+   * has published them.
+   */
+  sweepPublishes(isPublishing: boolean): void {
+    this.#isSweepPublishing = isPublishing;
+    if (!isPublishing) this.#finishedDuringSweep.clear();
   }
 
-  /** Number of rows that were sent and are not finished yet. */
+  /** The number of rows that were sent to RabbitMQ and whose result is not stored yet. */
   get size(): number {
-    return this.#onTheWay.size;
+    return this.#inProgress.size;
   }
-  /** Events read from the change stream that are not finished. */
+  /** The number of change events that were read from the oldest unfinished event on. */
   get pending(): number {
     return this.#watermark.pending;
   }
-  /** Token of the last event in the finished prefix. */
+  /** The resume token of the latest change event that is finished together with all events before it. */
   get passedToken(): T | undefined {
     return this.#watermark.token;
   }
-  /** The token for the checkpoint: the watermark, or the stream's own position if nothing is pending. */
-  safeToken(idle: T | undefined): T | undefined {
+  /**
+   * Returns the resume token that can be saved without losing a row. If no event is pending, that is the idle stream's
+   * current position.
+   */
+  safeToken(idleToken: T | undefined): T | undefined {
     return this.#watermark.pending > 0
       ? this.#watermark.token
-      : (idle ?? this.#watermark.token);
+      : (idleToken ?? this.#watermark.token);
   }
 }

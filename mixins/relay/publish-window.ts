@@ -1,16 +1,20 @@
-/** Limits how many rows are published and still have no receipt, and decides how soon receipts are written. */
+/**
+ * Applies backpressure to the relay. It limits the rows that were sent to RabbitMQ but are not yet recorded as
+ * published in a receipt document. It also decides how soon the receipts are written.
+ */
 import type { ConfirmedPublisher } from "../amqp/publisher.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../util/errors/failure.ts";
-import { listExpected } from "./delivery-check.ts";
+import { listExpectedEvents } from "./delivery-check.ts";
 import type { Lease } from "./lease.ts";
 import { ReceiptWriter } from "./receipt-writer.ts";
 
 /**
- * For this many milliseconds after becoming the leader, the relay hurries its receipts, so that even a short term stores some.
+ * For this long after becoming the leader, the relay records published rows sooner, so that even a short-lived leader
+ * saves some progress.
  */
-const YOUNG_MS = 1_000;
+const NEW_LEADER_PERIOD_MS = 1_000;
 
 export interface PublishWindowOptions {
   backbone: Backbone;
@@ -22,36 +26,40 @@ export class PublishWindow {
   readonly receipts: ReceiptWriter;
   readonly #options: PublishWindowOptions;
   readonly #publisher: ConfirmedPublisher;
-  readonly #unfinished: { readonly size: number };
-  /** These callers of `room` wait until more receipts are written. */
+  readonly #unfinishedRows: { readonly size: number };
+  /** The callers of `waitForCapacity` that are waiting until more published rows have been recorded in MongoDB. */
   readonly #receiptWaiters: (() => void)[] = [];
   #ended = false;
 
   constructor(
     options: PublishWindowOptions,
     publisher: ConfirmedPublisher,
-    unfinished: { readonly size: number },
+    unfinishedRows: { readonly size: number },
   ) {
     this.#options = options;
     this.#publisher = publisher;
-    this.#unfinished = unfinished;
+    this.#unfinishedRows = unfinishedRows;
     this.receipts = this.#createReceiptWriter();
   }
 
   /**
-   * The window limits both unconfirmed rows and confirmed ones without a receipt, because both are sent again after a crash. Rows
-   * of databases that refuse writes have a window of their own, so that the other databases continue.
+   * Whether another row may be published. Unconfirmed rows are limited, and so are confirmed rows without a receipt
+   * (the stored record of their publication), because both are sent again after a crash. Rows of a database whose
+   * writes fail are counted separately, so that the other databases can continue.
    */
   get hasRoom(): boolean {
-    const withoutReceipt =
-      this.#unfinished.size - this.#publisher.inFlight - this.receipts.held;
+    const awaitingReceiptCount =
+      this.#unfinishedRows.size - this.#publisher.inFlight - this.receipts.held;
     return (
       this.#publisher.hasRoom &&
-      withoutReceipt < this.#options.backbone.settings.relay.window
+      awaitingReceiptCount < this.#options.backbone.settings.relay.window
     );
   }
 
-  /** A database that refuses writes has its further rows left to a later sweep, once a whole window of receipts is stuck. */
+  /**
+   * Returns whether new rows of this database must wait. That is the case if its writes fail, and too many published
+   * rows can't be recorded.
+   */
   isHeldBack(database: string): boolean {
     return (
       this.receipts.isStuck(database) &&
@@ -59,7 +67,10 @@ export class PublishWindow {
     );
   }
 
-  /** Resolves when there may be room, or at the end. Callers must check again. */
+  /**
+   * Resolves when another row can probably be published, or when this relay stops being the leader. The caller must
+   * check again afterwards.
+   */
   room(): Promise<void> {
     if (this.hasRoom || this.#ended) return Promise.resolve();
     if (!this.#publisher.hasRoom) return this.#publisher.room();
@@ -70,7 +81,7 @@ export class PublishWindow {
     if (this.#receiptWaiters.length > 0 && this.hasRoom) this.#wake();
   }
 
-  /** Wakes all callers that wait for room, because the term has ended. */
+  /** Wakes all callers of `waitForCapacity`. Call it when this relay stops being the leader. */
   end(): void {
     this.#ended = true;
     this.#publisher.wake();
@@ -84,28 +95,31 @@ export class PublishWindow {
   #createReceiptWriter(): ReceiptWriter {
     const { backbone, logger, lease } = this.#options;
     const { client, settings } = backbone;
-    const since = performance.now();
+    const leaderSince = performance.now();
     return new ReceiptWriter({
       client,
       epoch: () => lease.epoch,
-      // This stays true while the term is ending, so that confirmed rows still get their receipts.
+      // The lease is still valid while the leader is stopping, so the last confirmed rows are still recorded as
+      // published.
       mayWrite: () => lease.valid,
-      // Write receipts soon if the term is ending or has only just begun, if many are waiting, or if a test may wait for them
-      // with `settled()`. Otherwise collect them for longer.
+      // Receipts (the records of published rows) are normally collected into larger batches. They are written sooner if
+      // the leader is stopping or has just started, if many are waiting, or if a test may be waiting for them with
+      // `settled()`.
       mayLinger: () =>
         !this.#ended &&
-        performance.now() - since > YOUNG_MS &&
+        performance.now() - leaderSince > NEW_LEADER_PERIOD_MS &&
         this.receipts.pending < settings.relay.window / 8 &&
         !backbone.activity.rows,
       listExpected: async (rows) => {
         await backbone.record.refreshIfStale();
-        return listExpected(backbone.record.subscribers, rows);
+        return listExpectedEvents(backbone.record.subscribers, rows);
       },
       onError: (error, database) => {
         logger.warn(
           `Relay: receipts of ${database} are tried again (${messageOfError(error)}).`,
         );
-        // The rows of this database no longer count towards the window, so there may be room for others.
+        // This database's rows don't count towards the limit while its writes fail, so rows of other databases may now
+        // be published.
         this.#wake();
       },
     });

@@ -1,6 +1,6 @@
 /**
- * A bounded, ordered buffer between the change stream and the publisher. The next batch is fetched from MongoDB while
- * the current one waits for confirms; otherwise each side would wait for the other.
+ * A bounded first-in, first-out buffer between the change stream and the publisher. It lets the relay fetch the next
+ * batch from MongoDB while the current batch waits for RabbitMQ's confirms.
  */
 import { Pause } from "../util/time/pause.ts";
 
@@ -9,8 +9,8 @@ export class ReadAheadBuffer<T> {
   #items: { item: T; bytes: number }[] = [];
   #bytes = 0;
   #closed = false;
-  readonly #reader = new Pause();
-  readonly #taker = new Pause();
+  readonly #producerPause = new Pause();
+  readonly #consumerPause = new Pause();
 
   constructor(limits: { items: number; bytes: number }) {
     this.#limits = limits;
@@ -24,35 +24,35 @@ export class ReadAheadBuffer<T> {
     return this.#items.length === 0;
   }
 
-  /** For the single reader. Resolves when there is room, or when closed. */
+  /** Resolves when the buffer can take another item, or is closed. Only one producer may call it. */
   async room(): Promise<void> {
-    if (!this.hasRoom && !this.#closed) await this.#reader.wait();
+    if (!this.hasRoom && !this.#closed) await this.#producerPause.wait();
   }
 
   push(item: T, bytes: number): void {
     this.#items.push({ item, bytes });
     this.#bytes += bytes;
-    this.#taker.wake();
+    this.#consumerPause.wake();
   }
 
   take(): T | undefined {
-    const first = this.#items.shift();
-    if (!first) return undefined;
-    this.#bytes -= first.bytes;
-    if (this.hasRoom) this.#reader.wake();
-    return first.item;
+    const entry = this.#items.shift();
+    if (!entry) return undefined;
+    this.#bytes -= entry.bytes;
+    if (this.hasRoom) this.#producerPause.wake();
+    return entry.item;
   }
 
-  /** For the single consumer. Resolves when an item is available, or when closed. */
+  /** Resolves when an item is available, or when the buffer is closed. Only one consumer may call it. */
   async arrival(): Promise<void> {
-    if (this.isEmpty && !this.#closed) await this.#taker.wait();
+    if (this.isEmpty && !this.#closed) await this.#consumerPause.wait();
   }
 
-  /** Wakes both sides and drops the remaining items. */
+  /** Drops the remaining items, and wakes the waiting producer and consumer. */
   close(): void {
     this.#closed = true;
     this.#items = [];
-    this.#reader.wake();
-    this.#taker.wake();
+    this.#producerPause.wake();
+    this.#consumerPause.wake();
   }
 }

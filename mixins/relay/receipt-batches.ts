@@ -1,4 +1,7 @@
-/** Writes the receipts of one database in batches, so that a database that refuses writes does not delay the others. */
+/**
+ * Writes the receipts of one database in batches. A receipt is a document that lists the outbox rows that RabbitMQ has
+ * confirmed. Each database has its own batches, so that a database whose writes fail does not delay the others.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db, MongoClient, Timestamp } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
@@ -10,28 +13,37 @@ import { LogThrottle } from "../util/process/repeats.ts";
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 import { newId } from "../util/values/ids.ts";
-import { notPublished, nowPublished } from "./row-updates.ts";
+import { buildPublishedUpdate, buildUnpublishedUpdate } from "./row-updates.ts";
 
-/** Maximum batch size. */
-const BATCH = 1_000;
-/** How long a smaller batch waits for more, in milliseconds. The checkpoint waits as well. */
+/** The maximum number of outbox rows whose results are written in one batch. */
+const MAX_BATCH_SIZE = 1_000;
+/**
+ * How long a small batch waits for more rows before it is written. The saved resume token can't move past these rows
+ * meanwhile.
+ */
 const LINGER_MS = 50;
-/** A batch waits this much longer if `mayLinger` allows it, because a receipt costs MongoDB about as much as a transaction. */
-const UNHURRIED_MS = 200;
-/** A batch of this size is written at once. It is well below `relay.window`, the limit of rows that wait for a receipt. */
-const ENOUGH = 200;
-const RETRY_MS = 200;
+/**
+ * How much longer a small batch waits if `mayLinger` allows it. Larger batches help, because each write costs MongoDB
+ * about as much as a transaction.
+ */
+const EXTRA_LINGER_MS = 200;
+/**
+ * A batch of this size is written immediately. The size is well below the default of `relay.window`, the limit at which
+ * publishing pauses.
+ */
+const FLUSH_SIZE = 200;
+const FIRST_RETRY_MS = 200;
 const LONGEST_RETRY_MS = 5_000;
 
 export interface PendingReceipt {
   database: string;
   row: ReceiptRow;
   outcome: Outcome;
-  /** Called when the receipt, or the reason why the row was not published, is durable. */
+  /** Called when the row is recorded as published, or when the reason for its failure is stored. */
   onWritten: () => void;
 }
 
-/** The part of a row that is needed. */
+/** The fields of an outbox row that are needed to record the result of publishing it. */
 export type ReceiptRow = Pick<
   OutboxRow,
   "_id" | "arrived" | "waits" | "eventType" | "target"
@@ -40,12 +52,18 @@ export type ReceiptRow = Pick<
 export interface ReceiptWriterOptions {
   client: MongoClient;
   epoch: () => number;
-  /** Whether receipts may still be written. Checked before each batch. */
+  /**
+   * Returns whether this relay may still write receipts, the records of published rows. It is called before each batch.
+   */
   mayWrite: () => boolean;
-  /** Whether nothing waits for the receipts, so that they may form larger batches. Default: no. */
+  /** Returns whether the writes may be delayed to form larger batches. Without this function, there is no extra delay. */
   mayLinger?: () => boolean;
+  /**
+   * Returns the services that should receive these rows. The list is stored, so that the relay can later detect lost
+   * messages.
+   */
   listExpected?: (rows: readonly ReceiptRow[]) => Promise<Expected[]>;
-  /** Called when a database starts to refuse receipts, and then once a minute. */
+  /** Called when the writes to a database start to fail, and then once a minute while they keep failing. */
   onError: (error: unknown, database: string) => void;
 }
 
@@ -56,7 +74,7 @@ export class ReceiptBatches {
   #running = false;
   #failures = 0;
   readonly #errorLog = new LogThrottle();
-  readonly #company = new Pause();
+  readonly #lingerPause = new Pause();
 
   constructor(database: string, options: ReceiptWriterOptions) {
     this.#db = options.client.db(database);
@@ -66,66 +84,73 @@ export class ReceiptBatches {
   get pending(): number {
     return this.#pending.length;
   }
-  /** The last write has failed. */
+  /** Whether the last write to this database has failed. */
   get isStuck(): boolean {
     return this.#failures > 0;
   }
 
   add(receipt: PendingReceipt): void {
     this.#pending.push(receipt);
-    if (this.#pending.length >= ENOUGH) this.#company.wake();
+    if (this.#pending.length >= FLUSH_SIZE) this.#lingerPause.wake();
     if (!this.#running) void this.#run();
   }
 
   clear(): void {
     this.#pending = [];
-    this.#company.wake();
+    this.#lingerPause.wake();
   }
 
   async #run(): Promise<void> {
     this.#running = true;
     while (this.#pending.length > 0) {
-      if (this.#pending.length < ENOUGH) await this.#company.wait(LINGER_MS);
-      if (this.#pending.length < ENOUGH && this.#options.mayLinger?.())
-        await this.#company.wait(UNHURRIED_MS);
+      if (this.#pending.length < FLUSH_SIZE) await this.#lingerPause.wait(LINGER_MS);
+      if (this.#pending.length < FLUSH_SIZE && this.#options.mayLinger?.())
+        await this.#lingerPause.wait(EXTRA_LINGER_MS);
       if (!this.#options.mayWrite()) break;
-      await this.#write(this.#pending.slice(0, BATCH));
+      await this.#write(this.#pending.slice(0, MAX_BATCH_SIZE));
       if (this.isStuck)
-        await delay(backOff(this.#failures - 1, RETRY_MS, LONGEST_RETRY_MS));
+        await delay(backOff(this.#failures - 1, FIRST_RETRY_MS, LONGEST_RETRY_MS));
     }
     this.#running = false;
   }
 
-  /** The whole batch is repeated after a failure. A second receipt for the same rows does no harm. */
+  /**
+   * Stores the results of one batch of rows. After a failure, the whole batch is retried, because recording a row as
+   * published twice does no harm.
+   */
   async #write(batch: PendingReceipt[]): Promise<void> {
     crashPoint("relay.before-mark");
     try {
       await this.#send(batch);
     } catch (error) {
-      return this.#failed(error);
+      return this.#onWriteError(error);
     }
     crashPoint("relay.after-mark");
     this.#failures = 0;
-    // If `clear` was called in the meantime, nothing is left to remove.
+    // Removes the batch from the pending list, unless `clear` has emptied that list during the write.
     if (this.#pending[0] === batch[0]) this.#pending.splice(0, batch.length);
     for (const receipt of batch) receipt.onWritten();
   }
 
-  #failed(error: unknown): void {
-    const isDue = this.#errorLog.isDue(!this.isStuck);
+  #onWriteError(error: unknown): void {
+    const shouldLog = this.#errorLog.isDue(!this.isStuck);
     this.#failures++;
-    if (isDue) this.#options.onError(error, this.#db.databaseName);
+    if (shouldLog) this.#options.onError(error, this.#db.databaseName);
   }
 
   async #send(receipts: PendingReceipt[]): Promise<void> {
-    const published = receipts
+    const publishedRows = receipts
       .filter(({ outcome }) => outcome.kind === "routed")
       .map(({ row }) => row);
-    if (published.length > 0) await this.#writeReceipt(published);
+    if (publishedRows.length > 0) await this.#writeReceipt(publishedRows);
     const changes = [
-      ...published.flatMap(({ _id, waits }) => (waits ? nowPublished(_id, waits) : [])),
+      ...publishedRows.flatMap(({ _id, waits }) =>
+        waits ? buildPublishedUpdate(_id, waits) : [],
+      ),
       ...receipts.flatMap(({ row, outcome }) =>
-        outcome.kind === "routed" ? [] : notPublished(row._id, outcome, new Date()),
+        outcome.kind === "routed"
+          ? []
+          : buildUnpublishedUpdate(row._id, outcome, new Date()),
       ),
     ];
     if (changes.length > 0)
@@ -136,14 +161,15 @@ export class ReceiptBatches {
   }
 
   async #writeReceipt(rows: readonly ReceiptRow[]): Promise<void> {
-    const expected = (await this.#options.listExpected?.(rows)) ?? [];
+    const expectedEvents = (await this.#options.listExpected?.(rows)) ?? [];
     const fields = {
       epoch: this.#options.epoch(),
       rows: rows.map(({ _id }) => _id),
-      upTo: latestArrival(rows),
-      ...(expected.length > 0 && { expected }),
+      upTo: computeLatestArrival(rows),
+      ...(expectedEvents.length > 0 && { expected: expectedEvents }),
     };
-    // An upsert, because only updates can use the server's clock.
+    // This is an upsert instead of an insert, because only an update can set a field to the server's time
+    // (`$currentDate`).
     await ownCollection<Receipt>(this.#db, RECEIPTS).updateOne(
       { _id: newId() },
       { $set: fields, $currentDate: { at: true } },
@@ -152,8 +178,11 @@ export class ReceiptBatches {
   }
 }
 
-/** Rows of earlier versions have no time of arrival. */
-const latestArrival = (rows: readonly ReceiptRow[]): Timestamp =>
+/**
+ * Returns the latest insert time (`arrived`) of the rows. Rows that an earlier release wrote lack that field, and are
+ * ignored.
+ */
+const computeLatestArrival = (rows: readonly ReceiptRow[]): Timestamp =>
   rows.reduce(
     (latest, { arrived }) => (arrived?.greaterThan(latest) ? arrived : latest),
     ON_ARRIVAL,

@@ -1,7 +1,10 @@
 /**
- * Writes receipts in batches, separately from publishing. One receipt covers all published rows of a batch. A row that is
- * unroutable, was refused or has failed gets the reason written into it instead. Databases are independent of each other.
- * A failed write is repeated until it succeeds. Meanwhile the saved resume token does not pass these rows.
+ * Stores the results of publishing in MongoDB, in batches and separately for each database. The published rows of a
+ * batch are listed in one document, the receipt. If a row was unroutable, was rejected or has failed, the reason is
+ * stored in the row instead.
+ *
+ * A failed write is retried until it succeeds. Until then, the change stream's saved resume token does not move past
+ * these rows.
  */
 import {
   type PendingReceipt,
@@ -11,41 +14,42 @@ import {
 
 export class ReceiptWriter {
   readonly #options: ReceiptWriterOptions;
-  readonly #databases = new Map<string, ReceiptBatches>();
+  readonly #batchesByDatabase = new Map<string, ReceiptBatches>();
 
   constructor(options: ReceiptWriterOptions) {
     this.#options = options;
   }
 
   get pending(): number {
-    return this.#sum(() => true);
+    return this.#countPending(() => true);
   }
-  /** Number of rows whose receipts wait for a database that currently refuses writes. */
+  /** The number of rows whose results can't be stored yet, because the writes to their database are failing. */
   get held(): number {
-    return this.#sum((receipts) => receipts.isStuck);
+    return this.#countPending((batches) => batches.isStuck);
   }
 
   isStuck(database: string): boolean {
-    return this.#databases.get(database)?.isStuck ?? false;
+    return this.#batchesByDatabase.get(database)?.isStuck ?? false;
   }
 
   add(receipt: PendingReceipt): void {
     const { database } = receipt;
-    const receipts =
-      this.#databases.get(database) ?? new ReceiptBatches(database, this.#options);
-    this.#databases.set(database, receipts);
-    receipts.add(receipt);
+    const batches =
+      this.#batchesByDatabase.get(database) ??
+      new ReceiptBatches(database, this.#options);
+    this.#batchesByDatabase.set(database, batches);
+    batches.add(receipt);
   }
 
-  /** Drops pending receipts. The next relay's sweep finds those rows. */
+  /** Drops the results that are not stored yet. The next leader finds these rows unpublished, and sends them again. */
   clear(): void {
-    for (const receipts of this.#databases.values()) receipts.clear();
+    for (const batches of this.#batchesByDatabase.values()) batches.clear();
   }
 
-  #sum(counts: (receipts: ReceiptBatches) => boolean): number {
+  #countPending(predicate: (batches: ReceiptBatches) => boolean): number {
     let sum = 0;
-    for (const receipts of this.#databases.values())
-      if (counts(receipts)) sum += receipts.pending;
+    for (const batches of this.#batchesByDatabase.values())
+      if (predicate(batches)) sum += batches.pending;
     return sum;
   }
 }

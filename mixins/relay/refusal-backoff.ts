@@ -1,84 +1,108 @@
 /**
- * Decides when rows that a queue has refused are tried again. RabbitMQ refuses a message if one of its queues is full,
- * although the others have stored it, so every attempt gives those a duplicate. Refused rows therefore wait in their
- * outbox, and only the first one of each routing key is tried, with growing pauses.
+ * Decides when the relay retries outbox rows that RabbitMQ has refused (nacked). RabbitMQ refuses a message if one of
+ * its queues is full, even though the other queues have stored it. Every retry gives those other queues a duplicate. So
+ * only the first refused row of each routing key is retried, with growing pauses, while the rest wait in the outbox.
  */
 
 import type { OutboxRow } from "../outbox/row.ts";
 import { backOff } from "../util/time/back-off.ts";
 
-/** Milliseconds. */
+/** The pause before the first retry of a row that RabbitMQ has refused. */
 export const FIRST_PAUSE_MS = 1_000;
 const LONGEST_PAUSE_MS = 300_000;
-const AFTER_FAILURE_MS = 5_000;
+const PAUSE_AFTER_FAILED_SWEEP_MS = 5_000;
 
-/** Milliseconds until the row is due. A last attempt in the future comes from another clock, and delays nothing. */
-export function waitOf({ refused }: Pick<OutboxRow, "refused">, now: number): number {
+/**
+ * Returns the milliseconds until a refused row may be retried. Returns 0 if its last attempt lies in the future,
+ * because another node's clock wrote that time.
+ */
+export function computeWaitMs(
+  { refused }: Pick<OutboxRow, "refused">,
+  now: number,
+): number {
   if (!refused) return 0;
-  const since = now - refused.lastTriedAt.getTime();
-  return since < 0 ? 0 : Math.max(0, pauseAfter(refused.count) - since);
+  const elapsedMs = now - refused.lastTriedAt.getTime();
+  return elapsedMs < 0 ? 0 : Math.max(0, computeBackoffMs(refused.count) - elapsedMs);
 }
 
-/** @param count refusals of a row so far */
-export const pauseAfter = (count: number): number =>
-  backOff(count - 1, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
+/**
+ * Returns the pause before the next retry of a row that was refused `refusalCount` times: 1 s, 2 s, 4 s and so on, up
+ * to 5 minutes.
+ */
+export const computeBackoffMs = (refusalCount: number): number =>
+  backOff(refusalCount - 1, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
 
-/** A refused row is given up after this share of the inbox's retention, which leaves time to handle its last copy. */
-const SHARE_OF_RETENTION = 0.9;
+/**
+ * A refused row fails permanently after this share of the time for which consumers remember handled events, such as 27
+ * of 30 days. The remaining time lets consumers recognise the last copy as a duplicate.
+ */
+const MAX_SHARE_OF_RETENTION = 0.9;
 
 export const REFUSED_TOO_LONG =
   "A queue has refused it for so long that consumers which have handled it may not recognise another copy.";
 
-/** Consumers that got the first copy recognise another one only while their inbox has the entry. */
+/**
+ * Returns whether a refused row is too old to be retried. Consumers that got an earlier copy recognise a duplicate only
+ * until their inbox entry for the event expires.
+ */
 export function isRefusedTooLong(
   { refused, arrived, timestamp }: Pick<OutboxRow, "refused" | "arrived" | "timestamp">,
   now: number,
   inboxRetentionMs: number,
 ): boolean {
-  // Rows of earlier versions have no time of arrival.
-  const written = arrived ? arrived.t * 1_000 : timestamp.getTime();
-  return refused !== undefined && now - written > inboxRetentionMs * SHARE_OF_RETENTION;
+  // Rows that an earlier release wrote have no insert time (`arrived`), so the event's timestamp is used instead.
+  const writtenAt = arrived ? arrived.t * 1_000 : timestamp.getTime();
+  return (
+    refused !== undefined && now - writtenAt > inboxRetentionMs * MAX_SHARE_OF_RETENTION
+  );
 }
 
-/** Rows of this routing key are still refused. */
-export interface StillRefused {
+/** A routing key whose rows RabbitMQ is still refusing. */
+export interface RefusedKey {
   routingKey: string;
-  /** Until the next attempt. */
+  /** The milliseconds until the next retry. */
   waitMs: number;
 }
 
-/** The routing keys with refused rows, and when the sweep has to run for them. Times are monotonic milliseconds. */
+/**
+ * Tracks the routing keys that RabbitMQ refuses, and when the next retry of each key is due. The retries are made by
+ * the sweep, the relay's search for unpublished rows. All times are milliseconds on the monotonic clock.
+ */
 export class RefusalBackoff {
   #dueAt = new Map<string, number>();
-  /** Rows with these routing keys were refused after the current sweep began, so it may not have seen them. */
-  readonly #recent = new Set<string>();
+  /**
+   * The routing keys that were refused after the current sweep began. That sweep may have missed their rows, so the
+   * keys stay scheduled.
+   */
+  readonly #recentKeys = new Set<string>();
 
   get routingKeys(): string[] {
     return [...this.#dueAt.keys()].sort();
   }
 
   isDue(now: number): boolean {
-    return [...this.#dueAt.values()].some((at) => at <= now);
+    return [...this.#dueAt.values()].some((dueAt) => dueAt <= now);
   }
 
-  /** Call it when a refusal has been written into a row. */
+  /** Schedules a retry for the routing key. Call it after RabbitMQ's refusal has been stored in the outbox row. */
   add(routingKey: string, now: number): void {
-    this.#recent.add(routingKey);
+    this.#recentKeys.add(routingKey);
     if (!this.#dueAt.has(routingKey)) this.#dueAt.set(routingKey, now + FIRST_PAUSE_MS);
   }
 
   sweepBegins(): void {
-    this.#recent.clear();
+    this.#recentKeys.clear();
   }
 
   sweepFailed(now: number): void {
-    for (const key of this.#dueAt.keys()) this.#dueAt.set(key, now + AFTER_FAILURE_MS);
+    for (const key of this.#dueAt.keys())
+      this.#dueAt.set(key, now + PAUSE_AFTER_FAILED_SWEEP_MS);
   }
 
-  sweepEnds(left: readonly StillRefused[], now: number): void {
-    const soonestLast = left.toSorted((a, b) => b.waitMs - a.waitMs);
+  sweepEnds(refusedKeys: readonly RefusedKey[], now: number): void {
+    const soonestLast = refusedKeys.toSorted((a, b) => b.waitMs - a.waitMs);
     this.#dueAt = new Map([
-      ...[...this.#recent].map((key) => [key, now + FIRST_PAUSE_MS] as const),
+      ...[...this.#recentKeys].map((key) => [key, now + FIRST_PAUSE_MS] as const),
       ...soonestLast.map(({ routingKey, waitMs }) => [routingKey, now + waitMs] as const),
     ]);
   }

@@ -1,6 +1,7 @@
 /**
- * The relay publishes the outbox rows of a MongoDB deployment to `app.events` with confirms. Several relays compete for
- * a lease. Its holder runs a term: change stream, sweep, receipts and checkpoint.
+ * The relay publishes the outbox rows of a MongoDB deployment to the exchange `app.events`, with publisher confirms.
+ * Several relays compete for a lease, a lock in MongoDB that expires. Only its holder, the leader, publishes. The time
+ * during which a relay leads is called a term.
  */
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
@@ -16,21 +17,27 @@ export interface RelayOptions {
   backbone: Backbone;
   logger: Logger;
   nodeId: string;
-  /** Databases whose `outbox` it publishes. Default: those of all services in the record. */
+  /**
+   * The databases whose `outbox` this relay publishes. By default, these are the databases of all registered services.
+   */
   databases?: readonly string[];
 }
 
 export interface RelayStatus {
-  /** `standby`: another relay holds the lease, or this one can't reach RabbitMQ. */
+  /**
+   * `holder` means that this relay holds the lease and publishes. `standby` means that another relay holds it, or that
+   * RabbitMQ is unreachable.
+   */
   state: "stopped" | "standby" | "holder";
   holder: string | null;
   epoch: number | null;
+  /** The counters of this relay since it became the leader, or null if it is not the leader. */
   tenure: LeaderTermStatus | null;
-  /** Why the holder's change stream does not work. */
+  /** Why the change stream of the publishing relay does not work. */
   streamFault?: string;
 }
 
-export type Term = { epoch: number } & LeaderTermStatus & LeaderTerm["measures"];
+export type TermSnapshot = { epoch: number } & LeaderTermStatus & LeaderTerm["measures"];
 
 export class Relay {
   readonly #options: RelayOptions;
@@ -53,14 +60,17 @@ export class Relay {
     });
   }
 
-  /** Can be started and stopped any number of times. */
+  /**
+   * Starts competing for the lease, which allows one relay to publish. The relay can be started and stopped any number
+   * of times.
+   */
   start(): void {
     if (this.#running) return;
     this.#running = true;
     this.#loop = this.#loop.then(() => this.#run());
   }
 
-  /** Ends the term cleanly and releases the lease. */
+  /** Stops publishing cleanly, and releases the lease so that another relay can take over. */
   async stop(): Promise<void> {
     this.#running = false;
     this.#term?.end();
@@ -68,14 +78,17 @@ export class Relay {
     await this.#loop;
   }
 
-  /** @returns false if this relay does not hold the lease */
+  /**
+   * Starts a sweep, which searches the outboxes for unpublished rows.
+   * @returns false if this relay is not the leader, in which case nothing happens
+   */
   sweepNow(): boolean {
     this.#term?.sweepNow();
     return this.#term !== undefined;
   }
 
-  /** undefined: this relay does not hold the lease. */
-  get term(): Term | undefined {
+  /** The state of this relay's current term as the leader, or undefined if it is not the leader. */
+  get term(): TermSnapshot | undefined {
     const term = this.#term;
     return term && { epoch: this.#lease.epoch, ...term.status(), ...term.measures };
   }
@@ -101,7 +114,7 @@ export class Relay {
     while (this.#running) {
       try {
         const acquired = backbone.connection.connected && (await this.#lease.acquire());
-        if (acquired) await this.#serve(acquired.token);
+        if (acquired) await this.#runAsLeader(acquired.token);
       } catch (error) {
         logger.warn(`Relay: ${messageOfError(error)}; trying again.`);
       }
@@ -109,48 +122,56 @@ export class Relay {
     }
   }
 
-  async #databases(): Promise<readonly string[]> {
+  async #listDatabases(): Promise<readonly string[]> {
     const { databases, backbone } = this.#options;
     return databases ?? [...new Set((await readDatabases(backbone)).values())];
   }
 
-  /** A term has a fixed list of outboxes. The next one sweeps what a new service has written until then. */
-  async #hasMore(known: readonly string[]): Promise<boolean> {
-    const all = await this.#databases().catch(() => known);
-    const added = all.filter((database) => !known.includes(database));
-    if (added.length === 0) return false;
+  /**
+   * Returns whether a service with a new database has appeared. The leader watches a fixed list of outboxes, so it must
+   * then restart. After the restart, it searches the new outbox for the rows that were written in the meantime.
+   */
+  async #hasNewOutbox(watchedDatabases: readonly string[]): Promise<boolean> {
+    const currentDatabases = await this.#listDatabases().catch(() => watchedDatabases);
+    const newDatabases = currentDatabases.filter(
+      (database) => !watchedDatabases.includes(database),
+    );
+    if (newDatabases.length === 0) return false;
     this.#options.logger.info(
-      `Relay: starts again, with the outbox of ${added.join(", ")}.`,
+      `Relay: starts again, with the outbox of ${newDatabases.join(", ")}.`,
     );
     return true;
   }
 
   /**
-   * Ends the term if RabbitMQ is gone, as another node may reach it. Two checks in a row must fail, so that a quick reconnect
-   * keeps the lease.
+   * Makes this relay give up the leadership if it can't reach RabbitMQ, because another node may still reach it. Two
+   * checks in a row must fail, so that a quick reconnect does not cause a change of leader.
    */
   #watchConnection(term: LeaderTerm): NodeJS.Timeout {
     const { backbone, logger } = this.#options;
-    let misses = 0;
+    let failedChecks = 0;
     return setInterval(() => {
-      misses = backbone.connection.connected ? 0 : misses + 1;
-      if (misses !== 2) return;
+      failedChecks = backbone.connection.connected ? 0 : failedChecks + 1;
+      if (failedChecks !== 2) return;
       logger.warn("Relay: gives up the lease, because RabbitMQ is not reachable.");
       term.end();
     }, backbone.settings.relay.leaseMs / 2);
   }
 
-  /** @returns whether the term has ended because a new outbox has appeared, which the next term must watch */
+  /**
+   * Publishes as the leader until the term ends.
+   * @returns true if the term has ended because a new outbox has appeared, which the next term must watch
+   */
   async #runTerm(token: unknown): Promise<boolean> {
     const { backbone, logger } = this.#options;
-    const databases = await this.#databases();
+    const databases = await this.#listDatabases();
     const lease = this.#lease;
     const term = new LeaderTerm({ backbone, logger, lease, databases, token });
     this.#term = term;
     logger.info(`Relay: holds the lease, epoch ${lease.epoch}.`);
     let isOutdated = false;
-    const watching = setInterval(async () => {
-      isOutdated = (await this.#hasMore(databases)) || isOutdated;
+    const outboxWatch = setInterval(async () => {
+      isOutdated = (await this.#hasNewOutbox(databases)) || isOutdated;
       if (isOutdated) term.end();
     }, backbone.settings.relay.leaseMs / 2);
     const connectionWatch = this.#watchConnection(term);
@@ -158,27 +179,29 @@ export class Relay {
       if (this.#running) await term.run();
       return isOutdated;
     } finally {
-      clearInterval(watching);
+      clearInterval(outboxWatch);
       clearInterval(connectionWatch);
       this.#term = undefined;
     }
   }
 
-  async #serve(token: unknown): Promise<void> {
+  async #runAsLeader(token: unknown): Promise<void> {
     const { logger } = this.#options;
     try {
-      let held: { token: unknown } | false = { token };
-      // The relay keeps its lease while it restarts for a new outbox, so that no health check finds the lease without a holder.
-      while (held && (await this.#runTerm(held.token)))
-        held = this.#running && this.#lease.valid && (await this.#lease.acquire());
+      let acquiredLease: { token: unknown } | false = { token };
+      // The relay keeps its lease while it restarts to watch a new outbox, so that a health check never finds the lease
+      // without a holder.
+      while (acquiredLease && (await this.#runTerm(acquiredLease.token)))
+        acquiredLease =
+          this.#running && this.#lease.valid && (await this.#lease.acquire());
     } finally {
-      const hasLapsed = !this.#lease.valid;
-      const releasing = this.#lease.release().catch(() => {});
-      // After a lapse, MongoDB is probably slow, so the release is not awaited. If it arrives late, it can't end the next term,
-      // because it names the old epoch.
-      if (!hasLapsed) await releasing;
+      const hasExpired = !this.#lease.valid;
+      const releasePromise = this.#lease.release().catch(() => {});
+      // If the lease has expired, MongoDB is probably slow, so the release is not awaited. A late release can't affect
+      // a newer lease, because its filter contains the old fencing token (`epoch`).
+      if (!hasExpired) await releasePromise;
       logger.info(
-        hasLapsed
+        hasExpired
           ? `Relay: its term ended, because the lease was not renewed in time. The next one lasts ${this.#lease.ms} ms.`
           : "Relay: its term ended.",
       );

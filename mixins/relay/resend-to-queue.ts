@@ -1,4 +1,4 @@
-/** Sends events again to one queue, whatever its bindings are. */
+/** Sends stored events again, directly to one queue, regardless of that queue's bindings. */
 import { messageOf } from "../amqp/message.ts";
 import type { ConfirmedPublisher } from "../amqp/publisher.ts";
 import type { Backbone } from "../backbone.ts";
@@ -6,10 +6,10 @@ import type { Logger } from "../contracts/tools.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { OUTBOX, type OutboxRow } from "../outbox/row.ts";
 
-/** Rows read at once; with the largest events this is 25 MB. */
-const PAGE = 100;
+/** The number of outbox rows that are read at once. With the largest events, this is 25 MB. */
+const ROWS_PER_READ = 100;
 
-export interface Resending {
+export interface LeaderTaskContext {
   backbone: Backbone;
   publisher: ConfirmedPublisher;
   logger: Logger;
@@ -19,28 +19,29 @@ export interface Resending {
 }
 
 /**
- * @returns the ids of the events that an outbox has
- * @throws unless the queue has taken them all
+ * Looks the events up in the outboxes, and sends them directly to `queue`.
+ * @returns the ids of the events that were found in an outbox
+ * @throws if the queue is missing or rejects an event, or if this relay stops being the leader
  */
 export async function resendToQueue(
-  { backbone, publisher, mayGoOn, databases }: Resending,
+  { backbone, publisher, mayGoOn: shouldContinue, databases }: LeaderTaskContext,
   eventIds: readonly string[],
   queue: string,
 ): Promise<Set<string>> {
-  const sent = new Set<string>();
+  const sentIds = new Set<string>();
   const target = { queue, headers: {} };
   for (const database of databases)
-    for (let at = 0; at < eventIds.length; at += PAGE) {
+    for (let offset = 0; offset < eventIds.length; offset += ROWS_PER_READ) {
       const rows = await ownCollection<OutboxRow>(backbone.client.db(database), OUTBOX)
-        .find({ _id: { $in: eventIds.slice(at, at + PAGE) } })
+        .find({ _id: { $in: eventIds.slice(offset, offset + ROWS_PER_READ) } })
         .toArray();
-      if (!mayGoOn()) throw new Error("the term ended");
+      if (!shouldContinue()) throw new Error("the term ended");
       const outcomes = await Promise.all(
         rows.map((row) => publisher.published(messageOf({ ...row, target }))),
       );
       if (outcomes.some(({ kind }) => kind === "unroutable" || kind === "refused"))
         throw new Error(`${queue} has not taken them`);
-      for (const { _id } of rows) sent.add(_id);
+      for (const { _id } of rows) sentIds.add(_id);
     }
-  return sent;
+  return sentIds;
 }

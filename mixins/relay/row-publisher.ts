@@ -1,7 +1,10 @@
 /**
- * The rule of the outbox, second half. The relay publishes each committed row, and writes its receipt only after RabbitMQ has
- * confirmed it. A row without a receipt is published again, so a crash may cause a duplicate, but never a loss.
- * The rows come from `change-stream-reader.ts`, and those that it has missed from `sweep.ts`.
+ * Publishes outbox rows so that none is lost. The relay sends each committed row to RabbitMQ, waits for the confirm,
+ * and only then stores a receipt, which records that the row was published. A row without a receipt is published again,
+ * so a crash can cause a duplicate, but never a loss.
+ *
+ * The rows come from the change stream (`change-stream-reader.ts`). A periodic search (`sweep.ts`) finds the rows that
+ * the stream has missed.
  */
 
 import type { ResumeToken } from "mongodb";
@@ -16,7 +19,7 @@ import { DAY_MS } from "../util/time/clock.ts";
 import type { BacklogAge } from "./backlog-age.ts";
 import { OptionalEvents } from "./optional-events.ts";
 import { OutcomeLog } from "./outcome-log.ts";
-import { type Command, PublishPipeline } from "./publish-pipeline.ts";
+import { type PipelineCommand, PublishPipeline } from "./publish-pipeline.ts";
 import { PublishWindow, type PublishWindowOptions } from "./publish-window.ts";
 import type { ReceiptRow } from "./receipt-batches.ts";
 import { isRefusedTooLong, REFUSED_TOO_LONG } from "./refusal-backoff.ts";
@@ -45,19 +48,23 @@ export class RowPublisher {
     this.window = new PublishWindow(options, this.publisher, this.pipeline);
   }
 
-  /** Does what the pipeline has decided for a row that was read. */
-  carryOut(commands: readonly Command[], database: string, row: OutboxRow): void {
+  /** Executes the commands for one outbox row: it publishes the row, or stores the result of publishing it. */
+  carryOut(commands: readonly PipelineCommand[], database: string, row: OutboxRow): void {
     for (const command of commands) {
       if (command.do === "publish") this.#publish(database, row);
       else this.#writeReceipt(database, row, command.outcome);
     }
   }
 
-  /** 1. Sends the row to RabbitMQ. The outcome is RabbitMQ's answer, or the reason why the row can't be sent. */
+  /**
+   * Step 1 of 3: sends the row to RabbitMQ. The outcome is RabbitMQ's response, or the reason why the row can't be
+   * sent.
+   */
   #publish(database: string, row: OutboxRow): void {
     const { settings, tracer } = this.#backbone;
-    const sent = withoutBody(row);
-    const onSettled = (outcome: Outcome): void => this.#settle(database, sent, outcome);
+    const sentRow = withoutBody(row);
+    const onSettled = (outcome: Outcome): void =>
+      this.#handleOutcome(database, sentRow, outcome);
     if (isRefusedTooLong(row, Date.now(), settings.retention.inboxDays * DAY_MS))
       return onSettled({ kind: "failed", reason: REFUSED_TOO_LONG });
     let message: OutgoingMessage;
@@ -67,12 +74,15 @@ export class RowPublisher {
       return onSettled({ kind: "failed", reason: messageOfError(error) });
     }
     crashPoint("relay.before-publish");
-    const tell = tracer ? traceSend(tracer, row, message, onSettled) : onSettled;
-    this.publisher.publish(message, tell);
+    const onOutcome = tracer ? traceSend(tracer, row, message, onSettled) : onSettled;
+    this.publisher.publish(message, onOutcome);
   }
 
-  /** 2. The outcome is known. A confirmed row gets its receipt. For any other, the reason is written into the row instead. */
-  #settle(database: string, row: SentRow, rawOutcome: Outcome): void {
+  /**
+   * Step 2 of 3: handles RabbitMQ's response or the error. A confirmed row will be recorded as published. For any other
+   * row, the reason will be stored in the row.
+   */
+  #handleOutcome(database: string, row: SentRow, rawOutcome: Outcome): void {
     const isDropped =
       this.#optionalEvents.needsNoQueue(row, rawOutcome) &&
       rawOutcome.kind === "unroutable";
@@ -84,7 +94,10 @@ export class RowPublisher {
       this.#writeReceipt(database, row, command.outcome);
   }
 
-  /** 3. Only when that is stored, the row is finished, and the change stream's saved position may pass it. */
+  /**
+   * Step 3 of 3: stores the outcome in MongoDB. Only after that write may the change stream's saved resume token move
+   * past the row.
+   */
   #writeReceipt(database: string, row: ReceiptRow, outcome: Outcome): void {
     const onWritten = (): void => {
       this.pipeline.finished(row._id);
@@ -98,5 +111,8 @@ export class RowPublisher {
 
 type SentRow = Omit<OutboxRow, "body" | "meta">;
 
-/** Saves memory: thousands of rows may wait for their confirm or their receipt. */
+/**
+ * Drops a row's body and metadata to save memory, because thousands of sent rows may be waiting for their confirm or
+ * their write.
+ */
 const withoutBody = ({ body: _body, meta: _meta, ...rest }: OutboxRow): SentRow => rest;

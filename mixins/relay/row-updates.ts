@@ -1,4 +1,7 @@
-/** The updates that the relay writes into a row after its outcome. The simulation uses the same filters and updates. */
+/**
+ * Builds the updates that the relay applies to an outbox row after trying to publish it. The simulation tests use the
+ * same updates.
+ */
 import type { Filter, UpdateFilter } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import type { OutboxRow } from "../outbox/row.ts";
@@ -9,17 +12,21 @@ export interface RowChange {
 }
 
 /**
- * The row has been published and no longer waits for the sweep. If an operator has requested it again meanwhile, `waits` has
- * changed and the filter does not match, so that request is not lost.
- * @param waits the value that the row had when the relay read it
+ * Builds the update for a row that was waiting for a retry, and has now been published. If an operator has asked to
+ * republish the row in the meantime, its field `waits` has changed. The filter then does not match, so the operator's
+ * request is not lost.
+ * @param waitingSince the value of `waits` when the relay read the row
  */
-export const nowPublished = (id: string, waits: Date): RowChange => ({
-  filter: { _id: id, waits },
+export const buildPublishedUpdate = (id: string, waitingSince: Date): RowChange => ({
+  filter: { _id: id, waits: waitingSince },
   update: { $unset: { waits: "", unroutable: "", refused: "" } },
 });
 
-/** For rows that were returned or refused by the broker, or can't be published. */
-export function notPublished(
+/**
+ * Builds the update that stores why a row was not published: RabbitMQ returned or refused it, or it can't be sent at
+ * all.
+ */
+export function buildUnpublishedUpdate(
   id: string,
   outcome: Exclude<Outcome, { kind: "routed" }>,
   now: Date,

@@ -1,4 +1,7 @@
-/** Reads an outbox in order of arrival and finds the unfinished rows: they have no receipt, and no reason for lacking one. */
+/**
+ * Reads an outbox in the order of insertion, and finds the unfinished rows. A row is unfinished if it is neither
+ * recorded as published, nor marked as failed or as waiting for a retry.
+ */
 
 import { type Db, type MongoClient, Timestamp } from "mongodb";
 import { ownCollection } from "../mongo/own-collection.ts";
@@ -6,13 +9,16 @@ import { publicationTimes } from "../outbox/receipts.ts";
 import { NEW, OUTBOX, type OutboxRow } from "../outbox/row.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
 import { inPages } from "../util/time/turns.ts";
-import type { Scan, Scanned, SweepPosition } from "./sweep.ts";
-import { settledUpTo } from "./sweep-range.ts";
+import type { ScanRange, ScanResult, SweepPosition } from "./sweep.ts";
+import { computeFinishedUpTo } from "./sweep-range.ts";
 
-/** Holds one document, in the outbox's own database, so that a backup contains both. */
-const POSITIONS = "outbox_places";
-const ID = "sweep";
-const PAGE = 1_000;
+/**
+ * The collection whose single document says how far the outbox has been scanned. It is in the outbox's database, so
+ * that a backup contains both.
+ */
+const POSITIONS_COLLECTION = "outbox_places";
+const POSITION_ID = "sweep";
+const PAGE_SIZE = 1_000;
 
 interface PositionDoc {
   _id: string;
@@ -20,25 +26,34 @@ interface PositionDoc {
   read?: Timestamp;
 }
 
-type Id = Pick<OutboxRow, "_id" | "arrived">;
+type RowKey = Pick<OutboxRow, "_id" | "arrived">;
 
-/** Rows written after the scan get a later time than this, even on a shard that lags: the router's next command updates it. */
-export async function clusterTime(client: MongoClient): Promise<bigint> {
+/**
+ * Returns the cluster's current time. Call it before scanning an outbox. Rows that are written after the scan then get
+ * a later time, even on a shard whose clock lags, because the router passes this time to the shard with its next
+ * command.
+ */
+export async function readClusterTime(client: MongoClient): Promise<bigint> {
   const { operationTime } = await client.db("admin").command({ ping: 1 });
-  // A member that is starting answers pings before it has a time.
+  // A MongoDB server that is still starting answers pings, but does not report a cluster time yet.
   if (!operationTime) throw new UnavailableError("MongoDB is still starting.");
   return (operationTime as Timestamp).toBigInt();
 }
 
 export async function readPosition(db: Db): Promise<SweepPosition> {
-  const position = await ownCollection<PositionDoc>(db, POSITIONS).findOne({ _id: ID });
+  const position = await ownCollection<PositionDoc>(db, POSITIONS_COLLECTION).findOne({
+    _id: POSITION_ID,
+  });
   return {
     verified: position?.verified?.toBigInt() ?? 0n,
     read: position?.read?.toBigInt() ?? 0n,
   };
 }
 
-/** Errors are ignored: the position only saves reading, and a database that refuses writes must not end the others' sweep. */
+/**
+ * Saves how far the outbox has been scanned. Errors are ignored, because a lost position only causes extra reading, and
+ * a failing database must not stop the scan of the other databases.
+ */
 export async function savePosition(
   db: Db,
   position: Partial<SweepPosition>,
@@ -46,49 +61,59 @@ export async function savePosition(
   const times = Object.fromEntries(
     Object.entries(position).map(([name, time]) => [name, new Timestamp(time)]),
   );
-  await ownCollection<PositionDoc>(db, POSITIONS)
-    .updateOne({ _id: ID }, { $set: times }, { upsert: true })
+  await ownCollection<PositionDoc>(db, POSITIONS_COLLECTION)
+    .updateOne({ _id: POSITION_ID }, { $set: times }, { upsert: true })
     .catch(() => {});
 }
 
 export async function scanOutbox(
   db: Db,
-  { after, until, limit }: Scan,
-): Promise<Scanned> {
-  const arrived = {
+  { after, until, limit }: ScanRange,
+): Promise<ScanResult> {
+  const arrivalRange = {
     $gt: new Timestamp(after),
     ...(until !== undefined && { $lte: new Timestamp(until) }),
   };
   const rows = ownCollection<OutboxRow>(db, OUTBOX)
-    .find<Id>({ arrived }, { projection: { arrived: 1 }, batchSize: PAGE })
+    .find<RowKey>(
+      { arrived: arrivalRange },
+      { projection: { arrived: 1 }, batchSize: PAGE_SIZE },
+    )
     .sort({ arrived: 1 });
   const ids: string[] = [];
   let upTo = after;
-  for await (const page of inPages(rows, PAGE)) {
-    const open = await findUnfinished(db, page);
+  for await (const page of inPages(rows, PAGE_SIZE)) {
+    const unfinishedIds = await findUnfinished(db, page);
     if (ids.length === 0)
-      upTo = settledUpTo(
+      upTo = computeFinishedUpTo(
         upTo,
         page.map(({ _id: id, arrived }) => ({
           arrived: arrived.toBigInt(),
-          isFinished: !open.has(id),
+          isFinished: !unfinishedIds.has(id),
         })),
       );
-    ids.push(...open);
+    ids.push(...unfinishedIds);
     if (ids.length >= limit) break;
   }
   return { ids, upTo };
 }
 
-/** @returns the ids of the unfinished rows, in the order of the page */
-async function findUnfinished(db: Db, page: readonly Id[]): Promise<ReadonlySet<string>> {
-  const published = await publicationTimes(
+/**
+ * Returns the ids of the rows that are not published, not failed and not waiting for a retry, in the order of the page.
+ */
+async function findUnfinished(
+  db: Db,
+  page: readonly RowKey[],
+): Promise<ReadonlySet<string>> {
+  const publishedAt = await publicationTimes(
     db,
     page.map(({ _id }) => _id),
   );
-  const rest = page.flatMap(({ _id }) => (published.has(_id) ? [] : _id));
-  if (rest.length === 0) return new Set();
-  const isNew = { _id: { $in: rest }, ...NEW };
-  const open = new Set(await ownCollection<OutboxRow>(db, OUTBOX).distinct("_id", isNew));
-  return new Set(rest.filter((id) => open.has(id)));
+  const idsWithoutReceipt = page.flatMap(({ _id }) => (publishedAt.has(_id) ? [] : _id));
+  if (idsWithoutReceipt.length === 0) return new Set();
+  const filter = { _id: { $in: idsWithoutReceipt }, ...NEW };
+  const unfinishedIds = new Set(
+    await ownCollection<OutboxRow>(db, OUTBOX).distinct("_id", filter),
+  );
+  return new Set(idsWithoutReceipt.filter((id) => unfinishedIds.has(id)));
 }

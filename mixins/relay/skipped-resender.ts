@@ -1,8 +1,10 @@
 /**
- * Sends a service the events again that it has skipped although one of its releases handles them. Nodes of 1.0.0 skip
- * whatever they have no handler for; later ones do so while the release with the handler is down. The inbox is the list of
- * what remains, so a copy that reaches the wrong node is sent again in the next run. Each run also checks for events
- * that have not reached the service at all.
+ * Resends events that a service has skipped for lack of a handler, once a running release of the service has that
+ * handler. A node skips an event while the release with the handler is down. A node with release 1.0.0 of the library
+ * skips every event that it can't handle.
+ *
+ * An event stays marked as skipped in the service's inbox until it is handled. So if the copy reaches the wrong node,
+ * the next run sends it again. Each run also checks for events that never reached the service.
  */
 import type { Collection, Db, Filter } from "mongodb";
 import { onOwnChannel } from "../amqp/own-channel.ts";
@@ -15,13 +17,19 @@ import { messageOfError } from "../util/errors/failure.ts";
 import { inPages } from "../util/time/turns.ts";
 import { groupBy } from "../util/values/tables.ts";
 import { DeliveryCheck } from "./delivery-check.ts";
-import { type Resending, resendToQueue } from "./resend-to-queue.ts";
+import { type LeaderTaskContext, resendToQueue } from "./resend-to-queue.ts";
 
-const PAGE = 100;
-/** The node that has skipped an event may have a clock that is behind by this much. */
-const CLOCKS_DIFFER_MS = 60_000;
+const PAGE_SIZE = 100;
+/**
+ * How far the clock of the node that skipped an event may be behind. The search for skipped events starts this much
+ * earlier.
+ */
+const MAX_CLOCK_SKEW_MS = 60_000;
 
-/** Returns a filter that the index can serve: the exact event type, or the part of a pattern before its first wildcard. */
+/**
+ * Returns a filter for event types that can use an index. For example, `order.paid` is matched exactly, and `order.*`
+ * by the prefix `order`.
+ */
 function toTypeFilter(pattern: string): string | RegExp {
   const wildcard = pattern.search(/\.?[*#]/);
   return wildcard < 0
@@ -32,15 +40,17 @@ function toTypeFilter(pattern: string): string | RegExp {
 async function* readSkipped(
   inbox: Collection<InboxEntry>,
   consumer: string,
-  handled: ReadonlyMap<string, Date>,
+  sinceByPattern: ReadonlyMap<string, Date>,
 ): AsyncGenerator<InboxEntry> {
-  for (const [since, group] of groupBy([...handled], ([, date]) => date.getTime())) {
+  for (const [since, group] of groupBy([...sinceByPattern], ([, date]) =>
+    date.getTime(),
+  )) {
     const patterns = group.map(([pattern]) => pattern);
     const filter: Filter<InboxEntry> = {
       ...RECOVERABLE,
       consumer,
       eventType: { $in: patterns.map(toTypeFilter) },
-      at: { $gte: new Date(since - CLOCKS_DIFFER_MS) },
+      at: { $gte: new Date(since - MAX_CLOCK_SKEW_MS) },
     };
     for await (const entry of inbox.find(filter))
       if (patterns.some((pattern) => matches(pattern, entry.eventType))) yield entry;
@@ -48,67 +58,85 @@ async function* readSkipped(
 }
 
 export class SkippedResender {
-  readonly #options: Resending;
-  readonly #deliveries: DeliveryCheck;
+  readonly #options: LeaderTaskContext;
+  readonly #deliveryCheck: DeliveryCheck;
 
-  constructor(options: Resending) {
+  constructor(options: LeaderTaskContext) {
     this.#options = options;
-    this.#deliveries = new DeliveryCheck(options);
+    this.#deliveryCheck = new DeliveryCheck(options);
   }
 
-  /** Never rejects. A service that fails does not hold up the others. */
+  /**
+   * Resends the skipped and missing events of all services. Errors are only logged, so that one failing service does
+   * not stop the others.
+   */
   async run(): Promise<void> {
-    const { backbone, logger, mayGoOn } = this.#options;
+    const { backbone, logger, mayGoOn: shouldContinue } = this.#options;
     const warn = (error: unknown): undefined => {
-      if (mayGoOn())
+      if (shouldContinue())
         logger.warn(
           `Relay: skipped and missing events are recovered later (${messageOfError(error)}).`,
         );
     };
-    const byService =
+    const databaseByService =
       (await readDatabases(backbone).catch(warn)) ?? new Map<string, string>();
-    // The term's own list may lack the outbox of a new service. All are needed, because an event found in none is given up.
-    const outboxes = [...new Set(byService.values())];
-    const unchecked = await this.#deliveries.findOpen(warn);
-    for (const [service, database] of byService) {
-      if (!mayGoOn()) break;
+    // Uses the current list of outboxes, because the leader's list may lack a new service. An event that is found in no
+    // outbox is never resent.
+    const outboxes = [...new Set(databaseByService.values())];
+    const uncheckedOutboxes = await this.#deliveryCheck.findOpen(warn);
+    for (const [service, database] of databaseByService) {
+      if (!shouldContinue()) break;
       const db = backbone.client.db(database);
-      await this.#deliveries.check(service, db, unchecked).catch(warn);
-      await this.#recover(service, db, outboxes).catch(warn);
+      await this.#deliveryCheck.check(service, db, uncheckedOutboxes).catch(warn);
+      await this.#resendSkipped(service, db, outboxes).catch(warn);
     }
   }
 
-  async #recover(service: string, db: Db, databases: string[]): Promise<void> {
-    const { backbone, logger, mayGoOn } = this.#options;
+  async #resendSkipped(service: string, db: Db, databases: string[]): Promise<void> {
+    const { backbone, logger, mayGoOn: shouldContinue } = this.#options;
     const { record, settings } = backbone;
     const inbox = ownCollection<InboxEntry>(db, INBOX);
     const queue = settings.queues.main(service);
-    const skipped = readSkipped(inbox, service, findHandled(record.releases, service));
-    let sent = 0;
-    for await (const page of inPages(skipped, PAGE)) {
-      if (!mayGoOn() || (sent === 0 && (await this.#hasBacklog(queue)))) break;
+    const skippedEntries = readSkipped(
+      inbox,
+      service,
+      findHandled(record.releases, service),
+    );
+    let sentCount = 0;
+    for await (const page of inPages(skippedEntries, PAGE_SIZE)) {
+      if (!shouldContinue() || (sentCount === 0 && (await this.#hasBacklog(queue))))
+        break;
       const eventIds = page.map(({ eventId }) => eventId);
-      const found = await resendToQueue({ ...this.#options, databases }, eventIds, queue);
-      sent += found.size;
-      await this.#giveUp(
+      const foundIds = await resendToQueue(
+        { ...this.#options, databases },
+        eventIds,
+        queue,
+      );
+      sentCount += foundIds.size;
+      await this.#markUnrecoverable(
         inbox,
-        page.filter(({ eventId }) => !found.has(eventId)),
+        page.filter(({ eventId }) => !foundIds.has(eventId)),
       );
     }
-    if (sent > 0)
-      logger.info(`Relay: sent ${service} ${sent} events again that it had skipped.`);
+    if (sentCount > 0)
+      logger.info(
+        `Relay: sent ${service} ${sentCount} events again that it had skipped.`,
+      );
   }
 
-  /** A queue that is long or has no consumer gets nothing more, because the copies of the last run may still be in it. */
+  /**
+   * Returns whether the queue is long or has no consumer. Nothing is resent to such a queue, because it may still hold
+   * the last run's copies.
+   */
   async #hasBacklog(queue: string): Promise<boolean> {
     const { messageCount, consumerCount } = await onOwnChannel(
       this.#options.backbone.connection,
       (channel) => channel.checkQueue(queue),
     );
-    return consumerCount === 0 || messageCount > PAGE;
+    return consumerCount === 0 || messageCount > PAGE_SIZE;
   }
 
-  async #giveUp(
+  async #markUnrecoverable(
     inbox: Collection<InboxEntry>,
     entries: readonly InboxEntry[],
   ): Promise<void> {

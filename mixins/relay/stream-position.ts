@@ -1,31 +1,37 @@
 /**
- * The position of the change stream, and how to react to its errors. No document may block the relay for ever: after
- * two failures at the same position, whatever the error, that position is skipped.
+ * Decides how the change stream continues after an error. A single document must not block the relay for ever, so after
+ * two failures at the same position, the stream restarts at the current time. Failures to reach the server don't count.
  */
 import { MongoServerError } from "mongodb";
 import { isServerOutOfReach } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
 
-/** `lost`: restart at the cluster's current time and sweep the gap. */
-export type Verdict = "open again" | "lost";
+/**
+ * With `open again`, the stream resumes at its position. With `lost`, it restarts at the current time, and the outboxes
+ * are searched for skipped rows.
+ */
+export type StreamRecovery = "open again" | "lost";
 
 /**
- * ChangeStreamHistoryLost, ChangeStreamFatalError, InvalidResumeToken. MongoDB reports damaged tokens as FailedToParse
- * or Overflow.
+ * MongoDB's error codes for an unusable resume token: ChangeStreamHistoryLost, ChangeStreamFatalError and
+ * InvalidResumeToken, and for a damaged token FailedToParse and Overflow.
  */
-const TOKEN_LOST = new Set<unknown>([286, 280, 260, 9, 15]);
+const TOKEN_LOST_CODES = new Set<unknown>([286, 280, 260, 9, 15]);
 const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 15_000;
 
 export const isTokenLost = (error: unknown): boolean =>
-  error instanceof MongoServerError && TOKEN_LOST.has(error.code);
+  error instanceof MongoServerError && TOKEN_LOST_CODES.has(error.code);
 
-/** `T`: a resume token, or its equivalent in the simulation. */
+/**
+ * Counts the change stream's failures, and decides where it reopens. `T` is the type of the resume token, which
+ * simulation tests replace.
+ */
 export class StreamPosition<T> {
-  #failedAt: { token: T | undefined } | undefined;
+  #lastFailure: { token: T | undefined } | undefined;
   #failures = 0;
 
-  /** Consecutive failures without progress. */
+  /** The number of consecutive failures since the stream last made progress. */
   get failures(): number {
     return this.#failures;
   }
@@ -35,22 +41,26 @@ export class StreamPosition<T> {
     return backOff(this.#failures - 1, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
   }
 
-  /** The stream has advanced since it was opened. */
+  /** Resets the count of failures. Call it when the stream has advanced. */
   progressed(): void {
     this.#failures = 0;
-    this.#failedAt = undefined;
+    this.#lastFailure = undefined;
   }
 
-  /** @param token position of the stream; undefined: it was to start now */
-  failed(error: unknown, token: T | undefined): Verdict {
+  /**
+   * Records a failure of the change stream, and returns whether to reopen it at the same position, or to treat that
+   * position as lost.
+   * @param token the stream's resume token, or undefined if the stream was started at the current time
+   */
+  failed(error: unknown, token: T | undefined): StreamRecovery {
     this.#failures += 1;
     if (isTokenLost(error)) return "lost";
-    // An unreachable server says nothing about the position.
+    // A connection error is not caused by the stream's position, so the stream is reopened at the same position.
     if (isServerOutOfReach(error)) return "open again";
-    const isSecond =
-      this.#failedAt !== undefined && isSamePosition(this.#failedAt.token, token);
-    this.#failedAt = { token };
-    return isSecond ? "lost" : "open again";
+    const isRepeatedFailure =
+      this.#lastFailure !== undefined && isSamePosition(this.#lastFailure.token, token);
+    this.#lastFailure = { token };
+    return isRepeatedFailure ? "lost" : "open again";
   }
 }
 

@@ -1,50 +1,58 @@
-/** A sweep writes a barrier row, and waits until the change stream has read it. So it publishes only what the stream has missed. */
+/**
+ * Lets the sweep, the search for unpublished outbox rows, wait until the change stream has caught up. The sweep inserts
+ * a marker row, the barrier, and waits until the stream has read it. An earlier row that is still unpublished then was
+ * really missed by the stream.
+ */
 import { type Deferred, deferred } from "../util/values/deferred.ts";
 
 /**
- * The sweep stops waiting for a change stream without progress after this time, in milliseconds. Some events may then be
- * sent twice, but none are lost.
+ * A change stream without progress for this long counts as stalled. The relay then searches the outboxes for
+ * unpublished rows without waiting for the stream. Some events may be sent twice, but none is lost.
  */
-export const STALLED_MS = 5_000;
-const CHECK_MS = 250;
+export const STREAM_STALL_TIMEOUT_MS = 5_000;
+const STALL_CHECK_INTERVAL_MS = 250;
 
 export class SweepBarriers {
-  readonly #waiting = new Map<string, Deferred<void>>();
-  /** Milliseconds since the change stream last made progress. */
+  readonly #pendingBarriers = new Map<string, Deferred<void>>();
+  /** Returns the milliseconds since the change stream last made progress. */
   readonly #stalledMs: () => number;
-  #closedBecause: string | undefined;
+  #closeReason: string | undefined;
 
   constructor(stalledMs: () => number) {
     this.#stalledMs = stalledMs;
   }
 
-  /** Resolves when the change stream has read the barrier or has stalled. Rejects if the barrier will never arrive. */
+  /**
+   * Resolves when the change stream has read the barrier (the marker row with this id), or has stalled. Rejects if the
+   * stream ends or restarts first.
+   */
   wait(id: string): Promise<void> {
-    if (this.#closedBecause !== undefined)
-      return Promise.reject(new Error(this.#closedBecause));
+    if (this.#closeReason !== undefined)
+      return Promise.reject(new Error(this.#closeReason));
     const barrier = deferred<void>();
     const timer = setInterval(() => {
-      if (this.#stalledMs() >= STALLED_MS) barrier.resolve();
-    }, CHECK_MS);
-    this.#waiting.set(id, barrier);
+      if (this.#stalledMs() >= STREAM_STALL_TIMEOUT_MS) barrier.resolve();
+    }, STALL_CHECK_INTERVAL_MS);
+    this.#pendingBarriers.set(id, barrier);
     return barrier.promise.finally(() => {
       clearInterval(timer);
-      this.#waiting.delete(id);
+      this.#pendingBarriers.delete(id);
     });
   }
 
   passed(id: string): void {
-    this.#waiting.get(id)?.resolve();
+    this.#pendingBarriers.get(id)?.resolve();
   }
 
-  /** The change stream has ended: rejects current and future waits. */
+  /** Rejects all current and future calls of `wait`. Call it when the change stream has ended. */
   close(reason: string): void {
-    this.#closedBecause = reason;
+    this.#closeReason = reason;
     this.cut(reason);
   }
 
-  /** Rejects current waits. */
+  /** Rejects the current calls of `wait`, but not future calls. */
   cut(reason: string): void {
-    for (const barrier of this.#waiting.values()) barrier.reject(new Error(reason));
+    for (const barrier of this.#pendingBarriers.values())
+      barrier.reject(new Error(reason));
   }
 }

@@ -1,18 +1,19 @@
 /**
- * The rows whose outcome the sweep waits for. It is told before their receipts are written: otherwise one database that refuses
- * writes would delay the sweep of all.
+ * Lets the sweep (the search for unpublished rows) wait for RabbitMQ's response to one row, the probe, before it
+ * retries similar rows. The promise resolves before that response is stored in MongoDB. Otherwise one database whose
+ * writes fail would delay the sweep of all databases.
  */
 import type { Outcome } from "../amqp/publisher.ts";
 
 export class SweepProbes {
-  readonly #waiting = new Map<string, (outcome: Outcome) => void>();
+  readonly #resolvers = new Map<string, (outcome: Outcome) => void>();
 
   add(rowId: string): Promise<Outcome> {
-    return new Promise((resolve) => this.#waiting.set(rowId, resolve));
+    return new Promise((resolve) => this.#resolvers.set(rowId, resolve));
   }
 
   resolve(rowId: string, outcome: Outcome): void {
-    this.#waiting.get(rowId)?.(outcome);
-    this.#waiting.delete(rowId);
+    this.#resolvers.get(rowId)?.(outcome);
+    this.#resolvers.delete(rowId);
   }
 }

@@ -1,95 +1,114 @@
 /**
- * Decides which part of an outbox the sweep has to read. Times are those of the cluster, which only move forward, in all
- * its nodes.
+ * Decides which part of an outbox the sweep (the periodic search for unpublished rows) must read. Positions are MongoDB
+ * cluster times, which only move forward on all servers.
  *
- * Every row is read twice: soon after it has arrived, and again when no transaction can add an earlier one any more.
- * The second reading moves the stored time from which the next relay begins.
+ * Every row is read twice: soon after its insert, and again when no open transaction can commit an earlier row any
+ * more. The second read advances the stored position from which the next relay starts.
  */
 
 /**
- * A row gets its time of arrival at its insert, but is visible only after its commit, at most this many milliseconds later:
- * MongoDB aborts transactions that are older than 60 s, and looks for them every 30 s.
+ * The longest time between a row's insert, which sets its timestamp, and the commit that makes the row visible. MongoDB
+ * aborts transactions that are older than 60 s, and checks for them every 30 s.
  */
 export const LONGEST_TRANSACTION_MS = 120_000;
 
 /**
- * The latest time before which no more rows can appear. Measured by the process's monotonic clock, so that a server
- * whose clock jumps can't move it too far.
+ * Tracks the horizon: the latest cluster time before which no more rows can be committed. This is the cluster time of
+ * about two minutes ago. The two minutes are measured on the process's monotonic clock, so that a jump of MongoDB's
+ * clock can't move the horizon too far.
  */
-export class Horizon {
-  readonly #longestMs: number;
-  #seen: { time: bigint; at: number }[] = [];
+export class CommitHorizon {
+  readonly #longestTransactionMs: number;
+  #samples: { time: bigint; at: number }[] = [];
 
-  constructor(longestMs = LONGEST_TRANSACTION_MS) {
-    this.#longestMs = longestMs;
+  constructor(longestTransactionMs = LONGEST_TRANSACTION_MS) {
+    this.#longestTransactionMs = longestTransactionMs;
   }
 
   /**
-   * @param time the cluster's time at the monotonic time `now`, in milliseconds
-   * @returns undefined: not known yet
+   * Records the current cluster time, and returns the latest cluster time before which no more rows can be committed.
+   * @param now the current time on the monotonic clock, in milliseconds
+   * @returns undefined until a recorded time is older than the longest possible transaction
    */
   at(now: number, time: bigint): bigint | undefined {
-    this.#seen.push({ time, at: now });
-    const reached = this.#seen.findLastIndex(({ at }) => now - at >= this.#longestMs);
-    if (reached > 0) this.#seen = this.#seen.slice(reached);
-    return reached < 0 ? undefined : this.#seen[0]?.time;
+    this.#samples.push({ time, at: now });
+    const oldEnoughIndex = this.#samples.findLastIndex(
+      ({ at: sampledAt }) => now - sampledAt >= this.#longestTransactionMs,
+    );
+    if (oldEnoughIndex > 0) this.#samples = this.#samples.slice(oldEnoughIndex);
+    return oldEnoughIndex < 0 ? undefined : this.#samples[0]?.time;
   }
 }
 
-interface Reading {
+interface ScanStart {
   after: bigint;
   done: () => void;
 }
 
-/** Whether the sweep goes on where the last one has stopped. */
+/**
+ * Decides whether a sweep (a search for unpublished rows) continues where the previous sweep stopped, or reads an older
+ * part of the outbox again.
+ */
 export class SweepRange {
-  readonly #horizon: Horizon;
-  readonly #monotonic: () => number;
-  /** The outboxes that were read since the last `startOver`. undefined: it was never called. */
-  #readSince: Set<string> | undefined;
+  readonly #horizon: CommitHorizon;
+  readonly #monotonicClock: () => number;
+  /**
+   * The databases whose outbox was scanned since the last call of `startOver`. It is undefined if `startOver` was never
+   * called.
+   */
+  #rescannedDatabases: Set<string> | undefined;
 
-  /** @param continues the change stream goes on where that of the last relay has stopped, and so does the sweep */
-  constructor(horizon: Horizon, monotonic: () => number, continues: boolean) {
+  /**
+   * @param isResuming true if the change stream resumes at the previous relay's position, so that the scan of the
+   * outboxes can resume too
+   */
+  constructor(horizon: CommitHorizon, monotonicClock: () => number, isResuming: boolean) {
     this.#horizon = horizon;
-    this.#monotonic = monotonic;
-    if (!continues) this.startOver();
+    this.#monotonicClock = monotonicClock;
+    if (!isResuming) this.startOver();
   }
 
   /**
-   * Everything after the stored time is read again: the change stream has lost its position and may have missed transactions
-   * that were open, or a backup was restored.
+   * Makes the next scan of each outbox reread all rows that are not yet verified as finished. Call it when a backup was
+   * restored, or when the change stream has lost its position and may have missed transactions that were still open.
    */
   startOver(): void {
-    this.#readSince = new Set();
+    this.#rescannedDatabases = new Set();
   }
 
   horizon(time: bigint): bigint | undefined {
-    return this.#horizon.at(this.#monotonic(), time);
+    return this.#horizon.at(this.#monotonicClock(), time);
   }
   /**
-   * Returns the time after which the sweep reads this outbox, which is never before `least`. Call `done` after reading; it has no
-   * effect if `startOver` was called in between.
-   * @param read how far the last sweep came
+   * Returns the time after which the outbox must be scanned, which is never before `earliestTime`. Call the returned
+   * `done` after the scan. That call has no effect if `startOver` was called in between.
+   * @param lastReadTime the time up to which the previous scan has read
    */
-  begin(database: string, read: bigint, least: bigint): Reading {
-    const since = this.#readSince;
-    const goesOn = since?.has(database) ?? true;
+  begin(database: string, lastReadTime: bigint, earliestTime: bigint): ScanStart {
+    const rescannedDatabases = this.#rescannedDatabases;
+    const canResume = rescannedDatabases?.has(database) ?? true;
     return {
-      after: goesOn && read > least ? read : least,
-      done: () => void since?.add(database),
+      after: canResume && lastReadTime > earliestTime ? lastReadTime : earliestTime,
+      done: () => void rescannedDatabases?.add(database),
     };
   }
 }
 
-export interface Arrival {
+export interface ScannedRow {
   arrived: bigint;
-  /** It has a receipt, or was left to the sweep, or has failed. */
+  /** True if the row is recorded as published, is marked as waiting for a retry, or has failed permanently. */
   isFinished: boolean;
 }
 
-/** @param rows in order of arrival @returns the time up to which all are finished, or `after` */
-export function settledUpTo(after: bigint, rows: readonly Arrival[]): bigint {
-  const open = rows.find(({ isFinished }) => !isFinished);
-  const settled = open ? rows.filter(({ arrived }) => arrived < open.arrived) : rows;
-  return settled.at(-1)?.arrived ?? after;
+/**
+ * Returns the insert time up to which all rows are finished, or `after` if the first row is unfinished. For example,
+ * for rows with the times 5 (finished), 6 (unfinished) and 7 (finished), the result is 5.
+ * @param rows the rows, ordered by their insert time `arrived`
+ */
+export function computeFinishedUpTo(after: bigint, rows: readonly ScannedRow[]): bigint {
+  const firstUnfinished = rows.find(({ isFinished }) => !isFinished);
+  const finishedRows = firstUnfinished
+    ? rows.filter(({ arrived }) => arrived < firstUnfinished.arrived)
+    : rows;
+  return finishedRows.at(-1)?.arrived ?? after;
 }

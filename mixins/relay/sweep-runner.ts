@@ -1,47 +1,61 @@
-/** Carries out the steps of the sweep on MongoDB. */
+/**
+ * Runs the sweep, the relay's search for unpublished outbox rows. The generator `sweep` yields the steps, and this
+ * class executes them on MongoDB.
+ */
 import type { Db, Filter, FindCursor, MongoClient, WithId } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { publicationTimes } from "../outbox/receipts.ts";
 import { OUTBOX, type OutboxRow, REFUSED } from "../outbox/row.ts";
 import { newId } from "../util/values/ids.ts";
-import { clusterTime, readPosition, savePosition, scanOutbox } from "./scan-outbox.ts";
+import {
+  readClusterTime,
+  readPosition,
+  savePosition,
+  scanOutbox,
+} from "./scan-outbox.ts";
 import {
   type BarrierRow,
+  type SweepContext,
+  type SweepResult,
   type SweepStep,
-  type SweepView,
-  type Swept,
   sweep,
 } from "./sweep.ts";
 
-export interface SweepRunnerOptions extends SweepView {
+export interface SweepRunnerOptions extends SweepContext {
   client: MongoClient;
-  /** `{prefix}_relay`. */
+  /** The name of the relay's database, such as `app_relay`. */
   relayDatabase: string;
+  /**
+   * Called with true before the sweep loads the rows that it will publish, and with false after it has published them.
+   */
   publishing: (on: boolean) => void;
-  /** Waits for room and publishes the row. Returns undefined if that is no longer necessary. */
+  /**
+   * Waits until the publisher has capacity, and publishes the row. Returns undefined if the row was not sent, for
+   * example because it is already in progress.
+   */
   publish: (
     database: string,
     row: OutboxRow,
   ) => Promise<{ outcome: Promise<Outcome> } | undefined>;
-  /** Resolves when the change stream has read the barrier or has stalled. */
+  /** Resolves when the change stream has read the barrier (the marker row with this id), or has stalled. */
   barrierPassed: (id: string) => Promise<void>;
 }
 
 export class SweepRunner {
   readonly #options: SweepRunnerOptions;
   #cursor: FindCursor<WithId<OutboxRow>> | undefined;
-  #cursorOf: Filter<OutboxRow> | undefined;
+  #cursorFilter: Filter<OutboxRow> | undefined;
 
   constructor(options: SweepRunnerOptions) {
     this.#options = options;
   }
 
-  async run(): Promise<Swept> {
+  async run(): Promise<SweepResult> {
     const steps = sweep(this.#options);
     try {
       let next = steps.next();
-      while (!next.done) next = steps.next(await this.#carryOut(next.value));
+      while (!next.done) next = steps.next(await this.#execute(next.value));
       return next.value;
     } finally {
       this.#options.publishing(false);
@@ -49,17 +63,17 @@ export class SweepRunner {
     }
   }
 
-  async #carryOut(step: SweepStep): Promise<unknown> {
+  async #execute(step: SweepStep): Promise<unknown> {
     const { publishing, publish } = this.#options;
     switch (step.do) {
       case "ids": {
-        const found = this.#outbox(step.database).find(step.filter, {
+        const cursor = this.#outbox(step.database).find(step.filter, {
           projection: { _id: 1 },
         });
-        return (await found.limit(step.limit).toArray()).map((row) => row._id);
+        return (await cursor.limit(step.limit).toArray()).map((row) => row._id);
       }
       case "time":
-        return clusterTime(this.#options.client);
+        return readClusterTime(this.#options.client);
       case "position":
         return readPosition(this.#db(step.database));
       case "scan":
@@ -67,7 +81,7 @@ export class SweepRunner {
       case "save":
         return savePosition(this.#db(step.database), step.position);
       case "rows":
-        return this.#rows(step.database, step.ids);
+        return this.#loadUnpublishedRows(step.database, step.ids);
       case "types":
         return this.#outbox(step.database).distinct("eventType", step.filter);
       case "refused keys":
@@ -75,52 +89,60 @@ export class SweepRunner {
       case "now":
         return Date.now();
       case "barrier":
-        return this.#barrier();
+        return this.#writeBarrierAndWait();
       case "publishing":
         return publishing(step.on);
       case "publish":
         return { sent: (await publish(step.database, step.row)) !== undefined };
       case "probe": {
-        const sent = await publish(step.database, step.row);
-        return { sent: sent !== undefined, outcome: await sent?.outcome };
+        const publication = await publish(step.database, step.row);
+        return { sent: publication !== undefined, outcome: await publication?.outcome };
       }
       case "next":
-        return this.#next(step.database, step.filter);
+        return this.#readNextRow(step.database, step.filter);
     }
   }
 
-  async #barrier(): Promise<void> {
-    const { client, relayDatabase, barrierPassed } = this.#options;
+  async #writeBarrierAndWait(): Promise<void> {
+    const { client, relayDatabase, barrierPassed: waitForBarrier } = this.#options;
     const id = newId();
-    const passed = barrierPassed(id);
-    // If the insert fails, nobody waits for the barrier.
-    passed.catch(() => {});
+    const barrierRead = waitForBarrier(id);
+    // Prevents an unhandled rejection, because the promise is never awaited if one of the writes below fails.
+    barrierRead.catch(() => {});
     const barriers = ownCollection<BarrierRow>(client.db(relayDatabase), OUTBOX);
-    // The previous barrier is no longer needed, whether it was read or not.
+    // Deletes the previous barrier, a marker row with `fence: true`. It is not needed any more, even if the change
+    // stream has not read it.
     await barriers.deleteMany({ fence: true });
-    // The fields by which the stream recognises a row.
+    // The marker row needs empty `eventId`, `meta` and `body` fields, because the change stream's filter selects only
+    // documents with these fields.
     await barriers.insertOne({ _id: id, fence: true, eventId: "", meta: {}, body: "" });
-    await passed;
+    await barrierRead;
   }
 
-  async #rows(database: string, ids: readonly string[]): Promise<OutboxRow[]> {
+  async #loadUnpublishedRows(
+    database: string,
+    ids: readonly string[],
+  ): Promise<OutboxRow[]> {
     const rows = await this.#outbox(database)
       .find({ _id: { $in: [...ids] }, failed: { $exists: false } })
       .sort({ _id: 1 })
       .toArray();
-    const published = await publicationTimes(this.#db(database), ids);
-    return rows.filter(({ _id, waits }) => waits !== undefined || !published.has(_id));
+    const publishedAt = await publicationTimes(this.#db(database), ids);
+    return rows.filter(({ _id, waits }) => waits !== undefined || !publishedAt.has(_id));
   }
 
-  /** Keeps a single open cursor. The sweep reads a query to its end, or abandons it for another one. */
-  async #next(
+  /**
+   * Returns the next row that matches the filter. Only one cursor is kept open, so a call with another filter closes
+   * the previous cursor.
+   */
+  async #readNextRow(
     database: string,
     filter: Filter<OutboxRow>,
   ): Promise<OutboxRow | undefined> {
-    if (filter !== this.#cursorOf) {
+    if (filter !== this.#cursorFilter) {
       await this.#closeCursor();
       this.#cursor = this.#outbox(database).find(filter);
-      this.#cursorOf = filter;
+      this.#cursorFilter = filter;
     }
     return (await this.#cursor?.next()) ?? undefined;
   }
@@ -128,7 +150,7 @@ export class SweepRunner {
   async #closeCursor(): Promise<void> {
     await this.#cursor?.close().catch(() => {});
     this.#cursor = undefined;
-    this.#cursorOf = undefined;
+    this.#cursorFilter = undefined;
   }
 
   #db(name: string): Db {

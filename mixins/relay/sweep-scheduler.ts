@@ -1,12 +1,15 @@
-/** Runs one sweep at a time: regularly, when the change stream has stalled, and when refused rows are due. */
+/**
+ * Schedules the sweep, the relay's search for unpublished outbox rows. A sweep runs at a fixed interval, when the
+ * change stream has stalled, and when rows that RabbitMQ refused are due for a retry. Only one sweep runs at a time.
+ */
 import type { Logger } from "../contracts/tools.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import type { RowPublisher } from "./row-publisher.ts";
-import { STALLED_MS } from "./sweep-barriers.ts";
+import { STREAM_STALL_TIMEOUT_MS } from "./sweep-barriers.ts";
 import { SweepRunner, type SweepRunnerOptions } from "./sweep-runner.ts";
 
-/** Interval for checking whether refused rows are due. */
-const REFUSED_MS = 500;
+/** How often the scheduler checks whether rows that RabbitMQ refused are due for a retry. */
+const RETRY_CHECK_INTERVAL_MS = 500;
 
 interface SweepSchedulerOptions
   extends Omit<SweepRunnerOptions, "isKnown" | "publishing" | "publish"> {
@@ -17,26 +20,26 @@ interface SweepSchedulerOptions
 
 export class SweepScheduler {
   readonly #options: SweepSchedulerOptions;
-  readonly #sweep: SweepRunner;
-  #sweeping: Promise<void> | undefined;
-  /** The current sweep has skipped some rows. */
-  #hasLeftOut = false;
+  readonly #runner: SweepRunner;
+  #currentSweep: Promise<void> | undefined;
+  /** True if the current search has skipped unpublished rows because the writes to their database are failing. */
+  #hasSkippedRows = false;
 
   constructor(options: SweepSchedulerOptions) {
     const { rowPublisher, onRow } = options;
     this.#options = options;
-    this.#sweep = new SweepRunner({
+    this.#runner = new SweepRunner({
       ...options,
       isKnown: (id) => rowPublisher.pipeline.isKnown(id),
-      publishing: (on) => rowPublisher.pipeline.sweepPublishes(on),
+      publishing: (isPublishing) => rowPublisher.pipeline.sweepPublishes(isPublishing),
       publish: async (database, row) => {
         onRow(database);
         await rowPublisher.window.room();
         if (rowPublisher.window.isHeldBack(database)) {
-          this.#hasLeftOut = true;
+          this.#hasSkippedRows = true;
           return undefined;
         }
-        // There are none if the row is in progress, or has just been finished.
+        // The pipeline returns no commands if the row is already being published, or has just been finished.
         const commands = rowPublisher.pipeline.swept(row._id);
         if (commands.length === 0) return undefined;
         const outcome = rowPublisher.probes.add(row._id);
@@ -50,41 +53,48 @@ export class SweepScheduler {
     const { refusals } = this.#options.rowPublisher.outcomes;
     return [
       setInterval(() => this.run(), sweepMs),
-      setInterval(() => stalledMs() >= STALLED_MS && this.run(), STALLED_MS / 2),
-      setInterval(() => refusals.isDue(performance.now()) && this.run(), REFUSED_MS),
+      setInterval(
+        () => stalledMs() >= STREAM_STALL_TIMEOUT_MS && this.run(),
+        STREAM_STALL_TIMEOUT_MS / 2,
+      ),
+      setInterval(
+        () => refusals.isDue(performance.now()) && this.run(),
+        RETRY_CHECK_INTERVAL_MS,
+      ),
     ];
   }
 
-  /** Does nothing while a sweep runs. */
+  /** Starts a sweep (a search for unpublished rows), unless one is already running. */
   run(): void {
-    if (this.#sweeping || !this.#options.mayGoOn()) return;
-    this.#sweeping = this.#sweepOnce().finally(() => {
-      this.#sweeping = undefined;
+    if (this.#currentSweep || !this.#options.mayGoOn()) return;
+    this.#currentSweep = this.#sweepOnce().finally(() => {
+      this.#currentSweep = undefined;
     });
   }
 
-  /** Begins a sweep after the present one. */
+  /** Waits until the current sweep (a search for unpublished rows) has ended, and then starts a new one. */
   async runNext(): Promise<void> {
-    await this.#sweeping;
+    await this.#currentSweep;
     this.run();
   }
 
   async #sweepOnce(): Promise<void> {
-    const { rowPublisher, logger, mayGoOn } = this.#options;
+    const { rowPublisher, logger, mayGoOn: shouldContinue } = this.#options;
     const { pipeline } = rowPublisher;
     const { refusals, counts } = rowPublisher.outcomes;
     try {
       const gaps = pipeline.sweepBegins();
-      this.#hasLeftOut = false;
+      this.#hasSkippedRows = false;
       refusals.sweepBegins();
-      const { sent, isComplete, refused } = await this.#sweep.run();
+      const { sent: sentCount, isComplete, refused } = await this.#runner.run();
       refusals.sweepEnds(refused, performance.now());
-      if (isComplete && !this.#hasLeftOut) pipeline.sweepEnds(gaps);
-      counts.swept += sent;
-      if (sent > 0) logger.info(`Relay: the sweep published ${sent} rows.`);
+      if (isComplete && !this.#hasSkippedRows) pipeline.sweepEnds(gaps);
+      counts.swept += sentCount;
+      if (sentCount > 0) logger.info(`Relay: the sweep published ${sentCount} rows.`);
     } catch (error) {
       refusals.sweepFailed(performance.now());
-      if (mayGoOn()) logger.warn(`Relay: sweep not finished (${messageOfError(error)}).`);
+      if (shouldContinue())
+        logger.warn(`Relay: sweep not finished (${messageOfError(error)}).`);
     }
   }
 }

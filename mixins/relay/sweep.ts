@@ -1,9 +1,12 @@
 /**
- * The safety path, which finds rows that the change stream has not published. The sweep notes its candidates and sends a
- * barrier row through the change stream. When the change stream has read the barrier, the sweep publishes those candidates that
- * are still unpublished. This needs no clock, and it never overtakes a slow change stream; a stalled one is not waited for.
+ * The sweep finds and publishes the outbox rows that the change stream has missed:
+ * 1. It collects the ids of unpublished rows, the candidates.
+ * 2. It inserts a marker row, the barrier, and waits until the change stream has read it or has stalled.
+ * 3. It publishes the candidates that are still unpublished. So it does not overtake a slow stream, and needs no
+ *    clock for that.
  *
- * It is a generator of steps. `SweepRunner` carries them out on MongoDB, and the simulation on its own store.
+ * The sweep is a generator that yields its I/O as steps. `SweepRunner` executes them on MongoDB, and the simulation
+ * tests on their own store.
  */
 import type { Filter } from "mongodb";
 import type { Outcome } from "../amqp/publisher.ts";
@@ -15,14 +18,17 @@ import {
   RETURNED,
 } from "../outbox/row.ts";
 import {
+  computeBackoffMs,
+  computeWaitMs,
   FIRST_PAUSE_MS,
-  pauseAfter,
-  type StillRefused,
-  waitOf,
+  type RefusedKey,
 } from "./refusal-backoff.ts";
 import type { SweepRange } from "./sweep-range.ts";
 
-/** A row that shows the sweep how far the change stream has read. Stored in the relay's own database. */
+/**
+ * A marker row that the relay inserts into its own outbox. When the change stream delivers it, the stream has read all
+ * earlier commits.
+ */
 export interface BarrierRow {
   _id: string;
   fence: true;
@@ -32,72 +38,84 @@ export interface BarrierRow {
 }
 
 /**
- * Maximum number of candidates per database and round. It must exceed the number of rows in progress, or a round might find only
- * those. They are at most twice the largest window (`RELAY_WINDOW`, 10,000).
+ * The maximum number of unpublished rows that one query collects from an outbox. It must exceed the number of rows
+ * being published, or the query might find only those rows. At most 20,000 rows are being published, twice the maximum
+ * of the setting `RELAY_WINDOW`.
  */
-const ROUND = 25_000;
-/** Rows read at once; with the largest events this is 12 MB. */
-const CHUNK = 50;
-/** Maximum number of refused rows that are sent again before the next outcome is awaited. */
-const BURST = 64;
+const MAX_CANDIDATES = 25_000;
+/** The number of complete outbox rows that are read at once. With the largest events, this is 12 MB. */
+const ROWS_PER_READ = 50;
+/** The maximum number of refused (nacked) rows that are resent before the relay waits for RabbitMQ's response. */
+const MAX_BURST_SIZE = 64;
 
-/** How far an outbox has been read, by the cluster's time. */
+/** How far an outbox has been searched for unpublished rows. Both values are MongoDB cluster times. */
 export interface SweepPosition {
-  /** Every row that has arrived up to then is finished (see `Arrival`), and no more can arrive. */
+  /**
+   * Every row up to this time is published, failed or waiting for a retry, and no open transaction can still commit an
+   * earlier row.
+   */
   verified: bigint;
-  /** How far the last sweep came. */
+  /**
+   * The time up to which the previous search has read. An open transaction may still commit a row with an earlier time.
+   */
   read: bigint;
 }
-const NOWHERE: SweepPosition = { verified: 0n, read: 0n };
-/** A part of an outbox, by time of arrival. */
-export interface Scan {
+const START_POSITION: SweepPosition = { verified: 0n, read: 0n };
+/** The part of an outbox to scan, as a range of insert times (MongoDB cluster times). */
+export interface ScanRange {
   after: bigint;
-  /** undefined: to the end. */
+  /** The last insert time to include. If it is undefined, the scan reads to the end of the outbox. */
   until?: bigint;
-  /** The scan stops when it has found this many rows. It may return more, because it reads whole pages. */
+  /** The scan stops when it has found this many unpublished rows. It may return more, because it reads whole pages. */
   limit: number;
 }
-export interface Scanned {
-  /** The unfinished rows, oldest first. */
+export interface ScanResult {
+  /** The ids of the rows that still have to be published, oldest first. */
   ids: string[];
-  /** Every earlier row of this part is finished. */
+  /** The insert time up to which the scanned range has no row that still has to be published. */
   upTo: bigint;
 }
 
-/** The answer to each step. */
-interface Answers {
-  /** The cluster's time. */
+/** The result type of each step that the `sweep` generator can yield, by the name of the step. */
+interface StepResults {
+  /** Reads MongoDB's current cluster time. */
   time: bigint;
   position: SweepPosition;
-  scan: Scanned;
-  /** Stores a new position. */
+  scan: ScanResult;
+  /** Stores how far the outbox has been scanned. */
   save: undefined;
-  /** Ids, at most `limit`. */
+  /** Reads the ids of the rows that match the step's filter, at most `limit` of them. */
   ids: string[];
-  /** Those of the rows that still have to be published, complete and ordered by id. */
+  /** Loads the rows with the given ids that still have to be published, ordered by id. */
   rows: OutboxRow[];
-  /** Distinct event types. */
+  /** Reads the distinct event types of the rows that match the step's filter. */
   types: string[];
-  /** Distinct routing keys of refused rows. */
+  /** Reads the distinct routing keys of the rows that RabbitMQ has refused. */
   "refused keys": string[];
-  /** The time by the clock that sets `refused.lastTriedAt`, in milliseconds. */
+  /** Reads the current time in milliseconds, from the same clock that sets a row's `refused.lastTriedAt`. */
   now: number;
-  /** Inserts a barrier and waits until the change stream has read it or has stalled. */
+  /** Inserts a marker row, and waits until the change stream has read it or has stalled. */
   barrier: undefined;
-  /** Announces the start or end of publishing. Rows that are finished in between must not be sent again. */
+  /**
+   * Marks the start or end of the sweep's publishing. A row that the change stream finishes in between must not be sent
+   * again.
+   */
   publishing: undefined;
-  /** Waits for room and publishes the row. `sent` is false if that is no longer necessary. */
+  /**
+   * Waits until the publisher has capacity, and publishes the row. `sent` is false if the row was skipped, for example
+   * as a duplicate.
+   */
   publish: { sent: boolean };
-  /** The same, but waits for the outcome. */
+  /** Publishes the row like the step `publish`, and also waits for RabbitMQ's response. */
   probe: { sent: boolean; outcome?: Outcome };
-  /** The next row of the query, or undefined at the end. */
+  /** Reads the next row that matches the step's filter. The result is undefined after the last row. */
   next: OutboxRow | undefined;
 }
 
 export type SweepStep =
   | { do: "time" }
   | { do: "position"; database: string }
-  | ({ do: "scan"; database: string } & Scan)
+  | ({ do: "scan"; database: string } & ScanRange)
   | { do: "save"; database: string; position: Partial<SweepPosition> }
   | { do: "ids"; database: string; filter: Filter<OutboxRow>; limit: number }
   | { do: "rows"; database: string; ids: readonly string[] }
@@ -110,62 +128,70 @@ export type SweepStep =
   | { do: "probe"; database: string; row: OutboxRow }
   | { do: "next"; database: string; filter: Filter<OutboxRow> };
 
-export interface SweepView {
+export interface SweepContext {
   databases: readonly string[];
   range: SweepRange;
-  /** The row is in progress, or was finished since the sweep started publishing. */
+  /**
+   * Returns whether the row must be skipped, because it is being published or has finished since the sweep began to
+   * publish.
+   */
   isKnown: (id: string) => boolean;
   mayGoOn: () => boolean;
 }
 
-export interface Swept {
-  /** Number of rows sent. */
+export interface SweepResult {
+  /** The number of rows that were sent to RabbitMQ. */
   sent: number;
-  /** False: the sweep was interrupted, so rows may remain. */
+  /** False if the search was interrupted, so that unpublished rows may remain. */
   isComplete: boolean;
-  refused: StillRefused[];
+  refused: RefusedKey[];
 }
 
-export type Sweep = Generator<SweepStep, Swept, unknown>;
+export type SweepSteps = Generator<SweepStep, SweepResult, unknown>;
 
-function* ask<K extends SweepStep["do"]>(
+function* runStep<K extends SweepStep["do"]>(
   step: Extract<SweepStep, { do: K }> & { do: K },
-): Generator<SweepStep, Answers[K], unknown> {
-  return (yield step) as Answers[K];
+): Generator<SweepStep, StepResults[K], unknown> {
+  return (yield step) as StepResults[K];
 }
 
-export function* sweep(given: SweepView): Sweep {
-  let sent = 0;
+export function* sweep(options: SweepContext): SweepSteps {
+  let sentCount = 0;
   let isComplete = true;
-  // Once this has returned false, it stays false, so that an interrupted sweep never counts as complete.
-  const mayGoOn = (): boolean => {
-    isComplete &&= given.mayGoOn();
+  // After this function has returned false once, it always returns false, so that an interrupted search never counts as
+  // complete.
+  const shouldContinue = (): boolean => {
+    isComplete &&= options.mayGoOn();
     return isComplete;
   };
-  const view = { ...given, mayGoOn };
+  const context = { ...options, mayGoOn: shouldContinue };
   for (;;) {
-    const candidates = yield* findCandidates(view);
+    const candidates = yield* findCandidates(context);
     if (candidates.length === 0) break;
-    yield* ask<"barrier">({ do: "barrier" });
-    yield* ask<"publishing">({ do: "publishing", on: true });
-    const published = yield* publishStill(view, candidates);
-    yield* ask<"publishing">({ do: "publishing", on: false });
-    sent += published;
-    if (published === 0 || !mayGoOn()) break;
+    yield* runStep<"barrier">({ do: "barrier" });
+    yield* runStep<"publishing">({ do: "publishing", on: true });
+    const publishedCount = yield* publishCandidates(context, candidates);
+    yield* runStep<"publishing">({ do: "publishing", on: false });
+    sentCount += publishedCount;
+    if (publishedCount === 0 || !shouldContinue()) break;
   }
-  const databases = yield* findWaiting(view);
-  sent += yield* retryReturned({ ...view, databases });
-  const refused: StillRefused[] = [];
+  const databases = yield* findDatabasesToRetry(context);
+  sentCount += yield* retryReturned({ ...context, databases });
+  const refusedKeys: RefusedKey[] = [];
   for (const database of databases)
-    for (const routingKey of yield* ask<"refused keys">({
+    for (const routingKey of yield* runStep<"refused keys">({
       do: "refused keys",
       database,
     })) {
-      const { published, waitMs } = yield* retryRefused(view, database, routingKey);
-      sent += published;
-      if (waitMs !== undefined) refused.push({ routingKey, waitMs });
+      const { published: publishedCount, waitMs } = yield* retryRefused(
+        context,
+        database,
+        routingKey,
+      );
+      sentCount += publishedCount;
+      if (waitMs !== undefined) refusedKeys.push({ routingKey, waitMs });
     }
-  return { sent, isComplete, refused };
+  return { sent: sentCount, isComplete, refused: refusedKeys };
 }
 
 interface Candidates {
@@ -177,157 +203,178 @@ function* findCandidates({
   databases,
   range,
   isKnown,
-}: SweepView): Generator<SweepStep, Candidates[], unknown> {
-  const found: Candidates[] = [];
-  const time = yield* ask<"time">({ do: "time" });
+}: SweepContext): Generator<SweepStep, Candidates[], unknown> {
+  const candidates: Candidates[] = [];
+  const time = yield* runStep<"time">({ do: "time" });
   const horizon = range.horizon(time);
   for (const database of databases) {
-    const requested = yield* ask<"ids">({
+    const requestedIds = yield* runStep<"ids">({
       do: "ids",
       database,
       filter: REQUESTED,
-      limit: ROUND,
+      limit: MAX_CANDIDATES,
     });
-    const missed = yield* missedRows(range, database, time, horizon);
-    const unknown = [...requested, ...missed].filter((id) => !isKnown(id));
-    if (unknown.length > 0) found.push({ database, ids: unknown });
+    const missedIds = yield* findMissedRows(range, database, time, horizon);
+    const candidateIds = [...requestedIds, ...missedIds].filter((id) => !isKnown(id));
+    if (candidateIds.length > 0) candidates.push({ database, ids: candidateIds });
   }
-  return found;
+  return candidates;
 }
 
-/** Finds new rows without a receipt: the change stream has not read them yet, or never will. */
-function* missedRows(
+/**
+ * Returns the ids of the new rows that are not recorded as published. The change stream has either missed them or not
+ * read them yet.
+ */
+function* findMissedRows(
   range: SweepRange,
   database: string,
   time: bigint,
   horizon: bigint | undefined,
 ): Generator<SweepStep, string[], unknown> {
-  const position = yield* ask<"position">({ do: "position", database });
-  // A position in the future comes from another cluster, whose clock was ahead: the data were moved here by a backup.
-  const { verified, read } = position.verified > time ? NOWHERE : position;
-  const old: string[] = [];
+  const position = yield* runStep<"position">({ do: "position", database });
+  // A stored position in the future is ignored. It comes from a backup of another cluster, whose clock was ahead.
+  const { verified, read } = position.verified > time ? START_POSITION : position;
+  const olderIds: string[] = [];
   if (horizon !== undefined && horizon > verified) {
-    const part = { after: verified, until: horizon, limit: ROUND };
-    const { ids, upTo } = yield* ask<"scan">({ do: "scan", database, ...part });
+    const olderRange = { after: verified, until: horizon, limit: MAX_CANDIDATES };
+    const { ids, upTo } = yield* runStep<"scan">({ do: "scan", database, ...olderRange });
     if (upTo > verified)
-      yield* ask<"save">({ do: "save", database, position: { verified: upTo } });
-    if (ids.length >= ROUND) return ids;
-    old.push(...ids);
+      yield* runStep<"save">({ do: "save", database, position: { verified: upTo } });
+    if (ids.length >= MAX_CANDIDATES) return ids;
+    olderIds.push(...ids);
   }
   const { after, done } = range.begin(database, read, horizon ?? verified);
-  const rest = { after, limit: ROUND };
-  const { ids, upTo } = yield* ask<"scan">({ do: "scan", database, ...rest });
-  // An idle outbox is not written to.
+  const recentRange = { after, limit: MAX_CANDIDATES };
+  const { ids, upTo } = yield* runStep<"scan">({ do: "scan", database, ...recentRange });
+  // The position is saved only if it has changed, so that an idle outbox causes no writes.
   if (upTo > after || upTo < read)
-    yield* ask<"save">({ do: "save", database, position: { read: upTo } });
+    yield* runStep<"save">({ do: "save", database, position: { read: upTo } });
   done();
-  return [...old, ...ids];
+  return [...olderIds, ...ids];
 }
 
-function* publishStill(
-  view: SweepView,
+function* publishCandidates(
+  context: SweepContext,
   candidates: Candidates[],
 ): Generator<SweepStep, number, unknown> {
-  let published = 0;
+  let publishedCount = 0;
   for (const { database, ids } of candidates) {
-    for (let at = 0; at < ids.length; at += CHUNK) {
-      const chunk = ids.slice(at, at + CHUNK);
-      for (const row of yield* ask<"rows">({ do: "rows", database, ids: chunk })) {
-        if (!view.mayGoOn()) return published;
-        if ((yield* ask<"publish">({ do: "publish", database, row })).sent) published++;
+    for (let offset = 0; offset < ids.length; offset += ROWS_PER_READ) {
+      const chunk = ids.slice(offset, offset + ROWS_PER_READ);
+      for (const row of yield* runStep<"rows">({ do: "rows", database, ids: chunk })) {
+        if (!context.mayGoOn()) return publishedCount;
+        if ((yield* runStep<"publish">({ do: "publish", database, row })).sent)
+          publishedCount++;
       }
     }
   }
-  return published;
+  return publishedCount;
 }
 
-/** The outboxes that hold returned or refused rows, which nearly none does. */
-function* findWaiting({ databases }: SweepView): Generator<SweepStep, string[], unknown> {
-  const waiting: string[] = [];
+/**
+ * Returns the databases whose outbox has rows that wait for a retry, for example because RabbitMQ returned them.
+ * Usually there are none.
+ */
+function* findDatabasesToRetry({
+  databases,
+}: SweepContext): Generator<SweepStep, string[], unknown> {
+  const databasesToRetry: string[] = [];
   for (const database of databases) {
-    const ids = yield* ask<"ids">({
+    const ids = yield* runStep<"ids">({
       do: "ids",
       database,
       filter: LEFT_TO_SWEEP,
       limit: 1,
     });
-    if (ids.length > 0) waiting.push(database);
+    if (ids.length > 0) databasesToRetry.push(database);
   }
-  return waiting;
+  return databasesToRetry;
 }
 
-/** Sends one probe per event type. If it succeeds, the other rows follow. */
-function* retryReturned(view: SweepView): Generator<SweepStep, number, unknown> {
-  let published = 0;
-  for (const database of view.databases) {
-    const types = yield* ask<"types">({ do: "types", database, filter: RETURNED });
+/**
+ * Retries the rows that RabbitMQ returned as unroutable. One row of each event type is tried first, and the rest follow
+ * only if it reaches a queue.
+ */
+function* retryReturned(context: SweepContext): Generator<SweepStep, number, unknown> {
+  let publishedCount = 0;
+  for (const database of context.databases) {
+    const types = yield* runStep<"types">({ do: "types", database, filter: RETURNED });
     for (const eventType of types)
-      published += yield* retryType(view, database, { ...RETURNED, eventType });
+      publishedCount += yield* retryEventType(context, database, {
+        ...RETURNED,
+        eventType,
+      });
   }
-  return published;
+  return publishedCount;
 }
 
-function* retryType(
-  view: SweepView,
+function* retryEventType(
+  context: SweepContext,
   database: string,
   filter: Filter<OutboxRow>,
 ): Generator<SweepStep, number, unknown> {
-  let published = 0;
+  let publishedCount = 0;
   for (;;) {
-    const row = yield* ask<"next">({ do: "next", database, filter });
-    if (!row || !view.mayGoOn()) return published;
-    if (published > 0) {
-      if ((yield* ask<"publish">({ do: "publish", database, row })).sent) published++;
+    const row = yield* runStep<"next">({ do: "next", database, filter });
+    if (!row || !context.mayGoOn()) return publishedCount;
+    if (publishedCount > 0) {
+      if ((yield* runStep<"publish">({ do: "publish", database, row })).sent)
+        publishedCount++;
       continue;
     }
-    const { sent, outcome } = yield* ask<"probe">({ do: "probe", database, row });
+    const { sent, outcome } = yield* runStep<"probe">({ do: "probe", database, row });
     if (!sent) continue;
-    if (outcome?.kind !== "routed") return published;
-    published++;
+    if (outcome?.kind !== "routed") return publishedCount;
+    publishedCount++;
   }
 }
 
 /**
- * Tries the first row when it is due. The others follow in bursts that double, until one is refused again: a queue with
- * room for a few must not cause another copy of all.
- * @returns `waitMs` if rows are left
+ * Retries the rows of one routing key that RabbitMQ has refused (nacked). The first row is sent when its pause is over.
+ * The other rows follow in bursts of doubling size, until a row is refused again. Sending all rows at once to a nearly
+ * full queue would give the other queues a duplicate of each row.
+ * @returns the number of rows sent, and the pause before the next retry if rows remain
  */
 function* retryRefused(
-  view: SweepView,
+  context: SweepContext,
   database: string,
   routingKey: string,
 ): Generator<SweepStep, { published: number; waitMs?: number }, unknown> {
   const filter = { ...REFUSED, "refused.routingKey": routingKey };
-  let published = 0;
-  for (let unawaited = 0; ; ) {
-    const row = yield* ask<"next">({ do: "next", database, filter });
-    if (!row || !view.mayGoOn()) return { published };
-    const isFirst = published === 0;
-    const waitMs = isFirst ? waitOf(row, yield* ask<"now">({ do: "now" })) : 0;
-    if (waitMs > 0) return { published, waitMs };
-    const state = yield* sendAgain(database, row, unawaited-- <= 0);
-    if (state === "left") return { published, waitMs: pauseAfterAnother(row, isFirst) };
-    // A row that is given up says nothing about the queue.
+  let publishedCount = 0;
+  for (let burstRemaining = 0; ; ) {
+    const row = yield* runStep<"next">({ do: "next", database, filter });
+    if (!row || !context.mayGoOn()) return { published: publishedCount };
+    const isFirst = publishedCount === 0;
+    const waitMs = isFirst ? computeWaitMs(row, yield* runStep<"now">({ do: "now" })) : 0;
+    if (waitMs > 0) return { published: publishedCount, waitMs };
+    const state = yield* resendRow(database, row, burstRemaining-- <= 0);
+    if (state === "left")
+      return { published: publishedCount, waitMs: computeNextPauseMs(row, isFirst) };
+    // A row that has failed permanently does not show whether the queue has space, so it does not start a burst.
     if (state === "given up") continue;
-    if (state === "taken") unawaited = Math.min(published, BURST - 1);
-    published++;
+    if (state === "taken") burstRemaining = Math.min(publishedCount, MAX_BURST_SIZE - 1);
+    publishedCount++;
   }
 }
 
-function* sendAgain(
+function* resendRow(
   database: string,
   row: OutboxRow,
   awaitsOutcome: boolean,
 ): Generator<SweepStep, "on its way" | "taken" | "left" | "given up", unknown> {
   if (!awaitsOutcome) {
-    const { sent } = yield* ask<"publish">({ do: "publish", database, row });
+    const { sent } = yield* runStep<"publish">({ do: "publish", database, row });
     return sent ? "on its way" : "left";
   }
-  const { outcome } = yield* ask<"probe">({ do: "probe", database, row });
+  const { outcome } = yield* runStep<"probe">({ do: "probe", database, row });
   if (!outcome || outcome.kind === "refused") return "left";
   return outcome.kind === "failed" ? "given up" : "taken";
 }
 
-/** The pause after another refusal. It is short if the queue has just accepted other rows, because it is being emptied then. */
-const pauseAfterAnother = ({ refused }: OutboxRow, isFirst: boolean): number =>
-  isFirst ? pauseAfter((refused?.count ?? 0) + 1) : FIRST_PAUSE_MS;
+/**
+ * Returns the pause after RabbitMQ has refused a row again. The pause is short if earlier rows were just accepted,
+ * because the queue is then draining.
+ */
+const computeNextPauseMs = ({ refused }: OutboxRow, isFirst: boolean): number =>
+  isFirst ? computeBackoffMs((refused?.count ?? 0) + 1) : FIRST_PAUSE_MS;

@@ -1,18 +1,21 @@
 /** One term of a simulated relay: what it reads, publishes, marks, sweeps and saves while it holds the lease. */
 
-import { FORGOTTEN_TOKEN } from "#backbone/operations";
+import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
 import type { Outcome } from "../../mixins/amqp/unconfirmed.ts";
 import { type OutboxRow, REFUSED } from "../../mixins/outbox/row.ts";
 import {
-  heldBy,
-  RELEASED,
-  renewed,
-  type Tenancy,
+  holderFilter,
+  type LocalLease,
+  RELEASE_UPDATE,
+  renewUpdate,
 } from "../../mixins/relay/lease-rules.ts";
-import type { Command, PublishPipeline } from "../../mixins/relay/publish-pipeline.ts";
+import type {
+  PipelineCommand,
+  PublishPipeline,
+} from "../../mixins/relay/publish-pipeline.ts";
 import type { RowChange } from "../../mixins/relay/row-updates.ts";
 import type { StreamPosition } from "../../mixins/relay/stream-position.ts";
-import type { Sweep, SweepStep, Swept } from "../../mixins/relay/sweep.ts";
+import type { SweepResult, SweepStep, SweepSteps } from "../../mixins/relay/sweep.ts";
 import { SweepRange } from "../../mixins/relay/sweep-range.ts";
 import type { Action, Caller } from "./network.ts";
 import type { Position } from "./parts.ts";
@@ -34,7 +37,7 @@ interface LeaderTermOptions {
   world: World;
   caller: Caller;
   holder: string;
-  tenancy: Tenancy;
+  tenancy: LocalLease;
   token: Position | undefined;
   onEnd: () => void;
 }
@@ -53,7 +56,7 @@ export class LeaderTerm {
   #isRenewing = false;
   #isAskingTime = false;
   #ended = false;
-  #sweep: Sweep | undefined;
+  #sweep: SweepSteps | undefined;
   #gaps: ReturnType<PublishPipeline<Position>["sweepBegins"]> = [];
   /** What the sweep wants done; undefined while it waits for an answer. */
   #step: SweepStep | undefined;
@@ -180,13 +183,14 @@ export class LeaderTerm {
     this.#next = undefined;
     world.network.request(
       caller,
-      () => world.store.changeLease(heldBy(holder, tenancy.epoch), FORGOTTEN_TOKEN),
+      () =>
+        world.store.changeLease(holderFilter(holder, tenancy.epoch), FORGET_TOKEN_UPDATE),
       () => {},
     );
     if (this.#barrier !== undefined) this.#endSweep();
   }
 
-  #carryOut(commands: readonly Command[], row: OutboxRow): void {
+  #carryOut(commands: readonly PipelineCommand[], row: OutboxRow): void {
     for (const command of commands) {
       if (command.do === "write-receipt")
         this.#marks.push({ row, outcome: command.outcome });
@@ -254,8 +258,8 @@ export class LeaderTerm {
       caller,
       () =>
         world.store.changeLease(
-          heldBy(holder, tenancy.epoch),
-          renewed(LEASE_MS, token as never),
+          holderFilter(holder, tenancy.epoch),
+          renewUpdate(LEASE_MS, token as never),
         ) !== undefined,
       (isOurs) => {
         this.#isRenewing = false;
@@ -278,16 +282,16 @@ export class LeaderTerm {
   #finish(): void {
     const { world, caller, holder, tenancy, onEnd } = this.#options;
     const passed = this.#pipeline.passedToken;
-    const filter = heldBy(holder, tenancy.epoch);
+    const filter = holderFilter(holder, tenancy.epoch);
     if (this.#isValid && passed !== undefined)
       world.network.request(
         caller,
-        () => world.store.changeLease(filter, renewed(LEASE_MS, passed as never)),
+        () => world.store.changeLease(filter, renewUpdate(LEASE_MS, passed as never)),
         () => {},
       );
     world.network.request(
       caller,
-      () => world.store.changeLease(filter, RELEASED),
+      () => world.store.changeLease(filter, RELEASE_UPDATE),
       () => {},
     );
     tenancy.lost();
@@ -307,7 +311,7 @@ export class LeaderTerm {
     this.#advance(this.#sweep.next());
   }
 
-  #advance(next: IteratorResult<SweepStep, Swept>): void {
+  #advance(next: IteratorResult<SweepStep, SweepResult>): void {
     if (next.done) {
       if (next.value.isComplete) this.#pipeline.sweepEnds(this.#gaps);
       return this.#endSweep();

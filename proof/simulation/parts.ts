@@ -15,11 +15,20 @@ import {
   deliverySteps,
   waitingSteps,
 } from "../../mixins/consumer/delivery-steps.ts";
-import { type Command, PublishPipeline } from "../../mixins/relay/publish-pipeline.ts";
-import { notPublished, nowPublished } from "../../mixins/relay/row-updates.ts";
-import { StreamPosition, type Verdict } from "../../mixins/relay/stream-position.ts";
-import { type Sweep, sweep } from "../../mixins/relay/sweep.ts";
-import { Horizon } from "../../mixins/relay/sweep-range.ts";
+import {
+  type PipelineCommand,
+  PublishPipeline,
+} from "../../mixins/relay/publish-pipeline.ts";
+import {
+  buildPublishedUpdate,
+  buildUnpublishedUpdate,
+} from "../../mixins/relay/row-updates.ts";
+import {
+  StreamPosition,
+  type StreamRecovery,
+} from "../../mixins/relay/stream-position.ts";
+import { type SweepSteps, sweep } from "../../mixins/relay/sweep.ts";
+import { CommitHorizon } from "../../mixins/relay/sweep-range.ts";
 
 /** A position in the change stream, which models a resume token. */
 export type Position = number;
@@ -32,9 +41,9 @@ export interface Parts {
   position: () => StreamPosition<Position>;
   unconfirmed: () => Unconfirmed<object>;
   messageOf: typeof messageOf;
-  nowPublished: typeof nowPublished;
-  notPublished: typeof notPublished;
-  horizon: () => Horizon;
+  nowPublished: typeof buildPublishedUpdate;
+  notPublished: typeof buildUnpublishedUpdate;
+  horizon: () => CommitHorizon;
   sweep: typeof sweep;
   deliverySteps: typeof deliverySteps;
   waitingSteps: typeof waitingSteps;
@@ -49,9 +58,9 @@ export const realParts: Parts = {
   position: () => new StreamPosition<Position>(),
   unconfirmed: () => new Unconfirmed<object>(),
   messageOf,
-  nowPublished,
-  notPublished,
-  horizon: () => new Horizon(LONGEST_TRANSACTION_MS),
+  nowPublished: buildPublishedUpdate,
+  notPublished: buildUnpublishedUpdate,
+  horizon: () => new CommitHorizon(LONGEST_TRANSACTION_MS),
   sweep,
   deliverySteps,
   waitingSteps,
@@ -67,7 +76,7 @@ class TokenBeforeConfirm extends PublishPipeline<Position> {
 }
 
 class ReceiptBeforeConfirm extends PublishPipeline<Position> {
-  override read(token: Position, id: string): readonly Command[] {
+  override read(token: Position, id: string): readonly PipelineCommand[] {
     return super
       .read(token, id)
       .flatMap((command) => [
@@ -78,7 +87,7 @@ class ReceiptBeforeConfirm extends PublishPipeline<Position> {
 }
 
 class OnlyOpenedAgain extends StreamPosition<Position> {
-  override failed(): Verdict {
+  override failed(): StreamRecovery {
     return "open again";
   }
 }
@@ -146,7 +155,7 @@ function* anyAnswerWillDo(...given: Parameters<typeof copySteps>): CopySteps {
   return undefined;
 }
 
-function* refusedForgotten(...given: Parameters<typeof sweep>): Sweep {
+function* refusedForgotten(...given: Parameters<typeof sweep>): SweepSteps {
   const steps = sweep(...given);
   let next = steps.next();
   while (!next.done)
@@ -155,7 +164,7 @@ function* refusedForgotten(...given: Parameters<typeof sweep>): Sweep {
 }
 
 // biome-ignore lint/correctness/useYield: a sweep that finds nothing
-function* blindSweep(): Sweep {
+function* blindSweep(): SweepSteps {
   return { sent: 0, isComplete: true, refused: [] };
 }
 

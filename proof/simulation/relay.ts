@@ -1,5 +1,9 @@
 /** A relay process on the simulated store and broker. All its decisions come from the production code. */
-import { grantable, granted, Tenancy } from "../../mixins/relay/lease-rules.ts";
+import {
+  acquireFilter,
+  acquireUpdate,
+  LocalLease,
+} from "../../mixins/relay/lease-rules.ts";
 import { LEASE_MS, LeaderTerm } from "./leader-term.ts";
 import type { Action, Caller } from "./network.ts";
 import type { World } from "./world.ts";
@@ -10,7 +14,7 @@ export class SimRelay implements Caller {
   asleep = false;
   readonly #world: World;
   readonly #name: string;
-  #tenancy = new Tenancy();
+  #tenancy = new LocalLease();
   #isAsking = false;
   /** When it asks for the lease again. */
   #nextTry = 0;
@@ -31,7 +35,7 @@ export class SimRelay implements Caller {
     this.life++;
     this.up = false;
     this.asleep = false;
-    this.#tenancy = new Tenancy();
+    this.#tenancy = new LocalLease();
     this.#term = undefined;
     this.#isAsking = false;
     this.#nextTry = 0;
@@ -74,7 +78,9 @@ export class SimRelay implements Caller {
     network.request(
       this,
       () =>
-        structuredClone(store.changeLease(grantable(holder), granted(holder, LEASE_MS))),
+        structuredClone(
+          store.changeLease(acquireFilter(holder), acquireUpdate(holder, LEASE_MS)),
+        ),
       (lease) => {
         this.#isAsking = false;
         if (!lease) return;

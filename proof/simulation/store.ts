@@ -12,8 +12,8 @@ import { update } from "mingo/updater";
 import { LEASE_ID } from "#backbone/operations";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import type { RowChange } from "../../mixins/relay/row-updates.ts";
-import type { Scan, Scanned } from "../../mixins/relay/sweep.ts";
-import { settledUpTo } from "../../mixins/relay/sweep-range.ts";
+import type { ScanRange, ScanResult } from "../../mixins/relay/sweep.ts";
+import { computeFinishedUpTo } from "../../mixins/relay/sweep-range.ts";
 
 /** Registers only the operators in use, because mingo copies its operator table for every query. */
 const options = {
@@ -100,7 +100,7 @@ export class Store {
     this.oplog.push(row);
   }
 
-  scan({ after, until, limit }: Scan): Scanned {
+  scan({ after, until, limit }: ScanRange): ScanResult {
     const rows = [...this.outbox.values()]
       .map((row) => ({
         id: row._id,
@@ -112,7 +112,7 @@ export class Store {
       )
       .sort((a, b) => Number(a.arrived - b.arrived));
     const ids = rows.flatMap(({ id, isFinished }) => (isFinished ? [] : id));
-    return { ids: ids.slice(0, limit), upTo: settledUpTo(after, rows) };
+    return { ids: ids.slice(0, limit), upTo: computeFinishedUpTo(after, rows) };
   }
 
   /** Neither published nor set aside. */

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS } from "#backbone/basics";
-import { FORGOTTEN_TOKEN } from "#backbone/operations";
+import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
 import { dropDatabases } from "../../proof/world/databases.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { createVhost } from "../../proof/world/servers.ts";
@@ -96,7 +96,10 @@ describe.each(frozenLibraries())(
       const { amqpUrl, run } = await emptyServers();
       await loadDatabases(client, "app", collections);
       // The resume token is a place in the history of another MongoDB.
-      await client.db("app_relay").collection("leases").updateMany({}, FORGOTTEN_TOKEN);
+      await client
+        .db("app_relay")
+        .collection("leases")
+        .updateMany({}, FORGET_TOKEN_UPDATE);
       await declareQueues(amqpUrl, rabbit);
       await putMessages(amqpUrl, rabbit.messages);
       expect(await listArticles("shipping", "shipments")).toEqual(["A-1"]);

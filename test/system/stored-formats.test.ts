@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { generate } from "otplib";
-import { FORGOTTEN_TOKEN } from "#backbone/operations";
+import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
 import { createWorld, urlOf } from "../../proof/world/cluster.ts";
 import { findDailyFaults } from "../../proof/world/daily-books.ts";
 import { accountFaults, readAccounts } from "../../proof/world/payer-accounts.ts";
@@ -52,7 +52,7 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
   ]);
   // As a restore does: the resume token is a place in the history of another MongoDB.
   const leases = world.client.db(`${DB_PREFIX}_relay`).collection("leases");
-  await leases.updateMany({}, FORGOTTEN_TOKEN);
+  await leases.updateMany({}, FORGET_TOKEN_UPDATE);
   const loadService = async (name: string) =>
     (await import(`../../services/${name}/${name}.service.ts`)).default;
   const services = await Promise.all(

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { LeaseLength, Tenancy } from "../../mixins/relay/lease-rules.ts";
+import { LeaseLength, LocalLease } from "../../mixins/relay/lease-rules.ts";
 
 describe("the length of the relay's next lease", () => {
   /** Terms one after the other: how long each lasts, and whether its lease lapsed. */
@@ -36,7 +36,7 @@ describe("the length of the relay's next lease", () => {
 
 describe("the holder's view of a lease of 1 s", () => {
   const renewedAt = (...renewals) => {
-    const tenancy = new Tenancy();
+    const tenancy = new LocalLease();
     tenancy.granted(1, 0, 1_000);
     for (const [asked, answered] of renewals) tenancy.renewed(asked, answered, 1_000);
     return tenancy;

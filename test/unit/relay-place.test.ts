@@ -1,6 +1,9 @@
 import { describe, expect, it } from "@jest/globals";
 import { MongoNetworkError, MongoServerError } from "mongodb";
-import { isRowOf, streamOf } from "../../mixins/relay/change-stream-reader.ts";
+import {
+  buildStreamPipeline,
+  isOutboxInsert,
+} from "../../mixins/relay/change-stream-reader.ts";
 import { StreamPosition } from "../../mixins/relay/stream-position.ts";
 
 const error = (code: number) => new MongoServerError({ ok: 0, code, errmsg: "no" });
@@ -55,15 +58,17 @@ describe("the position of a change stream", () => {
 
 describe("what the change stream asks for", () => {
   it("splits events that are too large where the server can", () => {
-    expect(streamOf("6.0.5")).toHaveLength(1);
-    expect(streamOf("7.0.32").at(-1)).toEqual({ $changeStreamSplitLargeEvent: {} });
-    expect(streamOf("8.0.21")).toHaveLength(2);
+    expect(buildStreamPipeline("6.0.5")).toHaveLength(1);
+    expect(buildStreamPipeline("7.0.32").at(-1)).toEqual({
+      $changeStreamSplitLargeEvent: {},
+    });
+    expect(buildStreamPipeline("8.0.21")).toHaveLength(2);
   });
 
   it("takes no part of a split event for a row", () => {
-    expect(isRowOf(["x_tickets"], {})).toBe(false);
-    expect(isRowOf(["x_tickets"], { ns: { db: "x_tickets", coll: "outbox" } })).toBe(
-      true,
-    );
+    expect(isOutboxInsert(["x_tickets"], {})).toBe(false);
+    expect(
+      isOutboxInsert(["x_tickets"], { ns: { db: "x_tickets", coll: "outbox" } }),
+    ).toBe(true);
   });
 });

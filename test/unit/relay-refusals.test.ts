@@ -1,8 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
-import { RefusalBackoff, waitOf } from "../../mixins/relay/refusal-backoff.ts";
+import { computeWaitMs, RefusalBackoff } from "../../mixins/relay/refusal-backoff.ts";
 import { sweep } from "../../mixins/relay/sweep.ts";
-import { Horizon, SweepRange } from "../../mixins/relay/sweep-range.ts";
+import { CommitHorizon, SweepRange } from "../../mixins/relay/sweep-range.ts";
 
 const routingKey = "thing.made";
 const refused = (count: number) =>
@@ -12,7 +12,7 @@ const refused = (count: number) =>
 function sweepWith(room: number, now: number) {
   const steps = sweep({
     databases: ["a"],
-    range: new SweepRange(new Horizon(), () => 0, true),
+    range: new SweepRange(new CommitHorizon(), () => 0, true),
     isKnown: () => false,
     mayGoOn: () => true,
   });
@@ -40,13 +40,13 @@ function sweepWith(room: number, now: number) {
 
 describe("refused rows", () => {
   it("wait twice as long after each refusal, five minutes at most", () => {
-    expect([1, 2, 3, 1_000].map((count) => waitOf(refused(count), 0))).toEqual([
+    expect([1, 2, 3, 1_000].map((count) => computeWaitMs(refused(count), 0))).toEqual([
       1_000, 2_000, 4_000, 300_000,
     ]);
   });
 
   it("do not wait for an attempt that another clock has dated in the future", () => {
-    expect(waitOf(refused(9), -3_600_000)).toBe(0);
+    expect(computeWaitMs(refused(9), -3_600_000)).toBe(0);
   });
 
   it("are not sent before the first one is due", () => {

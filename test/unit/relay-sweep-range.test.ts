@@ -1,10 +1,10 @@
 import { describe, expect, it } from "@jest/globals";
 import { sweep } from "../../mixins/relay/sweep.ts";
 import {
-  Horizon,
+  CommitHorizon,
+  computeFinishedUpTo,
   LONGEST_TRANSACTION_MS,
   SweepRange,
-  settledUpTo,
 } from "../../mixins/relay/sweep-range.ts";
 
 const settled = (arrived: bigint) => ({ arrived, isFinished: true });
@@ -17,13 +17,13 @@ describe("the time up to which an outbox is settled", () => {
     ["stops before a row without a result", [settled(4n), open(5n), settled(6n)], 4n],
     ["stops before rows of the same time", [settled(4n), settled(5n), open(5n)], 4n],
   ])("%s", (_, rows, expected) => {
-    expect(settledUpTo(3n, rows)).toBe(expected);
+    expect(computeFinishedUpTo(3n, rows)).toBe(expected);
   });
 });
 
 describe("the horizon", () => {
   it("follows the cluster's time by the longest transaction", () => {
-    const horizon = new Horizon();
+    const horizon = new CommitHorizon();
     expect(horizon.at(0, 100n)).toBeUndefined();
     expect(horizon.at(LONGEST_TRANSACTION_MS - 1, 200n)).toBeUndefined();
     expect(horizon.at(LONGEST_TRANSACTION_MS, 300n)).toBe(100n);
@@ -31,7 +31,7 @@ describe("the horizon", () => {
   });
 
   it("is not moved by a server's clock that jumps forward", () => {
-    const horizon = new Horizon();
+    const horizon = new CommitHorizon();
     horizon.at(0, 100n);
     horizon.at(1_000, 3_600_000n);
     expect(horizon.at(LONGEST_TRANSACTION_MS, 3_600_001n)).toBe(100n);
@@ -39,7 +39,7 @@ describe("the horizon", () => {
 });
 
 describe("the sweep's position", () => {
-  const range = () => new SweepRange(new Horizon(), () => 0, true);
+  const range = () => new SweepRange(new CommitHorizon(), () => 0, true);
 
   it("is where the last sweep has stopped, until everything has to be read again", () => {
     const reading = range();

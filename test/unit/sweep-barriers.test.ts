@@ -1,5 +1,8 @@
 import { describe, expect, it } from "@jest/globals";
-import { STALLED_MS, SweepBarriers } from "../../mixins/relay/sweep-barriers.ts";
+import {
+  STREAM_STALL_TIMEOUT_MS,
+  SweepBarriers,
+} from "../../mixins/relay/sweep-barriers.ts";
 
 describe("barriers", () => {
   it("let the sweep go on when the change stream has read them", async () => {
@@ -14,7 +17,7 @@ describe("barriers", () => {
     let stalledMs = 0;
     const barriers = new SweepBarriers(() => stalledMs);
     const waiting = barriers.wait("a");
-    stalledMs = STALLED_MS;
+    stalledMs = STREAM_STALL_TIMEOUT_MS;
     await expect(waiting).resolves.toBeUndefined();
   });
 

@@ -6,7 +6,10 @@ import type {
   Timestamp,
 } from "mongodb";
 import type { Contract } from "#shared/contract";
-import { isRowOf, LOOKS_LIKE_A_ROW } from "../../../mixins/relay/change-stream-reader.ts";
+import {
+  isOutboxInsert,
+  OUTBOX_ROW_FILTER,
+} from "../../../mixins/relay/change-stream-reader.ts";
 import { unpublished } from "../../world/outbox.ts";
 import type { Finding } from "./checker.ts";
 import type { DatabaseOf } from "./snapshot.ts";
@@ -63,7 +66,7 @@ async function insertedAfter(
   const { operationTime } = (await client
     .db("admin")
     .command({ ping: 1 })) as unknown as { operationTime: Timestamp };
-  const match = [{ $match: LOOKS_LIKE_A_ROW }];
+  const match = [{ $match: OUTBOX_ROW_FILTER }];
   const stream = client.watch<
     { _id: string },
     ChangeStreamInsertDocument<{ _id: string }>
@@ -75,7 +78,7 @@ async function insertedAfter(
     const deadline = performance.now() + READ_MS;
     while (wanted.some((id) => !seen.has(id))) {
       const change = await stream.tryNext();
-      if (change && isRowOf(databases, change)) seen.add(change.documentKey._id);
+      if (change && isOutboxInsert(databases, change)) seen.add(change.documentKey._id);
       // Stop by cluster time, not on an empty batch: a busy server may return one early, and under load none is empty.
       if (
         change
