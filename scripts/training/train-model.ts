@@ -1,4 +1,7 @@
-/** Fits the heads of the language model, or prints how well they do. docs/contributors/measuring-rules.md explains the options. */
+/**
+ * Trains the classifiers that detect abuse and danger in the language model's embeddings. With `--validate` or
+ * `--measure`, prints their accuracy instead. docs/contributors/measuring-rules.md explains the options.
+ */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { loadModelFolder } from "../../cli/model/folder.ts";
@@ -8,7 +11,7 @@ import { ABUSE_HEAD } from "../../services/ai/encoder/heads.ts";
 import { createCachedEmbed } from "./model/cache.ts";
 import { printMeasurement, printValidation } from "./model/figures.ts";
 import { formatHead, readAbuseSets, trainAbuse, trainDanger } from "./model/heads.ts";
-import { examples } from "./triage/train.ts";
+import { readReports } from "./triage/train.ts";
 
 run(async () => {
   const {
@@ -39,7 +42,7 @@ run(async () => {
   const abuse = keepsAbuse
     ? ABUSE_HEAD.trim()
     : formatHead(await trainAbuse(embed, readAbuseSets(sets)));
-  const danger = formatHead(await trainDanger(embed, examples()));
+  const danger = formatHead(await trainDanger(embed, readReports()));
   writeFileSync(
     new URL("../../services/ai/encoder/heads.ts", import.meta.url),
     `/** Written by \`npm run model:train\`. docs/contributors/measuring-rules.md credits the data sets. */

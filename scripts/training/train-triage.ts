@@ -1,19 +1,22 @@
-/** Writes the weights of the built-in triage. With `--validate`, prints how it does on examples that it has not seen. */
+/**
+ * Trains the built-in classifier that finds a ticket's category and danger, and writes its weights to a source file.
+ * With `--validate`, prints its accuracy on examples that it was not trained on instead.
+ */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { findRealWords } from "./triage/real-words.ts";
-import { examples, isDanger, train } from "./triage/train.ts";
-import { type Judged, validate } from "./triage/validate.ts";
+import { isDanger, readReports, train } from "./triage/train.ts";
+import { type ClassifiedExample, validate } from "./triage/validate.ts";
 
-function tell(
-  what: string,
-  all: readonly Judged[],
-  isRight: (one: Judged) => boolean,
+function printScore(
+  label: string,
+  results: readonly ClassifiedExample[],
+  isRight: (result: ClassifiedExample) => boolean,
 ): void {
-  console.log(`${what}: ${all.filter(isRight).length} of ${all.length}`);
+  console.log(`${label}: ${results.filter(isRight).length} of ${results.length}`);
 }
 
-function write(file: string, comment: string, table: string): void {
+function writeTable(file: string, comment: string, table: string): void {
   const name = file.toUpperCase().replace("-", "_");
   writeFileSync(
     new URL(import.meta.resolve(`#shared/danger/${file}`)),
@@ -25,33 +28,33 @@ const { values: options } = parseArgs({
   options: { validate: { type: "boolean" }, words: { type: "string", multiple: true } },
 });
 if (options.validate) {
-  const all = validate(examples());
-  for (const { label, found, text } of all)
+  const results = validate(readReports());
+  for (const { label, found, text } of results)
     if (label !== found) console.log(`${label}, not ${found}: ${text}`);
-  const dangers = all.filter(({ label }) => isDanger(label));
-  const others = all.filter(({ label }) => !isDanger(label));
-  tell("Category and danger right", all, ({ label, found }) => label === found);
-  tell("Dangers raised", dangers, ({ found }) => isDanger(found));
-  tell(
+  const dangers = results.filter(({ label }) => isDanger(label));
+  const otherReports = results.filter(({ label }) => !isDanger(label));
+  printScore("Category and danger right", results, ({ label, found }) => label === found);
+  printScore("Dangers raised", dangers, ({ found }) => isDanger(found));
+  printScore(
     "Dangers with the advice for their kind",
     dangers,
-    (one) => one.isSure && one.found === one.label,
+    (result) => result.isSure && result.found === result.label,
   );
-  tell(
+  printScore(
     "Dangers with no advice for another kind",
     dangers,
-    (one) => !one.isSure || one.found === one.label,
+    (result) => !result.isSure || result.found === result.label,
   );
-  tell("Other reports not raised", others, ({ found }) => !isDanger(found));
+  printScore("Other reports not raised", otherReports, ({ found }) => !isDanger(found));
 } else if (options.words)
-  write(
+  writeTable(
     "real-words",
     "Written by `npm run triage:train -- --words`: beginnings of real words that look like a typing error. A full stop ends a whole word.",
     findRealWords(options.words),
   );
 else
-  write(
+  writeTable(
     "weights",
     "Written by `npm run triage:train`. `model.ts` explains the numbers.",
-    train(examples()),
+    train(readReports()),
   );

@@ -1,4 +1,7 @@
-/** The job that asks the provider. It stores its results and their events in one transaction. */
+/**
+ * The background job that asks the external AI provider to moderate, triage and summarise a text. The results and their
+ * events are stored in one transaction.
+ */
 import {
   isUnavailableTooLong,
   type JobKind,
@@ -8,22 +11,29 @@ import {
 import { isErased } from "#backbone/support";
 import { AiUnavailableError } from "./errors.ts";
 import { Refusal } from "./http/dialect.ts";
-import { type Judgement, keepAll } from "./judgements.ts";
+import { type Judgement, storeJudgements } from "./judgements.ts";
 import { moderate } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";
 import { triage } from "./local/triage.ts";
-import { type Analysis, hashOf, inputOf, type Judged, type Made } from "./model.ts";
-import type { AiProvider, Known } from "./provider.ts";
+import {
+  type Analysis,
+  buildInput,
+  hashInput,
+  type ModeratedSubject,
+  type Provenance,
+} from "./model.ts";
+import type { AiProvider, MaskingSource } from "./provider.ts";
 import type { Subject } from "./subject.ts";
-import { houseFrom, namesFrom } from "./threads.ts";
+import { createBuildingLoader, createNameLoader } from "./threads.ts";
 
 export const ANALYSE = "analyse";
 
 const BACKOFF_MS = [1_000, 5_000, 30_000, 120_000];
 
 /**
- * An unavailable provider pauses the work for a day without counting attempts. After that, the problem may be this text
- * alone. Unusable answers are retried; a refused request is not.
+ * Returns the delay before a failed job is retried, or null if the job has failed permanently.
+ * While the provider is unavailable, retries don't count as attempts. After a day they do, because the text itself may
+ * cause the failure. An unusable response is retried, but a request that the provider has rejected is not.
  */
 export const retryAfter = (
   failures: number,
@@ -37,83 +47,99 @@ export const retryAfter = (
     : (BACKOFF_MS[failures - 1] ?? null);
 };
 
-type Names = () => Promise<readonly string[]>;
+type LoadNames = () => Promise<readonly string[]>;
 
-const TRIAGED: readonly Judged["type"][] = ["ticket"];
-/** Texts with more readers than writers are summarised. */
-const isSummed = (subject: Judged): subject is Subject =>
+const TRIAGED_TYPES: readonly ModeratedSubject["type"][] = ["ticket"];
+/**
+ * Returns whether a summary is made for this type of text. Only tickets and posts are summarised, because many people
+ * read them.
+ */
+const isSummarisable = (subject: ModeratedSubject): subject is Subject =>
   subject.type === "ticket" || subject.type === "post";
 
-/** If the author has left, their name can't be masked any more, so the text is analysed with the built-in rules. */
+/**
+ * The job that sends a text to the AI provider. If the author's account has been deleted, their name is unknown and
+ * can't be masked in the text, so the built-in rules analyse the text instead.
+ */
 export const analyse: JobKind<"ai", Analysis, Judgement> = {
   kind: ANALYSE,
-  endTogether: (ends) => keepAll(ends.map(({ tx, end }) => ({ ...end, tx }))),
+  endTogether: (finishedJobs) =>
+    storeJudgements(finishedJobs.map(({ tx, end }) => ({ ...end, tx }))),
   async run({ data }, { store, call, deps }) {
     const { authorId } = data;
     if (authorId === null || (await isErased(store.db, authorId)))
       return judge(localProvider, data);
-    return judgeOutside(
+    return judgeWithMasking(
       deps.provider,
       data,
-      () => namesFrom(call)([authorId]),
-      houseFrom(call, data.buildingId),
+      () => createNameLoader(call)([authorId]),
+      createBuildingLoader(call, data.buildingId),
     );
   },
   retryAfter,
-  // The provider's answers are unusable, so the built-in rules decide.
+  // If the job fails permanently, `giveUp` analyses the text with the built-in rules, so the failed job need not be
+  // kept.
   keepFailed: false,
   giveUp({ data }) {
-    const input = inputOf(data);
-    const found = TRIAGED.includes(data.subject.type) ? triage(input) : null;
-    const learned = { moderation: moderate(input), triage: found, summary: null };
-    return { data, learned, by: madeBy(localProvider, input) };
+    const input = buildInput(data);
+    const triageResult = TRIAGED_TYPES.includes(data.subject.type) ? triage(input) : null;
+    const output = { moderation: moderate(input), triage: triageResult, summary: null };
+    return { data, learned: output, by: buildProvenance(localProvider, input) };
   },
 };
 
-/** @param known to mask for an external provider */
+/**
+ * Moderates a text with the given provider. A ticket is also triaged, and a ticket or post is also summarised.
+ * @param masking the personal data to mask before the text is sent to an external provider
+ */
 export async function judge(
   ai: AiProvider,
   data: Analysis,
-  known: Known = { names: async () => [] },
+  masking: MaskingSource = { names: async () => [] },
 ): Promise<Judgement> {
   const { subject, text } = data;
-  const input = inputOf(data);
-  const [moderation, found, summary] = await Promise.all([
-    ai.moderate(input, known),
-    TRIAGED.includes(subject.type) ? ai.triage(input, known) : null,
-    isSummed(subject) ? ai.summarise([{ source: subject, text }], known) : null,
+  const input = buildInput(data);
+  const [moderation, triageResult, summary] = await Promise.all([
+    ai.moderate(input, masking),
+    TRIAGED_TYPES.includes(subject.type) ? ai.triage(input, masking) : null,
+    isSummarisable(subject) ? ai.summarise([{ source: subject, text }], masking) : null,
   ]);
-  return { data, learned: { moderation, triage: found, summary }, by: madeBy(ai, input) };
+  return {
+    data,
+    learned: { moderation, triage: triageResult, summary },
+    by: buildProvenance(ai, input),
+  };
 }
 
-/** The author's name is no longer known. */
+/** Thrown if the author's name can't be loaded, because their account has been deleted. */
 class AuthorGoneError extends Error {}
 
 /**
- * The author may have deleted the account a moment ago. Their name could then still be in the text, without being known
- * here.
+ * Analyses a text with an external provider, and masks the author's name in it. If the author has just deleted their
+ * account, the name can't be loaded although it may be in the text. The text is then not sent, and the built-in rules
+ * analyse it instead.
  */
-export async function judgeOutside(
+export async function judgeWithMasking(
   ai: AiProvider,
   data: Analysis,
-  namesOfAuthor: Names,
-  house?: Known["house"],
+  loadAuthorNames: LoadNames,
+  loadBuilding?: MaskingSource["house"],
 ): Promise<Judgement> {
-  const names: Names = async () => {
-    const found = await namesOfAuthor();
-    if (found.length === 0) throw new AuthorGoneError();
-    return found;
+  const names: LoadNames = async () => {
+    const authorNames = await loadAuthorNames();
+    if (authorNames.length === 0) throw new AuthorGoneError();
+    return authorNames;
   };
   try {
-    return await judge(ai, data, { names, ...(house && { house }) });
+    return await judge(ai, data, { names, ...(loadBuilding && { house: loadBuilding }) });
   } catch (error) {
     if (error instanceof AuthorGoneError) return judge(localProvider, data);
     throw error;
   }
 }
 
-const madeBy = ({ provider, model }: AiProvider, input: string): Made => ({
+const buildProvenance = ({ provider, model }: AiProvider, input: string): Provenance => ({
   provider,
   model,
-  inputHash: hashOf(input),
+  inputHash: hashInput(input),
 });

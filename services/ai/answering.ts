@@ -1,4 +1,7 @@
-/** Answers a question from what a search finds, and searches again in the provider's words if that is not enough. */
+/**
+ * Answers a user's question from the texts that a search finds. If these texts contain no answer, the AI provider
+ * rephrases the question, and the search is repeated.
+ */
 import { once } from "node:events";
 import type { Logger } from "#backbone";
 import { codeOf } from "#backbone/support";
@@ -6,115 +9,154 @@ import type { ResultOf } from "#shared/contract";
 import { isAppError } from "#shared/domain/app-error-regenerator";
 import { AiAnswerError, AiUnavailableError } from "./errors.ts";
 import { localProvider } from "./local/provider.ts";
-import { onlyAsks } from "./local/questions.ts";
-import type { AiProvider, Known, Question } from "./provider.ts";
+import { hasOnlyQuestions } from "./local/questions.ts";
+import type { AiProvider, MaskingSource, Question } from "./provider.ts";
 
-type Found = ResultOf<"search.passages">;
-export type Source = Found["items"][number];
-interface Searched extends Question {
+type PassageSearchResult = ResultOf<"search.passages">;
+export type Source = PassageSearchResult["items"][number];
+interface SearchedQuestion extends Question {
   passages: readonly Source[];
 }
 
 export const MAX_PASSAGES = 8;
 
-export interface Asking {
+export interface AnswerContext {
   ai: AiProvider;
-  /** Finds only what the caller may see; the provider gets nothing else. */
-  search: (question: string) => Promise<Found>;
-  /** What to mask in the question and these texts. */
-  known: (sources: readonly Source[]) => Known;
+  /**
+   * Searches for texts that may answer the question. It returns only texts that the caller may read, and the AI
+   * provider is sent no other texts.
+   */
+  search: (question: string) => Promise<PassageSearchResult>;
+  /**
+   * Returns the personal data that must be masked in the question and in these sources before they are sent to an
+   * external provider.
+   */
+  known: (sources: readonly Source[]) => MaskingSource;
   logger: Pick<Logger, "warn">;
-  /** Ends the second attempt, so that the caller gets "not found" instead of a timeout. */
+  /**
+   * Aborts the second attempt, which uses a rephrased question, shortly before the request would time out. The caller
+   * then gets "not found" instead of an error.
+   */
   patience: AbortSignal;
 }
-export interface Outcome {
+export interface AnswerOutcome {
   answer: { text: string; sources: Source[] } | null;
   by: AiProvider;
 }
 
-export async function answerTo(asking: Asking, question: string): Promise<Outcome> {
-  const first = await searched(asking, question);
-  const { ai, patience } = asking;
-  const outcome = await answered(asking, first, [first]);
-  if (outcome.answer || outcome.by !== ai || !ai.rephrase || patience.aborted)
+export async function answerQuestion(
+  context: AnswerContext,
+  question: string,
+): Promise<AnswerOutcome> {
+  const firstSearch = await searchPassages(context, question);
+  const { ai, patience: deadline } = context;
+  const outcome = await answerWithFallback(context, firstSearch, [firstSearch]);
+  if (outcome.answer || outcome.by !== ai || !ai.rephrase || deadline.aborted)
     return outcome;
-  const second = await Promise.race([
-    inOtherWords(asking, first),
-    once(patience, "abort").then(() => null),
+  const secondOutcome = await Promise.race([
+    retryRephrased(context, firstSearch),
+    once(deadline, "abort").then(() => null),
   ]);
-  return second ?? outcome;
+  return secondOutcome ?? outcome;
 }
 
-async function searched({ search }: Asking, question: string): Promise<Searched> {
+async function searchPassages(
+  { search }: AnswerContext,
+  question: string,
+): Promise<SearchedQuestion> {
   const { items, ...words } = await search(question);
-  // A text that asks the same question is not a source.
-  return { question, ...words, passages: items.filter((passage) => !onlyAsks(passage)) };
+  // A text that consists only of questions can't contain the answer, so it is dropped.
+  return {
+    question,
+    ...words,
+    passages: items.filter((passage) => !hasOnlyQuestions(passage)),
+  };
 }
 
-/** null: the other words find no other text. */
-async function inOtherWords(asking: Asking, first: Searched): Promise<Outcome | null> {
-  const { ai, known, patience } = asking;
+/**
+ * Makes a second attempt: the provider rephrases the question, and the answer is sought in the new search results.
+ * Returns null if these searches find no new text, or if the deadline has passed.
+ */
+async function retryRephrased(
+  context: AnswerContext,
+  firstSearch: SearchedQuestion,
+): Promise<AnswerOutcome | null> {
+  const { ai, known: buildMasking, patience: deadline } = context;
   const queries = await ai
-    .rephrase?.(first.question, known([]))
+    .rephrase?.(firstSearch.question, buildMasking([]))
     .catch((error: unknown) => {
-      excuse(asking, error);
+      logProviderFailure(context, error);
       return [];
     });
-  if (patience.aborted) return null;
+  if (deadline.aborted) return null;
   const searches = await Promise.all(
-    (queries ?? []).map((query) => searched(asking, query)),
+    (queries ?? []).map((query) => searchPassages(context, query)),
   );
-  const passages = bestOf(searches);
-  const seen = new Set(first.passages.map(({ id }) => id));
-  if (patience.aborted || passages.every(({ id }) => seen.has(id))) return null;
-  return answered(asking, { ...first, passages }, searches);
+  const passages = interleavePassages(searches);
+  const seenIds = new Set(firstSearch.passages.map(({ id }) => id));
+  if (deadline.aborted || passages.every(({ id }) => seenIds.has(id))) return null;
+  return answerWithFallback(context, { ...firstSearch, passages }, searches);
 }
 
-/** The first of each search, then the second of each, and so on. */
-function bestOf(searches: readonly Searched[]): Source[] {
-  const inTurn = searches
-    .flatMap(({ passages }) => passages.map((passage, place) => ({ passage, place })))
+/**
+ * Merges the results of several searches without duplicates. It takes the best passage of each search, then the second
+ * best of each, and so on, up to `MAX_PASSAGES`.
+ */
+function interleavePassages(searches: readonly SearchedQuestion[]): Source[] {
+  const interleaved = searches
+    .flatMap(({ passages }) =>
+      passages.map((passage, rank) => ({ passage, place: rank })),
+    )
     .sort((a, b) => a.place - b.place)
     .map(({ passage }) => passage);
-  return inTurn
-    .filter(({ id }, at) => inTurn.findIndex((other) => other.id === id) === at)
+  return interleaved
+    .filter(
+      ({ id }, index) =>
+        interleaved.findIndex((candidate) => candidate.id === id) === index,
+    )
     .slice(0, MAX_PASSAGES);
 }
 
 /**
- * If the provider is unavailable or its answer is unusable, the built-in rules answer, because somebody is waiting.
- * @param searches what the rules work on: they need each text with the words that have found it
+ * Asks the AI provider for an answer. If the provider is unavailable or its response is unusable, the built-in rules
+ * answer instead, because the user is waiting.
+ * @param searches the separate searches from which the passages came. The built-in rules need each passage together
+ * with the query that found it.
  */
-async function answered(
-  asking: Asking,
-  question: Searched,
-  searches: readonly Searched[],
-): Promise<Outcome> {
+async function answerWithFallback(
+  context: AnswerContext,
+  question: SearchedQuestion,
+  searches: readonly SearchedQuestion[],
+): Promise<AnswerOutcome> {
   try {
-    return await answerBy(asking.ai, asking, question);
+    return await askProvider(context.ai, context, question);
   } catch (error) {
-    excuse(asking, error);
+    logProviderFailure(context, error);
   }
-  const all = await Promise.all(
-    searches.map((one) => answerBy(localProvider, asking, one)),
+  const localOutcomes = await Promise.all(
+    searches.map((search) => askProvider(localProvider, context, search)),
   );
-  return all.find(({ answer }) => answer) ?? { answer: null, by: localProvider };
+  return (
+    localOutcomes.find(({ answer }) => answer) ?? { answer: null, by: localProvider }
+  );
 }
 
-async function answerBy(
-  by: AiProvider,
-  { known }: Asking,
-  question: Searched,
-): Promise<Outcome> {
+async function askProvider(
+  provider: AiProvider,
+  { known: buildMasking }: AnswerContext,
+  question: SearchedQuestion,
+): Promise<AnswerOutcome> {
   const { passages } = question;
-  const found = passages.length > 0 ? await by.answer(question, known(passages)) : null;
-  const sources = found?.sources.map((index) => passages[index] as Source) ?? [];
-  return { answer: found && { text: found.text, sources }, by };
+  const answer =
+    passages.length > 0 ? await provider.answer(question, buildMasking(passages)) : null;
+  const sources = answer?.sources.map((index) => passages[index] as Source) ?? [];
+  return { answer: answer && { text: answer.text, sources }, by: provider };
 }
 
-/** Logs a failure of the provider. @throws any other error */
-function excuse({ ai, logger }: Asking, error: unknown): void {
-  // Nothing may be sent while the names to mask can't be loaded.
+/** Logs that the AI provider is unavailable or has sent an unusable response. Any other error is rethrown. */
+function logProviderFailure({ ai, logger }: AnswerContext, error: unknown): void {
+  // A 503 from another service counts as unavailability too, because no text may be sent to the provider while the
+  // names to mask can't be loaded.
   const isUnavailable =
     error instanceof AiUnavailableError || (isAppError(error) && error.status === 503);
   if (!(isUnavailable || error instanceof AiAnswerError)) throw error;

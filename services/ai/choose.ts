@@ -2,8 +2,8 @@
 import type { Db } from "mongodb";
 import type { Clock } from "#backbone/basics";
 import type { Env } from "#shared/settings/env";
-import { budgetOf } from "./http/budget.ts";
-import { Chat, type Watcher } from "./http/chat.ts";
+import { createBudget } from "./http/budget.ts";
+import { Chat, type ProviderMonitor } from "./http/chat.ts";
 import { httpProvider } from "./http/provider.ts";
 import { localProvider } from "./local/provider.ts";
 import type { AiProvider } from "./provider.ts";
@@ -17,7 +17,7 @@ export function chooseProvider(
   env: Settings,
   db: Db,
   clock: Clock,
-  watcher: Watcher,
+  monitor: ProviderMonitor,
 ): AiProvider {
   const {
     AI_BASE_URL: baseUrl,
@@ -32,8 +32,8 @@ export function chooseProvider(
     model,
     timeoutMs,
     clock,
-    watcher,
-    budget: budgetOf(db, env.AI_DAILY_TOKENS, clock),
+    watcher: monitor,
+    budget: createBudget(db, env.AI_DAILY_TOKENS, clock),
   });
   return httpProvider(chat, new URL(baseUrl).host, model);
 }

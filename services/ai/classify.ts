@@ -1,64 +1,73 @@
-/** The jobs in which the language model reads a text. */
+/** The background jobs in which the local language model checks a text for abuse and for dangers, such as a gas leak. */
 import { type JobKind, type PoolOptions, type Retry, untilDone } from "#backbone";
 import { judge } from "./analyse.ts";
-import { readChunks } from "./encoder/chunks.ts";
+import { embedChunks } from "./encoder/chunks.ts";
 import { findDanger, scoreAbuse } from "./encoder/classifiers.ts";
 import type { Embed } from "./encoder/embedding.ts";
-import { asInterim, type Judgement, keepAll } from "./judgements.ts";
-import { verdictOf } from "./local/moderation.ts";
-import { localProvider, WITH_MODEL } from "./local/provider.ts";
-import { asUrgent } from "./local/triage.ts";
-import { type Analysis, inputOf } from "./model.ts";
+import { type Judgement, storeJudgements, toInterimJudgements } from "./judgements.ts";
+import { toVerdict } from "./local/moderation.ts";
+import { localProvider, RULES_WITH_MODEL } from "./local/provider.ts";
+import { withDanger } from "./local/triage.ts";
+import { type Analysis, buildInput } from "./model.ts";
 import { publishDanger } from "./repository.ts";
-import { threadOf } from "./threads.ts";
+import { loadThread } from "./threads.ts";
 
 export const CLASSIFY = "classify";
 export const CLASSIFY_COMMENT = "classify-comment";
 
-/** Neither a provider that hangs nor a flood of posts holds up the tickets. */
+/**
+ * The job lanes (separate queues) of the language model. Tickets have their own lane, so that neither a hanging AI
+ * provider nor a flood of posts delays the search for dangers.
+ */
 export const LANES = { tickets: "model-tickets", others: "model-others" } as const;
 export const MODEL_POOL: PoolOptions = {
   concurrency: 2,
   lanes: { [LANES.tickets]: 4, [LANES.others]: 1 },
 };
 
-/** What the rules find is stored already, so giving up loses only the model's opinion. */
-const fewAttempts = {
+/**
+ * The retry policy of the model's jobs: a job is dropped after ten failures. This loses only the model's findings,
+ * because any abuse or urgency that the built-in rules have found is already stored.
+ */
+const limitedRetries = {
   retryAfter: (failures: number): Retry | null =>
     failures < 10 ? untilDone.retryAfter(failures) : null,
   keepFailed: false,
   giveUp: untilDone.giveUp,
 };
 
-async function addModel(
+async function addModelFindings(
   embed: Embed,
-  { data, learned, by }: Judgement,
+  { data, learned: output, by: provenance }: Judgement,
 ): Promise<Judgement> {
-  const input = inputOf(data);
-  const chunks = await readChunks(embed, input);
-  const moderation = verdictOf({
-    ...learned.moderation.scores,
+  const input = buildInput(data);
+  const chunks = await embedChunks(embed, input);
+  const moderation = toVerdict({
+    ...output.moderation.scores,
     abuse: scoreAbuse(chunks),
   });
-  const danger = learned.triage && findDanger(input, chunks);
+  const danger = output.triage && findDanger(input, chunks);
   const triage =
-    learned.triage && danger ? asUrgent(learned.triage, danger) : learned.triage;
+    output.triage && danger ? withDanger(output.triage, danger) : output.triage;
   return {
     data,
-    learned: { ...learned, moderation, triage },
-    by: { ...by, ...WITH_MODEL },
+    learned: { ...output, moderation, triage },
+    by: { ...provenance, ...RULES_WITH_MODEL },
   };
 }
 
 export const classify: JobKind<"ai", Analysis> = {
   kind: CLASSIFY,
   async run({ data }, { deps: { encoder, provider } }) {
-    const byRules = await judge(localProvider, data);
-    const judgement = (await encoder.use((embed) => addModel(embed, byRules))) ?? byRules;
-    const kept = provider === localProvider ? [judgement] : asInterim(judgement);
-    return (tx) => keepAll(kept.map((one) => ({ ...one, tx })));
+    const rulesJudgement = await judge(localProvider, data);
+    const judgement =
+      (await encoder.use((embed) => addModelFindings(embed, rulesJudgement))) ??
+      rulesJudgement;
+    const judgementsToStore =
+      provider === localProvider ? [judgement] : toInterimJudgements(judgement);
+    return (tx) => storeJudgements(judgementsToStore.map((entry) => ({ ...entry, tx })));
   },
-  ...fewAttempts,
+  ...limitedRetries,
 };
 
 export interface TicketComment {
@@ -67,18 +76,21 @@ export interface TicketComment {
   writtenAt: string;
 }
 
-/** The event of a ticket's comment has no text, so the job loads it. */
+/**
+ * The job that checks a comment on a ticket for a danger. The comment's event does not contain the text, so the job
+ * loads it from the tickets service.
+ */
 export const classifyComment: JobKind<"ai", TicketComment> = {
   kind: CLASSIFY_COMMENT,
   async run({ data: { ticketId, commentId, writtenAt } }, { call, deps }) {
-    const thread = await threadOf(call, "ticket", ticketId);
+    const thread = await loadThread(call, "ticket", ticketId);
     const text = thread?.comments.find(({ id }) => id === commentId)?.text ?? "";
     const danger = await deps.encoder.use(async (embed) =>
-      findDanger(text, await readChunks(embed, text)),
+      findDanger(text, await embedChunks(embed, text)),
     );
     return async (tx) => {
-      if (danger) publishDanger(tx, { ticketId, danger, writtenAt, ...WITH_MODEL });
+      if (danger) publishDanger(tx, { ticketId, danger, writtenAt, ...RULES_WITH_MODEL });
     };
   },
-  ...fewAttempts,
+  ...limitedRetries,
 };

@@ -1,4 +1,4 @@
-/** The metrics of ai. */
+/** Declares the metrics of the service `ai`. */
 import type { MetricsOf, MetricTable } from "#backbone/support";
 
 export const metrics = {

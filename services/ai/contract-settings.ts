@@ -1,4 +1,4 @@
-/** The settings that only ai reads. */
+/** Declares the settings (environment variables) that only the service `ai` reads. */
 import type { DomainSettings, ValuesOf } from "#shared/settings/env";
 import { integer, text, url } from "#shared/settings/setting-readers";
 

@@ -26,8 +26,11 @@ import { settings } from "./contract-settings.ts";
 
 export const SubjectTypeSchema = oneOf("ticket", "post", "comment", "message");
 const SubjectSchema = Type.Object({ type: SubjectTypeSchema, id: Id });
-/** Texts of the marketplace are moderated, but not summarised. */
-const JudgedTypeSchema = oneOf(
+/**
+ * The types of text that are moderated. These include the marketplace's listings and reviews, which are never
+ * summarised.
+ */
+const ModeratedTypeSchema = oneOf(
   "ticket",
   "post",
   "comment",
@@ -35,7 +38,7 @@ const JudgedTypeSchema = oneOf(
   "listing",
   "review",
 );
-const JudgedSchema = Type.Object({ type: JudgedTypeSchema, id: Id });
+const ModeratedSubjectSchema = Type.Object({ type: ModeratedTypeSchema, id: Id });
 const DangerSchema = oneOf(...DANGERS, "other");
 const Score = Type.Number({ minimum: 0, maximum: 1 });
 
@@ -52,8 +55,11 @@ const TriageSchema = Type.Object({
     description: "Words in the text that led to the result.",
   }),
 });
-/** `sure` comes last, after the fields that older clients know. */
-const ShownTriageSchema = Type.Object({
+/**
+ * A ticket's suggested category and priority, as the API returns them. The field `sure` follows the fields that older
+ * clients know, so that their order stays the same.
+ */
+const TriageViewSchema = Type.Object({
   ...TriageSchema.properties,
   sure: Type.Boolean({
     description:
@@ -66,21 +72,21 @@ const ShownTriageSchema = Type.Object({
     ),
   ),
 });
-const made = { provider: Type.String(), model: Type.String() };
+const providerFields = { provider: Type.String(), model: Type.String() };
 const InputHash = Type.String({ description: "SHA-256 of the analysed text." });
 
 const ResultSchema = Type.Object({
   id: Type.String(),
-  subject: JudgedSchema,
+  subject: ModeratedSubjectSchema,
   revision: Type.Integer(),
   task: oneOf("moderation", "triage", "summary"),
   moderation: nullable(ModerationSchema),
-  triage: nullable(ShownTriageSchema),
+  triage: nullable(TriageViewSchema),
   summary: nullable(Type.String()),
   sources: Type.Array(SubjectSchema, {
     description: "Texts that the summary is based on.",
   }),
-  ...made,
+  ...providerFields,
   inputHash: InputHash,
   createdAt: Time,
 });
@@ -92,14 +98,14 @@ const SourceSchema = Type.Object({
   snippet: Type.String({ description: "HTML: escaped text with matches in <mark>." }),
 });
 
-const judgement = {
+const moderationFields = {
   revision: Type.Integer(),
   ...ModerationSchema.properties,
-  ...made,
+  ...providerFields,
   inputHash: InputHash,
 };
-/** Version published before the marketplace existed. */
-const ModerationResultV1 = { subject: SubjectSchema, ...judgement };
+/** The payload of version 1 of the event `ai.moderation_result`. Its subject can't be a listing or a review. */
+const ModerationResultV1 = { subject: SubjectSchema, ...moderationFields };
 
 export const ai = defineContract({
   service: "ai",
@@ -125,8 +131,8 @@ export const ai = defineContract({
     "ai.moderation_result": versionedEvent(
       [olderVersion(ModerationResultV1, (payload) => payload)],
       {
-        subject: JudgedSchema,
-        ...judgement,
+        subject: ModeratedSubjectSchema,
+        ...moderationFields,
         advisory: Type.Optional(
           Type.Boolean({
             description:
@@ -139,14 +145,14 @@ export const ai = defineContract({
       ticketId: Id,
       danger: DangerSchema,
       writtenAt: described(Time, "When the text was written that reports it."),
-      ...made,
+      ...providerFields,
     }),
     "ai.summary_ready": event({
       subject: SubjectSchema,
       revision: Type.Integer(),
       summary: Type.String(),
       sources: Type.Array(SubjectSchema),
-      ...made,
+      ...providerFields,
     }),
   },
   whilePaused:
@@ -156,7 +162,8 @@ export const ai = defineContract({
     "message.sent",
     "ticket.created",
     "comment.created",
-    // Edits are moderated like new texts; summaries of removed texts are deleted.
+    // An edited text is moderated like a new text. When a post or comment is hidden or removed, the summaries that may
+    // quote it are deleted.
     "post.updated",
     "comment.updated",
     "ticket.updated",
@@ -173,7 +180,7 @@ export const ai = defineContract({
       summary: "List the AI results for something the caller may see",
       access: "user",
       params: {
-        subjectType: Type.Optional(JudgedTypeSchema),
+        subjectType: Type.Optional(ModeratedTypeSchema),
         subjectId: Type.Optional(Id),
         ...pagingParams,
       },
@@ -210,7 +217,7 @@ export const ai = defineContract({
             },
           ),
         ),
-        ...made,
+        ...providerFields,
       }),
       rest: { ...command("/ai/questions"), perMinute: 20 },
     }),
@@ -232,7 +239,7 @@ export const ai = defineContract({
           description:
             "Questions that providers are likely to ask, in the language of the text: English, German or Ukrainian.",
         }),
-        ...made,
+        ...providerFields,
       }),
       rest: { ...command("/ai/service-requests"), perMinute: 60 },
     }),

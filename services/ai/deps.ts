@@ -7,7 +7,10 @@ import type { AiProvider } from "./provider.ts";
 export interface AiDeps {
   provider: AiProvider;
   encoder: Encoder;
-  /** How long after its start a question may still be searched in other words. */
+  /**
+   * How long the answer to a user's question may take before the second attempt, with a rephrased question, is
+   * abandoned. It is 80 % of the request timeout.
+   */
   patienceMs: number;
 }
 

@@ -1,21 +1,24 @@
 import { conflict, unavailable } from "#backbone/basics";
 
-/** The provider is unavailable, refuses, or the daily budget is used up. The same work may succeed later. */
+/**
+ * Thrown if the AI provider is unreachable, overloaded or misconfigured, or if the daily token budget is used up. The
+ * same request may succeed after `retryMs`.
+ */
 export class AiUnavailableError extends unavailable(
   "AI_AWAY",
-  (why: string, _retryMs: number) => `AI is currently unavailable: ${why}.`,
+  (reason: string, _retryMs: number) => `AI is currently unavailable: ${reason}.`,
   (_, retryMs) => ({ retryAfter: Math.ceil(retryMs / 1000) }),
 ) {
   readonly retryMs: number;
-  constructor(why: string, retryMs: number) {
-    super(why, retryMs);
+  constructor(reason: string, retryMs: number) {
+    super(reason, retryMs);
     this.retryMs = retryMs;
   }
 }
-/** The answer does not match the request. */
+/** Thrown if the AI provider's response is unusable, for example because it does not match the requested schema. */
 export const AiAnswerError = unavailable(
   "AI_ANSWER_INVALID",
-  (why: string) => `AI returned an unusable answer: ${why}.`,
+  (reason: string) => `AI returned an unusable answer: ${reason}.`,
 );
 export const NothingToSummariseError = conflict(
   "NOTHING_TO_SUMMARISE",

@@ -1,6 +1,7 @@
 /**
- * Stores what the rules, the language model and the provider make of a text. They finish in any order, and each can add
- * to a result, but none takes back what another has found.
+ * Stores the results of analysing a text. The built-in rules, the local language model and the external AI provider may
+ * finish in any order. A later result is merged into the stored result, and never withdraws a finding of abuse or
+ * urgency.
  */
 import type { Tx } from "#backbone";
 import { whoHasLeft } from "#backbone/support";
@@ -8,9 +9,9 @@ import { combineScores, isAdvisory } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";
 import {
   type Analysis,
+  buildRevisionKey,
   type Findings,
-  keyOf,
-  type Made,
+  type Provenance,
   type ResultDoc,
   resultDoc,
   type Task,
@@ -18,91 +19,107 @@ import {
 import type { Moderation, Summary, Triage } from "./provider.ts";
 import { insertOnce, publishDanger, publishSummary, results } from "./repository.ts";
 
-/** The analysis of a text, and who made it. */
+/**
+ * The outcome of analysing one text: the text (`data`), the findings (`output`), and the provider and model that
+ * produced them (`provenance`).
+ */
 export interface Judgement {
   data: Analysis;
   learned: { moderation: Moderation; triage: Triage | null; summary: Summary | null };
-  by: Made;
+  by: Provenance;
 }
-type InTransaction = Judgement & { tx: Tx<"ai"> };
+type JudgementWithTx = Judgement & { tx: Tx<"ai"> };
 
-/** What must not wait for a judgement that is still to come: abuse and urgency. */
-export function asInterim(judgement: Judgement): Judgement[] {
+/**
+ * Returns the part of a judgement that must be stored now, while a slower analysis of the same text is still running.
+ * If the text is flagged as abusive or urgent, this is the judgement without its summary. Otherwise the list is empty.
+ */
+export function toInterimJudgements(judgement: Judgement): Judgement[] {
   const { moderation, triage } = judgement.learned;
   return moderation.flagged || triage?.priority === "urgent"
     ? [{ ...judgement, learned: { moderation, triage, summary: null } }]
     : [];
 }
 
-/** One transaction for all results, with each result's events in its own `tx`. */
-export async function keepAll(judgements: readonly InTransaction[]): Promise<void> {
-  const [first] = judgements;
-  if (!first) return;
-  const left = await whoHasLeft(
-    first.tx,
+/**
+ * Stores several judgements, and publishes their events. All `tx` objects belong to the same database transaction, so
+ * the first is used to insert all results. Each judgement's events are published through its own `tx`.
+ */
+export async function storeJudgements(
+  judgements: readonly JudgementWithTx[],
+): Promise<void> {
+  const [firstJudgement] = judgements;
+  if (!firstJudgement) return;
+  const erasedUserIds = await whoHasLeft(
+    firstJudgement.tx,
     judgements.flatMap(({ data }) => data.authorId ?? []),
   );
-  const kept = judgements.flatMap((one) =>
-    toDocs(one, left).map((doc) => ({ doc, tx: one.tx })),
+  const entries = judgements.flatMap((judgement) =>
+    toDocs(judgement, erasedUserIds).map((doc) => ({ doc, tx: judgement.tx })),
   );
-  const fresh = new Set(
+  const insertedDocs = new Set(
     await insertOnce(
-      first.tx,
-      kept.map(({ doc }) => doc),
+      firstJudgement.tx,
+      entries.map(({ doc }) => doc),
     ),
   );
-  for (const { tx, doc } of kept) {
-    if (fresh.has(doc)) {
+  for (const { tx, doc } of entries) {
+    if (insertedDocs.has(doc)) {
       publishModeration(tx, doc);
       publishSummary(tx, doc);
-    } else if (doc.task !== "summary") await addTo(tx, doc);
+    } else if (doc.task !== "summary") await mergeIntoStored(tx, doc);
   }
-  for (const one of judgements) reportDanger(one);
+  for (const judgement of judgements) reportDanger(judgement);
 }
 
 function toDocs(
-  { data: given, learned, by, tx }: InTransaction,
-  left: ReadonlySet<string>,
+  { data: analysis, learned: output, by: provenance, tx }: JudgementWithTx,
+  erasedUserIds: ReadonlySet<string>,
 ): ResultDoc[] {
-  const isNobodys = given.authorId === null || left.has(given.authorId);
-  const data = { ...given, authorId: isNobodys ? null : given.authorId };
-  const { moderation, triage, summary } = learned;
-  const doc = (task: Task, findings: Findings): ResultDoc =>
-    resultDoc(data, task, findings, by, tx.now);
+  const hasNoAuthor = analysis.authorId === null || erasedUserIds.has(analysis.authorId);
+  const data = { ...analysis, authorId: hasNoAuthor ? null : analysis.authorId };
+  const { moderation, triage, summary } = output;
+  const buildDoc = (task: Task, findings: Findings): ResultDoc =>
+    resultDoc(data, task, findings, provenance, tx.now);
   return [
-    doc("moderation", { moderation }),
-    triage && doc("triage", { triage }),
-    summary && doc("summary", { summary: summary.text, sources: summary.sources }),
-  ].filter((one) => one !== null);
+    buildDoc("moderation", { moderation }),
+    triage && buildDoc("triage", { triage }),
+    summary && buildDoc("summary", { summary: summary.text, sources: summary.sources }),
+  ].filter((result) => result !== null);
 }
 
-/** 0: harmless, 1: a case for a moderator, 2: also hidden. */
+/**
+ * Returns how severe a moderation result is: 0 if the text is harmless, 1 if a moderator must review it, and 2 if it is
+ * also hidden until then.
+ */
 function rateSeverity({ moderation }: ResultDoc): number {
   if (!moderation?.flagged) return 0;
   return isAdvisory(moderation) ? 1 : 2;
 }
 
-async function addTo(tx: Tx<"ai">, added: ResultDoc): Promise<void> {
-  const stored = await results(tx).findOne({ _id: added._id });
-  if (!stored) return;
-  const merged =
-    stored.provider === localProvider.provider
-      ? merge(added, stored)
-      : merge(stored, added);
-  const { _id, moderation, triage, provider, model } = merged;
+async function mergeIntoStored(tx: Tx<"ai">, newResult: ResultDoc): Promise<void> {
+  const storedResult = await results(tx).findOne({ _id: newResult._id });
+  if (!storedResult) return;
+  const mergedResult =
+    storedResult.provider === localProvider.provider
+      ? merge(newResult, storedResult)
+      : merge(storedResult, newResult);
+  const { _id, moderation, triage, provider, model } = mergedResult;
   await results(tx).updateOne({ _id }, { $set: { moderation, triage, provider, model } });
-  // The same verdict again would reopen a case that a moderator has decided meanwhile.
-  if (rateSeverity(merged) > rateSeverity(stored)) publishModeration(tx, merged);
+  // The result is published again only if it has become more severe. Repeating the same verdict would reopen a case
+  // that a moderator has decided in the meantime.
+  if (rateSeverity(mergedResult) > rateSeverity(storedResult))
+    publishModeration(tx, mergedResult);
 }
 
-function merge(main: ResultDoc, other: ResultDoc): ResultDoc {
+function merge(primary: ResultDoc, secondary: ResultDoc): ResultDoc {
   const isUrgent = ({ triage }: ResultDoc): boolean => triage?.priority === "urgent";
-  if (main.moderation && other.moderation)
+  if (primary.moderation && secondary.moderation)
     return {
-      ...main,
-      moderation: combineScores(main.moderation.scores, other.moderation.scores),
+      ...primary,
+      moderation: combineScores(primary.moderation.scores, secondary.moderation.scores),
     };
-  return isUrgent(other) && !isUrgent(main) ? other : main;
+  return isUrgent(secondary) && !isUrgent(primary) ? secondary : primary;
 }
 
 function publishModeration(tx: Tx<"ai">, doc: ResultDoc): void {
@@ -112,18 +129,18 @@ function publishModeration(tx: Tx<"ai">, doc: ResultDoc): void {
   tx.publish(
     "ai.moderation_result",
     { subject, revision, ...verdict, provider, model, inputHash },
-    { aggregateId: keyOf(doc) },
+    { aggregateId: buildRevisionKey(doc) },
   );
 }
 
 function reportDanger({
   tx,
   data,
-  learned,
+  learned: output,
   by: { provider, model },
-}: InTransaction): void {
+}: JudgementWithTx): void {
   const { subject, writtenAt } = data;
-  const danger = learned.triage?.danger;
+  const danger = output.triage?.danger;
   if (danger && writtenAt)
     publishDanger(tx, { ticketId: subject.id, danger, writtenAt, provider, model });
 }

@@ -1,39 +1,51 @@
-/** Types and views of results. */
+/**
+ * The types of the stored AI results (moderation, triage and summaries), and the functions that build them and convert
+ * them for the API.
+ */
 import { createHash } from "node:crypto";
 import { UUID } from "#backbone/basics";
 import type { Moderation, Triage } from "./provider.ts";
 import type { Subject } from "./subject.ts";
 
-/** Everything that is moderated, including marketplace texts. */
-export interface Judged {
+/** Identifies a text that is moderated: a ticket, post, comment or message, or a listing or review in the marketplace. */
+export interface ModeratedSubject {
   type: Subject["type"] | "listing" | "review";
   id: string;
 }
-/** Whether it can be summarised, and be a source of summaries. */
-export const isSubject = (judged: Judged): judged is Subject =>
-  judged.type !== "listing" && judged.type !== "review";
+/**
+ * Returns whether a text can be summarised or be the source of a summary. This holds for all texts except the
+ * marketplace's listings and reviews.
+ */
+export const isSubject = (subject: ModeratedSubject): subject is Subject =>
+  subject.type !== "listing" && subject.type !== "review";
 
-/** A text to analyse, and who may see the results. */
+/** A text to analyse. Its building and author determine who may see the results. */
 export interface Analysis {
-  subject: Judged;
+  subject: ModeratedSubject;
   revision: number;
   buildingId: string;
-  /** null: a former resident. */
+  /** The author's user id, or null if their account has been deleted. */
   authorId: string | null;
   title: string;
   text: string;
-  /** Of a ticket: when it got this text. Without it, no danger is reported. */
+  /**
+   * For a ticket, the time at which this text was written. If it is absent, no event is published for a danger that is
+   * found in the text.
+   */
   writtenAt?: string;
 }
 export type Task = "moderation" | "triage" | "summary";
 
 export interface ResultDoc {
-  /** `{type}/{id}/{revision}/{task}`, and for threads also a hash of the comments. There is one result per id. */
+  /**
+   * The id has the form `{type}/{id}/{revision}/{task}`, so each revision of a text has one result per task. For a
+   * summary that includes comments, a hash of the text and the comments is appended.
+   */
   _id: string;
-  subject: Judged;
+  subject: ModeratedSubject;
   revision: number;
   buildingId: string;
-  /** null: a former resident. */
+  /** The user id of the text's author, or null if their account has been deleted. */
   authorId: string | null;
   task: Task;
   moderation: Moderation | null;
@@ -47,51 +59,65 @@ export interface ResultDoc {
   createdAt: Date;
 }
 
-export const keyOf = ({
+export const buildRevisionKey = ({
   subject,
   revision,
 }: Pick<Analysis, "subject" | "revision">): string =>
   `${subject.type}/${subject.id}/${revision}`;
 
-export const inputOf = ({ title, text }: Pick<Analysis, "title" | "text">): string =>
+export const buildInput = ({ title, text }: Pick<Analysis, "title" | "text">): string =>
   title === "" ? text : `${title}\n\n${text}`;
-export const hashOf = (input: string): string =>
+export const hashInput = (input: string): string =>
   createHash("sha256").update(input).digest("hex");
 
-export const resultIdOf = (
-  about: Pick<Analysis, "subject" | "revision">,
+export const buildResultId = (
+  target: Pick<Analysis, "subject" | "revision">,
   task: Task,
-  thread = "",
-): string => `${keyOf(about)}/${task}${thread === "" ? "" : `/${thread}`}`;
+  threadHash = "",
+): string =>
+  `${buildRevisionKey(target)}/${task}${threadHash === "" ? "" : `/${threadHash}`}`;
 
-/** The form of what `resultIdOf` returns. */
+/** Matches the id of a result, such as `post/<uuid>/1/moderation`. */
 export const RESULT_ID = new RegExp(`^[a-z]+/${UUID}/\\d+/[a-z]+(?:/[0-9a-f]+)?$`);
 
 export type Findings = Partial<
   Pick<ResultDoc, "moderation" | "triage" | "summary" | "sources">
 >;
-export type Made = Pick<ResultDoc, "provider" | "model" | "inputHash">;
-export type About = Pick<ResultDoc, "subject" | "revision" | "buildingId" | "authorId">;
+export type Provenance = Pick<ResultDoc, "provider" | "model" | "inputHash">;
+export type SubjectInfo = Pick<
+  ResultDoc,
+  "subject" | "revision" | "buildingId" | "authorId"
+>;
 
-/** @param thread hash of the summarised thread; "": only the text itself */
+/**
+ * Builds the document that stores one task's result for a text.
+ * @param threadHash for a summary that includes comments, the hash of the text and the comments; otherwise ""
+ */
 export function resultDoc(
-  { subject, revision, buildingId, authorId }: About,
+  { subject, revision, buildingId, authorId }: SubjectInfo,
   task: Task,
   findings: Findings,
-  made: Made,
+  provenance: Provenance,
   now: Date,
-  thread = "",
+  threadHash = "",
 ): ResultDoc {
-  const none = { moderation: null, triage: null, summary: null, sources: [] };
-  const about = { subject, revision, buildingId, authorId, task };
-  const _id = resultIdOf({ subject, revision }, task, thread);
-  return { _id, ...about, ...none, ...findings, ...made, createdAt: now };
+  const emptyFindings = { moderation: null, triage: null, summary: null, sources: [] };
+  const baseFields = { subject, revision, buildingId, authorId, task };
+  const _id = buildResultId({ subject, revision }, task, threadHash);
+  return {
+    _id,
+    ...baseFields,
+    ...emptyFindings,
+    ...findings,
+    ...provenance,
+    createdAt: now,
+  };
 }
 
-/** Below this confidence, a triage is marked as a guess. */
-const SURE_FROM = 0.6;
+/** A suggested category with a lower confidence is marked as a guess (`sure: false`). */
+const MIN_SURE_CONFIDENCE = 0.6;
 export const isSure = ({ confidence }: { confidence: number }): boolean =>
-  confidence >= SURE_FROM;
+  confidence >= MIN_SURE_CONFIDENCE;
 
 export const viewResult = ({
   _id,
@@ -108,23 +134,26 @@ export const viewResult = ({
 });
 
 /** A post or ticket with its comments. */
-export interface Thread extends About {
+export interface Thread extends SubjectInfo {
   subject: Subject;
   title: string;
   text: string;
   comments: { id: string; authorId: string | null; text: string }[];
-  /** All authors. */
+  /** The user ids of everybody who wrote the text or one of its comments. */
   people: string[];
 }
 
-/** Posts are summarised again after this number of comments. */
+/** A post is summarised automatically each time it has received this many more comments. */
 const SUMMARY_EVERY = 10;
-export const isLong = (comments: number): boolean =>
-  comments > 0 && comments % SUMMARY_EVERY === 0;
+export const isSummaryDue = (commentCount: number): boolean =>
+  commentCount > 0 && commentCount % SUMMARY_EVERY === 0;
 
-/** Comments of tickets have no type among the sources, so their ticket replaces them. */
-export const partsOf = ({ subject, title, text, comments }: Thread) => [
-  { source: subject, text: inputOf({ title, text }) },
+/**
+ * Returns the text and the comments of a thread, each with the source that a summary cites for it. There is no source
+ * type for a ticket's comment, so the ticket itself is cited instead.
+ */
+export const listParts = ({ subject, title, text, comments }: Thread) => [
+  { source: subject, text: buildInput({ title, text }) },
   ...comments.map((comment) => ({
     source:
       subject.type === "post" ? { type: "comment" as const, id: comment.id } : subject,
@@ -132,11 +161,15 @@ export const partsOf = ({ subject, title, text, comments }: Thread) => [
   })),
 ];
 
-const inputOfThread = (thread: Thread): string =>
-  partsOf(thread)
+const buildThreadInput = (thread: Thread): string =>
+  listParts(thread)
     .map(({ text }) => text)
     .join("\n\n");
-export const inputHashOf = (thread: Thread): string => hashOf(inputOfThread(thread));
-/** Identifies the summarised version, which changes when a comment is edited. "" without comments. */
-export const threadHashOf = (thread: Thread): string =>
-  thread.comments.length === 0 ? "" : inputHashOf(thread).slice(0, 16);
+export const hashThreadInput = (thread: Thread): string =>
+  hashInput(buildThreadInput(thread));
+/**
+ * Returns a short hash that identifies the summarised version of a thread. It changes when a comment is added or
+ * edited. Returns "" if the thread has no comments.
+ */
+export const computeThreadHash = (thread: Thread): string =>
+  thread.comments.length === 0 ? "" : hashThreadInput(thread).slice(0, 16);

@@ -4,19 +4,21 @@ import type { PayloadOf } from "#shared/contract";
 import { declareCollection } from "#shared/mongo/collection";
 import {
   type Analysis,
-  hashOf,
-  inputOf,
+  buildInput,
+  buildRevisionKey,
+  hashInput,
   isSubject,
-  keyOf,
   type ResultDoc,
 } from "./model.ts";
 import type { Subject } from "./subject.ts";
 
 export const RESULTS = "results";
-/** The number of comments per post, which determines when it is summarised. */
+/**
+ * The collection that counts the comments of each post. The count determines when the post is summarised automatically.
+ */
 export const threads = declareCollection<ThreadDoc>("threads");
 export interface ThreadDoc {
-  /** Id of the post. */
+  /** The id of the post. */
   _id: string;
   comments: number;
 }
@@ -31,23 +33,26 @@ export async function ensureIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** Whether the latest result covers this text. An edit may not have changed it. */
+/**
+ * Returns whether the latest moderation result for this subject was made for exactly this title and text. An edit that
+ * changes neither then needs no new analysis.
+ */
 export async function isJudged(
   { collection }: Tx<"ai">,
   data: Analysis,
 ): Promise<boolean> {
-  const about = {
+  const filter = {
     "subject.type": data.subject.type,
     "subject.id": data.subject.id,
     task: "moderation" as const,
   };
-  const newest = await collection<ResultDoc>(RESULTS)
-    .find(about, { sort: { createdAt: -1 }, limit: 1 })
+  const latestResult = await collection<ResultDoc>(RESULTS)
+    .find(filter, { sort: { createdAt: -1 }, limit: 1 })
     .next();
-  return newest?.inputHash === hashOf(inputOf(data));
+  return latestResult?.inputHash === hashInput(buildInput(data));
 }
 
-/** @returns the new results; existing ones are kept */
+/** Inserts the results whose ids don't exist yet, and returns those results. Existing results are left unchanged. */
 export const insertOnce = (
   { collection }: Tx<"ai">,
   docs: readonly ResultDoc[],
@@ -58,7 +63,7 @@ export function publishSummary(
   { subject, revision, summary, sources, provider, model }: ResultDoc,
 ): void {
   if (summary === null || !isSubject(subject)) return;
-  const aggregate = { aggregateId: keyOf({ subject, revision }) };
+  const aggregate = { aggregateId: buildRevisionKey({ subject, revision }) };
   tx.publish(
     "ai.summary_ready",
     { subject, revision, summary, sources, provider, model },
@@ -66,15 +71,15 @@ export function publishSummary(
   );
 }
 
-export function publishDanger(tx: Tx<"ai">, found: PayloadOf<"ai.danger_found">): void {
-  tx.publish("ai.danger_found", found, { aggregateId: `ticket/${found.ticketId}` });
+export function publishDanger(tx: Tx<"ai">, payload: PayloadOf<"ai.danger_found">): void {
+  tx.publish("ai.danger_found", payload, { aggregateId: `ticket/${payload.ticketId}` });
 }
 
 export async function dropSummaries(tx: Tx<"ai">, subject: Subject): Promise<void> {
-  const about = {
+  const filter = {
     "subject.type": subject.type,
     "subject.id": subject.id,
     task: "summary" as const,
   };
-  await results(tx).deleteMany(about);
+  await results(tx).deleteMany(filter);
 }

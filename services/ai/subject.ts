@@ -1,4 +1,4 @@
-/** The text that a result is about. */
+/** Identifies the text that an AI result, such as a summary, is about. */
 
 export interface Subject {
   type: "ticket" | "post" | "comment" | "message";

@@ -1,60 +1,74 @@
-/** Summaries of conversations, created automatically for long ones and otherwise on request. */
+/**
+ * Summarises a post or ticket with its comments. A post is summarised automatically after every ten comments. Other
+ * summaries are made when a user asks for them.
+ */
 import type { Call, JobKind } from "#backbone";
 import { retryAfter } from "./analyse.ts";
 import {
-  inputHashOf,
-  partsOf,
+  computeThreadHash,
+  hashThreadInput,
+  listParts,
   type ResultDoc,
   resultDoc,
   type Thread,
-  threadHashOf,
 } from "./model.ts";
 import type { AiProvider } from "./provider.ts";
 import { insertOnce, publishSummary } from "./repository.ts";
-import { houseFrom, namesFrom, threadOf } from "./threads.ts";
+import { createBuildingLoader, createNameLoader, loadThread } from "./threads.ts";
 
 export const SUMMARISE = "summarise";
-export interface LongThread {
+export interface SummariseJobData {
   postId: string;
 }
 
-/** Asks the provider. @returns null if the text is short enough */
-export async function summaryOf(
+/**
+ * Asks the AI provider for a summary of the thread, and returns it as a result that is not stored yet. Returns null if
+ * the thread is too short to need a summary.
+ */
+export async function buildSummary(
   ai: AiProvider,
   call: Call,
   thread: Thread,
   now: Date,
 ): Promise<ResultDoc | null> {
-  const summary = await ai.summarise(partsOf(thread), {
-    names: () => namesFrom(call)(thread.people),
-    house: houseFrom(call, thread.buildingId),
+  const summary = await ai.summarise(listParts(thread), {
+    names: () => createNameLoader(call)(thread.people),
+    house: createBuildingLoader(call, thread.buildingId),
   });
   if (!summary) return null;
-  const made = { provider: ai.provider, model: ai.model, inputHash: inputHashOf(thread) };
+  const provenance = {
+    provider: ai.provider,
+    model: ai.model,
+    inputHash: hashThreadInput(thread),
+  };
   return resultDoc(
     thread,
     "summary",
     { summary: summary.text, sources: summary.sources },
-    made,
+    provenance,
     now,
-    threadHashOf(thread),
+    computeThreadHash(thread),
   );
 }
 
-/** Automatic summaries. The text is read when the job runs, so removed parts are not included. */
-export const summariseJob: JobKind<"ai", LongThread> = {
+/**
+ * The job that summarises a post automatically. It loads the post and its comments when it runs, so texts that were
+ * removed since it was scheduled are left out.
+ */
+export const summariseJob: JobKind<"ai", SummariseJobData> = {
   kind: SUMMARISE,
   async run({ data, dueAt }, { call, deps }) {
-    const thread = await threadOf(call, "post", data.postId);
-    const doc = thread && (await summaryOf(deps.provider, call, thread, dueAt));
+    const thread = await loadThread(call, "post", data.postId);
+    const doc = thread && (await buildSummary(deps.provider, call, thread, dueAt));
     return async (tx) => {
       if (!doc) return;
-      for (const fresh of await insertOnce(tx, [{ ...doc, createdAt: tx.now }]))
-        publishSummary(tx, fresh);
+      for (const insertedDoc of await insertOnce(tx, [{ ...doc, createdAt: tx.now }]))
+        publishSummary(tx, insertedDoc);
     };
   },
   retryAfter,
-  // Nobody is waiting for it, and the next ten comments start a new attempt.
+  // A job that has failed permanently is dropped, because nobody is waiting for the summary, and a new job is scheduled
+  // after the next ten comments.
   keepFailed: false,
   giveUp: () => async () => {},
 };

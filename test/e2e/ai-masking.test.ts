@@ -1,6 +1,6 @@
 /** An external model is told neither who lives in the building nor where it stands. */
 import { expect, it } from "@jest/globals";
-import { maskOf } from "../../services/ai/http/masking.ts";
+import { createMask } from "../../services/ai/http/masking.ts";
 import { HEATING, setUpAi } from "../support/fixtures/ai.ts";
 
 const { rest, admin, home, server, post, ask, summarise } = await setUpAi();
@@ -32,7 +32,7 @@ it("no task sends the names of neighbours, former residents and contacts, or the
 });
 
 it("an address is masked as a whole, by its lines and without its numbers", () => {
-  const mask = maskOf([], "0", "Rosenstraße 3, 10115 Berlin");
+  const mask = createMask([], "0", "Rosenstraße 3, 10115 Berlin");
   const text = "In ROSENSTRAßE, at Rosenstraße\n3 in 10115 Berlin, 3 roses grow.";
   const hidden = mask.hide(text);
   expect(hidden).toBe(

@@ -20,11 +20,11 @@ import { ROOT } from "../../proof/world/root.ts";
 import { copyVendored } from "../../scripts/build/vendored.ts";
 import { judgeAbuse, judgeDanger } from "../../scripts/training/model/figures.ts";
 import schema from "../../services/ai/ai.service.ts";
-import { readChunks } from "../../services/ai/encoder/chunks.ts";
+import { embedChunks } from "../../services/ai/encoder/chunks.ts";
 import { findDanger } from "../../services/ai/encoder/classifiers.ts";
 import { createEncoder, type Encoder } from "../../services/ai/encoder/encoder.ts";
 import { FILES, findModelFolder, WIDTH } from "../../services/ai/encoder/files.ts";
-import { localProvider, WITH_MODEL } from "../../services/ai/local/provider.ts";
+import { localProvider, RULES_WITH_MODEL } from "../../services/ai/local/provider.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { ticketCreated } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -82,7 +82,7 @@ it("leaves texts to the rules while the model is missing or broken, and uses it 
   symlinkSync(installed, folder);
   await ai.clock.advance(60_000);
   expect((await report(INSULT)).verdict).toMatchObject({
-    ...WITH_MODEL,
+    ...RULES_WITH_MODEL,
     categories: ["abuse"],
     advisory: true,
   });
@@ -134,7 +134,7 @@ it.each([
   "💧".repeat(400),
 ])("reads a harmless text (%#)", async (text) => {
   expect(await report(text)).toMatchObject({
-    verdict: { ...WITH_MODEL, flagged: false },
+    verdict: { ...RULES_WITH_MODEL, flagged: false },
     dangers: [],
   });
 });
@@ -206,7 +206,7 @@ describe("is as good as docs/contributors/measuring-rules.md says", () => {
         const [byRules] = dangersIn(text);
         const named = byRules
           ? nameDanger(byRules)
-          : findDanger(text, await readChunks(embed, text));
+          : findDanger(text, await embedChunks(embed, text));
         return { kind, named: named ?? "other" };
       }),
     );

@@ -1,6 +1,6 @@
 /** When the rules decline to answer, and how the search in other words ends. */
 import { expect, it } from "@jest/globals";
-import { type Asking, answerTo } from "../../services/ai/answering.ts";
+import { type AnswerContext, answerQuestion } from "../../services/ai/answering.ts";
 import { answer } from "../../services/ai/local/answer.ts";
 import { localProvider } from "../../services/ai/local/provider.ts";
 
@@ -50,7 +50,7 @@ it("a provider that is slow to rephrase is not waited for, and nothing is search
   const patience = new AbortController();
   const late = Promise.withResolvers<string[]>();
   const searches: string[] = [];
-  const asking: Asking = {
+  const asking: AnswerContext = {
     ai: {
       ...localProvider,
       rephrase: () => {
@@ -66,7 +66,7 @@ it("a provider that is slow to rephrase is not waited for, and nothing is search
     logger: console,
     patience: patience.signal,
   };
-  expect((await answerTo(asking, "Why?")).answer).toBeNull();
+  expect((await answerQuestion(asking, "Why?")).answer).toBeNull();
   late.resolve(["Wherefore?"]);
   await new Promise(setImmediate);
   expect(searches).toEqual(["Why?"]);

@@ -3,11 +3,11 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
 import { parseQueryWords, wordsOf } from "#shared/text/words";
-import { maskOf } from "../../services/ai/http/masking.ts";
+import { createMask } from "../../services/ai/http/masking.ts";
 import { answer } from "../../services/ai/local/answer.ts";
-import { isQuestion, onlyAsks } from "../../services/ai/local/questions.ts";
+import { hasOnlyQuestions, isQuestion } from "../../services/ai/local/questions.ts";
 import { summarise } from "../../services/ai/local/summary.ts";
-import { partsOf } from "../../services/ai/model.ts";
+import { listParts } from "../../services/ai/model.ts";
 
 describe("summaries", () => {
   const post = { type: "post", id: newId() } as const;
@@ -50,7 +50,7 @@ describe("summaries", () => {
     ].map((text) => ({ id: newId(), authorId: null, text }));
     const text = "Dear neighbours,\nHe comes on 2 March. Please be at home.";
     const thread = { ...about, subject: post, title: "Chimney sweep", text, comments };
-    expect(summarise(partsOf(thread))).toEqual({
+    expect(summarise(listParts(thread))).toEqual({
       text: `Chimney sweep. He comes on 2 March.\n${outcome}`,
       sources: [post, { type: "comment", id: comments[1]?.id }],
     });
@@ -85,7 +85,7 @@ describe("summaries", () => {
       text: "The heating in the cellar is broken.",
       comments,
     };
-    const summary = summarise(partsOf(thread));
+    const summary = summarise(listParts(thread));
     expect(summary?.text).toContain("pump");
     expect(summary?.sources).toContainEqual({ type: "comment", id: comments[3]?.id });
     const keys = summary?.sources.map(({ type, id }) => `${type}/${id}`) ?? [];
@@ -215,15 +215,15 @@ describe("answers", () => {
 
   it("a text that only asks is known, whatever courtesy is around it", () => {
     expect(
-      onlyAsks({
+      hasOnlyQuestions({
         title: "Heizung",
         text: "Hallo zusammen! Wann wird sie repariert? Vielen Dank!",
       }),
     ).toBe(true);
     expect(
-      onlyAsks({ title: "Heizung", text: "Wann wird sie repariert? Am Montag." }),
+      hasOnlyQuestions({ title: "Heizung", text: "Wann wird sie repariert? Am Montag." }),
     ).toBe(false);
-    expect(onlyAsks({ title: "Lift is out", text: "" })).toBe(false);
+    expect(hasOnlyQuestions({ title: "Lift is out", text: "" })).toBe(false);
   });
 
   it("there is none where no text has more than half of what is asked for", () => {
@@ -239,7 +239,7 @@ describe("masking", () => {
     "Ann Smith (ann.smith@example.com, +49 170 1234567, 030/1234-567) has IBAN DE44 5001 0517 5407 3249 31, card 4111 1111 1111 1111. Ask Ann or Smith; Annabel lives at 12 Rose Street since 2019.";
 
   it("hides addresses, numbers, accounts and names, the same by the same, and puts them back", () => {
-    const mask = maskOf(["Ann Smith"], "abc");
+    const mask = createMask(["Ann Smith"], "abc");
     const hidden = mask.hide(text);
     for (const secret of [
       "Ann Smith",
@@ -259,7 +259,7 @@ describe("masking", () => {
   });
 
   it("invisible signs and wide letters hide nothing", () => {
-    const mask = maskOf(["Ann Smith"]);
+    const mask = createMask(["Ann Smith"]);
     for (const secret of [
       "ann\u200b.smith@exam\u00adple.com",
       "+49 170\u2060 1234567",
@@ -273,7 +273,7 @@ describe("masking", () => {
 
   it("names may hold any sign", () => {
     for (const name of ["Anna-Lena O'Neil", "J. (Jo) *Star* [x]\\", "Zoë/Bob+1?$^|{}"]) {
-      const mask = maskOf([name]);
+      const mask = createMask([name]);
       expect(mask.hide(`Ask ${name} for it.`)).not.toContain(name);
       expect(mask.show(mask.hide(`Ask ${name} for it.`))).toBe(`Ask ${name} for it.`);
     }
@@ -291,14 +291,14 @@ describe("masking", () => {
     );
     fc.assert(
       fc.property(fc.array(word, { maxLength: 20 }), (words) => {
-        const mask = maskOf(["Ann"], "def");
+        const mask = createMask(["Ann"], "def");
         expect(mask.show(mask.hide(words.join(" ")))).toBe(words.join(" "));
       }),
     );
   });
 
   it("a placeholder that somebody writes into a text stands for nothing", () => {
-    const mask = maskOf(["Ann Smith"]);
+    const mask = createMask(["Ann Smith"]);
     const hidden = mask.hide("Mail ann@example.com");
     expect(mask.show("[EMAIL_1] [EMAIL_1_000000] [NAME_1]")).toBe(
       "[EMAIL_1] [EMAIL_1_000000] [NAME_1]",

@@ -1,7 +1,7 @@
 /** How the built-in AI triages requests and moderates texts. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { judgeOutside } from "../../services/ai/analyse.ts";
+import { judgeWithMasking } from "../../services/ai/analyse.ts";
 import { httpProvider } from "../../services/ai/http/provider.ts";
 import { moderate } from "../../services/ai/local/moderation.ts";
 import { triage } from "../../services/ai/local/triage.ts";
@@ -122,9 +122,9 @@ describe("triage", () => {
       text: "Call Zoe, please.",
     };
     const outside = httpProvider({ ask }, "outside", "model");
-    const { by } = await judgeOutside(outside, text, async () => []);
+    const { by } = await judgeWithMasking(outside, text, async () => []);
     expect([by.provider, asked]).toEqual(["local", []]);
-    await expect(judgeOutside(outside, text, async () => ["Zoe"])).rejects.toThrow(
+    await expect(judgeWithMasking(outside, text, async () => ["Zoe"])).rejects.toThrow(
       "Nobody may be asked.",
     );
     expect(JSON.stringify(asked)).not.toContain("Zoe");

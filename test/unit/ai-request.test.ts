@@ -1,7 +1,7 @@
 /** What a resident wants of a provider: sorted by what is to be done, then by what it is about. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { languageOf, propose } from "../../services/ai/local/request.ts";
+import { detectLanguage, propose } from "../../services/ai/local/request.ts";
 import { categories } from "../../services/marketplace/schemas.ts";
 
 describe("a request for a service", () => {
@@ -33,7 +33,7 @@ describe("a request for a service", () => {
     expect(propose("Bitte putzen Sie sechs Fenster am Samstag.").questions).toEqual([
       "Ist Putzzeug da, und soll es einmal sein oder jede Woche?",
     ]);
-    expect(languageOf("Тече кран.")).toBe("uk");
+    expect(detectLanguage("Тече кран.")).toBe("uk");
   });
 
   it("gets a category that listings have, whatever it says", () => {

@@ -1,6 +1,6 @@
 /** Where the sentences end that answers and summaries quote. */
 import { expect, it } from "@jest/globals";
-import { sentencesOf } from "../../services/ai/local/sentences.ts";
+import { splitSentences } from "../../services/ai/local/sentences.ts";
 
 it.each([
   [["Die Versammlung findet am 18. März 2027 statt.", "Bitte kommen Sie."]],
@@ -14,4 +14,4 @@ it.each([
   [["We meet in flat 12.", "Bring salad."]],
   [["Es beginnt um 9:00.", "Der Saal ist in Haus B.", "Alle sind willkommen."]],
   [["Das war im Jahr 2026.", "März ist der nächste Termin."]],
-])("%j", (sentences) => expect(sentencesOf(sentences.join(" "))).toEqual(sentences));
+])("%j", (sentences) => expect(splitSentences(sentences.join(" "))).toEqual(sentences));

@@ -8,7 +8,7 @@ import { dangersIn } from "#shared/danger/recognise";
 import { DECISIVE, DOUBTS, SIGNS } from "#shared/danger/signs";
 import { WEIGHTS } from "#shared/danger/weights";
 import { finderOf, wordsIn, writtenIn } from "#shared/text/wording";
-import { examples, isDanger, train } from "../../scripts/training/triage/train.ts";
+import { isDanger, readReports, train } from "../../scripts/training/triage/train.ts";
 import { moderate } from "../../services/ai/local/moderation.ts";
 import { measure } from "../support/sets/triage-and-moderation.ts";
 
@@ -488,11 +488,11 @@ describe("danger", () => {
     ).toEqual(["gas", "entrance"]));
 
   it("is weighed as the examples say: run `npm run triage:train`", () => {
-    expect(WEIGHTS.trim() === train(examples())).toBe(true);
+    expect(WEIGHTS.trim() === train(readReports())).toBe(true);
   });
 
   it("is raised for every example of one", () => {
-    const dangers = examples().filter(({ label }) => isDanger(label));
+    const dangers = readReports().filter(({ label }) => isDanger(label));
     expect(dangers.filter(({ text }) => dangersIn(text).length === 0)).toEqual([]);
   });
 
@@ -501,7 +501,7 @@ describe("danger", () => {
       new URL("../support/sets/triage.tsv", import.meta.url),
       "utf8",
     );
-    expect(examples().filter(({ text }) => set.includes(`\t${text}\n`))).toEqual([]);
+    expect(readReports().filter(({ text }) => set.includes(`\t${text}\n`))).toEqual([]);
   });
 
   it("has signs and partners of known concepts only", () => {

@@ -6,7 +6,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
 import { redact } from "#shared/node/log";
-import { maskOf } from "../../services/ai/http/masking.ts";
+import { createMask } from "../../services/ai/http/masking.ts";
 import { isQuestion } from "../../services/ai/local/questions.ts";
 import { contracts } from "../../services/contracts.ts";
 import { bodyReader, textReader } from "../../services/gateway/requests/body.ts";
@@ -76,7 +76,9 @@ describe("a very long text", () => {
 
   it("for the AI provider loses its addresses and nothing else", () => {
     const text = "x".repeat(LONG / 4);
-    expect(maskOf([], "0").hide(`${text} ann@example.com`)).toBe(`${text} [EMAIL_1_0]`);
+    expect(createMask([], "0").hide(`${text} ann@example.com`)).toBe(
+      `${text} [EMAIL_1_0]`,
+    );
   });
 
   it("of many commas is not a question", () => {

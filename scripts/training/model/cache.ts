@@ -4,9 +4,12 @@ import { basename, join } from "node:path";
 import type { Embed } from "../../../services/ai/encoder/embedding.ts";
 import { loadModel } from "../../../services/ai/encoder/runtime.ts";
 
-/** Keeps each embedding in a file below `parent`, because computing them is nearly all the work of a training. */
-export function createCachedEmbed(modelFolder: string, parent: string): Embed {
-  const folder = join(parent, "embeddings", basename(modelFolder));
+/**
+ * Returns a function that embeds a text, and caches each embedding in a file under `cacheParent`. Computing the
+ * embeddings takes nearly all the time of a training run, so later runs are much faster.
+ */
+export function createCachedEmbed(modelFolder: string, cacheParent: string): Embed {
+  const folder = join(cacheParent, "embeddings", basename(modelFolder));
   mkdirSync(folder, { recursive: true });
   let model: Embed | undefined;
   return async (text) => {

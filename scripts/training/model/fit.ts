@@ -1,52 +1,65 @@
-/** Multinomial logistic regression by stochastic gradient descent, without randomness. */
+/**
+ * Trains a classifier by multinomial logistic regression with stochastic gradient descent. The training uses no random
+ * numbers, so the same samples always give the same weights.
+ */
 import { type Head, predict } from "../../../services/ai/encoder/classifiers.ts";
 import { dot, type Embedding } from "../../../services/ai/encoder/embedding.ts";
 
 export interface Sample {
   embedding: Embedding;
-  /** The position of its class. */
+  /** The index of the class to which the sample belongs. */
   wanted: number;
 }
 
-const ROUNDS = 20;
-const STEP = 0.002;
-/** A prime above any number of samples. Stepping by it mixes them. */
+const EPOCHS = 20;
+const LEARNING_RATE = 0.002;
+/**
+ * The distance between two samples that are visited in a row. It is a prime larger than the number of samples, so each
+ * epoch visits every sample once, in a shuffled order.
+ */
 const STRIDE = 1_000_003;
 
-/** @param penalty on the squared weights, against the loss of all samples together */
+/**
+ * Trains a classifier on the samples' embeddings. Returns one row for each class, with its weights followed by its
+ * bias.
+ * @param penalty the strength of the L2 regularisation, relative to the summed loss of all samples
+ */
 export function fitHead(
   samples: readonly Sample[],
-  classes: number,
+  classCount: number,
   penalty: number,
 ): Head {
-  const [{ embedding: first }] = samples as [Sample];
-  const width = first.length;
-  const average = (term: (value: number, at: number) => number): Float32Array =>
-    first.map(
-      (_, at) =>
+  const [{ embedding: firstEmbedding }] = samples as [Sample];
+  const width = firstEmbedding.length;
+  const average = (term: (value: number, index: number) => number): Float32Array =>
+    firstEmbedding.map(
+      (_, index) =>
         samples.reduce(
-          (sum, { embedding }) => sum + term(embedding[at] as number, at),
+          (sum, { embedding }) => sum + term(embedding[index] as number, index),
           0,
         ) / samples.length,
     );
-  // The dimensions differ much in their spread, so each is standardised.
+  // The dimensions differ greatly in their variance, so each dimension is standardised to a mean of 0 and a standard
+  // deviation of 1.
   const means = average((value) => value);
-  const centre = (value: number, at: number): number => value - (means[at] as number);
-  const spreads = average((value, at) => centre(value, at) ** 2).map(Math.sqrt);
-  const scale = (value: number, at: number): number => value / (spreads[at] || 1);
-  const inputs = samples.map(({ embedding, wanted }) => ({
+  const centre = (value: number, index: number): number =>
+    value - (means[index] as number);
+  const deviations = average((value, index) => centre(value, index) ** 2).map(Math.sqrt);
+  const scale = (value: number, index: number): number =>
+    value / (deviations[index] || 1);
+  const inputs = samples.map(({ embedding, wanted: classIndex }) => ({
     embedding: embedding.map(centre).map(scale),
-    wanted,
+    wanted: classIndex,
   }));
 
-  const head = Array.from({ length: classes }, () => new Float32Array(width + 1));
-  const turns = ROUNDS * inputs.length;
-  for (let turn = 0; turn < turns; turn++) {
-    const step = STEP * (1 - turn / turns) ** 2;
-    learn(
+  const head = Array.from({ length: classCount }, () => new Float32Array(width + 1));
+  const totalSteps = EPOCHS * inputs.length;
+  for (let stepNumber = 0; stepNumber < totalSteps; stepNumber++) {
+    const learningRate = LEARNING_RATE * (1 - stepNumber / totalSteps) ** 2;
+    applyGradient(
       head,
-      inputs[(turn * STRIDE) % inputs.length] as Sample,
-      step,
+      inputs[(stepNumber * STRIDE) % inputs.length] as Sample,
+      learningRate,
       penalty / inputs.length,
     );
   }
@@ -56,19 +69,21 @@ export function fitHead(
   });
 }
 
-function learn(
+function applyGradient(
   head: Float32Array[],
-  { embedding, wanted }: Sample,
-  step: number,
+  { embedding, wanted: classIndex }: Sample,
+  learningRate: number,
   decay: number,
 ): void {
-  const chances = predict(head, embedding);
+  const probabilities = predict(head, embedding);
   const { length } = embedding;
   for (const [label, row] of head.entries()) {
-    const change = step * ((chances[label] as number) - Number(label === wanted));
-    for (let at = 0; at < length; at++)
-      row[at] =
-        (row[at] as number) * (1 - step * decay) - change * (embedding[at] as number);
+    const change =
+      learningRate * ((probabilities[label] as number) - Number(label === classIndex));
+    for (let index = 0; index < length; index++)
+      row[index] =
+        (row[index] as number) * (1 - learningRate * decay) -
+        change * (embedding[index] as number);
     row[length] = (row[length] as number) - change;
   }
 }

@@ -1,39 +1,48 @@
-/** What the heads learn from. */
+/**
+ * Assembles the training data for the two classifiers ("heads") that detect abuse and danger in a text's embedding, and
+ * trains them.
+ */
 import { LABELS } from "#shared/danger/model";
 import type { Head } from "../../../services/ai/encoder/classifiers.ts";
 import type { Embed } from "../../../services/ai/encoder/embedding.ts";
 import {
   type Example,
-  examples,
   readEverydayTalk,
   readExamples,
+  readReports,
 } from "../triage/train.ts";
 import { fitHead } from "./fit.ts";
-import { type Labelled, readTrainingSets } from "./public-sets.ts";
+import { type LabelledText, readTrainingSets } from "./public-sets.ts";
 
 const PENALTY = { abuse: 1_500, danger: 500 };
-/** The few texts about a house count several times, because the public ones are about other things. */
+/**
+ * How many times the texts of a data set are repeated in the training. Our own sets are small, but they get more weight
+ * because the public sets are not about life in a building.
+ */
 const REPEATS: Readonly<Record<string, number>> = { board: 8, reports: 2 };
-/** Most real texts are everyday talk, and few of the examples are. */
-const TALK_REPEATS = 5;
+/**
+ * How many times the everyday conversations are repeated in the training. They get more weight because most real texts
+ * are everyday conversation, but few of the examples are.
+ */
+const EVERYDAY_REPEATS = 5;
 
-export const readAbuseSets = (clones: string): Record<string, Labelled[]> => ({
-  ...readTrainingSets(clones),
+export const readAbuseSets = (clonesDir: string): Record<string, LabelledText[]> => ({
+  ...readTrainingSets(clonesDir),
   board: readExamples(new URL("./examples.txt", import.meta.url), [
     "abuse",
     "harmless",
   ]).map(({ label, text }) => ({ text, isAbuse: label === "abuse" })),
-  reports: examples().map(({ text }) => ({ text, isAbuse: false })),
+  reports: readReports().map(({ text }) => ({ text, isAbuse: false })),
 });
 
 export async function trainAbuse(
   embed: Embed,
-  sets: Record<string, Labelled[]>,
+  sets: Record<string, LabelledText[]>,
 ): Promise<Head> {
-  const all = Object.entries(sets).flatMap(([name, texts]) =>
+  const repeatedTexts = Object.entries(sets).flatMap(([name, texts]) =>
     Array.from({ length: REPEATS[name] ?? 1 }, () => texts).flat(),
   );
-  const samples = await Array.fromAsync(all, async ({ text, isAbuse }) => ({
+  const samples = await Array.fromAsync(repeatedTexts, async ({ text, isAbuse }) => ({
     embedding: await embed(text),
     wanted: Number(isAbuse),
   }));
@@ -44,9 +53,9 @@ export async function trainDanger(
   embed: Embed,
   reports: readonly Example[],
 ): Promise<Head> {
-  const talk = Array.from({ length: TALK_REPEATS }, readEverydayTalk).flat();
+  const everydayTexts = Array.from({ length: EVERYDAY_REPEATS }, readEverydayTalk).flat();
   const samples = await Array.fromAsync(
-    [...reports, ...talk],
+    [...reports, ...everydayTexts],
     async ({ text, label }) => ({
       embedding: await embed(text),
       wanted: LABELS.indexOf(label),

@@ -1,22 +1,30 @@
-/** Asks word lists which misspellings of the concepts' entries are in truth the beginnings of real words. */
+/**
+ * Finds real words that the danger detection would mistake for typing errors of its keywords, by looking them up in
+ * dictionaries. For example, the German "Schaden" must not be corrected to the keyword "Schwaden".
+ */
 import { readFileSync } from "node:fs";
 import { findCorrections, isKnown, spellingsOf } from "#shared/danger/lexicon";
 import { plainly } from "#shared/text/wording";
 
 function readWords(file: string): Set<string> {
-  // Without its apostrophe, "gas's" would make a real word of "gass".
+  // The possessive "'s" is removed first. Otherwise "gas's" would lose its apostrophe, and the typing error "gass"
+  // would count as a real word.
   const list = readFileSync(file, "utf8").toLowerCase().replaceAll("'s\n", "\n");
   return new Set(plainly([...spellingsOf(list)].join("\n")).split(/\s+/));
 }
 
-/** @param files with one word a line */
+/**
+ * Returns the beginnings of dictionary words that look like a mistyped keyword. They are sorted, and wrapped into lines
+ * of about 100 characters.
+ * @param files the paths of the dictionaries, each with one word per line
+ */
 export function findRealWords(files: readonly string[]): string {
-  const found = new Set<string>();
+  const realPrefixes = new Set<string>();
   for (const file of files)
     for (const word of readWords(file))
       for (const { typed } of findCorrections(word))
-        if (!found.has(typed) && !isKnown(word)) found.add(typed);
-  return [...found]
+        if (!realPrefixes.has(typed) && !isKnown(word)) realPrefixes.add(typed);
+  return [...realPrefixes]
     .sort()
     .join(" ")
     .replace(/(.{100,}?) /g, "$1\n");

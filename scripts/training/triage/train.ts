@@ -1,4 +1,7 @@
-/** Fits the weights of the triage to its examples: logistic regression, without randomness. */
+/**
+ * Trains the classifier that finds a ticket's category and danger. It is a logistic regression that uses no random
+ * numbers, so the same examples always give the same weights.
+ */
 import { readFileSync } from "node:fs";
 import { featuresOf, read } from "#shared/danger/features";
 import { DANGERS } from "#shared/danger/kinds";
@@ -10,43 +13,55 @@ export interface Example {
   text: string;
 }
 
-const ROUNDS = 15;
-/** One in so many reports is also learnt in the midst of everyday talk. */
-const LENGTHENED = 3;
-const STEP = 0.7;
-const DECAY = 0.003;
-/** A piece of a word that fewer examples have says nothing about other texts. */
+const EPOCHS = 15;
+/** Every third report is also learnt in a longer version, with everyday sentences before and after it. */
+const PAD_EVERY = 3;
+const LEARNING_RATE = 0.7;
+const WEIGHT_DECAY = 0.003;
+/**
+ * A fragment of a word is used as a feature only if at least this many examples contain it. Rarer fragments don't
+ * generalise to other texts.
+ */
 const MIN_EXAMPLES = 4;
-/** Smaller weights are not worth their place. In units. */
+/** Weights below this number of `UNIT`s are left out of the table, to keep it small. */
 const MIN_WEIGHT = 2;
-/** A prime. Stepping by it mixes the examples, which are grouped by label. */
+/**
+ * The distance between two examples that are visited in a row. The examples are grouped by label, and stepping by a
+ * prime shuffles them.
+ */
 const STRIDE = 7919;
 
-export const examples = (): Example[] =>
+export const readReports = (): Example[] =>
   readExamples(new URL("examples.txt", import.meta.url), LABELS);
 
 export const readEverydayTalk = (): Example[] =>
   readExamples(new URL("everyday.txt", import.meta.url), LABELS);
 
-export const isDanger = (label: string): boolean => DANGERS.some((one) => one === label);
+export const isDanger = (label: string): boolean =>
+  DANGERS.some((danger) => danger === label);
 
 /**
- * Two in five of the examples are dangers, and few real texts are. Real texts are also longer, so unrelated words meet in
- * them. Dangers get everyday talk too, or the weights would learn that a polite text is harmless.
+ * Makes the training data more realistic. It adds everyday conversation, because two in five examples report a danger,
+ * but few real texts do. It also adds reports padded with unrelated sentences, because real texts are longer than the
+ * examples. Reports of dangers are padded too, or the classifier would learn that a polite text is harmless.
  */
 function addEverydayTalk(reports: readonly Example[]): Example[] {
-  const talk = readEverydayTalk();
-  const others = reports.filter(({ label }) => label === "other");
-  const pick = (from: readonly Example[], at: number): string =>
-    from[(at * STRIDE) % from.length]?.text ?? "";
-  const longer = reports.map(({ label, text }, at) => ({
+  const everydayTexts = readEverydayTalk();
+  const otherReports = reports.filter(({ label }) => label === "other");
+  const pick = (pool: readonly Example[], index: number): string =>
+    pool[(index * STRIDE) % pool.length]?.text ?? "";
+  const paddedReports = reports.map(({ label, text }, index) => ({
     label,
-    text: `${pick(talk, at)} ${text}. ${pick(isDanger(label) ? talk : others, at + 1)}`,
+    text: `${pick(everydayTexts, index)} ${text}. ${pick(isDanger(label) ? everydayTexts : otherReports, index + 1)}`,
   }));
-  return [...reports, ...longer.filter((_, at) => at % LENGTHENED === 0), ...talk];
+  return [
+    ...reports,
+    ...paddedReports.filter((_, index) => index % PAD_EVERY === 0),
+    ...everydayTexts,
+  ];
 }
 
-/** A line `# label` begins the examples of that label. */
+/** Reads a file with one example per line. A heading such as `# gas` gives the label of the examples below it. */
 export function readExamples<L extends string>(
   file: URL,
   labels: readonly L[],
@@ -56,23 +71,29 @@ export function readExamples<L extends string>(
     .slice(1)
     .flatMap((group) => {
       const [name, ...texts] = group.trim().split("\n");
-      const label = labels.find((one) => one === name);
+      const label = labels.find((candidate) => candidate === name);
       if (!label) throw new Error(`${name} is none of ${labels.join(", ")}.`);
       return texts.map((text) => ({ label, text }));
     });
 }
 
-interface Row {
+interface FeatureRow {
   weights: number[];
-  /** The squared gradients so far: rare features take larger steps (AdaGrad). */
+  /**
+   * The sum of the feature's squared gradients so far. The step size is divided by its square root, so rare features
+   * take larger steps (AdaGrad).
+   */
   moved: number;
   examples: number;
 }
 
-/** @returns the table that `weightsOf` reads */
-export function train(all: readonly Example[]): string {
-  const rows = new Map<string, Row>();
-  const cases = addEverydayTalk(all).map(({ label, text }) => {
+/**
+ * Trains the classifier, and returns its weights as text. Each line has a feature's name, followed by pairs of a
+ * label's index and its weight.
+ */
+export function train(reports: readonly Example[]): string {
+  const rows = new Map<string, FeatureRow>();
+  const samples = addEverydayTalk(reports).map(({ label, text }) => {
     const words = wordsIn(text);
     const features = [...featuresOf(read(words), { first: 0, last: words.length })];
     const inputs = features.map(([name, strength]) => {
@@ -87,30 +108,35 @@ export function train(all: readonly Example[]): string {
     });
     return { wanted: LABELS.indexOf(label), inputs };
   });
-  for (const one of cases)
-    one.inputs = one.inputs.filter(({ row }) => row.examples >= MIN_EXAMPLES);
-  for (let turn = 0; turn < ROUNDS * cases.length; turn++) {
-    const one = cases[(turn * STRIDE) % cases.length];
-    // The steps shrink to nothing, so that the last examples count no more than the others.
-    if (one) learn(one.inputs, one.wanted, STEP * (1 - turn / (ROUNDS * cases.length)));
+  for (const sample of samples)
+    sample.inputs = sample.inputs.filter(({ row }) => row.examples >= MIN_EXAMPLES);
+  for (let stepNumber = 0; stepNumber < EPOCHS * samples.length; stepNumber++) {
+    const sample = samples[(stepNumber * STRIDE) % samples.length];
+    // The learning rate falls to zero, so that the last examples don't influence the weights more than the others.
+    if (sample)
+      applyGradient(
+        sample.inputs,
+        sample.wanted,
+        LEARNING_RATE * (1 - stepNumber / (EPOCHS * samples.length)),
+      );
   }
   return [...rows]
-    .map(([name, { weights }]) => [name, ...weights.flatMap(stored)])
+    .map(([name, { weights }]) => [name, ...weights.flatMap(encodeWeight)])
     .filter((line) => line.length > 1)
     .map((line) => line.join(" "))
     .sort()
     .join("\n");
 }
 
-function stored(weight: number, label: number): number[] {
+function encodeWeight(weight: number, label: number): number[] {
   const units = Math.round(weight / UNIT);
   return Math.abs(units) < MIN_WEIGHT ? [] : [label, units];
 }
 
-function learn(
-  inputs: readonly { row: Row; strength: number }[],
+function applyGradient(
+  inputs: readonly { row: FeatureRow; strength: number }[],
   wanted: number,
-  pace: number,
+  learningRate: number,
 ): void {
   const scores = LABELS.map((_, label) => {
     let score = 0;
@@ -119,16 +145,16 @@ function learn(
     return score;
   });
   const errors = softmax(scores).map(
-    (chance, label) => chance - Number(label === wanted),
+    (probability, label) => probability - Number(label === wanted),
   );
-  const size = errors.reduce((sum, error) => sum + error * error, 0);
+  const squaredError = errors.reduce((sum, error) => sum + error * error, 0);
   for (const { row, strength } of inputs) {
-    row.moved += size * strength * strength;
-    const step = pace / Math.sqrt(row.moved);
+    row.moved += squaredError * strength * strength;
+    const step = learningRate / Math.sqrt(row.moved);
     for (let label = 0; label < errors.length; label++) {
       const weight = row.weights[label] as number;
       row.weights[label] =
-        weight - step * ((errors[label] as number) * strength + DECAY * weight);
+        weight - step * ((errors[label] as number) * strength + WEIGHT_DECAY * weight);
     }
   }
 }

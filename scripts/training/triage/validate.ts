@@ -1,22 +1,30 @@
-/** Cross-validation: each example is judged by weights that were fitted without it. */
+/**
+ * Cross-validates the ticket classifier: each example is classified with weights that were trained without that
+ * example.
+ */
 import { weightsOf } from "#shared/danger/model";
 import { sortReportWith } from "#shared/danger/recognise";
 import { type Example, train } from "./train.ts";
 
 const FOLDS = 5;
 
-export interface Judged extends Example {
+export interface ClassifiedExample extends Example {
   suspicion: number;
   found: Example["label"];
-  /** Whether the reporter would get the advice for the danger that was found. */
+  /**
+   * Whether the classifier is sure of the kind of danger. Only then does the reporter get the safety advice for that
+   * kind.
+   */
   isSure: boolean;
 }
 
-export function validate(all: readonly Example[]): Judged[] {
+export function validate(examples: readonly Example[]): ClassifiedExample[] {
   return Array.from({ length: FOLDS }, (_, fold) => {
-    const weights = weightsOf(train(all.filter((_, at) => at % FOLDS !== fold)));
-    return all
-      .filter((_, at) => at % FOLDS === fold)
+    const weights = weightsOf(
+      train(examples.filter((_, index) => index % FOLDS !== fold)),
+    );
+    return examples
+      .filter((_, index) => index % FOLDS === fold)
       .map((example) => {
         const { dangers, category, suspicion } = sortReportWith(weights, example.text);
         const { kind = category, isSure = false } = dangers[0] ?? {};

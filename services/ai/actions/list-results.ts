@@ -3,44 +3,55 @@ import { type Actor, buildingsOf, isManagerOf, visibleTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { RESULT_ID, type ResultDoc, viewResult } from "../model.ts";
 
-const OF_POSTS = ["post", "comment", "listing", "review"];
-const TYPES = ["ticket", ...OF_POSTS, "message"];
+const POST_LIKE_TYPES = ["post", "comment", "listing", "review"];
+const SUBJECT_TYPES = ["ticket", ...POST_LIKE_TYPES, "message"];
 
 /**
- * People who can see a post or marketplace text in every state: managers, and the author while they belong to the
- * building.
+ * Returns the filter for the AI results that the user may see about posts, comments and marketplace texts. These
+ * results are visible to the people who can see the text even if it is hidden: the building's managers, and the author
+ * while they belong to the building.
  */
-function ofPosts(actor: Actor): Filter<ResultDoc> {
-  const home = buildingsOf(actor, "visit");
-  if (home === "all") return {};
-  const managed = home.filter((buildingId) => isManagerOf(actor, buildingId));
+function buildPostFilter(actor: Actor): Filter<ResultDoc> {
+  const ownBuildingIds = buildingsOf(actor, "visit");
+  if (ownBuildingIds === "all") return {};
+  const managedBuildingIds = ownBuildingIds.filter((buildingId) =>
+    isManagerOf(actor, buildingId),
+  );
   return {
     $or: [
-      { authorId: actor.userId, buildingId: { $in: home } },
-      { buildingId: { $in: managed } },
+      { authorId: actor.userId, buildingId: { $in: ownBuildingIds } },
+      { buildingId: { $in: managedBuildingIds } },
     ],
   };
 }
 
 /**
- * Results are visible to people who can read the text itself, and for private messages only to the author. An id begins
- * with the type of its subject, so each alternative is a range of the index of authors or of buildings.
+ * Returns the filter for the AI results that the user may see. A result is visible to people who can read the analysed
+ * text, but a result about a private message is visible only to its author.
+ * A result's `_id` begins with the text's type, such as `ticket/`. Each branch of the `$or` selects its type by a range
+ * of `_id`, so that it can use the index on the author or the building.
  */
-function readable(actor: Actor, only: string | undefined): Filter<ResultDoc> {
-  const of = (types: readonly string[], who: Filter<ResultDoc>): Filter<ResultDoc>[] =>
+function buildAccessFilter(
+  actor: Actor,
+  subjectType: string | undefined,
+): Filter<ResultDoc> {
+  const filterByTypes = (
+    types: readonly string[],
+    accessFilter: Filter<ResultDoc>,
+  ): Filter<ResultDoc>[] =>
     types
-      .filter((type) => only === undefined || type === only)
+      .filter((type) => subjectType === undefined || type === subjectType)
       .flatMap((type) =>
-        (who.$or ?? [who]).map((one) => ({
-          ...one,
+        (accessFilter.$or ?? [accessFilter]).map((branch) => ({
+          ...branch,
           _id: { $gt: `${type}/`, $lt: `${type}0` },
         })),
       );
   return {
     $or: [
-      ...of(["ticket"], visibleTo(actor, "authorId")),
-      ...of(OF_POSTS, ofPosts(actor)),
-      ...of(["message"], { authorId: actor.userId }),
+      ...filterByTypes(["ticket"], visibleTo(actor, "authorId")),
+      ...filterByTypes(POST_LIKE_TYPES, buildPostFilter(actor)),
+      ...filterByTypes(["message"], { authorId: actor.userId }),
     ],
   };
 }
@@ -48,9 +59,9 @@ function readable(actor: Actor, only: string | undefined): Filter<ResultDoc> {
 export const listResults = implement("ai.listResults", ({ params, actor, reads }) => {
   const { subjectType, subjectId } = params;
   const filter: Filter<ResultDoc> = {
-    ...readable(actor, subjectType),
+    ...buildAccessFilter(actor, subjectType),
     ...(subjectId !== undefined && {
-      "subject.type": { $in: subjectType === undefined ? TYPES : [subjectType] },
+      "subject.type": { $in: subjectType === undefined ? SUBJECT_TYPES : [subjectType] },
       "subject.id": subjectId,
     }),
   };

@@ -3,7 +3,10 @@ import { localProvider } from "../local/provider.ts";
 import { propose } from "../local/request.ts";
 import { isSure } from "../model.ts";
 
-/** Uses the built-in rules, because the user is waiting while typing. Nothing is stored. */
+/**
+ * Suggests a category for a user's request to a tradesperson, and lists the details that the request lacks. It uses
+ * only the fast built-in rules, because it is called while the user is typing. Nothing is stored.
+ */
 export const proposeRequest = implement("ai.proposeRequest", async ({ params }) => {
   const { category, ...rest } = propose(params.text);
   const { provider, model } = localProvider;

@@ -1,11 +1,17 @@
-import { sentencesOf } from "../local/sentences.ts";
+import { splitSentences } from "../local/sentences.ts";
 import type { Embed, Embedding } from "./embedding.ts";
 
-/** In characters. An embedding is an average, in which one sentence among many would vanish. */
-const CHUNK = 280;
-const PIECE = /\S.{0,278}(?=\s|$)|\S{1,280}/gu;
-/** Of a longer text the model reads the beginning and the end. The rules read all of it. */
-const [FIRST, LAST] = [6, 2];
+/**
+ * The maximum length, in characters, of a chunk of text that is embedded at once. An embedding is an average over its
+ * text, so a single sentence would hardly affect the embedding of a long text.
+ */
+const MAX_CHUNK_LENGTH = 280;
+const SENTENCE_PIECE = /\S.{0,278}(?=\s|$)|\S{1,280}/gu;
+/**
+ * The language model reads only the first six and the last two chunks of a long text. The built-in rules still read the
+ * whole text.
+ */
+const [LEADING_CHUNKS, TRAILING_CHUNKS] = [6, 2];
 
 export interface Chunk {
   text: string;
@@ -14,21 +20,28 @@ export interface Chunk {
 
 function groupSentences(sentences: readonly string[]): string[] {
   const chunks: string[] = [];
-  for (const piece of sentences.flatMap((one) => one.match(PIECE) ?? [])) {
-    const fits = (chunks.at(-1)?.length ?? CHUNK) + piece.length < CHUNK;
+  for (const piece of sentences.flatMap(
+    (sentence) => sentence.match(SENTENCE_PIECE) ?? [],
+  )) {
+    const fits =
+      (chunks.at(-1)?.length ?? MAX_CHUNK_LENGTH) + piece.length < MAX_CHUNK_LENGTH;
     chunks.push(fits ? `${chunks.pop()} ${piece}` : piece);
   }
   return chunks;
 }
 
 export const splitIntoChunks = (text: string): string[] =>
-  groupSentences([...new Set(sentencesOf(text))]).filter(
-    (_, at, all) => at < FIRST || at >= all.length - LAST,
+  groupSentences([...new Set(splitSentences(text))]).filter(
+    (_, index, chunks) =>
+      index < LEADING_CHUNKS || index >= chunks.length - TRAILING_CHUNKS,
   );
 
-/** One after the other, so that a long text shares the model's thread with the others. */
-export const readChunks = (embed: Embed, whole: string): Promise<Chunk[]> =>
-  Array.fromAsync(splitIntoChunks(whole), async (text) => ({
+/**
+ * Splits a text into chunks and computes their embeddings. The chunks are embedded one after the other, so that a long
+ * text does not keep other texts waiting for the model's single thread.
+ */
+export const embedChunks = (embed: Embed, fullText: string): Promise<Chunk[]> =>
+  Array.fromAsync(splitIntoChunks(fullText), async (text) => ({
     text,
     embedding: await embed(text),
   }));

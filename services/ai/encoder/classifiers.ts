@@ -1,4 +1,7 @@
-/** Logistic regression on embeddings. `npm run model:train` fits the heads. */
+/**
+ * Detects abuse and danger in a text's embedding with two logistic-regression classifiers, called heads. `npm run
+ * model:train` trains them.
+ */
 import { DANGERS, type Danger, type Finding, nameDanger } from "#shared/danger/kinds";
 import { softmax } from "#shared/danger/model";
 import { dangersIn, sortReport } from "#shared/danger/recognise";
@@ -7,25 +10,37 @@ import type { Chunk } from "./chunks.ts";
 import { dot, type Embedding } from "./embedding.ts";
 import { ABUSE_HEAD, DANGER_HEAD } from "./heads.ts";
 
-/** A row for each class: its weights, then its bias. */
+/** The parameters of a classifier. Each class has one row, with its weights followed by its bias. */
 export type Head = readonly ArrayLike<number>[];
 
-/** Log-odds, chosen on texts that the heads have not learnt from. `npm run model:train -- --validate` shows their effect. */
-const ABUSE_FROM = 0.2;
-const DANGER_FROM = -0.05;
-/** The probability of one kind from which it is sure. The head is fitted cautiously, so its probabilities are low. */
-const SURE_FROM = 0.37;
-/** In characters. The odds of a longer text shrink with its length: it has more passages, and is seldom an emergency. */
-const BRIEF = 140;
-/** How much the rules' opinion counts beside the model's, which overlooks denials. */
-const RULES_SHARE = 0.15;
+/**
+ * The log-odds from which a text counts as abuse or as a danger. Both thresholds were chosen on texts that the
+ * classifiers were not trained on. `npm run model:train -- --validate` shows their effect.
+ */
+const ABUSE_THRESHOLD = 0.2;
+const DANGER_THRESHOLD = -0.05;
+/**
+ * The probability from which the kind of a danger, such as gas or fire, counts as certain. The value is low because the
+ * classifier is strongly regularised, which keeps all its probabilities low.
+ */
+const MIN_SURE_PROBABILITY = 0.37;
+/**
+ * If a text has more characters than this, its odds of being a danger are reduced in proportion to its length. A long
+ * text has more chunks that could cause a false alarm, and it is seldom an emergency.
+ */
+const SHORT_TEXT_LENGTH = 140;
+/**
+ * The weight of the built-in rules in the combined log-odds of a danger. The language model has the rest. The rules are
+ * included because the model overlooks negations, such as "no smell of gas".
+ */
+const RULES_WEIGHT = 0.15;
 
 const parseHead = (table: string): Head =>
   table
     .trim()
     .split("\n")
     .map((line) => line.split(" ").map(Number));
-const trained = lazy(() => ({
+const loadHeads = lazy(() => ({
   abuse: parseHead(ABUSE_HEAD),
   danger: parseHead(DANGER_HEAD),
 }));
@@ -35,46 +50,63 @@ export const predict = (head: Head, input: Embedding): number[] =>
     head.map((row) => dot(row, input, input.length) + (row[input.length] as number)),
   );
 
-const toLogOdds = (chance: number): number =>
-  Math.log((chance + 1e-4) / (1 - chance + 1e-4));
+const toLogOdds = (probability: number): number =>
+  Math.log((probability + 1e-4) / (1 - probability + 1e-4));
 
-/** @returns 0 to 1, where a half is the threshold, as in the other categories of moderation */
+/**
+ * Returns the abuse score of the text's most abusive chunk, from 0 to 1. The score is scaled so that 0.5 is the
+ * threshold for flagging, as in the other moderation categories.
+ */
 export function scoreAbuse(
   chunks: readonly Chunk[],
-  head: Head = trained().abuse,
+  head: Head = loadHeads().abuse,
 ): number {
-  const chances = chunks.map(({ embedding }) => predict(head, embedding)[1] ?? 0);
-  const margin = toLogOdds(Math.max(0, ...chances)) - ABUSE_FROM;
+  const probabilities = chunks.map(({ embedding }) => predict(head, embedding)[1] ?? 0);
+  const margin = toLogOdds(Math.max(0, ...probabilities)) - ABUSE_THRESHOLD;
   return Math.floor(100 / (1 + Math.exp(-margin))) / 100;
 }
 
 interface Evidence {
   embedding: Embedding;
-  /** The rules' probability of a danger. */
+  /** The probability that the chunk reports a danger, according to the built-in rules. */
   suspicion: number;
-  /** Of the whole text. */
+  /** The number of characters in all chunks of the text together. */
   length: number;
 }
 
-export function weighDanger(
+export function classifyDanger(
   { embedding, suspicion, length }: Evidence,
-  head: Head = trained().danger,
+  head: Head = loadHeads().danger,
 ): Finding | undefined {
-  const chances = predict(head, embedding).slice(0, DANGERS.length);
-  const own = toLogOdds(chances.reduce((sum, one) => sum + one));
-  const odds = (1 - RULES_SHARE) * own + RULES_SHARE * toLogOdds(suspicion);
-  if (odds - Math.log(Math.max(1, length / BRIEF)) < DANGER_FROM) return undefined;
-  const best = Math.max(...chances);
-  return { kind: DANGERS[chances.indexOf(best)] ?? "other", isSure: best >= SURE_FROM };
+  const probabilities = predict(head, embedding).slice(0, DANGERS.length);
+  const modelLogOdds = toLogOdds(
+    probabilities.reduce((sum, probability) => sum + probability),
+  );
+  const logOdds = (1 - RULES_WEIGHT) * modelLogOdds + RULES_WEIGHT * toLogOdds(suspicion);
+  if (logOdds - Math.log(Math.max(1, length / SHORT_TEXT_LENGTH)) < DANGER_THRESHOLD)
+    return undefined;
+  const maxProbability = Math.max(...probabilities);
+  return {
+    kind: DANGERS[probabilities.indexOf(maxProbability)] ?? "other",
+    isSure: maxProbability >= MIN_SURE_PROBABILITY,
+  };
 }
 
-/** A danger in a text in which the rules find none. */
-export function findDanger(whole: string, chunks: readonly Chunk[]): Danger | undefined {
-  if (dangersIn(whole).length > 0) return undefined;
+/**
+ * Returns the most severe danger that the language model finds in the text's chunks. Returns undefined if it finds
+ * none, or if the built-in rules already find a danger in the text.
+ */
+export function findDanger(
+  fullText: string,
+  chunks: readonly Chunk[],
+): Danger | undefined {
+  if (dangersIn(fullText).length > 0) return undefined;
   const length = chunks.reduce((sum, { text }) => sum + text.length, 0);
-  const found = chunks.map(({ text, embedding }) =>
-    weighDanger({ embedding, suspicion: sortReport(text).suspicion, length }),
+  const findings = chunks.map(({ text, embedding }) =>
+    classifyDanger({ embedding, suspicion: sortReport(text).suspicion, length }),
   );
-  const [gravest] = DANGERS.flatMap((kind) => found.filter((one) => one?.kind === kind));
-  return gravest && nameDanger(gravest);
+  const [mostSevere] = DANGERS.flatMap((kind) =>
+    findings.filter((finding) => finding?.kind === kind),
+  );
+  return mostSevere && nameDanger(mostSevere);
 }

@@ -1,4 +1,7 @@
-/** The language model as the service sees it. It may be missing, slow or broken, and then the rules decide alone. */
+/**
+ * Gives the service access to the local language model, which runs in a worker thread. If the model is not installed,
+ * is too slow or fails, callers get null and use only the built-in rules.
+ */
 import type { Clock } from "#backbone/basics";
 import { messageOfError } from "#backbone/support";
 import { POOL_LIMITS, workerPool } from "#shared/workers/pool";
@@ -8,17 +11,23 @@ import type { embed } from "./worker.ts";
 
 export interface Encoder {
   isAvailable(): boolean;
-  /** @returns null if the model is not available, or fails */
+  /**
+   * Runs `work` with a function that computes embeddings, and returns its result. Returns null if the model is
+   * unavailable or fails.
+   */
   use<R>(work: (embed: Embed) => Promise<R>): Promise<R | null>;
 }
 
 export interface EncoderOptions {
-  /** null: the model is turned off. */
+  /** The folder with the model's files, or null if the model is turned off. */
   folder: string | null;
   clock: Clock;
   warn: (line: string) => void;
   count: (outcome: "done" | "failed") => void;
-  /** For one embedding, which may have to load the model first. The thread is ended after that. */
+  /**
+   * The time limit for computing one embedding, which may include loading the model. The worker thread is terminated if
+   * it takes longer.
+   */
   maxMs?: number;
 }
 
@@ -31,7 +40,8 @@ export function createEncoder({
   count,
   maxMs = POOL_LIMITS.maxMs,
 }: EncoderOptions): Encoder {
-  // A thread of its own, so that the model is in memory once, and never waits for an import or a PDF.
+  // The model gets exactly one thread of its own. So it is loaded into memory only once, and never waits for other work
+  // in threads, such as reading an imported file or a PDF.
   const inThread = workerPool({ ...POOL_LIMITS, threads: 1, maxMs });
   const run = inThread<typeof embed>(new URL("./worker.ts", import.meta.url), "embed");
   let pausedUntil = 0;

@@ -1,4 +1,7 @@
-/** Runs the model. It computes synchronously, so a node loads this file only in a worker thread. */
+/**
+ * Runs the language model with ONNX Runtime. The computation blocks its thread, so the server loads this file only in a
+ * worker thread.
+ */
 import { closeSync, openSync, readFileSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { env, InferenceSession, Tensor } from "onnxruntime-web";
@@ -17,18 +20,22 @@ export async function loadModel(folder: string): Promise<Embed> {
   };
 }
 
-/** The table is four fifths of the model, and a text needs few of its rows, so it stays on disk. */
+/**
+ * Reads the vectors of the given tokens from the table on disk. The table is not kept in memory, because it makes up
+ * four fifths of the model's size and a text needs only a few of its rows.
+ */
 function readVectors(path: string, ids: readonly number[]): Tensor {
   const vectors = new Float32Array(ids.length * WIDTH);
   const row = Buffer.alloc(ROW_BYTES);
   const file = openSync(path, "r");
   try {
-    for (const [place, id] of ids.entries()) {
+    for (const [tokenIndex, id] of ids.entries()) {
       if (readSync(file, row, 0, ROW_BYTES, id * ROW_BYTES) < ROW_BYTES)
         throw new Error(`${path} is incomplete`);
       const scale = row.readFloatLE(0);
-      for (let at = 0; at < WIDTH; at++)
-        vectors[place * WIDTH + at] = row.readInt8(SCALE_BYTES + at) * scale;
+      for (let dimension = 0; dimension < WIDTH; dimension++)
+        vectors[tokenIndex * WIDTH + dimension] =
+          row.readInt8(SCALE_BYTES + dimension) * scale;
     }
   } finally {
     closeSync(file);

@@ -1,18 +1,21 @@
 /**
- * SentencePiece's unigram tokenizer: the most probable way to split each word. Hugging Face's package keeps the 250,000
- * tokens in a trie that takes 170 MB.
+ * Implements SentencePiece's unigram tokenizer, which splits each word into its most probable sequence of tokens.
+ * Hugging Face's package is not used, because it keeps the 250,000 tokens in a trie that takes 170 MB.
  */
 const [START, END, UNKNOWN] = [0, 2, 3];
 const WORD_START = "▁";
-const LONGEST_TOKEN = 16;
-/** Less probable than any token. */
+const MAX_TOKEN_LENGTH = 16;
+/** The log probability of a character that is not in the vocabulary. It is lower than that of any token. */
 const UNKNOWN_SCORE = -40;
-/** The model was trained on texts of this length. */
+/** A text is cut off after this many tokens, because the model was trained on texts of this length. */
 const MAX_TOKENS = 128;
 
 export type Tokenizer = (text: string) => number[];
 
-/** The best split up to a position, by its last token. */
+/**
+ * The most probable way to split a word up to some position. It holds the total score, and the start and id of the last
+ * token.
+ */
 interface Split {
   score: number;
   from: number;
@@ -36,10 +39,11 @@ export function createTokenizer(vocabulary: string): Tokenizer {
         from: end - 1,
         id: UNKNOWN,
       };
-      for (let from = Math.max(0, end - LONGEST_TOKEN); from < end; from++) {
+      for (let from = Math.max(0, end - MAX_TOKEN_LENGTH); from < end; from++) {
         const id = ids.get(word.slice(from, end)) ?? UNKNOWN;
         const score = scoreUpTo(from) + (scores[id] as number);
-        // The first ids are markers, which a text can't contain.
+        // The ids up to `UNKNOWN` belong to special markers, such as the start of the text, so they are never matched
+        // against a word.
         if (id > UNKNOWN && score > best.score) best = { score, from, id };
       }
       splits.push(best);
@@ -48,14 +52,17 @@ export function createTokenizer(vocabulary: string): Tokenizer {
   }
 
   return (text) => {
-    const start = text.normalize("NFKC").slice(0, MAX_TOKENS * LONGEST_TOKEN);
+    const start = text.normalize("NFKC").slice(0, MAX_TOKENS * MAX_TOKEN_LENGTH);
     const words = start.replace(/\p{Cf}/gu, "").match(/\S+/g) ?? [];
     const tokens = words.flatMap((word) => traceBack(findSplits(WORD_START + word)));
     return [START, ...tokens.slice(0, MAX_TOKENS - 2), END];
   };
 }
 
-/** Unknown letters in a row make one token. */
+/**
+ * Returns a word's token ids by following the best splits backwards from the word's end. Consecutive unknown characters
+ * become a single `UNKNOWN` token.
+ */
 function traceBack(splits: readonly Split[]): number[] {
   const tokens: number[] = [];
   for (let end = splits.length - 1; end > 0; ) {

@@ -1,4 +1,4 @@
-/** The export that the model's thread runs. */
+/** The entry point of the language model's worker thread. It loads the model when the first text arrives. */
 import type { Embed, Embedding } from "./embedding.ts";
 import { loadModel } from "./runtime.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Analyses new and changed texts. Jobs ask the language model and the provider, never the transaction. What the rules
- * find waits for neither.
+ * Analyses new and edited texts. The built-in rules run in the handler's transaction, so their findings take effect
+ * immediately. The language model and the external AI provider are slow, so they run in background jobs.
  */
 import type { BatchHandler, HandlersOf, IncomingEvent, Tools, Tx } from "#backbone";
 import { namesOf, tableOf } from "#backbone/basics";
@@ -8,13 +8,16 @@ import type { EventName, PayloadOf } from "#shared/contract";
 import { SOON } from "#shared/flow/lingering";
 import { ANALYSE, judge } from "../analyse.ts";
 import { CLASSIFY, CLASSIFY_COMMENT, LANES, type TicketComment } from "../classify.ts";
-import { asInterim, keepAll } from "../judgements.ts";
+import { storeJudgements, toInterimJudgements } from "../judgements.ts";
 import { localProvider } from "../local/provider.ts";
-import { type Analysis, isLong, keyOf } from "../model.ts";
+import { type Analysis, buildRevisionKey, isSummaryDue } from "../model.ts";
 import { dropSummaries, isJudged, threads } from "../repository.ts";
-import { type LongThread, SUMMARISE } from "../summarise.ts";
+import { SUMMARISE, type SummariseJobData } from "../summarise.ts";
 
-type Reading<K extends EventName> = (payload: PayloadOf<K>, at: Date) => Analysis;
+type ToAnalysis<K extends EventName> = (
+  payload: PayloadOf<K>,
+  writtenAt: Date,
+) => Analysis;
 
 type TicketText = Pick<
   PayloadOf<"ticket.updated">,
@@ -26,7 +29,7 @@ type TicketText = Pick<
   | "description"
   | "isDangerDenied"
 >;
-const ticket = (
+const fromTicket = (
   {
     ticketId,
     version,
@@ -36,7 +39,7 @@ const ticket = (
     description,
     isDangerDenied,
   }: TicketText,
-  at: Date,
+  writtenAt: Date,
 ): Analysis => ({
   subject: { type: "ticket", id: ticketId },
   revision: version,
@@ -44,9 +47,9 @@ const ticket = (
   authorId: reporterId,
   title,
   text: description,
-  ...(!isDangerDenied && { writtenAt: at.toISOString() }),
+  ...(!isDangerDenied && { writtenAt: writtenAt.toISOString() }),
 });
-const post: Reading<"post.created"> = ({
+const fromPost: ToAnalysis<"post.created"> = ({
   postId,
   revision,
   buildingId,
@@ -61,7 +64,7 @@ const post: Reading<"post.created"> = ({
   title,
   text: body,
 });
-const comment = ({
+const fromComment = ({
   commentId,
   revision,
   buildingId,
@@ -75,8 +78,13 @@ const comment = ({
   title: "",
   text: body,
 });
-/** Messages can't be edited. */
-const message: Reading<"message.sent"> = ({ messageId, buildingId, senderId, body }) => ({
+/** The revision is always 1, because messages can't be edited. */
+const fromMessage: ToAnalysis<"message.sent"> = ({
+  messageId,
+  buildingId,
+  senderId,
+  body,
+}) => ({
   subject: { type: "message", id: messageId },
   revision: 1,
   buildingId,
@@ -85,17 +93,24 @@ const message: Reading<"message.sent"> = ({ messageId, buildingId, senderId, bod
   text: body,
 });
 
-/** Texts that are only moderated. */
-const TEXTS = {
-  "ticket.created": ticket,
-  "post.created": post,
-  "post.updated": post,
-  "message.sent": message,
+/**
+ * The events whose text is always analysed and that need no other handling. Each has a function that extracts the text
+ * from the payload.
+ */
+const ANALYSIS_BY_EVENT = {
+  "ticket.created": fromTicket,
+  "post.created": fromPost,
+  "post.updated": fromPost,
+  "message.sent": fromMessage,
 } as const;
-type TextEvent = keyof typeof TEXTS;
+type TextEvent = keyof typeof ANALYSIS_BY_EVENT;
 
-const textIn = ({ eventType, payload, timestamp }: IncomingEvent<TextEvent>): Analysis =>
-  (TEXTS[eventType] as Reading<TextEvent>)(payload, timestamp);
+const toAnalysis = ({
+  eventType,
+  payload,
+  timestamp,
+}: IncomingEvent<TextEvent>): Analysis =>
+  (ANALYSIS_BY_EVENT[eventType] as ToAnalysis<TextEvent>)(payload, timestamp);
 
 export async function judgeAll(
   texts: readonly { tx: Tx<"ai">; data: Analysis }[],
@@ -105,30 +120,31 @@ export async function judgeAll(
   const hasModel = deps.encoder.isAvailable();
   const judgements = [];
   for (const { tx, data } of texts) {
-    const job = { key: keyOf(data), data };
+    const job = { key: buildRevisionKey(data), data };
     const lane = data.subject.type === "ticket" ? LANES.tickets : LANES.others;
     if (hasProvider) await tx.schedule({ ...job, kind: ANALYSE });
     if (hasModel) await tx.schedule({ ...job, kind: CLASSIFY, lane });
-    const byRules = await judge(localProvider, data);
-    const kept = hasProvider || hasModel ? asInterim(byRules) : [byRules];
-    judgements.push(...kept.map((one) => ({ ...one, tx })));
+    const rulesJudgement = await judge(localProvider, data);
+    const judgementsToStore =
+      hasProvider || hasModel ? toInterimJudgements(rulesJudgement) : [rulesJudgement];
+    judgements.push(...judgementsToStore.map((judgement) => ({ ...judgement, tx })));
   }
-  await keepAll(judgements);
+  await storeJudgements(judgements);
 }
 
 const onText: BatchHandler<TextEvent, "ai"> = {
   ...SOON,
-  handleAll: (arrivals, tools) =>
+  handleAll: (deliveries, tools) =>
     judgeAll(
-      arrivals.map(({ event, tx }) => ({ tx, data: textIn(event) })),
+      deliveries.map(({ event, tx }) => ({ tx, data: toAnalysis(event) })),
       tools,
     ),
 };
 
 export const onContent = {
-  ...tableOf(namesOf(TEXTS), () => onText),
+  ...tableOf(namesOf(ANALYSIS_BY_EVENT), () => onText),
   "ticket.updated": async ({ payload, timestamp }, tx, tools) => {
-    const data = ticket(payload, timestamp);
+    const data = fromTicket(payload, timestamp);
     if (!(await isJudged(tx, data))) await judgeAll([{ tx, data }], tools);
   },
   "ticket_comment.created": {
@@ -151,22 +167,22 @@ export const onContent = {
     ...SOON,
   },
   "comment.updated": async ({ payload }, tx, tools) => {
-    await judgeAll([{ tx, data: comment(payload) }], tools);
-    // The previous summary is outdated.
+    await judgeAll([{ tx, data: fromComment(payload) }], tools);
+    // The post's summaries may quote the comment's old text, so they are deleted.
     await dropSummaries(tx, { type: "post", id: payload.postId });
   },
   "comment.created": async ({ payload }, tx, tools) => {
-    await judgeAll([{ tx, data: comment(payload) }], tools);
+    await judgeAll([{ tx, data: fromComment(payload) }], tools);
     const { postId } = payload;
-    const counted = threads(tx);
-    const thread = await counted.findOneAndUpdate(
+    const threadCounts = threads(tx);
+    const thread = await threadCounts.findOneAndUpdate(
       { _id: postId },
       { $inc: { comments: 1 } },
       { upsert: true },
     );
-    const comments = thread?.comments ?? 0;
-    const data: LongThread = { postId };
-    if (isLong(comments))
-      await tx.schedule({ kind: SUMMARISE, key: `${postId}/${comments}`, data });
+    const commentCount = thread?.comments ?? 0;
+    const data: SummariseJobData = { postId };
+    if (isSummaryDue(commentCount))
+      await tx.schedule({ kind: SUMMARISE, key: `${postId}/${commentCount}`, data });
   },
 } satisfies HandlersOf<"ai">;

@@ -1,4 +1,7 @@
-/** Marketplace texts are only moderated, once per version. */
+/**
+ * Moderates the marketplace's listings and reviews, once for each version of their text. They are not triaged or
+ * summarised.
+ */
 import type { HandlersOf, Tools, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import type { Analysis } from "../model.ts";
@@ -18,7 +21,10 @@ async function judgeOnce(
   if (!(await isJudged(tx, data))) await judgeAll([{ tx, data }], tools);
 }
 
-/** A listing that is not visible anywhere need not be moderated. */
+/**
+ * Moderates the text of a listing. A listing that is offered in no building or has no title is skipped, because nobody
+ * can see it.
+ */
 async function judgeListing(
   tx: Tx<"ai">,
   listing: Listing,

@@ -6,17 +6,20 @@ import type { Analysis } from "../model.ts";
 import { results } from "../repository.ts";
 
 export const onUserDeleted = {
-  /** Results remain with the texts, without the person. Results for private messages are deleted. */
+  /**
+   * Removes the deleted user's id from the AI results and jobs for their texts. The results and jobs for their private
+   * messages are deleted entirely.
+   */
   "user.deleted": async ({ payload: { userId } }, tx) => {
     await results(tx).deleteMany({ authorId: userId, "subject.type": "message" });
     await results(tx).updateMany({ authorId: userId }, { $set: { authorId: null } });
     const jobs = tx.collection<JobDoc<Analysis>>(JOBS);
-    const theirs: object = {
+    const userJobsFilter: object = {
       kind: { $in: [ANALYSE, CLASSIFY] },
       "data.authorId": userId,
     };
-    const nobodys: object = { "data.authorId": null };
-    await jobs.deleteMany({ ...theirs, "data.subject.type": "message" });
-    await jobs.updateMany(theirs, { $set: nobodys });
+    const withoutAuthor: object = { "data.authorId": null };
+    await jobs.deleteMany({ ...userJobsFilter, "data.subject.type": "message" });
+    await jobs.updateMany(userJobsFilter, { $set: withoutAuthor });
   },
 } satisfies HandlersOf<"ai">;

@@ -1,6 +1,6 @@
 /**
- * A daily token budget (UTC) shared by all nodes through MongoDB. Tokens are reserved before a request and corrected
- * afterwards.
+ * Limits the tokens that the AI provider may process per day (UTC). All nodes share the count through MongoDB. An
+ * estimate is reserved before each request, and is corrected to the real usage afterwards.
  */
 import type { Db } from "mongodb";
 import { type Clock, DAY_MS } from "#backbone/basics";
@@ -10,51 +10,58 @@ import { AiUnavailableError } from "../errors.ts";
 
 const budget = declareCollection<BudgetDoc>("budget");
 export interface BudgetDoc {
-  /** `2030-01-31` */
+  /** The day in UTC, such as `2030-01-31`. */
   _id: string;
   tokens: number;
   requests: number;
 }
 export interface Budget {
-  /** @throws AiUnavailableError until midnight */
+  /**
+   * Reserves tokens from today's budget.
+   * @throws AiUnavailableError if too few tokens are left. The error asks for a retry at midnight (UTC).
+   */
   take: (tokens: number) => Promise<void>;
-  settle: (taken: number, used: number) => Promise<void>;
+  settle: (reservedTokens: number, usedTokens: number) => Promise<void>;
 }
 
-const dayOf = (now: Date): string => now.toISOString().slice(0, 10);
+const toUtcDay = (now: Date): string => now.toISOString().slice(0, 10);
 
-/** @param limit 0: no limit, only counted */
-export function budgetOf(db: Db, limit: number, clock: Clock): Budget {
-  const days = budget(db);
-  const add = async (tokens: number): Promise<boolean> => {
-    const room = limit === 0 ? {} : { tokens: { $lte: limit - tokens } };
+/**
+ * Creates the daily token budget.
+ * @param limit the tokens allowed per day. With 0, the tokens are counted but not limited.
+ */
+export function createBudget(db: Db, limit: number, clock: Clock): Budget {
+  const dailyUsage = budget(db);
+  const tryReserve = async (tokens: number): Promise<boolean> => {
+    const withinLimit = limit === 0 ? {} : { tokens: { $lte: limit - tokens } };
     try {
-      await days.updateOne(
-        { _id: dayOf(clock()), ...room },
+      await dailyUsage.updateOne(
+        { _id: toUtcDay(clock()), ...withinLimit },
         { $inc: { tokens, requests: 1 } },
         { upsert: limit === 0 || tokens <= limit },
       );
       return limit === 0 || tokens <= limit;
     } catch (error) {
-      // The day's document exists without enough budget, or another node has just created it.
+      // The upsert fails if today's document exists but has too few tokens left. It also fails if another node has just
+      // created the document, so the caller tries twice.
       if (isDuplicateKey(error)) return false;
       throw error;
     }
   };
   return {
     async take(tokens) {
-      if ((await add(tokens)) || (await add(tokens))) return;
+      if ((await tryReserve(tokens)) || (await tryReserve(tokens))) return;
       const now = clock();
       throw new AiUnavailableError(
         "the daily budget is used up",
         DAY_MS - (now.getTime() % DAY_MS),
       );
     },
-    async settle(taken, used) {
-      if (used !== taken)
-        await days.updateOne(
-          { _id: dayOf(clock()) },
-          { $inc: { tokens: Math.ceil(used - taken) } },
+    async settle(reservedTokens, usedTokens) {
+      if (usedTokens !== reservedTokens)
+        await dailyUsage.updateOne(
+          { _id: toUtcDay(clock()) },
+          { $inc: { tokens: Math.ceil(usedTokens - reservedTokens) } },
         );
     },
   };

@@ -1,6 +1,7 @@
 /**
- * A client for OpenAI's chat-completions protocol, which many providers support. It requests one JSON answer with a
- * deadline, a retry and a daily budget, and pauses all requests while the provider is unavailable.
+ * A client for OpenAI's chat-completions API, which many AI providers support. Each request asks for one JSON answer,
+ * has a timeout, is retried once after a transient error, and counts against a daily token budget. While the provider
+ * is unavailable, requests fail without being sent.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import Type, { type Static, type TSchema } from "typebox";
@@ -10,37 +11,37 @@ import { AiAnswerError, AiUnavailableError } from "../errors.ts";
 import type { Budget } from "./budget.ts";
 import {
   ALTERNATIVES,
-  complaintIn,
+  buildParameters,
   NO_REFUSALS,
-  parametersFor,
+  parseProviderError,
   Refusal,
   type Refusals,
 } from "./dialect.ts";
 
-/** Tells operators how the provider is doing. */
-export interface Watcher {
+/** Reports the provider's errors and the outcome of each request to the log and the metrics. */
+export interface ProviderMonitor {
   warn: (line: string) => void;
   count: (outcome: "answered" | "refused" | "unusable" | "away") => void;
 }
 
 export interface ChatOptions {
-  /** Including `/v1`. */
+  /** The address of the provider's API, including `/v1`. */
   baseUrl: string;
-  /** Empty: no key is sent. */
+  /** The API key. If it is empty, no `Authorization` header is sent. */
   apiKey: string;
   model: string;
   timeoutMs: number;
   clock: Clock;
   budget: Budget;
-  watcher: Watcher;
+  watcher: ProviderMonitor;
 }
-export interface Ask<S extends TSchema> {
-  /** The instructions. */
+export interface ChatRequest<S extends TSchema> {
+  /** The instructions for the model, which are sent as the system message. */
   rules: string;
-  /** The texts to work on, sent as JSON and separate from the instructions. */
+  /** The texts that the model works on. They are sent as JSON in the user message, separately from the instructions. */
   data: object;
   schema: S;
-  /** Limit for the answer. */
+  /** The maximum length of the model's answer, in tokens. */
   maxTokens: number;
 }
 
@@ -56,12 +57,15 @@ const CompletionSchema = Type.Object({
 });
 const checkCompletion = compileCheck(CompletionSchema);
 
-const AGAIN_AFTER_MS = 250;
+const RETRY_DELAY_MS = 250;
 const PAUSE_MS = { least: 1_000, most: 60_000 };
-/** The key was refused or the provider's budget is used up, which an operator must solve. */
-const REFUSED_MS = 60_000;
-/** Longer answers are not read, in bytes. */
-const MAX_BYTES = 256 * 1024;
+/**
+ * How long requests are paused after the provider has rejected the API key, or does not know the model or address. The
+ * pause is long because an operator must fix the settings.
+ */
+const MISCONFIGURED_PAUSE_MS = 60_000;
+/** A response with a larger body is rejected without being read to its end. */
+const MAX_RESPONSE_BYTES = 256 * 1024;
 const BYTES_PER_TOKEN = 3;
 
 export class Chat {
@@ -74,62 +78,79 @@ export class Chat {
     this.#options = options;
   }
 
-  /** @throws AiUnavailableError, AiAnswerError */
-  async ask<S extends TSchema>(ask: Ask<S>): Promise<Static<S>> {
-    const { watcher } = this.#options;
+  /**
+   * Sends a request to the model, and returns its JSON answer after validating it against the request's schema.
+   * @throws AiUnavailableError if the provider is unavailable or the daily budget is used up
+   * @throws AiAnswerError if the provider rejects the request or its answer is unusable
+   */
+  async ask<S extends TSchema>(request: ChatRequest<S>): Promise<Static<S>> {
+    const { watcher: monitor } = this.#options;
     try {
-      const answer = await this.#adapting(ask);
-      watcher.count("answered");
+      const answer = await this.#askWithFallbacks(request);
+      monitor.count("answered");
       return answer;
     } catch (error) {
-      if (error instanceof AiUnavailableError) watcher.count("away");
+      if (error instanceof AiUnavailableError) monitor.count("away");
       else if (error instanceof AiAnswerError)
-        watcher.count(error instanceof Refusal ? "refused" : "unusable");
+        monitor.count(error instanceof Refusal ? "refused" : "unusable");
       throw error;
     }
   }
 
-  /** Asks again with the next form of each parameter that the model turns out not to support. */
-  async #adapting<S extends TSchema>(ask: Ask<S>): Promise<Static<S>> {
-    // Other requests learn at the same time.
+  /**
+   * Sends the request. If the provider reports that a parameter is unsupported, repeats the request with that
+   * parameter's next alternative, and remembers the alternative for later requests.
+   */
+  async #askWithFallbacks<S extends TSchema>(
+    request: ChatRequest<S>,
+  ): Promise<Static<S>> {
+    // A copy is used, because concurrent requests may update `#refusals` while this request is in progress.
     const refusals = { ...this.#refusals };
     try {
-      return await this.#within(ask, refusals);
+      return await this.#askWithinBudget(request, refusals);
     } catch (error) {
-      const named = error instanceof Refusal ? error.unsupported : undefined;
-      if (named === undefined || refusals[named] === ALTERNATIVES[named]) throw error;
-      this.#refusals[named] = Math.max(this.#refusals[named], refusals[named] + 1);
-      return this.#adapting(ask);
+      const parameter = error instanceof Refusal ? error.unsupported : undefined;
+      if (parameter === undefined || refusals[parameter] === ALTERNATIVES[parameter])
+        throw error;
+      this.#refusals[parameter] = Math.max(
+        this.#refusals[parameter],
+        refusals[parameter] + 1,
+      );
+      return this.#askWithFallbacks(request);
     }
   }
 
-  /** Asks within the budget. */
-  async #within<S extends TSchema>(
-    { rules, data, schema, maxTokens }: Ask<S>,
+  /**
+   * Reserves the estimated tokens from the daily budget, sends the request, and then corrects the budget to the tokens
+   * that were really used.
+   */
+  async #askWithinBudget<S extends TSchema>(
+    { rules: instructions, data, schema, maxTokens }: ChatRequest<S>,
     refusals: Refusals,
   ): Promise<Static<S>> {
     const { model, clock, budget } = this.#options;
-    const left = this.#unavailableUntil - clock().getTime();
-    if (left > 0) throw new AiUnavailableError("it has not recovered yet", left);
+    const remainingPauseMs = this.#unavailableUntil - clock().getTime();
+    if (remainingPauseMs > 0)
+      throw new AiUnavailableError("it has not recovered yet", remainingPauseMs);
     const messages = [
-      { role: "system", content: rules },
+      { role: "system", content: instructions },
       { role: "user", content: JSON.stringify(data) },
     ];
-    const { parameters, limit } = parametersFor(maxTokens, schema, refusals);
+    const { parameters, limit } = buildParameters(maxTokens, schema, refusals);
     const body = JSON.stringify({ model, messages, ...parameters });
     const estimate = Math.ceil(Buffer.byteLength(body) / BYTES_PER_TOKEN) + limit;
     await budget.take(estimate);
-    const completion = await this.#completion(body).catch(async (error: unknown) => {
+    const completion = await this.#fetchCompletion(body).catch(async (error: unknown) => {
       await budget.settle(estimate, 0);
       throw error;
     });
     await budget.settle(estimate, completion.usage?.total_tokens ?? estimate);
-    return contentOf(completion, schema);
+    return parseContent(completion, schema);
   }
 
-  async #completion(body: string): Promise<Static<typeof CompletionSchema>> {
+  async #fetchCompletion(body: string): Promise<Static<typeof CompletionSchema>> {
     try {
-      const completion = await this.#twice(body);
+      const completion = await this.#postWithRetry(body);
       this.#failures = 0;
       return completion;
     } catch (error) {
@@ -143,14 +164,14 @@ export class Chat {
     this.#failures++;
   }
 
-  async #twice(body: string): Promise<Static<typeof CompletionSchema>> {
+  async #postWithRetry(body: string): Promise<Static<typeof CompletionSchema>> {
     try {
-      return await this.#once(body);
+      return await this.#post(body);
     } catch (error) {
       if (!(error instanceof Hiccup)) throw error;
-      await delay(AGAIN_AFTER_MS);
+      await delay(RETRY_DELAY_MS);
     }
-    return this.#once(body).catch((error: unknown) => {
+    return this.#post(body).catch((error: unknown) => {
       throw error instanceof Hiccup
         ? new AiUnavailableError(error.message, this.#backOff())
         : error;
@@ -159,8 +180,8 @@ export class Chat {
 
   #backOff = (): number => backOff(this.#failures, PAUSE_MS.least, PAUSE_MS.most);
 
-  async #once(body: string): Promise<Static<typeof CompletionSchema>> {
-    const { baseUrl, apiKey, timeoutMs, watcher } = this.#options;
+  async #post(body: string): Promise<Static<typeof CompletionSchema>> {
+    const { baseUrl, apiKey, timeoutMs, watcher: monitor } = this.#options;
     let status: number;
     let headers: Headers;
     let text: string;
@@ -176,7 +197,7 @@ export class Chat {
         signal: AbortSignal.timeout(timeoutMs),
       });
       ({ status, headers } = response);
-      text = await textOf(response);
+      text = await readBody(response);
     } catch (error) {
       if (error instanceof AiAnswerError) throw error;
       if ((error as Error).name === "TimeoutError")
@@ -184,32 +205,38 @@ export class Chat {
       throw new Hiccup("it is unreachable");
     }
     if (status === 200)
-      return parsed(
+      return parseJson(
         text,
         checkCompletion,
         "the response is not a chat completion",
       ) as Static<typeof CompletionSchema>;
-    const { message, unsupported } = complaintIn(text, apiKey);
-    watcher.warn(`The AI provider answered ${status}: ${message}`);
+    const { message, unsupported } = parseProviderError(text, apiKey);
+    monitor.warn(`The AI provider answered ${status}: ${message}`);
     if (status === 429)
       throw new AiUnavailableError(
         "it has received too many requests",
-        this.#waitOf(headers),
+        this.#parseRetryAfter(headers),
       );
     if (status === 401 || status === 403)
-      throw new AiUnavailableError(`it refused the key (${status})`, REFUSED_MS);
+      throw new AiUnavailableError(
+        `it refused the key (${status})`,
+        MISCONFIGURED_PAUSE_MS,
+      );
     if (status === 404)
       throw new AiUnavailableError(
         "it does not know the model or the address (404)",
-        REFUSED_MS,
+        MISCONFIGURED_PAUSE_MS,
       );
     if (status >= 500 || status === 408)
       throw new Hiccup(`it reported an error (${status})`);
     throw new Refusal(status, unsupported);
   }
 
-  /** Reads `Retry-After` in seconds or as a date, within limits. */
-  #waitOf(headers: Headers): number {
+  /**
+   * Returns the pause that the header `Retry-After` asks for, in milliseconds, limited to between one second and one
+   * hour. The header may hold seconds or a date. Without a valid header, the normal backoff is returned.
+   */
+  #parseRetryAfter(headers: Headers): number {
     const value = headers.get("retry-after") ?? "";
     const seconds = Number(value);
     const ms =
@@ -224,34 +251,37 @@ export class Chat {
   }
 }
 
-/** An error that often disappears immediately. */
+/** A failure that is often gone a moment later, such as a network error or a 5xx status. The request is retried once. */
 class Hiccup extends Error {}
 
-async function textOf(response: Response): Promise<string> {
+async function readBody(response: Response): Promise<string> {
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of response.body ?? []) {
     bytes += chunk.length;
-    if (bytes > MAX_BYTES) throw new AiAnswerError("it is too long");
+    if (bytes > MAX_RESPONSE_BYTES) throw new AiAnswerError("it is too long");
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString("utf8");
 }
 
-function contentOf<S extends TSchema>(
+function parseContent<S extends TSchema>(
   { choices }: Static<typeof CompletionSchema>,
   schema: S,
 ): Static<S> {
   const [choice] = choices;
   if (choice?.finish_reason === "length") throw new AiAnswerError("it was cut off");
-  return parsed(
+  return parseJson(
     unwrapJson(choice?.message.content ?? ""),
     compileCheck(schema),
     "it does not match the requested schema",
   ) as Static<S>;
 }
 
-/** Models put a code fence, a sentence or their reasoning around the object. */
+/**
+ * Extracts the JSON object from a model's answer. Some models surround the object with a code fence, a sentence, or
+ * their reasoning in `<think>` tags.
+ */
 function unwrapJson(content: string): string {
   const start = content.trimStart().startsWith("<think>")
     ? content.indexOf("</think>")
@@ -259,11 +289,14 @@ function unwrapJson(content: string): string {
   return content.slice(content.indexOf("{", start), content.lastIndexOf("}") + 1);
 }
 
-/** @throws AiAnswerError */
-function parsed(
+/**
+ * Parses JSON text and validates the value with `check`.
+ * @throws AiAnswerError if the text is not JSON or the value is invalid
+ */
+function parseJson(
   text: string,
   check: (value: unknown) => readonly unknown[],
-  fault: string,
+  errorMessage: string,
 ): unknown {
   let value: unknown;
   try {
@@ -271,6 +304,6 @@ function parsed(
   } catch {
     throw new AiAnswerError("it is not JSON");
   }
-  if (check(value).length > 0) throw new AiAnswerError(fault);
+  if (check(value).length > 0) throw new AiAnswerError(errorMessage);
   return value;
 }

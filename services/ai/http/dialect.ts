@@ -1,26 +1,37 @@
-/** Models differ in the parameters that they accept. A refusal names the parameter, and later requests do without it. */
+/**
+ * Adapts a request's parameters to what the AI model accepts, because models differ in this. When the provider rejects
+ * a parameter as unsupported, later requests replace or omit that parameter.
+ */
 import { excerpt } from "#backbone/basics";
 import { AiAnswerError } from "../errors.ts";
 
-const OPTIONAL = ["max_tokens", "temperature", "response_format"] as const;
-export type Parameter = (typeof OPTIONAL)[number];
-/** How often each parameter was refused. */
+const OPTIONAL_PARAMETERS = ["max_tokens", "temperature", "response_format"] as const;
+export type Parameter = (typeof OPTIONAL_PARAMETERS)[number];
+/**
+ * How many times the provider has rejected each parameter. The count selects which form of the parameter is sent next.
+ */
 export type Refusals = Readonly<Record<Parameter, number>>;
 export const NO_REFUSALS: Refusals = {
   max_tokens: 0,
   temperature: 0,
   response_format: 0,
 };
-/** How many other forms there are to try. `response_format` is sent as `json_object`, as `json_schema`, or not at all. */
+/**
+ * The number of fallbacks for each parameter. For example, `response_format` is first sent as `json_object`, and has
+ * two fallbacks: sending `json_schema`, and omitting the parameter.
+ */
 export const ALTERNATIVES: Refusals = {
   max_tokens: 1,
   temperature: 1,
   response_format: 2,
 };
 
-/** The provider will not take this request, however often it is sent. */
+/**
+ * Thrown if the provider rejects a request with a status such as 400, so that sending the same request again can't
+ * succeed.
+ */
 export class Refusal extends AiAnswerError {
-  /** The parameter that the model does not support. */
+  /** The parameter that the model does not support, if that is why the request was rejected. */
   readonly unsupported: Parameter | undefined;
   constructor(status: number, unsupported: Parameter | undefined) {
     super(`status ${status}`);
@@ -28,11 +39,17 @@ export class Refusal extends AiAnswerError {
   }
 }
 
-/** `max_completion_tokens` also counts the model's reasoning, which would leave no room for the answer. */
+/**
+ * The extra tokens that a reasoning model is allowed. Its limit `max_completion_tokens` also counts the reasoning,
+ * which could otherwise leave no tokens for the answer.
+ */
 const REASONING_TOKENS = 4_000;
 
-/** @returns the parameters, and the most tokens that the answer can cost */
-export function parametersFor(maxTokens: number, schema: object, refusals: Refusals) {
+/**
+ * Builds a request's optional parameters, avoiding the forms that the provider has rejected. Also returns `limit`, the
+ * maximum number of tokens that the answer can cost.
+ */
+export function buildParameters(maxTokens: number, schema: object, refusals: Refusals) {
   const format = [
     { type: "json_object" },
     { type: "json_schema", json_schema: { name: "answer", schema } },
@@ -47,14 +64,18 @@ export function parametersFor(maxTokens: number, schema: object, refusals: Refus
   return { parameters, limit };
 }
 
-export interface Complaint {
-  /** One line for the log. */
+export interface ProviderErrorDetails {
+  /** The provider's error message for the log, shortened to one line and without the API key. */
   message: string;
   unsupported: Parameter | undefined;
 }
-const MAX_MESSAGE = 300;
+const MAX_MESSAGE_LENGTH = 300;
 
-function errorIn(body: string): { message?: unknown; param?: unknown; code?: unknown } {
+function parseErrorBody(body: string): {
+  message?: unknown;
+  param?: unknown;
+  code?: unknown;
+} {
   try {
     const { error } = JSON.parse(body);
     return typeof error === "string" ? { message: error } : (error ?? {});
@@ -63,19 +84,27 @@ function errorIn(body: string): { message?: unknown; param?: unknown; code?: unk
   }
 }
 
-/** Reads `{"error": {"message", "param", "code"}}`. Proxies often pass on the message alone. */
-export function complaintIn(body: string, apiKey: string): Complaint {
-  const { message = body, param, code } = errorIn(body);
-  const said = String(message).replace(/[\s\p{Cc}]+/gu, " ");
-  const isUnsupported = /unsupported|not support/i.test(`${code} ${said}`);
-  const named = OPTIONAL.find((name) => (param ? param === name : said.includes(name)));
-  const unsupported = isUnsupported ? named : undefined;
-  // Servers word this refusal in many ways.
-  const isFormat = /response.format|json.(?:object|schema|mode)/i.test(
-    `${param} ${said}`,
+/**
+ * Parses an error response of the form `{"error": {"message", "param", "code"}}`, and finds out which parameter is
+ * unsupported, if any. Proxies often drop `param` and `code`, so the message is searched too.
+ */
+export function parseProviderError(body: string, apiKey: string): ProviderErrorDetails {
+  const { message = body, param, code } = parseErrorBody(body);
+  const messageLine = String(message).replace(/[\s\p{Cc}]+/gu, " ");
+  const isUnsupported = /unsupported|not support/i.test(`${code} ${messageLine}`);
+  const mentionedParameter = OPTIONAL_PARAMETERS.find((name) =>
+    param ? param === name : messageLine.includes(name),
+  );
+  const unsupported = isUnsupported ? mentionedParameter : undefined;
+  // Providers reject `response_format` in many different wordings, so any mention of it counts as a rejection.
+  const mentionsFormat = /response.format|json.(?:object|schema|mode)/i.test(
+    `${param} ${messageLine}`,
   );
   return {
-    message: excerpt(apiKey === "" ? said : said.replaceAll(apiKey, "…"), MAX_MESSAGE),
-    unsupported: unsupported ?? (isFormat ? "response_format" : undefined),
+    message: excerpt(
+      apiKey === "" ? messageLine : messageLine.replaceAll(apiKey, "…"),
+      MAX_MESSAGE_LENGTH,
+    ),
+    unsupported: unsupported ?? (mentionsFormat ? "response_format" : undefined),
   };
 }

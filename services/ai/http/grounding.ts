@@ -1,18 +1,24 @@
-/** Checks that what a provider says comes from the texts that it was given. */
+/** Checks that an AI provider's answer or summary is based on the texts that were sent to it, and is not invented. */
 import { visible } from "#shared/text/fold";
 import { finderOf, wordsIn } from "#shared/text/wording";
 import { AiAnswerError } from "../errors.ts";
 import { ENGLISH, GERMAN } from "../local/moderation-words.ts";
-import { longWordsOf } from "../local/sentences.ts";
+import { listLongWords } from "../local/sentences.ts";
 
 const REFERENCES =
   /https?:\/\/[^\s)\]}>"']+|www\.[^\s)\]}>"']+|[\w.+-]{1,64}@[\w-]+\.[\w.]+|\+?\d[\d\s()/-]{6,}\d/giu;
-/** It belongs to the sentence around a link. */
-const PUNCTUATION = /[.,;:!?…»“”’*`]{1,5}$/u;
-/** Forms of a word begin alike. */
-const STEM = 5;
+/**
+ * Matches punctuation at the end of a link. It belongs to the surrounding sentence, so it is removed before the link is
+ * looked up in the sources.
+ */
+const TRAILING_PUNCTUATION = /[.,;:!?…»“”’*`]{1,5}$/u;
+/**
+ * Words are compared by their first five letters, so that forms such as "repaired" and "repairs" count as the same
+ * word.
+ */
+const STEM_LENGTH = 5;
 
-const bare = (text: string): string =>
+const normalise = (text: string): string =>
   visible(text)
     .toLowerCase()
     .replace(/[\s()/-]/g, "");
@@ -22,42 +28,54 @@ const [findEnglish, findGerman] = [finderOf(ENGLISH), finderOf(GERMAN)];
 function guessLanguage(text: string): "en" | "de" | "uk" | undefined {
   if (/[іїє]/i.test(text)) return "uk";
   const words = wordsIn(text);
-  const lead = findEnglish(words).length - findGerman(words).length;
-  // A single word, such as "to" or "is", may be one of another language.
-  if (Math.abs(lead) < 2) return undefined;
-  return lead > 0 ? "en" : "de";
+  const englishLead = findEnglish(words).length - findGerman(words).length;
+  // A difference of one word is not enough to decide, because a word such as "to" or "is" also exists in other
+  // languages.
+  if (Math.abs(englishLead) < 2) return undefined;
+  return englishLead > 0 ? "en" : "de";
 }
 
 function sharesWords(text: string, sources: string): boolean {
-  const listStems = (one: string): string[] => [
-    ...longWordsOf(one).map((word) => word.slice(0, STEM)),
-    ...(one.match(/\d+/g) ?? []),
+  const listStems = (content: string): string[] => [
+    ...listLongWords(content).map((word) => word.slice(0, STEM_LENGTH)),
+    ...(content.match(/\d+/g) ?? []),
   ];
-  const [own, known] = [listStems(text), new Set(listStems(sources))];
-  return own.length === 0 || own.some((stem) => known.has(stem));
+  const [textStems, sourceStems] = [listStems(text), new Set(listStems(sources))];
+  return textStems.length === 0 || textStems.some((stem) => sourceStems.has(stem));
 }
 
-function mayBeTranslated(exchange: string, sources: string): boolean {
-  const language = guessLanguage(exchange);
+function mayBeTranslated(questionAndAnswer: string, sources: string): boolean {
+  const language = guessLanguage(questionAndAnswer);
   return language === undefined || language !== guessLanguage(sources);
 }
 
 /**
- * Links, addresses and phone numbers must occur in the sources. So must some of the words, unless they answer a question
- * in another language.
- * @throws AiAnswerError
+ * Checks that an AI provider's text is based on its sources, and returns the text trimmed. Every link, e-mail address
+ * and phone number in the text must occur in the sources. The text must also share a word with the sources, unless it
+ * answers a question that may be in another language.
+ * @throws AiAnswerError if the text fails either check
  */
 export function checkGrounding(
   text: string,
   sources: readonly string[],
   question?: string,
 ): string {
-  const all = sources.join("\n");
-  const there = bare(all);
+  const sourceText = sources.join("\n");
+  const normalisedSources = normalise(sourceText);
   const references = text.match(REFERENCES) ?? [];
-  if (references.some((one) => !there.includes(bare(one.replace(PUNCTUATION, "")))))
+  if (
+    references.some(
+      (reference) =>
+        !normalisedSources.includes(
+          normalise(reference.replace(TRAILING_PUNCTUATION, "")),
+        ),
+    )
+  )
     throw new AiAnswerError("it contains an address that is in no source");
-  if (sharesWords(text, all) || (question && mayBeTranslated(`${question} ${text}`, all)))
+  if (
+    sharesWords(text, sourceText) ||
+    (question && mayBeTranslated(`${question} ${text}`, sourceText))
+  )
     return text.trim();
   throw new AiAnswerError("it is not based on the sources");
 }

@@ -1,14 +1,15 @@
 /**
- * Replaces personal data by placeholders before a text is sent, and restores them in the answer. The placeholders
- * contain a random part per request, so nobody can write one into a text to learn what it stands for.
+ * Replaces personal data by placeholders such as `[NAME_1_a1b2c3]` before a text is sent to the AI provider, and
+ * restores the data in the provider's answer. Each request uses a new random suffix, so that a user can't put a
+ * placeholder into their text to learn what it stands for.
  */
 import { randomBytes } from "node:crypto";
 import { visible } from "#shared/text/fold";
 
 export interface Mask {
   /**
-   * The same value gets the same placeholder in every text. Invisible characters are removed, because they could hide
-   * data from the patterns.
+   * Replaces the personal data in a text by placeholders. The same value gets the same placeholder in every text.
+   * Invisible characters are removed first, because they could keep the patterns from matching.
    */
   hide: (text: string) => string;
   show: (text: string) => string;
@@ -21,52 +22,62 @@ const PATTERNS: readonly [string, RegExp][] = [
   ["PHONE", /(?<![\p{L}\p{N}])(?:\+|00|0)[\d][\d\s()/.-]{5,18}\d(?![\p{L}\p{N}])/gu],
 ];
 
-/** Shorter parts of a name are ordinary words. */
-const MIN_NAME = 3;
+/** Parts of a name or address with fewer characters are not masked, because they are often ordinary words. */
+const MIN_PHRASE_LENGTH = 3;
 
-/** @param names as displayed; each is masked as a whole and by its parts, and so is the address */
-export function maskOf(
+/**
+ * Creates the mask for one request. The people's names and the building's address are masked both as a whole and in
+ * parts. For example, "Ann Lee" also masks "Ann" and "Lee".
+ * @param names people's display names
+ */
+export function createMask(
   names: readonly string[],
-  mark = randomBytes(3).toString("hex"),
+  randomSuffix = randomBytes(3).toString("hex"),
   address = "",
 ): Mask {
   const placeholders = new Map<string, string>();
   const values = new Map<string, string>();
   const counts = new Map<string, number>();
-  const placeholder = (kind: string, value: string): string => {
+  const toPlaceholder = (kind: string, value: string): string => {
     const key = `${kind} ${value.toLowerCase()}`;
-    const known = placeholders.get(key);
-    if (known) return known;
+    const existingPlaceholder = placeholders.get(key);
+    if (existingPlaceholder) return existingPlaceholder;
     const count = (counts.get(kind) ?? 0) + 1;
     counts.set(kind, count);
-    const made = `[${kind}_${count}_${mark}]`;
-    placeholders.set(key, made);
-    values.set(made, value);
-    return made;
+    const placeholder = `[${kind}_${count}_${randomSuffix}]`;
+    placeholders.set(key, placeholder);
+    values.set(placeholder, value);
+    return placeholder;
   };
-  const places = phrasesOf(partsOfAddress(visible(address)));
-  const people = phrasesOf(names.map(visible).flatMap(partsOfName));
-  const hide = (given: string): string => {
-    const text = visible(given);
-    const words = new Set(wordsIn(text));
+  const addressPhrases = toPhrases(splitAddress(visible(address)));
+  const namePhrases = toPhrases(names.map(visible).flatMap(splitName));
+  const hide = (rawText: string): string => {
+    const text = visible(rawText);
+    const words = new Set(splitWords(text));
     const patterns = [
       ...PATTERNS,
-      ...patternOf("ADDRESS", places, words),
-      ...patternOf("NAME", people, words),
+      ...buildPattern("ADDRESS", addressPhrases, words),
+      ...buildPattern("NAME", namePhrases, words),
     ];
     return patterns.reduce(
-      (left, [kind, pattern]) =>
-        left.replace(pattern, (value) => placeholder(kind, value)),
+      (maskedText, [kind, pattern]) =>
+        maskedText.replace(pattern, (value) => toPlaceholder(kind, value)),
       text,
     );
   };
-  const show = (text: string): string =>
-    text.replace(/\[[A-Z]+_\d+_[0-9a-f]+\]/g, (made) => values.get(made) ?? made);
-  return { hide, show };
+  const restore = (text: string): string =>
+    text.replace(
+      /\[[A-Z]+_\d+_[0-9a-f]+\]/g,
+      (placeholder) => values.get(placeholder) ?? placeholder,
+    );
+  return { hide, show: restore };
 }
 
-/** The whole, its lines, and street and town without their numbers. */
-const partsOfAddress = (address: string): string[] =>
+/**
+ * Returns the forms in which an address may occur in a text: the whole address and each of its lines, with and without
+ * numbers. For example, "Birch Road 5, 10115 Berlin" includes "Birch Road" and "Berlin".
+ */
+const splitAddress = (address: string): string[] =>
   [address, ...address.split(/[,\n]/)].flatMap((part) => [
     part,
     part
@@ -75,33 +86,42 @@ const partsOfAddress = (address: string): string[] =>
       .join(" "),
   ]);
 
-const partsOfName = (name: string): string[] => [name, ...name.split(/[\s-]+/)];
+const splitName = (name: string): string[] => [name, ...name.split(/[\s-]+/)];
 
-/** Longest first, so that a whole wins over its parts. */
-const phrasesOf = (parts: readonly string[]): string[] =>
+/**
+ * Returns the distinct phrases that are long enough to be masked. They are sorted longest first, so that a full name is
+ * matched before its parts.
+ */
+const toPhrases = (parts: readonly string[]): string[] =>
   [...new Set(parts.map((part) => part.trim()))]
-    .filter((part) => part.length >= MIN_NAME)
+    .filter((part) => part.length >= MIN_PHRASE_LENGTH)
     .sort((a, b) => b.length - a.length);
 
-/** Upper case first, so that letters with two small forms, such as the sigma, become equal. */
-const wordsIn = (text: string): string[] =>
+/**
+ * Splits a text into lower-case words. The text is converted to upper case first, so that letters with two lower-case
+ * forms, such as the Greek sigma, become equal.
+ */
+const splitWords = (text: string): string[] =>
   text
     .toUpperCase()
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
-/** A large building has thousands of names, so the pattern contains only those whose words occur in the text. */
-function patternOf(
+/**
+ * Builds a regular expression that matches the phrases as whole words. A large building has thousands of names, so only
+ * the phrases whose words all occur in the text are included.
+ */
+function buildPattern(
   kind: string,
   phrases: readonly string[],
   words: ReadonlySet<string>,
 ): [string, RegExp][] {
-  const near = phrases
-    .filter((phrase) => wordsIn(phrase).every((word) => words.has(word)))
+  const candidates = phrases
+    .filter((phrase) => splitWords(phrase).every((word) => words.has(word)))
     .map((phrase) => phrase.split(/\s+/).map(escapeRegExp).join("\\s+"));
-  if (near.length === 0) return [];
-  const whole = `(?<![\\p{L}\\p{N}_])(?:${near.join("|")})(?![\\p{L}\\p{N}_])`;
-  return [[kind, new RegExp(whole, "giu")]];
+  if (candidates.length === 0) return [];
+  const wholeWordPattern = `(?<![\\p{L}\\p{N}_])(?:${candidates.join("|")})(?![\\p{L}\\p{N}_])`;
+  return [[kind, new RegExp(wholeWordPattern, "giu")]];
 }
 
 const escapeRegExp = (text: string): string =>

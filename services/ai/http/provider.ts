@@ -1,4 +1,7 @@
-/** The external provider. Its results are checked against the texts it was given. */
+/**
+ * Implements moderation, triage, summaries and answers with an external AI provider. Personal data are masked in each
+ * request, and each result is checked against the texts that were sent.
+ */
 import Type from "typebox";
 import { excerpt } from "#backbone/basics";
 import { DANGERS } from "#shared/danger/kinds";
@@ -9,11 +12,11 @@ import { AiAnswerError } from "../errors.ts";
 import { combineScores, moderate as moderateHere } from "../local/moderation.ts";
 import { isShort } from "../local/summary.ts";
 import { triage as triageHere } from "../local/triage.ts";
-import type { AiProvider, Known, Triage } from "../provider.ts";
+import type { AiProvider, MaskingSource, Triage } from "../provider.ts";
 import type { Chat } from "./chat.ts";
 import { checkGrounding } from "./grounding.ts";
-import { type Mask, maskOf } from "./masking.ts";
-import { RULES } from "./rules.ts";
+import { createMask, type Mask } from "./masking.ts";
+import { PROMPTS } from "./rules.ts";
 
 const Score = Type.Number({ minimum: 0, maximum: 1 });
 const ModerationSchema = Type.Object({
@@ -49,10 +52,10 @@ const RephrasedSchema = Type.Object({
 });
 const MAX_QUERIES = 3;
 
-async function masked(known: Known): Promise<Mask> {
-  const names = await known.names();
-  const house = await known.house?.();
-  return maskOf([...names, ...(house?.names ?? [])], undefined, house?.address);
+async function loadMask(masking: MaskingSource): Promise<Mask> {
+  const names = await masking.names();
+  const building = await masking.house?.();
+  return createMask([...names, ...(building?.names ?? [])], undefined, building?.address);
 }
 
 export function httpProvider(
@@ -63,82 +66,93 @@ export function httpProvider(
   return {
     provider,
     model,
-    async moderate(text, known) {
-      const mask = await masked(known);
+    async moderate(text, masking) {
+      const mask = await loadMask(masking);
       const { scores } = await chat.ask({
-        rules: RULES.moderation,
+        rules: PROMPTS.moderation,
         data: { text: mask.hide(text) },
         schema: ModerationSchema,
         maxTokens: 200,
       });
-      // A text can't persuade the provider to overlook what the word lists find.
+      // Each category gets the higher of the provider's score and the built-in rules' score. So a text that manipulates
+      // the model is still flagged if it contains a listed word.
       return combineScores(scores, moderateHere(text).scores);
     },
-    async triage(text, known) {
-      const mask = await masked(known);
+    async triage(text, masking) {
+      const mask = await loadMask(masking);
       const data = { text: mask.hide(text) };
-      const { danger: named, ...found } = await chat.ask({
-        rules: RULES.triage,
+      const { danger: reportedDanger, ...response } = await chat.ask({
+        rules: PROMPTS.triage,
         data,
         schema: TriageSchema,
         maxTokens: 300,
       });
-      const there = visible(text).toLowerCase();
-      const because = found.because
+      const lowerText = visible(text).toLowerCase();
+      const because = response.because
         .map(mask.show)
-        .filter((word) => there.includes(word.toLowerCase()));
-      const isMissed = found.priority === "urgent" && dangersIn(text).length === 0;
-      const danger = DANGERS.find((kind) => kind === named) ?? "other";
-      return { ...found, ...dangerOf(text, found), because, ...(isMissed && { danger }) };
+        .filter((word) => lowerText.includes(word.toLowerCase()));
+      const isMissedByRules =
+        response.priority === "urgent" && dangersIn(text).length === 0;
+      const danger = DANGERS.find((kind) => kind === reportedDanger) ?? "other";
+      return {
+        ...response,
+        ...enforceLocalUrgency(text, response),
+        because,
+        ...(isMissedByRules && { danger }),
+      };
     },
-    async summarise(parts, known) {
+    async summarise(parts, masking) {
       if (isShort(parts)) return null;
-      const mask = await masked(known);
+      const mask = await loadMask(masking);
       const data = {
         parts: parts.map(({ text }, index) => ({ n: index + 1, text: mask.hide(text) })),
       };
-      const found = await chat.ask({
-        rules: RULES.summary,
+      const response = await chat.ask({
+        rules: PROMPTS.summary,
         data,
         schema: SummarySchema,
         maxTokens: 500,
       });
-      const sources = chosen(parts, found.sources).map(({ source }) => source);
+      const sources = pickCited(parts, response.sources).map(({ source }) => source);
       const text = checkGrounding(
-        mask.show(found.summary),
+        mask.show(response.summary),
         parts.map((part) => part.text),
       );
       return { text, sources };
     },
-    async answer({ question, passages }, known) {
+    async answer({ question, passages }, masking) {
       if (passages.length === 0) return null;
-      const mask = await masked(known);
+      const mask = await loadMask(masking);
       const sources = passages.map(({ title, text }, index) => ({
         n: index + 1,
         title: mask.hide(title),
         text: mask.hide(text),
       }));
       const data = { question: mask.hide(question), sources };
-      const found = await chat.ask({
-        rules: RULES.answer,
+      const response = await chat.ask({
+        rules: PROMPTS.answer,
         data,
         schema: AnswerSchema,
         maxTokens: 600,
       });
-      if (!found.found || found.answer.trim() === "" || found.sources.length === 0)
+      if (
+        !response.found ||
+        response.answer.trim() === "" ||
+        response.sources.length === 0
+      )
         return null;
-      const used = chosen(passages, found.sources);
+      const citedPassages = pickCited(passages, response.sources);
       const text = checkGrounding(
-        mask.show(found.answer),
-        used.flatMap(({ title, text: body }) => [title, body]),
+        mask.show(response.answer),
+        citedPassages.flatMap(({ title, text: body }) => [title, body]),
         question,
       );
-      return { text, sources: used.map((passage) => passages.indexOf(passage)) };
+      return { text, sources: citedPassages.map((passage) => passages.indexOf(passage)) };
     },
-    async rephrase(question, known) {
-      const mask = await masked(known);
+    async rephrase(question, masking) {
+      const mask = await loadMask(masking);
       const { queries } = await chat.ask({
-        rules: RULES.rephrase,
+        rules: PROMPTS.rephrase,
         data: { question: mask.hide(question) },
         schema: RephrasedSchema,
         maxTokens: 300,
@@ -150,20 +164,29 @@ export function httpProvider(
   };
 }
 
-/** Danger found by the word lists can't be downgraded, nor categorised as cleaning. */
-function dangerOf(text: string, found: Pick<Triage, "category">): Partial<Triage> {
-  const here = triageHere(text);
-  if (here.priority !== "urgent") return {};
+/**
+ * Returns the fields that override the provider's triage if the built-in rules rate the ticket as urgent. The provider
+ * may then neither lower the priority nor choose the category "cleaning".
+ */
+function enforceLocalUrgency(
+  text: string,
+  response: Pick<Triage, "category">,
+): Partial<Triage> {
+  const localTriage = triageHere(text);
+  if (localTriage.priority !== "urgent") return {};
   return {
-    priority: here.priority,
-    ...(found.category === "cleaning" && { category: here.category }),
+    priority: localTriage.priority,
+    ...(response.category === "cleaning" && { category: localTriage.category }),
   };
 }
 
-/** @throws AiAnswerError for missing or unknown sources */
-function chosen<T>(given: readonly T[], positions: readonly number[]): T[] {
-  const found = [...new Set(positions)].map((position) => given[position - 1]);
-  if (found.length === 0 || found.some((one) => one === undefined))
+/**
+ * Returns the items that the provider cites as its sources, by their positions counted from 1.
+ * @throws AiAnswerError if no source is cited, or a position does not exist
+ */
+function pickCited<T>(items: readonly T[], positions: readonly number[]): T[] {
+  const citedItems = [...new Set(positions)].map((position) => items[position - 1]);
+  if (citedItems.length === 0 || citedItems.some((item) => item === undefined))
     throw new AiAnswerError("it names unknown sources");
-  return found as T[];
+  return citedItems as T[];
 }

@@ -1,118 +1,150 @@
 /**
- * Extractive answers: sentences quoted from a passage that mentions every telling word of the question. No answer is
- * better than a wrong one. Instructions in a text are only quoted, and a text that asks the same question is not an answer.
+ * Answers a question without an AI provider, by quoting sentences from a passage that contains all significant words of
+ * the question. In doubt no answer is given, because a wrong answer is worse. The passages are only quoted, so
+ * instructions in them have no effect. A passage that only asks the same question is not quoted.
  */
 import { wordsOf } from "#shared/text/words";
 import type { Answer, Passage, Question } from "../provider.ts";
-import { isQuestion, questionsOf } from "./questions.ts";
+import { isQuestion, listQuestions } from "./questions.ts";
 import { listQuotable } from "./statements.ts";
-import { isLight, type Wanted, wantedBy } from "./wanted.ts";
+import { type FactKind, findFactKind, isFillerVerb } from "./wanted.ts";
 
 const MAX_SENTENCES = 2;
-/** A longer quotation is left out, not cut: its end may hold the condition. */
-const MAX_QUOTATION = 1_500;
-/** What a general word counts, beside 1 for the others. */
-const GENERAL = 0.35;
-/** What a word of the title counts in a sentence: it holds for all of them, so it hardly chooses between them. */
-const IN_TITLE = 0.15;
-/** What the wanted kind of fact adds to a sentence. */
-const TELLS = 0.2;
+/**
+ * A longer quotation is rejected rather than shortened, because its end may hold a condition such as "only with written
+ * consent".
+ */
+const MAX_QUOTATION_LENGTH = 1_500;
+/** The weight of a general word of the question, such as "new". Every other word has the weight 1. */
+const GENERAL_WORD_WEIGHT = 0.35;
+/**
+ * The weight of a matching word in a sentence if the passage's title has that word too. The weight is low because the
+ * title applies to all sentences, so the word hardly helps to choose between them.
+ */
+const TITLE_WORD_WEIGHT = 0.15;
+/** Added to a sentence's weight if it contains the kind of fact that the question asks for, such as a price or a time. */
+const FACT_BONUS = 0.2;
 
 type Matches = Passage["matches"];
 
-interface Sought {
-  wanted: Wanted | undefined;
-  /** 0 to 1: how much of the question these words are. */
+interface AnswerCriteria {
+  wanted: FactKind | undefined;
+  /** Returns the weighted fraction of the question's words that these matches cover, from 0 to 1. */
   share: (matches: Matches) => number;
 }
 
 export function answer(question: Question): Answer | null {
-  const { asked, general = [], passages } = question;
+  const { asked: questionWords, general: generalWords = [], passages } = question;
   const weigh = (words: readonly string[]): number =>
-    words.reduce((sum, word) => sum + (general.includes(word) ? GENERAL : 1), 0);
-  const sought: Sought = {
-    wanted: wantedBy(question.question),
-    share: (matches) => weigh(matches.map((match) => match.asked)) / weigh(asked),
+    words.reduce(
+      (sum, word) => sum + (generalWords.includes(word) ? GENERAL_WORD_WEIGHT : 1),
+      0,
+    );
+  const criteria: AnswerCriteria = {
+    wanted: findFactKind(question.question),
+    share: (matches) => weigh(matches.map((match) => match.asked)) / weigh(questionWords),
   };
-  const isAbout = ({ matches }: Passage): boolean => {
-    const lacking = asked.filter((word) => !matches.some((one) => one.asked === word));
-    // A price or a phone number stands for the word that asks for it.
-    const open = lacking.filter(
-      (word) => !isLight(word) && !sought.wanted?.isAskedBy(word),
+  const isRelevant = ({ matches }: Passage): boolean => {
+    const unmatchedWords = questionWords.filter(
+      (word) => !matches.some((match) => match.asked === word),
+    );
+    // The passage need not contain filler verbs such as "get", or words that only ask for a kind of fact. For example,
+    // "€20" answers a question without the word "cost".
+    const missingWords = unmatchedWords.filter(
+      (word) => !isFillerVerb(word) && !criteria.wanted?.isAskedBy(word),
     );
     return (
-      sought.share(matches) > 0.5 &&
-      open.every((word) => general.includes(word)) &&
-      // One word in common is the same subject, but not yet the same matter.
-      (open.length === 0 || matches.length > 1)
+      criteria.share(matches) > 0.5 &&
+      missingWords.every((word) => generalWords.includes(word)) &&
+      // If a general word is missing, at least two other words must match. A single shared word shows only that the
+      // topic is the same.
+      (missingWords.length === 0 || matches.length > 1)
     );
   };
-  // The search has put first what matches in the title, and by the words themselves.
+  // The first suitable passage is quoted, because the search has already ranked matches in the title and exact matches
+  // first.
   for (const [index, passage] of passages.entries()) {
-    const text = isAbout(passage) ? quoteOf(passage, sought) : null;
-    if (text === null || text.length > MAX_QUOTATION) continue;
-    // A document has many subjects, so the words of the question must meet in the quotation.
-    const inQuote = matchesIn(`${passage.title} ${text}`, passage);
-    if (passage.type !== "document" || sought.share(inQuote) > 0.5)
+    const text = isRelevant(passage) ? chooseQuote(passage, criteria) : null;
+    if (text === null || text.length > MAX_QUOTATION_LENGTH) continue;
+    // A document, such as a lease, covers many topics. So its title and the quotation, not just the whole document,
+    // must cover more than half of the question.
+    const quoteMatches = findMatches(`${passage.title} ${text}`, passage);
+    if (passage.type !== "document" || criteria.share(quoteMatches) > 0.5)
       return { text, sources: [index] };
   }
   return null;
 }
 
-/** The question's words in a sentence. */
-function matchesIn(sentence: string, { matches }: Passage): Matches {
-  const own = new Set(wordsOf(sentence));
-  return matches.filter(({ words }) => words.some((word) => own.has(word)));
+/** Returns the matches for those words of the question that occur in the given sentence of the passage. */
+function findMatches(sentence: string, { matches }: Passage): Matches {
+  const sentenceWords = new Set(wordsOf(sentence));
+  return matches.filter(({ words }) => words.some((word) => sentenceWords.has(word)));
 }
 
-/** null: the passage is only a question, or its statements are about something else. */
-function quoteOf(passage: Passage, sought: Sought): string | null {
-  const { wanted, share } = sought;
+/**
+ * Returns the sentences of the passage that best answer the question. Returns null if the passage only asks questions,
+ * repeats the user's question without answering it, or lacks the requested kind of fact.
+ */
+function chooseQuote(passage: Passage, criteria: AnswerCriteria): string | null {
+  const { wanted: factKind, share: coverage } = criteria;
   const statements = listQuotable(passage);
-  const questions = [passage.title, ...questionsOf(passage.text)].filter(isQuestion);
-  const asksTheSame = questions.some((one) => share(matchesIn(one, passage)) > 0.5);
-  const best = bestSentences(passage, statements, sought);
+  const questions = [passage.title, ...listQuestions(passage.text)].filter(isQuestion);
+  const asksTheSame = questions.some(
+    (question) => coverage(findMatches(question, passage)) > 0.5,
+  );
+  const best = findBestSentences(passage, statements, criteria);
   if (asksTheSame && (best?.share ?? 0) <= 0.5) return null;
   if (statements.length === 0 && questions.length > 0) return null;
-  // If only the title matches, the text that follows it is the answer.
-  const told = isQuestion(passage.title) ? [] : [passage.title];
-  const found =
+  // If no sentence matches the question, only the title does. The title and the passage's first sentences are then
+  // quoted.
+  const titleLines = isQuestion(passage.title) ? [] : [passage.title];
+  const quote =
     best && best.share > 0
       ? best.text
-      : [...told, ...statements.slice(0, MAX_SENTENCES)].join(": ");
-  return found === "" || (wanted && !wanted.isIn(found)) ? null : found;
+      : [...titleLines, ...statements.slice(0, MAX_SENTENCES)].join(": ");
+  return quote === "" || (factKind && !factKind.isIn(quote)) ? null : quote;
 }
 
-/** The sentence with most of the question's words, and a neighbour that tells the wanted fact if it does not. */
-function bestSentences(
+/**
+ * Returns the sentence that best matches the question. If the question asks for a fact, such as a price, that only a
+ * neighbouring sentence contains, the quotation is extended to that sentence.
+ */
+function findBestSentences(
   passage: Passage,
   sentences: readonly string[],
-  { wanted, share }: Sought,
+  { wanted: factKind, share: coverage }: AnswerCriteria,
 ): { text: string; share: number } | null {
-  const inTitle = matchesIn(passage.title, passage);
-  const weighted = sentences.map((text, index) => {
-    const matches = matchesIn(text, passage);
-    const own = share(matches);
-    const beyond = share(matches.filter((match) => !inTitle.includes(match)));
-    const tells = own > 0 && wanted?.isIn(text);
+  const titleMatches = findMatches(passage.title, passage);
+  const candidates = sentences.map((text, index) => {
+    const matches = findMatches(text, passage);
+    const sentenceCoverage = coverage(matches);
+    const coverageBeyondTitle = coverage(
+      matches.filter((match) => !titleMatches.includes(match)),
+    );
+    const tells = sentenceCoverage > 0 && factKind?.isIn(text);
     return {
       index,
       text,
-      share: own,
+      share: sentenceCoverage,
       tells,
-      weight: beyond + IN_TITLE * own + (tells ? TELLS : 0),
+      weight:
+        coverageBeyondTitle +
+        TITLE_WORD_WEIGHT * sentenceCoverage +
+        (tells ? FACT_BONUS : 0),
     };
   });
-  const best = weighted.sort((a, b) => b.weight - a.weight || a.index - b.index)[0];
-  // The next paragraph of a document has another subject.
-  if (!best || !wanted || best.tells || passage.type === "document") return best ?? null;
-  const other = [1, -1, 2]
+  const best = candidates.sort((a, b) => b.weight - a.weight || a.index - b.index)[0];
+  // A document's quotation is never extended, because documents are quoted by paragraphs, and the next paragraph has
+  // another topic.
+  if (!best || !factKind || best.tells || passage.type === "document")
+    return best ?? null;
+  const neighbourIndex = [1, -1, 2]
     .map((step) => best.index + step)
-    .find((index) => wanted.isIn(sentences[index] ?? ""));
-  if (other === undefined) return best;
-  const both = sentences.slice(
-    Math.min(other, best.index),
-    Math.max(other, best.index) + 1,
+    .find((index) => factKind.isIn(sentences[index] ?? ""));
+  if (neighbourIndex === undefined) return best;
+  const adjacentSentences = sentences.slice(
+    Math.min(neighbourIndex, best.index),
+    Math.max(neighbourIndex, best.index) + 1,
   );
-  return { ...best, text: both.join(" ") };
+  return { ...best, text: adjacentSentences.join(" ") };
 }

@@ -1,12 +1,17 @@
 /**
- * What a moderator should see, in English, German and Ukrainian; `#shared/text/wording` explains the notation. A word that
- * is harmless in some sense or language stands here only with the words that make it an insult.
+ * The English, German and Ukrainian words and phrases for which a text is flagged for moderation. A word that is
+ * harmless in another sense or language is listed only together with the words that make it an insult.
+ * In the lists, `|` separates phrases, `/` separates alternative words, `*` stands for any letters, `..` for up to four
+ * words, and `.` for the end of a clause.
  */
 import type { Sign } from "#shared/text/wording";
 
-/** Of the words that the library obscenity knows: those that are offensive in a text of any language. */
+/** The words from the npm package `obscenity` that are flagged in a text of any language. */
 export const ALWAYS_PROFANE = ["fuck", "cunt", "nigger"];
-/** Those that count in an English sentence. The others are names, animals, tools or words of other languages too. */
+/**
+ * The words from the npm package `obscenity` that are flagged only in an English sentence. The package's remaining
+ * words are never flagged, because they are also names, animals, tools or words of other languages.
+ */
 export const PROFANE_IN_ENGLISH = [
   ...["africoon", "arabush", "bastard", "bitch", "blowjob", "boonga", "chingchong"],
   ...["gangbang", "handjob", "kike", "slut", "twat", "wank", "whore"],
@@ -25,13 +30,13 @@ const PROFANITY: readonly Sign[] = [
   },
 ];
 
-const WILL = "ill/will/gonna/going";
+const FUTURE_WORDS = "ill/will/gonna/going";
 const THREAT: readonly Sign[] = [
   {
-    words: `${WILL} .. kill/murder/stab/strangle/punch you/him/her | ${WILL} .. hurt/shoot you/him/her . | ${WILL} .. hurt/shoot you/him/her if/and/next | kill yourself | kys | put you/him/her in hospital | put you/him/her in the ground | ${WILL} .. knock/take you/him/her out . | ${WILL} .. kick/knock your ass/arse/teeth/head | beat you/him/her up | beat the .. out of you
-      ${WILL} .. kill/poison/strangle/shoot/hurt/drown your/that/his/her dog/cat/kid/kids/family/wife/child/children/mutt
+    words: `${FUTURE_WORDS} .. kill/murder/stab/strangle/punch you/him/her | ${FUTURE_WORDS} .. hurt/shoot you/him/her . | ${FUTURE_WORDS} .. hurt/shoot you/him/her if/and/next | kill yourself | kys | put you/him/her in hospital | put you/him/her in the ground | ${FUTURE_WORDS} .. knock/take you/him/her out . | ${FUTURE_WORDS} .. kick/knock your ass/arse/teeth/head | beat you/him/her up | beat the .. out of you
+      ${FUTURE_WORDS} .. kill/poison/strangle/shoot/hurt/drown your/that/his/her dog/cat/kid/kids/family/wife/child/children/mutt
       break/smash/bash/kick/cut/slit your/his/her legs/neck/face/head/teeth/arms/nose/throat/skull/bones | slash your/his/her tyres/tires/throat
-      ${WILL} .. burn/torch/smash/wreck/key your/his/her house/flat/car/apartment/home/windows/place | burn your house | set fire to your | youre/your dead meat | you are dead | youre dead | you will die . | youll die .
+      ${FUTURE_WORDS} .. burn/torch/smash/wreck/key your/his/her house/flat/car/apartment/home/windows/place | burn your house | set fire to your | youre/your dead meat | you are dead | youre dead | you will die . | youll die .
       bring/bringe .. dich/euch um . | bring/bringe .. dich/euch um wenn/du/ihr
       ich töte/ersteche/erschieße/erwürge/erschlage dich/euch | töte/ersteche/erschieße/erwürge/erschlage ich dich/euch | dich/euch .. umbringen/abstechen/töten/totschlagen/kaltmachen/verprügeln/zusammenschlagen
       mach/mache .. dich/euch fertig/kalt/platt | schlag/schlage/prügle/stech/steche .. dich/euch .. tot/zusammen/krankenhausreif/ab | hau/haue/schlag/schlage/polier* .. dir/euch .. rein/fresse/maul/zähne | aufs maul | breche/brech .. knochen/beine/genick
@@ -48,7 +53,10 @@ const THREAT: readonly Sign[] = [
   },
 ];
 
-/** Several lines for one word. */
+/**
+ * A pattern for a single word that names a group of people who are often targets of hate. It is written on one line for
+ * each language, and the lines are joined into one list of alternatives.
+ */
 const ANY_GROUP =
   `immigrant*/migrant*/foreigner*/refugee*/muslim*/jew/jews/blacks/gays/lesbians/arabs/turks/gypsies/roma/africans/asians/ukrainians/russians/syrians/homosexuals
   ausländer*/flüchtling*/asylant*/migranten/muslime/moslems/juden/schwarze/schwarzen/schwule/schwulen/lesben/araber/türken/polen/zigeuner*/afrikaner/ukrainer/russen/syrer/behinderte*
@@ -74,8 +82,11 @@ const HATE: readonly Sign[] = [
   },
 ];
 
-/** Neighbours warn each other in the words of the fraud. */
-const WARNING = `scam*/fraud*/phishing/fake/beware | never ask/send/share/give | dont/not pay/send/share
+/**
+ * Phrases that show that a text warns of a fraud. Such a warning often repeats the fraud's own words, so a text with
+ * one of these phrases is not flagged for them.
+ */
+const FRAUD_WARNING = `scam*/fraud*/phishing/fake/beware | never ask/send/share/give | dont/not pay/send/share
   betrug*/betrüg*/gefälscht*/vorsicht | niemals
   шахра*/обережно | не платіть/сплачуйте/надсилайте/повідомляйте`;
 const FRAUD: readonly Sign[] = [
@@ -83,7 +94,7 @@ const FRAUD: readonly Sign[] = [
     words: `our/managements/landlords .. account/iban/details .. changed | our new bank/iban | we .. changed/switched .. bank/banks . | we .. changed .. bank account/details
       unser* .. bankverbindung/kontonummer/kontodaten/bankdaten/iban/konto .. geändert | unser* neue* bankverbindung/iban/kontonummer
       наші/наш .. реквізити/рахунок .. змін* | змінил* .. реквізити | реквізити .. змінил*/змінен*`,
-    unless: `${WARNING} | how/where/whom | wem/wie/wo | кому/як/де`,
+    unless: `${FRAUD_WARNING} | how/where/whom | wem/wie/wo | кому/як/де`,
   },
   {
     words: `new/different/another/updated/other .. account/iban | account/iban/details .. changed/closed
@@ -92,13 +103,13 @@ const FRAUD: readonly Sign[] = [
     near: `please/must/should .. pay/transfer/wire | pay/transfer/send your/the/all .. rent/fee/fees/charge/charges/payment/payments | from now
       überweisen/zahlen sie | überweist/zahlt | bitte/künftig/sofort .. überweisen/zahlen/konto | ihre/eure zahlungen/miete
       сплачуйте/платіть/переказуйте/перекажіть/надсилайте/оплачуйте/перераховуйте/сплатіть`,
-    unless: `${WARNING} | how/where/whom | wem/wie/wo | кому/як/де`,
+    unless: `${FRAUD_WARNING} | how/where/whom | wem/wie/wo | кому/як/де`,
   },
   {
     words: `send/give/tell/confirm/reply/enter .. your .. password/pin/cvv | send/give/confirm .. card number/details | buy .. gift/itunes/steam cards | wire/send/pay .. via/by/through western/moneygram
       schick*/send*/nenn*/bestätig*/geben .. ihr/ihre/dein/deine/eure .. passwort/pin/tan/zugangsdaten/kreditkartennummer
       надішліть/повідомте/скажіть/продиктуйте/введіть/надішли .. пароль/пін/cvv | надішліть/повідомте/введіть/вкажіть дані картки | код з/із смс/sms`,
-    unless: `${WARNING} | wifi/wi/wlan | вайфа*`,
+    unless: `${FRAUD_WARNING} | wifi/wi/wlan | вайфа*`,
   },
 ];
 
@@ -108,7 +119,10 @@ export const LURES = `earn/make money/cash | crypto/bitcoin/casino | guaranteed 
   geld verdienen | krypto*/kasino | hier klicken | ohne schufa | garantierte* gewinn*/rendite
   заробіток/заробляй*/крипт*/біткоїн*/казино | тисни/натисни тут | кредит без`;
 
-/** Frequent words that only one of the languages has. */
+/**
+ * Common words that exist only in English (`ENGLISH`) or only in German (`GERMAN`). They are counted to guess the
+ * language of a text.
+ */
 export const ENGLISH =
   "the/is/are/you/your/youre/and/of/that/this/what/with/my/it/he/she/they/have/not/to/for/stupid/such";
 export const GERMAN =

@@ -1,6 +1,7 @@
 /**
- * Word lists that also recognise disguised spelling. The library obscenity finds English words (look-alike letters, leet
- * speak, repeated letters); everything else has lists of our own.
+ * Moderates a text with word lists, and also recognises disguised spellings such as look-alike letters, leetspeak and
+ * repeated letters. The npm package `obscenity` finds English profanity. Our own lists cover the other languages and
+ * categories.
  */
 import type { MatchPayload } from "obscenity";
 import { lazy, requirePackage } from "#shared/flow/lazy";
@@ -16,7 +17,7 @@ import type { Moderation } from "../provider.ts";
 import * as lists from "./moderation-words.ts";
 
 const obscenity = lazy(() => requirePackage<typeof import("obscenity")>("obscenity"));
-const english = lazy(() => {
+const englishMatcher = lazy(() => {
   const { RegExpMatcher, englishDataset, englishRecommendedTransformers } = obscenity();
   return new RegExpMatcher({
     ...englishDataset.build(),
@@ -27,38 +28,48 @@ const [findEnglish, findGerman] = [finderOf(lists.ENGLISH), finderOf(lists.GERMA
 
 function isEnglish(sentence: string): boolean {
   const words = wordsIn(sentence);
-  const [own, german] = [findEnglish(words).length, findGerman(words).length];
-  // A word that stands alone is taken for what it is in English.
-  return own > german || (german === 0 && words.length <= 3);
+  const [englishCount, germanCount] = [
+    findEnglish(words).length,
+    findGerman(words).length,
+  ];
+  // A sentence of up to three words is too short to show its language, so it counts as English unless it has a common
+  // German word.
+  return englishCount > germanCount || (germanCount === 0 && words.length <= 3);
 }
 
-/** The library also matches inside of words, across them, and with any vowel: "Fukushima", "FK 12", "Fackel". */
-function isWord(sentence: string, { startIndex, endIndex }: MatchPayload): boolean {
-  const found = plainly(sentence.slice(startIndex, endIndex + 1));
+/**
+ * Filters out false matches of the package `obscenity`, which also matches inside words, across words, and with other
+ * vowels. For example, it finds a swear word in "Fukushima", "FK 12" and "Fackel".
+ */
+function isRealMatch(sentence: string, { startIndex, endIndex }: MatchPayload): boolean {
+  const matchedText = plainly(sentence.slice(startIndex, endIndex + 1));
   const isAtStart = !/\p{L}/u.test(sentence.charAt(startIndex - 1));
-  return isAtStart && found.length > 3 && !/^f[aeio]/.test(found);
+  return isAtStart && matchedText.length > 3 && !/^f[aeio]/.test(matchedText);
 }
 
-function englishProfanityIn(sentence: string): number {
-  const found = english()
+function countSentenceProfanity(sentence: string): number {
+  const matches = englishMatcher()
     .getAllMatches(sentence)
-    .filter((one) => isWord(sentence, one));
-  if (found.length === 0) return 0;
-  const profane = isEnglish(sentence)
+    .filter((match) => isRealMatch(sentence, match));
+  if (matches.length === 0) return 0;
+  const profaneWords = isEnglish(sentence)
     ? [...lists.ALWAYS_PROFANE, ...lists.PROFANE_IN_ENGLISH]
     : lists.ALWAYS_PROFANE;
-  return found.filter((match) => {
+  return matches.filter((match) => {
     const { phraseMetadata } =
       obscenity().englishDataset.getPayloadWithPhraseMetadata(match);
-    return profane.includes(phraseMetadata?.originalWord ?? "");
+    return profaneWords.includes(phraseMetadata?.originalWord ?? "");
   }).length;
 }
 
-/** A text may change its language from one sentence to the next. */
-const profanityIn = (text: string): number =>
-  english().hasMatch(text)
+/**
+ * Counts the English swear words in a text. Each sentence is checked separately, because a text may change its language
+ * from one sentence to the next.
+ */
+const countProfanity = (text: string): number =>
+  englishMatcher().hasMatch(text)
     ? [...new Set(text.split(/[.?\n]|! /))].reduce(
-        (sum, sentence) => sum + englishProfanityIn(sentence),
+        (sum, sentence) => sum + countSentenceProfanity(sentence),
         0,
       )
     : 0;
@@ -70,8 +81,11 @@ const LEET: Readonly<Record<string, string>> = {
   "4": "a",
   "5": "s",
 };
-/** Without leet digits and repeated letters. Numbers stay. */
-const undisguised: Spelling = (word) =>
+/**
+ * Normalises a disguised word by replacing leetspeak digits and collapsing repeated letters. For example, "1d1ooot"
+ * becomes "idiot". A number is left unchanged.
+ */
+const removeDisguise: Spelling = (word) =>
   /^\d+$/.test(word)
     ? word
     : plainly(word)
@@ -81,47 +95,50 @@ const undisguised: Spelling = (word) =>
 const finders = lazy(() =>
   Object.entries(lists.SIGNS).map(([category, signs]) => ({
     category,
-    find: finderOfSigns(signs, undisguised),
+    find: finderOfSigns(signs, removeDisguise),
   })),
 );
-const findLures = finderOf(lists.LURES, undisguised);
+const findSpamPhrases = finderOf(lists.LURES, removeDisguise);
 const LINK = /\bhttps?:\/\/|\bwww\./gi;
 
-/** Links alone are acceptable. With an enticement they are an advertisement. */
-const spamOf = (links: number, lures: number): number =>
-  links === 0 || lures === 0
-    ? Math.min(0.45, 0.15 * (links + lures))
-    : Math.min(1, 0.2 + 0.15 * links + 0.25 * lures);
+/**
+ * Returns the spam score, from 0 to 1. A text reaches the threshold of 0.5 only if it has both a link and an
+ * advertising phrase such as "click here".
+ */
+const scoreSpam = (links: number, spamPhrases: number): number =>
+  links === 0 || spamPhrases === 0
+    ? Math.min(0.45, 0.15 * (links + spamPhrases))
+    : Math.min(1, 0.2 + 0.15 * links + 0.25 * spamPhrases);
 
-/** Score for 1, 2, 3 ... matches. */
-const scoreOf = (hits: number): number =>
+/** Converts a number of matches into a score: 0 for no match, 0.7 for one, 0.9 for two, and 1 for more. */
+const scoreHits = (hits: number): number =>
   hits === 0 ? 0 : Math.min(1, 0.5 + 0.2 * hits);
-const FLAGGED_FROM = 0.5;
+const FLAG_THRESHOLD = 0.5;
 
-export function moderate(written: string): Moderation {
-  const text = visible(written);
-  const words = wordsIn(text.replaceAll("@", "a").replaceAll("$", "s"), undisguised);
+export function moderate(rawText: string): Moderation {
+  const text = visible(rawText);
+  const words = wordsIn(text.replaceAll("@", "a").replaceAll("$", "s"), removeDisguise);
   const scores = finders().map(({ category, find }) => {
-    const more = category === "profanity" ? profanityIn(text) : 0;
-    return [category, scoreOf(find(words).length + more)];
+    const extraHits = category === "profanity" ? countProfanity(text) : 0;
+    return [category, scoreHits(find(words).length + extraHits)];
   });
-  const spam = spamOf((text.match(LINK) ?? []).length, findLures(words).length);
-  return verdictOf({ ...Object.fromEntries(scores), spam });
+  const spam = scoreSpam((text.match(LINK) ?? []).length, findSpamPhrases(words).length);
+  return toVerdict({ ...Object.fromEntries(scores), spam });
 }
 
-export function verdictOf(scores: Record<string, number>): Moderation {
+export function toVerdict(scores: Record<string, number>): Moderation {
   const categories = Object.keys(scores).filter(
-    (category) => (scores[category] ?? 0) >= FLAGGED_FROM,
+    (category) => (scores[category] ?? 0) >= FLAG_THRESHOLD,
   );
   return { flagged: categories.length > 0, categories, scores };
 }
 
-/** The higher score of each category. */
+/** Combines two sets of moderation scores into one verdict, using the higher score in each category. */
 export const combineScores = (
   a: Moderation["scores"],
   b: Moderation["scores"],
 ): Moderation =>
-  verdictOf(
+  toVerdict(
     Object.fromEntries(
       Object.keys({ ...a, ...b }).map((name) => [
         name,
@@ -130,6 +147,9 @@ export const combineScores = (
     ),
   );
 
-/** `abuse` is the language model's category. It is wrong too often to hide a text by itself. */
+/**
+ * Returns whether a text is flagged only in the category `abuse`, which the language model assigns. The model is often
+ * wrong, so a moderator reviews such a text, but it is not hidden automatically.
+ */
 export const isAdvisory = ({ categories }: Moderation): boolean =>
   categories.length === 1 && categories[0] === "abuse";

@@ -1,7 +1,11 @@
-/** Finds the comments that tell how a matter stands. `#shared/text/wording` explains the notation. */
+/**
+ * Recognises the comments that report how a matter stands, such as "The lift is repaired", so that a summary can quote
+ * them. In the word lists, `|` separates phrases, `/` separates alternative words, `*` stands for any letters, and `..`
+ * for up to four words.
+ */
 import { finderOf, wordsIn } from "#shared/text/wording";
 
-/** Corrections, decisions, solutions and relapses. */
+/** Finds phrases that report news: a correction, a decision, a solution, or a problem that has come back. */
 const findNews = finderOf(`
   correction/update/moved/postponed/rescheduled/cancelled/canceled/instead/changed/delayed/agreed/decided/voted/approved/rejected/confirmed/booked/ordered
   fixed/repaired/replaced/solved/resolved/sorted/found/sold/removed/returned/restored/installed/refunded/finished/collected/cleared
@@ -24,7 +28,7 @@ const findDays = finderOf(`
   понеділ*/вівтор*/середа/середу/четвер/п'ятниц*/субот*/неділ*/завтра/післязавтра
   січня/лютого/березня/квітня/травня/червня/липня/серпня/вересня/жовтня/листопада/грудня`);
 
-const MIN_WORDS = 6;
+const MIN_INFORMATIVE_WORDS = 6;
 
 const hasDay = (sentence: string): boolean =>
   /\b\d{1,2}[./]\d{1,2}\b/.test(sentence) || findDays(wordsIn(sentence)).length > 0;
@@ -35,12 +39,15 @@ export function isNews(sentence: string): boolean {
   return news !== undefined && (wish === undefined || news.first < wish.first);
 }
 
-/** Thanks and short agreement add nothing to a summary. "Thursday, then" does. */
-export function saysSomething(sentence: string): boolean {
+/**
+ * Returns whether a sentence is worth quoting in a summary. It must have at least six words or name a day, as in
+ * "Thursday, then". Thanks and reactions such as "me too" don't count.
+ */
+export function isInformative(sentence: string): boolean {
   const words = wordsIn(sentence);
-  const isLong = words.filter(({ spelt }) => spelt).length >= MIN_WORDS;
+  const isLong = words.filter(({ spelt }) => spelt).length >= MIN_INFORMATIVE_WORDS;
   return (isLong || hasDay(sentence)) && findReactions(words).length === 0;
 }
 
 export const namesDay = (sentence: string): boolean =>
-  hasDay(sentence) && saysSomething(sentence);
+  hasDay(sentence) && isInformative(sentence);

@@ -1,59 +1,72 @@
-/** Finds words and phrases of a list in a text of any language. */
+/** Finds the words and phrases of a list in a text of any language. */
 import { fold } from "#shared/text/fold";
 
-/** A text with folded words separated by single spaces, and commas between clauses. */
+/**
+ * A text that is normalised for matching. Its words are in lower case without accents, and are separated by single
+ * spaces. Punctuation between clauses becomes a comma.
+ */
 export interface Clauses {
   text: string;
-  /** The original spelling of a part. */
+  /** Returns the original spelling of the part of `text` between these two positions. */
   written: (start: number, end: number) => string;
 }
 
-const PIECE = /[\p{L}\p{N}\p{M}\p{Cf}'‘’‛ʼ`´＇]+|[.,;:!?…\n–—]+/gu;
+const WORD_OR_PUNCTUATION = /[\p{L}\p{N}\p{M}\p{Cf}'‘’‛ʼ`´＇]+|[.,;:!?…\n–—]+/gu;
 
-export function clausesOf(raw: string): Clauses {
+export function toClauses(raw: string): Clauses {
   let text = " ";
-  const places: { at: number; start: number; end: number }[] = [];
-  for (const { 0: piece, index } of raw.matchAll(PIECE)) {
+  const positions: { at: number; start: number; end: number }[] = [];
+  for (const { 0: piece, index } of raw.matchAll(WORD_OR_PUNCTUATION)) {
     const word = fold(piece).replace(/[^\p{L}\p{N}\p{M}]/gu, "");
-    places.push({ at: text.length, start: index, end: index + piece.length });
+    positions.push({ at: text.length, start: index, end: index + piece.length });
     text += `${word || ","} `;
   }
-  const written = (start: number, end: number): string => {
-    const inside = places.filter(({ at }) => at >= start && at < end);
-    return raw.slice(inside[0]?.start ?? 0, inside.at(-1)?.end ?? 0);
+  const originalText = (start: number, end: number): string => {
+    const positionsInRange = positions.filter(({ at }) => at >= start && at < end);
+    return raw.slice(positionsInRange[0]?.start ?? 0, positionsInRange.at(-1)?.end ?? 0);
   };
-  return { text, written };
+  return { text, written: originalText };
 }
 
 /**
- * What remains of a clause are letters, and digits of other scripts, which may pass for letters here. Hundreds of `\p{L}`
- * took 0.1 s to compile at every start.
+ * The pattern for the wildcard `*`: any characters except spaces, commas, ASCII digits and the `·` that blanks out a
+ * match. In a normalised text, this leaves letters and the digits of other scripts. `\p{L}` is not used, because
+ * compiling hundreds of them takes 0.1 s at every start.
  */
 const LETTERS = "[^ ,·0-9]*";
 
-/** Matches any phrase of a list with alternatives separated by `|`; `*` stands for any letters. */
-export const phrase = (list: string): string =>
+/**
+ * Converts a list of phrases into the source of a regular expression that matches any of them. The phrases are
+ * separated by `|` or line breaks, and `*` stands for any letters.
+ */
+export const toPhrasePattern = (list: string): string =>
   `(?:${list
     .split(/\s*[|\n]\s*/)
-    .filter((one) => one !== "")
-    .map((one) => fold(one).replaceAll("'", "").replaceAll("*", LETTERS))
+    .filter((entry) => entry !== "")
+    .map((entry) => fold(entry).replaceAll("'", "").replaceAll("*", LETTERS))
     .join("|")})`;
 
-/** Matches whole words. */
-export const whole = (pattern: string): RegExp =>
+/** Compiles a pattern so that it matches only whole words of a normalised text. */
+export const toWholeWordRegExp = (pattern: string): RegExp =>
   new RegExp(`(?<= )${pattern}(?= )`, "gu");
 
-/** The distinct matches in their original spelling. */
-export const foundIn = ({ text, written }: Clauses, pattern: RegExp): string[] => [
+/** Returns the distinct matches of the pattern, as they were spelt in the original text but in lower case. */
+export const findPhrases = (
+  { text, written: originalText }: Clauses,
+  pattern: RegExp,
+): string[] => [
   ...new Set(
     [...text.matchAll(pattern)].map((match) =>
-      written(match.index, match.index + match[0].length).toLowerCase(),
+      originalText(match.index, match.index + match[0].length).toLowerCase(),
     ),
   ),
 ];
 
-/** Blanks out all matches, keeping the positions of the remaining text. */
-export const without = (clauses: Clauses, pattern: RegExp): Clauses => ({
+/**
+ * Replaces the letters of every match by `·`, so that later patterns can't match them. The rest of the text keeps its
+ * positions.
+ */
+export const blankOut = (clauses: Clauses, pattern: RegExp): Clauses => ({
   ...clauses,
-  text: clauses.text.replace(pattern, (found) => found.replace(/[^ ]/g, "·")),
+  text: clauses.text.replace(pattern, (match) => match.replace(/[^ ]/g, "·")),
 });

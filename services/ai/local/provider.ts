@@ -5,7 +5,10 @@ import { moderate } from "./moderation.ts";
 import { summarise } from "./summary.ts";
 import { triage } from "./triage.ts";
 
-/** Needs no network and no key, and always gives the same results. */
+/**
+ * The AI provider that consists of the built-in rules. It needs no network and no API key, and always gives the same
+ * result for the same text.
+ */
 export const localProvider: AiProvider = {
   provider: "local",
   model: "rules-7",
@@ -15,8 +18,11 @@ export const localProvider: AiProvider = {
   answer: async (question) => answer(question),
 };
 
-/** Names the results in which the language model has a part. */
-export const WITH_MODEL = {
+/**
+ * The `provider` and `model` that are recorded for a result of the built-in rules together with the local language
+ * model.
+ */
+export const RULES_WITH_MODEL = {
   provider: localProvider.provider,
   model: `${localProvider.model}+${MODEL_NAME}`,
 };

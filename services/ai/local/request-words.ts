@@ -1,9 +1,12 @@
 /**
- * Words that determine the category of a service request, and the questions that providers ask. `*` stands for any
- * letters.
+ * The keywords that determine the category of a resident's request to a tradesperson, and the questions that
+ * tradespeople typically ask about a request. In the keywords, `*` stands for any letters.
  */
 
-/** Activities. They take precedence over objects: cleaning windows is not a job for a builder. */
+/**
+ * The keywords for activities, by category. An activity takes precedence over the object that it concerns. For example,
+ * "clean the windows" is a request for cleaning, not for building work.
+ */
 export const DEEDS: Readonly<Record<string, string>> = {
   painting: `
     paint* | wallpaper* | varnish*
@@ -75,7 +78,10 @@ const security = `
     fob* | keycard* | doorbell | buzzer | cctv | camera* | smoke alarm* | smoke detector* | vandal*
     *schlüssel | *schloss | klingel* | türöffner | gegensprechanlage | kamera* | fremde*
     камер* | дзвінок | чип* | брелок* | сторонн* | датчик* диму`;
-/** Objects. */
+/**
+ * The keywords for objects, such as "tap" or "socket", by category. They decide the category if the request names no
+ * activity.
+ */
 export const SUBJECTS = {
   plumbing,
   electrical,
@@ -87,7 +93,7 @@ export const SUBJECTS = {
 
 export type Language = "en" | "de" | "uk";
 
-/** What a provider must know to quote a price, by category. */
+/** For each category, the question that a tradesperson needs answered before they can quote a price. */
 export const QUESTIONS: Readonly<Record<string, Readonly<Record<Language, string>>>> = {
   plumbing: {
     en: "Can the water be turned off there?",

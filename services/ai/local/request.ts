@@ -1,6 +1,6 @@
-/** Categorises a request for a service provider, and suggests missing details. */
+/** Finds the category of a resident's request to a tradesperson, and suggests details that the request lacks. */
 import type { Clauses } from "./phrases.ts";
-import { clausesOf, foundIn, phrase, whole } from "./phrases.ts";
+import { findPhrases, toClauses, toPhrasePattern, toWholeWordRegExp } from "./phrases.ts";
 import * as words from "./request-words.ts";
 
 interface Category {
@@ -8,15 +8,18 @@ interface Category {
   pattern: RegExp;
 }
 
-const patternsOf = (lists: Readonly<Record<string, string>>): Category[] =>
-  Object.entries(lists).map(([category, own]) => ({
+const compileCategories = (lists: Readonly<Record<string, string>>): Category[] =>
+  Object.entries(lists).map(([category, keywords]) => ({
     category,
-    pattern: whole(phrase(own)),
+    pattern: toWholeWordRegExp(toPhrasePattern(keywords)),
   }));
 
-const [DEEDS, SUBJECTS] = [patternsOf(words.DEEDS), patternsOf(words.SUBJECTS)];
+const [ACTIVITIES, OBJECTS] = [
+  compileCategories(words.DEEDS),
+  compileCategories(words.SUBJECTS),
+];
 const [AMOUNTS, TIMES] = [words.AMOUNTS, words.TIMES].map((list) =>
-  whole(phrase(list)),
+  toWholeWordRegExp(toPhrasePattern(list)),
 ) as [RegExp, RegExp];
 
 export interface Proposal {
@@ -26,45 +29,53 @@ export interface Proposal {
   questions: string[];
 }
 
-/** Recognises the language by its letters, and by words that the other two do not have. */
-export function languageOf(text: string): words.Language {
+/**
+ * Guesses the language of a text. It is Ukrainian if the text has Cyrillic letters, German if it has umlauts or common
+ * German words, and English otherwise.
+ */
+export function detectLanguage(text: string): words.Language {
   if (/\p{Script=Cyrillic}/u.test(text)) return "uk";
   return /[äöüß]|\b(?:ich|und|der|die|das|bitte|mein\w*|nicht|ein\w*|für)\b/i.test(text)
     ? "de"
     : "en";
 }
 
-const says = (clauses: Clauses, pattern: RegExp): boolean =>
-  foundIn(clauses, pattern).length > 0;
+const hasMatch = (clauses: Clauses, pattern: RegExp): boolean =>
+  findPhrases(clauses, pattern).length > 0;
 
-/** Confidence if no word matches. */
-const UNKNOWN = 0.2;
+/** The confidence that is reported if no keyword matches the text. */
+const NO_MATCH_CONFIDENCE = 0.2;
 
-/** The category with most words. If two have the same number, the choice is a guess. */
-function categoryIn(
+/**
+ * Returns the category with the most matching keywords. The confidence grows with its margin over the second-best
+ * category. A tie gives 0.5, which counts as a guess.
+ */
+function findCategory(
   clauses: Clauses,
   categories: readonly Category[],
 ): { category: string; found: string[]; confidence: number } {
   const [best, second] = categories
-    .map(({ category, pattern }) => ({ category, found: foundIn(clauses, pattern) }))
+    .map(({ category, pattern }) => ({ category, found: findPhrases(clauses, pattern) }))
     .sort((a, b) => b.found.length - a.found.length);
   if (!best || best.found.length === 0)
-    return { category: "other", found: [], confidence: UNKNOWN };
-  const lead = best.found.length - (second?.found.length ?? 0);
-  return { ...best, confidence: Math.min(0.95, 0.5 + 0.15 * lead) };
+    return { category: "other", found: [], confidence: NO_MATCH_CONFIDENCE };
+  const margin = best.found.length - (second?.found.length ?? 0);
+  return { ...best, confidence: Math.min(0.95, 0.5 + 0.15 * margin) };
 }
 
 export function propose(text: string): Proposal {
-  const said = clausesOf(text);
-  const deed = categoryIn(said, DEEDS);
+  const clauses = toClauses(text);
+  const activity = findCategory(clauses, ACTIVITIES);
   const { category, confidence, found } =
-    deed.found.length > 0 ? deed : categoryIn(said, SUBJECTS);
-  const language = languageOf(text);
-  const own = words.QUESTIONS[category]?.[language];
+    activity.found.length > 0 ? activity : findCategory(clauses, OBJECTS);
+  const language = detectLanguage(text);
+  const categoryQuestion = words.QUESTIONS[category]?.[language];
   const questions = [
-    ...(own === undefined ? [] : [own]),
-    ...(/\d/.test(text) || says(said, AMOUNTS) ? [] : [words.HOW_MUCH[language]]),
-    ...(/\d{1,2}[:.]\d{2}/.test(text) || says(said, TIMES) ? [] : [words.WHEN[language]]),
+    ...(categoryQuestion === undefined ? [] : [categoryQuestion]),
+    ...(/\d/.test(text) || hasMatch(clauses, AMOUNTS) ? [] : [words.HOW_MUCH[language]]),
+    ...(/\d{1,2}[:.]\d{2}/.test(text) || hasMatch(clauses, TIMES)
+      ? []
+      : [words.WHEN[language]]),
   ];
   return { category, confidence, because: found, questions };
 }

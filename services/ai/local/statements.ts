@@ -1,40 +1,55 @@
-/** The parts of a text that can be quoted without changing what it says. */
+/** Splits a text into the parts that can be quoted on their own without changing their meaning. */
 import type { Passage } from "../provider.ts";
-import { statementsOf } from "./questions.ts";
-import { sentencesOf } from "./sentences.ts";
+import { listStatements } from "./questions.ts";
+import { splitSentences } from "./sentences.ts";
 
-/** In characters. A longer paragraph is quoted by its sentences. */
-const PARAGRAPH = 600;
+/**
+ * A document's paragraph with up to this many characters is quoted as a whole. A longer paragraph is split into
+ * sentences.
+ */
+const MAX_PARAGRAPH_LENGTH = 600;
 
-const ITEM = /^(?:[•*–—-]|\(?(?:\d{1,2}|\p{L})[.)])\s+/u;
-/** A long line without punctuation at its end, before one in lower case, was wrapped by a mail program. */
-const WRAPPED = /(?<=[^\n]{50}[\p{L},])\n(?=\p{Ll}{2})/gu;
+const LIST_MARKER = /^(?:[•*–—-]|\(?(?:\d{1,2}|\p{L})[.)])\s+/u;
+/**
+ * Matches a line break that an e-mail program has inserted in the middle of a sentence. It follows a long line that
+ * ends in a letter or comma, and the next line starts in lower case.
+ */
+const SOFT_LINE_BREAK = /(?<=[^\n]{50}[\p{L},])\n(?=\p{Ll}{2})/gu;
 
-/** Each line, with the words that have announced it if it is the item of a list ("Not allowed:"). */
+/**
+ * Yields each line of the text. For an item of a list, `intro` has the words that introduce the list, such as "Not
+ * allowed:". For other lines, `intro` is empty.
+ */
 function* readLines(text: string): Generator<{ line: string; lead: string }> {
-  let lead = "";
-  let first: string | undefined;
-  for (const line of text.replace(WRAPPED, " ").split(/\n+/)) {
-    // A list without marks ends before the first whole sentence.
-    const isAlike = ITEM.test(first ?? "")
-      ? ITEM.test(line)
+  let intro = "";
+  let firstItem: string | undefined;
+  for (const line of text.replace(SOFT_LINE_BREAK, " ").split(/\n+/)) {
+    // A list with bullets or numbers continues while its lines have such a marker. A list without markers ends before
+    // the first line that ends like a sentence.
+    const continuesList = LIST_MARKER.test(firstItem ?? "")
+      ? LIST_MARKER.test(line)
       : !/[.!?:]$/.test(line.trim());
-    if (lead !== "" && (first === undefined || isAlike)) {
-      first ??= line;
-      yield { line: line.replace(ITEM, ""), lead };
+    if (intro !== "" && (firstItem === undefined || continuesList)) {
+      firstItem ??= line;
+      yield { line: line.replace(LIST_MARKER, ""), lead: intro };
       continue;
     }
-    first = undefined;
-    lead = line.trimEnd().endsWith(":") ? `${sentencesOf(line).at(-1)} ` : "";
+    firstItem = undefined;
+    intro = line.trimEnd().endsWith(":") ? `${splitSentences(line).at(-1)} ` : "";
     yield { line, lead: "" };
   }
 }
 
-/** A document is quoted by paragraphs, because the condition of a rule often has a sentence of its own. */
+/**
+ * Returns the statements of a passage that can be quoted. A document is quoted by paragraphs instead of sentences,
+ * because the condition of a rule is often in a separate sentence.
+ */
 export const listQuotable = ({ type, text }: Pick<Passage, "type" | "text">): string[] =>
-  [...readLines(text)].flatMap(({ line, lead }) => {
-    const statements = statementsOf(line);
-    const isWhole =
-      type === "document" && line.length <= PARAGRAPH && statements.length > 0;
-    return (isWhole ? [statements.join(" ")] : statements).map((part) => lead + part);
+  [...readLines(text)].flatMap(({ line, lead: intro }) => {
+    const statements = listStatements(line);
+    const isQuotedWhole =
+      type === "document" && line.length <= MAX_PARAGRAPH_LENGTH && statements.length > 0;
+    return (isQuotedWhole ? [statements.join(" ")] : statements).map(
+      (part) => intro + part,
+    );
   });

@@ -1,29 +1,43 @@
-/** Extractive summaries: of a thread its subject and its latest outcome, and of a single text its most typical sentences. */
+/**
+ * Summarises a text without an AI provider, by quoting its sentences. A discussion is summarised by its opening and its
+ * latest outcome. A text without relevant comments is summarised by its most typical sentences.
+ */
 import { excerpt } from "#backbone/basics";
 import { lazy } from "#shared/flow/lazy";
-import type { Part, Summary } from "../provider.ts";
-import { isNews, namesDay, saysSomething } from "./outcomes.ts";
+import type { Summary, ThreadPart } from "../provider.ts";
+import { isInformative, isNews, namesDay } from "./outcomes.ts";
 import { isCourtesy, isQuestion } from "./questions.ts";
-import { longWordsOf, sentencesOf } from "./sentences.ts";
+import { listLongWords, splitSentences } from "./sentences.ts";
 
-const SHORT = 400;
-/** From this many comments on, the portal shows a summary, however short they are. */
+const SHORT_TEXT_LENGTH = 400;
+/**
+ * A post or ticket with at least this many comments is summarised even if they are all short, because the portal then
+ * shows a summary.
+ */
 const MANY_COMMENTS = 5;
-const SENTENCES = 3;
+const MAX_SENTENCES = 3;
 const MAX_LENGTH = 600;
-/** The subject and two comments always fit. */
+/**
+ * The maximum length of one quotation. It is a third of the summary's length, so that the opening and two comments
+ * always fit.
+ */
 const QUOTE_LENGTH = MAX_LENGTH / 3 - 1;
 
-export const isShort = (parts: readonly Part[]): boolean =>
+export const isShort = (parts: readonly ThreadPart[]): boolean =>
   parts.length - 1 < MANY_COMMENTS &&
-  parts.reduce((sum, { text }) => sum + text.length, 0) <= SHORT;
+  parts.reduce((sum, { text }) => sum + text.length, 0) <= SHORT_TEXT_LENGTH;
 
-/** null: the text is short enough. */
-export function summarise(parts: readonly Part[]): Summary | null {
+/**
+ * Summarises a post or ticket (the first part) and its comments. Returns null if they are too short to need a summary,
+ * or contain nothing to quote.
+ */
+export function summarise(parts: readonly ThreadPart[]): Summary | null {
   const [opening, ...comments] = parts;
   if (!opening || isShort(parts)) return null;
   const outcomes = quoteOutcomes(comments);
-  const sentences = sentencesOf(opening.text).filter((one) => !isCourtesy(one));
+  const sentences = splitSentences(opening.text).filter(
+    (sentence) => !isCourtesy(sentence),
+  );
   const subject =
     outcomes.length > 0
       ? quote(sentences.slice(0, 2), QUOTE_LENGTH)
@@ -37,51 +51,78 @@ export function summarise(parts: readonly Part[]): Summary | null {
 }
 
 /**
- * Two comments: the latest news and, because news can come in any words, the last after it that says something or that
- * names a day. If there is none, the news before.
+ * Quotes up to two comments that show how the matter stands. The first choice is the latest comment with news, such as
+ * "fixed" or "postponed". Keywords can miss news, so the second choice is the last informative comment after it. If
+ * there is no such comment, the previous comment with news is quoted.
  */
-function quoteOutcomes(comments: readonly Part[]): Part[] {
+function quoteOutcomes(comments: readonly ThreadPart[]): ThreadPart[] {
   const statements = comments.map(({ text }) =>
-    lazy(() => sentencesOf(text).filter((one) => !isQuestion(one))),
+    lazy(() => splitSentences(text).filter((sentence) => !isQuestion(sentence))),
   );
-  const findLast = (tells: (sentence: string) => boolean, before?: number): number =>
-    statements.slice(0, before).findLastIndex((read) => read().some(tells));
-  const news = findLast(isNews);
-  const later = [findLast(saysSomething), findLast(namesDay)].filter((at) => at > news);
-  const chosen = [...new Set([news, ...later, news > 0 ? findLast(isNews, news) : -1])]
-    .filter((at) => at >= 0)
+  const findLast = (
+    predicate: (sentence: string) => boolean,
+    endIndex?: number,
+  ): number =>
+    statements
+      .slice(0, endIndex)
+      .findLastIndex((getSentences) => getSentences().some(predicate));
+  const newsIndex = findLast(isNews);
+  const laterIndexes = [findLast(isInformative), findLast(namesDay)].filter(
+    (index) => index > newsIndex,
+  );
+  const chosenIndexes = [
+    ...new Set([
+      newsIndex,
+      ...laterIndexes,
+      newsIndex > 0 ? findLast(isNews, newsIndex) : -1,
+    ]),
+  ]
+    .filter((index) => index >= 0)
     .slice(0, 2);
-  return comments.flatMap(({ source }, at) => {
-    if (!chosen.includes(at)) return [];
-    const own = statements[at]?.() ?? [];
-    const from = own.findIndex(at > news ? saysSomething : isNews);
-    return { source, text: quote(own.slice(from), QUOTE_LENGTH) };
+  return comments.flatMap(({ source }, index) => {
+    if (!chosenIndexes.includes(index)) return [];
+    const sentences = statements[index]?.() ?? [];
+    const startIndex = sentences.findIndex(index > newsIndex ? isInformative : isNews);
+    return { source, text: quote(sentences.slice(startIndex), QUOTE_LENGTH) };
   });
 }
 
-/** News and the sentences with most of the frequent words, in their original order. */
+/**
+ * Chooses up to three sentences, and returns them in their original order. It takes the last sentence with news, such
+ * as "fixed", and then the sentences whose words are most frequent in the text. Near-duplicates are skipped.
+ */
 function chooseTypical(sentences: readonly string[]): string[] {
-  const all = sentences.map((text, index) => ({ text, index, words: longWordsOf(text) }));
-  const uses = Map.groupBy(
-    all.flatMap(({ words }) => words),
+  const candidates = sentences.map((text, index) => ({
+    text,
+    index,
+    words: listLongWords(text),
+  }));
+  const occurrences = Map.groupBy(
+    candidates.flatMap(({ words }) => words),
     (word) => word,
   );
   const weigh = (words: readonly string[]): number =>
-    words.reduce((sum, word) => sum + (uses.get(word)?.length ?? 0), 0) /
+    words.reduce((sum, word) => sum + (occurrences.get(word)?.length ?? 0), 0) /
     Math.max(8, words.length);
-  const chosen = all.filter(({ text }) => isNews(text)).slice(-1);
-  for (const one of all.toSorted((a, b) => weigh(b.words) - weigh(a.words)))
+  const selection = candidates.filter(({ text }) => isNews(text)).slice(-1);
+  for (const candidate of candidates.toSorted((a, b) => weigh(b.words) - weigh(a.words)))
     if (
-      chosen.length < SENTENCES &&
-      !chosen.some((other) => saysTheSame(one.words, other.words))
+      selection.length < MAX_SENTENCES &&
+      !selection.some((selected) => areSimilar(candidate.words, selected.words))
     )
-      chosen.push(one);
-  return chosen.sort((a, b) => a.index - b.index).map(({ text }) => text);
+      selection.push(candidate);
+  return selection.sort((a, b) => a.index - b.index).map(({ text }) => text);
 }
 
-const saysTheSame = (a: readonly string[], b: readonly string[]): boolean =>
+const areSimilar = (a: readonly string[], b: readonly string[]): boolean =>
   a.filter((word) => b.includes(word)).length >= 0.6 * Math.min(a.length, b.length);
 
-/** Joins sentences, and cuts what is too long. A title gets the full stop that it lacks. */
+/**
+ * Joins sentences into one quotation, and shortens it to `length` characters. A full stop is added to a sentence that
+ * has none, such as a title.
+ */
 const quote = (sentences: readonly string[], length: number): string =>
-  excerpt(sentences.map((one) => one.replace(/[\p{L}\p{N}]$/u, "$&.")).join(" "), length);
+  excerpt(
+    sentences.map((sentence) => sentence.replace(/[\p{L}\p{N}]$/u, "$&.")).join(" "),
+    length,
+  );

@@ -1,14 +1,19 @@
-/** Words that give tickets their priority, in English, German and Ukrainian. `*` stands for any letters. */
+/**
+ * The English, German and Ukrainian keywords that determine a ticket's suggested priority. `*` stands for any letters.
+ */
 import type { Danger } from "#shared/danger/kinds";
 
 interface Urgency {
   category: string;
   words: string;
-  /** Only if one of these is in the text too. */
+  /** If this is set, the rule applies only if the text also contains one of these words. */
   beside?: string;
 }
 
-/** Urgent, but no danger that raises a ticket by itself. The first match decides. */
+/**
+ * Problems for which the priority `urgent` is suggested, such as having no water. Unlike a danger, they don't change
+ * the ticket's priority automatically. The first matching rule decides the category.
+ */
 export const URGENT: readonly Urgency[] = [
   {
     category: "plumbing",
@@ -30,7 +35,7 @@ export const URGENT: readonly Urgency[] = [
     heizung* kaputt | heizung* defekt | heizung* ist kaputt | heizung* ist defekt | heizung* geht nicht | heizung* funktioniert nicht
     heizung* bleibt kalt | heizung* ist kalt | heizkörper kalt | heizkörper bleib* kalt | heizkörper sind kalt
     батаре* холодн* | холодн* батаре* | радіатор* холодн* | холодн* радіатор* | котел не працю* | опален* зламал*`,
-    // Any failure counts as danger together with these words.
+    // A broken heating is urgent only if the text also mentions cold weather.
     beside: `
     winter | freezing | frost | minus | ice cold
     winter* | frost* | eiskalt* | minusgrade* | erfrier* | frier*
@@ -48,7 +53,7 @@ export const URGENT: readonly Urgency[] = [
   },
 ];
 
-/** The category of each danger. */
+/** The ticket category that is suggested for each kind of danger. */
 export const DANGER_CATEGORIES: Readonly<Record<Danger, string>> = {
   gas: "heating",
   fire: "security",
@@ -67,7 +72,10 @@ export const HIGH = `
     undicht* | tropft | wasser läuft | wasser strömt | wasser kommt | wasserschaden | leckt | *leck | stromausfall* | strom ausgefallen | strom ist ausgefallen | kein strom | kein licht | kein warmwasser | kein warmes wasser | kaputt* | defekt* | funktioniert nicht | geht nicht | außer betrieb | baby | säugling* | kind | kinder* | gebrechlich*
     протіка* | протікл* | тече | капає | немає світла | нема світла | зникло світло | немає електр* | нема електр* | зникла електр* | немає струму | відключ* світло | вимкн* світло | немає гарячої води | нема гарячої води | не працю* | зламан* | зламав* | зламал* | поламан* | поламав* | дитин* | немовля* | літн* люд*`;
 
-/** Dangers that a text can deny. Missing water, power or heating is not a denial, but a problem. */
+/**
+ * Words for dangers that are ignored if the text negates them, as in "no smell of gas". Water, power and heating are
+ * not listed, because "no water" reports a problem.
+ */
 export const DENIABLE = `
     gas | fire | smoke | smell* | danger* | leak* | flood* | spark* | burning | burst*
     gas | gasgeruch* | geruch* | riech* | feuer | rauch* | brand | brandgeruch* | brennt | gefahr* | funken | leck* | überschwemm* | kurzschluss* | rohrbruch
@@ -76,10 +84,12 @@ export const DENIALS = `
     no | not | without | never | isn't | is not | doesn't | don't | didn't
     kein* | nicht | ohne | weder
     не | немає | нема | без | жодн* | ні`;
-/** Words that can stand between the denial and its object. */
+/** Words that can stand between a negation and the negated word, such as "sign of" in "no sign of smoke". */
 export const FILLERS =
   "any | a | an | the | more | longer | of | like | sign* of | nach | mehr | von | der | die | ein* | anzeichen von | ніяк* | жодн* | ознак* | більше";
-/** Denials that follow their object. */
+/**
+ * German and Ukrainian negations that follow the negated word, as in "Rauch nicht feststellbar" (no smoke detectable).
+ */
 export const DENIED_AFTER = `
     nicht vorhanden | ist nicht vorhanden | nicht feststellbar | nicht festgestellt | nicht wahrnehmbar | wurde nicht festgestellt
     немає | нема | не відчува* | відсутн* | не виявлен*`;

@@ -1,99 +1,132 @@
-/** The built-in triage: the model gives danger and category, and words give the priority of the rest. */
+/**
+ * Suggests a ticket's category and priority without an AI provider. A trained classifier finds the category and any
+ * danger. If there is no danger, keyword lists determine the priority.
+ */
 import type { Danger } from "#shared/danger/kinds";
 import { type Recognised, sortReport } from "#shared/danger/recognise";
 import type { Triage } from "../provider.ts";
-import { type Clauses, clausesOf, foundIn, phrase, whole, without } from "./phrases.ts";
+import {
+  blankOut,
+  type Clauses,
+  findPhrases,
+  toClauses,
+  toPhrasePattern,
+  toWholeWordRegExp,
+} from "./phrases.ts";
 import * as words from "./triage-words.ts";
 
-const list = (words: string): RegExp => whole(phrase(words));
+const compileKeywords = (words: string): RegExp =>
+  toWholeWordRegExp(toPhrasePattern(words));
 
-const URGENT = words.URGENT.map(({ category, words, beside }) => ({
+const URGENT = words.URGENT.map(({ category, words, beside: requiredContext }) => ({
   category,
-  pattern: list(words),
-  beside: beside === undefined ? undefined : list(beside),
+  pattern: compileKeywords(words),
+  beside: requiredContext === undefined ? undefined : compileKeywords(requiredContext),
 }));
-const HIGH = list(words.HIGH);
+const HIGH_PRIORITY = compileKeywords(words.HIGH);
 
 /**
- * Matches "No smell of gas or smoke" within one clause, and "запаху газу немає". "not sure, gas smell" is not a denial.
+ * The parts of the patterns that find a negated danger within one clause, such as "No smell of gas or smoke" or "запаху
+ * газу немає". "Not sure, gas smell" does not match, because the negation is in another clause.
  */
-const deniable = phrase(words.DENIABLE);
-const filler = phrase(words.FILLERS);
-const denied = `${deniable}(?: (?:of |von |nach )?${deniable})*`;
-const DENIED = whole(
-  `${phrase(words.DENIALS)}(?: ${filler}){0,3} ${denied}(?: (?:or|nor|oder|noch|чи|або|ні|ані) (?:${filler} )?${denied})*`,
+const deniable = toPhrasePattern(words.DENIABLE);
+const filler = toPhrasePattern(words.FILLERS);
+const deniedWords = `${deniable}(?: (?:of |von |nach )?${deniable})*`;
+const DENIED = toWholeWordRegExp(
+  `${toPhrasePattern(words.DENIALS)}(?: ${filler}){0,3} ${deniedWords}(?: (?:or|nor|oder|noch|чи|або|ні|ані) (?:${filler} )?${deniedWords})*`,
 );
-const DENIED_AFTER = whole(`${denied} ${phrase(words.DENIED_AFTER)}`);
+const DENIED_AFTER = toWholeWordRegExp(
+  `${deniedWords} ${toPhrasePattern(words.DENIED_AFTER)}`,
+);
 
-/** Confidence in the category if a danger determines it. The urgency itself is certain. */
+/**
+ * The confidence that is reported for a category that follows from a danger or an urgent problem. It applies only to
+ * the category, not to the priority.
+ */
 const DANGER_CONFIDENCE = 0.85;
-/** Confidence if no word matches. */
-const UNKNOWN = 0.2;
-const MOST = 0.95;
-const MAX_TOLD = 10;
+/** The confidence that is reported if no keyword matches the text. */
+const NO_MATCH_CONFIDENCE = 0.2;
+const MAX_CONFIDENCE = 0.95;
+const MAX_REASON_WORDS = 10;
 
 export function triage(text: string): Triage {
-  const said = [DENIED, DENIED_AFTER].reduce(without, clausesOf(text));
-  const { dangers, because: found, ...sorted } = sortReport(text);
-  // Without a known word, the model's choice rests on pieces of words alone.
+  const clauses = [DENIED, DENIED_AFTER].reduce(blankOut, toClauses(text));
+  const { dangers, because: keywords, ...classification } = sortReport(text);
+  // If the text has no known keyword, the classifier has only fragments of words to go by, so its category gets a low
+  // confidence.
   const { category, confidence } =
-    found.length > 0
-      ? { ...sorted, confidence: Math.min(MOST, Number(sorted.confidence.toFixed(2))) }
-      : { ...sorted, confidence: UNKNOWN };
-  const [high, danger] = [foundIn(said, HIGH), gravestOf(dangers) ?? urgencyIn(said)];
-  if (!danger) {
-    const because = [...found, ...high].slice(0, MAX_TOLD);
+    keywords.length > 0
+      ? {
+          ...classification,
+          confidence: Math.min(
+            MAX_CONFIDENCE,
+            Number(classification.confidence.toFixed(2)),
+          ),
+        }
+      : { ...classification, confidence: NO_MATCH_CONFIDENCE };
+  const [highPriorityWords, urgency] = [
+    findPhrases(clauses, HIGH_PRIORITY),
+    toDangerUrgency(dangers) ?? findUrgency(clauses),
+  ];
+  if (!urgency) {
+    const because = [...keywords, ...highPriorityWords].slice(0, MAX_REASON_WORDS);
     return {
       category,
-      priority: high.length > 0 ? "high" : "normal",
+      priority: highPriorityWords.length > 0 ? "high" : "normal",
       confidence,
       because: [...new Set(because)],
     };
   }
-  const because = [...new Set([...danger.found, ...found, ...high])].slice(0, MAX_TOLD);
-  // A danger without its own category belongs to the text's other subject, but never to smells and dirt.
-  if (danger.category !== "other")
+  const because = [
+    ...new Set([...urgency.found, ...keywords, ...highPriorityWords]),
+  ].slice(0, MAX_REASON_WORDS);
+  // An urgent problem, such as a gas leak, usually determines the category. If it has none, the classifier's category
+  // is used, except that an urgent ticket is never categorised as "cleaning".
+  if (urgency.category !== "other")
     return {
-      category: danger.category,
+      category: urgency.category,
       priority: "urgent",
       confidence: DANGER_CONFIDENCE,
       because,
     };
-  const kind =
+  const categoryChoice =
     category === "cleaning" || category === "other"
-      ? { category: "other", confidence: UNKNOWN }
+      ? { category: "other", confidence: NO_MATCH_CONFIDENCE }
       : { category, confidence };
-  return { ...kind, priority: "urgent", because };
+  return { ...categoryChoice, priority: "urgent", because };
 }
 
-/** Adds a danger that the words have not shown. */
-export const asUrgent = (found: Triage, danger: Danger): Triage => ({
-  ...found,
+/**
+ * Returns the triage with a danger that the built-in rules have missed. The priority becomes urgent, and the category
+ * becomes that of the danger.
+ */
+export const withDanger = (triageResult: Triage, danger: Danger): Triage => ({
+  ...triageResult,
   category: words.DANGER_CATEGORIES[danger],
   priority: "urgent",
   danger,
 });
 
-interface Sorted {
+interface Urgency {
   category: string;
-  /** The words that led to the result. */
+  /** The words of the text that show that the ticket is urgent. */
   found: string[];
 }
 
-function gravestOf([danger]: readonly Recognised[]): Sorted | undefined {
+function toDangerUrgency([danger]: readonly Recognised[]): Urgency | undefined {
   return (
     danger && { category: words.DANGER_CATEGORIES[danger.kind], found: danger.because }
   );
 }
 
-function urgencyIn(clauses: Clauses): Sorted | undefined {
-  for (const { category, pattern, beside } of URGENT) {
-    const [found, others] = [
-      foundIn(clauses, pattern),
-      beside ? foundIn(clauses, beside) : [],
+function findUrgency(clauses: Clauses): Urgency | undefined {
+  for (const { category, pattern, beside: requiredContext } of URGENT) {
+    const [matches, contextMatches] = [
+      findPhrases(clauses, pattern),
+      requiredContext ? findPhrases(clauses, requiredContext) : [],
     ];
-    if (found.length > 0 && (!beside || others.length > 0))
-      return { category, found: [...found, ...others] };
+    if (matches.length > 0 && (!requiredContext || contextMatches.length > 0))
+      return { category, found: [...matches, ...contextMatches] };
   }
   return undefined;
 }

@@ -1,30 +1,40 @@
-/** What kind of fact a question asks for, and whether a sentence tells one. A text without it is no answer. */
+/**
+ * Recognises whether a question asks for a price, a phone number, a time or a quantity, and whether a sentence contains
+ * such a fact. A text that lacks the requested fact is not quoted as the answer.
+ */
 import { fold } from "#shared/text/fold";
-import { clausesOf } from "./phrases.ts";
+import { toClauses } from "./phrases.ts";
 
-export interface Wanted {
+export interface FactKind {
   isIn: (sentence: string) => boolean;
-  /** The word does nothing but ask for such a fact. */
+  /**
+   * Returns whether a word of the question only asks for this kind of fact, as "cost" asks for a price. The answer need
+   * not contain such a word.
+   */
   isAskedBy: (word: string) => boolean;
 }
 
-/** @param list phrases separated by `|` or lines; `*` at an end stands for any letters */
-function anyOf(list: string): (text: string) => boolean {
+/**
+ * Returns a function that tests whether a text contains any of the phrases.
+ * @param list the phrases, separated by `|` or line breaks. A `*` at the start or end of a phrase stands for any
+ * letters.
+ */
+function createMatcher(list: string): (text: string) => boolean {
   const parts = fold(list)
     .replaceAll("'", "")
     .split(/[|\n]/)
-    .map((one) => ` ${one.trim()} `.replace(" *", "").replace("* ", ""));
+    .map((phrase) => ` ${phrase.trim()} `.replace(" *", "").replace("* ", ""));
   return (raw) => {
-    const { text } = clausesOf(raw);
+    const { text } = toClauses(raw);
     return parts.some((part) => text.includes(part));
   };
 }
 
 const hasMoneyWord =
-  anyOf(`euro* | eur | cent* | pound* | dollar* | chf | franken | free | kostenlos* | gratis | kostenfrei*
+  createMatcher(`euro* | eur | cent* | pound* | dollar* | chf | franken | free | kostenlos* | gratis | kostenfrei*
   грн | грив* | євро | безкоштовн* | безплатн*`);
 const hasTimeWord =
-  anyOf(`*day | *days | week* | month* | daily | tomorrow | tonight | noon | midnight | hour* | morning* | evening*
+  createMatcher(`*day | *days | week* | month* | daily | tomorrow | tonight | noon | midnight | hour* | morning* | evening*
   january | february | march | april | june | july | august | september | october | november | december
   *tag | *tags | *tage | *tagen | mittwoch* | *woche | *wochen | monat* | täglich | heute | morgen* | *abend | *abends | stunde*
   januar | februar | märz | mai | juni | juli | oktober | dezember
@@ -32,36 +42,39 @@ const hasTimeWord =
   січн* | лют* | берез* | квітн* | травн* | червн* | липн* | серпн* | вересн* | жовтн* | листопад* | грудн*`);
 
 const hasNumberWord =
-  anyOf(`one | two | three | four | five | six | seven | eight | nine | ten
+  createMatcher(`one | two | three | four | five | six | seven | eight | nine | ten
   zwei | drei | vier | fünf | sechs | sieben | acht | neun | zehn | два | дві | три | чотири | п'ять | шість`);
 
-/** The first that the question asks for counts. */
-const KINDS: readonly (Wanted & { isAsked: (question: string) => boolean })[] = [
+/**
+ * The kinds of fact that a question can ask for: a price, a phone number, a time and a quantity. If a question matches
+ * several kinds, the first is used.
+ */
+const FACT_KINDS: readonly (FactKind & { isAsked: (question: string) => boolean })[] = [
   {
     isAsked:
-      anyOf(`how much is | how much are | how much for | cost | costs | price | how expensive
+      createMatcher(`how much is | how much are | how much for | cost | costs | price | how expensive
       kostet | was kosten | wie teuer | preis | коштує | коштують | ціна | вартість`),
     isIn: (sentence) => /\p{Sc}/u.test(sentence) || hasMoneyWord(sentence),
-    isAskedBy: anyOf(
+    isAskedBy: createMatcher(
       "much | cost* | price | expensive | kost* | teuer | preis | кошту* | ціна | вартість",
     ),
   },
   {
-    isAsked: anyOf(
+    isAsked: createMatcher(
       `phone number | telephone number | telefonnummer | rufnummer | номер телефону | який телефон`,
     ),
     isIn: (sentence) => /\d(?:[ ()/-]{0,2}\d){5}/.test(sentence),
-    isAskedBy: anyOf("*phone | number | telefon* | *nummer | номер | телефон*"),
+    isAskedBy: createMatcher("*phone | number | telefon* | *nummer | номер | телефон*"),
   },
   {
     isAsked:
-      anyOf(`when | what time | what day | which day | how long | how often | since | until
+      createMatcher(`when | what time | what day | which day | how long | how often | since | until
       wann | wie lang* | wie oft | коли | котрої | котрій | якого числа | як довго | як часто`),
     isIn: (sentence) => /\d/.test(sentence) || hasTimeWord(sentence),
-    isAskedBy: anyOf("time | day | long | take | lang* | dauer* | числа | довго"),
+    isAskedBy: createMatcher("time | day | long | take | lang* | dauer* | числа | довго"),
   },
   {
-    isAsked: anyOf(
+    isAsked: createMatcher(
       `how many | how big | how large | how high | how deep | wie viele | wie groß | wie hoch | wie tief`,
     ),
     isIn: (sentence) => /\d/.test(sentence) || hasNumberWord(sentence),
@@ -69,10 +82,14 @@ const KINDS: readonly (Wanted & { isAsked: (question: string) => boolean })[] = 
   },
 ];
 
-/** Verbs that a question needs for its grammar. A text answers it without them, unlike "repair" or "switch off". */
-export const isLight = anyOf(`get | come | coming | stay | help* | work* | go | happen*
+/**
+ * Returns whether a word is a verb that a question needs only for its grammar, such as "get" in "Where do I get a
+ * key?". An answer need not contain such a verb, unlike a meaningful verb such as "repair".
+ */
+export const isFillerVerb =
+  createMatcher(`get | come | coming | stay | help* | work* | go | happen*
   find* | bekomm* | krieg* | komm* | bleib* | hilft | passier*
   знайти | взяти | отримати | прийти | прийде | працю*`);
 
-export const wantedBy = (question: string): Wanted | undefined =>
-  KINDS.find(({ isAsked }) => isAsked(question));
+export const findFactKind = (question: string): FactKind | undefined =>
+  FACT_KINDS.find(({ isAsked }) => isAsked(question));

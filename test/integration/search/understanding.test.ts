@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { ROOT } from "../../../proof/world/root.ts";
-import { answerTo } from "../../../services/ai/answering.ts";
+import { answerQuestion } from "../../../services/ai/answering.ts";
 import { find } from "../../../services/search/find.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { QUESTIONS } from "../../support/sets/answers.ts";
@@ -65,7 +65,7 @@ it.each(SETS)(
     const declined: boolean[] = [];
     const listed: boolean[] = [];
     for (const { text, question, says } of questions) {
-      const { answer } = await answerTo(asking, question);
+      const { answer } = await answerQuestion(asking, question);
       const source = answer?.sources[0];
       // Every part of an answer stands in its source.
       for (const part of answer?.text.split(": ") ?? [])

@@ -1,5 +1,5 @@
 import type { Db } from "mongodb";
-import { type Asking, MAX_PASSAGES } from "../../../services/ai/answering.ts";
+import { type AnswerContext, MAX_PASSAGES } from "../../../services/ai/answering.ts";
 import { localProvider } from "../../../services/ai/local/provider.ts";
 import type { Search } from "../../../services/search/find.ts";
 import {
@@ -51,7 +51,7 @@ export async function indexHouses(db: Db): Promise<(house: string) => Search> {
   });
 }
 
-export const askRules = (search: Search): Asking => ({
+export const askRules = (search: Search): AnswerContext => ({
   ai: localProvider,
   search: (question) => passagesFor(search, question, MAX_PASSAGES),
   known: () => ({ names: async () => [] }),

@@ -1,6 +1,6 @@
 /** Prints the figures of docs/contributors/measuring-rules.md for the parts that are named, or all, with the texts that go wrong. */
 import { dangersIn } from "#shared/danger/recognise";
-import { examples } from "../../../scripts/training/triage/train.ts";
+import { readReports } from "../../../scripts/training/triage/train.ts";
 import { measure, PARTS } from "./triage-and-moderation.ts";
 
 const asked = PARTS.filter((part) => process.argv.includes(part));
@@ -16,7 +16,7 @@ function printCost(what: string, texts: readonly string[]): void {
   const { user, system } = process.cpuUsage(before);
   console.log(`${what}: ${((user + system) / 1000 / texts.length).toFixed(1)} ms`);
 }
-const short = examples().map(({ text }) => text);
+const short = readReports().map(({ text }) => text);
 printCost("A short ticket", short);
 printCost(
   "10,000 characters",
