@@ -1,9 +1,9 @@
 /**
- * `npm run chaos`: random faults under load, then the checker.
+ * `npm run chaos` injects random faults under load, and then checks that no event was lost or applied twice.
  *
- *   npm run chaos -- --minutes 10 --seed 7    the same faults at the same times for the same seed
- *   npm run chaos -- --every 1000             mean time between two faults, milliseconds
- *   npm run chaos -- --rate 25                REST writes, and as many raw events, a second
+ *   npm run chaos -- --minutes 10 --seed 7    the same seed gives the same faults at the same times
+ *   npm run chaos -- --every 1000             the mean time between two faults, in milliseconds
+ *   npm run chaos -- --rate 25                25 REST writes and 25 directly written events a second
  */
 import { parseArgs } from "node:util";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
@@ -11,25 +11,25 @@ import { run, StartError, say } from "../../cli/terminal/say.ts";
 import { commit } from "../world/figures.ts";
 import { Chaos } from "./lib/chaos.ts";
 import { Lab } from "./lib/lab.ts";
-import { keepReport } from "./lib/report.ts";
+import { saveReport } from "./lib/report.ts";
 import { startFaultServers } from "./lib/servers.ts";
 
 run(async () => {
   const options = readArguments();
-  const starting = startFaultServers();
+  const serversPromise = startFaultServers();
   let lab: Lab | undefined;
   let chaos: Chaos | undefined;
-  const clear = async (): Promise<void> => {
+  const cleanUp = async (): Promise<void> => {
     await lab?.close().catch(() => {});
-    await starting.then((servers) => servers.stop()).catch(() => {});
+    await serversPromise.then((servers) => servers.stop()).catch(() => {});
   };
   onInterrupt(async () => {
     say(
       `interrupted after ${chaos?.kills ?? 0} kills: ${JSON.stringify(chaos?.faults ?? {})}`,
     );
-    await clear();
+    await cleanUp();
   });
-  const servers = await starting;
+  const servers = await serversPromise;
   try {
     lab = await Lab.open(servers, {
       domain: "product",
@@ -41,10 +41,10 @@ run(async () => {
     const result = await chaos.run();
     console.log(JSON.stringify(result, null, 2));
     console.log(result.verdict);
-    keepReport({ chaos: [result] }, { commit: commit(), isWhole: true });
+    saveReport({ chaos: [result] }, { commit: commit(), isWhole: true });
     process.exitCode = result.passed ? 0 : 1;
   } finally {
-    await clear();
+    await cleanUp();
   }
   process.exit();
 });
@@ -58,18 +58,18 @@ function readArguments() {
       rate: { type: "string", default: "20" },
     },
   });
-  const number = (name: keyof typeof values, least: number, most: number): number => {
+  const parseNumber = (name: keyof typeof values, min: number, max: number): number => {
     const value = Number(values[name]);
-    if (value >= least && value <= most) return value;
+    if (value >= min && value <= max) return value;
     throw new StartError(
-      `--${name} must be a number from ${least} to ${most}`,
+      `--${name} must be a number from ${min} to ${max}`,
       `for example npm run chaos -- --minutes 10 --seed 1`,
     );
   };
   return {
-    minutes: number("minutes", 0.1, 600),
-    seed: number("seed", 0, 2 ** 32 - 1),
-    everyMs: number("every", 100, 60_000),
-    perSecond: number("rate", 1, 1_000),
+    minutes: parseNumber("minutes", 0.1, 600),
+    seed: parseNumber("seed", 0, 2 ** 32 - 1),
+    everyMs: parseNumber("every", 100, 60_000),
+    perSecond: parseNumber("rate", 1, 1_000),
   };
 }

@@ -1,16 +1,17 @@
 /**
- * `npm run faults`: the faults of docs/contributors/faults.md, done to real processes on private servers.
+ * `npm run faults` injects the faults of docs/contributors/faults.md into real processes, on dedicated servers.
  *
- *   npm run faults -- 7             one row, or several: 1 3 12, or names: broker-restart
- *   npm run faults -- --short       the short form, as `npm run test:system` runs it: without limits on durations
- *   npm run faults -- --alone       without the whole product beside the probes (so does most of the short form)
- *   npm run faults -- --list        what there is
- *   npm run faults -- --mutants     makes the known mistakes in a copy of the code; each has to be noticed
- *   npm run faults -- --keep        keeps logs and data of the run, and says where
- *   npm run faults -- --no-report   leaves results.json and docs/contributors/faults.md as they are
+ *   npm run faults -- 7             runs scenarios by number (1 3 12) or by name (broker-restart)
+ *   npm run faults -- --short       runs the subset for `npm run test:system`, without limits on durations
+ *   npm run faults -- --alone       doesn't run the product next to the test services (like most of --short)
+ *   npm run faults -- --list        lists the scenarios
+ *   npm run faults -- --mutants     inserts known bugs into a copy of the code, and checks that each is caught
+ *   npm run faults -- --keep        keeps the run's logs and data, and prints their folder
+ *   npm run faults -- --no-report   doesn't update results.json and docs/contributors/faults.md
  *   npm run faults -- --page        runs nothing, and writes docs/contributors/faults.md from results.json
  *
- * A run of all scenarios drops the results of other commits. A run of some replaces only their rows. With --short or --alone, nothing is kept.
+ * A run of all scenarios removes the stored results of other commits. A run of selected scenarios replaces only their
+ * results. With --short or --alone, no results are stored.
  */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
@@ -19,12 +20,12 @@ import { fail, run, say } from "../../cli/terminal/say.ts";
 import { commit } from "../world/figures.ts";
 import { loadScenarios, selectScenarios } from "./lib/catalog.ts";
 import { mutants } from "./lib/mutants.ts";
-import { keepReport, type Run, writePage } from "./lib/report.ts";
+import { type RunInfo, saveReport, writePage } from "./lib/report.ts";
 import { runMutants } from "./lib/run-mutants.ts";
 import {
-  type Conditions,
+  formatResult,
   openLabs,
-  resultText,
+  type RunConditions,
   runScenario,
 } from "./lib/run-scenario.ts";
 import type { Result, Scenario } from "./lib/scenario.ts";
@@ -38,14 +39,14 @@ const options = {
   mutants: { type: "boolean", default: false },
   keep: { type: "boolean", default: false },
   page: { type: "boolean", default: false },
-  /** Results as JSON, for `npm run test:system` and the mutants. */
+  /** A file to write the results to as JSON. `npm run test:system` and `--mutants` use it. */
   out: { type: "string" },
   "no-report": { type: "boolean", default: false },
 } as const;
 
 run(async () => {
-  const all = await loadScenarios();
-  const { values, positionals } = readArguments(all);
+  const allScenarios = await loadScenarios();
+  const { values, positionals } = readArguments(allScenarios);
   if (values.page) return writePage();
   const isReported = !(
     values["no-report"] ||
@@ -53,18 +54,21 @@ run(async () => {
     values.alone ||
     values.list
   );
-  // Read first, because the checkout may move on during a long run.
-  const reported = isReported
+  // The commit is read before the run, because another commit may be checked out during a long run.
+  const runInfo = isReported
     ? { commit: commit(), isWhole: positionals.length === 0 }
     : undefined;
-  if (values.mutants) return showMutants(positionals, reported);
-  const selected = selectScenarios(all, positionals);
-  if ("wrong" in selected)
-    return refuse(all, `There is no scenario ${selected.wrong.join(", ")}.`);
-  const wanted = values.short ? selected.filter(({ short }) => short) : selected;
-  if (values.list) return console.log(listOf(wanted));
-  const results = await runAll(wanted, {
-    reported,
+  if (values.mutants) return runMutantsAndExit(positionals, runInfo);
+  const selection = selectScenarios(allScenarios, positionals);
+  if ("wrong" in selection)
+    return exitWithUsage(
+      allScenarios,
+      `There is no scenario ${selection.wrong.join(", ")}.`,
+    );
+  const scenarios = values.short ? selection.filter(({ short }) => short) : selection;
+  if (values.list) return console.log(formatScenarioList(scenarios));
+  const results = await runScenarios(scenarios, {
+    reported: runInfo,
     keep: values.keep,
     conditionsOf: ({ short }) => ({
       isAlone: values.alone || (values.short && short === "alone"),
@@ -75,11 +79,16 @@ run(async () => {
   process.exit(results.every(({ passed }) => passed) ? 0 : 1);
 });
 
-async function showMutants(names: readonly string[], reported?: Run): Promise<never> {
-  const known = mutants.map(({ name }) => name);
-  const wrong = names.filter((name) => !known.includes(name));
-  if (wrong.length > 0) {
-    fail(`There is no mutant ${wrong.join(", ")}. There are: ${known.join(", ")}`);
+async function runMutantsAndExit(
+  names: readonly string[],
+  runInfo?: RunInfo,
+): Promise<never> {
+  const mutantNames = mutants.map(({ name }) => name);
+  const unknownNames = names.filter((name) => !mutantNames.includes(name));
+  if (unknownNames.length > 0) {
+    fail(
+      `There is no mutant ${unknownNames.join(", ")}. There are: ${mutantNames.join(", ")}`,
+    );
     process.exit(2);
   }
   const results = await runMutants(names, ({ name, caughtBy, how }) =>
@@ -87,26 +96,29 @@ async function showMutants(names: readonly string[], reported?: Run): Promise<ne
       `${caughtBy ? "✓" : "✗"} ${name}: ${caughtBy ? `caught by ${caughtBy}` : "NOT CAUGHT"} (${how})`,
     ),
   );
-  const caught = results.filter(({ caughtBy }) => caughtBy !== null).length;
-  console.log(`${caught} of ${results.length} mutants caught`);
-  if (reported) keepReport({ mutants: results }, reported);
-  process.exit(caught === results.length ? 0 : 1);
+  const caughtCount = results.filter(({ caughtBy }) => caughtBy !== null).length;
+  console.log(`${caughtCount} of ${results.length} mutants caught`);
+  if (runInfo) saveReport({ mutants: results }, runInfo);
+  process.exit(caughtCount === results.length ? 0 : 1);
 }
 
-function readArguments(all: readonly Scenario[]) {
+function readArguments(allScenarios: readonly Scenario[]) {
   try {
     return parseArgs({ allowPositionals: true, options });
   } catch (error) {
-    return refuse(all, error instanceof Error ? error.message : String(error));
+    return exitWithUsage(
+      allScenarios,
+      error instanceof Error ? error.message : String(error),
+    );
   }
 }
 
-function refuse(all: readonly Scenario[], reason: string): never {
-  fail(`${reason} There are:\n${listOf(all)}`);
+function exitWithUsage(allScenarios: readonly Scenario[], reason: string): never {
+  fail(`${reason} There are:\n${formatScenarioList(allScenarios)}`);
   process.exit(2);
 }
 
-const listOf = (scenarios: readonly Scenario[]): string =>
+const formatScenarioList = (scenarios: readonly Scenario[]): string =>
   scenarios
     .map(
       ({ row, name, fault }) =>
@@ -114,60 +126,65 @@ const listOf = (scenarios: readonly Scenario[]): string =>
     )
     .join("\n");
 
-async function runAll(
-  wanted: readonly Scenario[],
+async function runScenarios(
+  scenarios: readonly Scenario[],
   {
-    reported,
+    reported: runInfo,
     keep,
-    conditionsOf,
+    conditionsOf: getConditions,
   }: {
-    reported: Run | undefined;
+    reported: RunInfo | undefined;
     keep: boolean;
-    conditionsOf: (scenario: Scenario) => Conditions;
+    conditionsOf: (scenario: Scenario) => RunConditions;
   },
 ): Promise<Result[]> {
   const results: Result[] = [];
-  let skipped = 0;
-  const starting = startFaultServers();
-  const clear = async (): Promise<void> => {
-    const closing = [...openLabs].map(async (opening) => (await opening).close());
-    await Promise.allSettled(closing);
-    await starting.then((servers) => servers.stop(keep)).catch(() => {});
+  let skippedCount = 0;
+  const serversPromise = startFaultServers();
+  const cleanUp = async (): Promise<void> => {
+    const closePromises = [...openLabs].map(async (labPromise) =>
+      (await labPromise).close(),
+    );
+    await Promise.allSettled(closePromises);
+    await serversPromise.then((servers) => servers.stop(keep)).catch(() => {});
   };
-  const sum = (): void => {
-    const passed = results.filter((result) => result.passed).length;
-    const more = skipped > 0 ? `, ${skipped} skipped` : "";
-    console.log(`${passed} passed, ${results.length - passed} failed${more}`);
+  const printSummary = (): void => {
+    const passedCount = results.filter((result) => result.passed).length;
+    const skippedNote = skippedCount > 0 ? `, ${skippedCount} skipped` : "";
+    console.log(
+      `${passedCount} passed, ${results.length - passedCount} failed${skippedNote}`,
+    );
   };
   let interrupted = false;
   onInterrupt(async () => {
     interrupted = true;
-    say(`interrupted; ${results.length} of ${wanted.length} scenarios were measured`);
-    sum();
-    await clear();
+    say(`interrupted; ${results.length} of ${scenarios.length} scenarios were measured`);
+    printSummary();
+    await cleanUp();
   });
-  const servers = await starting;
+  const servers = await serversPromise;
   if (keep) say(`logs and data: ${servers.dataDir}`);
   try {
-    for (const scenario of wanted) {
+    for (const scenario of scenarios) {
       const obstacle = scenario.needsNamespaces && (await findObstacle());
       if (obstacle) {
         console.log(`- ${scenario.row} ${scenario.name}: skipped, because ${obstacle}`);
-        skipped++;
+        skippedCount++;
         continue;
       }
       const result = scenario.needsNamespaces
-        ? await runIsolated(scenario.name, servers.dataDir, conditionsOf(scenario))
-        : await runScenario(scenario, servers, conditionsOf(scenario));
-      // Results after an interruption are meaningless. The interrupt handler exits after cleaning up.
+        ? await runIsolated(scenario.name, servers.dataDir, getConditions(scenario))
+        : await runScenario(scenario, servers, getConditions(scenario));
+      // A result after an interruption is meaningless, so this waits until the interrupt handler has exited the
+      // process.
       if (interrupted) await new Promise(() => {});
       results.push(result);
-      console.log(resultText(result));
-      if (reported) keepReport({ results: [result] }, reported);
+      console.log(formatResult(result));
+      if (runInfo) saveReport({ results: [result] }, runInfo);
     }
   } finally {
-    await clear();
+    await cleanUp();
   }
-  sum();
+  printSummary();
   return results;
 }

@@ -1,7 +1,7 @@
 /** Many at once over the same hours and quotes, on three nodes: money, jobs and hours agree whatever comes first. */
 import { describe, expect, it } from "@jest/globals";
 import type { Db } from "mongodb";
-import { readDeals } from "../../proof/faults/lib/deals.ts";
+import { checkDeals } from "../../proof/faults/lib/deals.ts";
 import { testClock } from "../../proof/world/clock.ts";
 import { line, Market, workTime } from "../../proof/world/market.ts";
 import { startTill } from "../../proof/world/paying.ts";
@@ -156,7 +156,7 @@ describe("many at once", () => {
     ) as [Db, Db];
     let faults: string[] = [];
     const agree = async (): Promise<boolean> => {
-      faults = await readDeals(billing, marketplace);
+      faults = await checkDeals(billing, marketplace);
       return faults.length === 0;
     };
     await waitFor(agree, {

@@ -1,6 +1,6 @@
 /** The checker of the marketplace finds each way in which jobs, hours and money can disagree. */
 import { describe, expect, it } from "@jest/globals";
-import { type Deals, dealFaults } from "../../proof/faults/lib/deals.ts";
+import { type Deals, findDealErrors } from "../../proof/faults/lib/deals.ts";
 import { newPayment } from "../../services/billing/card-payments/model.ts";
 import { earningAfter } from "../../services/billing/payouts/model.ts";
 import type { JobDoc } from "../../services/marketplace/jobs/model.ts";
@@ -80,7 +80,8 @@ const right: Deals = {
 };
 
 describe("the checker of deals", () => {
-  it("has nothing to say of a booked job", () => expect(dealFaults(right)).toEqual([]));
+  it("has nothing to say of a booked job", () =>
+    expect(findDealErrors(right)).toEqual([]));
 
   it.each<[string, Partial<Deals>, RegExp]>([
     [
@@ -106,6 +107,6 @@ describe("the checker of deals", () => {
       /has earned 0, not 90/,
     ],
   ])("finds %s", (_, wrong, fault) =>
-    expect(dealFaults({ ...right, ...wrong }).join("\n")).toMatch(fault),
+    expect(findDealErrors({ ...right, ...wrong }).join("\n")).toMatch(fault),
   );
 });

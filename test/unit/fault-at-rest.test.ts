@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { readAtRest } from "../../proof/faults/lib/at-rest.ts";
+import { readWhenQuiet } from "../../proof/faults/lib/at-rest.ts";
 
 const idle = { queues: [], jobs: [], rows: [], consumers: [] };
 const due = { ...idle, jobs: [{ service: "notifications", id: "digest/1" }] };
@@ -9,7 +9,7 @@ const sameRows = async () => 7;
 
 describe("the last read of a fault run", () => {
   it("is repeated if a timer fell due after the quiet", async () => {
-    const read = await readAtRest(
+    const read = await readWhenQuiet(
       async () => true,
       inTurn([due, unpublished, idle]),
       sameRows,
@@ -19,12 +19,12 @@ describe("the last read of a fault run", () => {
 
   it("is repeated if an event was written during it", async () => {
     const reads = inTurn([{ ...idle }, idle]);
-    const read = await readAtRest(async () => true, reads, inTurn([7, 8, 8, 8]));
+    const read = await readWhenQuiet(async () => true, reads, inTurn([7, 8, 8, 8]));
     expect(read.work).toBe(idle);
   });
 
   it("shows a job that stays due", async () => {
-    const read = await readAtRest(
+    const read = await readWhenQuiet(
       inTurn([true, false]),
       inTurn([due, due, idle]),
       sameRows,
@@ -33,7 +33,7 @@ describe("the last read of a fault run", () => {
   });
 
   it("shows work that every read finds", async () => {
-    const read = await readAtRest(
+    const read = await readWhenQuiet(
       async () => true,
       inTurn([due, due, due, idle]),
       sameRows,

@@ -3,14 +3,14 @@
 import { describe, expect, it } from "@jest/globals";
 import {
   type ConsumerFacts,
-  check,
+  checkSnapshot,
+  type DeadLetterFacts,
+  formatVerdict,
   isClean,
-  type LetterFacts,
   type RowFacts,
   type Snapshot,
-  told,
 } from "../../proof/faults/lib/checker.ts";
-import { countedOf } from "../../proof/faults/lib/effects.ts";
+import { toCountedEffects } from "../../proof/faults/lib/effects.ts";
 
 const row = (eventId: string, fields: Partial<RowFacts> = {}): RowFacts => ({
   id: eventId,
@@ -28,7 +28,10 @@ const row = (eventId: string, fields: Partial<RowFacts> = {}): RowFacts => ({
   ...fields,
 });
 
-const letter = (eventId: string, fields: Partial<LetterFacts> = {}): LetterFacts => ({
+const letter = (
+  eventId: string,
+  fields: Partial<DeadLetterFacts> = {},
+): DeadLetterFacts => ({
   id: `alpha:${eventId}`,
   eventId,
   replayedAs: [],
@@ -76,7 +79,7 @@ function healthy(): Snapshot & { alpha: ConsumerFacts } {
 function found(harm: (snapshot: ReturnType<typeof healthy>) => void): string[] {
   const snapshot = healthy();
   harm(snapshot);
-  const { findings } = check(snapshot);
+  const { findings } = checkSnapshot(snapshot);
   return findings.map(
     ({ invariant, kind, consumer, id }) =>
       `${invariant} ${kind} ${consumer ?? "-"} ${id}`,
@@ -92,9 +95,9 @@ const accepted = (n: number, eventId?: string) => ({
 
 describe("the checker", () => {
   it("has nothing to say about a healthy system", () => {
-    const verdict = check(healthy());
+    const verdict = checkSnapshot(healthy());
     expect(isClean(verdict)).toBe(true);
-    expect(told(verdict)).toBe("lost 0, doubled 0, phantom 0, pending 0");
+    expect(formatVerdict(verdict)).toBe("lost 0, doubled 0, phantom 0, pending 0");
     expect(verdict).toMatchObject({ accepted: 2, events: 2, effects: 2 });
   });
 
@@ -138,7 +141,7 @@ describe("the checker", () => {
   it("finds an event that was counted twice, or not at all", () => {
     const counted = (count: number) =>
       found(({ alpha }) => {
-        alpha.effects = countedOf(
+        alpha.effects = toCountedEffects(
           [{ _id: "e1" }, { _id: "e2" }],
           count,
           "2026-11-26||probe.happened",
@@ -223,7 +226,7 @@ describe("the checker", () => {
   });
 
   it("finds a dead letter without its audit, of another building, doubled, or without an end", () => {
-    const dead = (...letters: LetterFacts[]) =>
+    const dead = (...letters: DeadLetterFacts[]) =>
       found(({ alpha, rows, writes, wire }) => {
         rows.push(row("e3"));
         (writes as object[]).push(accepted(3, "e3"));
@@ -273,14 +276,14 @@ describe("the checker", () => {
   it("lists what it has found, with the ids", () => {
     const snapshot = healthy();
     snapshot.alpha.effects.pop();
-    expect(told(check(snapshot))).toBe(
+    expect(formatVerdict(checkSnapshot(snapshot))).toBe(
       "lost 1, doubled 0, phantom 0, pending 0\n  I6 lost: alpha, e2: probe.happened is in the inbox, its effect is missing",
     );
   });
 
   it("says that what it read was moving still", () => {
-    const verdict = { ...check(healthy()), moving: "queues: alpha.q 3" };
-    expect(told(verdict)).toBe(
+    const verdict = { ...checkSnapshot(healthy()), moving: "queues: alpha.q 3" };
+    expect(formatVerdict(verdict)).toBe(
       "lost 0, doubled 0, phantom 0, pending 0\n  read while it still moved: queues: alpha.q 3",
     );
   });

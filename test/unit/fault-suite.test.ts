@@ -6,13 +6,13 @@ import { describe, expect, it } from "@jest/globals";
 import { loadScenarios, selectScenarios } from "../../proof/faults/lib/catalog.ts";
 import { mutants, mutatedFiles } from "../../proof/faults/lib/mutants.ts";
 import {
-  asPage,
   type FaultReport,
-  promiseText,
+  formatMeasurement,
+  mergeRun,
   readReport,
-  withRun,
+  renderPage,
 } from "../../proof/faults/lib/report.ts";
-import { type Scenario, withoutSpeed } from "../../proof/faults/lib/scenario.ts";
+import { type Scenario, withoutDurations } from "../../proof/faults/lib/scenario.ts";
 import { hasReached } from "../../proof/faults/lib/token.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { findTier, testFiles } from "../../scripts/testing/suites.ts";
@@ -37,7 +37,7 @@ describe("the suite's own pieces", () => {
 
   it("holds a shared machine to counts and memory, not to durations", () => {
     const promises = ["s", "messages", "ms", "MB", ""].map((unit) => ({ unit }));
-    expect(withoutSpeed(promises).map(({ unit }) => unit)).toEqual([
+    expect(withoutDurations(promises).map(({ unit }) => unit)).toEqual([
       "messages",
       "MB",
       "",
@@ -109,7 +109,7 @@ describe("the suite's own pieces", () => {
       chaos: [],
       mutants: [{ name: "m", what: "w", caughtBy: null, how: "h" }],
     };
-    const page = asPage(report);
+    const page = renderPage(report);
     expect(page).toContain("| 5 | x | f\\|g | 1.5 s | **FAILED** |");
     expect(page).toContain("0 of 1 passed");
     expect(page).toContain("- 5 x: one machine");
@@ -129,26 +129,26 @@ describe("the kept results", () => {
     mutants: ["a", "b"].map((name) => ({ ...mutant(name, "old"), commit: "one" })),
   };
   const keptAt = (commit: string, isWhole: boolean) =>
-    withRun(old, { mutants: [mutant("a", "new")] }, { commit, isWhole });
+    mergeRun(old, { mutants: [mutant("a", "new")] }, { commit, isWhole });
 
   it("are what docs/contributors/faults.md shows: else run npm run faults -- --page", () =>
     expect(readFileSync(join(ROOT, "docs/contributors/faults.md"), "utf8")).toBe(
-      asPage(readReport()),
+      renderPage(readReport()),
     ));
 
   it("name the scenarios that have run on another commit than the rest", () => {
     const results = old.results.map((one) => ({ ...one, commit: "one" }));
     const [first] = results;
     const run = { commit: "two", isWhole: false };
-    expect(asPage({ ...old, results })).toContain("- all scenarios: one\n");
-    expect(asPage(withRun({ ...old, results }, { results: [first] }, run))).toContain(
-      `- ${first.name}: two\n- all other scenarios: one\n`,
-    );
+    expect(renderPage({ ...old, results })).toContain("- all scenarios: one\n");
+    expect(
+      renderPage(mergeRun({ ...old, results }, { results: [first] }, run)),
+    ).toContain(`- ${first.name}: two\n- all other scenarios: one\n`);
   });
 
   it("name the release above the tables, and its commit only in the run log", () => {
     const results = old.results.map((one) => ({ ...one, commit: "79d39ae5" }));
-    const [head, log] = asPage({ ...old, results }).split("## Run log");
+    const [head, log] = renderPage({ ...old, results }).split("## Run log");
     expect(head).toContain("passed | 1.4.0 |");
     expect(head).not.toContain("79d39ae5");
     expect(log).toContain("79d39ae5");
@@ -160,7 +160,7 @@ describe("the kept results", () => {
       ...old,
       mutants: [{ ...mutant("a", "new"), commit: "two" }],
     });
-    expect(asPage(report)).toContain("| 1 of 1 were caught | two |");
+    expect(renderPage(report)).toContain("| 1 of 1 were caught | two |");
   });
 
   it("a partial run replaces only its rows, which name their commit", () => {
@@ -173,7 +173,7 @@ describe("the kept results", () => {
 
   it("a measured limit is rounded like its value", () =>
     expect(
-      promiseText({
+      formatMeasurement({
         what: "p99",
         value: 77.861,
         unit: "ms",

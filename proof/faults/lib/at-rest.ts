@@ -1,31 +1,32 @@
-/** Reads what the checker judges at a moment when nothing moves. */
+/** Reads the system's final state for the checker, at a moment when no work is in progress. */
 import type { Snapshot } from "./checker.ts";
 import { areConsumed } from "./snapshot.ts";
 
-export type Work = Pick<Snapshot, "queues" | "jobs" | "rows" | "consumers">;
+export type WorkState = Pick<Snapshot, "queues" | "jobs" | "rows" | "consumers">;
 
-/** Bounds the reads of a system that comes to rest again and again. */
-const MOST_READS = 3;
+/** Limits the reads, so that the loop also ends if new work appears after every wait. */
+const MAX_READS = 3;
 
-const isAtRest = ({ jobs, rows, consumers }: Work): boolean =>
+const isAllDone = ({ jobs, rows, consumers }: WorkState): boolean =>
   jobs.length === 0 &&
   rows.every(({ published }) => published) &&
   areConsumed(rows, consumers);
 
 /**
- * A timer can fall due after the quiet, so a read is repeated if it finds work, or if an event was written during it. That
- * hides no lost event and no stuck job, because with either the system does not become quiet again.
+ * Waits until the system is quiet (has no work in progress), and then reads its state. A timer can fall due after the
+ * wait, so both steps are repeated if the read finds work or an event was written during it. Repeating can't hide a
+ * lost event or a stuck job, because with either the system never becomes quiet again.
  */
-export async function readAtRest(
-  quiet: () => Promise<boolean>,
-  read: () => Promise<Work>,
+export async function readWhenQuiet(
+  waitForQuiet: () => Promise<boolean>,
+  read: () => Promise<WorkState>,
   countRows: () => Promise<number>,
-): Promise<{ isQuiet: boolean; work: Work }> {
+): Promise<{ isQuiet: boolean; work: WorkState }> {
   for (let reads = 1; ; reads++) {
-    const isQuiet = await quiet();
+    const isQuiet = await waitForQuiet();
     const rowsBefore = await countRows();
     const work = await read();
-    const isSettled = isAtRest(work) && (await countRows()) === rowsBefore;
-    if (!isQuiet || reads === MOST_READS || isSettled) return { isQuiet, work };
+    const isStable = isAllDone(work) && (await countRows()) === rowsBefore;
+    if (!isQuiet || reads === MAX_READS || isStable) return { isQuiet, work };
   }
 }

@@ -1,4 +1,4 @@
-/** All scenarios: the files of `proof/faults/scenarios`. */
+/** Loads the scenarios from the folder `proof/faults/scenarios`, and selects those that the command line asks for. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../world/root.ts";
@@ -7,24 +7,29 @@ import type { Scenario } from "./scenario.ts";
 export async function loadScenarios(): Promise<Scenario[]> {
   const folder = join(ROOT, "proof/faults/scenarios");
   const files = readdirSync(folder).filter((name) => name.endsWith(".ts"));
-  const loaded = await Promise.all(
+  const modules = await Promise.all(
     files.map((name) => import(join(folder, name)) as Promise<{ default: Scenario }>),
   );
-  return loaded
+  return modules
     .map((module) => module.default)
     .sort((a, b) => a.row - b.row || a.name.localeCompare(b.name));
 }
 
-/** Selects by row (`7`) or name (`broker-restart`). @returns the scenarios, or the arguments that match none */
+/**
+ * Selects scenarios by number (`7`) or by name (`broker-restart`). Without selectors, it selects all scenarios.
+ * @returns the selected scenarios, or in `wrong` the selectors that match no scenario
+ */
 export function selectScenarios(
-  all: readonly Scenario[],
-  words: readonly string[],
+  scenarios: readonly Scenario[],
+  selectors: readonly string[],
 ): Scenario[] | { wrong: string[] } {
-  const fits = (word: string) =>
-    all.filter(({ row, name }) => String(row) === word || name === word);
-  const wrong = words.filter((word) => fits(word).length === 0);
-  if (wrong.length > 0) return { wrong };
-  return words.length === 0
-    ? [...all]
-    : all.filter((one) => words.some((word) => fits(word).includes(one)));
+  const findMatches = (selector: string) =>
+    scenarios.filter(({ row, name }) => String(row) === selector || name === selector);
+  const unmatched = selectors.filter((selector) => findMatches(selector).length === 0);
+  if (unmatched.length > 0) return { wrong: unmatched };
+  return selectors.length === 0
+    ? [...scenarios]
+    : scenarios.filter((scenario) =>
+        selectors.some((selector) => findMatches(selector).includes(scenario)),
+      );
 }

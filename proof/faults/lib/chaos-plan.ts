@@ -1,25 +1,25 @@
-/** Plans each fault's kind, time and victim from a seed, so that a run is reproducible. Pure. */
+/** Plans the kind, time and target of each fault of a chaos run. The plan depends on a seed, so a run can be repeated. */
 
-/** Fault kinds with their weights; the expensive ones are rare. */
-const KINDS = [
+/** The kinds of fault with their relative frequencies. Killing a server is rare, because its restart is slow. */
+const FAULT_WEIGHTS = [
   ["kill a node", 40],
   ["close connections", 24],
   ["hang a node", 8],
   ["kill mongod", 2],
   ["kill RabbitMQ", 1],
 ] as const;
-export type ChaosKind = (typeof KINDS)[number][0];
+export type ChaosKind = (typeof FAULT_WEIGHTS)[number][0];
 
 export interface ChaosStep {
-  /** Milliseconds since the beginning. */
+  /** The time of the fault, in milliseconds since the start of the run. */
   at: number;
   kind: ChaosKind;
-  /** A number from 0 to 1 that selects among the available nodes. */
+  /** A number from 0 to 1 that selects the node to hit. For example, 0.5 selects the middle one of the running nodes. */
   victim: number;
 }
 
-/** Random numbers from 0 to 1 by mulberry32: small, seeded, good enough to draw faults. */
-export function randomOf(seed: number): () => number {
+/** Creates a seeded generator of random numbers from 0 to 1. The algorithm is mulberry32. */
+export function createRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;
@@ -29,28 +29,32 @@ export function randomOf(seed: number): () => number {
   };
 }
 
-/** `everyMs`: mean time between two faults. RabbitMQ needs a moment to come back: it is spared the last minute. */
-export function planOf(seed: number, lengthMs: number, everyMs: number): ChaosStep[] {
-  const random = randomOf(seed);
+/**
+ * Plans the faults of a run that lasts `lengthMs`. RabbitMQ restarts slowly, so a run of more than two minutes doesn't
+ * kill it in the last minute.
+ * @param everyMs the mean time between two faults
+ */
+export function planFaults(seed: number, lengthMs: number, everyMs: number): ChaosStep[] {
+  const random = createRandom(seed);
   const steps: ChaosStep[] = [];
-  for (let at = everyMs; at < lengthMs; at += everyMs * (0.5 + random())) {
-    const kind = drawn(random());
-    const late = at > lengthMs - 60_000 && lengthMs > 120_000;
+  for (let atMs = everyMs; atMs < lengthMs; atMs += everyMs * (0.5 + random())) {
+    const kind = pickKind(random());
+    const isLastMinute = atMs > lengthMs - 60_000 && lengthMs > 120_000;
     steps.push({
-      at: Math.round(at),
-      kind: late && kind === "kill RabbitMQ" ? "kill a node" : kind,
+      at: Math.round(atMs),
+      kind: isLastMinute && kind === "kill RabbitMQ" ? "kill a node" : kind,
       victim: random(),
     });
   }
   return steps;
 }
 
-function drawn(value: number): ChaosKind {
-  const total = KINDS.reduce((sum, [, share]) => sum + share, 0);
-  let left = value * total;
-  for (const [kind, share] of KINDS) {
-    left -= share;
-    if (left < 0) return kind;
+function pickKind(value: number): ChaosKind {
+  const total = FAULT_WEIGHTS.reduce((sum, [, weight]) => sum + weight, 0);
+  let remaining = value * total;
+  for (const [kind, weight] of FAULT_WEIGHTS) {
+    remaining -= weight;
+    if (remaining < 0) return kind;
   }
-  return KINDS[0][0];
+  return FAULT_WEIGHTS[0][0];
 }

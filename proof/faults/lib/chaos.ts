@@ -1,44 +1,46 @@
 /**
- * A chaos run: random faults under a load of REST writes, raw events, tickets and money. Probe and product nodes
- * are killed and restarted, and the checker runs at the end.
+ * A chaos run injects random faults under load. The load consists of REST writes, directly written events, and
+ * simulated users who file tickets and pay. At the end, the checker looks for lost and duplicated events.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { percentile } from "../../world/figures.ts";
 import { paidAt } from "../../world/paying.ts";
 import { allServices, Rest } from "../../world/product.ts";
-import { type ChaosKind, type ChaosStep, planOf } from "./chaos-plan.ts";
-import { isClean, told } from "./checker.ts";
+import { type ChaosKind, type ChaosStep, planFaults } from "./chaos-plan.ts";
+import { formatVerdict, isClean } from "./checker.ts";
 import type { FaultNode } from "./fault-node.ts";
-import { settle } from "./house.ts";
+import { createFixture } from "./house.ts";
 import type { Lab } from "./lab.ts";
 import type { ChaosResult } from "./report.ts";
-import { planFees } from "./treasurer.ts";
+import { createFeePlan } from "./treasurer.ts";
 
 export interface ChaosOptions {
   seed: number;
   minutes: number;
-  /** Mean time between two faults, milliseconds. */
+  /** The mean time between two faults, in milliseconds. */
   everyMs: number;
-  /** The rate of REST writes, and also of raw events. */
+  /** The number of REST writes per second. The same number of events is also written directly to an outbox. */
   perSecond: number;
   onStep: (text: string) => void;
 }
 
-/** Every service of the product but the two that have processes of their own. */
-const HOME = allServices.filter((name) => name !== "gateway" && name !== "relay");
-const RESIDENTS = 4;
+/** All services of the product except the gateway and the relay, which run in separate processes. */
+const DOMAIN_SERVICES = allServices.filter(
+  (name) => name !== "gateway" && name !== "relay",
+);
+const RESIDENT_COUNT = 4;
 const HANG_MS = 4_000;
-const QUIET_MS = 300_000;
-/** The interval between reports of pending work. */
-const TELL_MS = 20_000;
+const QUIET_TIMEOUT_MS = 300_000;
+/** How often the remaining work is logged while the run waits for the system to recover. */
+const PROGRESS_INTERVAL_MS = 20_000;
 
 export class Chaos {
   readonly #lab: Lab;
   readonly #options: ChaosOptions;
-  readonly #done: Partial<Record<ChaosKind, number>> = {};
+  readonly #faultCounts: Partial<Record<ChaosKind, number>> = {};
   #nodes: FaultNode[] = [];
   #kills = 0;
-  #background: Promise<unknown>[] = [];
+  #backgroundTasks: Promise<unknown>[] = [];
   #isServerDown = false;
 
   constructor(lab: Lab, options: ChaosOptions) {
@@ -46,9 +48,9 @@ export class Chaos {
     this.#options = options;
   }
 
-  /** Fault counts by kind so far, also available after an interruption. */
+  /** The number of faults of each kind so far. An interrupted run prints these counts. */
   get faults(): Readonly<Partial<Record<ChaosKind, number>>> {
-    return this.#done;
+    return this.#faultCounts;
   }
   get kills(): number {
     return this.#kills;
@@ -56,91 +58,93 @@ export class Chaos {
 
   async run(): Promise<ChaosResult> {
     const { seed, minutes, everyMs, perSecond } = this.#options;
-    const fronts = await this.#startAll();
+    const gateways = await this.#startAll();
     let turn = 0;
-    const urlOf = (): string => (fronts[turn++ % fronts.length] as FaultNode).url;
-    const settled = await settle(new Rest(urlOf()));
-    const planId = await planFees(settled);
-    const residents = Array.from({ length: RESIDENTS }, () =>
-      this.#lab.addResident(settled, urlOf),
+    const getUrl = (): string => (gateways[turn++ % gateways.length] as FaultNode).url;
+    const fixture = await createFixture(new Rest(getUrl()));
+    const planId = await createFeePlan(fixture);
+    const residents = Array.from({ length: RESIDENT_COUNT }, () =>
+      this.#lab.addResident(fixture, getUrl),
     );
-    const guest = this.#lab.addGuest(settled, urlOf);
-    const dealer = this.#lab.addDealer(settled, urlOf);
-    const treasurer = this.#lab.addTreasurer(settled, planId, urlOf);
+    const booker = this.#lab.addGuest(fixture, getUrl);
+    const customer = this.#lab.addDealer(fixture, getUrl);
+    const treasurer = this.#lab.addTreasurer(fixture, planId, getUrl);
     const loads = [
       ...residents,
-      guest,
-      dealer,
+      booker,
+      customer,
       treasurer,
-      this.#lab.load(perSecond, () => this.#lab.rest.write(urlOf())),
+      this.#lab.load(perSecond, () => this.#lab.rest.write(getUrl())),
       this.#lab.load(perSecond, () => this.#lab.events.write()),
     ];
-    const since = performance.now();
-    for (const step of planOf(seed, minutes * 60_000, everyMs)) {
-      await delayUntil(since + step.at);
-      await this.#do(step).catch((error: unknown) =>
+    const startedAt = performance.now();
+    for (const step of planFaults(seed, minutes * 60_000, everyMs)) {
+      await delayUntil(startedAt + step.at);
+      await this.#injectFault(step).catch((error: unknown) =>
         this.#options.onStep(`${step.kind}: ${String(error)}`),
       );
     }
-    await delayUntil(since + minutes * 60_000);
+    await delayUntil(startedAt + minutes * 60_000);
     await Promise.all(loads.map((load) => load.stop()));
-    await Promise.all(this.#background);
-    const stopped = performance.now();
+    await Promise.all(this.#backgroundTasks);
+    const stoppedAt = performance.now();
     const { onStep } = this.#options;
-    // The error from a server that is still down is reported too.
-    const tell = (): Promise<void> =>
+    // Reading the pending work fails while a server is still down, and the error is then logged instead.
+    const reportProgress = (): Promise<void> =>
       this.#lab.moving().then(onStep, (error: unknown) => onStep(String(error)));
-    const telling = setInterval(tell, TELL_MS);
-    await this.#lab.quiet(QUIET_MS);
-    clearInterval(telling);
-    const healedMs = performance.now() - stopped;
+    const progressTimer = setInterval(reportProgress, PROGRESS_INTERVAL_MS);
+    await this.#lab.quiet(QUIET_TIMEOUT_MS);
+    clearInterval(progressTimer);
+    const healedMs = performance.now() - stoppedAt;
     const verdict = await this.#lab.check();
-    const { byStatus, answers } = this.#lab.rest;
-    const unexpected = this.#nodes.flatMap(({ log }) => unexpectedIn(log));
-    const times = answers.filter(({ status }) => status === 201).map(({ ms }) => ms);
+    const { byStatus, answers: responses } = this.#lab.rest;
+    const unexpectedErrors = this.#nodes.flatMap(({ log }) => findUnexpectedErrors(log));
+    const durations = responses
+      .filter(({ status }) => status === 201)
+      .map(({ ms }) => ms);
     return {
       seed,
       minutes,
       everyMs,
-      faults: Object.fromEntries(Object.entries(this.#done)),
+      faults: Object.fromEntries(Object.entries(this.#faultCounts)),
       kills: this.#kills,
-      tickets: [...residents, guest, dealer, treasurer]
-        .map(({ told }) => told)
+      tickets: [...residents, booker, customer, treasurer]
+        .map(({ told: summary }) => summary)
         .join("; "),
       accepted: verdict.accepted,
       events: verdict.events,
-      restP99Ms: percentile(times, 0.99),
+      restP99Ms: percentile(durations, 0.99),
       byStatus: Object.fromEntries(Object.entries(byStatus)),
-      unexpected,
+      unexpected: unexpectedErrors,
       healedMs,
-      verdict: told(verdict, 5),
-      passed: isClean(verdict) && unexpected.length === 0,
+      verdict: formatVerdict(verdict, 5),
+      passed: isClean(verdict) && unexpectedErrors.length === 0,
     };
   }
 
-  /** @returns the gateway nodes */
+  /** Starts two nodes for each group of services, and returns the two gateway nodes. */
   async #startAll(): Promise<FaultNode[]> {
     const env = paidAt(await this.#lab.openSandbox());
     const start = (name: string, services: string[]) =>
       this.#lab.start(name, { services, restart: true, env });
-    const fronts = await Promise.all(
+    const gateways = await Promise.all(
       ["front-1", "front-2"].map((name) => start(name, ["gateway", "probe"])),
     );
-    const others = await Promise.all([
+    const otherNodes = await Promise.all([
       ...["relay-1", "relay-2"].map((name) => start(name, ["relay"])),
       ...["alpha-1", "alpha-2"].map((name) => start(name, ["alpha"])),
       ...["beta-1", "beta-2"].map((name) => start(name, ["beta"])),
-      ...["home-1", "home-2"].map((name) => start(name, HOME)),
+      ...["home-1", "home-2"].map((name) => start(name, DOMAIN_SERVICES)),
     ]);
-    this.#nodes = [...fronts, ...others];
-    return fronts;
+    this.#nodes = [...gateways, ...otherNodes];
+    return gateways;
   }
 
-  async #do({ kind, victim }: ChaosStep): Promise<void> {
-    const isServers = kind === "kill mongod" || kind === "kill RabbitMQ";
-    // Only one server is down at a time, because recovery needs the other.
-    if (isServers && this.#isServerDown) return;
-    this.#done[kind] = (this.#done[kind] ?? 0) + 1;
+  async #injectFault({ kind, victim }: ChaosStep): Promise<void> {
+    const isServerFault = kind === "kill mongod" || kind === "kill RabbitMQ";
+    // MongoDB and RabbitMQ are never down at the same time, because recovery needs the other server.
+    if (isServerFault && this.#isServerDown) return;
+    this.#faultCounts[kind] = (this.#faultCounts[kind] ?? 0) + 1;
     if (kind === "kill a node") return this.#killNode(victim);
     if (kind === "hang a node") return this.#hangNode(victim);
     if (kind === "close connections") return this.#closeConnections(victim);
@@ -150,61 +154,62 @@ export class Chaos {
     );
   }
 
-  #pick(victim: number): FaultNode | undefined {
-    const up = this.#nodes.filter(({ isUp }) => isUp);
-    return up[Math.floor(victim * up.length)];
+  #pickRunningNode(victim: number): FaultNode | undefined {
+    const runningNodes = this.#nodes.filter(({ isUp }) => isUp);
+    return runningNodes[Math.floor(victim * runningNodes.length)];
   }
 
   async #killNode(victim: number): Promise<void> {
-    // If no node is up, kill one that is still starting.
+    // If no node is running, a node that is still starting is killed instead.
     const node =
-      this.#pick(victim) ?? this.#nodes[Math.floor(victim * this.#nodes.length)];
+      this.#pickRunningNode(victim) ??
+      this.#nodes[Math.floor(victim * this.#nodes.length)];
     await node?.kill();
     this.#kills++;
   }
 
   async #hangNode(victim: number): Promise<void> {
-    const node = this.#pick(victim);
+    const node = this.#pickRunningNode(victim);
     node?.hang();
-    this.#later(HANG_MS, async () => node?.wake());
+    this.#runLater(HANG_MS, async () => node?.wake());
   }
 
-  /** Makes the broker close all connections of one node. */
+  /** Makes RabbitMQ close all connections of one node. */
   async #closeConnections(victim: number): Promise<void> {
-    const node = this.#pick(victim);
+    const node = this.#pickRunningNode(victim);
     if (!node) return;
-    const mine = `${this.#lab.prefix}-${node.name}`;
-    const all: Connection[] = await this.#lab.management(
+    const nodeId = `${this.#lab.prefix}-${node.name}`;
+    const connections: Connection[] = await this.#lab.management(
       "GET",
       "/api/connections?columns=name,client_properties",
     );
-    const names = all.filter(({ client_properties: tells }) =>
-      tells?.connection_name?.endsWith(mine),
+    const nodeConnections = connections.filter(({ client_properties: properties }) =>
+      properties?.connection_name?.endsWith(nodeId),
     );
     await Promise.allSettled(
-      names.map(({ name }) =>
+      nodeConnections.map(({ name }) =>
         this.#lab.management("DELETE", `/api/connections/${encodeURIComponent(name)}`),
       ),
     );
-    this.#kills += names.length > 0 ? 1 : 0;
+    this.#kills += nodeConnections.length > 0 ? 1 : 0;
   }
 
   async #killServer(
     server: { kill(): Promise<void>; start(): Promise<void> },
-    what: string,
+    description: string,
   ): Promise<void> {
     this.#isServerDown = true;
-    this.#options.onStep(what);
+    this.#options.onStep(description);
     await server.kill();
     this.#kills++;
-    this.#later(1_000, async () => {
+    this.#runLater(1_000, async () => {
       await server.start();
       this.#isServerDown = false;
     });
   }
 
-  #later(ms: number, work: () => Promise<unknown>): void {
-    this.#background.push(delay(ms).then(work));
+  #runLater(ms: number, work: () => Promise<unknown>): void {
+    this.#backgroundTasks.push(delay(ms).then(work));
   }
 }
 
@@ -213,9 +218,9 @@ interface Connection {
   client_properties?: { connection_name?: string };
 }
 
-const delayUntil = (at: number): Promise<void> =>
-  delay(Math.max(0, at - performance.now()));
+const delayUntil = (time: number): Promise<void> =>
+  delay(Math.max(0, time - performance.now()));
 
-/** Extracts unexpected errors and their stack traces from a log. */
-const unexpectedIn = (log: string): string[] =>
+/** Returns the log entries about unexpected errors in requests, with their stack traces. */
+const findUnexpectedErrors = (log: string): string[] =>
   log.match(/Unexpected .* answering .*(?:\n\s+at .*)*/g) ?? [];

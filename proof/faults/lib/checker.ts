@@ -1,10 +1,12 @@
 /**
- * The checker: compares the ledger with outbox rows, inboxes, effects, dead letters, queues and jobs by the invariants
- * I1 to I10 and L1, one by one. Pure: it gets a snapshot that was taken after the faults had stopped.
+ * The checker compares the writes that a test sent with the outbox rows, inboxes, effects, dead letters, queues and
+ * jobs. It reports violations of the invariants I1 to I10 and L1, which docs/contributors/testing.md lists. It works
+ * only on a snapshot that was taken after the faults had stopped.
  */
 import { matches } from "#backbone/support";
 import type { Write } from "./ledger.ts";
 
+/** What the checker needs to know about one outbox row. */
 export interface RowFacts {
   id: string;
   eventId: string;
@@ -13,23 +15,24 @@ export interface RowFacts {
   published: boolean;
   unroutable: boolean;
   failed: boolean;
-  /** The target queue of a replay; null for app.events. */
+  /** The queue that a replayed dead letter is sent to. It is null for an ordinary event, which goes to the exchange. */
   target: string | null;
   aggregateId: string | null;
   causationId: string | null;
-  /** The number in the payload. */
+  /** The sequence number that the test put into the payload, to match the row with its write. */
   n: number | null;
   buildingId: string | null;
 }
 
+/** An effect is something that a consumer has stored because of an event. */
 export interface EffectFacts {
   eventId: string;
-  /** Tells several effects of one event apart (a notification for each user and channel). */
+  /** Distinguishes the effects of one event. For example, each notification has its user and channel here. */
   part: string;
   buildingId: string | null;
 }
 
-export interface LetterFacts {
+export interface DeadLetterFacts {
   id: string;
   eventId: string | null;
   replayedAs: string[];
@@ -43,15 +46,15 @@ export interface LetterFacts {
 
 export interface ConsumerFacts {
   name: string;
-  /** Binding patterns. */
+  /** The patterns of the event types that the consumer subscribes to, such as `ticket.*`. */
   patterns: readonly string[];
   inbox: { key: string; eventId: string; handled: boolean }[];
-  /** Effects of the event types for which `leaves` is true. */
+  /** What the consumer's handlers have stored for the event types for which `hasEffect` is true. */
   effects: EffectFacts[];
-  /** Does a handled event of this type leave an effect that is counted? */
+  /** Returns whether handling an event of this type must add an entry to `effects`. */
   leaves: (eventType: string) => boolean;
-  letters: LetterFacts[];
-  /** Failed attempts on record. */
+  letters: DeadLetterFacts[];
+  /** The number of failed attempts for each event and retry cycle (`episode`). */
   attempts: { eventId: string; episode: number; count: number }[];
 }
 
@@ -59,19 +62,19 @@ export interface Snapshot {
   writes: readonly Write[];
   rows: RowFacts[];
   consumers: ConsumerFacts[];
-  /** The depth of each queue. */
+  /** The number of messages in each queue. */
   queues: { name: string; messages: number }[];
-  /** Jobs that are due and not done. */
+  /** The background jobs that are due but have not finished. */
   jobs: { service: string; id: string }[];
-  /** How many copies of each event the wire tap saw; null without a tap. */
+  /** The number of copies of each event in an extra queue that is bound to all events. It is null without that queue. */
   wire: ReadonlyMap<string, number> | null;
-  /** Findings on saved resume tokens, gathered while faults were going on. */
+  /** The problems with the relay's saved resume token that were found during the faults. */
   tokens: Finding[];
-  /** Accounting inconsistencies (`bookFaults`). */
+  /** A description of each inconsistency in the product's bookkeeping. */
   books: readonly string[];
 }
 
-export type Kind = "lost" | "doubled" | "phantom" | "pending" | "broken";
+export type FindingKind = "lost" | "doubled" | "phantom" | "pending" | "broken";
 export type Invariant =
   | "I1"
   | "I2"
@@ -86,9 +89,9 @@ export type Invariant =
   | "L1";
 
 export interface Finding {
-  kind: Kind;
+  kind: FindingKind;
   invariant: Invariant;
-  /** The eventId, or another identifier. */
+  /** The id of the event, or of the dead letter, queue or job that the finding is about. */
   id: string;
   consumer: string | null;
   text: string;
@@ -99,30 +102,30 @@ export interface Verdict {
   doubled: number;
   phantom: number;
   pending: number;
-  /** Findings of the other invariants (I4 to I9, L1). */
+  /** The number of findings that fit none of the four kinds above, such as a missing audit entry. */
   broken: number;
   findings: Finding[];
   /**
-   * Work still in progress at the deadline. If set, the snapshot may be inconsistent: an effect can be newer than the
-   * rows.
+   * Describes the work that was still in progress when the wait timed out. If it is set, the snapshot may be
+   * inconsistent, because an effect can be newer than the outbox rows that were read.
    */
   moving?: string;
-  /** The numbers of writes, events and effects checked. */
+  /** The number of accepted writes. With `events` and `effects`, it shows how much was checked. */
   accepted: number;
   events: number;
   effects: number;
 }
 
-export function check(snapshot: Snapshot): Verdict {
+export function checkSnapshot(snapshot: Snapshot): Verdict {
   const findings = [
     ...checkWrites(snapshot),
     ...checkRows(snapshot),
     ...snapshot.consumers.flatMap((consumer) => checkConsumer(consumer, snapshot)),
     ...checkQuiet(snapshot),
     ...snapshot.tokens,
-    ...snapshot.books.map((text) => finding("broken", "L1", "the books", text)),
+    ...snapshot.books.map((text) => createFinding("broken", "L1", "the books", text)),
   ];
-  const count = (kind: Kind): number =>
+  const count = (kind: FindingKind): number =>
     findings.filter((finding) => finding.kind === kind).length;
   return {
     lost: count("lost"),
@@ -140,28 +143,31 @@ export function check(snapshot: Snapshot): Verdict {
 export const isClean = ({ lost, doubled, phantom, pending, broken }: Verdict): boolean =>
   lost + doubled + phantom + pending + broken === 0;
 
-/** Formats `lost 0, doubled 0, phantom 0, pending 0`, followed by any findings. */
-export function told(verdict: Verdict, most = 20): string {
+/** Formats the totals, such as `lost 0, doubled 0, phantom 0, pending 0`, followed by the first findings. */
+export function formatVerdict(verdict: Verdict, maxFindings = 20): string {
   const { lost, doubled, phantom, pending, broken, findings, moving } = verdict;
-  const sum = `lost ${lost}, doubled ${doubled}, phantom ${phantom}, pending ${pending}${broken > 0 ? `, otherwise broken ${broken}` : ""}`;
-  const lines = findings.slice(0, most).map(line);
-  const more = findings.length > most ? [`... and ${findings.length - most} more`] : [];
-  const unrest = moving === undefined ? [] : [`  read while it still moved: ${moving}`];
-  return [sum, ...unrest, ...lines, ...more].join("\n");
+  const totals = `lost ${lost}, doubled ${doubled}, phantom ${phantom}, pending ${pending}${broken > 0 ? `, otherwise broken ${broken}` : ""}`;
+  const lines = findings.slice(0, maxFindings).map(formatFinding);
+  const truncationNote =
+    findings.length > maxFindings
+      ? [`... and ${findings.length - maxFindings} more`]
+      : [];
+  const busyNote = moving === undefined ? [] : [`  read while it still moved: ${moving}`];
+  return [totals, ...busyNote, ...lines, ...truncationNote].join("\n");
 }
 
-const line = ({ kind, invariant, id, consumer, text }: Finding): string =>
+const formatFinding = ({ kind, invariant, id, consumer, text }: Finding): string =>
   `  ${invariant} ${kind}: ${consumer ? `${consumer}, ` : ""}${id}: ${text}`;
 
-const finding = (
-  kind: Kind,
+const createFinding = (
+  kind: FindingKind,
   invariant: Invariant,
   id: string,
   text: string,
   consumer: string | null = null,
 ) => ({ kind, invariant, id, consumer, text }) satisfies Finding;
 
-/** Checks that each accepted write is in the outbox once, and that no refused write is. */
+/** Checks that each accepted write has exactly one outbox row, and that no rejected write has a row. */
 function checkWrites({ writes, rows }: Snapshot): Finding[] {
   const events = rows.filter(({ target }) => target === null);
   const byEvent = Map.groupBy(events, ({ eventId }) => eventId);
@@ -173,34 +179,42 @@ function checkWrites({ writes, rows }: Snapshot): Finding[] {
     events,
     ({ owner, eventType, n }) => `${owner}/${eventType}/${n}`,
   );
-  const rowsOf = ({ owner, eventType, eventId, aggregateId, n }: Write) => {
+  const findRows = ({ owner, eventType, eventId, aggregateId, n }: Write) => {
     if (eventId) return byEvent.get(eventId);
     if (aggregateId) return byAggregate.get(`${eventType}/${aggregateId}`);
     return byNumber.get(`${owner}/${eventType}/${n}`);
   };
-  const found: Finding[] = [];
+  const findings: Finding[] = [];
   for (const write of writes) {
     const { state, eventId, aggregateId, n } = write;
     const id = eventId ?? aggregateId ?? `n=${n}`;
-    const count = rowsOf(write)?.length ?? 0;
+    const count = findRows(write)?.length ?? 0;
     if (state === "accepted" && count === 0)
-      found.push(finding("lost", "I1", id, "accepted, but not in the outbox"));
+      findings.push(createFinding("lost", "I1", id, "accepted, but not in the outbox"));
     if (state === "refused" && count > 0)
-      found.push(finding("phantom", "I3", id, "refused, but in the outbox"));
+      findings.push(createFinding("phantom", "I3", id, "refused, but in the outbox"));
     if (count > 1)
-      found.push(finding("doubled", "I2", id, `one write, ${count} outbox rows`));
+      findings.push(
+        createFinding("doubled", "I2", id, `one write, ${count} outbox rows`),
+      );
   }
-  return [...found, ...unasked(writes, events)];
+  return [...findings, ...findUnrequestedEvents(writes, events)];
 }
 
-/** Finds numbered events of a type that the ledger tracks, but for which it has no write. */
-function unasked(writes: readonly Write[], events: readonly RowFacts[]): Finding[] {
-  const asked = new Set(
+/**
+ * Reports the events whose sequence number `n` matches no write of the test. It checks only the event types for which
+ * the test has recorded numbered writes.
+ */
+function findUnrequestedEvents(
+  writes: readonly Write[],
+  events: readonly RowFacts[],
+): Finding[] {
+  const requestedKeys = new Set(
     writes.flatMap(({ owner, eventType, n }) =>
       n === undefined ? [] : `${owner}/${eventType}/${n}`,
     ),
   );
-  const kinds = new Set(
+  const trackedTypes = new Set(
     writes.flatMap(({ owner, eventType, n }) =>
       n === undefined ? [] : `${owner}/${eventType}`,
     ),
@@ -209,33 +223,33 @@ function unasked(writes: readonly Write[], events: readonly RowFacts[]): Finding
     .filter(
       ({ owner, eventType, n }) =>
         n !== null &&
-        kinds.has(`${owner}/${eventType}`) &&
-        !asked.has(`${owner}/${eventType}/${n}`),
+        trackedTypes.has(`${owner}/${eventType}`) &&
+        !requestedKeys.has(`${owner}/${eventType}/${n}`),
     )
     .map(({ eventId }) =>
-      finding("phantom", "I3", eventId, "in the outbox, but nobody wrote it"),
+      createFinding("phantom", "I3", eventId, "in the outbox, but nobody wrote it"),
     );
 }
 
-/** Checks that published rows reached the broker, and reports unpublished ones as pending. */
+/** Reports the outbox rows that are not published, or that are marked as published but never reached RabbitMQ. */
 function checkRows({ rows, wire }: Snapshot): Finding[] {
   return rows.flatMap(({ eventId, eventType, published, unroutable, failed, target }) => {
     if (failed)
-      return finding(
+      return createFinding(
         "lost",
         "I1",
         eventId,
         `${eventType} is marked as never publishable`,
       );
     if (!published)
-      return finding(
+      return createFinding(
         "pending",
         "I10",
         eventId,
         `${eventType} is not published${unroutable ? " (unroutable)" : ""}`,
       );
     if (wire && target === null && !wire.has(eventId))
-      return finding(
+      return createFinding(
         "broken",
         "I4",
         eventId,
@@ -245,157 +259,184 @@ function checkRows({ rows, wire }: Snapshot): Finding[] {
   });
 }
 
-/** The rows destined for a consumer. Patterns are matched once for each type: a long run has many rows. */
-export function rowsFor(
+/**
+ * Returns the outbox rows that a consumer must receive. The patterns are matched once per event type instead of once
+ * per row, because a long run has many rows.
+ */
+export function selectConsumerRows(
   { name, patterns }: ConsumerFacts,
   rows: readonly RowFacts[],
 ): RowFacts[] {
   const types = [...new Set(rows.map(({ eventType }) => eventType))];
-  const bound = new Set(
+  const subscribedTypes = new Set(
     types.filter((type) => patterns.some((pattern) => matches(pattern, type))),
   );
   return rows.filter(({ eventType, target }) =>
-    target === null ? bound.has(eventType) : target === `${name}.q`,
+    target === null ? subscribedTypes.has(eventType) : target === `${name}.q`,
   );
 }
 
-/** Checks that a consumer has either one effect or one dead letter for every event. */
+/** Checks that a consumer has either handled each of its events exactly once, or has one dead letter for it. */
 function checkConsumer(consumer: ConsumerFacts, { rows, queues }: Snapshot): Finding[] {
-  const { name, inbox, letters } = consumer;
-  const owed = rowsFor(consumer, rows).filter(({ published }) => published);
-  const written = new Map(rows.map((row) => [row.eventId, row]));
-  const done = new Map(inbox.map((entry) => [entry.eventId, entry]));
-  const dead = Map.groupBy(letters, ({ eventId }) => eventId ?? "");
-  const letterOf = (id: string) =>
-    letters.find(({ eventId, replayedAs }) => eventId === id || replayedAs.includes(id));
-  const found: Finding[] = [];
-  const add = (kind: Kind, invariant: Invariant, id: string, text: string): void =>
-    void found.push(finding(kind, invariant, id, text, name));
-
-  const missing = [...new Map(owed.map((row) => [row.eventId, row])).values()].filter(
-    ({ eventId }) => !done.has(eventId) && !letterOf(eventId),
+  const { name, inbox, letters: deadLetters } = consumer;
+  const expectedRows = selectConsumerRows(consumer, rows).filter(
+    ({ published }) => published,
   );
-  // Missing events up to the queue depth count as pending; which ones are queued is unknown.
-  const waiting = queues
+  const rowsByEventId = new Map(rows.map((row) => [row.eventId, row]));
+  const inboxByEventId = new Map(inbox.map((entry) => [entry.eventId, entry]));
+  const deadLettersByEventId = Map.groupBy(deadLetters, ({ eventId }) => eventId ?? "");
+  const findDeadLetter = (id: string) =>
+    deadLetters.find(
+      ({ eventId, replayedAs }) => eventId === id || replayedAs.includes(id),
+    );
+  const findings: Finding[] = [];
+  const report = (
+    kind: FindingKind,
+    invariant: Invariant,
+    id: string,
+    text: string,
+  ): void => void findings.push(createFinding(kind, invariant, id, text, name));
+
+  const missingRows = [
+    ...new Map(expectedRows.map((row) => [row.eventId, row])).values(),
+  ].filter(({ eventId }) => !inboxByEventId.has(eventId) && !findDeadLetter(eventId));
+  // Missing events may still be in the consumer's queues, but only the number of queued messages is known. So that many
+  // missing events are reported as pending, and the rest as lost.
+  const queuedCount = queues
     .filter((queue) => queue.name.startsWith(`${name}.`))
     .reduce((sum, { messages }) => sum + messages, 0);
-  for (const [place, { eventId, eventType }] of missing.entries())
-    add(
-      place < missing.length - waiting ? "lost" : "pending",
+  for (const [index, { eventId, eventType }] of missingRows.entries())
+    report(
+      index < missingRows.length - queuedCount ? "lost" : "pending",
       "I1",
       eventId,
       `${eventType} has neither inbox entry nor dead letter`,
     );
   for (const { key, eventId } of inbox) {
-    if (key !== inboxKeyOf(name, eventId))
-      add("broken", "I6", eventId, `its inbox key is ${key}`);
-    if (!written.has(eventId))
-      add("phantom", "I3", eventId, "handled, but no outbox has it");
+    if (key !== buildInboxKey(name, eventId))
+      report("broken", "I6", eventId, `its inbox key is ${key}`);
+    if (!rowsByEventId.has(eventId))
+      report("phantom", "I3", eventId, "handled, but no outbox has it");
   }
   for (const [eventId, copies] of Map.groupBy(inbox, (entry) => entry.eventId))
     if (copies.length > 1)
-      add("doubled", "I2", eventId, `${copies.length} inbox entries`);
-  for (const [eventId, copies] of dead)
+      report("doubled", "I2", eventId, `${copies.length} inbox entries`);
+  for (const [eventId, copies] of deadLettersByEventId)
     if (eventId !== "" && copies.length > 1)
-      add("doubled", "I6", eventId, `${copies.length} dead letters`);
-  found.push(...checkEffects(consumer, written, done));
-  found.push(...checkLetters(consumer, written, done));
-  return found;
+      report("doubled", "I6", eventId, `${copies.length} dead letters`);
+  findings.push(...checkEffects(consumer, rowsByEventId, inboxByEventId));
+  findings.push(...checkDeadLetters(consumer, rowsByEventId, inboxByEventId));
+  return findings;
 }
 
-/** Duplicated on purpose: the checker must not trust the code that it checks. */
-const inboxKeyOf = (consumer: string, eventId: string): string =>
+/**
+ * Builds the expected key of an inbox entry. This repeats the library's code on purpose, so that a bug there is found.
+ */
+const buildInboxKey = (consumer: string, eventId: string): string =>
   `${consumer}/${eventId}`;
 
 function checkEffects(
-  { name, effects, leaves }: ConsumerFacts,
-  written: ReadonlyMap<string, RowFacts>,
-  done: ReadonlyMap<string, { handled: boolean }>,
+  { name, effects, leaves: hasEffect }: ConsumerFacts,
+  rowsByEventId: ReadonlyMap<string, RowFacts>,
+  inboxByEventId: ReadonlyMap<string, { handled: boolean }>,
 ): Finding[] {
-  const found: Finding[] = [];
-  const add = (kind: Kind, invariant: Invariant, id: string, text: string): void =>
-    void found.push(finding(kind, invariant, id, text, name));
+  const findings: Finding[] = [];
+  const report = (
+    kind: FindingKind,
+    invariant: Invariant,
+    id: string,
+    text: string,
+  ): void => void findings.push(createFinding(kind, invariant, id, text, name));
   const byEvent = Map.groupBy(effects, ({ eventId }) => eventId);
-  for (const [eventId, { handled }] of done) {
-    const row = written.get(eventId);
-    if (row && handled && leaves(row.eventType) && !byEvent.has(eventId))
-      add(
+  for (const [eventId, { handled }] of inboxByEventId) {
+    const row = rowsByEventId.get(eventId);
+    if (row && handled && hasEffect(row.eventType) && !byEvent.has(eventId))
+      report(
         "lost",
         "I6",
         eventId,
         `${row.eventType} is in the inbox, its effect is missing`,
       );
   }
-  for (const [eventId, parts] of byEvent) {
-    const row = written.get(eventId);
-    if (!row) add("phantom", "I3", eventId, "an effect, but no outbox has its event");
-    if (!done.has(eventId))
-      add("broken", "I6", eventId, "an effect without an inbox entry");
-    for (const text of doubledParts(parts)) add("doubled", "I2", eventId, text);
-    for (const text of strayParts(parts, row)) add("broken", "I9", eventId, text);
+  for (const [eventId, eventEffects] of byEvent) {
+    const row = rowsByEventId.get(eventId);
+    if (!row) report("phantom", "I3", eventId, "an effect, but no outbox has its event");
+    if (!inboxByEventId.has(eventId))
+      report("broken", "I6", eventId, "an effect without an inbox entry");
+    for (const text of findDuplicateEffects(eventEffects))
+      report("doubled", "I2", eventId, text);
+    for (const text of findMisplacedEffects(eventEffects, row))
+      report("broken", "I9", eventId, text);
   }
-  return found;
+  return findings;
 }
 
 type Effects = ConsumerFacts["effects"];
 
-const doubledParts = (effects: Effects): string[] =>
+const findDuplicateEffects = (effects: Effects): string[] =>
   [...Map.groupBy(effects, ({ part }) => part)].flatMap(([part, copies]) =>
     copies.length > 1 ? [`${copies.length} effects${part ? ` for ${part}` : ""}`] : [],
   );
 
-/** Finds effects in a different building from their event. */
-const strayParts = (effects: Effects, row: RowFacts | undefined): string[] =>
+/** Describes each effect that is stored for a different building than its event. */
+const findMisplacedEffects = (effects: Effects, row: RowFacts | undefined): string[] =>
   effects.flatMap(({ buildingId }) =>
     row && buildingId !== null && buildingId !== row.buildingId
       ? [`effect in building ${buildingId}, event in ${row.buildingId}`]
       : [],
   );
 
-function checkLetters(
-  { name, letters, attempts }: ConsumerFacts,
-  written: ReadonlyMap<string, RowFacts>,
-  done: ReadonlyMap<string, unknown>,
+function checkDeadLetters(
+  { name, letters: deadLetters, attempts }: ConsumerFacts,
+  rowsByEventId: ReadonlyMap<string, RowFacts>,
+  inboxByEventId: ReadonlyMap<string, unknown>,
 ): Finding[] {
-  const found: Finding[] = [];
-  const add = (kind: Kind, invariant: Invariant, id: string, text: string): void =>
-    void found.push(finding(kind, invariant, id, text, name));
+  const findings: Finding[] = [];
+  const report = (
+    kind: FindingKind,
+    invariant: Invariant,
+    id: string,
+    text: string,
+  ): void => void findings.push(createFinding(kind, invariant, id, text, name));
   for (const { eventId, episode, count } of attempts.filter(
-    ({ count }) => count > MOST_ATTEMPTS,
+    ({ count }) => count > MAX_ATTEMPTS,
   ))
-    add("broken", "I7", eventId, `${count} attempts in episode ${episode}`);
-  for (const letter of letters) {
-    const { id, eventId, replayedAs, status, version, auditEntries, buildingId } = letter;
-    const row = written.get(eventId ?? "");
-    const isDone = [...replayedAs, eventId].some((one) => one !== null && done.has(one));
+    report("broken", "I7", eventId, `${count} attempts in episode ${episode}`);
+  for (const deadLetter of deadLetters) {
+    const { id, eventId, replayedAs, status, version, auditEntries, buildingId } =
+      deadLetter;
+    const row = rowsByEventId.get(eventId ?? "");
+    const isDone = [...replayedAs, eventId].some(
+      (candidateId) => candidateId !== null && inboxByEventId.has(candidateId),
+    );
     if (status === "resolved" && !isDone)
-      add("lost", "I6", id, "resolved, but the inbox does not have it");
+      report("lost", "I6", id, "resolved, but the inbox does not have it");
     if (status === "replaying" && !isDone)
-      add("pending", "I10", id, "replayed, and without an end");
+      report("pending", "I10", id, "replayed, and without an end");
     if (auditEntries !== version)
-      add("broken", "I8", id, `${version} changes, ${auditEntries} audit entries`);
+      report("broken", "I8", id, `${version} changes, ${auditEntries} audit entries`);
     if (row && buildingId !== row.buildingId)
-      add(
+      report(
         "broken",
         "I9",
         id,
         `dead letter of building ${buildingId}, event of ${row.buildingId}`,
       );
   }
-  return found;
+  return findings;
 }
 
-const MOST_ATTEMPTS = 6;
+const MAX_ATTEMPTS = 6;
 
 function checkQuiet({ queues, jobs }: Snapshot): Finding[] {
   return [
     ...queues
       .filter(({ messages }) => messages > 0)
       .map(({ name, messages }) =>
-        finding("pending", "I10", name, `${messages} messages`),
+        createFinding("pending", "I10", name, `${messages} messages`),
       ),
     ...jobs.map(({ service, id }) =>
-      finding("pending", "I10", id, `a job of ${service} that is due`),
+      createFinding("pending", "I10", id, `a job of ${service} that is due`),
     ),
   ];
 }

@@ -1,43 +1,53 @@
 /** A simulated customer who repeatedly requests a quote, accepts the offer and pays, then cancels or completes the job. */
 import { CARD } from "../../world/paying.ts";
-import type { Settled } from "./house.ts";
-import { Inhabitant } from "./inhabitant.ts";
+import type { BuildingFixture } from "./house.ts";
+import { SimulatedUser } from "./inhabitant.ts";
 
 const HOUR_MS = 3_600_000;
-/** The lead time in hours, so that nothing booked starts during the run. */
-const FIRST = 48;
+/** The first job is booked this many hours ahead, so that no job starts during the run. */
+const LEAD_HOURS = 48;
 
-export class Dealer extends Inhabitant {
-  readonly #settled: Settled;
-  readonly #since = Math.ceil(Date.now() / HOUR_MS) + FIRST;
-  #begun = 0;
-  #done = 0;
-  #back = 0;
+export class QuoteCustomer extends SimulatedUser {
+  readonly #fixture: BuildingFixture;
+  readonly #firstHour = Math.ceil(Date.now() / HOUR_MS) + LEAD_HOURS;
+  #startedCount = 0;
+  #completedCount = 0;
+  #cancelledCount = 0;
 
-  constructor(settled: Settled, urlOf: () => string) {
-    super(settled, urlOf);
-    this.#settled = settled;
-    this.live(() => this.#deal(this.#begun++));
+  constructor(fixture: BuildingFixture, getUrl: () => string) {
+    super(fixture, getUrl);
+    this.#fixture = fixture;
+    this.live(() => this.#orderJob(this.#startedCount++));
   }
 
   get told(): string {
-    return `${this.#done} of ${this.#begun} jobs done, ${this.#back} called off`;
+    return `${this.#completedCount} of ${this.#startedCount} jobs done, ${this.#cancelledCount} called off`;
   }
 
-  async #deal(n: number): Promise<void> {
-    const { listing, pat } = this.#settled;
-    const key = (verb: string) => ({ "idempotency-key": `${verb}-${listing.id}-${n}` });
-    const asked = { listingId: listing.id, description: `Windows, the ${n}th time.` };
-    const quote = await this.insist((rest) => rest.post("/quotes", asked, key("ask")));
+  async #orderJob(n: number): Promise<void> {
+    const { listing, pat: tradesperson } = this.#fixture;
+    const keyHeader = (verb: string) => ({
+      "idempotency-key": `${verb}-${listing.id}-${n}`,
+    });
+    const quoteRequest = {
+      listingId: listing.id,
+      description: `Windows, the ${n}th time.`,
+    };
+    const quote = await this.insist((rest) =>
+      rest.post("/quotes", quoteRequest, keyHeader("ask")),
+    );
     if (quote?.status !== 201) return;
     const path = `/quotes/${quote.body.id}`;
     const [from, to] = [n, n + 1].map((hour) =>
-      new Date((this.#since + hour) * HOUR_MS).toISOString(),
+      new Date((this.#firstHour + hour) * HOUR_MS).toISOString(),
     );
     const offer = { lines: [{ text: "Six windows", amount: 8_000 }], from, to };
-    await this.insist((rest) => rest.post(`${path}/offers`, offer, key("offer")), pat);
+    await this.insist(
+      (rest) => rest.post(`${path}/offers`, offer, keyHeader("offer")),
+      tradesperson,
+    );
     const accepted = await this.insist((rest) =>
-      rest.post(`${path}/accept`, { offerVersion: 1 }, key("accept")),
+      rest.post(`${path}/accept`, { offerVersion: 1 }, keyHeader("accept")),
     );
     if (accepted?.status !== 200) return;
     const payUrl = await this.payPageOf(quote.body.id);
@@ -46,18 +56,18 @@ export class Dealer extends Inhabitant {
       method: "POST",
       body: new URLSearchParams({ number: CARD.good, do: "pay" }),
     });
-    await this.#work(accepted.body.jobId, n);
+    await this.#finishJob(accepted.body.jobId, n);
   }
 
-  async #work(jobId: string, n: number): Promise<void> {
-    const booked = await this.insist(async (rest) => {
-      const answer = await rest.get(`/jobs/${jobId}`);
-      return answer.body?.status === "payment_pending"
-        ? { ...answer, status: 503 }
-        : answer;
+  async #finishJob(jobId: string, n: number): Promise<void> {
+    const jobResponse = await this.insist(async (rest) => {
+      const response = await rest.get(`/jobs/${jobId}`);
+      return response.body?.status === "payment_pending"
+        ? { ...response, status: 503 }
+        : response;
     });
-    if (booked?.body.status !== "booked") return;
-    const step = (to: string, person = this.#settled.olga) =>
+    if (jobResponse?.body.status !== "booked") return;
+    const changeStatus = (to: string, person = this.#fixture.olga) =>
       this.insist(
         (rest) =>
           rest.post(
@@ -68,10 +78,10 @@ export class Dealer extends Inhabitant {
         person,
       );
     if (n % 3 === 2) {
-      if ((await step("cancelled"))?.status === 200) this.#back++;
+      if ((await changeStatus("cancelled"))?.status === 200) this.#cancelledCount++;
       return;
     }
-    await step("delivered", this.#settled.pat);
-    if ((await step("completed"))?.status === 200) this.#done++;
+    await changeStatus("delivered", this.#fixture.pat);
+    if ((await changeStatus("completed"))?.status === 200) this.#completedCount++;
   }
 }

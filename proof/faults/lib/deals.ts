@@ -1,4 +1,6 @@
-/** Checks that marketplace jobs, time slots and money are consistent, in tests and after fault runs. */
+/**
+ * Checks that the marketplace's jobs, reserved time slots and money agree with each other. Tests and fault runs use it.
+ */
 import type { Db } from "mongodb";
 import type { PaymentDoc } from "../../../services/billing/card-payments/model.ts";
 import { payments } from "../../../services/billing/card-payments/repository.ts";
@@ -13,80 +15,90 @@ import { JOBS } from "../../../services/marketplace/repository.ts";
 export interface Deals {
   jobs: readonly JobDoc[];
   claims: readonly ClaimDoc[];
-  /** Payments of quotes only. */
+  /** Only the payments for marketplace quotes, without those for bookings or invoices. */
   payments: readonly PaymentDoc[];
   earnings: readonly EarningDoc[];
   postings: readonly PostingDoc[];
 }
 
-/** Describes each inconsistency; empty if there are none. Pure. */
-export function dealFaults(deals: Deals): string[] {
-  return [...hourFaults(deals), ...paymentFaults(deals), ...jobFaults(deals)];
+/** Returns a description of each inconsistency between the jobs, their time slots and their money. */
+export function findDealErrors(deals: Deals): string[] {
+  return [...findSlotErrors(deals), ...findPaymentErrors(deals), ...findJobErrors(deals)];
 }
 
-function hourFaults({ jobs, claims }: Deals): string[] {
+/** Checks that no time slot is reserved twice, and that exactly the jobs that are not cancelled reserve slots. */
+function findSlotErrors({ jobs, claims }: Deals): string[] {
   const slots = claims.flatMap((claim) =>
     claim.slots.map((slot) => `${claim.providerId}/${slot}`),
   );
-  const twice = slots.length - new Set(slots).size;
-  const claimed = new Set(claims.map(({ _id }) => _id));
-  const odd = jobs.filter(
-    ({ _id, status }) => claimed.has(_id) === (status === "cancelled"),
+  const doubleBookedCount = slots.length - new Set(slots).size;
+  const claimedJobIds = new Set(claims.map(({ _id }) => _id));
+  const inconsistentJobs = jobs.filter(
+    ({ _id, status }) => claimedJobIds.has(_id) === (status === "cancelled"),
   );
   return [
-    ...(twice > 0 ? [`${twice} quarters of an hour are given twice.`] : []),
-    ...odd.map(
+    ...(doubleBookedCount > 0
+      ? [`${doubleBookedCount} quarters of an hour are given twice.`]
+      : []),
+    ...inconsistentJobs.map(
       ({ _id, status }) =>
-        `The job ${_id} is ${status}, and ${claimed.has(_id) ? "keeps" : "has no"} hours.`,
+        `The job ${_id} is ${status}, and ${claimedJobIds.has(_id) ? "keeps" : "has no"} hours.`,
     ),
   ];
 }
 
-/** Every successful payment must have a job or be refunded. Billing has an earning for exactly the jobs that were booked. */
-function paymentFaults({ jobs, payments, earnings }: Deals): string[] {
-  const jobOf = new Map(jobs.map((job) => [job._id, job]));
-  const booked = new Map(
-    earnings.map(({ _id, paymentId }) => [paymentId, jobOf.get(_id)]),
+/**
+ * Checks the refunds of successful payments. A payment without a booked job must be refunded in full, and any other
+ * payment by its job's `refundAmount`. A job counts as booked if billing has an earning for it.
+ */
+function findPaymentErrors({ jobs, payments, earnings }: Deals): string[] {
+  const jobsById = new Map(jobs.map((job) => [job._id, job]));
+  const jobsByPaymentId = new Map(
+    earnings.map(({ _id, paymentId }) => [paymentId, jobsById.get(_id)]),
   );
   return payments.flatMap(({ _id, status, amount, refundedAmount }) => {
     if (status !== "succeeded") return [];
-    const job = booked.get(_id);
-    const owed = job ? (job.refundAmount ?? 0) : amount;
-    if (refundedAmount === owed) return [];
-    const about = job ? `for a job that is ${job.status}` : "for no job";
+    const job = jobsByPaymentId.get(_id);
+    const expectedRefund = job ? (job.refundAmount ?? 0) : amount;
+    if (refundedAmount === expectedRefund) return [];
+    const purpose = job ? `for a job that is ${job.status}` : "for no job";
     return [
-      `The payment ${_id} is ${about}: ${owed} are to go back, and ${refundedAmount} have.`,
+      `The payment ${_id} is ${purpose}: ${expectedRefund} are to go back, and ${refundedAmount} have.`,
     ];
   });
 }
 
-function jobFaults({ jobs, payments, postings }: Deals): string[] {
-  const paid = new Set(
+/** Checks that each booked job was paid, and that its provider has earned money only if the job is completed. */
+function findJobErrors({ jobs, payments, postings }: Deals): string[] {
+  const paidPaymentIds = new Set(
     payments.filter(({ status }) => status === "succeeded").map(({ _id }) => _id),
   );
   return jobs.flatMap(({ _id, status, paymentId, providerId, amount, commission }) => {
     if (status === "payment_pending" || status === "cancelled") return [];
-    if (paymentId === null || !paid.has(paymentId))
+    if (paymentId === null || !paidPaymentIds.has(paymentId))
       return [`The job ${_id} is ${status} and was never paid.`];
-    const theirs = postings.filter(
+    const providerPostings = postings.filter(
       ({ cause, account }) =>
         /^job\.(earned|reversed)\//.test(cause) &&
         cause.includes(_id) &&
         account === payable(providerId),
     );
-    const earned = -theirs.reduce((sum, posting) => sum + posting.amount, 0);
-    const wanted = status === "completed" ? amount - commission : 0;
-    return earned === wanted
+    const earnedAmount = -providerPostings.reduce(
+      (sum, posting) => sum + posting.amount,
+      0,
+    );
+    const expectedAmount = status === "completed" ? amount - commission : 0;
+    return earnedAmount === expectedAmount
       ? []
       : [
-          `The job ${_id} is ${status}: its provider has earned ${earned}, not ${wanted}.`,
+          `The job ${_id} is ${status}: its provider has earned ${earnedAmount}, not ${expectedAmount}.`,
         ];
   });
 }
 
-/** Call this when the product is idle. */
-export async function readDeals(billing: Db, marketplace: Db): Promise<string[]> {
-  const [jobs, claims, charged, earned, postings] = await Promise.all([
+/** Reads the jobs and their money, and describes each inconsistency. Call it only when the product is idle. */
+export async function checkDeals(billing: Db, marketplace: Db): Promise<string[]> {
+  const [jobs, claims, quotePayments, earningDocs, postings] = await Promise.all([
     marketplace.collection<JobDoc>(JOBS).find().toArray(),
     marketplace.collection<ClaimDoc>(CLAIMS).find().toArray(),
     payments(billing).find({ "subject.type": "quote" }).toArray(),
@@ -96,5 +108,11 @@ export async function readDeals(billing: Db, marketplace: Db): Promise<string[]>
       .find({ cause: /^job\./ })
       .toArray(),
   ]);
-  return dealFaults({ jobs, claims, payments: charged, earnings: earned, postings });
+  return findDealErrors({
+    jobs,
+    claims,
+    payments: quotePayments,
+    earnings: earningDocs,
+    postings,
+  });
 }

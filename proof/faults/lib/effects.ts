@@ -1,89 +1,99 @@
-/** Reads each consumer's countable effects of handled events. */
+/**
+ * Reads the effects of each consumer, which are the documents that its handlers have stored, so that the checker can
+ * count them.
+ */
 import type { Db } from "mongodb";
-import { ECHOED, HAPPENED } from "../probe/contracts.ts";
+import { ECHO_EVENT, PROBE_EVENT } from "../probe/contracts.ts";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 import type { EffectFacts, RowFacts } from "./checker.ts";
 
 export interface Effects {
   effects: EffectFacts[];
-  /** Whether handling an event of this type always leaves an effect. */
+  /** Returns whether handling an event of this type must add an entry to `effects`. */
   leaves: (eventType: string) => boolean;
 }
 
-const effect = (eventId: string, part = "", buildingId: unknown = null): EffectFacts => ({
+const createEffect = (
+  eventId: string,
+  part = "",
+  buildingId: unknown = null,
+): EffectFacts => ({
   eventId,
   part,
   buildingId: typeof buildingId === "string" ? buildingId : null,
 });
 
-const isTicket = (eventType: string): boolean => eventType === "ticket.created";
+const isTicketCreated = (eventType: string): boolean => eventType === "ticket.created";
 
-type Reader = (db: Db, rows: readonly RowFacts[]) => Promise<Effects>;
+type EffectReader = (db: Db, rows: readonly RowFacts[]) => Promise<Effects>;
 
-const probeEffects =
-  (consumer: string): Reader =>
+const createProbeReader =
+  (consumer: string): EffectReader =>
   async (db) => {
-    const found = await db.collection<EffectDoc>(EFFECTS).find({ consumer }).toArray();
+    const docs = await db.collection<EffectDoc>(EFFECTS).find({ consumer }).toArray();
     return {
-      effects: found.map(({ eventId }) => effect(eventId)),
-      leaves: (eventType) => eventType === HAPPENED || eventType === ECHOED,
+      effects: docs.map(({ eventId }) => createEffect(eventId)),
+      leaves: (eventType) => eventType === PROBE_EVENT || eventType === ECHO_EVENT,
     };
   };
 
-const readers: Readonly<Record<string, Reader>> = {
-  /** Alpha's effect and its echo event must each occur once. */
+const readers: Readonly<Record<string, EffectReader>> = {
+  /** The test consumer `alpha` stores a document and publishes an echo event for each event. Both count as effects. */
   alpha: async (db, rows) => {
-    const { effects, leaves } = await probeEffects("alpha")(db, rows);
-    const echoes = rows.filter(({ eventType }) => eventType === ECHOED);
+    const { effects, leaves: hasEffect } = await createProbeReader("alpha")(db, rows);
+    const echoes = rows.filter(({ eventType }) => eventType === ECHO_EVENT);
     return {
       effects: [
         ...effects,
-        ...echoes.map(({ causationId }) => effect(causationId ?? "", "echo")),
+        ...echoes.map(({ causationId }) => createEffect(causationId ?? "", "echo")),
       ],
-      leaves,
+      leaves: hasEffect,
     };
   },
-  beta: probeEffects("beta"),
-  /** One notification per event, user and channel. */
+  beta: createProbeReader("beta"),
+  /** Each notification is an effect. An event may cause one notification per user and channel. */
   notifications: async (db) => {
-    const found = await db.collection("notifications").find({}).toArray();
+    const docs = await db.collection("notifications").find({}).toArray();
     return {
-      effects: found.map(({ causeEventId, userId, channel }) =>
-        effect(causeEventId, `${userId}/${channel}`),
+      effects: docs.map(({ causeEventId, userId, channel }) =>
+        createEffect(causeEventId, `${userId}/${channel}`),
       ),
-      leaves: isTicket,
+      leaves: isTicketCreated,
     };
   },
-  /** One document per ticket. */
+  /** A ticket's search document counts as the effect of its `ticket.created` event. */
   search: async (db, rows) => {
     const index = await db.collection("index").findOne({});
-    const found = await db
+    const docs = await db
       .collection(`documents_${index?.live ?? 1}`)
       .find({ type: "ticket" })
       .toArray();
-    const creationOf = creationsIn(rows);
+    const findCreationEventId = indexTicketCreations(rows);
     return {
-      effects: found.map(({ refId, buildingId }) =>
-        effect(creationOf(refId), "", buildingId),
+      effects: docs.map(({ refId, buildingId }) =>
+        createEffect(findCreationEventId(refId), "", buildingId),
       ),
-      leaves: isTicket,
+      leaves: isTicketCreated,
     };
   },
-  /** One result per task and revision of a ticket's text. */
+  /** The AI results count as effects of `ticket.created`. There may be one per task and revision of the ticket's text. */
   ai: async (db, rows) => {
-    const found = await db
+    const docs = await db
       .collection("results")
       .find({ "subject.type": "ticket" })
       .toArray();
-    const creationOf = creationsIn(rows);
+    const findCreationEventId = indexTicketCreations(rows);
     return {
-      effects: found.map(({ subject, revision, task, buildingId }) =>
-        effect(creationOf(subject.id), `${revision}/${task}`, buildingId),
+      effects: docs.map(({ subject, revision, task, buildingId }) =>
+        createEffect(findCreationEventId(subject.id), `${revision}/${task}`, buildingId),
       ),
-      leaves: isTicket,
+      leaves: isTicketCreated,
     };
   },
-  /** Counts by day, building and type: each event of the log is in one of them, once. */
+  /**
+   * Analytics logs every event, and counts events by day, building and type. Each increment of a counter is an effect,
+   * so each logged event must be counted exactly once.
+   */
   analytics: async (db) => {
     const fields = { eventType: 1, buildingId: 1, timestamp: 1 };
     const [log, counts] = await Promise.all([
@@ -94,14 +104,14 @@ const readers: Readonly<Record<string, Reader>> = {
         .toArray(),
       db.collection<{ _id: string; count: number }>("daily_counts").find({}).toArray(),
     ]);
-    const logged = Map.groupBy(
+    const eventsByCounter = Map.groupBy(
       log,
       ({ eventType, buildingId, timestamp }) =>
         `${timestamp.toISOString().slice(0, 10)}|${buildingId ?? ""}|${eventType}`,
     );
     return {
       effects: counts.flatMap(({ _id, count }) =>
-        countedOf(logged.get(_id) ?? [], count, _id),
+        toCountedEffects(eventsByCounter.get(_id) ?? [], count, _id),
       ),
       leaves: () => true,
     };
@@ -115,25 +125,33 @@ interface LoggedEvent {
   timestamp: Date;
 }
 
-/** One effect per counted event. Any overcount appears as duplicates of the last event. */
-export const countedOf = (
+/**
+ * Turns a counter's value into one effect per counted event. If the value is too high, the last event is repeated, so
+ * that the checker reports a duplicate. For example, events A and B with a count of 3 give A, B, B.
+ */
+export const toCountedEffects = (
   events: readonly Pick<LoggedEvent, "_id">[],
   count: number,
-  counter: string,
+  counterId: string,
 ): EffectFacts[] =>
-  Array.from({ length: count }, (_, at) =>
-    effect((events[at] ?? events.at(-1))?._id ?? counter),
+  Array.from({ length: count }, (_, index) =>
+    createEffect((events[index] ?? events.at(-1))?._id ?? counterId),
   );
 
-/** Maps a ticket to its creation event. A ticket without one maps to its own id, which matches no event. */
-function creationsIn(rows: readonly RowFacts[]): (ticketId: string) => string {
-  const created = rows.filter(({ eventType }) => isTicket(eventType));
-  const made = new Map(created.map(({ aggregateId, eventId }) => [aggregateId, eventId]));
-  return (ticketId) => made.get(ticketId) ?? ticketId;
+/**
+ * Returns a function that finds the id of a ticket's `ticket.created` event. If there is no such event, that function
+ * returns the ticket's id, which the checker then reports as an effect without an event.
+ */
+function indexTicketCreations(rows: readonly RowFacts[]): (ticketId: string) => string {
+  const creationRows = rows.filter(({ eventType }) => isTicketCreated(eventType));
+  const eventIdsByTicket = new Map(
+    creationRows.map(({ aggregateId, eventId }) => [aggregateId, eventId]),
+  );
+  return (ticketId) => eventIdsByTicket.get(ticketId) ?? ticketId;
 }
 
-/** Consumers without a reader are judged by their inbox. */
-export const effectsOf = (
+/** Reads a consumer's effects. Returns none for a consumer that is not in `readers`, so only its inbox is checked. */
+export const readEffects = (
   consumer: string,
   db: Db,
   rows: readonly RowFacts[],

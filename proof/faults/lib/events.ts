@@ -1,10 +1,13 @@
-/** Generates load from the runner's own transactions and from REST writes, all recorded in the ledger. */
+/**
+ * Generates the test's load. `EventWriter` writes events directly to an outbox, and `Load` repeats a write at a fixed
+ * rate.
+ */
 import type { MongoClient } from "mongodb";
 import type { Registry } from "#backbone/contracts";
 import { inTransaction } from "#backbone/operations";
 import type { LooseTx } from "../../world/probe-domain.ts";
-import { type FaultPayload, HAPPENED } from "../probe/contracts.ts";
-import type { Ledger } from "./ledger.ts";
+import { type FaultPayload, PROBE_EVENT } from "../probe/contracts.ts";
+import type { WriteLog } from "./ledger.ts";
 
 export type Payload = Omit<FaultPayload, "n">;
 
@@ -12,16 +15,24 @@ export class EventWriter {
   readonly #client: MongoClient;
   readonly #prefix: string;
   readonly #registry: Registry;
-  readonly #ledger: Ledger;
+  readonly #writeLog: WriteLog;
 
-  constructor(client: MongoClient, prefix: string, registry: Registry, ledger: Ledger) {
+  constructor(
+    client: MongoClient,
+    prefix: string,
+    registry: Registry,
+    writeLog: WriteLog,
+  ) {
     this.#client = client;
     this.#prefix = prefix;
     this.#registry = registry;
-    this.#ledger = ledger;
+    this.#writeLog = writeLog;
   }
 
-  /** One event in one transaction, as the product's own code commits it. @returns its eventId, if it has committed */
+  /**
+   * Commits one event in a transaction, in the same way as the product's services.
+   * @returns the event's id, or undefined if the transaction failed
+   */
   async write(payload: Payload = {}): Promise<string | undefined> {
     const [id] = await this.writeMany(1, payload);
     return id;
@@ -31,14 +42,14 @@ export class EventWriter {
   async writeMany(
     count: number,
     payload: Payload = {},
-    eventType: string = HAPPENED,
+    eventType: string = PROBE_EVENT,
   ): Promise<string[]> {
-    const numbers = Array.from({ length: count }, () => this.#ledger.nextNumber());
+    const numbers = Array.from({ length: count }, () => this.#writeLog.nextNumber());
     const write = { owner: eventType.split(".")[0] as string, eventType };
     try {
       const ids = await this.#commit(write, numbers, payload);
       ids.forEach((eventId, index) => {
-        this.#ledger.record({
+        this.#writeLog.record({
           ...write,
           state: "accepted",
           eventId,
@@ -47,7 +58,7 @@ export class EventWriter {
       });
       return ids;
     } catch {
-      for (const n of numbers) this.#ledger.record({ ...write, state: "uncertain", n });
+      for (const n of numbers) this.#writeLog.record({ ...write, state: "uncertain", n });
       return [];
     }
   }
@@ -77,21 +88,24 @@ export class EventWriter {
   }
 }
 
-/** Open-loop load: calls `write` at a fixed rate until `stop`, however long each call takes. */
+/** Calls `write` at a fixed rate until `stop` is called, without waiting for earlier calls to finish. */
 export class Load {
   readonly #timer: NodeJS.Timeout;
-  readonly #running = new Set<Promise<unknown>>();
+  readonly #inFlight = new Set<Promise<unknown>>();
 
-  /** @param mostOpen calls are left out while this many are running */
-  constructor(perSecond: number, write: () => Promise<unknown>, mostOpen: number) {
-    const since = performance.now();
-    let begun = 0;
+  /**
+   * Starts the load.
+   * @param maxInFlight a call is skipped if this many calls are still running
+   */
+  constructor(perSecond: number, write: () => Promise<unknown>, maxInFlight: number) {
+    const startedAt = performance.now();
+    let startedCount = 0;
     this.#timer = setInterval(() => {
-      const due = Math.floor(((performance.now() - since) * perSecond) / 1_000);
-      for (; begun < due; begun++) {
-        if (this.#running.size >= mostOpen) continue;
-        const running = write().finally(() => this.#running.delete(running));
-        this.#running.add(running);
+      const dueCount = Math.floor(((performance.now() - startedAt) * perSecond) / 1_000);
+      for (; startedCount < dueCount; startedCount++) {
+        if (this.#inFlight.size >= maxInFlight) continue;
+        const call = write().finally(() => this.#inFlight.delete(call));
+        this.#inFlight.add(call);
       }
     }, 10);
   }
@@ -99,6 +113,6 @@ export class Load {
   /** Stops the load and waits for writes in flight. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);
-    await Promise.all(this.#running);
+    await Promise.all(this.#inFlight);
   }
 }

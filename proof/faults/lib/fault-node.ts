@@ -1,4 +1,4 @@
-/** One process of the system under fault, with the means to kill, hang and start it again. */
+/** A node of the system under test. It runs as a child process, which a scenario can kill, freeze and restart. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
@@ -9,33 +9,33 @@ import { commandOn, type Machine } from "../../world/machine.ts";
 import { READY_MS } from "../../world/node-process.ts";
 import { ROOT } from "../../world/root.ts";
 import { signal } from "../../world/signals.ts";
-import { HOW_MUCH, type MemoryAnswer } from "../probe/live-memory.ts";
+import { MEMORY_REQUEST, type MemoryReply } from "../probe/live-memory.ts";
 
 export interface NodeOptions {
   services: readonly string[];
-  /** The file to run. Default: `probe/node.ts`. */
+  /** The file to run. The default is `probe/node.ts`. */
   program?: string;
   /**
-   * A crash point from `mixins/util/process/crash-point.ts`; append `:n` to crash on the nth pass. Applies to the first start
-   * only.
+   * The crash point at which the process kills itself, such as `relay.after-confirm` (see `CRASH_POINTS`). With the
+   * suffix `:3`, the process crashes the third time that it gets there. An automatic restart ignores this option.
    */
   crashAt?: string;
-  /** Restart it without the crash point whenever it dies, as a supervisor would. */
+  /** Whether to restart the process whenever it dies, as a supervisor would. */
   restart?: boolean;
   env?: Readonly<Record<string, string>>;
-  /** Default: this one. */
+  /** The simulated machine (a network namespace) to run on. By default, the process runs on the test's own host. */
   machine?: Machine;
 }
 
 export interface Exit {
   code: number | null;
   signal: NodeJS.Signals | null;
-  /** performance.now() */
+  /** The time of the exit, as a value of `performance.now()`. */
   at: number;
 }
 
-const RESTART_MS = 100;
-const LIVE_MEMORY_MS = 10_000;
+const RESTART_DELAY_MS = 100;
+const MEMORY_REPLY_TIMEOUT_MS = 10_000;
 
 export class FaultNode {
   readonly name: string;
@@ -46,11 +46,11 @@ export class FaultNode {
   #ready: Promise<void> = Promise.resolve();
   #exited: Promise<Exit> = Promise.resolve({ code: null, signal: null, at: 0 });
   #isUp = false;
-  #ended = false;
+  #isStopped = false;
   #port = 0;
   #metricsPort = 0;
-  #text = "";
-  /** Every exit so far. */
+  #output = "";
+  /** The exits of this node's processes so far. A node that is restarted can have several. */
   readonly exits: Exit[] = [];
 
   constructor(
@@ -71,14 +71,14 @@ export class FaultNode {
   get isUp(): boolean {
     return this.#isUp;
   }
-  /** The REST API's address, where the node runs the gateway. */
+  /** The address of the REST API. It responds only if this node runs the gateway. */
   get url(): string {
     return `http://${this.#address}:${this.#port}`;
   }
   get #address(): string {
     return this.#options.machine?.address ?? "127.0.0.1";
   }
-  /** Resolves when its broker has started; rejects when it died before. */
+  /** Resolves when the node's Moleculer broker has started. Rejects if the process dies first or starts too slowly. */
   get ready(): Promise<void> {
     return this.#ready;
   }
@@ -86,14 +86,14 @@ export class FaultNode {
   get exited(): Promise<Exit> {
     return this.#exited;
   }
-  /** Everything printed so far, by all its processes. */
+  /** The last 200,000 characters that the node has printed, across restarts. */
   get log(): string {
-    return this.#text;
+    return this.#output;
   }
 
   async start(crashAt = this.#options.crashAt): Promise<void> {
-    this.#ended = false;
-    // The port is reused, so that clients can reconnect.
+    this.#isStopped = false;
+    // A restarted node keeps its port, so that clients can reconnect.
     this.#port ||= await randomPort();
     this.#metricsPort = await randomPort();
     const { services, env, program = "proof/faults/probe/node.ts" } = this.#options;
@@ -108,7 +108,7 @@ export class FaultNode {
       ...(crashAt !== undefined && { CRASH_AT: crashAt }),
       ...env,
     };
-    if (this.#ended) return;
+    if (this.#isStopped) return;
     const { file, args } = commandOn(this.#options.machine, process.execPath, [
       ...IMAGE_FLAGS,
       ...PRELOAD,
@@ -133,17 +133,17 @@ export class FaultNode {
     const log = createWriteStream(this.#logFile, { flags: "a" });
     for (const stream of [child.stdout, child.stderr])
       stream?.setEncoding("utf8").on("data", (text: string) => {
-        this.#text = (this.#text + text).slice(-200_000);
+        this.#output = (this.#output + text).slice(-200_000);
         log.write(text);
       });
     this.#exited = new Promise((resolve) => {
-      child.once("exit", (code, name) => {
-        const exit = { code, signal: name, at: performance.now() };
+      child.once("exit", (code, signalName) => {
+        const exit = { code, signal: signalName, at: performance.now() };
         this.#isUp = false;
         this.exits.push(exit);
         resolve(exit);
-        if (this.#options.restart && !this.#ended)
-          setTimeout(() => this.#again(), RESTART_MS);
+        if (this.#options.restart && !this.#isStopped)
+          setTimeout(() => this.#restart(), RESTART_DELAY_MS);
       });
     });
     child.once("close", () => log.end());
@@ -153,16 +153,16 @@ export class FaultNode {
       ready.resolve();
     });
     const fail = (reason: string) => () =>
-      ready.reject(new Error(`${this.name} ${reason}:\n${this.#text.slice(-2_000)}`));
+      ready.reject(new Error(`${this.name} ${reason}:\n${this.#output.slice(-2_000)}`));
     const timer = setTimeout(fail(`was not ready after ${READY_MS} ms`), READY_MS);
     void this.#exited.then(fail("died before it was ready"));
     this.#ready = ready.promise.finally(() => clearTimeout(timer));
     this.#ready.catch(() => {});
   }
 
-  #again(): void {
-    if (this.#ended) return;
-    // If it dies before it is ready, its exit triggers another restart.
+  #restart(): void {
+    if (this.#isStopped) return;
+    // The rejection is ignored, because a process that dies before it is ready is restarted again by the exit handler.
     this.start("").catch(() => {});
   }
 
@@ -177,61 +177,68 @@ export class FaultNode {
   wake(): void {
     signal(this.pid, "SIGCONT");
   }
-  /** Stops it gracefully with SIGTERM, without a restart. */
+  /** Stops the process gracefully with SIGTERM, and doesn't restart it. */
   async stop(): Promise<Exit> {
-    this.#ended = true;
+    this.#isStopped = true;
     signal(this.pid, "SIGTERM");
     return this.#exited;
   }
-  /** Kills it with SIGKILL, even if it hangs, without a restart. */
+  /** Kills the process with SIGKILL, even if it is frozen, and doesn't restart it. */
   async end(): Promise<void> {
-    this.#ended = true;
+    this.#isStopped = true;
     if (this.#child && this.#child.exitCode === null && this.#child.signalCode === null)
       await this.kill();
   }
 
-  /** Live memory in MB after a full garbage collection. RSS would include uncollected garbage. */
+  /** Asks the process how many MB it uses after a full garbage collection. Its RSS would also include garbage. */
   async liveMemory(): Promise<number> {
     const child = this.#child;
     if (!this.#isUp || !child)
       throw new Error(`${this.name} is not up, so it can't say what it holds.`);
-    const answer = once(child, "message", {
-      signal: AbortSignal.timeout(LIVE_MEMORY_MS),
+    const reply = once(child, "message", {
+      signal: AbortSignal.timeout(MEMORY_REPLY_TIMEOUT_MS),
     });
-    child.send(HOW_MUCH);
-    const [{ heldMb }] = (await answer) as [MemoryAnswer];
+    child.send(MEMORY_REQUEST);
+    const [{ heldMb }] = (await reply) as [MemoryReply];
     return heldMb;
   }
 
-  /** Sum of a Prometheus counter or gauge over the series that have these labels; NaN when it does not answer. */
+  /**
+   * Returns the sum of all series of a Prometheus counter or gauge that have these labels, or NaN if the node doesn't
+   * respond.
+   */
   async metric(
     name: string,
     labels: Readonly<Record<string, string>> = {},
   ): Promise<number> {
     try {
-      const answer = await fetch(`http://${this.#address}:${this.#metricsPort}/metrics`, {
-        signal: AbortSignal.timeout(2_000),
-      });
-      return sumOf(await answer.text(), name, labels);
+      const response = await fetch(
+        `http://${this.#address}:${this.#metricsPort}/metrics`,
+        {
+          signal: AbortSignal.timeout(2_000),
+        },
+      );
+      return sumMetric(await response.text(), name, labels);
     } catch {
       return Number.NaN;
     }
   }
 }
 
-/** Sums a metric's matching series; `name` may use dots or underscores. Pure. */
-function sumOf(
+/** Sums the series in Prometheus output that have this name and these labels. Dots in `name` stand for underscores. */
+function sumMetric(
   text: string,
   name: string,
   labels: Readonly<Record<string, string>>,
 ): number {
-  const wanted = name.replaceAll(".", "_");
+  const metricName = name.replaceAll(".", "_");
   const values = text.split("\n").flatMap((line) => {
-    const [, found, shown = "", value] = /^(\w+)(?:\{(.*)\})? (\S+)/.exec(line) ?? [];
-    const fits = Object.entries(labels).every(([label, text]) =>
-      shown.includes(`${label}="${text}"`),
+    const [, seriesName, labelText = "", value] =
+      /^(\w+)(?:\{(.*)\})? (\S+)/.exec(line) ?? [];
+    const hasLabels = Object.entries(labels).every(([label, text]) =>
+      labelText.includes(`${label}="${text}"`),
     );
-    return found === wanted && fits ? [Number(value)] : [];
+    return seriesName === metricName && hasLabels ? [Number(value)] : [];
   });
   return values.reduce((sum, value) => sum + value, 0);
 }

@@ -1,64 +1,69 @@
-/** A simulated user who books the court hour after hour, pays at the provider, and cancels every third booking. */
+/**
+ * A simulated user who books a sports court for one hour after another, pays by card, and cancels every third booking.
+ */
 import type { Sandbox } from "../../../sandbox/server.ts";
 import { CARD } from "../../world/paying.ts";
-import type { Settled } from "./house.ts";
-import { Inhabitant } from "./inhabitant.ts";
+import type { BuildingFixture } from "./house.ts";
+import { SimulatedUser } from "./inhabitant.ts";
 
 const HOUR_MS = 3_600_000;
-/** The lead time in hours, so that nothing booked starts during the run. */
-const FIRST = 48;
-/** Test cards whose payments all succeed eventually, each by a different path. */
+/** The first booking is this many hours ahead, so that no booking starts during the run. */
+const LEAD_HOURS = 48;
+/**
+ * Test cards of the payment sandbox. Each card makes the sandbox behave differently, but every payment succeeds in the
+ * end.
+ */
 const CARDS = [CARD.good, CARD.twice, CARD.breaks, CARD.late] as const;
 
-export class Guest extends Inhabitant {
+export class CourtBooker extends SimulatedUser {
   readonly #sandbox: Sandbox;
   readonly #courtId: string;
-  readonly #since = Math.ceil(Date.now() / HOUR_MS) + FIRST;
-  #booked = 0;
-  #paid = 0;
-  #back = 0;
+  readonly #firstHour = Math.ceil(Date.now() / HOUR_MS) + LEAD_HOURS;
+  #bookingCount = 0;
+  #paidCount = 0;
+  #cancelledCount = 0;
 
-  constructor(sandbox: Sandbox, settled: Settled, urlOf: () => string) {
-    super(settled, urlOf);
+  constructor(sandbox: Sandbox, fixture: BuildingFixture, getUrl: () => string) {
+    super(fixture, getUrl);
     this.#sandbox = sandbox;
-    this.#courtId = settled.court.id;
-    this.live(() => this.#play(this.#booked++));
+    this.#courtId = fixture.court.id;
+    this.live(() => this.#bookAndPay(this.#bookingCount++));
   }
 
   get told(): string {
-    return `${this.#paid} of ${this.#booked} bookings paid, ${this.#back} taken back`;
+    return `${this.#paidCount} of ${this.#bookingCount} bookings paid, ${this.#cancelledCount} taken back`;
   }
 
-  /** Also true while the provider has webhooks to deliver. */
+  /** Whether a booking is in progress, or the payment sandbox still has webhooks to deliver. */
   override get isBusy(): boolean {
     return super.isBusy || this.#sandbox.webhooks.isTelling;
   }
 
-  async #play(n: number): Promise<void> {
+  async #bookAndPay(n: number): Promise<void> {
     const [from, to] = [n, n + 1].map((hour) =>
-      new Date((this.#since + hour) * HOUR_MS).toISOString(),
+      new Date((this.#firstHour + hour) * HOUR_MS).toISOString(),
     );
-    const asked = { resourceId: this.#courtId, from, to };
-    const key = (verb: string) => ({
+    const bookingRequest = { resourceId: this.#courtId, from, to };
+    const keyHeader = (verb: string) => ({
       "idempotency-key": `${verb}-${this.#courtId}-${n}`,
     });
     const booking = await this.insist((rest) =>
-      rest.post("/bookings", asked, key("book")),
+      rest.post("/bookings", bookingRequest, keyHeader("book")),
     );
     if (booking?.status !== 201) return;
     const { id } = booking.body;
     const payUrl = await this.payPageOf(id);
     if (payUrl === undefined) return;
-    const number = CARDS[n % CARDS.length] ?? CARD.good;
+    const cardNumber = CARDS[n % CARDS.length] ?? CARD.good;
     await fetch(payUrl, {
       method: "POST",
-      body: new URLSearchParams({ number, do: "pay" }),
+      body: new URLSearchParams({ number: cardNumber, do: "pay" }),
     });
-    this.#paid++;
+    this.#paidCount++;
     if (n % 3 !== 2) return;
     const cancelled = await this.insist((rest) =>
-      rest.post(`/bookings/${id}/cancel`, {}, key("cancel")),
+      rest.post(`/bookings/${id}/cancel`, {}, keyHeader("cancel")),
     );
-    if (cancelled?.status === 200) this.#back++;
+    if (cancelled?.status === 200) this.#cancelledCount++;
   }
 }

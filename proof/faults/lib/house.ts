@@ -1,4 +1,7 @@
-/** A fixture building for fault runs, with a resident, a paid court and a service provider. */
+/**
+ * The test data for fault runs: a building with a resident, a sports court that costs money to book, and a
+ * tradesperson.
+ */
 import type { Sandbox } from "../../../sandbox/server.ts";
 import { type Court, openCourt } from "../../world/court.ts";
 import { Market } from "../../world/market.ts";
@@ -8,102 +11,133 @@ import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "./fault-node.ts";
 import type { Lab } from "./lab.ts";
 
-export interface Settled {
+export interface BuildingFixture {
   till: Till;
   house: Court;
   market: Market;
-  /** The resident. */
+  /** The user who lives in the building, and who books, orders and pays. */
   olga: Person;
-  /** The service provider. */
+  /** The user who offers `listing` in the marketplace. */
   pat: Person;
   court: Body;
   provider: Body;
   listing: Body;
 }
 
-/** Creates the fixture through the API. A relay must be running. */
-export async function settle(rest: Rest): Promise<Settled> {
+/** Creates the test building and its users through the REST API. A relay must be running, because this needs events. */
+export async function createFixture(rest: Rest): Promise<BuildingFixture> {
   await waitFor(() => rest.admin().catch(() => undefined), { message: "a log-in" });
-  const till = tillOf(rest);
-  const house = await openCourt(till);
-  const olga = await house.moveIn("Olga");
-  const pat = await rest.newPerson(house.admin, "Pat");
-  const market = new Market(till);
-  const offered = await market.provider(pat, house.manager, house.buildingId);
+  const checkout = tillOf(rest);
+  const house = await openCourt(checkout);
+  const resident = await house.moveIn("Olga");
+  const tradesperson = await rest.newPerson(house.admin, "Pat");
+  const market = new Market(checkout);
+  const providerAndListing = await market.provider(
+    tradesperson,
+    house.manager,
+    house.buildingId,
+  );
   const court = await house.newCourt();
-  return { till, house, market, olga, pat, court, ...offered };
+  return {
+    till: checkout,
+    house,
+    market,
+    olga: resident,
+    pat: tradesperson,
+    court,
+    ...providerAndListing,
+  };
 }
 
-export interface House extends Settled {
+export interface RunningProduct extends BuildingFixture {
   sandbox: Sandbox;
   first: FaultNode;
-  /** The additional processes, in the order requested. */
+  /** The additional nodes, in the order of `NodeLayout.extraServices`. */
   others: FaultNode[];
-  /** A client for the gateway that `index` selects, round-robin. */
+  /** Returns a REST client that is logged in as `person`. `index` selects one of the gateways, round-robin. */
   on(index: number, person: Person): Rest;
 }
 
-export interface Split {
-  /** The services of each additional process. */
+export interface NodeLayout {
+  /** The services of each node that is started in addition to the main node. */
   others?: readonly (readonly string[])[];
-  /** If true, the first process doesn't run those services. */
+  /** If true, the main node doesn't run the services in `extraServices`. By default, it runs all services. */
   isApart?: boolean;
-  /** The request timeout. The default is long, for scenarios that test races rather than speed. */
+  /** The nodes' request timeout. The default of 60 s suits scenarios that test races rather than speed. */
   answerMs?: number;
 }
 
-const QUIET_MS = 120_000;
+const QUIET_TIMEOUT_MS = 120_000;
 
-/** Runs a scenario in the fixture, then waits until idle so that the checker can reconcile jobs, time slots and money. */
-export async function inHouse<T>(
+/**
+ * Starts the product, creates the test building, and calls `run`. It then waits until all work is done, so that the
+ * checker can compare the marketplace's jobs, time slots and money.
+ */
+export async function withProduct<T>(
   lab: Lab,
-  split: Split,
-  run: (house: House) => Promise<T>,
+  layout: NodeLayout,
+  run: (product: RunningProduct) => Promise<T>,
 ): Promise<T> {
-  const result = await run(await openHouse(lab, split));
-  await lab.quiet(QUIET_MS);
+  const result = await run(await startProduct(lab, layout));
+  await lab.quiet(QUIET_TIMEOUT_MS);
   return result;
 }
 
-async function openHouse(
+async function startProduct(
   lab: Lab,
-  { others: asked = [], isApart = false, answerMs = 60_000 }: Split,
-): Promise<House> {
+  {
+    others: extraServices = [],
+    isApart: isExclusive = false,
+    answerMs: requestTimeoutMs = 60_000,
+  }: NodeLayout,
+): Promise<RunningProduct> {
   const sandbox = await lab.openSandbox();
-  const env = { REQUEST_TIMEOUT_MS: String(answerMs), ...paidAt(sandbox) };
-  const apart = isApart ? asked.flat() : [];
-  const services = allServices.filter((name) => !apart.includes(name));
-  const first = await lab.start("house", { services, restart: true, env });
-  const others: FaultNode[] = [];
-  for (const [index, names] of asked.entries())
-    others.push(
+  const env = { REQUEST_TIMEOUT_MS: String(requestTimeoutMs), ...paidAt(sandbox) };
+  const excludedServices = isExclusive ? extraServices.flat() : [];
+  const services = allServices.filter((name) => !excludedServices.includes(name));
+  const mainNode = await lab.start("house", { services, restart: true, env });
+  const extraNodes: FaultNode[] = [];
+  for (const [index, names] of extraServices.entries())
+    extraNodes.push(
       await lab.start(`other-${index + 1}`, { services: names, restart: true, env }),
     );
-  sandbox.webhooks.url = webhooksOf(first);
+  sandbox.webhooks.url = webhooksOf(mainNode);
   const gateways = [
-    first,
-    ...others.filter((_, index) => asked[index]?.includes("gateway")),
+    mainNode,
+    ...extraNodes.filter((_, index) => extraServices[index]?.includes("gateway")),
   ].map(({ url }) => new Rest(url));
-  const on = (index: number, person: Person): Rest =>
+  const getClient = (index: number, person: Person): Rest =>
     (gateways[index % gateways.length] as Rest).as(person);
-  return { ...(await settle(new Rest(first.url))), sandbox, first, others, on };
+  return {
+    ...(await createFixture(new Rest(mainNode.url))),
+    sandbox,
+    first: mainNode,
+    others: extraNodes,
+    on: getClient,
+  };
 }
 
-/** Expires all unpaid jobs and payments now, instead of in 15 minutes. */
-export async function endWaiting(lab: Lab): Promise<void> {
+/** Makes all unpaid marketplace jobs and open payments expire now instead of in 15 minutes, and waits until they have. */
+export async function expireUnpaidJobs(lab: Lab): Promise<void> {
   const past = new Date(Date.now() - 60 * 60_000);
   const [billing, marketplace] = [lab.database("billing"), lab.database("marketplace")];
-  const open = { status: { $in: ["initiated", "requires_action"] } };
-  const waiting = { status: "payment_pending" };
-  await marketplace.collection("work").updateMany(waiting, { $set: { payBefore: past } });
-  await billing.collection("payments").updateMany(open, { $set: { expiresAt: past } });
-  const now = { $set: { dueAt: new Date() } };
-  await marketplace.collection("jobs").updateMany({ kind: "work" }, now);
-  await billing.collection("jobs").updateMany({ kind: "follow-payment" }, now);
+  const openPayments = { status: { $in: ["initiated", "requires_action"] } };
+  const unpaidJobs = { status: "payment_pending" };
+  await marketplace
+    .collection("work")
+    .updateMany(unpaidJobs, { $set: { payBefore: past } });
+  await billing
+    .collection("payments")
+    .updateMany(openPayments, { $set: { expiresAt: past } });
+  const makeDue = { $set: { dueAt: new Date() } };
+  await marketplace.collection("jobs").updateMany({ kind: "work" }, makeDue);
+  await billing.collection("jobs").updateMany({ kind: "follow-payment" }, makeDue);
   await waitFor(
     async () => {
-      const jobs = await marketplace.collection("work").countDocuments(waiting);
-      return jobs + (await billing.collection("payments").countDocuments(open)) === 0;
+      const jobs = await marketplace.collection("work").countDocuments(unpaidJobs);
+      return (
+        jobs + (await billing.collection("payments").countDocuments(openPayments)) === 0
+      );
     },
     { deadlineMs: 120_000, message: "what nobody has paid for to end" },
   );

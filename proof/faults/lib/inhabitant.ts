@@ -1,116 +1,122 @@
-/** A simulated user who performs one action at a time, and retries each request until it is answered. */
+/**
+ * The base class of the simulated users. A user performs one action at a time, and retries each request until it gets a
+ * final response.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { type Answer, type Person, Rest } from "../../world/product.ts";
 import { within } from "../../world/waits.ts";
-import type { Settled } from "./house.ts";
+import type { BuildingFixture } from "./house.ts";
 
-/** The pause between actions, which lets the effects of each finish. */
+/** The pause between two actions of a user, in which the system can finish the work that the first action caused. */
 const PAUSE_MS = 1_000;
-const AGAIN_MS = 400;
-/** How long the last request is retried, since the servers may still be restarting. */
-const PATIENCE_MS = 30_000;
-const ANSWER_MS = 15_000;
+const RETRY_DELAY_MS = 400;
+/** How long a user still retries a request after `stop`, because the servers may still be restarting. */
+const STOP_TIMEOUT_MS = 30_000;
+const REQUEST_TIMEOUT_MS = 15_000;
 
-export class Inhabitant {
-  readonly #settled: Settled;
-  readonly #urlOf: () => string;
-  #living: Promise<void> = Promise.resolve();
-  #leavesAt = Number.POSITIVE_INFINITY;
-  #repeats = 0;
-  #isHeld = false;
-  #isAsking = false;
+export class SimulatedUser {
+  readonly #fixture: BuildingFixture;
+  readonly #getUrl: () => string;
+  #actionLoop: Promise<void> = Promise.resolve();
+  #stopDeadline = Number.POSITIVE_INFINITY;
+  #retryCount = 0;
+  #isPaused = false;
+  #isActing = false;
 
-  /** `urlOf`: the gateway that the next request goes to. */
-  constructor(settled: Settled, urlOf: () => string) {
-    this.#settled = settled;
-    this.#urlOf = urlOf;
+  /** @param getUrl returns the URL of the gateway that gets the next request */
+  constructor(fixture: BuildingFixture, getUrl: () => string) {
+    this.#fixture = fixture;
+    this.#getUrl = getUrl;
   }
 
-  /** Starts no more actions, and retries the current one for at most `patienceMs`. */
-  async stop(patienceMs = PATIENCE_MS): Promise<void> {
-    this.#leavesAt = Math.min(this.#leavesAt, performance.now() + patienceMs);
-    await this.#living;
+  /** Starts no more actions, and waits for the current action. Its requests are retried for at most `timeoutMs`. */
+  async stop(timeoutMs = STOP_TIMEOUT_MS): Promise<void> {
+    this.#stopDeadline = Math.min(this.#stopDeadline, performance.now() + timeoutMs);
+    await this.#actionLoop;
   }
 
-  /** Starts no new action until `goOn`. */
+  /** Starts no new action until `resume` is called. */
   hold(): void {
-    this.#isHeld = true;
+    this.#isPaused = true;
   }
   goOn(): void {
-    this.#isHeld = false;
+    this.#isPaused = false;
   }
   /** Whether an action is in progress. */
   get isBusy(): boolean {
-    return this.#isAsking;
+    return this.#isActing;
   }
   get repeats(): number {
-    return this.#repeats;
+    return this.#retryCount;
   }
 
   protected live(act: () => Promise<void>): void {
-    const living = async (): Promise<void> => {
-      while (this.#leavesAt === Number.POSITIVE_INFINITY) {
-        this.#isAsking = !this.#isHeld;
-        if (this.#isAsking) await act();
-        this.#isAsking = false;
+    const runLoop = async (): Promise<void> => {
+      while (this.#stopDeadline === Number.POSITIVE_INFINITY) {
+        this.#isActing = !this.#isPaused;
+        if (this.#isActing) await act();
+        this.#isActing = false;
         await delay(PAUSE_MS);
       }
     };
-    this.#living = living();
+    this.#actionLoop = runLoop();
   }
 
   /**
-   * Retries a request.
-   * @param person defaults to the resident
-   * @returns the first definitive response; undefined on timeout
+   * Sends a request, and repeats it after network errors and temporary failures such as 503.
+   * @param person the user who sends the request; by default the resident
+   * @returns the first final response, or undefined if there was none by the deadline that `stop` has set
    */
   protected async insist(
-    ask: (rest: Rest) => Promise<Answer>,
-    person = this.#settled.olga,
+    send: (rest: Rest) => Promise<Answer>,
+    person = this.#fixture.olga,
   ): Promise<Answer | undefined> {
     for (;;) {
-      const answer = await within(
-        ANSWER_MS,
-        ask(new Rest(this.#urlOf()).as(person)),
+      const response = await within(
+        REQUEST_TIMEOUT_MS,
+        send(new Rest(this.#getUrl()).as(person)),
       ).catch(() => undefined);
-      if (answer && isSettled(answer)) return answer;
-      if (performance.now() > this.#leavesAt) return undefined;
-      // A long run outlives the token.
-      if (answer?.status === 401) await this.#logIn(person);
-      this.#repeats++;
-      await delay(AGAIN_MS);
+      if (response && isFinalResponse(response)) return response;
+      if (performance.now() > this.#stopDeadline) return undefined;
+      // The access token expires during a long run, so the user logs in again.
+      if (response?.status === 401) await this.#logIn(person);
+      this.#retryCount++;
+      await delay(RETRY_DELAY_MS);
     }
   }
 
   /**
-   * Waits for the subject's payment, which is created asynchronously.
-   * @returns its checkout URL; undefined if it can no longer be paid, or on timeout
+   * Waits until the payment for a booking, quote or invoice has been created in the background, and then confirms it.
+   * @returns the URL of the checkout page, or undefined if the payment can't be paid any more or the user has stopped
    */
   protected async payPageOf(subjectId: string): Promise<string | undefined> {
-    const found = await this.insist(async (rest) => {
-      const answer = await rest.get(`/payments?subjectId=${subjectId}`);
-      return answer.status === 200 && answer.body.items.length === 0
-        ? { ...answer, status: 503 }
-        : answer;
+    const paymentList = await this.insist(async (rest) => {
+      const response = await rest.get(`/payments?subjectId=${subjectId}`);
+      return response.status === 200 && response.body.items.length === 0
+        ? { ...response, status: 503 }
+        : response;
     });
-    const paymentId = found?.body.items?.[0]?.id;
+    const paymentId = paymentList?.body.items?.[0]?.id;
     if (paymentId === undefined) return undefined;
-    const begun = await this.insist((rest) =>
+    const confirmation = await this.insist((rest) =>
       rest.post(`/payments/${paymentId}/confirm`),
     );
-    return begun?.body.payUrl ?? undefined;
+    return confirmation?.body.payUrl ?? undefined;
   }
 
   async #logIn(person: Person): Promise<void> {
-    const { token } = await new Rest(this.#urlOf())
+    const { token } = await new Rest(this.#getUrl())
       .login(person.email, person.password)
       .catch(() => person);
     person.token = token;
   }
 }
 
-/** Whether a response is definitive. 5xx, 401 (expired token), 408, 429 and an idempotency key still in use are retried. */
-export const isSettled = ({ status, body }: Answer): boolean =>
+/**
+ * Returns whether a response is final. 5xx, 401 (expired token), 408, 429 and an idempotency key that is still in use
+ * are temporary, so the request should be retried.
+ */
+export const isFinalResponse = ({ status, body }: Answer): boolean =>
   status < 500 &&
   ![401, 408, 429].includes(status) &&
   body?.code !== "IDEMPOTENCY_KEY_IN_USE";

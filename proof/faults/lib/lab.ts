@@ -1,4 +1,7 @@
-/** A scenario's environment: an isolated world on the run's servers, with real processes, the ledger and the checker. */
+/**
+ * A lab is the environment of one scenario. It has its own RabbitMQ vhost and MongoDB databases, starts the nodes,
+ * records the writes that the scenario sends, and runs the checker at the end.
+ */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import amqp from "amqplib";
@@ -18,43 +21,46 @@ import { allServices, Rest } from "../../world/product.ts";
 import { management, type TestServers, testServers } from "../../world/servers.ts";
 import { waitFor } from "../../world/waits.ts";
 import { SHARED } from "../probe/documents.ts";
-import { contractsOf, type Domain } from "../probe/domains.ts";
-import { readAtRest, type Work } from "./at-rest.ts";
+import { type Domain, selectContracts } from "../probe/domains.ts";
+import { readWhenQuiet, type WorkState } from "./at-rest.ts";
 import {
   type ConsumerFacts,
-  check,
+  checkSnapshot,
   type Finding,
   type RowFacts,
   type Verdict,
 } from "./checker.ts";
-import { Dealer } from "./dealer.ts";
-import { readDeals } from "./deals.ts";
+import { QuoteCustomer } from "./dealer.ts";
+import { checkDeals } from "./deals.ts";
 import { EventWriter, Load } from "./events.ts";
 import { FaultNode, type NodeOptions } from "./fault-node.ts";
-import { Guest } from "./guest.ts";
-import { type Settled, settle } from "./house.ts";
-import type { Inhabitant } from "./inhabitant.ts";
-import { Ledger } from "./ledger.ts";
+import { CourtBooker } from "./guest.ts";
+import { type BuildingFixture, createFixture } from "./house.ts";
+import type { SimulatedUser } from "./inhabitant.ts";
+import { WriteLog } from "./ledger.ts";
 import { Resident } from "./resident.ts";
 import { RestWrites } from "./rest-writes.ts";
-import type { KeptPromise, OwnServers } from "./scenario.ts";
+import type { Measurement, OwnServers } from "./scenario.ts";
 import type { FaultServers } from "./servers.ts";
 import {
   areConsumed,
   countRows,
-  type DatabaseOf,
-  openFor,
+  countUnconsumed,
+  type GetDatabase,
   readConsumer,
   readRows,
 } from "./snapshot.ts";
-import { tokenFindings } from "./token.ts";
+import { findRowsPassedByToken } from "./token.ts";
 import { Treasurer } from "./treasurer.ts";
-import { Wire } from "./wire.ts";
+import { WireTap } from "./wire.ts";
 
 export const ADMIN_PASSWORD = "correct horse battery";
 
-/** A short lease and sweep interval speed up the run; the invariants don't depend on them. */
-const SETTINGS = {
+/**
+ * The settings of every node. The relay's short lease and sweep interval speed up the run, and don't affect
+ * correctness.
+ */
+const NODE_SETTINGS = {
   NODE_ENV: "test",
   ADMIN_PASSWORD,
   RATE_LIMIT_PER_MINUTE: "0",
@@ -64,30 +70,39 @@ const SETTINGS = {
   SEED_DEMO: "false",
 };
 
-/** The services of a single process that runs the whole probe world. */
-export const ALL = ["gateway", "probe", "relay", "alpha", "beta"];
+/**
+ * The services of a single node that accepts, publishes and consumes test events. `probe` publishes them, and `alpha`
+ * and `beta` consume them.
+ */
+export const TEST_NODE_SERVICES = ["gateway", "probe", "relay", "alpha", "beta"];
 
-/** A relay that sweeps only at its start. Its delivery check would mend a loss that the scenario is there to find. */
-export const RELAY_WITHOUT_CHECK: NodeOptions = {
+/**
+ * Options for a relay that sweeps (searches for undelivered events) only when it starts. Later checks would send a lost
+ * event again, and so hide the loss that the scenario is meant to find.
+ */
+export const RELAY_WITHOUT_SWEEPS: NodeOptions = {
   services: ["relay"],
   env: { RELAY_SWEEP_MS: "600000" },
 };
 
 export interface LabOptions {
   domain: Domain;
-  /** Consumers that share a database. */
+  /** The names of the consumers that use one common database instead of a database each. */
   sharedDatabase: readonly string[];
-  /** Servers to use instead of the run's. They stop when the lab closes. */
+  /** Dedicated servers to use instead of the servers that all scenarios share. They are stopped when the lab closes. */
   own: OwnServers | undefined;
-  /** Multiplies the time that `quiet` and `check` wait. Above 1, other tests share the machine. */
+  /** Multiplies the timeouts of `waitForQuiet` and `check`. A value above 1 means that other tests share the machine. */
   patience: number;
 }
 
-/** The number of consecutive idle polls after which the system counts as quiet. */
-const STILL_LOOKS = 4;
-const LOOK_MS = 300;
-/** RabbitMQ samples queue depths every 5 s regardless of its settings, so a value can be 6 s old (measured). */
-const FIGURES_AGE_MS = 6_000;
+/** The system counts as quiet when this many polls in a row have found no work. */
+const REQUIRED_IDLE_POLLS = 4;
+const POLL_INTERVAL_MS = 300;
+/**
+ * The maximum age of the queue depths in RabbitMQ's management API. RabbitMQ samples them every 5 s regardless of its
+ * settings, and we have measured ages of up to 6 s.
+ */
+const MAX_QUEUE_STATS_AGE_MS = 6_000;
 
 const areEmpty = (queues: readonly { messages: number }[]): boolean =>
   queues.every(({ messages }) => messages === 0);
@@ -97,22 +112,22 @@ export class Lab {
   readonly servers: FaultServers;
   readonly contracts: readonly Contract[];
   readonly registry: Registry;
-  readonly ledger: Ledger;
+  readonly ledger: WriteLog;
   readonly events: EventWriter;
   readonly rest: RestWrites;
-  readonly promises: KeptPromise[] = [];
+  readonly promises: Measurement[] = [];
   readonly #options: LabOptions;
   readonly #addresses: TestServers;
   readonly #nodes: FaultNode[] = [];
-  readonly #tokens: Finding[] = [];
+  readonly #tokenFindings: Finding[] = [];
   readonly #loads: Load[] = [];
-  readonly #inhabitants: Inhabitant[] = [];
-  /** The sandbox payment provider. */
+  readonly #users: SimulatedUser[] = [];
+  /** The simulated payment provider, if `openSandbox` has been called. */
   #sandbox: Sandbox | undefined;
   #treasurer: Treasurer | undefined;
-  #wire: Wire | undefined;
-  /** Events published before the wire tap was opened. */
-  #beforeWire: [eventId: string, copies: number][] = [];
+  #wireTap: WireTap | undefined;
+  /** The events that were already published when `tapWire` began to count copies. Each is assumed to have one copy. */
+  #publishedBeforeTap: [eventId: string, copies: number][] = [];
 
   private constructor(
     world: World,
@@ -124,15 +139,15 @@ export class Lab {
     this.servers = servers;
     this.#addresses = addresses;
     this.#options = options;
-    this.contracts = contractsOf(options.domain);
+    this.contracts = selectContracts(options.domain);
     this.registry = createRegistry(this.contracts);
-    this.ledger = new Ledger(join(servers.dataDir, `${this.prefix}-ledger.jsonl`));
+    this.ledger = new WriteLog(join(servers.dataDir, `${this.prefix}-ledger.jsonl`));
     this.events = new EventWriter(world.client, this.prefix, this.registry, this.ledger);
     this.rest = new RestWrites(this.ledger);
   }
 
   static async open(servers: FaultServers, options: LabOptions): Promise<Lab> {
-    const { own } = options;
+    const { own: ownServers } = options;
     try {
       const {
         stop: _,
@@ -140,11 +155,11 @@ export class Lab {
         listQueues: ___,
         env = {},
         ...urls
-      } = own ?? { stop: undefined };
+      } = ownServers ?? { stop: undefined };
       const addresses = { ...testServers(), ...urls };
       return new Lab(await createWorld(env, addresses), servers, addresses, options);
     } catch (error) {
-      await own?.stop();
+      await ownServers?.stop();
       throw error;
     }
   }
@@ -159,17 +174,17 @@ export class Lab {
   get client(): MongoClient {
     return this.world.client;
   }
-  readonly database: DatabaseOf = (service): Db =>
+  readonly database: GetDatabase = (service): Db =>
     this.client.db(
       `${this.prefix}_${this.#options.sharedDatabase.includes(service) ? SHARED : service}`,
     );
 
-  /** Starts a process and waits for its broker. It logs to `{dataDir}/{prefix}-{name}.log`. */
+  /** Starts a node as a child process, and waits until it is ready. Its log is `{dataDir}/{prefix}-{name}.log`. */
   async start(name: string, options: NodeOptions): Promise<FaultNode> {
     const { MONGO_URL } = this.world.env;
     const AMQP_URL = this.#nodesAmqpUrl();
     const env = {
-      ...SETTINGS,
+      ...NODE_SETTINGS,
       FAULT_DOMAIN: this.#options.domain,
       FAULT_SHARED_DATABASE: this.#options.sharedDatabase.join(","),
       DB_PREFIX: this.prefix,
@@ -194,7 +209,10 @@ export class Lab {
     return amqpHosts ? AMQP_URL.replace(new URL(AMQP_URL).host, amqpHosts) : AMQP_URL;
   }
 
-  /** Joins the cluster as a node without services, like the operators' shell, until the lab closes. */
+  /**
+   * Starts a Moleculer broker without services, which can call actions like the operators' shell. It stops when the lab
+   * closes.
+   */
   operator(): Promise<ServiceBroker> {
     const transporter = createTransporter(this.world.env) as never;
     return this.world.startBroker({
@@ -208,18 +226,22 @@ export class Lab {
     return this.#nodes;
   }
 
-  /** Calls `write` at a fixed rate, until it is stopped or the lab closes. */
+  /** Calls `write` at a fixed rate, until the returned load is stopped or the lab closes. */
   load(perSecond: number, write: () => Promise<unknown>): Load {
-    // A shared machine may not manage the rate, and writes would pile up until they time out.
-    const mostOpen = this.#options.patience > 1 ? perSecond : Number.POSITIVE_INFINITY;
-    const load = new Load(perSecond, write, mostOpen);
+    // A machine that also runs other tests may not keep up with the rate. The writes in flight are limited there,
+    // because they would otherwise pile up until they time out.
+    const maxInFlight = this.#options.patience > 1 ? perSecond : Number.POSITIVE_INFINITY;
+    const load = new Load(perSecond, write, maxInFlight);
     this.#loads.push(load);
     return load;
   }
 
-  /** Reports a measurement against a limit that the design guarantees. The scenario fails if the limit is violated. */
+  /**
+   * Records a measurement with the limits that the design guarantees. If the value is outside the limits, the scenario
+   * continues, but fails at the end.
+   */
   promise(
-    what: string,
+    description: string,
     value: number,
     unit: string,
     limit: { atMost?: number; atLeast?: number },
@@ -227,7 +249,7 @@ export class Lab {
     const { atMost = Number.POSITIVE_INFINITY, atLeast = Number.NEGATIVE_INFINITY } =
       limit;
     this.promises.push({
-      what,
+      what: description,
       value,
       unit,
       ...limit,
@@ -235,22 +257,25 @@ export class Lab {
     });
   }
 
-  /** An independent queue that gets a copy of every event from now on; counted by `check`. Not for unroutable events. */
-  async tapWire(): Promise<Wire> {
-    this.#wire = await Wire.open(this.world.env.AMQP_URL);
-    this.#beforeWire = (await this.rows())
+  /**
+   * Binds an extra queue to all events, so that `check` can count how often each event was published. Don't use it to
+   * test unroutable events, because the extra queue makes every event routable.
+   */
+  async tapWire(): Promise<WireTap> {
+    this.#wireTap = await WireTap.open(this.world.env.AMQP_URL);
+    this.#publishedBeforeTap = (await this.rows())
       .filter(({ published }) => published)
       .map(({ eventId }) => [eventId, 1]);
-    return this.#wire;
+    return this.#wireTap;
   }
 
   /**
-   * Starts all of the product's services in one process, which restarts if it dies. Until the lab closes, simulated
-   * users file tickets, pay for court bookings and hire a provider.
+   * Starts all services of the product except the relay in one node, which is restarted if it dies. Until the lab
+   * closes, simulated users file tickets, pay for court bookings and hire a tradesperson.
    */
   async addProduct(): Promise<{ readonly told: string }> {
     const services = allServices.filter((name) => name !== "relay");
-    const [home, relay] = await Promise.all([
+    const [productNode, relay] = await Promise.all([
       this.start("home", {
         services,
         restart: true,
@@ -258,239 +283,282 @@ export class Lab {
       }),
       this.start("settling", { services: ["relay"] }),
     ]);
-    const settled = await settle(new Rest(home.url));
-    const urlOf = (): string => home.url;
-    const inhabitants = [
-      this.addResident(settled, urlOf),
-      this.addGuest(settled, urlOf),
-      this.addDealer(settled, urlOf),
+    const fixture = await createFixture(new Rest(productNode.url));
+    const getUrl = (): string => productNode.url;
+    const users = [
+      this.addResident(fixture, getUrl),
+      this.addGuest(fixture, getUrl),
+      this.addDealer(fixture, getUrl),
     ];
     await relay.stop();
     return {
       get told() {
-        return inhabitants.map(({ told }) => told).join("; ");
+        return users.map(({ told: summary }) => summary).join("; ");
       },
     };
   }
 
-  addResident(settled: Settled, urlOf: () => string): Resident {
-    const resident = new Resident(this.ledger, settled, urlOf);
-    this.#inhabitants.push(resident);
+  addResident(fixture: BuildingFixture, getUrl: () => string): Resident {
+    const resident = new Resident(this.ledger, fixture, getUrl);
+    this.#users.push(resident);
     return resident;
   }
 
-  /** Starts a sandbox payment provider until the lab closes. `paidAt` configures a node to use it. */
+  /**
+   * Starts a simulated payment provider, which runs until the lab closes. A node needs its address in its settings to
+   * use it.
+   */
   async openSandbox(host = "127.0.0.1"): Promise<Sandbox> {
     this.#sandbox = await startSandbox({ host, secret: SECRET, lateMs: 500 });
-    // Caps the webhook backoff, which would otherwise reach a minute after an outage.
+    // Limits the delay between webhook retries, which would otherwise grow to a minute during an outage.
     this.#sandbox.webhooks.longestPauseMs = 2_000;
     return this.#sandbox;
   }
 
-  /** Requires `openSandbox` first. */
-  addGuest(settled: Settled, urlOf: () => string): Guest {
+  /** Adds a simulated user who books a sports court and pays for it. Call `openSandbox` first. */
+  addGuest(fixture: BuildingFixture, getUrl: () => string): CourtBooker {
     if (!this.#sandbox) throw new Error("Nobody can pay: open the sandbox first.");
-    this.#sandbox.webhooks.url = webhooksOf({ url: urlOf() });
-    const guest = new Guest(this.#sandbox, settled, urlOf);
-    this.#inhabitants.push(guest);
-    return guest;
+    this.#sandbox.webhooks.url = webhooksOf({ url: getUrl() });
+    const booker = new CourtBooker(this.#sandbox, fixture, getUrl);
+    this.#users.push(booker);
+    return booker;
   }
 
-  /** Requires `addGuest` first, which sets the sandbox's webhook URL. */
-  addDealer(settled: Settled, urlOf: () => string): Dealer {
-    const dealer = new Dealer(settled, urlOf);
-    this.#inhabitants.push(dealer);
-    return dealer;
+  /**
+   * Adds a simulated user who hires a tradesperson. Call `addCourtBooker` first, because it sets the URL for payment
+   * webhooks.
+   */
+  addDealer(fixture: BuildingFixture, getUrl: () => string): QuoteCustomer {
+    const customer = new QuoteCustomer(fixture, getUrl);
+    this.#users.push(customer);
+    return customer;
   }
 
-  /** Requires `addGuest` first, and the id from `planFees`. */
-  addTreasurer(settled: Settled, planId: string, urlOf: () => string): Treasurer {
-    this.#treasurer = new Treasurer(settled, planId, urlOf);
-    this.#inhabitants.push(this.#treasurer);
+  /**
+   * Adds a simulated manager who charges the fee plan `planId` and records payments. Call `addCourtBooker` first,
+   * because it sets the URL for payment webhooks.
+   */
+  addTreasurer(
+    fixture: BuildingFixture,
+    planId: string,
+    getUrl: () => string,
+  ): Treasurer {
+    this.#treasurer = new Treasurer(fixture, planId, getUrl);
+    this.#users.push(this.#treasurer);
     return this.#treasurer;
   }
 
-  /** Checks I5 now: every unpublished row must come after the saved resume token. */
+  /**
+   * Checks that the relay's saved resume token has not passed any unpublished outbox row (invariant I5). Violations are
+   * stored, and `check` reports them at the end.
+   */
   async checkToken(): Promise<void> {
-    this.#tokens.push(
-      ...(await tokenFindings(this.client, this.database, this.contracts)),
+    this.#tokenFindings.push(
+      ...(await findRowsPassedByToken(this.client, this.database, this.contracts)),
     );
   }
 
   async rows(): Promise<RowFacts[]> {
     const rows = await readRows(this.database, this.contracts);
-    // Deduplicates, because services that share a database also share an outbox.
+    // Removes duplicates, because the outbox of services that share a database is read once for each of them.
     return [...new Map(rows.map((row) => [row.id, row])).values()];
   }
   async consumers(rows: readonly RowFacts[]): Promise<ConsumerFacts[]> {
-    const consuming = this.contracts.filter(({ consumes }) => consumes.length > 0);
+    const consumerContracts = this.contracts.filter(
+      ({ consumes }) => consumes.length > 0,
+    );
     return Promise.all(
-      consuming.map((contract) => readConsumer(this.database, contract, rows)),
+      consumerContracts.map((contract) => readConsumer(this.database, contract, rows)),
     );
   }
 
-  /** RabbitMQ's management API. */
+  /** Sends a request to RabbitMQ's management API. */
   management(method: string, path: string, body?: object): ReturnType<typeof management> {
     return management(method, path, body, this.#addresses);
   }
 
-  /** Messages (ready and unacked) in every queue of the world. */
+  /** Returns the number of ready and unacknowledged messages in each of the services' queues. */
   async queues(): Promise<{ name: string; messages: number }[]> {
-    const known = topologyOf(this.registry).queues.map(({ name }) => name);
-    const found: {
+    const queueNames = topologyOf(this.registry).queues.map(({ name }) => name);
+    const queues: {
       name: string;
       messages?: number;
     }[] = await (this.#options.own?.listQueues?.(this.vhost) ??
       this.management("GET", `/api/queues/${this.vhost}?columns=name,messages`));
-    return found
-      .filter(({ name }) => known.includes(name))
+    return queues
+      .filter(({ name }) => queueNames.includes(name))
       .map(({ name, messages = Number.NaN }) => ({ name, messages }));
   }
 
   async dueJobs(): Promise<{ service: string; id: string }[]> {
-    const all = await Promise.all(
+    const jobsByService = await Promise.all(
       this.contracts.map(async ({ service }) => {
-        const due = await this.database(service)
+        const dueJobs = await this.database(service)
           .collection(JOBS)
           .find({ dueAt: { $lte: new Date() } })
           .toArray();
-        return due.map(({ _id }) => ({ service, id: String(_id) }));
+        return dueJobs.map(({ _id }) => ({ service, id: String(_id) }));
       }),
     );
-    return all.flat();
+    return jobsByService.flat();
   }
 
   /**
-   * Pauses the simulated users and waits for quiescence: all rows published, every event handled or dead-lettered by
-   * every consumer, queues empty, and no job due.
-   * @returns false on timeout; the checker then reports what is pending
+   * Pauses the simulated users, and waits until the system is quiet. That means that all outbox rows are published,
+   * every consumer has handled or dead-lettered its events, the queues are empty, and no job is due.
+   * @returns false on timeout, in which case the checker later reports the pending work
    */
   quiet(deadlineMs: number): Promise<boolean> {
-    return this.#quietBy(performance.now() + deadlineMs * this.#options.patience);
+    return this.#waitForQuietUntil(
+      performance.now() + deadlineMs * this.#options.patience,
+    );
   }
 
-  async #quietBy(deadline: number): Promise<boolean> {
-    const left = (): number => Math.max(0, deadline - performance.now());
-    const isEnded = this.#watchEnds();
-    for (const inhabitant of this.#inhabitants) inhabitant.hold();
+  async #waitForQuietUntil(deadline: number): Promise<boolean> {
+    const remainingMs = (): number => Math.max(0, deadline - performance.now());
+    const areEventsProcessed = this.#createProcessedCheck();
+    for (const user of this.#users) user.hold();
     try {
-      await waitFor(() => this.#inhabitants.every(({ isBusy }) => !isBusy), {
-        deadlineMs: left(),
+      await waitFor(() => this.#users.every(({ isBusy }) => !isBusy), {
+        deadlineMs: remainingMs(),
         message: "the inhabitants' answers",
       });
-      await waitFor(isEnded, {
-        deadlineMs: left(),
+      await waitFor(areEventsProcessed, {
+        deadlineMs: remainingMs(),
         message: "all events at their end",
         everyMs: 200,
       });
-      let looks = 0;
-      const still = async (): Promise<boolean> => {
-        looks = (await this.#isEmpty()) && (await isEnded()) ? looks + 1 : 0;
-        return looks === STILL_LOOKS;
+      let idlePolls = 0;
+      const hasStayedIdle = async (): Promise<boolean> => {
+        idlePolls =
+          (await this.#hasNoQueuedWork()) && (await areEventsProcessed())
+            ? idlePolls + 1
+            : 0;
+        return idlePolls === REQUIRED_IDLE_POLLS;
       };
-      await waitFor(still, {
-        deadlineMs: left(),
+      await waitFor(hasStayedIdle, {
+        deadlineMs: remainingMs(),
         message: "empty queues and no job",
-        everyMs: LOOK_MS,
+        everyMs: POLL_INTERVAL_MS,
       });
       return true;
     } catch {
       return false;
     } finally {
-      for (const inhabitant of this.#inhabitants) inhabitant.goOn();
+      for (const user of this.#users) user.goOn();
     }
   }
 
-  /** Like `quiet`. @throws Error that names what is still moving */
+  /**
+   * Waits until the system has no work in progress.
+   * @throws an error that describes the pending work, if the wait times out
+   */
   async mustBeQuiet(deadlineMs: number): Promise<void> {
     if (await this.quiet(deadlineMs)) return;
     const seconds = (deadlineMs * this.#options.patience) / 1_000;
     throw new Error(`Not quiet after ${seconds} s: ${await this.moving()}`);
   }
 
-  /** An event that has ended stays so. The rows, of which there may be 200,000, are read again only when their number changes. */
-  #watchEnds(): () => Promise<boolean> {
+  /**
+   * Returns a function that checks whether all events are published and consumed. There may be 200,000 outbox rows, and
+   * a consumed event stays consumed. So after one success, the function reads the rows again only if their number has
+   * changed.
+   */
+  #createProcessedCheck(): () => Promise<boolean> {
     const databases = this.contracts.map(({ service }) => this.database(service));
     const countRows = (db: Db): Promise<number> =>
       db.collection(OUTBOX).countDocuments({ fence: { $ne: true } });
-    let endedWith: string | undefined;
+    let processedCounts: string | undefined;
     return async () => {
-      const open = await Promise.all(databases.map(countUnpublished));
-      if (open.some((count) => count > 0)) return false;
+      const unpublishedCounts = await Promise.all(databases.map(countUnpublished));
+      if (unpublishedCounts.some((count) => count > 0)) return false;
       const counts = (await Promise.all(databases.map(countRows))).join();
-      if (counts !== endedWith && (await this.#isConsumed())) endedWith = counts;
-      return counts === endedWith;
+      if (counts !== processedCounts && (await this.#areEventsConsumed()))
+        processedCounts = counts;
+      return counts === processedCounts;
     };
   }
 
-  async #isConsumed(): Promise<boolean> {
+  async #areEventsConsumed(): Promise<boolean> {
     const rows = await this.rows();
     return areConsumed(rows, await this.consumers(rows));
   }
 
-  async #isEmpty(): Promise<boolean> {
+  async #hasNoQueuedWork(): Promise<boolean> {
     const [queues, jobs] = await Promise.all([this.queues(), this.dueJobs()]);
     return jobs.length === 0 && areEmpty(queues);
   }
 
-  /** Describes the work that `quiet` is still waiting for, in one line. */
+  /** Describes the work that `waitForQuiet` is still waiting for, in one line. */
   async moving(): Promise<string> {
     const [queues, jobs, rows] = await Promise.all([
       this.queues(),
       this.dueJobs(),
       this.rows(),
     ]);
-    return this.#movingIn({ queues, jobs, rows, consumers: await this.consumers(rows) });
+    return this.#formatPendingWork({
+      queues,
+      jobs,
+      rows,
+      consumers: await this.consumers(rows),
+    });
   }
 
-  #movingIn({ queues, jobs, rows, consumers }: Work): string {
-    const unpublished = rows.filter(({ published }) => !published).length;
-    const open = consumers.map((one) => `${one.name} ${openFor(one, rows)}`);
-    const full = queues
+  #formatPendingWork({ queues, jobs, rows, consumers }: WorkState): string {
+    const unpublishedCount = rows.filter(({ published }) => !published).length;
+    const consumerBacklogs = consumers.map(
+      (consumer) => `${consumer.name} ${countUnconsumed(consumer, rows)}`,
+    );
+    const queueDepths = queues
       .filter(({ messages }) => messages > 0)
       .map(({ name, messages }) => `${name} ${messages}`);
-    const busy = this.#inhabitants.filter(({ isBusy }) => isBusy).length;
-    const waiting = Object.entries(
+    const busyUserCount = this.#users.filter(({ isBusy }) => isBusy).length;
+    const jobsByKind = Object.entries(
       Object.groupBy(jobs, ({ service, id }) => `${service} ${id.split("/", 1)[0]}`),
     );
-    const due = waiting.map(([kind, some]) => `${kind} ${some?.length}`);
-    const list = (things: readonly string[]): string => things.join(", ") || "none";
-    return `${busy} inhabitants wait for answers, ${unpublished} rows unpublished; open: ${list(open)}; queues: ${list(full)}; jobs: ${list(due)}`;
+    const jobCounts = jobsByKind.map(
+      ([kind, jobsOfKind]) => `${kind} ${jobsOfKind?.length}`,
+    );
+    const formatList = (items: readonly string[]): string => items.join(", ") || "none";
+    return `${busyUserCount} inhabitants wait for answers, ${unpublishedCount} rows unpublished; open: ${formatList(consumerBacklogs)}; queues: ${formatList(queueDepths)}; jobs: ${formatList(jobCounts)}`;
   }
 
-  /** Waits for quiet, then compares everything with the ledger. */
+  /**
+   * Stops the load and waits until all work is done. It then runs the checker, which compares the recorded writes with
+   * the databases and queues.
+   */
   async check(deadlineMs = 60_000): Promise<Verdict> {
-    await Promise.all([...this.#loads, ...this.#inhabitants].map((one) => one.stop()));
+    await Promise.all([...this.#loads, ...this.#users].map((source) => source.stop()));
     const deadline = performance.now() + deadlineMs * this.#options.patience;
-    const { isQuiet, work } = await readAtRest(
-      () => this.#quietBy(deadline),
+    const { isQuiet, work } = await readWhenQuiet(
+      () => this.#waitForQuietUntil(deadline),
       () => this.#readWork(deadline),
       () => countRows(this.database, this.contracts),
     );
-    const wire = this.#wire
-      ? new Map([...this.#beforeWire, ...(await this.#wire.counts())])
+    const wire = this.#wireTap
+      ? new Map([...this.#publishedBeforeTap, ...(await this.#wireTap.counts())])
       : null;
-    const books = this.#sandbox ? await this.#readMoney() : [];
+    const bookErrors = this.#sandbox ? await this.#checkMoney() : [];
     const snapshot = {
       writes: this.ledger.writes,
       ...work,
       wire,
-      tokens: this.#tokens,
-      books,
+      tokens: this.#tokenFindings,
+      books: bookErrors,
     };
     return isQuiet
-      ? check(snapshot)
-      : { ...check(snapshot), moving: this.#movingIn(snapshot) };
+      ? checkSnapshot(snapshot)
+      : { ...checkSnapshot(snapshot), moving: this.#formatPendingWork(snapshot) };
   }
 
-  async #readWork(deadline: number): Promise<Work> {
-    const queues = await this.#queuesAtLast(deadline);
+  async #readWork(deadline: number): Promise<WorkState> {
+    const queues = await this.#readFinalQueueDepths(deadline);
     const rows = await this.rows();
     const [consumers, jobs] = await Promise.all([this.consumers(rows), this.dueJobs()]);
     return { queues, rows, consumers, jobs };
   }
 
-  async #readMoney(): Promise<string[]> {
+  async #checkMoney(): Promise<string[]> {
     const [billing, booking, marketplace] = [
       this.database("billing"),
       this.database("booking"),
@@ -498,22 +566,30 @@ export class Lab {
     ];
     return [
       ...(await readBooks(billing, booking)),
-      ...(await readDeals(billing, marketplace)),
+      ...(await checkDeals(billing, marketplace)),
       ...((await this.#treasurer?.faults(billing)) ?? []),
     ];
   }
 
-  /** Reads the final queue depths. It first waits out stale samples, then polls until the queues are empty or time is up. */
-  async #queuesAtLast(deadline: number): Promise<{ name: string; messages: number }[]> {
-    await delay(FIGURES_AGE_MS);
+  /**
+   * Polls the queue depths until all queues are empty or the deadline has passed. It first waits until RabbitMQ's
+   * statistics are up to date.
+   */
+  async #readFinalQueueDepths(
+    deadline: number,
+  ): Promise<{ name: string; messages: number }[]> {
+    await delay(MAX_QUEUE_STATS_AGE_MS);
     for (;;) {
       const queues = await this.queues();
       if (areEmpty(queues) || performance.now() > deadline) return queues;
-      await delay(LOOK_MS);
+      await delay(POLL_INTERVAL_MS);
     }
   }
 
-  /** A bare channel, for messages that no relay sends; close the connection when done. */
+  /**
+   * Opens an AMQP channel, so that a scenario can send messages without the relay. Call the returned `close`
+   * afterwards.
+   */
   async channel(): Promise<{ channel: amqp.ConfirmChannel; close: () => Promise<void> }> {
     const connection = await amqp.connect(this.world.env.AMQP_URL, { noDelay: true });
     return {
@@ -522,14 +598,14 @@ export class Lab {
     };
   }
 
-  /** Ends every process and deletes vhost and databases. */
+  /** Kills all nodes, and deletes the lab's vhost and databases. */
   async close(): Promise<void> {
-    const leaving = this.#inhabitants.map((inhabitant) => inhabitant.stop(0));
+    const stoppingUsers = this.#users.map((user) => user.stop(0));
     await Promise.all(this.#loads.map((load) => load.stop()));
     await Promise.all(this.#nodes.map((node) => node.end()));
-    await Promise.all(leaving);
+    await Promise.all(stoppingUsers);
     await this.#sandbox?.close();
-    await this.#wire?.close();
+    await this.#wireTap?.close();
     await this.world.dispose().finally(() => this.#options.own?.stop());
   }
 }

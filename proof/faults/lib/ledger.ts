@@ -1,34 +1,40 @@
-/** Records every write that a scenario requested, in a file of the runner outside the system under test. */
+/**
+ * Records every write that a scenario has sent, in memory and in a file outside the system under test. The checker
+ * later compares these records with the databases.
+ */
 import { appendFileSync } from "node:fs";
 
-/** `accepted`: HTTP 2xx, or a committed transaction. `uncertain`: no response, or 5xx. `refused`: 4xx. */
+/**
+ * A write is `accepted` after HTTP 2xx or a commit, and `refused` after 4xx. It is `uncertain` after 5xx or without a
+ * response.
+ */
 export type WriteState = "accepted" | "uncertain" | "refused";
 
 export interface Write {
-  /** Service that owns the outbox. */
+  /** The service whose outbox gets the event. */
   owner: string;
   eventType: string;
   state: WriteState;
-  /** Set for an accepted write. */
+  /** The event's id, if the write was accepted and the writer has learned the id. */
   eventId?: string;
-  /** The aggregate's id, for responses that don't include the eventId. */
+  /** The id of the created object, such as a ticket. It identifies the event if the response has no event id. */
   aggregateId?: string;
-  /** The `n` of a probe's payload, used to find the row of an uncertain write. */
+  /** The sequence number in the event's payload. It identifies the event if the write got no response. */
   n?: number;
 }
 
-export class Ledger {
+export class WriteLog {
   readonly #file: string;
   readonly #writes: Write[] = [];
-  #next = 1;
+  #nextNumber = 1;
 
   constructor(file: string) {
     this.#file = file;
   }
 
-  /** A number that no other write of this world has. */
+  /** Returns a sequence number that no other write of this scenario has. */
   nextNumber(): number {
-    return this.#next++;
+    return this.#nextNumber++;
   }
 
   record(write: Write): void {
@@ -37,14 +43,16 @@ export class Ledger {
   }
 
   /**
-   * Records a restore. `begun` and `ended` are the write counts at the start and end of the backup: writes between them
-   * become uncertain, and later ones must be gone.
+   * Updates the writes' states after the databases were restored from a backup. Writes that were made during the backup
+   * become `uncertain`. Later writes become `refused`, because they must be gone. `begun` and `ended` are the numbers
+   * of recorded writes at the start and at the end of the backup.
    */
   restored({ begun, ended }: { begun: number; ended: number }): void {
-    const taken = (place: number): WriteState =>
-      place < ended ? "uncertain" : "refused";
-    for (const [place, write] of this.#writes.entries())
-      if (place >= begun && write.state !== "refused") write.state = taken(place);
+    const stateAfterRestore = (index: number): WriteState =>
+      index < ended ? "uncertain" : "refused";
+    for (const [index, write] of this.#writes.entries())
+      if (index >= begun && write.state !== "refused")
+        write.state = stateAfterRestore(index);
     appendFileSync(this.#file, `${JSON.stringify({ restored: { begun, ended } })}\n`);
   }
 

@@ -3,19 +3,22 @@ import { waitFor } from "../../world/waits.ts";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 import type { Lab } from "./lab.ts";
 
-/** Waits for alpha's dead letter of this event. */
-export const deadLetterOf = (
+/** Waits until the test consumer `alpha` has a dead letter for this event, and returns the dead letter. */
+export const waitForDeadLetter = (
   lab: Lab,
   eventId: string,
   deadlineMs: number,
 ): Promise<DeadLetter> =>
   waitFor(
     () => lab.database("alpha").collection<DeadLetter>(DEAD_LETTERS).findOne({ eventId }),
-    { deadlineMs: deadlineMs, message: `the dead letter of ${eventId}` },
+    { deadlineMs, message: `the dead letter of ${eventId}` },
   );
 
-/** The longest latency from commit to effect among alpha's handled events, in seconds. */
-export async function slowestNeighbour(lab: Lab): Promise<number> {
+/**
+ * Returns the longest time in seconds from writing an event until the test consumer `alpha` handled it. This shows how
+ * much a poison message has delayed the other events.
+ */
+export async function measureMaxLatency(lab: Lab): Promise<number> {
   const effects = await lab
     .database("alpha")
     .collection<EffectDoc>(EFFECTS)
@@ -26,9 +29,12 @@ export async function slowestNeighbour(lab: Lab): Promise<number> {
     .collection<{ _id: string; timestamp: Date }>("outbox")
     .find()
     .toArray();
-  const written = new Map(rows.map(({ _id, timestamp }) => [_id, timestamp.getTime()]));
-  const lags = effects.map(
-    ({ eventId, at }) => at.getTime() - (written.get(eventId) ?? at.getTime()),
+  const writeTimes = new Map(
+    rows.map(({ _id, timestamp }) => [_id, timestamp.getTime()]),
   );
-  return Math.max(0, ...lags) / 1_000;
+  const latencies = effects.map(
+    ({ eventId, at: handledAt }) =>
+      handledAt.getTime() - (writeTimes.get(eventId) ?? handledAt.getTime()),
+  );
+  return Math.max(0, ...latencies) / 1_000;
 }

@@ -1,4 +1,7 @@
-/** A RabbitMQ cluster of three nodes on loopback: own epmd, one cookie, quorum queues with a member on every node. */
+/**
+ * Runs a RabbitMQ cluster on localhost, by default with three nodes. The nodes share an Erlang cookie and a dedicated
+ * epmd (Erlang's port mapper), and every quorum queue has a member on each node.
+ */
 import { randomBytes } from "node:crypto";
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -20,13 +23,13 @@ import type { OwnServers } from "./scenario.ts";
 
 export interface RabbitClusterOptions {
   dataDir: string;
-  /** Where unpacked programs are kept. */
+  /** The folder for the unpacked server programs. */
   binDir: string;
   nodes?: number;
 }
 
-const READY_MS = 120_000;
-const EPMD_STOP_MS = 2_000;
+const READY_TIMEOUT_MS = 120_000;
+const EPMD_STOP_TIMEOUT_MS = 2_000;
 
 export class RabbitNode {
   readonly spec: RabbitNodeSpec;
@@ -35,19 +38,22 @@ export class RabbitNode {
     this.spec = spec;
   }
 
-  /** Waits until the node has fully booted, because a vhost created earlier would never start on it. */
+  /**
+   * Starts the node and waits until it has fully booted, because a vhost that is created earlier would never start on
+   * it.
+   */
   async start(): Promise<void> {
     this.#pid = pidOf(spawnRabbit(this.spec));
     await rabbitReady(this.spec, this.#pid);
     await this.ctl("await_startup");
   }
-  /** SIGKILL of the whole process group: the Erlang VM and its helpers. */
+  /** Sends SIGKILL to the node's whole process group, which is the Erlang VM and its helper processes. */
   async kill(): Promise<void> {
     if (this.#pid === 0) return;
     signal(-this.#pid, "SIGKILL");
     await waitFor(() => !isAlive(this.#pid), { message: "the end of RabbitMQ" });
   }
-  /** Sends SIGSTOP: the process keeps its connections but stops responding. */
+  /** Freezes the node with SIGSTOP, so that it keeps its connections but stops responding. */
   hang(): void {
     signal(-this.#pid, "SIGSTOP");
   }
@@ -59,16 +65,16 @@ export class RabbitNode {
     return rabbitmqctl(this.spec, args);
   }
 
-  /** The management API of this node. */
+  /** Sends a GET request to this node's management API, and returns the parsed response. */
   async api<T>(path: string): Promise<T> {
     const { ports, password } = this.spec;
     const authorization = `Basic ${Buffer.from(`${RABBIT_USER}:${password}`).toString("base64")}`;
-    const answer = await fetch(`http://127.0.0.1:${ports.management}/api${path}`, {
+    const response = await fetch(`http://127.0.0.1:${ports.management}/api${path}`, {
       headers: { authorization },
       signal: AbortSignal.timeout(5_000),
     });
-    if (!answer.ok) throw new Error(`${path}: ${answer.status}`);
-    return (await answer.json()) as T;
+    if (!response.ok) throw new Error(`${path}: ${response.status}`);
+    return (await response.json()) as T;
   }
 }
 
@@ -83,12 +89,12 @@ export class RabbitCluster {
     binDir,
     nodes: count = 3,
   }: RabbitClusterOptions): Promise<RabbitCluster> {
-    const cluster = new RabbitCluster(await specs(dataDir, binDir, count));
-    const [first, ...others] = cluster.nodes;
+    const cluster = new RabbitCluster(await prepareNodes(dataDir, binDir, count));
+    const [firstNode, ...otherNodes] = cluster.nodes;
     try {
       // The first node forms the cluster, which the others then join.
-      await first?.start();
-      await Promise.all(others.map((node) => node.start()));
+      await firstNode?.start();
+      await Promise.all(otherNodes.map((node) => node.start()));
       await cluster.healthy();
     } catch (error) {
       await cluster.stop();
@@ -97,12 +103,15 @@ export class RabbitCluster {
     return cluster;
   }
 
-  /** The first node's address. */
+  /** The AMQP URL of the first node. */
   get url(): string {
     const { password, ports } = (this.nodes[0] as RabbitNode).spec;
     return `amqp://${RABBIT_USER}:${password}@127.0.0.1:${ports.amqp}`;
   }
-  /** Processes get all hosts. The runner uses only the first node, so it must not query while that node is down. */
+  /**
+   * The cluster's addresses. The processes under test get all hosts in `amqpHosts`. The test itself uses only the first
+   * node, so it must not query RabbitMQ while that node is down.
+   */
   get addresses(): Required<Pick<OwnServers, "amqpUrl" | "amqpHosts" | "managementUrl">> {
     const ports = this.nodes.map(({ spec }) => spec.ports);
     return {
@@ -112,46 +121,48 @@ export class RabbitCluster {
     };
   }
 
-  /** The leader of a quorum queue, as reported by any live node. */
+  /** Returns the node that leads a quorum queue, according to the first node that responds. */
   async leaderOf(vhost: string, queue: string): Promise<RabbitNode> {
     const path = `/queues/${encodeURIComponent(vhost)}/${encodeURIComponent(queue)}`;
-    const { leader } = await (await this.#living()).api<{ leader: string }>(path);
+    const { leader } = await (await this.#findLiveNode()).api<{ leader: string }>(path);
     const node = this.nodes.find(({ spec }) => spec.name === leader);
     if (!node) throw new Error(`${queue} is led by ${leader}, which is none of ours`);
     return node;
   }
 
-  /** Waits until every node runs and knows all others. */
+  /** Waits until the management API reports all nodes as running. */
   async healthy(): Promise<void> {
     const isComplete = async (): Promise<boolean> => {
-      const nodes = await (await this.#living())
+      const nodes = await (await this.#findLiveNode())
         .api<{ running: boolean }[]>("/nodes")
         .catch(() => []);
       return nodes.filter(({ running }) => running).length === this.nodes.length;
     };
     const message = "a complete RabbitMQ cluster; see its logs";
-    await waitFor(isComplete, { deadlineMs: READY_MS, message, everyMs: 200 });
+    await waitFor(isComplete, { deadlineMs: READY_TIMEOUT_MS, message, everyMs: 200 });
   }
 
   async stop(): Promise<void> {
     await Promise.all(this.nodes.map((node) => node.kill()));
-    // The shared epmd is identified by the folder of whichever node started it.
-    await Promise.all(this.nodes.map(({ spec }) => stopLeftOver(spec.dir, EPMD_STOP_MS)));
+    // Stops the shared epmd. It is found by the folder of the node that started it, so every node's folder is tried.
+    await Promise.all(
+      this.nodes.map(({ spec }) => stopLeftOver(spec.dir, EPMD_STOP_TIMEOUT_MS)),
+    );
   }
 
-  async #living(): Promise<RabbitNode> {
+  async #findLiveNode(): Promise<RabbitNode> {
     for (const node of this.nodes) {
-      const answers = await node.api("/overview").then(
+      const isResponding = await node.api("/overview").then(
         () => true,
         () => false,
       );
-      if (answers) return node;
+      if (isResponding) return node;
     }
     throw new Error("No node of the cluster answers.");
   }
 }
 
-async function specs(
+async function prepareNodes(
   dataDir: string,
   binDir: string,
   count: number,
@@ -160,9 +171,12 @@ async function specs(
   const password = randomBytes(18).toString("hex");
   const cookie = randomBytes(20).toString("hex").toUpperCase();
   const epmd = await freePort(4_500);
-  const names = Array.from({ length: count }, (_, at) => `residents-${at}@localhost`);
-  // The first node seeks no peers, because RabbitMQ 4 would wait minutes for them.
-  const settingsOf = (name: string): string[] => [
+  const names = Array.from(
+    { length: count },
+    (_, index) => `residents-${index}@localhost`,
+  );
+  // The first node gets no peer discovery, because RabbitMQ 4 would wait minutes for peers that have not started yet.
+  const buildSettings = (name: string): string[] => [
     "collect_statistics_interval = 500",
     ...(name === names[0]
       ? []
@@ -172,29 +186,29 @@ async function specs(
           `cluster_formation.classic_config.nodes.2 = ${name}`,
         ]),
   ];
-  const taken: number[] = [epmd];
-  const free = async (wanted: number): Promise<number> => {
-    const port = await freePort(wanted, taken);
-    taken.push(port);
+  const usedPorts: number[] = [epmd];
+  const reservePort = async (preferredPort: number): Promise<number> => {
+    const port = await freePort(preferredPort, usedPorts);
+    usedPorts.push(port);
     return port;
   };
   const nodes: RabbitNode[] = [];
-  for (const [at, name] of names.entries()) {
-    const dir = join(dataDir, `rabbitmq-${at}`);
+  for (const [index, name] of names.entries()) {
+    const dir = join(dataDir, `rabbitmq-${index}`);
     const ports = {
-      amqp: await free(5_850),
-      management: await free(15_850),
-      distribution: await free(25_850),
+      amqp: await reservePort(5_850),
+      management: await reservePort(15_850),
+      distribution: await reservePort(25_850),
       epmd,
     };
     const spec = {
       rabbit,
       dir,
-      log: join(dataDir, `rabbitmq-${at}.log`),
+      log: join(dataDir, `rabbitmq-${index}.log`),
       name,
       ports,
       password,
-      settings: settingsOf(name),
+      settings: buildSettings(name),
     };
     writeRabbitFiles(spec);
     writeCookie(dir, cookie);

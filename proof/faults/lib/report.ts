@@ -1,33 +1,37 @@
-/** Keeps the results of scenarios, chaos runs and mutants in proof/faults/results.json, and writes docs/contributors/faults.md from them. */
+/**
+ * Stores the results of scenarios, chaos runs and mutants in proof/faults/results.json, and generates
+ * docs/contributors/faults.md from that file.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { machine } from "../../world/figures.ts";
 import { nameRelease } from "../../world/releases.ts";
 import { ROOT } from "../../world/root.ts";
-import type { KeptPromise, Result } from "./scenario.ts";
+import type { Measurement, Result } from "./scenario.ts";
 
 export interface ChaosResult {
   seed: number;
   minutes: number;
-  /** Mean time between two faults. */
+  /** The mean time between two faults, in milliseconds. */
   everyMs: number;
-  /** Fault counts by kind. */
+  /** The number of injected faults of each kind. */
   faults: Record<string, number>;
   kills: number;
-  /** A summary of each simulated user's activity. */
+  /** A summary of what the simulated users did, including their bookings and payments as well as their tickets. */
   tickets: string;
   accepted: number;
   events: number;
   restP99Ms: number;
   byStatus: Record<string, number>;
-  /** The logged errors behind 500 responses, with stack traces. */
+  /** The logged errors that caused 500 responses, with their stack traces. */
   unexpected?: string[];
   healedMs: number;
-  /** `lost 0, ...` with what was found. */
+  /** The checker's totals and first findings as text, such as `lost 0, doubled 0, phantom 0, pending 0`. */
   verdict: string;
   passed: boolean;
 }
 
+/** The result of testing with a mutant, which is a bug that was inserted on purpose. */
 export interface MutantResult {
   name: string;
   what: string;
@@ -35,44 +39,44 @@ export interface MutantResult {
   how: string;
 }
 
-/** A result with the commit it was measured at, if that is known. */
-type Dated<T> = T & { commit?: string };
+/** A result with the Git commit that it was measured at, if the commit is known. */
+type WithCommit<T> = T & { commit?: string };
 
 export interface FaultReport {
   machine: ReturnType<typeof machine>;
-  results: Dated<Result>[];
-  chaos: Dated<ChaosResult>[];
-  mutants: Dated<MutantResult>[];
+  results: WithCommit<Result>[];
+  chaos: WithCommit<ChaosResult>[];
+  mutants: WithCommit<MutantResult>[];
 }
 
-type Measured = Partial<Pick<FaultReport, "results" | "chaos" | "mutants">>;
+type NewResults = Partial<Pick<FaultReport, "results" | "chaos" | "mutants">>;
 
-export interface Run {
+export interface RunInfo {
   commit: string;
-  /** False if only some of the scenarios or mutants were asked for. */
+  /** Whether the run covers all scenarios or mutants. It is false if the command line has selected only some. */
   isWhole: boolean;
 }
 
 const JSON_FILE = join(ROOT, "proof/faults/results.json");
-const PAGE = join(ROOT, "docs/contributors/faults.md");
+const PAGE_FILE = join(ROOT, "docs/contributors/faults.md");
 
 export const readReport = (): FaultReport =>
   JSON.parse(readFileSync(JSON_FILE, "utf8")) as FaultReport;
 
-export const writePage = (): void => writeFileSync(PAGE, asPage(readReport()));
+export const writePage = (): void => writeFileSync(PAGE_FILE, renderPage(readReport()));
 
-export function keepReport(measured: Measured, run: Run): void {
-  const old = readReport();
-  const report = withRun(old, measured, run);
-  if (JSON.stringify(report) === JSON.stringify(old)) return;
-  // The rows that this run leaves may be from another processor.
-  const here = machine();
+export function saveReport(newResults: NewResults, run: RunInfo): void {
+  const oldReport = readReport();
+  const report = mergeRun(oldReport, newResults, run);
+  if (JSON.stringify(report) === JSON.stringify(oldReport)) return;
+  // The results that this run doesn't replace may have been measured on another CPU, so the old CPU names are kept.
+  const thisMachine = machine();
   const cpus = new Set([
-    ...(run.isWhole && measured.results ? [] : old.machine.cpu.split(" or ")),
-    here.cpu,
+    ...(run.isWhole && newResults.results ? [] : oldReport.machine.cpu.split(" or ")),
+    thisMachine.cpu,
   ]);
   const text = JSON.stringify(
-    { ...report, machine: { ...here, cpu: [...cpus].join(" or ") } },
+    { ...report, machine: { ...thisMachine, cpu: [...cpus].join(" or ") } },
     null,
     2,
   );
@@ -80,29 +84,42 @@ export function keepReport(measured: Measured, run: Run): void {
   writePage();
 }
 
-/** A whole run drops the results of other commits, and a partial one replaces only what it has measured. Pure. */
-export function withRun(old: FaultReport, measured: Measured, run: Run): FaultReport {
-  function merged<T>(
-    kept: Dated<T>[],
-    added: readonly T[] | undefined,
-    keyOf: (one: T) => string | number,
-  ): Dated<T>[] {
-    if (!added) return [...kept];
-    const current = kept.filter(({ commit }) => !run.isWhole || commit === run.commit);
-    const dated = added.map((one) => ({ ...one, commit: run.commit }));
-    return [...new Map([...current, ...dated].map((one) => [keyOf(one), one])).values()];
+/**
+ * Returns the report with a run's new results added. They replace the old results with the same name or seed. If the
+ * run is complete (`isWhole`), it also removes the results of other commits from the lists that it adds to.
+ */
+export function mergeRun(
+  oldReport: FaultReport,
+  newResults: NewResults,
+  run: RunInfo,
+): FaultReport {
+  function mergeList<T>(
+    oldItems: WithCommit<T>[],
+    newItems: readonly T[] | undefined,
+    getKey: (item: T) => string | number,
+  ): WithCommit<T>[] {
+    if (!newItems) return [...oldItems];
+    const retainedItems = oldItems.filter(
+      ({ commit }) => !run.isWhole || commit === run.commit,
+    );
+    const itemsWithCommit = newItems.map((item) => ({ ...item, commit: run.commit }));
+    return [
+      ...new Map(
+        [...retainedItems, ...itemsWithCommit].map((item) => [getKey(item), item]),
+      ).values(),
+    ];
   }
   return {
-    machine: old.machine,
-    results: merged(old.results, measured.results, ({ name }) => name).sort(
+    machine: oldReport.machine,
+    results: mergeList(oldReport.results, newResults.results, ({ name }) => name).sort(
       (a, b) => a.row - b.row || a.name.localeCompare(b.name),
     ),
-    chaos: merged(old.chaos, measured.chaos, ({ seed }) => seed),
-    mutants: merged(old.mutants, measured.mutants, ({ name }) => name),
+    chaos: mergeList(oldReport.chaos, newResults.chaos, ({ seed }) => seed),
+    mutants: mergeList(oldReport.mutants, newResults.mutants, ({ name }) => name),
   };
 }
 
-const METHOD = `## How a run is checked
+const METHOD_SECTION = `## How a run is checked
 
 A test client sends writes to the system, and keeps its own list of those that were accepted. When the faults have stopped and the system is quiet, a checker
 compares this list with the databases and queues. It checks the [invariants](testing.md#invariants), and counts four types of error:
@@ -117,8 +134,8 @@ compares this list with the databases and queues. It checks the [invariants](tes
 These writes go to small test services. In most scenarios the whole product runs as well: simulated people report tickets, book rooms, pay and hire providers.
 Afterwards, the ledger must account for every cent.`;
 
-/** Pure. */
-export function asPage(report: FaultReport): string {
+/** Returns the Markdown of docs/contributors/faults.md. */
+export function renderPage(report: FaultReport): string {
   const { results, chaos, mutants } = report;
   const blocks = [
     "<!-- Generated by `npm run faults` from proof/faults/results.json. Do not edit. -->",
@@ -126,75 +143,82 @@ export function asPage(report: FaultReport): string {
     summarize(report),
     "These tests kill, freeze and disconnect real processes and servers while they are working. A *scenario* causes one planned fault, and a *chaos run* causes many at random.\n" +
       "A *mutant* is a bug that we insert on purpose, to see whether the tests notice it. The [glossary](glossary.md) explains the other terms.",
-    ...scenarios(results),
-    ...approximations(results),
-    ...chaosRuns(chaos),
-    ...mutantRuns(mutants),
-    METHOD,
-    ...runLog(report),
+    ...renderScenarios(results),
+    ...renderApproximations(results),
+    ...renderChaosRuns(chaos),
+    ...renderMutants(mutants),
+    METHOD_SECTION,
+    ...renderRunLog(report),
   ];
   return `${blocks.join("\n\n")}\n`;
 }
 
-const cell = (text: string): string => text.replaceAll("|", "\\|").replaceAll("\n", " ");
-const line = (cells: readonly string[]): string => `| ${cells.map(cell).join(" | ")} |`;
-const table = (head: readonly string[], rows: readonly string[][]): string =>
-  [line(head), `|${"---|".repeat(head.length)}`, ...rows.map(line)].join("\n");
+const escapeCell = (text: string): string =>
+  text.replaceAll("|", "\\|").replaceAll("\n", " ");
+const formatRow = (cells: readonly string[]): string =>
+  `| ${cells.map(escapeCell).join(" | ")} |`;
+const formatTable = (head: readonly string[], rows: readonly string[][]): string =>
+  [formatRow(head), `|${"---|".repeat(head.length)}`, ...rows.map(formatRow)].join("\n");
 const toVerdict = (passed: boolean): string => (passed ? "passed" : "**FAILED**");
-const count = (value: number): string => value.toLocaleString("en-US");
+const formatCount = (value: number): string => value.toLocaleString("en-US");
 
-function seconds(ms: number | null): string {
+function formatSeconds(ms: number | null): string {
   if (ms === null) return "";
   if (ms < 100) return "< 0.1 s";
   return `${(ms / 1_000).toFixed(ms < 9_950 ? 1 : 0)} s`;
 }
 
-const UNKNOWN = "an unknown commit";
+const UNKNOWN_COMMIT = "an unknown commit";
 
-const listCommits = (results: readonly Dated<object>[]): string =>
-  [...new Set(results.map(({ commit }) => commit ?? UNKNOWN))].join(", ");
+const listCommits = (results: readonly WithCommit<object>[]): string =>
+  [...new Set(results.map(({ commit }) => commit ?? UNKNOWN_COMMIT))].join(", ");
 
-const listReleases = (results: readonly Dated<object>[]): string =>
-  [...new Set(results.map(({ commit }) => nameRelease(commit ?? UNKNOWN)))].join(", ");
+const listReleases = (results: readonly WithCommit<object>[]): string =>
+  [...new Set(results.map(({ commit }) => nameRelease(commit ?? UNKNOWN_COMMIT)))].join(
+    ", ",
+  );
 
 function summarize({ results, chaos, mutants }: FaultReport): string {
   const total = (
-    of: "accepted" | "events" | "lost" | "doubled" | "phantom" | "pending",
-  ) => count(results.reduce((sum, { verdict }) => sum + (verdict?.[of] ?? 0), 0));
-  const countPassed = (all: readonly { passed: boolean }[]): string =>
-    `${all.filter(({ passed }) => passed).length} of ${all.length} passed`;
-  const caught = mutants.filter(({ caughtBy }) => caughtBy !== null).length;
-  const minutes = Math.round(results.reduce((sum, one) => sum + one.seconds, 0) / 60);
+    field: "accepted" | "events" | "lost" | "doubled" | "phantom" | "pending",
+  ) =>
+    formatCount(results.reduce((sum, { verdict }) => sum + (verdict?.[field] ?? 0), 0));
+  const countPassed = (runs: readonly { passed: boolean }[]): string =>
+    `${runs.filter(({ passed }) => passed).length} of ${runs.length} passed`;
+  const caughtCount = mutants.filter(({ caughtBy }) => caughtBy !== null).length;
+  const minutes = Math.round(
+    results.reduce((sum, result) => sum + result.seconds, 0) / 60,
+  );
   const rows = [
     ["[Scenarios](#scenarios)", countPassed(results), listReleases(results)],
     ["[Chaos runs](#chaos)", countPassed(chaos), listReleases(chaos)],
     [
       "[Mutants](#mutants)",
-      `${caught} of ${mutants.length} were caught`,
+      `${caughtCount} of ${mutants.length} were caught`,
       listReleases(mutants),
     ],
   ].filter(([, , releases]) => releases !== "");
   return (
-    `${table(["Test", "Result", "Measured on release"], rows)}\n\n` +
+    `${formatTable(["Test", "Result", "Measured on release"], rows)}\n\n` +
     `The scenarios ran for ${minutes} minutes, with ${total("accepted")} accepted writes and ${total("events")} events. ` +
     `The [check afterwards](#how-a-run-is-checked) found ${total("lost")} lost, ${total("doubled")} applied twice, ${total("phantom")} effects without an event, and ${total("pending")} left pending.`
   );
 }
 
-/** The commit of most scenarios, and the others by name. */
-function describeCommits(results: readonly Dated<Result>[]): string[] {
-  const [most = [], ...others] = [
+/** Lists the commits that the scenarios were measured at. The scenarios of the most common commit are not named. */
+function describeCommits(results: readonly WithCommit<Result>[]): string[] {
+  const [largestGroup = [], ...otherGroups] = [
     ...Map.groupBy(results, ({ commit }) => commit).values(),
   ].sort((a, b) => b.length - a.length);
   return [
-    ...others.map(
-      (some) => `- ${some.map(({ name }) => name).join(", ")}: ${listCommits(some)}`,
+    ...otherGroups.map(
+      (group) => `- ${group.map(({ name }) => name).join(", ")}: ${listCommits(group)}`,
     ),
-    `- ${others.length > 0 ? "all other" : "all"} scenarios: ${listCommits(most)}`,
+    `- ${otherGroups.length > 0 ? "all other" : "all"} scenarios: ${listCommits(largestGroup)}`,
   ];
 }
 
-function runLog({ machine, results, chaos, mutants }: FaultReport): string[] {
+function renderRunLog({ machine, results, chaos, mutants }: FaultReport): string[] {
   return [
     "## Run log",
     `The machine had ${machine.cpu}, ${machine.memory} of memory and Node ${machine.node}. \`proof/faults/results.json\` has the details of every run.`,
@@ -207,20 +231,20 @@ function runLog({ machine, results, chaos, mutants }: FaultReport): string[] {
   ];
 }
 
-function scenarios(results: readonly Dated<Result>[]): string[] {
+function renderScenarios(results: readonly WithCommit<Result>[]): string[] {
   return [
     "## Scenarios",
     "```sh\nnpm run faults                      # runs all scenarios, and writes this page\n" +
       "npm run faults -- broker-restart    # runs one; you can also give its number\n```",
     "In the table, *killed* means the signal SIGKILL, and *frozen* means SIGSTOP. *Recovery* is the time until work was normal again, counted from the fault or, if the fault\n" +
       "lasts for a while, from its end. It comes from a single run, and is empty if there was nothing to recover from or the time was not measured.",
-    table(
+    formatTable(
       ["Number", "Scenario", "Fault", "Recovery", "Result"],
       results.map(({ row, name, fault, healedMs, passed }) => [
         String(row),
         name,
         fault,
-        seconds(healedMs),
+        formatSeconds(healedMs),
         toVerdict(passed),
       ]),
     ),
@@ -228,27 +252,29 @@ function scenarios(results: readonly Dated<Result>[]): string[] {
   ];
 }
 
-const rounded = (value: number): number => Math.round(value * 100) / 100;
+const roundToHundredths = (value: number): number => Math.round(value * 100) / 100;
 
-export function promiseText(promise: KeptPromise): string {
-  const { what, value, unit, atMost, atLeast, kept } = promise;
+export function formatMeasurement(measurement: Measurement): string {
+  const { what, value, unit, atMost, atLeast, kept } = measurement;
   const limit = [
-    atLeast === undefined ? [] : `at least ${rounded(atLeast)}`,
-    atMost === undefined ? [] : `at most ${rounded(atMost)}`,
+    atLeast === undefined ? [] : `at least ${roundToHundredths(atLeast)}`,
+    atMost === undefined ? [] : `at most ${roundToHundredths(atMost)}`,
   ];
-  return `${what}: ${rounded(value)} ${unit}, ${limit.flat().join(", ")}${kept ? "" : ", NOT KEPT"}`;
+  return `${what}: ${roundToHundredths(value)} ${unit}, ${limit.flat().join(", ")}${kept ? "" : ", NOT KEPT"}`;
 }
 
-function approximations(results: readonly Result[]): string[] {
-  const found = results.filter(({ nearest }) => nearest !== null);
-  if (found.length === 0) return [];
+function renderApproximations(results: readonly Result[]): string[] {
+  const imitatedResults = results.filter(({ nearest }) => nearest !== null);
+  if (imitatedResults.length === 0) return [];
   return [
     "Some faults can't be caused for real on a test machine, so their scenarios imitate them:",
-    found.map(({ row, name, nearest }) => `- ${row} ${name}: ${nearest}`).join("\n"),
+    imitatedResults
+      .map(({ row, name, nearest }) => `- ${row} ${name}: ${nearest}`)
+      .join("\n"),
   ];
 }
 
-function chaosRuns(chaos: readonly Dated<ChaosResult>[]): string[] {
+function renderChaosRuns(chaos: readonly WithCommit<ChaosResult>[]): string[] {
   if (chaos.length === 0) return [];
   return [
     "## Chaos",
@@ -258,7 +284,7 @@ function chaosRuns(chaos: readonly Dated<ChaosResult>[]): string[] {
     "`--every` is the average time between two faults, in milliseconds. With the default of 1500 on a machine with two cores, the product's nodes rarely have time to start.\n" +
       "Nearly all writes then go to the small test services, so use a larger value to test the product.",
     "A run passes if the checker finds no error, and no request has failed because of a bug. *Recovery* is the time from the last fault until all work was done.",
-    table(
+    formatTable(
       [
         "Seed",
         "A fault every",
@@ -270,24 +296,24 @@ function chaosRuns(chaos: readonly Dated<ChaosResult>[]): string[] {
         "Result",
         "Release",
       ],
-      chaos.map((one) => [
-        String(one.seed),
-        seconds(one.everyMs),
-        ...[one.minutes, one.kills, one.accepted, one.events].map(count),
-        seconds(one.healedMs),
-        toVerdict(one.passed),
-        nameRelease(one.commit ?? ""),
+      chaos.map((run) => [
+        String(run.seed),
+        formatSeconds(run.everyMs),
+        ...[run.minutes, run.kills, run.accepted, run.events].map(formatCount),
+        formatSeconds(run.healedMs),
+        toVerdict(run.passed),
+        nameRelease(run.commit ?? ""),
       ]),
     ),
   ];
 }
 
-function mutantRuns(mutants: readonly Dated<MutantResult>[]): string[] {
+function renderMutants(mutants: readonly WithCommit<MutantResult>[]): string[] {
   if (mutants.length === 0) return [];
   return [
     "## Mutants",
     "`npm run faults -- --mutants` checks that the tests are strict enough. For each row, it puts the bug into a copy of the code, and runs the scenario or test file that should then fail.",
-    table(
+    formatTable(
       ["Bug", "Caught by"],
       mutants.map(({ what, caughtBy }) => [what, caughtBy ?? "**NOT CAUGHT**"]),
     ),

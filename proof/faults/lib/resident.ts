@@ -1,37 +1,41 @@
 /** A simulated resident who files one ticket after another, retrying each with the same idempotency key. */
-import type { Settled } from "./house.ts";
-import { Inhabitant } from "./inhabitant.ts";
-import type { Ledger, WriteState } from "./ledger.ts";
+import type { BuildingFixture } from "./house.ts";
+import { SimulatedUser } from "./inhabitant.ts";
+import type { WriteLog, WriteState } from "./ledger.ts";
 
-export class Resident extends Inhabitant {
-  readonly #ledger: Ledger;
+export class Resident extends SimulatedUser {
+  readonly #writeLog: WriteLog;
   readonly #unitId: string;
-  #tickets = 0;
+  #ticketCount = 0;
 
-  constructor(ledger: Ledger, settled: Settled, urlOf: () => string) {
-    super(settled, urlOf);
-    this.#ledger = ledger;
-    this.#unitId = settled.house.unitId;
-    this.live(() => this.#write(ledger.nextNumber()));
+  constructor(writeLog: WriteLog, fixture: BuildingFixture, getUrl: () => string) {
+    super(fixture, getUrl);
+    this.#writeLog = writeLog;
+    this.#unitId = fixture.house.unitId;
+    this.live(() => this.#fileTicket(writeLog.nextNumber()));
   }
 
   get told(): string {
-    return `${this.#tickets} tickets, asked for again ${this.repeats} times`;
+    return `${this.#ticketCount} tickets, asked for again ${this.repeats} times`;
   }
 
-  async #write(n: number): Promise<void> {
+  async #fileTicket(n: number): Promise<void> {
     const ticket = {
       unitId: this.#unitId,
       category: "plumbing",
       title: `Leaking tap #${n}`,
       description: "It drips, day and night.",
     };
-    const answer = await this.insist((rest) =>
+    const response = await this.insist((rest) =>
       rest.post("/tickets", ticket, { "idempotency-key": `ticket-${n}` }),
     );
     const state: WriteState =
-      answer === undefined ? "uncertain" : answer.status === 201 ? "accepted" : "refused";
-    if (state === "accepted") this.#tickets++;
-    this.#ledger.record({ owner: "tickets", eventType: "ticket.created", n, state });
+      response === undefined
+        ? "uncertain"
+        : response.status === 201
+          ? "accepted"
+          : "refused";
+    if (state === "accepted") this.#ticketCount++;
+    this.#writeLog.record({ owner: "tickets", eventType: "ticket.created", n, state });
   }
 }

@@ -1,4 +1,7 @@
-/** Applies each mutant to a scratch copy of the repository, and runs the scenario or tests that must catch it. */
+/**
+ * Inserts each mutant (a deliberate bug) into a temporary copy of the repository, and runs the scenario or test file
+ * that must then fail.
+ */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -22,7 +25,7 @@ import type { MutantResult } from "./report.ts";
 import type { Result } from "./scenario.ts";
 import { type FaultServers, startFaultServers } from "./servers.ts";
 
-/** `names`: empty for all of them. */
+/** Runs the mutants with these names one after another, or all mutants if `names` is empty. */
 export async function runMutants(
   names: readonly string[],
   onResult: (result: MutantResult) => void,
@@ -31,7 +34,7 @@ export async function runMutants(
   let interrupted = false;
   onInterrupt(async () => {
     interrupted = true;
-    const { child, folder, servers } = current;
+    const { child, folder, servers } = activeResources;
     if (child?.exitCode === null) {
       child.kill("SIGTERM");
       await once(child, "exit");
@@ -43,7 +46,7 @@ export async function runMutants(
     ({ name }) => names.length === 0 || names.includes(name),
   )) {
     const result = await runMutant(mutant);
-    // Start nothing more; the interrupt handler exits after deleting the folder.
+    // After an interruption, this loop waits for ever, because the interrupt handler cleans up and exits the process.
     if (interrupted) return new Promise(() => {});
     results.push(result);
     onResult(result);
@@ -51,26 +54,27 @@ export async function runMutants(
   return results;
 }
 
-/** What an interrupted run has to clear away. */
-const current: { child?: ChildProcess; folder?: string; servers?: FaultServers } = {};
+/** The process, folder and servers of the current mutant, which the interrupt handler must clean up. */
+const activeResources: { child?: ChildProcess; folder?: string; servers?: FaultServers } =
+  {};
 
 async function runMutant(mutant: Mutant): Promise<MutantResult> {
   const { name, what, noticedBy } = mutant;
   const folder = mkdtempSync(join(tmpdir(), "residents-mutant-"));
-  current.folder = folder;
+  activeResources.folder = folder;
   try {
     copyRepository(folder);
     const read = (file: string): string => readFileSync(join(folder, file), "utf8");
     for (const [file, source] of mutatedFiles(mutant, read))
       writeFileSync(join(folder, file), source);
     if ("test" in noticedBy)
-      return { name, what, ...(await testThere(folder, noticedBy.test)) };
-    const result = await runThere(folder, noticedBy.scenario);
+      return { name, what, ...(await runTestIn(folder, noticedBy.test)) };
+    const result = await runScenarioIn(folder, noticedBy.scenario);
     return {
       name,
       what,
       caughtBy: result.passed ? null : `${result.row} ${result.name}`,
-      how: howOf(result),
+      how: describeDetection(result),
     };
   } catch (error) {
     return { name, what, caughtBy: null, how: messageOfError(error) };
@@ -79,14 +83,14 @@ async function runMutant(mutant: Mutant): Promise<MutantResult> {
   }
 }
 
-/** Copies the files that git tracks or doesn't ignore, and symlinks packages and binaries. */
+/** Copies all files that Git doesn't ignore into `folder`, and symlinks `node_modules` and the server programs. */
 function copyRepository(folder: string): void {
-  const list = execFileSync(
+  const fileList = execFileSync(
     "git",
     ["ls-files", "-z", "--cached", "--others", "--exclude-standard"],
     { cwd: ROOT },
   );
-  for (const file of list.toString().split("\0").filter(Boolean)) {
+  for (const file of fileList.toString().split("\0").filter(Boolean)) {
     if (!existsSync(join(ROOT, file))) continue;
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     cpSync(join(ROOT, file), join(folder, file));
@@ -97,8 +101,8 @@ function copyRepository(folder: string): void {
     symlinkSync(join(ROOT, ".data", "bin"), join(folder, ".data", "bin"));
 }
 
-async function runThere(folder: string, scenario: string): Promise<Result> {
-  const [result] = await runIn<Result[]>(
+async function runScenarioIn(folder: string, scenario: string): Promise<Result> {
+  const [result] = await runProgramIn<Result[]>(
     folder,
     ["proof/faults/run.ts", scenario, "--alone", "--no-report"],
     "--out",
@@ -107,74 +111,88 @@ async function runThere(folder: string, scenario: string): Promise<Result> {
   return result;
 }
 
-/** Jest's JSON output. */
-interface Tested {
+/** The parts of Jest's JSON output that are used here. */
+interface JestOutput {
   testResults: {
     message: string;
     assertionResults: { status: string; title: string; failureMessages: string[] }[];
   }[];
 }
 
-/** Runs a test file on dedicated servers. A file that fails to load doesn't count as catching the mutant. */
-async function testThere(
+/**
+ * Runs a test file in the copy with the inserted bug, on dedicated servers. Only a failed test counts as catching the
+ * bug, and a file that fails to load does not.
+ */
+async function runTestIn(
   folder: string,
   test: string,
 ): Promise<Pick<MutantResult, "caughtBy" | "how">> {
   const servers = await startFaultServers();
-  current.servers = servers;
+  activeResources.servers = servers;
   try {
     const jest = ["node_modules/jest/bin/jest.js", "--json", "-i", test];
-    const { testResults } = await runIn<Tested>(folder, jest, "--outputFile");
+    const { testResults } = await runProgramIn<JestOutput>(folder, jest, "--outputFile");
     const [file] = testResults;
-    const failed = file?.assertionResults.find(({ status }) => status === "failed");
-    if (failed)
+    const failedTest = file?.assertionResults.find(({ status }) => status === "failed");
+    if (failedTest)
       return {
         caughtBy: test,
-        how: `${failed.title}: ${plain(failed.failureMessages[0])}`,
+        how: `${failedTest.title}: ${cleanMessage(failedTest.failureMessages[0])}`,
       };
-    return { caughtBy: null, how: plain(file?.message) || "nothing was noticed" };
+    return { caughtBy: null, how: cleanMessage(file?.message) || "nothing was noticed" };
   } finally {
-    delete current.servers;
+    delete activeResources.servers;
     await servers.stop();
   }
 }
 
-/** A failure message without its stack trace and colours. */
-const plain = (message = ""): string =>
+/** Returns the start of a failure message on one line, without its stack trace and colour codes. */
+const cleanMessage = (message = ""): string =>
   stripVTControlCharacters(message)
     .split(/\n\s+at /, 1)[0]
     ?.replace(/\s+/g, " ")
     .slice(0, 300) ?? "";
 
-/** @param out the option that names the file of its results */
-function runIn<T>(folder: string, command: readonly string[], out: string): Promise<T> {
+/**
+ * Runs a Node program in `folder`, and returns the JSON results that it writes to a file.
+ * @param outputOption the program's option that names that file, such as `--out`
+ */
+function runProgramIn<T>(
+  folder: string,
+  command: readonly string[],
+  outputOption: string,
+): Promise<T> {
   const file = join(folder, "result.json");
-  const args = ["--disable-warning=ExperimentalWarning", ...command, `${out}=${file}`];
+  const args = [
+    "--disable-warning=ExperimentalWarning",
+    ...command,
+    `${outputOption}=${file}`,
+  ];
   const child = spawn(process.execPath, args, {
     cwd: folder,
     stdio: ["ignore", "ignore", "pipe"],
   });
-  current.child = child;
-  let text = "";
+  activeResources.child = child;
+  let stderr = "";
   child.stderr.on("data", (chunk: Buffer) => {
-    text += chunk.toString();
+    stderr += chunk.toString();
   });
   return new Promise((resolve, reject) => {
     child.once("error", reject);
     child.once("close", () => {
       if (existsSync(file)) resolve(JSON.parse(readFileSync(file, "utf8")) as T);
-      else reject(new Error(`${command.join(" ")} did not run: ${text.slice(-500)}`));
+      else reject(new Error(`${command.join(" ")} did not run: ${stderr.slice(-500)}`));
     });
   });
 }
 
-/** How the mutant was caught: the checker's first finding, or else the scenario's error. */
-function howOf({ verdict, error }: Result): string {
-  const [first] = verdict?.findings ?? [];
-  if (verdict && first) {
+/** Describes how a scenario caught the inserted bug, by the checker's first finding or else by the scenario's error. */
+function describeDetection({ verdict, error }: Result): string {
+  const [firstFinding] = verdict?.findings ?? [];
+  if (verdict && firstFinding) {
     const { lost, doubled, phantom, pending, broken } = verdict;
-    const sums = `lost ${lost}, doubled ${doubled}, phantom ${phantom}, pending ${pending}, otherwise broken ${broken}`;
-    return `${sums}; first: ${first.invariant} ${first.kind}, ${first.text}`;
+    const totals = `lost ${lost}, doubled ${doubled}, phantom ${phantom}, pending ${pending}, otherwise broken ${broken}`;
+    return `${totals}; first: ${firstFinding.invariant} ${firstFinding.kind}, ${firstFinding.text}`;
   }
   return error ?? "nothing was noticed";
 }

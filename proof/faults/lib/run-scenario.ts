@@ -1,36 +1,42 @@
-/** Runs one scenario on the run's servers, then the checker, and returns the result. */
+/** Runs one scenario, checks afterwards that no event was lost or applied twice, and returns the result. */
 import { availableParallelism, loadavg } from "node:os";
 import { messageOfError } from "#backbone/support";
 import { within } from "../../world/waits.ts";
-import { isClean, told, type Verdict } from "./checker.ts";
+import { formatVerdict, isClean, type Verdict } from "./checker.ts";
 import { Lab, type LabOptions } from "./lab.ts";
-import { promiseText } from "./report.ts";
-import { type Result, type Scenario, withoutSpeed } from "./scenario.ts";
+import { formatMeasurement } from "./report.ts";
+import { type Result, type Scenario, withoutDurations } from "./scenario.ts";
 import type { FaultServers } from "./servers.ts";
 
-const DEADLINE_MS = 120_000;
-/** Beside other tests, a deadline only ends a scenario that hangs. */
-const SHARED_PATIENCE = 3;
+const DEFAULT_DEADLINE_MS = 120_000;
+/** Multiplies the timeouts when other tests share the machine, so that only a scenario that hangs times out. */
+const SHARED_TIMEOUT_FACTOR = 3;
 
-/** Labs that are open or about to be: closed when the run is interrupted. */
+/** The scenario environments that are open or being opened. The interrupt handler closes them. */
 export const openLabs = new Set<Promise<Lab>>();
 
-export interface Conditions {
-  /** The product does not run alongside, even if the scenario allows it. */
+export interface RunConditions {
+  /** If true, the product and its simulated users don't run at the same time, even if the scenario allows that. */
   readonly isAlone: boolean;
-  /** Other tests share the machine. */
+  /** If true, other tests share the machine. Timeouts are then longer, and limits on durations are ignored. */
   readonly isShared: boolean;
 }
 
-/** Never rejects. */
+/** Runs a scenario and then the checker. It never rejects, because a failure is returned in the result's `error`. */
 export async function runScenario(
   scenario: Scenario,
   servers: FaultServers,
-  { isAlone, isShared }: Conditions,
+  { isAlone, isShared }: RunConditions,
 ): Promise<Result> {
-  const without = scenario.alone ?? (isAlone ? "so asked" : undefined);
-  const since = performance.now();
-  const { row, name, fault, nearest = null, deadlineMs = DEADLINE_MS } = scenario;
+  const aloneReason = scenario.alone ?? (isAlone ? "so asked" : undefined);
+  const startedAt = performance.now();
+  const {
+    row,
+    name,
+    fault,
+    nearest: approximation = null,
+    deadlineMs = DEFAULT_DEADLINE_MS,
+  } = scenario;
   const result: Result = {
     row,
     name,
@@ -41,39 +47,39 @@ export async function runScenario(
     healedMs: null,
     promises: [],
     verdict: null,
-    nearest,
-    beside: without === undefined ? "did not come so far" : `none: ${without}`,
+    nearest: approximation,
+    beside: aloneReason === undefined ? "did not come so far" : `none: ${aloneReason}`,
     seconds: 0,
     load: 0,
   };
-  const domain = without === undefined ? "product" : (scenario.domain ?? "probe");
-  const patience = isShared ? SHARED_PATIENCE : 1;
-  const opening = openLab(scenario, servers, { domain, patience });
-  openLabs.add(opening);
+  const domain = aloneReason === undefined ? "product" : (scenario.domain ?? "probe");
+  const patience = isShared ? SHARED_TIMEOUT_FACTOR : 1;
+  const labPromise = openLab(scenario, servers, { domain, patience });
+  openLabs.add(labPromise);
   let lab: Lab | undefined;
-  let inhabitants: { readonly told: string } | undefined;
+  let users: { readonly told: string } | undefined;
   try {
-    lab = await opening;
-    if (without === undefined) inhabitants = await lab.addProduct();
+    lab = await labPromise;
+    if (aloneReason === undefined) users = await lab.addProduct();
     Object.assign(result, await within(deadlineMs * patience, scenario.run(lab)));
     result.verdict = await lab.check();
   } catch (error) {
     result.error = messageOfError(error);
-    // Run the checker anyway: its findings are the best diagnosis of a failure.
+    // The checker also runs after an error, because its findings are the best explanation of the failure.
     result.verdict ??= (await lab?.check(5_000).catch(() => null)) ?? null;
   }
   if (lab) {
-    result.promises = isShared ? withoutSpeed(lab.promises) : lab.promises;
+    result.promises = isShared ? withoutDurations(lab.promises) : lab.promises;
     await lab.close().catch((error: unknown) => {
       result.error ??= `could not be cleared away: ${messageOfError(error)}`;
     });
   }
-  openLabs.delete(opening);
-  if (inhabitants) result.beside = inhabitants.told;
-  result.error ??= complaint(result);
-  if (lab) result.error &&= [result.error, ...cluesOf(lab)].join("; ");
+  openLabs.delete(labPromise);
+  if (users) result.beside = users.told;
+  result.error ??= describeViolations(result);
+  if (lab) result.error &&= [result.error, ...collectDiagnostics(lab)].join("; ");
   result.passed = result.error === null;
-  result.seconds = Math.round((performance.now() - since) / 100) / 10;
+  result.seconds = Math.round((performance.now() - startedAt) / 100) / 10;
   result.load = Math.round(((loadavg()[0] ?? 0) / availableParallelism()) * 10) / 10;
   return result;
 }
@@ -83,58 +89,65 @@ async function openLab(
   servers: FaultServers,
   options: Pick<LabOptions, "domain" | "patience">,
 ): Promise<Lab> {
-  const own = await scenario.own?.(servers.dataDir);
+  const ownServers = await scenario.own?.(servers.dataDir);
   const { sharedDatabase = [] } = scenario;
-  return Lab.open(servers, { ...options, sharedDatabase, own });
+  return Lab.open(servers, { ...options, sharedDatabase, own: ownServers });
 }
 
-function complaint({ verdict, promises }: Result): string | null {
-  const broken = promises.filter(({ kept }) => !kept).map(promiseText);
-  const unclean = verdict && !isClean(verdict) ? [told(verdict, 5)] : [];
-  const all = [...broken, ...unclean];
-  return all.length === 0 ? null : all.join("; ");
+function describeViolations({ verdict, promises: measurements }: Result): string | null {
+  const violatedLimits = measurements.filter(({ kept }) => !kept).map(formatMeasurement);
+  const checkerErrors = verdict && !isClean(verdict) ? [formatVerdict(verdict, 5)] : [];
+  const violations = [...violatedLimits, ...checkerErrors];
+  return violations.length === 0 ? null : violations.join("; ");
 }
 
-/** What helps to explain a failure once the logs are deleted. */
-function cluesOf({ rest, nodes }: Lab): string[] {
-  const answers = Object.entries(rest.byStatus).map(
+/**
+ * Lists the writes' statuses and the nodes' error exits. They go into a failure's message, because the logs are
+ * deleted.
+ */
+function collectDiagnostics({ rest, nodes }: Lab): string[] {
+  const statusCounts = Object.entries(rest.byStatus).map(
     ([status, count]) => `${count} writes got ${Number(status) || "no answer"}`,
   );
-  const exits = nodes.flatMap(({ name, exits }) =>
-    exits
+  const failedExits = nodes.flatMap(({ name, exits: failedExits }) =>
+    failedExits
       .filter(({ code }) => code)
       .map(({ code }) => `${name} exited with code ${code}`),
   );
-  return [...answers, ...exits];
+  return [...statusCounts, ...failedExits];
 }
 
 /** Formats a result for the console. */
-export function resultText({
+export function formatResult({
   row,
   name,
   passed,
   error,
   happened,
-  promises,
+  promises: measurements,
   verdict,
   beside,
   seconds,
   healedMs,
 }: Result): string {
   const head = `${passed ? "✓" : "✗"} ${row} ${name} (${seconds} s): ${happened}\n  product beside it: ${beside}`;
-  const healed =
+  const recoveryLines =
     healedMs === null ? [] : [`  healed after ${(healedMs / 1_000).toFixed(2)} s`];
-  const kept = promises.map((one) => `  ${promiseText(one)}`);
+  const measurementLines = measurements.map(
+    (measurement) => `  ${formatMeasurement(measurement)}`,
+  );
   return [
     head,
-    ...healed,
-    ...kept,
-    ...sums(verdict),
+    ...recoveryLines,
+    ...measurementLines,
+    ...formatTotals(verdict),
     ...(error === null ? [] : [`  ${error}`]),
   ].join("\n");
 }
 
-const sums = (verdict: Verdict | null): string[] =>
+const formatTotals = (verdict: Verdict | null): string[] =>
   verdict
-    ? [`  ${verdict.events} events, ${verdict.effects} effects: ${told(verdict, 10)}`]
+    ? [
+        `  ${verdict.events} events, ${verdict.effects} effects: ${formatVerdict(verdict, 10)}`,
+      ]
     : [];

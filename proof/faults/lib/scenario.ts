@@ -1,4 +1,7 @@
-/** A scenario injects one fault from docs/contributors/faults.md into real processes, and states what must hold. */
+/**
+ * A scenario injects one kind of fault into real processes, and states what must still hold.
+ * docs/contributors/faults.md lists all scenarios.
+ */
 import type { Env } from "#shared/settings/env";
 import type { TestServers } from "../../world/servers.ts";
 import type { Domain } from "../probe/domains.ts";
@@ -6,69 +9,92 @@ import type { Verdict } from "./checker.ts";
 import type { Lab } from "./lab.ts";
 
 export interface Outcome {
-  /** What happened: a sentence with figures, for docs/contributors/faults.md. */
+  /** A sentence with figures that says what happened. It is printed and stored with the result. */
   happened: string;
-  /** From the fault (or its end) to normal work, milliseconds; null where nothing has to heal. */
+  /**
+   * The recovery time in milliseconds, from the fault or its end until work is normal. It is null if nothing has to
+   * recover.
+   */
   healedMs: number | null;
 }
 
-/** Omitted servers default to the run's. */
+/** Servers that a scenario starts for itself. For each omitted address, the server that all scenarios share is used. */
 export interface OwnServers extends Partial<TestServers> {
-  /** Hosts of a cluster, separated by commas: the processes get all of them, the runner that of `amqpUrl`. */
+  /**
+   * The hosts of a RabbitMQ cluster, separated by commas. The nodes under test get all of them, while the test itself
+   * connects only to `amqpUrl`.
+   */
   amqpHosts?: string;
-  /** The settings of a product already running on these servers. The world then uses its databases and vhost. */
+  /** The settings of a product that is already running on these servers. The test then uses its databases and vhost. */
   env?: Partial<Env>;
-  /** Replaces the management API as the source of the queues' lengths. */
+  /** Reads the queue depths. If it is set, the test uses it instead of RabbitMQ's management API. */
   listQueues?(vhost: string): Promise<{ name: string; messages: number }[]>;
   stop(): Promise<void>;
 }
 
 export interface Scenario {
-  /** The scenario's row in the table of docs/contributors/faults.md. */
+  /** The scenario's number in the table of docs/contributors/faults.md. Related scenarios can share a number. */
   readonly row: number;
-  /** kebab-case, unique. */
+  /** The scenario's unique name, in kebab-case. */
   readonly name: string;
+  /** The description of the fault for the table in docs/contributors/faults.md. */
   readonly fault: string;
-  /** Includes it in the short run of `npm run test:system`, either alone or with the product alongside. */
+  /**
+   * Includes the scenario in the short run of `npm run test:system`. With `beside`, the product and its simulated users
+   * run at the same time. With `alone`, they don't.
+   */
   readonly short?: "alone" | "beside";
-  /** The contracts to load when the product doesn't run alongside; defaults to `probe`. */
+  /**
+   * Selects the service contracts to load when the scenario runs without the product. The default is the test services
+   * (`probe`).
+   */
   readonly domain?: Domain;
-  /** If set, the reason why the product doesn't run alongside in the full run. */
+  /**
+   * The reason why this scenario must run alone. If it is unset, the product and its simulated users run at the same
+   * time.
+   */
   readonly alone?: string;
-  /** Starts dedicated servers that replace the corresponding ones of the run. They stop with the scenario. */
+  /** Starts dedicated servers, which replace the shared MongoDB or RabbitMQ. They are stopped after the scenario. */
   own?(dataDir: string): Promise<OwnServers>;
-  /** It runs in a process with its own network, and is skipped where that can't be made. It needs `own`. */
+  /**
+   * If true, the scenario runs in its own Linux network namespace, and is skipped where that is impossible. It can't
+   * reach the shared servers there, so it needs `startServers`.
+   */
   readonly needsNamespaces?: boolean;
-  /** Consumers that share one database: an inbox key has to tell them apart. */
+  /** The consumers that must use one common database, to test that their inbox keys don't collide. */
   readonly sharedDatabase?: readonly string[];
-  /** The timeout; defaults to 120,000. */
+  /** The scenario's timeout in milliseconds. The default is 120,000. */
   readonly deadlineMs?: number;
-  /** How the scenario approximates a fault that can't be reproduced on one small machine. */
+  /** Explains how the scenario imitates a fault that can't be caused for real on a test machine. */
   readonly nearest?: string;
   /**
-   * Injects the fault and describes the outcome; throws on unexpected behaviour. Limits are recorded with
-   * `lab.promise`. Afterwards the runner waits for quiescence and runs the checker (`lab.check`).
+   * Injects the fault and describes the outcome. It throws on unexpected behaviour, and records measurements with
+   * `lab.expectWithin`. Afterwards, the runner waits until all work is done, and checks for lost and duplicated events.
    */
   run(lab: Lab): Promise<Outcome>;
 }
 
-/** Scenario files: `export default scenario({ ... })`. */
+/** Gives a scenario's definition its type. Each scenario file has `export default scenario({ ... })`. */
 export const scenario = (definition: Scenario): Scenario => definition;
 
-/** A measurement for which the design guarantees a limit. */
-export interface KeptPromise {
+/** A measured value with the limits that the design guarantees for it. */
+export interface Measurement {
   what: string;
   value: number;
   unit: string;
-  /** The upper and lower limits. */
+  /** The upper limit of `value`. `atLeast` is the lower limit. */
   atMost?: number;
   atLeast?: number;
+  /** Whether the value is within its limits. */
   kept: boolean;
 }
 
-/** On a shared machine a duration measures the neighbours. What never heals still fails, at its scenario's deadline. */
-export const withoutSpeed = (promises: readonly KeptPromise[]): KeptPromise[] =>
-  promises.filter(({ unit }) => unit !== "s" && unit !== "ms");
+/**
+ * Removes the measurements of durations. This is for a machine that also runs other tests, whose load would distort
+ * them. A system that never recovers still fails, because the scenario times out.
+ */
+export const withoutDurations = (measurements: readonly Measurement[]): Measurement[] =>
+  measurements.filter(({ unit }) => unit !== "s" && unit !== "ms");
 
 export interface Result {
   row: number;
@@ -79,14 +105,19 @@ export interface Result {
   error: string | null;
   happened: string;
   healedMs: number | null;
-  promises: KeptPromise[];
-  /** null if the checker was not reached. */
+  /** The measurements that the scenario took, with their limits. */
+  promises: Measurement[];
+  /** The checker's findings, or null if the checker could not run. */
   verdict: Verdict | null;
+  /** How the scenario imitates its fault, or null if the fault is real. */
   nearest: string | null;
-  /** What the product running alongside did, or why it didn't run. */
+  /** What the simulated users of the product did during the scenario, or why the product didn't run. */
   beside: string;
-  /** The total duration. */
+  /** The total duration of the scenario. */
   seconds: number;
-  /** One-minute load average at its end, over the number of CPUs: above 1 the machine was busy with other things. */
+  /**
+   * The one-minute load average at the end of the scenario, divided by the number of CPUs. Above 1, the machine was
+   * overloaded.
+   */
   load: number;
 }

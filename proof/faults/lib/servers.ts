@@ -1,4 +1,7 @@
-/** A run's MongoDB and RabbitMQ for fault injection, with their own ports and a temporary data directory. */
+/**
+ * Starts the MongoDB and RabbitMQ that the fault scenarios share. Both have dedicated ports and a temporary data
+ * directory.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,24 +18,24 @@ import { useServers } from "../../world/servers.ts";
 import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 
-/** A server that can be killed, hung and started again with the same port and data. */
-export interface Breakable {
+/** A server that can be killed, frozen, and started again with the same port and data. */
+export interface BreakableServer {
   readonly url: string;
   readonly pid: number;
-  /** SIGKILL; resolves when it is dead. */
+  /** Sends SIGKILL, and resolves when the process has exited. */
   kill(): Promise<void>;
-  /** SIGSTOP: it hangs, its sockets stay open. */
+  /** Freezes the server with SIGSTOP. Its sockets stay open. */
   hang(): void;
-  /** SIGCONT. */
+  /** Lets a frozen server continue, with SIGCONT. */
   wake(): void;
-  /** After `kill`: the same port and data; resolves when it is ready. */
+  /** Starts the server again after `kill`, with the same port and data. Resolves when the server is ready. */
   start(): Promise<void>;
 }
 
 export interface FaultServers {
   readonly dataDir: string;
-  readonly mongo: Breakable;
-  readonly rabbit: Breakable & {
+  readonly mongo: BreakableServer;
+  readonly rabbit: BreakableServer & {
     readonly managementUrl: string;
     control(...args: string[]): Promise<string>;
   };
@@ -42,23 +45,25 @@ export interface FaultServers {
 
 export const BIN_DIR = join(ROOT, ".data", "bin");
 const PORTS = { mongo: 28_117, amqp: 6_672 };
-/** Refreshes statistics more often than the default of 5 s. The samples themselves remain 5 s apart. */
+/** Makes RabbitMQ refresh its statistics more often than every 5 s. It still samples the queue depths only every 5 s. */
 const RABBIT_SETTINGS = ["collect_statistics_interval = 500"];
 
-/** Starts the servers and makes them the default for new worlds. */
+/** Starts MongoDB and RabbitMQ, and makes them the default servers for all test environments of this process. */
 export async function startFaultServers(): Promise<FaultServers> {
   const dataDir = mkdtempSync(join(tmpdir(), "residents-faults-"));
-  const started = await Promise.allSettled([
-    breakableMongo(dataDir),
-    breakableRabbit(dataDir),
+  const startResults = await Promise.allSettled([
+    startBreakableMongo(dataDir),
+    startBreakableRabbit(dataDir),
   ]);
   const stop = async (keep = false): Promise<void> => {
     await Promise.all(
-      started.map((one) => (one.status === "fulfilled" ? one.value.end() : undefined)),
+      startResults.map((result) =>
+        result.status === "fulfilled" ? result.value.end() : undefined,
+      ),
     );
     if (!keep) rmSync(dataDir, { recursive: true, force: true });
   };
-  const [mongo, rabbit] = started;
+  const [mongo, rabbit] = startResults;
   if (mongo.status === "fulfilled" && rabbit.status === "fulfilled") {
     const { url: amqpUrl, managementUrl } = rabbit.value;
     useServers({ mongoUrl: mongo.value.url, amqpUrl, managementUrl });
@@ -70,9 +75,9 @@ export async function startFaultServers(): Promise<FaultServers> {
     : (rabbit as PromiseRejectedResult).reason;
 }
 
-async function breakableMongo(
+async function startBreakableMongo(
   dataDir: string,
-): Promise<Breakable & { end(): Promise<void> }> {
+): Promise<BreakableServer & { end(): Promise<void> }> {
   let server = await startMongod({
     dataDir,
     binDir: BIN_DIR,
@@ -80,7 +85,7 @@ async function breakableMongo(
     forTests: true,
   });
   const { url } = server;
-  // After a kill, this keeps the dead process's id until the next start.
+  // The id of the current mongod process. After a kill, it remains the dead process's id until the next start.
   let pid = server.pid as number;
   const port = Number(new URL(url).port);
   return {
@@ -104,17 +109,17 @@ async function breakableMongo(
   };
 }
 
-type RabbitOf = FaultServers["rabbit"] & { end(): Promise<void> };
+type BreakableRabbit = FaultServers["rabbit"] & { end(): Promise<void> };
 
-async function breakableRabbit(dataDir: string): Promise<RabbitOf> {
-  const started = await startRabbit({
+async function startBreakableRabbit(dataDir: string): Promise<BreakableRabbit> {
+  const server = await startRabbit({
     dataDir,
     binDir: BIN_DIR,
     port: PORTS.amqp,
     settings: RABBIT_SETTINGS,
   });
-  const { url, managementUrl, spec } = started;
-  let pid = started.pid as number;
+  const { url, managementUrl, spec } = server;
+  let pid = server.pid as number;
   return {
     url,
     managementUrl,
@@ -122,7 +127,8 @@ async function breakableRabbit(dataDir: string): Promise<RabbitOf> {
       return pid;
     },
     kill: async () => {
-      // Kills the Erlang VM's process group, including its helpers. epmd is not in it and survives.
+      // Kills the Erlang VM's process group, including its helpers. Erlang's port mapper (epmd) is not in that group,
+      // and survives.
       signal(-pid, "SIGKILL");
       await waitFor(() => !isAlive(pid), {
         deadlineMs: 10_000,
@@ -140,7 +146,7 @@ async function breakableRabbit(dataDir: string): Promise<RabbitOf> {
     end: async () => {
       signal(-pid, "SIGCONT");
       await stopProcess(pid, 12_000);
-      await started.stop();
+      await server.stop();
     },
   };
 }

@@ -1,50 +1,58 @@
-/** Reads what the checker compares: outbox rows, inboxes, effects, dead letters, queues and jobs of a world. */
+/**
+ * Reads the data that the checker compares from the services' databases: outbox rows, inboxes, effects and dead
+ * letters.
+ */
 import type { Db, Document } from "mongodb";
 import type { Contract } from "#shared/contract";
 import { unpublished } from "../../world/outbox.ts";
 import {
   type ConsumerFacts,
+  type DeadLetterFacts,
   type EffectFacts,
-  type LetterFacts,
   type RowFacts,
-  rowsFor,
+  selectConsumerRows,
 } from "./checker.ts";
-import { effectsOf } from "./effects.ts";
+import { readEffects } from "./effects.ts";
 
-export type DatabaseOf = (service: string) => Db;
+export type GetDatabase = (service: string) => Db;
 
-/** The relay's fence rows are not events. */
-const EVENTS = { fence: { $ne: true } };
+/**
+ * Matches the outbox rows that are events. It excludes the marker rows (`fence`) that the relay inserts for its own
+ * use.
+ */
+const EVENT_ROW_FILTER = { fence: { $ne: true } };
 
 export async function countRows(
-  database: DatabaseOf,
+  database: GetDatabase,
   contracts: readonly Contract[],
 ): Promise<number> {
   const counts = await Promise.all(
     contracts.map(({ service }) =>
-      database(service).collection("outbox").countDocuments(EVENTS),
+      database(service).collection("outbox").countDocuments(EVENT_ROW_FILTER),
     ),
   );
   return counts.reduce((sum, count) => sum + count, 0);
 }
 
-/** Reads all outbox rows, including replays. */
+/** Reads the outbox rows of all services, including the rows that replay a dead letter. */
 export async function readRows(
-  database: DatabaseOf,
+  database: GetDatabase,
   contracts: readonly Contract[],
 ): Promise<RowFacts[]> {
-  const all = await Promise.all(
+  const rowsByService = await Promise.all(
     contracts.map(async ({ service }) => {
       const db = database(service);
-      const rows = await db.collection("outbox").find(EVENTS).toArray();
-      const waiting = new Set(await unpublished(db));
-      return rows.map((row) => rowFacts(row, service, !waiting.has(String(row._id))));
+      const rows = await db.collection("outbox").find(EVENT_ROW_FILTER).toArray();
+      const unpublishedIds = new Set(await unpublished(db));
+      return rows.map((row) =>
+        toRowFacts(row, service, !unpublishedIds.has(String(row._id))),
+      );
     }),
   );
-  return all.flat();
+  return rowsByService.flat();
 }
 
-function rowFacts(row: Document, owner: string, published: boolean): RowFacts {
+function toRowFacts(row: Document, owner: string, published: boolean): RowFacts {
   const payload = (JSON.parse(row.body) as { payload: Record<string, unknown> }).payload;
   return {
     id: row._id,
@@ -57,36 +65,42 @@ function rowFacts(row: Document, owner: string, published: boolean): RowFacts {
     target: row.target?.queue ?? null,
     aggregateId: row.meta?.aggregateId ?? null,
     causationId: row.meta?.causationId ?? null,
-    n: numberIn(payload),
+    n: parseSequenceNumber(payload),
     buildingId: typeof payload.buildingId === "string" ? payload.buildingId : null,
   };
 }
 
-/** A probe's `n`, or the number in a ticket's title. */
-function numberIn({ n, title }: Record<string, unknown>): number | null {
+/**
+ * Returns the test's sequence number from an event's payload. It is the field `n`, or the end of a ticket's title such
+ * as "Leaking tap #7".
+ */
+function parseSequenceNumber({ n, title }: Record<string, unknown>): number | null {
   if (typeof n === "number") return n;
   const [, number] = /#(\d+)$/.exec(String(title)) ?? [];
   return number === undefined ? null : Number(number);
 }
 
 export async function readConsumer(
-  database: DatabaseOf,
+  database: GetDatabase,
   { service: name, consumes: patterns }: Contract,
   rows: readonly RowFacts[],
 ): Promise<ConsumerFacts> {
   const db = database(name);
-  const own = { consumer: name };
-  const [inbox, letters, audit, attempts] = await Promise.all(
+  const filter = { consumer: name };
+  const [inbox, deadLetters, audit, attempts] = await Promise.all(
     ["inbox", "dead_letters", "dead_letter_audit", "attempts"].map((collection) =>
       db
         .collection(collection)
-        .find(own, { projection: { body: 0 } })
+        .find(filter, { projection: { body: 0 } })
         .toArray(),
     ),
   );
-  const { effects, leaves } = await effectsOf(name, db, rows);
+  const { effects, leaves: hasEffect } = await readEffects(name, db, rows);
   const changes = (audit ?? []).filter(({ step }) => step !== "dropped");
-  const audited = Map.groupBy(changes, ({ deadLetterId }) => deadLetterId as string);
+  const auditByDeadLetter = Map.groupBy(
+    changes,
+    ({ deadLetterId }) => deadLetterId as string,
+  );
   return {
     name,
     patterns,
@@ -96,45 +110,56 @@ export async function readConsumer(
       handled: result === "handled",
     })),
     effects: effects as EffectFacts[],
-    leaves,
-    letters: (letters ?? []).map((letter) =>
-      letterFacts(letter, audited.get(String(letter._id))?.length ?? 0),
+    leaves: hasEffect,
+    letters: (deadLetters ?? []).map((deadLetter) =>
+      toDeadLetterFacts(
+        deadLetter,
+        auditByDeadLetter.get(String(deadLetter._id))?.length ?? 0,
+      ),
     ),
-    attempts: (attempts ?? []).flatMap(episodesOf),
+    attempts: (attempts ?? []).flatMap(countAttemptsPerCycle),
   };
 }
 
-const letterFacts = (letter: Document, auditEntries: number): LetterFacts => ({
-  id: String(letter._id),
-  eventId: letter.eventId,
-  replayedAs: letter.replayedAs,
-  status: letter.status,
-  code: letter.code,
-  attempts: letter.attempts,
-  version: letter.version,
-  buildingId: letter.buildingId,
+const toDeadLetterFacts = (
+  deadLetter: Document,
+  auditEntries: number,
+): DeadLetterFacts => ({
+  id: String(deadLetter._id),
+  eventId: deadLetter.eventId,
+  replayedAs: deadLetter.replayedAs,
+  status: deadLetter.status,
+  code: deadLetter.code,
+  attempts: deadLetter.attempts,
+  version: deadLetter.version,
+  buildingId: deadLetter.buildingId,
   auditEntries,
 });
 
-const episodesOf = ({ eventId, failures }: Document) =>
+const countAttemptsPerCycle = ({ eventId, failures }: Document) =>
   [...Map.groupBy(failures as { episode: number }[], ({ episode }) => episode)].map(
-    ([episode, made]) => ({
+    ([episode, cycleFailures]) => ({
       eventId: eventId as string,
       episode,
-      count: made.length,
+      count: cycleFailures.length,
     }),
   );
 
-/** Counts the rows destined for a consumer that are in neither its inbox nor its dead letters yet. */
-export const openFor = (consumer: ConsumerFacts, rows: readonly RowFacts[]): number => {
-  const ended = new Set([
+/** Counts the outbox rows that a consumer must receive, but that are not yet in its inbox or among its dead letters. */
+export const countUnconsumed = (
+  consumer: ConsumerFacts,
+  rows: readonly RowFacts[],
+): number => {
+  const consumedIds = new Set([
     ...consumer.inbox.map(({ eventId }) => eventId),
     ...consumer.letters.flatMap(({ eventId, replayedAs }) => [eventId, ...replayedAs]),
   ]);
-  return rowsFor(consumer, rows).filter(({ eventId }) => !ended.has(eventId)).length;
+  return selectConsumerRows(consumer, rows).filter(
+    ({ eventId }) => !consumedIds.has(eventId),
+  ).length;
 };
 
 export const areConsumed = (
   rows: readonly RowFacts[],
   consumers: readonly ConsumerFacts[],
-): boolean => consumers.every((consumer) => openFor(consumer, rows) === 0);
+): boolean => consumers.every((consumer) => countUnconsumed(consumer, rows) === 0);

@@ -1,4 +1,7 @@
-/** Checks I5 externally: a change stream resumed from the saved token must show every unpublished row. */
+/**
+ * Checks invariant I5 from outside the relay: a change stream that resumes at the relay's saved token must show every
+ * unpublished outbox row.
+ */
 import type {
   ChangeStreamInsertDocument,
   MongoClient,
@@ -12,28 +15,28 @@ import {
 } from "../../../mixins/relay/change-stream-reader.ts";
 import { unpublished } from "../../world/outbox.ts";
 import type { Finding } from "./checker.ts";
-import type { DatabaseOf } from "./snapshot.ts";
+import type { GetDatabase } from "./snapshot.ts";
 
-export async function tokenFindings(
+export async function findRowsPassedByToken(
   client: MongoClient,
-  database: DatabaseOf,
+  database: GetDatabase,
   contracts: readonly Contract[],
 ): Promise<Finding[]> {
   const lease = await database("relay")
     .collection<{ _id: string; token?: ResumeToken }>("leases")
     .findOne({});
-  // Without a saved token, the next lease holder sweeps everything.
+  // Without a saved token, no row can be missed, because the next relay searches all outboxes for unpublished rows.
   if (!lease?.token) return [];
-  // Rows are read after the token, so any that is unpublished now was not published when the token was saved.
-  const ids = await unpublishedOf(database, contracts);
-  const seen = await insertedAfter(
+  // The rows are read after the token, so a row that is unpublished now was also unpublished when the token was saved.
+  const ids = await findUnpublishedIds(database, contracts);
+  const seenIds = await findInsertedAfter(
     client,
     contracts.map(({ service }) => database(service).databaseName),
     lease.token,
     ids,
   );
   return ids
-    .filter((id) => !seen.has(id))
+    .filter((id) => !seenIds.has(id))
     .map((id) => ({
       kind: "broken",
       invariant: "I5",
@@ -43,26 +46,26 @@ export async function tokenFindings(
     }));
 }
 
-async function unpublishedOf(
-  database: DatabaseOf,
+async function findUnpublishedIds(
+  database: GetDatabase,
   contracts: readonly Contract[],
 ): Promise<string[]> {
-  const found = await Promise.all(
+  const idsByService = await Promise.all(
     contracts.map(({ service }) =>
-      // Rows with `waits` are left to the sweep, regardless of the token.
+      // Rows with `waits` are excluded, because the relay retries them in its periodic sweep, whatever the token is.
       unpublished(database(service), { waits: { $exists: false } }),
     ),
   );
-  return found.flat();
+  return idsByService.flat();
 }
 
-async function insertedAfter(
+async function findInsertedAfter(
   client: MongoClient,
   databases: readonly string[],
   token: ResumeToken,
-  wanted: readonly string[],
+  wantedIds: readonly string[],
 ): Promise<ReadonlySet<string>> {
-  const seen = new Set<string>();
+  const seenIds = new Set<string>();
   const { operationTime } = (await client
     .db("admin")
     .command({ ping: 1 })) as unknown as { operationTime: Timestamp };
@@ -75,11 +78,13 @@ async function insertedAfter(
     maxAwaitTimeMS: 200,
   });
   try {
-    const deadline = performance.now() + READ_MS;
-    while (wanted.some((id) => !seen.has(id))) {
+    const deadline = performance.now() + READ_TIMEOUT_MS;
+    while (wantedIds.some((id) => !seenIds.has(id))) {
       const change = await stream.tryNext();
-      if (change && isOutboxInsert(databases, change)) seen.add(change.documentKey._id);
-      // Stop by cluster time, not on an empty batch: a busy server may return one early, and under load none is empty.
+      if (change && isOutboxInsert(databases, change))
+        seenIds.add(change.documentKey._id);
+      // The loop ends when the stream has reached the cluster time of the ping. An empty batch would be no reliable
+      // sign of the end, because a busy server may return one early, and under load no batch is empty.
       if (
         change
           ? isPast(change, operationTime)
@@ -87,22 +92,28 @@ async function insertedAfter(
       )
         break;
       if (performance.now() > deadline)
-        throw new Error(`The oplog could not be read in ${READ_MS} ms.`);
+        throw new Error(`The oplog could not be read in ${READ_TIMEOUT_MS} ms.`);
     }
   } finally {
     await stream.close();
   }
-  return seen;
+  return seenIds;
 }
 
-const READ_MS = 30_000;
+const READ_TIMEOUT_MS = 30_000;
 
-/** A transaction's changes share a cluster time, so only a later time proves that all were seen. */
+/**
+ * Returns whether a change is later than `time`. An equal time is not enough, because all changes of a transaction
+ * share one cluster time, and some may still be unread.
+ */
 function isPast({ clusterTime }: ChangeStreamInsertDocument, time: Timestamp): boolean {
   return clusterTime?.greaterThan(time) ?? false;
 }
 
-/** Pure. A token's hex begins with a type byte, then the cluster time: seconds and increment, four bytes each. */
+/**
+ * Returns whether a resume token is at or after a cluster time. The token's hex string begins with a type byte,
+ * followed by the time's seconds and increment with four bytes each.
+ */
 export function hasReached(
   token: ResumeToken,
   time: { high: number; low: number },

@@ -1,6 +1,7 @@
 /**
- * A simulated manager who goes through one month after another: fee invoices, cash, a bank statement with an overpayment,
- * a debit and a reversal, paying credit back, and closing. Meanwhile the resident pays by a debit, of which some bounce.
+ * A simulated manager who does the bookkeeping of one month after another. Each month has fee invoices, a cash payment
+ * with change, a bank statement with an overpayment and a debit, and a closing of the books. Some transfers are
+ * reversed. The resident pays by direct debit, and every second debit bounces.
  */
 import type { Db } from "mongodb";
 import { invoices } from "../../../services/billing/invoices/repository.ts";
@@ -8,61 +9,71 @@ import { bank, cash } from "../../../services/billing/ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
 import { CARD } from "../../world/paying.ts";
 import type { Answer, Body, Rest } from "../../world/product.ts";
-import type { Settled } from "./house.ts";
-import { Inhabitant } from "./inhabitant.ts";
+import type { BuildingFixture } from "./house.ts";
+import { SimulatedUser } from "./inhabitant.ts";
 
-const FEE = 10_000;
+const FEE_CENTS = 10_000;
 const PAYERS = ["Cora Cash", "Tom Transfer"];
-/** The money of the nth month moves on the nth day after this one, so that it is past and can be closed. */
+/**
+ * The payments for month n are dated n days after this day. That puts them in the past, so their period can be closed.
+ */
 const FIRST_DAY = Date.UTC(2000, 0, 1);
 const DAY_MS = 86_400_000;
 
-type Place = "bank" | "cash";
+type MoneyAccount = "bank" | "cash";
 type BankLine = [kind: string, text: string, amount: number];
 
-/** Adds two flats to the building, and a monthly fee. No fault may be under way. @returns the plan's id */
-export async function planFees({ till, house, olga }: Settled): Promise<string> {
-  const rest = till.rest.as(house.manager);
-  const building = `/buildings/${house.buildingId}`;
+/**
+ * Adds two flats and a monthly fee plan to the test building. Call it while no fault is active, because it doesn't
+ * retry.
+ * @returns the plan's id
+ */
+export async function createFeePlan({
+  till: checkout,
+  house,
+  olga: resident,
+}: BuildingFixture): Promise<string> {
+  const rest = checkout.rest.as(house.manager);
+  const buildingPath = `/buildings/${house.buildingId}`;
   const settings = { iban: "DE89370400440532013000", currency: "EUR" };
-  await rest.ok(200, rest.patch(`${building}/billing`, settings));
-  const units: object[] = [{ unitId: house.unitId, holders: [{ payerId: olga.id }] }];
+  await rest.ok(200, rest.patch(`${buildingPath}/billing`, settings));
+  const units: object[] = [{ unitId: house.unitId, holders: [{ payerId: resident.id }] }];
   for (const [index, name] of PAYERS.entries()) {
     const unit = await rest.ok(
       201,
-      rest.post(`${building}/units`, { name: `B${index}` }),
+      rest.post(`${buildingPath}/units`, { name: `B${index}` }),
     );
     units.push({ unitId: unit.body.id, holders: [{ name }] });
   }
-  await rest.ok(200, rest.call("PUT", `${building}/fee-units`, { units }));
+  await rest.ok(200, rest.call("PUT", `${buildingPath}/fee-units`, { units }));
   const plan = {
     name: "Fee",
     basis: "unit",
-    amount: FEE,
+    amount: FEE_CENTS,
     interval: "month",
     from: "2020-01-01",
   };
-  return (await rest.ok(201, rest.post(`${building}/charge-plans`, plan))).body.id;
+  return (await rest.ok(201, rest.post(`${buildingPath}/charge-plans`, plan))).body.id;
 }
 
-export class Treasurer extends Inhabitant {
-  readonly #settled: Settled;
+export class Treasurer extends SimulatedUser {
+  readonly #fixture: BuildingFixture;
   readonly #planId: string;
-  readonly #building: string;
-  /** What the accepted requests have moved. */
-  readonly #moved: Record<Place, number> = { bank: 0, cash: 0 };
+  readonly #buildingPath: string;
+  /** The balances in cents that the bank and cash accounts must have, according to the accepted requests. */
+  readonly #expectedBalances: Record<MoneyAccount, number> = { bank: 0, cash: 0 };
   readonly #counts = { invoices: 0, statements: 0, reversals: 0, bounces: 0, closed: 0 };
-  readonly #refusals: string[] = [];
-  /** A request was never answered, so its effect is unknown. */
-  #isUnsure = false;
-  #months = 0;
+  readonly #rejections: string[] = [];
+  /** Whether a request got no response. Its effect is then unknown, so the balances can't be checked. */
+  #hasUnansweredRequest = false;
+  #monthCount = 0;
 
-  constructor(settled: Settled, planId: string, urlOf: () => string) {
-    super(settled, urlOf);
-    this.#settled = settled;
+  constructor(fixture: BuildingFixture, planId: string, getUrl: () => string) {
+    super(fixture, getUrl);
+    this.#fixture = fixture;
     this.#planId = planId;
-    this.#building = `/buildings/${settled.house.buildingId}`;
-    this.live(() => this.#month(this.#months++));
+    this.#buildingPath = `/buildings/${fixture.house.buildingId}`;
+    this.live(() => this.#processMonth(this.#monthCount++));
   }
 
   get told(): string {
@@ -70,151 +81,178 @@ export class Treasurer extends Inhabitant {
     return `${invoices} fee invoices, ${statements} statements, ${reversals} reversals, ${bounces} bouncing debits, ${closed} periods closed`;
   }
 
-  /** Compares the books with what was answered, which finds money that is lost or doubled in all of them alike. */
+  /**
+   * Compares the ledger with the requests that were accepted, and describes each difference. This also finds a payment
+   * that is lost or doubled in all collections alike, which a consistency check would miss.
+   */
   async faults(billing: Db): Promise<string[]> {
-    if (this.#isUnsure) return this.#refusals;
-    const { buildingId } = this.#settled.house;
-    const faults = [...this.#refusals];
-    for (const [place, accountOf] of [
+    if (this.#hasUnansweredRequest) return this.#rejections;
+    const { buildingId } = this.#fixture.house;
+    const errors = [...this.#rejections];
+    for (const [accountName, getAccountId] of [
       ["bank", bank],
       ["cash", cash],
     ] as const) {
       const postings = await billing
         .collection<PostingDoc>(POSTINGS)
-        .find({ account: accountOf(buildingId) })
+        .find({ account: getAccountId(buildingId) })
         .toArray();
       const balance = postings.reduce((sum, { amount }) => sum + amount, 0);
-      if (balance !== this.#moved[place])
-        faults.push(`The ledger has ${balance} in ${place}, not ${this.#moved[place]}.`);
+      if (balance !== this.#expectedBalances[accountName])
+        errors.push(
+          `The ledger has ${balance} in ${accountName}, not ${this.#expectedBalances[accountName]}.`,
+        );
     }
-    const fees = await invoices(billing).countDocuments({ runId: { $type: "string" } });
-    if (fees !== this.#counts.invoices)
-      faults.push(`There are ${fees} fee invoices, not ${this.#counts.invoices}.`);
-    return faults;
+    const invoiceCount = await invoices(billing).countDocuments({
+      runId: { $type: "string" },
+    });
+    if (invoiceCount !== this.#counts.invoices)
+      errors.push(
+        `There are ${invoiceCount} fee invoices, not ${this.#counts.invoices}.`,
+      );
+    return errors;
   }
 
-  async #month(n: number): Promise<void> {
+  async #processMonth(n: number): Promise<void> {
     const day = new Date(FIRST_DAY + n * DAY_MS).toISOString().slice(0, 10);
-    const fees = await this.#charge(
+    const feeInvoices = await this.#chargeFees(
       new Date(Date.UTC(2020, n)).toISOString().slice(0, 7),
     );
-    const [cora, tom] = PAYERS.map((name) =>
-      fees.find(({ buyer }) => buyer.name === name),
+    const [cashInvoice, transferInvoice] = PAYERS.map((name) =>
+      feeInvoices.find(({ buyer }) => buyer.name === name),
     );
-    const olga = fees.find(({ payerId }) => payerId !== null);
-    if (!cora || !tom || !olga) return;
+    const debitInvoice = feeInvoices.find(({ payerId }) => payerId !== null);
+    if (!cashInvoice || !transferInvoice || !debitInvoice) return;
     await Promise.all([
-      this.#inCash(cora, day),
-      this.#byTransfer(tom, day, n % 3 === 1),
-      this.#byDebit(olga, n % 2 === 0),
+      this.#payInCash(cashInvoice, day),
+      this.#payByTransfer(transferInvoice, day, n % 3 === 1),
+      this.#payByDebit(debitInvoice, n % 2 === 0),
     ]);
     const close = (rest: Rest) =>
-      rest.post(`${this.#building}/periods`, { until: day }, keyOf(`close-${day}`));
-    if (await this.#ask(close, ({ code }) => code !== "PERIOD_UNBOOKED"))
+      rest.post(
+        `${this.#buildingPath}/periods`,
+        { until: day },
+        keyHeader(`close-${day}`),
+      );
+    if (await this.#sendAsManager(close, ({ code }) => code !== "PERIOD_UNBOOKED"))
       this.#counts.closed++;
   }
 
-  /** @returns the month's invoices */
-  async #charge(period: string): Promise<Body[]> {
-    const run = await this.#ask((rest) =>
+  /** Creates and issues the fee invoices for a month such as `2020-03`, and returns them. */
+  async #chargeFees(period: string): Promise<Body[]> {
+    const run = await this.#sendAsManager((rest) =>
       rest.post(`/charge-plans/${this.#planId}/runs`, { period }),
     );
     if (!run) return [];
     this.#counts.invoices += PAYERS.length + 1;
     const path = `/charge-runs/${run.id}`;
-    await this.#ask((rest) => rest.post(`${path}/issue`));
+    await this.#sendAsManager((rest) => rest.post(`${path}/issue`));
     if (
-      !(await this.#ask(
+      !(await this.#sendAsManager(
         (rest) => rest.get(path),
         ({ status }) => status !== "issuing",
       ))
     )
       return [];
-    const { buildingId } = this.#settled.house;
-    const found = await this.#ask((rest) =>
+    const { buildingId } = this.#fixture.house;
+    const invoiceList = await this.#sendAsManager((rest) =>
       rest.get(`/invoices?buildingId=${buildingId}&kind=invoice&limit=100`),
     );
-    return (found?.items ?? []).filter((one: Body) =>
-      one.period?.from.startsWith(period),
+    return (invoiceList?.items ?? []).filter((invoice: Body) =>
+      invoice.period?.from.startsWith(period),
     );
   }
 
-  /** She pays too much, and gets the change. The amounts are the same day after day, so each says that it is other money. */
-  async #inCash({ accountId }: Body, day: string): Promise<void> {
-    for (const [what, amount] of [
-      ["receipts", FEE + 700],
+  /**
+   * Records a cash payment that is €7 too high, and then the repayment of the €7. The amounts repeat every day, so
+   * `separate: true` tells the API that they are not duplicates.
+   */
+  async #payInCash({ accountId }: Body, day: string): Promise<void> {
+    for (const [collection, amount] of [
+      ["receipts", FEE_CENTS + 700],
       ["repayments", -700],
     ] as const) {
       const body = { way: "cash", day, amount: Math.abs(amount), separate: true };
       const record = (rest: Rest) =>
-        rest.post(`/payer-accounts/${accountId}/${what}`, body, keyOf(`${what}-${day}`));
-      if (!(await this.#ask(record))) return;
-      this.#moved.cash += amount;
+        rest.post(
+          `/payer-accounts/${accountId}/${collection}`,
+          body,
+          keyHeader(`${collection}-${day}`),
+        );
+      if (!(await this.#sendAsManager(record))) return;
+      this.#expectedBalances.cash += amount;
     }
   }
 
-  async #byTransfer(
+  async #payByTransfer(
     { reference }: Body,
     day: string,
     isReversed: boolean,
   ): Promise<void> {
-    const paid = FEE + 6_000;
-    const isBooked = await this.#upload(day, [
-      ["Gutschrift", reference, paid],
+    const paidCents = FEE_CENTS + 6_000;
+    const isBooked = await this.#uploadStatement(day, [
+      ["Gutschrift", reference, paidCents],
       ["Lastschrift", "Gas", -2_500],
     ]);
     if (
       isBooked &&
       isReversed &&
-      (await this.#upload(day, [["Storno", reference, -paid]]))
+      (await this.#uploadStatement(day, [["Storno", reference, -paidCents]]))
     )
       this.#counts.reversals++;
   }
 
-  async #upload(day: string, lines: readonly BankLine[]): Promise<boolean> {
+  async #uploadStatement(day: string, lines: readonly BankLine[]): Promise<boolean> {
     const rows = lines.map(
       ([kind, text, amount]) => `${day};${kind};${text};${amount / 100},00`,
     );
     const file = Buffer.from(
       ["Buchungstag;Buchungstext;Verwendungszweck;Betrag", ...rows].join("\n"),
     );
-    const path = `${this.#building}/statements?name=${day}.csv`;
-    if (!(await this.#ask((rest) => rest.call("POST", path, file)))) return false;
+    const path = `${this.#buildingPath}/statements?name=${day}.csv`;
+    if (!(await this.#sendAsManager((rest) => rest.call("POST", path, file))))
+      return false;
     this.#counts.statements++;
-    for (const [, , amount] of lines) this.#moved.bank += amount;
+    for (const [, , amount] of lines) this.#expectedBalances.bank += amount;
     return true;
   }
 
-  async #byDebit({ id }: Body, bounces: boolean): Promise<void> {
-    const asked = await this.insist((rest) =>
-      rest.post(`/invoices/${id}/pay`, {}, keyOf(`pay-${id}`)),
+  async #payByDebit({ id }: Body, bounces: boolean): Promise<void> {
+    const payResponse = await this.insist((rest) =>
+      rest.post(`/invoices/${id}/pay`, {}, keyHeader(`pay-${id}`)),
     );
-    // Credit may have paid it.
-    if (!asked || asked.status >= 300) return;
+    // The request may be rejected, because the payer's credit may already have paid the invoice.
+    if (!payResponse || payResponse.status >= 300) return;
     const payUrl = await this.payPageOf(id);
     if (payUrl === undefined) return;
-    const number = bounces ? CARD.debitBounces : CARD.debit;
+    const cardNumber = bounces ? CARD.debitBounces : CARD.debit;
     await fetch(payUrl, {
       method: "POST",
-      body: new URLSearchParams({ number, do: "pay" }),
+      body: new URLSearchParams({ number: cardNumber, do: "pay" }),
     });
     if (bounces) this.#counts.bounces++;
   }
 
-  /** Asks as the manager, until the answer `isFinal`. @returns its body; undefined if there is none, or it is a refusal */
-  async #ask(
-    ask: (rest: Rest) => Promise<Answer>,
+  /**
+   * Sends a request as the manager, and repeats it until `isFinal` accepts the response's body.
+   * @returns the body, or undefined if the request was rejected or got no response
+   */
+  async #sendAsManager(
+    send: (rest: Rest) => Promise<Answer>,
     isFinal: (body: Body) => boolean = () => true,
   ): Promise<Body> {
-    const answer = await this.insist(async (rest) => {
-      const got = await ask(rest);
-      return isFinal(got.body) ? got : { ...got, status: 503 };
-    }, this.#settled.house.manager);
-    if (!answer) this.#isUnsure = true;
-    else if (answer.status < 300) return answer.body;
-    else this.#refusals.push(`The treasurer was refused: ${JSON.stringify(answer.body)}`);
+    const finalResponse = await this.insist(async (rest) => {
+      const response = await send(rest);
+      return isFinal(response.body) ? response : { ...response, status: 503 };
+    }, this.#fixture.house.manager);
+    if (!finalResponse) this.#hasUnansweredRequest = true;
+    else if (finalResponse.status < 300) return finalResponse.body;
+    else
+      this.#rejections.push(
+        `The treasurer was refused: ${JSON.stringify(finalResponse.body)}`,
+      );
     return undefined;
   }
 }
 
-const keyOf = (key: string) => ({ "idempotency-key": key });
+const keyHeader = (key: string) => ({ "idempotency-key": key });

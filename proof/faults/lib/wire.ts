@@ -1,10 +1,10 @@
-/** A wire tap: an extra queue bound to all events, which counts how often each was really published. */
+/** A wire tap is an extra queue that is bound to all events. It counts how often each event was really published. */
 import amqp from "amqplib";
 import { EVENTS_EXCHANGE } from "#backbone/operations";
 
 const QUEUE = "faults.wire";
 
-export class Wire {
+export class WireTap {
   readonly #url: string;
   readonly #counts = new Map<string, number>();
 
@@ -12,9 +12,9 @@ export class Wire {
     this.#url = url;
   }
 
-  static async open(url: string): Promise<Wire> {
-    const wire = new Wire(url);
-    await wire.#use(async (channel) => {
+  static async open(url: string): Promise<WireTap> {
+    const tap = new WireTap(url);
+    await tap.#withChannel(async (channel) => {
       await channel.assertExchange(EVENTS_EXCHANGE, "topic", { durable: true });
       await channel.assertQueue(QUEUE, {
         durable: true,
@@ -22,31 +22,31 @@ export class Wire {
       });
       await channel.bindQueue(QUEUE, EVENTS_EXCHANGE, "#");
     });
-    return wire;
+    return tap;
   }
 
-  /** Copies of each event, by eventId, since it was opened. */
+  /** Empties the tap's queue, and returns the number of copies of each event since the tap was opened, by event id. */
   async counts(): Promise<ReadonlyMap<string, number>> {
-    await this.#use(async (channel) => {
-      let left = (await channel.checkQueue(QUEUE)).messageCount;
-      if (left === 0) return;
-      const { promise: all, resolve } = Promise.withResolvers<void>();
+    await this.#withChannel(async (channel) => {
+      let remaining = (await channel.checkQueue(QUEUE)).messageCount;
+      if (remaining === 0) return;
+      const { promise: allReceived, resolve } = Promise.withResolvers<void>();
       const onMessage = (message: amqp.ConsumeMessage | null): void => {
-        if (left === 0) return;
+        if (remaining === 0) return;
         const id = String(message?.properties.messageId);
         this.#counts.set(id, (this.#counts.get(id) ?? 0) + 1);
-        // Acked one by one: what arrives between the last one and the end stays in the queue.
+        // Only counted messages are acknowledged, so a message that arrives later stays in the queue for the next call.
         if (message) channel.ack(message);
-        if (--left === 0) resolve();
+        if (--remaining === 0) resolve();
       };
       await channel.prefetch(500);
       await channel.consume(QUEUE, onMessage);
-      await all;
+      await allReceived;
     });
     return this.#counts;
   }
 
-  /** Copies beyond the first, of all events. */
+  /** Returns the total number of duplicates. For example, an event that was published three times adds 2. */
   async duplicates(): Promise<number> {
     return [...(await this.counts()).values()].reduce((sum, count) => sum + count - 1, 0);
   }
@@ -55,7 +55,7 @@ export class Wire {
     this.#counts.clear();
   }
 
-  async #use(work: (channel: amqp.Channel) => Promise<void>): Promise<void> {
+  async #withChannel(work: (channel: amqp.Channel) => Promise<void>): Promise<void> {
     const connection = await amqp.connect(this.#url, { noDelay: true });
     try {
       await work(await connection.createChannel());

@@ -1,4 +1,4 @@
-/** A member of a RabbitMQ cluster on a machine of its own. */
+/** A member of a RabbitMQ cluster that runs on its own simulated machine (a Linux network namespace). */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseAllDocuments } from "yaml";
@@ -12,15 +12,21 @@ import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 
 const PORTS = { amqp: 5_672, management: 15_672, distribution: 25_672, epmd: 4_369 };
-export const BETWEEN_BROKERS = [PORTS.distribution, PORTS.epmd];
-/** Nothing outside the scenario's namespaces can reach the brokers. */
+export const CLUSTER_PORTS = [PORTS.distribution, PORTS.epmd];
+/**
+ * The password and Erlang cookie. A fixed value is safe, because only the scenario's network namespaces can reach the
+ * brokers.
+ */
 const SECRET = "partitions";
-/** Three brokers share the cores with everything else. */
-export const FEW_THREADS = "+S 2:2 +sbwt none +sbwtdcpu none +sbwtdio none";
-const READY_MS = 240_000;
+/**
+ * Erlang flags for two scheduler threads without busy waiting, because three brokers share the CPU with the rest of the
+ * test.
+ */
+export const FEW_THREADS_FLAGS = "+S 2:2 +sbwt none +sbwtdcpu none +sbwtdio none";
+const READY_TIMEOUT_MS = 240_000;
 
-/** The lines of rabbitmq.conf in our manifests, without those for TLS. */
-export function readAdvisedSettings(): string[] {
+/** Returns the lines of rabbitmq.conf from our Kubernetes manifest for production, without the TLS settings. */
+export function readRecommendedSettings(): string[] {
   const file = join(ROOT, "deploy/kubernetes/production/rabbitmq.yaml");
   const [cluster] = parseAllDocuments(readFileSync(file, "utf8"));
   const lines: string[] = cluster?.toJS().spec.rabbitmq.additionalConfig.split("\n");
@@ -49,7 +55,10 @@ export class Broker {
     };
   }
 
-  /** Starts without data. @param seed the member whose cluster it joins */
+  /**
+   * Deletes the broker's data, writes its configuration, and starts it.
+   * @param seed a member of the cluster that this broker should join
+   */
   async start(settings: readonly string[], seed?: Broker): Promise<void> {
     const [dir, log] = [this.#dir, `${this.#dir}.log`];
     const discovery = seed && [
@@ -65,7 +74,7 @@ export class Broker {
       name: this.name,
       ports: PORTS,
       password: SECRET,
-      // Of two lines for a key, the later one counts.
+      // These lines override the defaults, because RabbitMQ uses the last line for each key.
       settings: [
         `listeners.tcp.1 = 0.0.0.0:${PORTS.amqp}`,
         "management.tcp.ip = 0.0.0.0",
@@ -78,14 +87,14 @@ export class Broker {
     await this.launch();
   }
 
-  /** Starts with the data that it has. */
+  /** Starts the broker with its existing data, and waits until it has booted. */
   async launch(): Promise<void> {
     const log = `${this.#dir}.log`;
     const command = commandOn(this.machine, this.#rabbit.server, []);
     this.#pid = pidOf(startServer({ ...command, env: this.#env, log }));
-    const listens = `/api/health/checks/port-listener/${PORTS.amqp}`;
-    await waitFor(() => this.get(listens).catch(() => false), {
-      deadlineMs: READY_MS,
+    const listenerCheckPath = `/api/health/checks/port-listener/${PORTS.amqp}`;
+    await waitFor(() => this.get(listenerCheckPath).catch(() => false), {
+      deadlineMs: READY_TIMEOUT_MS,
       message: `the start of ${this.name}; see ${log}`,
       everyMs: 500,
     });
@@ -97,12 +106,15 @@ export class Broker {
     await waitFor(() => !isAlive(this.#pid), { message: `the end of ${this.name}` });
   }
 
-  /** Asks its management API. */
+  /** Sends a GET request to this broker's management API. */
   get<T>(path: string): Promise<T> {
     return management("GET", path, undefined, { mongoUrl: "", ...this.urls });
   }
 
-  /** Asks the queues' leaders. After a partition, the management API may still show the figures of an earlier one. */
+  /**
+   * Returns the queue depths from `rabbitmqctl`, which asks each queue's leader. The management API is not used,
+   * because after a partition it may still show the figures of an earlier leader.
+   */
   async listQueues(vhost: string): Promise<{ name: string; messages: number }[]> {
     const options = ["--quiet", "--formatter", "json", "--vhost", vhost];
     return JSON.parse(
@@ -110,12 +122,12 @@ export class Broker {
     );
   }
 
-  /** Runs one of RabbitMQ's tools on its machine. @returns what it has printed */
-  async run(tool: string, ...given: string[]): Promise<string> {
+  /** Runs a RabbitMQ command-line tool, such as `rabbitmqctl`, on this broker's machine, and returns its output. */
+  async run(tool: string, ...toolArgs: string[]): Promise<string> {
     const program = join(dirname(this.#rabbit.server), tool);
-    const { file, args } = commandOn(this.machine, program, given);
+    const { file, args } = commandOn(this.machine, program, toolArgs);
     const { code, output } = await runToEnd(file, args, { env: this.#env });
-    if (code !== 0) throw new Error(`${tool} ${given.join(" ")}: ${output.trim()}`);
+    if (code !== 0) throw new Error(`${tool} ${toolArgs.join(" ")}: ${output.trim()}`);
     return output;
   }
 
@@ -134,9 +146,9 @@ export class Broker {
       RABBITMQ_CONF_ENV_FILE: join(dir, "absent"),
       RABBITMQ_MNESIA_BASE: join(dir, "data"),
       RABBITMQ_LOG_BASE: join(dir, "log"),
-      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: FEW_THREADS,
-      RABBITMQ_CTL_ERL_ARGS: FEW_THREADS,
-      // The tools would print a warning about the locale before their JSON.
+      RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: FEW_THREADS_FLAGS,
+      RABBITMQ_CTL_ERL_ARGS: FEW_THREADS_FLAGS,
+      // Without a UTF-8 locale, RabbitMQ's command-line tools would print a warning before their JSON.
       LC_ALL: "C.UTF-8",
       ERL_CRASH_DUMP: "/dev/null",
     };

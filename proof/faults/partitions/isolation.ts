@@ -1,6 +1,6 @@
 /**
- * Runs a scenario in a process with its own network and process namespaces. So it changes nothing in this machine's network,
- * reaches nothing outside, and the kernel ends all that it has started when it exits.
+ * Runs a scenario in a process with its own network and PID namespaces. The scenario therefore can't change this
+ * machine's network or reach anything outside, and the kernel kills all its child processes when it exits.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -9,30 +9,36 @@ import { aptInstall } from "../../../cli/system/apt.ts";
 import { which } from "../../../cli/system/processes.ts";
 import { say } from "../../../cli/terminal/say.ts";
 import { ROOT } from "../../world/root.ts";
-import type { Conditions } from "../lib/run-scenario.ts";
+import type { RunConditions } from "../lib/run-scenario.ts";
 import type { Result } from "../lib/scenario.ts";
 
-const UNSHARE = ["--net", "--pid", "--mount-proc", "--fork", "--kill-child"];
-/** Tries all that the network needs. */
-const TRIAL =
+const UNSHARE_FLAGS = ["--net", "--pid", "--mount-proc", "--fork", "--kill-child"];
+/**
+ * A shell command that succeeds only if the features that the simulated network needs work: nsenter, veth pairs and
+ * nftables.
+ */
+const CAPABILITY_CHECK =
   "nsenter --net=/proc/1/ns/net ip link add name near type veth peer name far && nft add table ip trial";
 
-/** Debian's packages, by their program. */
+/** The Debian package that provides each required program. */
 const PACKAGES = { ip: "iproute2", nft: "nftables" };
 
-/** Installs the programs that are missing. @returns why partitions can't be made here; undefined if they can */
+/**
+ * Checks whether this machine can simulate network partitions, after installing missing programs with apt.
+ * @returns the reason why it can't, or undefined if it can
+ */
 export async function findObstacle(): Promise<string | undefined> {
   if (process.platform !== "linux" || process.getuid?.() !== 0)
     return "network namespaces need root on Linux";
-  for (const [program, name] of Object.entries(PACKAGES)) {
+  for (const [program, packageName] of Object.entries(PACKAGES)) {
     if (which(program) || !which("apt-get")) continue;
-    say(`${program}: not installed, apt-get install ${name}`);
-    const reason = await aptInstall(name);
-    if (reason !== undefined) return `${name} could not be installed (${reason})`;
+    say(`${program}: not installed, apt-get install ${packageName}`);
+    const reason = await aptInstall(packageName);
+    if (reason !== undefined) return `${packageName} could not be installed (${reason})`;
   }
   const { status, stderr, error } = spawnSync(
     "unshare",
-    [...UNSHARE, "sh", "-c", TRIAL],
+    [...UNSHARE_FLAGS, "sh", "-c", CAPABILITY_CHECK],
     {
       encoding: "utf8",
     },
@@ -44,7 +50,7 @@ export async function findObstacle(): Promise<string | undefined> {
 export const runIsolated = (
   name: string,
   dataDir: string,
-  conditions: Conditions,
+  conditions: RunConditions,
 ): Promise<Result> =>
   isolate(join(ROOT, "proof/faults/partitions/inside.ts"), [
     name,
@@ -52,12 +58,15 @@ export const runIsolated = (
     JSON.stringify(conditions),
   ]);
 
-/** @returns the message that the program sends to its parent */
+/**
+ * Runs a Node program in new network and PID namespaces, and returns the IPC message that the program sends as its
+ * result.
+ */
 export async function isolate<T>(program: string, args: readonly string[]): Promise<T> {
-  // The shell stays the first process, because it collects the orphans.
+  // `; exit` keeps bash running as PID 1 of the namespace, where it reaps orphaned processes.
   const shell = ["bash", "-c", '"$@"; exit', "bash"];
   const node = [process.execPath, "--disable-warning=ExperimentalWarning", program];
-  const child = spawn("unshare", [...UNSHARE, ...shell, ...node, ...args], {
+  const child = spawn("unshare", [...UNSHARE_FLAGS, ...shell, ...node, ...args], {
     stdio: ["ignore", "inherit", "inherit", "ipc"],
   });
   let result: T | undefined;

@@ -1,21 +1,24 @@
-/** Machines as network namespaces. This process is the router between them, so it can drop their packets and still reach each. */
+/**
+ * Simulates machines with Linux network namespaces. This process's namespace routes between them, so the test can drop
+ * their packets and still reach every machine itself.
+ */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import type { Machine } from "../../world/machine.ts";
 
-/** The address of this process, as the machines see it. */
-export const ROUTER = "10.77.0.1";
+/** The IP address at which the simulated machines reach the test's own process. */
+export const ROUTER_ADDRESS = "10.77.0.1";
 
-export interface Cut {
-  /** Default: all others. */
+export interface CutOptions {
+  /** The machines that can't be reached any more. The default is all other machines. */
   from?: readonly Machine[];
-  /** Only the packets from and to these ports. */
+  /** If set, only the packets from and to these TCP ports are dropped. */
   ports?: readonly number[];
-  /** The machine can still send, but receives nothing. */
+  /** If true, the machine can still send, but receives nothing. */
   isOneWay?: boolean;
 }
 
-const runAll = (lines: readonly string[], enter: readonly string[] = []): void => {
+const runShellLines = (lines: readonly string[], enter: readonly string[] = []): void => {
   const [file = "", ...args] = [...enter, "sh", "-ec", lines.join("\n")];
   execFileSync(file, args);
 };
@@ -27,34 +30,48 @@ export class Network {
     this.machines = machines;
   }
 
-  /** Only for the process of `isolate`, whose end removes it all. */
+  /**
+   * Creates `count` machines. It works only in a process that `isolate` has started, whose exit removes the whole
+   * network.
+   */
   static async create(count: number): Promise<Network> {
     if (process.ppid !== 1) throw new Error("The network needs namespaces of its own.");
-    runAll([
+    runShellLines([
       "ip link set lo up",
-      `ip address add ${ROUTER}/32 dev lo`,
+      `ip address add ${ROUTER_ADDRESS}/32 dev lo`,
       "echo 1 > /proc/sys/net/ipv4/ip_forward",
     ]);
-    const numbers = Array.from({ length: count }, (_, at) => at + 1);
+    const numbers = Array.from({ length: count }, (_, index) => index + 1);
     return new Network(await Promise.all(numbers.map(addMachine)));
   }
 
-  /** Drops packets without a word, as a broken switch does. It replaces the previous cut. */
-  cut(machine: Machine, { from = this.machines, ports, isOneWay }: Cut = {}): void {
+  /**
+   * Cuts a machine off by silently dropping its packets, as a broken switch does. Each call replaces the previous cut.
+   */
+  cut(
+    machine: Machine,
+    { from = this.machines, ports, isOneWay }: CutOptions = {},
+  ): void {
     const peers = `{ ${from.map(({ address }) => address)} }`;
-    const ways = [
+    const directions = [
       `ip saddr ${peers} ip daddr ${machine.address}`,
       ...(isOneWay ? [] : [`ip saddr ${machine.address} ip daddr ${peers}`]),
     ];
-    const kinds = ports ? [`tcp sport { ${ports} }`, `tcp dport { ${ports} }`] : [""];
-    this.#drop(ways.flatMap((way) => kinds.map((kind) => `${way} ${kind}`)));
+    const portMatches = ports
+      ? [`tcp sport { ${ports} }`, `tcp dport { ${ports} }`]
+      : [""];
+    this.#setDropRules(
+      directions.flatMap((direction) =>
+        portMatches.map((portMatch) => `${direction} ${portMatch}`),
+      ),
+    );
   }
 
   heal(): void {
-    this.#drop([]);
+    this.#setDropRules([]);
   }
 
-  #drop(matches: readonly string[]): void {
+  #setDropRules(matches: readonly string[]): void {
     const input = [
       "flush ruleset",
       "add table ip router",
@@ -66,17 +83,22 @@ export class Network {
 }
 
 async function addMachine(number: number): Promise<Machine> {
-  // A namespace lasts as long as a process is in it.
-  const keeper = spawn("unshare", ["--net", "sh", "-c", "echo; exec sleep infinity"]);
-  await once(keeper.stdout, "data");
+  // The sleeping process keeps the namespace alive, because a namespace exists only while a process is in it.
+  const namespaceProcess = spawn("unshare", [
+    "--net",
+    "sh",
+    "-c",
+    "echo; exec sleep infinity",
+  ]);
+  await once(namespaceProcess.stdout, "data");
   const [address, link] = [`10.77.${number}.2`, `machine${number}`];
-  const enter = ["nsenter", `--net=/proc/${keeper.pid}/ns/net`] as const;
-  runAll([
-    `ip link add name ${link} type veth peer name uplink netns ${keeper.pid}`,
+  const enter = ["nsenter", `--net=/proc/${namespaceProcess.pid}/ns/net`] as const;
+  runShellLines([
+    `ip link add name ${link} type veth peer name uplink netns ${namespaceProcess.pid}`,
     `ip address add 10.77.${number}.1/24 dev ${link}`,
     `ip link set ${link} up`,
   ]);
-  runAll(
+  runShellLines(
     [
       "ip link set lo up",
       `ip address add ${address}/24 dev uplink`,

@@ -1,4 +1,7 @@
-/** Three machines with the servers of a scenario, and what scenarios on them have in common. */
+/**
+ * Sets up three simulated machines with RabbitMQ and MongoDB for the network partition scenarios, and has helpers for
+ * those scenarios.
+ */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Health } from "#backbone/operations";
@@ -11,24 +14,24 @@ import type { FaultNode } from "../lib/fault-node.ts";
 import type { Lab } from "../lib/lab.ts";
 import { type Outcome, type Scenario, scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
-import { Broker, readAdvisedSettings } from "./broker.ts";
+import { Broker, readRecommendedSettings } from "./broker.ts";
 import { Network } from "./network.ts";
 
-type Three<T> = readonly [T, T, T];
+type Triple<T> = readonly [T, T, T];
 
 export interface Site {
   readonly network: Network;
-  readonly machines: Three<Machine>;
-  readonly brokers: Three<Broker>;
+  readonly machines: Triple<Machine>;
+  readonly brokers: Triple<Broker>;
   readonly mongo: MongoSet;
 }
 
 interface Layout {
-  /** How many run at first. */
+  /** The number of RabbitMQ servers that run at the start. */
   brokers: 1 | 3;
-  /** RabbitMQ's own, or those of our manifests. */
+  /** Whether RabbitMQ has its default settings, or the settings that our Kubernetes manifest recommends. */
   settings: "default" | "advised";
-  /** `one` is on the second machine; an arbiter is on the third. */
+  /** The members of the MongoDB replica set. A single member runs on the second machine, and an arbiter on the third. */
   mongo: "one" | "three" | "two and an arbiter";
 }
 
@@ -38,10 +41,16 @@ interface Definition
   run(lab: Lab, site: Site): Promise<Outcome>;
 }
 
-/** The times of the health check are multiples of the lease, so these nodes have the product's defaults. */
-const DEFAULT_TIMES = { RELAY_LEASE_MS: "5000", RELAY_SWEEP_MS: "30000" };
+/**
+ * The product's default timing for the relay. The other scenarios use a shorter lease, but that would also shorten the
+ * health check's time limits, which are multiples of the lease.
+ */
+const DEFAULT_RELAY_TIMING = { RELAY_LEASE_MS: "5000", RELAY_SWEEP_MS: "30000" };
 
-/** A scenario whose servers and nodes are on machines between which it can cut the network. */
+/**
+ * Defines a scenario whose servers and nodes run on three simulated machines, so that it can cut the network between
+ * them.
+ */
 export function partitionScenario({ layout, run, ...definition }: Definition): Scenario {
   let site: Site;
   return scenario({
@@ -52,15 +61,15 @@ export function partitionScenario({ layout, run, ...definition }: Definition): S
     async own(dataDir) {
       site = await startSite(join(dataDir, definition.name), layout);
       const amqpHosts = site.brokers.map(({ urls }) => new URL(urls.amqpUrl).host).join();
-      // The runner asks a broker that stays in the majority.
-      const asked = site.brokers[layout.brokers === 1 ? 0 : 1];
-      const servers = { mongoUrl: site.mongo.url, ...asked.urls };
+      // In a cluster, the test itself connects to the second broker, because that broker stays in the majority.
+      const queriedBroker = site.brokers[layout.brokers === 1 ? 0 : 1];
+      const servers = { mongoUrl: site.mongo.url, ...queriedBroker.urls };
       useServers(servers);
-      // The end of the namespaces ends the servers.
+      // `stop` does nothing, because the servers are killed when the scenario's PID namespace ends.
       return {
         ...servers,
         amqpHosts,
-        listQueues: (vhost) => asked.listQueues(vhost),
+        listQueues: (vhost) => queriedBroker.listQueues(vhost),
         stop: async () => {},
       };
     },
@@ -71,11 +80,11 @@ export function partitionScenario({ layout, run, ...definition }: Definition): S
 async function startSite(dataDir: string, layout: Layout): Promise<Site> {
   mkdirSync(dataDir, { recursive: true });
   const network = await Network.create(3);
-  const machines = network.machines as Three<Machine>;
+  const machines = network.machines as Triple<Machine>;
   const rabbit = await findRabbit(BIN_DIR);
-  const brokers = machines.map((one) => new Broker(one, rabbit, dataDir));
-  const settings = layout.settings === "advised" ? readAdvisedSettings() : [];
-  const [seed, ...others] = brokers as [Broker, Broker, Broker];
+  const brokers = machines.map((machine) => new Broker(machine, rabbit, dataDir));
+  const settings = layout.settings === "advised" ? readRecommendedSettings() : [];
+  const [seed, ...otherBrokers] = brokers as [Broker, Broker, Broker];
   const mongo = await MongoSet.start({
     dataDir,
     binDir: BIN_DIR,
@@ -83,12 +92,13 @@ async function startSite(dataDir: string, layout: Layout): Promise<Site> {
     hasArbiter: layout.mongo === "two and an arbiter",
   });
   await seed.start(settings);
-  if (layout.brokers === 3) for (const one of others) await one.start(settings, seed);
-  return { network, machines, brokers: [seed, ...others], mongo };
+  if (layout.brokers === 3)
+    for (const broker of otherBrokers) await broker.start(settings, seed);
+  return { network, machines, brokers: [seed, ...otherBrokers], mongo };
 }
 
-/** Like a supervisor, it restarts the node if that exits. */
-export const startOn = (
+/** Starts a node on a simulated machine. The node is restarted whenever it exits, as under a supervisor. */
+export const startNodeOn = (
   lab: Lab,
   machine: Machine,
   services: readonly string[],
@@ -98,38 +108,41 @@ export const startOn = (
     machine,
     services,
     restart: true,
-    env: { ...DEFAULT_TIMES, ...env },
+    env: { ...DEFAULT_RELAY_TIMING, ...env },
   });
 
 export async function readHealth(gateway: FaultNode): Promise<Health & { http: number }> {
-  const answer = await fetch(`${gateway.url}/health/ready`);
-  return { http: answer.status, ...((await answer.json()) as Health) };
+  const response = await fetch(`${gateway.url}/health/ready`);
+  return { http: response.status, ...((await response.json()) as Health) };
 }
 
-/** @returns the first health that fits */
+/** Polls a gateway's health report until `predicate` accepts it, and returns that report. */
 export function waitForHealth(
   gateway: FaultNode,
-  what: string,
-  fits: (health: Health) => boolean,
+  description: string,
+  predicate: (health: Health) => boolean,
 ): Promise<Health & { http: number }> {
-  let last: Health | undefined;
-  const look = async () => {
+  let lastHealth: Health | undefined;
+  const poll = async () => {
     const health = await readHealth(gateway).catch(() => undefined);
-    last = health;
-    return health && fits(health) ? health : undefined;
+    lastHealth = health;
+    return health && predicate(health) ? health : undefined;
   };
-  const message = (): string => `${what}; health says ${JSON.stringify(last)}`;
-  return waitFor(look, { deadlineMs: 180_000, everyMs: 500, message });
+  const message = (): string =>
+    `${description}; health says ${JSON.stringify(lastHealth)}`;
+  return waitFor(poll, { deadlineMs: 180_000, everyMs: 500, message });
 }
 
-export const waitUntilWell = (gateway: FaultNode): Promise<Health> =>
+export const waitUntilHealthy = (gateway: FaultNode): Promise<Health> =>
   waitForHealth(
     gateway,
     "a health without problems",
     ({ status, problems }) => status === "ready" && problems.length === 0,
   );
 
-export function promiseNoExits(lab: Lab): void {
-  const failed = lab.nodes.flatMap(({ exits }) => exits).filter(({ code }) => code !== 0);
-  lab.promise("nodes that exited by themselves", failed.length, "", { atMost: 0 });
+export function expectNoExits(lab: Lab): void {
+  const failedExits = lab.nodes
+    .flatMap(({ exits }) => exits)
+    .filter(({ code }) => code !== 0);
+  lab.promise("nodes that exited by themselves", failedExits.length, "", { atMost: 0 });
 }

@@ -1,7 +1,8 @@
 /**
- * Test-only domains. `probe` publishes what it is told; `alpha` and `beta` consume it and do what the payload says:
- * work, throw, leave the process, loop, exhaust memory. Each handled event leaves one row in `effects` without any
- * unique index, so that a second effect shows; alpha also publishes one event of its own (`alpha.echoed`).
+ * The contracts of the test services. `probe` publishes an event on request. `alpha` and `beta` consume it, and do what
+ * its payload says: succeed, throw, exit, loop for ever, exhaust memory or wait. Both insert one document into
+ * `effects` for each handled event. That collection has no unique index on the event, so a second handling is visible.
+ * `alpha` also publishes `alpha.echoed` for each event.
  */
 import Type from "typebox";
 import {
@@ -18,33 +19,39 @@ import { relay } from "../../../services/relay/contract.ts";
 import { consumerContract, probeFields } from "../../world/probe-domain.ts";
 
 const fields = {
-  /** `n` is unique within a run, and identifies the row of a write whose response was lost. */
+  /**
+   * Includes the sequence number `n`, which is unique in a run. It identifies the outbox row of a write whose response
+   * was lost.
+   */
   ...probeFields,
   mode: Type.Optional(oneOf("ok", "throw", "exit", "loop", "memory", "wait")),
-  /** The consumer that the mode is for; default: both. */
+  /** The consumer that `mode` applies to. By default, it applies to both `alpha` and `beta`. */
   only: Type.Optional(Type.String()),
-  /** For mode `wait`, milliseconds. */
+  /** How long the handler waits in the mode `wait`, in milliseconds. */
   waitMs: Type.Optional(Type.Integer()),
   buildingId: Type.Optional(Type.String()),
 };
 
 export type FaultPayload = FieldsOf<typeof fields>;
 
-export const HAPPENED = "probe.happened";
-export const ECHOED = "alpha.echoed";
+export const PROBE_EVENT = "probe.happened";
+export const ECHO_EVENT = "alpha.echoed";
 
-/** PROBE_RELEASE=2: the next release, whose event has a field that the first one does not know. */
+/** The simulated release of this process. In release 2, the test event has a new version with an additional field. */
 export const RELEASE = Number(process.env.PROBE_RELEASE ?? 1);
-const second = { ...fields, release: Type.Integer() };
-const happened =
+const v2Fields = { ...fields, release: Type.Integer() };
+const probeEvent =
   RELEASE === 1
     ? event(fields)
-    : versionedEvent([olderVersion(fields, (old) => ({ ...old, release: 1 }))], second);
+    : versionedEvent(
+        [olderVersion(fields, (oldPayload) => ({ ...oldPayload, release: 1 }))],
+        v2Fields,
+      );
 
 export const probe = defineContract({
   service: "probe",
   summary: "Publishes what it is told.",
-  events: { [HAPPENED]: happened },
+  events: { [PROBE_EVENT]: probeEvent },
   consumes: [],
   actions: {
     write: action({
@@ -60,29 +67,29 @@ export const probe = defineContract({
 export const alpha = defineContract({
   service: "alpha",
   summary: "Consumes, and publishes an event for each one.",
-  events: { [ECHOED]: event({ n: Type.Integer() }) },
+  events: { [ECHO_EVENT]: event({ n: Type.Integer() }) },
   consumes: ["probe.*"],
   actions: {},
 });
 
-export const beta = consumerContract("beta", [HAPPENED, ECHOED]);
+export const beta = consumerContract("beta", [PROBE_EVENT, ECHO_EVENT]);
 
-export const FILLED = "bulk.filled";
-export const SLOW = "bulk.slow";
+export const BULK_EVENT = "bulk.filled";
+export const SLOW_EVENT = "bulk.slow";
 
 export const bulk = defineContract({
   service: "bulk",
   summary: "Owns events that come by the hundred thousand.",
   events: {
-    [FILLED]: event({ n: Type.Integer() }),
-    [SLOW]: event({ n: Type.Integer(), waitMs: Type.Integer() }),
+    [BULK_EVENT]: event({ n: Type.Integer() }),
+    [SLOW_EVENT]: event({ n: Type.Integer(), waitMs: Type.Integer() }),
   },
   consumes: [],
   actions: {},
 });
 
-/** Leaves an inbox entry only. */
+/** A consumer for large backlogs. Its handlers store nothing, so each event leaves only an inbox entry. */
 export const gamma = consumerContract("gamma", ["bulk.*"]);
 
-/** The smallest world: the probes and the relay. */
+/** The contracts of the smallest test setup, which has three test services and the relay. */
 export const probeContracts: readonly Contract[] = [probe, alpha, beta, relay];

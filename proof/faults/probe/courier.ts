@@ -1,15 +1,15 @@
 /**
- * A program on the library alone, with a relay, so that it also runs in the checkout of an earlier release. It leaves one
- * effect for each event of the types in HANDLES.
+ * A node with a relay and one consumer. It uses only the library, so it also runs in a checkout of an earlier release.
+ * The consumer stores one document for each event whose type is listed in the environment variable HANDLES.
  */
 import { ServiceBroker, type ServiceSchema } from "moleculer";
 import { backbone, type Consume, consumerMixin } from "#backbone";
 
-// Exit with the runner, so that no orphan process remains.
+// Exits when the parent process exits, so that no orphan process remains.
 process.on("disconnect", () => process.exit(1));
 
 const { env } = process;
-const note: Consume = ({ eventId, eventType }, tx) =>
+const recordEffect: Consume = ({ eventId, eventType }, tx) =>
   tx.collection("effects").insertOne({ eventId, eventType });
 const middleware = backbone({
   mongoUrl: env.MONGO_URL,
@@ -30,7 +30,7 @@ broker.createService({
   consumes: Object.fromEntries(
     String(env.HANDLES)
       .split(",")
-      .map((type) => [type, note]),
+      .map((type) => [type, recordEffect]),
   ),
 } as ServiceSchema);
 await broker.start();

@@ -1,6 +1,6 @@
-/** What the probes leave in their databases. */
+/** The collection in which a test consumer stores one document for each event that it handles. */
 export const EFFECTS = "effects";
-/** Database of the services that share one. */
+/** The name, without its prefix, of the database that several test consumers share in some scenarios. */
 export const SHARED = "shared";
 
 export interface EffectDoc {
@@ -8,7 +8,7 @@ export interface EffectDoc {
   consumer: string;
   eventId: string;
   n: number;
-  /** Process that had the effect. */
+  /** The id of the process that handled the event. */
   pid: number;
   at: Date;
 }

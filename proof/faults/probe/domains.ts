@@ -3,21 +3,25 @@ import { contracts } from "../../../services/contracts.ts";
 import { alpha, beta, bulk, gamma, probe, probeContracts } from "./contracts.ts";
 
 /**
- * The contracts of a world. `probe`: the probes and the relay, quick to start. `product`: every domain of the product
- * beside the probes. Else the names of contracts, separated by commas: every consumer among them has to run.
+ * Selects the service contracts that a scenario loads. `probe` means only the test services and the relay, which start
+ * quickly. `product` means all services of the product plus the test services. Any other value is a list of service
+ * names, separated by commas, and the scenario must then run every consumer in that list.
  */
 export type Domain = "probe" | "product" | (string & {});
 
-const product: readonly Contract[] = [...contracts, probe, alpha, beta];
-const all: readonly Contract[] = [...product, bulk, gamma];
+const productContracts: readonly Contract[] = [...contracts, probe, alpha, beta];
+const allContracts: readonly Contract[] = [...productContracts, bulk, gamma];
 
-/** @throws Error on a name that no contract has */
-export function contractsOf(domain: Domain): readonly Contract[] {
+/**
+ * Returns the contracts that `domain` selects.
+ * @throws if the list names a service that has no contract
+ */
+export function selectContracts(domain: Domain): readonly Contract[] {
   if (domain === "probe") return probeContracts;
-  if (domain === "product") return product;
+  if (domain === "product") return productContracts;
   return domain.split(",").map((name) => {
-    const found = all.find(({ service }) => service === name);
-    if (!found) throw new Error(`FAULT_DOMAIN names ${name}, which no contract has.`);
-    return found;
+    const contract = allContracts.find(({ service }) => service === name);
+    if (!contract) throw new Error(`FAULT_DOMAIN names ${name}, which no contract has.`);
+    return contract;
   });
 }

@@ -1,20 +1,20 @@
-/** Reports this process's live memory to the runner, after a full garbage collection. */
+/** Tells the parent process on request how much memory this process uses after a full garbage collection. */
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
-export const HOW_MUCH = "how much memory?";
+export const MEMORY_REQUEST = "how much memory?";
 
-/** Megabytes: heap and buffers. */
-export interface MemoryAnswer {
+/** The reply to a memory request. `heldMb` is the size of the heap and the buffers, in megabytes. */
+export interface MemoryReply {
   heldMb: number;
 }
 
-export function answerForMemory(): void {
+export function serveMemoryRequests(): void {
   process.on("message", (message) => {
-    if (message !== HOW_MUCH) return;
+    if (message !== MEMORY_REQUEST) return;
     setFlagsFromString("--expose-gc");
     (runInNewContext("gc") as () => void)();
     const { heapUsed, external } = process.memoryUsage();
-    process.send?.({ heldMb: (heapUsed + external) / 1024 ** 2 } satisfies MemoryAnswer);
+    process.send?.({ heldMb: (heapUsed + external) / 1024 ** 2 } satisfies MemoryReply);
   });
 }

@@ -11,17 +11,19 @@ export async function misbehave(
   consumer: string,
 ): Promise<void> {
   if (only !== undefined && only !== consumer) return;
-  // Simulates a fixed bug, so that replays succeed.
+  // PROBE_MENDED simulates a release in which the handler's bug is fixed, so that replayed dead letters succeed.
   if (process.env.PROBE_MENDED) return;
   if (mode === "throw") throw new PoisonError("told to throw");
   if (mode === "exit") process.exit(13);
   if (mode === "loop") for (;;);
-  if (mode === "memory") exhaust();
+  if (mode === "memory") exhaustMemory();
   if (mode === "wait") await delay(waitMs);
 }
 
-function exhaust(): never {
-  const held: string[][] = [];
+function exhaustMemory(): never {
+  const chunks: string[][] = [];
   for (;;)
-    held.push(Array.from({ length: 100_000 }, (_, index) => `${held.length}/${index}`));
+    chunks.push(
+      Array.from({ length: 100_000 }, (_, index) => `${chunks.length}/${index}`),
+    );
 }

@@ -1,6 +1,6 @@
 /**
- * A fault suite process. It runs the product or probe services in SERVICES with the product's broker options.
- * FAULT_DOMAIN selects the contracts (domains.ts).
+ * The program of a node in the fault tests. It runs the product services or test services that SERVICES lists, with the
+ * product's broker options. FAULT_DOMAIN selects the service contracts to load.
  */
 import { ServiceBroker, type ServiceSchema } from "moleculer";
 import type { Db } from "mongodb";
@@ -9,16 +9,16 @@ import { readSettings } from "#shared/settings/env";
 import type { TransactionOptions } from "../../../mixins/outbox/tx.ts";
 import { brokerOptions } from "../../../moleculer.config.ts";
 import { SHARED } from "./documents.ts";
-import { contractsOf, type Domain } from "./domains.ts";
-import { answerForMemory } from "./live-memory.ts";
+import { type Domain, selectContracts } from "./domains.ts";
+import { serveMemoryRequests } from "./live-memory.ts";
 import { probeServices } from "./services.ts";
 
-// Exit with the runner, so that no orphan process remains.
+// Exits when the parent process exits, so that no orphan process remains.
 process.on("disconnect", () => process.exit(1));
 
-answerForMemory();
+serveMemoryRequests();
 const { FAULT_DOMAIN, FAULT_SHARED_DATABASE } = process.env;
-const contracts = contractsOf(FAULT_DOMAIN as Domain);
+const contracts = selectContracts(FAULT_DOMAIN as Domain);
 const env = readSettings(contracts);
 const broker = new ServiceBroker(brokerOptions(env, contracts));
 if (FAULT_SHARED_DATABASE) shareDatabase(FAULT_SHARED_DATABASE.split(","));
@@ -33,12 +33,12 @@ for (const name of env.SERVICES) {
 await broker.start();
 process.send?.("ready");
 
-/** Puts consumers in one database, to test that inbox keys distinguish them. */
+/** Makes these consumers use one common database, to test that their inbox keys don't collide. */
 function shareDatabase(services: readonly string[]): void {
   const { backbone } = broker;
-  const { database: own, transactionOptions } = backbone;
+  const { database: defaultDatabase, transactionOptions } = backbone;
   const database = (service: string): Db =>
-    own(services.includes(service) ? SHARED : service);
+    defaultDatabase(services.includes(service) ? SHARED : service);
   Object.assign(backbone, {
     database,
     transactionOptions: (service: string, cause: EventMeta): TransactionOptions => ({

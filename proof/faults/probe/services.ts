@@ -10,23 +10,23 @@ import {
 } from "../../world/probe-domain.ts";
 import {
   alpha,
+  BULK_EVENT,
   beta,
   bulk,
-  ECHOED,
+  ECHO_EVENT,
   type FaultPayload,
-  FILLED,
   gamma,
-  HAPPENED,
+  PROBE_EVENT,
   probe,
   RELEASE,
-  SLOW,
+  SLOW_EVENT,
 } from "./contracts.ts";
 import { EFFECTS, type EffectDoc } from "./documents.ts";
 import { misbehave } from "./misbehave.ts";
 
 const write = publishing<FaultPayload & { blobBytes?: number }>(
   "probe.write",
-  HAPPENED,
+  PROBE_EVENT,
   ({ blobBytes, ...payload }) => ({
     ...payload,
     ...(blobBytes !== undefined && { blob: "x".repeat(blobBytes) }),
@@ -34,8 +34,8 @@ const write = publishing<FaultPayload & { blobBytes?: number }>(
   }),
 );
 
-const effectOf =
-  (consumer: string, then?: (tx: LooseTx, n: number) => void): ProbeHandle =>
+const createEffectHandler =
+  (consumer: string, afterInsert?: (tx: LooseTx, n: number) => void): ProbeHandle =>
   async ({ eventId, payload }, tx) => {
     await misbehave(payload as FaultPayload, consumer);
     const { n } = payload;
@@ -50,19 +50,21 @@ const effectOf =
     const effects = tx.collection<EffectDoc>(EFFECTS);
     if (n % 2 === 1) effects.later.insertOne(effect);
     else await effects.insertOne(effect);
-    then?.(tx, n);
+    afterInsert?.(tx, n);
   };
 
-const echo = (tx: LooseTx, n: number): void => void tx.publish(ECHOED, { n });
-const alphaHandlers = handler(effectOf("alpha", echo), { pattern: HAPPENED });
+const publishEcho = (tx: LooseTx, n: number): void => void tx.publish(ECHO_EVENT, { n });
+const alphaHandlers = handler(createEffectHandler("alpha", publishEcho), {
+  pattern: PROBE_EVENT,
+});
 const betaHandlers = {
-  ...handler(effectOf("beta"), { pattern: HAPPENED }),
-  ...handler(effectOf("beta"), { pattern: ECHOED, pure: true }),
+  ...handler(createEffectHandler("beta"), { pattern: PROBE_EVENT }),
+  ...handler(createEffectHandler("beta"), { pattern: ECHO_EVENT, pure: true }),
 };
 const gammaHandlers = {
-  ...handler(async () => {}, { pattern: FILLED }),
+  ...handler(async () => {}, { pattern: BULK_EVENT }),
   ...handler(({ payload }) => delay((payload as FaultPayload).waitMs), {
-    pattern: SLOW,
+    pattern: SLOW_EVENT,
     batch: false,
   }),
 };

@@ -1,17 +1,20 @@
-/** Preload with `--import` to skew a process's clock by CLOCK_SHIFT_MS. Each SIGUSR2 sets it back an hour. */
+/**
+ * Shifts a process's clock by CLOCK_SHIFT_MS when it is preloaded with `--import`. Each SIGUSR2 sets the clock back by
+ * an hour.
+ */
 const RealDate = Date;
-let shift = Number(process.env.CLOCK_SHIFT_MS ?? 0);
+let shiftMs = Number(process.env.CLOCK_SHIFT_MS ?? 0);
 
 globalThis.Date = class ShiftedDate extends RealDate {
   constructor(...args) {
-    if (args.length === 0) super(RealDate.now() + shift);
+    if (args.length === 0) super(RealDate.now() + shiftMs);
     else super(...args);
   }
   static now() {
-    return RealDate.now() + shift;
+    return RealDate.now() + shiftMs;
   }
 };
 
 process.on("SIGUSR2", () => {
-  shift -= 3_600_000;
+  shiftMs -= 3_600_000;
 });

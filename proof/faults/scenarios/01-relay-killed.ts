@@ -1,12 +1,18 @@
-/** The relay is killed between each pair of steps; its successor resumes from the checkpoint and the marks. */
+/**
+ * The relay is killed between each two steps of publishing. The next relay must continue from the saved resume token
+ * and the record of sent rows.
+ */
 import type { CrashPoint } from "../../../mixins/util/process/crash-point.ts";
 import type { Lab } from "../lib/lab.ts";
-import { allPublished } from "../lib/measure.ts";
+import { waitUntilPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const WINDOW = 50;
-/** Each crash point with the pass on which to crash: mid-window, or the first pass for marks, which are batched. */
-const DEATHS: readonly [CrashPoint, number][] = [
+const PUBLISH_WINDOW = 50;
+/**
+ * Each crash point, with how many times the relay reaches it until it crashes. The first two crash in the middle of a
+ * window of 50 rows. Rows are marked as sent in batches, so the other two crash the first time.
+ */
+const CRASHES: readonly [CrashPoint, number][] = [
   ["relay.before-publish", 20],
   ["relay.after-confirm", 30],
   ["relay.before-mark", 1],
@@ -20,30 +26,31 @@ export default scenario({
     "The relay is killed four times: before it publishes, after RabbitMQ's confirm, and before and after it stores the receipt.",
   short: "alone",
   async run(lab) {
-    const wire = await lab.tapWire();
+    const tap = await lab.tapWire();
     await lab.start("work", { services: ["alpha", "beta"] });
-    for (const [point, passage] of DEATHS) await die(lab, point, passage);
-    const since = performance.now();
+    for (const [point, pass] of CRASHES) await crashRelay(lab, point, pass);
+    const startedAt = performance.now();
     await lab.start("relay", { services: ["relay"] });
-    await allPublished(lab, 30_000);
-    const healedMs = performance.now() - since;
-    const duplicates = await wire.duplicates();
-    // Each crash may duplicate a window of unconfirmed rows and a window of confirmed but unmarked ones.
+    await waitUntilPublished(lab, 30_000);
+    const healedMs = performance.now() - startedAt;
+    const duplicates = await tap.duplicates();
+    // Each crash may duplicate one window of unconfirmed rows, and one window of confirmed rows that are not yet marked
+    // as sent.
     lab.promise("wire duplicates of four deaths", duplicates, "messages", {
-      atMost: DEATHS.length * 2 * WINDOW,
+      atMost: CRASHES.length * 2 * PUBLISH_WINDOW,
     });
     return {
-      happened: `killed four times with ${WINDOW} unconfirmed and ${WINDOW} unmarked at most; ${duplicates} sent twice`,
+      happened: `killed four times with ${PUBLISH_WINDOW} unconfirmed and ${PUBLISH_WINDOW} unmarked at most; ${duplicates} sent twice`,
       healedMs,
     };
   },
 });
 
-async function die(lab: Lab, point: CrashPoint, passage: number): Promise<void> {
-  const env = { RELAY_WINDOW: String(WINDOW) };
+async function crashRelay(lab: Lab, point: CrashPoint, pass: number): Promise<void> {
+  const env = { RELAY_WINDOW: String(PUBLISH_WINDOW) };
   const relay = await lab.start(point, {
     services: ["relay"],
-    crashAt: `${point}:${passage}`,
+    crashAt: `${point}:${pass}`,
     env,
   });
   for (let transactions = 0; transactions < 10; transactions++)

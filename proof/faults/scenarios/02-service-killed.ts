@@ -1,8 +1,11 @@
-/** A service is killed inside its transaction, and between commit and response. The idempotency key makes retries safe. */
+/**
+ * A service is killed inside its transaction, and again between the commit and the response. A retry with the same
+ * idempotency key must result in exactly one ticket.
+ */
 import { type Answer, allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { settle } from "../lib/house.ts";
+import { createFixture } from "../lib/house.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 
@@ -15,31 +18,32 @@ export default scenario({
   alone: "it starts the whole product itself",
   deadlineMs: 240_000,
   async run(lab) {
-    const others = allServices.filter((name) => name !== "tickets");
-    const home = await lab.start("home", {
-      services: others,
+    const otherServices = allServices.filter((name) => name !== "tickets");
+    const mainNode = await lab.start("home", {
+      services: otherServices,
       env: { REQUEST_TIMEOUT_MS: "3000" },
     });
     const node = await lab.start("tickets", { services: ["tickets"] });
-    const rest = new Rest(home.url);
-    const { olga, house } = await settle(rest);
-    const resident = rest.as(olga);
-    const inside = await killAt(lab, node, "service.in-transaction", (key) =>
-      create(resident, house.unitId, key),
+    const rest = new Rest(mainNode.url);
+    const { olga: resident, house } = await createFixture(rest);
+    const client = rest.as(resident);
+    const inTransaction = await killAt(lab, node, "service.in-transaction", (key) =>
+      createTicket(client, house.unitId, key),
     );
-    const after = await killAt(lab, node, "service.after-commit", (key) =>
-      create(resident, house.unitId, key),
+    const afterCommit = await killAt(lab, node, "service.after-commit", (key) =>
+      createTicket(client, house.unitId, key),
     );
-    if (inside.replayed)
+    if (inTransaction.replayed)
       throw new Error("An answer was stored by a transaction that has not committed.");
-    if (!after.replayed) throw new Error("The repeat after the commit was done anew.");
+    if (!afterCommit.replayed)
+      throw new Error("The repeat after the commit was done anew.");
     const happened =
       "two requests cut off; each repeat with its Idempotency-Key gave one ticket and one answer";
-    return { happened, healedMs: Math.max(inside.healedMs, after.healedMs) };
+    return { happened, healedMs: Math.max(inTransaction.healedMs, afterCommit.healedMs) };
   },
 });
 
-const create = (rest: Rest, unitId: string, key: string): Promise<Answer> =>
+const createTicket = (rest: Rest, unitId: string, key: string): Promise<Answer> =>
   rest.post(
     "/tickets",
     { unitId, category: "other", title: `Tap ${key}`, description: "It drips." },
@@ -54,40 +58,46 @@ async function killAt(
 ) {
   await node.stop();
   await node.start(point);
-  // Service discovery takes up to a second; until then the gateway responds with 503.
-  const cut = await waitFor(
+  // The request is repeated until it crashes the node, because the gateway responds with 503 until it has discovered
+  // the restarted service. That takes up to a second.
+  const interruptedResponse = await waitFor(
     async () => {
-      const answer = await post(point);
-      return node.isUp ? undefined : answer;
+      const response = await post(point);
+      return node.isUp ? undefined : response;
     },
     { deadlineMs: 20_000, message: "the request that is cut off" },
   );
-  const { signal, at } = await node.exited;
+  const { signal, at: exitedAt } = await node.exited;
   if (signal !== "SIGKILL") throw new Error(`${point}: ${signal} instead of SIGKILL`);
-  if (cut.status < 500)
-    throw new Error(`${point}: ${cut.status} although the service had died`);
+  if (interruptedResponse.status < 500)
+    throw new Error(
+      `${point}: ${interruptedResponse.status} although the service had died`,
+    );
   await node.start("");
-  const repeat = await waitFor(
+  const retryResponse = await waitFor(
     async () => {
-      const answer = await post(point);
-      return answer.status === 201 ? answer : undefined;
+      const response = await post(point);
+      return response.status === 201 ? response : undefined;
     },
     { deadlineMs: 20_000, message: "the repeat's answer" },
   );
-  const healedMs = performance.now() - at;
-  const again = await post(point);
-  if (JSON.stringify(again.body) !== JSON.stringify(repeat.body))
+  const healedMs = performance.now() - exitedAt;
+  const secondRetry = await post(point);
+  if (JSON.stringify(secondRetry.body) !== JSON.stringify(retryResponse.body))
     throw new Error(`${point}: two answers to one key`);
   lab.ledger.record({
     owner: "tickets",
     eventType: "ticket.created",
     state: "accepted",
-    aggregateId: repeat.body.id as string,
+    aggregateId: retryResponse.body.id as string,
   });
-  const made = await lab
+  const ticketCount = await lab
     .database("tickets")
     .collection("tickets")
     .countDocuments({ title: `Tap ${point}` });
-  if (made !== 1) throw new Error(`${point}: ${made} tickets`);
-  return { replayed: repeat.headers.get("idempotency-replayed") === "true", healedMs };
+  if (ticketCount !== 1) throw new Error(`${point}: ${ticketCount} tickets`);
+  return {
+    replayed: retryResponse.headers.get("idempotency-replayed") === "true",
+    healedMs,
+  };
 }

@@ -1,5 +1,8 @@
-/** A consumer is killed mid-handler, and between commit and ack. Another one takes over within a second. */
-import { type Lab, RELAY_WITHOUT_CHECK } from "../lib/lab.ts";
+/**
+ * A consumer is killed inside a handler, and again between its commit and the ack. Another process must take over
+ * within a second.
+ */
+import { type Lab, RELAY_WITHOUT_SWEEPS } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 
@@ -10,11 +13,11 @@ export default scenario({
     "A consumer is killed inside a handler, and again between its commit and the acknowledgement.",
   short: "alone",
   async run(lab) {
-    await lab.start("relay", RELAY_WITHOUT_CHECK);
+    await lab.start("relay", RELAY_WITHOUT_SWEEPS);
     await lab.start("steady", { services: ["alpha", "beta"] });
-    const midHandler = await killAt(lab, "consumer.mid-handler");
-    const beforeAck = await killAt(lab, "consumer.before-ack");
-    const healedMs = Math.max(midHandler, beforeAck);
+    const midHandlerMs = await killAt(lab, "consumer.mid-handler");
+    const beforeAckMs = await killAt(lab, "consumer.before-ack");
+    const healedMs = Math.max(midHandlerMs, beforeAckMs);
     lab.promise("redelivered", healedMs / 1_000, "s", { atMost: 1 });
     return {
       happened: `killed twice with messages in hand; another process finished their work`,
@@ -23,21 +26,24 @@ export default scenario({
   },
 });
 
-/** @returns milliseconds from the crash until all earlier events were handled */
+/**
+ * Starts a consumer that crashes at `point`, and sends it events.
+ * @returns the milliseconds from the crash until all those events were handled
+ */
 async function killAt(lab: Lab, point: string): Promise<number> {
   const victim = await lab.start(point, { services: ["alpha", "beta"], crashAt: point });
   for (let transactions = 0; transactions < 10; transactions++)
     await lab.events.writeMany(5);
-  const { signal, at } = await victim.exited;
+  const { signal, at: exitedAt } = await victim.exited;
   if (signal !== "SIGKILL") throw new Error(`${point}: ${signal} instead of SIGKILL`);
-  const diedAt = Date.now() - (performance.now() - at);
+  const diedAt = Date.now() - (performance.now() - exitedAt);
   await lab.mustBeQuiet(20_000);
-  const [last] = await lab
+  const [lastEffect] = await lab
     .database("alpha")
     .collection<EffectDoc>(EFFECTS)
     .find()
     .sort({ at: -1 })
     .limit(1)
     .toArray();
-  return Math.max(0, (last?.at.getTime() ?? 0) - diedAt);
+  return Math.max(0, (lastEffect?.at.getTime() ?? 0) - diedAt);
 }

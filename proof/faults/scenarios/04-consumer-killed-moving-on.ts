@@ -1,10 +1,13 @@
-/** A consumer dies after the copy is confirmed and before it has acked the original: two copies, one dead letter. */
+/**
+ * A consumer copies a failed message to a retry or dead-letter queue, and is killed before it acks the original. The
+ * message then exists twice, but must result in only one dead letter.
+ */
 import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const POISONS = 4;
+const POISON_COUNT = 4;
 
 export default scenario({
   row: 4,
@@ -14,38 +17,41 @@ export default scenario({
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });
     await lab.start("beta", { services: ["beta"] });
-    const points = [
+    const crashPoints = [
       "consumer.after-retry-confirm",
       "consumer.after-dead-letter-confirm",
       "archiver.before-ack",
     ];
     const victims = await Promise.all(
-      points.map((crashAt) =>
+      crashPoints.map((crashAt) =>
         lab.start(crashAt, { services: ["alpha"], crashAt, restart: true }),
       ),
     );
-    const since = performance.now();
-    const ids = await lab.events.writeMany(POISONS, { mode: "throw", only: "alpha" });
-    await waitFor(async () => (await letters(lab)).length >= POISONS, {
+    const startedAt = performance.now();
+    const ids = await lab.events.writeMany(POISON_COUNT, {
+      mode: "throw",
+      only: "alpha",
+    });
+    await waitFor(async () => (await readDeadLetters(lab)).length >= POISON_COUNT, {
       deadlineMs: 60_000,
       message: "as many dead letters as poisonous events",
     });
-    const healedMs = performance.now() - since;
+    const healedMs = performance.now() - startedAt;
     await lab.quiet(30_000);
-    const found = await letters(lab);
-    if (found.length !== ids.length)
-      throw new Error(`${found.length} dead letters of ${ids.length} events`);
-    const killed = victims.filter(({ exits }) =>
+    const deadLetters = await readDeadLetters(lab);
+    if (deadLetters.length !== ids.length)
+      throw new Error(`${deadLetters.length} dead letters of ${ids.length} events`);
+    const killedNodes = victims.filter(({ exits }) =>
       exits.some(({ signal }) => signal === "SIGKILL"),
     );
-    if (killed.length < 2) throw new Error("Fewer than two of the victims died.");
-    const at = killed.map(({ name }) => name).join(", ");
+    if (killedNodes.length < 2) throw new Error("Fewer than two of the victims died.");
+    const killedNames = killedNodes.map(({ name }) => name).join(", ");
     return {
-      happened: `killed at ${at}; ${found.length} dead letters for ${ids.length} events`,
+      happened: `killed at ${killedNames}; ${deadLetters.length} dead letters for ${ids.length} events`,
       healedMs,
     };
   },
 });
 
-const letters = (lab: Lab): Promise<DeadLetter[]> =>
+const readDeadLetters = (lab: Lab): Promise<DeadLetter[]> =>
   lab.database("alpha").collection<DeadLetter>(DEAD_LETTERS).find().toArray();

@@ -1,9 +1,12 @@
-/** The broker is killed under load, the relay is killed while it is away, and both come back. */
+/**
+ * RabbitMQ is killed under load, and the relay is killed while RabbitMQ is down. Both are then restarted, and no write
+ * may have failed.
+ */
 import { waitFor } from "../../world/waits.ts";
-import { RELAY_WITHOUT_CHECK } from "../lib/lab.ts";
+import { RELAY_WITHOUT_SWEEPS } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const PER_SECOND = 25;
+const WRITES_PER_SECOND = 25;
 
 export default scenario({
   row: 5,
@@ -12,11 +15,11 @@ export default scenario({
     "RabbitMQ is killed under load and started again. The relay is killed in between.",
   short: "beside",
   async run(lab) {
-    const front = await lab.start("front", { services: ["gateway", "probe"] });
-    const relay = await lab.start("relay", RELAY_WITHOUT_CHECK);
+    const gateway = await lab.start("front", { services: ["gateway", "probe"] });
+    const relay = await lab.start("relay", RELAY_WITHOUT_SWEEPS);
     await lab.start("work", { services: ["alpha", "beta"] });
-    const load = lab.load(PER_SECOND, () => lab.rest.write(front.url));
-    await waitFor(() => lab.rest.answers.length > PER_SECOND, {
+    const load = lab.load(WRITES_PER_SECOND, () => lab.rest.write(gateway.url));
+    await waitFor(() => lab.rest.answers.length > WRITES_PER_SECOND, {
       deadlineMs: 20_000,
       message: "the first effects",
     });
@@ -28,18 +31,18 @@ export default scenario({
     });
     await lab.checkToken();
     await relay.kill();
-    const up = Promise.all([lab.servers.rabbit.start(), relay.start("")]);
-    await up;
+    const restarts = Promise.all([lab.servers.rabbit.start(), relay.start("")]);
+    await restarts;
     const upAt = performance.now();
     await load.stop();
     await lab.mustBeQuiet(60_000);
     const healedMs = performance.now() - upAt;
-    const refused = lab.rest.answers.filter(({ status }) => status !== 201).length;
-    lab.promise("answers other than 201", refused, "requests", { atMost: 0 });
+    const failedCount = lab.rest.answers.filter(({ status }) => status !== 201).length;
+    lab.promise("answers other than 201", failedCount, "requests", { atMost: 0 });
     lab.promise("drained", healedMs / 1_000, "s", { atMost: 30 });
-    const away = ((upAt - downAt) / 1_000).toFixed(1);
+    const downSeconds = ((upAt - downAt) / 1_000).toFixed(1);
     return {
-      happened: `${away} s without a broker, ${lab.rest.answers.length} requests, ${refused === 0 ? "all" : "not all"} of them 201`,
+      happened: `${downSeconds} s without a broker, ${lab.rest.answers.length} requests, ${failedCount === 0 ? "all" : "not all"} of them 201`,
       healedMs,
     };
   },

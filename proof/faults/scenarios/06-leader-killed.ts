@@ -1,13 +1,16 @@
-/** Three brokers, whose hosts AMQP_URL lists; the one that leads the queues, and holds our connections, is killed. */
+/**
+ * AMQP_URL lists three RabbitMQ servers. The server that leads the queues and has the node's connections is killed
+ * under load.
+ */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { ALL } from "../lib/lab.ts";
-import { effectTimes, longestGap, onlyStatuses } from "../lib/measure.ts";
+import { TEST_NODE_SERVICES } from "../lib/lab.ts";
+import { assertStatuses, findLongestGap, readEffectTimes } from "../lib/measure.ts";
 import { RabbitCluster } from "../lib/rabbit-cluster.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
 
-const WATCH_MS = 20_000;
+const OBSERVE_MS = 20_000;
 let cluster: RabbitCluster;
 
 export default scenario({
@@ -26,20 +29,20 @@ export default scenario({
   },
   async run(lab) {
     const node = await lab.start("all", {
-      services: ALL,
+      services: TEST_NODE_SERVICES,
     });
     const load = lab.load(50, () => lab.rest.write(node.url));
     await delay(3_000);
     const leader = await cluster.leaderOf(lab.vhost, "alpha.q");
     const killedAt = Date.now();
     await leader.kill();
-    // Wait long enough for a transporter that fails to reconnect to exit its process.
-    await delay(WATCH_MS);
+    // Waits so long that the node would have exited if Moleculer's transporter had failed to reconnect.
+    await delay(OBSERVE_MS);
     await load.stop();
-    onlyStatuses(lab.rest.answers, [201]);
+    assertStatuses(lab.rest.answers, [201]);
     const gaps = await Promise.all(
       ["alpha", "beta"].map(async (name) =>
-        longestGap(await effectTimes(lab, name), killedAt, killedAt + WATCH_MS),
+        findLongestGap(await readEffectTimes(lab, name), killedAt, killedAt + OBSERVE_MS),
       ),
     );
     const healedMs = Math.max(...gaps);

@@ -1,15 +1,18 @@
-/** The broker hangs: its sockets stay open, and nothing comes back. */
+/**
+ * RabbitMQ is frozen, so its sockets stay open but it doesn't respond. Writes must still succeed, and their events must
+ * be published afterwards.
+ */
 import { setTimeout as delay } from "node:timers/promises";
-import { ALL } from "../lib/lab.ts";
+import { TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
-  allPublished,
-  noDeadLetters,
-  onlyStatuses,
-  unpublished,
+  assertNoDeadLetters,
+  assertStatuses,
+  countUnpublishedRows,
+  waitUntilPublished,
 } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** Long enough for heartbeats to detect the hang. */
+/** How long RabbitMQ is frozen. It is long enough for the AMQP heartbeats to time out. */
 const HANG_MS = 14_000;
 
 export default scenario({
@@ -18,7 +21,7 @@ export default scenario({
   fault: "RabbitMQ is frozen for 14 s under load.",
   async run(lab) {
     const node = await lab.start("all", {
-      services: ALL,
+      services: TEST_NODE_SERVICES,
     });
     const load = lab.load(50, () => lab.rest.write(node.url));
     await delay(2_000);
@@ -26,15 +29,15 @@ export default scenario({
     await delay(HANG_MS).finally(() => lab.servers.rabbit.wake());
     const wokenAt = performance.now();
     await load.stop();
-    const kept = await unpublished(lab);
-    await allPublished(lab, 30_000);
+    const unpublishedCount = await countUnpublishedRows(lab);
+    await waitUntilPublished(lab, 30_000);
     const healedMs = performance.now() - wokenAt;
-    onlyStatuses(lab.rest.answers, [201]);
-    await noDeadLetters(lab);
+    assertStatuses(lab.rest.answers, [201]);
+    await assertNoDeadLetters(lab);
     lab.promise("gap after it woke", healedMs / 1_000, "s", { atMost: 15 });
     lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
     return {
-      happened: `every write was answered 201; ${kept} events waited in the outbox`,
+      happened: `every write was answered 201; ${unpublishedCount} events waited in the outbox`,
       healedMs,
     };
   },

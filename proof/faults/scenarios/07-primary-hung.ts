@@ -1,26 +1,29 @@
-/** Three mongods, and the primary hangs: nobody gets an error at first, everybody waits. */
+/**
+ * The primary of three MongoDB servers is frozen. Its clients get no error at first, but must soon continue with a new
+ * primary.
+ */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoSet } from "../../world/mongo-set.ts";
-import { ALL } from "../lib/lab.ts";
+import { TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
-  effectTimes,
-  longestGap,
-  noDeadLetters,
-  onlyStatuses,
-  retryAfterOn503,
-  statusText,
+  assertNoDeadLetters,
+  assertRetryAfterOn503,
+  assertStatuses,
+  findLongestGap,
+  formatStatusCounts,
+  readEffectTimes,
 } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
 
-const WATCH_MS = 25_000;
+const HANG_MS = 25_000;
 /**
- * The default lease instead of the lab's short one: while a member hangs, majority acknowledgements follow the 2 s
- * heartbeat.
+ * The relay's default lease. The 1 s lease of the other scenarios is too short here, because majority acknowledgements
+ * follow MongoDB's 2 s heartbeat while a member is frozen.
  */
 const LEASE_MS = 5_000;
-let set: MongoSet;
+let replicaSet: MongoSet;
 
 export default scenario({
   row: 7,
@@ -28,41 +31,47 @@ export default scenario({
   fault: "Of three MongoDB servers, the primary is frozen for 25 s under load.",
   deadlineMs: 180_000,
   async own(dataDir) {
-    set = await MongoSet.start({
+    replicaSet = await MongoSet.start({
       dataDir: join(dataDir, "primary-hung"),
       binDir: BIN_DIR,
     });
-    return { mongoUrl: set.url, stop: () => set.stop() };
+    return { mongoUrl: replicaSet.url, stop: () => replicaSet.stop() };
   },
   async run(lab) {
     const node = await lab.start("all", {
-      services: ALL,
+      services: TEST_NODE_SERVICES,
       env: { RELAY_LEASE_MS: String(LEASE_MS) },
     });
     const load = lab.load(20, () => lab.rest.write(node.url));
     await delay(3_000);
-    const primary = await set.primary();
-    const hungAt = Date.now();
-    const hungSince = performance.now();
+    const primary = await replicaSet.primary();
+    const hungAtWallClock = Date.now();
+    const hungAt = performance.now();
     primary.hang();
-    await delay(WATCH_MS).finally(() => primary.wake());
+    await delay(HANG_MS).finally(() => primary.wake());
     await load.stop();
-    onlyStatuses(lab.rest.answers, [201, 503]);
-    retryAfterOn503(lab.rest.answers);
-    const accepted = lab.rest.answers
+    assertStatuses(lab.rest.answers, [201, 503]);
+    assertRetryAfterOn503(lab.rest.answers);
+    const acceptTimes = lab.rest.answers
       .filter(({ status }) => status === 201)
-      .map(({ at, ms }) => at + ms);
-    const writes = longestGap(accepted, hungSince, hungSince + WATCH_MS);
-    const effects = longestGap(await effectTimes(lab, "beta"), hungAt, hungAt + WATCH_MS);
-    lab.promise("longest time without an accepted write", writes / 1_000, "s", {
+      .map(({ at: sentAt, ms }) => sentAt + ms);
+    const writeGapMs = findLongestGap(acceptTimes, hungAt, hungAt + HANG_MS);
+    const effectGapMs = findLongestGap(
+      await readEffectTimes(lab, "beta"),
+      hungAtWallClock,
+      hungAtWallClock + HANG_MS,
+    );
+    lab.promise("longest time without an accepted write", writeGapMs / 1_000, "s", {
       atMost: 15,
     });
-    lab.promise("longest time without an effect", effects / 1_000, "s", { atMost: 15 });
-    await set.healthy();
-    await noDeadLetters(lab);
+    lab.promise("longest time without an effect", effectGapMs / 1_000, "s", {
+      atMost: 15,
+    });
+    await replicaSet.healthy();
+    await assertNoDeadLetters(lab);
     return {
-      happened: statusText(lab.rest.answers),
-      healedMs: Math.max(writes, effects),
+      happened: formatStatusCounts(lab.rest.answers),
+      healedMs: Math.max(writeGapMs, effectGapMs),
     };
   },
 });

@@ -1,25 +1,31 @@
-/** A memory alarm, then a disk alarm: the broker blocks publishers for a minute. */
+/**
+ * RabbitMQ has a memory alarm and then a disk alarm, so it blocks publishers for a minute. Writes must still succeed,
+ * and the node's memory must stay bounded.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { unpublished as unpublishedIn } from "../../world/outbox.ts";
 import { waitFor } from "../../world/waits.ts";
-import { ALL, type Lab } from "../lib/lab.ts";
+import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
-  allPublished,
-  heldMemory,
-  noDeadLetters,
-  onlyStatuses,
-  settledMemory,
-  unpublished,
+  assertNoDeadLetters,
+  assertStatuses,
+  countUnpublishedRows,
+  sampleMemory,
+  waitForStableMemory,
+  waitUntilPublished,
 } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 
 const ALARM_MS = 30_000;
-const BACKLOG = 600;
-/** The most rows that the relay buffers: unconfirmed ones, its read-ahead, and one change stream batch. */
-const FULL = 3_000;
-/** More than the free space of any disk: the alarm comes at once. */
-const ALL_SPACE = "100000GB";
+const BACKLOG_SIZE = 600;
+/**
+ * Enough outbox rows to fill the relay's buffers, which hold unconfirmed rows, rows read ahead, and one change stream
+ * batch.
+ */
+const RELAY_BUFFER_ROWS = 3_000;
+/** A limit for RabbitMQ's free disk space that no disk meets, so that the disk alarm starts immediately. */
+const HUGE_DISK_LIMIT = "100000GB";
 
 export default scenario({
   row: 8,
@@ -29,69 +35,71 @@ export default scenario({
   deadlineMs: 240_000,
   async run(lab) {
     const node = await lab.start("all", {
-      services: ALL,
+      services: TEST_NODE_SERVICES,
     });
     const load = lab.load(50, () => lab.rest.write(node.url));
-    const before = await settledMemory(node);
-    const older = await backlog(lab);
+    const baselineMb = await waitForStableMemory(node);
+    const backlogIds = await publishSlowEvents(lab);
     const { rabbit } = lab.servers;
-    let kept = 0;
-    let full = 0;
+    let unpublishedCount = 0;
+    let fullBuffersMb = 0;
     try {
       await rabbit.control("set_vm_memory_high_watermark", "0");
       const memoryAlarm = delay(ALARM_MS);
-      await lab.events.writeMany(FULL);
-      // Consumers must keep running in a process that also publishes, because consuming is what clears a real alarm.
-      await waitFor(() => areConsumed(lab, older), {
+      await lab.events.writeMany(RELAY_BUFFER_ROWS);
+      // The node's consumers must keep running while its publisher is blocked, because only consuming clears a real
+      // alarm.
+      await waitFor(() => areConsumed(lab, backlogIds), {
         deadlineMs: ALARM_MS,
         message: "the backlog to be consumed during the alarm",
       });
       await memoryAlarm;
-      full = await heldMemory(node);
-      await rabbit.control("set_disk_free_limit", ALL_SPACE);
+      fullBuffersMb = await sampleMemory(node);
+      await rabbit.control("set_disk_free_limit", HUGE_DISK_LIMIT);
       await rabbit.control("set_vm_memory_high_watermark", "0.4");
       await delay(ALARM_MS);
-      kept = await unpublished(lab);
+      unpublishedCount = await countUnpublishedRows(lab);
     } finally {
       await rabbit.control("set_vm_memory_high_watermark", "0.4");
       await rabbit.control("set_disk_free_limit", "200MB");
     }
-    const late = await heldMemory(node);
+    const finalMb = await sampleMemory(node);
     const endedAt = performance.now();
     await load.stop();
-    await allPublished(lab, 30_000);
+    await waitUntilPublished(lab, 30_000);
     const healedMs = performance.now() - endedAt;
-    onlyStatuses(lab.rest.answers, [201]);
-    await noDeadLetters(lab);
+    assertStatuses(lab.rest.answers, [201]);
+    await assertNoDeadLetters(lab);
     lab.promise(
       "growth of what the process holds until the relay is full",
-      full - before,
+      fullBuffersMb - baselineMb,
       "MB",
       { atMost: 15 },
     );
-    lab.promise("growth from then on", late - full, "MB", { atMost: 10 });
+    lab.promise("growth from then on", finalMb - fullBuffersMb, "MB", { atMost: 10 });
     lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
     return {
-      happened: `every write was answered 201; ${BACKLOG} older messages were consumed meanwhile; ${kept} events waited`,
+      happened: `every write was answered 201; ${BACKLOG_SIZE} older messages were consumed meanwhile; ${unpublishedCount} events waited`,
       healedMs,
     };
   },
 });
 
-/** Publishes slow events, most of which are still queued when the alarm starts. @returns their ids */
-async function backlog(lab: Lab): Promise<string[]> {
+/** Publishes events that are slow to handle, so that most are still queued when the alarm starts. Returns their ids. */
+async function publishSlowEvents(lab: Lab): Promise<string[]> {
   const ids: string[] = [];
-  while (ids.length < BACKLOG)
+  while (ids.length < BACKLOG_SIZE)
     ids.push(...(await lab.events.writeMany(100, { mode: "wait", waitMs: 20 })));
-  const left = () => unpublishedIn(lab.database("probe"), { _id: { $in: ids } });
-  await waitFor(async () => (await left()).length === 0, {
+  const findUnpublished = () =>
+    unpublishedIn(lab.database("probe"), { _id: { $in: ids } });
+  await waitFor(async () => (await findUnpublished()).length === 0, {
     deadlineMs: 20_000,
     message: "the backlog in the queues",
   });
   return ids;
 }
 
-/** Whether both alpha and beta have handled these events. */
+/** Returns whether the test consumers `alpha` and `beta` have both handled these events. */
 async function areConsumed(lab: Lab, ids: readonly string[]): Promise<boolean> {
   const counts = await Promise.all(
     ["alpha", "beta"].map((name) =>

@@ -1,28 +1,37 @@
-/** Network faults on the event, transporter and MongoDB connections, each in a different process. */
+/**
+ * TCP proxies inject network faults into three connections: for events, for Moleculer's transporter, and to MongoDB.
+ * Each connection belongs to a different node.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { TcpProxy } from "../../world/proxy.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { ALL, type Lab } from "../lib/lab.ts";
-import { effectTimes, noDeadLetters } from "../lib/measure.ts";
+import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
+import { assertNoDeadLetters, readEffectTimes } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** The watchdog waits 15 s for a silent transporter. The process then starts again, which takes slow cores over 5 s. */
-const LIMIT_S = 25;
+/**
+ * The longest allowed recovery. A node's watchdog exits the process after 15 s of silence from the transporter, and the
+ * restart can take more than 5 s on a slow machine.
+ */
+const RECOVERY_LIMIT_S = 25;
 const proxies: TcpProxy[] = [];
 
 interface Link {
   name: string;
   proxy: TcpProxy;
   node: FaultNode;
-  /** Whether the link has worked since the given time, passed as performance.now() and Date.now(). */
-  isWell: (since: number, date: number) => Promise<boolean>;
+  /**
+   * Returns whether the connection has worked since the fault ended. That time is passed twice, as a value of
+   * `performance.now()` and of `Date.now()`.
+   */
+  isWell: (restoredAt: number, restoredAtWallClock: number) => Promise<boolean>;
 }
 
 interface Fault {
   name: string;
   begin: (proxy: TcpProxy) => void;
-  /** The fault's duration, or 0 if instantaneous. Recovery is measured from its end. */
+  /** How long the fault lasts, or 0 if it is instantaneous. The recovery time is measured from its end. */
   lastsMs: number;
 }
 
@@ -48,49 +57,54 @@ export default scenario({
   fault:
     "Each connection to RabbitMQ and MongoDB is delayed by 200 ms, limited to 64 kB/s, reset, made to lose all data, and left half-open.",
   deadlineMs: 240_000,
-  // The proxies stay open until the lab closes, because the processes keep running during the check.
+  // This starts no servers, and only closes the proxies at the very end, because the nodes still need them during the
+  // final check.
   own: async () => ({
     stop: async () => void (await Promise.all(proxies.map((proxy) => proxy.close()))),
   }),
   async run(lab) {
     const links = await openLinks(lab);
     const load = lab.load(10, () => lab.events.write());
-    const healed: string[] = [];
-    let longest = 0;
+    const reportLines: string[] = [];
+    let longestMs = 0;
     try {
       for (const fault of FAULTS) {
-        const times = await Promise.all(links.map((link) => suffer(link, fault)));
-        const most = Math.max(...times);
-        longest = Math.max(longest, most);
-        healed.push(
-          `${fault.name} ${links.map(({ name }, at) => `${name} ${((times[at] ?? 0) / 1_000).toFixed(1)}`).join(", ")} s`,
+        const recoveryTimes = await Promise.all(
+          links.map((link) => injectAndMeasure(link, fault)),
         );
-        lab.promise(`healed after ${fault.name}`, most / 1_000, "s", { atMost: LIMIT_S });
+        const slowestMs = Math.max(...recoveryTimes);
+        longestMs = Math.max(longestMs, slowestMs);
+        reportLines.push(
+          `${fault.name} ${links.map(({ name }, index) => `${name} ${((recoveryTimes[index] ?? 0) / 1_000).toFixed(1)}`).join(", ")} s`,
+        );
+        lab.promise(`healed after ${fault.name}`, slowestMs / 1_000, "s", {
+          atMost: RECOVERY_LIMIT_S,
+        });
       }
     } finally {
       await load.stop();
       await Promise.all(links.map(({ node }) => node.ready.catch(() => {})));
     }
-    await noDeadLetters(lab);
-    return { happened: healed.join("; "), healedMs: longest };
+    await assertNoDeadLetters(lab);
+    return { happened: reportLines.join("; "), healedMs: longestMs };
   },
 });
 
-async function suffer(
-  { proxy, isWell }: Link,
-  { begin, lastsMs }: Fault,
+async function injectAndMeasure(
+  { proxy, isWell: isWorking }: Link,
+  { begin, lastsMs: durationMs }: Fault,
 ): Promise<number> {
   begin(proxy);
-  await delay(lastsMs);
+  await delay(durationMs);
   proxy.restore();
-  const since = performance.now();
-  const date = Date.now();
-  await waitFor(() => isWell(since, date), {
+  const restoredAt = performance.now();
+  const restoredAtWallClock = Date.now();
+  await waitFor(() => isWorking(restoredAt, restoredAtWallClock), {
     deadlineMs: 60_000,
     message: "a link that works",
     everyMs: 100,
   });
-  return performance.now() - since;
+  return performance.now() - restoredAt;
 }
 
 async function openLinks(lab: Lab): Promise<Link[]> {
@@ -101,12 +115,13 @@ async function openLinks(lab: Lab): Promise<Link[]> {
     TcpProxy.to(MONGO_URL, 27017),
   ]);
   proxies.push(events, transporter, mongo);
-  // Replica set discovery would give the driver the real address and bypass the proxy.
-  const direct = new URL(mongo.through(MONGO_URL));
-  direct.search = "?directConnection=true";
-  const [onEvents, onTransporter, onMongo] = await Promise.all([
+  // Connects directly, because replica set discovery would give the driver the server's real address and bypass the
+  // proxy.
+  const directUrl = new URL(mongo.through(MONGO_URL));
+  directUrl.search = "?directConnection=true";
+  const [eventsNode, transporterNode, mongoNode] = await Promise.all([
     lab.start("events", {
-      services: ALL,
+      services: TEST_NODE_SERVICES,
       restart: true,
       env: { AMQP_URL: events.through(AMQP_URL) },
     }),
@@ -115,27 +130,40 @@ async function openLinks(lab: Lab): Promise<Link[]> {
       restart: true,
       env: { TRANSPORTER_URL: transporter.through(AMQP_URL) },
     }),
-    lab.start("mongo", { services: ALL, restart: true, env: { MONGO_URL: direct.href } }),
+    lab.start("mongo", {
+      services: TEST_NODE_SERVICES,
+      restart: true,
+      env: { MONGO_URL: directUrl.href },
+    }),
   ]);
-  const consumes = (node: FaultNode) => async (_: number, date: number) =>
-    (await effectTimes(lab, "beta", node.pid)).some((at) => at > date);
-  const writes = (node: FaultNode) => async () =>
+  const createConsumeCheck =
+    (node: FaultNode) => async (_: number, restoredAtWallClock: number) =>
+      (await readEffectTimes(lab, "beta", node.pid)).some(
+        (time) => time > restoredAtWallClock,
+      );
+  const createWriteCheck = (node: FaultNode) => async () =>
     node.isUp && (await lab.rest.write(node.url)).status === 201;
   return [
-    { name: "events", proxy: events, node: onEvents, isWell: consumes(onEvents) },
-    // Its gateway has no probe of its own: every write goes through the transporter.
+    {
+      name: "events",
+      proxy: events,
+      node: eventsNode,
+      isWell: createConsumeCheck(eventsNode),
+    },
+    // This node runs only the gateway, so every write that it accepts goes through the transporter.
     {
       name: "transporter",
       proxy: transporter,
-      node: onTransporter,
-      isWell: writes(onTransporter),
+      node: transporterNode,
+      isWell: createWriteCheck(transporterNode),
     },
     {
       name: "MongoDB",
       proxy: mongo,
-      node: onMongo,
-      isWell: async (since, date) =>
-        (await writes(onMongo)()) && (await consumes(onMongo)(since, date)),
+      node: mongoNode,
+      isWell: async (restoredAt, restoredAtWallClock) =>
+        (await createWriteCheck(mongoNode)()) &&
+        (await createConsumeCheck(mongoNode)(restoredAt, restoredAtWallClock)),
     },
   ];
 }

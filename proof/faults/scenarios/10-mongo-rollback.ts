@@ -1,15 +1,23 @@
-/** A primary commits events and effects that no other member gets, and dies. When it returns, it has to undo them. */
+/**
+ * A MongoDB primary commits outbox rows and handler results that no secondary receives, and is then killed. When it
+ * returns, it must roll those commits back.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { INBOX, OUTBOX } from "#backbone/operations";
 import { type MongoMember, MongoSet } from "../../world/mongo-set.ts";
 import { waitFor } from "../../world/waits.ts";
-import { ALL, type Lab } from "../lib/lab.ts";
-import { healedAfter, noDeadLetters, onlyStatuses, statusText } from "../lib/measure.ts";
+import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
+import {
+  assertNoDeadLetters,
+  assertStatuses,
+  formatStatusCounts,
+  measureRecovery,
+} from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
 
-let set: MongoSet;
+let replicaSet: MongoSet;
 
 export default scenario({
   row: 10,
@@ -18,20 +26,22 @@ export default scenario({
     "Of three MongoDB servers, the primary is killed with commits that no other member has, and later rolls them back. Two nodes are running.",
   deadlineMs: 240_000,
   async own(dataDir) {
-    set = await MongoSet.start({
+    replicaSet = await MongoSet.start({
       dataDir: join(dataDir, "mongo-rollback"),
       binDir: BIN_DIR,
     });
-    return { mongoUrl: set.url, stop: () => set.stop() };
+    return { mongoUrl: replicaSet.url, stop: () => replicaSet.stop() };
   },
   async run(lab) {
     const nodes = [
-      await lab.start("one", { services: ALL }),
-      await lab.start("two", { services: ALL }),
+      await lab.start("one", { services: TEST_NODE_SERVICES }),
+      await lab.start("two", { services: TEST_NODE_SERVICES }),
     ];
-    // Slow handlers, so that some are about to commit when the replication stops.
-    const slow = { mode: "wait", waitMs: 300, only: "alpha" };
-    const loads = nodes.map(({ url }) => lab.load(5, () => lab.rest.write(url, slow)));
+    // The handlers are slow, so that some of them are about to commit when the replication stops.
+    const slowPayload = { mode: "wait", waitMs: 300, only: "alpha" };
+    const loads = nodes.map(({ url }) =>
+      lab.load(5, () => lab.rest.write(url, slowPayload)),
+    );
     await waitFor(
       async () => (await lab.database("alpha").collection(INBOX).countDocuments()) >= 20,
       {
@@ -39,9 +49,9 @@ export default scenario({
         message: "the first effects",
       },
     );
-    const primary = await set.primary();
-    const others = set.members.filter((member) => member !== primary);
-    await stopReplication(others, "alwaysOn");
+    const primary = await replicaSet.primary();
+    const secondaries = replicaSet.members.filter((member) => member !== primary);
+    await setReplicationFailPoint(secondaries, "alwaysOn");
     const { events, effects } = await waitFor(
       async () => {
         const events = await countUnreplicated(lab, primary, "probe", OUTBOX);
@@ -50,27 +60,27 @@ export default scenario({
       },
       { message: "events and effects that only the primary has" },
     );
-    // Otherwise the crash might lose them, and leave nothing to roll back.
+    // Flushes the unreplicated commits to disk. Otherwise the crash might lose them, and leave nothing to roll back.
     await primary.ask((client) => client.db("admin").command({ fsync: 1 }));
     await primary.kill();
-    await stopReplication(others, "off");
-    const healedMs = await healedAfter(lab, performance.now());
+    await setReplicationFailPoint(secondaries, "off");
+    const healedMs = await measureRecovery(lab, performance.now());
     primary.start();
     await waitFor(() => existsSync(join(primary.spec.dbPath, "rollback")), {
       deadlineMs: 90_000,
       message: "the files of the rollback",
     });
     await Promise.all(loads.map((load) => load.stop()));
-    await set.healthy();
+    await replicaSet.healthy();
     await lab.mustBeQuiet(90_000);
-    onlyStatuses(lab.rest.answers, [201, 503, 504]);
-    await noDeadLetters(lab);
-    const happened = `rolled back at least ${events} events and ${effects} effects; ${statusText(lab.rest.answers)}`;
+    assertStatuses(lab.rest.answers, [201, 503, 504]);
+    await assertNoDeadLetters(lab);
+    const happened = `rolled back at least ${events} events and ${effects} effects; ${formatStatusCounts(lab.rest.answers)}`;
     return { happened, healedMs };
   },
 });
 
-const stopReplication = (
+const setReplicationFailPoint = (
   members: readonly MongoMember[],
   mode: "alwaysOn" | "off",
 ): Promise<unknown> =>
@@ -82,7 +92,7 @@ const stopReplication = (
     ),
   );
 
-/** Documents that the primary has committed, but no majority. */
+/** Counts the documents in a collection that the primary has committed, but that have not reached a majority. */
 function countUnreplicated(
   lab: Lab,
   primary: MongoMember,

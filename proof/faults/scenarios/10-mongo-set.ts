@@ -1,21 +1,21 @@
-/** Three mongods: the primary steps down, then it is killed, both under load. */
+/** The primary of three MongoDB servers steps down, and then the new primary is killed. Both happen under load. */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { MongoSet } from "../../world/mongo-set.ts";
-import { ALL, type Lab } from "../lib/lab.ts";
+import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
-  effectTimes,
-  longestGap,
-  noDeadLetters,
-  onlyStatuses,
-  retryAfterOn503,
-  statusText,
+  assertNoDeadLetters,
+  assertRetryAfterOn503,
+  assertStatuses,
+  findLongestGap,
+  formatStatusCounts,
+  readEffectTimes,
 } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
 
-const WATCH_MS = 15_000;
-let set: MongoSet;
+const OBSERVE_MS = 15_000;
+let replicaSet: MongoSet;
 
 export default scenario({
   row: 10,
@@ -24,34 +24,43 @@ export default scenario({
     "Of three MongoDB servers, the primary steps down under load. Then the new primary is killed.",
   deadlineMs: 180_000,
   async own(dataDir) {
-    set = await MongoSet.start({ dataDir: join(dataDir, "mongo-set"), binDir: BIN_DIR });
-    return { mongoUrl: set.url, stop: () => set.stop() };
+    replicaSet = await MongoSet.start({
+      dataDir: join(dataDir, "mongo-set"),
+      binDir: BIN_DIR,
+    });
+    return { mongoUrl: replicaSet.url, stop: () => replicaSet.stop() };
   },
   async run(lab) {
     const node = await lab.start("all", {
-      services: ALL,
+      services: TEST_NODE_SERVICES,
     });
     const load = lab.load(20, () => lab.rest.write(node.url));
     await delay(2_000);
-    const stepDown = await gapAfter(lab, () => set.stepDown());
-    const primary = await set.primary();
-    const kill = await gapAfter(lab, () => primary.kill());
+    const stepDownGapMs = await measureGapAfter(lab, () => replicaSet.stepDown());
+    const primary = await replicaSet.primary();
+    const killGapMs = await measureGapAfter(lab, () => primary.kill());
     await load.stop();
     primary.start();
-    onlyStatuses(lab.rest.answers, [201, 503]);
-    retryAfterOn503(lab.rest.answers);
-    lab.promise("gap after the step-down", stepDown / 1_000, "s", { atMost: 15 });
-    lab.promise("gap after the SIGKILL", kill / 1_000, "s", { atMost: 15 });
-    await set.healthy();
-    await noDeadLetters(lab);
-    return { happened: statusText(lab.rest.answers), healedMs: Math.max(stepDown, kill) };
+    assertStatuses(lab.rest.answers, [201, 503]);
+    assertRetryAfterOn503(lab.rest.answers);
+    lab.promise("gap after the step-down", stepDownGapMs / 1_000, "s", { atMost: 15 });
+    lab.promise("gap after the SIGKILL", killGapMs / 1_000, "s", { atMost: 15 });
+    await replicaSet.healthy();
+    await assertNoDeadLetters(lab);
+    return {
+      happened: formatStatusCounts(lab.rest.answers),
+      healedMs: Math.max(stepDownGapMs, killGapMs),
+    };
   },
 });
 
-/** Longest time without an effect. */
-async function gapAfter(lab: Lab, fault: () => Promise<void>): Promise<number> {
-  const since = Date.now();
-  await fault();
-  await delay(WATCH_MS);
-  return longestGap(await effectTimes(lab, "beta"), since, Date.now());
+/** Injects a fault, and returns the longest time in milliseconds in which the test consumer then handled no event. */
+async function measureGapAfter(
+  lab: Lab,
+  injectFault: () => Promise<void>,
+): Promise<number> {
+  const startedAt = Date.now();
+  await injectFault();
+  await delay(OBSERVE_MS);
+  return findLongestGap(await readEffectTimes(lab, "beta"), startedAt, Date.now());
 }

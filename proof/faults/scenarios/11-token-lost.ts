@@ -1,12 +1,18 @@
-/** The saved resume token is corrupt, and the live change stream fails with non-resumable errors. */
+/**
+ * The relay's change stream fails with errors that it can't resume from, and then its saved resume token is corrupted.
+ * All events must still be published.
+ */
 import { CHANGE_STREAM, withFailCommand } from "../../world/fail-point.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import type { Lab } from "../lib/lab.ts";
-import { allPublished } from "../lib/measure.ts";
+import { waitUntilPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** ChangeStreamHistoryLost (the token has left the oplog) and ChangeStreamFatalError (sent after an invalidate). */
-const ERRORS = [286, 280] as const;
+/**
+ * MongoDB's codes for ChangeStreamHistoryLost (the token has left the oplog) and ChangeStreamFatalError (sent after an
+ * invalidate event).
+ */
+const STREAM_ERROR_CODES = [286, 280] as const;
 
 export default scenario({
   row: 11,
@@ -17,40 +23,46 @@ export default scenario({
   nearest:
     "MongoDB never invalidates a change stream over all databases, so the test can't cause that. It uses MongoDB's test command `failCommand` to produce the errors 280 and 286.",
   async run(lab) {
-    // Stream failures are counted from log lines, none of which is suppressed at debug level.
+    // The test counts the stream's failures in the log. It uses the debug level, at which no such line is suppressed.
     const relay = await lab.start("relay", {
       services: ["relay"],
       env: { LOG_LEVEL: "debug" },
     });
     await lab.start("consumers", { services: ["alpha", "beta"] });
-    const times: number[] = [];
-    for (const code of ERRORS) times.push(await streamEnds(lab, code));
-    times.push(await tokenIsDamaged(lab, relay));
-    const healedMs = Math.max(...times);
-    const ends = relay.log.split("change stream ended").length - 1;
+    const recoveryTimes: number[] = [];
+    for (const code of STREAM_ERROR_CODES)
+      recoveryTimes.push(await breakChangeStream(lab, code));
+    recoveryTimes.push(await corruptResumeToken(lab, relay));
+    const healedMs = Math.max(...recoveryTimes);
+    const streamEndCount = relay.log.split("change stream ended").length - 1;
     lab.promise("swept", healedMs / 1_000, "s", { atMost: 5 });
-    // One for each fault, and one more where the driver tries by itself first.
-    lab.promise("times that a stream ended", ends, "", { atMost: 2 * times.length });
+    // Each fault may end the stream twice, because the MongoDB driver may first try to resume it automatically.
+    lab.promise("times that a stream ended", streamEndCount, "", {
+      atMost: 2 * recoveryTimes.length,
+    });
     return {
-      happened: `${times.length} streams lost their place; the sweep found what was written meanwhile`,
+      happened: `${recoveryTimes.length} streams lost their place; the sweep found what was written meanwhile`,
       healedMs,
     };
   },
 });
 
-/** @returns milliseconds until everything was published */
-async function streamEnds(lab: Lab, errorCode: number): Promise<number> {
+/**
+ * Makes the relay's change stream fail with `errorCode` while events are written.
+ * @returns the milliseconds until all events were published
+ */
+async function breakChangeStream(lab: Lab, errorCode: number): Promise<number> {
   const appName = `${lab.prefix}-relay`;
   const data = { ...CHANGE_STREAM, errorCode, appName };
-  const since = performance.now();
+  const startedAt = performance.now();
   await withFailCommand(lab.client, { times: 2 }, data, async () => {
     for (let n = 0; n < 50; n++) await lab.events.write();
   });
-  await allPublished(lab, 20_000);
-  return performance.now() - since;
+  await waitUntilPublished(lab, 20_000);
+  return performance.now() - startedAt;
 }
 
-async function tokenIsDamaged(lab: Lab, relay: FaultNode): Promise<number> {
+async function corruptResumeToken(lab: Lab, relay: FaultNode): Promise<number> {
   await relay.kill();
   await lab.events.writeMany(100);
   await lab
@@ -58,7 +70,7 @@ async function tokenIsDamaged(lab: Lab, relay: FaultNode): Promise<number> {
     .collection<{ _id: string }>("leases")
     .updateOne({ _id: "relay" }, { $set: { token: { _data: "8265AAAA" } } });
   await relay.start("");
-  const since = performance.now();
-  await allPublished(lab, 20_000);
-  return performance.now() - since;
+  const startedAt = performance.now();
+  await waitUntilPublished(lab, 20_000);
+  return performance.now() - startedAt;
 }

@@ -1,6 +1,6 @@
 /**
- * Each event is delivered 100 times concurrently to three processes. Each consumer has one effect, even in a shared
- * database.
+ * Each event is delivered 100 times concurrently to three processes. It must take effect exactly once in each consumer,
+ * even though the two consumers share a database.
  */
 
 import { OUTBOX } from "#backbone/operations";
@@ -8,13 +8,13 @@ import { messageOf } from "../../../mixins/amqp/message.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const TIMES = 100;
-const EVENTS = 5;
+const DELIVERY_COUNT = 100;
+const EVENT_COUNT = 5;
 
 export default scenario({
   row: 12,
   name: "delivered-often",
-  fault: `One event is delivered ${TIMES} times at once, to three consumer processes.`,
+  fault: `One event is delivered ${DELIVERY_COUNT} times at once, to three consumer processes.`,
   sharedDatabase: ["alpha", "beta"],
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });
@@ -22,15 +22,15 @@ export default scenario({
     await Promise.all(
       names.map((name) => lab.start(name, { services: ["alpha", "beta"] })),
     );
-    await lab.events.writeMany(EVENTS);
+    await lab.events.writeMany(EVENT_COUNT);
     const rows = await lab
       .database("probe")
       .collection<OutboxRow>(OUTBOX)
       .find()
       .toArray();
-    const since = performance.now();
+    const startedAt = performance.now();
     const copies = rows.flatMap((row) =>
-      Array.from({ length: TIMES - 1 }, () => messageOf(row)),
+      Array.from({ length: DELIVERY_COUNT - 1 }, () => messageOf(row)),
     );
     const { channel, close } = await lab.channel();
     for (const { exchange, routingKey, content, options } of copies)
@@ -39,8 +39,8 @@ export default scenario({
     await close();
     await lab.mustBeQuiet(60_000);
     return {
-      happened: `${rows.length} events, ${rows.length * TIMES} deliveries to each of two consumers with one database`,
-      healedMs: performance.now() - since,
+      happened: `${rows.length} events, ${rows.length * DELIVERY_COUNT} deliveries to each of two consumers with one database`,
+      healedMs: performance.now() - startedAt,
     };
   },
 });

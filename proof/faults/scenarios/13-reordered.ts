@@ -1,13 +1,16 @@
-/** Events of one ticket arrive in any order, old ones after new ones: the search index keeps the newest. */
+/**
+ * The events of each ticket arrive in random order, so old versions can follow new ones. The search index must end with
+ * the newest version.
+ */
 import { newId } from "#backbone/basics";
 import { inTransaction } from "#backbone/operations";
 import type { LooseTx } from "../../world/probe-domain.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const TICKETS = 30;
+const TICKET_COUNT = 30;
 const STATES = ["in_progress", "deferred", "in_progress", "resolved", "closed"] as const;
-const LAST = STATES.length + 1;
+const LAST_VERSION = STATES.length + 1;
 
 export default scenario({
   row: 13,
@@ -22,29 +25,29 @@ export default scenario({
     await Promise.all(
       ["one", "two"].map((name) => lab.start(name, { services: ["search"] })),
     );
-    const ids = Array.from({ length: TICKETS }, () => newId());
-    for (const [ticketId, version] of shuffled(ids))
+    const ids = Array.from({ length: TICKET_COUNT }, () => newId());
+    for (const [ticketId, version] of shuffleVersions(ids))
       await publish(lab, ticketId, version);
     await lab.mustBeQuiet(40_000);
-    const stale = await staleAmong(lab, ids);
-    if (stale.length > 0)
-      throw new Error(`Overwritten by older events: ${stale.join(", ")}`);
+    const staleIds = await findStaleTickets(lab, ids);
+    if (staleIds.length > 0)
+      throw new Error(`Overwritten by older events: ${staleIds.join(", ")}`);
     return {
-      happened: `${TICKETS * LAST} events of ${TICKETS} tickets shuffled; each document shows its newest`,
+      happened: `${TICKET_COUNT * LAST_VERSION} events of ${TICKET_COUNT} tickets shuffled; each document shows its newest`,
       healedMs: null,
     };
   },
 });
 
-/** Every version of every ticket, in one random order. */
-function shuffled(ids: readonly string[]): [string, number][] {
-  const all = ids.flatMap((id) =>
-    Array.from({ length: LAST }, (_, index): [string, number] => [id, index + 1]),
+/** Returns all pairs of a ticket id and a version, in random order. */
+function shuffleVersions(ids: readonly string[]): [string, number][] {
+  const pairs = ids.flatMap((id) =>
+    Array.from({ length: LAST_VERSION }, (_, index): [string, number] => [id, index + 1]),
   );
-  return all
-    .map((one) => ({ one, key: Math.random() }))
+  return pairs
+    .map((pair) => ({ one: pair, key: Math.random() }))
     .sort((a, b) => a.key - b.key)
-    .map(({ one }) => one);
+    .map(({ one: pair }) => pair);
 }
 
 async function publish(lab: Lab, ticketId: string, version: number): Promise<void> {
@@ -67,7 +70,7 @@ async function publish(lab: Lab, ticketId: string, version: number): Promise<voi
 }
 
 function makeEvent(ticketId: string, version: number): [string, object] {
-  const head = {
+  const commonFields = {
     ticketId,
     number: 1,
     buildingId: BUILDING,
@@ -82,33 +85,39 @@ function makeEvent(ticketId: string, version: number): [string, object] {
       description: "It drips.",
       dueAt: null,
     };
-    return ["ticket.created", { ...head, ...text, unitId: newId() }];
+    return ["ticket.created", { ...commonFields, ...text, unitId: newId() }];
   }
   const [from, to] = [STATES[version - 3] ?? "open", STATES[version - 2]];
   return [
     "ticket.status_changed",
-    { ...head, assigneeId: null, from, to, reason: null, actorId: REPORTER },
+    { ...commonFields, assigneeId: null, from, to, reason: null, actorId: REPORTER },
   ];
 }
 
 const BUILDING = newId();
 const REPORTER = newId();
 
-async function staleAmong(lab: Lab, ids: readonly string[]): Promise<string[]> {
+async function findStaleTickets(lab: Lab, ids: readonly string[]): Promise<string[]> {
   const db = lab.database("search");
-  const found = await db
+  const collectionInfos = await db
     .listCollections({ name: /^documents/ }, { nameOnly: true })
     .toArray();
-  const documents = found.map(({ name }) => db.collection<{ _id: string }>(name));
-  const fresh = { status: STATES.at(-1), statusVersion: LAST, textVersion: 1 };
+  const collections = collectionInfos.map(({ name }) =>
+    db.collection<{ _id: string }>(name),
+  );
+  const newestState = {
+    status: STATES.at(-1),
+    statusVersion: LAST_VERSION,
+    textVersion: 1,
+  };
   const counts = await Promise.all(
     ids.map(async (id) => {
-      const matching = documents.map((collection) =>
-        collection.countDocuments({ _id: `ticket/${id}`, ...fresh }),
+      const countQueries = collections.map((collection) =>
+        collection.countDocuments({ _id: `ticket/${id}`, ...newestState }),
       );
       return {
         id,
-        count: (await Promise.all(matching)).reduce((sum, count) => sum + count, 0),
+        count: (await Promise.all(countQueries)).reduce((sum, count) => sum + count, 0),
       };
     }),
   );

@@ -1,11 +1,17 @@
-/** Poison messages that no `catch` can handle: an infinite loop and memory exhaustion. */
+/**
+ * Two poison messages cause failures that no `catch` can handle: an infinite loop, and running out of memory. Both must
+ * become dead letters.
+ */
 import type { Lab } from "../lib/lab.ts";
-import { deadLetterOf, slowestNeighbour } from "../lib/poison.ts";
+import { measureMaxLatency, waitForDeadLetter } from "../lib/poison.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** Lower than the product's limit of 20 (covered by `poison`), because each crash takes seconds here. */
+/**
+ * The number of redeliveries after which RabbitMQ dead-letters a message. The product's limit is 20, which the scenario
+ * `poison` tests. It is lower here, because each crash takes seconds.
+ */
 const DELIVERY_LIMIT = 7;
-const LOOP_MS = 2_000;
+const LOOP_GUARD_MS = 2_000;
 
 export default scenario({
   row: 14,
@@ -19,7 +25,7 @@ export default scenario({
     await lowerDeliveryLimit(lab);
     const env = {
       NODE_OPTIONS: "--max-old-space-size=64",
-      LOOP_GUARD_MS: String(LOOP_MS),
+      LOOP_GUARD_MS: String(LOOP_GUARD_MS),
     };
     const start = (name: string) =>
       lab.start(name, { services: ["alpha"], restart: true, env });
@@ -30,21 +36,24 @@ export default scenario({
       modes.map((mode) => lab.events.write({ mode, only: "alpha" })),
     );
     for (const id of ids) {
-      const { code } = await deadLetterOf(lab, id ?? "", 150_000);
+      const { code } = await waitForDeadLetter(lab, id ?? "", 150_000);
       if (code !== "delivery_limit") throw new Error(`Dead letter with ${code}`);
     }
     await load.stop();
-    const exits = nodes.flatMap((node) => node.exits.map(({ signal }) => signal));
-    const [hung, full] = ["SIGKILL", "SIGABRT"].map(
-      (name) => exits.filter((signal) => signal === name).length,
+    const exitSignals = nodes.flatMap((node) => node.exits.map(({ signal }) => signal));
+    const [loopKillCount, outOfMemoryCount] = ["SIGKILL", "SIGABRT"].map(
+      (name) => exitSignals.filter((signal) => signal === name).length,
     );
-    const slowest = await slowestNeighbour(lab);
-    const happened = `${hung} processes ended by the loop guard, ${full} out of memory; both events are dead letters; slowest of the others ${slowest.toFixed(1)} s`;
+    const maxLatencySeconds = await measureMaxLatency(lab);
+    const happened = `${loopKillCount} processes ended by the loop guard, ${outOfMemoryCount} out of memory; both events are dead letters; slowest of the others ${maxLatencySeconds.toFixed(1)} s`;
     return { happened, healedMs: null };
   },
 });
 
-/** A policy lowers the queue's own limit: the smaller one counts. */
+/**
+ * Lowers the queue's delivery limit with a RabbitMQ policy. RabbitMQ uses the smaller of the queue's and the policy's
+ * limits.
+ */
 const lowerDeliveryLimit = (lab: Lab) =>
   lab.management("PUT", `/api/policies/${lab.vhost}/faults`, {
     pattern: "^alpha\\.q$",

@@ -1,4 +1,7 @@
-/** Oversized or too deeply nested input is rejected on write, and never reaches an outbox or the broker. */
+/**
+ * Input that is too large or too deeply nested must be rejected when it is written, so that it never reaches an outbox
+ * or RabbitMQ.
+ */
 import { scenario } from "../lib/scenario.ts";
 
 export default scenario({
@@ -7,22 +10,22 @@ export default scenario({
   fault:
     "The product gets an event of 257 KiB, a request body of 17 MB, and JSON that is nested 10,000 levels deep.",
   async run(lab) {
-    const front = await lab.start("front", { services: ["gateway", "probe"] });
+    const gateway = await lab.start("front", { services: ["gateway", "probe"] });
     await lab.start("relay", { services: ["relay"] });
     await lab.start("work", { services: ["alpha", "beta"] });
-    const answers = [
-      await lab.rest.write(front.url, { blobBytes: 257 * 1024 }),
-      await lab.rest.write(front.url, { blobBytes: 17 * 1024 * 1024 }),
-      await lab.rest.write(front.url, { blob: "x".repeat(257 * 1024) }),
-      await lab.rest.write(front.url, { blob: "x".repeat(17 * 1024 * 1024) }),
-      await lab.rest.write(front.url, {}, `,"deep":${nested(10_000)}`),
-      await lab.rest.write(front.url, { blobBytes: 255 * 1024 }),
+    const responses = [
+      await lab.rest.write(gateway.url, { blobBytes: 257 * 1024 }),
+      await lab.rest.write(gateway.url, { blobBytes: 17 * 1024 * 1024 }),
+      await lab.rest.write(gateway.url, { blob: "x".repeat(257 * 1024) }),
+      await lab.rest.write(gateway.url, { blob: "x".repeat(17 * 1024 * 1024) }),
+      await lab.rest.write(gateway.url, {}, `,"deep":${buildNestedJson(10_000)}`),
+      await lab.rest.write(gateway.url, { blobBytes: 255 * 1024 }),
     ];
-    const statuses = answers.map(({ status }) => status);
-    const expected = [413, 413, 413, 413, 422, 201];
-    if (String(statuses) !== String(expected))
-      throw new Error(`${statuses} instead of ${expected}`);
-    if (front.exits.length > 0) throw new Error("The process ended.");
+    const statuses = responses.map(({ status }) => status);
+    const expectedStatuses = [413, 413, 413, 413, 422, 201];
+    if (String(statuses) !== String(expectedStatuses))
+      throw new Error(`${statuses} instead of ${expectedStatuses}`);
+    if (gateway.exits.length > 0) throw new Error("The process ended.");
     return {
       happened: `${statuses.slice(0, -1).join(", ")}; 255 KiB pass`,
       healedMs: null,
@@ -30,5 +33,9 @@ export default scenario({
   },
 });
 
-/** Built as text, because JSON.stringify fails at this depth. */
-const nested = (depth: number): string => `${'{"a":'.repeat(depth)}1${"}".repeat(depth)}`;
+/**
+ * Returns JSON that is nested `depth` levels deep. It is built as a string, because JSON.stringify fails at such
+ * depths.
+ */
+const buildNestedJson = (depth: number): string =>
+  `${'{"a":'.repeat(depth)}1${"}".repeat(depth)}`;

@@ -1,4 +1,7 @@
-/** Processes whose clocks are an hour fast and an hour slow, and one that jumps back: leases go by the server's clock. */
+/**
+ * One node's clock is an hour fast and another's an hour slow, and the active relay's clock also jumps back. The
+ * relay's lease must not be affected, because it uses MongoDB's clock.
+ */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { IMAGE_ENV } from "../../world/deployed.ts";
@@ -6,8 +9,8 @@ import { ROOT } from "../../world/root.ts";
 import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { ALL, type Lab } from "../lib/lab.ts";
-import { allPublished } from "../lib/measure.ts";
+import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
+import { waitUntilPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const HOUR_MS = 3_600_000;
@@ -20,51 +23,60 @@ export default scenario({
   fault:
     "Clocks are an hour fast and an hour slow. The active relay's clock also jumps back by an hour.",
   async run(lab) {
-    const wire = await lab.tapWire();
+    const tap = await lab.tapWire();
     const start = (name: string, shiftMs: number): Promise<FaultNode> =>
       lab.start(name, {
-        services: ALL,
+        services: TEST_NODE_SERVICES,
         env: {
           NODE_OPTIONS: `${IMAGE_ENV.NODE_OPTIONS} --import ${PRELOAD}`,
           CLOCK_SHIFT_MS: String(shiftMs),
         },
       });
-    const fast = await start("fast", HOUR_MS);
-    const slow = await start("slow", -HOUR_MS);
-    const written = [...(await alternate(lab, [fast, slow]))];
-    const before = await holder(lab);
-    signal((before.name === "fast" ? fast : slow).pid, "SIGUSR2");
-    written.push(...(await alternate(lab, [fast, slow])));
-    const after = await holder(lab);
+    const fastNode = await start("fast", HOUR_MS);
+    const slowNode = await start("slow", -HOUR_MS);
+    const writtenIds = [...(await writeAlternately(lab, [fastNode, slowNode]))];
+    const leaseBefore = await readLeaseHolder(lab);
+    signal((leaseBefore.name === "fast" ? fastNode : slowNode).pid, "SIGUSR2");
+    writtenIds.push(...(await writeAlternately(lab, [fastNode, slowNode])));
+    const leaseAfter = await readLeaseHolder(lab);
     await lab.checkToken();
-    const [victim, heir] = after.name === "fast" ? [fast, slow] : [slow, fast];
-    const { at } = await victim.kill();
-    await waitFor(async () => (await holder(lab)).name === heir.name, {
+    const [victim, successor] =
+      leaseAfter.name === "fast" ? [fastNode, slowNode] : [slowNode, fastNode];
+    const { at: killedAt } = await victim.kill();
+    await waitFor(async () => (await readLeaseHolder(lab)).name === successor.name, {
       deadlineMs: 20_000,
       message: "the takeover",
     });
-    const healedMs = performance.now() - at;
-    written.push(...(await alternate(lab, [heir])));
-    await allPublished(lab, 20_000);
-    lab.promise("changes of the lease by the jump", after.epoch - before.epoch, "", {
-      atMost: 0,
-    });
+    const healedMs = performance.now() - killedAt;
+    writtenIds.push(...(await writeAlternately(lab, [successor])));
+    await waitUntilPublished(lab, 20_000);
+    lab.promise(
+      "changes of the lease by the jump",
+      leaseAfter.epoch - leaseBefore.epoch,
+      "",
+      {
+        atMost: 0,
+      },
+    );
     lab.promise("takeover", healedMs / 1_000, "s", { atMost: (2 * LEASE_MS) / 1_000 });
     lab.promise(
       "events out of order",
-      disorder(written, [...(await wire.counts()).keys()]),
+      countOutOfOrder(writtenIds, [...(await tap.counts()).keys()]),
       "",
       { atMost: 0 },
     );
     return {
-      happened: `${written.length} writes through both, published in their order`,
+      happened: `${writtenIds.length} writes through both, published in their order`,
       healedMs,
     };
   },
 });
 
-/** Writes sequentially, alternating between processes. @returns eventIds in commit order */
-async function alternate(lab: Lab, nodes: readonly FaultNode[]): Promise<string[]> {
+/** Sends 40 writes one after another, alternating between the nodes. Returns the event ids in commit order. */
+async function writeAlternately(
+  lab: Lab,
+  nodes: readonly FaultNode[],
+): Promise<string[]> {
   const ids: string[] = [];
   for (let n = 0; n < 40; n++) {
     const { status, body } = await lab.rest.write(
@@ -76,22 +88,27 @@ async function alternate(lab: Lab, nodes: readonly FaultNode[]): Promise<string[
   return ids;
 }
 
-async function holder(lab: Lab): Promise<{ name: string; epoch: number }> {
+async function readLeaseHolder(lab: Lab): Promise<{ name: string; epoch: number }> {
   const lease = await lab
     .database("relay")
     .collection<{ _id: string; holder: string; epoch: number }>("leases")
     .findOne({ $expr: { $gt: ["$expiresAt", "$$NOW"] } });
   const name =
-    ["fast", "slow"].find((one) => lease?.holder.startsWith(`${lab.prefix}-${one}/`)) ??
-    "nobody";
+    ["fast", "slow"].find((nodeName) =>
+      lease?.holder.startsWith(`${lab.prefix}-${nodeName}/`),
+    ) ?? "nobody";
   return { name, epoch: lease?.epoch ?? 0 };
 }
 
-/** Counts the events whose first copy arrived before their predecessor's. Pure. */
-function disorder(written: readonly string[], arrived: readonly string[]): number {
-  const place = new Map(arrived.map((id, index) => [id, index]));
-  return written.filter(
+/** Counts the events that arrived before the event that was written just before them. */
+function countOutOfOrder(
+  writtenIds: readonly string[],
+  arrivedIds: readonly string[],
+): number {
+  const arrivalIndex = new Map(arrivedIds.map((id, index) => [id, index]));
+  return writtenIds.filter(
     (id, n) =>
-      n > 0 && (place.get(id) ?? -1) < (place.get(written[n - 1] as string) ?? 0),
+      n > 0 &&
+      (arrivalIndex.get(id) ?? -1) < (arrivalIndex.get(writtenIds[n - 1] as string) ?? 0),
   ).length;
 }

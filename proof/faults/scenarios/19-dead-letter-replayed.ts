@@ -1,4 +1,7 @@
-/** Dead letters replayed by two operators at the same moment, twice, after they have succeeded, and edited. */
+/**
+ * Operators replay dead letters concurrently, a second time after a success, after an edit, and after a restore. Each
+ * event must take effect once, and each step must be in the audit log.
+ */
 import type { ServiceBroker } from "moleculer";
 import type { Actor } from "#shared/actor";
 import {
@@ -7,20 +10,20 @@ import {
 } from "../../../mixins/dead-letters/dead-letter.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
-import { deadLetterOf } from "../lib/poison.ts";
+import { waitForDeadLetter } from "../lib/poison.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const operator = (name: string): Actor => ({
+const createOperatorActor = (name: string): Actor => ({
   userId: name,
   sessionId: "s",
   roles: [{ role: "admin", buildingId: null }],
   memberships: [],
 });
 
-type Ask = (
+type CallOps = (
   action: string,
   params: object,
-  by?: string,
+  operatorName?: string,
 ) => Promise<{ version: number; status: string }>;
 
 export default scenario({
@@ -31,100 +34,119 @@ export default scenario({
   domain: "probe,alpha,beta,ops,relay",
   async run(lab) {
     await lab.start("relay", { services: ["relay", "ops", "probe", "beta"] });
-    const sick = await lab.start("sick", { services: ["alpha"] });
-    const poisons = await lab.events.writeMany(4, { mode: "throw", only: "alpha" });
-    const letters = await Promise.all(
-      poisons.map((eventId) => deadLetterOf(lab, eventId, 60_000)),
+    const buggyNode = await lab.start("sick", { services: ["alpha"] });
+    const poisonIds = await lab.events.writeMany(4, { mode: "throw", only: "alpha" });
+    const deadLetters = await Promise.all(
+      poisonIds.map((eventId) => waitForDeadLetter(lab, eventId, 60_000)),
     );
-    const [both = "", twice = "", edited = "", restored = ""] = letters.map(
-      ({ _id }) => _id,
-    );
-    await sick.stop();
+    const [concurrentId = "", repeatedId = "", editedId = "", restoredId = ""] =
+      deadLetters.map(({ _id }) => _id);
+    await buggyNode.stop();
     await lab.start("mended", { services: ["alpha"], env: { PROBE_MENDED: "yes" } });
-    const broker = await join(lab);
-    const ask: Ask = (action, params, by = "ann") =>
-      broker.call(`ops.${action}`, params, { meta: { actor: operator(by) } });
+    const broker = await connectToOps(lab);
+    const callOps: CallOps = (action, params, operatorName = "ann") =>
+      broker.call(`ops.${action}`, params, {
+        meta: { actor: createOperatorActor(operatorName) },
+      });
 
-    // The ops node takes up to a second to discover the fixed consumer.
+    // Waits until the service `ops` has discovered the restarted consumer, which takes up to a second.
     await waitFor(
       () =>
-        ask("showDeadLetter", { id: both }).then(
+        callOps("showDeadLetter", { id: concurrentId }).then(
           () => true,
           () => false,
         ),
       { deadlineMs: 20_000, message: "the owner of the dead letters" },
     );
-    const rivals = await replayAtOnce(ask, both);
-    await replayTwice(lab, ask, twice);
-    await ask("editDeadLetter", { id: edited, payload: { n: 1_000_000, mode: "ok" } });
-    await ask("replayDeadLetter", { id: edited });
-    await ask("discardDeadLetter", { id: restored, reason: "told so" });
-    await ask("restoreDeadLetter", { id: restored });
-    await ask("replayDeadLetter", { id: restored }, "bob");
+    const rejectedCount = await replayConcurrently(callOps, concurrentId);
+    await replayTwice(lab, callOps, repeatedId);
+    await callOps("editDeadLetter", {
+      id: editedId,
+      payload: { n: 1_000_000, mode: "ok" },
+    });
+    await callOps("replayDeadLetter", { id: editedId });
+    await callOps("discardDeadLetter", { id: restoredId, reason: "told so" });
+    await callOps("restoreDeadLetter", { id: restoredId });
+    await callOps("replayDeadLetter", { id: restoredId }, "bob");
     await lab.mustBeQuiet(20_000);
-    // Reading a dead letter resolves it if its event has been handled.
-    const shown = await Promise.all(
-      letters.map(({ _id: id }) => ask("showDeadLetter", { id })),
+    // Reading a dead letter also sets its status to `resolved` if its event has been handled.
+    const finalStates = await Promise.all(
+      deadLetters.map(({ _id: id }) => callOps("showDeadLetter", { id })),
     );
-    const open = shown.filter(({ status }) => status !== "resolved");
-    if (open.length > 0) throw new Error(`${open.length} dead letters are not resolved.`);
-    await checkSteps(lab, { both, twice, edited, restored });
+    const unresolved = finalStates.filter(({ status }) => status !== "resolved");
+    if (unresolved.length > 0)
+      throw new Error(`${unresolved.length} dead letters are not resolved.`);
+    await checkAuditLog(lab, {
+      both: concurrentId,
+      twice: repeatedId,
+      edited: editedId,
+      restored: restoredId,
+    });
     return {
-      happened: `4 dead letters; of ten replays at once one was taken, ${rivals} refused; all resolved`,
+      happened: `4 dead letters; of ten replays at once one was taken, ${rejectedCount} refused; all resolved`,
       healedMs: null,
     };
   },
 });
 
-/** Joins the cluster as a node without services, like the operators' shell. */
-async function join(lab: Lab): Promise<ServiceBroker> {
+/**
+ * Connects a Moleculer broker that can call the operators' actions, and waits until the required services are
+ * available.
+ */
+async function connectToOps(lab: Lab): Promise<ServiceBroker> {
   const broker = await lab.operator();
   await broker.waitForServices(["ops", "alpha"], 20_000);
   return broker;
 }
 
-/** @returns how many were refused */
-async function replayAtOnce(ask: Ask, id: string): Promise<number> {
-  const tries = Array.from({ length: 10 }, (_, index) =>
-    ask("replayDeadLetter", { id }, index % 2 ? "ann" : "bob"),
+/**
+ * Replays one dead letter ten times concurrently, and throws unless exactly one replay is accepted.
+ * @returns the number of rejected replays
+ */
+async function replayConcurrently(callOps: CallOps, id: string): Promise<number> {
+  const replays = Array.from({ length: 10 }, (_, index) =>
+    callOps("replayDeadLetter", { id }, index % 2 ? "ann" : "bob"),
   );
-  const taken = (await Promise.allSettled(tries)).filter(
+  const acceptedCount = (await Promise.allSettled(replays)).filter(
     ({ status }) => status === "fulfilled",
   ).length;
-  if (taken !== 1) throw new Error(`${taken} of ten replays at once were taken.`);
-  return tries.length - taken;
+  if (acceptedCount !== 1)
+    throw new Error(`${acceptedCount} of ten replays at once were taken.`);
+  return replays.length - acceptedCount;
 }
 
-async function replayTwice(lab: Lab, ask: Ask, id: string): Promise<void> {
-  await ask("replayDeadLetter", { id });
+async function replayTwice(lab: Lab, callOps: CallOps, id: string): Promise<void> {
+  await callOps("replayDeadLetter", { id });
   await lab.quiet(20_000);
-  const again = await ask("replayDeadLetter", { id }, "bob").then(
+  const secondOutcome = await callOps("replayDeadLetter", { id }, "bob").then(
     () => "taken",
     () => "refused",
   );
-  if (again !== "refused")
+  if (secondOutcome !== "refused")
     throw new Error("A dead letter whose event is done was replayed.");
 }
 
-const STEPS = {
+const EXPECTED_AUDIT_STEPS = {
   both: "archived,replayed,resolved",
   twice: "archived,replayed,resolved",
   edited: "archived,edited,replayed,resolved",
   restored: "archived,discarded,restored,replayed,resolved",
 } as const;
 
-async function checkSteps(
+async function checkAuditLog(
   lab: Lab,
-  ids: Record<keyof typeof STEPS, string>,
+  ids: Record<keyof typeof EXPECTED_AUDIT_STEPS, string>,
 ): Promise<void> {
   for (const [name, deadLetterId] of Object.entries(ids) as [
-    keyof typeof STEPS,
+    keyof typeof EXPECTED_AUDIT_STEPS,
     string,
   ][]) {
     const audit = lab.database("alpha").collection<AuditEntry>(DEAD_LETTER_AUDIT);
     const entries = await audit.find({ deadLetterId }).sort({ _id: 1 }).toArray();
     const steps = entries.map(({ step }) => step).join(",");
-    if (steps !== STEPS[name])
-      throw new Error(`Audit of ${name}: ${steps} instead of ${STEPS[name]}`);
+    if (steps !== EXPECTED_AUDIT_STEPS[name])
+      throw new Error(
+        `Audit of ${name}: ${steps} instead of ${EXPECTED_AUDIT_STEPS[name]}`,
+      );
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Of three relays, the lease holder is suspended and later resumed. Another takes over, and the old one must write
- * nothing.
+ * Of three relays, the active one (which holds the lease) is frozen and later continues. Another relay must take over,
+ * and the old holder must not write anything afterwards.
  */
 import { RECEIPTS } from "../../../mixins/outbox/receipts.ts";
 import { waitFor } from "../../world/waits.ts";
@@ -8,7 +8,7 @@ import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const LEASE_MS = 2_000;
-const STOPPED_MS = 30_000;
+const FROZEN_MS = 30_000;
 
 export default scenario({
   row: 20,
@@ -22,30 +22,30 @@ export default scenario({
     );
     await lab.start("work", { services: ["alpha", "beta"] });
     const load = lab.load(25, () => lab.events.write());
-    const first = await waitFor(() => leaseOf(lab), {
+    const firstLease = await waitFor(() => readLease(lab), {
       deadlineMs: 10_000,
       message: "a holder",
     });
     const holder = relays.find(({ name }) =>
-      first.holder.startsWith(`${lab.prefix}-${name}/`),
+      firstLease.holder.startsWith(`${lab.prefix}-${name}/`),
     );
     holder?.hang();
-    const since = performance.now();
-    const second = await waitFor(
+    const frozenAt = performance.now();
+    const secondLease = await waitFor(
       async () => {
-        const lease = await leaseOf(lab);
-        return lease && lease.epoch > first.epoch ? lease : undefined;
+        const lease = await readLease(lab);
+        return lease && lease.epoch > firstLease.epoch ? lease : undefined;
       },
       { deadlineMs: 30_000, message: "another holder" },
     );
-    const healedMs = performance.now() - since;
+    const healedMs = performance.now() - frozenAt;
     lab.promise("taken over", healedMs / 1_000, "s", { atMost: (2 * LEASE_MS) / 1_000 });
-    await waitFor(() => performance.now() - since > STOPPED_MS, {
-      deadlineMs: STOPPED_MS * 2,
+    await waitFor(() => performance.now() - frozenAt > FROZEN_MS, {
+      deadlineMs: FROZEN_MS * 2,
       message: "the end of the stop",
     });
     await lab.checkToken();
-    const wokenAt = await serverTime(lab);
+    const wokenAt = await readServerTime(lab);
     holder?.wake();
     await waitFor(() => /term ended/i.test(holder?.log ?? ""), {
       deadlineMs: 20_000,
@@ -54,30 +54,32 @@ export default scenario({
     await load.stop();
     await lab.mustBeQuiet(30_000);
     await lab.checkToken();
-    const stale = await receiptsOf(lab, first.epoch, wokenAt);
-    if (stale > 0)
-      throw new Error(`The old holder wrote ${stale} receipts after it was woken.`);
-    const now = await leaseOf(lab);
-    if (now?.holder !== second.holder)
-      throw new Error(`The lease went on to ${now?.holder}.`);
+    const staleReceiptCount = await countReceipts(lab, firstLease.epoch, wokenAt);
+    if (staleReceiptCount > 0)
+      throw new Error(
+        `The old holder wrote ${staleReceiptCount} receipts after it was woken.`,
+      );
+    const finalLease = await readLease(lab);
+    if (finalLease?.holder !== secondLease.holder)
+      throw new Error(`The lease went on to ${finalLease?.holder}.`);
     return {
-      happened: `epoch ${first.epoch} to ${second.epoch}; the woken holder wrote nothing and stood by`,
+      happened: `epoch ${firstLease.epoch} to ${secondLease.epoch}; the woken holder wrote nothing and stood by`,
       healedMs,
     };
   },
 });
 
-const leaseOf = (lab: Lab) =>
+const readLease = (lab: Lab) =>
   lab
     .database("relay")
     .collection<{ _id: string; holder: string; epoch: number }>("leases")
     .findOne({ holder: { $ne: "" } });
 
-async function serverTime(lab: Lab): Promise<Date> {
+async function readServerTime(lab: Lab): Promise<Date> {
   return (await lab.client.db("admin").command({ hello: 1 })).localTime as Date;
 }
 
-const receiptsOf = (lab: Lab, epoch: number, after: Date): Promise<number> =>
+const countReceipts = (lab: Lab, epoch: number, after: Date): Promise<number> =>
   lab
     .database("probe")
     .collection(RECEIPTS)

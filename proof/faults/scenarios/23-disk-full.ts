@@ -1,24 +1,24 @@
-/** A full disk: first at the broker, which blocks publishers, then at MongoDB, which rejects all writes. */
+/** First RabbitMQ's disk is full, so it blocks publishers. Then MongoDB's disk is full, so it rejects all writes. */
 import { setTimeout as delay } from "node:timers/promises";
 import { withFailCommand } from "../../world/fail-point.ts";
 import { waitFor } from "../../world/waits.ts";
-import { ALL, type Lab } from "../lib/lab.ts";
+import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
-  healedAfter,
-  noDeadLetters,
-  onlyStatuses,
-  retryAfterOn503,
-  statusText,
+  assertNoDeadLetters,
+  assertRetryAfterOn503,
+  assertStatuses,
+  formatStatusCounts,
+  measureRecovery,
 } from "../lib/measure.ts";
-import type { RestAnswer } from "../lib/rest-writes.ts";
+import type { WriteResponse } from "../lib/rest-writes.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const FULL_MS = 15_000;
-const LIMIT_S = 15;
-/** More than the free space of any disk: the alarm comes at once. */
-const ALL_SPACE = "100000GB";
+const DISK_FULL_MS = 15_000;
+const RECOVERY_LIMIT_S = 15;
+/** A limit for RabbitMQ's free disk space that no disk meets, so that the disk alarm starts immediately. */
+const HUGE_DISK_LIMIT = "100000GB";
 const OUT_OF_DISK_SPACE = 14_031;
-const WRITES = ["insert", "update", "delete", "findAndModify", "bulkWrite"];
+const WRITE_COMMANDS = ["insert", "update", "delete", "findAndModify", "bulkWrite"];
 
 export default scenario({
   row: 23,
@@ -29,72 +29,89 @@ export default scenario({
     "Filling a real file system would need the right to mount one. So the test raises RabbitMQ's limit for free space until its alarm goes off, and uses `failCommand` to make each write to MongoDB fail with `OutOfDiskSpace`. The scenario outage-mongo covers a MongoDB that a full disk has stopped.",
   async run(lab) {
     const node = await lab.start("all", {
-      services: ALL,
+      services: TEST_NODE_SERVICES,
     });
     const load = lab.load(50, () => lab.rest.write(node.url));
     await waitFor(() => lab.rest.answers.some(({ status }) => status === 201), {
       deadlineMs: 20_000,
       message: "a first write",
     });
-    const broker = await answersWhile(lab, () => brokerFull(lab));
-    const mongo = await answersWhile(lab, () => mongoFull(lab));
+    const brokerPhase = await observeFault(lab, () => simulateFullRabbitDisk(lab));
+    const mongoPhase = await observeFault(lab, () => simulateFullMongoDisk(lab));
     await load.stop();
-    onlyStatuses(broker.answers, [201]);
-    // Writes that began before the disk was full may still succeed.
-    onlyStatuses(mongo.answers, [201, 503]);
-    const refused = mongo.answers.filter(({ status }) => status === 503).length;
-    lab.promise("refused by MongoDB", refused / mongo.answers.length, "of the writes", {
-      atLeast: 0.9,
+    assertStatuses(brokerPhase.answers, [201]);
+    // 201 is allowed too, because writes that began before the disk was full may still succeed.
+    assertStatuses(mongoPhase.answers, [201, 503]);
+    const rejectedCount = mongoPhase.answers.filter(
+      ({ status }) => status === 503,
+    ).length;
+    lab.promise(
+      "refused by MongoDB",
+      rejectedCount / mongoPhase.answers.length,
+      "of the writes",
+      {
+        atLeast: 0.9,
+      },
+    );
+    assertRetryAfterOn503(mongoPhase.answers);
+    await assertNoDeadLetters(lab);
+    lab.promise("healed after the broker's", brokerPhase.healedMs / 1_000, "s", {
+      atMost: RECOVERY_LIMIT_S,
     });
-    retryAfterOn503(mongo.answers);
-    await noDeadLetters(lab);
-    lab.promise("healed after the broker's", broker.healedMs / 1_000, "s", {
-      atMost: LIMIT_S,
-    });
-    lab.promise("healed after MongoDB's", mongo.healedMs / 1_000, "s", {
-      atMost: LIMIT_S,
+    lab.promise("healed after MongoDB's", mongoPhase.healedMs / 1_000, "s", {
+      atMost: RECOVERY_LIMIT_S,
     });
     lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
     return {
-      happened: `broker full: ${statusText(broker.answers)}; MongoDB full: ${statusText(mongo.answers)}`,
-      healedMs: Math.max(broker.healedMs, mongo.healedMs),
+      happened: `broker full: ${formatStatusCounts(brokerPhase.answers)}; MongoDB full: ${formatStatusCounts(mongoPhase.answers)}`,
+      healedMs: Math.max(brokerPhase.healedMs, mongoPhase.healedMs),
     };
   },
 });
 
 /**
- * @returns the responses to requests sent during the fault, and the time from its end until writes are accepted and
- * published
+ * Injects a fault, and waits for the recovery.
+ * @returns the responses to the requests that were sent during the fault, and the time from its end until writes are
+ * accepted and published again
  */
-async function answersWhile(
+async function observeFault(
   lab: Lab,
-  fault: () => Promise<void>,
-): Promise<{ answers: RestAnswer[]; healedMs: number }> {
-  const from = performance.now();
-  await fault();
-  const to = performance.now();
-  const healedMs = await healedAfter(lab, to);
+  injectFault: () => Promise<void>,
+): Promise<{ answers: WriteResponse[]; healedMs: number }> {
+  const startedAt = performance.now();
+  await injectFault();
+  const endedAt = performance.now();
+  const healedMs = await measureRecovery(lab, endedAt);
   return {
-    answers: lab.rest.answers.filter(({ at }) => at >= from && at < to),
+    answers: lab.rest.answers.filter(
+      ({ at: sentAt }) => sentAt >= startedAt && sentAt < endedAt,
+    ),
     healedMs,
   };
 }
 
-async function brokerFull(lab: Lab): Promise<void> {
+async function simulateFullRabbitDisk(lab: Lab): Promise<void> {
   const { rabbit } = lab.servers;
   try {
-    await rabbit.control("set_disk_free_limit", ALL_SPACE);
-    await delay(FULL_MS);
+    await rabbit.control("set_disk_free_limit", HUGE_DISK_LIMIT);
+    await delay(DISK_FULL_MS);
   } finally {
     await rabbit.control("set_disk_free_limit", "200MB");
   }
 }
 
-/** Fails all write commands of the process, whose appName is its nodeID. */
-const mongoFull = (lab: Lab): Promise<void> =>
+/**
+ * Makes MongoDB fail all write commands of the node "all" for a while. The node is selected by its `appName`, which is
+ * its node id.
+ */
+const simulateFullMongoDisk = (lab: Lab): Promise<void> =>
   withFailCommand(
     lab.client,
     "alwaysOn",
-    { failCommands: WRITES, errorCode: OUT_OF_DISK_SPACE, appName: `${lab.prefix}-all` },
-    () => delay(FULL_MS),
+    {
+      failCommands: WRITE_COMMANDS,
+      errorCode: OUT_OF_DISK_SPACE,
+      appName: `${lab.prefix}-all`,
+    },
+    () => delay(DISK_FULL_MS),
   );

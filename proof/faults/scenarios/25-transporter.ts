@@ -1,14 +1,21 @@
-/** Faults of Moleculer's transporter: a channel closes on an open connection, a node is killed, the broker restarts. */
+/**
+ * Breaks Moleculer's transporter in three ways: its channel is closed while the connection stays open, a node is
+ * killed, and RabbitMQ is restarted.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import type { Lab } from "../lib/lab.ts";
-import { onlyStatuses, retryAfterOn503, statusText } from "../lib/measure.ts";
+import {
+  assertRetryAfterOn503,
+  assertStatuses,
+  formatStatusCounts,
+} from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const LIMIT_S = 15;
-/** REQUEST_TIMEOUT_MS, and a second to answer. */
-const LONGEST_ANSWER_S = 11;
+const RECOVERY_LIMIT_S = 15;
+/** The longest allowed response time: the request timeout of 10 s, plus a second to send the response. */
+const MAX_RESPONSE_TIME_S = 11;
 
 export default scenario({
   row: 25,
@@ -17,52 +24,62 @@ export default scenario({
     "The connection for calls between nodes fails: its channel is closed, a node is killed, and RabbitMQ is restarted. Every request needs that connection.",
   deadlineMs: 240_000,
   async run(lab) {
-    const front = await lab.start("front", { services: ["gateway"], restart: true });
-    const back = await Promise.all(
+    const gateway = await lab.start("front", { services: ["gateway"], restart: true });
+    const backends = await Promise.all(
       ["one", "two"].map((name) =>
         lab.start(name, { services: ["probe", "relay", "alpha", "beta"], restart: true }),
       ),
     );
-    const load = lab.load(20, () => lab.rest.write(front.url));
+    const load = lab.load(20, () => lab.rest.write(gateway.url));
     await delay(2_000);
-    const closed = await channelClosed(lab, front, back);
-    const killed = await nodeKilled(lab, front, back[1] as FaultNode);
-    const restarted = await brokerRestarted(lab, front);
+    const closedChannelMs = await closeChannels(lab, gateway, backends);
+    const killedNodeMs = await killNode(lab, gateway, backends[1] as FaultNode);
+    const brokerRestartMs = await restartBroker(lab, gateway);
     await load.stop();
-    const answered = lab.rest.answers.filter(({ status }) => status !== 0);
-    onlyStatuses(answered, [201, 503]);
-    retryAfterOn503(answered);
-    const longest = Math.max(...lab.rest.answers.map(({ ms }) => ms));
-    lab.promise("longest answer", longest / 1_000, "s", { atMost: LONGEST_ANSWER_S });
-    lab.promise("dead channel was replaced or ended its process", closed / 1_000, "s", {
-      atMost: LIMIT_S,
+    const responses = lab.rest.answers.filter(({ status }) => status !== 0);
+    assertStatuses(responses, [201, 503]);
+    assertRetryAfterOn503(responses);
+    const longestMs = Math.max(...lab.rest.answers.map(({ ms }) => ms));
+    lab.promise("longest answer", longestMs / 1_000, "s", {
+      atMost: MAX_RESPONSE_TIME_S,
     });
-    lab.promise("healed after a node was killed", killed / 1_000, "s", {
-      atMost: LIMIT_S,
+    lab.promise(
+      "dead channel was replaced or ended its process",
+      closedChannelMs / 1_000,
+      "s",
+      {
+        atMost: RECOVERY_LIMIT_S,
+      },
+    );
+    lab.promise("healed after a node was killed", killedNodeMs / 1_000, "s", {
+      atMost: RECOVERY_LIMIT_S,
     });
-    lab.promise("healed after the broker was back", restarted / 1_000, "s", {
-      atMost: LIMIT_S,
+    lab.promise("healed after the broker was back", brokerRestartMs / 1_000, "s", {
+      atMost: RECOVERY_LIMIT_S,
     });
     return {
-      happened: statusText(lab.rest.answers),
-      healedMs: Math.max(closed, killed, restarted),
+      happened: formatStatusCounts(lab.rest.answers),
+      healedMs: Math.max(closedChannelMs, killedNodeMs, brokerRestartMs),
     };
   },
 });
 
-/** Deletes the heartbeat exchange. The resulting 404 closes the channel but not the connection. */
-async function channelClosed(
+/**
+ * Closes the transporters' channels by deleting Moleculer's heartbeat exchange. The resulting 404 closes a channel, but
+ * not its connection. Returns the longest time that a node was without a channel.
+ */
+async function closeChannels(
   lab: Lab,
-  front: FaultNode,
-  back: readonly FaultNode[],
+  gateway: FaultNode,
+  backends: readonly FaultNode[],
 ): Promise<number> {
   await lab.management(
     "DELETE",
     `/api/exchanges/${lab.vhost}/MOL-${lab.prefix}.HEARTBEAT`,
   );
-  const times = await Promise.all([front, ...back].map(timeWithoutChannel));
+  const times = await Promise.all([gateway, ...backends].map(measureChannelOutage));
   if (times.every((ms) => ms === 0)) throw new Error("No channel was closed.");
-  await waitFor(() => works(lab, front), {
+  await waitFor(() => acceptsWrites(lab, gateway), {
     deadlineMs: 60_000,
     message: "writes again",
     everyMs: 200,
@@ -72,57 +89,63 @@ async function channelClosed(
 }
 
 /**
- * Usually the watchdog ends the process. If a delivery arrives on the closed channel, amqplib closes the connection instead,
- * and the transporter reconnects.
- * @returns milliseconds; 0 if another node declared the exchange again before this one used it
+ * Measures how long a node stays without a transporter channel. Usually the node's watchdog exits the process. But if a
+ * message arrives on the closed channel, amqplib closes the connection, and the transporter reconnects.
+ * @returns the time in milliseconds, or 0 if the channel stayed open because another node had already declared the
+ * deleted exchange again
  */
-async function timeWithoutChannel(node: FaultNode): Promise<number> {
-  const last = (what: string): number => node.log.lastIndexOf(`AMQP channel is ${what}`);
-  const closing = { deadlineMs: 10_000, message: "the closed channel" };
-  if (!(await waitFor(() => last("closed") >= 0, closing).catch(() => false))) return 0;
-  const since = performance.now();
-  await waitFor(() => node.exits.length > 0 || last("created") > last("closed"), {
-    message: `a new channel or the end of ${node.name}`,
-  });
-  return performance.now() - since;
+async function measureChannelOutage(node: FaultNode): Promise<number> {
+  const findLastLog = (state: string): number =>
+    node.log.lastIndexOf(`AMQP channel is ${state}`);
+  const waitOptions = { deadlineMs: 10_000, message: "the closed channel" };
+  if (!(await waitFor(() => findLastLog("closed") >= 0, waitOptions).catch(() => false)))
+    return 0;
+  const startedAt = performance.now();
+  await waitFor(
+    () => node.exits.length > 0 || findLastLog("created") > findLastLog("closed"),
+    {
+      message: `a new channel or the end of ${node.name}`,
+    },
+  );
+  return performance.now() - startedAt;
 }
 
-async function nodeKilled(
+async function killNode(
   lab: Lab,
-  front: FaultNode,
+  gateway: FaultNode,
   victim: FaultNode,
 ): Promise<number> {
-  await waitFor(() => works(lab, front), {
+  await waitFor(() => acceptsWrites(lab, gateway), {
     deadlineMs: 60_000,
     message: "writes through both",
     everyMs: 200,
   });
-  const { at } = await victim.kill();
-  await waitFor(() => works(lab, front), {
+  const { at: killedAt } = await victim.kill();
+  await waitFor(() => acceptsWrites(lab, gateway), {
     deadlineMs: 60_000,
     message: "writes again",
     everyMs: 200,
   });
-  return performance.now() - at;
+  return performance.now() - killedAt;
 }
 
-async function brokerRestarted(lab: Lab, front: FaultNode): Promise<number> {
+async function restartBroker(lab: Lab, gateway: FaultNode): Promise<number> {
   await lab.servers.rabbit.kill();
   await delay(2_000);
   await lab.servers.rabbit.start();
-  const since = performance.now();
-  await waitFor(() => works(lab, front), {
+  const startedAt = performance.now();
+  await waitFor(() => acceptsWrites(lab, gateway), {
     deadlineMs: 60_000,
     message: "writes again",
     everyMs: 200,
   });
-  return performance.now() - since;
+  return performance.now() - startedAt;
 }
 
-/** Requires ten successful writes in a row, so that every node is covered. */
-async function works(lab: Lab, front: FaultNode): Promise<boolean> {
+/** Returns whether ten writes in a row succeed. That many are sent so that every node behind the gateway gets some. */
+async function acceptsWrites(lab: Lab, gateway: FaultNode): Promise<boolean> {
   for (let n = 0; n < 10; n++) {
-    const { status } = await lab.rest.write(front.url);
+    const { status } = await lab.rest.write(gateway.url);
     if (status !== 201) return false;
   }
   return true;

@@ -1,5 +1,5 @@
-/** A minute without MongoDB and RabbitMQ. */
-import { outage } from "../lib/outage.ts";
+/** MongoDB and RabbitMQ are both down for a minute. Writes must get 503 during that time. */
+import { runOutage } from "../lib/outage.ts";
 import { scenario } from "../lib/scenario.ts";
 
 export default scenario({
@@ -9,12 +9,12 @@ export default scenario({
   deadlineMs: 300_000,
   run: (lab) => {
     const { mongo, rabbit } = lab.servers;
-    const both = async (
+    const onBothServers = async (
       work: (server: { kill(): Promise<void>; start(): Promise<void> }) => Promise<void>,
     ) => void (await Promise.all([mongo, rabbit].map(work)));
-    return outage(lab, {
-      begin: () => both((server) => server.kill()),
-      end: () => both((server) => server.start()),
+    return runOutage(lab, {
+      begin: () => onBothServers((server) => server.kill()),
+      end: () => onBothServers((server) => server.start()),
       allowed: [503],
     });
   },

@@ -1,5 +1,5 @@
-/** A minute without RabbitMQ: every write is taken, and waits in the outbox. */
-import { outage } from "../lib/outage.ts";
+/** RabbitMQ is down for a minute. Every write must still be accepted, and its event waits in the outbox. */
+import { runOutage } from "../lib/outage.ts";
 import { scenario } from "../lib/scenario.ts";
 
 export default scenario({
@@ -9,7 +9,7 @@ export default scenario({
   deadlineMs: 300_000,
   run: (lab) => {
     const { rabbit } = lab.servers;
-    return outage(lab, {
+    return runOutage(lab, {
       begin: () => rabbit.kill(),
       end: () => rabbit.start(),
       allowed: [201],

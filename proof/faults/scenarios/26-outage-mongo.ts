@@ -1,5 +1,5 @@
-/** A minute without MongoDB: writes get 503 with Retry-After. */
-import { outage } from "../lib/outage.ts";
+/** MongoDB is down for a minute. Writes must get 503 with a Retry-After header during that time. */
+import { runOutage } from "../lib/outage.ts";
 import { scenario } from "../lib/scenario.ts";
 
 export default scenario({
@@ -9,7 +9,7 @@ export default scenario({
   deadlineMs: 300_000,
   run: (lab) => {
     const { mongo } = lab.servers;
-    return outage(lab, {
+    return runOutage(lab, {
       begin: () => mongo.kill(),
       end: () => mongo.start(),
       allowed: [503],

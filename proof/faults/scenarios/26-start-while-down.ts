@@ -1,6 +1,6 @@
-/** A node started while both servers are down waits for them, then becomes ready. */
+/** A node is started while MongoDB and RabbitMQ are down. It must wait for both, and then become ready. */
 import { setTimeout as delay } from "node:timers/promises";
-import { ALL } from "../lib/lab.ts";
+import { TEST_NODE_SERVICES } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 
 export default scenario({
@@ -11,15 +11,15 @@ export default scenario({
   async run(lab) {
     const { mongo, rabbit } = lab.servers;
     await Promise.all([mongo.kill(), rabbit.kill()]);
-    const starting = lab.start("late", {
-      services: ALL,
+    const nodePromise = lab.start("late", {
+      services: TEST_NODE_SERVICES,
     });
-    starting.catch(() => {});
+    nodePromise.catch(() => {});
     await delay(8_000).finally(() => mongo.start());
     await delay(5_000).finally(() => rabbit.start());
-    const since = performance.now();
-    const node = await starting;
-    const healedMs = performance.now() - since;
+    const serversUpAt = performance.now();
+    const node = await nodePromise;
+    const healedMs = performance.now() - serversUpAt;
     const { status } = await lab.rest.write(node.url);
     if (status !== 201) throw new Error(`Its first write was answered ${status}.`);
     lab.promise("started after the second server", healedMs / 1_000, "s", { atMost: 15 });

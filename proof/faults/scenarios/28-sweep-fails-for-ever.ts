@@ -1,12 +1,20 @@
-/** The sweep can't read the outbox; the change stream goes on alone, and nothing piles up behind the sweep. */
+/**
+ * The relay's sweep, its periodic search for unpublished rows, can't read the outbox. Events from the change stream
+ * must still be published without waiting for the sweep.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { OUTBOX } from "#backbone/operations";
 import { withFailCommand } from "../../world/fail-point.ts";
-import { effectTimes, heldMemory, longestGap, noDeadLetters } from "../lib/measure.ts";
+import {
+  assertNoDeadLetters,
+  findLongestGap,
+  readEffectTimes,
+  sampleMemory,
+} from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const FAILS_MS = 20_000;
-const UNKNOWN = 8;
+const FAILURE_DURATION_MS = 20_000;
+const UNKNOWN_ERROR_CODE = 8;
 
 export default scenario({
   row: 28,
@@ -17,25 +25,30 @@ export default scenario({
     await lab.start("work", { services: ["alpha", "beta"] });
     const load = lab.load(50, () => lab.events.write());
     await delay(3_000);
-    const before = await heldMemory(relay);
-    const from = Date.now();
+    const baselineMb = await sampleMemory(relay);
+    const startedAt = Date.now();
     const data = {
       failCommands: ["find", "distinct"],
-      errorCode: UNKNOWN,
-      // Without a namespace, the fail point also breaks some of the relay's writes, such as the renewal of its lease.
+      errorCode: UNKNOWN_ERROR_CODE,
+      // The failure is limited to the outbox, because it would otherwise also break relay writes such as the renewal of
+      // its lease.
       namespace: lab.database("probe").collection(OUTBOX).namespace,
       appName: `${lab.prefix}-relay`,
     };
-    await withFailCommand(lab.client, "alwaysOn", data, () => delay(FAILS_MS));
-    const gapMs = longestGap(await effectTimes(lab, "beta"), from, Date.now());
-    const grown = (await heldMemory(relay)) - before;
+    await withFailCommand(lab.client, "alwaysOn", data, () => delay(FAILURE_DURATION_MS));
+    const gapMs = findLongestGap(
+      await readEffectTimes(lab, "beta"),
+      startedAt,
+      Date.now(),
+    );
+    const growthMb = (await sampleMemory(relay)) - baselineMb;
     await load.stop();
     if (!relay.log.includes("sweep not finished"))
       throw new Error("The sweep did not fail.");
     lab.promise("longest time without an effect", gapMs / 1_000, "s", { atMost: 5 });
-    await noDeadLetters(lab);
+    await assertNoDeadLetters(lab);
     return {
-      happened: `the change stream published alone; the relay holds ${grown.toFixed(0)} MB more`,
+      happened: `the change stream published alone; the relay holds ${growthMb.toFixed(0)} MB more`,
       healedMs: 0,
     };
   },

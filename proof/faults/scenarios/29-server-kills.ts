@@ -1,21 +1,24 @@
-/** The real `npm start` with its own mongod and RabbitMQ; nodes and servers are killed by turns, under load. */
+/**
+ * Runs the real `npm start`, which starts its own MongoDB and RabbitMQ. Its nodes and servers are killed in turn under
+ * load.
+ */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { npmStart, type Started } from "../../world/npm-start.ts";
 import { Rest } from "../../world/product.ts";
 import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
-import { settle } from "../lib/house.ts";
+import { createFixture } from "../lib/house.ts";
 import { ADMIN_PASSWORD, type Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const KILLS = 12;
-const WITHIN_MS = 30_000;
-const EVERY_MS = WITHIN_MS / KILLS;
-const RESIDENTS = 6;
-const NODES = 2;
+const KILL_COUNT = 12;
+const KILL_PHASE_MS = 30_000;
+const KILL_INTERVAL_MS = KILL_PHASE_MS / KILL_COUNT;
+const RESIDENT_COUNT = 6;
+const NODE_COUNT = 2;
 const ENV = {
-  NODES: String(NODES),
+  NODES: String(NODE_COUNT),
   PORT: "0",
   RATE_LIMIT_PER_MINUTE: "0",
   RATE_LIMIT_AUTH_PER_MINUTE: "0",
@@ -23,7 +26,7 @@ const ENV = {
 };
 
 let product: Started;
-const victims = { mongod: 0, RabbitMQ: 0, nodes: 0 };
+const killCounts = { mongod: 0, RabbitMQ: 0, nodes: 0 };
 
 export default scenario({
   row: 29,
@@ -39,7 +42,7 @@ export default scenario({
       await product.dispose();
       throw error;
     });
-    const { mongoUrl, amqpUrl, managementUrl } = run();
+    const { mongoUrl, amqpUrl, managementUrl } = readRunFile();
     return {
       mongoUrl,
       amqpUrl,
@@ -49,16 +52,16 @@ export default scenario({
     };
   },
   async run(lab) {
-    const { url } = run();
-    const settled = await settle(new Rest(url));
-    const residents = Array.from({ length: RESIDENTS }, () =>
-      lab.addResident(settled, () => url),
+    const { url } = readRunFile();
+    const fixture = await createFixture(new Rest(url));
+    const residents = Array.from({ length: RESIDENT_COUNT }, () =>
+      lab.addResident(fixture, () => url),
     );
     await delay(2_000);
-    const before = run();
-    for (let turn = 0; turn < KILLS; turn++) {
-      await kill(turn);
-      await delay(EVERY_MS);
+    const initialRunFile = readRunFile();
+    for (let turn = 0; turn < KILL_COUNT; turn++) {
+      await killNext(turn);
+      await delay(KILL_INTERVAL_MS);
     }
     const killedAt = performance.now();
     await waitFor(() => isReady(url), {
@@ -68,9 +71,9 @@ export default scenario({
     });
     const healedMs = performance.now() - killedAt;
     lab.promise("ready again", healedMs / 1_000, "s", { atMost: 30 });
-    promiseTruth(lab, before);
-    const tickets = residents.map(({ told }) => told).join("; ");
-    const { mongod, RabbitMQ, nodes } = victims;
+    expectAccurateRunFile(lab, initialRunFile);
+    const tickets = residents.map(({ told: summary }) => summary).join("; ");
+    const { mongod, RabbitMQ, nodes } = killCounts;
     return {
       happened: `killed: mongod ${mongod}, RabbitMQ ${RabbitMQ}, nodes ${nodes} times; ${tickets}`,
       healedMs,
@@ -78,52 +81,61 @@ export default scenario({
   },
 });
 
-function run(): NonNullable<ReturnType<Started["run"]>> {
-  const now = product.run();
-  if (!now) throw new Error(`There is no run.json:\n${product.output()}`);
-  return now;
+function readRunFile(): NonNullable<ReturnType<Started["run"]>> {
+  const runFile = product.run();
+  if (!runFile) throw new Error(`There is no run.json:\n${product.output()}`);
+  return runFile;
 }
 
-/** Kills the victims in rotation, skipping any that is already dead. */
-async function kill(turn: number): Promise<void> {
-  const living = (): [keyof typeof victims, number][] => {
-    const { mongod, rabbitmq, nodes } = run().pids;
-    const all: [keyof typeof victims, number | null | undefined][] = [
+/** Kills a node, MongoDB or RabbitMQ, in rotation by `turn`. If that process is already dead, the next one is killed. */
+async function killNext(turn: number): Promise<void> {
+  const listLiveProcesses = (): [keyof typeof killCounts, number][] => {
+    const { mongod, rabbitmq, nodes } = readRunFile().pids;
+    const candidates: [keyof typeof killCounts, number | null | undefined][] = [
       ["nodes", nodes[turn % Math.max(1, nodes.length)]],
       ["mongod", mongod],
       ["RabbitMQ", rabbitmq],
     ];
-    const inTurn = [...all.slice(turn % all.length), ...all.slice(0, turn % all.length)];
-    return inTurn.flatMap(([name, pid]) => (pid ? [[name, pid]] : []));
+    const rotatedCandidates = [
+      ...candidates.slice(turn % candidates.length),
+      ...candidates.slice(0, turn % candidates.length),
+    ];
+    return rotatedCandidates.flatMap(([name, pid]) => (pid ? [[name, pid]] : []));
   };
-  const [name, pid] = await waitFor(() => living()[0], {
+  const [name, pid] = await waitFor(() => listLiveProcesses()[0], {
     deadlineMs: 20_000,
     message: "somebody to kill",
   });
-  victims[name]++;
+  killCounts[name]++;
   signal(pid, "SIGKILL");
-  await waitFor(() => !JSON.stringify(run().pids).includes(String(pid)), {
+  await waitFor(() => !JSON.stringify(readRunFile().pids).includes(String(pid)), {
     deadlineMs: 1_000,
     message: `run.json to be true again after the end of ${name}`,
   });
 }
 
-/** Checks that run.json has the same addresses as before, and lists every process. */
-function promiseTruth(lab: Lab, before: ReturnType<typeof run>): void {
-  const after = run();
-  const moved = (["url", "mongoUrl", "amqpUrl", "managementUrl"] as const).filter(
-    (name) => after[name] !== before[name],
-  );
-  lab.promise("addresses that have moved", moved.length, "", { atMost: 0 });
-  const { mongod, rabbitmq, nodes } = after.pids;
-  const missing =
-    [mongod, rabbitmq, ...nodes].filter((pid) => !pid).length + NODES - nodes.length;
-  lab.promise("processes missing in run.json", missing, "", { atMost: 0 });
+/**
+ * Checks that run.json, in which `npm start` lists its addresses and processes, still has the same addresses and lacks
+ * no process.
+ */
+function expectAccurateRunFile(
+  lab: Lab,
+  initialRunFile: ReturnType<typeof readRunFile>,
+): void {
+  const currentRunFile = readRunFile();
+  const changedAddresses = (
+    ["url", "mongoUrl", "amqpUrl", "managementUrl"] as const
+  ).filter((name) => currentRunFile[name] !== initialRunFile[name]);
+  lab.promise("addresses that have moved", changedAddresses.length, "", { atMost: 0 });
+  const { mongod, rabbitmq, nodes } = currentRunFile.pids;
+  const missingCount =
+    [mongod, rabbitmq, ...nodes].filter((pid) => !pid).length + NODE_COUNT - nodes.length;
+  lab.promise("processes missing in run.json", missingCount, "", { atMost: 0 });
 }
 
 const isReady = (url: string): Promise<boolean> =>
   fetch(`${url}/health/ready`, { signal: AbortSignal.timeout(2_000) }).then(
-    async (answer) =>
-      answer.ok && ((await answer.json()) as { status: string }).status === "ready",
+    async (response) =>
+      response.ok && ((await response.json()) as { status: string }).status === "ready",
     () => false,
   );

@@ -1,12 +1,15 @@
-/** The payment provider is down, is slow, and returns 500 for requests it has executed. The product is killed meanwhile. */
+/**
+ * The payment provider is down, is slow, and responds with 500 to requests that it has executed. The product is killed
+ * in between. Each booking must still be charged only once.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { CARD } from "../../world/paying.ts";
 import { waitFor } from "../../world/waits.ts";
-import { inHouse } from "../lib/house.ts";
+import { withProduct } from "../lib/house.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const BOOKINGS = 8;
-const ANSWER_MS = 10_000;
+const BOOKING_COUNT = 8;
+const REQUEST_TIMEOUT_MS = 10_000;
 
 export default scenario({
   row: 32,
@@ -17,64 +20,78 @@ export default scenario({
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 480_000,
   run: (lab) =>
-    inHouse(
+    withProduct(
       lab,
-      { answerMs: ANSWER_MS },
-      async ({ sandbox, till, house, olga, first, court }) => {
-        const { rest } = till;
+      { answerMs: REQUEST_TIMEOUT_MS },
+      async ({
+        sandbox,
+        till: checkout,
+        house,
+        olga: resident,
+        first: mainNode,
+        court,
+      }) => {
+        const { rest } = checkout;
         const bookings = [];
-        for (let hour = 0; hour < BOOKINGS; hour++)
-          bookings.push(await house.book(olga, court, 48 + hour));
+        for (let hour = 0; hour < BOOKING_COUNT; hour++)
+          bookings.push(await house.book(resident, court, 48 + hour));
         const pay = async ({ id }: { id: string }): Promise<void> => {
-          const known = () => till.paymentOf(olga, id).catch(() => undefined);
-          const payment = await waitFor(known, {
+          const findPayment = () =>
+            checkout.paymentOf(resident, id).catch(() => undefined);
+          const payment = await waitFor(findPayment, {
             deadlineMs: 60_000,
             message: "its payment",
             everyMs: 250,
           });
           const url = await waitFor(
-            () => till.confirm(olga, payment.id).catch(() => undefined),
+            () => checkout.confirm(resident, payment.id).catch(() => undefined),
             { deadlineMs: 60_000, message: "a page to pay at", everyMs: 250 },
           );
-          await till.pay(url, CARD.breaks);
+          await checkout.pay(url, CARD.breaks);
         };
         sandbox.trouble = { status: 503 };
-        const paying = Promise.all(bookings.map(pay));
+        const allPayments = Promise.all(bookings.map(pay));
         await delay(1_000);
         sandbox.trouble = { status: 500, afterwards: true };
         await delay(1_000);
-        await first.kill();
+        await mainNode.kill();
         sandbox.trouble = { delayMs: 500 };
-        await paying;
-        const since = performance.now();
+        await allPayments;
+        const startedAt = performance.now();
         for (const { id } of bookings)
           await house.becomes(`/bookings/${id}`, "confirmed");
-        const healedMs = performance.now() - since;
+        const healedMs = performance.now() - startedAt;
         sandbox.trouble = { status: 500, afterwards: true };
-        for (const { id } of bookings.slice(0, BOOKINGS / 2))
-          await rest.ok(200, rest.as(olga).post(`/bookings/${id}/cancel`));
+        for (const { id } of bookings.slice(0, BOOKING_COUNT / 2))
+          await rest.ok(200, rest.as(resident).post(`/bookings/${id}/cancel`));
         await delay(1_000);
         sandbox.trouble = {};
-        /** The card is charged and its webhook stored; the product is then killed while it polls the provider. */
-        const killedWhileAsking = async (): Promise<void> => {
-          const last = await house.book(olga, court, 48 + BOOKINGS);
-          const url = await till.confirm(olga, (await till.paymentOf(olga, last.id)).id);
+        /**
+         * Pays for one more booking, and kills the product when it asks the provider about that payment. At that point,
+         * the card is charged and the webhook is stored.
+         */
+        const killDuringProviderCall = async (): Promise<void> => {
+          const lastBooking = await house.book(resident, court, 48 + BOOKING_COUNT);
+          const url = await checkout.confirm(
+            resident,
+            (await checkout.paymentOf(resident, lastBooking.id)).id,
+          );
           let isKilled = false;
           sandbox.trouble = {
             meanwhile: async () => {
               sandbox.trouble = {};
-              await first.kill();
+              await mainNode.kill();
               isKilled = true;
             },
           };
-          await till.pay(url);
+          await checkout.pay(url);
           await waitFor(() => isKilled, { deadlineMs: 60_000, message: "the kill" });
           const isConfirmed = async () => {
-            const answer = await rest
-              .as(olga)
-              .get(`/bookings/${last.id}`)
+            const response = await rest
+              .as(resident)
+              .get(`/bookings/${lastBooking.id}`)
               .catch(() => undefined);
-            return answer?.body?.status === "confirmed";
+            return response?.body?.status === "confirmed";
           };
           await waitFor(isConfirmed, {
             deadlineMs: 150_000,
@@ -82,25 +99,25 @@ export default scenario({
             everyMs: 500,
           });
         };
-        const isBack = () =>
+        const areRefundsDone = () =>
           sandbox.book.all.filter(({ refunds }) => refunds.length === 1).length ===
-          BOOKINGS / 2;
-        await waitFor(isBack, {
+          BOOKING_COUNT / 2;
+        await waitFor(areRefundsDone, {
           deadlineMs: 60_000,
           message: "the refunds",
           everyMs: 250,
         });
-        await killedWhileAsking();
-        const charged = sandbox.book.all.filter(
+        await killDuringProviderCall();
+        const chargedCount = sandbox.book.all.filter(
           ({ status }) => status === "succeeded",
         ).length;
-        if (charged !== BOOKINGS + 1)
+        if (chargedCount !== BOOKING_COUNT + 1)
           throw new Error(
-            `${charged} payments were charged for ${BOOKINGS + 1} bookings.`,
+            `${chargedCount} payments were charged for ${BOOKING_COUNT + 1} bookings.`,
           );
         return {
           happened:
-            `${BOOKINGS} bookings paid once each, ${BOOKINGS / 2} cancelled and paid back once; ` +
+            `${BOOKING_COUNT} bookings paid once each, ${BOOKING_COUNT / 2} cancelled and paid back once; ` +
             "one confirmed whose charge was about to be written when the product was killed",
           healedMs,
         };

@@ -1,35 +1,44 @@
-/** Webhooks arrive late, twice and in reverse order, and some are forged. */
+/**
+ * Payment webhooks arrive late, twice and in reverse order, and some are forged. Only the bookings that were really
+ * paid may be confirmed.
+ */
 import { Webhooks } from "../../../sandbox/webhooks.ts";
 import type { Body } from "../../world/product.ts";
-import { type House, inHouse } from "../lib/house.ts";
+import { type RunningProduct, withProduct } from "../lib/house.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const PAID = 8;
-const UNPAID = 4;
+const PAID_COUNT = 8;
+const UNPAID_COUNT = 4;
 
-/** Sends success webhooks for unpaid payments, signed with the wrong secret. @returns the response statuses */
-async function forge(
-  { sandbox, till, olga }: House,
-  unpaid: readonly Body[],
+/** Sends a success webhook for each unpaid booking, signed with the wrong secret. Returns the response statuses. */
+async function sendForgedWebhooks(
+  { sandbox, till: checkout, olga: resident }: RunningProduct,
+  unpaidBookings: readonly Body[],
 ): Promise<number[]> {
   const forger = new Webhooks("another secret");
   forger.url = sandbox.webhooks.url;
-  const forged = [];
-  for (const { id } of unpaid) {
-    const payment = await till.paymentOf(olga, id);
-    await till.confirm(olga, payment.id);
-    const isOurs = ({ reference }: { reference: string }) => reference === payment.id;
-    const ref = sandbox.book.all.find(isOurs)?.id ?? "";
+  const pendingStatuses = [];
+  for (const { id } of unpaidBookings) {
+    const payment = await checkout.paymentOf(resident, id);
+    await checkout.confirm(resident, payment.id);
+    const isThisPayment = ({ reference }: { reference: string }) =>
+      reference === payment.id;
+    const providerPaymentId = sandbox.book.all.find(isThisPayment)?.id ?? "";
     const createdAt = new Date().toISOString();
-    const data = { payment: ref, reference: payment.id };
-    forged.push(
-      forger.send({ id: `evt_${ref}`, type: "payment.succeeded", createdAt, data }),
+    const data = { payment: providerPaymentId, reference: payment.id };
+    pendingStatuses.push(
+      forger.send({
+        id: `evt_${providerPaymentId}`,
+        type: "payment.succeeded",
+        createdAt,
+        data,
+      }),
     );
   }
-  return Promise.all(forged);
+  return Promise.all(pendingStatuses);
 }
 
-const refuseOthers = (statuses: readonly number[], expected: number): void => {
+const assertAllStatuses = (statuses: readonly number[], expected: number): void => {
   if (statuses.some((status) => status !== expected))
     throw new Error(`Webhooks got ${statuses.join(", ")} instead of ${expected}.`);
 };
@@ -43,30 +52,36 @@ export default scenario({
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 300_000,
   run: (lab) =>
-    inHouse(lab, {}, async (home) => {
-      const { till, house, olga, court } = home;
-      const { webhooks } = home.sandbox;
+    withProduct(lab, {}, async (product) => {
+      const { till: checkout, house, olga: resident, court } = product;
+      const { webhooks } = product.sandbox;
       const bookings = [];
-      for (let hour = 0; hour < PAID + UNPAID; hour++)
-        bookings.push(await house.book(olga, court, 48 + hour));
-      const [paid, unpaid] = [bookings.slice(0, PAID), bookings.slice(PAID)];
+      for (let hour = 0; hour < PAID_COUNT + UNPAID_COUNT; hour++)
+        bookings.push(await house.book(resident, court, 48 + hour));
+      const [paidBookings, unpaidBookings] = [
+        bookings.slice(0, PAID_COUNT),
+        bookings.slice(PAID_COUNT),
+      ];
       webhooks.held = [];
-      for (const { id } of paid) await till.payFor(olga, id);
-      refuseOthers(await forge(home, unpaid), 400);
-      const late = webhooks.held.splice(0).reverse();
+      for (const { id } of paidBookings) await checkout.payFor(resident, id);
+      assertAllStatuses(await sendForgedWebhooks(product, unpaidBookings), 400);
+      const delayedWebhooks = webhooks.held.splice(0).reverse();
       webhooks.held = undefined;
-      const since = performance.now();
-      const sent = [...late, ...late].map((event) => webhooks.send(event));
-      refuseOthers(await Promise.all(sent), 200);
-      for (const { id } of paid) await house.becomes(`/bookings/${id}`, "confirmed");
-      const healedMs = performance.now() - since;
-      for (const { id } of unpaid) {
-        const { status } = (await till.rest.as(olga).get(`/bookings/${id}`)).body;
+      const startedAt = performance.now();
+      const deliveries = [...delayedWebhooks, ...delayedWebhooks].map((event) =>
+        webhooks.send(event),
+      );
+      assertAllStatuses(await Promise.all(deliveries), 200);
+      for (const { id } of paidBookings)
+        await house.becomes(`/bookings/${id}`, "confirmed");
+      const healedMs = performance.now() - startedAt;
+      for (const { id } of unpaidBookings) {
+        const { status } = (await checkout.rest.as(resident).get(`/bookings/${id}`)).body;
         if (status !== "pending_payment")
           throw new Error(`A forged webhook has made a booking ${status}.`);
       }
       return {
-        happened: `${PAID} bookings confirmed once, ${UNPAID} with forged news still wait`,
+        happened: `${PAID_COUNT} bookings confirmed once, ${UNPAID_COUNT} with forged news still wait`,
         healedMs,
       };
     }),

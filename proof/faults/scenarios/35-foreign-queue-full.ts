@@ -1,16 +1,22 @@
-/** Another team's queue is full and rejects publishes, and the relay dies meanwhile. Only that team may have to wait. */
+/**
+ * Another team's queue is full and rejects messages, and the relay is killed during that time. Only that team's events
+ * may be delayed.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { EVENTS_EXCHANGE } from "#backbone/operations";
 import { waitFor } from "../../world/waits.ts";
-import { allPublished, effectTimes } from "../lib/measure.ts";
+import { readEffectTimes, waitUntilPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
-import { HAPPENED } from "../probe/contracts.ts";
+import { PROBE_EVENT } from "../probe/contracts.ts";
 
 const QUEUE = "partner.q";
-const EVENTS = 200;
-/** The window is smaller than the number of refused rows, so they must not stay in it. */
-const RELAY = { services: ["relay"], env: { RELAY_WINDOW: "50" } };
-const WATCH_MS = 8_000;
+const EVENT_COUNT = 200;
+/**
+ * The relay may have 50 unconfirmed rows, which is fewer than the full queue rejects. So it would stall if rejected
+ * rows counted towards that limit.
+ */
+const RELAY_OPTIONS = { services: ["relay"], env: { RELAY_WINDOW: "50" } };
+const OBSERVE_MS = 8_000;
 
 export default scenario({
   row: 35,
@@ -18,44 +24,49 @@ export default scenario({
   fault:
     "Another team's queue is full and rejects messages. The relay is killed during that time.",
   async run(lab) {
-    const wire = await lab.tapWire();
-    const relay = await lab.start("relay", RELAY);
+    const tap = await lab.tapWire();
+    const relay = await lab.start("relay", RELAY_OPTIONS);
     await lab.start("work", { services: ["alpha", "beta"] });
     const { channel, close } = await lab.channel();
     try {
-      const full = { "x-max-length": 50, "x-overflow": "reject-publish" };
-      await channel.assertQueue(QUEUE, { durable: true, arguments: full });
-      await channel.bindQueue(QUEUE, EVENTS_EXCHANGE, HAPPENED);
-      const ids = await lab.events.writeMany(EVENTS);
-      // Beta also gets alpha's echoes, which do not match the full queue.
-      await waitFor(async () => (await effectTimes(lab, "beta")).length === 2 * EVENTS, {
-        deadlineMs: 60_000,
-        message: "all effects while the queue is full",
-      });
+      const queueLimits = { "x-max-length": 50, "x-overflow": "reject-publish" };
+      await channel.assertQueue(QUEUE, { durable: true, arguments: queueLimits });
+      await channel.bindQueue(QUEUE, EVENTS_EXCHANGE, PROBE_EVENT);
+      const ids = await lab.events.writeMany(EVENT_COUNT);
+      // The consumer `beta` handles each event, and also the echo event that `alpha` publishes for it. The full queue
+      // gets no echo events.
+      await waitFor(
+        async () => (await readEffectTimes(lab, "beta")).length === 2 * EVENT_COUNT,
+        {
+          deadlineMs: 60_000,
+          message: "all effects while the queue is full",
+        },
+      );
       await lab.checkToken();
       await relay.kill();
-      await lab.start("next-relay", RELAY);
-      await delay(WATCH_MS);
-      const counts = await wire.counts();
-      const extra = ids.reduce((sum, id) => sum + (counts.get(id) ?? 0) - 1, 0);
-      // A killed relay may send its window again; the rest are probes.
-      lab.promise("duplicates in a healthy queue", extra, "", { atMost: 60 });
+      await lab.start("next-relay", RELAY_OPTIONS);
+      await delay(OBSERVE_MS);
+      const counts = await tap.counts();
+      const duplicateCount = ids.reduce((sum, id) => sum + (counts.get(id) ?? 0) - 1, 0);
+      // The restarted relay may resend up to 50 unconfirmed rows. It also resends single rows to test whether the queue
+      // is still full.
+      lab.promise("duplicates in a healthy queue", duplicateCount, "", { atMost: 60 });
 
-      const since = performance.now();
-      const missing = new Set(ids);
+      const startedAt = performance.now();
+      const missingIds = new Set(ids);
       await channel.consume(
         QUEUE,
-        (message) => missing.delete(message?.properties.messageId),
+        (message) => missingIds.delete(message?.properties.messageId),
         { noAck: true },
       );
-      await waitFor(() => missing.size === 0, {
+      await waitFor(() => missingIds.size === 0, {
         deadlineMs: 70_000,
         message: "every event at the other team",
       });
-      await allPublished(lab, 20_000);
+      await waitUntilPublished(lab, 20_000);
       return {
-        happened: `${EVENTS} events for a queue of 50 took effect at once, with ${extra} duplicates in a healthy queue; the other team got all when it read again`,
-        healedMs: performance.now() - since,
+        happened: `${EVENT_COUNT} events for a queue of 50 took effect at once, with ${duplicateCount} duplicates in a healthy queue; the other team got all when it read again`,
+        healedMs: performance.now() - startedAt,
       };
     } finally {
       await channel.deleteQueue(QUEUE);

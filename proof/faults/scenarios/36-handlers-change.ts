@@ -1,4 +1,6 @@
-/** A release adds one handler and removes another, beside a node that runs the library of 1.0.0. */
+/**
+ * A new release adds one handler and removes another, while a node with version 1.0.0 of the library is still running.
+ */
 import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -6,24 +8,28 @@ import { INBOX } from "#backbone/operations";
 import { ROOT } from "../../world/root.ts";
 import { waitFor } from "../../world/waits.ts";
 import { scenario } from "../lib/scenario.ts";
-import { ECHOED, HAPPENED } from "../probe/contracts.ts";
+import { ECHO_EVENT, PROBE_EVENT } from "../probe/contracts.ts";
 
-const RELEASE_1_0_0 = "e911c198";
-const COURIER = join(ROOT, "proof/faults/probe/courier.ts");
-const EVENTS = 200;
+const COMMIT_OF_1_0_0 = "e911c198";
+const CONSUMER_PROGRAM = join(ROOT, "proof/faults/probe/courier.ts");
+const EVENT_COUNT = 200;
 
-/** Needs the repository's history. @returns the courier's program in that checkout */
+/**
+ * Extracts version 1.0.0 of the library from the Git history into `folder`, and copies the test consumer's program
+ * there.
+ * @returns the path of the copied program
+ */
 function checkOutLibrary(folder: string): string {
   mkdirSync(folder);
   const [archive, program] = [join(folder, "code.tar"), join(folder, "courier.ts")];
   execFileSync(
     "git",
-    ["archive", "--output", archive, RELEASE_1_0_0, "mixins", "package.json"],
+    ["archive", "--output", archive, COMMIT_OF_1_0_0, "mixins", "package.json"],
     { cwd: ROOT },
   );
   execFileSync("tar", ["-xf", archive], { cwd: folder });
   symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"));
-  copyFileSync(COURIER, program);
+  copyFileSync(CONSUMER_PROGRAM, program);
   return program;
 }
 
@@ -37,50 +43,57 @@ export default scenario({
   async run(lab) {
     const db = lab.database("courier");
     const [inbox, effects] = [db.collection(INBOX), db.collection("effects")];
-    const inInbox = (count: number, filter: object = {}) =>
+    const waitForInboxCount = (count: number, filter: object = {}) =>
       waitFor(async () => (await inbox.countDocuments(filter)) === count, {
         deadlineMs: 60_000,
         message: `${count} inbox entries with ${JSON.stringify(filter)}`,
       });
-    const start = (name: string, program: string, HANDLES: string) =>
-      lab.start(name, { services: [], program, env: { HANDLES } });
+    const start = (name: string, program: string, eventTypes: string) =>
+      lab.start(name, { services: [], program, env: { HANDLES: eventTypes } });
 
     await lab.start("probes", { services: ["probe", "alpha", "beta"] });
-    const earlier = checkOutLibrary(join(lab.servers.dataDir, `${lab.prefix}-1.0.0`));
-    const old = await start("old", earlier, ECHOED);
-    await start("new", COURIER, HAPPENED);
-    await lab.events.writeMany(EVENTS);
-    await inInbox(2 * EVENTS);
-    const skipped = await inbox.countDocuments({
-      eventType: HAPPENED,
+    const oldProgram = checkOutLibrary(join(lab.servers.dataDir, `${lab.prefix}-1.0.0`));
+    const oldNode = await start("old", oldProgram, ECHO_EVENT);
+    await start("new", CONSUMER_PROGRAM, PROBE_EVENT);
+    await lab.events.writeMany(EVENT_COUNT);
+    await waitForInboxCount(2 * EVENT_COUNT);
+    const skippedCount = await inbox.countDocuments({
+      eventType: PROBE_EVENT,
       result: "ignored",
     });
 
-    await old.stop();
-    const since = performance.now();
-    await inInbox(EVENTS, { eventType: HAPPENED, result: "handled" });
-    const healedMs = performance.now() - since;
-    await lab.events.writeMany(EVENTS);
-    await inInbox(4 * EVENTS);
+    await oldNode.stop();
+    const startedAt = performance.now();
+    await waitForInboxCount(EVENT_COUNT, { eventType: PROBE_EVENT, result: "handled" });
+    const healedMs = performance.now() - startedAt;
+    await lab.events.writeMany(EVENT_COUNT);
+    await waitForInboxCount(4 * EVENT_COUNT);
     await lab.mustBeQuiet(60_000);
 
-    const added = await effects.distinct("eventId", { eventType: HAPPENED });
-    const doubled =
+    const addedHandlerEventIds = await effects.distinct("eventId", {
+      eventType: PROBE_EVENT,
+    });
+    const duplicateCount =
       (await effects.countDocuments()) - (await effects.distinct("eventId")).length;
-    const removed = await inbox.countDocuments({
-      eventType: ECHOED,
+    const removedHandlerSkips = await inbox.countDocuments({
+      eventType: ECHO_EVENT,
       reason: "no handler",
     });
-    lab.promise("skipped by the node of 1.0.0", skipped, "events", { atLeast: 1 });
-    lab.promise("lost for the added handler", 2 * EVENTS - added.length, "events", {
-      atMost: 0,
-    });
-    lab.promise("doubled", doubled, "effects", { atMost: 0 });
-    lab.promise("skipped for the removed handler", removed, "events", {
-      atLeast: EVENTS,
+    lab.promise("skipped by the node of 1.0.0", skippedCount, "events", { atLeast: 1 });
+    lab.promise(
+      "lost for the added handler",
+      2 * EVENT_COUNT - addedHandlerEventIds.length,
+      "events",
+      {
+        atMost: 0,
+      },
+    );
+    lab.promise("doubled", duplicateCount, "effects", { atMost: 0 });
+    lab.promise("skipped for the removed handler", removedHandlerSkips, "events", {
+      atLeast: EVENT_COUNT,
     });
     return {
-      happened: `the old node skipped ${skipped} of ${EVENTS} events of the added handler, and the new relay recovered them; ${removed} events of the removed handler were counted as skipped`,
+      happened: `the old node skipped ${skippedCount} of ${EVENT_COUNT} events of the added handler, and the new relay recovered them; ${removedHandlerSkips} events of the removed handler were counted as skipped`,
       healedMs,
     };
   },

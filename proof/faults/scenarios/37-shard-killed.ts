@@ -1,21 +1,24 @@
-/** Two shards, with publishers and consumers on both. The primary of one is killed under load. */
+/**
+ * MongoDB has two shards, and each holds databases of both publishers and consumers. The primary of one shard is killed
+ * under load.
+ */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { MongoSet } from "../../world/mongo-set.ts";
 import { uniquePrefix } from "../../world/servers.ts";
 import { type ShardedMongo, startShardedMongo } from "../../world/sharded-mongo.ts";
-import { ALL } from "../lib/lab.ts";
+import { TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
-  effectTimes,
-  longestGap,
-  noDeadLetters,
-  onlyStatuses,
-  statusText,
+  assertNoDeadLetters,
+  assertStatuses,
+  findLongestGap,
+  formatStatusCounts,
+  readEffectTimes,
 } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const WATCH_MS = 25_000;
-/** MongoDB places the other databases. */
+const OBSERVE_MS = 25_000;
+/** The services whose databases are placed on each shard. MongoDB chooses the shard for all other databases. */
 const SERVICES_BY_SHARD = [
   ["probe", "beta", "tickets", "billing"],
   ["relay", "alpha", "notifications", "booking"],
@@ -37,20 +40,24 @@ export default scenario({
   },
   async run(lab) {
     const shard = cluster.shards[0] as MongoSet;
-    const node = await lab.start("all", { services: ALL });
+    const node = await lab.start("all", { services: TEST_NODE_SERVICES });
     const load = lab.load(10, () => lab.rest.write(node.url));
     await delay(5_000);
     const primary = await shard.primary();
-    const since = Date.now();
+    const killedAt = Date.now();
     await primary.kill();
-    await delay(WATCH_MS);
-    const gap = longestGap(await effectTimes(lab, "beta"), since, Date.now());
+    await delay(OBSERVE_MS);
+    const gapMs = findLongestGap(
+      await readEffectTimes(lab, "beta"),
+      killedAt,
+      Date.now(),
+    );
     await load.stop();
     primary.start();
-    onlyStatuses(lab.rest.answers, [201, 503]);
-    lab.promise("gap after the SIGKILL", gap / 1_000, "s", { atMost: 20 });
+    assertStatuses(lab.rest.answers, [201, 503]);
+    lab.promise("gap after the SIGKILL", gapMs / 1_000, "s", { atMost: 20 });
     await shard.healthy();
-    await noDeadLetters(lab);
-    return { happened: statusText(lab.rest.answers), healedMs: gap };
+    await assertNoDeadLetters(lab);
+    return { happened: formatStatusCounts(lab.rest.answers), healedMs: gapMs };
   },
 });

@@ -1,89 +1,105 @@
-/** Customer and provider perform thousands of random actions concurrently, across three processes. */
+/** A customer and a tradesperson perform thousands of random marketplace actions concurrently, across three nodes. */
 import { line, workTime } from "../../world/market.ts";
 import type { Answer, Person, Rest } from "../../world/product.ts";
-import { randomOf } from "../lib/chaos-plan.ts";
-import { endWaiting, inHouse } from "../lib/house.ts";
+import { createRandom } from "../lib/chaos-plan.ts";
+import { expireUnpaidJobs, withProduct } from "../lib/house.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const STEPS = 2_000;
-const AT_ONCE = 24;
-const QUOTES = 40;
-/** Offers share this many time slots, so that they conflict. */
-const TIMES = 6;
-/** A short lifetime makes some offers expire during negotiation. */
-const SHORT_MS = 2_000;
-const MORE = ["gateway", "marketplace"];
+const STEP_COUNT = 2_000;
+const CONCURRENCY = 24;
+const QUOTE_COUNT = 40;
+/** All offers use only this many different time slots, so that they conflict. */
+const SLOT_COUNT = 6;
+/** Some offers are valid only this long, so that they expire during the negotiation. */
+const SHORT_OFFER_MS = 2_000;
+const EXTRA_NODE_SERVICES = ["gateway", "marketplace"];
 
 export default scenario({
   row: 41,
   name: "random-deals",
-  fault: `Three processes take ${STEPS} random steps in the marketplace: offers, counter-offers, acceptances, withdrawals, payments and expiries.`,
+  fault: `Three processes take ${STEP_COUNT} random steps in the marketplace: offers, counter-offers, acceptances, withdrawals, payments and expiries.`,
   domain: "product",
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 900_000,
   run: (lab) =>
-    inHouse(
+    withProduct(
       lab,
-      { others: [MORE, MORE] },
-      async ({ till, market, olga, pat, listing, on }) => {
-        const draw = randomOf(28);
-        const random = (below: number): number => Math.floor(draw() * below);
-        const hours = Array.from({ length: TIMES }, (_, index) =>
+      { others: [EXTRA_NODE_SERVICES, EXTRA_NODE_SERVICES] },
+      async ({
+        till: checkout,
+        market,
+        olga: resident,
+        pat: tradesperson,
+        listing,
+        on: getClient,
+      }) => {
+        const nextRandom = createRandom(28);
+        const randomInt = (limit: number): number => Math.floor(nextRandom() * limit);
+        const slots = Array.from({ length: SLOT_COUNT }, (_, index) =>
           workTime(new Date(), 48 + index),
         );
-        const { id } = await market.offered(olga, pat, listing, hours[0] ?? {});
-        const ids = await market.copies(lab.world, id, QUOTES);
-        const quote = (): string => `/quotes/${ids[random(QUOTES)]}`;
-        const counter = (rest: (person: Person) => Rest): Promise<Answer> =>
-          rest(olga).post(`${quote()}/counter`, { amount: 900 });
-        const ends = (): object =>
-          random(4) === 0
-            ? { expiresAt: new Date(Date.now() + SHORT_MS).toISOString() }
+        const { id } = await market.offered(
+          resident,
+          tradesperson,
+          listing,
+          slots[0] ?? {},
+        );
+        const ids = await market.copies(lab.world, id, QUOTE_COUNT);
+        const randomQuotePath = (): string => `/quotes/${ids[randomInt(QUOTE_COUNT)]}`;
+        const counterOffer = (rest: (person: Person) => Rest): Promise<Answer> =>
+          rest(resident).post(`${randomQuotePath()}/counter`, { amount: 900 });
+        const randomExpiry = (): object =>
+          randomInt(4) === 0
+            ? { expiresAt: new Date(Date.now() + SHORT_OFFER_MS).toISOString() }
             : {};
         const offer = (rest: (person: Person) => Rest): Promise<Answer> =>
-          rest(pat).post(`${quote()}/offers`, {
+          rest(tradesperson).post(`${randomQuotePath()}/offers`, {
             lines: line(1_000),
-            ...hours[random(TIMES)],
-            ...ends(),
+            ...slots[randomInt(SLOT_COUNT)],
+            ...randomExpiry(),
           });
-        /** Accepts the version that it has read a moment before: often that is stale by then. */
+        /**
+         * Reads a random quote and accepts its latest offer. A concurrent action has often replaced that offer in
+         * between.
+         */
         const accept = async (rest: (person: Person) => Rest): Promise<Answer> => {
-          const path = quote();
-          const { body } = await rest(olga).get(path);
-          return rest(olga).post(`${path}/accept`, {
+          const path = randomQuotePath();
+          const { body } = await rest(resident).get(path);
+          return rest(resident).post(`${path}/accept`, {
             offerVersion: body.offers?.length ?? 1,
           });
         };
         const pay = async (rest: (person: Person) => Rest): Promise<Answer> => {
-          const { items: open } = (await rest(olga).get("/payments?status=initiated"))
-            .body;
-          if (open.length === 0) return accept(rest);
-          const confirmed = await rest(olga).post(
-            `/payments/${open[random(open.length)].id}/confirm`,
+          const { items: openPayments } = (
+            await rest(resident).get("/payments?status=initiated")
+          ).body;
+          if (openPayments.length === 0) return accept(rest);
+          const confirmed = await rest(resident).post(
+            `/payments/${openPayments[randomInt(openPayments.length)].id}/confirm`,
           );
-          if (confirmed.body.payUrl) await till.pay(confirmed.body.payUrl);
+          if (confirmed.body.payUrl) await checkout.pay(confirmed.body.payUrl);
           return confirmed;
         };
         const cancel = async (rest: (person: Person) => Rest): Promise<Answer> => {
-          const { items } = (await rest(olga).get("/jobs?status=booked")).body;
-          if (items.length === 0) return counter(rest);
-          const who = random(2) === 0 ? olga : pat;
+          const { items } = (await rest(resident).get("/jobs?status=booked")).body;
+          if (items.length === 0) return counterOffer(rest);
+          const person = randomInt(2) === 0 ? resident : tradesperson;
           const step = { to: "cancelled", reason: "At random." };
-          return rest(who).post(
-            `/jobs/${items[random(items.length)].id}/transitions`,
+          return rest(person).post(
+            `/jobs/${items[randomInt(items.length)].id}/transitions`,
             step,
           );
         };
         /** Withdraws a quote and replaces it with a new one. */
         const withdraw = async (rest: (person: Person) => Rest): Promise<Answer> => {
-          const place = random(QUOTES);
-          const answer = await rest(random(2) === 0 ? olga : pat).post(
-            `/quotes/${ids[place]}/withdraw`,
+          const index = randomInt(QUOTE_COUNT);
+          const response = await rest(randomInt(2) === 0 ? resident : tradesperson).post(
+            `/quotes/${ids[index]}/withdraw`,
           );
-          [ids[place]] = (await market.copies(lab.world, id, 1)) as [string];
-          return answer;
+          [ids[index]] = (await market.copies(lab.world, id, 1)) as [string];
+          return response;
         };
-        const moves = [
+        const actions = [
           offer,
           offer,
           accept,
@@ -92,35 +108,35 @@ export default scenario({
           pay,
           pay,
           cancel,
-          counter,
+          counterOffer,
           withdraw,
         ];
-        const outcomes = new Map<number, number>();
-        let left = STEPS;
-        const walk = async (): Promise<void> => {
-          while (left-- > 0) {
-            const index = left;
-            const { status } = (await moves[random(moves.length)]?.((person) =>
-              on(index, person),
+        const statusCounts = new Map<number, number>();
+        let remainingSteps = STEP_COUNT;
+        const runWorker = async (): Promise<void> => {
+          while (remainingSteps-- > 0) {
+            const index = remainingSteps;
+            const { status } = (await actions[randomInt(actions.length)]?.((person) =>
+              getClient(index, person),
             )) ?? { status: 0 };
-            outcomes.set(status, (outcomes.get(status) ?? 0) + 1);
+            statusCounts.set(status, (statusCounts.get(status) ?? 0) + 1);
           }
         };
-        await Promise.all(Array.from({ length: AT_ONCE }, walk));
-        const broken = [...outcomes].filter(([status]) => status >= 500);
-        if (broken.length > 0)
-          throw new Error(`Some were answered with ${JSON.stringify(broken)}.`);
-        await endWaiting(lab);
-        const booked = await lab
+        await Promise.all(Array.from({ length: CONCURRENCY }, runWorker));
+        const serverErrors = [...statusCounts].filter(([status]) => status >= 500);
+        if (serverErrors.length > 0)
+          throw new Error(`Some were answered with ${JSON.stringify(serverErrors)}.`);
+        await expireUnpaidJobs(lab);
+        const bookedCount = await lab
           .database("billing")
           .collection("earnings")
           .countDocuments();
-        if (booked === 0) throw new Error("No job was booked: nothing was tried.");
-        const told = [...outcomes]
+        if (bookedCount === 0) throw new Error("No job was booked: nothing was tried.");
+        const statusSummary = [...statusCounts]
           .sort(([a], [b]) => a - b)
           .map(([status, count]) => `${count} × ${status}`);
         return {
-          happened: `${STEPS} steps (${told.join(", ")}), ${booked} jobs booked and paid`,
+          happened: `${STEP_COUNT} steps (${statusSummary.join(", ")}), ${bookedCount} jobs booked and paid`,
           healedMs: null,
         };
       },

@@ -1,20 +1,26 @@
-/** The marketplace and billing are killed at every step of a job. A retry or the restarted process completes the step. */
+/**
+ * The marketplace and billing services are killed at every step of a tradesperson's job. A retry or the restarted
+ * process must complete each step.
+ */
 import { line, workTime } from "../../world/market.ts";
 import type { Answer } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { endWaiting, type House, inHouse } from "../lib/house.ts";
+import { expireUnpaidJobs, type RunningProduct, withProduct } from "../lib/house.ts";
 import { scenario } from "../lib/scenario.ts";
 
-/** Crash points for handling a request (`asked`) and for consuming an event (`told`). */
-const PLACES = [
+/**
+ * Where the services crash while they handle a request or an event. The first pair is before the commit, and the second
+ * after it.
+ */
+const CRASH_POINTS = [
   { asked: "service.in-transaction", told: "consumer.mid-handler" },
   { asked: "service.after-commit", told: "consumer.before-ack" },
 ] as const;
-type Places = (typeof PLACES)[number];
-const PATIENCE_MS = 60_000;
-/** A short timeout: a killed service never responds, so the caller has to retry. */
-const ANSWER_MS = 4_000;
+type CrashPoints = (typeof CRASH_POINTS)[number];
+const WAIT_TIMEOUT_MS = 60_000;
+/** The request timeout is short, because a killed service never responds and the caller has to retry. */
+const REQUEST_TIMEOUT_MS = 4_000;
 
 export default scenario({
   row: 43,
@@ -25,22 +31,27 @@ export default scenario({
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 1_200_000,
   run: (lab) =>
-    inHouse(
+    withProduct(
       lab,
-      { others: [["marketplace"], ["billing"]], isApart: true, answerMs: ANSWER_MS },
-      async (house) => {
+      {
+        others: [["marketplace"], ["billing"]],
+        isApart: true,
+        answerMs: REQUEST_TIMEOUT_MS,
+      },
+      async (product) => {
         let kills = 0;
-        for (const places of PLACES) kills += await workThrough(house, places);
-        await forgotten(house);
-        await endWaiting(lab);
+        for (const points of CRASH_POINTS)
+          kills += await runJobWithCrashes(product, points);
+        await abandonJob(product);
+        await expireUnpaidJobs(lab);
         const jobs = await lab
           .database("marketplace")
           .collection("work")
           .find()
           .toArray();
-        const states = jobs.map(({ status }) => status).sort();
-        if (states.join() !== "cancelled,completed,completed")
-          throw new Error(`The jobs are ${states.join()}.`);
+        const statuses = jobs.map(({ status }) => status).sort();
+        if (statuses.join() !== "cancelled,completed,completed")
+          throw new Error(`The jobs are ${statuses.join()}.`);
         return {
           happened: `${kills} processes killed; two jobs paid and done once, one given up`,
           healedMs: null,
@@ -50,116 +61,144 @@ export default scenario({
 });
 
 /**
- * Restarts a node with a crash point that fires on the first pass.
- * @returns a function that waits until it has crashed and its supervisor has restarted it
+ * Restarts a node so that it crashes the first time that it reaches the crash point.
+ * @returns a function that waits until the node has crashed and is running again
  */
-async function dying(node: FaultNode, point: string): Promise<() => Promise<void>> {
+async function armCrash(node: FaultNode, point: string): Promise<() => Promise<void>> {
   await node.stop();
-  const before = node.exits.length;
+  const exitCount = node.exits.length;
   await node.start(point);
   return async () => {
-    const exit = await waitFor(() => node.exits[before], {
-      deadlineMs: PATIENCE_MS,
+    const exit = await waitFor(() => node.exits[exitCount], {
+      deadlineMs: WAIT_TIMEOUT_MS,
       message: `${node.name} to die at ${point}`,
     });
     if (exit.signal !== "SIGKILL")
       throw new Error(`${node.name} has ended by ${exit.signal}.`);
     await waitFor(() => node.isUp, {
-      deadlineMs: PATIENCE_MS,
+      deadlineMs: WAIT_TIMEOUT_MS,
       message: `${node.name} to be back`,
     });
   };
 }
 
-/** Retries a request, with the same idempotency key, until it succeeds. */
-async function insist(what: string, ask: () => Promise<Answer>): Promise<Answer["body"]> {
-  let last: Answer | undefined;
-  const told = () => `${what}: ${last?.status} ${JSON.stringify(last?.body)}`;
-  const done = async () => {
-    last = await ask();
-    return last.status < 300 ? last : undefined;
+/** Repeats a request until it succeeds, and returns the response's body. `send` must reuse its idempotency key. */
+async function retryUntilOk(
+  description: string,
+  send: () => Promise<Answer>,
+): Promise<Answer["body"]> {
+  let lastResponse: Answer | undefined;
+  const describeFailure = () =>
+    `${description}: ${lastResponse?.status} ${JSON.stringify(lastResponse?.body)}`;
+  const attempt = async () => {
+    lastResponse = await send();
+    return lastResponse.status < 300 ? lastResponse : undefined;
   };
-  return (await waitFor(done, { deadlineMs: PATIENCE_MS, message: told, everyMs: 500 }))
-    .body;
+  return (
+    await waitFor(attempt, {
+      deadlineMs: WAIT_TIMEOUT_MS,
+      message: describeFailure,
+      everyMs: 500,
+    })
+  ).body;
 }
 
-/** Runs a whole job with a crash at each step. @returns the number of crashes */
-async function workThrough(house: House, { asked, told }: Places): Promise<number> {
-  const { till, olga, pat, listing, others, on } = house;
-  const [marketplace, billing] = others as [FaultNode, FaultNode];
+/** Takes a marketplace job from the quote to its completion, with a crash at each step. Returns the number of crashes. */
+async function runJobWithCrashes(
+  product: RunningProduct,
+  { asked: onRequest, told: onEvent }: CrashPoints,
+): Promise<number> {
+  const {
+    till: checkout,
+    olga: resident,
+    pat: tradesperson,
+    listing,
+    others: extraNodes,
+    on: getClient,
+  } = product;
+  const [marketplace, billing] = extraNodes as [FaultNode, FaultNode];
   let kills = 0;
-  const struck = async (
-    what: string,
-    ask: (key: Record<string, string>) => Promise<Answer>,
+  const sendWithCrash = async (
+    description: string,
+    send: (key: Record<string, string>) => Promise<Answer>,
   ) => {
-    const died = await dying(marketplace, asked);
-    const body = await insist(what, () => ask({ "idempotency-key": `${what}-${asked}` }));
-    await died();
+    const waitForRestart = await armCrash(marketplace, onRequest);
+    const body = await retryUntilOk(description, () =>
+      send({ "idempotency-key": `${description}-${onRequest}` }),
+    );
+    await waitForRestart();
     kills++;
     return body;
   };
-  const [customer, provider] = [on(0, olga), on(0, pat)];
-  const { id } = await struck("request", (key) =>
+  const [customer, provider] = [getClient(0, resident), getClient(0, tradesperson)];
+  const { id } = await sendWithCrash("request", (key) =>
     customer.post("/quotes", { listingId: listing.id, description: "Six windows." }, key),
   );
   const offer = {
     lines: line(8_000),
-    ...workTime(new Date(), asked === PLACES[0].asked ? 48 : 72),
+    ...workTime(new Date(), onRequest === CRASH_POINTS[0].asked ? 48 : 72),
   };
-  await struck("offer", (key) => provider.post(`/quotes/${id}/offers`, offer, key));
-  const asksToPay = await dying(billing, told);
-  const { jobId } = await struck("accept", (key) =>
+  await sendWithCrash("offer", (key) =>
+    provider.post(`/quotes/${id}/offers`, offer, key),
+  );
+  const waitForPaymentCrash = await armCrash(billing, onEvent);
+  const { jobId } = await sendWithCrash("accept", (key) =>
     customer.post(`/quotes/${id}/accept`, { offerVersion: 1 }, key),
   );
-  await asksToPay();
-  const payment = await insist("payment", async () => {
-    const answer = await customer.get(`/payments?subjectId=${id}`);
-    return answer.body.items?.length === 1 ? answer : { ...answer, status: 404 };
+  await waitForPaymentCrash();
+  const payment = await retryUntilOk("payment", async () => {
+    const response = await customer.get(`/payments?subjectId=${id}`);
+    return response.body.items?.length === 1 ? response : { ...response, status: 404 };
   });
-  const { payUrl } = await insist("confirm", () =>
+  const { payUrl } = await retryUntilOk("confirm", () =>
     customer.post(`/payments/${payment.items[0].id}/confirm`),
   );
-  const books = await dying(marketplace, told);
-  await till.pay(payUrl);
-  await books();
-  await insist("the booked job", async () => {
-    const answer = await customer.get(`/jobs/${jobId}`);
-    return answer.body.status === "booked" ? answer : { ...answer, status: 503 };
+  const waitForBookingCrash = await armCrash(marketplace, onEvent);
+  await checkout.pay(payUrl);
+  await waitForBookingCrash();
+  await retryUntilOk("the booked job", async () => {
+    const response = await customer.get(`/jobs/${jobId}`);
+    return response.body.status === "booked" ? response : { ...response, status: 503 };
   });
-  const step = (to: string) => (key: Record<string, string>) =>
+  const changeStatus = (to: string) => (key: Record<string, string>) =>
     (to === "delivered" ? provider : customer).post(
       `/jobs/${jobId}/transitions`,
       { to },
       key,
     );
-  await struck("delivered", step("delivered"));
-  const earns = await dying(billing, told);
-  await struck("completed", step("completed"));
-  await earns();
+  await sendWithCrash("delivered", changeStatus("delivered"));
+  const waitForEarningCrash = await armCrash(billing, onEvent);
+  await sendWithCrash("completed", changeStatus("completed"));
+  await waitForEarningCrash();
   return kills + 3;
 }
 
-/** Accepts a quote and abandons it, so that the timer has to cancel the job. */
-async function forgotten({
+/** Accepts an offer but never pays, so that the payment deadline's timer has to cancel the job. */
+async function abandonJob({
   market,
-  olga,
-  pat,
+  olga: resident,
+  pat: tradesperson,
   listing,
-  others,
-  on,
-}: House): Promise<void> {
-  // The gateway may not have heard yet that the marketplace is back.
-  const ask = () =>
-    market.offered(olga, pat, listing, workTime(new Date(), 96)).catch(() => undefined);
-  const quote = await waitFor(ask, {
-    deadlineMs: PATIENCE_MS,
+  others: extraNodes,
+  on: getClient,
+}: RunningProduct): Promise<void> {
+  // The request is retried, because the gateway may not yet have discovered the restarted marketplace.
+  const requestOffer = () =>
+    market
+      .offered(resident, tradesperson, listing, workTime(new Date(), 96))
+      .catch(() => undefined);
+  const quote = await waitFor(requestOffer, {
+    deadlineMs: WAIT_TIMEOUT_MS,
     message: "a third quote",
     everyMs: 500,
   });
-  const died = await dying(others[0] as FaultNode, "service.after-commit");
-  const key = { "idempotency-key": `forgotten-${quote.id}` };
-  await insist("accept", () =>
-    on(0, olga).post(`/quotes/${quote.id}/accept`, { offerVersion: 1 }, key),
+  const waitForRestart = await armCrash(
+    extraNodes[0] as FaultNode,
+    "service.after-commit",
   );
-  await died();
+  const key = { "idempotency-key": `forgotten-${quote.id}` };
+  await retryUntilOk("accept", () =>
+    getClient(0, resident).post(`/quotes/${quote.id}/accept`, { offerVersion: 1 }, key),
+  );
+  await waitForRestart();
 }

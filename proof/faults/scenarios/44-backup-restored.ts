@@ -1,6 +1,6 @@
 /**
- * The steps of docs/operators/backup.md: back up under load, lose all databases, restore and republish; then restore single
- * services.
+ * Tests the steps of docs/operators/backup.md. It takes a backup under load, drops all databases, restores them and
+ * republishes the events. It then restores only two services.
  */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -9,14 +9,14 @@ import { operate } from "../../world/operate.ts";
 import { allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { settle } from "../lib/house.ts";
+import { createFixture } from "../lib/house.ts";
 import { scenario } from "../lib/scenario.ts";
 
-const PER_SECOND = 20;
-const WRITING_MS = 3_000;
-const QUIET_MS = 90_000;
+const WRITES_PER_SECOND = 20;
+const WRITE_PHASE_MS = 3_000;
+const QUIET_TIMEOUT_MS = 90_000;
 /** These services publish nothing, so all their state can be rebuilt from events. */
-const LISTENERS = ["search", "beta"];
+const CONSUMER_ONLY_SERVICES = ["search", "beta"];
 const HOUR_MS = 3_600_000;
 
 export default scenario({
@@ -33,58 +33,61 @@ export default scenario({
     const services = [...allServices, "probe", "alpha", "beta"];
     const nodes = [
       await lab.start("house", {
-        services: services.filter((name) => !LISTENERS.includes(name)),
+        services: services.filter((name) => !CONSUMER_ONLY_SERVICES.includes(name)),
       }),
-      await lab.start("listeners", { services: LISTENERS }),
+      await lab.start("listeners", { services: CONSUMER_ONLY_SERVICES }),
     ] as const;
-    const [house, listeners] = nodes;
-    const settled = await settle(new Rest(house.url));
-    const writing = async (meanwhile: () => Promise<unknown>): Promise<void> => {
-      const resident = lab.addResident(settled, () => house.url);
-      const load = lab.load(PER_SECOND, () => lab.rest.write(house.url));
-      await meanwhile();
+    const [mainNode, consumerNode] = nodes;
+    const fixture = await createFixture(new Rest(mainNode.url));
+    const runUnderLoad = async (task: () => Promise<unknown>): Promise<void> => {
+      const resident = lab.addResident(fixture, () => mainNode.url);
+      const load = lab.load(WRITES_PER_SECOND, () => lab.rest.write(mainNode.url));
+      await task();
       await Promise.all([load.stop(), resident.stop()]);
     };
-    await writing(() => delay(WRITING_MS));
-    const begun = lab.ledger.writes.length;
-    const to = join(lab.servers.dataDir, `${lab.prefix}-backups`);
-    await writing(() => operate(settings, "backup", "--to", to));
-    const ended = lab.ledger.writes.length;
-    await writing(() => delay(WRITING_MS));
-    const lost = lab.ledger.writes.length - ended;
+    await runUnderLoad(() => delay(WRITE_PHASE_MS));
+    const writesBeforeBackup = lab.ledger.writes.length;
+    const backupDir = join(lab.servers.dataDir, `${lab.prefix}-backups`);
+    await runUnderLoad(() => operate(settings, "backup", "--to", backupDir));
+    const writesAfterBackup = lab.ledger.writes.length;
+    await runUnderLoad(() => delay(WRITE_PHASE_MS));
+    const lostCount = lab.ledger.writes.length - writesAfterBackup;
 
     await Promise.all(nodes.map((node) => node.kill()));
     await dropDatabases(lab.client, lab.prefix);
-    const since = performance.now();
-    await operate(settings, "restore", "--from", to);
-    lab.ledger.restored({ begun, ended });
+    const startedAt = performance.now();
+    await operate(settings, "restore", "--from", backupDir);
+    lab.ledger.restored({ begun: writesBeforeBackup, ended: writesAfterBackup });
     for (const node of nodes) await node.start();
-    const healedMs = performance.now() - since;
-    await sendAgain(house);
-    await writing(() => delay(WRITING_MS));
-    await lab.mustBeQuiet(QUIET_MS);
+    const healedMs = performance.now() - startedAt;
+    await republishEvents(mainNode);
+    await runUnderLoad(() => delay(WRITE_PHASE_MS));
+    await lab.mustBeQuiet(QUIET_TIMEOUT_MS);
 
-    await listeners.stop();
+    await consumerNode.stop();
     await operate(
       settings,
       "restore",
       "--from",
-      to,
+      backupDir,
       "--service",
-      LISTENERS.join(","),
+      CONSUMER_ONLY_SERVICES.join(","),
       "--replace",
     );
-    await listeners.start();
-    await sendAgain(house);
+    await consumerNode.start();
+    await republishEvents(mainNode);
     return {
-      happened: `${begun} writes before the backup are there, ${lost} after it are gone without a trace; ${LISTENERS.join(" and ")}, restored alone, have caught up`,
+      happened: `${writesBeforeBackup} writes before the backup are there, ${lostCount} after it are gone without a trace; ${CONSUMER_ONLY_SERVICES.join(" and ")}, restored alone, have caught up`,
       healedMs,
     };
   },
 });
 
-/** `outbox republish --from ...`, from well before the backup, once every service is there. */
-async function sendAgain({ url }: FaultNode): Promise<void> {
+/**
+ * Republishes the events of the last hour, like the operators' command `outbox republish`. It repeats the request until
+ * every service was available and no event remains.
+ */
+async function republishEvents({ url }: FaultNode): Promise<void> {
   const rest = new Rest(url);
   const admin = rest.as(await rest.admin());
   const from = new Date(Date.now() - HOUR_MS).toISOString();

@@ -1,6 +1,7 @@
 /**
- * The product as deployed: two gateways behind a load balancer, four service nodes, three brokers and three mongods.
- * One of each is killed during the end-to-end ticket journey, while simulated users add load.
+ * Runs the product as it is deployed, with two gateways behind a load balancer, four service nodes, three RabbitMQ
+ * servers and three MongoDB servers. One of each is killed while a ticket is reported and resolved, and while simulated
+ * users add load.
  */
 import { join } from "node:path";
 import { inspect } from "node:util";
@@ -12,23 +13,23 @@ import { TcpProxy } from "../../world/proxy.ts";
 import { ticketJourney } from "../../world/ticket-journey.ts";
 import { waitFor, within } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { settle } from "../lib/house.ts";
-import { isSettled } from "../lib/inhabitant.ts";
+import { createFixture } from "../lib/house.ts";
+import { isFinalResponse } from "../lib/inhabitant.ts";
 import type { Lab } from "../lib/lab.ts";
 import { RabbitCluster } from "../lib/rabbit-cluster.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
 
-/** As in docker-compose.yml. */
-const REACTIONS = ["notifications", "search", "ai", "analytics", "ops"];
-const DOMAINS = allServices.filter(
-  (name) => !["gateway", "relay", ...REACTIONS].includes(name),
+/** The services that docker-compose.yml runs in its node `reactions`. */
+const REACTION_SERVICES = ["notifications", "search", "ai", "analytics", "ops"];
+const DOMAIN_SERVICES = allServices.filter(
+  (name) => !["gateway", "relay", ...REACTION_SERVICES].includes(name),
 );
-const ANSWER_MS = 15_000;
-const AGAIN_MS = 400;
-const PATIENCE_MS = 60_000;
+const REQUEST_TIMEOUT_MS = 15_000;
+const RETRY_DELAY_MS = 400;
+const RETRY_TIMEOUT_MS = 60_000;
 
-let set: MongoSet;
+let replicaSet: MongoSet;
 let cluster: RabbitCluster;
 let balancer: TcpProxy | undefined;
 
@@ -42,45 +43,45 @@ export default scenario({
   deadlineMs: 600_000,
   async own(dataDir) {
     const servers = { dataDir: join(dataDir, "clusters"), binDir: BIN_DIR };
-    set = await MongoSet.start(servers);
+    replicaSet = await MongoSet.start(servers);
     const stop = async (): Promise<void> => {
       await balancer?.close();
-      await Promise.all([set.stop(), cluster.stop()]);
+      await Promise.all([replicaSet.stop(), cluster.stop()]);
     };
     try {
       cluster = await RabbitCluster.start(servers);
     } catch (error) {
-      await set.stop();
+      await replicaSet.stop();
       throw error;
     }
-    return { mongoUrl: set.url, ...cluster.addresses, stop };
+    return { mongoUrl: replicaSet.url, ...cluster.addresses, stop };
   },
   async run(lab) {
-    const { gateway, domains } = await startNodes(lab);
-    const urlOf = (): string => `http://127.0.0.1:${balancer?.port}`;
-    const rest = new PatientRest(urlOf());
-    const settled = await settle(rest);
-    const neighbours = [
-      lab.addResident(settled, urlOf),
-      lab.addGuest(settled, urlOf),
-      lab.addDealer(settled, urlOf),
+    const { gateway, domains: domainNode } = await startNodes(lab);
+    const getUrl = (): string => `http://127.0.0.1:${balancer?.port}`;
+    const rest = new RetryingRest(getUrl());
+    const fixture = await createFixture(rest);
+    const users = [
+      lab.addResident(fixture, getUrl),
+      lab.addGuest(fixture, getUrl),
+      lab.addDealer(fixture, getUrl),
     ];
     const journey = ticketJourney(rest, await rest.admin());
     await journey.register();
     await journey.claim();
-    await Promise.all([gateway.kill(), domains.kill()]);
+    await Promise.all([gateway.kill(), domainNode.kill()]);
     await journey.report();
     const leader = await cluster.leaderOf(lab.vhost, "tickets.q");
     await leader.kill();
     await journey.search();
-    const primary = await set.primary();
+    const primary = await replicaSet.primary();
     await primary.kill();
     await journey.work();
     primary.start();
     await leader.start();
-    await Promise.all([set.healthy(), cluster.healthy()]);
+    await Promise.all([replicaSet.healthy(), cluster.healthy()]);
     return {
-      happened: `a gateway, a service node, the broker that led the queues and the MongoDB primary died; the ticket came to its end; beside it ${neighbours.map(({ told }) => told).join("; ")}`,
+      happened: `a gateway, a service node, the broker that led the queues and the MongoDB primary died; the ticket came to its end; beside it ${users.map(({ told: summary }) => summary).join("; ")}`,
       healedMs: null,
     };
   },
@@ -90,25 +91,28 @@ async function startNodes(lab: Lab): Promise<{ gateway: FaultNode; domains: Faul
   const env = paidAt(await lab.openSandbox());
   const start = (name: string, services: readonly string[]): Promise<FaultNode> =>
     lab.start(name, { services, restart: true, env });
-  // Started sequentially: in parallel on two cores, they would exceed the startup timeout.
+  // The nodes start one after another, because in parallel on two cores they would exceed the startup timeout.
   await start("relay", ["relay"]);
-  const domains = await start("domains-1", DOMAINS);
-  await start("domains-2", DOMAINS);
-  await start("reactions", REACTIONS);
+  const domainNode = await start("domains-1", DOMAIN_SERVICES);
+  await start("domains-2", DOMAIN_SERVICES);
+  await start("reactions", REACTION_SERVICES);
   const gateway = await start("gateway-1", ["gateway"]);
-  const other = await start("gateway-2", ["gateway"]);
-  const targets = [gateway, other].map(({ url }) => ({
+  const secondGateway = await start("gateway-2", ["gateway"]);
+  const targets = [gateway, secondGateway].map(({ url }) => ({
     host: "127.0.0.1",
     port: Number(new URL(url).port),
   }));
   balancer = await TcpProxy.to(targets);
-  return { gateway, domains };
+  return { gateway, domains: domainNode };
 }
 
-/** Retries until it gets a definitive response, as a client should. Writes reuse one idempotency key. */
-class PatientRest extends Rest {
+/**
+ * A REST client that retries each request until it gets a final response. All attempts of a write use the same
+ * idempotency key.
+ */
+class RetryingRest extends Rest {
   override as({ token }: { token: string }): Rest {
-    return new PatientRest(this.url, token);
+    return new RetryingRest(this.url, token);
   }
 
   override call(
@@ -118,19 +122,23 @@ class PatientRest extends Rest {
     headers: Record<string, string> = {},
   ): Promise<Answer> {
     const key = method === "GET" ? {} : { "idempotency-key": newId() };
-    let last: unknown;
-    const ask = async (): Promise<Answer | undefined> => {
+    let lastOutcome: unknown;
+    const attempt = async (): Promise<Answer | undefined> => {
       try {
-        const asked = super.call(method, path, body, { ...key, ...headers });
-        const answer = await within(ANSWER_MS, asked);
-        last = answer.body;
-        return isSettled(answer) ? answer : undefined;
+        const request = super.call(method, path, body, { ...key, ...headers });
+        const response = await within(REQUEST_TIMEOUT_MS, request);
+        lastOutcome = response.body;
+        return isFinalResponse(response) ? response : undefined;
       } catch (error) {
-        last = error;
+        lastOutcome = error;
         return undefined;
       }
     };
-    const message = (): string => `${method} ${path}, at last ${inspect(last)}`;
-    return waitFor(ask, { deadlineMs: PATIENCE_MS, message, everyMs: AGAIN_MS });
+    const message = (): string => `${method} ${path}, at last ${inspect(lastOutcome)}`;
+    return waitFor(attempt, {
+      deadlineMs: RETRY_TIMEOUT_MS,
+      message,
+      everyMs: RETRY_DELAY_MS,
+    });
   }
 }

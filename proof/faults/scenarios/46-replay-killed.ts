@@ -1,4 +1,7 @@
-/** A staged replay of 100,000 dead letters whose node is killed halfway. Another node finishes it. */
+/**
+ * An operator replays 100,000 dead letters in stages, and the node that sends them is killed halfway. Another node must
+ * finish the replay.
+ */
 import type { Db } from "mongodb";
 import { newId } from "#backbone/basics";
 import { DEAD_LETTERS, type DeadLetter, OUTBOX } from "#backbone/operations";
@@ -16,12 +19,12 @@ import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { watchMemory } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
-import { HAPPENED } from "../probe/contracts.ts";
+import { PROBE_EVENT } from "../probe/contracts.ts";
 
-const LETTERS = 100_000;
-const IN_ONE = 5_000;
-const STAGE = { canary: 10, stopAfterFailures: 10 };
-const PATIENCE_MS = 600_000;
+const DEAD_LETTER_COUNT = 100_000;
+const INSERT_BATCH_SIZE = 5_000;
+const STAGING_OPTIONS = { canary: 10, stopAfterFailures: 10 };
+const WAIT_TIMEOUT_MS = 600_000;
 
 export default scenario({
   row: 46,
@@ -30,58 +33,60 @@ export default scenario({
     "A node is killed halfway through a replay of 100,000 dead letters, which it both sends in stages and handles.",
   domain: "probe,alpha,beta,ops,relay",
   alone: "it measures memory, and needs the whole machine for minutes",
-  deadlineMs: 2 * PATIENCE_MS,
+  deadlineMs: 2 * WAIT_TIMEOUT_MS,
   async run(lab) {
     const db = lab.database("beta");
-    const worker = { services: ["ops", "beta"], env: memoryOf("reactions") };
+    const nodeOptions = { services: ["ops", "beta"], env: memoryOf("reactions") };
     await lab.start("relay", { services: ["relay", "probe", "alpha"] });
-    let node = await lab.start("first", worker);
-    for (let n = 0; n < LETTERS; n += IN_ONE) await archive(db, n);
+    let node = await lab.start("first", nodeOptions);
+    for (let n = 0; n < DEAD_LETTER_COUNT; n += INSERT_BATCH_SIZE)
+      await insertDeadLetters(db, n);
     const memory = watchMemory(() => node.pid);
-    const until = await startReplay(lab);
+    const waitForReplay = await startReplay(lab);
 
-    await until(({ done }) => done >= LETTERS / 10);
-    const early = await node.liveMemory();
-    await until(({ done }) => done >= LETTERS / 2);
-    const grown = (await node.liveMemory()) - early;
+    await waitForReplay(({ done }) => done >= DEAD_LETTER_COUNT / 10);
+    const earlyMb = await node.liveMemory();
+    await waitForReplay(({ done }) => done >= DEAD_LETTER_COUNT / 2);
+    const growthMb = (await node.liveMemory()) - earlyMb;
     await node.kill();
     const killedAt = performance.now();
-    const { done: before } = await until(() => true);
-    node = await lab.start("second", worker);
-    await until(({ done }) => done > before);
+    const { done: doneBeforeKill } = await waitForReplay(() => true);
+    node = await lab.start("second", nodeOptions);
+    await waitForReplay(({ done }) => done > doneBeforeKill);
     const healedMs = performance.now() - killedAt;
-    const { done } = await until(({ status }) => status === "done");
+    const { done } = await waitForReplay(({ status }) => status === "done");
 
-    // The inbox would hide a letter that was sent twice, so rows are counted too. The checker counts the effects.
-    const sent = await db
+    // The replay's outbox rows are counted too, because the consumer's inbox would hide a dead letter that was sent
+    // twice. The final check verifies that each event took effect.
+    const sentCount = await db
       .collection(OUTBOX)
       .countDocuments({ target: { $exists: true } });
-    const all = { atLeast: LETTERS, atMost: LETTERS };
-    lab.promise("reported as sent", done, "letters", all);
-    lab.promise("sent", sent, "letters", all);
-    lab.promise("live memory grown from 10 % to 50 %", grown, "MB", { atMost: 10 });
+    const exactlyAll = { atLeast: DEAD_LETTER_COUNT, atMost: DEAD_LETTER_COUNT };
+    lab.promise("reported as sent", done, "letters", exactlyAll);
+    lab.promise("sent", sentCount, "letters", exactlyAll);
+    lab.promise("live memory grown from 10 % to 50 %", growthMb, "MB", { atMost: 10 });
     lab.promise("the nodes' memory", memory.end(), "MB", { atMost: 400 });
     return {
-      happened: `killed after ${before} letters; another node sent the other ${done - before}`,
+      happened: `killed after ${doneBeforeKill} letters; another node sent the other ${done - doneBeforeKill}`,
       healedMs,
     };
   },
 });
 
-/** Writes letters directly: each would need six failed attempts otherwise. */
-async function archive(db: Db, first: number): Promise<void> {
-  const letters = Array.from({ length: IN_ONE }, (_, index) =>
+/** Inserts a batch of dead letters directly, because each would otherwise need six failed attempts. */
+async function insertDeadLetters(db: Db, firstNumber: number): Promise<void> {
+  const deadLetters = Array.from({ length: INSERT_BATCH_SIZE }, (_, index) =>
     openLetter("beta", "BROKEN", {
       eventId: newId(),
-      eventType: HAPPENED,
+      eventType: PROBE_EVENT,
       version: "v1",
       timestamp: new Date().toISOString(),
-      payload: { n: first + index },
+      payload: { n: firstNumber + index },
     }),
   );
-  await db.collection<DeadLetter>(DEAD_LETTERS).insertMany(letters);
+  await db.collection<DeadLetter>(DEAD_LETTERS).insertMany(deadLetters);
   await db.collection<AuditEntry>(DEAD_LETTER_AUDIT).insertMany(
-    letters.map(({ _id, consumer, eventId, deadAt }) => ({
+    deadLetters.map(({ _id, consumer, eventId, deadAt }) => ({
       _id: newId(),
       deadLetterId: _id,
       consumer,
@@ -94,21 +99,25 @@ async function archive(db: Db, first: number): Promise<void> {
   );
 }
 
-/** @returns a function that waits for a state of the replay, and throws if the replay has halted */
+/**
+ * Starts a replay of all dead letters of the consumer `beta`.
+ * @returns a function that waits until the replay's state satisfies a predicate, and throws if the replay has halted
+ */
 async function startReplay(lab: Lab) {
   const broker = await lab.operator();
   await broker.waitForServices(["ops"], 20_000);
-  const params = { filter: { consumer: "beta" }, ...STAGE };
+  const params = { filter: { consumer: "beta" }, ...STAGING_OPTIONS };
   const { id }: BulkView = await askOf(broker)("ops.startReplay", params);
-  return async (holds: (replay: BulkView) => boolean): Promise<BulkView> => {
+  return async (predicate: (replay: BulkView) => boolean): Promise<BulkView> => {
     const replay = await waitFor(
       async () => {
-        const now = bulkView(await findBulk(lab.database("ops"), id));
-        return holds(now) || now.note || now.refused > 0 ? now : undefined;
+        const state = bulkView(await findBulk(lab.database("ops"), id));
+        return predicate(state) || state.note || state.refused > 0 ? state : undefined;
       },
-      { deadlineMs: PATIENCE_MS, message: `the replay: ${holds}`, everyMs: 500 },
+      { deadlineMs: WAIT_TIMEOUT_MS, message: `the replay: ${predicate}`, everyMs: 500 },
     );
-    if (!holds(replay)) throw new Error(replay.note ?? JSON.stringify(replay.refusals));
+    if (!predicate(replay))
+      throw new Error(replay.note ?? JSON.stringify(replay.refusals));
     return replay;
   };
 }

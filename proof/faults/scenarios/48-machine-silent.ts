@@ -1,17 +1,20 @@
-/** The machine of a broker falls silent, as after a power cut. Every request crosses the transporter, whose queues were there. */
+/**
+ * The machine of one RabbitMQ server stops responding, as after a power cut. Every request needs Moleculer's
+ * transporter, whose queues were on that machine.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Lab } from "../lib/lab.ts";
-import { effectTimes, longestGap, statusText } from "../lib/measure.ts";
-import { BETWEEN_BROKERS } from "../partitions/broker.ts";
+import { findLongestGap, formatStatusCounts, readEffectTimes } from "../lib/measure.ts";
+import { CLUSTER_PORTS } from "../partitions/broker.ts";
 import {
+  expectNoExits,
   partitionScenario,
-  promiseNoExits,
-  startOn,
-  waitUntilWell,
+  startNodeOn,
+  waitUntilHealthy,
 } from "../partitions/site.ts";
 
 const CUT_MS = 60_000;
-const RETURN_MS = 30_000;
+const OBSERVE_AFTER_HEAL_MS = 30_000;
 
 export default partitionScenario({
   row: 48,
@@ -19,55 +22,61 @@ export default partitionScenario({
   fault:
     "On three machines with the recommended settings, the machine with all RabbitMQ clients stops responding. Later its RabbitMQ is cut off, together with the gateway on that machine.",
   layout: { brokers: 3, settings: "advised", mongo: "one" },
-  async run(lab, { network, machines: [first, second, third] }) {
-    const front = await startOn(lab, second, ["gateway"]);
-    await startOn(lab, third, ["probe", "relay", "alpha", "beta"]);
-    await waitUntilWell(front);
-    const load = lab.load(10, () => lab.rest.write(front.url));
+  async run(lab, { network, machines: [firstMachine, secondMachine, thirdMachine] }) {
+    const gateway = await startNodeOn(lab, secondMachine, ["gateway"]);
+    await startNodeOn(lab, thirdMachine, ["probe", "relay", "alpha", "beta"]);
+    await waitUntilHealthy(gateway);
+    const load = lab.load(10, () => lab.rest.write(gateway.url));
     await delay(5_000);
 
     const cutAt = Date.now();
-    network.cut(first);
-    const healedMs = await watchCalls(lab);
-    const eventsMs = longestGap(await effectTimes(lab, "beta"), cutAt, cutAt + CUT_MS);
+    network.cut(firstMachine);
+    const healedMs = await measureRequestGap(lab);
+    const eventGapMs = findLongestGap(
+      await readEffectTimes(lab, "beta"),
+      cutAt,
+      cutAt + CUT_MS,
+    );
     lab.promise("silent: longest time without a call", healedMs / 1_000, "s", {
       atMost: 20,
     });
-    lab.promise("silent: longest time without an effect", eventsMs / 1_000, "s", {
+    lab.promise("silent: longest time without an effect", eventGapMs / 1_000, "s", {
       atMost: 45,
     });
     network.heal();
-    const returnMs = await watchCalls(lab, RETURN_MS);
-    lab.promise("returned: longest time without a call", returnMs / 1_000, "s", {
+    const healGapMs = await measureRequestGap(lab, OBSERVE_AFTER_HEAL_MS);
+    lab.promise("returned: longest time without a call", healGapMs / 1_000, "s", {
       atMost: 15,
     });
-    await waitUntilWell(front);
+    await waitUntilHealthy(gateway);
 
-    // A new process takes the first broker again, while the other node stays where it is.
-    await front.stop();
-    await front.start();
-    await waitUntilWell(front);
-    network.cut(first, { ports: BETWEEN_BROKERS });
-    const splitMs = await watchCalls(lab);
-    lab.promise("cut off: longest time without a call", splitMs / 1_000, "s", {
-      // A shorter time would mean that the nodes were on the same side.
+    // After a restart, the gateway connects to the first RabbitMQ server again, while the other node stays on another
+    // server.
+    await gateway.stop();
+    await gateway.start();
+    await waitUntilHealthy(gateway);
+    network.cut(firstMachine, { ports: CLUSTER_PORTS });
+    const splitGapMs = await measureRequestGap(lab);
+    lab.promise("cut off: longest time without a call", splitGapMs / 1_000, "s", {
+      // The lower limit checks the setup: a shorter gap would mean that both nodes were on the same side of the
+      // partition.
       atLeast: 5,
       atMost: 50,
     });
     network.heal();
-    await waitUntilWell(front);
+    await waitUntilHealthy(gateway);
     await load.stop();
-    promiseNoExits(lab);
-    return { happened: statusText(lab.rest.answers), healedMs };
+    expectNoExits(lab);
+    return { happened: formatStatusCounts(lab.rest.answers), healedMs };
   },
 });
 
-/** @returns the longest time without a successful request, in milliseconds */
-async function watchCalls(lab: Lab, forMs = CUT_MS): Promise<number> {
-  const since = performance.now();
-  await delay(forMs);
-  const times = lab.rest.answers.flatMap(({ status, at, ms }) =>
-    status === 201 ? at + ms : [],
+/** Waits for `durationMs`, and returns the longest time in that period without a successful request, in milliseconds. */
+async function measureRequestGap(lab: Lab, durationMs = CUT_MS): Promise<number> {
+  const startedAt = performance.now();
+  await delay(durationMs);
+  const times = lab.rest.answers.flatMap(({ status, at: sentAt, ms }) =>
+    status === 201 ? sentAt + ms : [],
   );
-  return longestGap(times, since, since + forMs);
+  return findLongestGap(times, startedAt, startedAt + durationMs);
 }

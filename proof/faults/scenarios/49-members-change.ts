@@ -1,22 +1,25 @@
-/** The steps of mixins/docs/clusters.md, under load: a single broker becomes a cluster, and a member is replaced. */
+/**
+ * Tests the steps of mixins/docs/clusters.md under load. A single RabbitMQ server grows into a cluster of three, and
+ * then one member is replaced.
+ */
 import { join } from "node:path";
 import type { Health } from "#backbone/operations";
 import { runToEnd } from "../../../cli/system/processes.ts";
 import { ROOT } from "../../world/root.ts";
 import { waitFor } from "../../world/waits.ts";
-import { ALL, type Lab } from "../lib/lab.ts";
-import { effectTimes, longestGap } from "../lib/measure.ts";
-import { readAdvisedSettings } from "../partitions/broker.ts";
+import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
+import { findLongestGap, readEffectTimes } from "../lib/measure.ts";
+import { readRecommendedSettings } from "../partitions/broker.ts";
 import {
   partitionScenario,
-  startOn,
+  startNodeOn,
   waitForHealth,
-  waitUntilWell,
+  waitUntilHealthy,
 } from "../partitions/site.ts";
 
-const advises = (words: string) => (health: Health) =>
+const recommends = (text: string) => (health: Health) =>
   health.problems.some(
-    ({ code, remedy }) => code === "too_few_replicas" && remedy.includes(words),
+    ({ code, remedy }) => code === "too_few_replicas" && remedy.includes(text),
   );
 
 export default partitionScenario({
@@ -25,45 +28,51 @@ export default partitionScenario({
   fault:
     "The queues are created on a single RabbitMQ server. Two more servers join, and then the first is lost with its data and replaced.",
   layout: { brokers: 1, settings: "default", mongo: "one" },
-  async run(lab, { machines, brokers: [first, second, third] }) {
-    const node = await startOn(lab, machines[1], ALL, {
-      RABBITMQ_MANAGEMENT_URL: second.urls.managementUrl,
+  async run(lab, { machines, brokers: [firstBroker, secondBroker, thirdBroker] }) {
+    const node = await startNodeOn(lab, machines[1], TEST_NODE_SERVICES, {
+      RABBITMQ_MANAGEMENT_URL: secondBroker.urls.managementUrl,
     });
     const load = lab.load(5, () => lab.rest.write(node.url));
-    const settings = readAdvisedSettings();
+    const settings = readRecommendedSettings();
 
-    // The first broker leads the queues, and without the settings it adds no members.
-    for (const one of [second, third]) await one.start(settings, first);
-    await waitForHealth(node, "the advice to grow", advises("rabbitmq-queues grow"));
+    // The queues don't grow to the new servers automatically, because their leader, the first server, lacks the
+    // recommended settings. So the health report must tell the operator to grow them.
+    for (const broker of [secondBroker, thirdBroker])
+      await broker.start(settings, firstBroker);
+    await waitForHealth(node, "the advice to grow", recommends("rabbitmq-queues grow"));
     const findings = (await runDoctor(lab, node.url)).match(/fewer than 3 members/g);
     lab.promise("findings of doctor that count the members", findings?.length ?? 0, "", {
       atLeast: 1,
     });
-    for (const { name } of [second, third])
-      await second.run("rabbitmq-queues", "grow", name, "all");
-    await waitUntilWell(node);
+    for (const { name } of [secondBroker, thirdBroker])
+      await secondBroker.run("rabbitmq-queues", "grow", name, "all");
+    await waitUntilHealthy(node);
 
     const lostAt = Date.now();
-    await first.kill();
-    await waitForHealth(node, "the missing broker", advises("start the broker"));
+    await firstBroker.kill();
+    await waitForHealth(node, "the missing broker", recommends("start the broker"));
     lab.promise("health named the loss after", (Date.now() - lostAt) / 1_000, "s", {
       atMost: 120,
     });
-    const healedMs = longestGap(await effectTimes(lab, "beta"), lostAt, Date.now());
+    const healedMs = findLongestGap(
+      await readEffectTimes(lab, "beta"),
+      lostAt,
+      Date.now(),
+    );
     lab.promise("longest time without an effect", healedMs / 1_000, "s", { atMost: 30 });
 
-    await second.run("rabbitmqctl", "forget_cluster_node", first.name);
-    await first.start(settings, second);
+    await secondBroker.run("rabbitmqctl", "forget_cluster_node", firstBroker.name);
+    await firstBroker.start(settings, secondBroker);
     const path = `/api/queues/${lab.vhost}?columns=name,online`;
-    const hasThree = async (): Promise<boolean> =>
-      (await second.get<{ name: string; online?: string[] }[]>(path)).every(
+    const allHaveThreeMembers = async (): Promise<boolean> =>
+      (await secondBroker.get<{ name: string; online?: string[] }[]>(path)).every(
         ({ name, online }) => name.startsWith("MOL") || online?.length === 3,
       );
-    await waitFor(hasThree, {
+    await waitFor(allHaveThreeMembers, {
       deadlineMs: 180_000,
       message: "three members of every queue",
     });
-    await waitUntilWell(node);
+    await waitUntilHealthy(node);
     await load.stop();
     return {
       happened:
@@ -73,7 +82,7 @@ export default partitionScenario({
   },
 });
 
-/** @returns what it has printed */
+/** Runs the operators' command `doctor` against the node at `url`, and returns its output. */
 async function runDoctor(lab: Lab, url: string): Promise<string> {
   const { hostname: HOST, port: PORT } = new URL(url);
   const settings = { ...lab.world.env, HOST, PORT, DATA_DIR: join(ROOT, ".data/absent") };

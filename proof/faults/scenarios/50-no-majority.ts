@@ -1,17 +1,24 @@
-/** A primary that still sees an arbiter stays the primary, but can confirm no write. Waiting commits soon take all connections of a node. */
+/**
+ * MongoDB's only secondary is cut off. The primary still sees the arbiter and stays primary, but no write reaches a
+ * majority. Waiting commits soon use all connections of a node, and the health report must still name the cause.
+ */
 import { setTimeout as delay } from "node:timers/promises";
-import { ALL } from "../lib/lab.ts";
-import { healedAfter, noDeadLetters, statusText } from "../lib/measure.ts";
+import { TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
+  assertNoDeadLetters,
+  formatStatusCounts,
+  measureRecovery,
+} from "../lib/measure.ts";
+import {
+  expectNoExits,
   partitionScenario,
-  promiseNoExits,
   readHealth,
-  startOn,
+  startNodeOn,
   waitForHealth,
-  waitUntilWell,
+  waitUntilHealthy,
 } from "../partitions/site.ts";
 
-const LOOKS = 15;
+const HEALTH_CHECK_COUNT = 15;
 
 export default partitionScenario({
   row: 50,
@@ -19,39 +26,41 @@ export default partitionScenario({
   fault:
     "MongoDB has a primary, a secondary and an arbiter. The secondary is cut off for 40 s under load.",
   layout: { brokers: 1, settings: "default", mongo: "two and an arbiter" },
-  async run(lab, { network, machines: [first, second] }) {
-    const node = await startOn(lab, first, ALL);
-    await waitUntilWell(node);
+  async run(lab, { network, machines: [firstMachine, secondMachine] }) {
+    const node = await startNodeOn(lab, firstMachine, TEST_NODE_SERVICES);
+    await waitUntilHealthy(node);
     const load = lab.load(5, () => lab.rest.write(node.url));
     await delay(3_000);
 
-    const since = performance.now();
-    network.cut(second);
+    const cutAt = performance.now();
+    network.cut(secondMachine);
     await waitForHealth(node, "the missing majority", ({ problems }) =>
       problems.some(({ code }) => code === "writes_unconfirmed"),
     );
     lab.promise(
       "health named the cause after",
-      (performance.now() - since) / 1_000,
+      (performance.now() - cutAt) / 1_000,
       "s",
       {
         atMost: 15,
       },
     );
-    let wrong = 0;
-    for (let look = 0; look < LOOKS; look++) {
+    let wrongReportCount = 0;
+    for (let i = 0; i < HEALTH_CHECK_COUNT; i++) {
       await delay(2_000);
-      const { status, http } = await readHealth(node);
-      if (status !== "unavailable" || http !== 200) wrong++;
+      const { status, http: httpStatus } = await readHealth(node);
+      if (status !== "unavailable" || httpStatus !== 200) wrongReportCount++;
     }
-    lab.promise("health checks that hide it, or drop the node", wrong, "", { atMost: 0 });
+    lab.promise("health checks that hide it, or drop the node", wrongReportCount, "", {
+      atMost: 0,
+    });
 
     network.heal();
-    const healedMs = await healedAfter(lab, performance.now());
-    await waitUntilWell(node);
+    const healedMs = await measureRecovery(lab, performance.now());
+    await waitUntilHealthy(node);
     await load.stop();
-    await noDeadLetters(lab);
-    promiseNoExits(lab);
-    return { happened: statusText(lab.rest.answers), healedMs };
+    await assertNoDeadLetters(lab);
+    expectNoExits(lab);
+    return { happened: formatStatusCounts(lab.rest.answers), healedMs };
   },
 });

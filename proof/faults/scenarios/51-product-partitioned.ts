@@ -1,4 +1,7 @@
-/** The whole product, a broker and a mongod on each of three machines. People keep using it while the network splits. */
+/**
+ * Each of three machines runs the whole product, a RabbitMQ server and a MongoDB server. Simulated users keep working
+ * while the network is partitioned in three ways.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { LeaseDoc } from "../../../mixins/relay/lease-rules.ts";
 import type { Machine } from "../../world/machine.ts";
@@ -6,22 +9,24 @@ import { paidAt, webhooksOf } from "../../world/paying.ts";
 import { allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { settle } from "../lib/house.ts";
-import { ALL, type Lab } from "../lib/lab.ts";
-import { noDeadLetters } from "../lib/measure.ts";
-import { BETWEEN_BROKERS } from "../partitions/broker.ts";
-import { type Cut, ROUTER } from "../partitions/network.ts";
+import { createFixture } from "../lib/house.ts";
+import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
+import { assertNoDeadLetters } from "../lib/measure.ts";
+import { CLUSTER_PORTS } from "../partitions/broker.ts";
+import { type CutOptions, ROUTER_ADDRESS } from "../partitions/network.ts";
 import {
   partitionScenario,
   readHealth,
   type Site,
-  startOn,
-  waitUntilWell,
+  startNodeOn,
+  waitUntilHealthy,
 } from "../partitions/site.ts";
 
-const LEAST_MS = 40_000;
-/** A gateway is ready only if the probe services run too. */
-const SERVICES = [...new Set([...allServices, ...ALL])];
+const MIN_PARTITION_MS = 40_000;
+/**
+ * The services of each node. The test services are included, because the gateway reports "ready" only if they run too.
+ */
+const SERVICES = [...new Set([...allServices, ...TEST_NODE_SERVICES])];
 
 export default partitionScenario({
   row: 51,
@@ -33,77 +38,88 @@ export default partitionScenario({
   layout: { brokers: 3, settings: "advised", mongo: "three" },
   async run(lab, site) {
     const { network, machines, mongo } = site;
-    const sandbox = await lab.openSandbox(ROUTER);
+    const sandbox = await lab.openSandbox(ROUTER_ADDRESS);
     const env = paidAt(sandbox);
     const nodes: FaultNode[] = [];
     for (const machine of machines)
-      nodes.push(await startOn(lab, machine, SERVICES, env));
-    // As a load balancer would, it sends people and webhooks to a machine of the majority.
-    let front = nodes[0] as FaultNode;
-    const settled = await settle(new Rest(front.url));
-    const urlOf = (): string => front.url;
-    const people = [
-      lab.addResident(settled, urlOf),
-      lab.addGuest(settled, urlOf),
-      lab.addDealer(settled, urlOf),
+      nodes.push(await startNodeOn(lab, machine, SERVICES, env));
+    // The gateway that gets the users' requests and the webhooks. Like a load balancer, the test moves it to the
+    // majority side of each partition.
+    let gateway = nodes[0] as FaultNode;
+    const fixture = await createFixture(new Rest(gateway.url));
+    const getUrl = (): string => gateway.url;
+    const users = [
+      lab.addResident(fixture, getUrl),
+      lab.addGuest(fixture, getUrl),
+      lab.addDealer(fixture, getUrl),
     ];
 
-    const partitions: [string, () => Promise<Machine | undefined>, Cut][] = [
+    const partitions: [string, () => Promise<Machine | undefined>, CutOptions][] = [
       ["the primary's machine", async () => (await mongo.primary()).machine, {}],
-      ["the relay's machine", () => findRelay(lab, site), { isOneWay: true }],
-      ["a broker", async () => machines[0], { ports: BETWEEN_BROKERS }],
+      ["the relay's machine", () => findRelayMachine(lab, site), { isOneWay: true }],
+      ["a broker", async () => machines[0], { ports: CLUSTER_PORTS }],
     ];
     let healedMs = 0;
-    for (const [name, find, cut] of partitions) {
-      const machine = await waitFor(find, { message: name });
-      front = nodes[machines.findIndex((one) => one !== machine)] as FaultNode;
-      sandbox.webhooks.url = webhooksOf(front);
-      network.cut(machine, cut);
-      const ms = await measureStandstill(lab, front);
-      lab.promise(`without ${name}, tickets got through after`, ms / 1_000, "s", {
+    for (const [name, findMachine, cutOptions] of partitions) {
+      const machine = await waitFor(findMachine, { message: name });
+      gateway = nodes[
+        machines.findIndex((candidate) => candidate !== machine)
+      ] as FaultNode;
+      sandbox.webhooks.url = webhooksOf(gateway);
+      network.cut(machine, cutOptions);
+      const downtimeMs = await measureDowntime(lab, gateway);
+      lab.promise(`without ${name}, tickets got through after`, downtimeMs / 1_000, "s", {
         atMost: 90,
       });
-      healedMs = Math.max(healedMs, ms);
-      await delay(Math.max(0, LEAST_MS - ms));
+      healedMs = Math.max(healedMs, downtimeMs);
+      await delay(Math.max(0, MIN_PARTITION_MS - downtimeMs));
       network.heal();
       await mongo.healthy();
-      for (const node of nodes) await waitUntilWell(node);
+      for (const node of nodes) await waitUntilHealthy(node);
     }
-    await noDeadLetters(lab);
-    return { happened: people.map(({ told }) => told).join("; "), healedMs };
+    await assertNoDeadLetters(lab);
+    return { happened: users.map(({ told: summary }) => summary).join("; "), healedMs };
   },
 });
 
-async function findRelay(lab: Lab, { machines }: Site): Promise<Machine | undefined> {
+async function findRelayMachine(
+  lab: Lab,
+  { machines }: Site,
+): Promise<Machine | undefined> {
   const lease = await lab.database("relay").collection<LeaseDoc>("leases").findOne();
   return machines.find(({ address }) => lease?.holder.includes(address));
 }
 
-/** From now until health is ready, and a ticket of this time has passed outbox, relay, RabbitMQ and a consumer. */
-async function measureStandstill(lab: Lab, front: FaultNode): Promise<number> {
-  const since = Date.now();
-  // A ticket from the first moments may have been on its way before the cut.
-  const late = {
+/** Returns the milliseconds until the gateway is ready and the search service has handled a newly created ticket. */
+async function measureDowntime(lab: Lab, gateway: FaultNode): Promise<number> {
+  const startedAt = Date.now();
+  // Tickets of the first two seconds are ignored, because their events may have got through before the network was cut.
+  const newTicketFilter = {
     eventType: "ticket.created",
-    timestamp: { $gt: new Date(since + 2_000) },
+    timestamp: { $gt: new Date(startedAt + 2_000) },
   };
-  let seen = "nothing";
-  const works = async (): Promise<boolean> => {
-    const rows = await lab.database("tickets").collection("outbox").find(late).toArray();
+  let lastObservation = "nothing";
+  const hasRecovered = async (): Promise<boolean> => {
+    const rows = await lab
+      .database("tickets")
+      .collection("outbox")
+      .find(newTicketFilter)
+      .toArray();
     const eventId = { $in: rows.map((row) => row.eventId) };
     const inbox = lab.database("search").collection("inbox");
-    const handled = await inbox.countDocuments({ eventId });
-    const health = await readHealth(front);
-    seen = `${handled} of ${rows.length} tickets, and ${JSON.stringify(health)}`;
-    return handled > 0 && health.status === "ready";
+    const handledCount = await inbox.countDocuments({ eventId });
+    const health = await readHealth(gateway);
+    lastObservation = `${handledCount} of ${rows.length} tickets, and ${JSON.stringify(health)}`;
+    return handledCount > 0 && health.status === "ready";
   };
-  const note = (error: unknown): void => {
-    seen = String(error);
+  const recordError = (error: unknown): void => {
+    lastObservation = String(error);
   };
-  await waitFor(() => works().catch(note), {
+  await waitFor(() => hasRecovered().catch(recordError), {
     deadlineMs: 180_000,
     everyMs: 1_000,
-    message: () => `a new ticket in the search, and a ready gateway; seen: ${seen}`,
+    message: () =>
+      `a new ticket in the search, and a ready gateway; seen: ${lastObservation}`,
   });
-  return Date.now() - since;
+  return Date.now() - startedAt;
 }

@@ -1,12 +1,15 @@
-/** An operator pauses a consumer under load. The pause outlasts a killed node and a killed broker, and costs no event. */
+/**
+ * An operator pauses a consumer under load. The pause must survive a killed node and a killed RabbitMQ, and no event
+ * may be lost.
+ */
 import { actAs } from "../../../mixins/contracts/schema/checked-action.ts";
 import { waitFor } from "../../world/waits.ts";
-import { type Lab, RELAY_WITHOUT_CHECK } from "../lib/lab.ts";
-import { noDeadLetters } from "../lib/measure.ts";
+import { type Lab, RELAY_WITHOUT_SWEEPS } from "../lib/lab.ts";
+import { assertNoDeadLetters } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 import { EFFECTS } from "../probe/documents.ts";
 
-const PER_SECOND = 25;
+const WRITES_PER_SECOND = 25;
 
 export default scenario({
   row: 52,
@@ -15,57 +18,66 @@ export default scenario({
     "An operator pauses a consumer under load. One of its nodes and RabbitMQ are killed and started again, and then the consumer is resumed.",
   deadlineMs: 240_000,
   async run(lab) {
-    const front = await lab.start("front", { services: ["gateway", "probe"] });
-    await lab.start("relay", RELAY_WITHOUT_CHECK);
+    const gateway = await lab.start("front", { services: ["gateway", "probe"] });
+    await lab.start("relay", RELAY_WITHOUT_SWEEPS);
     await lab.start("steady", { services: ["alpha", "beta"] });
     const victim = await lab.start("victim", { services: ["alpha", "beta"] });
     const countEffects = (service: string): Promise<number> =>
       lab.database(service).collection(EFFECTS).countDocuments();
-    /** beta gets the same events, and is not paused. */
-    const letEventsPass = async (): Promise<void> => {
-      const wanted = (await countEffects("beta")) + 4 * PER_SECOND;
-      await waitFor(async () => (await countEffects("beta")) > wanted, {
+    /**
+     * Waits until the consumer `beta` has handled 100 more events. It gets the same events as `alpha`, but is never
+     * paused.
+     */
+    const waitForMoreEvents = async (): Promise<void> => {
+      const targetCount = (await countEffects("beta")) + 4 * WRITES_PER_SECOND;
+      await waitFor(async () => (await countEffects("beta")) > targetCount, {
         deadlineMs: 60_000,
         message: "more effects of beta",
       });
     };
-    const load = lab.load(PER_SECOND, () => lab.rest.write(front.url));
-    await letEventsPass();
+    const load = lab.load(WRITES_PER_SECOND, () => lab.rest.write(gateway.url));
+    await waitForMoreEvents();
 
-    const { warning } = await operate(lab, "pause");
+    const { warning } = await callRelayAction(lab, "pause");
     if (warning) throw new Error(warning);
-    await letEventsPass();
-    const before = await countEffects("alpha");
+    await waitForMoreEvents();
+    const countAtPause = await countEffects("alpha");
     await victim.kill();
     await victim.start("");
-    await letEventsPass();
+    await waitForMoreEvents();
     await lab.servers.rabbit.kill();
     await lab.servers.rabbit.start();
-    await letEventsPass();
-    const slipped = (await countEffects("alpha")) - before;
-    lab.promise("handled during the pause", slipped, "events", { atMost: 0 });
+    await waitForMoreEvents();
+    const handledWhilePaused = (await countEffects("alpha")) - countAtPause;
+    lab.promise("handled during the pause", handledWhilePaused, "events", { atMost: 0 });
 
-    const waiting = lab.rest.answers.length - before;
-    await operate(lab, "resume");
+    const waitingCount = lab.rest.answers.length - countAtPause;
+    await callRelayAction(lab, "resume");
     const resumedAt = performance.now();
-    await letEventsPass();
+    await waitForMoreEvents();
     await load.stop();
     await lab.mustBeQuiet(90_000);
     const healedMs = performance.now() - resumedAt;
-    await noDeadLetters(lab);
+    await assertNoDeadLetters(lab);
     return {
-      happened: `${waiting} events waited in the pause; none became a dead letter`,
+      happened: `${waitingCount} events waited in the pause; none became a dead letter`,
       healedMs,
     };
   },
 });
 
-/** From a shell of its own, which has ended before the broker is killed. */
-async function operate(lab: Lab, step: string): Promise<{ warning?: string | null }> {
+/**
+ * Pauses or resumes the consumer `alpha`. Each call uses a new connection and closes it, so none is open when RabbitMQ
+ * is killed.
+ */
+async function callRelayAction(
+  lab: Lab,
+  action: string,
+): Promise<{ warning?: string | null }> {
   const shell = await lab.operator();
   await shell.waitForServices("relay", 30_000);
   const params = { service: "alpha", reason: "A fault run" };
   return shell
-    .call<object, object>(`relay.${step}`, params, { meta: actAs("operator:faults") })
+    .call<object, object>(`relay.${action}`, params, { meta: actAs("operator:faults") })
     .finally(() => shell.stop());
 }

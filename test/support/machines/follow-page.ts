@@ -7,7 +7,7 @@ import { MongoClient } from "mongodb";
 import { BIN_DIR, ROOT } from "../../../cli/installation/folders.ts";
 import { fetchReadiness } from "../../../cli/supervisor/readiness.ts";
 import { say, seconds } from "../../../cli/terminal/say.ts";
-import { Network, ROUTER } from "../../../proof/faults/partitions/network.ts";
+import { Network, ROUTER_ADDRESS } from "../../../proof/faults/partitions/network.ts";
 import { Rest } from "../../../proof/world/product.ts";
 import { Host, mountEtc } from "./host.ts";
 import { preparePackages } from "./packages.ts";
@@ -32,7 +32,7 @@ function takeBlock(words: string, tarball = "present.tgz"): string {
   unused.delete(block);
   return block
     .replace("/tmp/residents-<version>.tgz", join(folder, tarball))
-    .replace("<load-balancer-address>", ROUTER)
+    .replace("<load-balancer-address>", ROUTER_ADDRESS)
     .replace(/<(mongo-key|erlang-cookie)>/, (_, name) =>
       Buffer.from(name).toString("hex"),
     )
@@ -52,7 +52,7 @@ const { machines } = await Network.create(3);
 execFileSync("ip", ["address", "add", OBSERVER, "dev", "lo"]);
 // Otherwise each host would see the load balancer under another address.
 for (const { address } of machines)
-  execFileSync("ip", ["route", "add", address, "via", address, "src", ROUTER]);
+  execFileSync("ip", ["route", "add", address, "via", address, "src", ROUTER_ADDRESS]);
 const packages = await preparePackages(join(folder, "bin"));
 const site = { folder, env: JSON.parse(environment) };
 const hosts = machines.map((machine, at) => new Host(`host${at + 1}`, machine, site));
@@ -62,7 +62,7 @@ const admitObserver = (host: Host) =>
   host.run(`nft insert rule inet residents input ip saddr ${OBSERVER} accept`);
 const names = [
   "127.0.0.1 localhost",
-  `${ROUTER} ${SITE}`,
+  `${ROUTER_ADDRESS} ${SITE}`,
   ...hosts.map(({ name }, at) => `${machines[at].address} ${name}`),
   "",
 ].join("\n");

@@ -5,7 +5,7 @@ import { BIN_DIR } from "../../../cli/installation/folders.ts";
 import { findMongod } from "../../../cli/servers/mongod-binary.ts";
 import { findRabbit } from "../../../cli/servers/rabbitmq-binary.ts";
 import { which } from "../../../cli/system/processes.ts";
-import { FEW_THREADS } from "../../../proof/faults/partitions/broker.ts";
+import { FEW_THREADS_FLAGS } from "../../../proof/faults/partitions/broker.ts";
 import { ensureTool } from "../../../scripts/testing/tools.ts";
 
 const writeUnit = (name: string, ...lines: string[]): string =>
@@ -24,8 +24,8 @@ export async function preparePackages(bin: string) {
     RABBITMQ_ENABLED_PLUGINS_FILE: "/etc/rabbitmq/enabled_plugins",
     RABBITMQ_MNESIA_BASE: "/var/lib/rabbitmq/mnesia",
     RABBITMQ_LOG_BASE: "/var/log/rabbitmq",
-    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: FEW_THREADS,
-    RABBITMQ_CTL_ERL_ARGS: FEW_THREADS,
+    RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: FEW_THREADS_FLAGS,
+    RABBITMQ_CTL_ERL_ARGS: FEW_THREADS_FLAGS,
   }).map(([name, value]) => `${name}='${value}'`);
   // The server has another name, or Residents would find it in PATH and take it for its private broker.
   for (const name of ["rabbitmq-server", "rabbitmqctl", "rabbitmq-plugins"])
