@@ -68,7 +68,7 @@ const TriageViewSchema = Type.Object({
   danger: Type.Optional(
     described(
       DangerSchema,
-      "A danger that only the language model or the provider has found.",
+      "The kind of danger that the language model or the AI provider has found in the ticket. It is absent if the built-in rules have found a danger themselves, or if there is none.",
     ),
   ),
 });
@@ -136,7 +136,7 @@ export const ai = defineContract({
         advisory: Type.Optional(
           Type.Boolean({
             description:
-              "Only the language model has flagged the text: a person should look, but nothing is hidden.",
+              "True if only the language model has flagged the text. A moderator should then review the text, but it must not be hidden automatically.",
           }),
         ),
       },
@@ -144,7 +144,10 @@ export const ai = defineContract({
     "ai.danger_found": event({
       ticketId: Id,
       danger: DangerSchema,
-      writtenAt: described(Time, "When the text was written that reports it."),
+      writtenAt: described(
+        Time,
+        "The time at which the text that reports the danger was written.",
+      ),
       ...providerFields,
     }),
     "ai.summary_ready": event({
@@ -204,7 +207,7 @@ export const ai = defineContract({
         found: Type.Boolean(),
         answer: Type.String({
           description:
-            "Plain text. If no source was found, it says so and suggests whom to ask.",
+            "The answer as plain text. If no answer was found, the text says so and suggests whom to ask.",
         }),
         sources: Type.Array(SourceSchema),
         suggestion: Type.Optional(
@@ -213,7 +216,7 @@ export const ai = defineContract({
             {
               deprecated: true,
               description:
-                "Never present. If no answer was found, show what `GET /search` finds for the question.",
+                "This field is never present. If no answer was found, show the results of `GET /search` for the question.",
             },
           ),
         ),
@@ -228,16 +231,20 @@ export const ai = defineContract({
       params: { text: text(5_000) },
       result: Type.Object({
         category: Type.String({
-          description: "A category as in `GET /listings`.",
+          description:
+            "The suggested service category, one of those that `GET /listings` uses.",
         }),
         confidence: Score,
-        sure: Type.Boolean({ description: "false: the category is only a guess." }),
+        sure: Type.Boolean({
+          description:
+            "False if the confidence is below 0.6, so that the category is only a guess.",
+        }),
         because: Type.Array(Type.String(), {
           description: "Words in the text that led to the result.",
         }),
         questions: Type.Array(Type.String(), {
           description:
-            "Questions that providers are likely to ask, in the language of the text: English, German or Ukrainian.",
+            "Questions that a tradesperson is likely to ask about this request. They are in the language of the text: English, German or Ukrainian.",
         }),
         ...providerFields,
       }),
