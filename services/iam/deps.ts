@@ -25,7 +25,7 @@ export interface IamDeps {
   ttlSeconds: number;
   /** If true, the roles of managers, observers and administrators take effect only if the account has a second factor. */
   managersNeedSecondFactor: boolean;
-  party: RelyingParty;
+  relyingParty: RelyingParty;
   /** The name under which this installation appears in authenticator apps. */
   issuer: string;
 }
@@ -73,7 +73,7 @@ export function createDeps(broker: ServiceBroker): IamDeps {
     },
     ttlSeconds: backbone.env.JWT_TTL_SECONDS,
     managersNeedSecondFactor: backbone.env.SECOND_FACTOR_FOR === "managers",
-    party: buildRelyingParty(backbone.env),
+    relyingParty: buildRelyingParty(backbone.env),
     issuer: backbone.env.JWT_ISSUER,
   };
 }

@@ -90,7 +90,7 @@ export class Keyring {
     return keyring;
   }
 
-  get signing(): SigningKey {
+  get signingKey(): SigningKey {
     return this.#keys.at(-1) as SigningKey;
   }
 
@@ -108,7 +108,7 @@ export class Keyring {
    * Returns the public key with this id. An unknown id causes a reload, because another node may have created the key.
    * @returns undefined if the key is unknown, too old or revoked
    */
-  async verifying(kid: string, now: Date): Promise<KeyObject | undefined> {
+  async findPublicKey(kid: string, now: Date): Promise<KeyObject | undefined> {
     const find = () =>
       filterValidKeys(this.#keys, now).find((key) => key.kid === kid)?.publicKey;
     const publicKey = find();
@@ -122,7 +122,7 @@ export class Keyring {
    * Derives the next refresh token from the current one with an HMAC. A retried refresh therefore gets the same token
    * again, although only hashes of tokens are stored.
    */
-  successor(refreshToken: string): string {
+  deriveNextRefreshToken(refreshToken: string): string {
     const sessionPart = refreshToken.slice(0, refreshToken.indexOf("."));
     return `${sessionPart}.${createHmac("sha256", this.#refreshSecret).update(refreshToken).digest("base64url")}`;
   }

@@ -23,7 +23,7 @@ export async function openSession(
     sessionVersion: user.sessionVersion,
   };
   const [accessToken] = await Promise.all([
-    tokens.access(claims, now),
+    tokens.signAccess(claims, now),
     sessions(store.db).insertOne(session),
   ]);
   return {

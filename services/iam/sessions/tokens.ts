@@ -42,7 +42,7 @@ export class Tokens {
    * Signs an access token. It contains only the user and the session. Roles are loaded for each request, so that a
    * change applies at once.
    */
-  access(
+  signAccess(
     { userId, sessionId, sessionVersion }: AccessClaims,
     now: Date,
   ): Promise<string> {
@@ -77,7 +77,7 @@ export class Tokens {
    * @param registrationId ties the token to one registration, so that it can't activate a password from a later
    * registration
    */
-  verification(
+  signVerification(
     userId: string,
     email: string,
     registrationId: string,
@@ -99,7 +99,7 @@ export class Tokens {
   async readVerification(
     token: string,
     now: Date,
-  ): Promise<{ userId: string; email: string; registration: string }> {
+  ): Promise<{ userId: string; email: string; registrationId: string }> {
     const {
       sub,
       email,
@@ -113,7 +113,7 @@ export class Tokens {
     );
     if (typeof sub !== "string" || typeof email !== "string" || typeof reg !== "string")
       throw new VerificationTokenError();
-    return { userId: sub, email, registration: reg };
+    return { userId: sub, email, registrationId: reg };
   }
 
   /**
@@ -121,7 +121,7 @@ export class Tokens {
    * @param passwordFingerprint a digest of the current password hash; it changes with the password, so the token works
    * only once
    */
-  reset(userId: string, passwordFingerprint: string, now: Date): Promise<string> {
+  signReset(userId: string, passwordFingerprint: string, now: Date): Promise<string> {
     return this.#sign({ pw: passwordFingerprint }, RESET_TYPE, userId, RESET_TTL_S, now);
   }
 
@@ -132,7 +132,7 @@ export class Tokens {
   async readReset(
     token: string,
     now: Date,
-  ): Promise<{ userId: string; password: string }> {
+  ): Promise<{ userId: string; passwordFingerprint: string }> {
     const { sub, pw } = await this.#verify(
       token,
       RESET_TYPE,
@@ -141,7 +141,7 @@ export class Tokens {
       ResetTokenError,
     );
     if (typeof sub !== "string" || typeof pw !== "string") throw new ResetTokenError();
-    return { userId: sub, password: pw };
+    return { userId: sub, passwordFingerprint: pw };
   }
 
   #sign(
@@ -153,13 +153,13 @@ export class Tokens {
   ): Promise<string> {
     const issuedAt = Math.floor(now.getTime() / 1000);
     return new SignJWT(claims)
-      .setProtectedHeader({ alg: ALGORITHM, typ, kid: this.#keys.signing.kid })
+      .setProtectedHeader({ alg: ALGORITHM, typ, kid: this.#keys.signingKey.kid })
       .setSubject(subject)
       .setIssuer(this.#settings.JWT_ISSUER)
       .setAudience(this.#settings.JWT_AUDIENCE)
       .setIssuedAt(issuedAt)
       .setExpirationTime(issuedAt + ttlSeconds)
-      .sign(this.#keys.signing.privateKey);
+      .sign(this.#keys.signingKey.privateKey);
   }
 
   async #verify(
@@ -172,7 +172,7 @@ export class Tokens {
     try {
       const resolveKey = async ({ kid }: { kid?: string }) => {
         const publicKey =
-          kid === undefined ? undefined : await this.#keys.verifying(kid, now);
+          kid === undefined ? undefined : await this.#keys.findPublicKey(kid, now);
         if (!publicKey) throw new InvalidError();
         return publicKey;
       };

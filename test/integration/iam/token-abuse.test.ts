@@ -204,14 +204,14 @@ describe("the keys", () => {
       },
     } as unknown as Db;
     const keyring = await Keyring.load(slowly, "");
-    const leaked = keyring.signing.kid;
+    const leaked = keyring.signingKey.kid;
     isSlow = true;
     const late = keyring.reload();
     await waitFor(() => held.length === 1, { message: "the reading that is late" });
     await keyring.rotate(new Date(), true);
     held[0]?.resolve();
     await late;
-    expect(keyring.signing.kid).not.toBe(leaked);
-    expect(await keyring.verifying(leaked, new Date())).toBeUndefined();
+    expect(keyring.signingKey.kid).not.toBe(leaked);
+    expect(await keyring.findPublicKey(leaked, new Date())).toBeUndefined();
   });
 });

@@ -14,7 +14,7 @@ export const verificationToken = implement(
     const { tokens } = await secrets();
     return {
       alreadyVerified: user.emailVerifiedAt !== null,
-      token: await tokens.verification(
+      token: await tokens.signVerification(
         user._id,
         user.email,
         user.registrationId ?? "",
@@ -30,11 +30,10 @@ export const verifyEmail = implement(
   "iam.verifyEmail",
   async ({ deps: { secrets }, params, store, now }) => {
     const { tokens } = await secrets();
-    const {
-      userId,
-      email,
-      registration: registrationId,
-    } = await tokens.readVerification(params.token, now);
+    const { userId, email, registrationId } = await tokens.readVerification(
+      params.token,
+      now,
+    );
     return store.inTransaction(async (tx) => {
       const user = await changeUser(tx, userId, (storedUser) => {
         if (storedUser.email !== email) throw new VerificationTokenError();

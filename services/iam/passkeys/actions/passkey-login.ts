@@ -9,7 +9,7 @@ export const passkeyLoginOptions = implement(
   async ({ deps, store, now }) => {
     const { generateAuthenticationOptions } = await loadWebauthn();
     const options = await generateAuthenticationOptions({
-      rpID: deps.party.id,
+      rpID: deps.relyingParty.id,
       userVerification: "required",
     });
     await saveChallenge(store.db, options.challenge, null, now);
@@ -34,8 +34,8 @@ export const passkeyLogin = implement("iam.passkeyLogin", async (context) => {
       response: { ...response, ...(userHandle && { userHandle }) },
     },
     expectedChallenge: consumeChallenge(store.db, null, now),
-    expectedOrigin: deps.party.origins,
-    expectedRPID: deps.party.id,
+    expectedOrigin: deps.relyingParty.origins,
+    expectedRPID: deps.relyingParty.id,
     credential: {
       id,
       counter,

@@ -28,7 +28,7 @@ export const passkeyOptions = implement("iam.passkeyOptions", async (context) =>
   const { generateRegistrationOptions } = await loadWebauthn();
   const options = await generateRegistrationOptions({
     rpName: context.deps.issuer,
-    rpID: context.deps.party.id,
+    rpID: context.deps.relyingParty.id,
     userName: email,
     userDisplayName: displayName,
     userID: new TextEncoder().encode(userId),
@@ -50,8 +50,8 @@ export const createPasskey = implement(
     const verification = await verifyRegistrationResponse({
       response: params.credential,
       expectedChallenge: consumeChallenge(store.db, userId, now),
-      expectedOrigin: deps.party.origins,
-      expectedRPID: deps.party.id,
+      expectedOrigin: deps.relyingParty.origins,
+      expectedRPID: deps.relyingParty.id,
     }).catch(() => undefined);
     if (!verification?.verified) throw new PasskeyInvalidError();
     const {

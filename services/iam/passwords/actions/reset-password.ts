@@ -10,10 +10,7 @@ export const resetPassword = implement(
   "iam.resetPassword",
   async ({ deps: { secrets, sessionChanged }, params, store, now }) => {
     const { tokens } = await secrets();
-    const { userId, password: passwordFingerprint } = await tokens.readReset(
-      params.token,
-      now,
-    );
+    const { userId, passwordFingerprint } = await tokens.readReset(params.token, now);
     const account = await findUser(store.db, userId);
     if (!account || computeFingerprint(account.passwordHash) !== passwordFingerprint)
       throw new ResetTokenError();

@@ -11,7 +11,7 @@ export const resetToken = implement(
     if (!user) throw new NotFoundError("The user");
     const { tokens } = await secrets();
     return {
-      token: await tokens.reset(user._id, computeFingerprint(user.passwordHash), now),
+      token: await tokens.signReset(user._id, computeFingerprint(user.passwordHash), now),
       expiresAt: later(now, RESET_TTL_S * 1000).toISOString(),
     };
   },

@@ -9,7 +9,7 @@ export const refresh = implement(
   "iam.refresh",
   async ({ deps: { secrets, sessionChanged, ttlSeconds }, params, store, now }) => {
     const { tokens, keys } = await secrets();
-    const nextToken = keys.successor(params.refreshToken);
+    const nextToken = keys.deriveNextRefreshToken(params.refreshToken);
     const { verdict, session } = await rotateRefreshToken(
       store,
       params.refreshToken,
@@ -31,7 +31,7 @@ export const refresh = implement(
       sessionVersion: user.sessionVersion,
     };
     return {
-      accessToken: await tokens.access(claims, now),
+      accessToken: await tokens.signAccess(claims, now),
       tokenType: "Bearer" as const,
       expiresIn: ttlSeconds,
       refreshToken: nextToken,
