@@ -13,7 +13,7 @@ import { onResident } from "./handlers/on-resident.ts";
 import { ensureIndexes } from "./indexes.ts";
 import { deleteOrphanedInvitations } from "./invitations/staff-invitations.ts";
 import { resetJob } from "./passwords/reset.ts";
-import { lowercaseRoleBuildingIds } from "./roles/lower-role-ids.ts";
+import { lowercaseRoleBuildingIds } from "./roles/lowercase-building-ids.ts";
 
 export default domain(iam, {
   indexes: ensureIndexes,

@@ -8,7 +8,11 @@ import {
 import { hashPassword } from "../../passwords/hash.ts";
 import { checkPassword } from "../../passwords/strength.ts";
 import { findUserByEmail } from "../../repository.ts";
-import { acceptStaffInvitation, acceptUnitInvitation, findInvitation } from "../kinds.ts";
+import {
+  acceptStaffInvitation,
+  acceptUnitInvitation,
+  findInvitation,
+} from "../find-and-accept.ts";
 import { buildInvitationToken, readInvitationToken } from "../token.ts";
 
 type Context =
