@@ -34,7 +34,7 @@ run(async () => {
     lab = await Lab.open(servers, {
       domain: "product",
       sharedDatabase: [],
-      own: undefined,
+      ownServers: undefined,
       patience: 1,
     });
     chaos = new Chaos(lab, { ...options, onStep: say });

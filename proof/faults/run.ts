@@ -68,9 +68,9 @@ run(async () => {
   const scenarios = values.short ? selection.filter(({ short }) => short) : selection;
   if (values.list) return console.log(formatScenarioList(scenarios));
   const results = await runScenarios(scenarios, {
-    reported: runInfo,
+    runInfo,
     keep: values.keep,
-    conditionsOf: ({ short }) => ({
+    getConditions: ({ short }) => ({
       isAlone: values.alone || (values.short && short === "alone"),
       isShared: values.short,
     }),
@@ -129,13 +129,13 @@ const formatScenarioList = (scenarios: readonly Scenario[]): string =>
 async function runScenarios(
   scenarios: readonly Scenario[],
   {
-    reported: runInfo,
+    runInfo,
     keep,
-    conditionsOf: getConditions,
+    getConditions,
   }: {
-    reported: RunInfo | undefined;
+    runInfo: RunInfo | undefined;
     keep: boolean;
-    conditionsOf: (scenario: Scenario) => RunConditions;
+    getConditions: (scenario: Scenario) => RunConditions;
   },
 ): Promise<Result[]> {
   const results: Result[] = [];

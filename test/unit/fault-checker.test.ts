@@ -52,8 +52,8 @@ function healthy(): Snapshot & { alpha: ConsumerFacts } {
     patterns: ["probe.*"],
     inbox: done.map((eventId) => ({ key: `alpha/${eventId}`, eventId, handled: true })),
     effects: done.map((eventId) => ({ eventId, part: "", buildingId: "b1" })),
-    leaves: () => true,
-    letters: [],
+    hasEffect: () => true,
+    deadLetters: [],
     attempts: [],
   };
   return {
@@ -213,7 +213,7 @@ describe("the checker", () => {
       rows.push(row("e3"));
       (writes as object[]).push(accepted(3, "e3"));
       (wire as Map<string, number>).set("e3", 1);
-      alpha.letters.push(letter("e3"));
+      alpha.deadLetters.push(letter("e3"));
       alpha.effects.push({ eventId: "e3", part: "", buildingId: "b1" });
     };
     expect(found(beside)).toEqual(["I6 broken alpha e3"]);
@@ -231,7 +231,7 @@ describe("the checker", () => {
         rows.push(row("e3"));
         (writes as object[]).push(accepted(3, "e3"));
         (wire as Map<string, number>).set("e3", 1);
-        alpha.letters.push(...letters);
+        alpha.deadLetters.push(...letters);
       });
     expect(dead(letter("e3"))).toEqual([]);
     expect(dead(letter("e3", { version: 3, auditEntries: 2 }))).toEqual([

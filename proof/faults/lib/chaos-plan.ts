@@ -12,7 +12,7 @@ export type ChaosKind = (typeof FAULT_WEIGHTS)[number][0];
 
 export interface ChaosStep {
   /** The time of the fault, in milliseconds since the start of the run. */
-  at: number;
+  atMs: number;
   kind: ChaosKind;
   /** A number from 0 to 1 that selects the node to hit. For example, 0.5 selects the middle one of the running nodes. */
   victim: number;
@@ -41,7 +41,7 @@ export function planFaults(seed: number, lengthMs: number, everyMs: number): Cha
     const kind = pickKind(random());
     const isLastMinute = atMs > lengthMs - 60_000 && lengthMs > 120_000;
     steps.push({
-      at: Math.round(atMs),
+      atMs: Math.round(atMs),
       kind: isLastMinute && kind === "kill RabbitMQ" ? "kill a node" : kind,
       victim: random(),
     });

@@ -66,20 +66,20 @@ export class Chaos {
     const residents = Array.from({ length: RESIDENT_COUNT }, () =>
       this.#lab.addResident(fixture, getUrl),
     );
-    const booker = this.#lab.addGuest(fixture, getUrl);
-    const customer = this.#lab.addDealer(fixture, getUrl);
+    const booker = this.#lab.addCourtBooker(fixture, getUrl);
+    const customer = this.#lab.addQuoteCustomer(fixture, getUrl);
     const treasurer = this.#lab.addTreasurer(fixture, planId, getUrl);
     const loads = [
       ...residents,
       booker,
       customer,
       treasurer,
-      this.#lab.load(perSecond, () => this.#lab.rest.write(getUrl())),
-      this.#lab.load(perSecond, () => this.#lab.events.write()),
+      this.#lab.startLoad(perSecond, () => this.#lab.rest.write(getUrl())),
+      this.#lab.startLoad(perSecond, () => this.#lab.events.write()),
     ];
     const startedAt = performance.now();
     for (const step of planFaults(seed, minutes * 60_000, everyMs)) {
-      await delayUntil(startedAt + step.at);
+      await delayUntil(startedAt + step.atMs);
       await this.#injectFault(step).catch((error: unknown) =>
         this.#options.onStep(`${step.kind}: ${String(error)}`),
       );
@@ -91,13 +91,15 @@ export class Chaos {
     const { onStep } = this.#options;
     // Reading the pending work fails while a server is still down, and the error is then logged instead.
     const reportProgress = (): Promise<void> =>
-      this.#lab.moving().then(onStep, (error: unknown) => onStep(String(error)));
+      this.#lab
+        .describePendingWork()
+        .then(onStep, (error: unknown) => onStep(String(error)));
     const progressTimer = setInterval(reportProgress, PROGRESS_INTERVAL_MS);
-    await this.#lab.quiet(QUIET_TIMEOUT_MS);
+    await this.#lab.waitForQuiet(QUIET_TIMEOUT_MS);
     clearInterval(progressTimer);
     const healedMs = performance.now() - stoppedAt;
     const verdict = await this.#lab.check();
-    const { byStatus, answers: responses } = this.#lab.rest;
+    const { byStatus, responses } = this.#lab.rest;
     const unexpectedErrors = this.#nodes.flatMap(({ log }) => findUnexpectedErrors(log));
     const durations = responses
       .filter(({ status }) => status === 201)
@@ -109,7 +111,7 @@ export class Chaos {
       faults: Object.fromEntries(Object.entries(this.#faultCounts)),
       kills: this.#kills,
       tickets: [...residents, booker, customer, treasurer]
-        .map(({ told: summary }) => summary)
+        .map(({ summary }) => summary)
         .join("; "),
       accepted: verdict.accepted,
       events: verdict.events,

@@ -52,8 +52,8 @@ export interface ConsumerFacts {
   /** What the consumer's handlers have stored for the event types for which `hasEffect` is true. */
   effects: EffectFacts[];
   /** Returns whether handling an event of this type must add an entry to `effects`. */
-  leaves: (eventType: string) => boolean;
-  letters: DeadLetterFacts[];
+  hasEffect: (eventType: string) => boolean;
+  deadLetters: DeadLetterFacts[];
   /** The number of failed attempts for each event and retry cycle (`episode`). */
   attempts: { eventId: string; episode: number; count: number }[];
 }
@@ -278,7 +278,7 @@ export function selectConsumerRows(
 
 /** Checks that a consumer has either handled each of its events exactly once, or has one dead letter for it. */
 function checkConsumer(consumer: ConsumerFacts, { rows, queues }: Snapshot): Finding[] {
-  const { name, inbox, letters: deadLetters } = consumer;
+  const { name, inbox, deadLetters } = consumer;
   const expectedRows = selectConsumerRows(consumer, rows).filter(
     ({ published }) => published,
   );
@@ -336,7 +336,7 @@ const buildInboxKey = (consumer: string, eventId: string): string =>
   `${consumer}/${eventId}`;
 
 function checkEffects(
-  { name, effects, leaves: hasEffect }: ConsumerFacts,
+  { name, effects, hasEffect }: ConsumerFacts,
   rowsByEventId: ReadonlyMap<string, RowFacts>,
   inboxByEventId: ReadonlyMap<string, { handled: boolean }>,
 ): Finding[] {
@@ -387,7 +387,7 @@ const findMisplacedEffects = (effects: Effects, row: RowFacts | undefined): stri
   );
 
 function checkDeadLetters(
-  { name, letters: deadLetters, attempts }: ConsumerFacts,
+  { name, deadLetters, attempts }: ConsumerFacts,
   rowsByEventId: ReadonlyMap<string, RowFacts>,
   inboxByEventId: ReadonlyMap<string, unknown>,
 ): Finding[] {

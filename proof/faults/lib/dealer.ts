@@ -17,15 +17,15 @@ export class QuoteCustomer extends SimulatedUser {
   constructor(fixture: BuildingFixture, getUrl: () => string) {
     super(fixture, getUrl);
     this.#fixture = fixture;
-    this.live(() => this.#orderJob(this.#startedCount++));
+    this.repeatAction(() => this.#orderJob(this.#startedCount++));
   }
 
-  get told(): string {
+  get summary(): string {
     return `${this.#completedCount} of ${this.#startedCount} jobs done, ${this.#cancelledCount} called off`;
   }
 
   async #orderJob(n: number): Promise<void> {
-    const { listing, pat: tradesperson } = this.#fixture;
+    const { listing, tradesperson } = this.#fixture;
     const keyHeader = (verb: string) => ({
       "idempotency-key": `${verb}-${listing.id}-${n}`,
     });
@@ -33,7 +33,7 @@ export class QuoteCustomer extends SimulatedUser {
       listingId: listing.id,
       description: `Windows, the ${n}th time.`,
     };
-    const quote = await this.insist((rest) =>
+    const quote = await this.sendWithRetries((rest) =>
       rest.post("/quotes", quoteRequest, keyHeader("ask")),
     );
     if (quote?.status !== 201) return;
@@ -42,15 +42,15 @@ export class QuoteCustomer extends SimulatedUser {
       new Date((this.#firstHour + hour) * HOUR_MS).toISOString(),
     );
     const offer = { lines: [{ text: "Six windows", amount: 8_000 }], from, to };
-    await this.insist(
+    await this.sendWithRetries(
       (rest) => rest.post(`${path}/offers`, offer, keyHeader("offer")),
       tradesperson,
     );
-    const accepted = await this.insist((rest) =>
+    const accepted = await this.sendWithRetries((rest) =>
       rest.post(`${path}/accept`, { offerVersion: 1 }, keyHeader("accept")),
     );
     if (accepted?.status !== 200) return;
-    const payUrl = await this.payPageOf(quote.body.id);
+    const payUrl = await this.fetchPayUrl(quote.body.id);
     if (payUrl === undefined) return;
     await fetch(payUrl, {
       method: "POST",
@@ -60,15 +60,15 @@ export class QuoteCustomer extends SimulatedUser {
   }
 
   async #finishJob(jobId: string, n: number): Promise<void> {
-    const jobResponse = await this.insist(async (rest) => {
+    const jobResponse = await this.sendWithRetries(async (rest) => {
       const response = await rest.get(`/jobs/${jobId}`);
       return response.body?.status === "payment_pending"
         ? { ...response, status: 503 }
         : response;
     });
     if (jobResponse?.body.status !== "booked") return;
-    const changeStatus = (to: string, person = this.#fixture.olga) =>
-      this.insist(
+    const changeStatus = (to: string, person = this.#fixture.resident) =>
+      this.sendWithRetries(
         (rest) =>
           rest.post(
             `/jobs/${jobId}/transitions`,
@@ -81,7 +81,7 @@ export class QuoteCustomer extends SimulatedUser {
       if ((await changeStatus("cancelled"))?.status === 200) this.#cancelledCount++;
       return;
     }
-    await changeStatus("delivered", this.#fixture.pat);
+    await changeStatus("delivered", this.#fixture.tradesperson);
     if ((await changeStatus("completed"))?.status === 200) this.#completedCount++;
   }
 }

@@ -10,7 +10,7 @@ import type { EffectFacts, RowFacts } from "./checker.ts";
 export interface Effects {
   effects: EffectFacts[];
   /** Returns whether handling an event of this type must add an entry to `effects`. */
-  leaves: (eventType: string) => boolean;
+  hasEffect: (eventType: string) => boolean;
 }
 
 const createEffect = (
@@ -33,21 +33,21 @@ const createProbeReader =
     const docs = await db.collection<EffectDoc>(EFFECTS).find({ consumer }).toArray();
     return {
       effects: docs.map(({ eventId }) => createEffect(eventId)),
-      leaves: (eventType) => eventType === PROBE_EVENT || eventType === ECHO_EVENT,
+      hasEffect: (eventType) => eventType === PROBE_EVENT || eventType === ECHO_EVENT,
     };
   };
 
 const readers: Readonly<Record<string, EffectReader>> = {
   /** The test consumer `alpha` stores a document and publishes an echo event for each event. Both count as effects. */
   alpha: async (db, rows) => {
-    const { effects, leaves: hasEffect } = await createProbeReader("alpha")(db, rows);
+    const { effects, hasEffect } = await createProbeReader("alpha")(db, rows);
     const echoes = rows.filter(({ eventType }) => eventType === ECHO_EVENT);
     return {
       effects: [
         ...effects,
         ...echoes.map(({ causationId }) => createEffect(causationId ?? "", "echo")),
       ],
-      leaves: hasEffect,
+      hasEffect,
     };
   },
   beta: createProbeReader("beta"),
@@ -58,7 +58,7 @@ const readers: Readonly<Record<string, EffectReader>> = {
       effects: docs.map(({ causeEventId, userId, channel }) =>
         createEffect(causeEventId, `${userId}/${channel}`),
       ),
-      leaves: isTicketCreated,
+      hasEffect: isTicketCreated,
     };
   },
   /** A ticket's search document counts as the effect of its `ticket.created` event. */
@@ -73,7 +73,7 @@ const readers: Readonly<Record<string, EffectReader>> = {
       effects: docs.map(({ refId, buildingId }) =>
         createEffect(findCreationEventId(refId), "", buildingId),
       ),
-      leaves: isTicketCreated,
+      hasEffect: isTicketCreated,
     };
   },
   /** The AI results count as effects of `ticket.created`. There may be one per task and revision of the ticket's text. */
@@ -87,7 +87,7 @@ const readers: Readonly<Record<string, EffectReader>> = {
       effects: docs.map(({ subject, revision, task, buildingId }) =>
         createEffect(findCreationEventId(subject.id), `${revision}/${task}`, buildingId),
       ),
-      leaves: isTicketCreated,
+      hasEffect: isTicketCreated,
     };
   },
   /**
@@ -113,7 +113,7 @@ const readers: Readonly<Record<string, EffectReader>> = {
       effects: counts.flatMap(({ _id, count }) =>
         toCountedEffects(eventsByCounter.get(_id) ?? [], count, _id),
       ),
-      leaves: () => true,
+      hasEffect: () => true,
     };
   },
 };
@@ -156,4 +156,7 @@ export const readEffects = (
   db: Db,
   rows: readonly RowFacts[],
 ): Promise<Effects> =>
-  (readers[consumer] ?? (async () => ({ effects: [], leaves: () => false })))(db, rows);
+  (readers[consumer] ?? (async () => ({ effects: [], hasEffect: () => false })))(
+    db,
+    rows,
+  );

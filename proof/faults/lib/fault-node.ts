@@ -191,7 +191,7 @@ export class FaultNode {
   }
 
   /** Asks the process how many MB it uses after a full garbage collection. Its RSS would also include garbage. */
-  async liveMemory(): Promise<number> {
+  async measureLiveMemory(): Promise<number> {
     const child = this.#child;
     if (!this.#isUp || !child)
       throw new Error(`${this.name} is not up, so it can't say what it holds.`);
@@ -207,7 +207,7 @@ export class FaultNode {
    * Returns the sum of all series of a Prometheus counter or gauge that have these labels, or NaN if the node doesn't
    * respond.
    */
-  async metric(
+  async readMetric(
     name: string,
     labels: Readonly<Record<string, string>> = {},
   ): Promise<number> {

@@ -27,10 +27,10 @@ export class CourtBooker extends SimulatedUser {
     super(fixture, getUrl);
     this.#sandbox = sandbox;
     this.#courtId = fixture.court.id;
-    this.live(() => this.#bookAndPay(this.#bookingCount++));
+    this.repeatAction(() => this.#bookAndPay(this.#bookingCount++));
   }
 
-  get told(): string {
+  get summary(): string {
     return `${this.#paidCount} of ${this.#bookingCount} bookings paid, ${this.#cancelledCount} taken back`;
   }
 
@@ -47,12 +47,12 @@ export class CourtBooker extends SimulatedUser {
     const keyHeader = (verb: string) => ({
       "idempotency-key": `${verb}-${this.#courtId}-${n}`,
     });
-    const booking = await this.insist((rest) =>
+    const booking = await this.sendWithRetries((rest) =>
       rest.post("/bookings", bookingRequest, keyHeader("book")),
     );
     if (booking?.status !== 201) return;
     const { id } = booking.body;
-    const payUrl = await this.payPageOf(id);
+    const payUrl = await this.fetchPayUrl(id);
     if (payUrl === undefined) return;
     const cardNumber = CARDS[n % CARDS.length] ?? CARD.good;
     await fetch(payUrl, {
@@ -61,7 +61,7 @@ export class CourtBooker extends SimulatedUser {
     });
     this.#paidCount++;
     if (n % 3 !== 2) return;
-    const cancelled = await this.insist((rest) =>
+    const cancelled = await this.sendWithRetries((rest) =>
       rest.post(`/bookings/${id}/cancel`, {}, keyHeader("cancel")),
     );
     if (cancelled?.status === 200) this.#cancelledCount++;

@@ -12,13 +12,13 @@ import type { FaultNode } from "./fault-node.ts";
 import type { Lab } from "./lab.ts";
 
 export interface BuildingFixture {
-  till: Till;
+  checkout: Till;
   house: Court;
   market: Market;
   /** The user who lives in the building, and who books, orders and pays. */
-  olga: Person;
+  resident: Person;
   /** The user who offers `listing` in the marketplace. */
-  pat: Person;
+  tradesperson: Person;
   court: Body;
   provider: Body;
   listing: Body;
@@ -39,11 +39,11 @@ export async function createFixture(rest: Rest): Promise<BuildingFixture> {
   );
   const court = await house.newCourt();
   return {
-    till: checkout,
+    checkout,
     house,
     market,
-    olga: resident,
-    pat: tradesperson,
+    resident,
+    tradesperson,
     court,
     ...providerAndListing,
   };
@@ -51,20 +51,20 @@ export async function createFixture(rest: Rest): Promise<BuildingFixture> {
 
 export interface RunningProduct extends BuildingFixture {
   sandbox: Sandbox;
-  first: FaultNode;
+  mainNode: FaultNode;
   /** The additional nodes, in the order of `NodeLayout.extraServices`. */
-  others: FaultNode[];
+  extraNodes: FaultNode[];
   /** Returns a REST client that is logged in as `person`. `index` selects one of the gateways, round-robin. */
-  on(index: number, person: Person): Rest;
+  getClient(index: number, person: Person): Rest;
 }
 
 export interface NodeLayout {
   /** The services of each node that is started in addition to the main node. */
-  others?: readonly (readonly string[])[];
+  extraServices?: readonly (readonly string[])[];
   /** If true, the main node doesn't run the services in `extraServices`. By default, it runs all services. */
-  isApart?: boolean;
+  isExclusive?: boolean;
   /** The nodes' request timeout. The default of 60 s suits scenarios that test races rather than speed. */
-  answerMs?: number;
+  requestTimeoutMs?: number;
 }
 
 const QUIET_TIMEOUT_MS = 120_000;
@@ -79,17 +79,13 @@ export async function withProduct<T>(
   run: (product: RunningProduct) => Promise<T>,
 ): Promise<T> {
   const result = await run(await startProduct(lab, layout));
-  await lab.quiet(QUIET_TIMEOUT_MS);
+  await lab.waitForQuiet(QUIET_TIMEOUT_MS);
   return result;
 }
 
 async function startProduct(
   lab: Lab,
-  {
-    others: extraServices = [],
-    isApart: isExclusive = false,
-    answerMs: requestTimeoutMs = 60_000,
-  }: NodeLayout,
+  { extraServices = [], isExclusive = false, requestTimeoutMs = 60_000 }: NodeLayout,
 ): Promise<RunningProduct> {
   const sandbox = await lab.openSandbox();
   const env = { REQUEST_TIMEOUT_MS: String(requestTimeoutMs), ...paidAt(sandbox) };
@@ -111,9 +107,9 @@ async function startProduct(
   return {
     ...(await createFixture(new Rest(mainNode.url))),
     sandbox,
-    first: mainNode,
-    others: extraNodes,
-    on: getClient,
+    mainNode,
+    extraNodes,
+    getClient,
   };
 }
 

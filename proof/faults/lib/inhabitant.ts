@@ -36,21 +36,21 @@ export class SimulatedUser {
   }
 
   /** Starts no new action until `resume` is called. */
-  hold(): void {
+  pause(): void {
     this.#isPaused = true;
   }
-  goOn(): void {
+  resume(): void {
     this.#isPaused = false;
   }
   /** Whether an action is in progress. */
   get isBusy(): boolean {
     return this.#isActing;
   }
-  get repeats(): number {
+  get retryCount(): number {
     return this.#retryCount;
   }
 
-  protected live(act: () => Promise<void>): void {
+  protected repeatAction(act: () => Promise<void>): void {
     const runLoop = async (): Promise<void> => {
       while (this.#stopDeadline === Number.POSITIVE_INFINITY) {
         this.#isActing = !this.#isPaused;
@@ -67,9 +67,9 @@ export class SimulatedUser {
    * @param person the user who sends the request; by default the resident
    * @returns the first final response, or undefined if there was none by the deadline that `stop` has set
    */
-  protected async insist(
+  protected async sendWithRetries(
     send: (rest: Rest) => Promise<Answer>,
-    person = this.#fixture.olga,
+    person = this.#fixture.resident,
   ): Promise<Answer | undefined> {
     for (;;) {
       const response = await within(
@@ -89,8 +89,8 @@ export class SimulatedUser {
    * Waits until the payment for a booking, quote or invoice has been created in the background, and then confirms it.
    * @returns the URL of the checkout page, or undefined if the payment can't be paid any more or the user has stopped
    */
-  protected async payPageOf(subjectId: string): Promise<string | undefined> {
-    const paymentList = await this.insist(async (rest) => {
+  protected async fetchPayUrl(subjectId: string): Promise<string | undefined> {
+    const paymentList = await this.sendWithRetries(async (rest) => {
       const response = await rest.get(`/payments?subjectId=${subjectId}`);
       return response.status === 200 && response.body.items.length === 0
         ? { ...response, status: 503 }
@@ -98,7 +98,7 @@ export class SimulatedUser {
     });
     const paymentId = paymentList?.body.items?.[0]?.id;
     if (paymentId === undefined) return undefined;
-    const confirmation = await this.insist((rest) =>
+    const confirmation = await this.sendWithRetries((rest) =>
       rest.post(`/payments/${paymentId}/confirm`),
     );
     return confirmation?.body.payUrl ?? undefined;

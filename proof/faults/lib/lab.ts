@@ -90,7 +90,7 @@ export interface LabOptions {
   /** The names of the consumers that use one common database instead of a database each. */
   sharedDatabase: readonly string[];
   /** Dedicated servers to use instead of the servers that all scenarios share. They are stopped when the lab closes. */
-  own: OwnServers | undefined;
+  ownServers: OwnServers | undefined;
   /** Multiplies the timeouts of `waitForQuiet` and `check`. A value above 1 means that other tests share the machine. */
   patience: number;
 }
@@ -112,10 +112,10 @@ export class Lab {
   readonly servers: FaultServers;
   readonly contracts: readonly Contract[];
   readonly registry: Registry;
-  readonly ledger: WriteLog;
+  readonly writeLog: WriteLog;
   readonly events: EventWriter;
   readonly rest: RestWrites;
-  readonly promises: Measurement[] = [];
+  readonly measurements: Measurement[] = [];
   readonly #options: LabOptions;
   readonly #addresses: TestServers;
   readonly #nodes: FaultNode[] = [];
@@ -141,13 +141,18 @@ export class Lab {
     this.#options = options;
     this.contracts = selectContracts(options.domain);
     this.registry = createRegistry(this.contracts);
-    this.ledger = new WriteLog(join(servers.dataDir, `${this.prefix}-ledger.jsonl`));
-    this.events = new EventWriter(world.client, this.prefix, this.registry, this.ledger);
-    this.rest = new RestWrites(this.ledger);
+    this.writeLog = new WriteLog(join(servers.dataDir, `${this.prefix}-ledger.jsonl`));
+    this.events = new EventWriter(
+      world.client,
+      this.prefix,
+      this.registry,
+      this.writeLog,
+    );
+    this.rest = new RestWrites(this.writeLog);
   }
 
   static async open(servers: FaultServers, options: LabOptions): Promise<Lab> {
-    const { own: ownServers } = options;
+    const { ownServers } = options;
     try {
       const {
         stop: _,
@@ -205,7 +210,7 @@ export class Lab {
 
   #nodesAmqpUrl(): string {
     const { AMQP_URL } = this.world.env;
-    const { amqpHosts } = this.#options.own ?? {};
+    const { amqpHosts } = this.#options.ownServers ?? {};
     return amqpHosts ? AMQP_URL.replace(new URL(AMQP_URL).host, amqpHosts) : AMQP_URL;
   }
 
@@ -213,7 +218,7 @@ export class Lab {
    * Starts a Moleculer broker without services, which can call actions like the operators' shell. It stops when the lab
    * closes.
    */
-  operator(): Promise<ServiceBroker> {
+  connectOperator(): Promise<ServiceBroker> {
     const transporter = createTransporter(this.world.env) as never;
     return this.world.startBroker({
       contracts: this.contracts,
@@ -227,7 +232,7 @@ export class Lab {
   }
 
   /** Calls `write` at a fixed rate, until the returned load is stopped or the lab closes. */
-  load(perSecond: number, write: () => Promise<unknown>): Load {
+  startLoad(perSecond: number, write: () => Promise<unknown>): Load {
     // A machine that also runs other tests may not keep up with the rate. The writes in flight are limited there,
     // because they would otherwise pile up until they time out.
     const maxInFlight = this.#options.patience > 1 ? perSecond : Number.POSITIVE_INFINITY;
@@ -240,7 +245,7 @@ export class Lab {
    * Records a measurement with the limits that the design guarantees. If the value is outside the limits, the scenario
    * continues, but fails at the end.
    */
-  promise(
+  expectWithin(
     description: string,
     value: number,
     unit: string,
@@ -248,7 +253,7 @@ export class Lab {
   ): void {
     const { atMost = Number.POSITIVE_INFINITY, atLeast = Number.NEGATIVE_INFINITY } =
       limit;
-    this.promises.push({
+    this.measurements.push({
       what: description,
       value,
       unit,
@@ -263,7 +268,7 @@ export class Lab {
    */
   async tapWire(): Promise<WireTap> {
     this.#wireTap = await WireTap.open(this.world.env.AMQP_URL);
-    this.#publishedBeforeTap = (await this.rows())
+    this.#publishedBeforeTap = (await this.readRows())
       .filter(({ published }) => published)
       .map(({ eventId }) => [eventId, 1]);
     return this.#wireTap;
@@ -273,7 +278,7 @@ export class Lab {
    * Starts all services of the product except the relay in one node, which is restarted if it dies. Until the lab
    * closes, simulated users file tickets, pay for court bookings and hire a tradesperson.
    */
-  async addProduct(): Promise<{ readonly told: string }> {
+  async addProduct(): Promise<{ readonly summary: string }> {
     const services = allServices.filter((name) => name !== "relay");
     const [productNode, relay] = await Promise.all([
       this.start("home", {
@@ -287,19 +292,19 @@ export class Lab {
     const getUrl = (): string => productNode.url;
     const users = [
       this.addResident(fixture, getUrl),
-      this.addGuest(fixture, getUrl),
-      this.addDealer(fixture, getUrl),
+      this.addCourtBooker(fixture, getUrl),
+      this.addQuoteCustomer(fixture, getUrl),
     ];
     await relay.stop();
     return {
-      get told() {
-        return users.map(({ told: summary }) => summary).join("; ");
+      get summary() {
+        return users.map(({ summary }) => summary).join("; ");
       },
     };
   }
 
   addResident(fixture: BuildingFixture, getUrl: () => string): Resident {
-    const resident = new Resident(this.ledger, fixture, getUrl);
+    const resident = new Resident(this.writeLog, fixture, getUrl);
     this.#users.push(resident);
     return resident;
   }
@@ -316,7 +321,7 @@ export class Lab {
   }
 
   /** Adds a simulated user who books a sports court and pays for it. Call `openSandbox` first. */
-  addGuest(fixture: BuildingFixture, getUrl: () => string): CourtBooker {
+  addCourtBooker(fixture: BuildingFixture, getUrl: () => string): CourtBooker {
     if (!this.#sandbox) throw new Error("Nobody can pay: open the sandbox first.");
     this.#sandbox.webhooks.url = webhooksOf({ url: getUrl() });
     const booker = new CourtBooker(this.#sandbox, fixture, getUrl);
@@ -328,7 +333,7 @@ export class Lab {
    * Adds a simulated user who hires a tradesperson. Call `addCourtBooker` first, because it sets the URL for payment
    * webhooks.
    */
-  addDealer(fixture: BuildingFixture, getUrl: () => string): QuoteCustomer {
+  addQuoteCustomer(fixture: BuildingFixture, getUrl: () => string): QuoteCustomer {
     const customer = new QuoteCustomer(fixture, getUrl);
     this.#users.push(customer);
     return customer;
@@ -352,18 +357,18 @@ export class Lab {
    * Checks that the relay's saved resume token has not passed any unpublished outbox row (invariant I5). Violations are
    * stored, and `check` reports them at the end.
    */
-  async checkToken(): Promise<void> {
+  async checkResumeToken(): Promise<void> {
     this.#tokenFindings.push(
       ...(await findRowsPassedByToken(this.client, this.database, this.contracts)),
     );
   }
 
-  async rows(): Promise<RowFacts[]> {
+  async readRows(): Promise<RowFacts[]> {
     const rows = await readRows(this.database, this.contracts);
     // Removes duplicates, because the outbox of services that share a database is read once for each of them.
     return [...new Map(rows.map((row) => [row.id, row])).values()];
   }
-  async consumers(rows: readonly RowFacts[]): Promise<ConsumerFacts[]> {
+  async readConsumers(rows: readonly RowFacts[]): Promise<ConsumerFacts[]> {
     const consumerContracts = this.contracts.filter(
       ({ consumes }) => consumes.length > 0,
     );
@@ -378,19 +383,19 @@ export class Lab {
   }
 
   /** Returns the number of ready and unacknowledged messages in each of the services' queues. */
-  async queues(): Promise<{ name: string; messages: number }[]> {
+  async readQueueDepths(): Promise<{ name: string; messages: number }[]> {
     const queueNames = topologyOf(this.registry).queues.map(({ name }) => name);
     const queues: {
       name: string;
       messages?: number;
-    }[] = await (this.#options.own?.listQueues?.(this.vhost) ??
+    }[] = await (this.#options.ownServers?.listQueues?.(this.vhost) ??
       this.management("GET", `/api/queues/${this.vhost}?columns=name,messages`));
     return queues
       .filter(({ name }) => queueNames.includes(name))
       .map(({ name, messages = Number.NaN }) => ({ name, messages }));
   }
 
-  async dueJobs(): Promise<{ service: string; id: string }[]> {
+  async findDueJobs(): Promise<{ service: string; id: string }[]> {
     const jobsByService = await Promise.all(
       this.contracts.map(async ({ service }) => {
         const dueJobs = await this.database(service)
@@ -408,7 +413,7 @@ export class Lab {
    * every consumer has handled or dead-lettered its events, the queues are empty, and no job is due.
    * @returns false on timeout, in which case the checker later reports the pending work
    */
-  quiet(deadlineMs: number): Promise<boolean> {
+  waitForQuiet(deadlineMs: number): Promise<boolean> {
     return this.#waitForQuietUntil(
       performance.now() + deadlineMs * this.#options.patience,
     );
@@ -417,7 +422,7 @@ export class Lab {
   async #waitForQuietUntil(deadline: number): Promise<boolean> {
     const remainingMs = (): number => Math.max(0, deadline - performance.now());
     const areEventsProcessed = this.#createProcessedCheck();
-    for (const user of this.#users) user.hold();
+    for (const user of this.#users) user.pause();
     try {
       await waitFor(() => this.#users.every(({ isBusy }) => !isBusy), {
         deadlineMs: remainingMs(),
@@ -445,7 +450,7 @@ export class Lab {
     } catch {
       return false;
     } finally {
-      for (const user of this.#users) user.goOn();
+      for (const user of this.#users) user.resume();
     }
   }
 
@@ -453,10 +458,10 @@ export class Lab {
    * Waits until the system has no work in progress.
    * @throws an error that describes the pending work, if the wait times out
    */
-  async mustBeQuiet(deadlineMs: number): Promise<void> {
-    if (await this.quiet(deadlineMs)) return;
+  async requireQuiet(deadlineMs: number): Promise<void> {
+    if (await this.waitForQuiet(deadlineMs)) return;
     const seconds = (deadlineMs * this.#options.patience) / 1_000;
-    throw new Error(`Not quiet after ${seconds} s: ${await this.moving()}`);
+    throw new Error(`Not quiet after ${seconds} s: ${await this.describePendingWork()}`);
   }
 
   /**
@@ -480,27 +485,30 @@ export class Lab {
   }
 
   async #areEventsConsumed(): Promise<boolean> {
-    const rows = await this.rows();
-    return areConsumed(rows, await this.consumers(rows));
+    const rows = await this.readRows();
+    return areConsumed(rows, await this.readConsumers(rows));
   }
 
   async #hasNoQueuedWork(): Promise<boolean> {
-    const [queues, jobs] = await Promise.all([this.queues(), this.dueJobs()]);
+    const [queues, jobs] = await Promise.all([
+      this.readQueueDepths(),
+      this.findDueJobs(),
+    ]);
     return jobs.length === 0 && areEmpty(queues);
   }
 
   /** Describes the work that `waitForQuiet` is still waiting for, in one line. */
-  async moving(): Promise<string> {
+  async describePendingWork(): Promise<string> {
     const [queues, jobs, rows] = await Promise.all([
-      this.queues(),
-      this.dueJobs(),
-      this.rows(),
+      this.readQueueDepths(),
+      this.findDueJobs(),
+      this.readRows(),
     ]);
     return this.#formatPendingWork({
       queues,
       jobs,
       rows,
-      consumers: await this.consumers(rows),
+      consumers: await this.readConsumers(rows),
     });
   }
 
@@ -536,11 +544,11 @@ export class Lab {
       () => countRows(this.database, this.contracts),
     );
     const wire = this.#wireTap
-      ? new Map([...this.#publishedBeforeTap, ...(await this.#wireTap.counts())])
+      ? new Map([...this.#publishedBeforeTap, ...(await this.#wireTap.readCounts())])
       : null;
     const bookErrors = this.#sandbox ? await this.#checkMoney() : [];
     const snapshot = {
-      writes: this.ledger.writes,
+      writes: this.writeLog.writes,
       ...work,
       wire,
       tokens: this.#tokenFindings,
@@ -553,8 +561,11 @@ export class Lab {
 
   async #readWork(deadline: number): Promise<WorkState> {
     const queues = await this.#readFinalQueueDepths(deadline);
-    const rows = await this.rows();
-    const [consumers, jobs] = await Promise.all([this.consumers(rows), this.dueJobs()]);
+    const rows = await this.readRows();
+    const [consumers, jobs] = await Promise.all([
+      this.readConsumers(rows),
+      this.findDueJobs(),
+    ]);
     return { queues, rows, consumers, jobs };
   }
 
@@ -567,7 +578,7 @@ export class Lab {
     return [
       ...(await readBooks(billing, booking)),
       ...(await checkDeals(billing, marketplace)),
-      ...((await this.#treasurer?.faults(billing)) ?? []),
+      ...((await this.#treasurer?.findErrors(billing)) ?? []),
     ];
   }
 
@@ -580,7 +591,7 @@ export class Lab {
   ): Promise<{ name: string; messages: number }[]> {
     await delay(MAX_QUEUE_STATS_AGE_MS);
     for (;;) {
-      const queues = await this.queues();
+      const queues = await this.readQueueDepths();
       if (areEmpty(queues) || performance.now() > deadline) return queues;
       await delay(POLL_INTERVAL_MS);
     }
@@ -590,10 +601,13 @@ export class Lab {
    * Opens an AMQP channel, so that a scenario can send messages without the relay. Call the returned `close`
    * afterwards.
    */
-  async channel(): Promise<{ channel: amqp.ConfirmChannel; close: () => Promise<void> }> {
+  async openChannel(): Promise<{
+    openChannel: amqp.ConfirmChannel;
+    close: () => Promise<void>;
+  }> {
     const connection = await amqp.connect(this.world.env.AMQP_URL, { noDelay: true });
     return {
-      channel: await connection.createConfirmChannel(),
+      openChannel: await connection.createConfirmChannel(),
       close: () => connection.close(),
     };
   }
@@ -606,6 +620,6 @@ export class Lab {
     await Promise.all(stoppingUsers);
     await this.#sandbox?.close();
     await this.#wireTap?.close();
-    await this.world.dispose().finally(() => this.#options.own?.stop());
+    await this.world.dispose().finally(() => this.#options.ownServers?.stop());
   }
 }

@@ -47,7 +47,7 @@ export class WriteLog {
    * become `uncertain`. Later writes become `refused`, because they must be gone. `begun` and `ended` are the numbers
    * of recorded writes at the start and at the end of the backup.
    */
-  restored({ begun, ended }: { begun: number; ended: number }): void {
+  recordRestore({ begun, ended }: { begun: number; ended: number }): void {
     const stateAfterRestore = (index: number): WriteState =>
       index < ended ? "uncertain" : "refused";
     for (const [index, write] of this.#writes.entries())

@@ -13,10 +13,10 @@ import type { WriteResponse } from "./rest-writes.ts";
  * allocations.
  */
 export async function sampleMemory(node: FaultNode): Promise<number> {
-  const samples = [await node.liveMemory()];
+  const samples = [await node.measureLiveMemory()];
   while (samples.length < 3) {
     await delay(1_000);
-    samples.push(await node.liveMemory());
+    samples.push(await node.measureLiveMemory());
   }
   return Math.min(...samples);
 }
@@ -162,7 +162,7 @@ export async function waitUntilPublished(lab: Lab, deadlineMs: number): Promise<
  */
 export async function measureRecovery(lab: Lab, endedAt: number): Promise<number> {
   const hasAcceptedWrite = (): boolean =>
-    lab.rest.answers.some(({ at: time, status }) => time > endedAt && status === 201);
+    lab.rest.responses.some(({ at: time, status }) => time > endedAt && status === 201);
   await waitFor(hasAcceptedWrite, { deadlineMs: 60_000, message: "a write" });
   // A few unpublished rows are tolerated, because under load some are always in flight. Only the fault's backlog
   // matters.

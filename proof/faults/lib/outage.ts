@@ -33,15 +33,15 @@ export async function runOutage(
   const node = await lab.start("all", {
     services: TEST_NODE_SERVICES,
   });
-  const load = lab.load(WRITES_PER_SECOND, () => lab.rest.write(node.url));
+  const load = lab.startLoad(WRITES_PER_SECOND, () => lab.rest.write(node.url));
   const baselineMb = await waitForStableMemory(node);
   await begin();
-  const firstResponseIndex = lab.rest.answers.length;
+  const firstResponseIndex = lab.rest.responses.length;
   await delay(OUTAGE_MS / 2);
   const halfwayMb = await sampleMemory(node);
   await delay(OUTAGE_MS / 2);
   const finalMb = await sampleMemory(node);
-  const outageResponses = lab.rest.answers.slice(firstResponseIndex);
+  const outageResponses = lab.rest.responses.slice(firstResponseIndex);
   await end();
   const endedAt = performance.now();
   await waitFor(async () => (await lab.rest.write(node.url)).status === 201, {
@@ -53,10 +53,10 @@ export async function runOutage(
   await waitUntilPublished(lab, 60_000);
   const healedMs = performance.now() - endedAt;
   assertStatuses(outageResponses, allowed);
-  assertRetryAfterOn503(lab.rest.answers);
+  assertRetryAfterOn503(lab.rest.responses);
   await assertNoDeadLetters(lab);
-  lab.promise("healed", healedMs / 1_000, "s", { atMost: 30 });
-  lab.promise(
+  lab.expectWithin("healed", healedMs / 1_000, "s", { atMost: 30 });
+  lab.expectWithin(
     "growth of what the process holds in its 60 s",
     finalMb - baselineMb,
     "MB",
@@ -65,9 +65,9 @@ export async function runOutage(
     },
   );
   // The limit is not 0, because samples vary by a few MB even right after a garbage collection.
-  lab.promise("growth in the second half of it", finalMb - halfwayMb, "MB", {
+  lab.expectWithin("growth in the second half of it", finalMb - halfwayMb, "MB", {
     atMost: 10,
   });
-  lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
+  lab.expectWithin("exits of the process", node.exits.length, "", { atMost: 0 });
   return { happened: `during it ${formatStatusCounts(outageResponses)}`, healedMs };
 }

@@ -95,7 +95,7 @@ export class RabbitCluster {
       // The first node forms the cluster, which the others then join.
       await firstNode?.start();
       await Promise.all(otherNodes.map((node) => node.start()));
-      await cluster.healthy();
+      await cluster.waitUntilHealthy();
     } catch (error) {
       await cluster.stop();
       throw error;
@@ -122,7 +122,7 @@ export class RabbitCluster {
   }
 
   /** Returns the node that leads a quorum queue, according to the first node that responds. */
-  async leaderOf(vhost: string, queue: string): Promise<RabbitNode> {
+  async findLeader(vhost: string, queue: string): Promise<RabbitNode> {
     const path = `/queues/${encodeURIComponent(vhost)}/${encodeURIComponent(queue)}`;
     const { leader } = await (await this.#findLiveNode()).api<{ leader: string }>(path);
     const node = this.nodes.find(({ spec }) => spec.name === leader);
@@ -131,7 +131,7 @@ export class RabbitCluster {
   }
 
   /** Waits until the management API reports all nodes as running. */
-  async healthy(): Promise<void> {
+  async waitUntilHealthy(): Promise<void> {
     const isComplete = async (): Promise<boolean> => {
       const nodes = await (await this.#findLiveNode())
         .api<{ running: boolean }[]>("/nodes")

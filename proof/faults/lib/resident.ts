@@ -12,11 +12,11 @@ export class Resident extends SimulatedUser {
     super(fixture, getUrl);
     this.#writeLog = writeLog;
     this.#unitId = fixture.house.unitId;
-    this.live(() => this.#fileTicket(writeLog.nextNumber()));
+    this.repeatAction(() => this.#fileTicket(writeLog.nextNumber()));
   }
 
-  get told(): string {
-    return `${this.#ticketCount} tickets, asked for again ${this.repeats} times`;
+  get summary(): string {
+    return `${this.#ticketCount} tickets, asked for again ${this.retryCount} times`;
   }
 
   async #fileTicket(n: number): Promise<void> {
@@ -26,7 +26,7 @@ export class Resident extends SimulatedUser {
       title: `Leaking tap #${n}`,
       description: "It drips, day and night.",
     };
-    const response = await this.insist((rest) =>
+    const response = await this.sendWithRetries((rest) =>
       rest.post("/tickets", ticket, { "idempotency-key": `ticket-${n}` }),
     );
     const state: WriteState =

@@ -14,7 +14,7 @@ export interface WriteResponse {
 export class RestWrites {
   readonly #writeLog: WriteLog;
   /** The responses to all writes so far, including an entry for each write that got no response. */
-  readonly answers: WriteResponse[] = [];
+  readonly responses: WriteResponse[] = [];
 
   constructor(writeLog: WriteLog) {
     this.#writeLog = writeLog;
@@ -54,7 +54,7 @@ export class RestWrites {
         at: sentAt,
         retryAfter: response.headers.get("retry-after"),
       };
-      this.answers.push(result);
+      this.responses.push(result);
       return { ...result, body };
     } catch {
       this.#writeLog.record({ ...write, state: "uncertain" });
@@ -64,7 +64,7 @@ export class RestWrites {
         at: sentAt,
         retryAfter: null,
       };
-      this.answers.push(result);
+      this.responses.push(result);
       return { ...result, body: undefined };
     }
   }
@@ -72,7 +72,7 @@ export class RestWrites {
   /** The number of responses with each HTTP status. */
   get byStatus(): Record<number, number> {
     const counts: Record<number, number> = {};
-    for (const { status } of this.answers) counts[status] = (counts[status] ?? 0) + 1;
+    for (const { status } of this.responses) counts[status] = (counts[status] ?? 0) + 1;
     return counts;
   }
 }

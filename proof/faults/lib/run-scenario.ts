@@ -34,7 +34,7 @@ export async function runScenario(
     row,
     name,
     fault,
-    nearest: approximation = null,
+    approximation = null,
     deadlineMs = DEFAULT_DEADLINE_MS,
   } = scenario;
   const result: Result = {
@@ -57,7 +57,7 @@ export async function runScenario(
   const labPromise = openLab(scenario, servers, { domain, patience });
   openLabs.add(labPromise);
   let lab: Lab | undefined;
-  let users: { readonly told: string } | undefined;
+  let users: { readonly summary: string } | undefined;
   try {
     lab = await labPromise;
     if (aloneReason === undefined) users = await lab.addProduct();
@@ -69,13 +69,13 @@ export async function runScenario(
     result.verdict ??= (await lab?.check(5_000).catch(() => null)) ?? null;
   }
   if (lab) {
-    result.promises = isShared ? withoutDurations(lab.promises) : lab.promises;
+    result.promises = isShared ? withoutDurations(lab.measurements) : lab.measurements;
     await lab.close().catch((error: unknown) => {
       result.error ??= `could not be cleared away: ${messageOfError(error)}`;
     });
   }
   openLabs.delete(labPromise);
-  if (users) result.beside = users.told;
+  if (users) result.beside = users.summary;
   result.error ??= describeViolations(result);
   if (lab) result.error &&= [result.error, ...collectDiagnostics(lab)].join("; ");
   result.passed = result.error === null;
@@ -89,9 +89,9 @@ async function openLab(
   servers: FaultServers,
   options: Pick<LabOptions, "domain" | "patience">,
 ): Promise<Lab> {
-  const ownServers = await scenario.own?.(servers.dataDir);
+  const ownServers = await scenario.startServers?.(servers.dataDir);
   const { sharedDatabase = [] } = scenario;
-  return Lab.open(servers, { ...options, sharedDatabase, own: ownServers });
+  return Lab.open(servers, { ...options, sharedDatabase, ownServers });
 }
 
 function describeViolations({ verdict, promises: measurements }: Result): string | null {

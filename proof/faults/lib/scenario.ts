@@ -55,7 +55,7 @@ export interface Scenario {
    */
   readonly alone?: string;
   /** Starts dedicated servers, which replace the shared MongoDB or RabbitMQ. They are stopped after the scenario. */
-  own?(dataDir: string): Promise<OwnServers>;
+  startServers?(dataDir: string): Promise<OwnServers>;
   /**
    * If true, the scenario runs in its own Linux network namespace, and is skipped where that is impossible. It can't
    * reach the shared servers there, so it needs `startServers`.
@@ -66,7 +66,7 @@ export interface Scenario {
   /** The scenario's timeout in milliseconds. The default is 120,000. */
   readonly deadlineMs?: number;
   /** Explains how the scenario imitates a fault that can't be caused for real on a test machine. */
-  readonly nearest?: string;
+  readonly approximation?: string;
   /**
    * Injects the fault and describes the outcome. It throws on unexpected behaviour, and records measurements with
    * `lab.expectWithin`. Afterwards, the runner waits until all work is done, and checks for lost and duplicated events.

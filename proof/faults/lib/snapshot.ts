@@ -95,7 +95,7 @@ export async function readConsumer(
         .toArray(),
     ),
   );
-  const { effects, leaves: hasEffect } = await readEffects(name, db, rows);
+  const { effects, hasEffect } = await readEffects(name, db, rows);
   const changes = (audit ?? []).filter(({ step }) => step !== "dropped");
   const auditByDeadLetter = Map.groupBy(
     changes,
@@ -110,8 +110,8 @@ export async function readConsumer(
       handled: result === "handled",
     })),
     effects: effects as EffectFacts[],
-    leaves: hasEffect,
-    letters: (deadLetters ?? []).map((deadLetter) =>
+    hasEffect,
+    deadLetters: (deadLetters ?? []).map((deadLetter) =>
       toDeadLetterFacts(
         deadLetter,
         auditByDeadLetter.get(String(deadLetter._id))?.length ?? 0,
@@ -152,7 +152,10 @@ export const countUnconsumed = (
 ): number => {
   const consumedIds = new Set([
     ...consumer.inbox.map(({ eventId }) => eventId),
-    ...consumer.letters.flatMap(({ eventId, replayedAs }) => [eventId, ...replayedAs]),
+    ...consumer.deadLetters.flatMap(({ eventId, replayedAs }) => [
+      eventId,
+      ...replayedAs,
+    ]),
   ]);
   return selectConsumerRows(consumer, rows).filter(
     ({ eventId }) => !consumedIds.has(eventId),

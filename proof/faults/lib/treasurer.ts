@@ -29,9 +29,9 @@ type BankLine = [kind: string, text: string, amount: number];
  * @returns the plan's id
  */
 export async function createFeePlan({
-  till: checkout,
+  checkout,
   house,
-  olga: resident,
+  resident,
 }: BuildingFixture): Promise<string> {
   const rest = checkout.rest.as(house.manager);
   const buildingPath = `/buildings/${house.buildingId}`;
@@ -73,10 +73,10 @@ export class Treasurer extends SimulatedUser {
     this.#fixture = fixture;
     this.#planId = planId;
     this.#buildingPath = `/buildings/${fixture.house.buildingId}`;
-    this.live(() => this.#processMonth(this.#monthCount++));
+    this.repeatAction(() => this.#processMonth(this.#monthCount++));
   }
 
-  get told(): string {
+  get summary(): string {
     const { invoices, statements, reversals, bounces, closed } = this.#counts;
     return `${invoices} fee invoices, ${statements} statements, ${reversals} reversals, ${bounces} bouncing debits, ${closed} periods closed`;
   }
@@ -85,7 +85,7 @@ export class Treasurer extends SimulatedUser {
    * Compares the ledger with the requests that were accepted, and describes each difference. This also finds a payment
    * that is lost or doubled in all collections alike, which a consistency check would miss.
    */
-  async faults(billing: Db): Promise<string[]> {
+  async findErrors(billing: Db): Promise<string[]> {
     if (this.#hasUnansweredRequest) return this.#rejections;
     const { buildingId } = this.#fixture.house;
     const errors = [...this.#rejections];
@@ -218,12 +218,12 @@ export class Treasurer extends SimulatedUser {
   }
 
   async #payByDebit({ id }: Body, bounces: boolean): Promise<void> {
-    const payResponse = await this.insist((rest) =>
+    const payResponse = await this.sendWithRetries((rest) =>
       rest.post(`/invoices/${id}/pay`, {}, keyHeader(`pay-${id}`)),
     );
     // The request may be rejected, because the payer's credit may already have paid the invoice.
     if (!payResponse || payResponse.status >= 300) return;
-    const payUrl = await this.payPageOf(id);
+    const payUrl = await this.fetchPayUrl(id);
     if (payUrl === undefined) return;
     const cardNumber = bounces ? CARD.debitBounces : CARD.debit;
     await fetch(payUrl, {
@@ -241,7 +241,7 @@ export class Treasurer extends SimulatedUser {
     send: (rest: Rest) => Promise<Answer>,
     isFinal: (body: Body) => boolean = () => true,
   ): Promise<Body> {
-    const finalResponse = await this.insist(async (rest) => {
+    const finalResponse = await this.sendWithRetries(async (rest) => {
       const response = await send(rest);
       return isFinal(response.body) ? response : { ...response, status: 503 };
     }, this.#fixture.house.manager);

@@ -26,7 +26,7 @@ export class WireTap {
   }
 
   /** Empties the tap's queue, and returns the number of copies of each event since the tap was opened, by event id. */
-  async counts(): Promise<ReadonlyMap<string, number>> {
+  async readCounts(): Promise<ReadonlyMap<string, number>> {
     await this.#withChannel(async (channel) => {
       let remaining = (await channel.checkQueue(QUEUE)).messageCount;
       if (remaining === 0) return;
@@ -47,8 +47,11 @@ export class WireTap {
   }
 
   /** Returns the total number of duplicates. For example, an event that was published three times adds 2. */
-  async duplicates(): Promise<number> {
-    return [...(await this.counts()).values()].reduce((sum, count) => sum + count - 1, 0);
+  async countDuplicates(): Promise<number> {
+    return [...(await this.readCounts()).values()].reduce(
+      (sum, count) => sum + count - 1,
+      0,
+    );
   }
 
   async close(): Promise<void> {

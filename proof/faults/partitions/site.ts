@@ -58,7 +58,7 @@ export function partitionScenario({ layout, run, ...definition }: Definition): S
     ...definition,
     needsNamespaces: true,
     deadlineMs: 900_000,
-    async own(dataDir) {
+    async startServers(dataDir) {
       site = await startSite(join(dataDir, definition.name), layout);
       const amqpHosts = site.brokers.map(({ urls }) => new URL(urls.amqpUrl).host).join();
       // In a cluster, the test itself connects to the second broker, because that broker stays in the majority.
@@ -144,5 +144,7 @@ export function expectNoExits(lab: Lab): void {
   const failedExits = lab.nodes
     .flatMap(({ exits }) => exits)
     .filter(({ code }) => code !== 0);
-  lab.promise("nodes that exited by themselves", failedExits.length, "", { atMost: 0 });
+  lab.expectWithin("nodes that exited by themselves", failedExits.length, "", {
+    atMost: 0,
+  });
 }

@@ -33,10 +33,10 @@ export default scenario({
     await lab.start("relay", { services: ["relay"] });
     await waitUntilPublished(lab, 30_000);
     const healedMs = performance.now() - startedAt;
-    const duplicates = await tap.duplicates();
+    const duplicates = await tap.countDuplicates();
     // Each crash may duplicate one window of unconfirmed rows, and one window of confirmed rows that are not yet marked
     // as sent.
-    lab.promise("wire duplicates of four deaths", duplicates, "messages", {
+    lab.expectWithin("wire duplicates of four deaths", duplicates, "messages", {
       atMost: CRASHES.length * 2 * PUBLISH_WINDOW,
     });
     return {
@@ -57,5 +57,5 @@ async function crashRelay(lab: Lab, point: CrashPoint, pass: number): Promise<vo
     await lab.events.writeMany(10);
   const { signal } = await relay.exited;
   if (signal !== "SIGKILL") throw new Error(`${point}: ${signal} instead of SIGKILL`);
-  await lab.checkToken();
+  await lab.checkResumeToken();
 }

@@ -25,7 +25,7 @@ export default scenario({
     });
     const node = await lab.start("tickets", { services: ["tickets"] });
     const rest = new Rest(mainNode.url);
-    const { olga: resident, house } = await createFixture(rest);
+    const { resident, house } = await createFixture(rest);
     const client = rest.as(resident);
     const inTransaction = await killAt(lab, node, "service.in-transaction", (key) =>
       createTicket(client, house.unitId, key),
@@ -85,7 +85,7 @@ async function killAt(
   const secondRetry = await post(point);
   if (JSON.stringify(secondRetry.body) !== JSON.stringify(retryResponse.body))
     throw new Error(`${point}: two answers to one key`);
-  lab.ledger.record({
+  lab.writeLog.record({
     owner: "tickets",
     eventType: "ticket.created",
     state: "accepted",

@@ -18,7 +18,7 @@ export default scenario({
     const midHandlerMs = await killAt(lab, "consumer.mid-handler");
     const beforeAckMs = await killAt(lab, "consumer.before-ack");
     const healedMs = Math.max(midHandlerMs, beforeAckMs);
-    lab.promise("redelivered", healedMs / 1_000, "s", { atMost: 1 });
+    lab.expectWithin("redelivered", healedMs / 1_000, "s", { atMost: 1 });
     return {
       happened: `killed twice with messages in hand; another process finished their work`,
       healedMs,
@@ -37,7 +37,7 @@ async function killAt(lab: Lab, point: string): Promise<number> {
   const { signal, at: exitedAt } = await victim.exited;
   if (signal !== "SIGKILL") throw new Error(`${point}: ${signal} instead of SIGKILL`);
   const diedAt = Date.now() - (performance.now() - exitedAt);
-  await lab.mustBeQuiet(20_000);
+  await lab.requireQuiet(20_000);
   const [lastEffect] = await lab
     .database("alpha")
     .collection<EffectDoc>(EFFECTS)

@@ -37,7 +37,7 @@ export default scenario({
       message: "as many dead letters as poisonous events",
     });
     const healedMs = performance.now() - startedAt;
-    await lab.quiet(30_000);
+    await lab.waitForQuiet(30_000);
     const deadLetters = await readDeadLetters(lab);
     if (deadLetters.length !== ids.length)
       throw new Error(`${deadLetters.length} dead letters of ${ids.length} events`);

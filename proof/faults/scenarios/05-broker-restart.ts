@@ -18,8 +18,8 @@ export default scenario({
     const gateway = await lab.start("front", { services: ["gateway", "probe"] });
     const relay = await lab.start("relay", RELAY_WITHOUT_SWEEPS);
     await lab.start("work", { services: ["alpha", "beta"] });
-    const load = lab.load(WRITES_PER_SECOND, () => lab.rest.write(gateway.url));
-    await waitFor(() => lab.rest.answers.length > WRITES_PER_SECOND, {
+    const load = lab.startLoad(WRITES_PER_SECOND, () => lab.rest.write(gateway.url));
+    await waitFor(() => lab.rest.responses.length > WRITES_PER_SECOND, {
       deadlineMs: 20_000,
       message: "the first effects",
     });
@@ -29,20 +29,20 @@ export default scenario({
       deadlineMs: 20_000,
       message: "writes without a broker",
     });
-    await lab.checkToken();
+    await lab.checkResumeToken();
     await relay.kill();
     const restarts = Promise.all([lab.servers.rabbit.start(), relay.start("")]);
     await restarts;
     const upAt = performance.now();
     await load.stop();
-    await lab.mustBeQuiet(60_000);
+    await lab.requireQuiet(60_000);
     const healedMs = performance.now() - upAt;
-    const failedCount = lab.rest.answers.filter(({ status }) => status !== 201).length;
-    lab.promise("answers other than 201", failedCount, "requests", { atMost: 0 });
-    lab.promise("drained", healedMs / 1_000, "s", { atMost: 30 });
+    const failedCount = lab.rest.responses.filter(({ status }) => status !== 201).length;
+    lab.expectWithin("answers other than 201", failedCount, "requests", { atMost: 0 });
+    lab.expectWithin("drained", healedMs / 1_000, "s", { atMost: 30 });
     const downSeconds = ((upAt - downAt) / 1_000).toFixed(1);
     return {
-      happened: `${downSeconds} s without a broker, ${lab.rest.answers.length} requests, ${failedCount === 0 ? "all" : "not all"} of them 201`,
+      happened: `${downSeconds} s without a broker, ${lab.rest.responses.length} requests, ${failedCount === 0 ? "all" : "not all"} of them 201`,
       healedMs,
     };
   },

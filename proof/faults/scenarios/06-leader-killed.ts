@@ -20,7 +20,7 @@ export default scenario({
     "Of three RabbitMQ servers, the one that leads every queue is killed under load.",
   alone: "three brokers leave it no processor time; the scenario clusters covers it",
   deadlineMs: 180_000,
-  async own(dataDir) {
+  async startServers(dataDir) {
     cluster = await RabbitCluster.start({
       dataDir: join(dataDir, "leader-killed"),
       binDir: BIN_DIR,
@@ -31,25 +31,27 @@ export default scenario({
     const node = await lab.start("all", {
       services: TEST_NODE_SERVICES,
     });
-    const load = lab.load(50, () => lab.rest.write(node.url));
+    const load = lab.startLoad(50, () => lab.rest.write(node.url));
     await delay(3_000);
-    const leader = await cluster.leaderOf(lab.vhost, "alpha.q");
+    const leader = await cluster.findLeader(lab.vhost, "alpha.q");
     const killedAt = Date.now();
     await leader.kill();
     // Waits so long that the node would have exited if Moleculer's transporter had failed to reconnect.
     await delay(OBSERVE_MS);
     await load.stop();
-    assertStatuses(lab.rest.answers, [201]);
+    assertStatuses(lab.rest.responses, [201]);
     const gaps = await Promise.all(
       ["alpha", "beta"].map(async (name) =>
         findLongestGap(await readEffectTimes(lab, name), killedAt, killedAt + OBSERVE_MS),
       ),
     );
     const healedMs = Math.max(...gaps);
-    lab.promise("longest time without an effect", healedMs / 1_000, "s", { atMost: 5 });
-    lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
+    lab.expectWithin("longest time without an effect", healedMs / 1_000, "s", {
+      atMost: 5,
+    });
+    lab.expectWithin("exits of the process", node.exits.length, "", { atMost: 0 });
     await leader.start();
-    await cluster.healthy();
+    await cluster.waitUntilHealthy();
     return {
       happened: `the leader of all queues died at 50 writes/s; every write was answered 201`,
       healedMs,

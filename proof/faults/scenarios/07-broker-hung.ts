@@ -23,7 +23,7 @@ export default scenario({
     const node = await lab.start("all", {
       services: TEST_NODE_SERVICES,
     });
-    const load = lab.load(50, () => lab.rest.write(node.url));
+    const load = lab.startLoad(50, () => lab.rest.write(node.url));
     await delay(2_000);
     lab.servers.rabbit.hang();
     await delay(HANG_MS).finally(() => lab.servers.rabbit.wake());
@@ -32,10 +32,10 @@ export default scenario({
     const unpublishedCount = await countUnpublishedRows(lab);
     await waitUntilPublished(lab, 30_000);
     const healedMs = performance.now() - wokenAt;
-    assertStatuses(lab.rest.answers, [201]);
+    assertStatuses(lab.rest.responses, [201]);
     await assertNoDeadLetters(lab);
-    lab.promise("gap after it woke", healedMs / 1_000, "s", { atMost: 15 });
-    lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
+    lab.expectWithin("gap after it woke", healedMs / 1_000, "s", { atMost: 15 });
+    lab.expectWithin("exits of the process", node.exits.length, "", { atMost: 0 });
     return {
       happened: `every write was answered 201; ${unpublishedCount} events waited in the outbox`,
       healedMs,

@@ -30,7 +30,7 @@ export default scenario({
   name: "primary-hung",
   fault: "Of three MongoDB servers, the primary is frozen for 25 s under load.",
   deadlineMs: 180_000,
-  async own(dataDir) {
+  async startServers(dataDir) {
     replicaSet = await MongoSet.start({
       dataDir: join(dataDir, "primary-hung"),
       binDir: BIN_DIR,
@@ -42,7 +42,7 @@ export default scenario({
       services: TEST_NODE_SERVICES,
       env: { RELAY_LEASE_MS: String(LEASE_MS) },
     });
-    const load = lab.load(20, () => lab.rest.write(node.url));
+    const load = lab.startLoad(20, () => lab.rest.write(node.url));
     await delay(3_000);
     const primary = await replicaSet.primary();
     const hungAtWallClock = Date.now();
@@ -50,9 +50,9 @@ export default scenario({
     primary.hang();
     await delay(HANG_MS).finally(() => primary.wake());
     await load.stop();
-    assertStatuses(lab.rest.answers, [201, 503]);
-    assertRetryAfterOn503(lab.rest.answers);
-    const acceptTimes = lab.rest.answers
+    assertStatuses(lab.rest.responses, [201, 503]);
+    assertRetryAfterOn503(lab.rest.responses);
+    const acceptTimes = lab.rest.responses
       .filter(({ status }) => status === 201)
       .map(({ at: sentAt, ms }) => sentAt + ms);
     const writeGapMs = findLongestGap(acceptTimes, hungAt, hungAt + HANG_MS);
@@ -61,16 +61,16 @@ export default scenario({
       hungAtWallClock,
       hungAtWallClock + HANG_MS,
     );
-    lab.promise("longest time without an accepted write", writeGapMs / 1_000, "s", {
+    lab.expectWithin("longest time without an accepted write", writeGapMs / 1_000, "s", {
       atMost: 15,
     });
-    lab.promise("longest time without an effect", effectGapMs / 1_000, "s", {
+    lab.expectWithin("longest time without an effect", effectGapMs / 1_000, "s", {
       atMost: 15,
     });
     await replicaSet.healthy();
     await assertNoDeadLetters(lab);
     return {
-      happened: formatStatusCounts(lab.rest.answers),
+      happened: formatStatusCounts(lab.rest.responses),
       healedMs: Math.max(writeGapMs, effectGapMs),
     };
   },

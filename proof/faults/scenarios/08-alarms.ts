@@ -37,7 +37,7 @@ export default scenario({
     const node = await lab.start("all", {
       services: TEST_NODE_SERVICES,
     });
-    const load = lab.load(50, () => lab.rest.write(node.url));
+    const load = lab.startLoad(50, () => lab.rest.write(node.url));
     const baselineMb = await waitForStableMemory(node);
     const backlogIds = await publishSlowEvents(lab);
     const { rabbit } = lab.servers;
@@ -68,16 +68,18 @@ export default scenario({
     await load.stop();
     await waitUntilPublished(lab, 30_000);
     const healedMs = performance.now() - endedAt;
-    assertStatuses(lab.rest.answers, [201]);
+    assertStatuses(lab.rest.responses, [201]);
     await assertNoDeadLetters(lab);
-    lab.promise(
+    lab.expectWithin(
       "growth of what the process holds until the relay is full",
       fullBuffersMb - baselineMb,
       "MB",
       { atMost: 15 },
     );
-    lab.promise("growth from then on", finalMb - fullBuffersMb, "MB", { atMost: 10 });
-    lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
+    lab.expectWithin("growth from then on", finalMb - fullBuffersMb, "MB", {
+      atMost: 10,
+    });
+    lab.expectWithin("exits of the process", node.exits.length, "", { atMost: 0 });
     return {
       happened: `every write was answered 201; ${BACKLOG_SIZE} older messages were consumed meanwhile; ${unpublishedCount} events waited`,
       healedMs,

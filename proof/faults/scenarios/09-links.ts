@@ -25,30 +25,30 @@ interface Link {
    * Returns whether the connection has worked since the fault ended. That time is passed twice, as a value of
    * `performance.now()` and of `Date.now()`.
    */
-  isWell: (restoredAt: number, restoredAtWallClock: number) => Promise<boolean>;
+  isWorking: (restoredAt: number, restoredAtWallClock: number) => Promise<boolean>;
 }
 
 interface Fault {
   name: string;
   begin: (proxy: TcpProxy) => void;
   /** How long the fault lasts, or 0 if it is instantaneous. The recovery time is measured from its end. */
-  lastsMs: number;
+  durationMs: number;
 }
 
 const FAULTS: readonly Fault[] = [
   {
     name: "200 ms latency",
     begin: (proxy) => proxy.slow({ latencyMs: 200 }),
-    lastsMs: 6_000,
+    durationMs: 6_000,
   },
   {
     name: "64 kB/s",
     begin: (proxy) => proxy.slow({ bytesPerSecond: 64 * 1024 }),
-    lastsMs: 6_000,
+    durationMs: 6_000,
   },
-  { name: "reset", begin: (proxy) => proxy.reset(), lastsMs: 0 },
-  { name: "black hole", begin: (proxy) => proxy.swallow(), lastsMs: 14_000 },
-  { name: "half-open", begin: (proxy) => proxy.halfOpen(), lastsMs: 0 },
+  { name: "reset", begin: (proxy) => proxy.reset(), durationMs: 0 },
+  { name: "black hole", begin: (proxy) => proxy.swallow(), durationMs: 14_000 },
+  { name: "half-open", begin: (proxy) => proxy.halfOpen(), durationMs: 0 },
 ];
 
 export default scenario({
@@ -59,12 +59,12 @@ export default scenario({
   deadlineMs: 240_000,
   // This starts no servers, and only closes the proxies at the very end, because the nodes still need them during the
   // final check.
-  own: async () => ({
+  startServers: async () => ({
     stop: async () => void (await Promise.all(proxies.map((proxy) => proxy.close()))),
   }),
   async run(lab) {
     const links = await openLinks(lab);
-    const load = lab.load(10, () => lab.events.write());
+    const load = lab.startLoad(10, () => lab.events.write());
     const reportLines: string[] = [];
     let longestMs = 0;
     try {
@@ -77,7 +77,7 @@ export default scenario({
         reportLines.push(
           `${fault.name} ${links.map(({ name }, index) => `${name} ${((recoveryTimes[index] ?? 0) / 1_000).toFixed(1)}`).join(", ")} s`,
         );
-        lab.promise(`healed after ${fault.name}`, slowestMs / 1_000, "s", {
+        lab.expectWithin(`healed after ${fault.name}`, slowestMs / 1_000, "s", {
           atMost: RECOVERY_LIMIT_S,
         });
       }
@@ -91,8 +91,8 @@ export default scenario({
 });
 
 async function injectAndMeasure(
-  { proxy, isWell: isWorking }: Link,
-  { begin, lastsMs: durationMs }: Fault,
+  { proxy, isWorking }: Link,
+  { begin, durationMs }: Fault,
 ): Promise<number> {
   begin(proxy);
   await delay(durationMs);
@@ -148,20 +148,20 @@ async function openLinks(lab: Lab): Promise<Link[]> {
       name: "events",
       proxy: events,
       node: eventsNode,
-      isWell: createConsumeCheck(eventsNode),
+      isWorking: createConsumeCheck(eventsNode),
     },
     // This node runs only the gateway, so every write that it accepts goes through the transporter.
     {
       name: "transporter",
       proxy: transporter,
       node: transporterNode,
-      isWell: createWriteCheck(transporterNode),
+      isWorking: createWriteCheck(transporterNode),
     },
     {
       name: "MongoDB",
       proxy: mongo,
       node: mongoNode,
-      isWell: async (restoredAt, restoredAtWallClock) =>
+      isWorking: async (restoredAt, restoredAtWallClock) =>
         (await createWriteCheck(mongoNode)()) &&
         (await createConsumeCheck(mongoNode)(restoredAt, restoredAtWallClock)),
     },

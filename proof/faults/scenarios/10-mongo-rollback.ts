@@ -25,7 +25,7 @@ export default scenario({
   fault:
     "Of three MongoDB servers, the primary is killed with commits that no other member has, and later rolls them back. Two nodes are running.",
   deadlineMs: 240_000,
-  async own(dataDir) {
+  async startServers(dataDir) {
     replicaSet = await MongoSet.start({
       dataDir: join(dataDir, "mongo-rollback"),
       binDir: BIN_DIR,
@@ -40,7 +40,7 @@ export default scenario({
     // The handlers are slow, so that some of them are about to commit when the replication stops.
     const slowPayload = { mode: "wait", waitMs: 300, only: "alpha" };
     const loads = nodes.map(({ url }) =>
-      lab.load(5, () => lab.rest.write(url, slowPayload)),
+      lab.startLoad(5, () => lab.rest.write(url, slowPayload)),
     );
     await waitFor(
       async () => (await lab.database("alpha").collection(INBOX).countDocuments()) >= 20,
@@ -72,10 +72,10 @@ export default scenario({
     });
     await Promise.all(loads.map((load) => load.stop()));
     await replicaSet.healthy();
-    await lab.mustBeQuiet(90_000);
-    assertStatuses(lab.rest.answers, [201, 503, 504]);
+    await lab.requireQuiet(90_000);
+    assertStatuses(lab.rest.responses, [201, 503, 504]);
     await assertNoDeadLetters(lab);
-    const happened = `rolled back at least ${events} events and ${effects} effects; ${formatStatusCounts(lab.rest.answers)}`;
+    const happened = `rolled back at least ${events} events and ${effects} effects; ${formatStatusCounts(lab.rest.responses)}`;
     return { happened, healedMs };
   },
 });

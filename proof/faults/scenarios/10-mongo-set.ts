@@ -23,7 +23,7 @@ export default scenario({
   fault:
     "Of three MongoDB servers, the primary steps down under load. Then the new primary is killed.",
   deadlineMs: 180_000,
-  async own(dataDir) {
+  async startServers(dataDir) {
     replicaSet = await MongoSet.start({
       dataDir: join(dataDir, "mongo-set"),
       binDir: BIN_DIR,
@@ -34,21 +34,23 @@ export default scenario({
     const node = await lab.start("all", {
       services: TEST_NODE_SERVICES,
     });
-    const load = lab.load(20, () => lab.rest.write(node.url));
+    const load = lab.startLoad(20, () => lab.rest.write(node.url));
     await delay(2_000);
     const stepDownGapMs = await measureGapAfter(lab, () => replicaSet.stepDown());
     const primary = await replicaSet.primary();
     const killGapMs = await measureGapAfter(lab, () => primary.kill());
     await load.stop();
     primary.start();
-    assertStatuses(lab.rest.answers, [201, 503]);
-    assertRetryAfterOn503(lab.rest.answers);
-    lab.promise("gap after the step-down", stepDownGapMs / 1_000, "s", { atMost: 15 });
-    lab.promise("gap after the SIGKILL", killGapMs / 1_000, "s", { atMost: 15 });
+    assertStatuses(lab.rest.responses, [201, 503]);
+    assertRetryAfterOn503(lab.rest.responses);
+    lab.expectWithin("gap after the step-down", stepDownGapMs / 1_000, "s", {
+      atMost: 15,
+    });
+    lab.expectWithin("gap after the SIGKILL", killGapMs / 1_000, "s", { atMost: 15 });
     await replicaSet.healthy();
     await assertNoDeadLetters(lab);
     return {
-      happened: formatStatusCounts(lab.rest.answers),
+      happened: formatStatusCounts(lab.rest.responses),
       healedMs: Math.max(stepDownGapMs, killGapMs),
     };
   },

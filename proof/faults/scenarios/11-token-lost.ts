@@ -20,7 +20,7 @@ export default scenario({
   fault:
     "The relay's resume token is lost. Its change stream also ends with MongoDB's errors 286 (history lost) and 280 (fatal error).",
   short: "alone",
-  nearest:
+  approximation:
     "MongoDB never invalidates a change stream over all databases, so the test can't cause that. It uses MongoDB's test command `failCommand` to produce the errors 280 and 286.",
   async run(lab) {
     // The test counts the stream's failures in the log. It uses the debug level, at which no such line is suppressed.
@@ -35,9 +35,9 @@ export default scenario({
     recoveryTimes.push(await corruptResumeToken(lab, relay));
     const healedMs = Math.max(...recoveryTimes);
     const streamEndCount = relay.log.split("change stream ended").length - 1;
-    lab.promise("swept", healedMs / 1_000, "s", { atMost: 5 });
+    lab.expectWithin("swept", healedMs / 1_000, "s", { atMost: 5 });
     // Each fault may end the stream twice, because the MongoDB driver may first try to resume it automatically.
-    lab.promise("times that a stream ended", streamEndCount, "", {
+    lab.expectWithin("times that a stream ended", streamEndCount, "", {
       atMost: 2 * recoveryTimes.length,
     });
     return {

@@ -32,12 +32,12 @@ export default scenario({
     const copies = rows.flatMap((row) =>
       Array.from({ length: DELIVERY_COUNT - 1 }, () => messageOf(row)),
     );
-    const { channel, close } = await lab.channel();
+    const { openChannel: channel, close } = await lab.openChannel();
     for (const { exchange, routingKey, content, options } of copies)
       channel.publish(exchange, routingKey, content, options);
     await channel.waitForConfirms();
     await close();
-    await lab.mustBeQuiet(60_000);
+    await lab.requireQuiet(60_000);
     return {
       happened: `${rows.length} events, ${rows.length * DELIVERY_COUNT} deliveries to each of two consumers with one database`,
       healedMs: performance.now() - startedAt,

@@ -28,7 +28,7 @@ export default scenario({
     const ids = Array.from({ length: TICKET_COUNT }, () => newId());
     for (const [ticketId, version] of shuffleVersions(ids))
       await publish(lab, ticketId, version);
-    await lab.mustBeQuiet(40_000);
+    await lab.requireQuiet(40_000);
     const staleIds = await findStaleTickets(lab, ids);
     if (staleIds.length > 0)
       throw new Error(`Overwritten by older events: ${staleIds.join(", ")}`);
@@ -45,9 +45,9 @@ function shuffleVersions(ids: readonly string[]): [string, number][] {
     Array.from({ length: LAST_VERSION }, (_, index): [string, number] => [id, index + 1]),
   );
   return pairs
-    .map((pair) => ({ one: pair, key: Math.random() }))
+    .map((pair) => ({ pair, key: Math.random() }))
     .sort((a, b) => a.key - b.key)
-    .map(({ one: pair }) => pair);
+    .map(({ pair }) => pair);
 }
 
 async function publish(lab: Lab, ticketId: string, version: number): Promise<void> {
@@ -66,7 +66,7 @@ async function publish(lab: Lab, ticketId: string, version: number): Promise<voi
       aggregateVersion: version,
     }),
   );
-  lab.ledger.record({ owner: "tickets", eventType, state: "accepted", eventId });
+  lab.writeLog.record({ owner: "tickets", eventType, state: "accepted", eventId });
 }
 
 function makeEvent(ticketId: string, version: number): [string, object] {

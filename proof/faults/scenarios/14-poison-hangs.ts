@@ -30,7 +30,7 @@ export default scenario({
     const start = (name: string) =>
       lab.start(name, { services: ["alpha"], restart: true, env });
     const nodes = await Promise.all(["one", "two"].map(start));
-    const load = lab.load(10, () => lab.events.write());
+    const load = lab.startLoad(10, () => lab.events.write());
     const modes = ["loop", "memory"] as const;
     const ids = await Promise.all(
       modes.map((mode) => lab.events.write({ mode, only: "alpha" })),

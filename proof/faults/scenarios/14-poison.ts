@@ -31,7 +31,7 @@ export default scenario({
     const nodes = await Promise.all(
       names.map((name) => lab.start(name, { services: ["alpha"], restart: true })),
     );
-    const load = lab.load(10, () => lab.events.write());
+    const load = lab.startLoad(10, () => lab.events.write());
     // The two poison messages are sent one after the other, because the crashes would distort the measured retry
     // delays.
     const throwingEventId =
@@ -49,12 +49,12 @@ export default scenario({
       const [minSeconds, maxSeconds] =
         seconds === 0 ? [0, 0.5] : [seconds * 0.8, seconds * 1.2];
       const value = delays[index] ?? Number.NaN;
-      lab.promise(`pause before attempt ${index + 2}`, value, "s", {
+      lab.expectWithin(`pause before attempt ${index + 2}`, value, "s", {
         atLeast: minSeconds,
         atMost: maxSeconds,
       });
     });
-    lab.promise("attempts", delays.length + 1, "", {
+    lab.expectWithin("attempts", delays.length + 1, "", {
       atLeast: MAX_ATTEMPTS,
       atMost: MAX_ATTEMPTS,
     });

@@ -44,7 +44,7 @@ export default scenario({
   async run(lab) {
     await lab.start("relay", { services: ["relay"] });
     const node = await lab.start("work", { services: ["alpha", "beta"] });
-    const { channel, close } = await lab.channel();
+    const { openChannel: channel, close } = await lab.openChannel();
     const startedAt = performance.now();
     for (const [, body] of MALFORMED_MESSAGES) {
       channel.publish("", "alpha.q", body, { deliveryMode: 2 });

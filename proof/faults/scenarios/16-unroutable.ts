@@ -37,7 +37,7 @@ export default scenario({
     const boundAt = performance.now();
     await waitUntilPublished(lab, 20_000);
     const afterBindingMs = performance.now() - boundAt;
-    const load = lab.load(100, () => lab.events.write());
+    const load = lab.startLoad(100, () => lab.events.write());
     await delay(1_000);
     await lab.management("DELETE", `/api/exchanges/${lab.vhost}/${EVENTS_EXCHANGE}`);
     const deletedAt = performance.now();
@@ -45,10 +45,17 @@ export default scenario({
     await load.stop();
     await waitUntilPublished(lab, 30_000);
     const afterDeletionMs = performance.now() - deletedAt - 2_000;
-    lab.promise("sent after the binding", afterBindingMs / 1_000, "s", { atMost: 5 });
-    lab.promise("sent after the exchange was deleted", afterDeletionMs / 1_000, "s", {
-      atMost: 10,
+    lab.expectWithin("sent after the binding", afterBindingMs / 1_000, "s", {
+      atMost: 5,
     });
+    lab.expectWithin(
+      "sent after the exchange was deleted",
+      afterDeletionMs / 1_000,
+      "s",
+      {
+        atMost: 10,
+      },
+    );
     return {
       happened: `${EVENT_COUNT} events were marked unroutable and sent once bound; a deleted exchange was declared again with its bindings`,
       healedMs: Math.max(afterBindingMs, afterDeletionMs),

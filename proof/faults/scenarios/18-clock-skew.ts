@@ -39,7 +39,7 @@ export default scenario({
     signal((leaseBefore.name === "fast" ? fastNode : slowNode).pid, "SIGUSR2");
     writtenIds.push(...(await writeAlternately(lab, [fastNode, slowNode])));
     const leaseAfter = await readLeaseHolder(lab);
-    await lab.checkToken();
+    await lab.checkResumeToken();
     const [victim, successor] =
       leaseAfter.name === "fast" ? [fastNode, slowNode] : [slowNode, fastNode];
     const { at: killedAt } = await victim.kill();
@@ -50,7 +50,7 @@ export default scenario({
     const healedMs = performance.now() - killedAt;
     writtenIds.push(...(await writeAlternately(lab, [successor])));
     await waitUntilPublished(lab, 20_000);
-    lab.promise(
+    lab.expectWithin(
       "changes of the lease by the jump",
       leaseAfter.epoch - leaseBefore.epoch,
       "",
@@ -58,10 +58,12 @@ export default scenario({
         atMost: 0,
       },
     );
-    lab.promise("takeover", healedMs / 1_000, "s", { atMost: (2 * LEASE_MS) / 1_000 });
-    lab.promise(
+    lab.expectWithin("takeover", healedMs / 1_000, "s", {
+      atMost: (2 * LEASE_MS) / 1_000,
+    });
+    lab.expectWithin(
       "events out of order",
-      countOutOfOrder(writtenIds, [...(await tap.counts()).keys()]),
+      countOutOfOrder(writtenIds, [...(await tap.readCounts()).keys()]),
       "",
       { atMost: 0 },
     );

@@ -68,7 +68,7 @@ export default scenario({
     await callOps("discardDeadLetter", { id: restoredId, reason: "told so" });
     await callOps("restoreDeadLetter", { id: restoredId });
     await callOps("replayDeadLetter", { id: restoredId }, "bob");
-    await lab.mustBeQuiet(20_000);
+    await lab.requireQuiet(20_000);
     // Reading a dead letter also sets its status to `resolved` if its event has been handled.
     const finalStates = await Promise.all(
       deadLetters.map(({ _id: id }) => callOps("showDeadLetter", { id })),
@@ -94,7 +94,7 @@ export default scenario({
  * available.
  */
 async function connectToOps(lab: Lab): Promise<ServiceBroker> {
-  const broker = await lab.operator();
+  const broker = await lab.connectOperator();
   await broker.waitForServices(["ops", "alpha"], 20_000);
   return broker;
 }
@@ -117,7 +117,7 @@ async function replayConcurrently(callOps: CallOps, id: string): Promise<number>
 
 async function replayTwice(lab: Lab, callOps: CallOps, id: string): Promise<void> {
   await callOps("replayDeadLetter", { id });
-  await lab.quiet(20_000);
+  await lab.waitForQuiet(20_000);
   const secondOutcome = await callOps("replayDeadLetter", { id }, "bob").then(
     () => "taken",
     () => "refused",

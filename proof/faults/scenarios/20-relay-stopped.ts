@@ -21,7 +21,7 @@ export default scenario({
       names.map((name) => lab.start(name, { services: ["relay"], env })),
     );
     await lab.start("work", { services: ["alpha", "beta"] });
-    const load = lab.load(25, () => lab.events.write());
+    const load = lab.startLoad(25, () => lab.events.write());
     const firstLease = await waitFor(() => readLease(lab), {
       deadlineMs: 10_000,
       message: "a holder",
@@ -39,12 +39,14 @@ export default scenario({
       { deadlineMs: 30_000, message: "another holder" },
     );
     const healedMs = performance.now() - frozenAt;
-    lab.promise("taken over", healedMs / 1_000, "s", { atMost: (2 * LEASE_MS) / 1_000 });
+    lab.expectWithin("taken over", healedMs / 1_000, "s", {
+      atMost: (2 * LEASE_MS) / 1_000,
+    });
     await waitFor(() => performance.now() - frozenAt > FROZEN_MS, {
       deadlineMs: FROZEN_MS * 2,
       message: "the end of the stop",
     });
-    await lab.checkToken();
+    await lab.checkResumeToken();
     const wokenAt = await readServerTime(lab);
     holder?.wake();
     await waitFor(() => /term ended/i.test(holder?.log ?? ""), {
@@ -52,8 +54,8 @@ export default scenario({
       message: "the woken one to see that it lost",
     });
     await load.stop();
-    await lab.mustBeQuiet(30_000);
-    await lab.checkToken();
+    await lab.requireQuiet(30_000);
+    await lab.checkResumeToken();
     const staleReceiptCount = await countReceipts(lab, firstLease.epoch, wokenAt);
     if (staleReceiptCount > 0)
       throw new Error(

@@ -41,8 +41,10 @@ export default scenario({
     });
     const healedMs = performance.now() - startedAt;
     const ratio = percentile(ratesDuring, 0.5) / percentile(ratesBefore, 0.5);
-    lab.promise("median rate of the others, to that before", ratio, "", { atLeast: 0.8 });
-    lab.promise("exits of the process", gamma.exits.length, "", { atMost: 0 });
+    lab.expectWithin("median rate of the others, to that before", ratio, "", {
+      atLeast: 0.8,
+    });
+    lab.expectWithin("exits of the process", gamma.exits.length, "", { atMost: 0 });
     const rate = Math.round(BACKLOG_SIZE / (healedMs / 1_000));
     return {
       happened: `it drained ${BACKLOG_SIZE} messages by itself, ${rate}/s from its start on; the others handled ${ratesBefore.join(", ")} events/s before, and ${ratesDuring.join(", ")} beside the backlog`,

@@ -30,10 +30,10 @@ export default scenario({
     });
     await lab.events.writeMany(SLOW_EVENT_COUNT, { waitMs: HANDLER_MS }, SLOW_EVENT);
     await createBacklog(lab, BACKLOG_SIZE);
-    const load = lab.load(50, () => lab.rest.write(api.url));
+    const load = lab.startLoad(50, () => lab.rest.write(api.url));
     await delay(5_000);
-    const p99BeforeMs = percentile(toDurations(lab.rest.answers), 0.99);
-    const firstResponseIndex = lab.rest.answers.length;
+    const p99BeforeMs = percentile(toDurations(lab.rest.responses), 0.99);
+    const firstResponseIndex = lab.rest.responses.length;
     const startedAt = performance.now();
     const gamma = await lab.start("gamma", {
       services: ["gamma"],
@@ -50,13 +50,13 @@ export default scenario({
     );
     const healedMs = performance.now() - startedAt;
     await load.stop();
-    assertStatuses(lab.rest.answers, [201]);
+    assertStatuses(lab.rest.responses, [201]);
     const p99DuringMs = percentile(
-      toDurations(lab.rest.answers.slice(firstResponseIndex)),
+      toDurations(lab.rest.responses.slice(firstResponseIndex)),
       0.99,
     );
-    lab.promise("the consumer's memory", memory.end(), "MB", { atMost: 300 });
-    lab.promise("p99 of the API meanwhile", p99DuringMs, "ms", {
+    lab.expectWithin("the consumer's memory", memory.end(), "MB", { atMost: 300 });
+    lab.expectWithin("p99 of the API meanwhile", p99DuringMs, "ms", {
       atMost: 2 * p99BeforeMs + 50,
     });
     return {

@@ -25,45 +25,45 @@ export default scenario({
   name: "disk-full",
   fault: "Under load, RabbitMQ's disk is full for 15 s, and then MongoDB's for 15 s.",
   deadlineMs: 180_000,
-  nearest:
+  approximation:
     "Filling a real file system would need the right to mount one. So the test raises RabbitMQ's limit for free space until its alarm goes off, and uses `failCommand` to make each write to MongoDB fail with `OutOfDiskSpace`. The scenario outage-mongo covers a MongoDB that a full disk has stopped.",
   async run(lab) {
     const node = await lab.start("all", {
       services: TEST_NODE_SERVICES,
     });
-    const load = lab.load(50, () => lab.rest.write(node.url));
-    await waitFor(() => lab.rest.answers.some(({ status }) => status === 201), {
+    const load = lab.startLoad(50, () => lab.rest.write(node.url));
+    await waitFor(() => lab.rest.responses.some(({ status }) => status === 201), {
       deadlineMs: 20_000,
       message: "a first write",
     });
     const brokerPhase = await observeFault(lab, () => simulateFullRabbitDisk(lab));
     const mongoPhase = await observeFault(lab, () => simulateFullMongoDisk(lab));
     await load.stop();
-    assertStatuses(brokerPhase.answers, [201]);
+    assertStatuses(brokerPhase.responses, [201]);
     // 201 is allowed too, because writes that began before the disk was full may still succeed.
-    assertStatuses(mongoPhase.answers, [201, 503]);
-    const rejectedCount = mongoPhase.answers.filter(
+    assertStatuses(mongoPhase.responses, [201, 503]);
+    const rejectedCount = mongoPhase.responses.filter(
       ({ status }) => status === 503,
     ).length;
-    lab.promise(
+    lab.expectWithin(
       "refused by MongoDB",
-      rejectedCount / mongoPhase.answers.length,
+      rejectedCount / mongoPhase.responses.length,
       "of the writes",
       {
         atLeast: 0.9,
       },
     );
-    assertRetryAfterOn503(mongoPhase.answers);
+    assertRetryAfterOn503(mongoPhase.responses);
     await assertNoDeadLetters(lab);
-    lab.promise("healed after the broker's", brokerPhase.healedMs / 1_000, "s", {
+    lab.expectWithin("healed after the broker's", brokerPhase.healedMs / 1_000, "s", {
       atMost: RECOVERY_LIMIT_S,
     });
-    lab.promise("healed after MongoDB's", mongoPhase.healedMs / 1_000, "s", {
+    lab.expectWithin("healed after MongoDB's", mongoPhase.healedMs / 1_000, "s", {
       atMost: RECOVERY_LIMIT_S,
     });
-    lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
+    lab.expectWithin("exits of the process", node.exits.length, "", { atMost: 0 });
     return {
-      happened: `broker full: ${formatStatusCounts(brokerPhase.answers)}; MongoDB full: ${formatStatusCounts(mongoPhase.answers)}`,
+      happened: `broker full: ${formatStatusCounts(brokerPhase.responses)}; MongoDB full: ${formatStatusCounts(mongoPhase.responses)}`,
       healedMs: Math.max(brokerPhase.healedMs, mongoPhase.healedMs),
     };
   },
@@ -77,13 +77,13 @@ export default scenario({
 async function observeFault(
   lab: Lab,
   injectFault: () => Promise<void>,
-): Promise<{ answers: WriteResponse[]; healedMs: number }> {
+): Promise<{ responses: WriteResponse[]; healedMs: number }> {
   const startedAt = performance.now();
   await injectFault();
   const endedAt = performance.now();
   const healedMs = await measureRecovery(lab, endedAt);
   return {
-    answers: lab.rest.answers.filter(
+    responses: lab.rest.responses.filter(
       ({ at: sentAt }) => sentAt >= startedAt && sentAt < endedAt,
     ),
     healedMs,

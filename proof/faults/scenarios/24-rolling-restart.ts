@@ -42,7 +42,7 @@ export default scenario({
     );
     const balancer = new Balancer(oldNodes);
     const responses: HttpResult[] = [];
-    const load = lab.load(
+    const load = lab.startLoad(
       WRITES_PER_SECOND,
       async () => void responses.push(await write(lab, balancer)),
     );
@@ -65,10 +65,10 @@ export default scenario({
     await load.stop();
     balancer.stop();
     const failedResponses = responses.filter(({ status }) => status !== 201);
-    lab.promise("answers other than 201", failedResponses.length, "requests", {
+    lab.expectWithin("answers other than 201", failedResponses.length, "requests", {
       atMost: 0,
     });
-    lab.promise("exits other than 0", uncleanExits.length, "", { atMost: 0 });
+    lab.expectWithin("exits other than 0", uncleanExits.length, "", { atMost: 0 });
     const replayedCount = await replayUnknownVersions(lab);
     const problems = new Set([
       ...uncleanExits,
@@ -132,7 +132,7 @@ interface HttpResult {
 }
 
 async function write(lab: Lab, balancer: Balancer): Promise<HttpResult> {
-  const n = lab.ledger.nextNumber();
+  const n = lab.writeLog.nextNumber();
   for (const node of balancer.next()) {
     const { status, body } = await post(
       `${node.url}/api/v1/probes`,
@@ -142,7 +142,7 @@ async function write(lab: Lab, balancer: Balancer): Promise<HttpResult> {
     const accepted = status === 201 && {
       eventId: (JSON.parse(body) as { id: string }).id,
     };
-    lab.ledger.record({
+    lab.writeLog.record({
       owner: "probe",
       eventType: PROBE_EVENT,
       n,
@@ -151,7 +151,7 @@ async function write(lab: Lab, balancer: Balancer): Promise<HttpResult> {
     });
     return { status, body };
   }
-  lab.ledger.record({ owner: "probe", eventType: PROBE_EVENT, n, state: "refused" });
+  lab.writeLog.record({ owner: "probe", eventType: PROBE_EVENT, n, state: "refused" });
   return { status: 0, body: "nobody was ready" };
 }
 
@@ -195,17 +195,17 @@ function post(
  * @returns the number of replayed dead letters
  */
 async function replayUnknownVersions(lab: Lab): Promise<number> {
-  await lab.quiet(30_000);
+  await lab.waitForQuiet(30_000);
   const otherCodes = (await readDeadLetterCodes(lab)).filter(
     (code) => code !== "UNKNOWN_VERSION",
   );
   if (otherCodes.length > 0)
     throw new Error(`Dead letters for other reasons: ${otherCodes.join(", ")}`);
-  const operator = await lab.operator();
+  const operator = await lab.connectOperator();
   let replayedCount = 0;
   for (const consumer of ["alpha", "beta"])
     replayedCount += await replayAll(lab, operator, consumer);
-  await lab.mustBeQuiet(30_000);
+  await lab.requireQuiet(30_000);
   return replayedCount;
 }
 

@@ -30,20 +30,20 @@ export default scenario({
         lab.start(name, { services: ["probe", "relay", "alpha", "beta"], restart: true }),
       ),
     );
-    const load = lab.load(20, () => lab.rest.write(gateway.url));
+    const load = lab.startLoad(20, () => lab.rest.write(gateway.url));
     await delay(2_000);
     const closedChannelMs = await closeChannels(lab, gateway, backends);
     const killedNodeMs = await killNode(lab, gateway, backends[1] as FaultNode);
     const brokerRestartMs = await restartBroker(lab, gateway);
     await load.stop();
-    const responses = lab.rest.answers.filter(({ status }) => status !== 0);
+    const responses = lab.rest.responses.filter(({ status }) => status !== 0);
     assertStatuses(responses, [201, 503]);
     assertRetryAfterOn503(responses);
-    const longestMs = Math.max(...lab.rest.answers.map(({ ms }) => ms));
-    lab.promise("longest answer", longestMs / 1_000, "s", {
+    const longestMs = Math.max(...lab.rest.responses.map(({ ms }) => ms));
+    lab.expectWithin("longest answer", longestMs / 1_000, "s", {
       atMost: MAX_RESPONSE_TIME_S,
     });
-    lab.promise(
+    lab.expectWithin(
       "dead channel was replaced or ended its process",
       closedChannelMs / 1_000,
       "s",
@@ -51,14 +51,14 @@ export default scenario({
         atMost: RECOVERY_LIMIT_S,
       },
     );
-    lab.promise("healed after a node was killed", killedNodeMs / 1_000, "s", {
+    lab.expectWithin("healed after a node was killed", killedNodeMs / 1_000, "s", {
       atMost: RECOVERY_LIMIT_S,
     });
-    lab.promise("healed after the broker was back", brokerRestartMs / 1_000, "s", {
+    lab.expectWithin("healed after the broker was back", brokerRestartMs / 1_000, "s", {
       atMost: RECOVERY_LIMIT_S,
     });
     return {
-      happened: formatStatusCounts(lab.rest.answers),
+      happened: formatStatusCounts(lab.rest.responses),
       healedMs: Math.max(closedChannelMs, killedNodeMs, brokerRestartMs),
     };
   },

@@ -22,8 +22,10 @@ export default scenario({
     const healedMs = performance.now() - serversUpAt;
     const { status } = await lab.rest.write(node.url);
     if (status !== 201) throw new Error(`Its first write was answered ${status}.`);
-    lab.promise("started after the second server", healedMs / 1_000, "s", { atMost: 15 });
-    lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
+    lab.expectWithin("started after the second server", healedMs / 1_000, "s", {
+      atMost: 15,
+    });
+    lab.expectWithin("exits of the process", node.exits.length, "", { atMost: 0 });
     return { happened: "it waited for both, and took a write", healedMs };
   },
 });

@@ -22,7 +22,7 @@ export default scenario({
   async run(lab) {
     const relay = await lab.start("relay", { services: ["relay"] });
     await lab.start("work", { services: ["alpha", "beta"] });
-    const load = lab.load(20, () => lab.events.write());
+    const load = lab.startLoad(20, () => lab.events.write());
     const startedAt = Date.now();
     const data = {
       ...CHANGE_STREAM,
@@ -47,7 +47,9 @@ export default scenario({
       startedAt,
       Date.now(),
     );
-    lab.promise("longest time without an effect", gapMs / 1_000, "s", { atMost: 15 });
+    lab.expectWithin("longest time without an effect", gapMs / 1_000, "s", {
+      atMost: 15,
+    });
     await assertNoDeadLetters(lab);
     return {
       happened: `the sweep published alone for ${FAILURE_DURATION_MS / 1_000} s; the place of the document was given up`,

@@ -23,7 +23,7 @@ export default scenario({
   async run(lab) {
     const relay = await lab.start("relay", { services: ["relay"] });
     await lab.start("work", { services: ["alpha", "beta"] });
-    const load = lab.load(50, () => lab.events.write());
+    const load = lab.startLoad(50, () => lab.events.write());
     await delay(3_000);
     const baselineMb = await sampleMemory(relay);
     const startedAt = Date.now();
@@ -45,7 +45,7 @@ export default scenario({
     await load.stop();
     if (!relay.log.includes("sweep not finished"))
       throw new Error("The sweep did not fail.");
-    lab.promise("longest time without an effect", gapMs / 1_000, "s", { atMost: 5 });
+    lab.expectWithin("longest time without an effect", gapMs / 1_000, "s", { atMost: 5 });
     await assertNoDeadLetters(lab);
     return {
       happened: `the change stream published alone; the relay holds ${growthMb.toFixed(0)} MB more`,

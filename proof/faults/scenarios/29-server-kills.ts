@@ -36,7 +36,7 @@ export default scenario({
   domain: "product",
   alone: "it starts the whole product itself",
   deadlineMs: 300_000,
-  async own(dataDir) {
+  async startServers(dataDir) {
     product = npmStart(ENV, join(dataDir, "server-kills"));
     await product.said(/^ready /m, 120_000).catch(async (error: unknown) => {
       await product.dispose();
@@ -70,9 +70,9 @@ export default scenario({
       everyMs: 100,
     });
     const healedMs = performance.now() - killedAt;
-    lab.promise("ready again", healedMs / 1_000, "s", { atMost: 30 });
+    lab.expectWithin("ready again", healedMs / 1_000, "s", { atMost: 30 });
     expectAccurateRunFile(lab, initialRunFile);
-    const tickets = residents.map(({ told: summary }) => summary).join("; ");
+    const tickets = residents.map(({ summary }) => summary).join("; ");
     const { mongod, RabbitMQ, nodes } = killCounts;
     return {
       happened: `killed: mongod ${mongod}, RabbitMQ ${RabbitMQ}, nodes ${nodes} times; ${tickets}`,
@@ -126,11 +126,13 @@ function expectAccurateRunFile(
   const changedAddresses = (
     ["url", "mongoUrl", "amqpUrl", "managementUrl"] as const
   ).filter((name) => currentRunFile[name] !== initialRunFile[name]);
-  lab.promise("addresses that have moved", changedAddresses.length, "", { atMost: 0 });
+  lab.expectWithin("addresses that have moved", changedAddresses.length, "", {
+    atMost: 0,
+  });
   const { mongod, rabbitmq, nodes } = currentRunFile.pids;
   const missingCount =
     [mongod, rabbitmq, ...nodes].filter((pid) => !pid).length + NODE_COUNT - nodes.length;
-  lab.promise("processes missing in run.json", missingCount, "", { atMost: 0 });
+  lab.expectWithin("processes missing in run.json", missingCount, "", { atMost: 0 });
 }
 
 const isReady = (url: string): Promise<boolean> =>

@@ -15,7 +15,7 @@ export default scenario({
   fault:
     "1,200 events must be sent to RabbitMQ at 64 kB/s, so its confirms arrive after their timeout.",
   deadlineMs: 240_000,
-  own: async () => ({
+  startServers: async () => ({
     stop: async () => void (await Promise.all(proxies.map((proxy) => proxy.close()))),
   }),
   async run(lab) {
@@ -34,8 +34,8 @@ export default scenario({
     for (let n = 0; n < ROW_COUNT / 50; n++) await lab.events.writeMany(50);
     await waitUntilPublished(lab, 180_000);
     const healedMs = performance.now() - startedAt;
-    const duplicates = await tap.duplicates();
-    lab.promise("sent again", duplicates, "messages", { atMost: ROW_COUNT / 10 });
+    const duplicates = await tap.countDuplicates();
+    lab.expectWithin("sent again", duplicates, "messages", { atMost: ROW_COUNT / 10 });
     return {
       happened: `${ROW_COUNT} rows in ${(healedMs / 1_000).toFixed(0)} s, ${duplicates} of them sent again`,
       healedMs,

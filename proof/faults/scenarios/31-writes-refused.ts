@@ -33,8 +33,8 @@ export default scenario({
   async run(lab) {
     const node = await lab.start("all", { services: TEST_NODE_SERVICES });
     await limitDeliveries(lab);
-    const load = lab.load(50, () => lab.rest.write(node.url));
-    await waitFor(() => lab.rest.answers.some(({ status }) => status === 201), {
+    const load = lab.startLoad(50, () => lab.rest.write(node.url));
+    await waitFor(() => lab.rest.responses.some(({ status }) => status === 201), {
       deadlineMs: 20_000,
       message: "a first write",
     });
@@ -49,7 +49,7 @@ export default scenario({
     const endedAt = performance.now();
     const healedMs = await measureRecovery(lab, endedAt);
     await load.stop();
-    const blockedResponses = lab.rest.answers.filter(
+    const blockedResponses = lab.rest.responses.filter(
       ({ at: sentAt }) => sentAt >= startedAt && sentAt < endedAt,
     );
     assertStatuses(blockedResponses, [201, 503]);
@@ -64,12 +64,12 @@ export default scenario({
     const codes = await readDeadLetterCodes(lab);
     if (codes.some((code) => code !== "NOT_JSON"))
       throw new Error(`Dead letters because of it: ${codes}`);
-    lab.promise("dead letters kept of those that came meanwhile", codes.length, "", {
+    lab.expectWithin("dead letters kept of those that came meanwhile", codes.length, "", {
       atLeast: MALFORMED_COUNT,
       atMost: MALFORMED_COUNT,
     });
-    lab.promise("healed", healedMs / 1_000, "s", { atMost: RECOVERY_LIMIT_S });
-    lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
+    lab.expectWithin("healed", healedMs / 1_000, "s", { atMost: RECOVERY_LIMIT_S });
+    lab.expectWithin("exits of the process", node.exits.length, "", { atMost: 0 });
     return { happened: formatStatusCounts(blockedResponses), healedMs };
   },
 });
@@ -87,7 +87,7 @@ async function limitDeliveries(lab: Lab): Promise<void> {
 }
 
 async function publishMalformed(lab: Lab): Promise<void> {
-  const { channel, close } = await lab.channel();
+  const { openChannel: channel, close } = await lab.openChannel();
   for (let n = 0; n < MALFORMED_COUNT; n++)
     channel.publish("", "alpha.q", Buffer.from(`{ broken ${n}`), { deliveryMode: 2 });
   await channel.waitForConfirms();

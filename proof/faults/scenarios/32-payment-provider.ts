@@ -22,15 +22,8 @@ export default scenario({
   run: (lab) =>
     withProduct(
       lab,
-      { answerMs: REQUEST_TIMEOUT_MS },
-      async ({
-        sandbox,
-        till: checkout,
-        house,
-        olga: resident,
-        first: mainNode,
-        court,
-      }) => {
+      { requestTimeoutMs: REQUEST_TIMEOUT_MS },
+      async ({ sandbox, checkout, house, resident, mainNode, court }) => {
         const { rest } = checkout;
         const bookings = [];
         for (let hour = 0; hour < BOOKING_COUNT; hour++)

@@ -12,7 +12,7 @@ const UNPAID_COUNT = 4;
 
 /** Sends a success webhook for each unpaid booking, signed with the wrong secret. Returns the response statuses. */
 async function sendForgedWebhooks(
-  { sandbox, till: checkout, olga: resident }: RunningProduct,
+  { sandbox, checkout, resident }: RunningProduct,
   unpaidBookings: readonly Body[],
 ): Promise<number[]> {
   const forger = new Webhooks("another secret");
@@ -53,7 +53,7 @@ export default scenario({
   deadlineMs: 300_000,
   run: (lab) =>
     withProduct(lab, {}, async (product) => {
-      const { till: checkout, house, olga: resident, court } = product;
+      const { checkout, house, resident, court } = product;
       const { webhooks } = product.sandbox;
       const bookings = [];
       for (let hour = 0; hour < PAID_COUNT + UNPAID_COUNT; hour++)

@@ -33,7 +33,7 @@ export default scenario({
       mode: "throw",
       only: "alpha",
     })) as string;
-    const load = lab.load(10, () => lab.events.write());
+    const load = lab.startLoad(10, () => lab.events.write());
     const deadLetters = await Promise.all(
       [...foreignIds, ordinaryId].map((id) => waitForDeadLetter(lab, id, 60_000)),
     );
@@ -45,10 +45,10 @@ export default scenario({
     const retryDurations = deadLetters.map(
       ({ firstFailedAt, deadAt }) => (deadAt.getTime() - firstFailedAt.getTime()) / 1_000,
     );
-    lab.promise("shortest time in the retries", Math.min(...retryDurations), "s", {
+    lab.expectWithin("shortest time in the retries", Math.min(...retryDurations), "s", {
       atLeast: TOTAL_BACKOFF_S,
     });
-    lab.promise("exits of the process", node.exits.length, "", { atMost: 0 });
+    lab.expectWithin("exits of the process", node.exits.length, "", { atMost: 0 });
     return {
       happened: `${unusualProperties.length} such messages and an ordinary one behind them: each a dead letter with the handler's error after ${MAX_ATTEMPTS} attempts`,
       healedMs,

@@ -27,7 +27,7 @@ export default scenario({
     const tap = await lab.tapWire();
     const relay = await lab.start("relay", RELAY_OPTIONS);
     await lab.start("work", { services: ["alpha", "beta"] });
-    const { channel, close } = await lab.channel();
+    const { openChannel: channel, close } = await lab.openChannel();
     try {
       const queueLimits = { "x-max-length": 50, "x-overflow": "reject-publish" };
       await channel.assertQueue(QUEUE, { durable: true, arguments: queueLimits });
@@ -42,15 +42,17 @@ export default scenario({
           message: "all effects while the queue is full",
         },
       );
-      await lab.checkToken();
+      await lab.checkResumeToken();
       await relay.kill();
       await lab.start("next-relay", RELAY_OPTIONS);
       await delay(OBSERVE_MS);
-      const counts = await tap.counts();
+      const counts = await tap.readCounts();
       const duplicateCount = ids.reduce((sum, id) => sum + (counts.get(id) ?? 0) - 1, 0);
       // The restarted relay may resend up to 50 unconfirmed rows. It also resends single rows to test whether the queue
       // is still full.
-      lab.promise("duplicates in a healthy queue", duplicateCount, "", { atMost: 60 });
+      lab.expectWithin("duplicates in a healthy queue", duplicateCount, "", {
+        atMost: 60,
+      });
 
       const startedAt = performance.now();
       const missingIds = new Set(ids);

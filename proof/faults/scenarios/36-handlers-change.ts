@@ -68,7 +68,7 @@ export default scenario({
     const healedMs = performance.now() - startedAt;
     await lab.events.writeMany(EVENT_COUNT);
     await waitForInboxCount(4 * EVENT_COUNT);
-    await lab.mustBeQuiet(60_000);
+    await lab.requireQuiet(60_000);
 
     const addedHandlerEventIds = await effects.distinct("eventId", {
       eventType: PROBE_EVENT,
@@ -79,8 +79,10 @@ export default scenario({
       eventType: ECHO_EVENT,
       reason: "no handler",
     });
-    lab.promise("skipped by the node of 1.0.0", skippedCount, "events", { atLeast: 1 });
-    lab.promise(
+    lab.expectWithin("skipped by the node of 1.0.0", skippedCount, "events", {
+      atLeast: 1,
+    });
+    lab.expectWithin(
       "lost for the added handler",
       2 * EVENT_COUNT - addedHandlerEventIds.length,
       "events",
@@ -88,8 +90,8 @@ export default scenario({
         atMost: 0,
       },
     );
-    lab.promise("doubled", duplicateCount, "effects", { atMost: 0 });
-    lab.promise("skipped for the removed handler", removedHandlerSkips, "events", {
+    lab.expectWithin("doubled", duplicateCount, "effects", { atMost: 0 });
+    lab.expectWithin("skipped for the removed handler", removedHandlerSkips, "events", {
       atLeast: EVENT_COUNT,
     });
     return {

@@ -30,7 +30,7 @@ export default scenario({
   name: "shard-killed",
   fault: "MongoDB has two shards, and the primary of one is killed under load.",
   deadlineMs: 180_000,
-  async own(dataDir) {
+  async startServers(dataDir) {
     cluster = await startShardedMongo(join(dataDir, "shards"), [3, 1]);
     const DB_PREFIX = uniquePrefix();
     for (const [shard, services] of SERVICES_BY_SHARD.entries())
@@ -41,7 +41,7 @@ export default scenario({
   async run(lab) {
     const shard = cluster.shards[0] as MongoSet;
     const node = await lab.start("all", { services: TEST_NODE_SERVICES });
-    const load = lab.load(10, () => lab.rest.write(node.url));
+    const load = lab.startLoad(10, () => lab.rest.write(node.url));
     await delay(5_000);
     const primary = await shard.primary();
     const killedAt = Date.now();
@@ -54,10 +54,10 @@ export default scenario({
     );
     await load.stop();
     primary.start();
-    assertStatuses(lab.rest.answers, [201, 503]);
-    lab.promise("gap after the SIGKILL", gapMs / 1_000, "s", { atMost: 20 });
+    assertStatuses(lab.rest.responses, [201, 503]);
+    lab.expectWithin("gap after the SIGKILL", gapMs / 1_000, "s", { atMost: 20 });
     await shard.healthy();
     await assertNoDeadLetters(lab);
-    return { happened: formatStatusCounts(lab.rest.answers), healedMs: gapMs };
+    return { happened: formatStatusCounts(lab.rest.responses), healedMs: gapMs };
   },
 });

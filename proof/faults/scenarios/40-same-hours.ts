@@ -19,8 +19,8 @@ export default scenario({
   run: (lab) =>
     withProduct(
       lab,
-      { others: [EXTRA_NODE_SERVICES, EXTRA_NODE_SERVICES] },
-      async ({ market, olga: resident, pat: tradesperson, listing, on: getClient }) => {
+      { extraServices: [EXTRA_NODE_SERVICES, EXTRA_NODE_SERVICES] },
+      async ({ market, resident, tradesperson, listing, getClient }) => {
         const { id } = await market.offered(
           resident,
           tradesperson,

@@ -24,15 +24,8 @@ export default scenario({
   run: (lab) =>
     withProduct(
       lab,
-      { others: [EXTRA_NODE_SERVICES, EXTRA_NODE_SERVICES] },
-      async ({
-        till: checkout,
-        market,
-        olga: resident,
-        pat: tradesperson,
-        listing,
-        on: getClient,
-      }) => {
+      { extraServices: [EXTRA_NODE_SERVICES, EXTRA_NODE_SERVICES] },
+      async ({ checkout, market, resident, tradesperson, listing, getClient }) => {
         const nextRandom = createRandom(28);
         const randomInt = (limit: number): number => Math.floor(nextRandom() * limit);
         const slots = Array.from({ length: SLOT_COUNT }, (_, index) =>

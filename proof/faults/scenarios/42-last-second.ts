@@ -22,8 +22,8 @@ export default scenario({
   alone: "it is the whole product, with a payment provider",
   deadlineMs: 400_000,
   run: (lab) =>
-    withProduct(lab, { others: [EXTRA_NODE_SERVICES] }, async (product) => {
-      const { market, olga: resident, pat: tradesperson, listing } = product;
+    withProduct(lab, { extraServices: [EXTRA_NODE_SERVICES] }, async (product) => {
+      const { market, resident, tradesperson, listing } = product;
       const { id } = await market.offered(
         resident,
         tradesperson,
@@ -45,7 +45,7 @@ export default scenario({
  * slot, so only the timing decides which request wins.
  */
 async function raceWithExpiry(
-  { market, olga: resident, pat: tradesperson, on: getClient }: RunningProduct,
+  { market, resident, tradesperson, getClient }: RunningProduct,
   ids: readonly string[],
 ): Promise<string> {
   const expiresAt = new Date(Date.now() + OFFER_LIFETIME_MS);
@@ -114,14 +114,14 @@ async function raceWithExpiry(
  */
 async function suspendDuringPayments(product: RunningProduct): Promise<string> {
   const {
-    till: checkout,
+    checkout,
     market,
     house: { manager },
-    olga: resident,
-    pat: tradesperson,
+    resident,
+    tradesperson,
     listing,
     provider,
-    on: getClient,
+    getClient,
   } = product;
   const jobs: { jobId: string; payUrl: string }[] = [];
   for (let index = 0; index < JOB_COUNT; index++) {

@@ -34,9 +34,9 @@ export default scenario({
     withProduct(
       lab,
       {
-        others: [["marketplace"], ["billing"]],
-        isApart: true,
-        answerMs: REQUEST_TIMEOUT_MS,
+        extraServices: [["marketplace"], ["billing"]],
+        isExclusive: true,
+        requestTimeoutMs: REQUEST_TIMEOUT_MS,
       },
       async (product) => {
         let kills = 0;
@@ -108,14 +108,7 @@ async function runJobWithCrashes(
   product: RunningProduct,
   { asked: onRequest, told: onEvent }: CrashPoints,
 ): Promise<number> {
-  const {
-    till: checkout,
-    olga: resident,
-    pat: tradesperson,
-    listing,
-    others: extraNodes,
-    on: getClient,
-  } = product;
+  const { checkout, resident, tradesperson, listing, extraNodes, getClient } = product;
   const [marketplace, billing] = extraNodes as [FaultNode, FaultNode];
   let kills = 0;
   const sendWithCrash = async (
@@ -176,11 +169,11 @@ async function runJobWithCrashes(
 /** Accepts an offer but never pays, so that the payment deadline's timer has to cancel the job. */
 async function abandonJob({
   market,
-  olga: resident,
-  pat: tradesperson,
+  resident,
+  tradesperson,
   listing,
-  others: extraNodes,
-  on: getClient,
+  extraNodes,
+  getClient,
 }: RunningProduct): Promise<void> {
   // The request is retried, because the gateway may not yet have discovered the restarted marketplace.
   const requestOffer = () =>

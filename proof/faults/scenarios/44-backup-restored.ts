@@ -41,28 +41,28 @@ export default scenario({
     const fixture = await createFixture(new Rest(mainNode.url));
     const runUnderLoad = async (task: () => Promise<unknown>): Promise<void> => {
       const resident = lab.addResident(fixture, () => mainNode.url);
-      const load = lab.load(WRITES_PER_SECOND, () => lab.rest.write(mainNode.url));
+      const load = lab.startLoad(WRITES_PER_SECOND, () => lab.rest.write(mainNode.url));
       await task();
       await Promise.all([load.stop(), resident.stop()]);
     };
     await runUnderLoad(() => delay(WRITE_PHASE_MS));
-    const writesBeforeBackup = lab.ledger.writes.length;
+    const writesBeforeBackup = lab.writeLog.writes.length;
     const backupDir = join(lab.servers.dataDir, `${lab.prefix}-backups`);
     await runUnderLoad(() => operate(settings, "backup", "--to", backupDir));
-    const writesAfterBackup = lab.ledger.writes.length;
+    const writesAfterBackup = lab.writeLog.writes.length;
     await runUnderLoad(() => delay(WRITE_PHASE_MS));
-    const lostCount = lab.ledger.writes.length - writesAfterBackup;
+    const lostCount = lab.writeLog.writes.length - writesAfterBackup;
 
     await Promise.all(nodes.map((node) => node.kill()));
     await dropDatabases(lab.client, lab.prefix);
     const startedAt = performance.now();
     await operate(settings, "restore", "--from", backupDir);
-    lab.ledger.restored({ begun: writesBeforeBackup, ended: writesAfterBackup });
+    lab.writeLog.recordRestore({ begun: writesBeforeBackup, ended: writesAfterBackup });
     for (const node of nodes) await node.start();
     const healedMs = performance.now() - startedAt;
     await republishEvents(mainNode);
     await runUnderLoad(() => delay(WRITE_PHASE_MS));
-    await lab.mustBeQuiet(QUIET_TIMEOUT_MS);
+    await lab.requireQuiet(QUIET_TIMEOUT_MS);
 
     await consumerNode.stop();
     await operate(

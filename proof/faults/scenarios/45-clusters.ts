@@ -41,7 +41,7 @@ export default scenario({
   domain: "product",
   alone: "it is the whole product",
   deadlineMs: 600_000,
-  async own(dataDir) {
+  async startServers(dataDir) {
     const servers = { dataDir: join(dataDir, "clusters"), binDir: BIN_DIR };
     replicaSet = await MongoSet.start(servers);
     const stop = async (): Promise<void> => {
@@ -57,21 +57,21 @@ export default scenario({
     return { mongoUrl: replicaSet.url, ...cluster.addresses, stop };
   },
   async run(lab) {
-    const { gateway, domains: domainNode } = await startNodes(lab);
+    const { gateway, domainNode } = await startNodes(lab);
     const getUrl = (): string => `http://127.0.0.1:${balancer?.port}`;
     const rest = new RetryingRest(getUrl());
     const fixture = await createFixture(rest);
     const users = [
       lab.addResident(fixture, getUrl),
-      lab.addGuest(fixture, getUrl),
-      lab.addDealer(fixture, getUrl),
+      lab.addCourtBooker(fixture, getUrl),
+      lab.addQuoteCustomer(fixture, getUrl),
     ];
     const journey = ticketJourney(rest, await rest.admin());
     await journey.register();
     await journey.claim();
     await Promise.all([gateway.kill(), domainNode.kill()]);
     await journey.report();
-    const leader = await cluster.leaderOf(lab.vhost, "tickets.q");
+    const leader = await cluster.findLeader(lab.vhost, "tickets.q");
     await leader.kill();
     await journey.search();
     const primary = await replicaSet.primary();
@@ -79,15 +79,17 @@ export default scenario({
     await journey.work();
     primary.start();
     await leader.start();
-    await Promise.all([replicaSet.healthy(), cluster.healthy()]);
+    await Promise.all([replicaSet.healthy(), cluster.waitUntilHealthy()]);
     return {
-      happened: `a gateway, a service node, the broker that led the queues and the MongoDB primary died; the ticket came to its end; beside it ${users.map(({ told: summary }) => summary).join("; ")}`,
+      happened: `a gateway, a service node, the broker that led the queues and the MongoDB primary died; the ticket came to its end; beside it ${users.map(({ summary }) => summary).join("; ")}`,
       healedMs: null,
     };
   },
 });
 
-async function startNodes(lab: Lab): Promise<{ gateway: FaultNode; domains: FaultNode }> {
+async function startNodes(
+  lab: Lab,
+): Promise<{ gateway: FaultNode; domainNode: FaultNode }> {
   const env = paidAt(await lab.openSandbox());
   const start = (name: string, services: readonly string[]): Promise<FaultNode> =>
     lab.start(name, { services, restart: true, env });
@@ -103,7 +105,7 @@ async function startNodes(lab: Lab): Promise<{ gateway: FaultNode; domains: Faul
     port: Number(new URL(url).port),
   }));
   balancer = await TcpProxy.to(targets);
-  return { gateway, domains: domainNode };
+  return { gateway, domainNode };
 }
 
 /**

@@ -45,9 +45,9 @@ export default scenario({
     const waitForReplay = await startReplay(lab);
 
     await waitForReplay(({ done }) => done >= DEAD_LETTER_COUNT / 10);
-    const earlyMb = await node.liveMemory();
+    const earlyMb = await node.measureLiveMemory();
     await waitForReplay(({ done }) => done >= DEAD_LETTER_COUNT / 2);
-    const growthMb = (await node.liveMemory()) - earlyMb;
+    const growthMb = (await node.measureLiveMemory()) - earlyMb;
     await node.kill();
     const killedAt = performance.now();
     const { done: doneBeforeKill } = await waitForReplay(() => true);
@@ -62,10 +62,12 @@ export default scenario({
       .collection(OUTBOX)
       .countDocuments({ target: { $exists: true } });
     const exactlyAll = { atLeast: DEAD_LETTER_COUNT, atMost: DEAD_LETTER_COUNT };
-    lab.promise("reported as sent", done, "letters", exactlyAll);
-    lab.promise("sent", sentCount, "letters", exactlyAll);
-    lab.promise("live memory grown from 10 % to 50 %", growthMb, "MB", { atMost: 10 });
-    lab.promise("the nodes' memory", memory.end(), "MB", { atMost: 400 });
+    lab.expectWithin("reported as sent", done, "letters", exactlyAll);
+    lab.expectWithin("sent", sentCount, "letters", exactlyAll);
+    lab.expectWithin("live memory grown from 10 % to 50 %", growthMb, "MB", {
+      atMost: 10,
+    });
+    lab.expectWithin("the nodes' memory", memory.end(), "MB", { atMost: 400 });
     return {
       happened: `killed after ${doneBeforeKill} letters; another node sent the other ${done - doneBeforeKill}`,
       healedMs,
@@ -104,7 +106,7 @@ async function insertDeadLetters(db: Db, firstNumber: number): Promise<void> {
  * @returns a function that waits until the replay's state satisfies a predicate, and throws if the replay has halted
  */
 async function startReplay(lab: Lab) {
-  const broker = await lab.operator();
+  const broker = await lab.connectOperator();
   await broker.waitForServices(["ops"], 20_000);
   const params = { filter: { consumer: "beta" }, ...STAGING_OPTIONS };
   const { id }: BulkView = await askOf(broker)("ops.startReplay", params);

@@ -32,13 +32,13 @@ export default partitionScenario({
     ]);
     // This node publishes nothing, so only its consumer can notice that its RabbitMQ server is cut off.
     await startNodeOn(lab, thirdMachine, ["beta"]);
-    const load = lab.load(10, () => lab.rest.write(gateway.url));
+    const load = lab.startLoad(10, () => lab.rest.write(gateway.url));
     await delay(5_000);
 
     const cutAt = Date.now();
     network.cut(firstMachine, { ports: CLUSTER_PORTS });
     await waitForHealth(gateway, "a problem", ({ problems }) => problems.length > 0);
-    lab.promise("health named a problem after", (Date.now() - cutAt) / 1_000, "s", {
+    lab.expectWithin("health named a problem after", (Date.now() - cutAt) / 1_000, "s", {
       atMost: 45,
     });
     const readTimes = () =>
@@ -53,7 +53,9 @@ export default partitionScenario({
       findLongestGap(times, cutAt, Date.now()),
     );
     const healedMs = Math.max(...gaps);
-    lab.promise("longest time without an effect", healedMs / 1_000, "s", { atMost: 90 });
+    lab.expectWithin("longest time without an effect", healedMs / 1_000, "s", {
+      atMost: 90,
+    });
 
     network.heal();
     await waitUntilHealthy(gateway);

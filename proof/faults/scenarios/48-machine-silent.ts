@@ -26,7 +26,7 @@ export default partitionScenario({
     const gateway = await startNodeOn(lab, secondMachine, ["gateway"]);
     await startNodeOn(lab, thirdMachine, ["probe", "relay", "alpha", "beta"]);
     await waitUntilHealthy(gateway);
-    const load = lab.load(10, () => lab.rest.write(gateway.url));
+    const load = lab.startLoad(10, () => lab.rest.write(gateway.url));
     await delay(5_000);
 
     const cutAt = Date.now();
@@ -37,15 +37,15 @@ export default partitionScenario({
       cutAt,
       cutAt + CUT_MS,
     );
-    lab.promise("silent: longest time without a call", healedMs / 1_000, "s", {
+    lab.expectWithin("silent: longest time without a call", healedMs / 1_000, "s", {
       atMost: 20,
     });
-    lab.promise("silent: longest time without an effect", eventGapMs / 1_000, "s", {
+    lab.expectWithin("silent: longest time without an effect", eventGapMs / 1_000, "s", {
       atMost: 45,
     });
     network.heal();
     const healGapMs = await measureRequestGap(lab, OBSERVE_AFTER_HEAL_MS);
-    lab.promise("returned: longest time without a call", healGapMs / 1_000, "s", {
+    lab.expectWithin("returned: longest time without a call", healGapMs / 1_000, "s", {
       atMost: 15,
     });
     await waitUntilHealthy(gateway);
@@ -57,7 +57,7 @@ export default partitionScenario({
     await waitUntilHealthy(gateway);
     network.cut(firstMachine, { ports: CLUSTER_PORTS });
     const splitGapMs = await measureRequestGap(lab);
-    lab.promise("cut off: longest time without a call", splitGapMs / 1_000, "s", {
+    lab.expectWithin("cut off: longest time without a call", splitGapMs / 1_000, "s", {
       // The lower limit checks the setup: a shorter gap would mean that both nodes were on the same side of the
       // partition.
       atLeast: 5,
@@ -67,7 +67,7 @@ export default partitionScenario({
     await waitUntilHealthy(gateway);
     await load.stop();
     expectNoExits(lab);
-    return { happened: formatStatusCounts(lab.rest.answers), healedMs };
+    return { happened: formatStatusCounts(lab.rest.responses), healedMs };
   },
 });
 
@@ -75,7 +75,7 @@ export default partitionScenario({
 async function measureRequestGap(lab: Lab, durationMs = CUT_MS): Promise<number> {
   const startedAt = performance.now();
   await delay(durationMs);
-  const times = lab.rest.answers.flatMap(({ status, at: sentAt, ms }) =>
+  const times = lab.rest.responses.flatMap(({ status, at: sentAt, ms }) =>
     status === 201 ? sentAt + ms : [],
   );
   return findLongestGap(times, startedAt, startedAt + durationMs);

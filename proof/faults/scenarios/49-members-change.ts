@@ -32,7 +32,7 @@ export default partitionScenario({
     const node = await startNodeOn(lab, machines[1], TEST_NODE_SERVICES, {
       RABBITMQ_MANAGEMENT_URL: secondBroker.urls.managementUrl,
     });
-    const load = lab.load(5, () => lab.rest.write(node.url));
+    const load = lab.startLoad(5, () => lab.rest.write(node.url));
     const settings = readRecommendedSettings();
 
     // The queues don't grow to the new servers automatically, because their leader, the first server, lacks the
@@ -41,9 +41,14 @@ export default partitionScenario({
       await broker.start(settings, firstBroker);
     await waitForHealth(node, "the advice to grow", recommends("rabbitmq-queues grow"));
     const findings = (await runDoctor(lab, node.url)).match(/fewer than 3 members/g);
-    lab.promise("findings of doctor that count the members", findings?.length ?? 0, "", {
-      atLeast: 1,
-    });
+    lab.expectWithin(
+      "findings of doctor that count the members",
+      findings?.length ?? 0,
+      "",
+      {
+        atLeast: 1,
+      },
+    );
     for (const { name } of [secondBroker, thirdBroker])
       await secondBroker.run("rabbitmq-queues", "grow", name, "all");
     await waitUntilHealthy(node);
@@ -51,7 +56,7 @@ export default partitionScenario({
     const lostAt = Date.now();
     await firstBroker.kill();
     await waitForHealth(node, "the missing broker", recommends("start the broker"));
-    lab.promise("health named the loss after", (Date.now() - lostAt) / 1_000, "s", {
+    lab.expectWithin("health named the loss after", (Date.now() - lostAt) / 1_000, "s", {
       atMost: 120,
     });
     const healedMs = findLongestGap(
@@ -59,7 +64,9 @@ export default partitionScenario({
       lostAt,
       Date.now(),
     );
-    lab.promise("longest time without an effect", healedMs / 1_000, "s", { atMost: 30 });
+    lab.expectWithin("longest time without an effect", healedMs / 1_000, "s", {
+      atMost: 30,
+    });
 
     await secondBroker.run("rabbitmqctl", "forget_cluster_node", firstBroker.name);
     await firstBroker.start(settings, secondBroker);

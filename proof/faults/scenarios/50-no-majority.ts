@@ -29,7 +29,7 @@ export default partitionScenario({
   async run(lab, { network, machines: [firstMachine, secondMachine] }) {
     const node = await startNodeOn(lab, firstMachine, TEST_NODE_SERVICES);
     await waitUntilHealthy(node);
-    const load = lab.load(5, () => lab.rest.write(node.url));
+    const load = lab.startLoad(5, () => lab.rest.write(node.url));
     await delay(3_000);
 
     const cutAt = performance.now();
@@ -37,7 +37,7 @@ export default partitionScenario({
     await waitForHealth(node, "the missing majority", ({ problems }) =>
       problems.some(({ code }) => code === "writes_unconfirmed"),
     );
-    lab.promise(
+    lab.expectWithin(
       "health named the cause after",
       (performance.now() - cutAt) / 1_000,
       "s",
@@ -51,9 +51,14 @@ export default partitionScenario({
       const { status, http: httpStatus } = await readHealth(node);
       if (status !== "unavailable" || httpStatus !== 200) wrongReportCount++;
     }
-    lab.promise("health checks that hide it, or drop the node", wrongReportCount, "", {
-      atMost: 0,
-    });
+    lab.expectWithin(
+      "health checks that hide it, or drop the node",
+      wrongReportCount,
+      "",
+      {
+        atMost: 0,
+      },
+    );
 
     network.heal();
     const healedMs = await measureRecovery(lab, performance.now());
@@ -61,6 +66,6 @@ export default partitionScenario({
     await load.stop();
     await assertNoDeadLetters(lab);
     expectNoExits(lab);
-    return { happened: formatStatusCounts(lab.rest.answers), healedMs };
+    return { happened: formatStatusCounts(lab.rest.responses), healedMs };
   },
 });

@@ -50,8 +50,8 @@ export default partitionScenario({
     const getUrl = (): string => gateway.url;
     const users = [
       lab.addResident(fixture, getUrl),
-      lab.addGuest(fixture, getUrl),
-      lab.addDealer(fixture, getUrl),
+      lab.addCourtBooker(fixture, getUrl),
+      lab.addQuoteCustomer(fixture, getUrl),
     ];
 
     const partitions: [string, () => Promise<Machine | undefined>, CutOptions][] = [
@@ -68,9 +68,14 @@ export default partitionScenario({
       sandbox.webhooks.url = webhooksOf(gateway);
       network.cut(machine, cutOptions);
       const downtimeMs = await measureDowntime(lab, gateway);
-      lab.promise(`without ${name}, tickets got through after`, downtimeMs / 1_000, "s", {
-        atMost: 90,
-      });
+      lab.expectWithin(
+        `without ${name}, tickets got through after`,
+        downtimeMs / 1_000,
+        "s",
+        {
+          atMost: 90,
+        },
+      );
       healedMs = Math.max(healedMs, downtimeMs);
       await delay(Math.max(0, MIN_PARTITION_MS - downtimeMs));
       network.heal();
@@ -78,7 +83,7 @@ export default partitionScenario({
       for (const node of nodes) await waitUntilHealthy(node);
     }
     await assertNoDeadLetters(lab);
-    return { happened: users.map(({ told: summary }) => summary).join("; "), healedMs };
+    return { happened: users.map(({ summary }) => summary).join("; "), healedMs };
   },
 });
 

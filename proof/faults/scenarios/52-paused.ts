@@ -35,7 +35,7 @@ export default scenario({
         message: "more effects of beta",
       });
     };
-    const load = lab.load(WRITES_PER_SECOND, () => lab.rest.write(gateway.url));
+    const load = lab.startLoad(WRITES_PER_SECOND, () => lab.rest.write(gateway.url));
     await waitForMoreEvents();
 
     const { warning } = await callRelayAction(lab, "pause");
@@ -49,14 +49,16 @@ export default scenario({
     await lab.servers.rabbit.start();
     await waitForMoreEvents();
     const handledWhilePaused = (await countEffects("alpha")) - countAtPause;
-    lab.promise("handled during the pause", handledWhilePaused, "events", { atMost: 0 });
+    lab.expectWithin("handled during the pause", handledWhilePaused, "events", {
+      atMost: 0,
+    });
 
-    const waitingCount = lab.rest.answers.length - countAtPause;
+    const waitingCount = lab.rest.responses.length - countAtPause;
     await callRelayAction(lab, "resume");
     const resumedAt = performance.now();
     await waitForMoreEvents();
     await load.stop();
-    await lab.mustBeQuiet(90_000);
+    await lab.requireQuiet(90_000);
     const healedMs = performance.now() - resumedAt;
     await assertNoDeadLetters(lab);
     return {
@@ -74,7 +76,7 @@ async function callRelayAction(
   lab: Lab,
   action: string,
 ): Promise<{ warning?: string | null }> {
-  const shell = await lab.operator();
+  const shell = await lab.connectOperator();
   await shell.waitForServices("relay", 30_000);
   const params = { service: "alpha", reason: "A fault run" };
   return shell
