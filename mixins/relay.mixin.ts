@@ -23,7 +23,7 @@ import { mixinOf } from "./util/process/moleculer.ts";
 interface RelayService extends Service {
   relay: Relay;
   monitor: ProgressMonitor;
-  endSamples?: () => void;
+  stopSampling?: () => void;
 }
 
 function setRelayMetrics(
@@ -122,12 +122,12 @@ export const relayMixin = (): Partial<ServiceSchema> =>
       this.relay.start();
       this.monitor.start();
       const { metrics } = this.broker.backbone;
-      this.endSamples = metrics.sample(async () =>
+      this.stopSampling = metrics.sample(async () =>
         setRelayMetrics(metrics, await this.relay.status()),
       );
     },
     async stopped(this: RelayService) {
-      this.endSamples?.();
+      this.stopSampling?.();
       this.monitor.stop();
       await this.relay.stop();
     },

@@ -18,7 +18,7 @@ export function findRelaySymptoms(
     findings.push({ unknown: ["relay_stalled", "outbox_growing"] });
   if (backlog.isEmpty === false)
     add("relay_stalled", {
-      marker: String(backlog.answers),
+      marker: String(backlog.outcomeCount),
       patience: STANDSTILL_MS / leaseMs,
       message: `The relay publishes nothing, and the oldest event has waited for ${seconds} s`,
       remedy:

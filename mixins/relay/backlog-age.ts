@@ -25,7 +25,7 @@ export class BacklogAge {
    * The number of publish attempts that have ended, successfully or not. The health check sees progress if this number
    * grows.
    */
-  answers = 0;
+  outcomeCount = 0;
   /** Set by the health check when rows are waiting and the relay makes no progress. */
   isStalled = false;
   /**
@@ -43,7 +43,7 @@ export class BacklogAge {
   }
 
   /** Records that the relay has seen a row in this database's outbox, so that the next `refresh` reads that outbox. */
-  noticed(database: string): void {
+  markActive(database: string): void {
     this.#activeDatabases.add(database);
     this.#activeSinceRefresh.add(database);
   }
@@ -70,7 +70,7 @@ export class BacklogAge {
    * @param isStreamCurrent true if the change stream has reported all new rows. Idle outboxes are then read only once a
    * minute.
    */
-  async look(isStreamCurrent = false): Promise<void> {
+  async refresh(isStreamCurrent = false): Promise<void> {
     const { client, databases } = this.#options;
     const isFullRead =
       !isStreamCurrent ||

@@ -34,17 +34,17 @@ export interface ChangeStreamReaderOptions {
   databases: readonly string[];
   /** The resume token after which reading starts. If it is undefined, reading starts at the current time. */
   token: ResumeToken | undefined;
-  mayGoOn: () => boolean;
+  shouldContinue: () => boolean;
   /**
    * Returns a promise that resolves when `onInsert` can accept another event, or undefined if there is no need to wait.
    */
-  room: () => Promise<void> | undefined;
+  waitForCapacity: () => Promise<void> | undefined;
   onInsert: (change: InsertEvent) => void;
   /**
    * Called when the stream could not resume and restarts at the current time. The caller must find the skipped rows in
    * the outboxes.
    */
-  onLost: () => Promise<void>;
+  onPositionLost: () => Promise<void>;
 }
 
 /**
@@ -157,12 +157,12 @@ export class ChangeStreamReader {
     return this.#fault;
   }
   /** How often the stream could not resume at its position, and restarted at the current time. */
-  get lostPlaces(): number {
+  get lostPositions(): number {
     return this.#lostPositions;
   }
 
   /** Determines where the stream starts. Every row that is committed after this call will be read. */
-  async begin(): Promise<void> {
+  async prepare(): Promise<void> {
     const { token, client } = this.#options;
     const { version } = await client.db("admin").command({ buildInfo: 1 });
     this.#pipeline = buildStreamPipeline(String(version));
@@ -183,7 +183,7 @@ export class ChangeStreamReader {
   }
 
   async #dispatchLoop(): Promise<void> {
-    const { mayGoOn: shouldContinue, room: waitForCapacity, onInsert } = this.#options;
+    const { shouldContinue, waitForCapacity, onInsert } = this.#options;
     while (shouldContinue()) {
       // Awaits only if the publisher is full, because an `await` for every event would be slow.
       const capacityPromise = waitForCapacity();
@@ -193,29 +193,29 @@ export class ChangeStreamReader {
       if (change) {
         this.#lastProgressAt = performance.now();
         onInsert(change);
-      } else await this.#buffer.arrival();
+      } else await this.#buffer.waitForItem();
     }
   }
 
   async #readLoop(): Promise<void> {
-    while (this.#options.mayGoOn()) {
+    while (this.#options.shouldContinue()) {
       try {
         await this.#readStream();
       } catch (error) {
-        if (!this.#options.mayGoOn()) return;
+        if (!this.#options.shouldContinue()) return;
         await this.#handleError(error);
       }
     }
   }
 
   async #readStream(): Promise<void> {
-    const { mayGoOn: shouldContinue, client, databases } = this.#options;
+    const { shouldContinue, client, databases } = this.#options;
     const outbox = ownName(client.db("admin"), OUTBOX);
     const stream = this.#watch();
     this.#stream = stream;
     try {
       while (shouldContinue()) {
-        if (!this.#buffer.hasRoom) await this.#buffer.room();
+        if (!this.#buffer.hasCapacity) await this.#buffer.waitForCapacity();
         if (!shouldContinue()) return;
         const change = await stream.tryNext();
         if (!shouldContinue()) return;
@@ -235,7 +235,7 @@ export class ChangeStreamReader {
    * only if the position has moved. Otherwise the oplog entry that caused the failure may still lie ahead.
    */
   #recordPosition(token: ResumeToken | undefined, isEvent: boolean): void {
-    if (isEvent || !isSamePosition(token, this.#readToken)) this.#position.progressed();
+    if (isEvent || !isSamePosition(token, this.#readToken)) this.#position.onProgress();
     this.#fault = undefined;
     if (this.#position.failures === 0) this.#lastProgressAt = performance.now();
     this.#readToken = token ?? this.#readToken;
@@ -261,7 +261,7 @@ export class ChangeStreamReader {
       this.#singleDatabase = firstDatabase;
       return;
     }
-    const recovery = this.#position.failed(error, this.#readToken);
+    const recovery = this.#position.onFailure(error, this.#readToken);
     this.#logError(error, recovery);
     if (isUnauthorized(error)) this.#fault = UNAUTHORIZED_FAULT;
     else if (this.#position.failures > 2) this.#fault = REPEATED_FAILURE_FAULT;
@@ -272,10 +272,10 @@ export class ChangeStreamReader {
     await delay(this.#position.pauseMs, undefined, {
       signal: this.#closing.signal,
     }).catch(() => {});
-    if (!this.#options.mayGoOn()) return;
+    if (!this.#options.shouldContinue()) return;
     if (recovery === "lost") {
       this.#startOptions = { startAtOperationTime: await this.#readClusterTime() };
-      await this.#options.onLost();
+      await this.#options.onPositionLost();
     } else if (this.#readToken) this.#startOptions = { resumeAfter: this.#readToken };
   }
 

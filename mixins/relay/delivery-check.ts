@@ -97,7 +97,7 @@ export class DeliveryCheck {
    * When each service's queue was seen empty. `serverTime` is MongoDB's time, and `monotonicMs` is this process's
    * `performance.now()`.
    */
-  readonly #queueSeenEmpty = new Map<string, { at: Date; since: number }>();
+  readonly #queueSeenEmpty = new Map<string, { serverTime: Date; monotonicMs: number }>();
 
   constructor(options: LeaderTaskContext) {
     this.#options = options;
@@ -107,7 +107,7 @@ export class DeliveryCheck {
    * Returns the databases with published events whose arrival at a consumer has not been checked yet. On an idle system
    * there are none, so the check needs no further reads.
    */
-  async findOpen(onError: (error: unknown) => undefined): Promise<string[]> {
+  async findUncheckedOutboxes(onError: (error: unknown) => undefined): Promise<string[]> {
     const { backbone, databases } = this.#options;
     const filter = { "expected.service": { $in: backbone.record.consumers } };
     const receipts = await Promise.all(
@@ -133,11 +133,11 @@ export class DeliveryCheck {
     if (outboxes.length === 0 || !backbone.record.consumers.includes(service)) return;
     const queue = backbone.settings.queues.main(service);
     const seenEmpty = this.#queueSeenEmpty.get(service);
-    if (seenEmpty && !this.#hasRestarted(service, seenEmpty.at)) {
+    if (seenEmpty && !this.#hasRestarted(service, seenEmpty.serverTime)) {
       if (!(await this.#isDue(service, seenEmpty))) return;
       let sentCount = 0;
       for (const outbox of outboxes)
-        sentCount += await this.#resendMissing(service, db, outbox, seenEmpty.at);
+        sentCount += await this.#resendMissing(service, db, outbox, seenEmpty.serverTime);
       this.#queueSeenEmpty.delete(service);
       if (sentCount > 0)
         logger.warn(
@@ -146,7 +146,7 @@ export class DeliveryCheck {
     }
     const { localTime: serverTime } = await db.command({ hello: 1 });
     if (await this.#areEmpty([queue]))
-      this.#queueSeenEmpty.set(service, { at: serverTime, since: performance.now() });
+      this.#queueSeenEmpty.set(service, { serverTime, monotonicMs: performance.now() });
   }
 
   /**
@@ -163,7 +163,7 @@ export class DeliveryCheck {
 
   async #isDue(
     service: string,
-    { at: serverTime, since: monotonicMs }: { at: Date; since: number },
+    { serverTime, monotonicMs }: { serverTime: Date; monotonicMs: number },
   ): Promise<boolean> {
     const { settings, reports } = this.#options.backbone;
     const { queues, relay } = settings;
@@ -208,7 +208,7 @@ export class DeliveryCheck {
     outbox: string,
     before: Date,
   ): Promise<number> {
-    const { backbone, mayGoOn: shouldContinue } = this.#options;
+    const { backbone, shouldContinue } = this.#options;
     const { client, connection, settings, declarations } = backbone;
     const receipts = ownCollection<Receipt>(client.db(outbox), RECEIPTS);
     // The inbox forgets handled events after its retention period, so resending an old event could make it take effect

@@ -27,7 +27,7 @@ export interface HintedRowPublisherOptions {
   backbone: Backbone;
   databases: readonly string[];
   /** Waits until the publisher can take another row, and then returns whether rows of this database may be published. */
-  room: (database: string) => Promise<boolean>;
+  waitForCapacity: (database: string) => Promise<boolean>;
   publish: (database: string, row: OutboxRow) => void;
 }
 
@@ -65,7 +65,7 @@ export class HintedRowPublisher {
   }
 
   async #drain(database: string, ids: string[]): Promise<void> {
-    const { room: waitForCapacity, publish } = this.#options;
+    const { waitForCapacity, publish } = this.#options;
     this.#queuedIds.set(database, ids);
     try {
       while (ids.length > 0)

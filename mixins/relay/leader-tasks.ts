@@ -44,7 +44,7 @@ async function deleteExpiredEvents({
   backbone,
   databases,
   logger,
-  mayGoOn: shouldContinue,
+  shouldContinue,
 }: LeaderTaskContext): Promise<void> {
   const { client, clock, settings } = backbone;
   const before = new Date(clock().getTime() - settings.retention.outboxDays * DAY_MS);

@@ -110,21 +110,24 @@ export class LeaderTerm {
       logger,
       databases: [...databases, relayDatabase],
       token,
-      mayGoOn: shouldContinue,
-      room: () => (rowPublisher.window.hasRoom ? undefined : rowPublisher.window.room()),
+      shouldContinue,
+      waitForCapacity: () =>
+        rowPublisher.window.hasCapacity
+          ? undefined
+          : rowPublisher.window.waitForCapacity(),
       onInsert: (change) => this.#onInsert(change),
-      onLost: () => this.#onPositionLost(),
+      onPositionLost: () => this.#onPositionLost(),
     });
     if (isSharded(client))
       this.hints = new HintedRowPublisher({
         backbone,
         databases,
-        room: (database) =>
+        waitForCapacity: (database) =>
           rowPublisher.window
-            .room()
-            .then(() => shouldContinue() && !rowPublisher.window.isHeldBack(database)),
+            .waitForCapacity()
+            .then(() => shouldContinue() && !rowPublisher.window.isThrottled(database)),
         publish: (database, row) =>
-          rowPublisher.carryOut(rowPublisher.pipeline.swept(row._id), database, row),
+          rowPublisher.execute(rowPublisher.pipeline.onSweptRow(row._id), database, row),
       });
     this.#sweepRange = new SweepRange(
       new CommitHorizon(),
@@ -138,9 +141,9 @@ export class LeaderTerm {
       rowPublisher,
       logger,
       range: this.#sweepRange,
-      onRow: (database) => this.#backlog.noticed(database),
-      barrierPassed: (id) => this.#barriers.wait(id),
-      mayGoOn: shouldContinue,
+      onRow: (database) => this.#backlog.markActive(database),
+      waitForBarrier: (id) => this.#barriers.wait(id),
+      shouldContinue,
     });
   }
 
@@ -153,18 +156,22 @@ export class LeaderTerm {
       setInterval(() => void this.#renewLease(), lease.ms / 3),
       setInterval(() => void this.#saveCheckpoint(), CHECKPOINT_INTERVAL_MS),
       setInterval(
-        () => void this.#backlog.look(this.#isStreamCurrent),
+        () => void this.#backlog.refresh(this.#isStreamCurrent),
         BACKLOG_CHECK_INTERVAL_MS,
       ),
       ...this.#sweepScheduler.startTimers(
         backbone.settings.relay.sweepMs,
         () => this.#stream.stalledMs,
       ),
-      ...startLeaderTasks({ ...this.#options, publisher, mayGoOn: () => this.#isActive }),
+      ...startLeaderTasks({
+        ...this.#options,
+        publisher,
+        shouldContinue: () => this.#isActive,
+      }),
     ];
-    if (this.#options.token === undefined) this.#rowPublisher.pipeline.beginAnew();
+    if (this.#options.token === undefined) this.#rowPublisher.pipeline.openGap();
     try {
-      await this.#stream.begin();
+      await this.#stream.prepare();
       // The sweep (a search for unpublished rows) starts only after the stream's starting point is fixed, so that no
       // row is missed by both.
       this.#sweepScheduler.run();
@@ -189,7 +196,7 @@ export class LeaderTerm {
     this.#sweepScheduler.run();
   }
 
-  get measures(): { backlog: BacklogAge; streamFault: StreamFault | undefined } {
+  get healthInputs(): { backlog: BacklogAge; streamFault: StreamFault | undefined } {
     return { backlog: this.#backlog, streamFault: this.#stream.fault };
   }
 
@@ -200,7 +207,7 @@ export class LeaderTerm {
       pending: this.#rowPublisher.pipeline.pending,
       ...this.#rowPublisher.outcomes.counts,
       refusedKeys: this.#rowPublisher.outcomes.refusals.routingKeys,
-      lostPlaces: this.#stream.lostPlaces,
+      lostPlaces: this.#stream.lostPositions,
       streamStalledSeconds: Math.round(this.#stream.stalledMs / 1000),
       oldestWaitingSeconds: this.#backlog.oldestSeconds,
       stalled: this.#backlog.isStalled,
@@ -227,37 +234,37 @@ export class LeaderTerm {
   #onInsert(change: InsertEvent): void {
     const { _id: token, fullDocument: row, ns } = change;
     if (row.fence) {
-      this.#barriers.passed(row._id);
-      return this.#rowPublisher.pipeline.passed(token);
+      this.#barriers.markRead(row._id);
+      return this.#rowPublisher.pipeline.skipEvent(token);
     }
     // Rows from a restored backup are skipped, because most were published already. The sweep, which searches the
     // outboxes for unpublished rows, starts over to find the rest.
     if (isFromBackup(change)) this.#sweepRange.startOver();
     else if (!row.failed) return this.#onRow(token, ns.db, row);
-    this.#rowPublisher.pipeline.passed(token);
+    this.#rowPublisher.pipeline.skipEvent(token);
   }
 
   #onRow(token: ResumeToken, database: string, row: OutboxRow): void {
-    this.#backlog.noticed(database);
-    if (this.#rowPublisher.window.isHeldBack(database))
-      return this.#rowPublisher.pipeline.leaveToSweep();
+    this.#backlog.markActive(database);
+    if (this.#rowPublisher.window.isThrottled(database))
+      return this.#rowPublisher.pipeline.deferToSweep();
     const wasHinted = this.hints?.claim(row._id) === false;
     if (wasHinted && !this.#rowPublisher.pipeline.isInProgress(row._id))
-      return this.#rowPublisher.pipeline.passed(token);
-    this.#rowPublisher.carryOut(
-      this.#rowPublisher.pipeline.read(token, row._id),
+      return this.#rowPublisher.pipeline.skipEvent(token);
+    this.#rowPublisher.execute(
+      this.#rowPublisher.pipeline.onStreamRow(token, row._id),
       database,
       row,
     );
   }
 
   async #onPositionLost(): Promise<void> {
-    this.#rowPublisher.pipeline.beginAnew();
+    this.#rowPublisher.pipeline.openGap();
     this.#sweepRange.startOver();
     await this.#options.lease.forgetToken();
     // A running sweep may be waiting for its barrier, a marker row. The restarted stream would never deliver that row,
     // so the wait is rejected.
-    this.#barriers.cut("the change stream starts again");
+    this.#barriers.rejectPending("the change stream starts again");
     void this.#sweepScheduler.runNext();
   }
 
@@ -289,7 +296,7 @@ export class LeaderTerm {
    * also renews the lease.
    */
   async #saveCheckpoint(): Promise<void> {
-    const finishedToken = this.#rowPublisher.pipeline.passedToken;
+    const finishedToken = this.#rowPublisher.pipeline.finishedToken;
     if (!finishedToken || finishedToken === this.#savedToken || !this.#isActive) return;
     this.#savedToken = finishedToken;
     await this.#renewLease();
@@ -309,7 +316,7 @@ export class LeaderTerm {
     ) {
       await delay(20);
     }
-    const finishedToken = this.#rowPublisher.pipeline.passedToken;
+    const finishedToken = this.#rowPublisher.pipeline.finishedToken;
     // The same token is not saved twice, because it could overwrite a later position that was saved while the stream
     // was idle.
     if (lease.valid && finishedToken && finishedToken !== this.#savedToken)

@@ -109,14 +109,14 @@ export class LeaseLength {
   get ms(): number {
     return this.#ms;
   }
-  began(now: number): void {
+  onTermStart(now: number): void {
     this.#termStartedAt = now;
   }
   /**
    * Adjusts the length of the next lease when this relay stops being the holder.
    * @param hasExpired true if the lease was not renewed in time
    */
-  ended(now: number, hasExpired: boolean): void {
+  onTermEnd(now: number, hasExpired: boolean): void {
     if (now - this.#termStartedAt >= STABLE_TERM_MS) this.#ms = this.#defaultMs;
     if (hasExpired)
       this.#ms = Math.min(2 * this.#ms, Math.max(this.#defaultMs, LONGEST_LEASE_MS));
@@ -136,7 +136,7 @@ export class LocalLease {
    * @param requestedAt when the request was sent. MongoDB starts counting later, so the local deadline comes before
    * MongoDB's.
    */
-  granted(epoch: number, requestedAt: number, leaseMs: number): void {
+  onAcquired(epoch: number, requestedAt: number, leaseMs: number): void {
     this.#epoch = epoch;
     this.#validUntil = requestedAt + leaseMs;
   }
@@ -145,11 +145,11 @@ export class LocalLease {
    * have stopped. The deadline never moves back, because responses can arrive out of order.
    * @param now when MongoDB's response arrived
    */
-  renewed(requestedAt: number, now: number, leaseMs: number): void {
+  onRenewed(requestedAt: number, now: number, leaseMs: number): void {
     if (this.isValid(now))
       this.#validUntil = Math.max(this.#validUntil, requestedAt + leaseMs);
   }
-  lost(): void {
+  onLost(): void {
     this.#validUntil = 0;
   }
   /**

@@ -97,8 +97,8 @@ export class Lease {
       ),
     );
     if (!doc) return false;
-    this.#length.began(requestedAt);
-    this.#localLease.granted(doc.epoch, requestedAt, this.ms);
+    this.#length.onTermStart(requestedAt);
+    this.#localLease.onAcquired(doc.epoch, requestedAt, this.ms);
     return { token: doc.token };
   }
 
@@ -131,8 +131,8 @@ export class Lease {
       renewUpdate(this.ms, token, report),
     );
     if (matchedCount === 1)
-      this.#localLease.renewed(requestedAt, performance.now(), this.ms);
-    else this.#localLease.lost();
+      this.#localLease.onRenewed(requestedAt, performance.now(), this.ms);
+    else this.#localLease.onLost();
     return matchedCount === 1;
   }
 
@@ -143,8 +143,8 @@ export class Lease {
 
   /** Releases the lease, so that the next relay does not have to wait until it expires. */
   async release(): Promise<void> {
-    this.#length.ended(performance.now(), !this.valid);
-    this.#localLease.lost();
+    this.#length.onTermEnd(performance.now(), !this.valid);
+    this.#localLease.onLost();
     await this.#updateIfHolder(RELEASE_UPDATE);
   }
 

@@ -26,7 +26,7 @@ export class OutcomeLog {
     }: Pick<OutboxRow, "eventType" | "eventId" | "optional">,
     outcome: Outcome,
   ): void {
-    this.#backlog.answers++;
+    this.#backlog.outcomeCount++;
     if (outcome.kind === "refused") return;
     if (outcome.kind === "routed") this.counts.published++;
     else if (outcome.kind === "unroutable") this.counts.returned++;

@@ -63,7 +63,7 @@ export class PublishPipeline<T> {
    * rows. Call it before the change stream starts without a token. If no event was read since the last gap opened, that
    * gap is reused.
    */
-  beginAnew(): void {
+  openGap(): void {
     const lastGap = this.#gaps.at(-1);
     const isSameGap = lastGap !== undefined && this.#watermark.isLast(lastGap.handle);
     const entry = isSameGap ? lastGap.handle : this.#watermark.add(undefined);
@@ -79,9 +79,9 @@ export class PublishPipeline<T> {
    * Call it when a row from the change stream is left to the sweep, the periodic search for unpublished rows. The saved
    * resume token is held back until a later sweep has finished. All such rows share one gap.
    */
-  leaveToSweep(): void {
+  deferToSweep(): void {
     const lastGap = this.#gaps.at(-1);
-    if (!lastGap) return this.beginAnew();
+    if (!lastGap) return this.openGap();
     this.#gaps = [...this.#gaps.slice(0, -1), { ...lastGap, isSwept: false }];
   }
 
@@ -89,10 +89,10 @@ export class PublishPipeline<T> {
    * Returns the gaps (ranges that the change stream has skipped) that the starting sweep will cover. A gap that opens
    * later needs another sweep.
    */
-  sweepBegins(): readonly Gap<T>[] {
+  onSweepStart(): readonly Gap<T>[] {
     return [...this.#gaps];
   }
-  sweepEnds(gaps: readonly Gap<T>[]): void {
+  onSweepEnd(gaps: readonly Gap<T>[]): void {
     for (const gap of gaps) gap.isSwept = true;
     this.#closeGaps();
   }
@@ -107,7 +107,7 @@ export class PublishPipeline<T> {
    * Call it when the change stream has delivered an outbox row. Returns the command to publish the row, unless it is
    * already in progress.
    */
-  read(token: T, id: string): readonly PipelineCommand[] {
+  onStreamRow(token: T, id: string): readonly PipelineCommand[] {
     const entry = this.#watermark.add(token);
     const entries = this.#inProgress.get(id);
     if (entries) {
@@ -119,7 +119,7 @@ export class PublishPipeline<T> {
   }
 
   /** Call it for a change event that needs no publishing, so that the saved resume token can move past the event. */
-  passed(token: T): void {
+  skipEvent(token: T): void {
     this.#watermark.done(this.#watermark.add(token));
   }
 
@@ -139,7 +139,7 @@ export class PublishPipeline<T> {
    * Call it for a row that was found without the change stream, by a search of the outbox or through a node's message.
    * Returns the command to publish the row, unless it is in progress or has just finished.
    */
-  swept(id: string): readonly PipelineCommand[] {
+  onSweptRow(id: string): readonly PipelineCommand[] {
     if (this.isKnown(id)) return NO_COMMANDS;
     this.#inProgress.set(id, []);
     for (const { waiting: pendingRowIds } of this.#gaps) pendingRowIds.add(id);
@@ -147,7 +147,7 @@ export class PublishPipeline<T> {
   }
 
   /** Call it when RabbitMQ has responded, or when the row can't be sent. Returns the command to store that result. */
-  settled(_id: string, outcome: Outcome): readonly ReceiptCommand[] {
+  onOutcome(_id: string, outcome: Outcome): readonly ReceiptCommand[] {
     return [{ do: "write-receipt", outcome }];
   }
 
@@ -155,7 +155,7 @@ export class PublishPipeline<T> {
    * Call it when the result of publishing the row is stored in MongoDB. Only then may the saved resume token move past
    * the row.
    */
-  finished(id: string): void {
+  markFinished(id: string): void {
     const entries = this.#inProgress.get(id);
     this.#inProgress.delete(id);
     if (this.#isSweepPublishing) this.#finishedDuringSweep.add(id);
@@ -169,7 +169,7 @@ export class PublishPipeline<T> {
    * The sweep (the search for unpublished rows) calls this with true before it loads its rows, and with false after it
    * has published them.
    */
-  sweepPublishes(isPublishing: boolean): void {
+  setSweepPublishing(isPublishing: boolean): void {
     this.#isSweepPublishing = isPublishing;
     if (!isPublishing) this.#finishedDuringSweep.clear();
   }
@@ -183,7 +183,7 @@ export class PublishPipeline<T> {
     return this.#watermark.pending;
   }
   /** The resume token of the latest change event that is finished together with all events before it. */
-  get passedToken(): T | undefined {
+  get finishedToken(): T | undefined {
     return this.#watermark.token;
   }
   /**

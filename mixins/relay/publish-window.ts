@@ -47,9 +47,9 @@ export class PublishWindow {
    * (the stored record of their publication), because both are sent again after a crash. Rows of a database whose
    * writes fail are counted separately, so that the other databases can continue.
    */
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     const awaitingReceiptCount =
-      this.#unfinishedRows.size - this.#publisher.inFlight - this.receipts.held;
+      this.#unfinishedRows.size - this.#publisher.inFlight - this.receipts.stuckCount;
     return (
       this.#publisher.hasRoom &&
       awaitingReceiptCount < this.#options.backbone.settings.relay.window
@@ -60,10 +60,10 @@ export class PublishWindow {
    * Returns whether new rows of this database must wait. That is the case if its writes fail, and too many published
    * rows can't be recorded.
    */
-  isHeldBack(database: string): boolean {
+  isThrottled(database: string): boolean {
     return (
       this.receipts.isStuck(database) &&
-      this.receipts.held >= this.#options.backbone.settings.relay.window
+      this.receipts.stuckCount >= this.#options.backbone.settings.relay.window
     );
   }
 
@@ -71,14 +71,14 @@ export class PublishWindow {
    * Resolves when another row can probably be published, or when this relay stops being the leader. The caller must
    * check again afterwards.
    */
-  room(): Promise<void> {
-    if (this.hasRoom || this.#ended) return Promise.resolve();
+  waitForCapacity(): Promise<void> {
+    if (this.hasCapacity || this.#ended) return Promise.resolve();
     if (!this.#publisher.hasRoom) return this.#publisher.room();
     return new Promise((resolve) => this.#receiptWaiters.push(resolve));
   }
 
-  wakeIfRoom(): void {
-    if (this.#receiptWaiters.length > 0 && this.hasRoom) this.#wake();
+  wakeIfCapacity(): void {
+    if (this.#receiptWaiters.length > 0 && this.hasCapacity) this.#wake();
   }
 
   /** Wakes all callers of `waitForCapacity`. Call it when this relay stops being the leader. */
@@ -110,7 +110,7 @@ export class PublishWindow {
         performance.now() - leaderSince > NEW_LEADER_PERIOD_MS &&
         this.receipts.pending < settings.relay.window / 8 &&
         !backbone.activity.rows,
-      listExpected: async (rows) => {
+      listExpectedEvents: async (rows) => {
         await backbone.record.refreshIfStale();
         return listExpectedEvents(backbone.record.subscribers, rows);
       },

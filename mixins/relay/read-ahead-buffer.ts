@@ -16,7 +16,7 @@ export class ReadAheadBuffer<T> {
     this.#limits = limits;
   }
 
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.#items.length < this.#limits.items && this.#bytes < this.#limits.bytes;
   }
 
@@ -25,8 +25,8 @@ export class ReadAheadBuffer<T> {
   }
 
   /** Resolves when the buffer can take another item, or is closed. Only one producer may call it. */
-  async room(): Promise<void> {
-    if (!this.hasRoom && !this.#closed) await this.#producerPause.wait();
+  async waitForCapacity(): Promise<void> {
+    if (!this.hasCapacity && !this.#closed) await this.#producerPause.wait();
   }
 
   push(item: T, bytes: number): void {
@@ -39,12 +39,12 @@ export class ReadAheadBuffer<T> {
     const entry = this.#items.shift();
     if (!entry) return undefined;
     this.#bytes -= entry.bytes;
-    if (this.hasRoom) this.#producerPause.wake();
+    if (this.hasCapacity) this.#producerPause.wake();
     return entry.item;
   }
 
   /** Resolves when an item is available, or when the buffer is closed. Only one consumer may call it. */
-  async arrival(): Promise<void> {
+  async waitForItem(): Promise<void> {
     if (this.isEmpty && !this.#closed) await this.#consumerPause.wait();
   }
 

@@ -62,7 +62,7 @@ export interface ReceiptWriterOptions {
    * Returns the services that should receive these rows. The list is stored, so that the relay can later detect lost
    * messages.
    */
-  listExpected?: (rows: readonly ReceiptRow[]) => Promise<Expected[]>;
+  listExpectedEvents?: (rows: readonly ReceiptRow[]) => Promise<Expected[]>;
   /** Called when the writes to a database start to fail, and then once a minute while they keep failing. */
   onError: (error: unknown, database: string) => void;
 }
@@ -161,7 +161,7 @@ export class ReceiptBatches {
   }
 
   async #writeReceipt(rows: readonly ReceiptRow[]): Promise<void> {
-    const expectedEvents = (await this.#options.listExpected?.(rows)) ?? [];
+    const expectedEvents = (await this.#options.listExpectedEvents?.(rows)) ?? [];
     const fields = {
       epoch: this.#options.epoch(),
       rows: rows.map(({ _id }) => _id),

@@ -24,7 +24,7 @@ export class ReceiptWriter {
     return this.#countPending(() => true);
   }
   /** The number of rows whose results can't be stored yet, because the writes to their database are failing. */
-  get held(): number {
+  get stuckCount(): number {
     return this.#countPending((batches) => batches.isStuck);
   }
 

@@ -90,16 +90,16 @@ export class RefusalBackoff {
     if (!this.#dueAt.has(routingKey)) this.#dueAt.set(routingKey, now + FIRST_PAUSE_MS);
   }
 
-  sweepBegins(): void {
+  onSweepStart(): void {
     this.#recentKeys.clear();
   }
 
-  sweepFailed(now: number): void {
+  onSweepFailure(now: number): void {
     for (const key of this.#dueAt.keys())
       this.#dueAt.set(key, now + PAUSE_AFTER_FAILED_SWEEP_MS);
   }
 
-  sweepEnds(refusedKeys: readonly RefusedKey[], now: number): void {
+  onSweepEnd(refusedKeys: readonly RefusedKey[], now: number): void {
     const soonestLast = refusedKeys.toSorted((a, b) => b.waitMs - a.waitMs);
     this.#dueAt = new Map([
       ...[...this.#recentKeys].map((key) => [key, now + FIRST_PAUSE_MS] as const),

@@ -37,7 +37,8 @@ export interface RelayStatus {
   streamFault?: string;
 }
 
-export type TermSnapshot = { epoch: number } & LeaderTermStatus & LeaderTerm["measures"];
+export type TermSnapshot = { epoch: number } & LeaderTermStatus &
+  LeaderTerm["healthInputs"];
 
 export class Relay {
   readonly #options: RelayOptions;
@@ -90,7 +91,7 @@ export class Relay {
   /** The state of this relay's current term as the leader, or undefined if it is not the leader. */
   get term(): TermSnapshot | undefined {
     const term = this.#term;
-    return term && { epoch: this.#lease.epoch, ...term.status(), ...term.measures };
+    return term && { epoch: this.#lease.epoch, ...term.status(), ...term.healthInputs };
   }
 
   hint(hint: Hint): void {

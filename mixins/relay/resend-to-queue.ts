@@ -13,7 +13,7 @@ export interface LeaderTaskContext {
   backbone: Backbone;
   publisher: ConfirmedPublisher;
   logger: Logger;
-  mayGoOn: () => boolean;
+  shouldContinue: () => boolean;
   /** The names of the databases that have an outbox. */
   databases: readonly string[];
 }
@@ -24,7 +24,7 @@ export interface LeaderTaskContext {
  * @throws if the queue is missing or rejects an event, or if this relay stops being the leader
  */
 export async function resendToQueue(
-  { backbone, publisher, mayGoOn: shouldContinue, databases }: LeaderTaskContext,
+  { backbone, publisher, shouldContinue, databases }: LeaderTaskContext,
   eventIds: readonly string[],
   queue: string,
 ): Promise<Set<string>> {

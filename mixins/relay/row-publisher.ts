@@ -49,7 +49,7 @@ export class RowPublisher {
   }
 
   /** Executes the commands for one outbox row: it publishes the row, or stores the result of publishing it. */
-  carryOut(commands: readonly PipelineCommand[], database: string, row: OutboxRow): void {
+  execute(commands: readonly PipelineCommand[], database: string, row: OutboxRow): void {
     for (const command of commands) {
       if (command.do === "publish") this.#publish(database, row);
       else this.#writeReceipt(database, row, command.outcome);
@@ -90,7 +90,7 @@ export class RowPublisher {
     crashPoint("relay.after-confirm");
     this.outcomes.add(row, outcome);
     this.probes.resolve(row._id, outcome);
-    for (const command of this.pipeline.settled(row._id, outcome))
+    for (const command of this.pipeline.onOutcome(row._id, outcome))
       this.#writeReceipt(database, row, command.outcome);
   }
 
@@ -100,10 +100,10 @@ export class RowPublisher {
    */
   #writeReceipt(database: string, row: ReceiptRow, outcome: Outcome): void {
     const onWritten = (): void => {
-      this.pipeline.finished(row._id);
+      this.pipeline.markFinished(row._id);
       if (outcome.kind === "refused") this.outcomes.addRefusal(outcome.routingKey);
       this.#backbone.activity.rows?.finished(database, row._id);
-      this.window.wakeIfRoom();
+      this.window.wakeIfCapacity();
     };
     this.window.receipts.add({ database, row, outcome, onWritten });
   }

@@ -71,7 +71,7 @@ export class SkippedResender {
    * not stop the others.
    */
   async run(): Promise<void> {
-    const { backbone, logger, mayGoOn: shouldContinue } = this.#options;
+    const { backbone, logger, shouldContinue } = this.#options;
     const warn = (error: unknown): undefined => {
       if (shouldContinue())
         logger.warn(
@@ -83,7 +83,7 @@ export class SkippedResender {
     // Uses the current list of outboxes, because the leader's list may lack a new service. An event that is found in no
     // outbox is never resent.
     const outboxes = [...new Set(databaseByService.values())];
-    const uncheckedOutboxes = await this.#deliveryCheck.findOpen(warn);
+    const uncheckedOutboxes = await this.#deliveryCheck.findUncheckedOutboxes(warn);
     for (const [service, database] of databaseByService) {
       if (!shouldContinue()) break;
       const db = backbone.client.db(database);
@@ -93,7 +93,7 @@ export class SkippedResender {
   }
 
   async #resendSkipped(service: string, db: Db, databases: string[]): Promise<void> {
-    const { backbone, logger, mayGoOn: shouldContinue } = this.#options;
+    const { backbone, logger, shouldContinue } = this.#options;
     const { record, settings } = backbone;
     const inbox = ownCollection<InboxEntry>(db, INBOX);
     const queue = settings.queues.main(service);

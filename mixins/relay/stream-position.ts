@@ -42,7 +42,7 @@ export class StreamPosition<T> {
   }
 
   /** Resets the count of failures. Call it when the stream has advanced. */
-  progressed(): void {
+  onProgress(): void {
     this.#failures = 0;
     this.#lastFailure = undefined;
   }
@@ -52,7 +52,7 @@ export class StreamPosition<T> {
    * position as lost.
    * @param token the stream's resume token, or undefined if the stream was started at the current time
    */
-  failed(error: unknown, token: T | undefined): StreamRecovery {
+  onFailure(error: unknown, token: T | undefined): StreamRecovery {
     this.#failures += 1;
     if (isTokenLost(error)) return "lost";
     // A connection error is not caused by the stream's position, so the stream is reopened at the same position.

@@ -40,18 +40,18 @@ export class SweepBarriers {
     });
   }
 
-  passed(id: string): void {
+  markRead(id: string): void {
     this.#pendingBarriers.get(id)?.resolve();
   }
 
   /** Rejects all current and future calls of `wait`. Call it when the change stream has ended. */
   close(reason: string): void {
     this.#closeReason = reason;
-    this.cut(reason);
+    this.rejectPending(reason);
   }
 
   /** Rejects the current calls of `wait`, but not future calls. */
-  cut(reason: string): void {
+  rejectPending(reason: string): void {
     for (const barrier of this.#pendingBarriers.values())
       barrier.reject(new Error(reason));
   }

@@ -19,7 +19,7 @@ export const LONGEST_TRANSACTION_MS = 120_000;
  */
 export class CommitHorizon {
   readonly #longestTransactionMs: number;
-  #samples: { time: bigint; at: number }[] = [];
+  #samples: { time: bigint; sampledAt: number }[] = [];
 
   constructor(longestTransactionMs = LONGEST_TRANSACTION_MS) {
     this.#longestTransactionMs = longestTransactionMs;
@@ -30,10 +30,10 @@ export class CommitHorizon {
    * @param now the current time on the monotonic clock, in milliseconds
    * @returns undefined until a recorded time is older than the longest possible transaction
    */
-  at(now: number, time: bigint): bigint | undefined {
-    this.#samples.push({ time, at: now });
+  advance(now: number, time: bigint): bigint | undefined {
+    this.#samples.push({ time, sampledAt: now });
     const oldEnoughIndex = this.#samples.findLastIndex(
-      ({ at: sampledAt }) => now - sampledAt >= this.#longestTransactionMs,
+      ({ sampledAt }) => now - sampledAt >= this.#longestTransactionMs,
     );
     if (oldEnoughIndex > 0) this.#samples = this.#samples.slice(oldEnoughIndex);
     return oldEnoughIndex < 0 ? undefined : this.#samples[0]?.time;
@@ -76,8 +76,8 @@ export class SweepRange {
     this.#rescannedDatabases = new Set();
   }
 
-  horizon(time: bigint): bigint | undefined {
-    return this.#horizon.at(this.#monotonicClock(), time);
+  advanceHorizon(time: bigint): bigint | undefined {
+    return this.#horizon.advance(this.#monotonicClock(), time);
   }
   /**
    * Returns the time after which the outbox must be scanned, which is never before `earliestTime`. Call the returned

@@ -39,7 +39,7 @@ export interface SweepRunnerOptions extends SweepContext {
     row: OutboxRow,
   ) => Promise<{ outcome: Promise<Outcome> } | undefined>;
   /** Resolves when the change stream has read the barrier (the marker row with this id), or has stalled. */
-  barrierPassed: (id: string) => Promise<void>;
+  waitForBarrier: (id: string) => Promise<void>;
 }
 
 export class SweepRunner {
@@ -104,7 +104,7 @@ export class SweepRunner {
   }
 
   async #writeBarrierAndWait(): Promise<void> {
-    const { client, relayDatabase, barrierPassed: waitForBarrier } = this.#options;
+    const { client, relayDatabase, waitForBarrier } = this.#options;
     const id = newId();
     const barrierRead = waitForBarrier(id);
     // Prevents an unhandled rejection, because the promise is never awaited if one of the writes below fails.

@@ -31,19 +31,20 @@ export class SweepScheduler {
     this.#runner = new SweepRunner({
       ...options,
       isKnown: (id) => rowPublisher.pipeline.isKnown(id),
-      publishing: (isPublishing) => rowPublisher.pipeline.sweepPublishes(isPublishing),
+      publishing: (isPublishing) =>
+        rowPublisher.pipeline.setSweepPublishing(isPublishing),
       publish: async (database, row) => {
         onRow(database);
-        await rowPublisher.window.room();
-        if (rowPublisher.window.isHeldBack(database)) {
+        await rowPublisher.window.waitForCapacity();
+        if (rowPublisher.window.isThrottled(database)) {
           this.#hasSkippedRows = true;
           return undefined;
         }
         // The pipeline returns no commands if the row is already being published, or has just been finished.
-        const commands = rowPublisher.pipeline.swept(row._id);
+        const commands = rowPublisher.pipeline.onSweptRow(row._id);
         if (commands.length === 0) return undefined;
         const outcome = rowPublisher.probes.add(row._id);
-        rowPublisher.carryOut(commands, database, row);
+        rowPublisher.execute(commands, database, row);
         return { outcome };
       },
     });
@@ -66,7 +67,7 @@ export class SweepScheduler {
 
   /** Starts a sweep (a search for unpublished rows), unless one is already running. */
   run(): void {
-    if (this.#currentSweep || !this.#options.mayGoOn()) return;
+    if (this.#currentSweep || !this.#options.shouldContinue()) return;
     this.#currentSweep = this.#sweepOnce().finally(() => {
       this.#currentSweep = undefined;
     });
@@ -79,20 +80,20 @@ export class SweepScheduler {
   }
 
   async #sweepOnce(): Promise<void> {
-    const { rowPublisher, logger, mayGoOn: shouldContinue } = this.#options;
+    const { rowPublisher, logger, shouldContinue } = this.#options;
     const { pipeline } = rowPublisher;
     const { refusals, counts } = rowPublisher.outcomes;
     try {
-      const gaps = pipeline.sweepBegins();
+      const gaps = pipeline.onSweepStart();
       this.#hasSkippedRows = false;
-      refusals.sweepBegins();
-      const { sent: sentCount, isComplete, refused } = await this.#runner.run();
-      refusals.sweepEnds(refused, performance.now());
-      if (isComplete && !this.#hasSkippedRows) pipeline.sweepEnds(gaps);
+      refusals.onSweepStart();
+      const { sentCount, isComplete, refusedKeys: refused } = await this.#runner.run();
+      refusals.onSweepEnd(refused, performance.now());
+      if (isComplete && !this.#hasSkippedRows) pipeline.onSweepEnd(gaps);
       counts.swept += sentCount;
       if (sentCount > 0) logger.info(`Relay: the sweep published ${sentCount} rows.`);
     } catch (error) {
-      refusals.sweepFailed(performance.now());
+      refusals.onSweepFailure(performance.now());
       if (shouldContinue())
         logger.warn(`Relay: sweep not finished (${messageOfError(error)}).`);
     }

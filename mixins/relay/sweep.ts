@@ -136,15 +136,15 @@ export interface SweepContext {
    * publish.
    */
   isKnown: (id: string) => boolean;
-  mayGoOn: () => boolean;
+  shouldContinue: () => boolean;
 }
 
 export interface SweepResult {
   /** The number of rows that were sent to RabbitMQ. */
-  sent: number;
+  sentCount: number;
   /** False if the search was interrupted, so that unpublished rows may remain. */
   isComplete: boolean;
-  refused: RefusedKey[];
+  refusedKeys: RefusedKey[];
 }
 
 export type SweepSteps = Generator<SweepStep, SweepResult, unknown>;
@@ -161,7 +161,7 @@ export function* sweep(options: SweepContext): SweepSteps {
   // After this function has returned false once, it always returns false, so that an interrupted search never counts as
   // complete.
   const shouldContinue = (): boolean => {
-    isComplete &&= options.mayGoOn();
+    isComplete &&= options.shouldContinue();
     return isComplete;
   };
   const context = { ...options, mayGoOn: shouldContinue };
@@ -191,7 +191,7 @@ export function* sweep(options: SweepContext): SweepSteps {
       sentCount += publishedCount;
       if (waitMs !== undefined) refusedKeys.push({ routingKey, waitMs });
     }
-  return { sent: sentCount, isComplete, refused: refusedKeys };
+  return { sentCount, isComplete, refusedKeys };
 }
 
 interface Candidates {
@@ -206,7 +206,7 @@ function* findCandidates({
 }: SweepContext): Generator<SweepStep, Candidates[], unknown> {
   const candidates: Candidates[] = [];
   const time = yield* runStep<"time">({ do: "time" });
-  const horizon = range.horizon(time);
+  const horizon = range.advanceHorizon(time);
   for (const database of databases) {
     const requestedIds = yield* runStep<"ids">({
       do: "ids",
@@ -262,7 +262,7 @@ function* publishCandidates(
     for (let offset = 0; offset < ids.length; offset += ROWS_PER_READ) {
       const chunk = ids.slice(offset, offset + ROWS_PER_READ);
       for (const row of yield* runStep<"rows">({ do: "rows", database, ids: chunk })) {
-        if (!context.mayGoOn()) return publishedCount;
+        if (!context.shouldContinue()) return publishedCount;
         if ((yield* runStep<"publish">({ do: "publish", database, row })).sent)
           publishedCount++;
       }
@@ -316,7 +316,7 @@ function* retryEventType(
   let publishedCount = 0;
   for (;;) {
     const row = yield* runStep<"next">({ do: "next", database, filter });
-    if (!row || !context.mayGoOn()) return publishedCount;
+    if (!row || !context.shouldContinue()) return publishedCount;
     if (publishedCount > 0) {
       if ((yield* runStep<"publish">({ do: "publish", database, row })).sent)
         publishedCount++;
@@ -344,7 +344,7 @@ function* retryRefused(
   let publishedCount = 0;
   for (let burstRemaining = 0; ; ) {
     const row = yield* runStep<"next">({ do: "next", database, filter });
-    if (!row || !context.mayGoOn()) return { published: publishedCount };
+    if (!row || !context.shouldContinue()) return { published: publishedCount };
     const isFirst = publishedCount === 0;
     const waitMs = isFirst ? computeWaitMs(row, yield* runStep<"now">({ do: "now" })) : 0;
     if (waitMs > 0) return { published: publishedCount, waitMs };

@@ -57,7 +57,7 @@ export class LeaderTerm {
   #isAskingTime = false;
   #ended = false;
   #sweep: SweepSteps | undefined;
-  #gaps: ReturnType<PublishPipeline<Position>["sweepBegins"]> = [];
+  #gaps: ReturnType<PublishPipeline<Position>["onSweepStart"]> = [];
   /** What the sweep wants done; undefined while it waits for an answer. */
   #step: SweepStep | undefined;
   #isStepSent = false;
@@ -77,7 +77,7 @@ export class LeaderTerm {
       token !== undefined,
     );
     this.publishing = new Publishing(world.broker, world.parts.unconfirmed(), WINDOW);
-    if (token === undefined) this.#pipeline.beginAnew();
+    if (token === undefined) this.#pipeline.openGap();
     else this.#begin(token + 1);
   }
 
@@ -159,25 +159,25 @@ export class LeaderTerm {
     const entry = store.oplog[position] as (typeof store.oplog)[number];
     if ("foreign" in entry) return this.#stumble(position - 1);
     this.#next = position + 1;
-    this.#position.progressed();
+    this.#position.onProgress();
     if ("fence" in entry) {
-      this.#pipeline.passed(position);
+      this.#pipeline.skipEvent(position);
       if (entry._id === this.#barrier) this.#answerSweep(undefined);
       return;
     }
-    this.#carryOut(this.#pipeline.read(position, entry._id), entry);
+    this.#carryOut(this.#pipeline.onStreamRow(position, entry._id), entry);
   }
 
   /** Handles a change stream error that occurred after this position. */
   #stumble(position: Position): void {
-    if (this.#position.failed(new Error("BSONObjectTooLarge"), position) === "lost")
+    if (this.#position.onFailure(new Error("BSONObjectTooLarge"), position) === "lost")
       this.#beginAnew();
   }
 
   /** Starts over after the change stream has lost its history or can't resume. */
   #beginAnew(): void {
     const { world, caller, holder, tenancy } = this.#options;
-    this.#pipeline.beginAnew();
+    this.#pipeline.openGap();
     this.#range.startOver();
     this.#isBegun = false;
     this.#next = undefined;
@@ -197,7 +197,7 @@ export class LeaderTerm {
       else {
         const message = this.#options.world.parts.messageOf(row);
         this.publishing.publish(message, (outcome) =>
-          this.#carryOut(this.#pipeline.settled(row._id, outcome), row),
+          this.#carryOut(this.#pipeline.onOutcome(row._id, outcome), row),
         );
       }
     }
@@ -243,7 +243,7 @@ export class LeaderTerm {
   }
 
   #finished(id: string, outcome: Outcome): void {
-    this.#pipeline.finished(id);
+    this.#pipeline.markFinished(id);
     if (id === this.#probe) {
       this.#probe = undefined;
       this.#answerSweep({ sent: true, outcome });
@@ -263,8 +263,8 @@ export class LeaderTerm {
         ) !== undefined,
       (isOurs) => {
         this.#isRenewing = false;
-        if (isOurs) return tenancy.renewed(asked, world.monotonic, LEASE_MS);
-        tenancy.lost();
+        if (isOurs) return tenancy.onRenewed(asked, world.monotonic, LEASE_MS);
+        tenancy.onLost();
         this.#ended = true;
       },
       () => {
@@ -281,7 +281,7 @@ export class LeaderTerm {
 
   #finish(): void {
     const { world, caller, holder, tenancy, onEnd } = this.#options;
-    const passed = this.#pipeline.passedToken;
+    const passed = this.#pipeline.finishedToken;
     const filter = holderFilter(holder, tenancy.epoch);
     if (this.#isValid && passed !== undefined)
       world.network.request(
@@ -294,26 +294,26 @@ export class LeaderTerm {
       () => world.store.changeLease(filter, RELEASE_UPDATE),
       () => {},
     );
-    tenancy.lost();
+    tenancy.onLost();
     this.publishing.stop(world.roll(3));
     onEnd();
   }
 
   #startSweep(): void {
     if (this.#sweep) return;
-    this.#gaps = this.#pipeline.sweepBegins();
+    this.#gaps = this.#pipeline.onSweepStart();
     this.#sweep = this.#options.world.parts.sweep({
       databases: ["lab"],
       range: this.#range,
       isKnown: (id) => this.#pipeline.isKnown(id),
-      mayGoOn: () => this.#mayGoOn,
+      shouldContinue: () => this.#mayGoOn,
     });
     this.#advance(this.#sweep.next());
   }
 
   #advance(next: IteratorResult<SweepStep, SweepResult>): void {
     if (next.done) {
-      if (next.value.isComplete) this.#pipeline.sweepEnds(this.#gaps);
+      if (next.value.isComplete) this.#pipeline.onSweepEnd(this.#gaps);
       return this.#endSweep();
     }
     this.#step = next.value;
@@ -327,7 +327,7 @@ export class LeaderTerm {
     this.#barrier = undefined;
     this.#probe = undefined;
     this.#iterators.clear();
-    this.#pipeline.sweepPublishes(false);
+    this.#pipeline.setSweepPublishing(false);
   }
 
   #answerSweep(answer: unknown): void {
@@ -385,7 +385,7 @@ export class LeaderTerm {
       case "barrier":
         return this.#sendBarrier();
       case "publishing":
-        this.#pipeline.sweepPublishes(step.on);
+        this.#pipeline.setSweepPublishing(step.on);
         return this.#answerSweep(undefined);
       case "publish":
       case "probe":
@@ -429,7 +429,7 @@ export class LeaderTerm {
     do: what,
     row,
   }: Extract<SweepStep, { do: "publish" | "probe" }>): void {
-    const commands = this.#pipeline.swept(row._id);
+    const commands = this.#pipeline.onSweptRow(row._id);
     if (commands.length === 0) return this.#answerSweep({ sent: false });
     if (what === "probe") this.#probe = row._id;
     this.#carryOut(commands, row);

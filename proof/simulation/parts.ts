@@ -76,9 +76,9 @@ class TokenBeforeConfirm extends PublishPipeline<Position> {
 }
 
 class ReceiptBeforeConfirm extends PublishPipeline<Position> {
-  override read(token: Position, id: string): readonly PipelineCommand[] {
+  override onStreamRow(token: Position, id: string): readonly PipelineCommand[] {
     return super
-      .read(token, id)
+      .onStreamRow(token, id)
       .flatMap((command) => [
         command,
         { do: "write-receipt" as const, outcome: { kind: "routed" as const } },
@@ -87,7 +87,7 @@ class ReceiptBeforeConfirm extends PublishPipeline<Position> {
 }
 
 class OnlyOpenedAgain extends StreamPosition<Position> {
-  override failed(): StreamRecovery {
+  override onFailure(): StreamRecovery {
     return "open again";
   }
 }
@@ -104,8 +104,10 @@ class NobodyBlamed extends Unconfirmed<object> {
 
 /** The refused row stays in progress, and holds back the checkpoint. */
 class RefusalHeld extends PublishPipeline<Position> {
-  override settled(...[id, outcome]: Parameters<PublishPipeline<Position>["settled"]>) {
-    return outcome.kind === "refused" ? [] : super.settled(id, outcome);
+  override onOutcome(
+    ...[id, outcome]: Parameters<PublishPipeline<Position>["onOutcome"]>
+  ) {
+    return outcome.kind === "refused" ? [] : super.onOutcome(id, outcome);
   }
 }
 
@@ -165,7 +167,7 @@ function* refusedForgotten(...given: Parameters<typeof sweep>): SweepSteps {
 
 // biome-ignore lint/correctness/useYield: a sweep that finds nothing
 function* blindSweep(): SweepSteps {
-  return { sent: 0, isComplete: true, refused: [] };
+  return { sentCount: 0, isComplete: true, refusedKeys: [] };
 }
 
 const withoutMandatory: typeof messageOf = (row) => {

@@ -84,7 +84,7 @@ export class SimRelay implements Caller {
       (lease) => {
         this.#isAsking = false;
         if (!lease) return;
-        this.#tenancy.granted(lease.epoch, asked, LEASE_MS);
+        this.#tenancy.onAcquired(lease.epoch, asked, LEASE_MS);
         const onEnd = (): void => {
           this.#term = undefined;
         };

@@ -134,7 +134,7 @@ it("the relay is stalled from 15 s after the broker's last answer until its next
   const watch = new Watch();
   const isStalled = (isEmpty, answers, now) =>
     watch.update(
-      findRelaySymptoms({ backlog: { isEmpty, answers } }, "steady", 5_000),
+      findRelaySymptoms({ backlog: { isEmpty, outcomeCount: answers } }, "steady", 5_000),
       now,
     ).length > 0;
   expect([0, 2, 3].map((now) => isStalled(false, 7, now))).toEqual([false, false, true]);

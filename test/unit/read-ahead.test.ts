@@ -26,10 +26,10 @@ describe("what is read ahead of the publisher", () => {
     "makes the reader wait at its limit of %s, until something is taken",
     async (_, limits, bytes) => {
       const ahead = new ReadAheadBuffer<string>(limits);
-      expect(ahead.hasRoom).toBe(true);
+      expect(ahead.hasCapacity).toBe(true);
       ahead.push("a", bytes);
-      expect(ahead.hasRoom).toBe(false);
-      const room = ahead.room();
+      expect(ahead.hasCapacity).toBe(false);
+      const room = ahead.waitForCapacity();
       expect(await isSettled(room)).toBe(false);
       ahead.take();
       expect(await isSettled(room)).toBe(true);
@@ -38,7 +38,7 @@ describe("what is read ahead of the publisher", () => {
 
   it("makes the taker wait while it is empty", async () => {
     const ahead = new ReadAheadBuffer<string>({ items: 1, bytes: 1 });
-    const arrival = ahead.arrival();
+    const arrival = ahead.waitForItem();
     expect(await isSettled(arrival)).toBe(false);
     ahead.push("a", 1);
     expect(await isSettled(arrival)).toBe(true);
@@ -47,10 +47,10 @@ describe("what is read ahead of the publisher", () => {
   it("lets everybody go when it is closed", async () => {
     const full = new ReadAheadBuffer<string>({ items: 0, bytes: 0 });
     const empty = new ReadAheadBuffer<string>({ items: 1, bytes: 1 });
-    const waits = [full.room(), empty.arrival()];
+    const waits = [full.waitForCapacity(), empty.waitForItem()];
     full.close();
     empty.close();
     expect(await Promise.all(waits.map(isSettled))).toEqual([true, true]);
-    expect(await isSettled(full.room())).toBe(true);
+    expect(await isSettled(full.waitForCapacity())).toBe(true);
   });
 });

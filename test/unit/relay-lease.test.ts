@@ -7,9 +7,9 @@ describe("the length of the relay's next lease", () => {
     const length = new LeaseLength(5_000);
     let now = 0;
     for (const [ms, hasLapsed] of terms) {
-      length.began(now);
+      length.onTermStart(now);
       now += ms;
-      length.ended(now, hasLapsed);
+      length.onTermEnd(now, hasLapsed);
     }
     return length.ms;
   };
@@ -29,7 +29,7 @@ describe("the length of the relay's next lease", () => {
 
   it("is never shorter than the setting", () => {
     const length = new LeaseLength(60_000);
-    length.ended(1, true);
+    length.onTermEnd(1, true);
     expect(length.ms).toBe(60_000);
   });
 });
@@ -37,8 +37,8 @@ describe("the length of the relay's next lease", () => {
 describe("the holder's view of a lease of 1 s", () => {
   const renewedAt = (...renewals) => {
     const tenancy = new LocalLease();
-    tenancy.granted(1, 0, 1_000);
-    for (const [asked, answered] of renewals) tenancy.renewed(asked, answered, 1_000);
+    tenancy.onAcquired(1, 0, 1_000);
+    for (const [asked, answered] of renewals) tenancy.onRenewed(asked, answered, 1_000);
     return tenancy;
   };
 
@@ -50,7 +50,7 @@ describe("the holder's view of a lease of 1 s", () => {
   it("stays lapsed after a late renewal, until the lease is granted again", () => {
     const tenancy = renewedAt([600, 1_000], [1_100, 1_110]);
     expect(tenancy.isValid(1_110)).toBe(false);
-    tenancy.granted(2, 1_200, 1_000);
+    tenancy.onAcquired(2, 1_200, 1_000);
     expect(tenancy.isValid(1_210)).toBe(true);
   });
 });

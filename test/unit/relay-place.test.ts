@@ -13,45 +13,45 @@ describe("the position of a change stream", () => {
     "is lost when it fails there a second time with %i",
     (code) => {
       const position = new StreamPosition<string>();
-      expect(position.failed(error(code), "a")).toBe("open again");
-      expect(position.failed(error(code), "a")).toBe("lost");
+      expect(position.onFailure(error(code), "a")).toBe("open again");
+      expect(position.onFailure(error(code), "a")).toBe("lost");
     },
   );
 
   it("is not lost when the stream has got on in between, or fails elsewhere", () => {
     const position = new StreamPosition<string>();
-    expect(position.failed(error(8), "a")).toBe("open again");
-    expect(position.failed(error(8), "b")).toBe("open again");
-    position.progressed();
-    expect(position.failed(error(8), "b")).toBe("open again");
+    expect(position.onFailure(error(8), "a")).toBe("open again");
+    expect(position.onFailure(error(8), "b")).toBe("open again");
+    position.onProgress();
+    expect(position.onFailure(error(8), "b")).toBe("open again");
   });
 
   it("is lost also where the stream has never got anywhere", () => {
     const position = new StreamPosition<string>();
-    expect(position.failed(error(8), undefined)).toBe("open again");
-    expect(position.failed(error(8), undefined)).toBe("lost");
+    expect(position.onFailure(error(8), undefined)).toBe("open again");
+    expect(position.onFailure(error(8), undefined)).toBe("lost");
   });
 
   it("is lost at once where MongoDB says that it does not know the token any more", () => {
     for (const code of [286, 280, 260])
-      expect(new StreamPosition<string>().failed(error(code), "a")).toBe("lost");
+      expect(new StreamPosition<string>().onFailure(error(code), "a")).toBe("lost");
   });
 
   it("stays where the server can't be reached, however often", () => {
     const position = new StreamPosition<string>();
     for (let n = 0; n < 10; n++)
-      expect(position.failed(new MongoNetworkError("reset"), "a")).toBe("open again");
+      expect(position.onFailure(new MongoNetworkError("reset"), "a")).toBe("open again");
   });
 
   it("is tried again later and later, and at once after progress", () => {
     const position = new StreamPosition<string>();
     const pauses = Array.from({ length: 8 }, () => {
-      position.failed(error(8), "a");
+      position.onFailure(error(8), "a");
       return position.pauseMs;
     });
     expect(pauses).toEqual([500, 1_000, 2_000, 4_000, 8_000, 15_000, 15_000, 15_000]);
-    position.progressed();
-    position.failed(error(8), "a");
+    position.onProgress();
+    position.onFailure(error(8), "a");
     expect(position.pauseMs).toBe(500);
   });
 });

@@ -61,26 +61,26 @@ describe("the watermark", () => {
 describe("a row that the change stream leaves to the sweep", () => {
   it("keeps the checkpoint back until a sweep that began later has ended", () => {
     const pipeline = new PublishPipeline<number>();
-    pipeline.passed(1);
-    const early = pipeline.sweepBegins();
-    pipeline.leaveToSweep();
-    pipeline.passed(2);
-    pipeline.sweepEnds(early);
+    pipeline.skipEvent(1);
+    const early = pipeline.onSweepStart();
+    pipeline.deferToSweep();
+    pipeline.skipEvent(2);
+    pipeline.onSweepEnd(early);
     expect(pipeline.safeToken(2)).toBe(1);
-    const late = pipeline.sweepBegins();
-    pipeline.leaveToSweep();
-    pipeline.sweepEnds(late);
+    const late = pipeline.onSweepStart();
+    pipeline.deferToSweep();
+    pipeline.onSweepEnd(late);
     expect(pipeline.safeToken(2)).toBe(1);
-    pipeline.sweepEnds(pipeline.sweepBegins());
+    pipeline.onSweepEnd(pipeline.onSweepStart());
     expect(pipeline.safeToken(2)).toBe(2);
   });
 
   it("is no gap of its own, however many there are", () => {
     const pipeline = new PublishPipeline<number>();
     for (let n = 0; n < 1_000; n++) {
-      pipeline.leaveToSweep();
-      pipeline.passed(n);
+      pipeline.deferToSweep();
+      pipeline.skipEvent(n);
     }
-    expect(pipeline.sweepBegins()).toHaveLength(1);
+    expect(pipeline.onSweepStart()).toHaveLength(1);
   });
 });

@@ -14,7 +14,7 @@ function sweepWith(room: number, now: number) {
     databases: ["a"],
     range: new SweepRange(new CommitHorizon(), () => 0, true),
     isKnown: () => false,
-    mayGoOn: () => true,
+    shouldContinue: () => true,
   });
   let [left, copies] = [1_000, 0];
   const send = () => ({
@@ -35,7 +35,7 @@ function sweepWith(room: number, now: number) {
   };
   let next = steps.next();
   while (!next.done) next = steps.next(answers[next.value.do]?.(next.value));
-  return { copies, left: next.value.refused };
+  return { copies, left: next.value.refusedKeys };
 }
 
 describe("refused rows", () => {
@@ -77,19 +77,19 @@ describe("refused rows", () => {
 describe("the sweep for refused rows", () => {
   it("is not brought forward by more rows of the same routing key", () => {
     const refusals = new RefusalBackoff();
-    refusals.sweepEnds([{ routingKey, waitMs: 8_000 }], 0);
+    refusals.onSweepEnd([{ routingKey, waitMs: 8_000 }], 0);
     refusals.add(routingKey, 10);
     expect([refusals.isDue(7_999), refusals.isDue(8_000)]).toEqual([false, true]);
   });
 
   it("runs again for a row that was marked behind it, and then no more", () => {
     const refusals = new RefusalBackoff();
-    refusals.sweepBegins();
+    refusals.onSweepStart();
     refusals.add(routingKey, 0);
-    refusals.sweepEnds([], 0);
+    refusals.onSweepEnd([], 0);
     expect(refusals.isDue(1_000)).toBe(true);
-    refusals.sweepBegins();
-    refusals.sweepEnds([], 1_000);
+    refusals.onSweepStart();
+    refusals.onSweepEnd([], 1_000);
     expect(refusals.routingKeys).toEqual([]);
   });
 });

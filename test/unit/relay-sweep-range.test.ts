@@ -24,17 +24,17 @@ describe("the time up to which an outbox is settled", () => {
 describe("the horizon", () => {
   it("follows the cluster's time by the longest transaction", () => {
     const horizon = new CommitHorizon();
-    expect(horizon.at(0, 100n)).toBeUndefined();
-    expect(horizon.at(LONGEST_TRANSACTION_MS - 1, 200n)).toBeUndefined();
-    expect(horizon.at(LONGEST_TRANSACTION_MS, 300n)).toBe(100n);
-    expect(horizon.at(2 * LONGEST_TRANSACTION_MS, 400n)).toBe(300n);
+    expect(horizon.advance(0, 100n)).toBeUndefined();
+    expect(horizon.advance(LONGEST_TRANSACTION_MS - 1, 200n)).toBeUndefined();
+    expect(horizon.advance(LONGEST_TRANSACTION_MS, 300n)).toBe(100n);
+    expect(horizon.advance(2 * LONGEST_TRANSACTION_MS, 400n)).toBe(300n);
   });
 
   it("is not moved by a server's clock that jumps forward", () => {
     const horizon = new CommitHorizon();
-    horizon.at(0, 100n);
-    horizon.at(1_000, 3_600_000n);
-    expect(horizon.at(LONGEST_TRANSACTION_MS, 3_600_001n)).toBe(100n);
+    horizon.advance(0, 100n);
+    horizon.advance(1_000, 3_600_000n);
+    expect(horizon.advance(LONGEST_TRANSACTION_MS, 3_600_001n)).toBe(100n);
   });
 });
 
@@ -67,7 +67,7 @@ describe("the sweep's position", () => {
       databases: ["a"],
       range: range(),
       isKnown: () => false,
-      mayGoOn: () => true,
+      shouldContinue: () => true,
     });
     steps.next();
     steps.next(time);

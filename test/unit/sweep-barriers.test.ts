@@ -8,8 +8,8 @@ describe("barriers", () => {
   it("let the sweep go on when the change stream has read them", async () => {
     const barriers = new SweepBarriers(() => 0);
     const waiting = barriers.wait("a");
-    barriers.passed("another");
-    barriers.passed("a");
+    barriers.markRead("another");
+    barriers.markRead("a");
     await expect(waiting).resolves.toBeUndefined();
   });
 
@@ -24,10 +24,10 @@ describe("barriers", () => {
   it("that are cut fail, and later ones are read again", async () => {
     const barriers = new SweepBarriers(() => 0);
     const waiting = barriers.wait("a");
-    barriers.cut("the change stream starts again");
+    barriers.rejectPending("the change stream starts again");
     await expect(waiting).rejects.toThrow("starts again");
     const next = barriers.wait("b");
-    barriers.passed("b");
+    barriers.markRead("b");
     await expect(next).resolves.toBeUndefined();
   });
 

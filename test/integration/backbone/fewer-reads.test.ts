@@ -92,7 +92,7 @@ it("the relay reads a quiet outbox only when a row came, or if it can't know", a
   const outbox = db.collection(OUTBOX);
   const send = () => outbox.insertOne({ timestamp: sentAt, arrived: ON_ARRIVAL });
   const waited = async (hasNoticedAll: boolean): Promise<number> => {
-    await monitor.look(hasNoticedAll);
+    await monitor.refresh(hasNoticedAll);
     return monitor.oldestSeconds;
   };
   expect(await waited(true)).toBe(0);
@@ -101,7 +101,7 @@ it("the relay reads a quiet outbox only when a row came, or if it can't know", a
   expect(commands).toEqual([]);
 
   await send();
-  monitor.noticed(db.databaseName);
+  monitor.markActive(db.databaseName);
   expect([await waited(true), await waited(true)]).toEqual([20, 20]);
   await outbox.deleteMany({});
   expect(await waited(true)).toBe(0);
