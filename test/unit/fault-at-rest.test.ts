@@ -1,5 +1,5 @@
 import { describe, expect, it } from "@jest/globals";
-import { readWhenQuiet } from "../../proof/faults/lib/at-rest.ts";
+import { readWhenQuiet } from "../../proof/faults/lib/read-when-quiet.ts";
 
 const idle = { queues: [], jobs: [], rows: [], consumers: [] };
 const due = { ...idle, jobs: [{ service: "notifications", id: "digest/1" }] };

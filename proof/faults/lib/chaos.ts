@@ -9,7 +9,7 @@ import { allServices, Rest } from "../../world/product.ts";
 import { type ChaosKind, type ChaosStep, planFaults } from "./chaos-plan.ts";
 import { formatVerdict, isClean } from "./checker.ts";
 import type { FaultNode } from "./fault-node.ts";
-import { createFixture } from "./house.ts";
+import { createFixture } from "./fixture.ts";
 import type { Lab } from "./lab.ts";
 import type { ChaosResult } from "./report.ts";
 import { createFeePlan } from "./treasurer.ts";

@@ -4,7 +4,7 @@
  * only on a snapshot that was taken after the faults had stopped.
  */
 import { matches } from "#backbone/support";
-import type { Write } from "./ledger.ts";
+import type { Write } from "./write-log.ts";
 
 /** What the checker needs to know about one outbox row. */
 export interface RowFacts {

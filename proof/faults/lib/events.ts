@@ -7,7 +7,7 @@ import type { Registry } from "#backbone/contracts";
 import { inTransaction } from "#backbone/operations";
 import type { LooseTx } from "../../world/probe-domain.ts";
 import { type FaultPayload, PROBE_EVENT } from "../probe/contracts.ts";
-import type { WriteLog } from "./ledger.ts";
+import type { WriteLog } from "./write-log.ts";
 
 export type Payload = Omit<FaultPayload, "n">;
 

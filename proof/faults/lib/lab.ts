@@ -22,7 +22,6 @@ import { management, type TestServers, testServers } from "../../world/servers.t
 import { waitFor } from "../../world/waits.ts";
 import { SHARED } from "../probe/documents.ts";
 import { type Domain, selectContracts } from "../probe/domains.ts";
-import { readWhenQuiet, type WorkState } from "./at-rest.ts";
 import {
   type ConsumerFacts,
   checkSnapshot,
@@ -30,18 +29,18 @@ import {
   type RowFacts,
   type Verdict,
 } from "./checker.ts";
-import { QuoteCustomer } from "./dealer.ts";
+import { CourtBooker } from "./court-booker.ts";
 import { checkDeals } from "./deals.ts";
 import { EventWriter, Load } from "./events.ts";
 import { FaultNode, type NodeOptions } from "./fault-node.ts";
-import { CourtBooker } from "./guest.ts";
-import { type BuildingFixture, createFixture } from "./house.ts";
-import type { SimulatedUser } from "./inhabitant.ts";
-import { WriteLog } from "./ledger.ts";
+import { type BuildingFixture, createFixture } from "./fixture.ts";
+import { QuoteCustomer } from "./quote-customer.ts";
+import { readWhenQuiet, type WorkState } from "./read-when-quiet.ts";
 import { Resident } from "./resident.ts";
 import { RestWrites } from "./rest-writes.ts";
 import type { Measurement, OwnServers } from "./scenario.ts";
 import type { FaultServers } from "./servers.ts";
+import type { SimulatedUser } from "./simulated-user.ts";
 import {
   areConsumed,
   countRows,
@@ -52,7 +51,8 @@ import {
 } from "./snapshot.ts";
 import { findRowsPassedByToken } from "./token.ts";
 import { Treasurer } from "./treasurer.ts";
-import { WireTap } from "./wire.ts";
+import { WireTap } from "./wire-tap.ts";
+import { WriteLog } from "./write-log.ts";
 
 export const ADMIN_PASSWORD = "correct horse battery";
 

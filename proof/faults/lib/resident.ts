@@ -1,7 +1,7 @@
 /** A simulated resident who files one ticket after another, retrying each with the same idempotency key. */
-import type { BuildingFixture } from "./house.ts";
-import { SimulatedUser } from "./inhabitant.ts";
-import type { WriteLog, WriteState } from "./ledger.ts";
+import type { BuildingFixture } from "./fixture.ts";
+import { SimulatedUser } from "./simulated-user.ts";
+import type { WriteLog, WriteState } from "./write-log.ts";
 
 export class Resident extends SimulatedUser {
   readonly #writeLog: WriteLog;

@@ -1,6 +1,6 @@
 /** Sends REST writes to the test service `probe` without retries, and records each write for the checker. */
 import { PROBE_EVENT } from "../probe/contracts.ts";
-import type { WriteLog, WriteState } from "./ledger.ts";
+import type { WriteLog, WriteState } from "./write-log.ts";
 
 export interface WriteResponse {
   /** The HTTP status, or 0 if there was no response. */

@@ -9,8 +9,8 @@ import { bank, cash } from "../../../services/billing/ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
 import { CARD } from "../../world/paying.ts";
 import type { Answer, Body, Rest } from "../../world/product.ts";
-import type { BuildingFixture } from "./house.ts";
-import { SimulatedUser } from "./inhabitant.ts";
+import type { BuildingFixture } from "./fixture.ts";
+import { SimulatedUser } from "./simulated-user.ts";
 
 const FEE_CENTS = 10_000;
 const PAYERS = ["Cora Cash", "Tom Transfer"];

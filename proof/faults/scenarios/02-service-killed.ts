@@ -5,7 +5,7 @@
 import { type Answer, allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { createFixture } from "../lib/house.ts";
+import { createFixture } from "../lib/fixture.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 

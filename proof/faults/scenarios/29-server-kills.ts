@@ -8,7 +8,7 @@ import { npmStart, type Started } from "../../world/npm-start.ts";
 import { Rest } from "../../world/product.ts";
 import { signal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
-import { createFixture } from "../lib/house.ts";
+import { createFixture } from "../lib/fixture.ts";
 import { ADMIN_PASSWORD, type Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { CARD } from "../../world/paying.ts";
 import { waitFor } from "../../world/waits.ts";
-import { withProduct } from "../lib/house.ts";
+import { withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const BOOKING_COUNT = 8;

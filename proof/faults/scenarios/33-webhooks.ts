@@ -4,7 +4,7 @@
  */
 import { Webhooks } from "../../../sandbox/webhooks.ts";
 import type { Body } from "../../world/product.ts";
-import { type RunningProduct, withProduct } from "../lib/house.ts";
+import { type RunningProduct, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const PAID_COUNT = 8;

@@ -3,7 +3,7 @@
  * booked and charged.
  */
 import { workTime } from "../../world/market.ts";
-import { withProduct } from "../lib/house.ts";
+import { withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const OFFER_COUNT = 200;

@@ -2,7 +2,7 @@
 import { line, workTime } from "../../world/market.ts";
 import type { Answer, Person, Rest } from "../../world/product.ts";
 import { createRandom } from "../lib/chaos-plan.ts";
-import { expireUnpaidJobs, withProduct } from "../lib/house.ts";
+import { expireUnpaidJobs, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const STEP_COUNT = 2_000;

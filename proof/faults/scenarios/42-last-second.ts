@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { line, workTime } from "../../world/market.ts";
 import { waitFor } from "../../world/waits.ts";
-import { expireUnpaidJobs, type RunningProduct, withProduct } from "../lib/house.ts";
+import { expireUnpaidJobs, type RunningProduct, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const QUOTE_COUNT = 24;

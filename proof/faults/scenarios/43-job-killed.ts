@@ -6,7 +6,7 @@ import { line, workTime } from "../../world/market.ts";
 import type { Answer } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { expireUnpaidJobs, type RunningProduct, withProduct } from "../lib/house.ts";
+import { expireUnpaidJobs, type RunningProduct, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 
 /**

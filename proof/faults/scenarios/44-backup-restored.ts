@@ -9,7 +9,7 @@ import { operate } from "../../world/operate.ts";
 import { allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { createFixture } from "../lib/house.ts";
+import { createFixture } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 
 const WRITES_PER_SECOND = 20;

@@ -13,12 +13,12 @@ import { TcpProxy } from "../../world/proxy.ts";
 import { ticketJourney } from "../../world/ticket-journey.ts";
 import { waitFor, within } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { createFixture } from "../lib/house.ts";
-import { isFinalResponse } from "../lib/inhabitant.ts";
+import { createFixture } from "../lib/fixture.ts";
 import type { Lab } from "../lib/lab.ts";
 import { RabbitCluster } from "../lib/rabbit-cluster.ts";
 import { scenario } from "../lib/scenario.ts";
 import { BIN_DIR } from "../lib/servers.ts";
+import { isFinalResponse } from "../lib/simulated-user.ts";
 
 /** The services that docker-compose.yml runs in its node `reactions`. */
 const REACTION_SERVICES = ["notifications", "search", "ai", "analytics", "ops"];

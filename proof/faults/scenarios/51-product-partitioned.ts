@@ -9,7 +9,7 @@ import { paidAt, webhooksOf } from "../../world/paying.ts";
 import { allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
-import { createFixture } from "../lib/house.ts";
+import { createFixture } from "../lib/fixture.ts";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import { assertNoDeadLetters } from "../lib/measure.ts";
 import { CLUSTER_PORTS } from "../partitions/broker.ts";

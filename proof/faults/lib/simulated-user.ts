@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { type Answer, type Person, Rest } from "../../world/product.ts";
 import { within } from "../../world/waits.ts";
-import type { BuildingFixture } from "./house.ts";
+import type { BuildingFixture } from "./fixture.ts";
 
 /** The pause between two actions of a user, in which the system can finish the work that the first action caused. */
 const PAUSE_MS = 1_000;

@@ -1,7 +1,7 @@
 /** A simulated customer who repeatedly requests a quote, accepts the offer and pays, then cancels or completes the job. */
 import { CARD } from "../../world/paying.ts";
-import type { BuildingFixture } from "./house.ts";
-import { SimulatedUser } from "./inhabitant.ts";
+import type { BuildingFixture } from "./fixture.ts";
+import { SimulatedUser } from "./simulated-user.ts";
 
 const HOUR_MS = 3_600_000;
 /** The first job is booked this many hours ahead, so that no job starts during the run. */

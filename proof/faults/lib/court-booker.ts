@@ -3,8 +3,8 @@
  */
 import type { Sandbox } from "../../../sandbox/server.ts";
 import { CARD } from "../../world/paying.ts";
-import type { BuildingFixture } from "./house.ts";
-import { SimulatedUser } from "./inhabitant.ts";
+import type { BuildingFixture } from "./fixture.ts";
+import { SimulatedUser } from "./simulated-user.ts";
 
 const HOUR_MS = 3_600_000;
 /** The first booking is this many hours ahead, so that no booking starts during the run. */
