@@ -47,7 +47,7 @@ export function createDeps(broker: ServiceBroker): IamDeps {
       backbone.env.JWT_PRIVATE_KEY,
     );
     const sealer = new Sealer(
-      Buffer.from(backbone.env.SECRETS_KEY || keys.proofOf("sealing", "")),
+      Buffer.from(backbone.env.SECRETS_KEY || keys.computeHmac("sealing", "")),
     );
     return { keys, tokens: new Tokens(keys, backbone.env), sealer };
   };

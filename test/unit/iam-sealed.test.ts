@@ -16,7 +16,7 @@ const [A, B] = [
   "01932b6e-7c00-7000-8000-000000000002",
 ] as const;
 const keys = {
-  proofOf: (purpose: string, id: string) =>
+  computeHmac: (purpose: string, id: string) =>
     Buffer.from(`${purpose}:${id}:secret`).toString("base64url"),
 };
 

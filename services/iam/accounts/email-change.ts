@@ -12,7 +12,7 @@ export const EMAIL_CHANGE_TTL_MS = DAY_MS;
 export type AddressSide = "old" | "new";
 const SIDES: readonly AddressSide[] = ["old", "new"];
 
-type HmacKeys = Pick<Keyring, "proofOf">;
+type HmacKeys = Pick<Keyring, "computeHmac">;
 
 /** Builds the token for a confirmation link, in the form `{userId}.{changeId}.{old or new}.{HMAC}`. */
 export function buildEmailToken(
@@ -22,7 +22,7 @@ export function buildEmailToken(
   side: AddressSide,
 ): string {
   const payload = `${userId}.${changeId}.${side}`;
-  return `${payload}.${keys.proofOf("email-change", payload)}`;
+  return `${payload}.${keys.computeHmac("email-change", payload)}`;
 }
 
 /**

@@ -10,16 +10,16 @@ import type { Keyring } from "../sessions/keys.ts";
 const PURPOSE = "invitation";
 
 export const buildInvitationToken = (
-  keys: Pick<Keyring, "proofOf">,
+  keys: Pick<Keyring, "computeHmac">,
   id: string,
-): string => `${id}.${keys.proofOf(PURPOSE, id)}`;
+): string => `${id}.${keys.computeHmac(PURPOSE, id)}`;
 
 /**
  * Verifies the token, and returns the invitation's id.
  * @throws InvitationInvalidError if the token is malformed or forged
  */
 export function readInvitationToken(
-  keys: Pick<Keyring, "proofOf">,
+  keys: Pick<Keyring, "computeHmac">,
   token: string,
 ): string {
   const id = token.slice(0, token.indexOf("."));

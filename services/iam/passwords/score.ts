@@ -11,5 +11,5 @@ const zxcvbn = new ZxcvbnFactory({ dictionary, graphs: adjacencyGraphs });
  * Returns the password's strength, from 0 (weakest) to 4.
  * @param userWords words that an attacker would try first, such as the user's name
  */
-export const scoreOf = (password: string, userWords: string[]): number =>
+export const scorePassword = (password: string, userWords: string[]): number =>
   zxcvbn.check(password, userWords).score;

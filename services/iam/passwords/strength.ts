@@ -3,7 +3,7 @@
 import { normalisePassword } from "#shared/formats/password";
 import { inWorker } from "#shared/workers/pool";
 import { WeakPasswordError } from "../errors.ts";
-import type { scoreOf } from "./score.ts";
+import type { scorePassword } from "./score.ts";
 
 /**
  * The lowest accepted zxcvbn score, on a scale from 0 to 4. A password with a lower score can be found in fewer than a
@@ -11,9 +11,9 @@ import type { scoreOf } from "./score.ts";
  */
 const MIN_SCORE = 2;
 
-const scoreInWorker = inWorker<typeof scoreOf>(
+const scoreInWorker = inWorker<typeof scorePassword>(
   new URL("./score.ts", import.meta.url),
-  "scoreOf",
+  "scorePassword",
 );
 
 const splitIntoWords = (userDetails: readonly string[]): string[] =>

@@ -131,7 +131,7 @@ export class Keyring {
    * Returns an HMAC of the purpose and the id, which proves that this server created a link. The value is computed and
    * not stored, so an e-mail that is sent again contains the same link.
    */
-  proofOf(purpose: string, id: string): string {
+  computeHmac(purpose: string, id: string): string {
     return createHmac("sha256", this.#refreshSecret)
       .update(`${purpose}:${id}`)
       .digest("base64url");
