@@ -164,7 +164,7 @@ export function* sweep(options: SweepContext): SweepSteps {
     isComplete &&= options.shouldContinue();
     return isComplete;
   };
-  const context = { ...options, mayGoOn: shouldContinue };
+  const context = { ...options, shouldContinue };
   for (;;) {
     const candidates = yield* findCandidates(context);
     if (candidates.length === 0) break;
