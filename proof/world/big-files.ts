@@ -7,7 +7,7 @@ import {
   MAX_PURPOSE,
   MAX_TRANSFERS,
 } from "../../services/billing/bank-files/import-file.ts";
-import { MAX_CSV } from "../../services/residency/schemas.ts";
+import { MAX_SPREADSHEET_BYTES } from "../../services/residency/schemas.ts";
 import { PNG } from "./product.ts";
 
 export type Files = Record<string, () => Buffer | Promise<Buffer>>;
@@ -75,16 +75,18 @@ const mostLines = (line: string): Buffer =>
   Buffer.from(`unit,email\n${line.repeat(TABLE_LIMITS.maxLines - 1)}`);
 
 export const TABLES: Files = {
-  "a CSV file past the limit": () => Buffer.alloc(MAX_CSV + 1, "a"),
+  "a CSV file past the limit": () => Buffer.alloc(MAX_SPREADSHEET_BYTES + 1, "a"),
   "a CSV file with a cell too many in each line": () => mostLines("a,b,c\n"),
   "a CSV file with a fault in each line": () =>
-    filled(MAX_CSV, "unit,email\n", (n) => `Flat ${n},not an address\n`),
-  "a CSV file of the shortest lines": () => filled(MAX_CSV, "unit,email\n", () => "a\n"),
+    filled(MAX_SPREADSHEET_BYTES, "unit,email\n", (n) => `Flat ${n},not an address\n`),
+  "a CSV file of the shortest lines": () =>
+    filled(MAX_SPREADSHEET_BYTES, "unit,email\n", () => "a\n"),
   "a CSV file of the most lines": () => mostLines("a\n"),
-  "a CSV file with one long cell": () => filled(MAX_CSV, "email,unit\na,", () => "a b "),
+  "a CSV file with one long cell": () =>
+    filled(MAX_SPREADSHEET_BYTES, "email,unit\na,", () => "a b "),
   "a CSV file full of people": () =>
     filled(
-      MAX_CSV,
+      MAX_SPREADSHEET_BYTES,
       "unit;floor;share;name;email;phone;relation;from\n",
       (n) =>
         `W ${n};1;120;Ann Lee ${n};a${n}@example.com;+49 30 90${1820 + (n % 7_000)};owner;1.3.2026\n`,

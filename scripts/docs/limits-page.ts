@@ -25,8 +25,8 @@ import { MAX_LINES } from "../../services/billing/reports/journal.ts";
 import { MAX_DEPTH } from "../../services/gateway/requests/json-guard.ts";
 import { routesOf } from "../../services/gateway/routes.ts";
 import { FILE_REQUEST_MS, RECEIVE_MS } from "../../services/gateway/settings.ts";
-import { MAX_PAGES } from "../../services/residency/codes/codes.ts";
-import { MAX_TEXT } from "../../services/residency/documents/model.ts";
+import { MAX_SHEET_PAGES } from "../../services/residency/codes/codes.ts";
+import { MAX_TEXT_LENGTH } from "../../services/residency/documents/model.ts";
 import { readEnv } from "../../services/settings.ts";
 import * as tickets from "../../services/tickets/desk/page.ts";
 import { code, table } from "./domain-page.ts";
@@ -80,7 +80,7 @@ export function limitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "Text of an uploaded PDF",
-      `${count(MAX_TEXT)} characters, read within ${MAX_TEXT_MS / 1_000} s`,
+      `${count(MAX_TEXT_LENGTH)} characters, read within ${MAX_TEXT_MS / 1_000} s`,
       "The whole file is stored, but the search does not find the rest of its text.",
     ],
     [
@@ -121,7 +121,7 @@ export function limitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "PDF with the units' move-in codes (`code-sheet`)",
-      `${MAX_PAGES} units`,
+      `${MAX_SHEET_PAGES} units`,
       "The sheet has the first units. The header `Omitted-Count` says how many are missing.",
     ],
     ["Journal as CSV", `${count(MAX_LINES)} lines`, "422 `JOURNAL_TOO_LONG`"],

@@ -1,4 +1,7 @@
-/** Events of residency. They contain no codes, addresses or names of people, except in what a manager has written. */
+/**
+ * Declares the events that the residency service publishes. They contain no join codes, e-mail addresses or names of
+ * people, except in free text that a manager has written.
+ */
 import Type from "typebox";
 import { event } from "#shared/contract";
 import { Id, nullable, oneOf, Time } from "#shared/fields";
@@ -22,10 +25,10 @@ const unit = {
   version,
 };
 const residency = { residencyId: Id, userId: Id, unitId: Id, buildingId: Id };
-/** Earlier versions do not send it. */
+/** The unit's name is optional, because nodes of earlier releases don't send it. */
 const unitName = Type.Optional(Type.String());
-const byActor = { actorId: Type.String(), version };
-const Changed = Type.Array(Type.String(), {
+const actorAndVersion = { actorId: Type.String(), version };
+const ChangedFields = Type.Array(Type.String(), {
   description: "Names of the changed fields.",
 });
 
@@ -37,18 +40,18 @@ export const events = {
     managerId: Id,
     actorId: Id,
     version,
-    changed: Type.Optional(Changed),
+    changed: Type.Optional(ChangedFields),
     previousTimeZone: Type.Optional(
       Type.String({ description: "Set if the time zone was corrected." }),
     ),
   }),
-  "building.retired": event({ buildingId: Id, ...byActor }),
-  "building.restored": event({ buildingId: Id, ...byActor }),
+  "building.retired": event({ buildingId: Id, ...actorAndVersion }),
+  "building.restored": event({ buildingId: Id, ...actorAndVersion }),
   "unit.created": event(unit),
-  "unit.updated": event({ ...unit, changed: Changed }),
+  "unit.updated": event({ ...unit, changed: ChangedFields }),
   "unit.retired": event(unit),
   "unit.restored": event(unit),
-  /** A list of units has brought their areas, which billing keeps. */
+  /** An import has set the areas of these units. The billing service stores the areas, and this service does not. */
   "unit_areas.imported": event({
     buildingId: Id,
     units: Type.Array(
@@ -73,7 +76,7 @@ export const events = {
     buildingId: Id,
     actorId: Type.String(),
   }),
-  // Only the number of people on the contact list; their identity is in no event.
+  // The event has only counts, so that the contacts' personal data stays out of the events.
   "contact_list.updated": event({
     buildingId: Id,
     added: Type.Integer(),
@@ -81,7 +84,8 @@ export const events = {
     removed: Type.Integer(),
     actorId: Type.String(),
   }),
-  // Address and token are requested when the e-mail is sent.
+  // The event contains neither the e-mail address nor the token. The notifications service fetches both when it sends
+  // the e-mail.
   "invitation.created": event({
     invitationId: Id,
     buildingId: Id,
@@ -96,21 +100,22 @@ export const events = {
     status: oneOf("pending", "verified", "rejected", "ended", "revoked"),
     version,
   }),
-  // A claim has been waiting for three days. Managers are reminded once.
+  // A request to join a unit has waited three days for a manager's decision. The event causes a single reminder to the
+  // managers.
   "residency.waiting": event({ ...residency, unitName: Type.String(), version }),
-  // Somebody's verified address is on the contact list of a unit that they have not claimed.
+  // A user can join this unit, because their verified e-mail address is on its contact list.
   "residency.offered": event({
     userId: Id,
     unitId: Id,
     unitName: Type.String(),
     buildingId: Id,
   }),
-  // The residency begins on a later day; resident.verified follows then.
+  // A residency was approved, but its first day is in the future. `resident.verified` is published on that day.
   "residency.planned": event({
     ...residency,
     relation: RelationSchema,
     from: Type.String(),
-    ...byActor,
+    ...actorAndVersion,
   }),
   "residency.updated": event({
     ...residency,
@@ -118,7 +123,7 @@ export const events = {
     status: ResidencyStatusSchema,
     from: nullable(Type.String()),
     to: nullable(Type.String()),
-    ...byActor,
+    ...actorAndVersion,
   }),
   "unit.assigned_to_user": event({
     unitId: Id,
@@ -134,7 +139,7 @@ export const events = {
     timeZone: Type.Optional(Type.String({ description: "The building's time zone." })),
     relation: RelationSchema,
     method: MethodSchema,
-    ...byActor,
+    ...actorAndVersion,
   }),
   "resident.unverified": event(
     {
@@ -157,11 +162,11 @@ export const events = {
             "Only the login has ended. The person stays on the contact list as owner or tenant.",
         }),
       ),
-      ...byActor,
+      ...actorAndVersion,
     },
     { personal: { of: "userId", blank: { explanation: null } } },
   ),
-  /** An owner or tenant has deleted their login. Their entry stays, and has no e-mail address any more. */
+  /** An owner or tenant has deleted their user account. They stay on the contact list, but without an e-mail address. */
   "contact.login_deleted": event({
     contactId: Id,
     buildingId: Id,

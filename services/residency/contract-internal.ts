@@ -1,4 +1,4 @@
-/** Actions with which other services ask about buildings, units and residents. */
+/** Declares the internal actions with which other services look up buildings, units and residents. */
 
 import Type from "typebox";
 import { BusinessHoursSchema } from "#shared/business-time";
@@ -7,7 +7,7 @@ import { historySchema } from "#shared/dated";
 import { byId, described, Id, NameSchema, nullable, Time } from "#shared/fields";
 import { RelationSchema, ResidencySchema } from "./schemas.ts";
 
-const DatedUnitSchema = Type.Object({
+const UnitHistorySchema = Type.Object({
   id: Id,
   name: Type.String(),
   share: nullable(Type.Integer()),
@@ -20,7 +20,7 @@ const RecordId = Type.Optional(
   described(Id, "The entry of the contact list. No correction changes it."),
 );
 
-const person = {
+const personFields = {
   recordId: RecordId,
   name: nullable(
     Type.String({
@@ -41,14 +41,14 @@ const person = {
 const OccupantSchema = Type.Object({
   unitId: Id,
   userId: nullable(Id),
-  ...person,
+  ...personFields,
   isListed: Type.Optional(
     Type.Boolean({ description: "The account belongs to an entry of the contact list." }),
   ),
   predecessors: Type.Optional(
     Type.Array(
       Type.Object({
-        ...person,
+        ...personFields,
         replacedAt: Time,
         replacedFrom: Type.String(),
         isConfirmed: Type.Optional(Type.Boolean()),
@@ -87,8 +87,8 @@ export const internalActions = {
     access: "internal",
     params: { buildingId: Id },
     result: Type.Object({
-      units: Type.Array(DatedUnitSchema),
-      retiredUnits: Type.Optional(Type.Array(DatedUnitSchema)),
+      units: Type.Array(UnitHistorySchema),
+      retiredUnits: Type.Optional(Type.Array(UnitHistorySchema)),
       people: Type.Array(OccupantSchema),
     }),
   }),
@@ -278,7 +278,10 @@ export const internalActions = {
     params: { userId: Id, unitId: Id },
     result: Type.Object({
       verified: Type.Boolean(),
-      /** Set even if the user is not a resident. null: the unit does not exist. */
+      /**
+       * The unit's building, which is returned even if the user is not a resident. It is null if the unit does not
+       * exist.
+       */
       buildingId: nullable(Id),
       timeZone: nullable(Type.String()),
       businessHours: nullable(BusinessHoursSchema),

@@ -12,7 +12,7 @@ import {
   text,
 } from "#shared/fields";
 import { buildingActions } from "./buildings/contract.ts";
-import { listActions } from "./contacts/contract.ts";
+import { contactActions } from "./contacts/contract.ts";
 import { events } from "./contract-events.ts";
 import { internalActions } from "./contract-internal.ts";
 import { documentActions } from "./documents/contract.ts";
@@ -83,7 +83,7 @@ export const residency = defineContract({
   states: { "a residency": residencyStates },
   actions: {
     ...buildingActions,
-    ...listActions,
+    ...contactActions,
     ...peopleActions,
     ...retirementActions,
     ...timeZoneActions,

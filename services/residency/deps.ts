@@ -2,7 +2,7 @@ import type { ServiceBroker } from "moleculer";
 import { appUrl } from "#shared/settings/addresses";
 
 export interface ResidencyDeps {
-  /** Beginning of links on printed sheets. */
+  /** The app's base URL, with which the links on printed code sheets begin. */
   home: string;
 }
 

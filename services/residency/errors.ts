@@ -48,7 +48,10 @@ export const HoursEmptyError = invalid(
   "Business hours must end later than they begin, on the same day.",
   at("/businessHours/to", "must be later than from"),
 );
-/** @param faults the first of `total` errors */
+/**
+ * An import has invalid rows. The arguments are the first errors, the total number of errors, and the report on how the
+ * file was read.
+ */
 export const ContactsInvalidError = invalid(
   "CONTACTS_INVALID",
   (_faults: FieldError[], total: number, _table?: object) =>
@@ -60,7 +63,7 @@ export const ProofMissingError = invalid(
   "Send the code you have received, or the building and the name of your flat.",
   at("/code", "is required without a flat"),
 );
-/** @param contact of the management */
+/** A newcomer has named a unit that the building doesn't have. `contact` says how to reach the building's management. */
 export const UnitNameUnknownError = invalid(
   "UNIT_NAME_UNKNOWN",
   (contact: string | null) =>
@@ -69,8 +72,8 @@ export const UnitNameUnknownError = invalid(
 );
 export const TooManyClaimsError = conflict(
   "TOO_MANY_CLAIMS",
-  (most: number, days: number) =>
-    `No manager has confirmed your ${most} claims of the last ${days} days. Ask the management of your building for a code.`,
+  (max: number, days: number) =>
+    `No manager has confirmed your ${max} claims of the last ${days} days. Ask the management of your building for a code.`,
 );
 export const StayEmptyError = invalid(
   "STAY_EMPTY",
@@ -98,13 +101,19 @@ export const NotRetiredError = conflict(
   "NOT_RETIRED",
   (what: "unit" | "building") => `This ${what} is not retired.`,
 );
-/** @param affected the current numbers, as in the preview */
+/**
+ * The numbers that the request confirms differ from what the retirement would affect now. The error contains the
+ * current numbers.
+ */
 export const RetirementUnconfirmedError = conflict(
   "RETIREMENT_UNCONFIRMED",
   "The confirmed numbers do not match what is affected now. Read the preview again and send its `affected`.",
   (affected: Readonly<Record<string, number>>) => ({ affected }),
 );
-/** @param affected the current numbers, as in the preview */
+/**
+ * The numbers that the request confirms differ from what the change of time zone would affect now. The error contains
+ * the current numbers.
+ */
 export const TimeZoneUnconfirmedError = conflict(
   "TIME_ZONE_UNCONFIRMED",
   "The confirmed numbers do not match what is affected now. Read the preview again and send its `affected`.",
@@ -138,13 +147,12 @@ export const AddressMissingError = conflict(
 );
 export const DocumentsFullError = conflict(
   "BUILDING_DOCUMENTS_FULL",
-  (most: number) =>
-    `A building can have at most ${most} documents. Delete old ones first.`,
+  (max: number) => `A building can have at most ${max} documents. Delete old ones first.`,
 );
 export const DocumentRevisionsFullError = conflict(
   "DOCUMENT_REVISIONS_FULL",
-  (most: number) =>
-    `This document already has ${most} versions, which is the maximum. Create a new document.`,
+  (max: number) =>
+    `This document already has ${max} versions, which is the maximum. Create a new document.`,
 );
 export const InvitationTooSoonError = rateLimited(
   "INVITED_ALREADY",

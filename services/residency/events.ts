@@ -1,4 +1,4 @@
-/** Publishes events of residency. */
+/** Builds and publishes the events of the residency service. */
 
 import type { Tx } from "#backbone";
 import { aggregateOf } from "#shared/fields";
@@ -7,7 +7,7 @@ import { residencies, units } from "./repository.ts";
 
 type ResidencyTx = Tx<"residency">;
 
-const about = (residency: ResidencyDoc) => ({
+const buildResidencyPayload = (residency: ResidencyDoc) => ({
   residencyId: residency._id,
   userId: residency.userId,
   unitId: residency.unitId,
@@ -38,20 +38,20 @@ export function publishBuildingUpdated(
   tx.publish("building.updated", payload, aggregateOf(building));
 }
 
-export function publishBuildingStep(
+export function publishBuildingEvent(
   tx: ResidencyTx,
-  step: "building.retired" | "building.restored",
+  eventType: "building.retired" | "building.restored",
   building: BuildingDoc,
   actorId: string,
 ): void {
   tx.publish(
-    step,
+    eventType,
     { buildingId: building._id, actorId, version: building.version },
     aggregateOf(building),
   );
 }
 
-const aboutUnit = (
+const buildUnitPayload = (
   { _id, buildingId, name, floor, share = null, version }: UnitDoc,
   actorId: string,
 ) => ({
@@ -64,13 +64,13 @@ const aboutUnit = (
   version,
 });
 
-export function publishUnitStep(
+export function publishUnitEvent(
   tx: ResidencyTx,
-  step: "unit.created" | "unit.retired" | "unit.restored",
+  eventType: "unit.created" | "unit.retired" | "unit.restored",
   unit: UnitDoc,
   actorId: string,
 ): void {
-  tx.publish(step, aboutUnit(unit, actorId), aggregateOf(unit));
+  tx.publish(eventType, buildUnitPayload(unit, actorId), aggregateOf(unit));
 }
 
 export function publishUnitUpdated(
@@ -81,7 +81,7 @@ export function publishUnitUpdated(
 ): void {
   tx.publish(
     "unit.updated",
-    { ...aboutUnit(unit, actorId), changed: [...changed] },
+    { ...buildUnitPayload(unit, actorId), changed: [...changed] },
     aggregateOf(unit),
   );
 }
@@ -104,51 +104,57 @@ export function publishCodeCreated(
   tx.publish("unit_code.created", payload, { aggregateId: codeId, aggregateVersion: 1 });
 }
 
-export interface ListChange {
+export interface ContactListChange {
   added?: number;
   changed?: number;
   removed?: number;
 }
 
-/** Publishes nothing if nothing has changed. */
-export function publishListUpdated(
+/** Publishes how many contacts were added, changed and removed. Publishes nothing if all three counts are 0. */
+export function publishContactListUpdated(
   tx: ResidencyTx,
   buildingId: string,
   actorId: string,
-  change: ListChange,
+  change: ContactListChange,
 ): void {
   const { added = 0, changed = 0, removed = 0 } = change;
   if (added + changed + removed > 0)
     tx.publish("contact_list.updated", { buildingId, added, changed, removed, actorId });
 }
 
-/** A new claim. If its status is pending, a manager must decide. */
+/**
+ * Publishes `residency.created` for a new residency, unless it only begins on a later day. The status `pending` means
+ * that a manager must still approve it.
+ */
 export function publishCreated(
   tx: ResidencyTx,
   residency: ResidencyDoc,
   { name: unitName }: Pick<UnitDoc, "name">,
 ): void {
-  const { actorId: _, ...head } = about(residency);
+  const { actorId: _, ...payload } = buildResidencyPayload(residency);
   const { relation, status } = residency;
   if (status === "upcoming") return;
   tx.publish(
     "residency.created",
-    { ...head, unitName, relation, status },
+    { ...payload, unitName, relation, status },
     aggregateOf(residency),
   );
 }
 
-/** No manager has decided about the claim for days. */
+/** Publishes `residency.waiting`, which reminds the managers of a request to join that nobody has decided yet. */
 export function publishWaiting(
   tx: ResidencyTx,
   residency: ResidencyDoc,
   { name: unitName }: Pick<UnitDoc, "name">,
 ): void {
-  const { actorId: _, ...head } = about(residency);
-  tx.publish("residency.waiting", { ...head, unitName }, aggregateOf(residency));
+  const { actorId: _, ...payload } = buildResidencyPayload(residency);
+  tx.publish("residency.waiting", { ...payload, unitName }, aggregateOf(residency));
 }
 
-/** The residency is verified, from now or from a later day. */
+/**
+ * Publishes that a residency was approved: `residency.planned` if it begins on a later day, and otherwise
+ * `resident.verified` and `unit.assigned_to_user`.
+ */
 export function publishAdmitted(
   tx: ResidencyTx,
   residency: ResidencyDoc,
@@ -159,20 +165,20 @@ export function publishAdmitted(
   if (status === "upcoming" && from) {
     tx.publish(
       "residency.planned",
-      { ...about(residency), relation, from },
+      { ...buildResidencyPayload(residency), relation, from },
       aggregateOf(residency),
     );
     return;
   }
-  const verified = {
-    ...about(residency),
+  const verifiedPayload = {
+    ...buildResidencyPayload(residency),
     unitName: unit.name,
     timeZone,
     relation,
     method: method ?? "review",
   };
-  tx.publish("resident.verified", verified, aggregateOf(residency));
-  const assigned = {
+  tx.publish("resident.verified", verifiedPayload, aggregateOf(residency));
+  const assignedPayload = {
     unitId: unit._id,
     unitName: unit.name,
     buildingId,
@@ -180,21 +186,21 @@ export function publishAdmitted(
     relation,
     from: tx.now.toISOString(),
   };
-  tx.publish("unit.assigned_to_user", assigned, aggregateOf(residency));
+  tx.publish("unit.assigned_to_user", assignedPayload, aggregateOf(residency));
 }
 
 export function publishStayUpdated(tx: ResidencyTx, residency: ResidencyDoc): void {
   const { relation, status, from = null, to = null } = residency;
   tx.publish(
     "residency.updated",
-    { ...about(residency), relation, status, from, to },
+    { ...buildResidencyPayload(residency), relation, status, from, to },
     aggregateOf(residency),
   );
 }
 
 /**
- * Also reads the person's other residencies, so that somebody who moves within the building is not told that they have
- * left.
+ * Publishes that a residency was rejected, ended or revoked. The event says whether the user still lives in another
+ * unit of the building, so that somebody who moves within the building is not told that they have left.
  */
 export async function publishUnverified(
   tx: ResidencyTx,
@@ -203,17 +209,24 @@ export async function publishUnverified(
 ): Promise<void> {
   const { userId, unitId, buildingId, reason: explanation } = residency;
   const unit = await units(tx).findOne({ _id: unitId });
-  const elsewhere = { userId, buildingId, unitId: { $ne: unitId } };
-  const home = await residencies(tx).findOne({ ...elsewhere, status: "verified" });
-  const told = {
+  const otherUnitsFilter = { userId, buildingId, unitId: { $ne: unitId } };
+  const otherResidency = await residencies(tx).findOne({
+    ...otherUnitsFilter,
+    status: "verified",
+  });
+  const details = {
     reason,
     explanation,
-    stays: home !== null,
+    stays: otherResidency !== null,
     ...(residency.isContinued && { isContinued: true }),
   };
   tx.publish(
     "resident.unverified",
-    { ...about(residency), ...(unit && { unitName: unit.name }), ...told },
+    {
+      ...buildResidencyPayload(residency),
+      ...(unit && { unitName: unit.name }),
+      ...details,
+    },
     aggregateOf(residency),
   );
 }

@@ -1,4 +1,7 @@
-/** Types and rules for buildings, units, codes and residencies. */
+/**
+ * The stored types and rules for buildings, units, join codes and residencies. A residency links a user account to a
+ * unit.
+ */
 import { createHash } from "node:crypto";
 import { type Actor, isManagerOf, isPerson } from "#shared/actor";
 import { type BusinessHours, DEFAULT_HOURS } from "#shared/business-time";
@@ -22,143 +25,191 @@ export interface BuildingDoc extends ResourceDoc {
   name: string;
   address: string;
   timeZone: string;
-  /** Absent: the default hours. */
+  /** The building's business hours. If absent, the default hours apply. */
   businessHours?: BusinessHours;
   managerId: string;
-  /** Absent: none. */
+  /** How to reach the management, if the managers have entered that. */
   contact?: string | null;
-  /** Absent: yes. */
+  /** Whether newcomers can find the building in the search. If absent, they can. */
   findable?: boolean;
-  /** Words by which it is found. Absent in older buildings until the next start. */
+  /**
+   * The words of the name and address, by which the search finds the building. Buildings from earlier releases get them
+   * from a migration at startup.
+   */
   words?: string[];
-  /** null or absent: the building is in use. */
+  /** When the building was retired. It is null or absent while the building is in use. */
   retiredAt?: Date | null;
 }
-export interface UseChange extends Change<boolean> {
-  /** When a removal took effect. Default: `at`. */
+/** A retirement of a unit (`value` is false), or its return to use (`value` is true). */
+export interface UnitUseChange extends Change<boolean> {
+  /**
+   * When the residents were moved out, if the retirement was planned for a later day. If absent, that happened at the
+   * time `at`.
+   */
   clearedAt?: string;
 }
 export interface UnitDoc extends ResourceDoc {
   buildingId: string;
   name: string;
-  /** Used for comparing names (services/shared/text/name-key.ts); unique in the building. */
+  /** The normalised name, which ignores differences such as case and spacing. It is unique within the building. */
   nameKey: string;
   floor: number | null;
-  /** Absent in older units. */
+  /** The unit's part of the building's costs, such as 250 of 1,000. Units from earlier releases don't have the field. */
   share?: number | null;
-  /** By how much an import has multiplied the share to make it whole. Absent: 1. */
+  /**
+   * The factor by which an import multiplied the share to make it a whole number, such as 100 for 85.32. If absent, the
+   * factor is 1.
+   */
   shareFactor?: number;
-  /** Absent while the share has never changed. */
+  /** The share's values over time. The field is absent until the share changes for the first time. */
   shareHistory?: History<number | null>;
   staircase?: string | null;
-  /** The first day for which it is charged, if a manager has named one. */
+  /** The first day for which the unit is charged fees, if a manager has set one. */
   firstDay?: string | null;
-  /** Absent: when it was created. */
+  /** When a manager set `firstDay`. If absent, it was set when the unit was created. */
   firstDaySetAt?: Date;
-  /** Its removals and returns. Absent in what earlier releases have removed. */
-  useChanges?: UseChange[];
-  /** From when to when a removal stood that was a mistake. */
+  /**
+   * The history of the unit's retirements and returns to use. Units that an earlier release retired have only
+   * `retiredAt`.
+   */
+  useChanges?: UnitUseChange[];
+  /** The retirements that were undone as mistakes, each with the times at which it was entered and undone. */
   undoneRemovals?: { at: string; undoneAt: string }[];
-  /** null or absent: the unit is in use, also if its last day is set and has not ended. */
+  /** When the unit was retired. It is null or absent while the unit is in use, even if a future last day is set. */
   retiredAt?: Date | null;
-  /** Counts up, so that moving in and retiring the building conflict. Never read. */
+  /**
+   * A counter that is never read. Transactions increment it to lock the unit, so that moving in conflicts with a
+   * concurrent retirement.
+   */
   entries?: number;
 }
 
 export interface CodeDoc {
   _id: string;
   unitId: string;
-  /** SHA-256. The code itself is shown once and not stored. */
+  /** The code's SHA-256 hash. The code itself is shown once, and is not stored. */
   codeHash: string;
-  /** Used unless the resident chooses another one. */
+  /** The relation that a person gets by joining with this code, unless they choose another one. */
   relation?: Relation;
   maxUses: number;
   uses: number;
   expiresAt: Date;
   revokedAt: Date | null;
-  /** Absent in older codes, and after the account was deleted. */
+  /**
+   * The manager who created the code. It is absent in codes from earlier releases, and after that manager's account was
+   * deleted.
+   */
   createdBy?: string;
   createdAt: Date;
 }
-/** An attempt to use a code. Removed if the code was valid, otherwise after the window. */
+/**
+ * An attempt to use a join code, which is stored to limit guessing. It is deleted at once unless the code was wrong,
+ * and otherwise by a TTL index.
+ */
 export interface CodeAttemptDoc {
   _id: string;
   userId: string;
-  /** Absent for internal calls. */
+  /** The client's IP address. It is absent for internal calls. */
   ip?: string;
   at: Date;
 }
 export type ResidencyStatus = StateOf<typeof residencyStates>;
 export type Relation = "owner" | "tenant" | "family";
-export type Method = "code" | "contact" | "review";
+export type VerificationMethod = "code" | "contact" | "review";
 export interface ResidencyDoc extends ResourceDoc {
   userId: string;
   unitId: string;
   buildingId: string;
   relation: Relation;
   status: ResidencyStatus;
-  /** `{userId}/{unitId}` with a unique index, until the residency ends. Absent afterwards. */
+  /**
+   * The key `{userId}/{unitId}`, which is removed when the residency ends. Its unique index allows a user only one
+   * current residency in a unit.
+   */
   live?: string;
-  method: Method | null;
+  method: VerificationMethod | null;
   reason: string | null;
-  /** First and last day. Absent in older residencies. */
+  /**
+   * The first day in the unit, as an ISO date (`to` is the last day). Residencies from earlier releases don't have
+   * these fields.
+   */
   from?: string | null;
   to?: string | null;
-  /** When it became verified. Absent before, and in older residencies (see `verifiedSince`). */
+  /**
+   * When the residency got the status `verified`. Residencies from earlier releases may be verified without having the
+   * field.
+   */
   verifiedAt?: Date;
   /**
-   * Set if it ended with the login of an owner or tenant. true: an entry of the contact list continues it. false: a
-   * manager has erased that entry. Also true if a new residency continues it after its unit was restored.
+   * True if this residency has ended, but the person still owns or rents the unit. Either the account was deleted and a
+   * contact has taken over, or the unit was restored and a new residency has taken over. It becomes false when a
+   * manager deletes that contact.
    */
   isContinued?: boolean;
-  /** The entry of the contact list that had the person's name or address. It stays theirs when either is corrected. */
+  /**
+   * The id of the contact that was matched to this user by name or e-mail address. It is stored so that the match
+   * survives a later correction of the name or address.
+   */
   contactId?: string;
-  /** It has come back with its unit, so whoever adds the person again means this residency. */
+  /**
+   * Set if the residency was restored together with its retired unit. Adding the same person again then returns this
+   * residency instead of failing.
+   */
   isRestored?: true;
   actorId: string;
 }
 
-/** The reason of a residency that has ended with its login. Stored residencies are found by it. */
+/**
+ * The `reason` of a residency that ended because its account was deleted. Queries match this exact text in stored
+ * residencies, so don't change it.
+ */
 export const ACCOUNT_DELETED = "The account was deleted.";
 
-/** Statuses in which it prevents another residency of the person in the unit. */
-const LIVE: readonly ResidencyStatus[] = ["pending", "upcoming", "verified"];
+/** The statuses of a residency that has not ended. A user can have only one such residency in a unit. */
+const LIVE_STATUSES: readonly ResidencyStatus[] = ["pending", "upcoming", "verified"];
 
-export const legalSteps = (from: ResidencyStatus): readonly ResidencyStatus[] =>
+export const listNextStatuses = (from: ResidencyStatus): readonly ResidencyStatus[] =>
   residencyStates.steps[from];
 
-/** @throws IllegalResidencyStepError with the permitted steps */
-export function step(
+/**
+ * Returns the residency with its new status and the next version number.
+ * @throws IllegalResidencyStepError if the state machine does not allow this change
+ */
+export function changeStatus(
   residency: ResidencyDoc,
   to: ResidencyStatus,
-  by: { actorId: string; reason?: string; method?: Method },
+  decision: { actorId: string; reason?: string; method?: VerificationMethod },
   now: Date,
 ): ResidencyDoc {
-  const legal = legalSteps(residency.status);
+  const legal = listNextStatuses(residency.status);
   if (!legal.includes(to))
     throw new IllegalResidencyStepError(residency.status, to, legal);
   const { live, ...rest } = residency;
   return {
     ...rest,
-    ...(LIVE.includes(to) && live !== undefined && { live }),
+    ...(LIVE_STATUSES.includes(to) && live !== undefined && { live }),
     ...(to === "verified" && { verifiedAt: now }),
     status: to,
-    method: by.method ?? residency.method,
-    reason: by.reason ?? null,
-    actorId: by.actorId,
+    method: decision.method ?? residency.method,
+    reason: decision.reason ?? null,
+    actorId: decision.actorId,
     version: residency.version + 1,
     updatedAt: now,
   };
 }
 
-/** @throws HoursEmptyError */
+/**
+ * Checks that business hours end later than they begin.
+ * @throws HoursEmptyError
+ */
 export function checkHours({ from, to }: BusinessHours): void {
   if (to <= from) throw new HoursEmptyError();
 }
 
-export const liveKey = (userId: string, unitId: string): string => `${userId}/${unitId}`;
+export const buildLiveKey = (userId: string, unitId: string): string =>
+  `${userId}/${unitId}`;
 
-/** A new claim before any decision. */
+/** Builds a claim: a user's request to join a unit, which is a residency with the status `pending`. */
 export const newClaim = (
   id: string,
   userId: string,
@@ -172,7 +223,7 @@ export const newClaim = (
   buildingId: unit.buildingId,
   relation,
   status: "pending",
-  live: liveKey(userId, unit._id),
+  live: buildLiveKey(userId, unit._id),
   method: null,
   reason: null,
   actorId: userId,
@@ -181,12 +232,12 @@ export const newClaim = (
   updatedAt: now,
 });
 
-/** Without characters that look alike (0 O 1 I L). */
+/** The characters of join codes. Characters that are easy to confuse (0, O, 1, I, L) are left out. */
 const ALPHABET = "23456789ABCDEFGHJKMNPQRSTUVWXYZ";
 export const CODE_LENGTH = 10;
 
-/** @param bytes at least 10 random bytes */
-export const codeFrom = (bytes: Uint8Array): string =>
+/** Turns random bytes into a join code, one character for each byte. It needs at least `CODE_LENGTH` bytes. */
+export const encodeCode = (bytes: Uint8Array): string =>
   Array.from(
     bytes.slice(0, CODE_LENGTH),
     (byte) => ALPHABET[byte % ALPHABET.length],
@@ -195,7 +246,10 @@ export const codeFrom = (bytes: Uint8Array): string =>
 export const hashCode = (code: string): string =>
   createHash("sha256").update(typedCode(code)).digest("base64url");
 
-/** @throws CodeInvalidError, CodeExpiredError, CodeUsedUpError */
+/**
+ * Returns the code if it can still be used.
+ * @throws CodeInvalidError, CodeExpiredError, CodeUsedUpError
+ */
 export function checkCode(code: CodeDoc | null, now: Date): CodeDoc {
   if (!code || code.revokedAt) throw new CodeInvalidError();
   if (code.expiresAt <= now) throw new CodeExpiredError();
@@ -203,8 +257,11 @@ export function checkCode(code: CodeDoc | null, now: Date): CodeDoc {
   return code;
 }
 
-/** The resident and the building's managers can see a residency. For others it does not exist. */
-export const canSee = (
+/**
+ * Returns true if the actor is the resident, or manages the building. Callers respond to everybody else as if the
+ * residency did not exist.
+ */
+export const canSeeResidency = (
   actor: Actor,
   residency: Pick<ResidencyDoc, "userId" | "buildingId">,
 ): boolean =>

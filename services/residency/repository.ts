@@ -4,7 +4,7 @@ import { earlier, NotFoundError, newId, VersionMismatchError } from "#backbone/b
 import { isDuplicateKey, makeIndexes } from "#backbone/support";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { declareCollection } from "#shared/mongo/collection";
-import { type ContactDoc, contactKey, VOUCHED } from "./contacts/contacts.ts";
+import { type ContactDoc, contactKey, VOUCHED_FILTER } from "./contacts/contacts.ts";
 import { ensureDocumentIndexes } from "./documents/store.ts";
 import {
   AlreadyClaimedError,
@@ -26,7 +26,10 @@ import {
 export const BUILDINGS = "buildings";
 export const UNITS = "units";
 export const CONTACTS = "contacts";
-/** The owners and tenants of retired units, who owe the fees up to their last days. */
+/**
+ * The former contacts of retired units who are owners or tenants. They are kept because they owe the fees up to the
+ * unit's last day.
+ */
 export const removedContacts = declareCollection<ContactDoc>("removed_contacts");
 export const RESIDENCIES = "residencies";
 
@@ -37,7 +40,10 @@ export const codeAttempts = declareCollection<CodeAttemptDoc>("code_attempts");
 export const contacts = declareCollection<ContactDoc>(CONTACTS);
 export const residencies = declareCollection<ResidencyDoc>(RESIDENCIES);
 
-/** Whom a unit had when it was retired, so that this can be undone. `_id` is the unit's. */
+/**
+ * A snapshot of a unit's contacts and residents at its retirement, so that the retirement can be undone. `_id` is the
+ * unit's id.
+ */
 interface RemovalDoc {
   _id: string;
   at: Date;
@@ -47,19 +53,20 @@ interface RemovalDoc {
 export const removals = declareCollection<RemovalDoc>("removals");
 
 export const CODE_ATTEMPTS_WINDOW_S = 900;
-const REMOVALS_KEPT_S = 30 * 86_400;
+const REMOVAL_TTL_S = 30 * 86_400;
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
     ensureDocumentIndexes(db),
     buildings(db).createIndexes([{ key: { words: 1 } }]),
-    // The index of names is a partial one, which a question for all units can't use.
+    // This index serves queries for all units of a building. The unique index on the names is a partial index, so such
+    // queries can't use it.
     units(db).createIndex({ buildingId: 1, _id: -1 }),
     contacts(db).createIndexes([
       { key: { buildingId: 1, _id: -1 } },
       { key: { userId: 1 }, sparse: true },
       { key: { email: 1 } },
-      // The filter uses a comparison, because no query uses a partial index with `$exists`.
+      // The partial filters use `$gt: ""` instead of `$exists`, so that MongoDB uses these indexes for lookups by id.
       { key: { id: 1 }, unique: true, partialFilterExpression: { id: { $gt: "" } } },
       {
         key: { "invitation.id": 1 },
@@ -74,7 +81,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { "contacts.userId": 1 } },
       { key: { "contacts.email": 1 } },
       { key: { "residents.userId": 1 } },
-      { key: { at: 1 }, expireAfterSeconds: REMOVALS_KEPT_S },
+      { key: { at: 1 }, expireAfterSeconds: REMOVAL_TTL_S },
     ]),
     codes(db).createIndexes([
       { key: { unitId: 1, codeHash: 1 }, unique: true },
@@ -101,21 +108,30 @@ export async function ensureIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** @throws NotFoundError */
+/**
+ * Loads a building.
+ * @throws NotFoundError
+ */
 export async function findBuilding(db: Db, id: string): Promise<BuildingDoc> {
   const building = await buildings(db).findOne({ _id: id });
   if (!building) throw new NotFoundError("The building");
   return building;
 }
 
-/** @throws NotFoundError */
+/**
+ * Loads a unit.
+ * @throws NotFoundError
+ */
 export async function findUnit(db: Db, id: string): Promise<UnitDoc> {
   const unit = await units(db).findOne({ _id: id });
   if (!unit) throw new NotFoundError("The unit");
   return unit;
 }
 
-/** Returns a building managed by the caller. @throws NotFoundError, BuildingRetiredError */
+/**
+ * Loads a building that the actor manages and that is not retired.
+ * @throws NotFoundError, BuildingRetiredError
+ */
 export async function findManagedBuilding(
   db: Db,
   id: string,
@@ -127,7 +143,10 @@ export async function findManagedBuilding(
   return building;
 }
 
-/** Returns a unit in a building managed by the caller. @throws NotFoundError */
+/**
+ * Loads a unit in a building that the actor manages.
+ * @throws NotFoundError
+ */
 export async function findManagedUnit(
   db: Db,
   id: string,
@@ -138,28 +157,37 @@ export async function findManagedUnit(
   return unit;
 }
 
-/** Returns a unit that is not retired. @throws NotFoundError, UnitRetiredError */
-export async function findOpenUnit(db: Db, id: string, actor: Actor): Promise<UnitDoc> {
+/**
+ * Loads a unit that is not retired, in a building that the actor manages.
+ * @throws NotFoundError, UnitRetiredError
+ */
+export async function findActiveUnit(db: Db, id: string, actor: Actor): Promise<UnitDoc> {
   const unit = await findManagedUnit(db, id, actor);
   if (unit.retiredAt) throw new UnitRetiredError();
   return unit;
 }
 
-/** Returns the unit of a code, which is all that its user needs to know. @throws CodeInvalidError */
-export async function findUnitOfCode(db: Db, code: string): Promise<UnitDoc> {
-  const found = await codes(db).findOne({ codeHash: hashCode(code) });
-  const unit = found && (await units(db).findOne({ _id: found.unitId }));
+/**
+ * Loads the unit that a join code belongs to, so that a newcomer needs to enter only the code.
+ * @throws CodeInvalidError
+ */
+export async function findUnitByCode(db: Db, code: string): Promise<UnitDoc> {
+  const codeDoc = await codes(db).findOne({ codeHash: hashCode(code) });
+  const unit = codeDoc && (await units(db).findOne({ _id: codeDoc.unitId }));
   if (!unit) throw new CodeInvalidError();
   return unit;
 }
 
-/** Returns a contact in a building managed by the caller. @throws NotFoundError */
+/**
+ * Loads a contact in a building that the actor manages.
+ * @throws NotFoundError
+ */
 export async function findManagedContact(
-  from: { findOne(filter: Filter<ContactDoc>): Promise<ContactDoc | null> },
+  collection: { findOne(filter: Filter<ContactDoc>): Promise<ContactDoc | null> },
   id: string,
   actor: Actor,
 ): Promise<ContactDoc> {
-  const contact = await from.findOne({ id });
+  const contact = await collection.findOne({ id });
   if (!contact || !isManagerOf(actor, contact.buildingId))
     throw new NotFoundError("The contact");
   return contact;
@@ -168,20 +196,26 @@ export async function findManagedContact(
 const HALF_A_DAY_MS = 12 * 3_600_000;
 
 /**
- * Contacts that allow the owner of the address to move in. This is only a rough filter for dates, because days end at
- * different times; the claim checks them exactly.
+ * Builds a filter for the contacts that let the owner of this e-mail address join a unit. The check of the last day is
+ * lenient by half a day, because buildings have different time zones. The exact check happens when the user joins.
  */
-export function openContacts(email: string, now: Date): Filter<ContactDoc> {
+export function buildJoinableContactsFilter(
+  email: string,
+  now: Date,
+): Filter<ContactDoc> {
   const today = earlier(now, HALF_A_DAY_MS).toISOString().slice(0, 10);
   return {
     email,
     userId: null,
-    ...VOUCHED,
+    ...VOUCHED_FILTER,
     $or: [{ to: null }, { to: { $gte: today } }],
   };
 }
 
-/** @throws UnitNameTakenError */
+/**
+ * Inserts a new unit.
+ * @throws UnitNameTakenError if the building already has a unit with this name
+ */
 export async function insertUnit(tx: Tx<"residency">, unit: UnitDoc): Promise<void> {
   try {
     await units(tx).insertOne(unit);
@@ -190,7 +224,10 @@ export async function insertUnit(tx: Tx<"residency">, unit: UnitDoc): Promise<vo
   }
 }
 
-/** @throws UnitNameTakenError */
+/**
+ * Saves a changed unit.
+ * @throws UnitNameTakenError if the building has another unit with this name
+ */
 export async function replaceUnit(
   tx: Tx<"residency">,
   { _id, ...fields }: UnitDoc,
@@ -202,7 +239,11 @@ export async function replaceUnit(
   }
 }
 
-/** Inserts or replaces a residency. @throws AlreadyClaimedError, VersionMismatchError */
+/**
+ * Inserts the residency if `old` is null, and otherwise updates it.
+ * @throws AlreadyClaimedError if the user already has a current residency in the unit
+ * @throws VersionMismatchError if the residency has changed since `old` was read
+ */
 export async function saveResidency(
   tx: Tx<"residency">,
   next: ResidencyDoc,
@@ -229,21 +270,24 @@ export async function saveResidency(
   }
 }
 
-/** Deletes the contacts that the person could use to claim the unit. */
-export async function dropContacts(
+/** Deletes the unit's contacts that are linked to this user, so that the user can't use them to join the unit again. */
+export async function deleteLinkedContacts(
   tx: Tx<"residency">,
   { unitId, userId }: Pick<ResidencyDoc, "unitId" | "userId">,
 ): Promise<void> {
   await contacts(tx).deleteMany({ unitId, userId });
 }
 
-/** Copies name and phone number to the new unit when somebody moves, because the old contact is deleted. */
+/**
+ * Copies a resident's contacts, with the name and phone number, to the unit that the resident moves to. The contacts in
+ * the old unit are deleted when the resident moves out.
+ */
 export async function copyContacts(
   tx: Tx<"residency">,
   old: Pick<ResidencyDoc, "unitId" | "userId">,
   { unitId, userId, from = null, to = null }: ResidencyDoc,
 ): Promise<void> {
-  const known = await contacts(tx).find({ unitId: old.unitId, userId }).toArray();
+  const oldContacts = await contacts(tx).find({ unitId: old.unitId, userId }).toArray();
   for (const {
     _id,
     userId: _,
@@ -252,7 +296,7 @@ export async function copyContacts(
     recordId,
     predecessors,
     ...contact
-  } of known) {
+  } of oldContacts) {
     const entry = { ...contact, id: newId(), unitId, from, to, createdAt: tx.now };
     await contacts(tx).updateOne(
       { _id: contactKey(entry) },
@@ -262,7 +306,7 @@ export async function copyContacts(
   }
 }
 
-export const zoneOf = async (
+export const loadTimeZone = async (
   tx: Tx<"residency">,
   { buildingId }: ResidencyDoc,
 ): Promise<string> =>

@@ -1,25 +1,25 @@
 import { domain } from "#shared/domain/domain";
 import { dropOrphans } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
-import { ensurePlaceWords } from "./buildings/find-building.ts";
+import { ensureSearchWords } from "./buildings/find-building.ts";
 import { ensureContactIds } from "./contacts/contact-ids.ts";
-import { eraseLoginUnnamed } from "./contacts/erase-login.ts";
-import { offer } from "./contacts/offers.ts";
+import { eraseWithoutNameJob } from "./contacts/erase-login.ts";
+import { offerUnitsJob } from "./contacts/offers.ts";
 import { residency } from "./contract.ts";
 import { createDeps } from "./deps.ts";
 import {
-  dropDocumentFile,
+  deleteDocumentFileJob,
+  extractTextJob,
   REVISIONS,
-  readDocument,
-  rereadDocument,
-  rereadOutdated,
+  reextractOutdatedTexts,
+  reextractTextJob,
 } from "./documents/store.ts";
 import { onEmailVerified } from "./handlers/on-email-verified.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { ensureIndexes, RESIDENCIES } from "./repository.ts";
-import { moveIn, moveOut, remind } from "./residencies/timers.ts";
-import { endUnit } from "./retirement/last-day.ts";
+import { moveInJob, moveOutJob, remindJob } from "./residencies/timers.ts";
+import { endUnitJob } from "./retirement/last-day.ts";
 import { ensureUnitNameIndex, ensureUnitNames } from "./units/unit-names.ts";
 
 export default domain(residency, {
@@ -29,21 +29,21 @@ export default domain(residency, {
     await ensureUnitNameIndex(db);
   },
   deps: createDeps,
-  migrations: [ensureUnitNames, ensureContactIds, ensurePlaceWords],
+  migrations: [ensureUnitNames, ensureContactIds, ensureSearchWords],
   async prepare(backbone) {
     await dropOrphans(backbone.database("residency"), REVISIONS, backbone.clock());
-    await rereadOutdated(backbone);
+    await reextractOutdatedTexts(backbone);
   },
   jobs: [
-    moveIn,
-    moveOut,
-    endUnit,
-    remind,
-    offer,
-    eraseLoginUnnamed,
-    readDocument,
-    rereadDocument,
-    dropDocumentFile,
+    moveInJob,
+    moveOutJob,
+    endUnitJob,
+    remindJob,
+    offerUnitsJob,
+    eraseWithoutNameJob,
+    extractTextJob,
+    reextractTextJob,
+    deleteDocumentFileJob,
   ],
   actions,
   handlers: {

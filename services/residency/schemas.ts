@@ -1,4 +1,4 @@
-/** Schemas that residency uses in parameters, results and events. */
+/** Schemas that the residency service uses in parameters, results and events. */
 import Type from "typebox";
 import { BusinessHoursSchema } from "#shared/business-time";
 import { closed, Id, line, nullable, oneOf, resource, Time } from "#shared/fields";
@@ -6,7 +6,7 @@ import { closed, Id, line, nullable, oneOf, resource, Time } from "#shared/field
 export const Name = line(120);
 export const Address = line(300);
 export const PersonName = line(80);
-export const Part = Type.Optional(
+export const NameQuery = Type.Optional(
   Type.String({
     minLength: 1,
     maxLength: 80,
@@ -16,7 +16,7 @@ export const Part = Type.Optional(
 );
 
 export const RelationSchema = oneOf("owner", "tenant", "family");
-/** `upcoming`: verified, but the first day is in the future. */
+/** The statuses of a residency. `upcoming` means that it is approved, but its first day is in the future. */
 export const ResidencyStatusSchema = oneOf(
   "pending",
   "upcoming",
@@ -27,7 +27,7 @@ export const ResidencyStatusSchema = oneOf(
 );
 export const MethodSchema = oneOf("code", "contact", "review");
 
-/** A day in the building's time zone. */
+/** Builds the schema for a date that is meant in the building's time zone. */
 export const Day = (description: string) =>
   Type.String({
     format: "date",
@@ -36,7 +36,7 @@ export const Day = (description: string) =>
   });
 export const FirstDay = Day("First day in the flat.");
 export const LastDay = Day("Last day in the flat.");
-/** Parameters for the first and last day. */
+/** The optional parameters for a person's first and last day in a unit. */
 export const stayParams = {
   from: Type.Optional(nullable(FirstDay)),
   to: Type.Optional(nullable(LastDay)),
@@ -51,9 +51,9 @@ export const Share = Type.Integer({
     "The unit's share of common costs, in the unit that the building uses: thousandths, m².",
 });
 
-export const MAX_STAIRCASE = 60;
-export const Staircase = line(MAX_STAIRCASE);
-/** A day from or until which a fact about a unit counts for its fees. */
+export const MAX_STAIRCASE_LENGTH = 60;
+export const Staircase = line(MAX_STAIRCASE_LENGTH);
+/** Builds the schema for a date that affects a unit's fees, such as the first day on which the unit is charged. */
 export const feeDay = (description: string) =>
   Type.String({
     format: "date",
@@ -63,8 +63,10 @@ export const feeDay = (description: string) =>
     examples: ["2026-01-01"],
   });
 
-/** Parameters for people who do not live in the building yet. */
-export const doorParams = {
+/**
+ * The building's settings for newcomers: whether they can find it in the search, and how they can reach the management.
+ */
+export const newcomerParams = {
   contact: Type.Optional(
     nullable(
       Type.String({
@@ -175,20 +177,23 @@ export const ContactSchema = Type.Object({
   invitedAt: nullable(Time),
   createdAt: Time,
 });
-const written = (maxLength: number) => Type.Optional(Type.String({ maxLength }));
-/** Validated row by row, so that the response reports all errors at once. */
+const optionalText = (maxLength: number) => Type.Optional(Type.String({ maxLength }));
+/**
+ * One row of an imported contact list. The schema is deliberately loose: the import validates the values itself, so
+ * that it can report all errors at once.
+ */
 export const ContactRowSchema = Type.Object(
   {
     email: Type.String({ maxLength: 254 }),
     unit: Type.String({ maxLength: 120 }),
-    name: written(200),
-    phone: written(40),
-    relation: written(40),
-    from: written(20),
-    to: written(20),
+    name: optionalText(200),
+    phone: optionalText(40),
+    relation: optionalText(40),
+    from: optionalText(20),
+    to: optionalText(20),
   },
   closed,
 );
 
-/** Maximum size of a spreadsheet in bytes, about 20,000 rows of CSV. */
-export const MAX_CSV = 2_000_000;
+/** The maximum size of an imported spreadsheet, which is enough for about 20,000 rows of CSV. */
+export const MAX_SPREADSHEET_BYTES = 2_000_000;

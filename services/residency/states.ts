@@ -1,8 +1,11 @@
 import { stateMachine } from "#shared/states";
 
-/** Claims with a code or a matching contact start as verified, or as upcoming until their first day. */
+/**
+ * The statuses of a residency. It starts as `pending` if a manager must approve it. With a code or a matching contact
+ * it starts as `verified`, or as `upcoming` if its first day is in the future.
+ */
 export const residencyStates = stateMachine(["pending", "upcoming", "verified"], {
-  // Ended: the person has withdrawn the claim.
+  // A pending residency becomes `ended` when the user withdraws the request.
   pending: ["verified", "upcoming", "rejected", "ended"],
   upcoming: ["verified", "ended", "revoked"],
   verified: ["ended", "revoked"],

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import type { Person } from "../../proof/world/product.ts";
-import { MAX_PAGES } from "../../services/residency/codes/codes.ts";
+import { MAX_SHEET_PAGES } from "../../services/residency/codes/codes.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { textOfPdf } from "../support/documents.ts";
 import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
@@ -185,7 +185,7 @@ describe("the manager", () => {
       world,
       ["residency", "units"],
       { buildingId },
-      MAX_PAGES + 2,
+      MAX_SHEET_PAGES + 2,
       (at) => ({
         nameKey: `b${at}`,
       }),

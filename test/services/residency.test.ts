@@ -3,7 +3,10 @@ import { Readable } from "node:stream";
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { drawPdf } from "#shared/documents/pdf";
-import { documents, rereadOutdated } from "../../services/residency/documents/store.ts";
+import {
+  documents,
+  reextractOutdatedTexts,
+} from "../../services/residency/documents/store.ts";
 import schema from "../../services/residency/residency.service.ts";
 import { newActor, newUser } from "../support/services/actors.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -77,7 +80,7 @@ it("reads documents again whose text was stored line by line", async () => {
   );
   const before = await documents(residency.db).find().toArray();
   for (let starts = 0; starts < 2; starts++) {
-    await rereadOutdated(residency.broker.backbone);
+    await reextractOutdatedTexts(residency.broker.backbone);
     await residency.clock.advance(1_000);
   }
   for (const { _id, version, updatedAt } of before) {

@@ -1,7 +1,7 @@
 /** What a list does with shares that have decimal places, shared addresses, and people who have joined. */
 import { describe, expect, it } from "@jest/globals";
 import { newClaim } from "../../services/residency/model.ts";
-import type { Joined } from "../../services/residency/spreadsheets/list-stays.ts";
+import type { JoinedResident } from "../../services/residency/spreadsheets/list-stays.ts";
 import { contact, house, now, plan, unit } from "../support/fixtures/residency-list.ts";
 
 describe("shares with decimal places", () => {
@@ -73,7 +73,7 @@ describe("a couple with one address", () => {
 
 describe("the row of somebody who has joined", () => {
   const email = "ann@example.com";
-  const ann: Joined = {
+  const ann: JoinedResident = {
     ...newClaim("r", "ann", { _id: "u", buildingId: "house" }, "tenant", now),
     status: "verified",
     to: "2026-06-30",

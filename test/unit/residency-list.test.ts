@@ -3,7 +3,7 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { contactKey } from "../../services/residency/contacts/contacts.ts";
-import type { PlacedRow } from "../../services/residency/spreadsheets/list-rows.ts";
+import type { ImportRow } from "../../services/residency/spreadsheets/list-rows.ts";
 import { readList } from "../../services/residency/spreadsheets/list-table.ts";
 import { contact, house, plan, unit } from "../support/fixtures/residency-list.ts";
 
@@ -81,7 +81,7 @@ describe("a list", () => {
     ]);
   });
 
-  it.each<[string, PlacedRow["row"], string, string]>([
+  it.each<[string, ImportRow["row"], string, string]>([
     [
       "a blank unit",
       { name: "Ann" },

@@ -3,14 +3,14 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { typedCode } from "#shared/formats/typed-code";
 import {
+  buildLiveKey,
+  changeStatus,
   checkCode,
-  codeFrom,
+  encodeCode,
   hashCode,
-  legalSteps,
-  liveKey,
+  listNextStatuses,
   newClaim,
   type ResidencyStatus,
-  step,
 } from "../../services/residency/model.ts";
 
 const now = new Date("2026-03-01T10:00:00Z");
@@ -29,9 +29,9 @@ describe("a residency", () => {
     ["ended", []],
     ["revoked", []],
   ] as const)("from %s it can become %j, and nothing else", (from, legal) => {
-    expect(legalSteps(from)).toEqual(legal);
+    expect(listNextStatuses(from)).toEqual(legal);
     for (const to of all) {
-      const take = () => step(claim(from), to, { actorId: "manager" }, now);
+      const take = () => changeStatus(claim(from), to, { actorId: "manager" }, now);
       if ((legal as readonly string[]).includes(to))
         expect(take()).toMatchObject({ status: to, version: 2 });
       else expect(take).toThrow(expect.objectContaining({ data: { legal: [...legal] } }));
@@ -40,16 +40,19 @@ describe("a residency", () => {
 
   it("keeps the person's place in the unit until it is over, and frees it then", () => {
     const by = { actorId: "manager" };
-    expect(claim().live).toBe(liveKey("user", "unit"));
-    const verified = step(claim(), "verified", { ...by, method: "code" }, now);
-    expect(verified).toMatchObject({ live: liveKey("user", "unit"), method: "code" });
-    expect(step(claim(), "upcoming", by, now)).toMatchObject({
-      live: liveKey("user", "unit"),
+    expect(claim().live).toBe(buildLiveKey("user", "unit"));
+    const verified = changeStatus(claim(), "verified", { ...by, method: "code" }, now);
+    expect(verified).toMatchObject({
+      live: buildLiveKey("user", "unit"),
+      method: "code",
+    });
+    expect(changeStatus(claim(), "upcoming", by, now)).toMatchObject({
+      live: buildLiveKey("user", "unit"),
     });
     for (const to of ["ended", "revoked"] as const)
-      expect(step(verified, to, by, now)).not.toHaveProperty("live");
+      expect(changeStatus(verified, to, by, now)).not.toHaveProperty("live");
     expect(
-      step(claim(), "rejected", { ...by, reason: "unknown" }, now),
+      changeStatus(claim(), "rejected", { ...by, reason: "unknown" }, now),
     ).not.toHaveProperty("live");
   });
 });
@@ -87,7 +90,7 @@ describe("a code", () => {
   it("has ten letters and digits that nobody mixes up, and is found however it is typed", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 10, maxLength: 16 }), (bytes) => {
-        const made = codeFrom(bytes);
+        const made = encodeCode(bytes);
         expect(made).toMatch(/^[2-9A-HJKMNP-Z]{10}$/);
         const typed = ` ${made.slice(0, 5).toLowerCase()}-${made.slice(5)} `;
         // By a Ukrainian keyboard, and with the dash that a phone makes of a hyphen.

@@ -1,6 +1,6 @@
 /** The flat that a newcomer names, as people write it. */
 import { describe, expect, it } from "@jest/globals";
-import { unitCalled } from "../../services/residency/units/find-named-unit.ts";
+import { matchUnitByName } from "../../services/residency/units/find-named-unit.ts";
 
 const units = ["A 1", "A 10", "12", "1-12", "11-2", "EG links", "C-3", "C 3"].map(
   (name) => ({
@@ -19,9 +19,11 @@ describe("the flat named by a newcomer", () => {
     ["Apartment 1 - 12", "1-12"],
     ["eg  LINKS", "EG links"],
     ["c3", "C 3"],
-  ])("%s is %s", (written, name) => expect(unitCalled(units, written)?.name).toBe(name));
+  ])("%s is %s", (written, name) =>
+    expect(matchUnitByName(units, written)?.name).toBe(name),
+  );
 
   it.each(["112", "1", "A", "links"])("%s is none, or not clear", (written) =>
-    expect(unitCalled(units, written)).toBeUndefined(),
+    expect(matchUnitByName(units, written)).toBeUndefined(),
   );
 });

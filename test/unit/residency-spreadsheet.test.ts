@@ -3,7 +3,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { sheetOf } from "#shared/text/spreadsheet";
 import { newClaim } from "../../services/residency/model.ts";
-import { rowsOfHouse } from "../../services/residency/spreadsheets/export-rows.ts";
+import { buildExportRows } from "../../services/residency/spreadsheets/export-rows.ts";
 import { COLUMNS } from "../../services/residency/spreadsheets/list-rows.ts";
 import { readList } from "../../services/residency/spreadsheets/list-table.ts";
 import { contact, house, now, plan, unit } from "../support/fixtures/residency-list.ts";
@@ -120,7 +120,7 @@ describe("a house as a spreadsheet", () => {
       ["ann", { displayName: "Annie", email: "ann@example.com" }],
       ["cleo", { displayName: "Cleo", email: null }],
     ]);
-    const rows = rowsOfHouse({ units, listed, residents, accounts });
+    const rows = buildExportRows({ units, listed, residents, accounts });
     expect(rows.map(({ unit: name, ...row }) => [name, row.name, row.phone])).toEqual([
       ["A 2", "Ann", "+4930901820"],
       ["A 2", "Cleo", undefined],
@@ -131,7 +131,7 @@ describe("a house as a spreadsheet", () => {
   });
 
   it.each(["de", "en"])("(%s) is imported again without a change", async (language) => {
-    const rows = rowsOfHouse({ units, listed, residents: [], accounts: new Map() });
+    const rows = buildExportRows({ units, listed, residents: [], accounts: new Map() });
     const sent = await rowsOf(sheetOf(rows, COLUMNS, language));
     const {
       units: houses,

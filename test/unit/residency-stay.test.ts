@@ -1,26 +1,26 @@
 /** Days of a stay, on the clock of the building. */
 import { describe, expect, it } from "@jest/globals";
 import {
-  beginningOf,
   checkStay,
-  endOf,
+  endOfDay,
   hasBegun,
-  isOver,
+  hasEnded,
+  startOfDay,
 } from "../../services/residency/residencies/stay.ts";
 
 describe("a stay", () => {
   it("begins and ends at midnight in the building, also on days of 23 and 25 hours", () => {
-    expect(beginningOf("2026-03-29", "Europe/Berlin").toISOString()).toBe(
+    expect(startOfDay("2026-03-29", "Europe/Berlin").toISOString()).toBe(
       "2026-03-28T23:00:00.000Z",
     );
-    expect(endOf("2026-03-29", "Europe/Berlin").toISOString()).toBe(
+    expect(endOfDay("2026-03-29", "Europe/Berlin").toISOString()).toBe(
       "2026-03-29T22:00:00.000Z",
     );
-    expect(endOf("2026-10-25", "Europe/Berlin").toISOString()).toBe(
+    expect(endOfDay("2026-10-25", "Europe/Berlin").toISOString()).toBe(
       "2026-10-25T23:00:00.000Z",
     );
     // Here the day begins at one: the clock has no midnight.
-    expect(beginningOf("2026-09-06", "America/Santiago").toISOString()).toBe(
+    expect(startOfDay("2026-09-06", "America/Santiago").toISOString()).toBe(
       "2026-09-06T04:00:00.000Z",
     );
   });
@@ -29,7 +29,7 @@ describe("a stay", () => {
     const stay = { from: "2026-04-01", to: "2026-04-30" };
     const at = (time: string) => [
       hasBegun(stay, "Europe/Kyiv", new Date(time)),
-      isOver(stay, "Europe/Kyiv", new Date(time)),
+      hasEnded(stay, "Europe/Kyiv", new Date(time)),
     ];
     expect(at("2026-03-31T20:59:59Z")).toEqual([false, false]);
     expect(at("2026-03-31T21:00:00Z")).toEqual([true, false]);

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { joinParagraphs } from "#shared/documents/paragraphs";
 import { drawPdf } from "#shared/documents/pdf";
 import { readable, textOfPdf } from "#shared/documents/text-of-pdf";
-import { piecesOf } from "../../services/residency/documents/model.ts";
+import { splitIntoChunks } from "../../services/residency/documents/model.ts";
 import { DOCUMENTS } from "../support/sets/house-rules.ts";
 
 const maxLength = 1_000;
@@ -124,7 +124,7 @@ describe("the text of a PDF", () => {
   });
 
   it("is cut between sentences", () => {
-    const pieces = piecesOf(
+    const pieces = splitIntoChunks(
       "Dogs may be kept only with written consent. ".repeat(500).trim(),
     );
     expect(pieces.map((piece) => /^Dogs.*consent\.$/.test(piece))).toEqual([
@@ -139,7 +139,7 @@ describe("the text of a PDF", () => {
     fc.assert(
       fc.property(fc.array(line, { maxLength: 200 }), (lines) => {
         const text = lines.join("\n").trim();
-        const pieces = piecesOf(text);
+        const pieces = splitIntoChunks(text);
         const bare = (all: string) => all.replace(/\s/g, "");
         expect(bare(pieces.join(""))).toBe(bare(text));
         expect(pieces.every(({ length }) => length > 0 && length <= 9_000)).toBe(true);

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { placesOf } from "../buildings/places.ts";
+import { loadPlaceNames } from "../buildings/places.ts";
 import { type ContactDoc, viewContact } from "../contacts/contacts.ts";
 import { viewResidency } from "../model.ts";
 import { contacts, removals, residencies } from "../repository.ts";
@@ -8,11 +8,11 @@ export const exportPerson = implement(
   "residency.exportPerson",
   async ({ params: { userId }, call, store: { db } }) => {
     const { email } = await call("iam.userExists", { userId });
-    // Includes list entries with the person's address that were not used for a claim.
-    const listed = email === null ? { userId } : { $or: [{ userId }, { email }] };
-    const [lived, current, removed] = await Promise.all([
+    // Also matches contacts by the user's e-mail address, to include contacts that are not linked to the account yet.
+    const contactFilter = email === null ? { userId } : { $or: [{ userId }, { email }] };
+    const [userResidencies, currentContacts, retiredContacts] = await Promise.all([
       residencies(db).find({ userId }).sort({ _id: 1 }).toArray(),
-      contacts(db).find(listed).sort({ _id: 1 }).toArray(),
+      contacts(db).find(contactFilter).sort({ _id: 1 }).toArray(),
       removals(db)
         .aggregate<ContactDoc>([
           {
@@ -25,15 +25,19 @@ export const exportPerson = implement(
           },
           { $unwind: "$contacts" },
           { $replaceWith: "$contacts" },
-          { $match: listed },
+          { $match: contactFilter },
         ])
         .toArray(),
     ]);
-    const named = [...current, ...removed];
-    const placeOf = await placesOf(db, [...lived, ...named]);
+    const userContacts = [...currentContacts, ...retiredContacts];
+    const getPlaceNames = await loadPlaceNames(db, [...userResidencies, ...userContacts]);
     return {
-      residencies: lived.map((one) => viewResidency(one, placeOf(one))),
-      contacts: named.map((one) => viewContact(one, placeOf(one))),
+      residencies: userResidencies.map((residency) =>
+        viewResidency(residency, getPlaceNames(residency)),
+      ),
+      contacts: userContacts.map((contact) =>
+        viewContact(contact, getPlaceNames(contact)),
+      ),
     };
   },
 );

@@ -2,10 +2,11 @@ import type { Call } from "#backbone";
 import { ManagerUnknownError } from "../errors.ts";
 
 /**
- * When iam receives the building's event, it grants the role to the new manager and revokes the previous one's. @throws
- * ManagerUnknownError
+ * Checks that a building's new manager has an account. The manager role itself is granted later, when the iam service
+ * receives the building's event.
+ * @throws ManagerUnknownError
  */
-export async function checkManager(call: Call, managerId: string): Promise<void> {
+export async function checkManagerExists(call: Call, managerId: string): Promise<void> {
   const { exists } = await call("iam.userExists", { userId: managerId });
   if (!exists) throw new ManagerUnknownError();
 }

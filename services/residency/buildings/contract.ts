@@ -1,4 +1,4 @@
-/** Actions for buildings and their units. */
+/** Declares the actions for buildings and their units (flats). */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { BusinessHoursSchema } from "#shared/business-time";
@@ -8,17 +8,17 @@ import { byId, creation, described, Id, nullable, TimeZone } from "#shared/field
 import {
   Address,
   BuildingSchema,
-  doorParams,
   Floor,
   feeDay,
   Name,
-  Part,
+  NameQuery,
+  newcomerParams,
   Share,
   Staircase,
   UnitSchema,
 } from "../schemas.ts";
 
-const Retired = Type.Optional(
+const RetiredFilter = Type.Optional(
   Type.Boolean({
     description: "true: only retired ones. Default: only active ones.",
   }),
@@ -38,7 +38,7 @@ export const buildingActions = {
       timeZone: TimeZone,
       businessHours: Type.Optional(BusinessHoursSchema),
       managerId: Type.Optional(Id),
-      ...doorParams,
+      ...newcomerParams,
     },
     result: BuildingSchema,
     rest: creation("/buildings", "/buildings/{id}"),
@@ -47,7 +47,7 @@ export const buildingActions = {
     summary:
       "List the buildings in which the caller lives or works, or which they administer",
     access: "user",
-    params: { retired: Retired, ...pagingParams },
+    params: { retired: RetiredFilter, ...pagingParams },
     result: pageOf(BuildingSchema),
     rest: { method: "GET", path: "/buildings" },
   }),
@@ -91,7 +91,7 @@ export const buildingActions = {
       name: Type.Optional(orStored(Name)),
       address: Type.Optional(orStored(Address)),
       businessHours: Type.Optional(BusinessHoursSchema),
-      ...doorParams,
+      ...newcomerParams,
       managerId: Type.Optional(
         described(
           Id,
@@ -139,7 +139,7 @@ export const buildingActions = {
   listUnits: action({
     summary: "List the units of a building",
     access: "staff",
-    params: { id: Id, q: Part, retired: Retired, ...pagingParams },
+    params: { id: Id, q: NameQuery, retired: RetiredFilter, ...pagingParams },
     result: pageOf(UnitSchema),
     rest: { method: "GET", path: "/buildings/{id}/units" },
   }),

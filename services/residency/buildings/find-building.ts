@@ -1,4 +1,7 @@
-/** Finds a building for people who do not belong to it yet, by words of its name and address. */
+/**
+ * Searches buildings by the words of their name and address, so that newcomers can find the building that they want to
+ * join.
+ */
 import type { Db, Filter } from "mongodb";
 import type { Logger } from "#backbone";
 import { upgradeDocuments } from "#backbone/support";
@@ -6,50 +9,60 @@ import { parseQueryWords, wordsOf } from "#shared/text/words";
 import type { BuildingDoc } from "../model.ts";
 import { buildings } from "../repository.ts";
 
-export const placeWords = ({ name, address }: Pick<BuildingDoc, "name" | "address">) =>
-  wordsOf(`${name} ${address}`);
+export const buildSearchWords = ({
+  name,
+  address,
+}: Pick<BuildingDoc, "name" | "address">) => wordsOf(`${name} ${address}`);
 
-/** In use, and not hidden by its managers. */
-export const OPEN: Filter<BuildingDoc> = { retiredAt: null, findable: { $ne: false } };
+/**
+ * Matches the buildings that the search may show: those that are not retired, and that their managers have not hidden.
+ */
+export const FINDABLE_FILTER: Filter<BuildingDoc> = {
+  retiredAt: null,
+  findable: { $ne: false },
+};
 
-/** For a search without words. */
-const NOTHING: Filter<BuildingDoc> = { words: { $in: [] } };
+/** A filter that matches no building. It is used when the query contains no words. */
+const MATCH_NOTHING: Filter<BuildingDoc> = { words: { $in: [] } };
 
-/** Shorter words are not completed. */
-const SHORTEST = 2;
-const beginningsOf = (word: string): string[] =>
-  Array.from({ length: Math.max(0, word.length - SHORTEST + 1) }, (_, more) =>
-    word.slice(0, SHORTEST + more),
+/** A stored word must be at least this long to count as an abbreviation of a word in the query. */
+const MIN_PREFIX_LENGTH = 2;
+const listPrefixes = (word: string): string[] =>
+  Array.from(
+    { length: Math.max(0, word.length - MIN_PREFIX_LENGTH + 1) },
+    (_, extraLength) => word.slice(0, MIN_PREFIX_LENGTH + extraLength),
   );
 
 /**
- * Buildings that contain every word. `Lindenstr.` and `Lindenstraße` match each other, because one is the beginning of
- * the other; house numbers must be equal, so that 1 does not find 12.
+ * Builds a filter for the buildings that match every word of the query. Two words match if one is a prefix of the
+ * other, such as `Lindenstr.` and `Lindenstraße`. House numbers must be equal, so that 1 does not find 12.
  */
-export function matching(q: string): Filter<BuildingDoc> {
-  const asked = parseQueryWords(q).map(({ word, also }) =>
+export function buildSearchFilter(q: string): Filter<BuildingDoc> {
+  const wordFilters = parseQueryWords(q).map(({ word, also }) =>
     /^\p{N}/u.test(word)
       ? { words: word }
       : {
-          $or: [word, ...also].flatMap((one) => [
-            { words: { $elemMatch: { $gte: one, $lt: `${one}\uffff` } } },
-            { words: { $in: beginningsOf(one) } },
+          $or: [word, ...also].flatMap((spelling) => [
+            { words: { $elemMatch: { $gte: spelling, $lt: `${spelling}\uffff` } } },
+            { words: { $in: listPrefixes(spelling) } },
           ]),
         },
   );
-  return { $and: [OPEN, ...(asked.length > 0 ? asked : [NOTHING])] };
+  return {
+    $and: [FINDABLE_FILTER, ...(wordFilters.length > 0 ? wordFilters : [MATCH_NOTHING])],
+  };
 }
 
-/** Adds the words to buildings of earlier versions. */
-export const ensurePlaceWords = (db: Db, logger: Pick<Logger, "info">): Promise<void> =>
+/** A migration that adds the search words to buildings that an earlier release has stored. */
+export const ensureSearchWords = (db: Db, logger: Pick<Logger, "info">): Promise<void> =>
   upgradeDocuments(
     buildings(db).find({ words: { $exists: false } }),
-    (old) =>
+    (batch) =>
       buildings(db).bulkWrite(
-        old.map((building) => ({
+        batch.map((building) => ({
           updateOne: {
             filter: { _id: building._id, words: { $exists: false } },
-            update: { $set: { words: placeWords(building) } },
+            update: { $set: { words: buildSearchWords(building) } },
           },
         })),
       ),

@@ -1,4 +1,7 @@
-/** Current names of units and buildings. They belong to this service, so two reads are enough for a page. */
+/**
+ * Looks up the current names of units and buildings. Both collections belong to this service, so two queries are enough
+ * for a whole page of results.
+ */
 import type { Filter, FindOptions, WithId } from "mongodb";
 import type { Doc } from "#backbone/support";
 import {
@@ -9,50 +12,50 @@ import {
 } from "../model.ts";
 import { BUILDINGS, UNITS } from "../repository.ts";
 
-type Place = Pick<ResidencyDoc, "unitId" | "buildingId">;
-/** A database or a transaction. */
-interface Reader {
+type PlaceIds = Pick<ResidencyDoc, "unitId" | "buildingId">;
+/** Anything that can read a collection, so that both a database and a transaction fit. */
+interface CollectionReader {
   collection<D extends Doc>(
     name: string,
   ): {
     find(filter: Filter<D>, options: FindOptions): { toArray(): Promise<WithId<D>[]> };
   };
 }
-type Named = Pick<UnitDoc, "_id" | "name">;
+type NamedDoc = Pick<UnitDoc, "_id" | "name">;
 
-async function namesOf(
-  reader: Reader,
-  name: string,
+async function loadNames(
+  reader: CollectionReader,
+  collectionName: string,
   ids: readonly string[],
 ): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map();
   const filter = { _id: { $in: [...new Set(ids)] } };
-  const found = await reader
-    .collection<Named>(name)
+  const docs = await reader
+    .collection<NamedDoc>(collectionName)
     .find(filter, { projection: { name: 1 } })
     .toArray();
-  return new Map(found.map((one) => [one._id, one.name]));
+  return new Map(docs.map((doc) => [doc._id, doc.name]));
 }
 
-export async function placesOf(
-  reader: Reader,
-  all: readonly Place[],
-): Promise<(place: Place) => PlaceNames> {
-  const units = await namesOf(
+export async function loadPlaceNames(
+  reader: CollectionReader,
+  places: readonly PlaceIds[],
+): Promise<(place: PlaceIds) => PlaceNames> {
+  const unitNames = await loadNames(
     reader,
     UNITS,
-    all.map(({ unitId }) => unitId),
+    places.map(({ unitId }) => unitId),
   );
-  const buildings = await namesOf(
+  const buildingNames = await loadNames(
     reader,
     BUILDINGS,
-    all.map(({ buildingId }) => buildingId),
+    places.map(({ buildingId }) => buildingId),
   );
   return ({ unitId, buildingId }) => ({
-    unitName: units.get(unitId) ?? "",
-    buildingName: buildings.get(buildingId) ?? "",
+    unitName: unitNames.get(unitId) ?? "",
+    buildingName: buildingNames.get(buildingId) ?? "",
   });
 }
 
-export const showResidency = async (reader: Reader, doc: ResidencyDoc) =>
-  viewResidency(doc, (await placesOf(reader, [doc]))(doc));
+export const loadResidencyView = async (reader: CollectionReader, doc: ResidencyDoc) =>
+  viewResidency(doc, (await loadPlaceNames(reader, [doc]))(doc));

@@ -1,4 +1,7 @@
-/** Prints codes, one page per unit, for the letter boxes. */
+/**
+ * Draws the PDF with the codes that let residents join their units. Each unit gets its own page, to put into its letter
+ * box.
+ */
 import { DateTime } from "luxon";
 import { drawPdf, type Pdf } from "#shared/documents/pdf";
 import { drawQr } from "#shared/documents/qr";
@@ -16,17 +19,20 @@ export interface Sheet {
   address: string;
   timeZone: string;
   language: Language;
-  /** Beginning of the links. */
+  /** The app's base URL, with which the printed links begin. */
   home: string;
   pages: readonly SheetPage[];
 }
 
 const QR_SIZE = 200;
 
-/** Split into groups for easier typing. */
-const spaced = (code: string): string => typedCode(code).replace(/(.{5})(?=.)/g, "$1-");
-/** The code is in the fragment, so no server logs it. */
-export const linkOf = (home: string, code: string): string =>
+/** Splits a code into groups of five characters, such as `7KQ2M-X9RTD`, so that it is easier to type. */
+const formatCode = (code: string): string =>
+  typedCode(code).replace(/(.{5})(?=.)/g, "$1-");
+/**
+ * Builds the link for the QR code. The code is in the URL's fragment, which browsers don't send, so no server logs it.
+ */
+export const buildJoinLink = (home: string, code: string): string =>
   `${home}/join#code=${encodeURIComponent(code)}`;
 
 export const drawSheet = (sheet: Sheet): Promise<Buffer> =>
@@ -45,8 +51,8 @@ function drawPage(
   sheet: Sheet,
   { unitName, code, expiresAt }: SheetPage,
 ): void {
-  const words = messages(sheet.language).codeSheet;
-  const until = DateTime.fromJSDate(expiresAt, { zone: sheet.timeZone }).setLocale(
+  const texts = messages(sheet.language).codeSheet;
+  const expiry = DateTime.fromJSDate(expiresAt, { zone: sheet.timeZone }).setLocale(
     sheet.language,
   );
   pdf.addPage();
@@ -57,20 +63,24 @@ function drawPage(
     .text(sheet.address)
     .moveDown(2);
   pdf.font("bold").fontSize(22).text(unitName).moveDown(0.5);
-  pdf.font("regular").fontSize(13).text(words.intro).moveDown(1.5);
+  pdf.font("regular").fontSize(13).text(texts.intro).moveDown(1.5);
   const { x, y } = pdf;
-  drawQr(pdf, linkOf(sheet.home, code), x, y, QR_SIZE);
+  drawQr(pdf, buildJoinLink(sheet.home, code), x, y, QR_SIZE);
   pdf.x = x;
   pdf.y = y + QR_SIZE + 24;
   pdf
     .fontSize(11)
-    .text(words.orType({ address: `${sheet.home}/join` }))
+    .text(texts.orType({ address: `${sheet.home}/join` }))
     .moveDown(0.5);
-  pdf.font("bold").fontSize(26).text(spaced(code), { characterSpacing: 2 }).moveDown(1);
+  pdf
+    .font("bold")
+    .fontSize(26)
+    .text(formatCode(code), { characterSpacing: 2 })
+    .moveDown(1);
   pdf
     .font("regular")
     .fontSize(11)
-    .text(words.until({ day: until.toLocaleString(DateTime.DATE_FULL) }))
+    .text(texts.until({ day: expiry.toLocaleString(DateTime.DATE_FULL) }))
     .moveDown(0.5);
-  pdf.text(words.keep);
+  pdf.text(texts.keep);
 }

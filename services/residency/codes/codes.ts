@@ -3,28 +3,31 @@ import { DAY_MS, later, newId } from "#backbone/basics";
 import {
   CODE_LENGTH,
   type CodeDoc,
-  codeFrom,
+  encodeCode,
   hashCode,
   type Relation,
 } from "../model.ts";
 
-const DEFAULT_DAYS = 30;
+const DEFAULT_EXPIRY_DAYS = 30;
 
-export interface CodeRules {
+export interface CodeOptions {
   maxUses?: number;
   expiresInDays?: number;
   relation?: Relation;
 }
 
-/** The code itself is returned once and not stored. */
-export function makeCode(
+/**
+ * Generates a code with which residents can join a unit, and the document to store. The document contains only the
+ * code's hash, so the code can't be shown again.
+ */
+export function generateCode(
   unitId: string,
-  rules: CodeRules,
+  options: CodeOptions,
   createdBy: string,
   now: Date,
 ): { code: string; doc: CodeDoc } {
-  const { maxUses = 1, expiresInDays = DEFAULT_DAYS, relation } = rules;
-  const code = codeFrom(randomBytes(CODE_LENGTH));
+  const { maxUses = 1, expiresInDays = DEFAULT_EXPIRY_DAYS, relation } = options;
+  const code = encodeCode(randomBytes(CODE_LENGTH));
   const doc: CodeDoc = {
     _id: newId(),
     unitId,
@@ -40,5 +43,5 @@ export function makeCode(
   return { code, doc };
 }
 
-/** Of a code sheet. */
-export const MAX_PAGES = 500;
+/** The maximum number of pages in a PDF of codes, which has one page for each unit. */
+export const MAX_SHEET_PAGES = 500;

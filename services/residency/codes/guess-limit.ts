@@ -1,7 +1,7 @@
 /**
- * Limits attempts to guess codes. An attempt is counted before the check, so simultaneous ones can't exceed the limit;
- * a successful one is removed again. There is also a limit per address, because accounts are free and a code alone
- * identifies its unit.
+ * Limits attempts to guess the codes with which residents join a unit. An attempt is recorded before the code is
+ * checked, so that concurrent attempts can't exceed the limit, and is deleted unless the code was wrong. There is a
+ * limit per IP address as well as per user, because an attacker can create many accounts.
  */
 import type { Db } from "mongodb";
 import { earlier, newId } from "#backbone/basics";
@@ -9,18 +9,25 @@ import { CodeInvalidError, TooManyCodesError } from "../errors.ts";
 import type { CodeAttemptDoc } from "../model.ts";
 import { CODE_ATTEMPTS_WINDOW_S, codeAttempts } from "../repository.ts";
 
-const MAX_WRONG = 10;
-/** Limit per address, which a whole building may share. */
-const MAX_WRONG_FROM_ONE_ADDRESS = 60;
+const MAX_WRONG_PER_USER = 10;
+/** The limit for one IP address is higher than for one user, because a whole building may share an IP address. */
+const MAX_WRONG_PER_IP = 60;
 
-export interface Guesser {
+export interface AttemptSource {
   userId: string;
-  /** Empty for internal calls. */
+  /** The client's IP address, or an empty string for internal calls. */
   ip: string;
 }
 
-/** @throws TooManyCodesError */
-async function count(db: Db, { userId, ip }: Guesser, now: Date): Promise<string> {
+/**
+ * Records an attempt to use a code, and returns the attempt's id.
+ * @throws TooManyCodesError if the user or the IP address has made too many wrong attempts
+ */
+async function recordAttempt(
+  db: Db,
+  { userId, ip }: AttemptSource,
+  now: Date,
+): Promise<string> {
   const attempt: CodeAttemptDoc = {
     _id: newId(),
     userId,
@@ -29,32 +36,36 @@ async function count(db: Db, { userId, ip }: Guesser, now: Date): Promise<string
   };
   const attempts = codeAttempts(db);
   await attempts.insertOne(attempt);
-  const at = { $gt: earlier(now, CODE_ATTEMPTS_WINDOW_S * 1000) };
-  const [own, fromThere] = await Promise.all([
-    attempts.countDocuments({ userId, at }),
-    ip === "" ? 0 : attempts.countDocuments({ ip, at }),
+  const inWindow = { $gt: earlier(now, CODE_ATTEMPTS_WINDOW_S * 1000) };
+  const [userCount, ipCount] = await Promise.all([
+    attempts.countDocuments({ userId, at: inWindow }),
+    ip === "" ? 0 : attempts.countDocuments({ ip, at: inWindow }),
   ]);
-  if (own <= MAX_WRONG && fromThere <= MAX_WRONG_FROM_ONE_ADDRESS) return attempt._id;
-  // A refused attempt does not count. Otherwise the window would never end for somebody who keeps trying.
+  if (userCount <= MAX_WRONG_PER_USER && ipCount <= MAX_WRONG_PER_IP) return attempt._id;
+  // A rejected attempt is deleted again. Otherwise somebody who keeps trying would stay blocked for ever.
   await attempts.deleteOne({ _id: attempt._id });
   throw new TooManyCodesError(CODE_ATTEMPTS_WINDOW_S);
 }
 
-/** @throws TooManyCodesError, and the errors of `tryIt` */
-export async function guessCode<R>(
+/**
+ * Runs `useCode` unless there were too many wrong codes recently. The attempt counts as wrong only if `useCode` throws
+ * CodeInvalidError.
+ * @throws TooManyCodesError, and the errors of `useCode`
+ */
+export async function withGuessLimit<R>(
   db: Db,
-  guesser: Guesser,
+  source: AttemptSource,
   now: Date,
-  tryIt: () => Promise<R>,
+  useCode: () => Promise<R>,
 ): Promise<R> {
-  const attempt = await count(db, guesser, now);
+  const attemptId = await recordAttempt(db, source, now);
   let isWrong = false;
   try {
-    return await tryIt();
+    return await useCode();
   } catch (error) {
     isWrong = error instanceof CodeInvalidError;
     throw error;
   } finally {
-    if (!isWrong) await codeAttempts(db).deleteOne({ _id: attempt });
+    if (!isWrong) await codeAttempts(db).deleteOne({ _id: attemptId });
   }
 }

@@ -1,21 +1,21 @@
-/** Adds ids to contacts of earlier versions. */
+/** A migration that adds a public id to the contacts that an earlier release has stored. */
 import type { Db } from "mongodb";
 import type { Logger } from "#backbone";
 import { upgradeDocuments } from "#backbone/support";
 import { contacts } from "../repository.ts";
-import { idOfKey } from "./contacts.ts";
+import { deriveContactId } from "./contacts.ts";
 
 export function ensureContactIds(db: Db, logger: Pick<Logger, "info">): Promise<void> {
-  const list = contacts(db);
-  const without = { id: { $exists: false } };
+  const collection = contacts(db);
+  const missingIdFilter = { id: { $exists: false } };
   return upgradeDocuments(
-    list.find(without, { projection: { _id: 1 } }),
-    (old) =>
-      list.bulkWrite(
-        old.map(({ _id }) => ({
+    collection.find(missingIdFilter, { projection: { _id: 1 } }),
+    (batch) =>
+      collection.bulkWrite(
+        batch.map(({ _id }) => ({
           updateOne: {
-            filter: { _id, ...without },
-            update: { $set: { id: idOfKey(_id) } },
+            filter: { _id, ...missingIdFilter },
+            update: { $set: { id: deriveContactId(_id) } },
           },
         })),
         { ordered: false },

@@ -1,4 +1,7 @@
-/** The contact list of a building: current and future residents, with or without an account. */
+/**
+ * The stored types of the contact list: the managers' list of the owners, tenants and family members of each unit. A
+ * contact needs no user account.
+ */
 
 import { v5 } from "uuid";
 import { UUID } from "#backbone/basics";
@@ -8,17 +11,17 @@ import type { PlaceNames, Relation } from "../model.ts";
 import type { Stay } from "../residencies/stay.ts";
 
 export interface Invitation {
-  /** Part of the link in the e-mail, together with a proof. */
+  /** The invitation's id. The link in the e-mail contains this id and an HMAC of it. */
   id: string;
-  /** Absent in older invitations. */
+  /** The manager who sent the invitation. Invitations from earlier releases don't have the field. */
   sentBy?: string;
   sentAt: Date;
   expiresAt: Date;
 }
 
-/** What a manager knows about a person. All fields but the address may be absent in older entries. */
+/** The details that a manager enters about a person. Contacts from earlier releases may have only `email`. */
 export interface ContactFields {
-  /** In canonical form. null: none or unknown. */
+  /** The e-mail address in canonical form (lower case), or null if the manager knows none. */
   email: string | null;
   name?: string | null;
   phone?: string | null;
@@ -27,46 +30,69 @@ export interface ContactFields {
   to?: string | null;
 }
 export interface ContactDoc extends ContactFields {
-  /** `contactKey`, so that a person occurs once per unit. */
+  /** The unit's id plus the person's e-mail address or name, so that a person is listed only once in a unit. */
   _id: string;
-  /** Public id. Absent in older entries until the next start. */
+  /** The id under which the API shows this contact. Contacts from earlier releases get it from a migration at startup. */
   id?: string;
   buildingId: string;
   unitId: string;
-  /** Who has used it to claim the unit. */
+  /** The user who has joined the unit as this contact, or null if nobody has. */
   userId: string | null;
   /**
-   * The manager on whose word the address verifies a claim. null: their right has ended, so it does not. Absent in older
-   * entries, which do.
+   * The manager who entered the e-mail address. Because of that manager's approval, the address's owner can join the
+   * unit without a further check. It is null once that manager has lost the role, which disables joining in this way.
+   * Contacts from earlier releases lack the field, and count as approved.
    */
   vouchedBy?: string | null;
   invitation?: Invitation;
-  /** The person has deleted their login, and the entry stays as the firm's record. */
+  /**
+   * Set if the person has deleted their user account. The contact then stays, as the management's record of who owns or
+   * rents the unit.
+   */
   formerLogin?: FormerLogin;
-  /** Its names before a correction. Invoices and payer accounts of earlier releases know it by name only. */
+  /**
+   * The contact's names before they were corrected. They are kept because invoices and payer accounts from earlier
+   * releases refer to a contact only by name.
+   */
   formerNames?: string[];
-  /** What billing knows the person by, once somebody has been typed over. Default: `id`. */
+  /**
+   * The id by which the billing service identifies the person. It is set when another person, such as a buyer, takes
+   * over this contact, and defaults to `id`.
+   */
   recordId?: string;
   predecessors?: Predecessor[];
-  /** It has come back with its unit, so whoever enters the person again before changing it means this entry. */
+  /**
+   * Set if the contact was restored together with its retired unit, and has not been edited since. Adding the same
+   * person again then updates this contact instead of creating a second one.
+   */
   isRestored?: true;
-  /** Its first `createdAt`, which a new address resets. */
+  /** The original `createdAt`, which is saved here because a change of the e-mail address resets `createdAt`. */
   listedAt?: Date;
-  /** Only in the collection of removed contacts: when its unit or building was retired. */
+  /**
+   * When the contact's unit or building was retired. Only documents in the collection `removed_contacts` have the
+   * field.
+   */
   removedAt?: Date;
   createdAt: Date;
 }
 
-/** Whom an entry named before it got another name and a later first day. Unless it is confirmed, billing decides whether that was a sale. */
+/**
+ * A person whom a contact described before it was overwritten with another name and a later first day, such as the
+ * seller of a unit. Unless `isConfirmed` is set, the billing service decides whether the change was a sale or only a
+ * correction.
+ */
 export interface Predecessor
   extends Pick<ContactDoc, "recordId" | "formerNames" | "formerLogin" | "relation">,
     Stay {
   name: string;
   replacedAt: Date;
   replacedFrom: string;
-  /** A manager has said that it was a sale or a move. */
+  /** Set if a manager has confirmed that the change was a sale or a move. */
   isConfirmed?: true;
-  /** Only then. They return if the change is undone. */
+  /**
+   * The previous person's e-mail address and phone number, which are restored if the change is undone. They are saved
+   * only for a confirmed change.
+   */
   contactDetails?: Pick<ContactDoc, "email" | "phone">;
 }
 
@@ -75,7 +101,7 @@ export const getRecordId = ({
   recordId = id,
 }: Partial<ContactDoc> = {}): string | undefined => recordId;
 
-/** Those of everybody whom the entry has named. */
+/** Returns the ids by which the billing service knows this contact's current person and all previous people. */
 export const listRecordIds = (entry: ContactDoc): string[] =>
   [entry, ...(entry.predecessors ?? [])].flatMap(
     ({ recordId = entry.id }) => recordId ?? [],
@@ -83,25 +109,33 @@ export const listRecordIds = (entry: ContactDoc): string[] =>
 
 export interface FormerLogin {
   deletedAt: Date;
-  /** Their place among the unit's people, which decides who is charged. */
+  /**
+   * When the person was first added to the unit. The order in which people were added decides who is charged the fees.
+   */
   since: Date;
-  /** Absent if they had not joined this unit. The user's id no longer identifies anyone, but names their payer account. */
+  /**
+   * The residency that the person had in this unit, if they had joined it. The deleted account's `userId` is kept,
+   * because it identifies the person's payer account in the billing service.
+   */
   residency?: { id: string; userId: string; wasListed: boolean };
 }
 
 export { contactKey } from "./contact-key.ts";
 
-export const CONTACT_KEY = new RegExp(`^${UUID}/.+$`);
+export const CONTACT_KEY_PATTERN = new RegExp(`^${UUID}/.+$`);
 
-/** A fixed random UUID. */
+/** An arbitrary but fixed namespace for the UUIDs (version 5) that are derived from contact keys. */
 const NAMESPACE = "0193a1f0-5d1c-7000-8000-6c6973740001";
-/** Derives a stable id for entries that have none yet. */
-export const idOfKey = (key: string): string => v5(key, NAMESPACE);
+/** Derives a stable public id from the `_id`, for contacts that have no stored id yet. */
+export const deriveContactId = (key: string): string => v5(key, NAMESPACE);
 
-/** A filter for the entries that verify a claim. */
-export const VOUCHED = { vouchedBy: { $not: { $type: "null" } } } as const;
+/**
+ * Matches the contacts whose e-mail address lets its owner join the unit, because the manager who entered it still has
+ * the role.
+ */
+export const VOUCHED_FILTER = { vouchedBy: { $not: { $type: "null" } } } as const;
 
-export const stayOf = ({
+export const toStay = ({
   from = null,
   to = null,
 }: Pick<ContactFields, "from" | "to">): Stay => ({ from, to });
@@ -110,21 +144,21 @@ export const viewContact = (
   doc: ContactDoc,
   { unitName }: Pick<PlaceNames, "unitName">,
 ) => ({
-  id: doc.id ?? idOfKey(doc._id),
+  id: doc.id ?? deriveContactId(doc._id),
   unitId: doc.unitId,
   unitName,
   name: doc.name ?? null,
   email: doc.email,
   phone: doc.phone ?? null,
   relation: doc.relation ?? ("tenant" as const),
-  ...stayOf(doc),
+  ...toStay(doc),
   claimed: doc.userId !== null,
   lapsed: doc.vouchedBy === null,
   invitedAt: doc.invitation?.sentAt.toISOString() ?? null,
   createdAt: doc.createdAt.toISOString(),
 });
 
-/** @throws ContactExistsError */
-export function refuseTwin(error: unknown): never {
+/** Rethrows an error from inserting a contact, and turns a duplicate key error into ContactExistsError. */
+export function rethrowDuplicateContact(error: unknown): never {
   throw isDuplicateKey(error) ? new ContactExistsError() : error;
 }

@@ -1,4 +1,7 @@
-/** How a manager moves people in: codes, contact list, invitations, and the import of units and people. */
+/**
+ * Declares the actions with which managers let people join a building: codes, the contact list, invitations, and the
+ * import of units and people.
+ */
 
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
@@ -31,7 +34,7 @@ import {
   ContactSchema,
   Floor,
   feeDay,
-  MAX_CSV,
+  MAX_SPREADSHEET_BYTES,
   PersonName,
   RelationSchema,
   Share,
@@ -39,7 +42,7 @@ import {
   stayParams,
 } from "../schemas.ts";
 
-const Partial = Type.Optional(
+const PartialOption = Type.Optional(
   Type.Boolean({
     description:
       "Import the valid rows and report the others. Otherwise, one invalid row refuses all.",
@@ -61,7 +64,7 @@ const Language = Type.Optional(
   }),
 );
 
-const person = {
+const personParams = {
   email: Type.Optional(nullable(Email)),
   name: Type.Optional(nullable(PersonName)),
   phone: Type.Optional(nullable(Phone)),
@@ -80,7 +83,7 @@ const warnings = Type.Optional(
     "The first 100 changes that are read as a sale or a move, although the request does not say so, new owners who join one whom the list omits, and buyers who get the seller's e-mail address or phone number.",
   ),
 );
-const codeRules = {
+const codeParams = {
   relation: Type.Optional(RelationSchema),
   maxUses: Type.Optional(Type.Integer({ minimum: 1, maximum: 50 })),
   expiresInDays: Type.Optional(Type.Integer({ minimum: 1, maximum: 365 })),
@@ -110,7 +113,7 @@ const Counts = Type.Object({
 });
 
 const importOptions = {
-  partial: Partial,
+  partial: PartialOption,
   dryRun: Type.Optional(
     Type.Boolean({
       description: "Return the changes and errors without writing anything.",
@@ -149,14 +152,14 @@ const importResult = {
 const importRoute = {
   method: "POST",
   query: Object.keys(importOptions),
-  textBody: tableBody(MAX_CSV),
+  textBody: tableBody(MAX_SPREADSHEET_BYTES),
 } as const;
 
-export const listActions = {
+export const contactActions = {
   createCode: action({
     summary: "Create a code that verifies residents of a unit. It can't be shown again",
     access: "manager",
-    params: { id: Id, ...codeRules },
+    params: { id: Id, ...codeParams },
     result: Type.Object({
       id: Id,
       unitId: Id,
@@ -176,7 +179,7 @@ export const listActions = {
       id: Id,
       unitIds: Type.Optional(Type.Array(Id, { minItems: 1, maxItems: 500 })),
       language: Type.Optional(oneOf(...LANGUAGE_CODES)),
-      ...codeRules,
+      ...codeParams,
     },
     result: Type.Unknown(),
     rest: {
@@ -208,7 +211,7 @@ export const listActions = {
       id: Id,
       ...importOptions,
       rows: Type.Optional(Type.Array(HouseRowSchema, { minItems: 1, maxItems: 1_000 })),
-      ...tableFile(MAX_CSV),
+      ...tableFile(MAX_SPREADSHEET_BYTES),
     },
     result: Type.Object(importResult),
     rest: { ...importRoute, path: "/buildings/{id}/import", perMinute: 20 },
@@ -237,7 +240,7 @@ export const listActions = {
       contacts: Type.Optional(
         Type.Array(ContactRowSchema, { minItems: 1, maxItems: 1_000 }),
       ),
-      ...tableFile(MAX_CSV),
+      ...tableFile(MAX_SPREADSHEET_BYTES),
     },
     result: Type.Object({ imported: Type.Integer(), ...importResult }),
     rest: { ...importRoute, path: "/buildings/{id}/contacts", perMinute: 10 },
@@ -272,7 +275,7 @@ export const listActions = {
     access: "manager",
     params: {
       id: Id,
-      ...person,
+      ...personParams,
       invite: Type.Optional(
         Type.Boolean({ description: "Send an invitation to the e-mail address." }),
       ),
@@ -298,7 +301,7 @@ export const listActions = {
     summary:
       "Change a person on the contact list. A new e-mail address invalidates the invitation sent to the old one",
     access: "manager",
-    params: { id: Id, ...person, isSamePerson },
+    params: { id: Id, ...personParams, isSamePerson },
     result: Type.Object({ ...ContactSchema.properties, warnings }),
     rest: { method: "PATCH", path: "/contacts/{id}" },
   }),

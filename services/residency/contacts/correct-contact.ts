@@ -2,8 +2,11 @@ import { type Finding, finding } from "#shared/tables/findings";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactDoc, ContactFields, Predecessor } from "./contacts.ts";
 
-/** Another name together with a later first day may be a correction, or a sale or a move. */
-export const isTypedOver = (
+/**
+ * Returns true if the changes give a contact who has not joined both another name and a later first day. That may be a
+ * mere correction, but it may also mean that the unit was sold or has a new tenant.
+ */
+export const mayBeNewPerson = (
   old: ContactDoc,
   { name = old.name, from }: Partial<ContactFields>,
 ): boolean =>
@@ -12,36 +15,41 @@ export const isTypedOver = (
   (from ?? "") > (old.from ?? "") &&
   nameKey(old.name) !== nameKey(name ?? "");
 
-export const warnOfSale = (formerName: string, name: string): Finding =>
+export const buildSaleWarning = (formerName: string, name: string): Finding =>
   finding(
     "PERSON_REPLACED",
     `is read as a sale or a move: what ${formerName} was charged before the new first day stays on a separate account. Say which it is with isSamePerson. To undo a saved change, first send the earlier name by itself`,
     { formerName, name },
   );
 
-/** The address and phone number that follow from a sale, or from its undoing. Otherwise one would get the other's invoices. */
+/**
+ * Returns the e-mail address and phone number to use when a contact changes person, so that nobody receives another
+ * person's invoices. A confirmed sale clears both, and undoing the sale restores the seller's. Returns undefined for
+ * all other changes.
+ */
 export function chooseContactDetails(
   old: ContactDoc,
   changes: Partial<ContactFields>,
   isSamePerson: boolean | undefined,
 ): Predecessor["contactDetails"] {
-  if (isSamePerson === false && isTypedOver(old, changes))
+  if (isSamePerson === false && mayBeNewPerson(old, changes))
     return { email: null, phone: null };
-  const last = old.predecessors?.at(-1);
+  const lastPredecessor = old.predecessors?.at(-1);
   const isUndone =
-    last &&
+    lastPredecessor &&
     old.userId === null &&
     changes.name !== old.name &&
-    nameKey(last.name) === nameKey(changes.name ?? "") &&
-    (isSamePerson || !isTypedOver(old, changes));
-  return isUndone ? last.contactDetails : undefined;
+    nameKey(lastPredecessor.name) === nameKey(changes.name ?? "") &&
+    (isSamePerson || !mayBeNewPerson(old, changes));
+  return isUndone ? lastPredecessor.contactDetails : undefined;
 }
 
 /**
- * The entry with these changes. It remains the same person, unless it is typed over without `isSamePerson: true`. The
- * earlier name undoes that. Pure.
+ * Returns the contact with the changes applied. Another name with a later first day means a new person, unless
+ * `isSamePerson` is true, and the previous person is then added to `predecessors`. Changing the name back restores that
+ * previous person.
  */
-export function correctContact(
+export function applyContactChanges(
   old: ContactDoc,
   changes: Partial<ContactFields>,
   {
@@ -53,8 +61,9 @@ export function correctContact(
   const { isRestored: _, ...next } = { ...old, ...changes };
   if (!old.name || old.name === next.name) return next;
   const { recordId, formerNames, formerLogin, predecessors = [], ...entry } = next;
-  const isNamed = (name: string): boolean => nameKey(name) === nameKey(next.name ?? "");
-  if (!isSamePerson && next.from && isTypedOver(old, changes)) {
+  const matchesNewName = (name: string): boolean =>
+    nameKey(name) === nameKey(next.name ?? "");
+  if (!isSamePerson && next.from && mayBeNewPerson(old, changes)) {
     const predecessor: Predecessor = {
       ...pickIdentity(old),
       name: old.name,
@@ -70,11 +79,15 @@ export function correctContact(
     };
     return { ...entry, recordId: newId(), predecessors: [...predecessors, predecessor] };
   }
-  const last = predecessors.at(-1);
-  if (last && isNamed(last.name))
-    return { ...entry, ...pickIdentity(last), predecessors: predecessors.slice(0, -1) };
-  const others = (formerNames ?? []).filter((name) => name !== next.name);
-  return { ...next, formerNames: [...others, old.name] };
+  const lastPredecessor = predecessors.at(-1);
+  if (lastPredecessor && matchesNewName(lastPredecessor.name))
+    return {
+      ...entry,
+      ...pickIdentity(lastPredecessor),
+      predecessors: predecessors.slice(0, -1),
+    };
+  const otherNames = (formerNames ?? []).filter((name) => name !== next.name);
+  return { ...next, formerNames: [...otherNames, old.name] };
 }
 
 const pickIdentity = ({

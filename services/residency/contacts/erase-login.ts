@@ -1,28 +1,39 @@
-/** Ends what a deleted login has given access to, and erases the person except for the firm's records. */
+/**
+ * Handles a deleted user account: ends its residencies and erases its personal data. Owners and tenants stay on the
+ * contact list by name, because they still owe fees.
+ */
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { later, MINUTE_MS, newId } from "#backbone/basics";
 import { blankAnswersWith } from "#backbone/support";
-import { placesOf } from "../buildings/places.ts";
+import { loadPlaceNames } from "../buildings/places.ts";
 import { publishUnverified } from "../events.ts";
-import { ACCOUNT_DELETED, type ResidencyDoc, step } from "../model.ts";
+import { ACCOUNT_DELETED, changeStatus, type ResidencyDoc } from "../model.ts";
 import { contacts, removals, residencies, saveResidency } from "../repository.ts";
-import { type Account, findEntry } from "../residencies/occupants.ts";
-import { type ContactDoc, idOfKey } from "./contacts.ts";
-import { continueResidency, hasContract, keepEntry } from "./records.ts";
+import { type Account, findMatchingContact } from "../residencies/occupants.ts";
+import { type ContactDoc, deriveContactId } from "./contacts.ts";
+import { buildPayerRecord, isCurrentPayer, toPayerRecord } from "./records.ts";
 
 type ResidencyTx = Tx<"residency">;
 
-const KIND = "erase-login";
-/** Only iam knows the person's name, and sends it within seconds. A node of release 1.1.0 never does. */
-const NAME_AWAITED_MS = 10 * MINUTE_MS;
+const JOB_KIND = "erase-login";
+/**
+ * How long to wait for the iam service to send a deleted user's name. The name normally arrives within seconds, but a
+ * node of release 1.1.0 never sends it.
+ */
+const WAIT_FOR_NAME_MS = 10 * MINUTE_MS;
 
-async function saveRecord(tx: ResidencyTx, record: ContactDoc): Promise<void> {
-  const { buildingId, unitId, id: contactId = idOfKey(record._id), formerLogin } = record;
-  const hasNamesake = await contacts(tx).findOne({ _id: record._id });
+async function savePayerRecord(tx: ResidencyTx, record: ContactDoc): Promise<void> {
+  const {
+    buildingId,
+    unitId,
+    id: contactId = deriveContactId(record._id),
+    formerLogin,
+  } = record;
+  const sameKeyContact = await contacts(tx).findOne({ _id: record._id });
   await contacts(tx).insertOne(
-    hasNamesake ? { ...record, _id: `${record._id} ${contactId}` } : record,
+    sameKeyContact ? { ...record, _id: `${record._id} ${contactId}` } : record,
   );
-  const { unitName } = (await placesOf(tx, [record]))(record);
+  const { unitName } = (await loadPlaceNames(tx, [record]))(record);
   const residencyId = formerLogin?.residency?.id ?? null;
   tx.publish(
     "contact.login_deleted",
@@ -34,37 +45,44 @@ async function saveRecord(tx: ResidencyTx, record: ContactDoc): Promise<void> {
 async function endResidency(tx: ResidencyTx, old: ResidencyDoc): Promise<void> {
   const to = old.status === "pending" ? "rejected" : "ended";
   const next = {
-    ...step(old, to, { actorId: old.userId, reason: ACCOUNT_DELETED }, tx.now),
-    ...(hasContract(old) && { isContinued: true }),
+    ...changeStatus(old, to, { actorId: old.userId, reason: ACCOUNT_DELETED }, tx.now),
+    ...(isCurrentPayer(old) && { isContinued: true }),
   };
   await saveResidency(tx, next, old);
   await publishUnverified(tx, next, to);
 }
 
-/** It may run again, and in any order with `eraseLoginSoon`. */
-export async function eraseLogin(
+/**
+ * Ends a deleted user's residencies and deletes their contacts. An owner or tenant gets a contact without an account
+ * instead. It is safe to run more than once, and before or after `eraseOrAwaitName`.
+ */
+export async function eraseDeletedUser(
   tx: ResidencyTx,
   userId: string,
   account?: Account,
 ): Promise<void> {
-  const all = await residencies(tx)
+  const userResidencies = await residencies(tx)
     .find({ userId }, { sort: { _id: -1 } })
     .toArray();
-  const erased = await contacts(tx).find({ userId }).toArray();
-  for (const residency of all) {
-    const listed = await contacts(tx).find({ unitId: residency.unitId }).toArray();
-    // Neither a claim nor a record that this function has made is the person's entry.
-    const isOwn = residency.method !== null && residency.isContinued === undefined;
-    const others = listed.filter(
+  const erasedContacts = await contacts(tx).find({ userId }).toArray();
+  for (const residency of userResidencies) {
+    const unitContacts = await contacts(tx).find({ unitId: residency.unitId }).toArray();
+    // Looks for the user's contact in this unit. An unverified claim has no contact, and the contacts that an earlier
+    // run of this function has created are skipped.
+    const canHaveContact =
+      residency.method !== null && residency.isContinued === undefined;
+    const candidates = unitContacts.filter(
       ({ formerLogin }) => formerLogin?.residency?.userId !== userId,
     );
-    const entry = isOwn ? findEntry(others, residency, account) : undefined;
+    const entry = canHaveContact
+      ? findMatchingContact(candidates, residency, account)
+      : undefined;
     if (entry) {
-      erased.push(entry);
+      erasedContacts.push(entry);
       await contacts(tx).deleteOne({ _id: entry._id });
     }
-    if (hasContract(residency))
-      await saveRecord(tx, continueResidency(residency, entry, account, tx.now));
+    if (isCurrentPayer(residency))
+      await savePayerRecord(tx, buildPayerRecord(residency, entry, account, tx.now));
     if (residency.live !== undefined) await endResidency(tx, residency);
   }
   await contacts(tx).deleteMany({ userId });
@@ -72,32 +90,40 @@ export async function eraseLogin(
     { "residents.userId": userId },
     { $pull: { residents: { userId }, contacts: { userId } } },
   );
-  await blankAnswersWith(tx, userId, [...new Set(erased.flatMap(({ id }) => id ?? []))]);
-  await tx.unschedule({ kind: KIND, key: userId });
+  await blankAnswersWith(tx, userId, [
+    ...new Set(erasedContacts.flatMap(({ id }) => id ?? [])),
+  ]);
+  await tx.unschedule({ kind: JOB_KIND, key: userId });
 }
 
-/** Removes the address from the entries that have it. */
+/**
+ * Erases an e-mail address from all contact lists. Owners and tenants who have a name and have not joined stay listed
+ * without the address. All other contacts with the address are deleted.
+ */
 export async function eraseAddress(tx: ResidencyTx, email: string): Promise<void> {
-  const found = await contacts(tx).find({ email }).toArray();
+  const contactDocs = await contacts(tx).find({ email }).toArray();
   await contacts(tx).deleteMany({ email });
   await removals(tx).updateMany(
     { "contacts.email": email },
     { $pull: { contacts: { email } } },
   );
-  for (const entry of found) {
-    const record = keepEntry(entry, tx.now);
-    if (record) await saveRecord(tx, record);
+  for (const entry of contactDocs) {
+    const record = toPayerRecord(entry, tx.now);
+    if (record) await savePayerRecord(tx, record);
   }
 }
 
-/** A manager has deleted the entry. Its days go back to the residency, which has no name, so past fees stay right. */
-export async function eraseRecord(
+/**
+ * Call it when a manager deletes the contact of a person whose account was deleted. The contact's dates are copied to
+ * the person's ended residency, which stores no name, so that past fees stay correct.
+ */
+export async function erasePayerRecord(
   tx: ResidencyTx,
   { id, userId, formerLogin, from = null, to = null, relation }: ContactDoc,
 ): Promise<void> {
   const { residency } = formerLogin ?? {};
   await blankAnswersWith(tx, residency?.userId ?? newId(), id ? [id] : []);
-  // With a new login, the person has a new residency.
+  // Nothing is copied if the person has joined again with a new account, because they then have a new residency.
   if (!residency || userId !== null) return;
   await residencies(tx).updateOne(
     { _id: residency.id },
@@ -114,20 +140,24 @@ export async function eraseRecord(
   );
 }
 
-/** For the event, which has no name. An owner's or tenant's residency waits for it, so that no fee is charged to nobody. */
-export async function eraseLoginSoon(tx: ResidencyTx, userId: string): Promise<void> {
-  const live = { userId, live: { $exists: true } };
-  const found = await residencies(tx).find(live).toArray();
-  if (!found.some(hasContract)) return eraseLogin(tx, userId);
-  const dueAt = later(tx.now, NAME_AWAITED_MS);
-  await tx.schedule({ kind: KIND, key: userId, data: { userId }, dueAt });
+/**
+ * Handles the event `user.deleted`, which doesn't contain the user's name. An owner or tenant must stay on the contact
+ * list by name to be charged fees, so their erasure waits until the iam service sends the name, or until a timer
+ * expires. Other users are erased at once.
+ */
+export async function eraseOrAwaitName(tx: ResidencyTx, userId: string): Promise<void> {
+  const liveFilter = { userId, live: { $exists: true } };
+  const liveResidencies = await residencies(tx).find(liveFilter).toArray();
+  if (!liveResidencies.some(isCurrentPayer)) return eraseDeletedUser(tx, userId);
+  const dueAt = later(tx.now, WAIT_FOR_NAME_MS);
+  await tx.schedule({ kind: JOB_KIND, key: userId, data: { userId }, dueAt });
 }
 
-export const eraseLoginUnnamed: JobKind<"residency", { userId: string }> = {
-  kind: KIND,
+export const eraseWithoutNameJob: JobKind<"residency", { userId: string }> = {
+  kind: JOB_KIND,
   run:
     async ({ data: { userId } }) =>
     (tx) =>
-      eraseLogin(tx, userId),
+      eraseDeletedUser(tx, userId),
   ...untilDone,
 };

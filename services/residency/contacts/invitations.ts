@@ -1,6 +1,7 @@
 /**
- * An invitation is part of its contact, and is withdrawn with it. Repeating it extends its validity; earlier links
- * remain valid. iam derives the proof in the link, so it is not stored.
+ * Invites contacts by e-mail to join their unit. An invitation is stored in its contact, so deleting the contact
+ * withdraws it. Sending it again extends its validity, and earlier links keep working. The link's token is not stored,
+ * because the iam service derives it from the invitation's id.
  */
 
 import type { Tx } from "#backbone";
@@ -9,80 +10,95 @@ import { ContactClaimedError, InvitationTooSoonError } from "../errors.ts";
 import { contacts } from "../repository.ts";
 import type { ContactDoc, Invitation } from "./contacts.ts";
 
-const LIFE_MS = 30 * DAY_MS;
-/** Minimum interval between e-mails to the same person. */
-export const AGAIN_AFTER_MS = DAY_MS;
+const INVITATION_TTL_MS = 30 * DAY_MS;
+/** The minimum time between two invitations to the same contact. */
+export const MIN_RESEND_INTERVAL_MS = DAY_MS;
 
-export interface Invite {
+export interface InviteOptions {
   actorId: string;
-  /** Language of the e-mail. null: the manager's. */
+  /** The language of the e-mail, or null to use the manager's language. */
   locale: string | null;
 }
 
-/** @returns milliseconds until the invitation can be repeated; 0: now */
-const pauseLeft = ({ invitation }: Pick<ContactDoc, "invitation">, now: Date): number =>
+/** Returns the milliseconds until the contact can be invited again, or 0 if that is possible now. */
+const computeResendWaitMs = (
+  { invitation }: Pick<ContactDoc, "invitation">,
+  now: Date,
+): number =>
   invitation
-    ? Math.max(0, invitation.sentAt.getTime() + AGAIN_AFTER_MS - now.getTime())
+    ? Math.max(0, invitation.sentAt.getTime() + MIN_RESEND_INTERVAL_MS - now.getTime())
     : 0;
 
-/** A filter for the people on a building's list who have neither joined nor moved out. */
-export const awaitedIn = (buildingId: string, today: string) => ({
+/** Builds a filter for a building's contacts who have not joined with an account, and whose last day has not passed. */
+export const buildNotJoinedFilter = (buildingId: string, today: string) => ({
   buildingId,
   userId: null,
   to: { $not: { $lt: today } },
 });
 
-export const isOpen = ({ expiresAt }: Invitation, now: Date): boolean => expiresAt > now;
+export const isUnexpired = ({ expiresAt }: Invitation, now: Date): boolean =>
+  expiresAt > now;
 
-/** @throws ContactClaimedError, InvitationTooSoonError */
+/**
+ * Checks that the contact has not joined yet, and was not invited too recently.
+ * @throws ContactClaimedError, InvitationTooSoonError
+ */
 function checkInvitable(contact: ContactDoc, now: Date): void {
   if (contact.userId !== null) throw new ContactClaimedError();
-  const left = pauseLeft(contact, now);
-  if (left > 0) throw new InvitationTooSoonError(Math.ceil(left / 1000));
+  const waitMs = computeResendWaitMs(contact, now);
+  if (waitMs > 0) throw new InvitationTooSoonError(Math.ceil(waitMs / 1000));
 }
 
-/** Updates all contacts that have an address and can be invited with one write. @returns their new state */
+/**
+ * Invites the contacts, and saves their invitations with one bulk write. The caller must pass only contacts that have
+ * an e-mail address and may be invited.
+ * @returns the updated contacts
+ */
 export async function inviteEach(
   tx: Tx<"residency">,
-  some: readonly ContactDoc[],
-  how: Invite,
+  recipients: readonly ContactDoc[],
+  options: InviteOptions,
 ): Promise<ContactDoc[]> {
-  const expiresAt = later(tx.now, LIFE_MS);
-  const invited = some.map((contact) => {
+  const expiresAt = later(tx.now, INVITATION_TTL_MS);
+  const invitedContacts = recipients.map((contact) => {
     const invitation: Invitation = {
       id: contact.invitation?.id ?? newId(),
-      sentBy: how.actorId,
+      sentBy: options.actorId,
       sentAt: tx.now,
       expiresAt,
     };
     const { buildingId, unitId } = contact;
-    const payload = { invitationId: invitation.id, buildingId, unitId, ...how };
+    const payload = { invitationId: invitation.id, buildingId, unitId, ...options };
     tx.publish("invitation.created", payload, { aggregateId: invitation.id });
     return {
       ...contact,
       invitation,
-      ...(contact.vouchedBy === null && { vouchedBy: how.actorId }),
+      ...(contact.vouchedBy === null && { vouchedBy: options.actorId }),
     };
   });
-  if (invited.length > 0)
+  if (invitedContacts.length > 0)
     await contacts(tx).bulkWrite(
-      invited.map(({ _id, invitation, vouchedBy }) => ({
+      invitedContacts.map(({ _id, invitation, vouchedBy }) => ({
         updateOne: {
           filter: { _id },
           update: { $set: { invitation, ...(vouchedBy && { vouchedBy }) } },
         },
       })),
     );
-  return invited;
+  return invitedContacts;
 }
 
-/** @throws the errors of `checkInvitable` */
+/**
+ * Invites one contact, and returns the updated contact.
+ * @throws ContactClaimedError if the contact has already joined
+ * @throws InvitationTooSoonError if the last invitation is less than a day old
+ */
 export async function invite(
   tx: Tx<"residency">,
   contact: ContactDoc,
-  how: Invite,
+  options: InviteOptions,
 ): Promise<ContactDoc> {
   checkInvitable(contact, tx.now);
-  const [invited = contact] = await inviteEach(tx, [contact], how);
-  return invited;
+  const [invitedContact = contact] = await inviteEach(tx, [contact], options);
+  return invitedContact;
 }

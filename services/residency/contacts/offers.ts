@@ -1,20 +1,20 @@
 /**
- * Offers a flat to people whose verified address is on a contact list. This happens when the contact is added, or when
- * the address is verified.
+ * Tells users that they can join a unit, because their verified e-mail address is on its contact list. The offer is
+ * made when the contact is added, or when the user verifies the address.
  */
 import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
-import { placesOf } from "../buildings/places.ts";
-import { liveKey } from "../model.ts";
-import { contacts, openContacts, residencies } from "../repository.ts";
+import { loadPlaceNames } from "../buildings/places.ts";
+import { buildLiveKey } from "../model.ts";
+import { buildJoinableContactsFilter, contacts, residencies } from "../repository.ts";
 import type { ContactDoc } from "./contacts.ts";
 
-const OFFER = "offer";
-/** Maximum number of addresses per request to iam. */
-const PORTION = 500;
+const JOB_KIND = "offer";
+/** The maximum number of e-mail addresses in one call to the iam service. */
+const BATCH_SIZE = 500;
 
-interface OfferData {
+interface OfferJobData {
   buildingId: string;
-  /** Only contacts added since then. */
+  /** The job considers only the contacts that were added at or after this time. */
   since: Date;
 }
 interface Offer {
@@ -22,35 +22,37 @@ interface Offer {
   contact: ContactDoc;
 }
 
-export const offerJob = (buildingId: string, since: Date): NewJob<OfferData> => ({
-  kind: OFFER,
+export const buildOfferJob = (buildingId: string, since: Date): NewJob<OfferJobData> => ({
+  kind: JOB_KIND,
   key: `${buildingId}/${since.getTime()}`,
   data: { buildingId, since },
 });
 
-export const offer: JobKind<"residency", OfferData> = {
-  kind: OFFER,
+export const offerUnitsJob: JobKind<"residency", OfferJobData> = {
+  kind: JOB_KIND,
   async run({ data: { buildingId, since } }, { store, call }) {
-    const entries = {
+    const newContactsFilter = {
       buildingId,
       createdAt: { $gte: since },
       userId: null,
       email: { $ne: null },
     };
-    const found = await contacts(store.db)
-      .find(entries)
+    const contactDocs = await contacts(store.db)
+      .find(newContactsFilter)
       .sort({ _id: 1 })
-      .batchSize(PORTION)
+      .batchSize(BATCH_SIZE)
       .toArray();
     const offers: Offer[] = [];
-    for (let at = 0; at < found.length; at += PORTION) {
-      const some = found.slice(at, at + PORTION);
+    for (let offset = 0; offset < contactDocs.length; offset += BATCH_SIZE) {
+      const batch = contactDocs.slice(offset, offset + BATCH_SIZE);
       const { accounts } = await call("iam.verifiedAccounts", {
-        emails: [...new Set(some.flatMap(emailOf))],
+        emails: [...new Set(batch.flatMap(toEmailList))],
       });
-      const owners = new Map(accounts.map(({ email, userId }) => [email, userId]));
-      for (const contact of some) {
-        const userId = owners.get(contact.email ?? "");
+      const userIdsByEmail = new Map(
+        accounts.map(({ email, userId }) => [email, userId]),
+      );
+      for (const contact of batch) {
+        const userId = userIdsByEmail.get(contact.email ?? "");
         if (userId) offers.push({ userId, contact });
       }
     }
@@ -59,40 +61,42 @@ export const offer: JobKind<"residency", OfferData> = {
   ...untilDone,
 };
 
-const emailOf = ({ email }: ContactDoc): string[] => (email === null ? [] : [email]);
+const toEmailList = ({ email }: ContactDoc): string[] => (email === null ? [] : [email]);
 
-/** Offers everything that matches a newly verified address. */
-export async function offerAll(
+/** Offers the user every unit whose contact list has the e-mail address that the user has just verified. */
+export async function offerUnitsToUser(
   tx: Tx<"residency">,
   userId: string,
   email: string,
 ): Promise<void> {
-  const found = await contacts(tx).find(openContacts(email, tx.now)).toArray();
+  const contactDocs = await contacts(tx)
+    .find(buildJoinableContactsFilter(email, tx.now))
+    .toArray();
   await publishOffers(
     tx,
-    found.map((contact) => ({ userId, contact })),
+    contactDocs.map((contact) => ({ userId, contact })),
   );
 }
 
-/** Skips units that the person already lives in or has claimed. */
+/** Publishes `residency.offered` for each offer, unless the user already lives in that unit or has asked to join it. */
 async function publishOffers(
   tx: Tx<"residency">,
   offers: readonly Offer[],
 ): Promise<void> {
   if (offers.length === 0) return;
-  const keys = offers.map(({ userId, contact }) => liveKey(userId, contact.unitId));
-  const living = await residencies(tx)
+  const keys = offers.map(({ userId, contact }) => buildLiveKey(userId, contact.unitId));
+  const liveResidencies = await residencies(tx)
     .find({ live: { $in: keys } }, { projection: { live: 1 } })
     .toArray();
-  const taken = new Set(living.map(({ live }) => live));
-  const placeOf = await placesOf(
+  const liveKeys = new Set(liveResidencies.map(({ live }) => live));
+  const getPlaceNames = await loadPlaceNames(
     tx,
     offers.map(({ contact }) => contact),
   );
   for (const { userId, contact } of offers) {
     const { unitId, buildingId } = contact;
-    const { unitName } = placeOf(contact);
-    if (!taken.has(liveKey(userId, unitId)))
+    const { unitName } = getPlaceNames(contact);
+    if (!liveKeys.has(buildLiveKey(userId, unitId)))
       tx.publish(
         "residency.offered",
         { userId, unitId, unitName, buildingId },

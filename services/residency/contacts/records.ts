@@ -1,22 +1,31 @@
-/** Who owns or rents a flat is the firm's record, which outlives the person's login. Pure. */
+/**
+ * Builds the contacts that remain after an owner or tenant has deleted their user account. The management still needs
+ * to know who owns or rents the unit, to charge the fees.
+ */
 import type { Relation, ResidencyDoc } from "../model.ts";
 import { type Account, toOccupant } from "../residencies/occupants.ts";
 import { type ContactDoc, contactKey, type FormerLogin } from "./contacts.ts";
 
-/** Family members have no contract with the firm. */
-export const PAYING: readonly Relation[] = ["owner", "tenant"];
+/**
+ * The relations to a unit that make a person pay fees. Family members don't pay, because they have no contract with the
+ * management.
+ */
+export const PAYING_RELATIONS: readonly Relation[] = ["owner", "tenant"];
 
-export const hasContract = ({ relation, status }: ResidencyDoc): boolean =>
-  PAYING.includes(relation) && (status === "verified" || status === "upcoming");
+export const isCurrentPayer = ({ relation, status }: ResidencyDoc): boolean =>
+  PAYING_RELATIONS.includes(relation) && (status === "verified" || status === "upcoming");
 
-function withoutLogin(entry: ContactDoc, formerLogin: FormerLogin): ContactDoc {
+function detachAccount(entry: ContactDoc, formerLogin: FormerLogin): ContactDoc {
   const { invitation: _, formerNames: __, ...rest } = entry;
   const record = { ...rest, email: null, phone: null, userId: null, formerLogin };
   return { ...record, _id: contactKey(record) };
 }
 
-/** The entry that takes the residency's place, with the same days and the same rank among the unit's people. */
-export function continueResidency(
+/**
+ * Builds the contact that replaces a deleted user's residency. It keeps the residency's first and last day, and the
+ * person's position among the unit's people, so that the same person is still charged.
+ */
+export function buildPayerRecord(
   residency: ResidencyDoc,
   entry: ContactDoc | undefined,
   account: Account | undefined,
@@ -24,10 +33,18 @@ export function continueResidency(
 ): ContactDoc {
   const { _id: id, userId, buildingId, unitId, relation } = residency;
   const { from, to, since, isListed = false } = toOccupant(residency, entry, account);
-  const blank = { _id: id, id, buildingId, unitId, email: null, userId, createdAt: now };
+  const defaults = {
+    _id: id,
+    id,
+    buildingId,
+    unitId,
+    email: null,
+    userId,
+    createdAt: now,
+  };
   const name = entry?.name || account?.displayName || null;
-  return withoutLogin(
-    { ...blank, ...entry, name, relation, from, to },
+  return detachAccount(
+    { ...defaults, ...entry, name, relation, from, to },
     {
       deletedAt: now,
       since: new Date(since),
@@ -36,10 +53,16 @@ export function continueResidency(
   );
 }
 
-/** An entry with the person's address, for a unit that they had not joined. undefined: the firm does not need it. */
-export const keepEntry = (entry: ContactDoc, now: Date): ContactDoc | undefined =>
-  entry.name && entry.userId === null && PAYING.includes(entry.relation ?? "tenant")
-    ? withoutLogin(entry, {
+/**
+ * Returns the contact without its e-mail address and phone number, for a deleted user who had not joined this unit.
+ * Returns undefined if the contact need not be kept: it has no name, is linked to an account, or is not an owner or
+ * tenant.
+ */
+export const toPayerRecord = (entry: ContactDoc, now: Date): ContactDoc | undefined =>
+  entry.name &&
+  entry.userId === null &&
+  PAYING_RELATIONS.includes(entry.relation ?? "tenant")
+    ? detachAccount(entry, {
         since: entry.listedAt ?? entry.createdAt,
         ...entry.formerLogin,
         deletedAt: now,

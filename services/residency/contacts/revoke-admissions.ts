@@ -1,28 +1,35 @@
 /**
- * Codes, invitations and entries of the contact list let people in on a manager's word, and end with that manager's
- * right. Those who have moved in stay, and so do the entries' data.
+ * When a manager loses the role, this module revokes the ways of joining that the manager had set up: codes,
+ * invitations, and approved e-mail addresses on the contact list. Residents who have already joined keep their access,
+ * and the contacts keep their data.
  */
 import type { Tx } from "#backbone";
-import { publishCodeRevoked, publishListUpdated } from "../events.ts";
+import { publishCodeRevoked, publishContactListUpdated } from "../events.ts";
 import { codes, contacts, units } from "../repository.ts";
 
 type ResidencyTx = Tx<"residency">;
 
-export interface Lapse {
-  /** The former manager. */
+export interface LostManagerRole {
+  /** The user id of the former manager. */
   userId: string;
   actorId: string;
-  /** Returns those of the buildings that they no longer manage. */
+  /** Returns those of the given buildings that the user no longer manages. */
   lost(buildingIds: string[]): Promise<string[]>;
 }
 
-export async function endWaysIn(tx: ResidencyTx, lapse: Lapse): Promise<void> {
-  await revokeCodes(tx, lapse);
-  await lapseContacts(tx, lapse);
+export async function revokeAdmissions(
+  tx: ResidencyTx,
+  lostRole: LostManagerRole,
+): Promise<void> {
+  await revokeCodes(tx, lostRole);
+  await revokeContactApprovals(tx, lostRole);
 }
 
-async function revokeCodes(tx: ResidencyTx, { userId, actorId, lost }: Lapse) {
-  const usable = await codes(tx)
+async function revokeCodes(
+  tx: ResidencyTx,
+  { userId, actorId, lost: filterLostBuildings }: LostManagerRole,
+) {
+  const usableCodes = await codes(tx)
     .find({
       createdBy: userId,
       revokedAt: null,
@@ -30,37 +37,49 @@ async function revokeCodes(tx: ResidencyTx, { userId, actorId, lost }: Lapse) {
       $expr: { $lt: ["$uses", "$maxUses"] },
     })
     .toArray();
-  const found = await units(tx)
-    .find({ _id: { $in: usable.map(({ unitId }) => unitId) } })
+  const unitDocs = await units(tx)
+    .find({ _id: { $in: usableCodes.map(({ unitId }) => unitId) } })
     .toArray();
-  for (const buildingId of await lost(found.map((unit) => unit.buildingId))) {
-    const there = new Set(
-      found.flatMap((unit) => (unit.buildingId === buildingId ? unit._id : [])),
+  for (const buildingId of await filterLostBuildings(
+    unitDocs.map((unit) => unit.buildingId),
+  )) {
+    const buildingUnitIds = new Set(
+      unitDocs.flatMap((unit) => (unit.buildingId === buildingId ? unit._id : [])),
     );
-    const ended = usable.filter(({ unitId }) => there.has(unitId));
+    const codesToRevoke = usableCodes.filter(({ unitId }) => buildingUnitIds.has(unitId));
     await codes(tx).updateMany(
-      { _id: { $in: ended.map(({ _id }) => _id) } },
+      { _id: { $in: codesToRevoke.map(({ _id }) => _id) } },
       { $set: { revokedAt: tx.now } },
     );
-    for (const code of ended) publishCodeRevoked(tx, code, buildingId, actorId);
+    for (const code of codesToRevoke) publishCodeRevoked(tx, code, buildingId, actorId);
   }
 }
 
-async function lapseContacts(tx: ResidencyTx, { userId, actorId, lost }: Lapse) {
-  const [vouched, invited] = [{ vouchedBy: userId }, { "invitation.sentBy": userId }];
-  const found = await contacts(tx)
-    .find({ $or: [vouched, invited] }, { projection: { buildingId: 1 } })
+async function revokeContactApprovals(
+  tx: ResidencyTx,
+  { userId, actorId, lost: filterLostBuildings }: LostManagerRole,
+) {
+  const [vouchedFilter, invitedFilter] = [
+    { vouchedBy: userId },
+    { "invitation.sentBy": userId },
+  ];
+  const contactDocs = await contacts(tx)
+    .find({ $or: [vouchedFilter, invitedFilter] }, { projection: { buildingId: 1 } })
     .toArray();
-  for (const buildingId of await lost(found.map((one) => one.buildingId))) {
+  for (const buildingId of await filterLostBuildings(
+    contactDocs.map((contact) => contact.buildingId),
+  )) {
     await contacts(tx).updateMany(
-      { buildingId, ...vouched },
+      { buildingId, ...vouchedFilter },
       { $set: { vouchedBy: null } },
     );
     await contacts(tx).updateMany(
-      { buildingId, ...invited },
+      { buildingId, ...invitedFilter },
       { $unset: { invitation: "" } },
     );
-    const changed = found.filter((one) => one.buildingId === buildingId).length;
-    publishListUpdated(tx, buildingId, actorId, { changed });
+    const changed = contactDocs.filter(
+      (contact) => contact.buildingId === buildingId,
+    ).length;
+    publishContactListUpdated(tx, buildingId, actorId, { changed });
   }
 }

@@ -1,4 +1,4 @@
-/** Documents of a building, such as house rules, minutes and manuals: events and actions. */
+/** Declares the events and actions for a building's documents, such as house rules, minutes and manuals. */
 import Type from "typebox";
 import { pageOf, pagingParams, syncParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";
@@ -11,8 +11,8 @@ import {
   DocumentRevisionSchema,
 } from "./schemas.ts";
 
-/** search takes the text from these events. */
-const head = {
+/** The fields that all document events have. The search service builds its index from these events. */
+const baseFields = {
   documentId: Id,
   buildingId: Id,
   title: Type.String(),
@@ -23,7 +23,7 @@ const formerPieces = Type.Integer({
     "Number of text pieces published before. Pieces beyond the current number are obsolete.",
 });
 const document = {
-  ...head,
+  ...baseFields,
   kind: DocumentKindSchema,
   audience: DocumentAudienceSchema,
   description: nullable(Type.String()),
@@ -34,16 +34,16 @@ const document = {
   formerPieces,
 };
 const isTold = Type.Boolean({ description: "true: notify the readers." });
-const published = { ...document, isTold };
+const notifyingFields = { ...document, isTold };
 
 export const documentEvents = {
-  "document.created": event(published),
-  /** A new file has replaced the previous one. */
-  "document.revised": event(published),
+  "document.created": event(notifyingFields),
+  /** A manager has uploaded a new version of the document's file. */
+  "document.revised": event(notifyingFields),
   "document.updated": event(document),
-  /** The text was extracted from the file. */
+  /** The file's text has been extracted, and can now be indexed for search. */
   "document.text_found": event(document),
-  "document.deleted": event({ ...head, formerPieces }),
+  "document.deleted": event({ ...baseFields, formerPieces }),
 };
 
 const Title = line(140);
@@ -65,7 +65,7 @@ const upload = {
     }),
   ),
 };
-const taken = { maxBytes: 10 * 1024 * 1024 };
+const uploadLimits = { maxBytes: 10 * 1024 * 1024 };
 
 export const documentActions = {
   createDocument: action({
@@ -84,7 +84,7 @@ export const documentActions = {
     rest: creation("/buildings/{id}/documents", "/documents/{id}", {
       query: ["title", "kind", "audience", "description", "name", "tell"],
       perMinute: 60,
-      upload: taken,
+      upload: uploadLimits,
     }),
   }),
   listDocuments: action({
@@ -127,7 +127,7 @@ export const documentActions = {
     rest: creation("/documents/{id}/revisions", "/documents/{id}", {
       query: ["name", "tell"],
       perMinute: 60,
-      upload: taken,
+      upload: uploadLimits,
     }),
   }),
   listDocumentRevisions: action({

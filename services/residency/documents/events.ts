@@ -2,12 +2,12 @@
 import type { Tx } from "#backbone";
 import type { DocumentDoc } from "./model.ts";
 
-const aggregate = ({ _id: aggregateId, version: aggregateVersion }: DocumentDoc) => ({
+const toAggregate = ({ _id: aggregateId, version: aggregateVersion }: DocumentDoc) => ({
   aggregateId,
   aggregateVersion,
 });
 
-const about = (doc: DocumentDoc, before: DocumentDoc | null) => ({
+const buildPayload = (doc: DocumentDoc, before: DocumentDoc | null) => ({
   documentId: doc._id,
   buildingId: doc.buildingId,
   title: doc.title,
@@ -26,19 +26,23 @@ export function publishDocument(
   tx: ResidencyTx,
   doc: DocumentDoc,
   before: DocumentDoc | null,
-  isTold: boolean,
+  shouldNotify: boolean,
 ): void {
   const name = before ? "document.revised" : "document.created";
-  tx.publish(name, { ...about(doc, before), isTold }, aggregate(doc));
+  tx.publish(
+    name,
+    { ...buildPayload(doc, before), isTold: shouldNotify },
+    toAggregate(doc),
+  );
 }
 
-export function publishDocumentStep(
+export function publishDocumentChange(
   tx: ResidencyTx,
   name: "document.updated" | "document.text_found",
   doc: DocumentDoc,
   before: DocumentDoc,
 ): void {
-  tx.publish(name, about(doc, before), aggregate(doc));
+  tx.publish(name, buildPayload(doc, before), toAggregate(doc));
 }
 
 export function publishDocumentDeleted(tx: ResidencyTx, doc: DocumentDoc): void {

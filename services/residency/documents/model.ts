@@ -1,4 +1,7 @@
-/** Documents of a building: who can read them, and how versions replace each other. */
+/**
+ * The stored types and rules for a building's documents: who can read a document, and how its files and their text are
+ * kept.
+ */
 
 import type { Static } from "typebox";
 import { type Actor, belongsTo, isManagerOf } from "#shared/actor";
@@ -23,18 +26,21 @@ export interface DocumentDoc extends ResourceDoc {
   audience: DocumentAudience;
   title: string;
   description: string | null;
-  /** The current file. */
+  /** The newest revision of the document's file. */
   file: RevisionFile & { id: string };
   text: Static<typeof BuildingDocumentSchema>["text"];
-  /** The extracted text in pieces, which are searched separately. */
+  /** The text extracted from the file, split into chunks that the search service indexes separately. */
   pieces: string[];
-  /** The pieces hold a paragraph in each line. Absent: they hold the lines of the page, and the file is read again. */
+  /**
+   * Set if each line of the extracted text is a whole paragraph. Earlier releases stored the page's printed lines
+   * instead, so the text of a document without this flag is extracted again.
+   */
   hasParagraphs?: true;
 }
 interface RevisionFile extends FileFacts {
   revision: number;
 }
-/** The `_id` is that of the stored file. */
+/** One version of a document's file. Its `_id` is also the id of the stored file. */
 export interface RevisionDoc extends RevisionFile {
   _id: string;
   documentId: string;
@@ -44,41 +50,51 @@ export interface RevisionDoc extends RevisionFile {
 export const MAX_DOCUMENTS = 500;
 export const MAX_REVISIONS = 100;
 
-/** What the person may read in a building. Empty: nothing. */
-export function audiencesOf(actor: Actor, buildingId: string): DocumentAudience[] {
+/**
+ * Returns the audiences whose documents the actor may read in this building. The list is empty if the actor doesn't
+ * belong to the building.
+ */
+export function listReadableAudiences(
+  actor: Actor,
+  buildingId: string,
+): DocumentAudience[] {
   if (isManagerOf(actor, buildingId)) return ["residents", "owners", "managers"];
   if (!belongsTo(actor, buildingId)) return [];
-  const owns = actor.memberships.some(
-    (home) => home.buildingId === buildingId && home.relation === "owner",
+  const isOwner = actor.memberships.some(
+    (membership) =>
+      membership.buildingId === buildingId && membership.relation === "owner",
   );
-  return owns ? ["residents", "owners"] : ["residents"];
+  return isOwner ? ["residents", "owners"] : ["residents"];
 }
 
 export const canRead = (
   actor: Actor,
   { buildingId, audience }: Pick<DocumentDoc, "buildingId" | "audience">,
-) => audiencesOf(actor, buildingId).includes(audience);
+) => listReadableAudiences(actor, buildingId).includes(audience);
 
-/** Limit for the extracted text in UTF-16 units, because events contain it. */
-export const MAX_TEXT = 60_000;
-/** Size of a piece that the search indexes completely. */
-const MAX_PIECE = 9_000;
+/**
+ * The maximum length of a file's extracted text, in UTF-16 code units. It is limited because events carry the whole
+ * text.
+ */
+export const MAX_TEXT_LENGTH = 60_000;
+/** The maximum length of a chunk of text, which is short enough for the search service to index all of it. */
+const MAX_CHUNK_LENGTH = 9_000;
 
-export function piecesOf(text: string): string[] {
-  const pieces: string[] = [];
+export function splitIntoChunks(text: string): string[] {
+  const chunks: string[] = [];
   let rest = text;
-  while (rest.length > MAX_PIECE) {
-    const end = findCut(rest, MAX_PIECE);
-    pieces.push(rest.slice(0, end));
+  while (rest.length > MAX_CHUNK_LENGTH) {
+    const end = findCut(rest, MAX_CHUNK_LENGTH);
+    chunks.push(rest.slice(0, end));
     rest = rest.slice(end).trimStart();
   }
-  return rest === "" ? pieces : [...pieces, rest];
+  return rest === "" ? chunks : [...chunks, rest];
 }
 
-export const isReadable = ({ type }: Pick<FileFacts, "type">): boolean =>
+export const canExtractText = ({ type }: Pick<FileFacts, "type">): boolean =>
   type === "application/pdf";
 
-export const changed = (
+export const applyChanges = (
   document: DocumentDoc,
   changes: Partial<DocumentDoc>,
   now: Date,

@@ -10,7 +10,10 @@ export const DocumentKindSchema = oneOf(
   "contract",
   "other",
 );
-/** `residents`: everybody who lives or works there. `owners`: owners of a unit. Managers can read all documents. */
+/**
+ * Who can read a document. `residents` means everybody who lives or works in the building, and `owners` means the
+ * owners of its units. Managers can read all documents.
+ */
 export const DocumentAudienceSchema = oneOf("residents", "owners", "managers");
 
 const file = {

@@ -1,4 +1,7 @@
-/** Stores documents, and processes their files outside of transactions. */
+/**
+ * Stores a building's documents. Background jobs extract the text of their files and delete unused files, so that this
+ * slow work happens outside transactions.
+ */
 import { buffer } from "node:stream/consumers";
 import { isDeepStrictEqual } from "node:util";
 import type { Db } from "mongodb";
@@ -9,18 +12,18 @@ import { textOfPdf } from "#shared/documents/text-of-pdf";
 import { dropFile, openFile } from "#shared/files/file";
 import { fileSecret, linksOf } from "#shared/files/links";
 import { declareCollection } from "#shared/mongo/collection";
-import { publishDocumentStep } from "./events.ts";
+import { publishDocumentChange } from "./events.ts";
 import {
+  applyChanges,
   canRead,
-  changed,
   type DocumentDoc,
-  MAX_TEXT,
-  piecesOf,
+  MAX_TEXT_LENGTH,
   type RevisionDoc,
+  splitIntoChunks,
 } from "./model.ts";
 
 export const DOCUMENTS = "documents";
-/** All versions, by the id of the stored file. */
+/** The collection of all versions of all documents. Each entry has the id of its stored file. */
 export const REVISIONS = "document_files";
 
 export const documents = declareCollection<DocumentDoc>(DOCUMENTS);
@@ -36,7 +39,10 @@ export async function ensureDocumentIndexes(db: Db): Promise<void> {
   ]);
 }
 
-/** @throws NotFoundError */
+/**
+ * Loads a document that the actor may read.
+ * @throws NotFoundError if the document does not exist, or the actor may not read it
+ */
 export async function findDocument(
   db: Db,
   id: string,
@@ -54,90 +60,110 @@ export async function saveDocument(
   await documents(tx).updateOne({ _id }, { $set: fields });
 }
 
-export const fileLinks = async (db: Db, now: Date) =>
+export const loadFileLinks = async (db: Db, now: Date) =>
   linksOf("/document-files", await fileSecret(db), now);
 
-const READ = "document-text";
-const DROP = "document-drop";
-interface OfFile {
+const EXTRACT_TEXT_JOB = "document-text";
+const DELETE_FILE_JOB = "document-drop";
+interface FileJobData {
   documentId: string;
   fileId: string;
 }
 
-export const readLater = (data: OfFile) => ({ kind: READ, key: data.fileId, data });
-export const dropLater = (fileIds: readonly string[]) =>
-  fileIds.map((fileId) => ({ kind: DROP, key: fileId, data: { fileId } }));
+export const buildExtractJob = (data: FileJobData) => ({
+  kind: EXTRACT_TEXT_JOB,
+  key: data.fileId,
+  data,
+});
+export const buildDeleteJobs = (fileIds: readonly string[]) =>
+  fileIds.map((fileId) => ({ kind: DELETE_FILE_JOB, key: fileId, data: { fileId } }));
 
-async function readPieces(db: Db, fileId: string, bytes: number): Promise<string[]> {
+async function extractChunks(db: Db, fileId: string, bytes: number): Promise<string[]> {
   const content = await buffer(openFile(db, fileId, { start: 0, end: bytes }));
-  return piecesOf(await textOfPdf(content, { maxLength: MAX_TEXT }));
+  return splitIntoChunks(await textOfPdf(content, { maxLength: MAX_TEXT_LENGTH }));
 }
 
-/** Extracts the text and makes it searchable. A newer file may have replaced this one in the meantime. */
-export const readDocument: JobKind<"residency", OfFile> = {
-  kind: READ,
+/**
+ * The job that extracts a file's text and publishes it for the search. It saves nothing if a newer file has replaced
+ * this one in the meantime.
+ */
+export const extractTextJob: JobKind<"residency", FileJobData> = {
+  kind: EXTRACT_TEXT_JOB,
   async run({ data: { documentId, fileId } }, { store: { db } }) {
-    const facts = await revisions(db).findOne({ _id: fileId });
-    if (!facts) return async () => {};
-    const pieces = await readPieces(db, fileId, facts.bytes);
+    const revision = await revisions(db).findOne({ _id: fileId });
+    if (!revision) return async () => {};
+    const pieces = await extractChunks(db, fileId, revision.bytes);
     return async (tx) => {
       const before = await documents(tx).findOne({ _id: documentId });
       if (before?.file.id !== fileId) return;
-      const after = changed(
+      const after = applyChanges(
         before,
         { pieces, text: pieces.length > 0 ? "found" : "none", hasParagraphs: true },
         tx.now,
       );
       await saveDocument(tx, after);
       if (pieces.length > 0)
-        publishDocumentStep(tx, "document.text_found", after, before);
+        publishDocumentChange(tx, "document.text_found", after, before);
     };
   },
   ...untilDone,
 };
 
-const REREAD = "document-paragraphs";
+const REEXTRACT_JOB = "document-paragraphs";
 
-/** One document at a time, so that other jobs do not wait for a whole archive. */
-async function scheduleReread(tx: Tx<"residency">, afterId = ""): Promise<void> {
+/**
+ * Schedules a new text extraction for the next document whose text is in the outdated format. Only one document is
+ * scheduled at a time, so that a large archive doesn't delay other jobs.
+ */
+async function scheduleNextReextraction(
+  tx: Tx<"residency">,
+  afterId = "",
+): Promise<void> {
   const next = await documents(tx).findOne(
     { _id: { $gt: afterId }, text: "found", hasParagraphs: { $exists: false } },
     { sort: { _id: 1 }, projection: { file: 1 } },
   );
   if (!next) return;
   const data = { documentId: next._id, fileId: next.file.id };
-  await tx.schedule({ kind: REREAD, key: data.fileId, data });
+  await tx.schedule({ kind: REEXTRACT_JOB, key: data.fileId, data });
 }
 
-/** Runs at every start, because nodes of an earlier release store lines until the last of them has gone. */
-export const rereadOutdated = (backbone: Backbone): Promise<void> =>
+/**
+ * Starts converting texts that are stored as printed lines into paragraphs. It runs at every startup, because nodes of
+ * an earlier release keep storing printed lines during a rolling upgrade.
+ */
+export const reextractOutdatedTexts = (backbone: Backbone): Promise<void> =>
   backbone
     .store("residency", { actorId: "system:residency" })
-    .inTransaction((tx) => scheduleReread(tx));
+    .inTransaction((tx) => scheduleNextReextraction(tx));
 
-/** Replaces stored lines by paragraphs. For its readers, the document has not changed. */
-export const rereadDocument: JobKind<"residency", OfFile> = {
-  kind: REREAD,
+/**
+ * The job that extracts a document's text again, as paragraphs instead of printed lines. It keeps `updatedAt`, because
+ * the document has not changed for its readers.
+ */
+export const reextractTextJob: JobKind<"residency", FileJobData> = {
+  kind: REEXTRACT_JOB,
   async run({ data: { documentId, fileId } }, { store: { db } }) {
-    const facts = await revisions(db).findOne({ _id: fileId });
-    const pieces = facts ? await readPieces(db, fileId, facts.bytes) : [];
+    const revision = await revisions(db).findOne({ _id: fileId });
+    const pieces = revision ? await extractChunks(db, fileId, revision.bytes) : [];
     return async (tx) => {
-      await scheduleReread(tx, documentId);
+      await scheduleNextReextraction(tx, documentId);
       const before = await documents(tx).findOne({ _id: documentId });
-      // If the reading has run out of time, the old text stays until the next start.
+      // An empty result can mean that the extraction timed out. The old text is then kept, and the next startup tries
+      // again.
       if (before?.file.id !== fileId || pieces.length === 0) return;
       const isSame = isDeepStrictEqual(pieces, before.pieces);
-      const after = isSame ? before : changed(before, { pieces }, before.updatedAt);
+      const after = isSame ? before : applyChanges(before, { pieces }, before.updatedAt);
       await saveDocument(tx, { ...after, hasParagraphs: true });
-      if (!isSame) publishDocumentStep(tx, "document.text_found", after, before);
+      if (!isSame) publishDocumentChange(tx, "document.text_found", after, before);
     };
   },
   ...untilDone,
 };
 
-/** Deletes a file that is no longer referenced. */
-export const dropDocumentFile: JobKind<"residency", { fileId: string }> = {
-  kind: DROP,
+/** The job that deletes a stored file after its document was deleted. */
+export const deleteDocumentFileJob: JobKind<"residency", { fileId: string }> = {
+  kind: DELETE_FILE_JOB,
   async run({ data: { fileId } }, { store: { db } }) {
     await dropFile(db, fileId);
     return async () => {};

@@ -1,13 +1,13 @@
 import type { HandlersOf } from "#backbone";
 import { endsManaging, lostAmong } from "#shared/access/lost-rights";
-import { endWaysIn } from "../contacts/revoke-admissions.ts";
+import { revokeAdmissions } from "../contacts/revoke-admissions.ts";
 
 export const onRoleChanged = {
   "user.role_changed": {
     handle: async ({ payload }, tx, { call }) => {
       if (!endsManaging(payload)) return;
       const { userId, actorId } = payload;
-      await endWaysIn(tx, {
+      await revokeAdmissions(tx, {
         userId,
         actorId,
         lost: (ids) => lostAmong(call, payload, ids),

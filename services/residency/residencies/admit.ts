@@ -1,33 +1,39 @@
-/** Moves somebody into a unit, by a code, the contact list or a manager's decision. */
+/**
+ * Approves a user as a resident of a unit. The approval comes from a join code, the contact list, or a manager's
+ * decision.
+ */
 import type { Tx } from "#backbone";
 import { BuildingRetiredError, UnitRetiredError } from "../errors.ts";
 import { publishAdmitted, publishCreated } from "../events.ts";
 import {
   type BuildingDoc,
-  type Method,
+  changeStatus,
   type Relation,
   type ResidencyDoc,
-  step,
   type UnitDoc,
+  type VerificationMethod,
 } from "../model.ts";
 import { buildings, saveResidency, units } from "../repository.ts";
 import { checkStay, hasBegun, type Stay } from "./stay.ts";
-import { planStay } from "./timers.ts";
+import { scheduleStayTimers } from "./timers.ts";
 
 export interface Admission {
   unit: UnitDoc;
-  /** The stored residency. null: there was no claim yet. */
+  /** The user's stored request to join the unit, or null if there is none. */
   old: ResidencyDoc | null;
-  /** The requested residency. */
+  /** The residency to approve: the stored request, or else a new one that is not saved yet. */
   asked: ResidencyDoc;
-  method: Method;
+  method: VerificationMethod;
   actorId: string;
   relation: Relation;
   stay: Stay;
 }
 
-/** Writes to the unit, so that retiring it at the same moment causes a conflict. @throws UnitRetiredError */
-export async function lockOpenUnit(
+/**
+ * Loads the unit and writes to it, so that this transaction conflicts with a concurrent retirement of the unit.
+ * @throws UnitRetiredError
+ */
+export async function lockActiveUnit(
   tx: Tx<"residency">,
   unitId: string,
 ): Promise<UnitDoc> {
@@ -39,34 +45,43 @@ export async function lockOpenUnit(
   return unit;
 }
 
-/** @throws UnitRetiredError, BuildingRetiredError */
-export async function openBuilding(
+/**
+ * Locks the unit against a concurrent retirement, and returns its building.
+ * @throws UnitRetiredError, BuildingRetiredError
+ */
+export async function lockUnitAndLoadBuilding(
   tx: Tx<"residency">,
   unitId: string,
 ): Promise<BuildingDoc> {
-  const unit = await lockOpenUnit(tx, unitId);
+  const unit = await lockActiveUnit(tx, unitId);
   const building = await buildings(tx).findOne({ _id: unit.buildingId });
   if (!building || building.retiredAt) throw new BuildingRetiredError();
   return building;
 }
 
-/** @throws StayEmptyError, StayOverError, and the errors of `openBuilding` and `saveResidency` */
+/**
+ * Approves and saves the residency, publishes its events, and sets the timers for its first and last day. Its status
+ * becomes `verified`, or `upcoming` if the first day is in the future.
+ * @throws StayEmptyError, StayOverError, UnitRetiredError, BuildingRetiredError, AlreadyClaimedError,
+ * VersionMismatchError
+ */
 export async function admit(
   tx: Tx<"residency">,
   admission: Admission,
 ): Promise<ResidencyDoc> {
   const { unit, old, asked, method, actorId, relation, stay } = admission;
-  const { timeZone } = await openBuilding(tx, unit._id);
+  const { timeZone } = await lockUnitAndLoadBuilding(tx, unit._id);
   checkStay(stay, timeZone, tx.now);
-  const to = hasBegun(stay, timeZone, tx.now) ? "verified" : "upcoming";
+  const status = hasBegun(stay, timeZone, tx.now) ? "verified" : "upcoming";
   const next: ResidencyDoc = {
-    ...step(asked, to, { actorId, method }, tx.now),
+    ...changeStatus(asked, status, { actorId, method }, tx.now),
     relation,
     ...stay,
   };
   await saveResidency(tx, next, old);
   if (!old) publishCreated(tx, next, unit);
   publishAdmitted(tx, next, unit, timeZone);
-  if (stay.from !== null || stay.to !== null) await planStay(tx, next, timeZone);
+  if (stay.from !== null || stay.to !== null)
+    await scheduleStayTimers(tx, next, timeZone);
   return next;
 }

@@ -1,45 +1,50 @@
-/** Names and addresses of residents and claimants, for people who decide about them. */
+/** Adds each user's name and contact details to residencies, for the managers who decide about those residencies. */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { type Actor, isManagerOf } from "#shared/actor";
-import { placesOf } from "../buildings/places.ts";
+import { loadPlaceNames } from "../buildings/places.ts";
 import { type ResidencyDoc, viewResidency } from "../model.ts";
 
-interface Asking {
+interface RequestContext {
   db: Db;
   call: Call;
   actor: Actor;
 }
 
-/** Maximum number of people per request to iam. */
-const PORTION = 100;
+/** The maximum number of user ids in one call to the iam service. */
+const BATCH_SIZE = 100;
 
-/** Deleted accounts are omitted. */
-export async function accountsOf(call: Call, userIds: readonly string[]) {
+/**
+ * Fetches the users' names, verified e-mail addresses and phone numbers from the iam service, keyed by user id. Deleted
+ * accounts are omitted.
+ */
+export async function loadAccounts(call: Call, userIds: readonly string[]) {
   const ids = [...new Set(userIds)];
-  const portions = Array.from({ length: Math.ceil(ids.length / PORTION) }, (_, at) =>
-    ids.slice(at * PORTION, (at + 1) * PORTION),
+  const batches = Array.from({ length: Math.ceil(ids.length / BATCH_SIZE) }, (_, index) =>
+    ids.slice(index * BATCH_SIZE, (index + 1) * BATCH_SIZE),
   );
-  const answers = await Promise.all(
-    portions.map((some) => call("iam.people", { userIds: some })),
+  const responses = await Promise.all(
+    batches.map((batch) => call("iam.people", { userIds: batch })),
   );
   return new Map(
-    answers.flatMap(({ people }) => people.map(({ userId, ...one }) => [userId, one])),
+    responses.flatMap(({ people }) =>
+      people.map(({ userId, ...account }) => [userId, account]),
+    ),
   );
 }
 
-export async function withClaimants(
-  { db, call, actor }: Asking,
+export async function viewWithClaimants(
+  { db, call, actor }: RequestContext,
   docs: readonly ResidencyDoc[],
 ) {
-  const placeOf = await placesOf(db, docs);
-  const decided = docs.filter(({ buildingId }) => isManagerOf(actor, buildingId));
-  const known = await accountsOf(
+  const getPlaceNames = await loadPlaceNames(db, docs);
+  const managedDocs = docs.filter(({ buildingId }) => isManagerOf(actor, buildingId));
+  const accounts = await loadAccounts(
     call,
-    decided.map(({ userId }) => userId),
+    managedDocs.map(({ userId }) => userId),
   );
   return docs.map((doc) => {
-    const claimant = decided.includes(doc) ? known.get(doc.userId) : undefined;
-    return { ...viewResidency(doc, placeOf(doc)), ...(claimant && { claimant }) };
+    const claimant = managedDocs.includes(doc) ? accounts.get(doc.userId) : undefined;
+    return { ...viewResidency(doc, getPlaceNames(doc)), ...(claimant && { claimant }) };
   });
 }

@@ -1,4 +1,6 @@
-/** The manager's view of a building: its units with their people. */
+/**
+ * Declares the actions with which managers list and search households. A household is a unit together with its people.
+ */
 import Type from "typebox";
 import { DEFAULT_LIMIT, pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";

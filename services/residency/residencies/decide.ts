@@ -1,12 +1,25 @@
-/** Changes the status of a residency: reads, decides, writes and publishes. */
+/**
+ * Changes a residency's status when a manager or the resident decides about it. Each change is saved and published in
+ * one transaction.
+ */
 
 import type { Store, Tx } from "#backbone";
 import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
-import { showResidency } from "../buildings/places.ts";
+import { loadResidencyView } from "../buildings/places.ts";
 import { publishUnverified } from "../events.ts";
-import { canSee, type ResidencyDoc, step, type UnitDoc } from "../model.ts";
-import { dropContacts, residencies, saveResidency, units } from "../repository.ts";
+import {
+  canSeeResidency,
+  changeStatus,
+  type ResidencyDoc,
+  type UnitDoc,
+} from "../model.ts";
+import {
+  deleteLinkedContacts,
+  residencies,
+  saveResidency,
+  units,
+} from "../repository.ts";
 import { admit } from "./admit.ts";
 import type { Stay } from "./stay.ts";
 
@@ -16,84 +29,99 @@ interface Caller {
   ifMatch: number | undefined;
 }
 
-/** Who may decide. Residents can move out by themselves. */
-export type Right = "manager" | "manager or resident";
+/** Who may make a change to a residency. Residents may only end their own residency. */
+export type AllowedActors = "manager" | "manager or resident";
 
 /**
- * Returns the residency if the caller may decide about it. @throws NotFoundError, ForbiddenError, VersionMismatchError
+ * Loads a residency, and checks that the caller may change it.
+ * @throws NotFoundError, ForbiddenError, VersionMismatchError
  */
-export async function decidable(
+export async function loadForDecision(
   tx: Tx<"residency">,
   id: string,
   { actor, ifMatch }: Omit<Caller, "store">,
-  right: Right,
+  allowed: AllowedActors,
 ): Promise<ResidencyDoc> {
   const old = await residencies(tx).findOne({ _id: id });
-  if (!old || !canSee(actor, old)) throw new NotFoundError("The residency");
-  const isTheirs = right === "manager or resident" && old.userId === actor.userId;
-  if (!isTheirs && !isManagerOf(actor, old.buildingId))
+  if (!old || !canSeeResidency(actor, old)) throw new NotFoundError("The residency");
+  const isOwnResidency = allowed === "manager or resident" && old.userId === actor.userId;
+  if (!isOwnResidency && !isManagerOf(actor, old.buildingId))
     throw new ForbiddenError("Only a manager of the building can decide this.");
   checkVersion(old, ifMatch);
   return old;
 }
 
-/** @throws NotFoundError */
-export async function unitOf(tx: Tx<"residency">, unitId: string): Promise<UnitDoc> {
+/**
+ * Loads a unit within a transaction.
+ * @throws NotFoundError
+ */
+export async function loadUnit(tx: Tx<"residency">, unitId: string): Promise<UnitDoc> {
   const unit = await units(tx).findOne({ _id: unitId });
   if (!unit) throw new NotFoundError("The unit");
   return unit;
 }
 
-/** @throws the errors of `decidable`, and IllegalResidencyStepError */
-export const verify = (caller: Caller, id: string, days: Partial<Stay>) =>
+/**
+ * Approves a request to join a unit on a manager's decision, optionally with a first and a last day.
+ * @throws NotFoundError, ForbiddenError, VersionMismatchError, IllegalResidencyStepError
+ */
+export const approveResidency = (caller: Caller, id: string, days: Partial<Stay>) =>
   caller.store.inTransaction(async (tx) => {
-    const old = await decidable(tx, id, caller, "manager");
-    const unit = await unitOf(tx, old.unitId);
+    const old = await loadForDecision(tx, id, caller, "manager");
+    const unit = await loadUnit(tx, old.unitId);
     const { from = null, to = old.to ?? null } = days;
-    const by = {
+    const decision = {
       method: "review",
       actorId: caller.actor.userId,
       relation: old.relation,
     } as const;
-    return showResidency(
+    return loadResidencyView(
       tx,
-      await admit(tx, { unit, old, asked: old, ...by, stay: { from, to } }),
+      await admit(tx, { unit, old, asked: old, ...decision, stay: { from, to } }),
     );
   });
 
-export interface Leaving {
+export interface CloseRequest {
   id: string;
   to: "rejected" | "revoked" | "ended";
   reason?: string;
 }
 
-/** @throws the errors of `decidable`, and IllegalResidencyStepError */
-export const leave = (caller: Caller, { id, to, reason }: Leaving) =>
+/**
+ * Rejects, revokes or ends a residency. Only managers can reject or revoke, while residents can also end their own
+ * residency.
+ * @throws NotFoundError, ForbiddenError, VersionMismatchError, IllegalResidencyStepError
+ */
+export const closeResidency = (caller: Caller, { id, to, reason }: CloseRequest) =>
   caller.store.inTransaction(async (tx) => {
-    const old = await decidable(
+    const old = await loadForDecision(
       tx,
       id,
       caller,
       to === "ended" ? "manager or resident" : "manager",
     );
     const actorId = caller.actor.userId;
-    const by = { actorId, ...(reason !== undefined && { reason }) };
-    // People withdraw their own claims in silence. If a manager ends one, its author must hear of it.
-    const isRefused =
+    const decision = { actorId, ...(reason !== undefined && { reason }) };
+    // If a manager ends somebody's pending request, it counts as rejected, so that the user is notified. Users who
+    // withdraw their own request get no notification.
+    const isEndedByManager =
       to === "ended" && old.status === "pending" && old.userId !== actorId;
-    return showResidency(tx, await leaveNow(tx, old, isRefused ? "rejected" : to, by));
+    return loadResidencyView(
+      tx,
+      await closeNow(tx, old, isEndedByManager ? "rejected" : to, decision),
+    );
   });
 
-export async function leaveNow(
+export async function closeNow(
   tx: Tx<"residency">,
   old: ResidencyDoc,
-  to: Leaving["to"],
-  by: { actorId: string; reason?: string },
+  to: CloseRequest["to"],
+  decision: { actorId: string; reason?: string },
 ): Promise<ResidencyDoc> {
-  const next = step(old, to, by, tx.now);
+  const next = changeStatus(old, to, decision, tx.now);
   await saveResidency(tx, next, old);
-  // Otherwise the contact list would let them in again immediately.
-  if (to !== "rejected") await dropContacts(tx, next);
+  // Deletes the user's contact in this unit, because it would otherwise let the user join again at once.
+  if (to !== "rejected") await deleteLinkedContacts(tx, next);
   await publishUnverified(tx, next, to);
   return next;
 }

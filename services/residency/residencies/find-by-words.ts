@@ -1,63 +1,84 @@
-/** Finds flats by their people, and by words of which some name a person, some the building and some the flat. */
+/** Finds units by the people who live there, or by a query that mixes words for a person, a building and a unit. */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { filterByName } from "#shared/text/spellings";
 import { buildings, contacts, residencies, units } from "../repository.ts";
-import { isInHouse, isNumber, scoreHousehold, splitParts } from "./match-household.ts";
-import { JOINED } from "./view-person.ts";
+import {
+  isNumber,
+  matchesBuilding,
+  scoreHousehold,
+  splitParts,
+} from "./match-household.ts";
+import { JOINED_STATUS_FILTER } from "./view-person.ts";
 
-export interface Search {
+export interface SearchContext {
   db: Db;
   call: Call;
   scope: { buildingId: { $in: string[] } };
-  /** The logins of these buildings. undefined: all. */
+  /** The ids of the users who live in the searched buildings, or undefined to search all accounts. */
   userIds: string[] | undefined;
 }
 
-/** For one word, so that a common name is still found in its street. */
+/**
+ * The maximum number of matches for one word. It is high, so that a person with a common name is still among the
+ * candidates that the other words narrow down.
+ */
 const MAX_CANDIDATES = 1_000;
-/** The limits of `iam.findAmong`. */
-const [MAX_ACCOUNTS, MAX_TEXT] = [100, 80];
+/** The maximum number of results and the maximum query length that the action `iam.findAmong` accepts. */
+const [MAX_ACCOUNTS, MAX_QUERY_LENGTH] = [100, 80];
 
-/** Looks at the contact list, and at the accounts, whose names are known to iam only. @returns the ids of units */
+/**
+ * Returns the ids of the units in which a person's name, e-mail address or phone number matches the text. It searches
+ * the contact list here, and the user accounts in the iam service.
+ */
 export async function findByPerson(
-  { db, call, scope, userIds }: Search,
+  { db, call, scope, userIds }: SearchContext,
   text: string,
   limit: number,
 ): Promise<string[]> {
-  const listed = await contacts(db)
+  const contactDocs = await contacts(db)
     .find({ ...scope, ...filterByName(text, ["name", "email"], "phone") })
     .limit(limit)
     .toArray();
-  const found = await call("iam.findAmong", {
-    q: text.slice(0, MAX_TEXT),
+  const matchingAccounts = await call("iam.findAmong", {
+    q: text.slice(0, MAX_QUERY_LENGTH),
     limit: Math.min(limit, MAX_ACCOUNTS),
     ...(userIds && { userIds }),
   });
-  const joined = { ...scope, status: JOINED, userId: { $in: found.userIds } };
-  const unitIds = await residencies(db).distinct("unitId", joined);
-  return [...listed.map(({ unitId }) => unitId), ...unitIds];
+  const residentsFilter = {
+    ...scope,
+    status: JOINED_STATUS_FILTER,
+    userId: { $in: matchingAccounts.userIds },
+  };
+  const unitIds = await residencies(db).distinct("unitId", residentsFilter);
+  return [...contactDocs.map(({ unitId }) => unitId), ...unitIds];
 }
 
-/** "Weber Linden 12", "Weber 3" or "Birch 3". @returns the ids of units, the best first */
-export async function findByWords(search: Search, words: string[]): Promise<string[]> {
+/**
+ * Returns the ids of the units that match all the words, best match first. For example, "Weber Linden 12" finds a
+ * person called Weber at Linden Street 12, and "Birch 3" finds unit 3 of Birch House.
+ */
+export async function findByWords(
+  search: SearchContext,
+  words: string[],
+): Promise<string[]> {
   const { db, scope } = search;
   const names = words.filter((word) => word.length > 1 && !/\d/.test(word));
-  const ofNames = await Promise.all(
+  const unitIdsPerName = await Promise.all(
     names.map(async (name) => new Set(await findByPerson(search, name, MAX_CANDIDATES))),
   );
-  const all = await buildings(db).find({ _id: scope.buildingId }).toArray();
-  const houses = new Map(
-    all.map(({ _id, name, address }) => [_id, splitParts(`${name} ${address}`)]),
+  const buildingDocs = await buildings(db).find({ _id: scope.buildingId }).toArray();
+  const partsByBuilding = new Map(
+    buildingDocs.map(({ _id, name, address }) => [_id, splitParts(`${name} ${address}`)]),
   );
   const parts = words.flatMap(splitParts);
-  const named = [...houses].filter(([, house]) =>
-    parts.some((part) => !isNumber(part) && isInHouse(part, house)),
+  const matchingBuildings = [...partsByBuilding].filter(([, buildingParts]) =>
+    parts.some((part) => !isNumber(part) && matchesBuilding(part, buildingParts)),
   );
-  const filters: object[] = [{ _id: { $in: ofNames.flatMap((ids) => [...ids]) } }];
-  if (named.length > 0)
+  const filters: object[] = [{ _id: { $in: unitIdsPerName.flatMap((ids) => [...ids]) } }];
+  if (matchingBuildings.length > 0)
     filters.push({
-      buildingId: { $in: named.map(([id]) => id) },
+      buildingId: { $in: matchingBuildings.map(([id]) => id) },
       $or: parts.map((part) => filterByName(part, ["name"])),
     });
   const candidates = await units(db)
@@ -66,9 +87,16 @@ export async function findByWords(search: Search, words: string[]): Promise<stri
     .toArray();
   return candidates
     .map(({ _id: id, name: unitName, buildingId }) => {
-      const ofPeople = names.filter((_, at) => ofNames[at]?.has(id));
-      const house = houses.get(buildingId) ?? [];
-      return { id, score: scoreHousehold(words, { unitName, ofPeople, house }) };
+      const personWords = names.filter((_, index) => unitIdsPerName[index]?.has(id));
+      const buildingParts = partsByBuilding.get(buildingId) ?? [];
+      return {
+        id,
+        score: scoreHousehold(words, {
+          unitName,
+          ofPeople: personWords,
+          house: buildingParts,
+        }),
+      };
     })
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)

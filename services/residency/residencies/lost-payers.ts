@@ -1,48 +1,56 @@
-/** Releases up to 1.1.0 deleted an owner's or tenant's entry with the login. The name is gone, so a manager must enter it again. */
+/**
+ * Finds and repairs "lost payers": owners and tenants whose contact was deleted together with their user account by
+ * release 1.1.0 or earlier. Their name is gone, so a manager must enter it again.
+ */
 import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { ContactDoc } from "../contacts/contacts.ts";
-import { continueResidency, PAYING } from "../contacts/records.ts";
+import { buildPayerRecord, PAYING_RELATIONS } from "../contacts/records.ts";
 import { ACCOUNT_DELETED, type ResidencyDoc } from "../model.ts";
 import { contacts, residencies, saveResidency } from "../repository.ts";
-import { checkOrder, dayOf } from "./stay.ts";
+import { checkDayOrder, toLocalDay } from "./stay.ts";
 
-const LOST: Filter<ResidencyDoc> = {
+const LOST_PAYER_FILTER: Filter<ResidencyDoc> = {
   reason: ACCOUNT_DELETED,
   method: { $ne: null },
-  relation: { $in: PAYING },
+  relation: { $in: PAYING_RELATIONS },
   isContinued: { $exists: false },
 };
 
-/** Until the unit has somebody in that place again, or a manager has set the residency's last day. */
+/**
+ * Returns the owners and tenants who were erased with their account and are not charged any more. A person stays in
+ * this list until the unit has another person with the same relation, or a manager has set the residency's last day.
+ */
 export async function findLostPayers(
   db: Db,
   buildingId: string,
   timeZone: string,
   now: Date,
 ) {
-  const ended = await residencies(db)
-    .find({ buildingId, ...LOST })
+  const endedResidencies = await residencies(db)
+    .find({ buildingId, ...LOST_PAYER_FILTER })
     .toArray();
-  const open = ended.filter(
-    ({ to, updatedAt }) => !to || to > dayOf(updatedAt, timeZone),
+  const unresolved = endedResidencies.filter(
+    ({ to, updatedAt }) => !to || to > toLocalDay(updatedAt, timeZone),
   );
-  if (open.length === 0) return [];
-  const unitId = { $in: open.map((one) => one.unitId) };
-  const present = await Promise.all([
+  if (unresolved.length === 0) return [];
+  const unitId = { $in: unresolved.map((person) => person.unitId) };
+  const currentPeople = await Promise.all([
     residencies(db)
       .find({ unitId, buildingId, status: { $in: ["verified", "upcoming"] } })
       .toArray(),
     contacts(db)
-      .find({ unitId, userId: null, to: { $not: { $lt: dayOf(now, timeZone) } } })
+      .find({ unitId, userId: null, to: { $not: { $lt: toLocalDay(now, timeZone) } } })
       .toArray(),
   ]);
-  const taken = new Set(
-    present.flat().map((one) => `${one.unitId}/${one.relation ?? "tenant"}`),
+  const filledPositions = new Set(
+    currentPeople
+      .flat()
+      .map((person) => `${person.unitId}/${person.relation ?? "tenant"}`),
   );
-  return open
-    .filter((one) => !taken.has(`${one.unitId}/${one.relation}`))
+  return unresolved
+    .filter((person) => !filledPositions.has(`${person.unitId}/${person.relation}`))
     .map(({ _id: residencyId, unitId, relation, updatedAt }) => ({
       residencyId,
       unitId,
@@ -52,7 +60,8 @@ export async function findLostPayers(
 }
 
 /**
- * Makes the new entry the record that a deleted login leaves today, so the fees go on without a break, on the same payer account.
+ * Links a new contact to the residency of an owner or tenant who was erased with their account. The person is then
+ * charged again without a gap, on the same payer account.
  * @throws NotFoundError, StayEmptyError
  */
 export async function continueLostPayer(
@@ -63,12 +72,12 @@ export async function continueLostPayer(
   const old = await residencies(tx).findOne({
     _id: residencyId,
     unitId: entry.unitId,
-    ...LOST,
+    ...LOST_PAYER_FILTER,
   });
   if (!old) throw new NotFoundError("The lost payer");
-  const record = continueResidency(old, undefined, undefined, old.updatedAt);
+  const record = buildPayerRecord(old, undefined, undefined, old.updatedAt);
   const stay = { from: entry.from ?? old.from ?? null, to: entry.to ?? old.to ?? null };
-  checkOrder(stay);
+  checkDayOrder(stay);
   await saveResidency(tx, { ...old, isContinued: true, version: old.version + 1 }, old);
   return { ...record, ...entry, ...stay, id: old._id, relation: old.relation };
 }

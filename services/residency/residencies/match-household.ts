@@ -1,7 +1,13 @@
-/** Decides whether a caller's words describe a flat: by its people, its name and its building together. Pure. */
+/**
+ * Scores how well a search query describes a unit. The query's words may name the unit's people, the unit itself, or
+ * its building.
+ */
 import { fold } from "#shared/text/fold";
 
-/** Runs of letters and of digits, so that "W2", "w 02" and "W-2" are alike, as are "ü", "ue" and "u". */
+/**
+ * Splits a text into normalised runs of letters and runs of digits. "W2", "w 02" and "W-2" give the same parts, and
+ * "ü", "ue" and "u" count as equal.
+ */
 export const splitParts = (text: string): string[] =>
   (fold(text).match(/\p{L}+|\d+/gu) ?? []).map((part) =>
     part.replace(/^0+(?=\d)/, "").replace(/([aou])e/g, "$1"),
@@ -9,29 +15,47 @@ export const splitParts = (text: string): string[] =>
 
 export const isNumber = (part: string): boolean => /^\d+$/.test(part);
 
-/** @param house the parts of a building's name and address. A word may be cut short, but not a number */
-export const isInHouse = (part: string, house: readonly string[]): boolean =>
-  house.some(
-    (one) => one === part || (part.length > 2 && !isNumber(part) && one.startsWith(part)),
+/**
+ * Returns true if a part of the query occurs in a building's name or address. A word also matches as a prefix of at
+ * least three letters, but a number must be equal.
+ */
+export const matchesBuilding = (
+  part: string,
+  buildingParts: readonly string[],
+): boolean =>
+  buildingParts.some(
+    (buildingPart) =>
+      buildingPart === part ||
+      (part.length > 2 && !isNumber(part) && buildingPart.startsWith(part)),
   );
 
 export interface Household {
   unitName: string;
   house: readonly string[];
-  /** The words that fit one of its people. */
+  /** The words of the query that match one of the unit's people. */
   ofPeople: readonly string[];
 }
 
-/** @returns 0 if a word fits nothing, or only the building is named. Else, the more of people and flat is named, the higher */
+/**
+ * Returns the number of query terms that match the unit's people or its name. Returns 0 if any term matches neither
+ * these nor the building, or if the query names only the building.
+ */
 export function scoreHousehold(
   words: readonly string[],
-  { unitName, house, ofPeople }: Household,
+  { unitName, house: buildingParts, ofPeople: personWords }: Household,
 ): number {
-  const rest = words.filter((word) => !ofPeople.includes(word)).flatMap(splitParts);
-  const unit = splitParts(unitName);
-  // "W 2" does not name the flat W 1 of the house number 2.
-  const isNamed = unit.filter(isNumber).every((part) => rest.includes(part));
-  const ofUnit = isNamed ? rest.filter((part) => unit.includes(part)) : [];
-  const fits = rest.every((part) => ofUnit.includes(part) || isInHouse(part, house));
-  return fits ? ofPeople.length + ofUnit.length : 0;
+  const otherParts = words
+    .filter((word) => !personWords.includes(word))
+    .flatMap(splitParts);
+  const unitParts = splitParts(unitName);
+  // The query must contain every number in the unit's name. Otherwise "W 2" would match the unit "W 1" at house number
+  // 2.
+  const namesUnit = unitParts.filter(isNumber).every((part) => otherParts.includes(part));
+  const matchedUnitParts = namesUnit
+    ? otherParts.filter((part) => unitParts.includes(part))
+    : [];
+  const allPartsMatch = otherParts.every(
+    (part) => matchedUnitParts.includes(part) || matchesBuilding(part, buildingParts),
+  );
+  return allPartsMatch ? personWords.length + matchedUnitParts.length : 0;
 }

@@ -1,4 +1,7 @@
-/** Joins residencies and the contact list, so that a person occurs once and in the same place, with or without a login. Pure. */
+/**
+ * Merges residencies and contacts into one list of occupants for the billing service. Each person appears once, and
+ * keeps their position in the list whether or not they have a user account.
+ */
 import type { ResultOf } from "#shared/contract";
 import { nameKey } from "#shared/text/name-key";
 import { type ContactDoc, getRecordId, listRecordIds } from "../contacts/contacts.ts";
@@ -10,10 +13,13 @@ export interface Account {
   email: string | null;
 }
 
-const OVER: readonly ResidencyStatus[] = ["ended", "revoked"];
+const ENDED_STATUSES: readonly ResidencyStatus[] = ["ended", "revoked"];
 
-/** Somebody who has joined with a code has not claimed their entry. */
-function isEntryOf(
+/**
+ * Returns true if the contact describes this resident. A contact is not always linked to the account, for example after
+ * joining with a code, so the stored contact id, the e-mail address and the name are compared too.
+ */
+function isSamePerson(
   entry: ContactDoc,
   resident: ResidencyDoc,
   account: Account | undefined,
@@ -21,32 +27,37 @@ function isEntryOf(
   const { userId, email, name, formerNames = [], relation } = entry;
   if (userId !== null) return userId === resident.userId;
   if ((relation ?? "tenant") !== resident.relation) return false;
-  // An entry that was typed over is the next person's once the resident has left.
-  const own = listRecordIds(entry).slice(
+  // A contact can be overwritten with a successor, such as a buyer. Once the resident has left, only the contact's
+  // current person can match, and not its predecessors.
+  const recordIds = listRecordIds(entry).slice(
     0,
-    OVER.includes(resident.status) ? 1 : undefined,
+    ENDED_STATUSES.includes(resident.status) ? 1 : undefined,
   );
-  if (own.includes(resident.contactId ?? "")) return true;
+  if (recordIds.includes(resident.contactId ?? "")) return true;
   if (!account) return false;
   return email !== null && account.email !== null
     ? email === account.email
     : [name ?? "", ...formerNames].map(nameKey).includes(nameKey(account.displayName));
 }
 
-/** The entry of the contact list that is the same person. @param listed those of the resident's unit */
-export const findEntry = (
-  listed: readonly ContactDoc[],
+/**
+ * Finds the contact that describes the same person as the residency.
+ * @param contacts the contacts of the resident's unit
+ */
+export const findMatchingContact = (
+  contacts: readonly ContactDoc[],
   resident: ResidencyDoc,
   account: Account | undefined,
 ): ContactDoc | undefined =>
-  listed.find(
+  contacts.find(
     (contact) =>
-      // An entry that was made after the move-out is a return.
-      !(OVER.includes(resident.status) && contact.createdAt > resident.updatedAt) &&
-      isEntryOf(contact, resident, account),
+      // A contact that was created after the residency ended stands for a new stay, so it does not match.
+      !(
+        ENDED_STATUSES.includes(resident.status) && contact.createdAt > resident.updatedAt
+      ) && isSamePerson(contact, resident, account),
   );
 
-const addedAt = ({ formerLogin, listedAt, createdAt }: ContactDoc): Date =>
+const getAddedAt = ({ formerLogin, listedAt, createdAt }: ContactDoc): Date =>
   formerLogin?.since ?? listedAt ?? createdAt;
 
 const toFormerUser = (
@@ -62,99 +73,119 @@ function toPredecessors({
   id,
   predecessors = [],
 }: Partial<ContactDoc> = {}): Partial<Occupant> {
-  const all = predecessors.map(({ recordId = id, formerNames = [], ...one }) => {
-    const { name, relation, from, to, replacedAt, replacedFrom } = one;
-    const { formerUserId } = toFormerUser(one);
-    return {
-      ...(recordId && { recordId }),
-      ...(formerUserId && { formerUserId }),
-      name,
-      knownAs: formerNames,
-      relation: relation ?? "tenant",
-      from,
-      to,
-      replacedAt: replacedAt.toISOString(),
-      replacedFrom,
-      ...(one.isConfirmed && { isConfirmed: true }),
-    };
-  });
-  return all.length > 0 ? { predecessors: all } : {};
+  const views = predecessors.map(
+    ({ recordId = id, formerNames = [], ...predecessor }) => {
+      const { name, relation, from, to, replacedAt, replacedFrom } = predecessor;
+      const { formerUserId } = toFormerUser(predecessor);
+      return {
+        ...(recordId && { recordId }),
+        ...(formerUserId && { formerUserId }),
+        name,
+        knownAs: formerNames,
+        relation: relation ?? "tenant",
+        from,
+        to,
+        replacedAt: replacedAt.toISOString(),
+        replacedFrom,
+        ...(predecessor.isConfirmed && { isConfirmed: true }),
+      };
+    },
+  );
+  return views.length > 0 ? { predecessors: views } : {};
 }
 
 export function toOccupant(
-  one: ResidencyDoc,
+  residency: ResidencyDoc,
   entry: ContactDoc | undefined,
   account: Account | undefined,
 ): Occupant {
-  const since = entry && addedAt(entry) < one.createdAt ? addedAt(entry) : one.createdAt;
-  const recordId = getRecordId(entry) ?? one.contactId;
+  const since =
+    entry && getAddedAt(entry) < residency.createdAt
+      ? getAddedAt(entry)
+      : residency.createdAt;
+  const recordId = getRecordId(entry) ?? residency.contactId;
   return {
-    unitId: one.unitId,
-    userId: one.userId,
+    unitId: residency.unitId,
+    userId: residency.userId,
     ...(recordId && { recordId }),
     name: null,
     knownAs: [entry?.name, entry?.formerNames, account?.displayName].flatMap(
       (name) => name || [],
     ),
-    isListed: entry !== undefined || one.method === "contact",
+    isListed: entry !== undefined || residency.method === "contact",
     ...toFormerUser(entry),
     ...toPredecessors(entry),
-    relation: one.relation,
-    from: one.from ?? (entry?.userId === null ? entry.from : null) ?? null,
-    to: one.to ?? (entry?.userId === null ? entry.to : null) ?? null,
+    relation: residency.relation,
+    from: residency.from ?? (entry?.userId === null ? entry.from : null) ?? null,
+    to: residency.to ?? (entry?.userId === null ? entry.to : null) ?? null,
     since: since.toISOString(),
-    until: OVER.includes(one.status) ? one.updatedAt.toISOString() : null,
+    until: ENDED_STATUSES.includes(residency.status)
+      ? residency.updatedAt.toISOString()
+      : null,
   };
 }
 
-/** @returns the people in the order in which they were added, and the entries of residencies that did not know theirs */
-export function occupantsOf(
+/**
+ * Merges a building's residencies and contacts.
+ * @returns `people`, in the order in which they were added, and `paired`, the new matches of a residency and a contact,
+ * which the caller should store
+ */
+export function mergeOccupants(
   residents: readonly ResidencyDoc[],
-  listed: readonly ContactDoc[],
+  contacts: readonly ContactDoc[],
   accounts: ReadonlyMap<string, Account>,
 ): { people: Occupant[]; paired: { _id: string; contactId: string }[] } {
-  const byUnit = Map.groupBy(listed, ({ unitId }) => unitId);
-  const joined = new Set<ContactDoc>();
+  const contactsByUnit = Map.groupBy(contacts, ({ unitId }) => unitId);
+  const matchedContacts = new Set<ContactDoc>();
   const paired: { _id: string; contactId: string }[] = [];
-  const withLogin = residents
+  const withAccount = residents
     .filter(({ isContinued }) => !isContinued)
-    .map((one) => {
-      const account = accounts.get(one.userId);
-      const entry = findEntry(byUnit.get(one.unitId) ?? [], one, account);
-      if (entry) joined.add(entry);
+    .map((residency) => {
+      const account = accounts.get(residency.userId);
+      const entry = findMatchingContact(
+        contactsByUnit.get(residency.unitId) ?? [],
+        residency,
+        account,
+      );
+      if (entry) matchedContacts.add(entry);
       const contactId = getRecordId(entry);
       if (
         contactId &&
         entry?.userId === null &&
-        !listRecordIds(entry).includes(one.contactId ?? "")
+        !listRecordIds(entry).includes(residency.contactId ?? "")
       )
-        paired.push({ _id: one._id, contactId });
-      return { id: entry?.id ?? one._id, occupant: toOccupant(one, entry, account) };
+        paired.push({ _id: residency._id, contactId });
+      return {
+        id: entry?.id ?? residency._id,
+        occupant: toOccupant(residency, entry, account),
+      };
     });
-  const without = listed.flatMap((one) => {
-    const { unitId, userId, name, relation, from = null, to = null } = one;
-    if (userId !== null || joined.has(one) || !(name || one.formerLogin)) return [];
-    const recordId = getRecordId(one);
+  const withoutAccount = contacts.flatMap((contact) => {
+    const { unitId, userId, name, relation, from = null, to = null } = contact;
+    if (userId !== null || matchedContacts.has(contact) || !(name || contact.formerLogin))
+      return [];
+    const recordId = getRecordId(contact);
     const occupant: Occupant = {
       unitId,
       userId,
       ...(recordId && { recordId }),
       name: name ?? null,
-      ...(one.formerNames && { knownAs: one.formerNames }),
-      ...toFormerUser(one),
-      ...toPredecessors(one),
+      ...(contact.formerNames && { knownAs: contact.formerNames }),
+      ...toFormerUser(contact),
+      ...toPredecessors(contact),
       relation: relation ?? "tenant",
       from,
       to,
-      since: addedAt(one).toISOString(),
-      until: one.removedAt?.toISOString() ?? null,
+      since: getAddedAt(contact).toISOString(),
+      until: contact.removedAt?.toISOString() ?? null,
     };
-    return { id: one.id ?? one._id, occupant };
+    return { id: contact.id ?? contact._id, occupant };
   });
-  // The rows of an import have the same time, and ascending ids.
-  const keyOf = ({ id, occupant }: (typeof without)[number]) => occupant.since + id;
-  const people = [...withLogin, ...without]
-    .toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
+  // The id breaks ties, because all contacts from one import have the same time but ascending ids.
+  const toSortKey = ({ id, occupant }: (typeof withoutAccount)[number]) =>
+    occupant.since + id;
+  const people = [...withAccount, ...withoutAccount]
+    .toSorted((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1))
     .map(({ occupant }) => occupant);
   return { people, paired };
 }

@@ -1,55 +1,62 @@
-/** The first and last day of a residency, as whole days in the building's time zone. */
+/** Date helpers for a "stay": the first and last day of a person in a unit, as whole days in the building's time zone. */
 import { DateTime } from "luxon";
 import { daysLater } from "#shared/business-time";
 import { StayEmptyError, StayOverError } from "../errors.ts";
 import type { ResidencyDoc } from "../model.ts";
 
-/** ISO dates, both inclusive. */
+/** The first and last day of a person in a unit, as ISO dates. Both days are included. */
 export interface Stay {
-  /** null: it has begun. */
+  /** The first day, or null if the stay has already begun. */
   from: string | null;
-  /** null: no end is planned. */
+  /** The last day, or null if no end is planned. */
   to: string | null;
 }
 export const OPEN_STAY: Stay = { from: null, to: null };
 
-const dayIn = (day: string, timeZone: string): DateTime =>
+const parseDay = (day: string, timeZone: string): DateTime =>
   DateTime.fromISO(day, { zone: timeZone }).startOf("day");
 
-export const dayOf = (now: Date, timeZone: string): string =>
+export const toLocalDay = (now: Date, timeZone: string): string =>
   DateTime.fromJSDate(now, { zone: timeZone }).toISODate() ?? "";
 
-/** Start of the day. */
-export const beginningOf = (day: string, timeZone: string): Date =>
-  dayIn(day, timeZone).toJSDate();
-/** Start of the following day. */
-export const endOf = (day: string, timeZone: string): Date =>
-  daysLater(dayIn(day, timeZone), 1).toJSDate();
+/** Returns the moment at which the day begins in the time zone. */
+export const startOfDay = (day: string, timeZone: string): Date =>
+  parseDay(day, timeZone).toJSDate();
+/** Returns the moment at which the day ends in the time zone, which is the start of the next day. */
+export const endOfDay = (day: string, timeZone: string): Date =>
+  daysLater(parseDay(day, timeZone), 1).toJSDate();
 
 export const hasBegun = ({ from }: Stay, timeZone: string, now: Date): boolean =>
-  from === null || beginningOf(from, timeZone) <= now;
-export const isOver = ({ to }: Stay, timeZone: string, now: Date): boolean =>
-  to !== null && endOf(to, timeZone) <= now;
+  from === null || startOfDay(from, timeZone) <= now;
+export const hasEnded = ({ to }: Stay, timeZone: string, now: Date): boolean =>
+  to !== null && endOfDay(to, timeZone) <= now;
 
-/** @throws StayEmptyError */
-export function checkOrder({ from, to }: Stay): void {
+/**
+ * Checks that the last day is not before the first day.
+ * @throws StayEmptyError
+ */
+export function checkDayOrder({ from, to }: Stay): void {
   if (from !== null && to !== null && to < from) throw new StayEmptyError();
 }
 
-/** @throws StayEmptyError, StayOverError */
+/**
+ * Checks that the last day is neither before the first day nor in the past.
+ * @throws StayEmptyError, StayOverError
+ */
 export function checkStay(stay: Stay, timeZone: string, now: Date): void {
-  checkOrder(stay);
-  if (isOver(stay, timeZone, now)) throw new StayOverError();
+  checkDayOrder(stay);
+  if (hasEnded(stay, timeZone, now)) throw new StayOverError();
 }
 
 /**
- * When a verified residency began to count. In older ones, the second version is the verification; after further
- * changes, only the claim and the first day are known.
+ * Returns when the residency was verified. Residencies from earlier releases have no `verifiedAt`, so the time is
+ * inferred. Up to version 2, the last update was the verification. After further updates, the later of the creation
+ * time and the first day is used.
  */
-export function verifiedSince(residency: ResidencyDoc, timeZone: string): Date {
+export function getVerifiedAt(residency: ResidencyDoc, timeZone: string): Date {
   const { verifiedAt, version, createdAt, updatedAt, from } = residency;
   if (verifiedAt) return verifiedAt;
   if (version <= 2) return updatedAt;
-  const first = from ? beginningOf(from, timeZone) : createdAt;
-  return new Date(Math.max(first.getTime(), createdAt.getTime()));
+  const start = from ? startOfDay(from, timeZone) : createdAt;
+  return new Date(Math.max(start.getTime(), createdAt.getTime()));
 }

@@ -1,96 +1,111 @@
-/** Starts and ends residencies automatically on their first and last day, and reminds managers of waiting claims. */
+/**
+ * The timers that start a residency on its first day and end it after its last day, and that remind managers of
+ * undecided requests to join.
+ */
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import { publishAdmitted, publishUnverified, publishWaiting } from "../events.ts";
-import { type ResidencyDoc, step } from "../model.ts";
+import { changeStatus, type ResidencyDoc } from "../model.ts";
 import {
-  dropContacts,
+  deleteLinkedContacts,
+  loadTimeZone,
   residencies,
   saveResidency,
   units,
-  zoneOf,
 } from "../repository.ts";
-import { beginningOf, endOf } from "./stay.ts";
+import { endOfDay, startOfDay } from "./stay.ts";
 
-const MOVE_IN = "move-in";
-const MOVE_OUT = "move-out";
-const REMIND = "remind";
+const MOVE_IN_JOB = "move-in";
+const MOVE_OUT_JOB = "move-out";
+const REMIND_JOB = "remind";
 const REMIND_AFTER_MS = 3 * DAY_MS;
-const BY_CALENDAR = "system:residency";
+const SYSTEM_ACTOR_ID = "system:residency";
 
-interface StayData {
+interface ResidencyJobData {
   residencyId: string;
 }
 
-/** Call it after every change of dates or status. It replaces earlier timers. */
-export async function planStay(
+/**
+ * Sets the timers for the residency's first and last day, replacing any earlier timers. Call it after changing the
+ * dates or the status.
+ */
+export async function scheduleStayTimers(
   tx: Tx<"residency">,
   { _id, status, from = null, to = null }: ResidencyDoc,
   timeZone: string,
 ): Promise<void> {
-  const data: StayData = { residencyId: _id };
+  const data: ResidencyJobData = { residencyId: _id };
   if (status === "upcoming") {
-    // If the first day was removed, the residency starts immediately.
-    const dueAt = from === null ? tx.now : beginningOf(from, timeZone);
-    await tx.reschedule({ kind: MOVE_IN, key: _id, data, dueAt });
-  } else await tx.unschedule({ kind: MOVE_IN, key: _id });
+    // If a manager has cleared the first day, the residency starts immediately.
+    const dueAt = from === null ? tx.now : startOfDay(from, timeZone);
+    await tx.reschedule({ kind: MOVE_IN_JOB, key: _id, data, dueAt });
+  } else await tx.unschedule({ kind: MOVE_IN_JOB, key: _id });
   if (to !== null)
-    await tx.reschedule({ kind: MOVE_OUT, key: _id, data, dueAt: endOf(to, timeZone) });
-  else await tx.unschedule({ kind: MOVE_OUT, key: _id });
+    await tx.reschedule({
+      kind: MOVE_OUT_JOB,
+      key: _id,
+      data,
+      dueAt: endOfDay(to, timeZone),
+    });
+  else await tx.unschedule({ kind: MOVE_OUT_JOB, key: _id });
 }
 
-const read = (tx: Tx<"residency">, { residencyId }: StayData) =>
+const findResidency = (tx: Tx<"residency">, { residencyId }: ResidencyJobData) =>
   residencies(tx).findOne({ _id: residencyId });
 
-/** Call it for every claim that a manager must decide. */
-export const remindLater = (tx: Tx<"residency">, { _id }: ResidencyDoc): Promise<void> =>
+/** Schedules a reminder to the managers, in case they have not decided about this request to join within three days. */
+export const scheduleReminder = (
+  tx: Tx<"residency">,
+  { _id }: ResidencyDoc,
+): Promise<void> =>
   tx.schedule({
-    kind: REMIND,
+    kind: REMIND_JOB,
     key: _id,
     data: { residencyId: _id },
     dueAt: new Date(tx.now.getTime() + REMIND_AFTER_MS),
   });
 
-export const remind: JobKind<"residency", StayData> = {
-  kind: REMIND,
+export const remindJob: JobKind<"residency", ResidencyJobData> = {
+  kind: REMIND_JOB,
   run:
     async ({ data }) =>
     async (tx) => {
-      const claim = await read(tx, data);
+      const claim = await findResidency(tx, data);
       const unit = claim && (await units(tx).findOne({ _id: claim.unitId }));
       if (claim?.status === "pending" && unit) publishWaiting(tx, claim, unit);
     },
   ...untilDone,
 };
 
-export const moveIn: JobKind<"residency", StayData> = {
-  kind: MOVE_IN,
+export const moveInJob: JobKind<"residency", ResidencyJobData> = {
+  kind: MOVE_IN_JOB,
   run:
     async ({ data }) =>
     async (tx) => {
-      const old = await read(tx, data);
+      const old = await findResidency(tx, data);
       const unit = old && (await units(tx).findOne({ _id: old.unitId }));
       if (old?.status !== "upcoming" || !unit) return;
-      const timeZone = await zoneOf(tx, old);
-      // After an outage, the whole stay may be over. The other timer ends it.
-      if (old.to && endOf(old.to, timeZone) <= tx.now) return;
-      const next = step(old, "verified", { actorId: BY_CALENDAR }, tx.now);
+      const timeZone = await loadTimeZone(tx, old);
+      // After an outage, even the last day may have passed. The residency is then not started, and the move-out timer
+      // ends it.
+      if (old.to && endOfDay(old.to, timeZone) <= tx.now) return;
+      const next = changeStatus(old, "verified", { actorId: SYSTEM_ACTOR_ID }, tx.now);
       await saveResidency(tx, next, old);
       publishAdmitted(tx, next, unit, timeZone);
     },
   ...untilDone,
 };
 
-export const moveOut: JobKind<"residency", StayData> = {
-  kind: MOVE_OUT,
+export const moveOutJob: JobKind<"residency", ResidencyJobData> = {
+  kind: MOVE_OUT_JOB,
   run:
     async ({ data }) =>
     async (tx) => {
-      const old = await read(tx, data);
+      const old = await findResidency(tx, data);
       if (old?.status !== "verified" && old?.status !== "upcoming") return;
-      const next = step(old, "ended", { actorId: BY_CALENDAR }, tx.now);
+      const next = changeStatus(old, "ended", { actorId: SYSTEM_ACTOR_ID }, tx.now);
       await saveResidency(tx, next, old);
-      await dropContacts(tx, next);
+      await deleteLinkedContacts(tx, next);
       await publishUnverified(tx, next, "ended");
     },
   ...untilDone,

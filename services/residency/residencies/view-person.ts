@@ -1,9 +1,9 @@
-import { idOfKey } from "../contacts/contacts.ts";
+import { deriveContactId } from "../contacts/contacts.ts";
 import type { Occupant } from "../spreadsheets/export-rows.ts";
 
-export const JOINED = { $in: ["verified" as const, "upcoming" as const] };
+export const JOINED_STATUS_FILTER = { $in: ["verified" as const, "upcoming" as const] };
 
-function statusOf({ entry, residency, row: { to } }: Occupant, today: string) {
+function computeStatus({ entry, residency, row: { to } }: Occupant, today: string) {
   if (residency) return residency.status === "upcoming" ? "upcoming" : "joined";
   if (to && to < today) return "left";
   return entry?.invitation ? "invited" : "listed";
@@ -12,8 +12,8 @@ function statusOf({ entry, residency, row: { to } }: Occupant, today: string) {
 export function viewPerson(person: Occupant, today: string) {
   const { entry, residency, row } = person;
   return {
-    status: statusOf(person, today),
-    contactId: entry ? (entry.id ?? idOfKey(entry._id)) : null,
+    status: computeStatus(person, today),
+    contactId: entry ? (entry.id ?? deriveContactId(entry._id)) : null,
     residencyId: residency?._id ?? null,
     userId: residency?.userId ?? null,
     name: row.name ?? null,

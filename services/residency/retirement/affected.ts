@@ -1,44 +1,53 @@
-/** The effects of retiring a unit or building. They are shown first, and the request must confirm the same numbers. */
+/**
+ * Counts and applies the effects of retiring a unit or a building. The caller first gets the counts as a preview, and
+ * must send them back to confirm the retirement.
+ */
 
 import type { Call, Tx } from "#backbone";
 import { namesOf } from "#backbone/basics";
 import { RetirementUnconfirmedError } from "../errors.ts";
-import { publishListUpdated } from "../events.ts";
+import { publishContactListUpdated } from "../events.ts";
 import { codes, contacts, residencies } from "../repository.ts";
-import { leaveNow } from "../residencies/decide.ts";
-import { keepLastPayers } from "./last-payers.ts";
+import { closeNow } from "../residencies/decide.ts";
+import { archivePayers } from "./last-payers.ts";
 
-/** Number of affected objects of each kind. */
-export interface Affected {
+/** How many residents, pending requests to join, join codes and contacts a retirement affects. */
+export interface AffectedCounts {
   residents: number;
   claims: number;
   codes: number;
   contacts: number;
 }
 
-type Where = { unitId: string } | { unitId: { $in: string[] } };
-type Writer = Pick<Tx<"residency">, "collection" | "now">;
+type UnitFilter = { unitId: string } | { unitId: { $in: string[] } };
+type ReadTx = Pick<Tx<"residency">, "collection" | "now">;
 
-const living = (where: Where) => ({ ...where, live: { $exists: true } });
-const usable = (where: Where, now: Date) => ({
+const buildLiveFilter = (where: UnitFilter) => ({ ...where, live: { $exists: true } });
+const buildUsableCodesFilter = (where: UnitFilter, now: Date) => ({
   ...where,
   revokedAt: null,
   expiresAt: { $gt: now },
 });
 
-export async function affectedBy(tx: Writer, where: Where): Promise<Affected> {
-  const found = await residencies(tx).find(living(where)).toArray();
-  const claims = found.filter(({ status }) => status === "pending").length;
+export async function countAffected(
+  tx: ReadTx,
+  where: UnitFilter,
+): Promise<AffectedCounts> {
+  const liveResidencies = await residencies(tx).find(buildLiveFilter(where)).toArray();
+  const claims = liveResidencies.filter(({ status }) => status === "pending").length;
   return {
-    residents: found.length - claims,
+    residents: liveResidencies.length - claims,
     claims,
-    codes: await codes(tx).countDocuments(usable(where, tx.now)),
+    codes: await codes(tx).countDocuments(buildUsableCodesFilter(where, tx.now)),
     contacts: await contacts(tx).countDocuments(where),
   };
 }
 
-/** Open tickets without a reporter who could be asked. They remain with the staff. */
-export async function openTickets(
+/**
+ * Counts the unfinished tickets of a building or unit, for the preview. A retirement leaves these tickets with the
+ * staff, although their reporters can no longer be asked.
+ */
+export async function countOpenTickets(
   call: Call,
   where: { buildingId: string; unitId?: string },
 ): Promise<number> {
@@ -49,34 +58,45 @@ export async function openTickets(
   return total;
 }
 
-/** Prevents effects that the caller has not seen. */
+/**
+ * Returns true if the caller has confirmed exactly the current counts, so that nothing happens that the preview did not
+ * show. A missing count means 0.
+ */
 export const isConfirmed = <K extends string>(
   affected: Readonly<Record<K, number>>,
   confirmed: Partial<Record<K, number>> = {},
 ): boolean =>
   namesOf(affected).every((kind) => affected[kind] === (confirmed[kind] ?? 0));
 
-/** @throws RetirementUnconfirmedError */
+/**
+ * Checks that the caller has confirmed the current counts.
+ * @throws RetirementUnconfirmedError
+ */
 export function checkConfirmed(
-  affected: Affected,
-  confirmed: Partial<Affected> | undefined,
+  affected: AffectedCounts,
+  confirmed: Partial<AffectedCounts> | undefined,
 ): void {
   if (!isConfirmed({ ...affected }, confirmed))
     throw new RetirementUnconfirmedError({ ...affected });
 }
 
-/** Ends all residencies, rejects claims, and deletes codes and contacts. */
-export async function clear(
+/**
+ * Empties the units: ends their residencies, rejects pending requests to join, revokes their codes and deletes their
+ * contacts.
+ */
+export async function vacateUnits(
   tx: Tx<"residency">,
-  where: Where,
+  where: UnitFilter,
   buildingId: string,
   actorId: string,
 ): Promise<void> {
-  const found = await residencies(tx).find(living(where)).toArray();
-  await keepLastPayers(tx, await contacts(tx).find(where).toArray(), found);
-  for (const old of found)
-    await leaveNow(tx, old, old.status === "pending" ? "rejected" : "ended", { actorId });
-  await codes(tx).updateMany(usable(where, tx.now), { $set: { revokedAt: tx.now } });
+  const liveResidencies = await residencies(tx).find(buildLiveFilter(where)).toArray();
+  await archivePayers(tx, await contacts(tx).find(where).toArray(), liveResidencies);
+  for (const old of liveResidencies)
+    await closeNow(tx, old, old.status === "pending" ? "rejected" : "ended", { actorId });
+  await codes(tx).updateMany(buildUsableCodesFilter(where, tx.now), {
+    $set: { revokedAt: tx.now },
+  });
   const { deletedCount } = await contacts(tx).deleteMany(where);
-  publishListUpdated(tx, buildingId, actorId, { removed: deletedCount });
+  publishContactListUpdated(tx, buildingId, actorId, { removed: deletedCount });
 }

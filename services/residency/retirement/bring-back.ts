@@ -1,24 +1,33 @@
-/** Undoing a unit's removal gives it its people back. */
+/** Restores a unit's residents and contacts when its retirement is undone. */
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { type ContactDoc, contactKey, stayOf } from "../contacts/contacts.ts";
-import { publishListUpdated } from "../events.ts";
+import { type ContactDoc, contactKey, toStay } from "../contacts/contacts.ts";
+import { publishContactListUpdated } from "../events.ts";
 import { newClaim, type ResidencyDoc, type UnitDoc } from "../model.ts";
 import {
   contacts,
+  loadTimeZone,
   removals,
   removedContacts,
   residencies,
   saveResidency,
-  zoneOf,
 } from "../repository.ts";
 import { admit } from "../residencies/admit.ts";
-import { isOver } from "../residencies/stay.ts";
+import { hasEnded } from "../residencies/stay.ts";
 
-/** Call it before the unit is cleared. */
-export async function rememberPeople(tx: Tx<"residency">, unitId: string): Promise<void> {
-  const joined = { unitId, status: { $in: ["verified" as const, "upcoming" as const] } };
-  const residents = await residencies(tx).find(joined).toArray();
+/**
+ * Saves a snapshot of the unit's residents and contacts, so that its retirement can be undone. Call it before they are
+ * removed.
+ */
+export async function savePeopleSnapshot(
+  tx: Tx<"residency">,
+  unitId: string,
+): Promise<void> {
+  const residentsFilter = {
+    unitId,
+    status: { $in: ["verified" as const, "upcoming" as const] },
+  };
+  const residents = await residencies(tx).find(residentsFilter).toArray();
   const removal = {
     at: tx.now,
     contacts: await contacts(tx).find({ unitId }).toArray(),
@@ -27,7 +36,10 @@ export async function rememberPeople(tx: Tx<"residency">, unitId: string): Promi
   await removals(tx).replaceOne({ _id: unitId }, removal, { upsert: true });
 }
 
-/** A residency that has ended stays so. A new one takes its place, with the same days and rank. */
+/**
+ * Creates a new residency in place of one that the retirement ended, because an ended residency can't be reopened. The
+ * new one has the same days, and the same creation time, which decides who is charged first.
+ */
 async function readmit(
   tx: Tx<"residency">,
   unit: UnitDoc,
@@ -35,8 +47,8 @@ async function readmit(
   actorId: string,
 ): Promise<void> {
   const { userId, relation, method, createdAt, contactId } = old;
-  const stay = stayOf(old);
-  if (!method || isOver(stay, await zoneOf(tx, old), tx.now)) return;
+  const stay = toStay(old);
+  if (!method || hasEnded(stay, await loadTimeZone(tx, old), tx.now)) return;
   await saveResidency(tx, { ...old, isContinued: true, version: old.version + 1 }, old);
   const asked: ResidencyDoc = {
     ...newClaim(newId(), userId, unit, relation, createdAt),
@@ -46,8 +58,12 @@ async function readmit(
   await admit(tx, { unit, old: null, asked, method, actorId, relation, stay });
 }
 
-/** Once the removal is forgotten, only the names of owners and tenants without a login are left. @param unit in use again */
-export async function bringBack(
+/**
+ * Restores the unit's residents and contacts from the snapshot taken at its retirement. The snapshot expires after 30
+ * days. After that, only the names of owners and tenants who had no account can be restored.
+ * @param unit the unit, already restored
+ */
+export async function restorePeople(
   tx: Tx<"residency">,
   unit: UnitDoc,
   removedAt: Date,
@@ -58,38 +74,48 @@ export async function bringBack(
   const $in = removal?.residents.map(({ _id }) => _id) ?? [];
   for (const old of await residencies(tx).find({ _id: { $in } }).toArray())
     await readmit(tx, unit, old, actorId);
-  const entries = new Map(removal?.contacts.map((one) => [one._id, one]));
+  const entries = new Map(removal?.contacts.map((contact) => [contact._id, contact]));
   const ids = new Set(removal?.contacts.map(({ id }) => id));
-  const own = { buildingId, unitId, removedAt };
-  for (const { removedAt: _, ...one } of await removedContacts(tx).find(own).toArray()) {
-    const key = contactKey(one);
-    const _id = entries.has(key) ? `${key} ${one.id}` : key;
-    if (one.name && !ids.has(one.id)) entries.set(_id, { ...one, _id });
+  const removedFilter = { buildingId, unitId, removedAt };
+  for (const { removedAt: _, ...contact } of await removedContacts(tx)
+    .find(removedFilter)
+    .toArray()) {
+    const key = contactKey(contact);
+    const _id = entries.has(key) ? `${key} ${contact.id}` : key;
+    if (contact.name && !ids.has(contact.id)) entries.set(_id, { ...contact, _id });
   }
-  await removedContacts(tx).deleteMany(own);
-  // Whoever had vouched for them or invited them may have lost that right meanwhile.
-  const restored = [...entries.values()].map(
-    ({ invitation: _, ...one }): ContactDoc => ({
-      ...one,
-      vouchedBy: one.vouchedBy === null ? null : actorId,
+  await removedContacts(tx).deleteMany(removedFilter);
+  // Drops the invitations, and makes the restoring manager the one who approves the addresses, because the original
+  // manager may have lost the role since.
+  const restoredContacts = [...entries.values()].map(
+    ({ invitation: _, ...contact }): ContactDoc => ({
+      ...contact,
+      vouchedBy: contact.vouchedBy === null ? null : actorId,
       isRestored: true,
     }),
   );
-  if (restored.length > 0) await contacts(tx).insertMany(restored);
-  publishListUpdated(tx, buildingId, actorId, { added: restored.length });
+  if (restoredContacts.length > 0) await contacts(tx).insertMany(restoredContacts);
+  publishContactListUpdated(tx, buildingId, actorId, { added: restoredContacts.length });
 }
 
-/** @returns the restored entry that a new one repeats, with what that adds; otherwise the new one */
-export async function takeRestored(
+/**
+ * Prevents a duplicate when a manager enters a person who was just restored with the unit. If such a contact exists, it
+ * is deleted and returned with the new values merged in. Otherwise the new contact is returned unchanged.
+ */
+export async function mergeWithRestoredContact(
   tx: Tx<"residency">,
   entry: ContactDoc,
 ): Promise<ContactDoc> {
   const { _id, unitId, name, email, phone, relation, from, to } = entry;
   const $or = [{ _id }, ...(name ? [{ name, ...(email && { email: null }) }] : [])];
-  const found = await contacts(tx).findOneAndDelete({ unitId, isRestored: true, $or });
-  if (!found) return entry;
-  const { isRestored: _, ...old } = found;
-  const said = Object.entries({ name, email, phone, relation, from, to });
-  const next = { ...old, ...Object.fromEntries(said.filter(([, value]) => value)) };
+  const restoredContact = await contacts(tx).findOneAndDelete({
+    unitId,
+    isRestored: true,
+    $or,
+  });
+  if (!restoredContact) return entry;
+  const { isRestored: _, ...old } = restoredContact;
+  const newValues = Object.entries({ name, email, phone, relation, from, to });
+  const next = { ...old, ...Object.fromEntries(newValues.filter(([, value]) => value)) };
   return { ...next, _id: contactKey(next) };
 }

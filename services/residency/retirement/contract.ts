@@ -1,4 +1,7 @@
-/** Retiring units and buildings. The caller must confirm who is affected. */
+/**
+ * Declares the actions that retire and restore units and buildings. To retire one, the caller must confirm the counts
+ * from a preview.
+ */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { byId, closed, command, Id } from "#shared/fields";
@@ -15,7 +18,7 @@ const Preview = Type.Object({
   affected: Affected,
   openTickets: count("Open tickets that lose their reporter and stay with the staff."),
 });
-const confirmed = {
+const confirmationParams = {
   id: Id,
   affected: Type.Optional(
     Type.Object(Type.Partial(Affected).properties, {
@@ -39,7 +42,7 @@ export const retirementActions = {
       "Retire a unit: all residents move out when its last day has ended, its history remains readable, and its name can be used again",
     access: "manager",
     params: {
-      ...confirmed,
+      ...confirmationParams,
       lastDay: Type.Optional(
         feeDay(
           "The last day for which it is charged. Default: the last that has ended or is issued, by whole periods.",
@@ -74,7 +77,7 @@ export const retirementActions = {
     summary:
       "Retire a building: all residents move out, and its managers can still read its history",
     access: "manager",
-    params: confirmed,
+    params: confirmationParams,
     result: BuildingSchema,
     rest: command("/buildings/{id}/retire"),
   }),

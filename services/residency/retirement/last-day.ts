@@ -1,42 +1,49 @@
-/** A unit is in use, with all its people, until its last day has ended. */
+/**
+ * Carries out a unit's retirement, either at once or by a timer after its last day. Until then, the unit and its
+ * residents stay active.
+ */
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { revise } from "#shared/revise";
 import type { UnitDoc } from "../model.ts";
 import { replaceUnit } from "../repository.ts";
-import { unitOf } from "../residencies/decide.ts";
-import { ownKey } from "../units/unit-names.ts";
-import { clear } from "./affected.ts";
-import { rememberPeople } from "./bring-back.ts";
+import { loadUnit } from "../residencies/decide.ts";
+import { buildUniqueNameKey } from "../units/unit-names.ts";
+import { vacateUnits } from "./affected.ts";
+import { savePeopleSnapshot } from "./bring-back.ts";
 
-export const END_UNIT = "end-unit";
+export const END_UNIT_JOB = "end-unit";
 
-/** Moves everybody out. @returns the unit as it is saved */
+/** Marks the unit as retired, and removes its residents, codes and contacts. Returns the saved unit. */
 export async function retireNow(
   tx: Tx<"residency">,
   unit: UnitDoc,
   actorId: string,
 ): Promise<UnitDoc> {
   const { _id: unitId, buildingId } = unit;
-  const next = { ...unit, nameKey: ownKey(unit), retiredAt: tx.now };
+  const next = { ...unit, nameKey: buildUniqueNameKey(unit), retiredAt: tx.now };
   await replaceUnit(tx, next);
-  await rememberPeople(tx, unitId);
-  await clear(tx, { unitId }, buildingId, actorId);
+  await savePeopleSnapshot(tx, unitId);
+  await vacateUnits(tx, { unitId }, buildingId, actorId);
   return next;
 }
 
-export const endUnit: JobKind<"residency", { unitId: string; actorId: string }> = {
-  kind: END_UNIT,
+export const endUnitJob: JobKind<"residency", { unitId: string; actorId: string }> = {
+  kind: END_UNIT_JOB,
   run:
     async ({ data: { unitId, actorId } }) =>
     async (tx) => {
-      const { useChanges = [], ...unit } = await unitOf(tx, unitId);
+      const { useChanges = [], ...unit } = await loadUnit(tx, unitId);
       const removal = useChanges.at(-1);
       if (unit.retiredAt || !removal || removal.value) return;
-      const cleared = useChanges.with(-1, {
+      const updatedChanges = useChanges.with(-1, {
         ...removal,
         clearedAt: tx.now.toISOString(),
       });
-      await retireNow(tx, revise({ ...unit, useChanges: cleared }, tx.now), actorId);
+      await retireNow(
+        tx,
+        revise({ ...unit, useChanges: updatedChanges }, tx.now),
+        actorId,
+      );
     },
   ...untilDone,
 };

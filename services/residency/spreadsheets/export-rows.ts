@@ -1,42 +1,45 @@
-/** Exports a building in the format of the import: one row per person, and one for each empty unit. */
+/**
+ * Builds the rows of a building's export, in the same format that the import reads: one row for each person, and one
+ * for each empty unit.
+ */
 import type { ContactDoc, ContactFields } from "../contacts/contacts.ts";
 import type { ResidencyDoc, UnitDoc } from "../model.ts";
 import type { Column } from "./list-rows.ts";
 
-export type HouseRow = Partial<Record<Column, string | number | null | undefined>>;
+export type ExportRow = Partial<Record<Column, string | number | null | undefined>>;
 
-/** Data from the person's account. */
+/** The name and e-mail address from a person's user account. */
 interface Account {
   displayName: string;
-  /** null: not verified. */
+  /** The e-mail address, or null if it is not verified. */
   email: string | null;
 }
 
-export interface KnownHouse {
+export interface BuildingData {
   units: readonly UnitDoc[];
-  /** The contact list. */
+  /** The building's contact list. */
   listed: readonly ContactDoc[];
-  /** Current and future residents. */
+  /** The verified and upcoming residencies. */
   residents: readonly ResidencyDoc[];
   accounts: ReadonlyMap<string, Account>;
 }
 
-const byName = new Intl.Collator("en", { numeric: true });
+const nameCollator = new Intl.Collator("en", { numeric: true });
 
-export function rowsOfHouse({
+export function buildExportRows({
   units,
   listed,
   residents,
   accounts,
-}: KnownHouse): HouseRow[] {
-  const entriesOf = Map.groupBy(listed, ({ unitId }) => unitId);
-  const residentsOf = Map.groupBy(residents, ({ unitId }) => unitId);
+}: BuildingData): ExportRow[] {
+  const contactsByUnit = Map.groupBy(listed, ({ unitId }) => unitId);
+  const residentsByUnit = Map.groupBy(residents, ({ unitId }) => unitId);
   return units
-    .toSorted((a, b) => byName.compare(a.name, b.name))
-    .flatMap(({ _id, name, floor, share = null, staircase }): HouseRow[] => {
-      const people = peopleOf(
-        entriesOf.get(_id) ?? [],
-        residentsOf.get(_id) ?? [],
+    .toSorted((a, b) => nameCollator.compare(a.name, b.name))
+    .flatMap(({ _id, name, floor, share = null, staircase }): ExportRow[] => {
+      const people = mergePeople(
+        contactsByUnit.get(_id) ?? [],
+        residentsByUnit.get(_id) ?? [],
         accounts,
       );
       const unit = { unit: name, floor, share, staircase };
@@ -44,25 +47,29 @@ export function rowsOfHouse({
     });
 }
 
-/** Somebody on the contact list, with a residency, or both. */
+/** A person in a unit, who has a contact (`entry`), a residency, or both. `row` holds the combined details. */
 export interface Occupant {
   entry: ContactDoc | undefined;
   residency?: ResidencyDoc;
   row: { [K in keyof ContactFields]?: ContactFields[K] | undefined };
 }
 
-/** Combines residents with their contacts: the name and number come from the contact, the dates from the residency. */
-export function peopleOf(
+/**
+ * Merges a unit's contacts and residencies into one list of people. For a person who has both, the name and phone
+ * number come from the contact, and the relation and dates from the residency.
+ */
+export function mergePeople(
   entries: readonly ContactDoc[],
   residents: readonly ResidencyDoc[],
-  accounts: KnownHouse["accounts"],
+  accounts: BuildingData["accounts"],
 ): Occupant[] {
-  const there = residents.map((residency) => {
+  const joinedPeople = residents.map((residency) => {
     const { userId, relation, from, to } = residency;
     const account = accounts.get(userId);
     const entry = entries.find(
-      (one) =>
-        one.userId === userId || (one.email !== null && one.email === account?.email),
+      (contact) =>
+        contact.userId === userId ||
+        (contact.email !== null && contact.email === account?.email),
     );
     const name = entry?.name ?? account?.displayName;
     const email = entry?.email ?? account?.email;
@@ -72,10 +79,12 @@ export function peopleOf(
       row: { name, email, phone: entry?.phone, relation, from, to },
     };
   });
-  const others = entries.filter((one) => !there.some(({ entry }) => entry === one));
+  const unmatchedContacts = entries.filter(
+    (contact) => !joinedPeople.some(({ entry }) => entry === contact),
+  );
   return [
-    ...there,
-    ...others.map((entry) => {
+    ...joinedPeople,
+    ...unmatchedContacts.map((entry) => {
       const { name, email, phone, relation, from, to } = entry;
       return { entry, row: { name, email, phone, relation, from, to } };
     }),

@@ -1,22 +1,25 @@
-/** Writes the export of a building. Runs in a worker thread, because sorting thousands of names is slow. */
+/**
+ * Builds the CSV export of a building's units and people. It runs in a worker thread, because sorting thousands of
+ * names would block the event loop.
+ */
 import { sheetOf } from "#shared/text/spreadsheet";
 import { type Packed, unpack } from "#shared/workers/packed";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { ResidencyDoc, UnitDoc } from "../model.ts";
-import { type KnownHouse, rowsOfHouse } from "./export-rows.ts";
+import { type BuildingData, buildExportRows } from "./export-rows.ts";
 
-interface Exported extends Pick<KnownHouse, "accounts"> {
+interface PackedBuildingData extends Pick<BuildingData, "accounts"> {
   units: Packed<UnitDoc>;
   listed: Packed<ContactDoc>;
   residents: Packed<ResidencyDoc>;
 }
 
 export async function sheetOfHouse(
-  { units, listed, residents, accounts }: Exported,
+  { units, listed, residents, accounts }: PackedBuildingData,
   columns: readonly string[],
   acceptLanguage: string | undefined,
 ): Promise<string> {
-  const rows = rowsOfHouse({
+  const rows = buildExportRows({
     units: await unpack(units),
     listed: await unpack(listed),
     residents: await unpack(residents),

@@ -1,4 +1,7 @@
-/** Plans and writes an import in one transaction, so that two simultaneous imports can't create a unit twice. */
+/**
+ * Imports a building's units and people. Planning and writing happen in one transaction, so that two concurrent imports
+ * can't create the same unit twice.
+ */
 
 import type { Call, Store, Tx } from "#backbone";
 import { inPieces, PIECE } from "#backbone/basics";
@@ -8,9 +11,13 @@ import { isInstalled } from "#shared/installation/optional-services";
 import { pack, unpack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import type { ContactDoc } from "../contacts/contacts.ts";
-import { offerJob } from "../contacts/offers.ts";
+import { buildOfferJob } from "../contacts/offers.ts";
 import { ContactsInvalidError } from "../errors.ts";
-import { publishListUpdated, publishUnitStep, publishUnitUpdated } from "../events.ts";
+import {
+  publishContactListUpdated,
+  publishUnitEvent,
+  publishUnitUpdated,
+} from "../events.ts";
 import type { BuildingDoc, ResidencyDoc, UnitDoc } from "../model.ts";
 import {
   CONTACTS,
@@ -21,17 +28,17 @@ import {
   UNITS,
 } from "../repository.ts";
 import { changeStay } from "../residencies/change-stay.ts";
-import { accountsOf } from "../residencies/claimants.ts";
+import { loadAccounts } from "../residencies/claimants.ts";
 import type {
+  ImportInput,
   ImportPlan,
+  PackedBuilding,
   PackedChanges,
-  PackedHouse,
   planImport,
-  SentList,
 } from "./import-plan.ts";
-import type { Rules } from "./list-plan.ts";
+import type { PlanOptions } from "./list-plan.ts";
 
-const planOf = inWorker<typeof planImport>(
+const planInWorker = inWorker<typeof planImport>(
   new URL("./import-plan.ts", import.meta.url),
   "planImport",
 );
@@ -43,14 +50,14 @@ interface Caller {
   actor: Actor & { userId: string };
 }
 
-interface Import extends SentList {
-  /** Of the building. */
+interface ImportRequest extends ImportInput {
+  /** The building's id. */
   id: string;
   partial?: boolean;
   dryRun?: boolean;
 }
 
-type Answer = ImportPlan["told"] & {
+type ImportResult = ImportPlan["told"] & {
   dryRun: boolean;
   units: ImportPlan["units"]["counts"];
   people: ImportPlan["people"]["counts"];
@@ -58,33 +65,43 @@ type Answer = ImportPlan["told"] & {
   areas: number;
 };
 
-const joinedIn = (buildingId: string) => ({
+const buildResidentsFilter = (buildingId: string) => ({
   buildingId,
   status: { $in: ["verified" as const, "upcoming" as const] },
 });
 
 /**
- * @param answer creates the response within the transaction, so that a repeated request gets the same
+ * Imports a list of units and people, or only reports the changes if `dryRun` is set.
+ * @param buildResponse runs inside the transaction, so that the response is stored for a repeated request
  * @throws InvalidInputError, ContactsInvalidError
  */
 export async function importList<R>(
   { store, call, registry, actor }: Caller,
-  { id, partial = false, dryRun = false, ...list }: Import,
-  kind: Pick<Rules, "addsUnits" | "required">,
-  answer: (all: Answer) => R,
+  { id, partial = false, dryRun = false, ...list }: ImportRequest,
+  kind: Pick<PlanOptions, "addsUnits" | "required">,
+  buildResponse: (result: ImportResult) => R,
 ): Promise<R> {
   const building = await findManagedBuilding(store.db, id, actor);
   const { _id: buildingId } = building;
-  const userIds = await residencies(store.db).distinct("userId", joinedIn(buildingId));
-  const accounts = await accountsOf(call, userIds);
+  const userIds = await residencies(store.db).distinct(
+    "userId",
+    buildResidentsFilter(buildingId),
+  );
+  const accounts = await loadAccounts(call, userIds);
   const hasBilling = isInstalled(registry, "billing");
   return store.inTransaction(async (tx) => {
-    const house = await houseOf(tx, building, accounts);
-    const plan = await planOf(list, house, { ...kind, now: tx.now, partial, hasBilling });
+    const packedBuilding = await loadPackedBuilding(tx, building, accounts);
+    const plan = await planInWorker(list, packedBuilding, {
+      ...kind,
+      now: tx.now,
+      partial,
+      hasBilling,
+    });
     if (plan.faults > 0 && !partial && !dryRun)
       throw new ContactsInvalidError(plan.told.rejected, plan.faults, plan.told.table);
-    if (!dryRun) await write(tx, plan, buildingId, actor.userId, list.validFrom ?? null);
-    return answer({
+    if (!dryRun)
+      await applyPlan(tx, plan, buildingId, actor.userId, list.validFrom ?? null);
+    return buildResponse({
       dryRun,
       units: plan.units.counts,
       people: plan.people.counts,
@@ -95,26 +112,32 @@ export async function importList<R>(
   });
 }
 
-async function houseOf(
+async function loadPackedBuilding(
   tx: Tx<"residency">,
   { _id: buildingId, timeZone }: BuildingDoc,
-  accounts: Awaited<ReturnType<typeof accountsOf>>,
-): Promise<PackedHouse> {
-  const all = async <D>(name: string, filter: object = { buildingId }) =>
+  accounts: Awaited<ReturnType<typeof loadAccounts>>,
+): Promise<PackedBuilding> {
+  const loadAll = async <D>(name: string, filter: object = { buildingId }) =>
     (await tx.collection(name).find(filter, { batchSize: PIECE }).toArray()) as D[];
-  const joined = await all<ResidencyDoc>(RESIDENCIES, joinedIn(buildingId));
+  const joined = await loadAll<ResidencyDoc>(
+    RESIDENCIES,
+    buildResidentsFilter(buildingId),
+  );
   return {
     buildingId,
     timeZone,
-    units: await pack(await all<UnitDoc>(UNITS)),
-    people: await pack(await all<ContactDoc>(CONTACTS)),
+    units: await pack(await loadAll<UnitDoc>(UNITS)),
+    people: await pack(await loadAll<ContactDoc>(CONTACTS)),
     joined: await pack(
-      joined.map((one) => ({ ...one, account: accounts.get(one.userId) })),
+      joined.map((residency) => ({
+        ...residency,
+        account: accounts.get(residency.userId),
+      })),
     ),
   };
 }
 
-async function write(
+async function applyPlan(
   tx: Tx<"residency">,
   plan: ImportPlan,
   buildingId: string,
@@ -122,43 +145,46 @@ async function write(
   from: string | null,
 ): Promise<void> {
   const { replaced } = plan;
-  const units = await put(tx, UNITS, plan.units);
+  const units = await writeChanges(tx, UNITS, plan.units);
   for await (const ids of inPieces(replaced))
     await contacts(tx).deleteMany({ _id: { $in: ids } });
-  const people = await put(tx, CONTACTS, plan.people, { vouchedBy: actorId });
-  for await (const some of inPieces(units.added))
-    for (const unit of some) publishUnitStep(tx, "unit.created", unit, actorId);
-  for await (const some of inPieces(units.changed))
-    for (const unit of some)
+  const people = await writeChanges(tx, CONTACTS, plan.people, { vouchedBy: actorId });
+  for await (const batch of inPieces(units.added))
+    for (const unit of batch) publishUnitEvent(tx, "unit.created", unit, actorId);
+  for await (const batch of inPieces(units.changed))
+    for (const unit of batch)
       publishUnitUpdated(tx, unit, actorId, ["floor", "share", "staircase"]);
-  for await (const some of inPieces(plan.areas))
-    tx.publish("unit_areas.imported", { buildingId, units: [...some], from });
+  for await (const batch of inPieces(plan.areas))
+    tx.publish("unit_areas.imported", { buildingId, units: [...batch], from });
   for (const { residencyId, changes } of plan.stays) {
     const old = await residencies(tx).findOne({ _id: residencyId });
     if (old) await changeStay(tx, old, changes, actorId);
   }
-  publishListUpdated(tx, buildingId, actorId, {
+  publishContactListUpdated(tx, buildingId, actorId, {
     added: people.added.length - replaced.length,
     changed: people.changed.length + replaced.length,
   });
   if (people.added.some(({ email }) => email !== null))
-    await tx.schedule(offerJob(buildingId, tx.now));
+    await tx.schedule(buildOfferJob(buildingId, tx.now));
 }
 
-/** @param ofNew fields for the added documents @returns what it has written */
-async function put<D extends { _id: string }>(
+/**
+ * Inserts the added documents and replaces the changed ones, in batches. Returns both lists, unpacked.
+ * @param newDocFields further fields to set on each inserted document
+ */
+async function writeChanges<D extends { _id: string }>(
   tx: Tx<"residency">,
   name: string,
   changes: PackedChanges<D>,
-  ofNew: Partial<D> = {},
+  newDocFields: Partial<D> = {},
 ): Promise<{ added: D[]; changed: D[] }> {
   const collection = tx.collection<D>(name);
   const [added, changed] = [await unpack(changes.added), await unpack(changes.changed)];
-  for await (const some of inPieces(added))
-    await collection.insertMany(some.map((doc) => ({ ...doc, ...ofNew })));
-  for await (const some of inPieces(changed))
+  for await (const batch of inPieces(added))
+    await collection.insertMany(batch.map((doc) => ({ ...doc, ...newDocFields })));
+  for await (const batch of inPieces(changed))
     await collection.bulkWrite(
-      some.map((doc) => ({
+      batch.map((doc) => ({
         replaceOne: { filter: { _id: doc._id } as never, replacement: doc as never },
       })),
     );

@@ -1,4 +1,7 @@
-/** Reads a list and plans its import. Runs in a worker thread. */
+/**
+ * Parses an uploaded list of units and people, and computes the changes that importing it would make. It runs in a
+ * worker thread.
+ */
 import { DateTime } from "luxon";
 import { type FieldError, InvalidInputError, newId } from "#backbone/basics";
 import { phoneReader } from "#shared/formats/phone";
@@ -9,29 +12,32 @@ import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas"
 import { type Packed, pack, unpack } from "#shared/workers/packed";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { UnitDoc } from "../model.ts";
-import { type Changes, type ListPlan, planList, type Rules } from "./list-plan.ts";
-import type { PlacedRow } from "./list-rows.ts";
-import type { Joined, StayPlan } from "./list-stays.ts";
-import { type ReadList, readList } from "./list-table.ts";
+import { type Changes, type ListPlan, type PlanOptions, planList } from "./list-plan.ts";
+import type { ImportRow } from "./list-rows.ts";
+import type { JoinedResident, StayPlan } from "./list-stays.ts";
+import { type ParsedList, readList } from "./list-table.ts";
 
-/** A list as it was sent: as rows of JSON in `field`, or as a file. */
-export interface SentList extends TableOptions {
+/**
+ * The input of an import: either JSON rows, or a spreadsheet file. `field` is the name of the parameter with the JSON
+ * rows, for use in error paths.
+ */
+export interface ImportInput extends TableOptions {
   field: string;
-  rows: readonly PlacedRow["row"][] | undefined;
+  rows: readonly ImportRow["row"][] | undefined;
   csv?: string;
-  /** In base64. */
+  /** The spreadsheet file, in base64. */
   file?: string;
   shareFactor?: number;
   validFrom?: string;
   isSamePerson?: boolean;
 }
 
-export interface PackedHouse {
+export interface PackedBuilding {
   buildingId: string;
   timeZone: string;
   units: Packed<UnitDoc>;
   people: Packed<ContactDoc>;
-  joined: Packed<Joined>;
+  joined: Packed<JoinedResident>;
 }
 
 export interface PackedChanges<D> {
@@ -47,7 +53,7 @@ export interface ImportPlan {
   stays: StayPlan[];
   areas: ListPlan["areas"];
   faults: number;
-  /** For the answer, with the beginning of each list. */
+  /** The part of the plan that is reported in the response. Its lists are cut to a maximum length. */
   told: {
     rejected: FieldError[];
     warnings?: FieldError[];
@@ -58,7 +64,8 @@ export interface ImportPlan {
   };
 }
 
-interface ImportRules extends Pick<Rules, "now" | "addsUnits" | "required" | "partial"> {
+interface ImportRules
+  extends Pick<PlanOptions, "now" | "addsUnits" | "required" | "partial"> {
   hasBilling: boolean;
 }
 
@@ -70,14 +77,21 @@ const AREAS_LEFT_OUT = toLeftOut(
   ),
 );
 
-/** @throws InvalidInputError, MalformedBodyError, TooMuchWorkError */
+/**
+ * Parses the list and returns the changes that importing it would make, without writing anything.
+ * @throws InvalidInputError, MalformedBodyError, TooMuchWorkError
+ */
 export async function planImport(
-  list: SentList,
-  { buildingId, timeZone, units, people, joined }: PackedHouse,
+  list: ImportInput,
+  { buildingId, timeZone, units, people, joined }: PackedBuilding,
   rules: ImportRules,
 ): Promise<ImportPlan> {
   const country = list.country ?? countryOfZone(timeZone);
-  const { rows, table, leftOut: ofFile } = await rowsOf({ ...list, country }, rules);
+  const {
+    rows,
+    table,
+    leftOut: skippedInFile,
+  } = await readRows({ ...list, country }, rules);
   const plan = planList(
     rows,
     {
@@ -93,18 +107,22 @@ export async function planImport(
       isSamePerson: list.isSamePerson,
       phoneOf: await phoneReader(country),
       today: DateTime.fromJSDate(rules.now, { zone: timeZone }).toISODate() ?? "",
-      // In JSON, shares are on the scale in which they are stored.
+      // Shares in JSON rows are already whole numbers as stored, so only a file's shares get a factor automatically.
       shareFactor: list.shareFactor ?? (table ? undefined : 1),
     },
   );
-  const losesAreas = !rules.hasBilling && plan.areas.length > 0;
-  const leftOut = [...(losesAreas ? [AREAS_LEFT_OUT] : []), ...ofFile, ...plan.leftOut];
+  const mustSkipAreas = !rules.hasBilling && plan.areas.length > 0;
+  const leftOut = [
+    ...(mustSkipAreas ? [AREAS_LEFT_OUT] : []),
+    ...skippedInFile,
+    ...plan.leftOut,
+  ];
   return {
-    units: await packed(plan.units),
-    people: await packed(plan.people),
+    units: await packChanges(plan.units),
+    people: await packChanges(plan.people),
     replaced: plan.replaced,
     stays: plan.stays,
-    areas: losesAreas ? [] : plan.areas,
+    areas: mustSkipAreas ? [] : plan.areas,
     faults: plan.faults.length,
     told: {
       rejected: plan.faults.slice(0, TABLE_LIMITS.maxTold),
@@ -119,7 +137,7 @@ export async function planImport(
   };
 }
 
-const packed = async <D>({
+const packChanges = async <D>({
   added,
   changed,
   unchanged,
@@ -129,10 +147,10 @@ const packed = async <D>({
   counts: { added: added.length, changed: changed.length, unchanged },
 });
 
-async function rowsOf(
-  { field, rows, csv, file, ...options }: SentList,
+async function readRows(
+  { field, rows, csv, file, ...options }: ImportInput,
   rules: ImportRules,
-): Promise<ReadList> {
+): Promise<ParsedList> {
   const content = file === undefined ? csv : Buffer.from(file, "base64");
   if (content !== undefined) return readList(content, rules, options);
   if (rows)

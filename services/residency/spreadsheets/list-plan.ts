@@ -1,6 +1,6 @@
 /**
- * Plans the changes of an import: new and changed units and people. The dry run returns the same plan that an import
- * carries out. A row is imported completely or not at all, and nothing is ever deleted.
+ * Computes the new and changed units and contacts for an import. A dry run reports the same plan that a real import
+ * carries out. A row is imported completely or not at all, and an import never removes a unit or a person.
  */
 
 import { type FieldError, tidyLine } from "#backbone/basics";
@@ -13,58 +13,66 @@ import { nameKey, unitKey } from "#shared/text/name-key";
 import { contactKey } from "../contacts/contact-key.ts";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import {
+  applyContactChanges,
+  buildSaleWarning,
   chooseContactDetails,
-  correctContact,
-  isTypedOver,
-  warnOfSale,
+  mayBeNewPerson,
 } from "../contacts/correct-contact.ts";
 import type { UnitDoc } from "../model.ts";
-import { MAX_STAIRCASE } from "../schemas.ts";
+import { MAX_STAIRCASE_LENGTH } from "../schemas.ts";
 import { changeShare } from "../units/history.ts";
 import { UnitsByName } from "../units/units-by-name.ts";
 import {
   type Column,
-  type PlacedRow,
-  placeOf,
+  formatCellPath,
+  getCellText,
+  type ImportRow,
   type RowPerson,
   readLine,
   readPerson,
-  textOf,
 } from "./list-rows.ts";
 import {
   groupOwners,
   isNewOwner,
   type OwnerRow,
-  warnOfOmittedOwner,
-  warnOfSellersDetails,
+  warnAboutOmittedOwner,
+  warnAboutSellerDetails,
 } from "./list-sales.ts";
-import { factorBeside, factorOf, readArea, readShare } from "./list-shares.ts";
-import { type Joined, type StayPlan, Stays } from "./list-stays.ts";
+import {
+  computeShareFactor,
+  readArea,
+  readShare,
+  reconcileShareFactor,
+} from "./list-shares.ts";
+import { type JoinedResident, type StayPlan, StayPlanner } from "./list-stays.ts";
 
-export interface House {
+export interface BuildingState {
   buildingId: string;
   units: readonly UnitDoc[];
   people: readonly ContactDoc[];
-  joined: readonly Joined[];
+  joined: readonly JoinedResident[];
 }
-export interface Rules {
+export interface PlanOptions {
   now: Date;
-  /** In the building's time zone. */
+  /** Today's date in the building's time zone. */
   today: string;
   newId: () => string;
   required: readonly Column[];
   phoneOf: ReadPhone;
-  /** Create missing units. */
+  /** If true, units that don't exist yet are created. Otherwise an unknown unit is an error. */
   addsUnits: boolean;
-  /** Import the valid rows. Otherwise, one invalid row refuses all. */
+  /**
+   * If true, the valid rows are imported even if others are invalid. Otherwise one invalid row rejects the whole
+   * import.
+   */
   partial: boolean;
-  /** Absent: it follows from the shares. */
+  /** The factor by which the shares are multiplied. If absent, it is derived from their decimal places. */
   shareFactor?: number | undefined;
-  /** The first day of new units, and of changed shares. */
+  /** The first day from which new units and changed shares count for the fees. */
   validFrom?: string | undefined;
   isSamePerson?: boolean | undefined;
 }
-/** The documents in their new state. */
+/** The added and changed documents in their new state, and the number of unchanged documents. */
 export interface Changes<D> {
   added: D[];
   changed: D[];
@@ -73,7 +81,7 @@ export interface Changes<D> {
 export interface ListPlan {
   units: Changes<UnitDoc>;
   people: Changes<ContactDoc>;
-  /** Keys of contacts that get a new key because their address has become known. */
+  /** The `_id`s of contacts to delete, because the import adds their e-mail address, which gives them a new `_id`. */
   replaced: string[];
   stays: StayPlan[];
   areas: { unitId: string; area: number }[];
@@ -83,66 +91,73 @@ export interface ListPlan {
   leftOut: LeftOut[];
 }
 
-const MAX_UNIT_NAME = 120;
+const MAX_UNIT_NAME_LENGTH = 120;
 
-/** @throws InvalidInputError if the scale of the shares is unclear */
+/**
+ * Plans the import of the rows. If the rows change only some of the building's shares, it may plan a second time, with
+ * the scale of the existing shares.
+ * @throws InvalidInputError if the scale of the shares is unclear
+ */
 export function planList(
-  rows: readonly PlacedRow[],
-  house: House,
-  rules: Rules,
+  rows: readonly ImportRow[],
+  building: BuildingState,
+  options: PlanOptions,
 ): ListPlan {
-  const own = rules.shareFactor ?? factorOf(rows);
-  const units = new Units(house, rules, own);
-  const plan = planWith(units, rows, house, rules);
-  const isRefused = plan.faults.length > 0 && !rules.partial;
-  if (rules.shareFactor || isRefused || !units.changesShares) return plan;
-  const factor = factorBeside(units.withOldShares(), own);
-  return factor === own
+  const fileFactor = options.shareFactor ?? computeShareFactor(rows);
+  const units = new UnitPlanner(building, options, fileFactor);
+  const plan = planRows(units, rows, building, options);
+  const isRejected = plan.faults.length > 0 && !options.partial;
+  if (options.shareFactor || isRejected || !units.changesShares) return plan;
+  const factor = reconcileShareFactor(units.withOldShares(), fileFactor);
+  return factor === fileFactor
     ? plan
-    : planWith(new Units(house, rules, factor), rows, house, rules);
+    : planRows(new UnitPlanner(building, options, factor), rows, building, options);
 }
 
-function planWith(
-  units: Units,
-  rows: readonly PlacedRow[],
-  house: House,
-  rules: Rules,
+function planRows(
+  units: UnitPlanner,
+  rows: readonly ImportRow[],
+  building: BuildingState,
+  options: PlanOptions,
 ): ListPlan {
   const leftOut: LeftOut[] = [];
-  const people = new People(house, rules, leftOut);
-  const stays = new Stays(house.joined, rules.today, leftOut);
+  const people = new ContactPlanner(building, options, leftOut);
+  const stays = new StayPlanner(building.joined, options.today, leftOut);
   const faults: FieldError[] = [];
-  const named = new Set<Joined | undefined>();
+  const listedResidents = new Set<JoinedResident | undefined>();
   const newOwners: OwnerRow[] = [];
   for (const row of rows) {
-    const { read, faults: ofUnit } = units.read(row);
-    const { person, faults: ofPerson } = readPerson(row, rules);
-    const wrong = [...ofPerson, ...ofUnit];
+    const { read, faults: unitFaults } = units.read(row);
+    const { person, faults: personFaults } = readPerson(row, options);
+    const rowFaults = [...personFaults, ...unitFaults];
     if (
       !person.email &&
       !person.name &&
       Object.keys(person).length > 0 &&
-      wrong.length === 0
+      rowFaults.length === 0
     )
-      wrong.push({
-        path: placeOf(row, "name"),
+      rowFaults.push({
+        path: formatCellPath(row, "name"),
         ...finding("NAME_MISSING", "is required without an e-mail address"),
       });
-    faults.push(...wrong);
-    if (wrong.length > 0 || !read) continue;
+    faults.push(...rowFaults);
+    if (rowFaults.length > 0 || !read) continue;
     const { _id: unitId } = units.put(read);
     if (Object.keys(person).length === 0) continue;
-    const own = people.withOwnAddress(row, unitId, person);
-    const isListed = people.has(unitId, own);
-    const before = people.put(row, unitId, own);
-    const resident = stays.put(row, unitId, own, before);
-    named.add(resident);
-    const isNew = (!isListed && !resident) || isNewOwner(before, own, rules.isSamePerson);
-    if (own.relation === "owner" && isNew) newOwners.push({ row, unitId, own });
+    const rowPerson = people.withOwnAddress(row, unitId, person);
+    const isListed = people.has(unitId, rowPerson);
+    const previousContact = people.put(row, unitId, rowPerson);
+    const resident = stays.put(row, unitId, rowPerson, previousContact);
+    listedResidents.add(resident);
+    const isNew =
+      (!isListed && !resident) ||
+      isNewOwner(previousContact, rowPerson, options.isSamePerson);
+    if (rowPerson.relation === "owner" && isNew)
+      newOwners.push({ row, unitId, own: rowPerson });
   }
   people.checkOwners(
     newOwners,
-    house.joined.filter((one) => !named.has(one)),
+    building.joined.filter((resident) => !listedResidents.has(resident)),
   );
   return {
     units: units.changes(),
@@ -157,8 +172,8 @@ function planWith(
   };
 }
 
-/** Documents before and after, by key. */
-class Changing<D extends { _id: string }> {
+/** Tracks changes to a set of documents in memory, to report which ones were added, changed or left unchanged. */
+class ChangeTracker<D extends { _id: string }> {
   readonly #before: Map<string, D>;
   readonly #touched = new Map<string, D>();
   constructor(before: readonly D[]) {
@@ -178,136 +193,159 @@ class Changing<D extends { _id: string }> {
     this.#before.delete(id);
   }
   changes(): Changes<D> {
-    const all = [...this.#touched.values()];
-    const added = all.filter(({ _id }) => !this.#before.has(_id));
-    const changed = all.filter(
+    const touchedDocs = [...this.#touched.values()];
+    const added = touchedDocs.filter(({ _id }) => !this.#before.has(_id));
+    const changed = touchedDocs.filter(
       (doc) => this.#before.has(doc._id) && doc !== this.#before.get(doc._id),
     );
-    return { added, changed, unchanged: all.length - added.length - changed.length };
+    return {
+      added,
+      changed,
+      unchanged: touchedDocs.length - added.length - changed.length,
+    };
   }
 }
 
-/** Returns the fields that differ, or undefined. */
-function differing<D extends object>(doc: D, said: Partial<D>): Partial<D> | undefined {
-  const other = Object.entries(said).filter(
+/** Returns the entries of `values` that differ from the document, or undefined if none differs. */
+function diffFields<D extends object>(
+  doc: D,
+  values: Partial<D>,
+): Partial<D> | undefined {
+  const differences = Object.entries(values).filter(
     ([name, value]) => doc[name as keyof D] !== value,
   );
-  return other.length > 0 ? (Object.fromEntries(other) as Partial<D>) : undefined;
+  return differences.length > 0
+    ? (Object.fromEntries(differences) as Partial<D>)
+    : undefined;
 }
 
-type Said = Partial<{ floor: number; share: number; area: number; staircase: string }>;
-/** A unit as described by its row. */
-interface ReadUnit {
+type UnitValues = Partial<{
+  floor: number;
+  share: number;
+  area: number;
+  staircase: string;
+}>;
+/** A new or existing unit, together with the values that one row gives for it. */
+interface ParsedUnit {
   unit: UnitDoc;
-  said: Said;
+  said: UnitValues;
 }
 
-/** Rows of the same unit must not contradict each other. */
-function consistent<T>(number: Read<T>, before: T | undefined): Read<T> {
-  return "value" in number && (before ?? number.value) !== number.value
+/** Returns the parsed value, or an error if an earlier row gave the same unit a different value. */
+function checkConsistent<T>(parsed: Read<T>, earlierValue: T | undefined): Read<T> {
+  return "value" in parsed && (earlierValue ?? parsed.value) !== parsed.value
     ? { fault: finding("VALUE_CONFLICT", "differs from an earlier row") }
-    : number;
+    : parsed;
 }
 
-class Units {
+class UnitPlanner {
   readonly shareFactor: number;
   changesShares = false;
-  readonly #house: House;
-  readonly #rules: Rules;
-  readonly #known: Changing<UnitDoc>;
+  readonly #building: BuildingState;
+  readonly #options: PlanOptions;
+  readonly #tracker: ChangeTracker<UnitDoc>;
   readonly #byName: UnitsByName;
-  /** Values from earlier rows. If rows contradict each other, the later one is invalid. */
-  readonly #said = new Map<string, Said>();
-  constructor(house: House, rules: Rules, shareFactor: number) {
+  /** The values that earlier rows gave for each unit. A later row that contradicts them is invalid. */
+  readonly #valuesByUnit = new Map<string, UnitValues>();
+  constructor(building: BuildingState, options: PlanOptions, shareFactor: number) {
     this.shareFactor = shareFactor;
-    this.#house = house;
-    this.#rules = rules;
-    this.#known = new Changing(house.units);
-    this.#byName = new UnitsByName(house.units);
+    this.#building = building;
+    this.#options = options;
+    this.#tracker = new ChangeTracker(building.units);
+    this.#byName = new UnitsByName(building.units);
   }
 
-  read(row: PlacedRow): { read?: ReadUnit; faults: FieldError[] } {
+  read(row: ImportRow): { read?: ParsedUnit; faults: FieldError[] } {
     const faults: FieldError[] = [];
-    const said: Said = {};
-    const unit = row.faults?.unit ?? this.#unitOf(row);
-    if ("message" in unit) faults.push({ path: placeOf(row, "unit"), ...unit });
-    const before = "message" in unit ? undefined : this.#said.get(unit._id);
+    const values: UnitValues = {};
+    const unit = row.faults?.unit ?? this.#resolveUnit(row);
+    if ("message" in unit) faults.push({ path: formatCellPath(row, "unit"), ...unit });
+    const earlierValues =
+      "message" in unit ? undefined : this.#valuesByUnit.get(unit._id);
     for (const column of ["floor", "share", "area", "staircase"] as const) {
-      const found = this.#valueOf(row, column);
-      if (!found) continue;
-      const number = consistent(found, before?.[column]);
-      if ("fault" in number) faults.push({ path: placeOf(row, column), ...number.fault });
-      else if ("value" in number) Object.assign(said, { [column]: number.value });
+      const cell = this.#readCell(row, column);
+      if (!cell) continue;
+      const parsed = checkConsistent(cell, earlierValues?.[column]);
+      if ("fault" in parsed)
+        faults.push({ path: formatCellPath(row, column), ...parsed.fault });
+      else if ("value" in parsed) Object.assign(values, { [column]: parsed.value });
     }
     return "message" in unit || faults.length > 0
       ? { faults }
-      : { read: { unit, said }, faults };
+      : { read: { unit, said: values }, faults };
   }
 
-  put({ unit, said }: ReadUnit): UnitDoc {
-    const isThere = this.#known.wasThere(unit._id);
-    if (!this.#known.get(unit._id)) this.#byName.add(unit);
-    this.#said.set(unit._id, { ...this.#said.get(unit._id), ...said });
-    const { area: _, share, ...plain } = said;
-    const { validFrom, now } = this.#rules;
-    const shares = isThere
+  put({ unit, said: values }: ParsedUnit): UnitDoc {
+    const isExisting = this.#tracker.wasThere(unit._id);
+    if (!this.#tracker.get(unit._id)) this.#byName.add(unit);
+    this.#valuesByUnit.set(unit._id, { ...this.#valuesByUnit.get(unit._id), ...values });
+    const { area: _, share, ...otherValues } = values;
+    const { validFrom, now } = this.#options;
+    const shares = isExisting
       ? changeShare(unit, share, validFrom, now)
       : share && { share };
-    const other = differing<UnitDoc>(unit, { ...plain, ...shares });
+    const changedFields = diffFields<UnitDoc>(unit, { ...otherValues, ...shares });
     const next: UnitDoc = {
       ...unit,
-      ...other,
-      ...(isThere && { version: unit.version + 1, updatedAt: this.#rules.now }),
+      ...changedFields,
+      ...(isExisting && { version: unit.version + 1, updatedAt: this.#options.now }),
     };
-    if (other?.share) {
+    if (changedFields?.share) {
       this.changesShares = true;
       if (this.shareFactor > 1) next.shareFactor = this.shareFactor;
       else delete next.shareFactor;
     }
-    this.#known.set(other ? next : unit);
+    this.#tracker.set(changedFields ? next : unit);
     return unit;
   }
 
-  changes = (): Changes<UnitDoc> => this.#known.changes();
+  changes = (): Changes<UnitDoc> => this.#tracker.changes();
 
   areas = (): ListPlan["areas"] =>
-    [...this.#said].flatMap(([unitId, { area }]) => (area ? { unitId, area } : []));
-
-  /** Units in use that have a share, and get none from the rows. */
-  withOldShares = (): UnitDoc[] =>
-    this.#house.units.filter(
-      ({ _id, share, retiredAt }) => share && !retiredAt && !this.#said.get(_id)?.share,
+    [...this.#valuesByUnit].flatMap(([unitId, { area }]) =>
+      area ? { unitId, area } : [],
     );
 
-  /** undefined: the field is blank. */
-  #valueOf(row: PlacedRow, column: keyof Said): Read<number | string> | undefined {
-    const [text, fault] = [textOf(row, column), row.faults?.[column]];
+  /** Returns the active units that have a share, and for which the rows give no share. */
+  withOldShares = (): UnitDoc[] =>
+    this.#building.units.filter(
+      ({ _id, share, retiredAt }) =>
+        share && !retiredAt && !this.#valuesByUnit.get(_id)?.share,
+    );
+
+  /** Parses one of the row's cells about the unit. Returns undefined if the cell is blank. */
+  #readCell(row: ImportRow, column: keyof UnitValues): Read<number | string> | undefined {
+    const [text, fault] = [getCellText(row, column), row.faults?.[column]];
     if (fault) return { fault };
     if (text === "") return undefined;
     if (column === "area") return readArea(text);
-    if (column === "staircase") return readLine(text, MAX_STAIRCASE);
+    if (column === "staircase") return readLine(text, MAX_STAIRCASE_LENGTH);
     return column === "floor" ? readFloor(text) : readShare(text, this.shareFactor);
   }
 
-  /** Returns an existing or new unit, or the error in its name. */
-  #unitOf(row: PlacedRow): UnitDoc | Finding {
-    const name = tidyLine(textOf(row, "unit"));
-    const found = this.#byName.find(name);
-    if ("_id" in found) return this.#known.get(found._id) ?? found;
-    if (!this.#rules.addsUnits || !this.#byName.isFree(name)) return found;
-    if (name.length > MAX_UNIT_NAME)
-      return finding("TEXT_TOO_LONG", `has more than ${MAX_UNIT_NAME} characters`, {
-        max: MAX_UNIT_NAME,
-      });
-    return findTextFault(name) ?? this.#made(name);
+  /** Returns the existing or new unit that the row names, or an error if the name is invalid, unknown or ambiguous. */
+  #resolveUnit(row: ImportRow): UnitDoc | Finding {
+    const name = tidyLine(getCellText(row, "unit"));
+    const match = this.#byName.find(name);
+    if ("_id" in match) return this.#tracker.get(match._id) ?? match;
+    if (!this.#options.addsUnits || !this.#byName.isFree(name)) return match;
+    if (name.length > MAX_UNIT_NAME_LENGTH)
+      return finding(
+        "TEXT_TOO_LONG",
+        `has more than ${MAX_UNIT_NAME_LENGTH} characters`,
+        {
+          max: MAX_UNIT_NAME_LENGTH,
+        },
+      );
+    return findTextFault(name) ?? this.#buildUnit(name);
   }
 
-  #made(name: string): UnitDoc {
-    const { now, newId, validFrom } = this.#rules;
-    const head = { _id: newId(), version: 1, createdAt: now, updatedAt: now };
-    const { buildingId } = this.#house;
+  #buildUnit(name: string): UnitDoc {
+    const { now, newId, validFrom } = this.#options;
+    const baseFields = { _id: newId(), version: 1, createdAt: now, updatedAt: now };
+    const { buildingId } = this.#building;
     return {
-      ...head,
+      ...baseFields,
       buildingId,
       name,
       nameKey: unitKey(name),
@@ -318,68 +356,84 @@ class Units {
   }
 }
 
-class People {
+class ContactPlanner {
   readonly replaced = new Set<string>();
   readonly warnings: FieldError[] = [];
-  readonly #house: House;
-  readonly #rules: Rules;
-  readonly #known: Changing<ContactDoc>;
+  readonly #building: BuildingState;
+  readonly #options: PlanOptions;
+  readonly #tracker: ChangeTracker<ContactDoc>;
   readonly #leftOut: LeftOut[];
-  /** The first row of each person, by key. */
-  readonly #seen = new Map<string, { place: string; name: string | null }>();
-  constructor(house: House, rules: Rules, leftOut: LeftOut[]) {
-    this.#house = house;
-    this.#rules = rules;
-    this.#known = new Changing(house.people);
+  /** The position and the name of the first row for each contact, by the contact's `_id`. */
+  readonly #firstRows = new Map<string, { place: string; name: string | null }>();
+  constructor(building: BuildingState, options: PlanOptions, leftOut: LeftOut[]) {
+    this.#building = building;
+    this.#options = options;
+    this.#tracker = new ChangeTracker(building.people);
     this.#leftOut = leftOut;
   }
 
   has = (unitId: string, { email = null, name = null }: RowPerson): boolean =>
-    [email, null].some((one) =>
-      this.#known.get(contactKey({ unitId, email: one, name })),
+    [email, null].some((address) =>
+      this.#tracker.get(contactKey({ unitId, email: address, name })),
     );
 
-  /** Call it after the last row. @param residents those whom no row names */
-  checkOwners(owners: readonly OwnerRow[], residents: readonly Joined[]): void {
-    const entries = this.#house.people.filter(
-      ({ _id }) => !this.#seen.has(_id) && !this.replaced.has(_id),
+  /**
+   * Warns about each new owner whose unit has another owner that the list omits, which may be an unrecorded sale. Call
+   * it after the last row.
+   * @param residents the residents who appear in no row
+   */
+  checkOwners(owners: readonly OwnerRow[], residents: readonly JoinedResident[]): void {
+    const entries = this.#building.people.filter(
+      ({ _id }) => !this.#firstRows.has(_id) && !this.replaced.has(_id),
     );
-    const omitted = groupOwners(entries, residents);
-    for (const { row, unitId, own } of owners)
+    const omittedOwners = groupOwners(entries, residents);
+    for (const { row, unitId, own: rowPerson } of owners)
       this.warnings.push(
-        ...warnOfOmittedOwner(row, own, omitted.get(unitId) ?? [], this.#rules.today),
+        ...warnAboutOmittedOwner(
+          row,
+          rowPerson,
+          omittedOwners.get(unitId) ?? [],
+          this.#options.today,
+        ),
       );
   }
 
-  /** An address stands for one person of a unit. Whoever shares it is listed without it. */
-  withOwnAddress(row: PlacedRow, unitId: string, person: RowPerson): RowPerson {
-    const { email, ...others } = person;
+  /**
+   * Returns the person without the e-mail address if another person in the unit already has that address. Within a
+   * unit, an address can belong to only one contact.
+   */
+  withOwnAddress(row: ImportRow, unitId: string, person: RowPerson): RowPerson {
+    const { email, ...withoutEmail } = person;
     const { name } = person;
     if (!email || !name) return person;
     const key = contactKey({ unitId, email });
-    const holder = this.#known.get(key)?.name;
-    // Another name for an address is a correction, unless the list has both people.
-    const areBoth =
-      this.#seen.get(key)?.name ||
-      this.#known.get(contactKey({ unitId, email: null, name }));
-    if (!holder || !areBoth || nameKey(holder) === nameKey(name)) return person;
+    const addressOwner = this.#tracker.get(key)?.name;
+    // A different name for a known address is treated as a correction of the name, unless both people are listed.
+    const hasBothPeople =
+      this.#firstRows.get(key)?.name ||
+      this.#tracker.get(contactKey({ unitId, email: null, name }));
+    if (!addressOwner || !hasBothPeople || nameKey(addressOwner) === nameKey(name))
+      return person;
     this.#leftOut.push(
       toLeftOut(
-        placeOf(row, "email"),
+        formatCellPath(row, "email"),
         finding(
           "EMAIL_SHARED",
           "is the address of another person in this unit, so this one is listed without it",
         ),
       ),
     );
-    return others;
+    return withoutEmail;
   }
 
-  /** @returns the person's entry before this row */
-  put(row: PlacedRow, unitId: string, person: RowPerson): ContactDoc | undefined {
+  /**
+   * Adds or updates the contact for this row.
+   * @returns the contact as it was before this row, or undefined if it is new
+   */
+  put(row: ImportRow, unitId: string, person: RowPerson): ContactDoc | undefined {
     const { email = null, name = null } = person;
     const _id = contactKey({ unitId, email, name });
-    const { place = row.place, name: seenName = null } = this.#seen.get(_id) ?? {};
+    const { place = row.place, name: seenName = null } = this.#firstRows.get(_id) ?? {};
     if (place !== row.place)
       this.#leftOut.push(
         toLeftOut(
@@ -390,23 +444,23 @@ class People {
           ),
         ),
       );
-    this.#seen.set(_id, { place, name: seenName ?? name });
-    const old = this.#known.get(_id);
+    this.#firstRows.set(_id, { place, name: seenName ?? name });
+    const old = this.#tracker.get(_id);
     if (old) {
       this.#change(row, old, person);
       return old;
     }
-    const { newId, now } = this.#rules;
-    const made = {
+    const { newId, now } = this.#options;
+    const baseContact = {
       id: newId(),
-      buildingId: this.#house.buildingId,
+      buildingId: this.#building.buildingId,
       unitId,
       email,
       userId: null,
       createdAt: now,
     };
-    this.#known.set({
-      ...made,
+    this.#tracker.set({
+      ...baseContact,
       ...this.#takeWithoutAddress(unitId, person),
       ...person,
       _id,
@@ -414,36 +468,41 @@ class People {
     return undefined;
   }
 
-  #change(row: PlacedRow, old: ContactDoc, person: RowPerson): void {
-    const { isSamePerson } = this.#rules;
-    // A blank cell keeps the stored number, unless that is the seller's.
+  #change(row: ImportRow, old: ContactDoc, person: RowPerson): void {
+    const { isSamePerson } = this.#options;
+    // A blank cell normally keeps the stored phone number. After a sale the number is cleared instead, because it is
+    // the seller's.
     const details = chooseContactDetails(old, person, isSamePerson);
-    const changes = differing<ContactDoc>(old, {
+    const changes = diffFields<ContactDoc>(old, {
       ...(details && { phone: details.phone }),
       ...person,
     });
-    if (isSamePerson === undefined && isTypedOver(old, person))
+    if (isSamePerson === undefined && mayBeNewPerson(old, person))
       this.warnings.push({
-        path: placeOf(row, "name"),
-        ...warnOfSale(old.name ?? "", person.name ?? ""),
+        path: formatCellPath(row, "name"),
+        ...buildSaleWarning(old.name ?? "", person.name ?? ""),
       });
-    if (isSamePerson === false && isTypedOver(old, person))
-      this.warnings.push(...warnOfSellersDetails(row, person, old));
-    this.#known.set(changes ? correctContact(old, changes, this.#rules) : old);
+    if (isSamePerson === false && mayBeNewPerson(old, person))
+      this.warnings.push(...warnAboutSellerDetails(row, person, old));
+    this.#tracker.set(changes ? applyContactChanges(old, changes, this.#options) : old);
   }
 
-  /** Replaces the entry that the person had before their address was known. */
+  /**
+   * Removes and returns the contact that has the person's name but no e-mail address, so that the contact with the
+   * address can replace it.
+   */
   #takeWithoutAddress(
     unitId: string,
     { email, name }: RowPerson,
   ): ContactDoc | undefined {
     if (!email || !name) return undefined;
-    const known = this.#known.get(contactKey({ unitId, email: null, name }));
-    if (!known) return undefined;
-    if (this.#known.wasThere(known._id)) this.replaced.add(known._id);
-    this.#known.forget(known._id);
-    return known;
+    const nameOnlyContact = this.#tracker.get(contactKey({ unitId, email: null, name }));
+    if (!nameOnlyContact) return undefined;
+    if (this.#tracker.wasThere(nameOnlyContact._id))
+      this.replaced.add(nameOnlyContact._id);
+    this.#tracker.forget(nameOnlyContact._id);
+    return nameOnlyContact;
   }
 
-  changes = (): Changes<ContactDoc> => this.#known.changes();
+  changes = (): Changes<ContactDoc> => this.#tracker.changes();
 }

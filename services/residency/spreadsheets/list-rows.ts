@@ -1,4 +1,4 @@
-/** Parses a row of a contact list. Every error names its column. */
+/** Parses the person in one row of an imported list. Every error names its column. */
 
 import { type FieldError, namesOf, tidyLine } from "#backbone/basics";
 import { canonicalEmail, emailFault } from "#shared/formats/email";
@@ -23,26 +23,31 @@ export const COLUMNS = [
   "to",
   "staircase",
 ] as const;
-/** Billing keeps the area, so an export lacks it. */
+/** The columns that can be imported. `area` is not exported, because the billing service stores the areas. */
 export type Column = (typeof COLUMNS)[number] | "area";
 
-/** A row and its position: `/contacts/3` or `line 4`. */
-export interface PlacedRow {
+/**
+ * A row of an import. `place` is its position for error messages, such as `/contacts/3` in JSON or `line 4` in a file.
+ */
+export interface ImportRow {
   place: string;
   row: Partial<Record<Column, unknown>>;
-  /** What the reader of a file has found wrong. */
+  /** The errors that were already found while the file was read, by column. */
   faults?: Partial<Record<Column, Finding>>;
 }
 
-export const placeOf = ({ place }: PlacedRow, column: Column): string =>
+export const formatCellPath = ({ place }: ImportRow, column: Column): string =>
   place.startsWith("/") ? `${place}/${column}` : `${place}, column ${column}`;
 
-/** Our own exports add it so that spreadsheet programs do not read `+49 30 …` as a formula. */
-const TEXT_MARK = /^'(?=[=+@-])/;
-export const textOf = ({ row }: PlacedRow, column: Column): string =>
-  withoutEdges(String(row[column] ?? "")).replace(TEXT_MARK, "");
+/**
+ * Matches the apostrophe that our exports put before values such as `+49 30 …`, so that spreadsheet programs don't read
+ * them as formulas.
+ */
+const FORMULA_ESCAPE = /^'(?=[=+@-])/;
+export const getCellText = ({ row }: ImportRow, column: Column): string =>
+  withoutEdges(String(row[column] ?? "")).replace(FORMULA_ESCAPE, "");
 
-const RELATIONS: Readonly<Record<Relation, string>> = {
+const RELATION_WORDS: Readonly<Record<Relation, string>> = {
   owner:
     "owner, co-owner, owner-occupier, landlord, leaseholder, eigentümer, eigentümerin, eigentuemer, miteigentümer, miteigentümerin, selbstnutzer, vermieter, vermieterin, власник, власниця, співвласник, співвласниця",
   tenant:
@@ -50,25 +55,27 @@ const RELATIONS: Readonly<Record<Relation, string>> = {
   family:
     "family, family member, spouse, child, familie, angehörige, angehöriger, ehepartner, kind, сім'я, родина, член сім'ї",
 };
-const RELATION_OF = new Map(
-  namesOf(RELATIONS).flatMap((relation) =>
-    RELATIONS[relation].split(", ").map((word) => [nameKey(word), relation] as const),
+const RELATION_BY_WORD = new Map(
+  namesOf(RELATION_WORDS).flatMap((relation) =>
+    RELATION_WORDS[relation]
+      .split(", ")
+      .map((word) => [nameKey(word), relation] as const),
   ),
 );
 
-export function relationOf(text: string): Read<Relation> {
-  const value = RELATION_OF.get(nameKey(text).replace(/[/*:_]-?in$|\(in\)$/, ""));
+export function readRelation(text: string): Read<Relation> {
+  const value = RELATION_BY_WORD.get(nameKey(text).replace(/[/*:_]-?in$|\(in\)$/, ""));
   return value
     ? { value }
     : { fault: finding("RELATION_INVALID", "must be owner, tenant or family") };
 }
 
-function emailOf(text: string): Read<string> {
+function readEmail(text: string): Read<string> {
   const value = canonicalEmail(text);
-  return emailFault(value) === undefined ? { value } : { fault: addressFault(text) };
+  return emailFault(value) === undefined ? { value } : { fault: diagnoseEmail(text) };
 }
 
-const MAX_NAME = 80;
+const MAX_NAME_LENGTH = 80;
 
 export function readLine(text: string, max: number): Read<string> {
   const value = tidyLine(text);
@@ -81,12 +88,12 @@ export function readLine(text: string, max: number): Read<string> {
   return fault ? { fault } : { value };
 }
 
-/** Longer texts can't be addresses, so no specific error is determined. */
-const MAX_LOOKED_AT = 1_000;
+/** A longer text can't be an e-mail address, so it gets the general error without further analysis. */
+const MAX_DIAGNOSED_LENGTH = 1_000;
 
-/** Explains common mistakes in addresses. */
-function addressFault(text: string): Finding {
-  if (text.length > MAX_LOOKED_AT)
+/** Returns the error for an invalid e-mail address, with a specific hint for common mistakes. */
+function diagnoseEmail(text: string): Finding {
+  if (text.length > MAX_DIAGNOSED_LENGTH)
     return finding("EMAIL_INVALID", "is not an e-mail address");
   if (/[;,\s][^;,\s]*@/.test(text) && (text.match(/@/g) ?? []).length > 1)
     return finding(
@@ -103,20 +110,20 @@ function addressFault(text: string): Finding {
   return finding("EMAIL_INVALID", "is not an e-mail address");
 }
 
-const readersOf = (phoneOf: ReadPhone, now: Date) => ({
-  name: (text: string) => readLine(text, MAX_NAME),
-  email: emailOf,
+const buildCellReaders = (phoneOf: ReadPhone, now: Date) => ({
+  name: (text: string) => readLine(text, MAX_NAME_LENGTH),
+  email: readEmail,
   phone: phoneOf,
-  relation: relationOf,
+  relation: readRelation,
   from: (text: string) => readDate(text, now),
   to: (text: string) => readDate(text, now),
 });
 
-/** The person's data in the row. Blank fields are absent. */
+/** The details of the person in a row. Blank cells are left out. */
 export type RowPerson = Partial<ContactFields>;
 
 export function readPerson(
-  row: PlacedRow,
+  row: ImportRow,
   {
     required,
     phoneOf,
@@ -125,19 +132,20 @@ export function readPerson(
 ): { person: RowPerson; faults: FieldError[] } {
   const person: Record<string, string> = {};
   const faults: FieldError[] = [];
-  for (const [name, read] of Object.entries(readersOf(phoneOf, now))) {
-    const column = name as keyof ReturnType<typeof readersOf>;
-    const text = textOf(row, column);
+  for (const [name, read] of Object.entries(buildCellReaders(phoneOf, now))) {
+    const column = name as keyof ReturnType<typeof buildCellReaders>;
+    const text = getCellText(row, column);
     const fault = row.faults?.[column];
     if (!fault && text === "" && !required.includes(column)) continue;
-    const found = fault ? { fault } : read(text);
-    if ("fault" in found) faults.push({ path: placeOf(row, column), ...found.fault });
-    else if ("value" in found) person[column] = found.value;
+    const parsed = fault ? { fault } : read(text);
+    if ("fault" in parsed)
+      faults.push({ path: formatCellPath(row, column), ...parsed.fault });
+    else if ("value" in parsed) person[column] = parsed.value;
   }
   const { from, to } = person;
   if (from && to && to < from)
     faults.push({
-      path: placeOf(row, "to"),
+      path: formatCellPath(row, "to"),
       ...finding("END_BEFORE_START", "is before the first day"),
     });
   return { person: person as RowPerson, faults };

@@ -1,75 +1,93 @@
-/** Signs of a sale in a list: a buyer who was typed over the seller. An import moves nobody out, so it warns. Pure. */
+/**
+ * Detects signs in an import that a unit was sold, such as a buyer's name in place of the seller's. An import never
+ * moves anybody out, so it only warns.
+ */
 import type { FieldError } from "#backbone/basics";
 import { finding } from "#shared/tables/findings";
 import type { ContactDoc, ContactFields } from "../contacts/contacts.ts";
-import { isTypedOver } from "../contacts/correct-contact.ts";
-import { type PlacedRow, placeOf, type RowPerson } from "./list-rows.ts";
-import type { Joined } from "./list-stays.ts";
+import { mayBeNewPerson } from "../contacts/correct-contact.ts";
+import { formatCellPath, type ImportRow, type RowPerson } from "./list-rows.ts";
+import type { JoinedResident } from "./list-stays.ts";
 
 type Owner = Partial<ContactFields>;
 
 export interface OwnerRow {
-  row: PlacedRow;
+  row: ImportRow;
   unitId: string;
   own: RowPerson;
 }
 
-/** By unit. Of somebody who has joined, the residency has the days. */
+/**
+ * Groups the owners by unit. For an owner who has joined, it uses the residency and not the contact, because the
+ * residency has the valid dates.
+ */
 export function groupOwners(
   entries: readonly ContactDoc[],
-  residents: readonly Joined[],
+  residents: readonly JoinedResident[],
 ): Map<string, Owner[]> {
-  const all = [
+  const people = [
     ...entries.filter(({ userId }) => userId === null),
-    ...residents.map((one) => ({
-      ...one,
-      name: one.account?.displayName ?? null,
+    ...residents.map((resident) => ({
+      ...resident,
+      name: resident.account?.displayName ?? null,
     })),
   ];
   return Map.groupBy(
-    all.filter(({ relation }) => relation === "owner"),
+    people.filter(({ relation }) => relation === "owner"),
     ({ unitId }) => unitId,
   );
 }
 
-/** The tenant has bought the unit, or a buyer was typed over the seller. @param before the entry that the row changes */
+/**
+ * Returns true if a row with an owner changes the contact of a tenant, who has then bought the unit, or overwrites a
+ * seller with the buyer.
+ * @param before the contact that the row changes
+ */
 export const isNewOwner = (
   before: ContactDoc | undefined,
   person: RowPerson,
   isSamePerson: boolean | undefined,
 ): boolean =>
   before !== undefined &&
-  (before.relation === "tenant" || (!isSamePerson && isTypedOver(before, person)));
+  (before.relation === "tenant" || (!isSamePerson && mayBeNewPerson(before, person)));
 
-/** The values are stored all the same, because an heir or a spouse may share them. */
-export const warnOfSellersDetails = (
-  row: PlacedRow,
+/**
+ * Returns a warning if the buyer has the seller's e-mail address or phone number. The values are still imported,
+ * because an heir or a spouse may really share them.
+ */
+export const warnAboutSellerDetails = (
+  row: ImportRow,
   buyer: RowPerson,
   seller: Owner,
 ): FieldError[] =>
   (["email", "phone"] as const)
     .filter((column) => buyer[column] && buyer[column] === seller[column])
     .map((column) => ({
-      path: placeOf(row, column),
+      path: formatCellPath(row, column),
       ...finding(
         "DETAIL_OF_PREDECESSOR",
         "was the previous person's, and is now the new person's. Unless both share it, change it on the contact",
       ),
     }));
 
-/** @param omitted the unit's owners whom no row names @returns nothing if they all leave before the new owner comes */
-export function warnOfOmittedOwner(
-  row: PlacedRow,
+/**
+ * Returns a warning if a new owner would share the unit with an existing owner whom the list omits. There is no warning
+ * if all omitted owners leave before the new owner's first day.
+ */
+export function warnAboutOmittedOwner(
+  row: ImportRow,
   { name, email, from }: RowPerson,
-  omitted: readonly Owner[],
+  omittedOwners: readonly Owner[],
   today: string,
 ): FieldError[] {
-  const owner = omitted.find(({ to }) => !to || to >= (from ?? today));
+  const owner = omittedOwners.find(({ to }) => !to || to >= (from ?? today));
   if (!owner) return [];
   const names = {
     formerName: owner.name ?? owner.email ?? "",
     name: name ?? email ?? "",
   };
   const message = `becomes a joint owner with ${names.formerName}, whom the list omits and who is still charged. After a sale, enter the seller's last day`;
-  return [{ path: placeOf(row, "name"), ...finding("OWNER_OMITTED", message, names) }];
+  return [
+    { path: formatCellPath(row, "name"), ...finding("OWNER_OMITTED", message, names) },
+  ];
 }

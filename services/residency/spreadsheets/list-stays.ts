@@ -1,13 +1,16 @@
-/** What a row changes in the residency of somebody who has joined. */
+/**
+ * Plans the changes that an import makes to the residencies of people who have already joined: their relation, first
+ * day and last day.
+ */
 import { finding, toLeftOut } from "#shared/tables/findings";
 import type { LeftOut } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { Relation, ResidencyDoc } from "../model.ts";
-import { type PlacedRow, placeOf, type RowPerson } from "./list-rows.ts";
+import { formatCellPath, type ImportRow, type RowPerson } from "./list-rows.ts";
 
-/** A current or future residency, with the name and the verified address of its account. */
-export interface Joined extends ResidencyDoc {
+/** A verified or upcoming residency, with the name and the verified e-mail address of its user account. */
+export interface JoinedResident extends ResidencyDoc {
   account: { displayName: string; email: string | null } | undefined;
 }
 
@@ -16,36 +19,43 @@ export interface StayPlan {
   changes: { relation?: Relation; from?: string; to?: string };
 }
 
-export class Stays {
-  readonly #byUnit: Map<string, Joined[]>;
+export class StayPlanner {
+  readonly #byUnit: Map<string, JoinedResident[]>;
   readonly #today: string;
   readonly #leftOut: LeftOut[];
   readonly #plans = new Map<string, StayPlan>();
 
-  /** @param today in the building's time zone */
-  constructor(joined: readonly Joined[], today: string, leftOut: LeftOut[]) {
-    this.#byUnit = Map.groupBy(joined, ({ unitId }) => unitId);
+  /**
+   * Creates a planner for the given residents.
+   * @param today the current date in the building's time zone
+   */
+  constructor(residents: readonly JoinedResident[], today: string, leftOut: LeftOut[]) {
+    this.#byUnit = Map.groupBy(residents, ({ unitId }) => unitId);
     this.#today = today;
     this.#leftOut = leftOut;
   }
 
-  /** @param listed the person's entry before this row @returns their residency */
+  /**
+   * Plans the changes that this row makes to the person's residency.
+   * @param previousContact the person's contact as it was before this row
+   * @returns the residency, or undefined if the person has not joined
+   */
   put(
-    row: PlacedRow,
+    row: ImportRow,
     unitId: string,
     person: RowPerson,
-    listed: ContactDoc | undefined,
-  ): Joined | undefined {
-    const resident = this.#find(unitId, person, listed);
+    previousContact: ContactDoc | undefined,
+  ): JoinedResident | undefined {
+    const resident = this.#find(unitId, person, previousContact);
     if (!resident) return undefined;
     const { _id: residencyId } = resident;
-    const leave = (column: keyof StayPlan["changes"], why: string) =>
+    const reportSkipped = (column: keyof StayPlan["changes"], reason: string) =>
       this.#leftOut.push(
         toLeftOut(
-          placeOf(row, column),
+          formatCellPath(row, column),
           finding(
             "RESIDENCY_UNCHANGED",
-            `does not change the residency, ${why}; use /residencies/${residencyId}`,
+            `does not change the residency, ${reason}; use /residencies/${residencyId}`,
           ),
         ),
       );
@@ -53,26 +63,33 @@ export class Stays {
     for (const column of ["relation", "from", "to"] as const) {
       const value = person[column];
       if (!value || value === { ...resident, ...changes }[column]) continue;
-      // Importing an old file again must not undo a notice, for example.
-      if (value === listed?.[column])
-        leave(column, "because the list said the same before");
+      // Skips a value that the contact already had, because the residency has been changed since. For example,
+      // importing an old file again must not undo the notice that a resident has given.
+      if (value === previousContact?.[column])
+        reportSkipped(column, "because the list said the same before");
       else Object.assign(changes, { [column]: value });
     }
-    const obstacle = this.#obstacle({ ...resident, ...changes });
+    const obstacle = this.#findObstacle({ ...resident, ...changes });
     for (const column of ["from", "to"] as const)
       if (obstacle && changes[column]) {
-        leave(column, obstacle);
+        reportSkipped(column, obstacle);
         delete changes[column];
       }
-    if (Object.keys(changes).length > 0 && !this.#obstacle({ ...resident, ...changes }))
+    if (
+      Object.keys(changes).length > 0 &&
+      !this.#findObstacle({ ...resident, ...changes })
+    )
       this.#plans.set(residencyId, { residencyId, changes });
     return resident;
   }
 
   changes = (): StayPlan[] => [...this.#plans.values()];
 
-  /** An import moves nobody out. */
-  #obstacle({ status, from, to }: Joined): string | undefined {
+  /**
+   * Returns why the import can't set these dates, or undefined if it can. An import must not take away a resident's
+   * access.
+   */
+  #findObstacle({ status, from, to }: JoinedResident): string | undefined {
     if (to && (to < this.#today || (from && to < from)))
       return "because that would end it";
     return status === "verified" && from && from > this.#today
@@ -80,20 +97,23 @@ export class Stays {
       : undefined;
   }
 
-  /** As the export writes people: by their entry, their address, or their name if they have neither. */
+  /**
+   * Finds the residency of the person in a row: by the linked contact, by e-mail address, or by name if neither the row
+   * nor the account has an address. Returns undefined unless exactly one residency matches.
+   */
   #find(
     unitId: string,
     { email, name }: RowPerson,
-    listed: ContactDoc | undefined,
-  ): Joined | undefined {
-    const [only, other] = (this.#byUnit.get(unitId) ?? []).filter(
+    previousContact: ContactDoc | undefined,
+  ): JoinedResident | undefined {
+    const [match, secondMatch] = (this.#byUnit.get(unitId) ?? []).filter(
       ({ userId, account }) =>
-        userId === listed?.userId ||
+        userId === previousContact?.userId ||
         (email
           ? email === account?.email
           : account?.email === null &&
             nameKey(account.displayName) === nameKey(name ?? "")),
     );
-    return other ? undefined : only;
+    return secondMatch ? undefined : match;
   }
 }

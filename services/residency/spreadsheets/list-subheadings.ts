@@ -1,4 +1,7 @@
-/** Finds the lines of a spreadsheet that name a part of the house in the column of the units: `Haus A`, `Erdgeschoss`. */
+/**
+ * Detects subheadings in an imported spreadsheet: lines whose unit column names a section of the building, such as
+ * `Haus A` (house A) or `Erdgeschoss` (ground floor).
+ */
 import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import { readFloor } from "#shared/tables/floors";
 import type { LeftOut } from "#shared/tables/schemas";
@@ -11,46 +14,62 @@ interface Line {
   faults?: { unit?: Finding };
 }
 
-const words = (list: string): ReadonlySet<string> => new Set(fold(list).split(/\s+/));
-const PARTS = words(`house building block wing entrance staircase stair section tower
+const toWordSet = (list: string): ReadonlySet<string> => new Set(fold(list).split(/\s+/));
+const SECTION_WORDS =
+  toWordSet(`house building block wing entrance staircase stair section tower
   haus gebäude bauteil aufgang eingang treppenhaus stiege vorderhaus hinterhaus seitenflügel gartenhaus altbau neubau
   будинок корпус під'їзд секція парадне`);
-const SIDES = words("links rechts mitte li re mi vorne hinten left right middle");
-/** Of a part's number or letter. */
-const MAX_MARK = 3;
+const SIDE_WORDS = toWordSet(
+  "links rechts mitte li re mi vorne hinten left right middle",
+);
+/** The maximum length of the number or letter that labels a section, such as the `A` in `Haus A`. */
+const MAX_LABEL_LENGTH = 3;
 
-function isPartOfHouse(name: string): boolean {
+function isSectionName(name: string): boolean {
   if (name.endsWith(":")) return true;
-  const all = fold(name).match(/[\p{L}\p{N}']+/gu) ?? [];
-  const [part, ...marks] = all.toSorted((a, b) => b.length - a.length);
-  if (PARTS.has(part ?? "")) return marks.every((mark) => mark.length <= MAX_MARK);
-  // `2`, `G1` and `1. OG links` are flats.
-  const isWorded = all.some((word) => /^\p{L}{2,}$/u.test(word));
+  const nameWords = fold(name).match(/[\p{L}\p{N}']+/gu) ?? [];
+  const [longestWord, ...labels] = nameWords.toSorted((a, b) => b.length - a.length);
+  if (SECTION_WORDS.has(longestWord ?? ""))
+    return labels.every((label) => label.length <= MAX_LABEL_LENGTH);
+  // The name of a floor is a section too, but only if it has a word and no side. So `2`, `G1` and `1. OG links` (first
+  // floor, left) are units.
+  const hasWord = nameWords.some((word) => /^\p{L}{2,}$/u.test(word));
   return (
-    isWorded && !all.some((word) => SIDES.has(word)) && !("fault" in readFloor(name))
+    hasWord &&
+    !nameWords.some((word) => SIDE_WORDS.has(word)) &&
+    !("fault" in readFloor(name))
   );
 }
 
-const isAlone = ({ values, faults }: Line): boolean =>
+const hasOnlyOneCell = ({ values, faults }: Line): boolean =>
   Object.keys(values).length === 1 && !faults;
 
-/** A subheading stands alone in its line, above flats. Where a flat with a resident is called `EG`, `DG` is a flat too. */
-function subheadingsIn<L extends Line>(lines: readonly L[]): Set<L> {
-  const parts = new Set(lines.filter(({ values }) => isPartOfHouse(values.unit ?? "")));
-  if (![...parts].every(isAlone)) return new Set();
-  const lastFlat = lines.findLast((line) => !parts.has(line))?.line ?? 0;
-  const above = [...parts].filter(({ line }) => line < lastFlat);
-  // One in the middle divides nothing: it is a cellar or a rear building that is let as a whole.
-  return new Set(above.length > 1 || above[0] === lines[0] ? above : []);
+/**
+ * Returns the subheadings: lines that have only the name of a section, with units below them. If any such name has
+ * further cells, such as a resident, these names are real units, and the file has no subheadings.
+ */
+function findSubheadings<L extends Line>(lines: readonly L[]): Set<L> {
+  const sectionLines = new Set(
+    lines.filter(({ values }) => isSectionName(values.unit ?? "")),
+  );
+  if (![...sectionLines].every(hasOnlyOneCell)) return new Set();
+  const lastUnitLine = lines.findLast((line) => !sectionLines.has(line))?.line ?? 0;
+  const candidates = [...sectionLines].filter(({ line }) => line < lastUnitLine);
+  // A single such line counts only at the top of the list. In the middle, it is more likely a unit, such as a rear
+  // building that is let as a whole.
+  return new Set(candidates.length > 1 || candidates[0] === lines[0] ? candidates : []);
 }
 
-/** Adds the subheadings to `leftOut`. Flats of one name below two of them get a fault, because they would become one. */
-export function withoutSubheadings<L extends Line>(
+/**
+ * Returns the lines without the subheadings, and reports each subheading in `leftOut`. A unit name that appears under
+ * two subheadings gets an error, because the two units would otherwise be merged.
+ */
+export function removeSubheadings<L extends Line>(
   lines: readonly L[],
   leftOut: LeftOut[],
 ): L[] {
-  const subheadings = subheadingsIn(lines);
-  const firstBelow = new Map<string, number>();
+  const subheadings = findSubheadings(lines);
+  const sectionByUnit = new Map<string, number>();
   let section = 0;
   return lines.flatMap((line) => {
     if (subheadings.has(line)) {
@@ -64,8 +83,8 @@ export function withoutSubheadings<L extends Line>(
     }
     if (subheadings.size === 0 || line.values.unit === undefined) return line;
     const key = nameKey(line.values.unit);
-    if (!firstBelow.has(key)) firstBelow.set(key, section);
-    if (firstBelow.get(key) === section) return line;
+    if (!sectionByUnit.has(key)) sectionByUnit.set(key, section);
+    if (sectionByUnit.get(key) === section) return line;
     const { unit: _, ...values } = line.values;
     const unit = finding(
       "UNIT_AMBIGUOUS",

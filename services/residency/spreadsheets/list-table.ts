@@ -1,4 +1,7 @@
-/** The columns of a manager's spreadsheet, and how its rows become rows of a list. */
+/**
+ * Defines the columns of a spreadsheet of units and people, with their headings in several languages, and converts the
+ * spreadsheet's lines into rows for the import.
+ */
 
 import { namesOf } from "#backbone/basics";
 import type { Columns } from "#shared/tables/columns";
@@ -6,34 +9,40 @@ import { type Finding, finding, toLeftOut } from "#shared/tables/findings";
 import { type Row, readTable } from "#shared/tables/read-table";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { nameKey } from "#shared/text/name-key";
-import { withoutFooter } from "./list-footer.ts";
-import { type Column, type PlacedRow, relationOf } from "./list-rows.ts";
-import { withoutSubheadings } from "./list-subheadings.ts";
+import { removeFooter } from "./list-footer.ts";
+import { type Column, type ImportRow, readRelation } from "./list-rows.ts";
+import { removeSubheadings } from "./list-subheadings.ts";
 
-/** A column `Owner` may hold names, or ticks. */
+/**
+ * Returns true if a cell looks like a name. A column with the heading `Owner` may hold names, or only marks such as "x"
+ * or "yes".
+ */
 const isName = (text: string): boolean =>
   /\p{L}\p{L}/u.test(text) &&
   !/^(yes|no|true|false|ja|nein|wahr|falsch|так|ні)$/i.test(text);
-const NAMES = ["name", "firstName", "lastName"];
+const NAME_COLUMNS = ["name", "firstName", "lastName"];
 const VACANT = /^(vacant|empty|leer|leerstand|leerstehend|unbewohnt|вільна|порожня)$/i;
 
-const OTHER_MEASURE =
+const OTHER_MEASURE_PATTERN =
   /(?<!\p{L})(?:zi|zimmer|räume|(?:bed)?rooms?|beds?|кімн\p{L}*|(?:sq)?yd|yards)(?!\p{L})/iu;
 const SQUARE_FEET = /(?<!\p{L})(?:(?:sq)?ft|feet|foot|sf)(?!\p{L})/iu;
 const SQUARE_METRES_PER_FOOT = 0.09290304;
 
-const MAIL = "email, mail, email address, E-Mail-Adresse, пошта";
-const PHONE = "phone, telephone, mobile, tel, Telefon, Handy, Mobil, телефон";
-const OWNER = "owner, owner's, of owner, Eigentümer, des Eigentümers, власника";
-const TENANT = "tenant, tenant's, of tenant, Mieter, des Mieters, орендаря";
-/** `E-Mail Mieter` and `Mieter E-Mail`. */
-const withRole = (words: string, roles: string): string =>
-  words
+const EMAIL_HEADINGS = "email, mail, email address, E-Mail-Adresse, пошта";
+const PHONE_HEADINGS = "phone, telephone, mobile, tel, Telefon, Handy, Mobil, телефон";
+const OWNER_WORDS = "owner, owner's, of owner, Eigentümer, des Eigentümers, власника";
+const TENANT_WORDS = "tenant, tenant's, of tenant, Mieter, des Mieters, орендаря";
+/**
+ * Combines each heading with each role in both orders, such as `E-Mail Mieter` and `Mieter E-Mail` (the tenant's e-mail
+ * address).
+ */
+const combineHeadings = (toPaddedKey: string, roles: string): string =>
+  toPaddedKey
     .split(",")
     .flatMap((word) => roles.split(",").flatMap((role) => [word + role, role + word]))
     .join();
 
-const HOUSE = {
+const IMPORT_COLUMNS = {
   unit: {
     type: "text",
     headings: "flat, apartment, Wohnung, Einheit, квартира",
@@ -59,9 +68,10 @@ const HOUSE = {
     type: "decimal",
     headings: "living area, Wohnfläche, площа",
     otherwise: `floor area, size, m², sqm, qm, Fläche, Größe, Wfl, Wohn-/Nutzfläche, Nutzfläche, загальна площа`,
-    // `Area` may also name a part of the estate, and `Size` may count rooms.
+    // Rules out cells that are not an area, because a column `Area` may name a part of the estate, and `Size` may count
+    // rooms.
     misfits: (text, heading) =>
-      !/^\d/.test(text) || OTHER_MEASURE.test(`${heading} ${text}`),
+      !/^\d/.test(text) || OTHER_MEASURE_PATTERN.test(`${heading} ${text}`),
     dispensable: true,
   },
   staircase: {
@@ -86,19 +96,19 @@ const HOUSE = {
     headings: "Name des Eigentümers, Eigentümername, ПІБ власника",
     vague: "owner, owners, Eigentümer, Eigentümerin, власник",
     fits: isName,
-    unless: NAMES,
+    unless: NAME_COLUMNS,
   },
   tenantName: {
     type: "text",
     headings: "Name des Mieters, Mietername, ПІБ орендаря",
     vague: "tenant, tenants, Mieter, Mieterin, орендар, наймач",
     fits: isName,
-    unless: NAMES,
+    unless: NAME_COLUMNS,
   },
-  ownerEmail: { type: "text", headings: withRole(MAIL, OWNER) },
-  tenantEmail: { type: "text", headings: withRole(MAIL, TENANT) },
-  ownerPhone: { type: "phone", headings: withRole(PHONE, OWNER) },
-  tenantPhone: { type: "phone", headings: withRole(PHONE, TENANT) },
+  ownerEmail: { type: "text", headings: combineHeadings(EMAIL_HEADINGS, OWNER_WORDS) },
+  tenantEmail: { type: "text", headings: combineHeadings(EMAIL_HEADINGS, TENANT_WORDS) },
+  ownerPhone: { type: "phone", headings: combineHeadings(PHONE_HEADINGS, OWNER_WORDS) },
+  tenantPhone: { type: "phone", headings: combineHeadings(PHONE_HEADINGS, TENANT_WORDS) },
   email: {
     type: "text",
     headings: "mail, E-Mail-Adresse, пошта, електронна пошта",
@@ -121,7 +131,7 @@ const HOUSE = {
       "owner/tenant, owner or tenant, Eigentümer/Mieter, Mieter/Eigentümer, власник/орендар",
     vague:
       "role, relationship, status, type, Rolle, Art, Typ, Beziehung, роль, статус, тип",
-    fits: (text) => "value" in relationOf(text),
+    fits: (text) => "value" in readRelation(text),
   },
   from: {
     type: "date",
@@ -137,23 +147,28 @@ const HOUSE = {
   },
 } as const satisfies Columns;
 
-export interface ReadList {
-  rows: PlacedRow[];
+export interface ParsedList {
+  rows: ImportRow[];
   leftOut: LeftOut[];
   table?: TableReport;
 }
 
-/** @throws what `readTable` throws */
+/**
+ * Parses a CSV or Excel file into rows of units and people, and reports the columns and lines that were skipped.
+ * @throws the errors of `readTable`, if the file can't be parsed or lacks a required column
+ */
 export async function readList(
   file: string | Buffer,
   { required, now }: { required: readonly Column[]; now: Date },
   options: TableOptions = {},
-): Promise<ReadList> {
-  const read = (used: TableOptions) =>
-    readTable(file, { columns: HOUSE, required, now }, used);
-  const first = await read(options);
-  const columns = options.columns ? undefined : assignByPlace(first.report);
-  const { rows, report, leftOut } = columns ? await read({ ...options, columns }) : first;
+): Promise<ParsedList> {
+  const read = (readOptions: TableOptions) =>
+    readTable(file, { columns: IMPORT_COLUMNS, required, now }, readOptions);
+  const firstPass = await read(options);
+  const columns = options.columns ? undefined : mapColumnsByPosition(firstPass.report);
+  const { rows, report, leftOut } = columns
+    ? await read({ ...options, columns })
+    : firstPass;
   for (const {
     column,
     heading,
@@ -173,17 +188,25 @@ export async function readList(
     if (values.area === "0") delete values.area;
     else if (values.area && SQUARE_FEET.test(area?.heading ?? ""))
       values.area = (Number(values.area) * SQUARE_METRES_PER_FOOT).toFixed(2);
-  const flats = withoutSubheadings(
-    withoutFooter(rows.map(withPlainBlanks), leftOut),
+  const unitRows = removeSubheadings(
+    removeFooter(rows.map(normaliseWhitespace), leftOut),
     leftOut,
   );
-  return { rows: flats.flatMap((row) => placed(row, leftOut)), leftOut, table: report };
+  return {
+    rows: unitRows.flatMap((row) => toImportRows(row, leftOut)),
+    leftOut,
+    table: report,
+  };
 }
 
-/** In `Owner;E-mail;Tenant;E-mail`, each address is that of the name before it. @returns a mapping, if the table is like that */
-function assignByPlace({ columns }: TableReport): string | undefined {
+/**
+ * Assigns plain e-mail and phone columns to the owner or tenant whose name column precedes them, as in
+ * `Owner;E-mail;Tenant;E-mail`.
+ * @returns a value for the option `columns`, or undefined if the table doesn't have this layout
+ */
+function mapColumnsByPosition({ columns }: TableReport): string | undefined {
   let role = "";
-  const found = columns.flatMap(({ column, readAs }) => {
+  const contactColumns = columns.flatMap(({ column, readAs }) => {
     if (readAs === "ownerName" || readAs === "tenantName")
       role = readAs.replace("Name", "");
     if (readAs === "email" || readAs?.endsWith("Email"))
@@ -192,15 +215,20 @@ function assignByPlace({ columns }: TableReport): string | undefined {
       ? { column, role, field: "Phone", readAs }
       : [];
   });
-  const roles = new Set(found.map((one) => one.role));
-  const pairs = found.flatMap(({ column, role, field, readAs }) =>
+  const roles = new Set(contactColumns.map((contactColumn) => contactColumn.role));
+  const pairs = contactColumns.flatMap(({ column, role, field, readAs }) =>
     readAs === field.toLowerCase() ? `${role}${field}:${column}` : [],
   );
   return roles.size === 2 && !roles.has("") ? pairs.join() || undefined : undefined;
 }
 
-/** A line break, a tab or a no-break space in a cell only lays it out. */
-function withPlainBlanks(row: Row<typeof HOUSE>): Row<typeof HOUSE> {
+/**
+ * Replaces line breaks, tabs and no-break spaces in the cells with a plain space, because they are only there for the
+ * layout.
+ */
+function normaliseWhitespace(
+  row: Row<typeof IMPORT_COLUMNS>,
+): Row<typeof IMPORT_COLUMNS> {
   const values = Object.entries(row.values).map(([column, value]) => [
     column,
     typeof value === "string"
@@ -210,20 +238,23 @@ function withPlainBlanks(row: Row<typeof HOUSE>): Row<typeof HOUSE> {
   return { ...row, values: Object.fromEntries(values) };
 }
 
-/** A line that names an owner and a tenant yields two rows. */
-function placed(
-  { line, values, faults: all = {} }: Row<typeof HOUSE>,
+/**
+ * Converts a spreadsheet line into rows for the import, one for each person. A line that names an owner and a tenant
+ * gives two rows.
+ */
+function toImportRows(
+  { line, values, faults: cellFaults = {} }: Row<typeof IMPORT_COLUMNS>,
   leftOut: LeftOut[],
-): PlacedRow[] {
+): ImportRow[] {
   const place = `line ${line}`;
   const { firstName, lastName, ownerName, tenantName, name, ...rest } = values;
   const { ownerEmail, ownerPhone, tenantEmail, tenantPhone, ...row } = rest;
-  const faults: PlacedRow["faults"] = {};
-  for (const column of namesOf(all))
+  const faults: ImportRow["faults"] = {};
+  for (const column of namesOf(cellFaults))
     faults[(/(Name|Email|Phone)$/.exec(column)?.[0].toLowerCase() ?? column) as Column] =
-      all[column] as Finding;
-  const people = joinRoles(row, [
-    { name: wholeName(firstName, name, lastName) },
+      cellFaults[column] as Finding;
+  const people = mergeRoleColumns(row, [
+    { name: buildFullName(firstName, name, lastName) },
     { name: ownerName, email: ownerEmail, phone: ownerPhone, relation: "owner" },
     { name: tenantName, email: tenantEmail, phone: tenantPhone, relation: "tenant" },
   ]).filter((person) => {
@@ -238,12 +269,12 @@ function placed(
     return (person.name || person.email || person.phone) && !isVacant;
   });
   if (people.length < 2) return [{ place, row: { ...people[0], ...row }, faults }];
-  const personal = (["email", "phone", "relation", "from", "to"] as const).find(
-    (one) => one in row,
+  const personalColumn = (["email", "phone", "relation", "from", "to"] as const).find(
+    (column) => column in row,
   );
-  if (!personal)
+  if (!personalColumn)
     return people.map((person) => ({ place, row: { ...person, ...row }, faults }));
-  faults[personal] = finding(
+  faults[personalColumn] = finding(
     "PERSON_AMBIGUOUS",
     "may be the owner's or the tenant's; use one row for each, or leave one out with columns=ignore:…",
   );
@@ -254,27 +285,36 @@ type Person = Partial<
   Record<"name" | "email" | "phone" | "relation", string | undefined>
 >;
 
-/** An address of the owner or the tenant that has no name of its own is that of the row's person, if they are that. */
-function joinRoles(
+/**
+ * Gives the line's main person the e-mail address and phone number from the owner's or tenant's columns. This applies
+ * only if the person has that relation, and those columns have no name of their own.
+ */
+function mergeRoleColumns(
   { relation = "tenant" }: { relation?: string },
-  [named, ...roles]: [Person, ...Person[]],
+  [mainPerson, ...roles]: [Person, ...Person[]],
 ): Person[] {
-  const own = relationOf(relation);
-  const same = roles.find(
-    (one) =>
-      named.name &&
-      !one.name &&
-      (one.email || one.phone) &&
-      "value" in own &&
-      own.value === one.relation,
+  const mainRelation = readRelation(relation);
+  const samePerson = roles.find(
+    (person) =>
+      mainPerson.name &&
+      !person.name &&
+      (person.email || person.phone) &&
+      "value" in mainRelation &&
+      mainRelation.value === person.relation,
   );
-  return [{ ...same, ...named }, ...roles.filter((one) => one !== same)];
+  return [
+    { ...samePerson, ...mainPerson },
+    ...roles.filter((person) => person !== samePerson),
+  ];
 }
 
-/** `Name` is the surname beside `Vorname`, the first name beside `Прізвище`, or holds both already. */
-function wholeName(first?: string, name?: string, last?: string): string {
-  const words = (text = ""): string => ` ${nameKey(text).replaceAll(",", " ")} `;
-  const lacking = (part?: string) =>
-    part && !words(name).includes(words(part)) ? part : "";
-  return [lacking(first), name, lacking(last)].filter(Boolean).join(" ");
+/**
+ * Joins the name columns into a full name. A column `Name` may hold the surname, the first name or both, so the first
+ * and last name are added only if it doesn't contain them yet.
+ */
+function buildFullName(first?: string, name?: string, last?: string): string {
+  const toPaddedKey = (text = ""): string => ` ${nameKey(text).replaceAll(",", " ")} `;
+  const ifMissing = (part?: string) =>
+    part && !toPaddedKey(name).includes(toPaddedKey(part)) ? part : "";
+  return [ifMissing(first), name, ifMissing(last)].filter(Boolean).join(" ");
 }

@@ -1,4 +1,4 @@
-/** Correcting the time zone of a building. The caller must confirm what it affects. */
+/** Declares the actions that correct a building's time zone. The caller must confirm the counts from a preview. */
 import Type from "typebox";
 import { action } from "#shared/contract";
 import { closed, command, Id, TimeZone } from "#shared/fields";
@@ -11,7 +11,7 @@ const Affected = Type.Object({
   ),
   stays: count("Residencies that begin or end on a planned day."),
 });
-const Clock = (description: string) =>
+const LocalTime = (description: string) =>
   Type.String({ description, examples: ["2026-03-01T14:05"] });
 
 export const timeZoneActions = {
@@ -20,8 +20,8 @@ export const timeZoneActions = {
     access: "manager",
     params: { id: Id, timeZone: TimeZone },
     result: Type.Object({
-      localTime: Clock("What the clock shows now in the current time zone."),
-      newLocalTime: Clock("What it shows in the new one."),
+      localTime: LocalTime("What the clock shows now in the current time zone."),
+      newLocalTime: LocalTime("What it shows in the new one."),
       affected: Affected,
       openTickets: count("Open tickets whose due dates are calculated again."),
     }),

@@ -4,12 +4,15 @@ import type { Change } from "#shared/dated";
 export const shiftDay = (day: string, days: number): string =>
   DateTime.fromISO(day).plus({ days }).toFormat("yyyy-MM-dd");
 
-/** The day that a manager has named for a unit's removal, if that stands. */
+/**
+ * Returns the last day that a manager has set for the unit's retirement. Returns null if no day was set, or if the unit
+ * has been restored since.
+ */
 export function findLastDay({
   useChanges = [],
 }: {
   useChanges?: Change<boolean>[];
 }): string | null {
-  const last = useChanges.at(-1);
-  return last?.from && !last.value ? shiftDay(last.from, -1) : null;
+  const lastChange = useChanges.at(-1);
+  return lastChange?.from && !lastChange.value ? shiftDay(lastChange.from, -1) : null;
 }

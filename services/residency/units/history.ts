@@ -1,4 +1,7 @@
-/** Since when a unit is in use, and which share it had when. Billing charges by these. Pure. */
+/**
+ * The history of a unit: when it was in use, and which share of the costs it had at which time. The billing service
+ * calculates the fees from this history.
+ */
 import {
   type Change,
   type History,
@@ -6,13 +9,16 @@ import {
   unchanged,
   withChange,
 } from "#shared/dated";
-import type { UnitDoc, UseChange } from "../model.ts";
+import type { UnitDoc, UnitUseChange } from "../model.ts";
 
-const toRemoval = (at: Date | null | undefined): Change<boolean>[] =>
+const toRetirementChanges = (at: Date | null | undefined): Change<boolean>[] =>
   at ? [{ at: at.toISOString(), from: null, value: false }] : [];
 
-/** @param buildingRetiredAt all its units end with a building */
-export function listUse(
+/**
+ * Returns the history of when the unit was in use: its first day, its retirements and its returns to use.
+ * @param buildingRetiredAt when the building was retired, which ends the use of all its units
+ */
+export function buildUseHistory(
   unit: UnitDoc,
   buildingRetiredAt?: Date | null,
 ): History<boolean> {
@@ -22,51 +28,60 @@ export function listUse(
     first: false,
     changes: [
       { at, from: firstDay, value: true },
-      ...(useChanges ?? toRemoval(retiredAt)),
-      ...toRemoval(buildingRetiredAt),
+      ...(useChanges ?? toRetirementChanges(retiredAt)),
+      ...toRetirementChanges(buildingRetiredAt),
     ],
   };
 }
 
-/** The removal that stands, also if it has not taken effect yet. */
-export function findRemoval(unit: UnitDoc): UseChange | undefined {
-  const last = listUse(unit).changes.at(-1);
-  return last?.value ? undefined : last;
+/** Returns the unit's current retirement, even if it is planned for a later day. Returns undefined if there is none. */
+export function findRetirement(unit: UnitDoc): UnitUseChange | undefined {
+  const lastChange = buildUseHistory(unit).changes.at(-1);
+  return lastChange?.value ? undefined : lastChange;
 }
 
-/** The unit as if the removal that stands had never been entered. */
-export function undoRemoval(unit: UnitDoc, now: Date): UnitDoc {
-  const removal = findRemoval(unit);
-  if (!removal) return unit;
-  const undone = { at: removal.at, undoneAt: now.toISOString() };
+/** Returns the unit with its current retirement taken out of the history, and recorded as undone. */
+export function undoRetirement(unit: UnitDoc, now: Date): UnitDoc {
+  const retirement = findRetirement(unit);
+  if (!retirement) return unit;
+  const undoneEntry = { at: retirement.at, undoneAt: now.toISOString() };
   return {
     ...unit,
-    useChanges: listUse(unit).changes.slice(1, -1),
-    undoneRemovals: [...(unit.undoneRemovals ?? []), undone],
+    useChanges: buildUseHistory(unit).changes.slice(1, -1),
+    undoneRemovals: [...(unit.undoneRemovals ?? []), undoneEntry],
   };
 }
 
-/** For a removal or a return. @param from default: now */
-export const changeUse = (
+/**
+ * Returns the unit's `useChanges` with a retirement (`value` is false) or a return to use (`value` is true) appended.
+ * @param from the day from which the change applies, if the manager has named one
+ */
+export const appendUseChange = (
   unit: UnitDoc,
   value: boolean,
   from: string | undefined,
   now: Date,
 ): Pick<UnitDoc, "useChanges"> => ({
   useChanges: [
-    ...listUse(unit).changes.slice(1),
+    ...buildUseHistory(unit).changes.slice(1),
     { at: now.toISOString(), from: from ?? null, value },
   ],
 });
 
-/** A node of an earlier release changes the share without its history, which is then outdated. */
-export const listShares = ({
+/**
+ * Returns the history of the unit's share. A history that doesn't end in the current share is ignored, because a node
+ * of an earlier release has then changed the share without updating the history.
+ */
+export const getShareHistory = ({
   share = null,
   shareHistory,
 }: UnitDoc): History<number | null> =>
   shareHistory && newestIn(shareHistory) === share ? shareHistory : unchanged(share);
 
-/** @param from default: now @returns nothing if that says nothing new */
+/**
+ * Returns the fields to update for a new share, or an empty object if the share and its history would not change.
+ * @param from the day from which the share applies, if the manager has named one
+ */
 export function changeShare(
   unit: UnitDoc,
   value: number | null | undefined,
@@ -74,10 +89,12 @@ export function changeShare(
   now: Date,
 ): Pick<UnitDoc, "share" | "shareHistory"> {
   if (value === undefined || (!from && value === (unit.share ?? null))) return {};
-  const before = listShares(unit);
-  const isKnown = before.changes.some((one) => one.from === from && one.value === value);
-  if (isKnown || (before.changes.length === 0 && before.first === value)) return {};
-  const shareHistory = withChange(before, {
+  const history = getShareHistory(unit);
+  const isRecorded = history.changes.some(
+    (change) => change.from === from && change.value === value,
+  );
+  if (isRecorded || (history.changes.length === 0 && history.first === value)) return {};
+  const shareHistory = withChange(history, {
     at: now.toISOString(),
     from: from ?? null,
     value,

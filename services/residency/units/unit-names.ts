@@ -1,6 +1,6 @@
 /**
- * The unique index for unit names within a building, and its upgrade: units of earlier versions have no key yet, and
- * names that used to differ may now be equal.
+ * Creates the unique index on the normalised unit names (`nameKey`) of a building, and migrates units from earlier
+ * releases. Those units have no key or an outdated one, and two of their names may now get the same key.
  */
 import { type Collection, type Db, MongoBulkWriteError } from "mongodb";
 import type { Logger } from "#backbone";
@@ -9,13 +9,13 @@ import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "../model.ts";
 import { units } from "../repository.ts";
 
-type Units = Collection<UnitDoc>;
-type OldUnit = Pick<UnitDoc, "_id" | "name" | "retiredAt"> & Partial<UnitDoc>;
+type UnitCollection = Collection<UnitDoc>;
+type LegacyUnit = Pick<UnitDoc, "_id" | "name" | "retiredAt"> & Partial<UnitDoc>;
 
-/** Keys of an earlier version, in which `A 1` differed from `A1`. */
-const SPACED = /\p{L} \p{N}|\p{N} \p{L}/u;
-/** Used by an earlier version, which only ignored case. */
-const OLD_INDEX = "name_in_building";
+/** Matches the name keys of an earlier release, which treated `A 1` and `A1` as different names. */
+const LEGACY_KEY_PATTERN = /\p{L} \p{N}|\p{N} \p{L}/u;
+/** The index of an earlier release, which ignored only the case of names. The migration drops it. */
+const LEGACY_INDEX = "name_in_building";
 
 export async function ensureUnitNameIndex(db: Db): Promise<void> {
   await db.collection("units").createIndexes([
@@ -23,7 +23,8 @@ export async function ensureUnitNameIndex(db: Db): Promise<void> {
       key: { buildingId: 1, nameKey: 1 },
       name: "key_in_building",
       unique: true,
-      // Old nodes may still create units without a key during an upgrade. They get one after it.
+      // The index is partial, because nodes of an earlier release may still create units without a key during an
+      // upgrade. The migration adds their keys later.
       partialFilterExpression: { nameKey: { $exists: true } },
     },
   ]);
@@ -33,44 +34,53 @@ export async function ensureUnitNames(
   db: Db,
   logger: Pick<Logger, "info" | "warn">,
 ): Promise<void> {
-  await dropIndexes(units(db), [OLD_INDEX]);
+  await dropIndexes(units(db), [LEGACY_INDEX]);
   await upgradeDocuments(
-    units(db).find<OldUnit>(
-      { $or: [{ nameKey: { $exists: false } }, { nameKey: SPACED }] },
+    units(db).find<LegacyUnit>(
+      { $or: [{ nameKey: { $exists: false } }, { nameKey: LEGACY_KEY_PATTERN }] },
       { projection: { name: 1, nameKey: 1, retiredAt: 1 } },
     ),
-    (old) => keyAll(units(db), old, logger),
+    (batch) => assignNameKeys(units(db), batch, logger),
     logger,
   );
 }
 
-/** A separate key, for retired units and for those whose name now equals that of another one. */
-export const ownKey = ({ _id, name }: Pick<UnitDoc, "_id" | "name">): string =>
-  `${unitKey(name)}\n${_id}`;
+/**
+ * Builds a name key that includes the unit's id, so that it can't collide with another key. It is used for retired
+ * units, and for units whose name duplicates another unit's.
+ */
+export const buildUniqueNameKey = ({
+  _id,
+  name,
+}: Pick<UnitDoc, "_id" | "name">): string => `${unitKey(name)}\n${_id}`;
 
-async function keyAll(
-  units: Units,
-  old: readonly OldUnit[],
+async function assignNameKeys(
+  units: UnitCollection,
+  batch: readonly LegacyUnit[],
   logger: Pick<Logger, "warn">,
 ): Promise<void> {
-  const write = (some: readonly OldUnit[], keyOf: (unit: OldUnit) => string) =>
+  const write = (unitDocs: readonly LegacyUnit[], toKey: (unit: LegacyUnit) => string) =>
     units.bulkWrite(
-      some.map((unit) => ({
+      unitDocs.map((unit) => ({
         updateOne: {
           filter: { _id: unit._id, nameKey: unit.nameKey ?? { $exists: false } },
-          update: { $set: { nameKey: keyOf(unit) } },
+          update: { $set: { nameKey: toKey(unit) } },
         },
       })),
       { ordered: false },
     );
   try {
-    await write(old, (unit) => (unit.retiredAt ? ownKey(unit) : unitKey(unit.name)));
+    await write(batch, (unit) =>
+      unit.retiredAt ? buildUniqueNameKey(unit) : unitKey(unit.name),
+    );
   } catch (error) {
     if (!(error instanceof MongoBulkWriteError && isAllDuplicateKeys(error))) throw error;
-    const twins = [error.writeErrors].flat().flatMap(({ index }) => old[index] ?? []);
-    await write(twins, ownKey);
+    const duplicates = [error.writeErrors]
+      .flat()
+      .flatMap(({ index }) => batch[index] ?? []);
+    await write(duplicates, buildUniqueNameKey);
     logger.warn(
-      `These units have the same name as others in their buildings: ${twins.map(({ _id }) => _id).join(", ")}. Rename them.`,
+      `These units have the same name as others in their buildings: ${duplicates.map(({ _id }) => _id).join(", ")}. Rename them.`,
     );
   }
 }

@@ -1,4 +1,4 @@
-/** Finds the units of a building by the names that people write. */
+/** An in-memory index that finds a building's units by name, whatever case and spacing people use. */
 
 import { tidyLine } from "#backbone/basics";
 import { explainRemovedUnit, type Finding, finding } from "#shared/tables/findings";
@@ -6,43 +6,55 @@ import { unitKey } from "#shared/text/name-key";
 import type { UnitDoc } from "../model.ts";
 import { findLastDay } from "./days.ts";
 
-const bare = (key: string): string =>
+const toNumberKey = (key: string): string =>
   key.replace(/^0+(?=\d)/, "").replace(/^(\d+)[.,]0+$/, "$1");
 
 export class UnitsByName {
   readonly #byKey = new Map<string, UnitDoc[]>();
-  /** Names without leading zeros, and without the `.0` of a number. */
-  readonly #byBareKey = new Map<string, UnitDoc[]>();
-  readonly #removed: Map<string, UnitDoc[]>;
+  /**
+   * The units by their name as a spreadsheet program may have altered it: without leading zeros, and without a trailing
+   * `.0`.
+   */
+  readonly #byNumberKey = new Map<string, UnitDoc[]>();
+  readonly #retiredByKey: Map<string, UnitDoc[]>;
   constructor(units: readonly UnitDoc[]) {
-    const removed = units.filter(({ retiredAt }) => retiredAt);
-    this.#removed = Map.groupBy(removed, ({ name }) => unitKey(name));
+    const retiredUnits = units.filter(({ retiredAt }) => retiredAt);
+    this.#retiredByKey = Map.groupBy(retiredUnits, ({ name }) => unitKey(name));
     for (const unit of units) if (!unit.retiredAt) this.add(unit);
   }
 
   add(unit: UnitDoc): void {
     const key = unitKey(unit.name);
-    for (const [map, at] of [
+    for (const [map, mapKey] of [
       [this.#byKey, key] as const,
-      [this.#byBareKey, bare(key)] as const,
+      [this.#byNumberKey, toNumberKey(key)] as const,
     ])
-      map.set(at, [...(map.get(at) ?? []), unit]);
+      map.set(mapKey, [...(map.get(mapKey) ?? []), unit]);
   }
 
-  /** No unit has this name, or the form into which a spreadsheet program may convert it. */
+  /**
+   * Returns true if no active unit has this name. Names such as `007` and `7` count as equal here, because spreadsheet
+   * programs convert one into the other.
+   */
   isFree(name: string): boolean {
-    return !this.#byBareKey.has(bare(unitKey(name)));
+    return !this.#byNumberKey.has(toNumberKey(unitKey(name)));
   }
 
-  /** Returns the unit, or the error in the name. Older units may share a key; then the exact spelling decides. */
+  /**
+   * Returns the unit with this name, or an error if there is none or several. Units from earlier releases may have the
+   * same normalised name, and the exact spelling then decides.
+   */
   find(name: string): UnitDoc | Finding {
     const key = unitKey(name);
-    const alike = this.#byKey.get(key) ?? [];
-    const tidy = tidyLine(name);
-    const written = alike.length > 1 ? alike.filter((unit) => unit.name === tidy) : [];
-    const [unit, twin] = written.length === 1 ? written : alike;
+    const sameKeyUnits = this.#byKey.get(key) ?? [];
+    const tidyName = tidyLine(name);
+    const exactMatches =
+      sameKeyUnits.length > 1
+        ? sameKeyUnits.filter((unit) => unit.name === tidyName)
+        : [];
+    const [unit, secondMatch] = exactMatches.length === 1 ? exactMatches : sameKeyUnits;
     if (!unit) return this.#explainUnknown(key);
-    return twin
+    return secondMatch
       ? finding(
           "UNIT_AMBIGUOUS",
           "is the name of several units in this building; rename one",
@@ -51,17 +63,18 @@ export class UnitsByName {
   }
 
   /**
-   * Spreadsheet programs convert `007` to a number. The error suggests the unit instead of assuming it, because a flat
-   * 7 may exist one day.
+   * Builds the error for an unknown unit name. If the name is `7` and the building has a unit `007`, the error suggests
+   * that unit, because spreadsheet programs drop leading zeros. The unit is not chosen automatically, because `7` may
+   * be meant as another unit.
    */
   #explainUnknown(key: string): Finding {
-    const removed = this.#removed.get(key);
-    if (removed) return explainRemovedUnit(removed.map(findLastDay));
+    const retiredUnits = this.#retiredByKey.get(key);
+    if (retiredUnits) return explainRemovedUnit(retiredUnits.map(findLastDay));
     const message = "is not a unit of this building";
-    const [only, ...others] = this.#byBareKey.get(bare(key)) ?? [];
-    return only && others.length === 0
-      ? finding("UNIT_MISSPELLED", `${message}; did you mean ${only.name}?`, {
-          unit: only.name,
+    const [suggestion, ...otherMatches] = this.#byNumberKey.get(toNumberKey(key)) ?? [];
+    return suggestion && otherMatches.length === 0
+      ? finding("UNIT_MISSPELLED", `${message}; did you mean ${suggestion.name}?`, {
+          unit: suggestion.name,
         })
       : finding("UNIT_UNKNOWN", message);
   }

@@ -2,14 +2,14 @@ import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { type BuildingDoc, checkHours, viewBuilding } from "../../model.ts";
 import { buildings } from "../../repository.ts";
-import { checkManager } from "../check-manager.ts";
-import { placeWords } from "../find-building.ts";
+import { checkManagerExists } from "../check-manager.ts";
+import { buildSearchWords } from "../find-building.ts";
 
 export const createBuilding = implement(
   "residency.createBuilding",
   async ({ params, actor, call, store, now }) => {
     const managerId = params.managerId ?? actor.userId;
-    await checkManager(call, managerId);
+    await checkManagerExists(call, managerId);
     const { name, address, timeZone, businessHours, contact, findable } = params;
     if (businessHours) checkHours(businessHours);
     const building: BuildingDoc = {
@@ -20,7 +20,7 @@ export const createBuilding = implement(
       ...(businessHours && { businessHours }),
       ...(contact && { contact }),
       ...(findable !== undefined && { findable }),
-      words: placeWords(params),
+      words: buildSearchWords(params),
       managerId,
       version: 1,
       createdAt: now,

@@ -1,18 +1,19 @@
 import { implement } from "#shared/domain/implement";
 import { buildings } from "../../repository.ts";
-import { matching, OPEN } from "../find-building.ts";
+import { buildSearchFilter, FINDABLE_FILTER } from "../find-building.ts";
 
-const MOST = 20;
+const MAX_RESULTS = 20;
 
 export const findBuildings = implement(
   "residency.findBuildings",
   async ({ params: { q, ids = [] }, store }) => {
-    const filter = q === undefined ? { ...OPEN, _id: { $in: ids } } : matching(q);
-    const found = await buildings(store.db)
-      .find(filter, { sort: { name: 1, _id: 1 }, limit: MOST })
+    const filter =
+      q === undefined ? { ...FINDABLE_FILTER, _id: { $in: ids } } : buildSearchFilter(q);
+    const buildingDocs = await buildings(store.db)
+      .find(filter, { sort: { name: 1, _id: 1 }, limit: MAX_RESULTS })
       .toArray();
     return {
-      items: found.map(({ _id: id, name, address, contact = null }) => ({
+      items: buildingDocs.map(({ _id: id, name, address, contact = null }) => ({
         id,
         name,
         address,

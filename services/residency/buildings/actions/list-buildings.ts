@@ -8,9 +8,9 @@ export const listBuildings = implement(
   "residency.listBuildings",
   ({ params, actor, store }) => {
     const { retired = false, ...paging } = params;
-    const mine = buildingsOf(actor, "visit");
+    const visibleIds = buildingsOf(actor, "visit");
     const filter = {
-      ...(mine !== "all" && { _id: { $in: mine } }),
+      ...(visibleIds !== "all" && { _id: { $in: visibleIds } }),
       retiredAt: retired ? { $gt: new Date(0) } : null,
     };
     return findPage(buildings(store.db), filter, paging, viewBuilding);

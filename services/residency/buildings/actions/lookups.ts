@@ -1,4 +1,4 @@
-/** What other services ask about a building. */
+/** Internal actions with which other services look up buildings and the names of units. */
 
 import { DEFAULT_HOURS } from "#shared/business-time";
 import { implement } from "#shared/domain/implement";
@@ -19,8 +19,8 @@ export const buildingIds = implement("residency.buildingIds", async ({ store }) 
 export const buildingName = implement(
   "residency.buildingName",
   async ({ params, store }) => {
-    const found = await buildings(store.db).findOne({ _id: params.id });
-    return { name: found?.name ?? null };
+    const building = await buildings(store.db).findOne({ _id: params.id });
+    return { name: building?.name ?? null };
   },
 );
 
@@ -35,26 +35,26 @@ export const hoursOf = implement(
   },
 );
 
-const options = { projection: { name: 1, version: 1 } };
+const nameFindOptions = { projection: { name: 1, version: 1 } };
 
 export const placeNames = implement(
   "residency.placeNames",
   async ({ params, store: { db } }) => {
     const { unitIds = [], buildingIds = [] } = params;
-    const [someUnits, someBuildings] = await Promise.all([
+    const [unitDocs, buildingDocs] = await Promise.all([
       unitIds.length === 0
         ? []
         : units(db)
-            .find({ _id: { $in: unitIds } }, options)
+            .find({ _id: { $in: unitIds } }, nameFindOptions)
             .toArray(),
       buildingIds.length === 0
         ? []
         : buildings(db)
-            .find({ _id: { $in: buildingIds } }, options)
+            .find({ _id: { $in: buildingIds } }, nameFindOptions)
             .toArray(),
     ]);
     return {
-      names: [...someUnits, ...someBuildings].map(({ _id: id, name, version }) => ({
+      names: [...unitDocs, ...buildingDocs].map(({ _id: id, name, version }) => ({
         id,
         name,
         version,

@@ -8,8 +8,8 @@ import { BuildingRetiredError } from "../../errors.ts";
 import { publishBuildingUpdated } from "../../events.ts";
 import { checkHours, viewBuilding } from "../../model.ts";
 import { buildings } from "../../repository.ts";
-import { checkManager } from "../check-manager.ts";
-import { placeWords } from "../find-building.ts";
+import { checkManagerExists } from "../check-manager.ts";
+import { buildSearchWords } from "../find-building.ts";
 
 const checkChanged = compileCheckChanged(residency.actions.updateBuilding.params);
 
@@ -27,15 +27,16 @@ export const updateBuilding = implement(
         throw new ForbiddenError(
           "Only administrators can change the manager of a building.",
         );
-      await checkManager(call, changes.managerId);
+      await checkManagerExists(call, changes.managerId);
     }
     return store.inTransaction(async (tx) => {
       const building = await buildings(tx).findOne({ _id: id });
       if (!building) throw new NotFoundError("The building");
-      // Its manager can still read it, so one who leaves the firm must be able to hand it over.
-      const isHandOver = Object.keys(changes).join() === "managerId";
-      if (building.retiredAt && !isHandOver) throw new BuildingRetiredError();
-      const words = placeWords({ ...building, ...changes });
+      // A retired building is read-only, except that its manager can be replaced. Otherwise a manager who leaves the
+      // firm would keep read access to it.
+      const changesOnlyManager = Object.keys(changes).join() === "managerId";
+      if (building.retiredAt && !changesOnlyManager) throw new BuildingRetiredError();
+      const words = buildSearchWords({ ...building, ...changes });
       const next = await save(tx, buildings, building, { ...changes, words }, ifMatch);
       publishBuildingUpdated(tx, next, actor.userId, Object.keys(changes));
       return viewBuilding(next);

@@ -5,43 +5,48 @@ import { inWorker } from "#shared/workers/pool";
 import { publishCodeCreated } from "../../events.ts";
 import { codes, findManagedBuilding, units } from "../../repository.ts";
 import type { drawSheet } from "../code-sheet.ts";
-import { MAX_PAGES, makeCode } from "../codes.ts";
+import { generateCode, MAX_SHEET_PAGES } from "../codes.ts";
 
-const draw = inWorker<typeof drawSheet>(
+const drawSheetInWorker = inWorker<typeof drawSheet>(
   new URL("../code-sheet.ts", import.meta.url),
   "drawSheet",
 );
 
-/** The codes are stored after the PDF was created, so that a failure leaves no unknown codes. */
+/**
+ * Creates a join code for each unit, and returns the codes as a printable PDF. The codes are stored only after the PDF
+ * is ready, so that a failure leaves no valid codes that nobody has seen.
+ */
 export const createCodeSheet = implement(
   "residency.createCodeSheet",
   async ({ deps: { home }, params, actor, store, now, sendFile }) => {
     const { id, unitIds, language = "en", ...rules } = params;
     const building = await findManagedBuilding(store.db, id, actor);
-    const asked = {
+    const unitFilter = {
       buildingId: building._id,
       retiredAt: null,
       ...(unitIds && { _id: { $in: unitIds } }),
     };
-    const found = await units(store.db)
-      .find(asked)
+    const unitDocs = await units(store.db)
+      .find(unitFilter)
       .sort({ floor: 1, nameKey: 1 })
-      .limit(MAX_PAGES)
+      .limit(MAX_SHEET_PAGES)
       .toArray();
-    if (found.length === 0 || (unitIds && found.length < new Set(unitIds).size))
+    if (unitDocs.length === 0 || (unitIds && unitDocs.length < new Set(unitIds).size))
       throw new NotFoundError("The unit");
-    const omitted = await units(store.db).countDocuments(asked, { skip: MAX_PAGES });
-    const made = found.map((unit) => ({
+    const omitted = await units(store.db).countDocuments(unitFilter, {
+      skip: MAX_SHEET_PAGES,
+    });
+    const newCodes = unitDocs.map((unit) => ({
       unit,
-      ...makeCode(unit._id, rules, actor.userId, now),
+      ...generateCode(unit._id, rules, actor.userId, now),
     }));
-    const pages = made.map(({ unit, code, doc }) => ({
+    const pages = newCodes.map(({ unit, code, doc }) => ({
       unitName: unit.name,
       code,
       expiresAt: doc.expiresAt,
     }));
     const { name: buildingName, address, timeZone } = building;
-    const file = await draw({
+    const file = await drawSheetInWorker({
       buildingName,
       address,
       timeZone,
@@ -50,8 +55,9 @@ export const createCodeSheet = implement(
       pages,
     });
     await store.inTransaction(async (tx) => {
-      await codes(tx).insertMany(made.map(({ doc }) => doc));
-      for (const { doc } of made) publishCodeCreated(tx, doc, building._id, actor.userId);
+      await codes(tx).insertMany(newCodes.map(({ doc }) => doc));
+      for (const { doc } of newCodes)
+        publishCodeCreated(tx, doc, building._id, actor.userId);
     });
     sendFile({
       name: `${buildingName}.pdf`,

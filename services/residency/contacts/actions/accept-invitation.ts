@@ -1,30 +1,45 @@
 import { implement } from "#shared/domain/implement";
-import { showResidency } from "../../buildings/places.ts";
+import { loadResidencyView } from "../../buildings/places.ts";
 import { contacts } from "../../repository.ts";
-import { askedFor, enterByContact, sentAwayAt } from "../../residencies/claims.ts";
-import { unitOf } from "../../residencies/decide.ts";
-import { isOpen } from "../invitations.ts";
+import {
+  admitByContact,
+  findLastRemovalTime,
+  prepareClaim,
+} from "../../residencies/claims.ts";
+import { loadUnit } from "../../residencies/decide.ts";
+import { isUnexpired } from "../invitations.ts";
 
-/** iam has verified that the address belongs to the user. A repeated request finds the result of the first. */
+/**
+ * Gives the user a residency in the unit that they were invited to. The calling service (iam) has already checked that
+ * the invited address is the user's. A repeated request returns the same residency.
+ */
 export const acceptInvitation = implement(
   "residency.acceptInvitation",
   ({ params, store }) =>
     store.inTransaction(async (tx) => {
       const { id, userId } = params;
       const contact = await contacts(tx).findOne({ "invitation.id": id });
-      const isTaken = contact?.userId != null && contact.userId !== userId;
-      if (!contact?.invitation || isTaken || !isOpen(contact.invitation, tx.now))
+      const isTakenByOtherUser = contact?.userId != null && contact.userId !== userId;
+      if (
+        !contact?.invitation ||
+        isTakenByOtherUser ||
+        !isUnexpired(contact.invitation, tx.now)
+      )
         return { residency: null };
-      if (contact.invitation.sentAt <= (await sentAwayAt(tx, userId, contact.unitId)))
+      if (
+        contact.invitation.sentAt <=
+        (await findLastRemovalTime(tx, userId, contact.unitId))
+      )
         return { residency: null };
-      const unit = await unitOf(tx, contact.unitId);
+      const unit = await loadUnit(tx, contact.unitId);
       const claim = { userId, unit, relation: contact.relation ?? undefined };
-      const { old, asked } = await askedFor(tx, claim);
-      const isIn = old !== null && old.status !== "pending";
-      // Moving out removes the person from the contact list, so this is the first request, or there is nothing to do.
-      const residency = isIn
+      const { old, asked } = await prepareClaim(tx, claim);
+      const hasJoined = old !== null && old.status !== "pending";
+      // A user who has already joined keeps their residency as it is. A former resident can't reuse the invitation,
+      // because moving out deletes the contact together with its invitation.
+      const residency = hasJoined
         ? old
-        : await enterByContact(tx, { ...claim, old, asked, contact });
-      return { residency: await showResidency(tx, residency) };
+        : await admitByContact(tx, { ...claim, old, asked, contact });
+      return { residency: await loadResidencyView(tx, residency) };
     }),
 );

@@ -2,41 +2,41 @@ import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import { ContactEmptyError } from "../../errors.ts";
-import { publishListUpdated } from "../../events.ts";
-import { contacts, findBuilding, findOpenUnit } from "../../repository.ts";
-import { lockOpenUnit } from "../../residencies/admit.ts";
+import { publishContactListUpdated } from "../../events.ts";
+import { contacts, findActiveUnit, findBuilding } from "../../repository.ts";
+import { lockActiveUnit } from "../../residencies/admit.ts";
 import { continueLostPayer } from "../../residencies/lost-payers.ts";
 import { checkStay } from "../../residencies/stay.ts";
-import { takeRestored } from "../../retirement/bring-back.ts";
+import { mergeWithRestoredContact } from "../../retirement/bring-back.ts";
 import {
   type ContactDoc,
   contactKey,
-  refuseTwin,
-  stayOf,
+  rethrowDuplicateContact,
+  toStay,
   viewContact,
 } from "../contacts.ts";
 import { invite } from "../invitations.ts";
-import { offerJob } from "../offers.ts";
+import { buildOfferJob } from "../offers.ts";
 
 export const createContact = implement(
   "residency.createContact",
   async ({ params, actor, store, now }) => {
     const {
       id,
-      invite: sendsMail = false,
+      invite: shouldInvite = false,
       locale = null,
       email = null,
       name = null,
       phone = null,
     } = params;
-    const unit = await findOpenUnit(store.db, id, actor);
+    const unit = await findActiveUnit(store.db, id, actor);
     const { timeZone } = await findBuilding(store.db, unit.buildingId);
     if (email === null && name === null) throw new ContactEmptyError();
     if (phone !== null) await checkPhone(phone);
-    checkStay(stayOf(params), timeZone, now);
+    checkStay(toStay(params), timeZone, now);
     const { userId: actorId } = actor;
     return store.inTransaction(async (tx) => {
-      await lockOpenUnit(tx, unit._id);
+      await lockActiveUnit(tx, unit._id);
       const entry: ContactDoc = {
         _id: contactKey({ unitId: unit._id, email, name }),
         id: newId(),
@@ -46,7 +46,7 @@ export const createContact = implement(
         name,
         phone,
         relation: params.relation ?? "tenant",
-        ...stayOf(params),
+        ...toStay(params),
         userId: null,
         vouchedBy: actorId,
         createdAt: tx.now,
@@ -54,15 +54,15 @@ export const createContact = implement(
       const { continues } = params;
       const contact = continues
         ? await continueLostPayer(tx, continues, entry)
-        : await takeRestored(tx, entry);
-      await contacts(tx).insertOne(contact).catch(refuseTwin);
-      publishListUpdated(tx, unit.buildingId, actorId, { added: 1 });
-      if (email !== null) await tx.schedule(offerJob(unit.buildingId, tx.now));
-      const sent =
-        sendsMail && email !== null
+        : await mergeWithRestoredContact(tx, entry);
+      await contacts(tx).insertOne(contact).catch(rethrowDuplicateContact);
+      publishContactListUpdated(tx, unit.buildingId, actorId, { added: 1 });
+      if (email !== null) await tx.schedule(buildOfferJob(unit.buildingId, tx.now));
+      const savedContact =
+        shouldInvite && email !== null
           ? await invite(tx, contact, { actorId, locale })
           : contact;
-      return viewContact(sent, { unitName: unit.name });
+      return viewContact(savedContact, { unitName: unit.name });
     });
   },
 );

@@ -1,18 +1,20 @@
 import { implement } from "#shared/domain/implement";
-import { publishListUpdated } from "../../events.ts";
+import { publishContactListUpdated } from "../../events.ts";
 import { contacts, findManagedContact } from "../../repository.ts";
-import { eraseRecord } from "../erase-login.ts";
+import { erasePayerRecord } from "../erase-login.ts";
 
-/** Existing residencies are not affected. */
+/**
+ * Removes a person from the contact list. If the person has joined the unit with an account, their residency continues.
+ */
 export const deleteContact = implement(
   "residency.deleteContact",
   async ({ params, actor, store }) => {
     await store.inTransaction(async (tx) => {
-      const list = contacts(tx);
-      const contact = await findManagedContact(list, params.id, actor);
-      await list.deleteOne({ _id: contact._id });
-      if (contact.formerLogin) await eraseRecord(tx, contact);
-      publishListUpdated(tx, contact.buildingId, actor.userId, { removed: 1 });
+      const collection = contacts(tx);
+      const contact = await findManagedContact(collection, params.id, actor);
+      await collection.deleteOne({ _id: contact._id });
+      if (contact.formerLogin) await erasePayerRecord(tx, contact);
+      publishContactListUpdated(tx, contact.buildingId, actor.userId, { removed: 1 });
     });
     return {};
   },

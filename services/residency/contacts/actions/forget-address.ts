@@ -1,16 +1,19 @@
 import { newId } from "#backbone/basics";
 import { blankAnswersWith } from "#backbone/support";
 import { implement } from "#shared/domain/implement";
-import { eraseAddress, eraseLogin } from "../erase-login.ts";
+import { eraseAddress, eraseDeletedUser } from "../erase-login.ts";
 
-/** Only iam knows which name and address the deleted account had; the event contains just the id. */
+/**
+ * Erases a deleted account's e-mail address from the contact lists. The iam service calls this action with the address
+ * and the name, because the event `user.deleted` contains neither.
+ */
 export const forgetAddress = implement(
   "residency.forgetAddress",
   ({ params: { email, account }, store }) =>
     store.inTransaction(async (tx) => {
-      if (account) await eraseLogin(tx, account.userId, { ...account, email });
+      if (account) await eraseDeletedUser(tx, account.userId, { ...account, email });
       await eraseAddress(tx, email);
-      // Stored answers about anybody may contain the address.
+      // Also blanks the responses that are stored for idempotent retries, if they contain the address.
       await blankAnswersWith(tx, newId(), [email]);
       return {};
     }),

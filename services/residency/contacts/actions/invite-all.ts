@@ -1,11 +1,15 @@
 import { earlier } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { contacts, findManagedBuilding } from "../../repository.ts";
-import { dayOf } from "../../residencies/stay.ts";
-import { AGAIN_AFTER_MS, awaitedIn, inviteEach } from "../invitations.ts";
+import { toLocalDay } from "../../residencies/stay.ts";
+import {
+  buildNotJoinedFilter,
+  inviteEach,
+  MIN_RESEND_INTERVAL_MS,
+} from "../invitations.ts";
 
-/** Maximum number of invitations per call, limited by the transaction's deadline. */
-const PORTION = 1_000;
+/** Limits the size of one call, so that its transaction finishes before the transaction's deadline. */
+const MAX_INVITATIONS_PER_CALL = 1_000;
 
 export const inviteAll = implement(
   "residency.inviteAll",
@@ -13,21 +17,24 @@ export const inviteAll = implement(
     const { id, again = false, locale = null } = params;
     const { timeZone } = await findManagedBuilding(store.db, id, actor);
     return store.inTransaction(async (tx) => {
-      const list = contacts(tx);
-      const rested = {
-        "invitation.sentAt": { $lte: earlier(tx.now, AGAIN_AFTER_MS) },
+      const collection = contacts(tx);
+      const invitedLongEnoughAgo = {
+        "invitation.sentAt": { $lte: earlier(tx.now, MIN_RESEND_INTERVAL_MS) },
       };
-      const never = { invitation: { $exists: false } };
-      const waiting = {
-        ...awaitedIn(id, dayOf(tx.now, timeZone)),
+      const neverInvited = { invitation: { $exists: false } };
+      const invitableFilter = {
+        ...buildNotJoinedFilter(id, toLocalDay(tx.now, timeZone)),
         email: { $ne: null },
-        ...(again ? { $or: [never, rested] } : never),
+        ...(again ? { $or: [neverInvited, invitedLongEnoughAgo] } : neverInvited),
       };
-      const some = await list
-        .find(waiting, { sort: { _id: 1 }, limit: PORTION })
+      const batch = await collection
+        .find(invitableFilter, { sort: { _id: 1 }, limit: MAX_INVITATIONS_PER_CALL })
         .toArray();
-      await inviteEach(tx, some, { actorId: actor.userId, locale });
-      return { invited: some.length, left: await list.countDocuments(waiting) };
+      await inviteEach(tx, batch, { actorId: actor.userId, locale });
+      return {
+        invited: batch.length,
+        left: await collection.countDocuments(invitableFilter),
+      };
     });
   },
 );

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { placesOf } from "../../buildings/places.ts";
+import { loadPlaceNames } from "../../buildings/places.ts";
 import { AddressMissingError } from "../../errors.ts";
 import { contacts, findManagedContact } from "../../repository.ts";
 import { viewContact } from "../contacts.ts";
@@ -15,6 +15,6 @@ export const inviteContact = implement(
         actorId: actor.userId,
         locale: params.locale ?? null,
       });
-      return viewContact(invited, (await placesOf(tx, [invited]))(invited));
+      return viewContact(invited, (await loadPlaceNames(tx, [invited]))(invited));
     }),
 );

@@ -4,9 +4,9 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { nameKey } from "#shared/text/name-key";
-import { placesOf } from "../../buildings/places.ts";
+import { loadPlaceNames } from "../../buildings/places.ts";
 import { contacts } from "../../repository.ts";
-import { CONTACT_KEY, type ContactDoc, viewContact } from "../contacts.ts";
+import { CONTACT_KEY_PATTERN, type ContactDoc, viewContact } from "../contacts.ts";
 
 export const listContacts = implement(
   "residency.listContacts",
@@ -15,33 +15,38 @@ export const listContacts = implement(
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     const filter = {
       buildingId,
-      ...(q !== undefined && { _id: { $in: await matching(store.db, buildingId, q) } }),
+      ...(q !== undefined && {
+        _id: { $in: await findMatchingIds(store.db, buildingId, q) },
+      }),
       ...(unitId !== undefined && { unitId }),
       ...(claimed !== undefined && { userId: claimed ? { $ne: null } : null }),
     };
-    const whole = (contact: ContactDoc) => contact;
-    const page = await findPage(contacts(store.db), filter, paging, whole, {
-      form: CONTACT_KEY,
+    const identity = (contact: ContactDoc) => contact;
+    const page = await findPage(contacts(store.db), filter, paging, identity, {
+      form: CONTACT_KEY_PATTERN,
     });
-    const placeOf = await placesOf(store.db, page.items);
+    const getPlaceNames = await loadPlaceNames(store.db, page.items);
     return {
       ...page,
-      items: page.items.map((contact) => viewContact(contact, placeOf(contact))),
+      items: page.items.map((contact) => viewContact(contact, getPlaceNames(contact))),
     };
   },
 );
 
 /**
- * Finds contacts by a part of their name or address. Names are compared by key, which a regular expression can't do.
+ * Returns the ids of the contacts whose name or e-mail address contains the query. The filtering happens in memory,
+ * because the texts are normalised first, which a MongoDB regular expression can't do.
  */
-async function matching(db: Db, buildingId: string, q: string): Promise<string[]> {
-  const asked = nameKey(q);
-  const all = await contacts(db)
+async function findMatchingIds(db: Db, buildingId: string, q: string): Promise<string[]> {
+  const queryKey = nameKey(q);
+  const buildingContacts = await contacts(db)
     .find({ buildingId }, { projection: { name: 1, email: 1 } })
     .toArray();
-  return all
+  return buildingContacts
     .filter((contact) =>
-      [contact.name, contact.email].some((text) => nameKey(text ?? "").includes(asked)),
+      [contact.name, contact.email].some((text) =>
+        nameKey(text ?? "").includes(queryKey),
+      ),
     )
     .map(({ _id }) => _id);
 }

@@ -1,27 +1,30 @@
-/** Which entries of the contact list belong to which login. People choose their own names, so a name proves nothing. */
+/**
+ * Tells the billing service which entries of the contact list belong to which user account. They are matched by user id
+ * or verified e-mail address, never by name, because users can choose any name.
+ */
 import { implement } from "#shared/domain/implement";
 import { contacts, residencies, units } from "../../repository.ts";
-import { accountsOf } from "../../residencies/claimants.ts";
-import { type ContactDoc, getRecordId, VOUCHED } from "../contacts.ts";
+import { loadAccounts } from "../../residencies/claimants.ts";
+import { type ContactDoc, getRecordId, VOUCHED_FILTER } from "../contacts.ts";
 
-const UNCLAIMED = { userId: null, ...VOUCHED };
+const UNCLAIMED_FILTER = { userId: null, ...VOUCHED_FILTER };
 
 const toEntries = (
-  found: readonly ContactDoc[] = [],
+  contactDocs: readonly ContactDoc[] = [],
 ): { unitId: string; name: string }[] =>
-  found.flatMap(({ unitId, name }) => (name ? { unitId, name } : []));
+  contactDocs.flatMap(({ unitId, name }) => (name ? { unitId, name } : []));
 
 export const listedAs = implement(
   "residency.listedAs",
   async ({ params: { buildingId, userId, email }, store: { db } }) => {
-    const $or = [{ userId }, ...(email === null ? [] : [{ ...UNCLAIMED, email }])];
-    const found = await contacts(db).find({ buildingId, $or }).toArray();
-    const formerUserIds = found.flatMap(
+    const $or = [{ userId }, ...(email === null ? [] : [{ ...UNCLAIMED_FILTER, email }])];
+    const contactDocs = await contacts(db).find({ buildingId, $or }).toArray();
+    const formerUserIds = contactDocs.flatMap(
       ({ formerLogin }) => formerLogin?.residency?.userId ?? [],
     );
     return {
-      entries: toEntries(found),
-      recordIds: found.flatMap((one) => getRecordId(one) ?? []),
+      entries: toEntries(contactDocs),
+      recordIds: contactDocs.flatMap((contact) => getRecordId(contact) ?? []),
       ...(formerUserIds.length > 0 && { formerUserIds }),
     };
   },
@@ -30,22 +33,25 @@ export const listedAs = implement(
 export const listLogins = implement(
   "residency.listLogins",
   async ({ params: { buildingId }, store: { db }, call }) => {
-    const [flats, residents, listed] = await Promise.all([
+    const [unitDocs, residents, contactDocs] = await Promise.all([
       units(db).find({ buildingId }).toArray(),
-      // Without a method, it is a claim that nobody has verified.
+      // Skips claims that were never verified, which have no verification `method`.
       residencies(db)
         .find({ buildingId, method: { $ne: null } })
         .toArray(),
       contacts(db)
-        .find({ buildingId, $or: [{ userId: { $ne: null } }, UNCLAIMED] })
+        .find({ buildingId, $or: [{ userId: { $ne: null } }, UNCLAIMED_FILTER] })
         .toArray(),
     ]);
-    const accounts = await accountsOf(
+    const accounts = await loadAccounts(
       call,
       residents.map(({ userId }) => userId),
     );
-    const unitNames = new Map(flats.map(({ _id, name }) => [_id, name]));
-    const byHolder = Map.groupBy(listed, ({ userId, email }) => userId ?? email);
+    const unitNames = new Map(unitDocs.map(({ _id, name }) => [_id, name]));
+    const contactsByUserOrEmail = Map.groupBy(
+      contactDocs,
+      ({ userId, email }) => userId ?? email,
+    );
     const logins = residents.flatMap(({ userId, unitId, relation, status }) => {
       const account = accounts.get(userId);
       if (!account) return [];
@@ -58,7 +64,9 @@ export const listLogins = implement(
         unitName: unitNames.get(unitId) ?? "",
         relation,
         isCurrent: status === "verified",
-        entries: [userId, email ?? ""].flatMap((one) => toEntries(byHolder.get(one))),
+        entries: [userId, email ?? ""].flatMap((key) =>
+          toEntries(contactsByUserOrEmail.get(key)),
+        ),
       };
     });
     return { logins };

@@ -1,22 +1,22 @@
-/** What other services ask about the contact list. */
+/** Internal actions with which other services read a building's contact list. */
 import { implement } from "#shared/domain/implement";
 import { buildings, contacts, units } from "../../repository.ts";
-import { accountsOf } from "../../residencies/claimants.ts";
+import { loadAccounts } from "../../residencies/claimants.ts";
 
 export const contactOf = implement(
   "residency.contactOf",
   async ({ params: { userId, buildingId, unitId }, call, store: { db } }) => {
-    const account = (await accountsOf(call, [userId])).get(userId);
+    const account = (await loadAccounts(call, [userId])).get(userId);
     if (!account) return { contact: null };
     const { displayName: name, email, phone } = account;
-    const listed = await contacts(db).findOne({
+    const contactWithPhone = await contacts(db).findOne({
       userId,
       buildingId,
       phone: { $ne: null },
     });
     const unit = unitId && (await units(db).findOne({ _id: unitId, buildingId }));
     return {
-      contact: { name, email, phone: phone ?? listed?.phone ?? null },
+      contact: { name, email, phone: phone ?? contactWithPhone?.phone ?? null },
       ...(unit && { unitName: unit.name }),
     };
   },
@@ -36,18 +36,18 @@ export const listedNames = implement(
   },
 );
 
-/** More than any building has. */
-const MOST = 10_000;
+/** The maximum number of contacts that are read. No real building is expected to have that many. */
+const MAX_CONTACTS = 10_000;
 
 export const unclaimedContacts = implement(
   "residency.unclaimedContacts",
   async ({ params: { buildingId }, store }) => {
-    const found = await contacts(store.db)
+    const contactDocs = await contacts(store.db)
       .find(
         { buildingId, userId: null, email: { $ne: null } },
-        { projection: { email: 1 }, limit: MOST },
+        { projection: { email: 1 }, limit: MAX_CONTACTS },
       )
       .toArray();
-    return { emails: [...new Set(found.flatMap(({ email }) => email ?? []))] };
+    return { emails: [...new Set(contactDocs.flatMap(({ email }) => email ?? []))] };
   },
 );

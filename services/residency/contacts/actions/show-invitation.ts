@@ -1,11 +1,14 @@
 import { implement } from "#shared/domain/implement";
-import { placesOf } from "../../buildings/places.ts";
+import { loadPlaceNames } from "../../buildings/places.ts";
 import { contacts, findBuilding } from "../../repository.ts";
-import { isOver } from "../../residencies/stay.ts";
-import { stayOf } from "../contacts.ts";
-import { isOpen } from "../invitations.ts";
+import { hasEnded } from "../../residencies/stay.ts";
+import { toStay } from "../contacts.ts";
+import { isUnexpired } from "../invitations.ts";
 
-/** Withdrawn, expired and unknown invitations all return null. */
+/**
+ * Returns an invitation's details, or null if the invitation is unknown, withdrawn or expired, or if the person's last
+ * day in the unit has passed.
+ */
 export const showInvitation = implement(
   "residency.showInvitation",
   async ({ params, store, now }) => {
@@ -13,13 +16,13 @@ export const showInvitation = implement(
     if (
       !contact?.invitation ||
       contact.email === null ||
-      !isOpen(contact.invitation, now)
+      !isUnexpired(contact.invitation, now)
     )
       return { invitation: null };
     const { email, name = null, buildingId, unitId, userId, invitation } = contact;
-    const place = (await placesOf(store.db, [contact]))(contact);
+    const placeNames = (await loadPlaceNames(store.db, [contact]))(contact);
     const { timeZone } = await findBuilding(store.db, buildingId);
-    if (isOver(stayOf(contact), timeZone, now)) return { invitation: null };
+    if (hasEnded(toStay(contact), timeZone, now)) return { invitation: null };
     const expiresAt = invitation.expiresAt.toISOString();
     return {
       invitation: {
@@ -27,7 +30,7 @@ export const showInvitation = implement(
         name,
         buildingId,
         unitId,
-        ...place,
+        ...placeNames,
         timeZone,
         expiresAt,
         acceptedBy: userId,

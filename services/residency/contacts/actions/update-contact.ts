@@ -2,40 +2,47 @@ import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import type { Finding } from "#shared/tables/findings";
-import { placesOf } from "../../buildings/places.ts";
+import { loadPlaceNames } from "../../buildings/places.ts";
 import { ContactEmptyError, SuccessorUnclearError } from "../../errors.ts";
-import { publishListUpdated } from "../../events.ts";
+import { publishContactListUpdated } from "../../events.ts";
 import { contacts, findManagedContact } from "../../repository.ts";
-import { checkOrder } from "../../residencies/stay.ts";
+import { checkDayOrder } from "../../residencies/stay.ts";
 import {
   type ContactDoc,
   type ContactFields,
   contactKey,
-  refuseTwin,
-  stayOf,
+  rethrowDuplicateContact,
+  toStay,
   viewContact,
 } from "../contacts.ts";
 import {
+  applyContactChanges,
+  buildSaleWarning,
   chooseContactDetails,
-  correctContact,
-  isTypedOver,
-  warnOfSale,
+  mayBeNewPerson,
 } from "../correct-contact.ts";
-import { offerJob } from "../offers.ts";
+import { buildOfferJob } from "../offers.ts";
 
-/** @returns a warning if the change counts as a sale without saying so @throws SuccessorUnclearError */
-function checkPerson(
+/**
+ * Checks whether the changes replace the contact with another person, as happens when a unit is sold.
+ * @returns a warning if the changes are treated as a sale although the request does not say so
+ * @throws SuccessorUnclearError if `isSamePerson` is false, but the changes can't mean another person
+ */
+function checkChangeOfPerson(
   old: ContactDoc,
   changes: Partial<ContactFields>,
   isSamePerson: boolean | undefined,
 ): Finding | undefined {
   const name = changes.name ?? "";
-  if (isTypedOver(old, changes))
-    return isSamePerson === undefined ? warnOfSale(old.name ?? "", name) : undefined;
-  const last = old.predecessors?.at(-1);
-  // Sending a change again with `isSamePerson` does not undo its sale, so the sender is warned again.
-  if (last && name === old.name && changes.from === last.replacedFrom)
-    return isSamePerson ? warnOfSale(last.name, name) : undefined;
+  if (mayBeNewPerson(old, changes))
+    return isSamePerson === undefined
+      ? buildSaleWarning(old.name ?? "", name)
+      : undefined;
+  const predecessor = old.predecessors?.at(-1);
+  // The request repeats a change that was already treated as a sale. Adding `isSamePerson: true` now does not undo that
+  // sale, so the caller gets the warning again.
+  if (predecessor && name === old.name && changes.from === predecessor.replacedFrom)
+    return isSamePerson ? buildSaleWarning(predecessor.name, name) : undefined;
   if (isSamePerson === false) throw new SuccessorUnclearError();
   return undefined;
 }
@@ -45,39 +52,41 @@ export const updateContact = implement(
   async ({ params, actor, store }) => {
     const { id, isSamePerson, ...changes } = params;
     if (changes.phone) await checkPhone(changes.phone);
-    const { buildingId, ...known } = await findManagedContact(
+    const { buildingId, ...storedContact } = await findManagedContact(
       contacts(store.db),
       id,
       actor,
     );
-    // The last day may have passed: a move-out is often reported late.
+    // Checks only the order of the two days. The last day may be in the past, because a move-out is often reported
+    // late.
     if ("from" in changes || "to" in changes)
-      checkOrder(stayOf({ ...known, ...changes }));
+      checkDayOrder(toStay({ ...storedContact, ...changes }));
     return store.inTransaction(async (tx) => {
-      const list = contacts(tx);
-      const old = await findManagedContact(list, id, actor);
+      const collection = contacts(tx);
+      const old = await findManagedContact(collection, id, actor);
       const fields = { ...chooseContactDetails(old, changes, isSamePerson), ...changes };
-      const next = correctContact(old, fields, { now: tx.now, newId, isSamePerson });
-      const warning = checkPerson(old, changes, isSamePerson);
+      const next = applyContactChanges(old, fields, { now: tx.now, newId, isSamePerson });
+      const warning = checkChangeOfPerson(old, changes, isSamePerson);
       if (next.email === null && !next.name) throw new ContactEmptyError();
-      // The record of a deleted login may have a key of its own, beside a namesake.
+      // Keeps the `_id` unless the key changes, because a stored `_id` may have a suffix that separates two people with
+      // the same name.
       if (contactKey(next) !== contactKey(old)) next._id = contactKey(next);
-      const isOtherAddress = next.email !== old.email;
-      // Links sent to the old address become invalid. For somebody who was removed, the new address counts as a new
-      // entry.
-      if (isOtherAddress) {
+      const hasNewAddress = next.email !== old.email;
+      // A new address invalidates the invitation that was sent to the old one. It also resets `createdAt`, so that a
+      // person whom a manager removed earlier can join again with this contact.
+      if (hasNewAddress) {
         delete next.invitation;
         next.listedAt ??= old.createdAt;
         next.createdAt = tx.now;
         next.vouchedBy = actor.userId;
       }
-      await list.deleteOne({ _id: old._id });
-      await list.insertOne(next).catch(refuseTwin);
-      publishListUpdated(tx, buildingId, actor.userId, { changed: 1 });
-      if (isOtherAddress && next.email !== null)
-        await tx.schedule(offerJob(buildingId, tx.now));
+      await collection.deleteOne({ _id: old._id });
+      await collection.insertOne(next).catch(rethrowDuplicateContact);
+      publishContactListUpdated(tx, buildingId, actor.userId, { changed: 1 });
+      if (hasNewAddress && next.email !== null)
+        await tx.schedule(buildOfferJob(buildingId, tx.now));
       return {
-        ...viewContact(next, (await placesOf(tx, [next]))(next)),
+        ...viewContact(next, (await loadPlaceNames(tx, [next]))(next)),
         ...(warning && { warnings: [{ path: "/name", ...warning }] }),
       };
     });

@@ -1,4 +1,7 @@
-/** Documents such as house rules, minutes and manuals, added by managers and read by their audience. */
+/**
+ * Actions for a building's documents, such as house rules, minutes and manuals. Managers add a document, and choose who
+ * can read it.
+ */
 
 import type { Readable } from "node:stream";
 import type { Store, Tx } from "#backbone";
@@ -21,14 +24,14 @@ import { DocumentRevisionsFullError, DocumentsFullError } from "../../errors.ts"
 import { findManagedBuilding } from "../../repository.ts";
 import {
   publishDocument,
+  publishDocumentChange,
   publishDocumentDeleted,
-  publishDocumentStep,
 } from "../events.ts";
 import {
-  audiencesOf,
-  changed,
+  applyChanges,
+  canExtractText,
   type DocumentDoc,
-  isReadable,
+  listReadableAudiences,
   MAX_DOCUMENTS,
   MAX_REVISIONS,
   type RevisionDoc,
@@ -36,59 +39,72 @@ import {
   viewRevision,
 } from "../model.ts";
 import {
+  buildDeleteJobs,
+  buildExtractJob,
   documents,
-  dropLater,
-  fileLinks,
   findDocument,
-  readLater,
+  loadFileLinks,
   revisions,
   saveDocument,
 } from "../store.ts";
 
-type Facts = Tx<"residency">;
+type ResidencyTx = Tx<"residency">;
 
-/** Stores the file first. If the transaction that refers to it fails, the file is deleted again. */
-async function withFile<T>(
+/**
+ * Stores the uploaded file, and then runs `write` in a transaction. If the transaction fails, the file is deleted
+ * again.
+ */
+async function withStoredFile<T>(
   {
     store,
     upload,
     name,
   }: { store: Store<"residency">; upload: Readable | null; name: string },
-  write: (tx: Facts, fileId: string, facts: FileFacts) => Promise<T>,
+  write: (tx: ResidencyTx, fileId: string, fileInfo: FileFacts) => Promise<T>,
 ): Promise<T> {
   if (!upload) throw new MalformedUploadError();
   const fileId = newId();
   try {
-    const facts = await storeFile(store.db, fileId, name, await readAll(upload));
-    return await store.inTransaction((tx) => write(tx, fileId, facts));
+    const fileInfo = await storeFile(store.db, fileId, name, await readAll(upload));
+    return await store.inTransaction((tx) => write(tx, fileId, fileInfo));
   } catch (error) {
     await dropFile(store.db, fileId);
     throw error;
   }
 }
 
-/** Adds the new current file. */
+/**
+ * Records the file as the document's newest revision, and schedules the extraction of its text if it is a PDF. Returns
+ * the fields to set on the document.
+ */
 async function addRevision(
-  tx: Facts,
+  tx: ResidencyTx,
   documentId: string,
   id: string,
-  facts: FileFacts,
+  fileInfo: FileFacts,
   revision: number,
 ) {
-  const file = { ...facts, revision };
+  const file = { ...fileInfo, revision };
   const document: RevisionDoc = { _id: id, documentId, ...file, createdAt: tx.now };
   await revisions(tx).insertOne(document);
-  const isWaiting = isReadable(facts);
-  if (isWaiting) await tx.schedule(readLater({ documentId, fileId: id }));
+  const needsExtraction = canExtractText(fileInfo);
+  if (needsExtraction) await tx.schedule(buildExtractJob({ documentId, fileId: id }));
   return {
     file: { ...file, id },
-    text: isWaiting ? ("waiting" as const) : ("none" as const),
+    text: needsExtraction ? ("waiting" as const) : ("none" as const),
     pieces: [],
   };
 }
 
-/** Reads a document to change it in the same transaction. @throws NotFoundError */
-async function documentOf(tx: Facts, id: string, actor: Actor): Promise<DocumentDoc> {
+/**
+ * Loads a document that the actor wants to change in this transaction.
+ * @throws NotFoundError if the document does not exist, or the actor does not manage its building
+ */
+async function loadManagedDocument(
+  tx: ResidencyTx,
+  id: string,
+  actor: Actor,
+): Promise<DocumentDoc> {
   const document = await documents(tx).findOne({ _id: id });
   if (!document || !isManagerOf(actor, document.buildingId))
     throw new NotFoundError("The document");
@@ -108,14 +124,14 @@ export const createDocument = implement(
       tell = true,
     } = params;
     await findManagedBuilding(store.db, buildingId, actor);
-    const links = await fileLinks(store.db, now);
-    return withFile({ store, upload, name }, async (tx, fileId, facts) => {
-      const all = documents(tx);
+    const links = await loadFileLinks(store.db, now);
+    return withStoredFile({ store, upload, name }, async (tx, fileId, fileInfo) => {
+      const collection = documents(tx);
       const limit = { collection: documents, per: { buildingId }, most: MAX_DOCUMENTS };
       if (!(await hasRoom(tx, limit))) throw new DocumentsFullError(MAX_DOCUMENTS);
       const _id = newId();
-      const stamp = { version: 1, createdAt: tx.now, updatedAt: tx.now };
-      const holds = await addRevision(tx, _id, fileId, facts, 1);
+      const versionFields = { version: 1, createdAt: tx.now, updatedAt: tx.now };
+      const fileFields = await addRevision(tx, _id, fileId, fileInfo, 1);
       const document: DocumentDoc = {
         _id,
         buildingId,
@@ -123,10 +139,10 @@ export const createDocument = implement(
         audience,
         title,
         description,
-        ...holds,
-        ...stamp,
+        ...fileFields,
+        ...versionFields,
       };
-      await all.insertOne(document);
+      await collection.insertOne(document);
       publishDocument(tx, document, null, tell);
       return viewDocument(document, links);
     });
@@ -138,15 +154,15 @@ export const reviseDocument = implement("residency.reviseDocument", async (conte
   const { id, name, tell = true } = params;
   const { buildingId } = await findDocument(store.db, id, actor);
   await findManagedBuilding(store.db, buildingId, actor);
-  const links = await fileLinks(store.db, now);
-  return withFile({ store, upload, name }, async (tx, fileId, facts) => {
-    const before = await documentOf(tx, id, actor);
+  const links = await loadFileLinks(store.db, now);
+  return withStoredFile({ store, upload, name }, async (tx, fileId, fileInfo) => {
+    const before = await loadManagedDocument(tx, id, actor);
     checkVersion(before, ifMatch);
     const revision = before.file.revision + 1;
     if (revision > MAX_REVISIONS) throw new DocumentRevisionsFullError(MAX_REVISIONS);
-    const after = changed(
+    const after = applyChanges(
       before,
-      await addRevision(tx, id, fileId, facts, revision),
+      await addRevision(tx, id, fileId, fileInfo, revision),
       tx.now,
     );
     await saveDocument(tx, after);
@@ -159,13 +175,13 @@ export const updateDocument = implement(
   "residency.updateDocument",
   async ({ params, actor, store, now, ifMatch }) => {
     const { id, ...changes } = params;
-    const links = await fileLinks(store.db, now);
+    const links = await loadFileLinks(store.db, now);
     return store.inTransaction(async (tx) => {
-      const before = await documentOf(tx, id, actor);
+      const before = await loadManagedDocument(tx, id, actor);
       checkVersion(before, ifMatch);
-      const after = changed(before, changes, tx.now);
+      const after = applyChanges(before, changes, tx.now);
       await saveDocument(tx, after);
-      publishDocumentStep(tx, "document.updated", after, before);
+      publishDocumentChange(tx, "document.updated", after, before);
       return viewDocument(after, links);
     });
   },
@@ -175,13 +191,13 @@ export const deleteDocument = implement(
   "residency.deleteDocument",
   ({ params: { id }, actor, store, ifMatch }) =>
     store.inTransaction(async (tx) => {
-      const document = await documentOf(tx, id, actor);
+      const document = await loadManagedDocument(tx, id, actor);
       checkVersion(document, ifMatch);
       const files = revisions(tx);
-      const all = await files.find({ documentId: id }).toArray();
+      const revisionDocs = await files.find({ documentId: id }).toArray();
       await files.deleteMany({ documentId: id });
       await documents(tx).deleteOne({ _id: id });
-      await tx.schedule(...dropLater(all.map(({ _id }) => _id)));
+      await tx.schedule(...buildDeleteJobs(revisionDocs.map(({ _id }) => _id)));
       publishDocumentDeleted(tx, document);
       return {};
     }),
@@ -191,34 +207,40 @@ export const listDocuments = implement(
   "residency.listDocuments",
   async ({ params, actor, store: { db }, now }) => {
     const { id: buildingId, kind, ...paging } = params;
-    const audiences = audiencesOf(actor, buildingId);
+    const audiences = listReadableAudiences(actor, buildingId);
     if (audiences.length === 0) throw new NotFoundError("The building");
-    const links = await fileLinks(db, now);
+    const links = await loadFileLinks(db, now);
     const filter = {
       buildingId,
       audience: { $in: audiences },
       ...(kind !== undefined && { kind }),
     };
-    // Omits the extracted text, which is long and not shown.
-    return findPage(documents(db), filter, paging, (one) => viewDocument(one, links), {
-      projection: { pieces: 0 },
-    });
+    // The projection leaves out the extracted text (`pieces`), which is long and is not part of the response.
+    return findPage(
+      documents(db),
+      filter,
+      paging,
+      (document) => viewDocument(document, links),
+      {
+        projection: { pieces: 0 },
+      },
+    );
   },
 );
 
 export const getDocument = implement(
   "residency.getDocument",
   async ({ params: { id }, actor, store: { db }, now }) =>
-    viewDocument(await findDocument(db, id, actor), await fileLinks(db, now)),
+    viewDocument(await findDocument(db, id, actor), await loadFileLinks(db, now)),
 );
 
 export const listDocumentRevisions = implement(
   "residency.listDocumentRevisions",
   async ({ params: { id, ...paging }, actor, store: { db }, now }) => {
     const { _id: documentId } = await findDocument(db, id, actor);
-    const links = await fileLinks(db, now);
-    return findPage(revisions(db), { documentId }, paging, (one) =>
-      viewRevision(one, links),
+    const links = await loadFileLinks(db, now);
+    return findPage(revisions(db), { documentId }, paging, (revision) =>
+      viewRevision(revision, links),
     );
   },
 );

@@ -1,32 +1,36 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { showResidency } from "../../buildings/places.ts";
-import { stayOf } from "../../contacts/contacts.ts";
+import { loadResidencyView } from "../../buildings/places.ts";
+import { toStay } from "../../contacts/contacts.ts";
 import { AlreadyClaimedError } from "../../errors.ts";
-import { findOpenUnit, residencies } from "../../repository.ts";
+import { findActiveUnit, residencies } from "../../repository.ts";
 import { admit } from "../admit.ts";
-import { askedFor } from "../claims.ts";
+import { prepareClaim } from "../claims.ts";
 
-/** For people known to the building by a claim or a residency. Others are added to the contact list and invited. */
+/**
+ * Lets a manager add a user to a unit directly. The user must already have, or have had, a residency or a request to
+ * join in this building. Anybody else must be invited through the contact list.
+ */
 export const addResident = implement(
   "residency.addResident",
   async ({ params, actor, store }) => {
     const { id, userId, relation } = params;
-    const unit = await findOpenUnit(store.db, id, actor);
+    const unit = await findActiveUnit(store.db, id, actor);
     return store.inTransaction(async (tx) => {
       const { buildingId } = unit;
-      const known = await residencies(tx).findOne({ userId, buildingId });
-      if (!known) throw new NotFoundError("A person with this userId in the building");
-      const { old, asked } = await askedFor(tx, { userId, unit, relation });
-      if (old?.isRestored && old.relation === relation) return showResidency(tx, old);
+      const anyResidency = await residencies(tx).findOne({ userId, buildingId });
+      if (!anyResidency)
+        throw new NotFoundError("A person with this userId in the building");
+      const { old, asked } = await prepareClaim(tx, { userId, unit, relation });
+      if (old?.isRestored && old.relation === relation) return loadResidencyView(tx, old);
       if (old && old.status !== "pending") throw new AlreadyClaimedError();
-      const by = {
+      const decision = {
         method: "review",
         actorId: actor.userId,
         relation,
-        stay: stayOf(params),
+        stay: toStay(params),
       } as const;
-      return showResidency(tx, await admit(tx, { unit, old, asked, ...by }));
+      return loadResidencyView(tx, await admit(tx, { unit, old, asked, ...decision }));
     });
   },
 );

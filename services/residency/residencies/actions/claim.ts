@@ -1,8 +1,8 @@
 import { implement } from "#shared/domain/implement";
-import { guessCode } from "../../codes/guess-limit.ts";
-import { findUnit, findUnitOfCode } from "../../repository.ts";
-import { findUnitNamed } from "../../units/find-named-unit.ts";
-import { claimByCode, claimByList } from "../claims.ts";
+import { withGuessLimit } from "../../codes/guess-limit.ts";
+import { findUnit, findUnitByCode } from "../../repository.ts";
+import { findUnitByName } from "../../units/find-named-unit.ts";
+import { claimByCode, claimByContactList } from "../claims.ts";
 
 export const claim = implement(
   "residency.claim",
@@ -10,9 +10,9 @@ export const claim = implement(
     const { unitId, code, relation, buildingId, unitName } = params;
     const { userId } = actor;
     if (code !== undefined)
-      return guessCode(store.db, { userId, ip: clientIp }, now, async () => {
+      return withGuessLimit(store.db, { userId, ip: clientIp }, now, async () => {
         const unit = await (unitId === undefined
-          ? findUnitOfCode(store.db, code)
+          ? findUnitByCode(store.db, code)
           : findUnit(store.db, unitId));
         return store.inTransaction((tx) =>
           claimByCode(tx, { userId, unit, relation, code }),
@@ -20,10 +20,10 @@ export const claim = implement(
       });
     const unit = await (unitId !== undefined
       ? findUnit(store.db, unitId)
-      : findUnitNamed(store.db, buildingId, unitName));
+      : findUnitByName(store.db, buildingId, unitName));
     const { email } = await call("iam.userExists", { userId });
     return store.inTransaction((tx) =>
-      claimByList(tx, { userId, unit, relation, email }),
+      claimByContactList(tx, { userId, unit, relation, email }),
     );
   },
 );

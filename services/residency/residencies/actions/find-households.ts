@@ -4,17 +4,20 @@ import { parseCallerWords } from "#shared/text/caller-words";
 import { unitKey } from "#shared/text/name-key";
 import { parsePhoneDigits } from "#shared/text/spellings";
 import { buildings, contacts, residencies, units } from "../../repository.ts";
-import { peopleOf } from "../../spreadsheets/export-rows.ts";
-import { accountsOf } from "../claimants.ts";
-import { findByPerson, findByWords, type Search } from "../find-by-words.ts";
-import { dayOf } from "../stay.ts";
-import { JOINED, viewPerson } from "../view-person.ts";
+import { mergePeople } from "../../spreadsheets/export-rows.ts";
+import { loadAccounts } from "../claimants.ts";
+import { findByPerson, findByWords, type SearchContext } from "../find-by-words.ts";
+import { toLocalDay } from "../stay.ts";
+import { JOINED_STATUS_FILTER, viewPerson } from "../view-person.ts";
 
-const MOST = 20;
-const limit = MOST + 1;
+const MAX_RESULTS = 20;
+const limit = MAX_RESULTS + 1;
 
-/** Those with exactly this name come first. */
-async function findByUnitName({ db, scope }: Search, key: string): Promise<string[]> {
+/** Returns the ids of the units whose normalised name contains `key`. Exact matches come first. */
+async function findByUnitName(
+  { db, scope }: SearchContext,
+  key: string,
+): Promise<string[]> {
   const find = (nameKey: string | object) =>
     units(db)
       .find({ ...scope, retiredAt: null, nameKey } as object, {
@@ -22,66 +25,76 @@ async function findByUnitName({ db, scope }: Search, key: string): Promise<strin
         limit,
       })
       .toArray();
-  const similar = await find({ $regex: key.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&") });
-  const exact =
-    similar.length < limit
-      ? similar.filter(({ nameKey }) => nameKey === key)
+  const partialMatches = await find({
+    $regex: key.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"),
+  });
+  const exactMatches =
+    partialMatches.length < limit
+      ? partialMatches.filter(({ nameKey }) => nameKey === key)
       : await find(key);
-  return [...exact, ...similar].map(({ _id }) => _id);
+  return [...exactMatches, ...partialMatches].map(({ _id }) => _id);
 }
 
 export const findHouseholds = implement(
   "residency.findHouseholds",
   async ({ params: { q }, actor, call, now, store: { db } }) => {
-    const own = buildingsOf(actor, "manage");
-    const isAdmin = own === "all";
+    const managedIds = buildingsOf(actor, "manage");
+    const isAdmin = managedIds === "all";
     const scope = {
-      buildingId: { $in: isAdmin ? await buildings(db).distinct("_id") : own },
+      buildingId: { $in: isAdmin ? await buildings(db).distinct("_id") : managedIds },
     };
     const userIds = isAdmin
       ? undefined
-      : await residencies(db).distinct("userId", { ...scope, status: JOINED });
+      : await residencies(db).distinct("userId", {
+          ...scope,
+          status: JOINED_STATUS_FILTER,
+        });
     const search = { db, call, scope, userIds };
     const words = parsePhoneDigits(q) ? [q] : parseCallerWords(q);
-    const said = words.join(" ");
-    const ways = await Promise.all([
-      ...[...new Set([unitKey(q), unitKey(said)])].map((key) =>
+    const queryText = words.join(" ");
+    const idsByStrategy = await Promise.all([
+      ...[...new Set([unitKey(q), unitKey(queryText)])].map((key) =>
         findByUnitName(search, key),
       ),
-      findByPerson(search, said, limit),
+      findByPerson(search, queryText, limit),
       words.length > 1 ? findByWords(search, words) : [],
     ]);
-    const all = [...new Set(ways.flat())];
-    const $in = all.slice(0, MOST);
+    const matchingIds = [...new Set(idsByStrategy.flat())];
+    const $in = matchingIds.slice(0, MAX_RESULTS);
     if ($in.length === 0) return { items: [], isMore: false };
-    const [found, listed, residents] = await Promise.all([
+    const [unitDocs, contactDocs, residents] = await Promise.all([
       units(db).find({ _id: { $in }, retiredAt: null }).toArray(),
       contacts(db).find({ unitId: { $in } }).toArray(),
-      residencies(db).find({ unitId: { $in }, status: JOINED }).toArray(),
+      residencies(db).find({ unitId: { $in }, status: JOINED_STATUS_FILTER }).toArray(),
     ]);
-    const [houses, accounts] = await Promise.all([
+    const [buildingDocs, accounts] = await Promise.all([
       buildings(db)
-        .find({ _id: { $in: found.map(({ buildingId }) => buildingId) } })
+        .find({ _id: { $in: unitDocs.map(({ buildingId }) => buildingId) } })
         .toArray(),
-      accountsOf(
+      loadAccounts(
         call,
         residents.map(({ userId }) => userId),
       ),
     ]);
     const items = $in.flatMap((unitId) => {
-      const unit = found.find(({ _id }) => _id === unitId);
-      const house = houses.find(({ _id }) => _id === unit?.buildingId);
-      if (!unit || !house || house.retiredAt || !isManagerOf(actor, house._id)) return [];
-      const isHere = (one: { unitId: string }): boolean => one.unitId === unitId;
-      const people = peopleOf(listed.filter(isHere), residents.filter(isHere), accounts);
-      const today = dayOf(now, house.timeZone);
+      const unit = unitDocs.find(({ _id }) => _id === unitId);
+      const building = buildingDocs.find(({ _id }) => _id === unit?.buildingId);
+      if (!unit || !building || building.retiredAt || !isManagerOf(actor, building._id))
+        return [];
+      const isInUnit = (doc: { unitId: string }): boolean => doc.unitId === unitId;
+      const people = mergePeople(
+        contactDocs.filter(isInUnit),
+        residents.filter(isInUnit),
+        accounts,
+      );
+      const today = toLocalDay(now, building.timeZone);
       return {
-        buildingId: house._id,
+        buildingId: building._id,
         unitId,
         unitName: unit.name,
-        people: people.map((one) => viewPerson(one, today)),
+        people: people.map((person) => viewPerson(person, today)),
       };
     });
-    return { items, isMore: all.length > MOST };
+    return { items, isMore: matchingIds.length > MAX_RESULTS };
   },
 );

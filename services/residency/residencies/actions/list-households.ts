@@ -8,15 +8,15 @@ import { readerOf } from "#shared/domain/reader";
 import { nameKey, unitKey } from "#shared/text/name-key";
 import { matchSpellings } from "#shared/text/spellings";
 import type { UnitFigures } from "#shared/unit-figures";
-import { awaitedIn } from "../../contacts/invitations.ts";
+import { buildNotJoinedFilter } from "../../contacts/invitations.ts";
 import type { UnitDoc } from "../../model.ts";
 import { contacts, findBuilding, residencies, units } from "../../repository.ts";
-import { peopleOf } from "../../spreadsheets/export-rows.ts";
+import { mergePeople } from "../../spreadsheets/export-rows.ts";
 import { findLastDay } from "../../units/days.ts";
-import { accountsOf } from "../claimants.ts";
+import { loadAccounts } from "../claimants.ts";
 import { findLostPayers } from "../lost-payers.ts";
-import { dayOf } from "../stay.ts";
-import { JOINED, viewPerson } from "../view-person.ts";
+import { toLocalDay } from "../stay.ts";
+import { JOINED_STATUS_FILTER, viewPerson } from "../view-person.ts";
 
 type Unit = Pick<
   UnitDoc,
@@ -26,96 +26,115 @@ type Unit = Pick<
   place: string;
 };
 
-const LIST = ".people";
-const PLACE = new RegExp(`^[^]{0,100} ${UUID}$`);
+const CURSOR_SCOPE = ".people";
+const SORT_KEY_PATTERN = new RegExp(`^[^]{0,100} ${UUID}$`);
 
 export const listHouseholds = implement(
   "residency.listHouseholds",
   async ({ params, actor, call, now, store: { db } }) => {
     const { id: buildingId, q, unitId, cursor, limit = DEFAULT_LIMIT } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
-    // The scopes of this route do not cover money.
+    // An API key can't request balances here, because the scopes that allow this route don't cover financial data.
     if (params.billing && isKey(actor))
       throw new ForbiddenError("An API key reads balances from the payer accounts.");
     const { timeZone } = await findBuilding(db, buildingId);
-    const today = dayOf(now, timeZone);
-    const after = cursor === undefined ? "" : decodeCursor(cursor, PLACE, LIST);
-    const all = await unitsInOrder(db, buildingId);
-    const fits = q === undefined ? () => true : await matcher(db, call, buildingId, q);
+    const today = toLocalDay(now, timeZone);
+    const afterKey =
+      cursor === undefined ? "" : decodeCursor(cursor, SORT_KEY_PATTERN, CURSOR_SCOPE);
+    const allUnits = await loadSortedUnits(db, buildingId);
+    const matchesQuery =
+      q === undefined ? () => true : await loadUnitMatcher(db, call, buildingId, q);
     const { items, nextCursor } = toPage(
-      all.filter(
-        (one) => one.place > after && one._id === (unitId ?? one._id) && fits(one),
+      allUnits.filter(
+        (unit) =>
+          unit.place > afterKey &&
+          unit._id === (unitId ?? unit._id) &&
+          matchesQuery(unit),
       ),
       limit,
       (unit) => unit,
       "place",
-      LIST,
+      CURSOR_SCOPE,
     );
-    const shown = { unitId: { $in: items.map(({ _id }) => _id) } };
-    const [listed, residents, totals, figures, lost] = await Promise.all([
-      contacts(db).find(shown).batchSize(PIECE).toArray(),
+    const pageFilter = { unitId: { $in: items.map(({ _id }) => _id) } };
+    const [contactDocs, residents, totals, figures, lostPayers] = await Promise.all([
+      contacts(db).find(pageFilter).batchSize(PIECE).toArray(),
       residencies(db)
-        .find({ ...shown, status: JOINED })
+        .find({ ...pageFilter, status: JOINED_STATUS_FILTER })
         .batchSize(PIECE)
         .toArray(),
-      totalsOf(db, buildingId, today),
-      params.billing ? loadFigures(call, buildingId, items, all) : undefined,
+      countTotals(db, buildingId, today),
+      params.billing ? loadFigures(call, buildingId, items, allUnits) : undefined,
       findLostPayers(db, buildingId, timeZone, now),
     ]);
-    const accounts = await accountsOf(
+    const accounts = await loadAccounts(
       call,
       residents.map(({ userId }) => userId),
     );
-    const entriesOf = Map.groupBy(listed, (one) => one.unitId);
-    const residentsOf = Map.groupBy(residents, (one) => one.unitId);
+    const contactsByUnit = Map.groupBy(contactDocs, (contact) => contact.unitId);
+    const residentsByUnit = Map.groupBy(residents, (residency) => residency.unitId);
     return {
       items: items.map(
-        ({ _id, name, floor, share, staircase = null, firstDay = null, ...more }) => ({
+        ({
+          _id,
+          name,
+          floor,
+          share,
+          staircase = null,
+          firstDay = null,
+          ...otherFields
+        }) => ({
           unitId: _id,
           unitName: name,
           floor: floor ?? null,
           staircase,
           firstDay,
-          lastDay: findLastDay(more),
+          lastDay: findLastDay(otherFields),
           share: share ?? null,
           ...figures?.get(_id),
-          people: peopleOf(
-            entriesOf.get(_id) ?? [],
-            residentsOf.get(_id) ?? [],
+          people: mergePeople(
+            contactsByUnit.get(_id) ?? [],
+            residentsByUnit.get(_id) ?? [],
             accounts,
           ).map((person) => viewPerson(person, today)),
         }),
       ),
       nextCursor,
-      totals: { units: all.length, ...totals },
-      lostPayers: lost.flatMap((one) => {
-        const unit = all.find(({ _id }) => _id === one.unitId);
-        return unit ? { ...one, unitName: unit.name } : [];
+      totals: { units: allUnits.length, ...totals },
+      lostPayers: lostPayers.flatMap((payer) => {
+        const unit = allUnits.find(({ _id }) => _id === payer.unitId);
+        return unit ? { ...payer, unitName: unit.name } : [];
       }),
     };
   },
 );
 
-/** The people are listed without the figures while billing is unavailable or not installed. */
+/**
+ * Asks the billing service for the balance and area of each unit on the page. Returns an empty map if that service is
+ * unavailable or not installed, so that the people can still be listed.
+ */
 async function loadFigures(
   call: Call,
   buildingId: string,
-  shown: readonly Unit[],
-  all: readonly Unit[],
+  pageUnits: readonly Unit[],
+  allUnits: readonly Unit[],
 ): Promise<Map<string | undefined, { billing: UnitFigures }>> {
-  const unitIds = shown.map(({ _id }) => _id);
-  const inOrder = all.map(({ _id }) => _id);
-  const answer = await readerOf(call).one("billing.listUnitFigures", {
+  const unitIds = pageUnits.map(({ _id }) => _id);
+  const inOrder = allUnits.map(({ _id }) => _id);
+  const response = await readerOf(call).one("billing.listUnitFigures", {
     buildingId,
     unitIds,
     inOrder,
   });
-  return new Map(answer?.units.map((billing, at) => [unitIds[at], { billing }]));
+  return new Map(response?.units.map((billing, index) => [unitIds[index], { billing }]));
 }
 
-/** `2` comes before `10`. With a collation that does this, MongoDB could not use the index of the building. */
-async function unitsInOrder(db: Db, buildingId: string): Promise<Unit[]> {
-  const found = units(db).find(
+/**
+ * Loads the building's active units in natural order, in which `2` comes before `10`. The sorting happens in memory,
+ * because a numeric collation would keep MongoDB from using the index on `buildingId`.
+ */
+async function loadSortedUnits(db: Db, buildingId: string): Promise<Unit[]> {
+  const cursor = units(db).find(
     { buildingId, retiredAt: null },
     {
       projection: {
@@ -129,69 +148,79 @@ async function unitsInOrder(db: Db, buildingId: string): Promise<Unit[]> {
       batchSize: PIECE,
     },
   );
-  const all: Unit[] = [];
-  for await (const { _id, name, floor, share = null, ...more } of found) {
+  const allUnits: Unit[] = [];
+  for await (const { _id, name, floor, share = null, ...otherFields } of cursor) {
     const key = unitKey(name);
     const padded = key.replace(/\d+/g, (digits) => digits.padStart(6, "0"));
-    all.push({
+    allUnits.push({
       _id,
       name,
       floor,
       share,
-      ...more,
+      ...otherFields,
       key,
       place: `${padded.slice(0, 100).toWellFormed()} ${_id}`,
     });
   }
-  return all.sort((a, b) => (a.place < b.place ? -1 : 1));
+  return allUnits.sort((a, b) => (a.place < b.place ? -1 : 1));
 }
 
-/** Names are compared by key, and those of accounts are known to iam only. */
-async function matcher(
+/**
+ * Returns a predicate for the units whose name, or one of whose people, matches the query. The matching happens in
+ * memory, because names are normalised first, and the names of accounts come from the iam service.
+ */
+async function loadUnitMatcher(
   db: Db,
   call: Call,
   buildingId: string,
   q: string,
 ): Promise<(unit: Unit) => boolean> {
-  const [listed, residents] = await Promise.all([
+  const [contactDocs, residents] = await Promise.all([
     contacts(db)
       .find({ buildingId }, { projection: { unitId: 1, name: 1, email: 1 } })
       .batchSize(PIECE)
       .toArray(),
     residencies(db)
-      .find({ buildingId, status: JOINED }, { projection: { unitId: 1, userId: 1 } })
+      .find(
+        { buildingId, status: JOINED_STATUS_FILTER },
+        { projection: { unitId: 1, userId: 1 } },
+      )
       .batchSize(PIECE)
       .toArray(),
   ]);
-  const accounts = await accountsOf(
+  const accounts = await loadAccounts(
     call,
     residents.map(({ userId }) => userId),
   );
-  const joined = residents.map(({ unitId, userId }) => {
+  const residentDetails = residents.map(({ unitId, userId }) => {
     const account = accounts.get(userId);
     return { unitId, name: account?.displayName, email: account?.email };
   });
-  const [ofPerson, ofUnit] = [nameKey(q), unitKey(q)];
+  const [personKey, unitNameKey] = [nameKey(q), unitKey(q)];
   const words = matchSpellings(q).map((word) => new RegExp(word, "iu"));
-  const fits = (text: string): boolean =>
-    nameKey(text).includes(ofPerson) ||
+  const matchesText = (text: string): boolean =>
+    nameKey(text).includes(personKey) ||
     (words.length > 0 && words.every((word) => word.test(text)));
-  const found = new Set<string>();
-  for await (const some of inPieces([...listed, ...joined]))
-    for (const { unitId, name, email } of some)
-      if ([name, email].some((text) => fits(text ?? ""))) found.add(unitId);
-  return ({ _id, key }) => found.has(_id) || key.includes(ofUnit);
+  const matchingUnitIds = new Set<string>();
+  for await (const batch of inPieces([...contactDocs, ...residentDetails]))
+    for (const { unitId, name, email } of batch)
+      if ([name, email].some((text) => matchesText(text ?? "")))
+        matchingUnitIds.add(unitId);
+  return ({ _id, key }) => matchingUnitIds.has(_id) || key.includes(unitNameKey);
 }
 
-async function totalsOf(db: Db, buildingId: string, today: string) {
-  const awaited = (more: object) =>
-    contacts(db).countDocuments({ ...awaitedIn(buildingId, today), ...more });
+async function countTotals(db: Db, buildingId: string, today: string) {
+  const countNotJoined = (extraFilter: object) =>
+    contacts(db).countDocuments({
+      ...buildNotJoinedFilter(buildingId, today),
+      ...extraFilter,
+    });
   const [claims, joined, invited, toInvite, withoutEmail] = await Promise.all([
     residencies(db).countDocuments({ buildingId, status: "pending" }),
-    residencies(db).countDocuments({ buildingId, status: JOINED }),
-    awaited({ invitation: { $exists: true } }),
-    awaited({ invitation: { $exists: false }, email: { $ne: null } }),
-    awaited({ email: null }),
+    residencies(db).countDocuments({ buildingId, status: JOINED_STATUS_FILTER }),
+    countNotJoined({ invitation: { $exists: true } }),
+    countNotJoined({ invitation: { $exists: false }, email: { $ne: null } }),
+    countNotJoined({ email: null }),
   ]);
   return { claims, joined, invited, toInvite, withoutEmail };
 }

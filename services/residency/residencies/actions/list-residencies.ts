@@ -2,7 +2,7 @@ import { NotFoundError } from "#backbone/basics";
 import { isKey, isManagerOf, staffBuildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import type { ResidencyDoc } from "../../model.ts";
-import { withClaimants } from "../claimants.ts";
+import { viewWithClaimants } from "../claimants.ts";
 
 export const listResidencies = implement(
   "residency.listResidencies",
@@ -10,19 +10,19 @@ export const listResidencies = implement(
     const { buildingId, unitId, status, ...paging } = params;
     if (buildingId !== undefined && !isManagerOf(actor, buildingId))
       throw new NotFoundError("The building");
-    const own = isKey(actor)
+    const callerFilter = isKey(actor)
       ? { buildingId: { $in: staffBuildingsOf(actor) } }
       : { userId: actor.userId };
-    const whose = buildingId === undefined ? own : { buildingId };
+    const scopeFilter = buildingId === undefined ? callerFilter : { buildingId };
     const filter = {
-      ...whose,
+      ...scopeFilter,
       ...(status !== undefined && { status }),
       ...(unitId !== undefined && { unitId }),
     };
     const page = await reads.page(filter, paging, (doc: ResidencyDoc) => doc);
     return {
       ...page,
-      items: await withClaimants({ db: store.db, call, actor }, page.items),
+      items: await viewWithClaimants({ db: store.db, call, actor }, page.items),
     };
   },
 );

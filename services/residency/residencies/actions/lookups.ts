@@ -1,10 +1,13 @@
-/** What other services ask about residents. */
+/** Internal actions with which other services look up residents. */
 import { implement } from "#shared/domain/implement";
 import type { ResidencyDoc } from "../../model.ts";
 import { findBuilding, residencies } from "../../repository.ts";
-import { verifiedSince } from "../stay.ts";
+import { getVerifiedAt } from "../stay.ts";
 
-/** A withdrawn claim is `ended` too, but has no method of verification. */
+/**
+ * Returns those of the users who were ever approved as residents of the building. It checks the verification `method`
+ * and not the status, because a withdrawn request to join has the status `ended` too.
+ */
 export const everResident = implement(
   "residency.everResident",
   async ({ params: { buildingId, userIds }, store: { db } }) => ({
@@ -17,41 +20,41 @@ export const everResident = implement(
 );
 
 export const homes = implement("residency.homes", async ({ params, store }) => {
-  const found = await residencies(store.db)
+  const residencyDocs = await residencies(store.db)
     .find({ ...params, status: "verified" })
     .sort({ _id: 1 })
     .toArray();
-  return { unitIds: found.map(({ unitId }) => unitId) };
+  return { unitIds: residencyDocs.map(({ unitId }) => unitId) };
 });
 
 export const ownersOf = implement(
   "residency.ownersOf",
   async ({ params: { buildingId }, store: { db } }) => {
-    const owning = {
+    const ownersFilter = {
       buildingId,
       status: "verified" as const,
       relation: "owner" as const,
     };
-    const found = await residencies(db)
-      .find(owning, { projection: { userId: 1 } })
+    const residencyDocs = await residencies(db)
+      .find(ownersFilter, { projection: { userId: 1 } })
       .toArray();
-    return { userIds: [...new Set(found.map(({ userId }) => userId))] };
+    return { userIds: [...new Set(residencyDocs.map(({ userId }) => userId))] };
   },
 );
 
 export const residentSince = implement(
   "residency.residentSince",
   async ({ params: { userIds }, store: { db } }) => {
-    const found = await residencies(db)
+    const residencyDocs = await residencies(db)
       .find({ userId: { $in: userIds }, status: "verified" })
       .toArray();
-    const homeOf = async (residency: ResidencyDoc) => {
+    const toHome = async (residency: ResidencyDoc) => {
       const { userId, buildingId, unitId, verifiedAt } = residency;
       const since =
         verifiedAt ??
-        verifiedSince(residency, (await findBuilding(db, buildingId)).timeZone);
+        getVerifiedAt(residency, (await findBuilding(db, buildingId)).timeZone);
       return { userId, buildingId, unitId, since: since.toISOString() };
     };
-    return { homes: await Promise.all(found.map(homeOf)) };
+    return { homes: await Promise.all(residencyDocs.map(toHome)) };
   },
 );

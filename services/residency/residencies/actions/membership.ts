@@ -1,21 +1,27 @@
 import { DEFAULT_HOURS } from "#shared/business-time";
 import { implement } from "#shared/domain/implement";
-import { type BuildingDoc, liveKey, type ResidencyDoc } from "../../model.ts";
+import { type BuildingDoc, buildLiveKey, type ResidencyDoc } from "../../model.ts";
 import { BUILDINGS, RESIDENCIES, units } from "../../repository.ts";
 
-interface Found {
+interface LookupResult {
   buildings: BuildingDoc[];
   residencies: ResidencyDoc[];
 }
 
-/** A single query, because creating tickets and bookings waits for it. */
+/**
+ * Returns a unit's building, and whether the user lives in the unit. It uses a single aggregation, because every new
+ * ticket and booking waits for this call.
+ */
 export const membership = implement("residency.membership", async ({ params, store }) => {
   const { userId, unitId } = params;
-  const verified = [{ $match: { live: liveKey(userId, unitId), status: "verified" } }];
-  const [found] = await units(store.db)
-    .aggregate<Found>([
+  const verifiedPipeline = [
+    { $match: { live: buildLiveKey(userId, unitId), status: "verified" } },
+  ];
+  const [result] = await units(store.db)
+    .aggregate<LookupResult>([
       { $match: { _id: unitId } },
-      // The pipeline, even if empty, avoids planning by the slot-based engine, which takes a third longer.
+      // The empty `pipeline` keeps MongoDB from planning this lookup with its slot-based engine, which takes a third
+      // longer.
       {
         $lookup: {
           from: BUILDINGS,
@@ -25,11 +31,11 @@ export const membership = implement("residency.membership", async ({ params, sto
           as: "buildings",
         },
       },
-      { $lookup: { from: RESIDENCIES, pipeline: verified, as: "residencies" } },
+      { $lookup: { from: RESIDENCIES, pipeline: verifiedPipeline, as: "residencies" } },
     ])
     .toArray();
-  const [building] = found?.buildings ?? [];
-  const [residency] = found?.residencies ?? [];
+  const [building] = result?.buildings ?? [];
+  const [residency] = result?.residencies ?? [];
   return {
     verified: residency !== undefined,
     buildingId: building?._id ?? null,

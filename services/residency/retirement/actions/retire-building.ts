@@ -1,4 +1,7 @@
-/** Retires a building that is no longer managed here. Everybody moves out; managers can still read its history. */
+/**
+ * Retires a building that is no longer managed with this system. All its residencies end, but managers can still read
+ * its history.
+ */
 
 import type { Tx } from "#backbone";
 import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
@@ -6,24 +9,29 @@ import { isAdmin } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { save } from "#shared/mongo/save";
 import { BuildingRetiredError, NotRetiredError } from "../../errors.ts";
-import { publishBuildingStep } from "../../events.ts";
+import { publishBuildingEvent } from "../../events.ts";
 import { type BuildingDoc, viewBuilding } from "../../model.ts";
 import { buildings, findManagedBuilding, units } from "../../repository.ts";
-import { affectedBy, checkConfirmed, clear, openTickets } from "../affected.ts";
+import {
+  checkConfirmed,
+  countAffected,
+  countOpenTickets,
+  vacateUnits,
+} from "../affected.ts";
 
 type Transaction = Tx<"residency">;
 
-async function unitsIn(
+async function loadUnitsFilter(
   tx: Transaction,
   buildingId: string,
 ): Promise<{ unitId: { $in: string[] } }> {
-  const found = await units(tx)
+  const unitDocs = await units(tx)
     .find({ buildingId }, { projection: { _id: 1 } })
     .toArray();
-  return { unitId: { $in: found.map(({ _id }) => _id) } };
+  return { unitId: { $in: unitDocs.map(({ _id }) => _id) } };
 }
 
-async function read(
+async function loadBuilding(
   tx: Transaction,
   id: string,
   ifMatch: number | undefined,
@@ -39,9 +47,9 @@ export const previewBuildingRetirement = implement(
   async ({ params, actor, call, store }) => {
     const { _id } = await findManagedBuilding(store.db, params.id, actor);
     const affected = await store.inTransaction(async (tx) =>
-      affectedBy(tx, await unitsIn(tx, _id)),
+      countAffected(tx, await loadUnitsFilter(tx, _id)),
     );
-    return { affected, openTickets: await openTickets(call, { buildingId: _id }) };
+    return { affected, openTickets: await countOpenTickets(call, { buildingId: _id }) };
   },
 );
 
@@ -50,15 +58,15 @@ export const retireBuilding = implement(
   async ({ params, actor, ifMatch, store }) => {
     const { _id } = await findManagedBuilding(store.db, params.id, actor);
     return store.inTransaction(async (tx) => {
-      const building = await read(tx, _id, ifMatch);
+      const building = await loadBuilding(tx, _id, ifMatch);
       if (building.retiredAt) throw new BuildingRetiredError();
-      // This write makes the transaction conflict with somebody moving in at the same moment.
+      // Writes to all units, so that this transaction conflicts with anybody who joins a unit at the same moment.
       await units(tx).updateMany({ buildingId: _id }, { $inc: { entries: 1 } });
-      const found = await unitsIn(tx, _id);
-      checkConfirmed(await affectedBy(tx, found), params.affected);
+      const unitsFilter = await loadUnitsFilter(tx, _id);
+      checkConfirmed(await countAffected(tx, unitsFilter), params.affected);
       const next = await save(tx, buildings, building, { retiredAt: tx.now });
-      await clear(tx, found, _id, actor.userId);
-      publishBuildingStep(tx, "building.retired", next, actor.userId);
+      await vacateUnits(tx, unitsFilter, _id, actor.userId);
+      publishBuildingEvent(tx, "building.retired", next, actor.userId);
       return viewBuilding(next);
     });
   },
@@ -70,10 +78,10 @@ export const restoreBuilding = implement(
     if (!isAdmin(actor))
       throw new ForbiddenError("Only administrators can restore a building.");
     return store.inTransaction(async (tx) => {
-      const building = await read(tx, params.id, ifMatch);
+      const building = await loadBuilding(tx, params.id, ifMatch);
       if (!building.retiredAt) throw new NotRetiredError("building");
       const next = await save(tx, buildings, building, { retiredAt: null });
-      publishBuildingStep(tx, "building.restored", next, actor.userId);
+      publishBuildingEvent(tx, "building.restored", next, actor.userId);
       return viewBuilding(next);
     });
   },

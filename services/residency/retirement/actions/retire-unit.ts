@@ -1,34 +1,39 @@
-/** Retires a unit, for example after merging it with another one. Its history remains readable. */
+/**
+ * Retires and restores units. A unit is retired when it is no longer managed, for example after a merger with another
+ * unit. Its history stays readable.
+ */
 
 import { checkVersion } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { unitKey } from "#shared/text/name-key";
 import { BuildingRetiredError, NotRetiredError, UnitRetiredError } from "../../errors.ts";
-import { publishUnitStep } from "../../events.ts";
+import { publishUnitEvent } from "../../events.ts";
 import { type UnitDoc, viewUnit } from "../../model.ts";
 import {
+  findActiveUnit,
   findBuilding,
   findManagedUnit,
-  findOpenUnit,
   replaceUnit,
 } from "../../repository.ts";
-import { unitOf } from "../../residencies/decide.ts";
-import { dayOf, endOf } from "../../residencies/stay.ts";
+import { loadUnit } from "../../residencies/decide.ts";
+import { endOfDay, toLocalDay } from "../../residencies/stay.ts";
 import { shiftDay } from "../../units/days.ts";
-import { changeUse, findRemoval, undoRemoval } from "../../units/history.ts";
-import { ownKey } from "../../units/unit-names.ts";
-import { affectedBy, checkConfirmed, openTickets } from "../affected.ts";
-import { bringBack } from "../bring-back.ts";
-import { END_UNIT, retireNow } from "../last-day.ts";
+import { appendUseChange, findRetirement, undoRetirement } from "../../units/history.ts";
+import { buildUniqueNameKey } from "../../units/unit-names.ts";
+import { checkConfirmed, countAffected, countOpenTickets } from "../affected.ts";
+import { restorePeople } from "../bring-back.ts";
+import { END_UNIT_JOB, retireNow } from "../last-day.ts";
 
 export const previewUnitRetirement = implement(
   "residency.previewUnitRetirement",
   async ({ params, actor, call, store }) => {
-    const { _id, buildingId } = await findOpenUnit(store.db, params.id, actor);
-    const affected = await store.inTransaction((tx) => affectedBy(tx, { unitId: _id }));
+    const { _id, buildingId } = await findActiveUnit(store.db, params.id, actor);
+    const affected = await store.inTransaction((tx) =>
+      countAffected(tx, { unitId: _id }),
+    );
     return {
       affected,
-      openTickets: await openTickets(call, { buildingId, unitId: _id }),
+      openTickets: await countOpenTickets(call, { buildingId, unitId: _id }),
     };
   },
 );
@@ -36,25 +41,25 @@ export const previewUnitRetirement = implement(
 export const retireUnit = implement(
   "residency.retireUnit",
   async ({ params: { id, lastDay, affected }, actor, ifMatch, store }) => {
-    const { _id, buildingId } = await findOpenUnit(store.db, id, actor);
+    const { _id, buildingId } = await findActiveUnit(store.db, id, actor);
     const { timeZone } = await findBuilding(store.db, buildingId);
     const { userId: actorId } = actor;
     return store.inTransaction(async (tx) => {
-      const stored = await unitOf(tx, _id);
-      if (stored.retiredAt) throw new UnitRetiredError();
-      checkVersion(stored, ifMatch);
-      checkConfirmed(await affectedBy(tx, { unitId: _id }), affected);
-      // Another last day replaces one that has not ended.
-      const unit = undoRemoval(stored, tx.now);
+      const storedUnit = await loadUnit(tx, _id);
+      if (storedUnit.retiredAt) throw new UnitRetiredError();
+      checkVersion(storedUnit, ifMatch);
+      checkConfirmed(await countAffected(tx, { unitId: _id }), affected);
+      // If a retirement is already planned for a later day, this request replaces it.
+      const unit = undoRetirement(storedUnit, tx.now);
       let next: UnitDoc = {
         ...unit,
-        // Releases its name, so that its successor can be entered.
-        nameKey: ownKey(unit),
-        ...changeUse(unit, false, lastDay && shiftDay(lastDay, 1), tx.now),
-        ...edited(unit, tx.now),
+        // Frees the unit's name, so that a new unit with the same name can be created.
+        nameKey: buildUniqueNameKey(unit),
+        ...appendUseChange(unit, false, lastDay && shiftDay(lastDay, 1), tx.now),
+        ...nextVersionFields(unit, tx.now),
       };
-      const dueAt = lastDay ? endOf(lastDay, timeZone) : tx.now;
-      const timer = { kind: END_UNIT, key: _id };
+      const dueAt = lastDay ? endOfDay(lastDay, timeZone) : tx.now;
+      const timer = { kind: END_UNIT_JOB, key: _id };
       if (dueAt > tx.now) {
         await replaceUnit(tx, next);
         await tx.reschedule({ ...timer, data: { unitId: _id, actorId }, dueAt });
@@ -62,7 +67,7 @@ export const retireUnit = implement(
         next = await retireNow(tx, next, actorId);
         await tx.unschedule(timer);
       }
-      publishUnitStep(tx, "unit.retired", next, actorId);
+      publishUnitEvent(tx, "unit.retired", next, actorId);
       return viewUnit(next);
     });
   },
@@ -75,31 +80,31 @@ export const restoreUnit = implement(
     const { retiredAt, timeZone } = await findBuilding(store.db, buildingId);
     if (retiredAt) throw new BuildingRetiredError();
     return store.inTransaction(async (tx) => {
-      const unit = await unitOf(tx, _id);
-      const removal = findRemoval(unit);
+      const unit = await loadUnit(tx, _id);
+      const removal = findRetirement(unit);
       if (!removal) throw new NotRetiredError("unit");
       checkVersion(unit, ifMatch);
       const isUndo = !firstDay || firstDay <= (removal.from ?? "");
       const next: UnitDoc = {
         ...(isUndo
-          ? undoRemoval(unit, tx.now)
-          : { ...unit, ...changeUse(unit, true, firstDay, tx.now) }),
+          ? undoRetirement(unit, tx.now)
+          : { ...unit, ...appendUseChange(unit, true, firstDay, tx.now) }),
         nameKey: unitKey(unit.name),
         retiredAt: null,
-        ...edited(unit, tx.now),
+        ...nextVersionFields(unit, tx.now),
       };
       await replaceUnit(tx, next);
-      await tx.unschedule({ kind: END_UNIT, key: _id });
-      publishUnitStep(tx, "unit.restored", next, actor.userId);
-      const removedFrom = removal.from ?? dayOf(new Date(removal.at), timeZone);
+      await tx.unschedule({ kind: END_UNIT_JOB, key: _id });
+      publishUnitEvent(tx, "unit.restored", next, actor.userId);
+      const removedFrom = removal.from ?? toLocalDay(new Date(removal.at), timeZone);
       if (unit.retiredAt && (firstDay ?? "") <= removedFrom)
-        await bringBack(tx, next, unit.retiredAt, actor.userId);
+        await restorePeople(tx, next, unit.retiredAt, actor.userId);
       return viewUnit(next);
     });
   },
 );
 
-const edited = ({ version }: UnitDoc, now: Date) => ({
+const nextVersionFields = ({ version }: UnitDoc, now: Date) => ({
   version: version + 1,
   updatedAt: now,
 });

@@ -3,11 +3,11 @@ import { implement } from "#shared/domain/implement";
 import { pack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import { contacts, findManagedBuilding, residencies, units } from "../../repository.ts";
-import { accountsOf } from "../../residencies/claimants.ts";
+import { loadAccounts } from "../../residencies/claimants.ts";
 import type { sheetOfHouse } from "../export-sheet.ts";
 import { COLUMNS } from "../list-rows.ts";
 
-const sheetOf = inWorker<typeof sheetOfHouse>(
+const buildCsvInWorker = inWorker<typeof sheetOfHouse>(
   new URL("../export-sheet.ts", import.meta.url),
   "sheetOfHouse",
 );
@@ -17,7 +17,7 @@ export const exportHouse = implement(
   async ({ params, actor, call, store: { db } }) => {
     const { id: buildingId, acceptLanguage } = params;
     await findManagedBuilding(db, buildingId, actor);
-    const [known, listed, residents] = await Promise.all([
+    const [unitDocs, contactDocs, residents] = await Promise.all([
       units(db).find({ buildingId, retiredAt: null }).batchSize(PIECE).toArray(),
       contacts(db).find({ buildingId }).batchSize(PIECE).toArray(),
       residencies(db)
@@ -25,16 +25,16 @@ export const exportHouse = implement(
         .batchSize(PIECE)
         .toArray(),
     ]);
-    const accounts = await accountsOf(
+    const accounts = await loadAccounts(
       call,
       residents.map(({ userId }) => userId),
     );
-    const house = {
-      units: await pack(known),
-      listed: await pack(listed),
+    const buildingData = {
+      units: await pack(unitDocs),
+      listed: await pack(contactDocs),
       residents: await pack(residents),
       accounts,
     };
-    return { csv: await sheetOf(house, COLUMNS, acceptLanguage) };
+    return { csv: await buildCsvInWorker(buildingData, COLUMNS, acceptLanguage) };
   },
 );

@@ -2,11 +2,11 @@ import { implement } from "#shared/domain/implement";
 import { importList } from "../import-list.ts";
 
 export const importHouse = implement("residency.importHouse", (context) => {
-  const { rows, ...sent } = context.params;
+  const { rows, ...options } = context.params;
   return importList(
     context,
-    { ...sent, field: "rows", rows },
+    { ...options, field: "rows", rows },
     { addsUnits: true, required: ["unit"] },
-    (answer) => answer,
+    (result) => result,
   );
 });

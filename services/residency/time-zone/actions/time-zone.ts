@@ -1,4 +1,4 @@
-/** Corrects the time zone of a building, after showing what it affects. */
+/** Actions that preview and carry out the correction of a building's time zone. */
 
 import { DateTime } from "luxon";
 import type { Db } from "mongodb";
@@ -10,11 +10,11 @@ import { BuildingRetiredError, TimeZoneUnconfirmedError } from "../../errors.ts"
 import { publishBuildingUpdated } from "../../events.ts";
 import { viewBuilding } from "../../model.ts";
 import { buildings, findManagedBuilding, residencies } from "../../repository.ts";
-import { planStay } from "../../residencies/timers.ts";
-import { isConfirmed, openTickets } from "../../retirement/affected.ts";
+import { scheduleStayTimers } from "../../residencies/timers.ts";
+import { countOpenTickets, isConfirmed } from "../../retirement/affected.ts";
 
-/** Residencies that begin or end on a planned day. */
-const planned = (buildingId: string) => ({
+/** Builds a filter for the residencies with a planned first or last day, whose timers depend on the time zone. */
+const buildPlannedStaysFilter = (buildingId: string) => ({
   buildingId,
   $or: [
     { status: "upcoming" as const },
@@ -22,15 +22,15 @@ const planned = (buildingId: string) => ({
   ],
 });
 
-async function affectedBy(db: Db, call: Call, buildingId: string) {
+async function countAffected(db: Db, call: Call, buildingId: string) {
   const [{ bookings }, stays] = await Promise.all([
     call("booking.upcoming", { buildingId }),
-    residencies(db).countDocuments(planned(buildingId)),
+    residencies(db).countDocuments(buildPlannedStaysFilter(buildingId)),
   ]);
   return { bookings, stays };
 }
 
-const clockIn = (timeZone: string, now: Date): string =>
+const formatLocalTime = (timeZone: string, now: Date): string =>
   DateTime.fromJSDate(now, { zone: timeZone }).toFormat("yyyy-MM-dd'T'HH:mm");
 
 export const previewTimeZone = implement(
@@ -38,10 +38,10 @@ export const previewTimeZone = implement(
   async ({ params: { id, timeZone }, actor, call, store, now }) => {
     const building = await findManagedBuilding(store.db, id, actor);
     return {
-      localTime: clockIn(building.timeZone, now),
-      newLocalTime: clockIn(timeZone, now),
-      affected: await affectedBy(store.db, call, id),
-      openTickets: await openTickets(call, { buildingId: id }),
+      localTime: formatLocalTime(building.timeZone, now),
+      newLocalTime: formatLocalTime(timeZone, now),
+      affected: await countAffected(store.db, call, id),
+      openTickets: await countOpenTickets(call, { buildingId: id }),
     };
   },
 );
@@ -51,7 +51,7 @@ export const changeTimeZone = implement(
   async ({ params, actor, call, ifMatch, store }) => {
     const { id, timeZone } = params;
     await findManagedBuilding(store.db, id, actor);
-    const affected = await affectedBy(store.db, call, id);
+    const affected = await countAffected(store.db, call, id);
     return store.inTransaction(async (tx) => {
       const old = await buildings(tx).findOne({ _id: id });
       if (!old || old.retiredAt) throw new BuildingRetiredError();
@@ -60,8 +60,9 @@ export const changeTimeZone = implement(
       if (!isConfirmed(affected, params.affected))
         throw new TimeZoneUnconfirmedError(affected);
       const next = await save(tx, buildings, old, { timeZone });
-      const stays = residencies(tx).find(planned(id));
-      for (const stay of await stays.toArray()) await planStay(tx, stay, timeZone);
+      const stays = residencies(tx).find(buildPlannedStaysFilter(id));
+      for (const stay of await stays.toArray())
+        await scheduleStayTimers(tx, stay, timeZone);
       publishBuildingUpdated(tx, next, actor.userId, ["timeZone"], old.timeZone);
       return viewBuilding(next);
     });

@@ -1,7 +1,7 @@
 import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { unitKey } from "#shared/text/name-key";
-import { publishUnitStep } from "../../events.ts";
+import { publishUnitEvent } from "../../events.ts";
 import { type UnitDoc, viewUnit } from "../../model.ts";
 import { findManagedBuilding, insertUnit } from "../../repository.ts";
 
@@ -24,7 +24,7 @@ export const createUnit = implement(
     };
     return store.inTransaction(async (tx) => {
       await insertUnit(tx, unit);
-      publishUnitStep(tx, "unit.created", unit, actor.userId);
+      publishUnitEvent(tx, "unit.created", unit, actor.userId);
       return viewUnit(unit);
     });
   },

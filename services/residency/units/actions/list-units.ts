@@ -12,7 +12,7 @@ export const listUnits = implement(
   async ({ params, actor, store }) => {
     const { id: buildingId, q, retired = false, ...paging } = params;
     if (!isStaffOf(actor, buildingId)) throw new NotFoundError("The building");
-    // null also matches absent fields.
+    // `retiredAt: null` also matches units that don't have the field.
     const filter = {
       buildingId,
       retiredAt: retired ? { $gt: new Date(0) } : null,

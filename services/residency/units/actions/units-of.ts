@@ -3,8 +3,8 @@ import { units } from "../../repository.ts";
 
 export const unitsOf = implement("residency.unitsOf", async ({ params, store }) => {
   const { buildingId, unitIds } = params;
-  const found = await units(store.db)
+  const unitDocs = await units(store.db)
     .find({ _id: { $in: unitIds }, buildingId }, { projection: { _id: 1 } })
     .toArray();
-  return { known: found.map(({ _id }) => _id) };
+  return { known: unitDocs.map(({ _id }) => _id) };
 });

@@ -4,33 +4,33 @@ import { revise } from "#shared/revise";
 import { unitKey } from "#shared/text/name-key";
 import { publishUnitUpdated } from "../../events.ts";
 import { type UnitDoc, viewUnit } from "../../model.ts";
-import { findOpenUnit, replaceUnit } from "../../repository.ts";
-import { unitOf } from "../../residencies/decide.ts";
+import { findActiveUnit, replaceUnit } from "../../repository.ts";
+import { loadUnit } from "../../residencies/decide.ts";
 import { changeShare } from "../history.ts";
 
 export const updateUnit = implement(
   "residency.updateUnit",
   async ({ params, actor, ifMatch, store }) => {
-    const { id, name, share, shareFrom, ...others } = params;
-    await findOpenUnit(store.db, id, actor);
+    const { id, name, share, shareFrom, ...otherChanges } = params;
+    await findActiveUnit(store.db, id, actor);
     return store.inTransaction(async (tx) => {
-      const unit = await unitOf(tx, id);
+      const unit = await loadUnit(tx, id);
       checkVersion(unit, ifMatch);
-      const named = name !== undefined && {
+      const nameFields = name !== undefined && {
         name,
         ...(name !== unit.name && { nameKey: unitKey(name) }),
       };
       const next: UnitDoc = revise(unit, tx.now, {
-        ...others,
-        ...(others.firstDay &&
-          others.firstDay !== unit.firstDay && { firstDaySetAt: tx.now }),
+        ...otherChanges,
+        ...(otherChanges.firstDay &&
+          otherChanges.firstDay !== unit.firstDay && { firstDaySetAt: tx.now }),
         ...changeShare(
           unit,
           share === undefined && shareFrom ? unit.share : share,
           shareFrom,
           tx.now,
         ),
-        ...named,
+        ...nameFields,
       });
       await replaceUnit(tx, next);
       const fields = ["name", "floor", "share", "staircase", "firstDay"] as const;
