@@ -146,6 +146,12 @@ export const CaseSchema = Type.Object({
 });
 export const CaseInQueueSchema = Type.Object({
   ...CaseSchema.properties,
+  reporterNotes: Type.Optional(
+    Type.Array(Type.Object({ reason: FlagReasonSchema, note: Type.String() }), {
+      description:
+        "What the reporters have written, while the case is pending. Never shown to the author of the content.",
+    }),
+  ),
   content: Type.Object({
     ...author,
     title: nullable(Type.String()),
@@ -172,6 +178,15 @@ export const ConversationSchema = Type.Object({
       "Messages that the caller has not read, without removed and hidden ones.",
   }),
   lastMessageAt: nullable(Time),
+  lastMessage: Type.Optional(
+    Type.Object(
+      { senderId: nullable(Id), senderName: Type.String(), excerpt: Type.String() },
+      {
+        description:
+          "The newest message that the caller can read. Only in `GET /conversations`.",
+      },
+    ),
+  ),
 });
 export const MessageSchema = Type.Object({
   ...resource,

@@ -171,6 +171,44 @@ it("shows a post's first picture to those who can read the post, and to its mode
   expect(await readCover(community.as(ann))).toBeNull();
 });
 
+it("lists a conversation with its newest message that is not deleted", async () => {
+  const [asAnn, asBen] = [community.as(ann), community.as(ben)];
+  const { id } = await asAnn("community.createConversation", {
+    buildingId,
+    participantIds: [ben.userId],
+  });
+  await asAnn("community.sendMessage", { id, body: "Your parcel is here." });
+  const slip = await asAnn("community.sendMessage", { id, body: "Wrong chat." });
+  await asAnn("community.deleteMessage", { id: slip.id });
+  expect((await asBen("community.listConversations", {})).items[0].lastMessage).toEqual({
+    senderId: ann.userId,
+    senderName: "Ann Oak",
+    excerpt: "Your parcel is here.",
+  });
+});
+
+it("shows a reporter's note to the moderators until they decide, but not to a manager who sent the message", async () => {
+  const asSender = community.as({ ...ann, roles: [{ role: "manager", buildingId }] });
+  const asManager = community.as(newActor("manager", buildingId));
+  const conversation = await asSender("community.createConversation", {
+    buildingId,
+    participantIds: [ben.userId],
+  });
+  const { id } = await asSender("community.sendMessage", {
+    id: conversation.id,
+    body: "See you tonight.",
+  });
+  const report = { reason: "other", note: "She waits at my door." };
+  await community.as(ben)("community.flagMessage", { id, ...report });
+  const readCase = async (as) =>
+    (await as("community.listCases", { buildingId })).items[0];
+  const pending = await readCase(asManager);
+  expect(pending).toMatchObject({ contentId: id, reporterNotes: [report] });
+  expect(await readCase(asSender)).not.toHaveProperty("reporterNotes");
+  await asManager("community.decideCase", { id: pending.id, decision: "approved" });
+  expect(await readCase(asManager)).not.toHaveProperty("reporterNotes");
+});
+
 describe("a message with a photo", () => {
   const [asBen, asManager] = [ben, newActor("manager", buildingId)].map(community.as);
   async function send({ isReported }: { isReported: boolean }) {
@@ -231,6 +269,10 @@ describe("a message with a photo", () => {
     await asManager("community.decideCase", { id: kept.id, decision });
     expect(await sent.seesPhoto(asManager)).toBe(false);
     expect(await sent.read()).toMatchObject({ ...left, files: [] });
+    expect((await sent.findCase()).content).toMatchObject({
+      body: left.body ?? "",
+      files: [],
+    });
     if (step === "deleteFile") expect(await sent.isStored()).toBe(false);
   });
 

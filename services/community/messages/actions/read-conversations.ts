@@ -1,8 +1,10 @@
-import { checkVersion, NotFoundError } from "#backbone/basics";
+import type { Db } from "mongodb";
+import { checkVersion, excerpt, NotFoundError } from "#backbone/basics";
 import { buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { overwrite } from "#shared/mongo/save";
+import { type Directory, viewAuthor } from "../../people/people.ts";
 import { conversations, directoryOf, messages } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
 import { type ConversationDoc, viewConversation, withRead } from "../conversations.ts";
@@ -10,6 +12,30 @@ import { withoutRemoved } from "../unread.ts";
 
 const peopleIn = (found: readonly ConversationDoc[]) =>
   found.flatMap(({ participants }) => participants.map(({ userId }) => userId));
+
+const EXCERPT_LENGTH = 140;
+
+/** Skips messages that are removed or hidden, and those that a block has kept from the reader. */
+async function loadLastMessage(
+  db: Db,
+  conversationId: string,
+  people: Directory,
+  userId: string,
+) {
+  const message = await messages(db).findOne(
+    {
+      conversationId,
+      status: "visible",
+      $or: [{ authorId: userId }, { recipientIds: userId }],
+    },
+    { sort: { _id: -1 }, hint: { conversationId: 1, _id: -1 } },
+  );
+  if (!message) return {};
+  const { authorId: senderId, authorName: senderName } = viewAuthor(message, people);
+  return {
+    lastMessage: { senderId, senderName, excerpt: excerpt(message.body, EXCERPT_LENGTH) },
+  };
+}
 
 export const listConversations = implement(
   "community.listConversations",
@@ -24,12 +50,12 @@ export const listConversations = implement(
       key: "activity",
     });
     const people = await directoryOf(db, peopleIn(page.items));
-    return {
-      ...page,
-      items: (await withoutRemoved(db, page.items, userId)).map((one) =>
-        viewConversation(one, people, userId),
-      ),
-    };
+    const shown = await withoutRemoved(db, page.items, userId);
+    const items = shown.map(async (conversation) => ({
+      ...viewConversation(conversation, people, userId),
+      ...(await loadLastMessage(db, conversation._id, people, userId)),
+    }));
+    return { ...page, items: await Promise.all(items) };
   },
 );
 

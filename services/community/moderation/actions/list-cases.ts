@@ -6,8 +6,8 @@ import { findPage } from "#shared/mongo/find-page";
 import { toAttached } from "../../files/files.ts";
 import type { ContentDoc, PostDoc } from "../../model.ts";
 import { viewAuthor } from "../../people/people.ts";
-import { CONTENT, cases, directoryOf, files } from "../../repository.ts";
-import { type CaseDoc, viewCase } from "../moderation.ts";
+import { CONTENT, cases, directoryOf, files, flags } from "../../repository.ts";
+import { type CaseDoc, type FlagDoc, viewCase } from "../moderation.ts";
 
 export const listCases = implement(
   "community.listCases",
@@ -27,8 +27,21 @@ export const listCases = implement(
     const kept = await files(db)
       .find({ _id: { $in: keptIds } })
       .toArray();
+    const pending = page.items.filter((one) => one.status === "pending");
+    const openFlags = await flags(db)
+      .find({
+        contentId: { $in: pending.map(({ contentId }) => contentId) },
+        status: "open",
+      })
+      .toArray();
     const items = page.items.map((one) => {
       const doc = contents.get(one.contentId);
+      const isPending = one.status === "pending";
+      // A deleted message is evidence only until its case is decided.
+      const isErased =
+        one.contentType === "message" && doc?.status === "removed" && !isPending;
+      // The author may be a manager, and a note could reveal who has reported them.
+      const showsNotes = isPending && doc?.authorId !== actor.userId;
       const author = viewAuthor(
         { authorId: doc?.authorId ?? null, buildingId: one.buildingId },
         people,
@@ -36,6 +49,7 @@ export const listCases = implement(
       const { title = null } = (doc ?? {}) as Partial<PostDoc>;
       return {
         ...viewCase(one),
+        ...(showsNotes && { reporterNotes: listNotes(openFlags, one.contentId) }),
         content: {
           ...author,
           title,
@@ -46,6 +60,7 @@ export const listCases = implement(
               .filter(({ subject }) => subject?.id === one.contentId)
               .map(toAttached),
           ],
+          ...(isErased && { body: "", files: [] }),
           status: doc?.status ?? "removed",
         },
       };
@@ -53,6 +68,12 @@ export const listCases = implement(
     return { items, nextCursor: page.nextCursor };
   },
 );
+
+/** Notes of people who have deleted their account are left out. */
+const listNotes = (openFlags: readonly FlagDoc[], contentId: string) =>
+  openFlags.flatMap(({ reason, note, ...flag }) =>
+    note && flag.reporterId && flag.contentId === contentId ? { reason, note } : [],
+  );
 
 /** @throws NotFoundError unless the caller manages the building */
 function managedBy(
