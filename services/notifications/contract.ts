@@ -102,6 +102,7 @@ export const notifications = defineContract({
     "ticket.assigned",
     "ticket.unassigned",
     "ticket.merged",
+    "ticket.updated",
     "ticket.danger_reported",
     "ticket.emergency_reported",
     "ticket.escalated",

@@ -31,6 +31,11 @@ export const REASONS = {
   notDecided: "Nobody decided in time.",
   jobCancelled: "The job was cancelled: {value}",
   merged: "Merged into ticket {value}.",
+  mergedDuplicates: "Merged duplicates: {value}.",
+  incident: "Incident: {value}",
+  assigneeLeft: "The assignee no longer works for the building.",
+  assigneeDeleted: "The assignee has deleted the account.",
+  serviceChanged: "The building's service hours or targets have changed.",
   deferralEnded: "The date until which it was deferred has been reached.",
   notReopened: "Resolved and not reopened for {value} days.",
 } as const satisfies Record<keyof Messages["reasons"], string>;

@@ -4,7 +4,7 @@
  */
 import type { Tx } from "#backbone";
 import type { Actor } from "#shared/actor";
-import type { Finding } from "#shared/danger/kinds";
+import type { Danger, Finding } from "#shared/danger/kinds";
 import type { Names } from "#shared/directory/names";
 import { claimAlarm } from "./alarm-limit.ts";
 import {
@@ -70,10 +70,22 @@ async function staysInPlace(
   // Its duplicates would be reopened with it, and their reporters could not rate or close them.
   if (!mergedInto)
     return status === "resolved" && (await loadFollowers(tx, _id)).length > 0;
-  // A neighbour who confirms the main ticket's danger must go on getting the staff's comments on it.
-  const main = await tickets(tx).findOne({ _id: mergedInto.id });
+  return confirmsDanger(
+    tx,
+    mergedInto.id,
+    dangers.map(({ kind }) => kind),
+  );
+}
+
+/** Whether these dangers only repeat the main ticket's open danger. Their reporter must then keep getting the staff's comments on it. */
+async function confirmsDanger(
+  tx: Tx<"tickets">,
+  mainId: string,
+  kinds: readonly Danger[],
+): Promise<boolean> {
+  const main = await tickets(tx).findOne({ _id: mainId });
   if (!main || !TO_DO.includes(main.status) || !findStandingDanger(main)) return false;
-  return dangers.every(({ kind }) => main.dangers?.includes(kind));
+  return kinds.length > 0 && kinds.every((kind) => main.dangers?.includes(kind));
 }
 
 /** For an emergency that somebody declares on an existing ticket. The limit never withholds what the rules would raise. */
@@ -83,8 +95,17 @@ export async function raiseDeclared(
   dangers: readonly Finding[],
   actor: Actor,
   names: Pick<Names, "place">,
+  { keepMerged }: { keepMerged?: boolean | undefined } = {},
 ): Promise<TicketDoc> {
-  const ticket = await returnToDesk(tx, before, actor.userId);
+  // A text that names no danger, such as "Please come now", is about the danger that the ticket already has.
+  const standing = findStandingDanger(before);
+  const kinds =
+    dangers.length === 0 && standing ? [standing] : dangers.map(({ kind }) => kind);
+  const staysMerged =
+    keepMerged &&
+    before.mergedInto &&
+    (await confirmsDanger(tx, before.mergedInto.id, kinds));
+  const ticket = staysMerged ? before : await returnToDesk(tx, before, actor.userId);
   const alarm =
     findNewDanger(ticket, dangers) ??
     declareEmergency(ticket, dangers, !(await claimAlarm(tx, actor, ticket.buildingId)));

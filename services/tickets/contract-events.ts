@@ -5,7 +5,7 @@ import { namesOf, tableOf } from "#backbone/basics";
 import { event, olderVersion, versionedEvent } from "#shared/contract";
 import { EMERGENCIES } from "#shared/danger/kinds";
 import { described, Id, nullable, oneOf, Time } from "#shared/fields";
-import { serviceEvents } from "./hours/contract.ts";
+import { LevelSchema } from "./hours/schemas.ts";
 import { incidentEvents } from "./incidents/contract.ts";
 import { CategorySchema, ClockSchema, PrioritySchema, StatusSchema } from "./schemas.ts";
 
@@ -93,6 +93,20 @@ const isBulk = Type.Optional(
   Type.Boolean({ description: "The same action has changed other tickets too." }),
 );
 
+/** Lets a notification name the problem. Earlier versions do not send it. */
+const title = Type.Optional(Type.String());
+const personalTitle = { personal: { of: "reporterId", blank: { title: "" } } } as const;
+
+const VisitChange = Type.Object(
+  {
+    from: nullable(described(Time, "null: no visit was set.")),
+    to: nullable(described(Time, "null: the visit was removed.")),
+    assigneeId: nullable(described(Id, "null for a duplicate.")),
+    reporterLeft: Type.Boolean({ description: "The reporter has moved out." }),
+  },
+  { description: "Present if the visit time was set, changed or removed." },
+);
+
 const alarm = {
   title: Type.String(),
   place: Type.String({ description: "Names of the building and the unit." }),
@@ -105,7 +119,18 @@ const alarm = {
 
 export const events = {
   ...incidentEvents,
-  ...serviceEvents,
+  "ticket.escalated": event(
+    {
+      ...head,
+      title,
+      reporterId,
+      assigneeId: nullable(Id),
+      clock: ClockSchema,
+      dueAt: Time,
+      to: LevelSchema.properties.to,
+    },
+    personalTitle,
+  ),
   "ticket.created": versionedEvent(
     [olderVersion(TicketCreatedV1, (payload) => ({ ...payload, dueAt: null }))],
     TicketCreatedV2,
@@ -122,6 +147,7 @@ export const events = {
       ...reportedText,
       isForCaller,
       isDangerDenied,
+      visit: Type.Optional(VisitChange),
       actorId: Type.String(),
       version,
     },
@@ -129,69 +155,85 @@ export const events = {
   ),
   "ticket.danger_reported": event(
     { ...head, reporterId: nullable(Id), danger: DangerSchema, ...alarm },
-    { personal: { of: "reporterId", blank: { title: "" } } },
+    personalTitle,
   ),
   "ticket.emergency_reported": event(
     { ...head, reporterId: nullable(Id), danger: EmergencySchema, ...alarm },
-    { personal: { of: "reporterId", blank: { title: "" } } },
+    personalTitle,
   ),
-  "ticket.assigned": event({
-    ...head,
-    reporterId,
-    assigneeId: Id,
-    isDanger: Type.Optional(
-      Type.Boolean({ description: "It was assigned as it was reported as a danger." }),
-    ),
-    isBulk,
-    actorId: Type.String(),
-    version,
-  }),
-  "ticket.unassigned": event({
-    ...head,
-    reporterId,
-    formerAssigneeId: Id,
-    isBulk,
-    actorId: Type.String(),
-    reason: oneOf("by_staff", "role_ended", "account_deleted"),
-    version,
-  }),
-  "ticket.status_changed": event({
-    ...head,
-    reporterId: nullable(Id),
-    assigneeId: nullable(Id),
-    from: StatusSchema,
-    to: StatusSchema,
-    reason: nullable(Type.String()),
-    resolution: Type.Optional(
-      Type.String({
-        description: "What was done. Set when the new status is resolved.",
-      }),
-    ),
-    watcherIds,
-    follows: Type.Optional(
-      described(
-        oneOf("merge", "main"),
-        "A duplicate takes the status of its main ticket: as it is merged, or later.",
+  "ticket.assigned": event(
+    {
+      ...head,
+      title,
+      reporterId,
+      assigneeId: Id,
+      isDanger: Type.Optional(
+        Type.Boolean({ description: "It was assigned as it was reported as a danger." }),
       ),
-    ),
-    isBulk,
-    actorId: Type.String(),
-    version,
-  }),
-  "ticket.merged": event({
-    ...head,
-    reporterId: nullable(Id),
-    mainId: described(Id, "The main ticket, whose status it follows from now on."),
-    into: Type.Integer({ description: "Number of the main ticket." }),
-    assigneeId: Type.Optional(nullable(described(Id, "Of the main ticket."))),
-    formerAssigneeId: Type.Optional(
-      nullable(described(Id, "Of the duplicate, until now.")),
-    ),
-    watcherIds,
-    isBulk,
-    actorId: Type.String(),
-    version,
-  }),
+      isBulk,
+      actorId: Type.String(),
+      version,
+    },
+    personalTitle,
+  ),
+  "ticket.unassigned": event(
+    {
+      ...head,
+      title,
+      reporterId,
+      formerAssigneeId: Id,
+      isBulk,
+      actorId: Type.String(),
+      reason: oneOf("by_staff", "role_ended", "account_deleted"),
+      version,
+    },
+    personalTitle,
+  ),
+  "ticket.status_changed": event(
+    {
+      ...head,
+      title,
+      reporterId: nullable(Id),
+      assigneeId: nullable(Id),
+      from: StatusSchema,
+      to: StatusSchema,
+      reason: nullable(Type.String()),
+      resolution: Type.Optional(
+        Type.String({
+          description: "What was done. Set when the new status is resolved.",
+        }),
+      ),
+      watcherIds,
+      follows: Type.Optional(
+        described(
+          oneOf("merge", "main"),
+          "A duplicate takes the status of its main ticket: as it is merged, or later.",
+        ),
+      ),
+      isBulk,
+      actorId: Type.String(),
+      version,
+    },
+    personalTitle,
+  ),
+  "ticket.merged": event(
+    {
+      ...head,
+      title,
+      reporterId: nullable(Id),
+      mainId: described(Id, "The main ticket, whose status it follows from now on."),
+      into: Type.Integer({ description: "Number of the main ticket." }),
+      assigneeId: Type.Optional(nullable(described(Id, "Of the main ticket."))),
+      formerAssigneeId: Type.Optional(
+        nullable(described(Id, "Of the duplicate, until now.")),
+      ),
+      watcherIds,
+      isBulk,
+      actorId: Type.String(),
+      version,
+    },
+    personalTitle,
+  ),
   "ticket.closed": event({
     ...head,
     reporterId: nullable(Id),
@@ -199,40 +241,49 @@ export const events = {
     rating: nullable(Type.Integer()),
     version,
   }),
-  "ticket_comment.created": event({
-    commentId: Id,
-    ...head,
-    authorId: Id,
-    reporterId: nullable(Id),
-    assigneeId: nullable(Id),
-    contractorId: Type.Optional(nullable(Id)),
-    isDangerDenied,
-    copyOf: Type.Optional(
-      described(
-        Id,
-        "The comment on the main ticket that this one repeats for the reporter of a duplicate.",
+  "ticket_comment.created": event(
+    {
+      commentId: Id,
+      ...head,
+      title,
+      authorId: Id,
+      reporterId: nullable(Id),
+      assigneeId: nullable(Id),
+      contractorId: Type.Optional(nullable(Id)),
+      isDangerDenied,
+      copyOf: Type.Optional(
+        described(
+          Id,
+          "The comment on the main ticket that this one repeats for the reporter of a duplicate.",
+        ),
       ),
-    ),
-    main: Type.Optional(
-      Type.Object(
-        { ticketId: Id, number: Type.Integer(), contractorId: nullable(Id) },
-        {
-          description:
-            "For a comment that was written on a duplicate: its main ticket, and the provider who works on that.",
-        },
+      main: Type.Optional(
+        Type.Object(
+          { ticketId: Id, number: Type.Integer(), contractorId: nullable(Id) },
+          {
+            description:
+              "For a comment that was written on a duplicate: its main ticket, and the provider who works on that.",
+          },
+        ),
       ),
-    ),
-    watcherIds,
-  }),
-  "ticket.sla_breached": event({
-    ...head,
-    assigneeId: Type.Optional(nullable(Id)),
-    clock: ClockSchema,
-    dueAt: Time,
-    escalates: Type.Optional(
-      Type.Boolean({
-        description: "true: `ticket.escalated` names the people to notify.",
-      }),
-    ),
-  }),
+      watcherIds,
+    },
+    personalTitle,
+  ),
+  "ticket.sla_breached": event(
+    {
+      ...head,
+      title,
+      reporterId,
+      assigneeId: Type.Optional(nullable(Id)),
+      clock: ClockSchema,
+      dueAt: Time,
+      escalates: Type.Optional(
+        Type.Boolean({
+          description: "true: `ticket.escalated` names the people to notify.",
+        }),
+      ),
+    },
+    personalTitle,
+  ),
 };

@@ -33,6 +33,7 @@ import {
   HistorySchema,
   isEmergency,
   keepDangerOpen,
+  keepMerged,
   PrioritySchema,
   Reason,
   SourceSchema,
@@ -52,6 +53,7 @@ export { CategorySchema, PrioritySchema, TicketSchema };
 const Said = nullable(Type.Object({ authorId: Id, text: Type.String() }));
 
 export { ActivitySchema } from "./desk/schemas.ts";
+export { IncidentSchema };
 
 export const tickets = defineContract({
   service: "tickets",
@@ -103,6 +105,7 @@ export const tickets = defineContract({
           Type.Object({
             id: Id,
             number: Type.Integer(),
+            title: Type.Optional(Type.String()),
             reporterId: nullable(Id),
             caretakerIds: Type.Array(Id),
           }),
@@ -146,7 +149,7 @@ export const tickets = defineContract({
     }),
     update: action({
       summary:
-        "Change a ticket. Reporters can change the text while it is open, staff also category, priority and place",
+        "Change a ticket. Reporters can change the text while it is open, staff also category, priority, place and visit time",
       access: "user",
       params: {
         id: Id,
@@ -156,6 +159,9 @@ export const tickets = defineContract({
         priority: Type.Optional(PrioritySchema),
         unitId: Type.Optional(
           described(Id, "The right unit or common area, in the same building."),
+        ),
+        visitAt: Type.Optional(
+          nullable(described(Time, "When the staff will come. null removes the visit.")),
         ),
         isEmergency,
       },
@@ -225,6 +231,7 @@ export const tickets = defineContract({
         body: Description,
         visibility: Type.Optional(VisibilitySchema),
         isEmergency,
+        keepMerged,
       },
       result: CommentSchema,
       rest: creation("/tickets/{id}/comments", "/tickets/{id}/comments"),

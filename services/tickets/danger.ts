@@ -6,7 +6,7 @@ import { revise } from "#shared/revise";
 import type { TicketDoc } from "./model.ts";
 import type { DangerAdvice } from "./schemas.ts";
 import { reprioritise } from "./sla.ts";
-import { FINAL } from "./states.ts";
+import { OVER } from "./states.ts";
 
 export const dangersOf = ({
   title,
@@ -85,20 +85,19 @@ export function raise(ticket: TicketDoc, alarm: Alarm, now: Date): TicketDoc {
   });
 }
 
-const isOver = (status: TicketDoc["status"]): boolean =>
-  status === "resolved" || FINAL.includes(status);
-
 /** A finding that arrives later overrules no staff who have read the text since, and sounds no second alarm. */
 export function mayRaiseLater(ticket: TicketDoc, writtenAt: Date): boolean {
   const { status, priority, prioritisedAt } = ticket;
   const isDecided = prioritisedAt !== undefined && prioritisedAt >= writtenAt;
   const isRaised = priority === "urgent" && findAlarm(ticket) !== undefined;
-  return !isOver(status) && !isDecided && !isRaised;
+  return !OVER.includes(status) && !isDecided && !isRaised;
 }
 
 /** A danger stands until the ticket is resolved, or staff lower its priority. */
 export const findStandingDanger = (ticket: TicketDoc): Danger | undefined =>
-  ticket.priority === "urgent" && !isOver(ticket.status) ? toldDanger(ticket) : undefined;
+  ticket.priority === "urgent" && !OVER.includes(ticket.status)
+    ? toldDanger(ticket)
+    : undefined;
 
 export const hasOwnDanger = (ticket: TicketDoc): boolean =>
   findStandingDanger(ticket) !== undefined && !ticket.isDangerInherited;

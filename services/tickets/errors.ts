@@ -27,6 +27,15 @@ export const DeferInPastError = invalid(
   "deferUntil must be in the future.",
   at("/deferUntil", "must be in the future"),
 );
+export const VisitInPastError = invalid(
+  "VISIT_IN_PAST",
+  "visitAt must be in the future.",
+  at("/visitAt", "must be in the future"),
+);
+export const TicketResolvedError = conflict(
+  "TICKET_RESOLVED",
+  "The ticket is resolved. Reopen it before you set a visit time.",
+);
 export const AssigneeNotStaffError = invalid(
   "ASSIGNEE_NOT_STAFF",
   "The assignee must be a member of this building's staff.",

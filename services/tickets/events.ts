@@ -6,7 +6,7 @@ import { type Danger, isEmergency } from "#shared/danger/kinds";
 import { aggregateOf } from "#shared/fields";
 import { reportedText } from "./contract-events.ts";
 import { findAlarm } from "./danger.ts";
-import { type CommentDoc, isForCaller, type TicketDoc } from "./model.ts";
+import { type CommentDoc, hasOtherVisit, isForCaller, type TicketDoc } from "./model.ts";
 import type { ClockName } from "./sla.ts";
 
 const head = (ticket: TicketDoc) => ({
@@ -14,6 +14,12 @@ const head = (ticket: TicketDoc) => ({
   number: ticket.number,
   buildingId: ticket.buildingId,
   version: ticket.version,
+});
+
+/** The title is left out once the reporter has deleted their account, because nothing would erase this copy later. */
+export const nameProblem = ({ reporterId, title }: TicketDoc) => ({
+  reporterId,
+  ...(reporterId !== null && { title }),
 });
 
 function content(ticket: TicketDoc) {
@@ -64,15 +70,25 @@ export function publishDanger(
   else tx.publish("ticket.danger_reported", { ...payload, danger }, aggregateOf(ticket));
 }
 
+/** @param before needed only if the visit time may have changed */
 export function publishUpdated(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   actorId: string,
+  before = ticket,
 ): void {
-  const { reporterId, status } = ticket;
+  const { reporterId, status, reporterLeft } = ticket;
+  const change = hasOtherVisit(before, ticket) && {
+    visit: {
+      from: before.visitAt?.toISOString() ?? null,
+      to: ticket.visitAt?.toISOString() ?? null,
+      assigneeId: ticket.mergedInto ? null : ticket.assigneeId,
+      reporterLeft,
+    },
+  };
   tx.publish(
     "ticket.updated",
-    { ...head(ticket), ...content(ticket), reporterId, status, actorId },
+    { ...head(ticket), ...content(ticket), reporterId, status, ...change, actorId },
     aggregateOf(ticket),
   );
 }
@@ -84,12 +100,12 @@ export function publishAssigned(
   actorId: string,
   isBulk = false,
 ): void {
-  const { reporterId, version } = ticket;
+  const { version } = ticket;
   const isDanger = version === 1 && findAlarm(ticket) !== undefined;
   const marks = { ...(isBulk && { isBulk }), ...(isDanger && { isDanger }) };
   tx.publish(
     "ticket.assigned",
-    { ...head(ticket), reporterId, assigneeId, actorId, ...marks },
+    { ...head(ticket), ...nameProblem(ticket), assigneeId, actorId, ...marks },
     aggregateOf(ticket),
   );
 }
@@ -104,12 +120,11 @@ export function publishUnassigned(
   reason: UnassignedBecause,
   isBulk = false,
 ): void {
-  const { reporterId } = ticket;
   tx.publish(
     "ticket.unassigned",
     {
       ...head(ticket),
-      reporterId,
+      ...nameProblem(ticket),
       formerAssigneeId,
       actorId,
       reason,
@@ -130,7 +145,7 @@ export function publishStep(
 ): void {
   const { reporterId, assigneeId, reason, resolution, rating } = after;
   const step = {
-    reporterId,
+    ...nameProblem(after),
     assigneeId,
     from: before.status,
     to: after.status,
@@ -168,7 +183,14 @@ export function publishBreach(
   const dueAt = ticket.sla[clock].dueAt.toISOString();
   tx.publish(
     "ticket.sla_breached",
-    { ...about, assigneeId: ticket.assigneeId, clock, dueAt, escalates },
+    {
+      ...about,
+      ...nameProblem(ticket),
+      assigneeId: ticket.assigneeId,
+      clock,
+      dueAt,
+      escalates,
+    },
     aggregateOf(ticket),
   );
 }
@@ -182,10 +204,9 @@ export function publishMerged(
     "actorId" | "formerAssigneeId" | "watcherIds" | "isBulk"
   >,
 ): void {
-  const { reporterId } = ticket;
   const about = {
     ...head(ticket),
-    reporterId,
+    ...nameProblem(ticket),
     mainId: main._id,
     into: main.number,
     assigneeId: main.assigneeId,
@@ -209,10 +230,9 @@ export function publishComment(
   }: { watcherIds?: string[] | undefined; main?: TicketDoc | null | undefined } = {},
 ): void {
   const { version: _, ...about } = head(ticket);
-  const { reporterId, assigneeId } = ticket;
   const concerned = {
-    reporterId,
-    assigneeId,
+    ...nameProblem(ticket),
+    assigneeId: ticket.assigneeId,
     contractorId: findContractor(ticket),
     ...(watcherIds && { watcherIds }),
     ...(main && {

@@ -7,6 +7,7 @@ import type { Tx } from "#backbone";
 import { namesOf, newId } from "#backbone/basics";
 import type { Names } from "#shared/directory/names";
 import { declareCollection } from "#shared/mongo/collection";
+import { translateReason } from "#shared/reasons";
 import type { TicketChanges, TicketDoc } from "./model.ts";
 
 export const history = declareCollection<HistoryDoc>("history");
@@ -20,6 +21,7 @@ const EDITABLE = namesOf({
   title: true,
   description: true,
   unitId: true,
+  visitAt: true,
 } satisfies Record<keyof TicketChanges, true>);
 const FIELDS = [
   ...(["status", "assigneeId", "teamId"] as const),
@@ -137,6 +139,7 @@ export function viewEntry(
     actorId: isSystem(actorId) ? null : actorId,
     actorName: isSystem(actorId) ? "System" : names.person(actorId),
     reason,
+    reasonText: translateReason(reason, names.locale),
     changes: changes.map(({ field, from, to }) => ({
       field: isPerson(field) || isPlace(field) ? field.slice(0, -2) : field,
       from: shown(field, from),

@@ -16,6 +16,8 @@ import {
   NotYourStepError,
   StepDetailMissingError,
   TicketFinalError,
+  TicketResolvedError,
+  VisitInPastError,
 } from "./errors.ts";
 import type { Caller, Category, Source } from "./schemas.ts";
 import {
@@ -28,7 +30,7 @@ import {
   startSla,
   type Targets,
 } from "./sla.ts";
-import { FINAL, type TicketStatus, ticketStates } from "./states.ts";
+import { FINAL, OVER, type TicketStatus, ticketStates } from "./states.ts";
 
 export interface TicketDoc extends ResourceDoc {
   number: number;
@@ -93,6 +95,10 @@ export interface TicketDoc extends ResourceDoc {
   mergedInto?: { id: string; number: number } | null;
   /** The incident that caused the problem. */
   incident?: { id: string; title: string } | null;
+  /** When the staff have said that they will come. */
+  visitAt?: Date | null;
+  /** The last message on the ticket or its duplicates is a resident's. See `reply-mark.ts`. */
+  awaitsReply?: boolean;
 }
 
 export interface Work {
@@ -140,6 +146,12 @@ export const canWorkOn = (actor: Actor, ticket: TicketDoc): boolean =>
 export const readsDuplicates = (actor: Actor, ticket: TicketDoc): boolean =>
   isStaffOf(actor, ticket.buildingId) ||
   worksOnJob(actor, ticket.buildingId, ticket.work);
+
+/** A reporter who has moved out may not learn who comes to the unit, or when. */
+export const seesVisits = (actor: Actor | null | undefined, ticket: TicketDoc): boolean =>
+  !ticket.reporterLeft ||
+  (!!actor &&
+    (!isPerson(actor, ticket.reporterId) || isStaffOf(actor, ticket.buildingId)));
 
 /** The parameters that are stored as they are. One that `TicketDoc` lacks does not compile. */
 export type NewTicket = Pick<
@@ -215,6 +227,8 @@ export interface Step {
   reason?: string;
   resolution?: string;
   deferUntil?: Date;
+  /** Lets staff resolve a ticket that is open or deferred. */
+  skipStart?: boolean;
 }
 
 /** The change of status from the request's parameters. */
@@ -233,14 +247,30 @@ export function transition(
   actor: Actor,
   now: Date,
 ): TicketDoc {
-  const { to, reason, resolution, deferUntil } = step;
+  const { to, reason } = step;
   const legal = legalSteps(ticket, actor);
-  if (!legal.includes(to)) {
+  const isStaff = isStaffOf(actor, ticket.buildingId);
+  const skipsStart =
+    step.skipStart && isStaff && to === "resolved" && !OVER.includes(ticket.status);
+  if (!legal.includes(to) && !skipsStart) {
     const earlier = { ...ticket, ...ticket.reopenedFrom, reopenedFrom: null };
     if (legalSteps(earlier, actor).includes(to))
       return transition(earlier, step, actor, now);
     throw new IllegalTransitionError(ticket.status, to, legal);
   }
+  checkDetails(ticket, step, now);
+  const answered = isStaff ? respond(ticket, now) : ticket;
+  // A change of its own status makes a duplicate independent.
+  return take(
+    { ...detach(answered), ...(reason && { awaitsReply: !isStaff }) },
+    step,
+    now,
+  );
+}
+
+/** @throws StepDetailMissingError, DeferInPastError */
+function checkDetails(ticket: TicketDoc, step: Step, now: Date): void {
+  const { to, reason, resolution, deferUntil } = step;
   if (to === "resolved" && !resolution)
     throw new StepDetailMissingError(to, "resolution");
   if (to === "deferred" && !deferUntil)
@@ -249,10 +279,14 @@ export function transition(
   const returned = ticket.status === "resolved" && to === "open";
   if ((to === "cancelled" || returned) && !reason)
     throw new StepDetailMissingError(to, "reason");
-  const answered = isStaffOf(actor, ticket.buildingId) ? respond(ticket, now) : ticket;
-  // A change of its own status makes a duplicate independent.
-  return take({ ...answered, mergedInto: null }, step, now);
 }
+
+/** Undoes a merge. The visit is removed, because the ticket would miss later changes of the main ticket's visit. */
+export const detach = (ticket: TicketDoc): TicketDoc => ({
+  ...ticket,
+  mergedInto: null,
+  ...(ticket.mergedInto && { visitAt: null }),
+});
 
 /** An automatic change, without a permission check. */
 export const dueStep = (ticket: TicketDoc, step: Step, now: Date): TicketDoc =>
@@ -272,6 +306,7 @@ function take(
     deferUntil: to === "deferred" ? (deferUntil ?? null) : null,
     stepAt: now,
     ...(ticket.reopenedFrom && { reopenedFrom: null }),
+    ...(OVER.includes(to) && { awaitsReply: false, visitAt: null }),
     ...(returned && (ticket.toldDanger ?? ticket.dangers) && { dangerAt: now }),
     sla: ticket.mergedInto ? ticket.sla : clocksAfter(ticket, to, now),
     ...(FINAL.includes(to) && ticket.caller && { caller: { name: ticket.caller.name } }),
@@ -370,7 +405,7 @@ export type TicketChanges = Partial<
   Pick<TicketDoc, Exclude<keyof ParamsOf<"tickets.update">, "id" | "isEmergency">>
 >;
 
-/** @throws TicketFinalError, NotYourStepError */
+/** @throws TicketFinalError, NotYourStepError, TicketResolvedError, VisitInPastError */
 export function update(
   ticket: TicketDoc,
   changes: TicketChanges,
@@ -382,12 +417,14 @@ export function update(
     const { category, priority, unitId } = changes;
     if ([category, priority, unitId].some((change) => change !== undefined))
       throw new NotYourStepError("change category, priority or place");
+    if (changes.visitAt !== undefined) throw new NotYourStepError("set a visit time");
     if (ticket.status !== "open")
       throw new NotYourStepError("change a ticket that is being worked on");
   }
+  const answered = promiseVisit(ticket, changes, now);
   const { priority = ticket.priority } = changes;
   const sla = reprioritise(
-    ticket.sla,
+    answered.sla,
     ticket.priority,
     priority,
     ticket.calendar,
@@ -395,15 +432,28 @@ export function update(
     ticket.targets,
   );
   return next(
-    ticket,
+    answered,
     {
       ...changes,
-      sla: priority === ticket.priority ? ticket.sla : sla,
+      sla: priority === ticket.priority ? answered.sla : sla,
       ...(changes.priority && { prioritisedAt: now }),
     },
     now,
   );
 }
+
+/** A new visit time counts as an answer to the reporter. @throws TicketResolvedError, VisitInPastError */
+function promiseVisit(ticket: TicketDoc, changes: TicketChanges, now: Date): TicketDoc {
+  if (!changes.visitAt || !hasOtherVisit(ticket, changes)) return ticket;
+  if (ticket.status === "resolved") throw new TicketResolvedError();
+  if (changes.visitAt <= now) throw new VisitInPastError();
+  return { ...respond(ticket, now), awaitsReply: false };
+}
+
+export const hasOtherVisit = (
+  a: Pick<TicketDoc, "visitAt">,
+  b: Pick<TicketDoc, "visitAt">,
+): boolean => a.visitAt?.getTime() !== b.visitAt?.getTime();
 
 /** @param assigneeId null: unassigned @throws TicketFinalError */
 export function assign(

@@ -1,6 +1,7 @@
 /** Unassigns open tickets of people who no longer work in the building, because nobody else would notice. */
 import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
+import { REASONS as SYSTEM_REASONS } from "#shared/reasons";
 import { publishUnassigned, type UnassignedBecause } from "./events.ts";
 import { assign, type TicketDoc } from "./model.ts";
 import { saveTicket, tickets } from "./repository.ts";
@@ -8,8 +9,8 @@ import { FINAL } from "./states.ts";
 
 const REASONS: Readonly<Record<UnassignedBecause, string | undefined>> = {
   by_staff: undefined,
-  role_ended: "The assignee no longer works for the building.",
-  account_deleted: "The assignee has deleted the account.",
+  role_ended: SYSTEM_REASONS.assigneeLeft,
+  account_deleted: SYSTEM_REASONS.assigneeDeleted,
 };
 
 export async function releaseTickets(

@@ -84,6 +84,12 @@ export const keepDangerOpen = Type.Optional(
       "For a reporter who cancels their ticket. true: if it reports a danger, the ticket stays open, and staff get the reason as a comment.",
   }),
 );
+export const keepMerged = Type.Optional(
+  Type.Boolean({
+    description:
+      "With `isEmergency`, on a duplicate. true: the ticket stays merged if the comment confirms the main ticket's open danger.",
+  }),
+);
 const deniedDanger = Type.Optional(
   described(AdviceSchema, "What the rules found, although its author sees no danger."),
 );
@@ -140,6 +146,13 @@ export const TicketSchema = Type.Object({
   reasonText: ReasonText,
   resolution: nullable(Type.String()),
   deferUntil: nullable(Time),
+  visitAt: Type.Optional(nullable(described(Time, "When the staff will come."))),
+  awaitsReply: Type.Optional(
+    Type.Boolean({
+      description:
+        "true: the last message is a resident's. Only in `GET /tickets`, for staff.",
+    }),
+  ),
   dueAt: described(Time, "When the solution is due."),
   sla: Type.Array(
     Type.Object({
@@ -243,6 +256,7 @@ export const HistorySchema = Type.Object({
   actorId: nullable(described(Id, "null: the system, or somebody who has left.")),
   actorName: Type.String({ description: "`System` if no person made the change." }),
   reason: nullable(Type.String()),
+  reasonText: ReasonText,
   changes: Type.Array(Type.Object({ field: Type.String(), from: Value, to: Value })),
 });
 
@@ -252,4 +266,9 @@ export const stepParams = {
   reason: Type.Optional(Reason),
   resolution: Type.Optional(Reason),
   deferUntil: Type.Optional(Time),
+  skipStart: Type.Optional(
+    Type.Boolean({
+      description: "true: staff can also resolve a ticket that is open or deferred.",
+    }),
+  ),
 };

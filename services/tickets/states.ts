@@ -14,3 +14,5 @@ export type TicketStatus = StateOf<typeof ticketStates>;
 /** The work in hand, which the desk shows. */
 export const TO_DO: readonly TicketStatus[] = ["open", "in_progress"];
 export const FINAL: readonly TicketStatus[] = ["closed", "cancelled"];
+/** The statuses in which no work is left. */
+export const OVER: readonly TicketStatus[] = ["resolved", ...FINAL];

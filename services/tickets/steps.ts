@@ -1,7 +1,7 @@
 /** The effects of a change of status in the same transaction: events, timers, and the same change for all duplicates. */
 import type { Tx } from "#backbone";
 import { publishStep, publishUpdated } from "./events.ts";
-import { dueStep, type TicketDoc } from "./model.ts";
+import { detach, dueStep, type TicketDoc } from "./model.ts";
 import { loadFollowers, saveTicket } from "./repository.ts";
 import { FINAL } from "./states.ts";
 import { findStandIns } from "./teams/team.ts";
@@ -59,7 +59,7 @@ export async function returnToDesk(
 ): Promise<TicketDoc> {
   const to = ticket.status === "in_progress" ? ticket.status : "open";
   if (to === ticket.status && !ticket.mergedInto) return ticket;
-  const returned = dueStep({ ...ticket, mergedInto: null }, { to }, tx.now);
+  const returned = dueStep(detach(ticket), { to }, tx.now);
   await saveTicket(tx, ticket, returned, { actorId });
   if (to !== ticket.status) await stepTaken(tx, ticket, returned, actorId);
   return returned;

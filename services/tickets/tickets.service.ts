@@ -21,6 +21,7 @@ import { ensureIncidentIndexes } from "./incidents/incident.ts";
 import { ensureIndexes } from "./indexes.ts";
 import { TICKETS } from "./repository.ts";
 import { ensureTeamIndexes } from "./teams/team.ts";
+import { upgradeReplyMarks } from "./upgrade-reply-marks.ts";
 
 export default domain(tickets, {
   reads: TICKETS,
@@ -33,7 +34,7 @@ export default domain(tickets, {
       ensureViewIndexes(db),
     ]);
   },
-  migrations: [upgradeTickets, upgradeDesk],
+  migrations: [upgradeTickets, upgradeDesk, upgradeReplyMarks],
   async prepare(backbone) {
     await dropOrphans(backbone.database("tickets"), ATTACHMENTS, backbone.clock());
     await planEarlierJobs(backbone);

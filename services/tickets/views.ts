@@ -1,14 +1,19 @@
 /** Converts tickets and comments to results. */
 
+import Type from "typebox";
 import type { Names } from "#shared/directory/names";
 import { translateReason } from "#shared/reasons";
 import { viewOf } from "#shared/view";
 import { viewDanger, viewDenial } from "./danger.ts";
-import type { CommentDoc, TicketDoc } from "./model.ts";
+import { type CommentDoc, seesVisits, type TicketDoc } from "./model.ts";
 import { CommentSchema, DuplicateSchema, TicketSchema } from "./schemas.ts";
 import { CLOCKS } from "./sla.ts";
+import { OVER } from "./states.ts";
 
-export const viewTicket = viewOf(TicketSchema, (ticket: TicketDoc, names: Names) => ({
+/** The mark `awaitsReply` is added only by lists, because it changes without a new version, and so without a new ETag. */
+const UnmarkedSchema = Type.Omit(TicketSchema, ["awaitsReply"]);
+
+export const viewTicket = viewOf(UnmarkedSchema, (ticket: TicketDoc, names: Names) => ({
   buildingName: names.place(ticket.buildingId),
   unitName: names.place(ticket.unitId),
   reporterName: names.person(ticket.reporterId),
@@ -31,6 +36,11 @@ export const viewTicket = viewOf(TicketSchema, (ticket: TicketDoc, names: Names)
       breachedAt: breachedAt?.toISOString() ?? null,
     };
   }),
+  // A node of an earlier release may have ended the ticket without removing its visit.
+  visitAt:
+    seesVisits(names.reader, ticket) && !OVER.includes(ticket.status)
+      ? (ticket.visitAt?.toISOString() ?? null)
+      : null,
   jobId: ticket.work?.jobId ?? null,
   mergedInto: ticket.mergedInto ?? null,
   incident: ticket.incident ?? null,

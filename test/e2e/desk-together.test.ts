@@ -101,7 +101,7 @@ describe("tickets together", () => {
       await order(`/tickets/${main.id}/merge`, { duplicateIds: [third.id] });
       await told(
         bob,
-        `Ticket ${third.number} is looked after together with ticket ${main.number}`,
+        `Ticket ${third.number} is looked after together with ticket ${main.number}: Wet`,
       );
       const titles = (await rest.as(manager).get("/tickets?status=open")).body.items.map(
         ({ title }: Body) => title,
@@ -121,7 +121,7 @@ describe("tickets together", () => {
           status: "resolved",
           resolution: "A new seal.",
         });
-      await told(bob, `Ticket ${twin.number} is resolved`);
+      await told(bob, `Ticket ${twin.number} is resolved: Water`);
       // Bob's ticket continues on its own.
       await order(
         `/tickets/${twin.id}/transitions`,

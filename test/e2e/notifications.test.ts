@@ -175,7 +175,7 @@ describe("notifications", () => {
         () => deliveries("+4930555001", "sms"),
         () => true,
       );
-      expect(sms.text).toMatch(/^Ticket \d+ received: Dripping\. We have your report/);
+      expect(sms.text).toMatch(/^Ticket \d+ received: Dripping\. We have your ticket/);
       await found(
         "the push message",
         () => deliveries(browser.endpoint, "push"),

@@ -63,7 +63,7 @@ describe("the visit of a provider", () => {
     const job = await hire(ticket);
     const [booked] = await toldOf(olga, ticket);
     expect(booked).toMatchObject({
-      title: `Ticket ${ticket.number}: ${provider.name} is coming`,
+      title: `Ticket ${ticket.number} (A tap): ${provider.name} is coming`,
       body: expect.stringContaining((await toldOf(manager, job))[0].body),
     });
     const hours = time();

@@ -214,6 +214,30 @@ it("the start counts overdue tickets as the desk lists them", async () => {
   expect(await workOf(carl)).toContainEqual(["overdue_tickets", null, items.length]);
 });
 
+it("the start shows a resident the open incidents, and the visit of a ticket that is not among her five newest", async () => {
+  const rita = await rest.newPerson(admin, "Rita");
+  await rest.moveIn(rita, manager, unitId);
+  const { id } = await report(rita, "Old tap");
+  for (const title of "ABCDE") await report(rita, title);
+  const visitAt = "2100-03-02T09:00:00.000Z";
+  await market.ok(200, rest.as(carl).patch(`/tickets/${id}`, { visitAt }));
+  const incident = await create(carl, `/buildings/${buildingId}/incidents`, {
+    title: "No hot water",
+    text: "Until noon.",
+  });
+  const start = await startOf(rita);
+  expect(start.tickets.slice(5)).toMatchObject([{ id, visitAt }]);
+  expect(titles(start.incidents)).toEqual(["No hot water"]);
+  expect(titles((await get(rita, "/notifications")).items)).toContainEqual(
+    expect.stringMatching(/^Visit for ticket \d+: Old tap$/),
+  );
+  await market.ok(
+    200,
+    rest.as(carl).post(`/incidents/${incident.id}/resolve`, { resolution: "Repaired." }),
+  );
+  expect((await startOf(rita)).incidents).toBeUndefined();
+});
+
 it("the start is answered without a service that is unavailable", async () => {
   await rest.settled();
   await till.broker.destroyService("community");

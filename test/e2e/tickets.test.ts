@@ -24,7 +24,7 @@ const DAY_MS = 24 * 3_600_000;
 
 describe("comments", () => {
   it("go both ways, are told to the other side, and internal ones stay with the staff", async () => {
-    const { id, number } = await create();
+    const { id, number, title: problem } = await create();
     await rest.ok(
       201,
       rest.as(resident).post(`/tickets/${id}/comments`, { body: "It is the kitchen." }),
@@ -47,7 +47,9 @@ describe("comments", () => {
     ]);
     const told = await rest.whenSettled(async () => {
       const { items } = (await rest.as(resident).get("/notifications")).body;
-      return items.find(({ title }: Body) => title === `New comment on ticket ${number}`);
+      return items.find(
+        ({ title }: Body) => title === `New comment on ticket ${number}: ${problem}`,
+      );
     }, "the notification");
     expect(told.body).not.toContain("canary");
     expect((await rest.as(resident).get("/search?q=canary")).body.items).toEqual([]);

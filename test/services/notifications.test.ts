@@ -97,6 +97,49 @@ it("tells those in charge of a merge, and only the reporter of a copied comment"
   ]);
 });
 
+const [PAST, FIRST, SECOND] = ["2001-03-02", "2100-03-02", "2100-03-03"].map(
+  (day) => `${day}T09:00:00.000Z`,
+);
+
+it.each([
+  [{ from: null, to: FIRST }, ["Visit for ticket 7: A tap", "2 Mar 2100, 09:00"]],
+  [
+    { from: FIRST, to: SECOND },
+    ["New visit time for ticket 7: A tap", "3 Mar 2100, 09:00"],
+  ],
+  [
+    { from: FIRST, to: null },
+    ["Visit cancelled for ticket 7: A tap", "2 Mar 2100, 09:00"],
+  ],
+  [{ from: PAST, to: FIRST }, ["Visit for ticket 7: A tap", "2 Mar 2100, 09:00"]],
+  [{ from: PAST, to: null }, []],
+  [{ from: null, to: FIRST, reporterLeft: true }, []],
+])("notifies the reporter of the visit's change %j with %j", async (change, expected) => {
+  const reporter = newUser();
+  await notifications.deliver("user.created", userCreated(reporter.userId));
+  await notifications.deliver("ticket.updated", {
+    ticketId: newId(),
+    number: 7,
+    title: "A tap",
+    buildingId: newId(),
+    reporterId: reporter.userId,
+    unitId: newId(),
+    category: "plumbing",
+    priority: "normal",
+    status: "open",
+    description: "It drips.",
+    actorId: newId(),
+    version: 2,
+    visit: { reporterLeft: false, assigneeId: null, ...change },
+  });
+  const { items } = await notifications.as(reporter)("notifications.list", {});
+  expect(
+    items
+      .filter(({ type }) => type === "tickets")
+      .flatMap(({ title, body }) => [title, body.slice(0, 17)]),
+  ).toEqual(expected);
+});
+
 it("leads the provider to the main ticket when a duplicate's reporter writes", async () => {
   const [fitter, mainId, authorId] = [newUser(), newId(), newId()];
   await notifications.deliver("user.created", userCreated(fitter.userId));

@@ -41,7 +41,7 @@ const tellVisit =
     // The two sides have notifications of their own, and nobody gets two.
     const told = new Set([...(await findCustomers(tx, event.payload)), providerUserId]);
     const notices = tickets.map((ticket): AddressedNotice => {
-      const { id, number, reporterId, caretakerIds } = ticket;
+      const { id, number, title, reporterId, caretakerIds } = ticket;
       // A cancellation opens the ticket again, of which its reporter and caretakers hear anyway.
       const own = isCancellation ? [] : [reporterId, ...caretakerIds];
       const to = (ticket === main ? [...own, ...staff] : own).filter(
@@ -51,7 +51,7 @@ const tellVisit =
       return {
         to,
         template,
-        variables: { number, name, startsAt, endsAt, timeZone },
+        variables: { number, ...(title && { title }), name, startsAt, endsAt, timeZone },
         subject: { type: "ticket", id },
         ...(providerUserId !== null && { namedId: providerUserId }),
       };

@@ -9,9 +9,20 @@ import {
 } from "../planning/notify.ts";
 import { peopleOfTickets } from "../planning/ticket-recipients.ts";
 import { namesOf } from "../repository.ts";
+import type { TicketName } from "../templates/visits.ts";
 import { isBookingOfJob } from "./on-repair.ts";
 
 const about = (ticketId: string) => ({ type: "ticket", id: ticketId }) as const;
+
+/** Events of earlier versions have no title. */
+const describeTicket = ({
+  payload: { number, title },
+}: {
+  payload: TicketName;
+}): TicketName => ({
+  number,
+  ...(title && { title }),
+});
 
 type Overdue = IncomingEvent<"ticket.sla_breached"> | IncomingEvent<"ticket.escalated">;
 
@@ -20,9 +31,9 @@ async function tellOverdue(
   event: Overdue,
   to: readonly string[],
 ): Promise<void> {
-  const { ticketId, number, buildingId, clock, dueAt } = event.payload;
+  const { ticketId, buildingId, clock, dueAt } = event.payload;
   const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
-  const variables = { number, clock, dueAt, timeZone };
+  const variables = { ...describeTicket(event), clock, dueAt, timeZone };
   await notify(tx, event, {
     to,
     template: "ticket_overdue",
@@ -101,7 +112,6 @@ export const onTicket = {
       ticketId,
       assigneeId,
       actorId,
-      number,
       buildingId,
       reporterId = null,
     } = event.payload;
@@ -118,18 +128,18 @@ export const onTicket = {
       to: [assigneeId],
       except: actorId,
       template: "ticket_assigned",
-      variables: { number },
+      variables: describeTicket(event),
       subject: about(ticketId),
     });
   },
   /** The manager must find another assignee. If a colleague unassigned the ticket, the former assignee is not notified. */
   "ticket.unassigned": async (event, tx) => {
-    const { ticketId, number, buildingId, actorId, reason } = event.payload;
+    const { ticketId, buildingId, actorId, reason } = event.payload;
     await notify(tx, event, {
       to: await managersOf(tx, buildingId),
       except: actorId,
       template: "ticket_unassigned",
-      variables: { number, reason },
+      variables: { ...describeTicket(event), reason },
       subject: about(ticketId),
     });
   },
@@ -159,7 +169,6 @@ export const onTicket = {
       ticketId,
       reporterId,
       actorId,
-      number,
       to,
       reason,
       resolution = null,
@@ -174,11 +183,42 @@ export const onTicket = {
           ? [reporterId, ...staff]
           : staff.filter((id) => id !== reporterId),
       template: "ticket_status_changed",
-      variables: { number, to, reason, resolution },
+      variables: { ...describeTicket(event), to, reason, resolution },
       to: [reporterId, ...staff],
       except: actorId,
       subject: about(ticketId),
     });
+  },
+  /** Tells the reporter and the assignee of a changed visit time. The removal of a visit that has passed is no news. */
+  "ticket.updated": async (event, tx) => {
+    const { ticketId, buildingId, reporterId, actorId } = event.payload;
+    if (!event.payload.visit) return;
+    const { from, to, assigneeId, reporterLeft } = event.payload.visit;
+    const awaited = from !== null && new Date(from) > event.timestamp ? from : null;
+    const startsAt = to ?? awaited;
+    if (startsAt === null) return;
+    const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
+    const visit = {
+      ...describeTicket(event),
+      name: null,
+      isByStaff: true,
+      startsAt,
+      endsAt: startsAt,
+      timeZone,
+    };
+    const template =
+      to === null ? "visit_cancelled" : awaited ? "visit_moved" : "visit_booked";
+    const notice = { template, except: actorId, subject: about(ticketId) } as const;
+    await notify(
+      tx,
+      event,
+      { ...notice, to: [reporterLeft ? null : reporterId], variables: visit },
+      {
+        ...notice,
+        to: [assigneeId === reporterId ? null : assigneeId],
+        variables: { ...visit, isForVisitor: true },
+      },
+    );
   },
   /** Only for public comments; internal ones have no event. */
   "ticket_comment.created": async (event, tx) => {
@@ -191,7 +231,12 @@ export const onTicket = {
       to: AddressedNotice["to"],
     ): AddressedNotice => ({
       template: "ticket_commented",
-      variables: { number, name, commentId: event.payload.commentId },
+      variables: {
+        ...describeTicket(event),
+        number,
+        name,
+        commentId: event.payload.commentId,
+      },
       to,
       except: authorId,
       subject: about(id),
@@ -210,13 +255,13 @@ export const onTicket = {
   },
   /** Tells the reporter of a duplicate which ticket continues, and those in charge of either ticket. */
   "ticket.merged": async (event, tx) => {
-    const { ticketId, mainId, number, reporterId, into, actorId } = event.payload;
+    const { ticketId, mainId, reporterId, into, actorId } = event.payload;
     const { assigneeId = null, formerAssigneeId } = event.payload;
     const staff = [
       ...(await caring(tx, { ...event.payload, assigneeId })),
       formerAssigneeId,
     ];
-    const both = { except: actorId, variables: { number, into } };
+    const both = { except: actorId, variables: { ...describeTicket(event), into } };
     await notify(
       tx,
       event,

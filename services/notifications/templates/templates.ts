@@ -8,7 +8,7 @@ import { DANGER_TEMPLATES, type DangerVariables } from "./danger.ts";
 import type { MailWords } from "./mail/words.ts";
 import { MARKET_TEMPLATES, type MarketVariables } from "./market/market.ts";
 import type { TemplateDef, Text } from "./template.ts";
-import { VISIT_TEMPLATES, type VisitVariables } from "./visits.ts";
+import { type TicketName, VISIT_TEMPLATES, type VisitVariables } from "./visits.ts";
 import type { Span } from "./words.ts";
 
 export type { Text } from "./template.ts";
@@ -94,18 +94,17 @@ export interface TemplateVariables
     priority: string;
     name: string | null;
   };
-  ticket_assigned: { number: number };
-  ticket_unassigned: { number: number; reason: string };
-  ticket_overdue: { number: number; clock: string; dueAt: string; timeZone: string };
-  ticket_commented: { number: number; name: string | null; commentId?: string };
-  ticket_status_changed: {
-    number: number;
+  ticket_assigned: TicketName;
+  ticket_unassigned: TicketName & { reason: string };
+  ticket_overdue: TicketName & { clock: string; dueAt: string; timeZone: string };
+  ticket_commented: TicketName & { name: string | null; commentId?: string };
+  ticket_status_changed: TicketName & {
     to: string;
     reason: string | null;
     resolution: string | null;
   };
-  ticket_merged: { number: number; into: number };
-  ticket_duplicate_added: { number: number; into: number };
+  ticket_merged: TicketName & { into: number };
+  ticket_duplicate_added: TicketName & { into: number };
   incident_resolved: { title: string; text: string };
   emergency: { building: string | null; title: string; text: string };
   announcement: {

@@ -2,9 +2,16 @@
 import { CHANNELS } from "../channels/schemas.ts";
 import type { TemplateDef } from "./template.ts";
 
-export interface Visit {
-  /** The ticket's. */
+export interface TicketName {
   number: number;
+  title?: string;
+}
+
+export interface Visit extends TicketName {
+  /** The building's own staff come, and no provider. Such a visit has no length, so `endsAt` equals `startsAt`. */
+  isByStaff?: boolean;
+  /** The reader is the member of staff who makes the visit. */
+  isForVisitor?: boolean;
   /** The provider's. null: they have deleted their account. */
   name: string | null;
   startsAt: string;
@@ -27,6 +34,9 @@ export const VISIT_TEMPLATES: Readonly<Record<VisitTemplate, TemplateDef>> = {
 
 const sample: Visit = {
   number: 7,
+  title: "Leaking tap",
+  isByStaff: false,
+  isForVisitor: false,
   name: "Pipes Ltd",
   startsAt: "2030-03-02T08:00:00.000Z",
   endsAt: "2030-03-02T10:00:00.000Z",

@@ -45,6 +45,7 @@ export const slot = (locale: string, day: string, yours: string) => {
       DateTime.fromISO(time, { zone }).setLocale(locale),
     );
     if (!from?.isValid || !to?.isValid) return `${startsAt} – ${endsAt}`;
+    if (to.equals(from)) return from.toFormat(`${day}, HH:mm`);
     const end = to.hasSame(from, "day") ? "HH:mm" : `${day}, HH:mm`;
     return `${from.toFormat(`${day}, HH:mm`)} – ${to.toFormat(end)}`;
   };

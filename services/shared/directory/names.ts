@@ -31,6 +31,8 @@ export interface Asking {
 }
 
 export interface Names {
+  /** The person for whom the view is made. */
+  readonly reader?: Actor | null | undefined;
   /** The reader's language. */
   readonly locale?: string | undefined;
   /** `Former resident` for null and deleted accounts. Empty: currently unknown. */
@@ -61,7 +63,8 @@ export async function namesOf(
     units: missing(places.unitIds),
     buildings: missing(places.buildingIds),
   });
-  return namesIn(new Map([...known, ...learnt]), actorOrNull?.locale);
+  const all = new Map([...known, ...learnt]);
+  return { ...namesIn(all, actorOrNull?.locale), reader: actorOrNull };
 }
 
 const namesIn = (known: ReadonlyMap<string, string | null>, locale?: string): Names => ({

@@ -485,11 +485,11 @@ export type Messages = {
     "body": (values: { building: string | number; role: string | boolean; expiresAt: string | number; link: string | number }) => string;
   };
   "notifications/ticket_assigned": {
-    "title": (values: { number: string | number }) => string;
+    "title": (values: { number: string | number; hasTitle: string | boolean; title: string | number }) => string;
     "body": string;
   };
   "notifications/ticket_commented": {
-    "title": (values: { number: string | number }) => string;
+    "title": (values: { number: string | number; hasTitle: string | boolean; title: string | number }) => string;
     "body": (values: { hasName: string | boolean; name: string | number }) => string;
   };
   "notifications/ticket_created": {
@@ -497,15 +497,15 @@ export type Messages = {
     "body": string;
   };
   "notifications/ticket_duplicate_added": {
-    "title": (values: { number: string | number; into: string | number }) => string;
+    "title": (values: { number: string | number; into: string | number; hasTitle: string | boolean; title: string | number }) => string;
     "body": (values: { into: string | number }) => string;
   };
   "notifications/ticket_merged": {
-    "title": (values: { number: string | number; into: string | number }) => string;
+    "title": (values: { number: string | number; into: string | number; hasTitle: string | boolean; title: string | number }) => string;
     "body": string;
   };
   "notifications/ticket_overdue": {
-    "title": (values: { number: string | number }) => string;
+    "title": (values: { number: string | number; hasTitle: string | boolean; title: string | number }) => string;
     "body": (values: { clock: string | boolean; dueAt: string | number }) => string;
   };
   "notifications/ticket_reported": {
@@ -513,11 +513,11 @@ export type Messages = {
     "body": (values: { hasName: string | boolean; name: string | number; priority: string | number }) => string;
   };
   "notifications/ticket_status_changed": {
-    "title": (values: { number: string | number; to: string | boolean }) => string;
+    "title": (values: { number: string | number; to: string | boolean; hasTitle: string | boolean; title: string | number }) => string;
     "body": (values: { hasResolution: string | boolean; resolution: string | number; hasReason: string | boolean; reason: string | number }) => string;
   };
   "notifications/ticket_unassigned": {
-    "title": (values: { number: string | number }) => string;
+    "title": (values: { number: string | number; hasTitle: string | boolean; title: string | number }) => string;
     "body": (values: { reason: string | boolean }) => string;
   };
   "notifications/verify_email": {
@@ -525,16 +525,16 @@ export type Messages = {
     "body": (values: { displayName: string | number; expiresAt: string | number; link: string | number; token: string | number }) => string;
   };
   "notifications/visit_booked": {
-    "title": (values: { number: string | number; hasName: string | boolean; name: string | number }) => string;
-    "body": (values: { when: string | number }) => string;
+    "title": (values: { isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number; hasName: string | boolean; name: string | number }) => string;
+    "body": (values: { when: string | number; isForVisitor: string | boolean }) => string;
   };
   "notifications/visit_cancelled": {
-    "title": (values: { number: string | number; hasName: string | boolean; name: string | number }) => string;
+    "title": (values: { isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number; hasName: string | boolean; name: string | number }) => string;
     "body": (values: { when: string | number }) => string;
   };
   "notifications/visit_moved": {
-    "title": (values: { number: string | number; hasName: string | boolean; name: string | number }) => string;
-    "body": (values: { when: string | number }) => string;
+    "title": (values: { isByStaff: string | boolean; number: string | number; hasTitle: string | boolean; title: string | number; hasName: string | boolean; name: string | number }) => string;
+    "body": (values: { when: string | number; isForVisitor: string | boolean }) => string;
   };
   "notifications/webhook_disabled": {
     "title": (values: { host: string | number }) => string;
@@ -572,6 +572,11 @@ export type Messages = {
     "merged": (values: { value: string | number }) => string;
     "deferralEnded": string;
     "notReopened": (values: { value: string | number }) => string;
+    "mergedDuplicates": (values: { value: string | number }) => string;
+    "incident": (values: { value: string | number }) => string;
+    "assigneeLeft": string;
+    "assigneeDeleted": string;
+    "serviceChanged": string;
   };
   "reminder": {
     "title": string;

@@ -25,17 +25,30 @@ const invoices: Part = async ({ list }, payerId) => {
   }));
 };
 
-const bookings: Part = async ({ list }, userId) =>
-  (await list("booking.list", { status: "pending_payment", ...MIXED }))
-    .filter((booking) => booking.userId === userId)
-    .map(({ id, status, resourceName, holdExpiresAt, amount, currency }) => ({
-      type: "booking",
-      id,
-      status,
-      title: resourceName,
-      until: holdExpiresAt,
-      toPay: { amount, currency },
-    }));
+/** Billing knows of a payment before the booking or job does, by minutes if their service is paused. */
+async function checkPaid(
+  { list }: Reader,
+  subjectId: string,
+): Promise<{ isPaid?: true }> {
+  const [newest] = await list("billing.listPayments", { subjectId, limit: 1 });
+  const isPaid = newest?.status === "succeeded" && newest.refundedAmount < newest.amount;
+  return isPaid ? { isPaid } : {};
+}
+
+const bookings: Part = async (reader, userId) =>
+  Promise.all(
+    (await reader.list("booking.list", { status: "pending_payment", ...MIXED }))
+      .filter((booking) => booking.userId === userId)
+      .map(async ({ id, status, resourceName, holdExpiresAt, amount, currency }) => ({
+        type: "booking",
+        id,
+        status,
+        title: resourceName,
+        until: holdExpiresAt,
+        toPay: { amount, currency },
+        ...(await checkPaid(reader, id)),
+      })),
+  );
 
 const freedSlots: Part = async ({ list }) =>
   (await list("booking.listWaiting", {}))
@@ -63,21 +76,27 @@ const quotes: Part = async ({ list }) =>
 
 const jobsIn =
   (status: "payment_pending" | "delivered"): Part =>
-  async ({ list }, userId) =>
-    (await list("marketplace.listJobs", { status, ...MIXED }))
-      // Only whoever has accepted an offer can pay it.
-      .filter((job) =>
-        status === "delivered" ? job.side === "customer" : job.customerId === userId,
-      )
-      .map(({ id, title, payBefore, nextStepAt, amount, currency }) => ({
-        type: "job",
-        id,
-        status,
-        title,
-        ...(status === "delivered"
-          ? { until: nextStepAt, toPay: null }
-          : { until: payBefore, toPay: { amount, currency } }),
-      }));
+  async (reader, userId) =>
+    Promise.all(
+      (await reader.list("marketplace.listJobs", { status, ...MIXED }))
+        // Only whoever has accepted an offer can pay it.
+        .filter((job) =>
+          status === "delivered" ? job.side === "customer" : job.customerId === userId,
+        )
+        .map(async ({ id, quoteId, title, payBefore, nextStepAt, amount, currency }) => ({
+          type: "job",
+          id,
+          status,
+          title,
+          ...(status === "delivered"
+            ? { until: nextStepAt, toPay: null }
+            : {
+                until: payBefore,
+                toPay: { amount, currency },
+                ...(await checkPaid(reader, quoteId)),
+              }),
+        })),
+    );
 
 /** What lapses within minutes comes first. */
 const PARTS = [

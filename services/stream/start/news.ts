@@ -1,4 +1,5 @@
 /** What is new in the caller's buildings, and the homes that they are about to get. */
+import type { Actor } from "#shared/actor";
 import type { Reader } from "#shared/domain/reader";
 import type { Start } from "./schemas.ts";
 
@@ -21,20 +22,50 @@ export async function ticketsOf({ list }: Reader): Promise<Start["tickets"]> {
   const own = await list("tickets.list", {
     own: true,
     status: ["open", "in_progress", "deferred", "resolved"],
-    limit: SHOWN,
+    limit: 4 * SHOWN,
     covers: "tiny",
   });
-  return own.map(
-    ({ id, number, title, status, updatedAt, category, coverUrl = null }) => ({
+  // An older ticket is added if a visit is set, so that the reporter does not miss the visit.
+  const shown = own.filter(({ visitAt }, index) => index < SHOWN || visitAt);
+  return shown.map(
+    ({
       id,
       number,
       title,
       status,
       updatedAt,
       category,
+      buildingId,
+      visitAt,
+      coverUrl = null,
+    }) => ({
+      id,
+      number,
+      title,
+      status,
+      updatedAt,
+      category,
+      buildingId,
+      ...(visitAt && { visitAt }),
       coverUrl,
     }),
   );
+}
+
+export async function loadIncidents({ list }: Reader, { memberships }: Actor) {
+  const buildingIds = [...new Set(memberships.map(({ buildingId }) => buildingId))];
+  const pages = await Promise.all(
+    buildingIds.map((id) =>
+      list("tickets.listIncidents", { id, status: "open", limit: SHOWN }),
+    ),
+  );
+  return pages.flat().map(({ id, buildingId, title, text, expectedEndAt }) => ({
+    id,
+    buildingId,
+    title,
+    text,
+    expectedEndAt,
+  }));
 }
 
 export async function offersOf({ list }: Reader): Promise<Start["offers"]> {

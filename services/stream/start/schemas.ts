@@ -5,7 +5,12 @@ import { described, Id, nullable, oneOf, Time } from "#shared/fields";
 import { CoverUrl } from "#shared/files/file-links";
 import { MoneyOverviewSchema } from "../../billing/contract.ts";
 import { NextBookingSchema, UsageSchema } from "../../booking/contract.ts";
-import { ActivitySchema, CategorySchema, TicketSchema } from "../../tickets/contract.ts";
+import {
+  ActivitySchema,
+  CategorySchema,
+  IncidentSchema,
+  TicketSchema,
+} from "../../tickets/contract.ts";
 
 export const UnreadSchema = Type.Object({
   notifications: Type.Integer(),
@@ -26,6 +31,11 @@ const AwaitingSchema = Type.Object({
   ),
   until: nullable(described(Time, "When it is due, or lapses.")),
   toPay: nullable(Type.Object({ amount: Type.Integer(), currency: Type.String() })),
+  isPaid: Type.Optional(
+    Type.Boolean({
+      description: "true: the payment has arrived, and only the confirmation is missing.",
+    }),
+  ),
 });
 export type Awaiting = Static<typeof AwaitingSchema>;
 
@@ -109,9 +119,19 @@ export const StartSchema = Type.Object({
       status: oneOf("open", "in_progress", "deferred", "resolved", "closed", "cancelled"),
       updatedAt: Time,
       category: CategorySchema,
+      buildingId: Type.Optional(Id),
+      visitAt: TicketSchema.properties.visitAt,
       coverUrl: CoverUrl,
     }),
     { description: "The newest that the caller has reported and that have not ended." },
+  ),
+  incidents: Type.Optional(
+    Type.Array(
+      Type.Pick(IncidentSchema, ["id", "buildingId", "title", "text", "expectedEndAt"]),
+      {
+        description: "The open incidents that affect the caller's homes.",
+      },
+    ),
   ),
   awaiting: Type.Array(AwaitingSchema, {
     description: "What the caller has to pay, answer or accept.",

@@ -15,6 +15,7 @@ import {
 } from "../attachments.ts";
 import { TooManyAttachmentsError } from "../errors.ts";
 import { attach, canWorkOn } from "../model.ts";
+import { isPhotoReply, markReply } from "../reply-mark.ts";
 import { changeTicket, findVisible } from "../repository.ts";
 
 /**
@@ -40,7 +41,7 @@ export const createAttachment = implement("tickets.createAttachment", async (con
       ...stamp,
     };
     const insert = async (tx: Tx<"tickets">) => {
-      await changeTicket(
+      const { after } = await changeTicket(
         tx,
         { id: ticketId, actor, ifMatch },
         (ticket) => attach(ticket, tx.now),
@@ -49,6 +50,8 @@ export const createAttachment = implement("tickets.createAttachment", async (con
       const limit = { collection: attachments, per: { ticketId }, most: MAX_ATTACHMENTS };
       if (!(await hasRoom(tx, limit))) throw new TooManyAttachmentsError(MAX_ATTACHMENTS);
       await attachments(tx).insertOne(doc);
+      if (after.mergedInto || isPhotoReply(after, tx.now))
+        await markReply(tx, after, actor);
       return viewAttachment(doc, names, links);
     };
     return await store.inTransaction(insert, { group: ticketId });

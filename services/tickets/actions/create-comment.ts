@@ -12,12 +12,13 @@ import {
   type TicketDoc,
 } from "../model.ts";
 import { namesBefore } from "../names.ts";
+import { markReply } from "../reply-mark.ts";
 import { changeTicket, comments } from "../repository.ts";
 import { viewComment } from "../views.ts";
 
 export const createComment = implement("tickets.createComment", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
-  const { id, body, visibility = "public", isEmergency } = params;
+  const { id, body, visibility = "public", isEmergency, keepMerged } = params;
   const dangers = dangersOf({ title: "", description: body });
   const stamp = { version: 1, createdAt: now, updatedAt: now };
   const doc: CommentDoc = {
@@ -34,15 +35,21 @@ export const createComment = implement("tickets.createComment", async (context) 
     const answer = (ticket: TicketDoc) => decide(ticket, visibility, actor, tx.now);
     const { after } = await changeTicket(tx, { id, actor, ifMatch }, answer, canWorkOn);
     await comments(tx).insertOne(doc);
+    const isAnswer = isStaffOf(actor, after.buildingId);
     if (visibility === "public") {
-      const isAnswer = isStaffOf(actor, after.buildingId);
       await announceComment(tx, after, doc, actor);
       if (isAnswer || actor.userId !== after.reporterId)
         await copyToDuplicates(tx, doc, actor.userId);
-      if (!isAnswer && isEmergency === undefined)
-        await raiseFor(tx, after, dangers, names);
     }
-    if (isEmergency) await raiseDeclared(tx, after, dangers, actor, names);
+    const current = isEmergency
+      ? await raiseDeclared(tx, after, dangers, actor, names, { keepMerged })
+      : await raiseFor(
+          tx,
+          after,
+          isAnswer || isEmergency === false ? [] : dangers,
+          names,
+        );
+    if (visibility === "public") await markReply(tx, current, actor);
     return viewComment(doc, names);
   });
 });

@@ -1,14 +1,12 @@
-import { isPerson, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { readerOf } from "#shared/domain/reader";
+import { seesVisits } from "../model.ts";
 import { findVisible, tickets } from "../repository.ts";
 
 export const getVisit = implement("tickets.getVisit", async (context) => {
   const { params, actor, call, store } = context;
   const ticket = await findVisible(store.db, params.id, actor);
-  // Who comes to a flat is no business of somebody who has moved out.
-  const hasLeft = ticket.reporterLeft && isPerson(actor, ticket.reporterId);
-  if (hasLeft && !isStaffOf(actor, ticket.buildingId)) return { visit: null };
+  if (!seesVisits(actor, ticket)) return { visit: null };
   // The reporter of a duplicate waits for the same visit.
   const main = ticket.mergedInto
     ? await tickets(store.db).findOne({ _id: ticket.mergedInto.id })

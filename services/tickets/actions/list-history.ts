@@ -2,12 +2,13 @@ import { identity, mapPage } from "#backbone/contracts";
 import { namesOf } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { type HistoryDoc, history, namedIn, viewEntry } from "../history.ts";
+import { type Change, type HistoryDoc, history, namedIn, viewEntry } from "../history.ts";
+import { seesVisits } from "../model.ts";
 import { findVisible } from "../repository.ts";
 
 export const listHistory = implement("tickets.listHistory", async (context) => {
   const { params, actor, store } = context;
-  await findVisible(store.db, params.id, actor);
+  const ticket = await findVisible(store.db, params.id, actor);
   const page = await findPage(
     history(store.db),
     { ticketId: params.id },
@@ -15,5 +16,9 @@ export const listHistory = implement("tickets.listHistory", async (context) => {
     identity<HistoryDoc>,
   );
   const names = await namesOf(context, namedIn(page.items));
-  return mapPage(page, (entry) => viewEntry(entry, names));
+  const isShown = ({ field }: Change): boolean =>
+    field !== "visitAt" || seesVisits(actor, ticket);
+  return mapPage(page, (entry) =>
+    viewEntry({ ...entry, changes: entry.changes.filter(isShown) }, names),
+  );
 });

@@ -12,6 +12,7 @@ import {
   type TicketDoc,
 } from "../model.ts";
 import { namesBefore } from "../names.ts";
+import { markReply } from "../reply-mark.ts";
 import { changeTicket, comments } from "../repository.ts";
 import { stepTaken } from "../steps.ts";
 import { viewTicket } from "../views.ts";
@@ -64,4 +65,5 @@ async function passOnWithdrawal(
   };
   await comments(tx).insertOne(comment);
   await announceComment(tx, ticket, comment, actor);
+  await markReply(tx, ticket, actor);
 }

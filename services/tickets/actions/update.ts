@@ -6,16 +6,23 @@ import { type ActionContext, implement } from "#shared/domain/implement";
 import { raiseDeclared, raiseFor } from "../alarm.ts";
 import { dangersOf } from "../danger.ts";
 import { publishUpdated } from "../events.ts";
-import { update as decide, type TicketDoc } from "../model.ts";
+import { update as decide, type TicketChanges, type TicketDoc } from "../model.ts";
 import { namesOfTickets } from "../names.ts";
 import { changeTicket, findVisible, loadFollowers, saveTicket } from "../repository.ts";
 import { siteOf } from "../site.ts";
 import { setTimers } from "../timers.ts";
 import { viewTicket } from "../views.ts";
+import { shareVisit } from "../visit.ts";
 
 export const update = implement("tickets.update", async (context) => {
   const { params, actor, ifMatch, store } = context;
-  const { id, isEmergency, ...changes } = params;
+  const { id, isEmergency, visitAt, ...fields } = params;
+  const changes: TicketChanges = {
+    ...fields,
+    ...(visitAt !== undefined && {
+      visitAt: visitAt === null ? null : new Date(visitAt),
+    }),
+  };
   const names = await namesAfter(context, id, changes.unitId);
   return store.inTransaction(async (tx) => {
     const change = (ticket: TicketDoc): TicketDoc => {
@@ -30,7 +37,8 @@ export const update = implement("tickets.update", async (context) => {
     };
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);
     await setTimers(tx, after);
-    publishUpdated(tx, after, actor.userId);
+    publishUpdated(tx, after, actor.userId, before);
+    await shareVisit(tx, before, after, actor.userId);
     if (before.priority === "urgent" && after.priority !== "urgent")
       await lowerDuplicates(tx, after, actor);
     if (isEmergency) {

@@ -6,11 +6,12 @@ import { standInsOf, teams } from "../teams/team.ts";
 
 /** Who comes to a flat is no business of somebody who has moved out. */
 const view = (
-  { _id, number, reporterId, reporterLeft }: TicketDoc,
+  { _id, number, title, reporterId, reporterLeft }: TicketDoc,
   caretakerIds: string[],
 ) => ({
   id: _id,
   number,
+  title,
   reporterId: reporterLeft ? null : reporterId,
   caretakerIds,
 });

@@ -6,7 +6,11 @@ import { ownScopesOf, type Scope, scopesOf } from "./scope.ts";
 import { saying } from "./words.ts";
 
 /** A question about a building's work in hand leaves its past unread. Only unfinished tickets can be overdue or dangerous. */
-function narrowed(scope: Scope, { status, overdue, danger }: ListFilter): Scope {
+function narrowed(
+  scope: Scope,
+  { status, overdue, danger, awaitsReply }: ListFilter,
+): Scope {
+  if (awaitsReply) return { ...scope, isAwaiting: true };
   const isInHand = overdue || danger || status?.every((one) => UNFINISHED.includes(one));
   if (scope.by !== "building" || !isInHand) return scope;
   const filter = { ...scope.filter, status: { $in: [...UNFINISHED] } };

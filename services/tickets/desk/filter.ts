@@ -54,6 +54,9 @@ export function filterOf(asked: ListFilter, now: Date): Filter<TicketDoc>[] {
     ...equal("desk.assignee", person),
     ...equal("desk.team", asked.teamId === "none" ? NOBODY : asked.teamId),
     ...equal("desk.breached", asked.breached),
+    ...(asked.awaitsReply === false
+      ? [{ awaitsReply: { $ne: true } }]
+      : equal("awaitsReply", asked.awaitsReply)),
     ...overdue(asked.overdue, now),
     ...(asked.danger === true ? [OPEN_DANGER] : []),
     ...(asked.danger === false ? [{ $nor: [OPEN_DANGER] }] : []),

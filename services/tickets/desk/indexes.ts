@@ -48,6 +48,8 @@ export const UNFINISHED: readonly TicketDoc["status"][] = [
   "resolved",
 ];
 export const unfinishedIndex = (order: Order): string => `desk_${order}_unfinished`;
+/** Few tickets await a reply, so one small index per order serves all buildings. */
+export const awaitingIndex = (order: Order): string => `desk_${order}_awaiting`;
 export const WORDS_INDEX = "desk_words";
 /** A person has few tickets, so these are sorted after reading. */
 export const REPORTER_INDEX = "reporterId_1__id_-1";
@@ -64,6 +66,11 @@ export const deskIndexes: IndexDescription[] = [
     key: keyOf(order, true),
     name: unfinishedIndex(order),
     partialFilterExpression: { status: { $in: UNFINISHED } },
+  })),
+  ...namesOf(ORDERS).map((order) => ({
+    key: { awaitsReply: 1, ...keyOf(order, false), buildingId: 1 },
+    name: awaitingIndex(order),
+    partialFilterExpression: { awaitsReply: true },
   })),
   { key: { "desk.words": 1, buildingId: 1 }, name: WORDS_INDEX },
   { key: { reporterId: 1, _id: -1 }, name: REPORTER_INDEX },

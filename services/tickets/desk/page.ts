@@ -7,6 +7,7 @@ import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 import { PRIORITIES } from "./desk.ts";
 import {
+  awaitingIndex,
   CONTRACTOR_INDEX,
   deskIndex,
   ORDERS,
@@ -92,6 +93,7 @@ export function hintOf(scope: Scope, order: Order, byWords: boolean): { hint: st
   if (scope.by === "reporter") return { hint: REPORTER_INDEX };
   if (scope.by === "contractor") return { hint: CONTRACTOR_INDEX };
   if (byWords) return { hint: WORDS_INDEX };
+  if (scope.isAwaiting) return { hint: awaitingIndex(order) };
   if (scope.isUnfinished) return { hint: unfinishedIndex(order) };
   return { hint: deskIndex(order, scope.by === "building") };
 }

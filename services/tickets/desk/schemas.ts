@@ -43,6 +43,9 @@ export const filterParams = {
       description: "The first response or the solution is or was overdue.",
     }),
   ),
+  awaitsReply: Type.Optional(
+    Type.Boolean({ description: "The last message is a resident's." }),
+  ),
   createdFrom: Type.Optional(Time),
   createdTo: Type.Optional(Time),
   endedFrom: Type.Optional(

@@ -19,6 +19,8 @@ export interface Scope {
   by: "building" | "all" | "reporter" | "contractor";
   /** The filter admits only unfinished tickets. */
   isUnfinished?: true;
+  /** The request admits only tickets that await a reply. */
+  isAwaiting?: true;
 }
 
 /** Duplicates are visible to their reporters only; the desk shows the main ticket. */

@@ -1,20 +1,7 @@
 import Type from "typebox";
-import { action, event } from "#shared/contract";
-import { byId, Id, nullable, Time } from "#shared/fields";
-import { ClockSchema } from "../schemas.ts";
-import { LevelSchema, ServiceSchema, serviceParams } from "./schemas.ts";
-
-export const serviceEvents = {
-  "ticket.escalated": event({
-    ticketId: Id,
-    number: Type.Integer(),
-    buildingId: Id,
-    assigneeId: nullable(Id),
-    clock: ClockSchema,
-    dueAt: Time,
-    to: LevelSchema.properties.to,
-  }),
-};
+import { action } from "#shared/contract";
+import { byId, Id } from "#shared/fields";
+import { ServiceSchema, serviceParams } from "./schemas.ts";
 
 export const serviceActions = {
   getService: action({

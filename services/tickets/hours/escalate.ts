@@ -3,6 +3,7 @@
 import type { NewJob, Tx } from "#backbone";
 import { HOUR_MS } from "#backbone/basics";
 import { addOpenTime } from "#shared/business-time";
+import { nameProblem } from "../events.ts";
 import type { TicketDoc } from "../model.ts";
 import type { ClockName } from "../sla.ts";
 import { FINAL } from "../states.ts";
@@ -59,6 +60,7 @@ export async function escalate(
     ticketId,
     number,
     buildingId,
+    ...nameProblem(ticket),
     assigneeId,
     clock,
     dueAt: dueAt.toISOString(),

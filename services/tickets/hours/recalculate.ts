@@ -1,4 +1,5 @@
 /** Updates the clocks of open tickets after a change of service hours or targets, in portions. */
+
 import { isDeepStrictEqual } from "node:util";
 import {
   type JobKind,
@@ -9,6 +10,7 @@ import {
   untilDone,
 } from "#backbone";
 import { isAppError } from "#shared/domain/app-error-regenerator";
+import { REASONS } from "#shared/reasons";
 import type { TicketDoc } from "../model.ts";
 import { saveTicket, tickets } from "../repository.ts";
 import { recalculate, type Service, TARGET_H } from "../sla.ts";
@@ -22,7 +24,7 @@ const PORTION = 100;
 const SYSTEM = "system:tickets";
 const BY = {
   actorId: SYSTEM,
-  reason: "The building's service hours or targets have changed.",
+  reason: REASONS.serviceChanged,
 };
 
 interface Portion {

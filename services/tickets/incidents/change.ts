@@ -4,6 +4,7 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { type Actor, isStaffOf } from "#shared/actor";
 import { save } from "#shared/mongo/save";
+import { fillReason, REASONS } from "#shared/reasons";
 import { revise } from "#shared/revise";
 import { IncidentResolvedError } from "../errors.ts";
 import { dueStep } from "../model.ts";
@@ -63,7 +64,11 @@ export async function resolveTickets(
   for (const ticket of await tickets(tx).find(open).toArray()) {
     const after = dueStep(
       ticket,
-      { to: "resolved", resolution, reason: `Incident: ${incident.title}` },
+      {
+        to: "resolved",
+        resolution,
+        reason: fillReason(REASONS.incident, incident.title),
+      },
       tx.now,
     );
     await saveTicket(tx, ticket, after, { actorId });

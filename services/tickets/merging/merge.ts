@@ -63,7 +63,7 @@ function mergeDangers(main: TicketDoc, all: readonly TicketDoc[]): Partial<Ticke
 
 /**
  * The duplicates leave the desk, so the main ticket takes over what made them pressing: the highest priority, the
- * earliest deadlines, the gravest danger, and somebody in charge if it has nobody.
+ * earliest deadlines, the gravest danger, a reply that is awaited, and an assignee and a coming visit if it has none.
  */
 export function absorb(
   main: TicketDoc,
@@ -87,6 +87,11 @@ export function absorb(
     priority: PRIORITIES[Math.min(...all.map(rank))] ?? base.priority,
     assigneeId: inCharge.assigneeId,
     teamId: inCharge.teamId ?? base.teamId ?? null,
+    visitAt:
+      all.find(({ visitAt }) => visitAt && visitAt > now)?.visitAt ??
+      base.visitAt ??
+      null,
+    awaitsReply: [base, ...duplicates].some(({ awaitsReply }) => awaitsReply),
     sla: {
       first_response: chooseEarliest("first_response", base, others),
       solution: chooseEarliest("solution", base, others),
@@ -111,6 +116,7 @@ export function follow(duplicate: TicketDoc, main: TicketDoc, now: Date): Ticket
     status,
     resolution,
     deferUntil,
+    visitAt: main.visitAt ?? null,
     mergedInto: { id: main._id, number: main.number },
     reason: fillReason(REASONS.merged, main.number),
     sla: {

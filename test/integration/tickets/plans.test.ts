@@ -55,7 +55,7 @@ function ticket(n: number) {
     new Date(NOW.getTime() + n * 60_000),
   );
   const one = n % 2 === 0 ? made : { ...made, assigneeId: nth(PEOPLE, n >> 2) };
-  return { ...one, desk: deskOf(one) };
+  return { ...one, awaitsReply: n % 7 === 0, desk: deskOf(one) };
 }
 
 const person = (roles: Actor["roles"]): Actor => ({
@@ -79,6 +79,7 @@ const FILTERS: [string, DeskFilter][] = [
   ["a unit", { unitId: UNITS[3] as string }],
   ["an assignee", { assigneeId: PEOPLE[5] as string }],
   ["nobody's", { assigneeId: "none", teamId: "none" }],
+  ["a resident's reply", { awaitsReply: true, status: ["open", "in_progress"] }],
   ["overdue, not breached", { overdue: true, breached: false }],
   [
     "ranges",

@@ -35,6 +35,7 @@ export const list = implement("tickets.list", async (context) => {
     : undefined;
   const views = mapPage(page, (ticket) => ({
     ...viewTicket(ticket, names),
+    ...(ticket.awaitsReply && own.includes(ticket) && { awaitsReply: true }),
     ...(listDuplicates && { duplicates: listDuplicates(ticket._id) }),
   }));
   if (!params.covers) return views;

@@ -2,6 +2,7 @@ import type { Tx } from "#backbone";
 import { checkVersion, NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
+import { fillReason, REASONS } from "#shared/reasons";
 import { TooManyFollowersError } from "../../errors.ts";
 import {
   publishAssigned,
@@ -10,7 +11,7 @@ import {
   publishUpdated,
 } from "../../events.ts";
 import type { By } from "../../history.ts";
-import type { TicketDoc } from "../../model.ts";
+import { hasOtherVisit, type TicketDoc } from "../../model.ts";
 import { namesOfTickets } from "../../names.ts";
 import { saveTicket, tickets, tickets as ticketsIn } from "../../repository.ts";
 import { FINAL } from "../../states.ts";
@@ -18,6 +19,7 @@ import { stepTaken } from "../../steps.ts";
 import { findStandIns } from "../../teams/team.ts";
 import { setTimers } from "../../timers.ts";
 import { viewTicket } from "../../views.ts";
+import { shareVisit } from "../../visit.ts";
 import { absorb, checkMain, follow, MOST_FOLLOWERS } from "../merge.ts";
 
 /** Duplicates of a duplicate follow the main ticket too. */
@@ -61,7 +63,7 @@ export const merge = implement("tickets.merge", async (context) => {
     const numbers = duplicateIds.flatMap((one) => seen.get(one)?.number ?? []).join(", ");
     await saveMain(tx, main, next, {
       actorId: actor.userId,
-      reason: `Merged duplicates: ${numbers}.`,
+      reason: fillReason(REASONS.mergedDuplicates, numbers),
     });
     const watcherIds = await findStandIns(tx, next);
     for (const before of joining) {
@@ -73,6 +75,7 @@ export const merge = implement("tickets.merge", async (context) => {
         ...(watcherIds && { watcherIds }),
         ...(joining.length > 1 && { isBulk: true }),
       });
+      if (hasOtherVisit(before, after)) publishUpdated(tx, after, actor.userId, before);
       if (after.status !== before.status) publishStep(tx, before, after, actor.userId);
     }
     return viewTicket(next, names);
@@ -88,7 +91,9 @@ async function saveMain(
   await saveTicket(tx, before, after, by);
   if (after.status === before.status) await setTimers(tx, after);
   else await stepTaken(tx, before, after, by.actorId);
-  if (after.priority !== before.priority) publishUpdated(tx, after, by.actorId);
+  await shareVisit(tx, before, after, by.actorId);
+  if (after.priority !== before.priority || hasOtherVisit(before, after))
+    publishUpdated(tx, after, by.actorId, before);
   if (after.assigneeId !== null && before.assigneeId === null)
     publishAssigned(tx, after, after.assigneeId, by.actorId);
 }

@@ -1,0 +1,265 @@
+/** The mark for a resident's last message, the visit time, and resolving in one step. */
+import { hash } from "node:crypto";
+import { Readable } from "node:stream";
+import { describe, expect, it } from "@jest/globals";
+import { DAY_MS, later, newId } from "#backbone/basics";
+import { PNG } from "../../proof/world/product.ts";
+import schema from "../../services/tickets/tickets.service.ts";
+import { upgradeReplyMarks } from "../../services/tickets/upgrade-reply-marks.ts";
+import { newActor, newResident } from "../support/services/actors.ts";
+import { setUpService } from "../support/services/service.ts";
+
+const tickets = await setUpService(schema, {
+  answers: {
+    "residency.contactOf": { contact: null },
+    "iam.displayNames": { names: [] },
+    "residency.placeNames": { names: [] },
+  },
+});
+const stored = tickets.db.collection("tickets");
+const GAS = "It smells strongly of gas.";
+const inDays = (days: number) => later(tickets.clock(), days * DAY_MS).toISOString();
+
+/** A new building, in which each ticket has its own reporter. */
+function openDesk() {
+  const [buildingId, unitId] = [newId(), newId()];
+  tickets.answers["residency.membership"] = {
+    verified: true,
+    buildingId,
+    relation: "owner",
+    timeZone: "UTC",
+    businessHours: { days: [1, 2, 3, 4, 5], from: "08:00", to: "17:00" },
+  };
+  const staff = tickets.as(newActor("staff", buildingId));
+  async function report(description = "The tap drips.") {
+    const resident = tickets.as(newResident(buildingId, unitId));
+    const sent = { unitId, category: "other", title: "Come", description };
+    const { id } = await resident("tickets.create", sent);
+    const actAs = (call) => ({
+      get: () => call("tickets.get", { id }),
+      history: async () => (await call("tickets.listHistory", { id })).items,
+      say: (body, more = {}) => call("tickets.createComment", { id, body, ...more }),
+      step: (to, more = {}) => call("tickets.transition", { id, to, ...more }),
+      setVisit: (visitAt) => call("tickets.update", { id, visitAt }),
+      merge: (duplicate) => call("tickets.merge", { id, duplicateIds: [duplicate.id] }),
+      resolve: () =>
+        call("tickets.transition", {
+          id,
+          to: "resolved",
+          resolution: "Done.",
+          skipStart: true,
+        }),
+      sendPhoto: () =>
+        call(
+          "tickets.createAttachment",
+          { id, name: "tap.png", sha256: hash("sha256", PNG) },
+          { stream: Readable.from([PNG]) },
+        ),
+    });
+    return { id, resident: actAs(resident), staff: actAs(staff) };
+  }
+  const list = async (filter = {}) =>
+    (await staff("tickets.list", { buildingId, ...filter })).items;
+  return { buildingId, staff, report, list };
+}
+
+const STEPS = {
+  asks: (ticket) => ticket.resident.say("When do you come?"),
+  answers: (ticket) => ticket.staff.say("Tomorrow."),
+  notes: (ticket) => ticket.staff.say("Order a seal.", { visibility: "internal" }),
+  starts: (ticket) => ticket.staff.step("in_progress"),
+  defers: (ticket) =>
+    ticket.staff.step("deferred", { deferUntil: inDays(3), reason: "No parts." }),
+  resolves: (ticket) => ticket.staff.resolve(),
+  setsVisit: (ticket) => ticket.staff.setVisit(inDays(1)),
+  reopens: (ticket) => ticket.resident.step("open", { reason: "It drips again." }),
+  closes: (ticket) => ticket.resident.step("closed"),
+  sendsPhoto: (ticket) => ticket.resident.sendPhoto(),
+  reportsGas: (ticket) => ticket.resident.say(GAS),
+  withdraws: (ticket) =>
+    ticket.resident.step("cancelled", { reason: "It is gone.", keepDangerOpen: true }),
+};
+
+describe("the mark for a resident's last message", () => {
+  /** Checks the mark as it was written, and as the migration derives it from a missing or a wrong mark. */
+  async function expectMark({ buildingId, list }, id: string, isMarked: boolean) {
+    const check = async () => {
+      expect((await list()).find((ticket) => ticket.id === id).awaitsReply).toBe(
+        isMarked || undefined,
+      );
+      expect(await list({ awaitsReply: true })).toMatchObject(isMarked ? [{ id }] : []);
+      expect(await list({ awaitsReply: false })).toMatchObject(isMarked ? [] : [{ id }]);
+    };
+    await check();
+    for (const outdated of [
+      { $unset: { awaitsReply: "" } },
+      { $set: { awaitsReply: true } },
+    ]) {
+      await stored.updateMany({ buildingId }, outdated);
+      await upgradeReplyMarks(tickets.db, { info() {} });
+      await check();
+    }
+  }
+
+  it.each([
+    ["sendsPhoto", false],
+    ["asks", true],
+    ["asks answers", false],
+    ["asks notes starts", true],
+    ["asks defers", false],
+    ["asks setsVisit", false],
+    ["asks resolves", false],
+    ["answers sendsPhoto", true],
+    ["resolves asks", true],
+    ["resolves asks closes", false],
+    ["resolves reopens", true],
+    ["reportsGas", true],
+    ["reportsGas answers withdraws", true],
+  ])("after the steps “%s” is %s, also on a migrated ticket", async (steps, isMarked) => {
+    const desk = openDesk();
+    const ticket = await desk.report();
+    for (const step of steps.split(" ")) {
+      await tickets.clock.advance(1_000);
+      await STEPS[step](ticket);
+    }
+    await expectMark(desk, ticket.id, isMarked);
+  });
+
+  it("is on the main ticket from a duplicate's comment until staff answer", async () => {
+    const desk = openDesk();
+    const [main, duplicate] = [await desk.report(), await desk.report()];
+    await STEPS.asks(duplicate);
+    await main.staff.merge(duplicate);
+    await expectMark(desk, main.id, true);
+    await STEPS.answers(main);
+    await expectMark(desk, main.id, false);
+    await STEPS.asks(duplicate);
+    await expectMark(desk, main.id, true);
+  });
+
+  it("leaves the ticket's version as it is when a resident comments", async () => {
+    const ticket = await openDesk().report();
+    await STEPS.asks(ticket);
+    expect(await ticket.staff.get()).toMatchObject({ version: 1 });
+  });
+});
+
+describe("a visit time", () => {
+  const listChanges = async ({ id }) =>
+    (await tickets.published("ticket.updated", { ticketId: id })).flatMap(({ visit }) =>
+      visit ? [[visit.from, visit.to]] : [],
+    );
+
+  it("is announced when staff set, change or remove it, but not when they repeat it", async () => {
+    const ticket = await openDesk().report();
+    const [first, second] = [inDays(1), inDays(2)];
+    for (const visitAt of [first, first, second]) await ticket.staff.setVisit(visitAt);
+    expect((await ticket.resident.get()).visitAt).toBe(second);
+    expect((await ticket.staff.setVisit(null)).visitAt).toBeNull();
+    expect(await listChanges(ticket)).toEqual([
+      [null, first],
+      [first, second],
+      [second, null],
+    ]);
+  });
+
+  it("is rejected from a resident, in the past and on a resolved ticket", async () => {
+    const { resident, staff } = await openDesk().report();
+    await expect(resident.setVisit(inDays(1))).rejects.toMatchObject({
+      code: "STAFF_ONLY",
+    });
+    await expect(staff.setVisit(inDays(-1))).rejects.toMatchObject({
+      code: "VISIT_IN_PAST",
+    });
+    await staff.resolve();
+    await expect(staff.setVisit(inDays(1))).rejects.toMatchObject({
+      code: "TICKET_RESOLVED",
+    });
+  });
+
+  it("does not come back when a resolved ticket is reopened", async () => {
+    const ticket = await openDesk().report();
+    for (const step of ["setsVisit", "resolves", "reopens"]) await STEPS[step](ticket);
+    expect((await ticket.resident.get()).visitAt).toBeNull();
+  });
+
+  it("is shared by merged tickets until a duplicate is separated", async () => {
+    const { report } = openDesk();
+    const [main, duplicate] = [await report(), await report()];
+    const [first, second] = [inDays(1), inDays(2)];
+    await duplicate.staff.setVisit(first);
+    expect((await main.staff.merge(duplicate)).visitAt).toBe(first);
+    await main.staff.setVisit(second);
+    for (const ticket of [main, duplicate])
+      expect(await listChanges(ticket)).toEqual([
+        [null, first],
+        [first, second],
+      ]);
+    expect((await duplicate.staff.step("in_progress")).visitAt).toBeNull();
+  });
+
+  it("is hidden from a reporter who has moved out", async () => {
+    const { id, resident, staff } = await openDesk().report();
+    await stored.updateOne({ _id: id }, { $set: { reporterLeft: true } });
+    const visitAt = inDays(1);
+    expect(await staff.setVisit(visitAt)).toMatchObject({ visitAt });
+    expect(JSON.stringify(await staff.history())).toContain(visitAt);
+    expect(
+      JSON.stringify([await resident.get(), await resident.history()]),
+    ).not.toContain(visitAt);
+  });
+});
+
+it("resolves an open or deferred ticket only for staff who send skipStart", async () => {
+  const { report } = openDesk();
+  const [open, deferred] = [await report(), await report()];
+  const illegal = { code: "ILLEGAL_TRANSITION" };
+  await STEPS.defers(deferred);
+  await expect(
+    open.staff.step("resolved", { resolution: "Done." }),
+  ).rejects.toMatchObject(illegal);
+  await expect(open.resident.resolve()).rejects.toMatchObject(illegal);
+  for (const { staff } of [open, deferred]) {
+    const { status, sla } = await staff.resolve();
+    expect([status, sla.every(({ metAt }) => metAt)]).toEqual(["resolved", true]);
+    await expect(staff.resolve()).rejects.toMatchObject(illegal);
+  }
+});
+
+it.each([
+  ["An odd smell.", "It smells of gas here too.", true, true],
+  ["An odd smell.", "It smells of gas here too.", undefined, false],
+  ["An odd smell.", "There is thick smoke coming from the boiler room.", true, false],
+  ["An odd smell.", "Please come now.", true, false],
+  [GAS, "Please come now.", true, true],
+])(
+  "alerts staff when a gas leak's duplicate “%s” gets the emergency “%s”; with keepMerged %s, it stays merged: %s",
+  async (description, body, keepMerged, staysMerged) => {
+    const { report } = openDesk();
+    const [main, duplicate] = [await report(GAS), await report(description)];
+    await main.staff.merge(duplicate);
+    const countAlarms = async () =>
+      [
+        ...(await tickets.published("ticket.danger_reported", {
+          ticketId: duplicate.id,
+        })),
+        ...(await tickets.published("ticket.emergency_reported", {
+          ticketId: duplicate.id,
+        })),
+      ].length;
+    const before = await countAlarms();
+    await duplicate.resident.say(body, { isEmergency: true, keepMerged });
+    expect(await countAlarms()).toBe(before + 1);
+    expect((await duplicate.resident.get()).mergedInto !== null).toBe(staysMerged);
+  },
+);
+
+it("gives the system's reasons in a ticket's history in the reader's language", async () => {
+  const { buildingId, report } = openDesk();
+  const [main, duplicate] = [await report(), await report()];
+  await main.staff.merge(duplicate);
+  const german = tickets.as({ ...newActor("staff", buildingId), locale: "de" });
+  expect((await german("tickets.listHistory", { id: main.id })).items).toMatchObject([
+    { reason: "Merged duplicates: 2.", reasonText: "Zusammengeführte Meldungen: 2." },
+  ]);
+});
