@@ -123,7 +123,7 @@ export async function judgeWithMasking(
   ai: AiProvider,
   data: Analysis,
   loadAuthorNames: LoadNames,
-  loadBuilding?: MaskingSource["house"],
+  loadBuilding?: MaskingSource["loadBuilding"],
 ): Promise<Judgement> {
   const names: LoadNames = async () => {
     const authorNames = await loadAuthorNames();
@@ -131,7 +131,7 @@ export async function judgeWithMasking(
     return authorNames;
   };
   try {
-    return await judge(ai, data, { names, ...(loadBuilding && { house: loadBuilding }) });
+    return await judge(ai, data, { names, ...(loadBuilding && { loadBuilding }) });
   } catch (error) {
     if (error instanceof AuthorGoneError) return judge(localProvider, data);
     throw error;

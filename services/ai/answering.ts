@@ -41,7 +41,7 @@ export interface AnswerContext {
 }
 export interface AnswerOutcome {
   answer: { text: string; sources: Source[] } | null;
-  by: AiProvider;
+  provider: AiProvider;
 }
 
 export async function answerQuestion(
@@ -51,7 +51,7 @@ export async function answerQuestion(
   const firstSearch = await searchPassages(context, question);
   const { ai, patience: deadline } = context;
   const outcome = await answerWithFallback(context, firstSearch, [firstSearch]);
-  if (outcome.answer || outcome.by !== ai || !ai.rephrase || deadline.aborted)
+  if (outcome.answer || outcome.provider !== ai || !ai.rephrase || deadline.aborted)
     return outcome;
   const secondOutcome = await Promise.race([
     retryRephrased(context, firstSearch),
@@ -137,7 +137,10 @@ async function answerWithFallback(
     searches.map((search) => askProvider(localProvider, context, search)),
   );
   return (
-    localOutcomes.find(({ answer }) => answer) ?? { answer: null, by: localProvider }
+    localOutcomes.find(({ answer }) => answer) ?? {
+      answer: null,
+      provider: localProvider,
+    }
   );
 }
 
@@ -150,7 +153,7 @@ async function askProvider(
   const answer =
     passages.length > 0 ? await provider.answer(question, buildMasking(passages)) : null;
   const sources = answer?.sources.map((index) => passages[index] as Source) ?? [];
-  return { answer: answer && { text: answer.text, sources }, by: provider };
+  return { answer: answer && { text: answer.text, sources }, provider };
 }
 
 /** Logs that the AI provider is unavailable or has sent an unusable response. Any other error is rethrown. */

@@ -32,7 +32,7 @@ export function chooseProvider(
     model,
     timeoutMs,
     clock,
-    watcher: monitor,
+    monitor,
     budget: createBudget(db, env.AI_DAILY_TOKENS, clock),
   });
   return httpProvider(chat, new URL(baseUrl).host, model);

@@ -11,7 +11,7 @@ export interface AiDeps {
    * How long the answer to a user's question may take before the second attempt, with a rephrased question, is
    * abandoned. It is 80 % of the request timeout.
    */
-  patienceMs: number;
+  rephraseDeadlineMs: number;
 }
 
 declare module "#shared/contract" {
@@ -33,5 +33,9 @@ export function createDeps(broker: ServiceBroker): AiDeps {
     warn: (line) => logger.warn(line),
     count: (outcome) => metrics.increment("ai.model.texts.total", { outcome }),
   });
-  return { provider, encoder, patienceMs: Math.floor(env.REQUEST_TIMEOUT_MS * 0.8) };
+  return {
+    provider,
+    encoder,
+    rephraseDeadlineMs: Math.floor(env.REQUEST_TIMEOUT_MS * 0.8),
+  };
 }

@@ -69,7 +69,7 @@ export interface MaskingSource {
    * Loads the address and the people's names of the building to which the text belongs. Only an external provider calls
    * this function.
    */
-  house?: () => Promise<BuildingDetails>;
+  loadBuilding?: () => Promise<BuildingDetails>;
 }
 export interface BuildingDetails {
   address: string;

@@ -33,7 +33,7 @@ export async function buildSummary(
 ): Promise<ResultDoc | null> {
   const summary = await ai.summarise(listParts(thread), {
     names: () => createNameLoader(call)(thread.people),
-    house: createBuildingLoader(call, thread.buildingId),
+    loadBuilding: createBuildingLoader(call, thread.buildingId),
   });
   if (!summary) return null;
   const provenance = {

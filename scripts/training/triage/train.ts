@@ -83,7 +83,7 @@ interface FeatureRow {
    * The sum of the feature's squared gradients so far. The step size is divided by its square root, so rare features
    * take larger steps (AdaGrad).
    */
-  moved: number;
+  squaredGradients: number;
   examples: number;
 }
 
@@ -99,7 +99,7 @@ export function train(reports: readonly Example[]): string {
     const inputs = features.map(([name, strength]) => {
       const row = rows.get(name) ?? {
         weights: LABELS.map(() => 0),
-        moved: 1,
+        squaredGradients: 1,
         examples: 0,
       };
       rows.set(name, row);
@@ -149,8 +149,8 @@ function applyGradient(
   );
   const squaredError = errors.reduce((sum, error) => sum + error * error, 0);
   for (const { row, strength } of inputs) {
-    row.moved += squaredError * strength * strength;
-    const step = learningRate / Math.sqrt(row.moved);
+    row.squaredGradients += squaredError * strength * strength;
+    const step = learningRate / Math.sqrt(row.squaredGradients);
     for (let label = 0; label < errors.length; label++) {
       const weight = row.weights[label] as number;
       row.weights[label] =

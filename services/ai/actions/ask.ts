@@ -25,12 +25,12 @@ export const ask = implement(
             actor.userId,
             ...sources.map(({ ownerId }) => ownerId),
           ]),
-        house: loadBuilding,
+        loadBuilding,
       }),
       logger,
-      patience: AbortSignal.timeout(deps.patienceMs),
+      patience: AbortSignal.timeout(deps.rephraseDeadlineMs),
     };
-    const { answer, by: provider } = await answerQuestion(context, question);
+    const { answer, provider } = await answerQuestion(context, question);
     return {
       found: answer !== null,
       answer: answer?.text ?? (await buildNotFoundText(call, buildingId)),

@@ -20,8 +20,8 @@ export interface Budget {
    * Reserves tokens from today's budget.
    * @throws AiUnavailableError if too few tokens are left. The error asks for a retry at midnight (UTC).
    */
-  take: (tokens: number) => Promise<void>;
-  settle: (reservedTokens: number, usedTokens: number) => Promise<void>;
+  reserve: (tokens: number) => Promise<void>;
+  adjust: (reservedTokens: number, usedTokens: number) => Promise<void>;
 }
 
 const toUtcDay = (now: Date): string => now.toISOString().slice(0, 10);
@@ -49,7 +49,7 @@ export function createBudget(db: Db, limit: number, clock: Clock): Budget {
     }
   };
   return {
-    async take(tokens) {
+    async reserve(tokens) {
       if ((await tryReserve(tokens)) || (await tryReserve(tokens))) return;
       const now = clock();
       throw new AiUnavailableError(
@@ -57,7 +57,7 @@ export function createBudget(db: Db, limit: number, clock: Clock): Budget {
         DAY_MS - (now.getTime() % DAY_MS),
       );
     },
-    async settle(reservedTokens, usedTokens) {
+    async adjust(reservedTokens, usedTokens) {
       if (usedTokens !== reservedTokens)
         await dailyUsage.updateOne(
           { _id: toUtcDay(clock()) },

@@ -33,11 +33,11 @@ export interface ChatOptions {
   timeoutMs: number;
   clock: Clock;
   budget: Budget;
-  watcher: ProviderMonitor;
+  monitor: ProviderMonitor;
 }
 export interface ChatRequest<S extends TSchema> {
   /** The instructions for the model, which are sent as the system message. */
-  rules: string;
+  instructions: string;
   /** The texts that the model works on. They are sent as JSON in the user message, separately from the instructions. */
   data: object;
   schema: S;
@@ -84,7 +84,7 @@ export class Chat {
    * @throws AiAnswerError if the provider rejects the request or its answer is unusable
    */
   async ask<S extends TSchema>(request: ChatRequest<S>): Promise<Static<S>> {
-    const { watcher: monitor } = this.#options;
+    const { monitor } = this.#options;
     try {
       const answer = await this.#askWithFallbacks(request);
       monitor.count("answered");
@@ -125,7 +125,7 @@ export class Chat {
    * that were really used.
    */
   async #askWithinBudget<S extends TSchema>(
-    { rules: instructions, data, schema, maxTokens }: ChatRequest<S>,
+    { instructions, data, schema, maxTokens }: ChatRequest<S>,
     refusals: Refusals,
   ): Promise<Static<S>> {
     const { model, clock, budget } = this.#options;
@@ -139,12 +139,12 @@ export class Chat {
     const { parameters, limit } = buildParameters(maxTokens, schema, refusals);
     const body = JSON.stringify({ model, messages, ...parameters });
     const estimate = Math.ceil(Buffer.byteLength(body) / BYTES_PER_TOKEN) + limit;
-    await budget.take(estimate);
+    await budget.reserve(estimate);
     const completion = await this.#fetchCompletion(body).catch(async (error: unknown) => {
-      await budget.settle(estimate, 0);
+      await budget.adjust(estimate, 0);
       throw error;
     });
-    await budget.settle(estimate, completion.usage?.total_tokens ?? estimate);
+    await budget.adjust(estimate, completion.usage?.total_tokens ?? estimate);
     return parseContent(completion, schema);
   }
 
@@ -181,7 +181,7 @@ export class Chat {
   #backOff = (): number => backOff(this.#failures, PAUSE_MS.least, PAUSE_MS.most);
 
   async #post(body: string): Promise<Static<typeof CompletionSchema>> {
-    const { baseUrl, apiKey, timeoutMs, watcher: monitor } = this.#options;
+    const { baseUrl, apiKey, timeoutMs, monitor } = this.#options;
     let status: number;
     let headers: Headers;
     let text: string;

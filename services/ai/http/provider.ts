@@ -54,7 +54,7 @@ const MAX_QUERIES = 3;
 
 async function loadMask(masking: MaskingSource): Promise<Mask> {
   const names = await masking.names();
-  const building = await masking.house?.();
+  const building = await masking.loadBuilding?.();
   return createMask([...names, ...(building?.names ?? [])], undefined, building?.address);
 }
 
@@ -69,7 +69,7 @@ export function httpProvider(
     async moderate(text, masking) {
       const mask = await loadMask(masking);
       const { scores } = await chat.ask({
-        rules: PROMPTS.moderation,
+        instructions: PROMPTS.moderation,
         data: { text: mask.hide(text) },
         schema: ModerationSchema,
         maxTokens: 200,
@@ -82,7 +82,7 @@ export function httpProvider(
       const mask = await loadMask(masking);
       const data = { text: mask.hide(text) };
       const { danger: reportedDanger, ...response } = await chat.ask({
-        rules: PROMPTS.triage,
+        instructions: PROMPTS.triage,
         data,
         schema: TriageSchema,
         maxTokens: 300,
@@ -108,7 +108,7 @@ export function httpProvider(
         parts: parts.map(({ text }, index) => ({ n: index + 1, text: mask.hide(text) })),
       };
       const response = await chat.ask({
-        rules: PROMPTS.summary,
+        instructions: PROMPTS.summary,
         data,
         schema: SummarySchema,
         maxTokens: 500,
@@ -130,7 +130,7 @@ export function httpProvider(
       }));
       const data = { question: mask.hide(question), sources };
       const response = await chat.ask({
-        rules: PROMPTS.answer,
+        instructions: PROMPTS.answer,
         data,
         schema: AnswerSchema,
         maxTokens: 600,
@@ -152,7 +152,7 @@ export function httpProvider(
     async rephrase(question, masking) {
       const mask = await loadMask(masking);
       const { queries } = await chat.ask({
-        rules: PROMPTS.rephrase,
+        instructions: PROMPTS.rephrase,
         data: { question: mask.hide(question) },
         schema: RephrasedSchema,
         maxTokens: 300,

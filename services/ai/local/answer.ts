@@ -28,9 +28,9 @@ const FACT_BONUS = 0.2;
 type Matches = Passage["matches"];
 
 interface AnswerCriteria {
-  wanted: FactKind | undefined;
+  factKind: FactKind | undefined;
   /** Returns the weighted fraction of the question's words that these matches cover, from 0 to 1. */
-  share: (matches: Matches) => number;
+  coverage: (matches: Matches) => number;
 }
 
 export function answer(question: Question): Answer | null {
@@ -41,8 +41,9 @@ export function answer(question: Question): Answer | null {
       0,
     );
   const criteria: AnswerCriteria = {
-    wanted: findFactKind(question.question),
-    share: (matches) => weigh(matches.map((match) => match.asked)) / weigh(questionWords),
+    factKind: findFactKind(question.question),
+    coverage: (matches) =>
+      weigh(matches.map((match) => match.asked)) / weigh(questionWords),
   };
   const isRelevant = ({ matches }: Passage): boolean => {
     const unmatchedWords = questionWords.filter(
@@ -51,10 +52,10 @@ export function answer(question: Question): Answer | null {
     // The passage need not contain filler verbs such as "get", or words that only ask for a kind of fact. For example,
     // "€20" answers a question without the word "cost".
     const missingWords = unmatchedWords.filter(
-      (word) => !isFillerVerb(word) && !criteria.wanted?.isAskedBy(word),
+      (word) => !isFillerVerb(word) && !criteria.factKind?.isQuestionWord(word),
     );
     return (
-      criteria.share(matches) > 0.5 &&
+      criteria.coverage(matches) > 0.5 &&
       missingWords.every((word) => generalWords.includes(word)) &&
       // If a general word is missing, at least two other words must match. A single shared word shows only that the
       // topic is the same.
@@ -69,7 +70,7 @@ export function answer(question: Question): Answer | null {
     // A document, such as a lease, covers many topics. So its title and the quotation, not just the whole document,
     // must cover more than half of the question.
     const quoteMatches = findMatches(`${passage.title} ${text}`, passage);
-    if (passage.type !== "document" || criteria.share(quoteMatches) > 0.5)
+    if (passage.type !== "document" || criteria.coverage(quoteMatches) > 0.5)
       return { text, sources: [index] };
   }
   return null;
@@ -86,7 +87,7 @@ function findMatches(sentence: string, { matches }: Passage): Matches {
  * repeats the user's question without answering it, or lacks the requested kind of fact.
  */
 function chooseQuote(passage: Passage, criteria: AnswerCriteria): string | null {
-  const { wanted: factKind, share: coverage } = criteria;
+  const { factKind, coverage } = criteria;
   const statements = listQuotable(passage);
   const questions = [passage.title, ...listQuestions(passage.text)].filter(isQuestion);
   const asksTheSame = questions.some(
@@ -102,7 +103,7 @@ function chooseQuote(passage: Passage, criteria: AnswerCriteria): string | null 
     best && best.share > 0
       ? best.text
       : [...titleLines, ...statements.slice(0, MAX_SENTENCES)].join(": ");
-  return quote === "" || (factKind && !factKind.isIn(quote)) ? null : quote;
+  return quote === "" || (factKind && !factKind.occursIn(quote)) ? null : quote;
 }
 
 /**
@@ -112,7 +113,7 @@ function chooseQuote(passage: Passage, criteria: AnswerCriteria): string | null 
 function findBestSentences(
   passage: Passage,
   sentences: readonly string[],
-  { wanted: factKind, share: coverage }: AnswerCriteria,
+  { factKind, coverage }: AnswerCriteria,
 ): { text: string; share: number } | null {
   const titleMatches = findMatches(passage.title, passage);
   const candidates = sentences.map((text, index) => {
@@ -121,7 +122,7 @@ function findBestSentences(
     const coverageBeyondTitle = coverage(
       matches.filter((match) => !titleMatches.includes(match)),
     );
-    const tells = sentenceCoverage > 0 && factKind?.isIn(text);
+    const tells = sentenceCoverage > 0 && factKind?.occursIn(text);
     return {
       index,
       text,
@@ -140,7 +141,7 @@ function findBestSentences(
     return best ?? null;
   const neighbourIndex = [1, -1, 2]
     .map((step) => best.index + step)
-    .find((index) => factKind.isIn(sentences[index] ?? ""));
+    .find((index) => factKind.occursIn(sentences[index] ?? ""));
   if (neighbourIndex === undefined) return best;
   const adjacentSentences = sentences.slice(
     Math.min(neighbourIndex, best.index),

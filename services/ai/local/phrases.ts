@@ -8,7 +8,7 @@ import { fold } from "#shared/text/fold";
 export interface Clauses {
   text: string;
   /** Returns the original spelling of the part of `text` between these two positions. */
-  written: (start: number, end: number) => string;
+  originalText: (start: number, end: number) => string;
 }
 
 const WORD_OR_PUNCTUATION = /[\p{L}\p{N}\p{M}\p{Cf}'‘’‛ʼ`´＇]+|[.,;:!?…\n–—]+/gu;
@@ -25,7 +25,7 @@ export function toClauses(raw: string): Clauses {
     const positionsInRange = positions.filter(({ at }) => at >= start && at < end);
     return raw.slice(positionsInRange[0]?.start ?? 0, positionsInRange.at(-1)?.end ?? 0);
   };
-  return { text, written: originalText };
+  return { text, originalText };
 }
 
 /**
@@ -52,7 +52,7 @@ export const toWholeWordRegExp = (pattern: string): RegExp =>
 
 /** Returns the distinct matches of the pattern, as they were spelt in the original text but in lower case. */
 export const findPhrases = (
-  { text, written: originalText }: Clauses,
+  { text, originalText }: Clauses,
   pattern: RegExp,
 ): string[] => [
   ...new Set(

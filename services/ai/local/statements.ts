@@ -20,7 +20,7 @@ const SOFT_LINE_BREAK = /(?<=[^\n]{50}[\p{L},])\n(?=\p{Ll}{2})/gu;
  * Yields each line of the text. For an item of a list, `intro` has the words that introduce the list, such as "Not
  * allowed:". For other lines, `intro` is empty.
  */
-function* readLines(text: string): Generator<{ line: string; lead: string }> {
+function* readLines(text: string): Generator<{ line: string; intro: string }> {
   let intro = "";
   let firstItem: string | undefined;
   for (const line of text.replace(SOFT_LINE_BREAK, " ").split(/\n+/)) {
@@ -31,12 +31,12 @@ function* readLines(text: string): Generator<{ line: string; lead: string }> {
       : !/[.!?:]$/.test(line.trim());
     if (intro !== "" && (firstItem === undefined || continuesList)) {
       firstItem ??= line;
-      yield { line: line.replace(LIST_MARKER, ""), lead: intro };
+      yield { line: line.replace(LIST_MARKER, ""), intro };
       continue;
     }
     firstItem = undefined;
     intro = line.trimEnd().endsWith(":") ? `${splitSentences(line).at(-1)} ` : "";
-    yield { line, lead: "" };
+    yield { line, intro: "" };
   }
 }
 
@@ -45,7 +45,7 @@ function* readLines(text: string): Generator<{ line: string; lead: string }> {
  * because the condition of a rule is often in a separate sentence.
  */
 export const listQuotable = ({ type, text }: Pick<Passage, "type" | "text">): string[] =>
-  [...readLines(text)].flatMap(({ line, lead: intro }) => {
+  [...readLines(text)].flatMap(({ line, intro }) => {
     const statements = listStatements(line);
     const isQuotedWhole =
       type === "document" && line.length <= MAX_PARAGRAPH_LENGTH && statements.length > 0;

@@ -7,7 +7,7 @@ interface Urgency {
   category: string;
   words: string;
   /** If this is set, the rule applies only if the text also contains one of these words. */
-  beside?: string;
+  requiredContext?: string;
 }
 
 /**
@@ -36,7 +36,7 @@ export const URGENT: readonly Urgency[] = [
     heizung* bleibt kalt | heizung* ist kalt | heizkörper kalt | heizkörper bleib* kalt | heizkörper sind kalt
     батаре* холодн* | холодн* батаре* | радіатор* холодн* | холодн* радіатор* | котел не працю* | опален* зламал*`,
     // A broken heating is urgent only if the text also mentions cold weather.
-    beside: `
+    requiredContext: `
     winter | freezing | frost | minus | ice cold
     winter* | frost* | eiskalt* | minusgrade* | erfrier* | frier*
     зима | зимою | взимку | мороз* | мінус | замерза* | крижан*`,

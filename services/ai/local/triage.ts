@@ -18,7 +18,7 @@ import * as words from "./triage-words.ts";
 const compileKeywords = (words: string): RegExp =>
   toWholeWordRegExp(toPhrasePattern(words));
 
-const URGENT = words.URGENT.map(({ category, words, beside: requiredContext }) => ({
+const URGENT = words.URGENT.map(({ category, words, requiredContext }) => ({
   category,
   pattern: compileKeywords(words),
   beside: requiredContext === undefined ? undefined : compileKeywords(requiredContext),

@@ -6,12 +6,12 @@ import { fold } from "#shared/text/fold";
 import { toClauses } from "./phrases.ts";
 
 export interface FactKind {
-  isIn: (sentence: string) => boolean;
+  occursIn: (sentence: string) => boolean;
   /**
    * Returns whether a word of the question only asks for this kind of fact, as "cost" asks for a price. The answer need
    * not contain such a word.
    */
-  isAskedBy: (word: string) => boolean;
+  isQuestionWord: (word: string) => boolean;
 }
 
 /**
@@ -54,8 +54,8 @@ const FACT_KINDS: readonly (FactKind & { isAsked: (question: string) => boolean 
     isAsked:
       createMatcher(`how much is | how much are | how much for | cost | costs | price | how expensive
       kostet | was kosten | wie teuer | preis | коштує | коштують | ціна | вартість`),
-    isIn: (sentence) => /\p{Sc}/u.test(sentence) || hasMoneyWord(sentence),
-    isAskedBy: createMatcher(
+    occursIn: (sentence) => /\p{Sc}/u.test(sentence) || hasMoneyWord(sentence),
+    isQuestionWord: createMatcher(
       "much | cost* | price | expensive | kost* | teuer | preis | кошту* | ціна | вартість",
     ),
   },
@@ -63,22 +63,26 @@ const FACT_KINDS: readonly (FactKind & { isAsked: (question: string) => boolean 
     isAsked: createMatcher(
       `phone number | telephone number | telefonnummer | rufnummer | номер телефону | який телефон`,
     ),
-    isIn: (sentence) => /\d(?:[ ()/-]{0,2}\d){5}/.test(sentence),
-    isAskedBy: createMatcher("*phone | number | telefon* | *nummer | номер | телефон*"),
+    occursIn: (sentence) => /\d(?:[ ()/-]{0,2}\d){5}/.test(sentence),
+    isQuestionWord: createMatcher(
+      "*phone | number | telefon* | *nummer | номер | телефон*",
+    ),
   },
   {
     isAsked:
       createMatcher(`when | what time | what day | which day | how long | how often | since | until
       wann | wie lang* | wie oft | коли | котрої | котрій | якого числа | як довго | як часто`),
-    isIn: (sentence) => /\d/.test(sentence) || hasTimeWord(sentence),
-    isAskedBy: createMatcher("time | day | long | take | lang* | dauer* | числа | довго"),
+    occursIn: (sentence) => /\d/.test(sentence) || hasTimeWord(sentence),
+    isQuestionWord: createMatcher(
+      "time | day | long | take | lang* | dauer* | числа | довго",
+    ),
   },
   {
     isAsked: createMatcher(
       `how many | how big | how large | how high | how deep | wie viele | wie groß | wie hoch | wie tief`,
     ),
-    isIn: (sentence) => /\d/.test(sentence) || hasNumberWord(sentence),
-    isAskedBy: () => false,
+    occursIn: (sentence) => /\d/.test(sentence) || hasNumberWord(sentence),
+    isQuestionWord: () => false,
   },
 ];
 
