@@ -42,7 +42,10 @@ export const events = {
     version,
     changed: Type.Optional(ChangedFields),
     previousTimeZone: Type.Optional(
-      Type.String({ description: "Set if the time zone was corrected." }),
+      Type.String({
+        description:
+          "The building's previous time zone. It is set only if the time zone was corrected.",
+      }),
     ),
   }),
   "building.retired": event({ buildingId: Id, ...actorAndVersion }),
@@ -57,7 +60,9 @@ export const events = {
     units: Type.Array(
       Type.Object({
         unitId: Id,
-        area: Type.Integer({ description: "In hundredths of a square metre." }),
+        area: Type.Integer({
+          description: "The unit's area in hundredths of a square metre.",
+        }),
       }),
     ),
     from: nullable(Type.String({ format: "date" })),
@@ -153,13 +158,13 @@ export const events = {
       ),
       stays: Type.Optional(
         Type.Boolean({
-          description: "Whether they still live in another unit of the building.",
+          description: "True if the user still lives in another unit of the building.",
         }),
       ),
       isContinued: Type.Optional(
         Type.Boolean({
           description:
-            "Only the login has ended. The person stays on the contact list as owner or tenant.",
+            "True if the residency ended only because the user account was deleted. The person stays on the contact list as an owner or tenant.",
         }),
       ),
       ...actorAndVersion,

@@ -17,33 +17,45 @@ const UnitHistorySchema = Type.Object({
 });
 
 const RecordId = Type.Optional(
-  described(Id, "The entry of the contact list. No correction changes it."),
+  described(
+    Id,
+    "Identifies the person on the contact list. It stays the same when their name or e-mail address is corrected.",
+  ),
 );
 
 const personFields = {
   recordId: RecordId,
   name: nullable(
     Type.String({
-      description: "For people without an account: the name on the contact list.",
+      description:
+        "The name on the contact list. It is set only for people without a user account.",
     }),
   ),
   knownAs: Type.Optional(
     Type.Array(Type.String(), {
       description:
-        "Their other names: earlier ones, and those of an account and its entry.",
+        "The person's other names: their names before a correction, and the names in their account and on the contact list.",
     }),
   ),
-  formerUserId: Type.Optional(described(Id, "The login that they have deleted.")),
+  formerUserId: Type.Optional(
+    described(Id, "The id of the person's deleted user account."),
+  ),
   relation: RelationSchema,
-  from: nullable(Type.String({ description: "First day, if known." })),
-  to: nullable(Type.String({ description: "Last day, if known." })),
+  from: nullable(
+    Type.String({ description: "The person's first day in the unit, if known." }),
+  ),
+  to: nullable(
+    Type.String({ description: "The person's last day in the unit, if known." }),
+  ),
 };
 const OccupantSchema = Type.Object({
   unitId: Id,
   userId: nullable(Id),
   ...personFields,
   isListed: Type.Optional(
-    Type.Boolean({ description: "The account belongs to an entry of the contact list." }),
+    Type.Boolean({
+      description: "True if the user account belongs to a person on the contact list.",
+    }),
   ),
   predecessors: Type.Optional(
     Type.Array(
@@ -55,7 +67,7 @@ const OccupantSchema = Type.Object({
       }),
       {
         description:
-          "Whom the entry named before it got another name with the first day `replacedFrom`, oldest first.",
+          "The people whom this contact described before, oldest first. Each was overwritten with another name, whose first day is `replacedFrom`.",
       },
     ),
   ),
@@ -190,7 +202,12 @@ export const internalActions = {
     access: "internal",
     params: { userId: Id, buildingId: Id, unitId: Type.Optional(Id) },
     result: Type.Object({
-      unitName: Type.Optional(Type.String({ description: "If `unitId` was given." })),
+      unitName: Type.Optional(
+        Type.String({
+          description:
+            "The unit's name. It is returned only if the request has a `unitId`.",
+        }),
+      ),
       contact: nullable(
         Type.Object({
           name: Type.String(),
@@ -231,14 +248,21 @@ export const internalActions = {
       buildingId: Id,
       unitId: Id,
       userId: Id,
-      email: nullable(Type.String({ description: "Only if it is verified." })),
+      email: nullable(
+        Type.String({
+          description: "The account's e-mail address, or null if it is not verified.",
+        }),
+      ),
       displayName: Type.String({ description: "Ignored." }),
     },
     result: Type.Object({
       entries: Type.Array(Type.Object({ unitId: Id, name: Type.String() })),
       recordIds: Type.Optional(Type.Array(Id)),
       formerUserIds: Type.Optional(
-        Type.Array(Id, { description: "The deleted logins that had these entries." }),
+        Type.Array(Id, {
+          description:
+            "The ids of the deleted user accounts that these contacts belonged to.",
+        }),
       ),
     }),
   }),
@@ -252,7 +276,11 @@ export const internalActions = {
         Type.Object({
           userId: Id,
           displayName: Type.String(),
-          email: nullable(Type.String({ description: "Only if it is verified." })),
+          email: nullable(
+            Type.String({
+              description: "The account's e-mail address, or null if it is not verified.",
+            }),
+          ),
           unitId: Id,
           unitName: Type.String(),
           relation: Type.String(),

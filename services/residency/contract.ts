@@ -98,12 +98,16 @@ export const residency = defineContract({
             minLength: 4,
             maxLength: 40,
             examples: ["K7QM2-9XWPT"],
-            description: "The code identifies the unit.",
+            description:
+              "A code from a manager. It identifies the unit, so no `unitId` is needed.",
           }),
         ),
         unitId: Type.Optional(Id),
         buildingId: Type.Optional(
-          described(Id, "For newcomers without a code, together with `unitName`."),
+          described(
+            Id,
+            "The building to join, for a newcomer who has no code. Send it together with `unitName`.",
+          ),
         ),
         unitName: Type.Optional(Name),
         relation: Type.Optional(RelationSchema),
@@ -152,7 +156,7 @@ export const residency = defineContract({
     moveResident: action({
       summary: "Move a resident to another unit of the building, now or on a given day",
       access: "manager",
-      params: { id: Id, unitId: Id, on: Type.Optional(Day("Day of the move.")) },
+      params: { id: Id, unitId: Id, on: Type.Optional(Day("The day of the move.")) },
       result: ResidencySchema,
       rest: command("/residencies/{id}/move"),
     }),

@@ -11,7 +11,8 @@ export const NameQuery = Type.Optional(
     minLength: 1,
     maxLength: 80,
     format: "line",
-    description: "Part of the name; spelling variants match too.",
+    description:
+      "A part of the name to search for. Differences such as case and spacing are ignored.",
   }),
 );
 
@@ -48,7 +49,7 @@ export const Share = Type.Integer({
   minimum: 1,
   maximum: 100_000_000,
   description:
-    "The unit's share of common costs, in the unit that the building uses: thousandths, m².",
+    "The unit's share of the building's common costs, on any scale that the building uses, such as thousandths or square metres.",
 });
 
 export const MAX_STAIRCASE_LENGTH = 60;
@@ -142,7 +143,7 @@ export const ResidencySchema = Type.Object({
   isContinued: Type.Optional(
     Type.Boolean({
       description:
-        "true: only the login has ended. The person stays on the contact list as owner or tenant. Or its unit was restored, and a new residency continues it.",
+        "True if the residency has ended, but the person still owns or rents the unit. Either their user account was deleted and they stay on the contact list, or the unit was restored and a new residency has replaced this one.",
     }),
   ),
   claimant: Type.Optional(
@@ -154,7 +155,7 @@ export const ResidencySchema = Type.Object({
       },
       {
         description:
-          "The claimant, for managers who decide. Absent once the person has left.",
+          "The user's name and contact details. Only the building's managers get them, and only while the user's account exists.",
       },
     ),
   ),
@@ -169,10 +170,12 @@ export const ContactSchema = Type.Object({
   phone: nullable(Type.String()),
   relation: RelationSchema,
   ...stay,
-  claimed: Type.Boolean({ description: "true: it was used to verify somebody." }),
+  claimed: Type.Boolean({
+    description: "True if a user has joined the unit as this contact.",
+  }),
   lapsed: Type.Boolean({
     description:
-      "true: whoever has entered the address no longer manages the building, so it verifies no claim until the person is invited.",
+      "True if the manager who entered the e-mail address no longer manages the building. The person then needs an invitation or a manager's approval to join.",
   }),
   invitedAt: nullable(Time),
   createdAt: Time,

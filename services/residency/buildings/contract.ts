@@ -20,12 +20,13 @@ import {
 
 const RetiredFilter = Type.Optional(
   Type.Boolean({
-    description: "true: only retired ones. Default: only active ones.",
+    description:
+      "If true, only retired entries are listed. By default, only active entries are listed.",
   }),
 );
 
 const FirstDay = feeDay(
-  "The first day for which it is charged. Default: any day if the building has not issued fees yet, and else no past day.",
+  "The first day for which the unit is charged fees. Without it, the unit is charged for past days only if the building has not issued any fees yet.",
 );
 
 export const buildingActions = {
@@ -60,7 +61,8 @@ export const buildingActions = {
       ids: Type.Optional(
         Type.Array(Id, {
           maxItems: 20,
-          description: "Instead of `q`: buildings that were found before.",
+          description:
+            "The ids of buildings from an earlier search, to fetch them again. Send them instead of `q`.",
         }),
       ),
     },
@@ -95,7 +97,7 @@ export const buildingActions = {
       managerId: Type.Optional(
         described(
           Id,
-          "For administrators. Grants the role, and revokes that of the previous manager.",
+          "The user id of the building's new manager, which only administrators can set. That user gets the manager role, and the previous manager loses it.",
         ),
       ),
     },
@@ -127,7 +129,7 @@ export const buildingActions = {
       share: Type.Optional(nullable(Share)),
       shareFrom: Type.Optional(
         feeDay(
-          "The first day of the share. Default: the first period that has neither ended nor been issued.",
+          "The first day on which the new share applies. By default, it applies from the first fee period that has neither ended nor been issued.",
         ),
       ),
       staircase: Type.Optional(nullable(Staircase)),

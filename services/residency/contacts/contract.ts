@@ -45,7 +45,7 @@ import {
 const PartialOption = Type.Optional(
   Type.Boolean({
     description:
-      "Import the valid rows and report the others. Otherwise, one invalid row refuses all.",
+      "If true, the valid rows are imported and the invalid rows are reported. Otherwise, one invalid row rejects the whole import.",
   }),
 );
 const Phone = patterned(
@@ -60,7 +60,7 @@ const Language = Type.Optional(
     minLength: 2,
     maxLength: 100,
     format: "locale",
-    description: "Language of the e-mail. Default: the manager's.",
+    description: "The language of the e-mail. The default is the manager's language.",
   }),
 );
 
@@ -74,13 +74,13 @@ const personParams = {
 const isSamePerson = Type.Optional(
   Type.Boolean({
     description:
-      "What another name with a later first day means. true: a correction. false: a sale or a move. Default: a sale or a move if earlier days were charged, with a warning.",
+      "Says what it means if a contact gets both another name and a later first day. Send true for a correction, and false if the unit was sold or has a new tenant. If omitted, the response has a warning, and the change counts as a sale or a move if earlier days have already been charged.",
   }),
 );
 const warnings = Type.Optional(
   described(
     RejectedSchema,
-    "The first 100 changes that are read as a sale or a move, although the request does not say so, new owners who join one whom the list omits, and buyers who get the seller's e-mail address or phone number.",
+    "The first 100 warnings. A warning is given if a change is treated as a sale or a move although the request does not say so, if a new owner is added while the list omits an existing owner, or if a buyer gets the seller's e-mail address or phone number.",
   ),
 );
 const codeParams = {
@@ -99,7 +99,7 @@ const HouseRowSchema = Type.Object(
       Type.Number({
         minimum: 0.01,
         maximum: 1_000_000,
-        description: "In square metres.",
+        description: "The unit's area in square metres.",
       }),
     ),
     staircase: Type.Optional(Staircase),
@@ -123,7 +123,7 @@ const importOptions = {
   isSamePerson,
   validFrom: Type.Optional(
     feeDay(
-      "The first day of new units, and of changed shares and areas. Default: as for a change without a day.",
+      "The first day from which new units, changed shares and changed areas count for the fees. If omitted, the same defaults apply as when a single unit is added or changed.",
     ),
   ),
   shareFactor: Type.Optional(
@@ -131,7 +131,7 @@ const importOptions = {
       minimum: 1,
       maximum: 100_000,
       description:
-        "Multiplies the shares, which are stored as whole numbers: 100 makes 8532 of 85,32. Default: the power of ten that they need.",
+        "The factor by which the shares are multiplied, because they are stored as whole numbers. With 100, the share 85,32 is stored as 8532. The default is the power of ten that makes all shares whole.",
     }),
   ),
 };
@@ -141,10 +141,14 @@ const importResult = {
   people: Counts,
   residenciesChanged: Type.Integer({
     description:
-      "People who have joined, and get another relation, first day or last day.",
+      "The number of people who have already joined, and whose relation, first day or last day the import changes.",
   }),
-  areas: Type.Integer({ description: "The units whose area the list gives." }),
-  shareFactor: Type.Integer({ description: "By how much the shares were multiplied." }),
+  areas: Type.Integer({
+    description: "The number of units for which the import has an area.",
+  }),
+  shareFactor: Type.Integer({
+    description: "The factor by which the shares were multiplied.",
+  }),
   rejected: RejectedSchema,
   warnings,
   ...tableResult,
@@ -255,14 +259,14 @@ export const contactActions = {
           minLength: 1,
           maxLength: 80,
           format: "line",
-          description: "Part of the name or address.",
+          description: "A part of the person's name or e-mail address.",
         }),
       ),
       unitId: Type.Optional(Id),
       claimed: Type.Optional(
         Type.Boolean({
           description:
-            "true: only people who have joined. false: only those who have not.",
+            "If true, only people who have joined with a user account are listed. If false, only the others are listed.",
         }),
       ),
       ...pagingParams,
@@ -283,7 +287,7 @@ export const contactActions = {
       continues: Type.Optional(
         described(
           Id,
-          "The `residencyId` of one of the unit's `lostPayers`, who is this person. They keep their relation and their payer account.",
+          "To enter a person from the unit's `lostPayers` again, send the `residencyId` from that list. The person then keeps their relation and their payer account.",
         ),
       ),
     },
@@ -328,14 +332,18 @@ export const contactActions = {
       id: Id,
       again: Type.Optional(
         Type.Boolean({
-          description: "Include people who were invited more than a day ago.",
+          description:
+            "If true, people who were last invited more than a day ago are invited again.",
         }),
       ),
       locale: Language,
     },
     result: Type.Object({
       invited: Type.Integer(),
-      left: Type.Integer({ description: "People not invited yet: repeat the request." }),
+      left: Type.Integer({
+        description:
+          "The number of people who are still to be invited. If it is above 0, repeat the request.",
+      }),
     }),
     rest: { ...command("/buildings/{id}/invitations"), perMinute: 10 },
   }),

@@ -20,7 +20,7 @@ const baseFields = {
 };
 const formerPieces = Type.Integer({
   description:
-    "Number of text pieces published before. Pieces beyond the current number are obsolete.",
+    "The number of chunks of text that the document had before this event. Consumers should delete the chunks beyond the current number.",
 });
 const document = {
   ...baseFields,
@@ -29,11 +29,13 @@ const document = {
   description: nullable(Type.String()),
   revision: Type.Integer({ description: "The current version of the file." }),
   pieces: Type.Array(Type.String(), {
-    description: "The extracted text.",
+    description: "The text that was extracted from the file, split into chunks.",
   }),
   formerPieces,
 };
-const isTold = Type.Boolean({ description: "true: notify the readers." });
+const isTold = Type.Boolean({
+  description: "True if the document's readers should be notified.",
+});
 const notifyingFields = { ...document, isTold };
 
 export const documentEvents = {
@@ -54,14 +56,15 @@ const upload = {
     minLength: 1,
     maxLength: 200,
     examples: ["house-rules.pdf"],
-    description: "Name of the file. Its extension follows the detected type.",
+    description:
+      "The name of the file. Its extension is adjusted to the type that is detected from the content.",
   }),
   sha256: Sha256,
   tell: Type.Optional(
     Type.Boolean({
       default: true,
       description:
-        "false: do not notify anybody, for example when importing old documents.",
+        "Whether to notify the document's readers. Send false when importing old documents, for example.",
     }),
   ),
 };

@@ -18,7 +18,7 @@ export const DocumentAudienceSchema = oneOf("residents", "owners", "managers");
 
 const file = {
   revision: Type.Integer({
-    description: "Version of the file, from 1.",
+    description: "The version of the file. The first version is 1.",
   }),
   name: Type.String(),
   type: Type.String({ description: "Media type, detected from the content." }),
@@ -38,7 +38,7 @@ export const BuildingDocumentSchema = Type.Object({
   description: nullable(Type.String()),
   text: described(
     oneOf("waiting", "found", "none"),
-    "Whether the text of the file can be searched. `waiting`: shortly. `none`: the file is a picture or a scan.",
+    "Whether the file's text can be searched. `found` means that it can, and `waiting` that the text is still being extracted. `none` means that the file has no text, as with a picture or a scan.",
   ),
   file: Type.Object(file),
 });

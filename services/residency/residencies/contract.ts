@@ -11,7 +11,7 @@ import { FirstDay, LastDay, RelationSchema, UnitLastDay } from "../schemas.ts";
 const PersonSchema = Type.Object({
   status: described(
     oneOf("listed", "invited", "upcoming", "joined", "left"),
-    "`upcoming`: has joined, but not moved in yet. `left`: is still on the contact list after the last day.",
+    "How far the person has got. `listed` and `invited` people are on the contact list, but have not joined with an account. `upcoming` means that the person has joined, but their first day is in the future. `left` means that a contact's last day has passed.",
   ),
   contactId: nullable(Id),
   residencyId: nullable(Id),
@@ -26,7 +26,7 @@ const PersonSchema = Type.Object({
   loginDeletedAt: nullable(
     described(
       Time,
-      "They have deleted their login, and stay on the list as owner or tenant.",
+      "When the person deleted their user account. They stay on the contact list as an owner or tenant.",
     ),
   ),
 });
@@ -72,13 +72,16 @@ export const peopleActions = {
     params: {
       id: Id,
       q: Type.Optional(
-        described(line(80), "Part of a unit's name, or of a person's name or address."),
+        described(
+          line(80),
+          "A part of a unit's name, or of a person's name or e-mail address.",
+        ),
       ),
       unitId: Type.Optional(Id),
       billing: Type.Optional(
         Type.Boolean({
           description:
-            "true: with each unit's balance and area, unless billing is unavailable. Not for API keys.",
+            "If true, each unit also has its balance and area, unless the billing service is unavailable. API keys can't use this option.",
         }),
       ),
       ...pagingParams,
@@ -91,13 +94,19 @@ export const peopleActions = {
       totals: Type.Object(
         {
           units: Type.Integer(),
-          claims: count("Claims that wait for a decision."),
-          joined: count("Residencies, also upcoming ones."),
-          invited: count("People who were invited and have not joined."),
-          toInvite: count("People with an address who were never invited."),
-          withoutEmail: count("People who need a code."),
+          claims: count(
+            "The number of requests to join that wait for a manager's decision.",
+          ),
+          joined: count("The number of verified and upcoming residencies."),
+          invited: count("The number of contacts who were invited, but have not joined."),
+          toInvite: count(
+            "The number of contacts who have an e-mail address, but have neither joined nor been invited.",
+          ),
+          withoutEmail: count(
+            "The number of contacts who have not joined and have no e-mail address, so they need a code.",
+          ),
         },
-        { description: "Of the whole building." },
+        { description: "Counts for the whole building, not only for this page." },
       ),
       lostPayers: Type.Array(
         Type.Object({
@@ -109,7 +118,7 @@ export const peopleActions = {
         }),
         {
           description:
-            "Units of the whole building whose owner or tenant was removed with their login under release 1.1.0 or earlier, and is not charged. Add the person again with `continues`, or set the residency's last day.",
+            "The building's owners and tenants who are not charged fees, because release 1.1.0 or earlier removed them together with their user account. To resolve an entry, add the person as a contact with `continues`, or set the residency's last day.",
         },
       ),
     }),

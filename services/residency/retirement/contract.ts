@@ -9,14 +9,16 @@ import { BuildingSchema, feeDay, UnitSchema } from "../schemas.ts";
 
 const count = (description: string) => Type.Integer({ minimum: 0, description });
 const Affected = Type.Object({
-  residents: count("People who will move out."),
-  claims: count("Claims that will be rejected."),
-  codes: count("Codes that will be revoked."),
-  contacts: count("People who will be removed from the contact list."),
+  residents: count("The number of residents whose residency will end."),
+  claims: count("The number of pending requests to join that will be rejected."),
+  codes: count("The number of codes that will be revoked."),
+  contacts: count("The number of people who will be removed from the contact list."),
 });
 const Preview = Type.Object({
   affected: Affected,
-  openTickets: count("Open tickets that lose their reporter and stay with the staff."),
+  openTickets: count(
+    "The number of open tickets. They stay with the staff, although their reporters lose access.",
+  ),
 });
 const confirmationParams = {
   id: Id,
@@ -45,7 +47,7 @@ export const retirementActions = {
       ...confirmationParams,
       lastDay: Type.Optional(
         feeDay(
-          "The last day for which it is charged. Default: the last that has ended or is issued, by whole periods.",
+          "The last day for which the unit is charged fees. By default, it is charged up to the end of the last fee period that has ended or has been issued.",
         ),
       ),
     },
@@ -59,7 +61,7 @@ export const retirementActions = {
       id: Id,
       firstDay: Type.Optional(
         feeDay(
-          "After a break: the day from which it is charged again. Default: the retirement was a mistake, and its people come back.",
+          "The day from which the unit is charged again after a break. If omitted, the retirement is undone as a mistake, and the unit's people are restored.",
         ),
       ),
     },

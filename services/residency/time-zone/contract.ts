@@ -7,9 +7,9 @@ import { BuildingSchema } from "../schemas.ts";
 const count = (description: string) => Type.Integer({ minimum: 0, description });
 const Affected = Type.Object({
   bookings: count(
-    "Bookings that keep their time on the clock, and so begin at another moment.",
+    "The number of bookings that keep their local time, and therefore begin at another moment.",
   ),
-  stays: count("Residencies that begin or end on a planned day."),
+  stays: count("The number of residencies with a planned first or last day."),
 });
 const LocalTime = (description: string) =>
   Type.String({ description, examples: ["2026-03-01T14:05"] });
@@ -20,10 +20,12 @@ export const timeZoneActions = {
     access: "manager",
     params: { id: Id, timeZone: TimeZone },
     result: Type.Object({
-      localTime: LocalTime("What the clock shows now in the current time zone."),
-      newLocalTime: LocalTime("What it shows in the new one."),
+      localTime: LocalTime("The current local time in the building's present time zone."),
+      newLocalTime: LocalTime("The current local time in the new time zone."),
       affected: Affected,
-      openTickets: count("Open tickets whose due dates are calculated again."),
+      openTickets: count(
+        "The number of open tickets whose due dates will be calculated again.",
+      ),
     }),
     rest: { method: "GET", path: "/buildings/{id}/time-zone-preview" },
   }),
