@@ -4,12 +4,12 @@ import type { Context, ServiceBroker } from "moleculer";
 import type { Db, MongoClient } from "mongodb";
 import { EventConnection } from "./amqp/connection.ts";
 import type { EventMeta } from "./amqp/envelope.ts";
-import { type HeldMessages, heldMessages } from "./amqp/held-messages.ts";
+import { createHeldMessageCounter, type HeldMessages } from "./amqp/held-messages.ts";
 import { type ManagementApi, openManagement } from "./amqp/management.ts";
 import type { Subscriber } from "./amqp/topology.ts";
 import { createInputRestorer } from "./compat/restore-input/input-restorer.ts";
 import { createRegistry, type Registry } from "./contracts/registry.ts";
-import { Declarations, isContradiction } from "./installation/declarations.ts";
+import { Declarations, isConfigurationError } from "./installation/declarations.ts";
 import { Pauses } from "./installation/pauses.ts";
 import { InstallationRecord } from "./installation/record.ts";
 import { NodeReports } from "./installation/reports.ts";
@@ -27,7 +27,7 @@ import type { BackgroundStore } from "./outbox/store.ts";
 import { openStore } from "./outbox/store.ts";
 import type { TransactionOptions, WakerOf } from "./outbox/tx.ts";
 import type { Metrics } from "./telemetry/metrics.ts";
-import { metricsOf } from "./telemetry/of-broker.ts";
+import { createBrokerMetrics } from "./telemetry/of-broker.ts";
 import { samplePool } from "./telemetry/pool.ts";
 import { inActiveTrace, type Tracer } from "./telemetry/span.ts";
 import { Activity } from "./util/process/activity.ts";
@@ -107,7 +107,7 @@ export function createBackbone(
     mongoClient ? borrowed(mongoClient) : createMongoClient(mongoUrl, broker.nodeID),
     settings.collectionPrefix,
   );
-  const metrics = options.metrics ?? metricsOf(broker, options.metricPrefix);
+  const metrics = options.metrics ?? createBrokerMetrics(broker, options.metricPrefix);
   samplePool(metrics, client);
   const amqp = { url: options.amqpUrl || "", logger: broker.getLogger("EVENTS") };
   const record = new InstallationRecord(
@@ -125,7 +125,8 @@ export function createBackbone(
     ...amqp,
     name: `events ${broker.nodeID}`,
     setup: (model) => declarations.assert(model),
-    isFinal: (error) => isContradiction(error) || /ACCESS.REFUSED/.test(error.message),
+    isFinal: (error) =>
+      isConfigurationError(error) || /ACCESS.REFUSED/.test(error.message),
   });
   const consuming = new EventConnection({ ...amqp, name: `consumers ${broker.nodeID}` });
   // Cached, because creating a Db object parses its options again, which took a quarter of the time of a read through
@@ -201,7 +202,7 @@ export function createBackbone(
     client,
     connection,
     consuming,
-    heldMessages: heldMessages({ ...urls, logger: amqp.logger }),
+    heldMessages: createHeldMessageCounter({ ...urls, logger: amqp.logger }),
     management: () => openManagement(urls),
     clock,
     metrics,

@@ -1,11 +1,14 @@
-/** `consumerMixin()`: the queue of a service, with inbox, retries and dead letters. */
+/**
+ * Defines `consumerMixin()`, which gives a service its own queue, deduplicates its events, retries failures and stores
+ * dead letters.
+ */
 
 import type { Service, ServiceSchema } from "moleculer";
-import { createCompensation, hasCompensation } from "./consumer/compensation.ts";
+import { createCompensationJob, hasCompensation } from "./consumer/compensation.ts";
 import { Consumer } from "./consumer/consumer.ts";
 import { listExtraDelays } from "./consumer/handler-options.ts";
-import { listHandled } from "./consumer/skipped-events.ts";
-import { nameOf } from "./contracts/schema/checked-action.ts";
+import { listHandledPatterns } from "./consumer/skipped-events.ts";
+import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
 import { deadLetterActions } from "./dead-letters/actions.ts";
 import { DeadLetterArchiver } from "./dead-letters/archiver.ts";
 import { recordService } from "./installation/databases.ts";
@@ -26,10 +29,13 @@ export interface ConsumingService extends Service {
   archiver: DeadLetterArchiver;
 }
 
-/** Runs the `onDeadLetter` of a service's handlers, if one of them has it. */
-const compensations = new WeakMap<Service, JobRunner<string>>();
+/** For each service that has a handler with an `onDeadLetter` hook, the job runner that runs these hooks. */
+const compensationRunners = new WeakMap<Service, JobRunner<string>>();
 
-/** Handles the events of the service's `consumes`. It includes `outboxMixin()`, because handlers and replays publish. */
+/**
+ * Returns the mixin that runs the event handlers listed in a service's `consumes`. It includes `outboxMixin()`, because
+ * handlers can publish events, and failed events are replayed through the outbox.
+ */
 export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
   if (options.length > 0)
     throw new SetupError(
@@ -43,18 +49,18 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
     events: {
       // Actions can't be called in started(), so consuming begins when the broker is ready.
       async "$broker.started"(this: ConsumingService) {
-        await begin(this);
+        await startConsuming(this);
       },
     },
     created(this: ConsumingService) {
       const backbone = backboneOf(this);
-      const service = nameOf(this);
+      const service = normalizeServiceName(this);
       const handlers = handlersOf(this);
-      refuseRival(this);
+      rejectSharedQueue(this);
       const contract = backbone.registry.contract(service);
       const consumes = contract?.consumes ?? Object.keys(handlers);
       const extraDelays = listExtraDelays(handlers, backbone.settings.retryDelaysSeconds);
-      const handles = listHandled(handlers, backbone.registry);
+      const handles = listHandledPatterns(handlers, backbone.registry);
       const handlerKeys = Object.keys(handlers).sort();
       backbone.declarations.add({ service, consumes, extraDelays, handles, handlerKeys });
       const tools = toolsOf(this);
@@ -66,59 +72,68 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
         logger: this.logger,
         isCompensated,
       });
-      if (!Object.values(handlers).some((one) => "onDeadLetter" in one)) return;
+      if (!Object.values(handlers).some((handler) => "onDeadLetter" in handler)) return;
       const db = backbone.database(service);
-      const kind = createCompensation({ backbone, db, service }, handlers);
-      compensations.set(this, new JobRunner({ service, backbone, tools }).add(kind));
+      const jobKind = createCompensationJob({ backbone, db, service }, handlers);
+      compensationRunners.set(
+        this,
+        new JobRunner({ service, backbone, tools }).add(jobKind),
+      );
       backbone.startChecks.push(() => checkJobsName(db));
     },
     async started(this: ConsumingService) {
       const { declarations, connection, pauses } = backboneOf(this);
       await startStep(this.broker, () => declarations.catchUp(connection));
-      await startStep(this.broker, () => compensations.get(this)?.makeIndexes());
+      await startStep(this.broker, () => compensationRunners.get(this)?.makeIndexes());
       await startStep(this.broker, () => pauses.follow());
       await startStep(this.broker, () => recordPauseEffect(this));
-      if (this.broker.started) await begin(this);
+      if (this.broker.started) await startConsuming(this);
     },
     async stopped(this: ConsumingService) {
-      backboneOf(this).declarations.leave(nameOf(this));
+      backboneOf(this).declarations.leave(normalizeServiceName(this));
       await Promise.all([
         this.consumer.stop(),
         this.archiver.stop(),
-        compensations.get(this)?.stop(),
+        compensationRunners.get(this)?.stop(),
       ]);
     },
   });
 }
 
 function recordPauseEffect(service: Service): Promise<void> {
-  const sentence = checkWhilePaused(service.name, partOf(service.schema, "whilePaused"));
-  return recordService(backboneOf(service), nameOf(service), {
-    whilePaused: sentence ?? null,
+  const pauseEffect = checkWhilePaused(
+    service.name,
+    partOf(service.schema, "whilePaused"),
+  );
+  return recordService(backboneOf(service), normalizeServiceName(service), {
+    whilePaused: pauseEffect ?? null,
   });
 }
 
-/** Each would take events that only the other handles. */
-function refuseRival(service: Service): void {
-  const isRival = (other: Service): boolean =>
-    other !== service &&
-    other.fullName !== service.fullName &&
-    nameOf(other) === nameOf(service) &&
-    "consumer" in other;
-  const rival = service.broker.services.find(isRival);
-  if (rival)
+/**
+ * Throws if another service on this broker would consume the same queue, such as `v1.posts` and `v2.posts`. Each would
+ * take events that only the other can handle.
+ */
+function rejectSharedQueue(service: Service): void {
+  const sharesQueue = (otherService: Service): boolean =>
+    otherService !== service &&
+    otherService.fullName !== service.fullName &&
+    normalizeServiceName(otherService) === normalizeServiceName(service) &&
+    "consumer" in otherService;
+  const conflictingService = service.broker.services.find(sharesQueue);
+  if (conflictingService)
     throw new SetupError(
-      `${rival.fullName} and ${service.fullName} would share the queue ${nameOf(service)}.q`,
+      `${conflictingService.fullName} and ${service.fullName} would share the queue ${normalizeServiceName(service)}.q`,
       "give consumerMixin() and all handlers to one of them, or run them in separate brokers",
     );
 }
 
-async function begin(service: ConsumingService): Promise<void> {
+async function startConsuming(service: ConsumingService): Promise<void> {
   const { broker, consumer, archiver } = service;
   if (broker.backbone.settings.hasAmqp)
     await Promise.all([
       consumer.start(),
       archiver.start(),
-      compensations.get(service)?.start(),
+      compensationRunners.get(service)?.start(),
     ]);
 }

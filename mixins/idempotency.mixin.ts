@@ -8,7 +8,7 @@ import {
   type ServiceSchema,
 } from "moleculer";
 import type { Db } from "mongodb";
-import { nameOf } from "./contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
 import { readAnswer } from "./idempotency/answer.ts";
 import { type Command, commandKey, runOnce } from "./idempotency/command.ts";
 import {
@@ -102,7 +102,7 @@ async function once(
   next: Handler,
 ): Promise<unknown> {
   const cause = causeOf(service, ctx);
-  const store = backboneOf(service).store(nameOf(service), cause, ctx);
+  const store = backboneOf(service).store(normalizeServiceName(service), cause, ctx);
   const params = readParams(ctx);
   const { actorId = SYSTEM } = cause;
   const asked = { actorId, action, key, params };

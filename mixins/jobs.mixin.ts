@@ -1,7 +1,7 @@
 /** `jobsMixin()`: work outside MongoDB, and timers, which a transaction schedules. */
 
 import type { Service, ServiceSchema } from "moleculer";
-import { nameOf } from "./contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
 import { recordService } from "./installation/databases.ts";
 import type { AnyJobKind } from "./jobs/job.ts";
 import type { InlineJobKind } from "./jobs/job-kind.ts";
@@ -47,16 +47,19 @@ export const jobsMixin = ({
       // The service's other mixins may have jobs too.
       if (!(this.jobs instanceof JobRunner))
         this.jobs = new JobRunner({
-          service: nameOf(this),
+          service: normalizeServiceName(this),
           backbone: backboneOf(this),
           tools,
-          isEventPending: createPendingCheck(backboneOf(this), nameOf(this)),
+          isEventPending: createPendingCheck(
+            backboneOf(this),
+            normalizeServiceName(this),
+          ),
         });
       for (const pool of pools?.(tools.deps) ?? []) this.jobs.addPool(pool);
       for (const kind of kinds) this.jobs.add(completeKind(kind));
     },
     async started(this: WorkingService) {
-      const [backbone, service] = [backboneOf(this), nameOf(this)];
+      const [backbone, service] = [backboneOf(this), normalizeServiceName(this)];
       // Here, because a failure in an event handler would only be logged.
       await startStep(this.broker, () => this.jobs.makeIndexes());
       await startStep(this.broker, () => backbone.pauses.follow());

@@ -1,7 +1,7 @@
 /** `outboxMixin()`: a database of its own for a service, with transactions that publish events. */
 
 import type { Context, Service, ServiceSchema } from "moleculer";
-import { nameOf } from "./contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
 import { findKeyedStore } from "./idempotency.mixin.ts";
 import { recordDatabase } from "./installation/databases.ts";
 import { isPreload, type Preload } from "./mongo/batching/preloaded.ts";
@@ -81,14 +81,14 @@ export function outboxMixin(options: OutboxOptions = {}): Partial<ServiceSchema>
           checked.add(this);
         });
       created.add(this);
-      const service = nameOf(this);
+      const service = normalizeServiceName(this);
       if (!declarations.services.some((known) => known.service === service))
         declarations.add({ service, consumes: [] });
     },
     async started(this: Service) {
       if (running.has(this)) return;
       const backbone = backboneOf(this);
-      const service = nameOf(this);
+      const service = normalizeServiceName(this);
       await startStep(this.broker, async () => {
         if (!checked.delete(this)) await checkCollections(this);
         await recordDatabase(backbone, service);
@@ -135,7 +135,7 @@ export function transaction<R>(
   if (options) checkOptions(`this.transaction of ${this.name}`, options);
   const store =
     findKeyedStore(this, ctx) ??
-    backboneOf(this).store(nameOf(this), causeOf(this, ctx), ctx);
+    backboneOf(this).store(normalizeServiceName(this), causeOf(this, ctx), ctx);
   return store.inTransaction(work, options);
 }
 
@@ -150,7 +150,7 @@ function checkOptions(about: string, options: TransactionGroup): void {
 }
 
 function checkService(service: Service): void {
-  const name = nameOf(service);
+  const name = normalizeServiceName(service);
   if (!/^[a-z][\w-]{0,47}$/i.test(name) || name === "relay")
     throw new SetupError(
       `${service.name} can't name a database and a queue`,

@@ -4,7 +4,7 @@
  */
 
 import { inTime } from "#backbone/basics";
-import { type Problem, type QueueDepth, wantsConsumer } from "#backbone/operations";
+import { needsConsumer, type Problem, type QueueDepth } from "#backbone/operations";
 import { age, facts } from "#backbone/repl";
 import { replCommand } from "./command.ts";
 
@@ -85,7 +85,7 @@ export const health = replCommand({
           const alone = items
             .filter(
               ({ name, consumers }) =>
-                wantsConsumer(name) && !consumers && !paused.includes(name),
+                needsConsumer(name) && !consumers && !paused.includes(name),
             )
             .map(({ name }) => name);
           return {

@@ -2,10 +2,10 @@
 import { type Channel, type ChannelModel, connect } from "amqplib";
 import type { Db } from "mongodb";
 import {
+  buildQueueSpecs,
   claimQueues,
+  mainQueueName,
   PARKED_QUEUE,
-  queueOf,
-  queuesOf,
   readIdentity,
 } from "#backbone/operations";
 import { amqpUrls, tlsFilesOf } from "#backbone/support";
@@ -18,7 +18,7 @@ const TIMEOUT_MS = 5_000;
 export const consumedAmong = (
   amqpUrl: string,
   services: readonly string[],
-  names: readonly ((service: string) => string)[] = [queueOf],
+  names: readonly ((service: string) => string)[] = [mainQueueName],
 ): Promise<string[]> =>
   connected(amqpUrl, async (connection) => {
     const found = new Set<string>();
@@ -38,7 +38,7 @@ export const claimForRestore = (
 ): Promise<unknown> =>
   connected(amqpUrl, async (connection) => {
     const queues = contracts.flatMap(({ service, consumes }) =>
-      consumes.length > 0 ? queueOf(service) : [],
+      consumes.length > 0 ? mainQueueName(service) : [],
     );
     return claimQueues(connection, {
       owner: (await readIdentity(relayDb)).name,
@@ -54,7 +54,7 @@ export const emptyQueues = (
 ): Promise<number> =>
   connected(amqpUrl, async (connection) => {
     const names = services.flatMap((service) =>
-      queuesOf(service).map(({ name }) => name),
+      buildQueueSpecs(service).map(({ name }) => name),
     );
     let messages = 0;
     for (const name of [...names, PARKED_QUEUE]) {

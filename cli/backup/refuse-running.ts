@@ -4,10 +4,10 @@
  */
 import type { MongoClient } from "mongodb";
 import {
-  deadLetterQueueOf,
+  deadLetterQueueName,
   LEASE_ID,
   type LeaseDoc,
-  queueOf,
+  mainQueueName,
 } from "#backbone/operations";
 import { StartError, warn } from "../terminal/say.ts";
 import { consumedAmong } from "./queues.ts";
@@ -26,7 +26,7 @@ export async function refuseWhileWorking(target: Target): Promise<void> {
   if (services.includes("relay") && (await hasRelay(client, prefix)))
     working.push("relay");
   // A paused service still takes its dead letters.
-  const queues = [queueOf, deadLetterQueueOf];
+  const queues = [mainQueueName, deadLetterQueueName];
   if (amqpUrl) working.push(...(await consumedAmong(amqpUrl, services, queues)));
   else
     warn(

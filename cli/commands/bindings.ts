@@ -11,13 +11,13 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { type Db, MongoClient } from "mongodb";
 import {
+  buildTopology,
   EVENTS_EXCHANGE,
   type FoundQueue,
+  findStaleTopology,
   readBindings,
   readReleases,
   retireService,
-  staleIn,
-  topologyOf,
 } from "#backbone/operations";
 import { mongoFilesOf } from "#backbone/support";
 import { contracts } from "../../services/contracts.ts";
@@ -57,9 +57,9 @@ async function listStale(
   const releases = record ? await readReleases(record) : [];
   const wanted = [...contracts, ...releases.filter(({ isRunning }) => isRunning)];
   if (remove && record) await retireOthers(record, releases, wanted);
-  const stale = staleIn(
+  const stale = findStaleTopology(
     { queues, bindings: found.bindings },
-    topologyOf({ contracts: wanted }),
+    buildTopology({ contracts: wanted }),
   );
   for (const queue of stale.queues)
     say(

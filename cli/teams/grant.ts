@@ -1,5 +1,5 @@
 /** Gives a team its queues and its login in RabbitMQ, or takes the login away. Both can be repeated. */
-import { EVENTS_EXCHANGE, queueOf } from "#backbone/operations";
+import { EVENTS_EXCHANGE, mainQueueName } from "#backbone/operations";
 import { directExchangeOf } from "../../services/ops/teams/team.ts";
 import { StartError } from "../terminal/say.ts";
 import type { Management } from "./management.ts";
@@ -36,7 +36,8 @@ export async function declare(api: Management, team: string, plan: Plan): Promis
   for (const { exchange, queue, key } of plan.bindings)
     await api.write("POST", bindingsOf(api, exchange, queue), { routing_key: key });
   const wanted = plan.bindings.filter(
-    ({ exchange, queue }) => exchange === EVENTS_EXCHANGE && queue === queueOf(team),
+    ({ exchange, queue }) =>
+      exchange === EVENTS_EXCHANGE && queue === mainQueueName(team),
   );
   await unbindExcept(
     api,
@@ -81,7 +82,7 @@ async function unbindExcept(
   team: string,
   patterns: readonly string[],
 ): Promise<void> {
-  const path = bindingsOf(api, EVENTS_EXCHANGE, queueOf(team));
+  const path = bindingsOf(api, EVENTS_EXCHANGE, mainQueueName(team));
   const found = await api.get<{ routing_key: string; properties_key: string }[]>(path);
   for (const { routing_key, properties_key } of found ?? [])
     if (!patterns.includes(routing_key)) await api.delete([...path, properties_key]);

@@ -2,12 +2,12 @@
 
 import type { Registry } from "#backbone/contracts";
 import {
+  buildQueueSpecs,
   EVENTS_EXCHANGE,
+  mainQueueName,
   PARKED_QUEUE,
   QUORUM,
   type QueueSpec,
-  queueOf,
-  queuesOf,
 } from "#backbone/operations";
 import { matches } from "#backbone/support";
 import {
@@ -67,7 +67,7 @@ export function planOf(team: Team, registry: Registry): Plan {
   checkName(team.name, registry);
   checkKeys(team, registry);
   const { name, consumes, publishes } = team;
-  const own = queuesOf(name);
+  const own = buildQueueSpecs(name);
   const direct = directExchangeOf(name);
   const erasing = registry.events().filter(({ def }) => def.erases !== undefined);
   const fromEvents = (queue: string, key: string): Binding => ({
@@ -90,13 +90,13 @@ export function planOf(team: Team, registry: Registry): Plan {
       ...erasing.map(({ type }) => fromEvents(TEAMS_QUEUE, type)),
       { exchange: direct, queue: TEAMS_QUEUE, key: HANDLED_KEY },
       ...queueNamesOf(name).map((queue) => ({ exchange: direct, queue, key: queue })),
-      ...consumes.map((pattern) => fromEvents(queueOf(name), pattern)),
+      ...consumes.map((pattern) => fromEvents(mainQueueName(name), pattern)),
     ],
     permissions: {
       // Whoever may declare or bind can route other teams' events to themselves, or their own to others.
       configure: NOTHING,
       write: anyOf(publishes.length > 0 ? [direct, EVENTS_EXCHANGE] : [direct]),
-      read: anyOf([queueOf(name)]),
+      read: anyOf([mainQueueName(name)]),
     },
     topics: { exchange: EVENTS_EXCHANGE, write: anyOf(publishes), read: NOTHING },
   };

@@ -1,28 +1,31 @@
 /**
- * Settles the messages of one channel. Acks that are given together travel as one where possible, because a quorum queue
- * writes every ack to its log.
+ * Acknowledges and rejects the messages of one channel. Acks from the same tick are combined into one where possible,
+ * because a quorum queue writes every ack to its log.
  */
 import type { Channel, Message } from "amqplib";
 
-export class Acks {
+export class AckBatcher {
   readonly #channel: Pick<Channel, "ack" | "nack" | "reject">;
-  /** Messages that the broker is waiting for, in the order of delivery. */
+  /** The messages that are neither acknowledged nor rejected yet, in the order of delivery. */
   readonly #unsettled = new Set<Message>();
-  readonly #done = new Set<Message>();
+  readonly #pendingAcks = new Set<Message>();
 
   constructor(channel: Pick<Channel, "ack" | "nack" | "reject">) {
     this.#channel = channel;
   }
 
-  /** Call it for every message of the channel, or a combined ack would cover that message too. */
+  /**
+   * Registers a delivered message. Call it for every message of the channel, or a combined ack could acknowledge an
+   * unfinished message.
+   */
   received(message: Message): void {
     this.#unsettled.add(message);
   }
 
-  /** The ack is sent as soon as the caller awaits something. */
+  /** Schedules the message's ack for the next microtask, so that it can be combined with other acks. */
   ack(message: Message): void {
-    if (this.#done.size === 0) queueMicrotask(() => this.#send());
-    this.#done.add(message);
+    if (this.#pendingAcks.size === 0) queueMicrotask(() => this.#send());
+    this.#pendingAcks.add(message);
   }
 
   nack(message: Message): void {
@@ -35,21 +38,26 @@ export class Acks {
     this.#unsettled.delete(message);
   }
 
-  /** A `multiple` ack covers all earlier messages, so it must end before the first one that is not done. */
+  /**
+   * Sends the scheduled acks. A `multiple` ack also covers all earlier messages, so it is used only up to the first
+   * unfinished message.
+   */
   #send(): void {
-    let last: Message | undefined;
+    let lastInSequence: Message | undefined;
     for (const message of this.#unsettled) {
-      if (!this.#done.delete(message)) break;
+      if (!this.#pendingAcks.delete(message)) break;
       this.#unsettled.delete(message);
-      last = message;
+      lastInSequence = message;
     }
-    const others = [...this.#done].filter((message) => this.#unsettled.delete(message));
-    this.#done.clear();
+    const remainingAcks = [...this.#pendingAcks].filter((message) =>
+      this.#unsettled.delete(message),
+    );
+    this.#pendingAcks.clear();
     try {
-      if (last) this.#channel.ack(last, true);
-      for (const message of others) this.#channel.ack(message);
+      if (lastInSequence) this.#channel.ack(lastInSequence, true);
+      for (const message of remainingAcks) this.#channel.ack(message);
     } catch {
-      // The channel is closing, so the broker delivers these messages again.
+      // Ignored, because the channel is closing. RabbitMQ will deliver these messages again.
     }
   }
 }

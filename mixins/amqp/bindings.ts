@@ -1,26 +1,29 @@
-/** Finds bindings that were declared by an earlier version and are no longer in any contract. */
+/**
+ * Finds stale queues and bindings: those that an earlier release of the application declared, and that no service needs
+ * now.
+ */
 import { isDeepStrictEqual } from "node:util";
 import type { ManagementApi } from "./management.ts";
-import { type BindingSpec, queuesOf, type Topology } from "./topology.ts";
+import { type BindingSpec, buildQueueSpecs, type Topology } from "./topology.ts";
 
 export interface FoundQueue {
   readonly name: string;
   readonly arguments: object;
-  /** Absent until the broker has statistics for the queue. */
+  /** The number of consumers. It is missing until RabbitMQ has collected statistics for the queue. */
   readonly consumers?: number;
 }
 
-/** The broker's current state. */
-export interface Found {
+/** The queues and bindings that currently exist in RabbitMQ. */
+export interface BrokerState {
   readonly queues: readonly FoundQueue[];
-  /** Bindings of our exchange. */
+  /** The bindings of the exchange to which events are published. */
   readonly bindings: readonly BindingSpec[];
 }
 
-export interface Stale {
-  /** Bindings of our queues whose events the service ignores. */
+export interface StaleTopology {
+  /** The bindings that route events to one of our queues, although its service does not subscribe to them. */
   readonly bindings: readonly BindingSpec[];
-  /** Queues of services that no longer consume anything. Their messages are never delivered. */
+  /** The queues of services that consume no events any more. Nobody receives the messages in these queues. */
   readonly queues: readonly string[];
 }
 
@@ -32,7 +35,9 @@ interface ListedBinding {
 }
 
 /**
- * Call it before reading the record: a release is recorded before it binds, so none of its bindings looks stale.
+ * Reads the bindings of an exchange from RabbitMQ's management API. Call it before loading the services' subscriptions
+ * from MongoDB. A starting service stores its subscriptions before it binds its queue, so in this order a new binding
+ * never looks stale.
  * @returns undefined if the exchange does not exist
  */
 export async function readBindings(
@@ -41,24 +46,24 @@ export async function readBindings(
 ): Promise<
   { bindings: BindingSpec[]; remove(binding: BindingSpec): Promise<void> } | undefined
 > {
-  const listed = await api.get<ListedBinding[]>([
+  const listedBindings = await api.get<ListedBinding[]>([
     "exchanges",
     api.vhost,
     exchange,
     "bindings",
     "source",
   ]);
-  if (!listed) return undefined;
-  const keys = new Map<BindingSpec, string>(
-    listed
-      .filter((one) => one.destination_type === "queue")
-      .map((one) => [
-        { queue: one.destination, pattern: one.routing_key },
-        one.properties_key,
+  if (!listedBindings) return undefined;
+  const propertyKeys = new Map<BindingSpec, string>(
+    listedBindings
+      .filter((listedBinding) => listedBinding.destination_type === "queue")
+      .map((listedBinding) => [
+        { queue: listedBinding.destination, pattern: listedBinding.routing_key },
+        listedBinding.properties_key,
       ]),
   );
   return {
-    bindings: [...keys.keys()],
+    bindings: [...propertyKeys.keys()],
     remove: (binding) =>
       api.delete([
         "bindings",
@@ -67,40 +72,56 @@ export async function readBindings(
         exchange,
         "q",
         binding.queue,
-        keys.get(binding) as string,
+        propertyKeys.get(binding) as string,
       ]),
   };
 }
 
-/** Ignores queues that somebody else has created and bound. */
-export function staleIn({ queues, bindings }: Found, topology: Topology): Stale {
-  const known = new Map(queues.map((queue) => [queue.name, queue]));
-  const named = new Set(topology.queues.map(({ name }) => name));
-  const wanted = new Set(topology.bindings.map(textOf));
+/**
+ * Returns the bindings and queues that exist in RabbitMQ, but not in the topology. Other applications' queues are
+ * ignored.
+ */
+export function findStaleTopology(
+  { queues, bindings }: BrokerState,
+  topology: Topology,
+): StaleTopology {
+  const queuesByName = new Map(queues.map((queue) => [queue.name, queue]));
+  const declaredQueues = new Set(topology.queues.map(({ name }) => name));
+  const declaredBindings = new Set(topology.bindings.map(toBindingKey));
   const isOurs = (queue: string): boolean =>
-    named.has(queue) || isAbandoned(queue, known);
+    declaredQueues.has(queue) || isAbandoned(queue, queuesByName);
   return {
     bindings: bindings.filter(
-      (binding) => isOurs(binding.queue) && !wanted.has(textOf(binding)),
+      (binding) => isOurs(binding.queue) && !declaredBindings.has(toBindingKey(binding)),
     ),
-    queues: [...known.keys()].filter((queue) => isOurs(queue) && !named.has(queue)),
+    queues: [...queuesByName.keys()].filter(
+      (queue) => isOurs(queue) && !declaredQueues.has(queue),
+    ),
   };
 }
 
-const textOf = ({ queue, pattern }: BindingSpec): string => `${queue} ${pattern}`;
+const toBindingKey = ({ queue, pattern }: BindingSpec): string => `${queue} ${pattern}`;
 
 /**
- * Whether it is the queue of a service that we no longer have. Other teams follow the same naming rules, so names prove
- * nothing: all its queues must have exactly the arguments that we declare, and nobody may consume any of them.
+ * Returns whether this is the main queue of a service that we have removed. Other teams use the same naming scheme, so
+ * the name is no proof. All the service's queues must also have exactly the arguments that we declare, and no
+ * consumers.
  */
-function isAbandoned(queue: string, known: ReadonlyMap<string, FoundQueue>): boolean {
+function isAbandoned(
+  queue: string,
+  queuesByName: ReadonlyMap<string, FoundQueue>,
+): boolean {
   const [, service] = /^([a-z]+)\.q$/.exec(queue) ?? [];
   if (!service) return false;
   return [false, true].some((isOrdered) =>
-    queuesOf(service, isOrdered).every(({ name, arguments: current, earlier }) => {
-      const found = known.get(name);
-      if (!found || found.consumers) return false;
-      return [current, earlier].some((ours) => isDeepStrictEqual(found.arguments, ours));
-    }),
+    buildQueueSpecs(service, isOrdered).every(
+      ({ name, arguments: currentArguments, earlier: earlierArguments }) => {
+        const brokerQueue = queuesByName.get(name);
+        if (!brokerQueue || brokerQueue.consumers) return false;
+        return [currentArguments, earlierArguments].some((expectedArguments) =>
+          isDeepStrictEqual(brokerQueue.arguments, expectedArguments),
+        );
+      },
+    ),
   );
 }

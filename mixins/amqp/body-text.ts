@@ -1,21 +1,25 @@
-/** Reads bodies and timestamps as the usual libraries of other languages write them. */
+/** Parses message bodies and timestamps in the forms that publishers in other programming languages commonly write. */
 
-/** .NET and PowerShell begin UTF-8 with a byte order mark, which `JSON.parse` refuses. */
-export const withoutMark = (text: string): string =>
+/** Removes a leading byte order mark. .NET and PowerShell write one in UTF-8 text, and `JSON.parse` rejects it. */
+export const stripBom = (text: string): string =>
   text.startsWith("\ufeff") ? text.slice(1) : text;
 
-export const textOf = (content: Buffer): string => withoutMark(content.toString("utf8"));
+export const decodeBodyText = (content: Buffer): string =>
+  stripBom(content.toString("utf8"));
 
-/** Also with a space (Python), and without seconds or with the name of the zone (Java). */
+/**
+ * Matches an ISO 8601 time. It also accepts a space instead of the `T` (Python), and missing seconds or a trailing zone
+ * name (Java).
+ */
 const ISO_8601 =
   /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d)(?:(:\d\d)(?:[.,](\d{1,12}))?)?(?:Z|([+-]\d\d)(?::?(\d\d))?)?(?:\[[\w/+:-]{1,64}\])?)?$/i;
 
 /**
- * `Date.parse` alone would take "1" for the year 2001, and a time without an offset for the node's local time. Here
- * that is UTC.
- * @returns undefined if it is not an ISO 8601 time
+ * Parses an ISO 8601 time, and treats a time without an offset as UTC. `Date.parse` alone would use the local time
+ * zone, and would accept "1" as the year 2001.
+ * @returns undefined if the value is not an ISO 8601 time
  */
-export function timeOf(text: unknown): Date | undefined {
+export function parseTimestamp(text: unknown): Date | undefined {
   const parts = typeof text === "string" ? ISO_8601.exec(text) : null;
   if (!parts) return undefined;
   const [
@@ -28,7 +32,7 @@ export function timeOf(text: unknown): Date | undefined {
     minutes = "00",
   ] = parts;
   const date = new Date(`${day}T${time}${seconds}.${fraction}${hours}:${minutes}`);
-  // JavaScript would turn 30 February into March.
-  const isDay = new Date(`${day}T00:00Z`).getUTCDate() === Number(day?.slice(-2));
-  return isDay && !Number.isNaN(date.getTime()) ? date : undefined;
+  // Rejects a day that does not exist, because JavaScript would silently turn 30 February into a day in March.
+  const isValidDay = new Date(`${day}T00:00Z`).getUTCDate() === Number(day?.slice(-2));
+  return isValidDay && !Number.isNaN(date.getTime()) ? date : undefined;
 }

@@ -1,7 +1,7 @@
 /**
- * A connection for events, which reconnects by itself. `setup` runs after every connect, before anybody gets a channel; it
- * asserts the topology in case the broker has lost it. amqplib's own recovery is not used, because Moleculer asks for
- * amqplib 0.10, which has none.
+ * A connection to RabbitMQ that reconnects automatically. After every connect, `setup` runs before any channel is
+ * handed out. It declares the queues and exchanges again, in case RabbitMQ has lost them. amqplib's own recovery is not
+ * used, because Moleculer requires amqplib 0.10, which lacks it.
  */
 import { type Channel, type ChannelModel, type ConfirmChannel, connect } from "amqplib";
 import { messageOfError } from "../util/errors/failure.ts";
@@ -12,10 +12,10 @@ import { inTime } from "../util/time/in-time.ts";
 import { Pause } from "../util/time/pause.ts";
 import { type Deferred, deferred } from "../util/values/deferred.ts";
 import { CLOSE_TIMEOUT_MS } from "./close-channel.ts";
-import { Deadlines, destroyConnection, REPLY_TIMEOUT_MS } from "./deadlines.ts";
+import { destroyConnection, REPLY_TIMEOUT_MS, ReplyDeadlines } from "./deadlines.ts";
 import { watchMajority } from "./majority.ts";
-import { targetOf } from "./url.ts";
-import { writeTogether } from "./write-together.ts";
+import { toConnectOptions } from "./url.ts";
+import { coalesceWrites } from "./write-together.ts";
 
 const CONNECT_TIMEOUT_MS = 5_000;
 
@@ -25,133 +25,144 @@ export interface ConnectionLogger {
 }
 
 export interface EventConnectionOptions {
-  /** The hosts of a cluster are tried in turn. */
+  /** The AMQP URL. If it lists several hosts of a cluster, they are tried in turn. */
   url: string;
-  /** Shown in RabbitMQ's list of connections. */
+  /** The name that RabbitMQ shows in its list of connections. */
   name: string;
   logger: ConnectionLogger;
   setup?: (model: ChannelModel) => Promise<void>;
-  /** Errors of `setup` that a retry can't solve. `start` rejects with them. */
+  /**
+   * Returns true for an error of `setup` that a retry can't fix. `start` then rejects with that error instead of
+   * retrying.
+   */
   isFinal?: (error: Error) => boolean;
-  /** After a request has waited this long for its reply, the connection is replaced. */
+  /** If RabbitMQ does not reply to a request within this time, the connection is closed and opened again. */
   replyTimeoutMs?: number;
 }
 
-/** The time from a start to its stop. */
-interface Run {
-  /** The open connection, or the next one. Rejects at the stop. */
+/** The state of the reconnect loop, from one call of `start` until `stop`. */
+interface ConnectLoop {
+  /**
+   * Resolves with the open connection, or with the next connection while there is none. Rejects when `stop` is called.
+   */
   next: Deferred<ChannelModel>;
   readonly pause: Pause;
 }
 
 export class EventConnection {
   #options: EventConnectionOptions;
-  #run: Run | undefined;
+  #loop: ConnectLoop | undefined;
   #blocked = false;
   #model: ChannelModel | undefined;
-  #deadlines: Deadlines | undefined;
+  #deadlines: ReplyDeadlines | undefined;
   #repairing: Promise<void> | undefined;
 
   constructor(options: EventConnectionOptions) {
     this.#options = options;
   }
 
-  /** Resolves after the first successful connect and setup, however long the broker is unavailable. */
+  /**
+   * Connects to RabbitMQ, and resolves after the first successful setup. It keeps trying for as long as RabbitMQ is
+   * unavailable.
+   */
   async start(): Promise<void> {
-    if (this.#run) return;
+    if (this.#loop) return;
     const urls = amqpUrls(this.#options.url);
-    const run: Run = { next: deferred(), pause: new Pause() };
-    this.#run = run;
-    const first = run.next.promise;
-    void this.#keepConnected(run, urls);
-    await first;
+    const loop: ConnectLoop = { next: deferred(), pause: new Pause() };
+    this.#loop = loop;
+    const firstConnection = loop.next.promise;
+    void this.#keepConnected(loop, urls);
+    await firstConnection;
   }
 
   async stop(): Promise<void> {
     const model = this.#model;
-    this.#end(new Error("The event connection was stopped."));
-    if (model) await closed(model);
+    this.#endLoop(new Error("The event connection was stopped."));
+    if (model) await closeConnection(model);
   }
 
-  #end(reason: Error): void {
-    const run = this.#run;
-    this.#run = undefined;
+  #endLoop(reason: Error): void {
+    const loop = this.#loop;
+    this.#loop = undefined;
     this.#model = undefined;
-    // Maybe nobody waits for it.
-    run?.next.promise.catch(() => {});
-    run?.next.reject(reason);
-    run?.pause.wake();
+    // Prevents an unhandled rejection if nobody is waiting for the connection.
+    loop?.next.promise.catch(() => {});
+    loop?.next.reject(reason);
+    loop?.pause.wake();
   }
 
-  async #keepConnected(run: Run, urls: readonly string[]): Promise<void> {
+  async #keepConnected(loop: ConnectLoop, urls: readonly string[]): Promise<void> {
     let hasConnected = false;
-    for (let turn = 0, failures = 0; this.#run === run; turn++) {
+    for (let attempt = 0, failures = 0; this.#loop === loop; attempt++) {
       try {
-        await this.#serve(run, urls[turn % urls.length] ?? "");
+        await this.#connectUntilClosed(loop, urls[attempt % urls.length] ?? "");
         hasConnected = true;
         failures = 0;
       } catch (error) {
-        if (this.#run !== run) return;
-        const final = hasConnected ? undefined : this.#finalOf(error as Error);
-        if (final) return this.#end(final);
+        if (this.#loop !== loop) return;
+        const fatalError = hasConnected ? undefined : this.#toFatalError(error as Error);
+        if (fatalError) return this.#endLoop(fatalError);
         this.#options.logger.warn(
-          `RabbitMQ is not reachable or not ready (${explain(error, urls)}); trying again.`,
+          `RabbitMQ is not reachable or not ready (${describeConnectError(error, urls)}); trying again.`,
         );
       }
-      // Spread a little, so that the nodes do not all return at once.
-      if (this.#run === run)
-        await run.pause.wait(backOff(failures++, 100, 2_000) * (1 - Math.random() / 4));
+      // The pause has random jitter, so that the nodes don't all reconnect at the same moment.
+      if (this.#loop === loop)
+        await loop.pause.wait(backOff(failures++, 100, 2_000) * (1 - Math.random() / 4));
     }
   }
 
-  /** The error that ends the start, if waiting can't help. */
-  #finalOf(error: Error): Error | undefined {
+  /** Returns the error with which `start` must reject, or undefined if a later attempt to connect may succeed. */
+  #toFatalError(error: Error): Error | undefined {
     const fault = tlsFault(error, "AMQP_URL", AMQP_TLS);
     if (fault)
       return new Error(`${fault.reason}; remedy: ${fault.remedy}.`, { cause: error });
     return this.#options.isFinal?.(error) ? error : undefined;
   }
 
-  /** Connects, and resolves when that connection has ended. @throws if it was never ready */
-  async #serve(run: Run, url: string): Promise<void> {
+  /**
+   * Connects and runs the setup, and then resolves when that connection has closed.
+   * @throws if connecting or the setup fails
+   */
+  async #connectUntilClosed(loop: ConnectLoop, url: string): Promise<void> {
     const { name, logger, setup, replyTimeoutMs = REPLY_TIMEOUT_MS } = this.#options;
     const urls = amqpUrls(this.#options.url);
-    const [first = url] = urls;
-    const model = await connect(targetOf(url) as never, {
+    const [firstUrl = url] = urls;
+    const model = await connect(toConnectOptions(url) as never, {
       noDelay: true,
       timeout: CONNECT_TIMEOUT_MS,
-      ...tlsFilesOf(first),
+      ...tlsFilesOf(firstUrl),
       clientProperties: { connection_name: name },
     });
-    const ended = deferred<void>();
+    const connectionClosed = deferred<void>();
     let isOpen = true;
-    // `close` follows, with the same error.
+    // Errors are handled in the `close` listener, which receives the same error.
     model.on("error", () => {});
     model.once("close", (error?: Error) => {
       isOpen = false;
-      ended.resolve();
+      connectionClosed.resolve();
       if (this.#model !== model) return;
       this.#model = undefined;
-      run.next = deferred();
+      loop.next = deferred();
       logger.warn(
         `RabbitMQ: connection lost (${error?.message ?? "Connection closed"}).`,
       );
     });
     this.#watchAlarms(model);
-    this.#deadlines = new Deadlines(model, replyTimeoutMs, () => this.#blocked);
+    this.#deadlines = new ReplyDeadlines(model, replyTimeoutMs, () => this.#blocked);
     try {
-      if (this.#run === run) await setup?.(model);
-      if (this.#run !== run || !isOpen) throw new Error("Connection closed");
+      if (this.#loop === loop) await setup?.(model);
+      if (this.#loop !== loop || !isOpen) throw new Error("Connection closed");
     } catch (error) {
-      if (isOpen) await closed(model);
+      if (isOpen) await closeConnection(model);
       throw error;
     }
-    writeTogether(model);
+    coalesceWrites(model);
     watchMajority(model, urls.length);
     this.#model = model;
-    run.next.resolve(model);
+    loop.next.resolve(model);
     logger.info(`RabbitMQ: connected${setup ? ", topology asserted" : ""}.`);
-    await ended.promise;
+    await connectionClosed.promise;
   }
 
   #watchAlarms(model: ChannelModel): void {
@@ -167,7 +178,10 @@ export class EventConnection {
     });
   }
 
-  /** Runs the setup again on the current connection, because something it declares was deleted. */
+  /**
+   * Runs `setup` again on the current connection, to recreate deleted queues, exchanges or bindings. Concurrent callers
+   * share one run.
+   */
   repair(): Promise<void> {
     this.#repairing ??= this.#repair().finally(() => {
       this.#repairing = undefined;
@@ -190,50 +204,57 @@ export class EventConnection {
   get connected(): boolean {
     return this.#model !== undefined;
   }
-  /** The broker refuses publishes because of a memory or disk alarm. This is back-pressure, not a failure. */
+  /** Whether RabbitMQ blocks publishers because of a memory or disk alarm. This is backpressure, not a failure. */
   get blocked(): boolean {
     return this.connected && this.#blocked;
   }
-  /** The connection is open, but the broker has left a request unanswered for some seconds. */
+  /** Whether the connection is open, but RabbitMQ has not replied to a request for several seconds. */
   get stalled(): boolean {
     return this.connected && this.#deadlines?.stalled === true;
   }
 
-  /** Waits for the connection. Rejects when stopped. */
+  /** Opens a channel as soon as the connection is available. Rejects if `stop` is called first. */
   async createChannel(): Promise<Channel> {
-    return (await this.#live()).createChannel();
+    return (await this.#waitForConnection()).createChannel();
   }
   /**
-   * Waits for the connection and for a running repair: before all bindings exist, an event would reach only some of its
-   * queues. Rejects when stopped.
+   * Opens a confirm channel as soon as the connection is available. Rejects if `stop` is called first. It also waits
+   * until a running `repair` has recreated all bindings, because an event that is published earlier would reach only
+   * some of its queues.
    */
   async createConfirmChannel(): Promise<ConfirmChannel> {
     await this.#repairing;
-    return (await this.#live()).createConfirmChannel();
+    return (await this.#waitForConnection()).createConfirmChannel();
   }
 
-  #live(): Promise<ChannelModel> {
-    if (!this.#run) throw new Error("The event connection is not started.");
-    return this.#run.next.promise;
+  #waitForConnection(): Promise<ChannelModel> {
+    if (!this.#loop) throw new Error("The event connection is not started.");
+    return this.#loop.next.promise;
   }
 }
 
-/** amqplib's `close` never settles if the socket ends before the broker has answered, or if the broker no longer reads. */
-async function closed(model: ChannelModel): Promise<void> {
+/**
+ * Closes the connection, and destroys its socket if that takes too long. amqplib's `close` alone never settles if the
+ * socket ends before RabbitMQ has replied, or if RabbitMQ has stopped reading.
+ */
+async function closeConnection(model: ChannelModel): Promise<void> {
   const closing = new Promise<void>((resolve) => {
     model.once("close", () => resolve());
     model.close().then(resolve, () => resolve());
   });
-  const late = () => new Error("RabbitMQ did not confirm the close.");
-  await inTime(CLOSE_TIMEOUT_MS, closing, late).catch((error: Error) =>
+  const createTimeoutError = () => new Error("RabbitMQ did not confirm the close.");
+  await inTime(CLOSE_TIMEOUT_MS, closing, createTimeoutError).catch((error: Error) =>
     destroyConnection(model, error),
   );
 }
 
-/** amqplib drops the broker's reason for closing a connection at this step, which is always the vhost. */
-function explain(error: unknown, [url = ""]: readonly string[]): string {
+/**
+ * Describes a connect error for the log. The error "Expected ConnectionOpenOk" means that RabbitMQ has rejected the
+ * vhost. amqplib drops RabbitMQ's reason in that case, so the text lists the possible causes.
+ */
+function describeConnectError(error: unknown, [url = ""]: readonly string[]): string {
   const message = messageOfError(error);
   if (!message.includes("Expected ConnectionOpenOk")) return message;
-  const vhost = decodeURIComponent(targetOf(url).vhost) || "/";
+  const vhost = decodeURIComponent(toConnectOptions(url).vhost) || "/";
   return `it refuses the vhost "${vhost}", which is missing, down, full, or closed to this login; remedy: check its spelling in the URL, or run rabbitmqctl add_vhost and set_permissions`;
 }

@@ -1,44 +1,56 @@
 /**
- * The sequence of steps that brings a copy into a queue, or gives up. It is a generator, so the simulation runs it too.
- * A missing queue is declared again without limit. If the queue keeps rejecting the copy, the caller decides: a retry
- * becomes a dead letter, a waiting event stays in the consumer, and any other message returns to its queue.
+ * Sends a copy of a message to a queue, such as a retry queue, and retries if that fails. The logic is a generator that
+ * yields its I/O as steps, so that simulation tests can run it too.
+ *
+ * A missing queue is declared again, however often that is needed. If the queue keeps rejecting the copy, the caller
+ * decides what happens: a failed event becomes a dead letter, a postponed event stays in the consumer's memory, and any
+ * other message is requeued.
  */
 import type { ConsumeMessage } from "amqplib";
-import { copyTo, plainCopyTo } from "./delivery.ts";
+import { buildCopy, buildMinimalCopy } from "./delivery.ts";
 import type { OutgoingMessage } from "./message.ts";
 import type { Outcome } from "./unconfirmed.ts";
 
-/** With their pauses they take 26 s, which outlasts the election of a queue's leader. */
+/**
+ * How often a queue may reject a copy before sending fails. With the pauses this takes 26 s, which outlasts a quorum
+ * queue's leader election.
+ */
 export const MAX_REFUSALS = 8;
 
 export type CopyStep =
-  /** The answer is the `Outcome`. */
+  /** Publishes the copy. The caller passes the `Outcome` back to the generator. */
   | { do: "publish"; copy: OutgoingMessage }
-  /** The queue was deleted: declares it again and waits. */
+  /** Declares the queue again because it was deleted, and then pauses before the next try. */
   | { do: "declare"; tries: number }
-  /** The queue is full or has no leader. */
+  /** Pauses before the next try, because the queue is full or has no leader. */
   | { do: "wait"; tries: number };
 
-/** Returns undefined once the queue has the copy, or else the reason for giving up. */
+/**
+ * The generator returns undefined when the queue has accepted the copy, and otherwise the reason why sending has
+ * failed.
+ */
 export type CopySteps = Generator<CopyStep, string | undefined, unknown>;
 
-/** @param headers added to those of the message */
+/**
+ * Yields the steps that send a copy of the message to `queue`.
+ * @param headers are added to the message's own headers
+ */
 export function* copySteps(
   queue: string,
   message: Pick<ConsumeMessage, "content" | "properties">,
   headers?: Readonly<Record<string, unknown>>,
 ): CopySteps {
-  const whole = copyTo(queue, message, headers);
-  let copy = whole;
-  for (let missing = 0, refusals = 0; ; ) {
+  const fullCopy = buildCopy(queue, message, headers);
+  let copy = fullCopy;
+  for (let missingCount = 0, refusalCount = 0; ; ) {
     const outcome = (yield { do: "publish", copy }) as Outcome;
     if (outcome.kind === "routed") return undefined;
-    if (outcome.kind === "unroutable") yield { do: "declare", tries: missing++ };
+    if (outcome.kind === "unroutable") yield { do: "declare", tries: missingCount++ };
     else if (outcome.kind === "refused") {
-      if (++refusals === MAX_REFUSALS) return "it is full or has no leader";
-      yield { do: "wait", tries: refusals - 1 };
-    } else if (copy === whole)
-      copy = plainCopyTo(queue, message, outcome.reason, headers);
+      if (++refusalCount === MAX_REFUSALS) return "it is full or has no leader";
+      yield { do: "wait", tries: refusalCount - 1 };
+    } else if (copy === fullCopy)
+      copy = buildMinimalCopy(queue, message, outcome.reason, headers);
     else return outcome.reason;
   }
 }

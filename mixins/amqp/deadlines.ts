@@ -1,18 +1,25 @@
 /**
- * Gives every request on a connection a deadline. amqplib has none, and heartbeats only show that the socket is alive.
- * A request can't be withdrawn, so the connection is ended, which fails all its requests and begins a reconnect.
+ * Adds a timeout to every request on a RabbitMQ connection. amqplib has no timeouts, and heartbeats only show that the
+ * socket is alive. A single request can't be cancelled, so a timeout closes the connection. This fails all its
+ * requests, and causes a reconnect.
  */
 import type { Writable } from "node:stream";
 import type { Channel, ChannelModel } from "amqplib";
 
-/** Milliseconds. It outlasts the election of a queue's leader, during which a channel can be silent for 18 s. */
+/**
+ * How long RabbitMQ may take to reply. This outlasts a quorum queue's leader election, during which a channel can be
+ * silent for 18 s.
+ */
 export const REPLY_TIMEOUT_MS = 30_000;
-/** Silence is counted in checks, so a process that was suspended does not blame the broker. */
-const CHECKS = 30;
+/**
+ * The timeout is counted in periodic checks instead of elapsed time, so that suspending this process does not cause a
+ * timeout.
+ */
+const CHECKS_PER_TIMEOUT = 30;
 const STALLED_AFTER_CHECKS = 5;
 
-/** The methods of a channel that wait for a reply. */
-const REQUESTS = [
+/** The methods of a channel that wait for a reply from RabbitMQ. */
+const REQUEST_METHODS = [
   "assertExchange",
   "assertQueue",
   "bindExchange",
@@ -32,31 +39,37 @@ const REQUESTS = [
   "unbindQueue",
 ] as const satisfies readonly (keyof Channel)[];
 
-/** A channel answers one request after the other, so its time counts from its last reply. */
-interface Pending {
+/**
+ * The unanswered requests of one channel. RabbitMQ answers them one after the other, so the timeout restarts with each
+ * reply.
+ */
+interface PendingRequests {
   requests: number;
   silentChecks: number;
 }
 
-export class Deadlines {
-  readonly #pending = new Set<Pending>();
+export class ReplyDeadlines {
+  readonly #pending = new Set<PendingRequests>();
 
-  /** @param isBlocked a broker in alarm does not read, which is back-pressure and stops the time */
+  /**
+   * @param isBlocked returns true while RabbitMQ does not read because of a memory or disk alarm. The timeout does not
+   * run then.
+   */
   constructor(model: ChannelModel, timeoutMs: number, isBlocked: () => boolean) {
-    model.createChannel = this.#guardOpening(model.createChannel.bind(model));
-    model.createConfirmChannel = this.#guardOpening(
+    model.createChannel = this.#withDeadlines(model.createChannel.bind(model));
+    model.createConfirmChannel = this.#withDeadlines(
       model.createConfirmChannel.bind(model),
     );
     const timer = setInterval(() => {
-      for (const one of this.#pending)
-        one.silentChecks = isBlocked() ? 0 : one.silentChecks + 1;
-      if (this.#isSilentFor(CHECKS))
+      for (const pending of this.#pending)
+        pending.silentChecks = isBlocked() ? 0 : pending.silentChecks + 1;
+      if (this.#isSilentFor(CHECKS_PER_TIMEOUT))
         destroyConnection(model, new Error(`no reply for ${timeoutMs} ms`));
-    }, timeoutMs / CHECKS).unref();
+    }, timeoutMs / CHECKS_PER_TIMEOUT).unref();
     model.once("close", () => clearInterval(timer));
   }
 
-  /** A reply is unusually late. */
+  /** Whether a reply is unusually late: by default, more than 5 seconds. */
   get stalled(): boolean {
     return this.#isSilentFor(STALLED_AFTER_CHECKS);
   }
@@ -65,25 +78,28 @@ export class Deadlines {
     return [...this.#pending].some(({ silentChecks }) => silentChecks > checks);
   }
 
-  #guardOpening<C extends Channel>(open: () => Promise<C>): () => Promise<C> {
+  #withDeadlines<C extends Channel>(open: () => Promise<C>): () => Promise<C> {
     return async () => {
-      const pending: Pending = { requests: 0, silentChecks: 0 };
-      const channel = await this.#watch(pending, open());
-      // amqplib's `close` never settles if the connection ends before the reply.
-      const gone = new Promise<void>((resolve) => channel.once("close", () => resolve()));
+      const pending: PendingRequests = { requests: 0, silentChecks: 0 };
+      const channel = await this.#awaitReply(pending, open());
+      // `close` is made to resolve when the channel closes, because amqplib's promise never settles if the connection
+      // ends before the reply.
+      const channelClosed = new Promise<void>((resolve) =>
+        channel.once("close", () => resolve()),
+      );
       const close = channel.close.bind(channel);
-      channel.close = () => Promise.race([close(), gone]);
-      for (const name of REQUESTS) {
+      channel.close = () => Promise.race([close(), channelClosed]);
+      for (const name of REQUEST_METHODS) {
         const request = channel[name];
-        Reflect.set(channel, name, (...given: unknown[]) =>
-          this.#watch(pending, Reflect.apply(request, channel, given)),
+        Reflect.set(channel, name, (...args: unknown[]) =>
+          this.#awaitReply(pending, Reflect.apply(request, channel, args)),
         );
       }
       return channel;
     };
   }
 
-  async #watch<T>(pending: Pending, reply: Promise<T>): Promise<T> {
+  async #awaitReply<T>(pending: PendingRequests, reply: Promise<T>): Promise<T> {
     pending.requests++;
     this.#pending.add(pending);
     try {
@@ -95,7 +111,10 @@ export class Deadlines {
   }
 }
 
-/** The error makes amqplib close the channels and end its heartbeat. The socket is not part of its types. */
+/**
+ * Destroys the connection's socket. The error makes amqplib close the channels and stop its heartbeat. The cast is
+ * needed because amqplib's types omit the socket.
+ */
 export function destroyConnection(model: ChannelModel, error: Error): void {
   (model.connection as { stream?: Writable }).stream?.destroy(error);
 }

@@ -1,47 +1,61 @@
-/** Reads the state of a delivery from its headers, and builds its retry and dead-letter copies. */
+/**
+ * Reads the retry state of a message from its headers, and builds the copies that are sent to retry queues and dead
+ * letter queues.
+ */
 import type { ConsumeMessage } from "amqplib";
 import type { OutgoingMessage } from "./message.ts";
 import { HEADER } from "./names.ts";
 
 export interface DeliveryState {
-  /** Earlier attempts in this retry cycle. */
+  /** The number of failed attempts since the event first arrived, or since an operator last replayed it. */
   attempts: number;
+  /**
+   * The number of the retry cycle. It starts at 1, and increases each time an operator replays the event's dead letter.
+   */
   episode: number;
-  /** Deliveries without a result, because the process died or the channel was lost. */
+  /**
+   * The number of earlier deliveries that were not acknowledged, for example because the process crashed or the channel
+   * closed.
+   */
   deliveryCount: number;
   firstFailedAt: string | undefined;
-  /** How long it has waited for something that was unavailable. */
+  /**
+   * How long the event has been postponed in total, because a service or server that its handler needs was unavailable.
+   */
   waitedMs: number;
-  /** That of the last failed attempt. */
+  /** The error code of the last failed attempt. */
   errorCode: unknown;
 }
 
-const count = (value: unknown, fallback: number): number =>
+const toCount = (value: unknown, fallback: number): number =>
   typeof value === "number" && Number.isInteger(value) && value >= 0 ? value : fallback;
 
-export function stateOf(message: ConsumeMessage): DeliveryState {
+export function readDeliveryState(message: ConsumeMessage): DeliveryState {
   const headers: Record<string, unknown> = message.properties.headers ?? {};
   const firstFailedAt = headers[HEADER.firstFailedAt];
   return {
-    attempts: count(headers[HEADER.attempt], 0),
-    episode: count(headers[HEADER.episode], 1),
-    deliveryCount: deliveryCountOf(message),
+    attempts: toCount(headers[HEADER.attempt], 0),
+    episode: toCount(headers[HEADER.episode], 1),
+    deliveryCount: readDeliveryCount(message),
     firstFailedAt:
-      typeof firstFailedAt === "string" && isPlain(firstFailedAt)
+      typeof firstFailedAt === "string" && isSimpleValue(firstFailedAt)
         ? firstFailedAt
         : undefined,
-    waitedMs: count(headers[HEADER.waitedMs], 0),
+    waitedMs: toCount(headers[HEADER.waitedMs], 0),
     errorCode: headers[HEADER.errorCode],
   };
 }
 
-/** Since RabbitMQ 4.3, a delivery without a result only increases the acquired count, unless it was rejected. */
-export const deliveryCountOf = ({
+/**
+ * Returns how often RabbitMQ has delivered the message before. Two headers are read, because since RabbitMQ 4.3 a
+ * redelivery increases only `x-acquired-count`, unless the message was rejected.
+ */
+export const readDeliveryCount = ({
   properties: { headers = {} },
 }: Pick<ConsumeMessage, "properties">): number =>
   Math.max(
-    count(headers[HEADER.deliveryCount], 0),
-    count(headers[HEADER.acquiredCount], 0),
+    toCount(headers[HEADER.deliveryCount], 0),
+    toCount(headers[HEADER.acquiredCount], 0),
   );
 
 export interface Failure {
@@ -53,10 +67,11 @@ export interface Failure {
   place?: string;
 }
 
-const MAX_ERROR_TEXT = 500;
+const MAX_ERROR_LENGTH = 500;
 /**
- * Headers of the broker, which copies must not contain. RabbitMQ extends `x-death` when a message leaves a retry queue: one that
- * a foreign sender has malformed ends that queue's process again and again, until the whole broker stands still.
+ * RabbitMQ's own headers, which are removed from copies. In particular, RabbitMQ extends `x-death` when a message
+ * leaves a retry queue. If another application has sent a malformed `x-death`, that crashes the queue's process
+ * repeatedly, until the whole broker hangs.
  */
 const BROKER_HEADERS: readonly string[] = [
   "x-death",
@@ -66,29 +81,30 @@ const BROKER_HEADERS: readonly string[] = [
   "BCC",
 ];
 
-/** Headers that describe the failure of a message. */
+/** Returns the headers that describe a failed attempt, for the copy in a retry queue or dead letter queue. */
 export const failureHeaders = (failure: Failure): Record<string, unknown> => ({
   [HEADER.consumer]: failure.consumer,
   [HEADER.attempt]: failure.attempt,
   [HEADER.firstFailedAt]: failure.firstFailedAt,
-  [HEADER.errorCode]: failure.code.slice(0, MAX_ERROR_TEXT),
-  [HEADER.errorMessage]: failure.message.slice(0, MAX_ERROR_TEXT),
-  // Also if it is empty, because the copy has that of the attempt before.
+  [HEADER.errorCode]: failure.code.slice(0, MAX_ERROR_LENGTH),
+  [HEADER.errorMessage]: failure.message.slice(0, MAX_ERROR_LENGTH),
+  // This header is set even if it is empty, so that the copy does not keep the previous attempt's value.
   [HEADER.errorPlace]: failure.place ?? "",
 });
 
 /**
- * A copy of the original, sent to one queue through the default exchange. It has no `user_id`, which the broker accepts
- * from that login only, and no `expiration`, which would cut its delay short or take it out of the dead letters.
+ * Builds a copy of a message that goes to one queue through the default exchange. The copy omits `user_id`, which
+ * RabbitMQ accepts only from that user. It also omits `expiration`, which could shorten a retry delay or remove a dead
+ * letter.
  */
-export function copyTo(
+export function buildCopy(
   queue: string,
   message: Pick<ConsumeMessage, "content" | "properties">,
-  added: Readonly<Record<string, unknown>> = {},
+  extraHeaders: Readonly<Record<string, unknown>> = {},
 ): OutgoingMessage {
   const { headers = {}, userId, expiration: _, ...properties } = message.properties;
-  const sender = userId === undefined ? {} : { [HEADER.senderLogin]: userId };
-  const kept = Object.fromEntries(
+  const senderHeader = userId === undefined ? {} : { [HEADER.senderLogin]: userId };
+  const keptHeaders = Object.fromEntries(
     Object.entries(headers).filter(([name]) => !BROKER_HEADERS.includes(name)),
   );
   const options = Object.fromEntries(
@@ -102,37 +118,52 @@ export function copyTo(
       ...options,
       deliveryMode: 2,
       mandatory: true,
-      headers: { ...kept, ...sender, ...added },
+      headers: { ...keptHeaders, ...senderHeader, ...extraHeaders },
     },
   };
 }
 
-/** AMQP's limit for a property. */
-const SHORT_BYTES = 255;
-const isPlain = (value: unknown): boolean =>
+/** The maximum length of a string in an AMQP message property. */
+const MAX_PROPERTY_BYTES = 255;
+const isSimpleValue = (value: unknown): boolean =>
   Number.isSafeInteger(value) ||
-  (typeof value === "string" && Buffer.byteLength(value) <= SHORT_BYTES);
+  (typeof value === "string" && Buffer.byteLength(value) <= MAX_PROPERTY_BYTES);
 
-const plainOf = (from: object, names: readonly string[]): Record<string, unknown> =>
+const pickSimpleValues = (
+  source: object,
+  names: readonly string[],
+): Record<string, unknown> =>
   Object.fromEntries(
-    Object.entries(from).filter(([name, one]) => names.includes(name) && isPlain(one)),
+    Object.entries(source).filter(
+      ([name, value]) => names.includes(name) && isSimpleValue(value),
+    ),
   );
 
-/** For a message whose copy can't be sent: only the properties and headers that we read, if they are simple values. */
-export function plainCopyTo(
+/**
+ * Builds a copy with only the properties and headers that this library reads, and only short strings and integers. It
+ * is the fallback for a message whose full copy can't be sent.
+ */
+export function buildMinimalCopy(
   queue: string,
   { content, properties }: Pick<ConsumeMessage, "content" | "properties">,
   reason: string,
-  added: Readonly<Record<string, unknown>> = {},
+  extraHeaders: Readonly<Record<string, unknown>> = {},
 ): OutgoingMessage {
-  const read = ["messageId", "type", "correlationId", "appId", "contentType", "userId"];
-  const plain = {
-    ...plainOf(properties, read),
-    headers: plainOf(properties.headers ?? {}, Object.values(HEADER)),
+  const keptProperties = [
+    "messageId",
+    "type",
+    "correlationId",
+    "appId",
+    "contentType",
+    "userId",
+  ];
+  const minimalProperties = {
+    ...pickSimpleValues(properties, keptProperties),
+    headers: pickSimpleValues(properties.headers ?? {}, Object.values(HEADER)),
   };
-  return copyTo(
+  return buildCopy(
     queue,
-    { content, properties: plain as ConsumeMessage["properties"] },
-    { ...added, [HEADER.headersDropped]: reason.slice(0, MAX_ERROR_TEXT) },
+    { content, properties: minimalProperties as ConsumeMessage["properties"] },
+    { ...extraHeaders, [HEADER.headersDropped]: reason.slice(0, MAX_ERROR_LENGTH) },
   );
 }

@@ -1,51 +1,65 @@
 /**
- * The event envelope and its decoder. The body is `{ eventId, version, eventType, timestamp, payload }` and nothing
- * else. Decoding never throws: it returns an event, or a refusal with a code, which makes the message a dead letter
- * immediately.
+ * Defines and decodes the body of an event's message, the envelope: `{ eventId, version, eventType, timestamp, payload
+ * }`. Decoding never throws. For an invalid message it returns a refusal with an error code, and the message becomes a
+ * dead letter without a retry.
  */
 import type { EventName, PayloadOf, Version } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../util/values/ids.ts";
-import { textOf, timeOf } from "./body-text.ts";
+import { decodeBodyText, parseTimestamp } from "./body-text.ts";
 
-/** Maximum payload in the outbox, in bytes of UTF-8 JSON. */
+/** The maximum size of an event's payload, in bytes of UTF-8 JSON. */
 export const MAX_PAYLOAD_BYTES = 256 * 1024;
-/** Larger bodies are not parsed. The envelope adds less than 1 KiB. */
+/**
+ * The maximum size of a message body that is parsed. It leaves space for the fields around the payload, which need less
+ * than 1 KiB.
+ */
 export const MAX_BODY_BYTES = MAX_PAYLOAD_BYTES + 4096;
 
 export interface Envelope<P = unknown> {
   eventId: string;
   version: Version;
   eventType: string;
-  /** ISO 8601 UTC: when the event happened. */
+  /** When the event happened, as an ISO 8601 time in UTC. */
   timestamp: string;
   payload: P;
 }
 
-/** Metadata in the message's properties and headers. */
+/** An event's metadata, which travels in the properties and headers of its message. */
 export interface EventMeta {
   correlationId?: string;
   causationId?: string;
   actorId?: string;
   aggregateId?: string;
-  /** Compare it before overwriting data: after a failure, events can arrive out of order. */
+  /**
+   * The version of the changed entity (the aggregate). Compare it before you overwrite data, because a retried event
+   * can arrive after a newer event.
+   */
   aggregateVersion?: number;
   traceparent?: string;
   /** The service that published the event. */
   producer?: string;
-  /** The publisher's own headers. */
+  /** The custom headers that the publisher has added. */
   headers?: Record<string, string | number | boolean>;
-  /** The `metaKeys` of the request's `ctx.meta`, as JSON. */
+  /**
+   * The values from the original request's `ctx.meta` whose keys are listed in the option `metaKeys`. They are sent as
+   * JSON.
+   */
   context?: Record<string, unknown>;
-  /** The span of Moleculer's tracer that has caused the event. */
+  /** The span that was active in Moleculer's tracer when the event was published. */
   parentSpan?: { id: string; traceID: string; sampled: boolean };
 }
 
-/** What handlers receive: a validated payload in its current version. */
+/**
+ * The event that a handler receives. If a contract declares the event, its payload is validated and converted to the
+ * current version.
+ */
 export interface IncomingEvent<K extends EventName = EventName> {
   eventId: string;
   eventType: K;
-  /** The version in which it arrived. The payload has already been converted to the current one. */
+  /**
+   * The schema version in which the event was published. The payload has already been converted to the current version.
+   */
   version: Version;
   timestamp: Date;
   payload: PayloadOf<K>;
@@ -62,39 +76,42 @@ export type RefusalCode =
 export interface Refusal {
   code: RefusalCode;
   message: string;
-  /** Set if the body contained one. */
+  /** The event's id, if the invalid message contained one. */
   eventId?: string;
   eventType?: string;
 }
 
-export type Decoded =
+export type DecodeResult =
   | { ok: true; event: IncomingEvent }
   | { ok: false; refusal: Refusal };
 
 const refuse = (
   code: RefusalCode,
   message: string,
-  known: Partial<Envelope> = {},
-): Decoded => ({
+  envelope: Partial<Envelope> = {},
+): DecodeResult => ({
   ok: false,
   refusal: {
     code,
     message,
-    ...(isId(known.eventId) && { eventId: canonicalIds(known.eventId) }),
-    ...(typeof known.eventType === "string" && { eventType: known.eventType }),
+    ...(isId(envelope.eventId) && { eventId: canonicalIds(envelope.eventId) }),
+    ...(typeof envelope.eventType === "string" && { eventType: envelope.eventType }),
   },
 });
 
-/** Selects the types without a contract that are accepted as they are, unvalidated. */
-export type TakesUnknown = (envelope: Envelope, meta: EventMeta) => boolean;
+/** Returns true if an event whose type is declared in no contract should be accepted anyway, without validation. */
+export type UnknownTypeFilter = (envelope: Envelope, meta: EventMeta) => boolean;
 
-/** Decodes a message into an event of the current version, or a refusal. Never throws. */
+/**
+ * Parses and validates a message, and converts its payload to the current version. For an invalid message, it returns
+ * the reason instead of throwing.
+ */
 export function decode(
   content: Buffer,
   meta: EventMeta,
   registry: Registry,
-  takesUnknown?: TakesUnknown,
-): Decoded {
+  acceptsUnknownType?: UnknownTypeFilter,
+): DecodeResult {
   if (content.length > MAX_BODY_BYTES)
     return refuse(
       "TOO_LARGE",
@@ -102,21 +119,21 @@ export function decode(
     );
   let body: unknown;
   try {
-    body = JSON.parse(textOf(content));
+    body = JSON.parse(decodeBodyText(content));
   } catch {
     return refuse("NOT_JSON", "The body is not JSON.");
   }
   if (typeof body !== "object" || body === null || Array.isArray(body))
     return refuse("NO_ENVELOPE", "The body is not an object.");
   const envelope = body as Partial<Envelope>;
-  const time = timeOf(envelope.timestamp);
-  const missing = envelopeFault(envelope, time);
-  if (missing) return refuse("NO_ENVELOPE", missing, envelope);
+  const time = parseTimestamp(envelope.timestamp);
+  const fault = findEnvelopeFault(envelope, time);
+  if (fault) return refuse("NO_ENVELOPE", fault, envelope);
   const { eventId, eventType, version, payload } = envelope as Envelope;
-  const known = registry.event(eventType);
-  if (!known && !takesUnknown?.(envelope as Envelope, meta))
+  const knownEvent = registry.event(eventType);
+  if (!knownEvent && !acceptsUnknownType?.(envelope as Envelope, meta))
     return refuse("UNKNOWN_TYPE", `No contract declares ${eventType}.`, envelope);
-  const result = known?.read(version, payload) ?? { ok: true, payload };
+  const result = knownEvent?.read(version, payload) ?? { ok: true, payload };
   if (!result.ok) return refuse(result.code, result.message, envelope);
   const event = {
     eventId: eventId.toLowerCase(),
@@ -129,7 +146,7 @@ export function decode(
   return { ok: true, event };
 }
 
-function envelopeFault(
+function findEnvelopeFault(
   envelope: Partial<Envelope>,
   time: Date | undefined,
 ): string | undefined {

@@ -1,6 +1,9 @@
 import { unavailable } from "../util/errors/errors.ts";
 
-/** The message is shown as it is, because operators need the reason. */
+/**
+ * Thrown when RabbitMQ can't be reached or does not respond. Its message is passed on to the caller, because operators
+ * need the reason.
+ */
 export const BrokerUnavailableError = unavailable(
   "BROKER_AWAY",
   (message: string) => message,

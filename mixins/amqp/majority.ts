@@ -1,36 +1,54 @@
 /**
- * A member of RabbitMQ that has lost its peers keeps its clients, answers their heartbeats and questions, and delivers nothing.
- * Only a change of the cluster's metadata shows it, because that waits for a majority (measured on 4.2). Deleting an exchange
- * that does not exist counts as one.
+ * Detects that the connected RabbitMQ server is cut off from the rest of its cluster. Such a server keeps its
+ * connections and answers heartbeats and queries, but delivers no messages. Only a change of the cluster's metadata
+ * reveals this, because it needs a majority of the servers (measured on RabbitMQ 4.2). So the probe deletes an exchange
+ * that does not exist, which counts as such a change.
  */
 import type { ChannelModel } from "amqplib";
 import { partOf } from "../util/values/part-of.ts";
-import { type ChannelSource, onOwnChannel, REPLY } from "./own-channel.ts";
+import { type ChannelSource, REPLY_CODE, withTemporaryChannel } from "./own-channel.ts";
 
-/** Logins may configure the names that end with `.owner`. */
-const NO_EXCHANGE = "majority-probe.owner";
-/** Milliseconds. A single host is usually a single broker, but may be a load balancer. */
-const EVERY_MS = { oneHost: 45_000, severalHosts: 10_000 };
+/**
+ * The exchange that the probe deletes. The name ends with `.owner`, because our RabbitMQ user already needs permission
+ * for such names.
+ */
+const PROBE_EXCHANGE = "majority-probe.owner";
+/**
+ * How often the probe runs. With one host in the URL it runs less often, because that host is usually a single server,
+ * though it may be a load balancer.
+ */
+const PROBE_INTERVAL_MS = { oneHost: 45_000, severalHosts: 10_000 };
 
-/** Resolves once a majority has answered. @param exchange a name that the login may configure, and that nobody uses */
-export async function askMajority(
+/**
+ * Resolves when a majority of the RabbitMQ cluster has responded.
+ * @param exchange the name of an unused exchange that the RabbitMQ user may configure
+ */
+export async function probeMajority(
   source: ChannelSource,
-  exchange = NO_EXCHANGE,
+  exchange = PROBE_EXCHANGE,
 ): Promise<void> {
-  await onOwnChannel(source, (channel) => channel.deleteExchange(exchange));
+  await withTemporaryChannel(source, (channel) => channel.deleteExchange(exchange));
 }
 
-/** Keeps asking until the connection ends. Without an answer, its `Deadlines` end it, and the next one goes to the next host. */
-export function watchMajority(model: ChannelModel, hosts: number): void {
-  const everyMs = hosts > 1 ? EVERY_MS.severalHosts : EVERY_MS.oneHost;
-  const stop = repeatWhileOpen(model, everyMs, () =>
-    askMajority(model).catch((error: unknown) => {
-      if (partOf(error, "code") === REPLY.accessRefused) stop();
+/**
+ * Regularly checks that the connected server can reach a majority of its cluster. If a check gets no reply, the
+ * connection's `ReplyDeadlines` close the connection, and the reconnect goes to the next host.
+ */
+export function watchMajority(model: ChannelModel, hostCount: number): void {
+  const intervalMs =
+    hostCount > 1 ? PROBE_INTERVAL_MS.severalHosts : PROBE_INTERVAL_MS.oneHost;
+  const stop = repeatWhileOpen(model, intervalMs, () =>
+    probeMajority(model).catch((error: unknown) => {
+      if (partOf(error, "code") === REPLY_CODE.accessRefused) stop();
     }),
   );
 }
 
-/** @param request never rejects; the pause begins when it has ended @returns a function that stops it */
+/**
+ * Runs `request` repeatedly until the connection closes, with a pause of `pauseMs` before each run. `request` must not
+ * reject.
+ * @returns a function that stops the repetition
+ */
 export function repeatWhileOpen(
   model: ChannelModel,
   pauseMs: number,

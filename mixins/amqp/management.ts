@@ -1,46 +1,55 @@
-/** RabbitMQ's management API, for what AMQP can't tell. */
+/**
+ * A client for RabbitMQ's HTTP management API, which provides information that AMQP does not, such as the list of
+ * bindings.
+ */
 import { SetupError } from "../util/errors/setup-error.ts";
 import { amqpUrls } from "../util/servers/server-urls.ts";
 
 export interface ManagementUrls {
-  /** Without a login of its own, that of `amqpUrl` is used. */
+  /** The URL of the management API. If it contains no credentials, the credentials of `amqpUrl` are used. */
   readonly managementUrl: string;
   readonly amqpUrl: string;
 }
 
 export interface ManagementApi {
   readonly vhost: string;
-  /** @param columns only these fields, separated by commas */
+  /**
+   * Sends a GET request, and returns the parsed response.
+   * @param columns the fields to return, separated by commas. By default, all fields are returned.
+   */
   get<T>(path: readonly string[], columns?: string): Promise<T | undefined>;
   delete(path: readonly string[]): Promise<void>;
 }
 
 const TIMEOUT_MS = 10_000;
 
-const parseFirst = (amqpUrl: string): URL => new URL(amqpUrls(amqpUrl)[0] as string);
+const parseFirstUrl = (amqpUrl: string): URL => new URL(amqpUrls(amqpUrl)[0] as string);
 
 export const readVhost = ({ amqpUrl }: ManagementUrls): string =>
-  decodeURIComponent(parseFirst(amqpUrl).pathname.slice(1)) || "/";
+  decodeURIComponent(parseFirstUrl(amqpUrl).pathname.slice(1)) || "/";
 
-/** @throws Error whose message continues the name of the setting */
+/**
+ * Sends a request to the management API, and returns the response's body.
+ * @throws Error with a message such as "does not respond", which the caller appends to the name of the setting
+ */
 export async function request(
   { managementUrl, amqpUrl }: ManagementUrls,
   method: string,
   path: string,
   timeoutMs = TIMEOUT_MS,
 ): Promise<string> {
-  const api = URL.parse(managementUrl);
-  if (!api) throw new Error("is not a URL");
-  const amqp = parseFirst(amqpUrl);
-  if (amqp.protocol === "amqps:" && api.protocol !== "https:")
+  const apiUrl = URL.parse(managementUrl);
+  if (!apiUrl) throw new Error("is not a URL");
+  const parsedAmqpUrl = parseFirstUrl(amqpUrl);
+  if (parsedAmqpUrl.protocol === "amqps:" && apiUrl.protocol !== "https:")
     throw new Error("must use https, because AMQP_URL uses TLS");
-  const { username, password } = api.username ? api : amqp;
-  const login = decodeURIComponent(`${username}:${password}`);
+  const { username, password } = apiUrl.username ? apiUrl : parsedAmqpUrl;
+  const credentials = decodeURIComponent(`${username}:${password}`);
   const response = await fetch(
-    `${api.origin}${api.pathname.replace(/\/$/, "")}/api/${path}`,
+    `${apiUrl.origin}${apiUrl.pathname.replace(/\/$/, "")}/api/${path}`,
     {
       method,
-      headers: { authorization: `Basic ${Buffer.from(login).toString("base64")}` },
+      headers: { authorization: `Basic ${Buffer.from(credentials).toString("base64")}` },
       signal: AbortSignal.timeout(timeoutMs),
     },
   ).catch(() => {
@@ -51,7 +60,10 @@ export async function request(
   return text;
 }
 
-/** It and its methods throw SetupError. */
+/**
+ * Creates a client for RabbitMQ's management API.
+ * @throws SetupError if a URL is missing. The client's methods also throw a SetupError if a request fails.
+ */
 export function openManagement(urls: ManagementUrls): ManagementApi {
   const fail = (fault: string): never => {
     throw new SetupError(

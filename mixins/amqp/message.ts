@@ -1,23 +1,27 @@
 /**
- * Converts outbox rows to AMQP messages, and reads the metadata of received ones. Both directions are in one file so
- * that they stay consistent.
+ * Converts outbox rows to AMQP messages, and reads the metadata of received messages. Both directions are in one file
+ * so that they stay consistent.
  */
 import type { ConsumeMessage, MessageProperties, Options } from "amqplib";
 import { canonicalIds } from "../util/values/ids.ts";
 import type { EventMeta } from "./envelope.ts";
 import { EVENTS_EXCHANGE, HEADER } from "./names.ts";
-import { MAX_HEADER_BYTES, pickOwnHeaders } from "./own-headers.ts";
+import { MAX_HEADER_BYTES, pickCustomHeaders } from "./own-headers.ts";
 
-/** What the relay sends: an event or a replay. */
-export interface Sendable {
+/**
+ * The fields of an outbox row from which a message is built. The row is a new event, or an operator's replay of a
+ * failed event.
+ */
+export interface SendableRow {
   eventId: string;
   eventType: string;
   timestamp: Date;
-  /** JSON of the envelope. */
+  /** The message body as JSON: the payload together with the event's id, type, version and time. */
   body: string;
   meta: EventMeta;
   /**
-   * Set for replays: this queue, through the default exchange. Absent: `app.events` with the event type as routing key.
+   * Set for a replay, which goes directly to this queue. Without it, the message goes to the events exchange, with the
+   * event type as its routing key.
    */
   target?: { queue: string; headers: Record<string, string | number> };
 }
@@ -29,8 +33,8 @@ export interface OutgoingMessage {
   options: Options.Publish;
 }
 
-export function messageOf(
-  row: Sendable,
+export function toAmqpMessage(
+  row: SendableRow,
   exchange: string = EVENTS_EXCHANGE,
 ): OutgoingMessage {
   return {
@@ -46,12 +50,12 @@ export function messageOf(
       mandatory: true,
       ...(row.meta.correlationId && { correlationId: row.meta.correlationId }),
       ...(row.meta.producer && { appId: row.meta.producer }),
-      headers: { ...headersOf(row.meta), ...row.target?.headers },
+      headers: { ...toHeaders(row.meta), ...row.target?.headers },
     },
   };
 }
 
-function headersOf(meta: EventMeta): Record<string, unknown> {
+function toHeaders(meta: EventMeta): Record<string, unknown> {
   const headers: Record<string, unknown> = { ...meta.headers };
   if (meta.causationId) headers[HEADER.causationId] = meta.causationId;
   if (meta.actorId) headers[HEADER.actorId] = meta.actorId;
@@ -64,11 +68,11 @@ function headersOf(meta: EventMeta): Record<string, unknown> {
   return headers;
 }
 
-const verbatim = (value: unknown): string | undefined =>
+const toNonEmptyString = (value: unknown): string | undefined =>
   typeof value === "string" && value !== "" ? value : undefined;
 
-/** Other publishers send numeric ids as they are. */
-const numberAsText = (value: unknown): unknown =>
+/** Converts a number to a string, because other applications may send ids as numbers. */
+const numberToString = (value: unknown): unknown =>
   typeof value === "number" ? String(value) : value;
 
 function parseObject(json: unknown): Record<string, unknown> | undefined {
@@ -89,17 +93,18 @@ function parseSpan(json: unknown): EventMeta["parentSpan"] {
 }
 
 /**
- * Never throws. Missing or invalid values are omitted.
- * @param lowersIds UUIDs get their canonical form, as they do in the payloads of contracts
+ * Reads an event's metadata from the properties and headers of its message. Missing or invalid values are omitted, so
+ * this never throws.
+ * @param lowercaseIds whether UUIDs are converted to lower case, as they are in validated payloads
  */
-export function metaOf(
+export function readEventMeta(
   message: Pick<ConsumeMessage, "properties">,
-  lowersIds = true,
+  lowercaseIds = true,
 ): EventMeta {
-  const text = (value: unknown): string | undefined =>
-    lowersIds && typeof value === "string"
-      ? verbatim(canonicalIds(value))
-      : verbatim(value);
+  const readString = (value: unknown): string | undefined =>
+    lowercaseIds && typeof value === "string"
+      ? toNonEmptyString(canonicalIds(value))
+      : toNonEmptyString(value);
   const {
     headers = {},
     correlationId,
@@ -107,19 +112,19 @@ export function metaOf(
   } = message.properties as MessageProperties & { headers?: Record<string, unknown> };
   const version = headers[HEADER.aggregateVersion];
   const meta: Record<keyof EventMeta, unknown> = {
-    correlationId: text(correlationId),
-    producer: text(appId),
-    causationId: text(headers[HEADER.causationId]),
-    actorId: text(numberAsText(headers[HEADER.actorId])),
-    aggregateId: text(numberAsText(headers[HEADER.aggregateId])),
-    traceparent: text(headers[HEADER.traceparent]),
+    correlationId: readString(correlationId),
+    producer: readString(appId),
+    causationId: readString(headers[HEADER.causationId]),
+    actorId: readString(numberToString(headers[HEADER.actorId])),
+    aggregateId: readString(numberToString(headers[HEADER.aggregateId])),
+    traceparent: readString(headers[HEADER.traceparent]),
     aggregateVersion: typeof version === "number" ? version : undefined,
-    headers: pickOwnHeaders(headers),
+    headers: pickCustomHeaders(headers),
     context: parseObject(headers[HEADER.context]),
     parentSpan: parseSpan(headers[HEADER.parentSpan]),
   };
-  const present: Record<string, unknown> = {};
+  const definedMeta: Record<string, unknown> = {};
   for (const name of Object.keys(meta) as (keyof EventMeta)[])
-    if (meta[name] !== undefined) present[name] = meta[name];
-  return present;
+    if (meta[name] !== undefined) definedMeta[name] = meta[name];
+  return definedMeta;
 }

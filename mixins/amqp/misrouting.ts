@@ -1,12 +1,16 @@
 /**
- * RabbitMQ checks a login's permission for the routing key, but handlers are chosen by the type in the body. If the two
- * could differ, whoever may publish one event could forge all, also into other queues with a `CC` header.
+ * Rejects messages whose routing key differs from the event type in their body. RabbitMQ checks a user's permission for
+ * the routing key, but the handler is chosen by the type in the body. Without this check, a user who may publish one
+ * event type could forge all others, and could send them to other queues with a `CC` header.
  */
 import type { MessageFields } from "amqplib";
 import type { Refusal } from "./envelope.ts";
 
-/** Retries and replays come through the default exchange, which such logins can't use. */
-export const misroutingOf = (
+/**
+ * Returns the reason to reject a message whose routing key is not its event type. Retries and replays are exempt,
+ * because they come through the default exchange, which restricted users can't publish to.
+ */
+export const findMisrouting = (
   { eventId, eventType }: { eventId: string; eventType: string },
   { exchange, routingKey }: Pick<MessageFields, "exchange" | "routingKey">,
 ): Refusal | undefined =>

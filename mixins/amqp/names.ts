@@ -1,31 +1,40 @@
-/** All AMQP names used by this system. */
+/** The names of the exchange, the queues and the message headers that the library uses. */
 
-/** Topic exchange for all events. The routing key is the event type. */
+/** The topic exchange to which all events are published. The routing key is the event type. */
 export const EVENTS_EXCHANGE = "app.events";
-/** Whether a binding pattern stands for more than one event type. */
+/** Returns whether a binding pattern contains `*` or `#`, and so matches more than one event type. */
 export const isWildcard = (pattern: string): boolean => /[*#]/.test(pattern);
-export const queueOf = (service: string): string => `${service}.q`;
-export const deadLetterQueueOf = (service: string): string => `${service}.dlq`;
-/** Delays of the second to fifth retry, in seconds. The first retry is immediate. */
+export const mainQueueName = (service: string): string => `${service}.q`;
+export const deadLetterQueueName = (service: string): string => `${service}.dlq`;
+/** The default delays before the second to fifth retry of a failed event, in seconds. The first retry is immediate. */
 export const RETRY_DELAYS_S = [1, 2, 4, 8] as const;
-export const retryQueueOf = (service: string, seconds: number): string =>
+export const retryQueueName = (service: string, seconds: number): string =>
   `${service}.retry.${seconds}s`;
-/** Deliveries without a result after which the broker dead-letters a message that may be killing its process. */
+/**
+ * After this many unacknowledged deliveries, RabbitMQ moves a message to the dead letter queue, because it may be
+ * crashing its consumer.
+ */
 export const DELIVERY_LIMIT = 20;
 /**
- * The limit for dead letters. It is much higher than what the archiver normally needs, because their process may die
- * for other reasons.
+ * The delivery limit of a dead letter queue. It is very high, because the process that stores dead letters in MongoDB
+ * may crash for reasons that have nothing to do with the message.
  */
 export const DEAD_LETTER_LIMIT = 1_000;
-/** Receives dead letters that exceed the limit. It has no consumer; an alert informs the operators. */
+/**
+ * The queue for messages that exceed a dead letter queue's delivery limit. It has no consumer, so an alert informs the
+ * operators.
+ */
 export const PARKED_QUEUE = "parked.dlq";
-/** In the other queues, messages wait for a delay or for a person. */
-export const wantsConsumer = (queue: string): boolean =>
+/**
+ * Returns whether a queue should have a consumer. Retry queues and the parked queue have none, because their messages
+ * wait for a delay or an operator.
+ */
+export const needsConsumer = (queue: string): boolean =>
   !isParkedQueue(queue) && !queue.includes(".retry.");
 export const isParkedQueue = (queue: string): boolean =>
   `.${queue}`.endsWith(`.${PARKED_QUEUE}`);
 
-/** The names of an installation's queues, with the option `queuePrefix`. */
+/** Builds the names of the services' queues. Each name starts with the option `queuePrefix`. */
 export interface QueueNames {
   readonly prefix: string;
   readonly parked: string;
@@ -37,47 +46,49 @@ export interface QueueNames {
 export const queueNames = (prefix = ""): QueueNames => ({
   prefix,
   parked: prefix + PARKED_QUEUE,
-  main: (service) => prefix + queueOf(service),
-  retry: (service, seconds) => prefix + retryQueueOf(service, seconds),
-  deadLetters: (service) => prefix + deadLetterQueueOf(service),
+  main: (service) => prefix + mainQueueName(service),
+  retry: (service, seconds) => prefix + retryQueueName(service, seconds),
+  deadLetters: (service) => prefix + deadLetterQueueName(service),
 });
 
 export const HEADER = {
-  /** Id of the event that directly caused this one. */
+  /** The id of the event whose handler published this event. */
   causationId: "x-causation-id",
-  /** Who caused it: a user's id, or `system:<service>`. */
+  /** Who caused the event: a user's id, or `system:<service>`. */
   actorId: "x-actor-id",
   aggregateId: "x-aggregate-id",
-  /** Version of the aggregate after the change. A higher number is newer. */
+  /** The version of the changed entity (the aggregate) after the change. A higher number is newer. */
   aggregateVersion: "x-aggregate-version",
   traceparent: "traceparent",
-  /** JSON: the `metaKeys` of the request's `ctx.meta`. */
+  /** The values from the request's `ctx.meta` whose keys are listed in the option `metaKeys`, as JSON. */
   context: "x-moleculer-meta",
-  /** JSON: the span of Moleculer's tracer that has caused the event. */
+  /** The span that was active in Moleculer's tracer when the event was published, as JSON. */
   parentSpan: "x-moleculer-span",
-  /** Earlier attempts in this retry cycle (in retry copies and dead letters). */
+  /** The number of failed attempts so far. It is set on the copies in retry queues and dead letter queues. */
   attempt: "x-attempt",
   firstFailedAt: "x-first-failed-at",
   errorCode: "x-error-code",
   errorMessage: "x-error-message",
-  /** File, line and column in the program. */
+  /** The file, line and column in the application's code where the error was thrown. */
   errorPlace: "x-error-place",
-  /** The service whose consumer failed. */
+  /** The name of the service whose handler has failed. */
   consumer: "x-consumer",
-  /** 1 for the first retry cycle, increased with every replay of the dead letter. */
+  /**
+   * The number of the retry cycle. It starts at 1, and increases each time an operator replays the event's dead letter.
+   */
   episode: "x-episode",
-  /** Set on replays: id of the dead letter, so that another failure updates the same document. */
+  /** On a replayed message, the id of its stored dead letter, so that another failure updates the same document. */
   deadLetter: "x-dead-letter",
-  /** Set by quorum queues: earlier deliveries without an ack. */
+  /** The number of earlier deliveries that were not acknowledged. Quorum queues set this header. */
   deliveryCount: "x-delivery-count",
-  /** Set by quorum queues since RabbitMQ 4.3: all earlier deliveries. */
+  /** The number of all earlier deliveries. Quorum queues set this header since RabbitMQ 4.3. */
   acquiredCount: "x-acquired-count",
-  /** Milliseconds for which the event has waited for something that was unavailable. */
+  /** How long the event has been postponed because a service or server was unavailable, in milliseconds. */
   waitedMs: "x-waited-ms",
-  /** @deprecated Only nodes of 1.0.0 write and read it. */
+  /** @deprecated Only nodes with release 1.0.0 of the library write and read this header. */
   rounds: "x-rounds",
-  /** In copies: the `user_id` of the original. */
+  /** On a copy of a message, the original's `user_id` property, which names the RabbitMQ user who sent it. */
   senderLogin: "x-sender-login",
-  /** In copies without the sender's own headers: why those could not be sent again. */
+  /** Set on a copy that had to be sent without the publisher's custom headers. It contains the reason. */
   headersDropped: "x-headers-dropped",
 } as const;

@@ -1,9 +1,12 @@
-/** Requests that RabbitMQ may refuse. A refusal closes the channel, so each needs its own. */
+/**
+ * Runs a request on a temporary channel. RabbitMQ closes a channel when it rejects a request, so a request that may
+ * fail needs its own channel.
+ */
 import type { Channel } from "amqplib";
 import { partOf } from "../util/values/part-of.ts";
 import { closeChannel } from "./close-channel.ts";
 
-export const REPLY = {
+export const REPLY_CODE = {
   accessRefused: 403,
   notFound: 404,
   preconditionFailed: 406,
@@ -13,12 +16,13 @@ export interface ChannelSource {
   createChannel(): Promise<Channel>;
 }
 
-export async function onOwnChannel<R>(
+export async function withTemporaryChannel<R>(
   source: ChannelSource,
   request: (channel: Channel) => Promise<R>,
 ): Promise<R> {
   const channel = await source.createChannel();
-  // The pending call also gets the reason for a closed channel. Without a listener it would be an uncaught 'error'.
+  // Without a listener, a channel error would be an uncaught exception. The pending request rejects with the same
+  // error.
   channel.on("error", () => {});
   try {
     return await request(channel);
@@ -27,8 +31,8 @@ export async function onOwnChannel<R>(
   }
 }
 
-/** For `catch`: turns these replies into undefined, and throws every other error. */
-export const ignoreReplies =
+/** Returns a `catch` handler that ignores the errors with these AMQP reply codes, and rethrows every other error. */
+export const ignoreReplyCodes =
   (...codes: number[]) =>
   (error: unknown): undefined => {
     if (!codes.includes(Number(partOf(error, "code")))) throw error;

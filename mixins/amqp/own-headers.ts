@@ -1,14 +1,20 @@
-/** The headers that an application may add. The limits let them pass whole through retries and the archive of dead letters. */
+/**
+ * Validates the custom headers that an application adds to an event. Headers within these limits survive retries and
+ * the storing of a dead letter unchanged.
+ */
 import type { EventMeta } from "./envelope.ts";
 import { HEADER } from "./names.ts";
 
 export const MAX_HEADER_BYTES = 8 * 1024;
 const MAX_HEADERS = 64;
-const NAME = /^[a-z][\w.-]{0,127}$/i;
-const OURS = new Set<string>(Object.values(HEADER));
-const OF_RABBITMQ = /^(B?CC$|x-death$|x-(first|last)-death-)/;
+const VALID_HEADER_NAME = /^[a-z][\w.-]{0,127}$/i;
+const LIBRARY_HEADERS = new Set<string>(Object.values(HEADER));
+const RABBITMQ_HEADERS = /^(B?CC$|x-death$|x-(first|last)-death-)/;
 
-/** amqplib takes a larger number for an integer, and fails on its fraction. */
+/**
+ * The limit for numbers with a fraction. amqplib tries to encode a larger number as an integer, which fails if it has a
+ * fraction.
+ */
 const MAX_FRACTIONAL = 2 ** 50;
 
 export const isSendableNumber = (value: number): boolean =>
@@ -20,33 +26,36 @@ const isSimple = (value: unknown): value is string | number | boolean =>
     : typeof value === "string" || typeof value === "boolean";
 
 function findFault(name: string, value: unknown): string | undefined {
-  if (OURS.has(name) || OF_RABBITMQ.test(name)) return "is reserved";
-  if (!NAME.test(name))
+  if (LIBRARY_HEADERS.has(name) || RABBITMQ_HEADERS.test(name)) return "is reserved";
+  if (!VALID_HEADER_NAME.test(name))
     return "needs a name of at most 128 letters, digits and . _ - that begins with a letter";
   return isSimple(value) ? undefined : "must be a text, a number or a boolean";
 }
 
-/** @param refuse is told of each header that is left out, with the reason */
-export function pickOwnHeaders(
-  all: object,
-  refuse?: (name: string, reason: string) => void,
+/**
+ * Returns the valid custom headers, or undefined if there are none.
+ * @param onRejected is called with the name of each header that is left out, and the reason
+ */
+export function pickCustomHeaders(
+  headers: object,
+  onRejected?: (name: string, reason: string) => void,
 ): EventMeta["headers"] {
   let bytes = 0;
   let count = 0;
-  const own = Object.entries(all).filter(([name, value]) => {
+  const customHeaders = Object.entries(headers).filter(([name, value]) => {
     if (value === undefined || value === null) return false;
     const fault = findFault(name, value);
     if (fault) {
-      refuse?.(name, fault);
+      onRejected?.(name, fault);
       return false;
     }
     bytes += Buffer.byteLength(name + value);
     if (++count <= MAX_HEADERS && bytes <= MAX_HEADER_BYTES) return true;
-    refuse?.(
+    onRejected?.(
       name,
       `exceeds the limit of ${MAX_HEADERS} headers with ${MAX_HEADER_BYTES} bytes in all`,
     );
     return false;
   });
-  return own.length > 0 ? Object.fromEntries(own) : undefined;
+  return customHeaders.length > 0 ? Object.fromEntries(customHeaders) : undefined;
 }

@@ -1,37 +1,51 @@
 /**
- * RabbitMQ holds a mark of the installation that consumes a queue: an unused exchange `{queue}.owner`, whose alternate
- * exchange is the owner's name. RabbitMQ compares that argument, so one declaration both sets and checks the mark. Marks are
- * per queue, because applications with different services may share a vhost on purpose.
+ * Prevents two installations, such as production and staging, from consuming the same queue. Each queue gets a marker:
+ * an unused exchange `{queue}.owner`, whose argument `alternate-exchange` holds the owner's name. RabbitMQ rejects a
+ * declaration with a different argument, so one declaration both sets and checks the marker. Each queue has its own
+ * marker, because applications with different services may share a vhost on purpose.
  */
 import { messageOfError } from "../util/errors/failure.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { partOf } from "../util/values/part-of.ts";
-import { type ChannelSource, ignoreReplies, onOwnChannel, REPLY } from "./own-channel.ts";
+import {
+  type ChannelSource,
+  ignoreReplyCodes,
+  REPLY_CODE,
+  withTemporaryChannel,
+} from "./own-channel.ts";
 
-export interface Claim {
+export interface QueueClaim {
   owner: string;
   queues: readonly string[];
-  /** Queues of another owner are taken if nobody consumes any of them. */
+  /** If true, queues that belong to another owner are taken over, provided that none of them has a consumer. */
   takeOver: boolean;
 }
 
-const markName = (name: string): string => `${name}.owner`;
+const toMarkerName = (name: string): string => `${name}.owner`;
 
-/** @returns the other owner, if the queue has one */
-async function mark(
+/**
+ * Marks the queue as belonging to `owner`.
+ * @returns the name of the current owner if the queue already belongs to a different one
+ */
+async function markOwner(
   source: ChannelSource,
   queue: string,
   owner: string,
 ): Promise<string | undefined> {
-  const options = { durable: true, internal: true, alternateExchange: markName(owner) };
+  const options = {
+    durable: true,
+    internal: true,
+    alternateExchange: toMarkerName(owner),
+  };
   try {
-    await onOwnChannel(source, (channel) =>
-      channel.assertExchange(markName(queue), "fanout", options),
+    await withTemporaryChannel(source, (channel) =>
+      channel.assertExchange(toMarkerName(queue), "fanout", options),
     );
     return undefined;
   } catch (error) {
-    if (partOf(error, "code") !== REPLY.preconditionFailed) throw error;
-    // RabbitMQ cuts a long reply.
+    if (partOf(error, "code") !== REPLY_CODE.preconditionFailed) throw error;
+    // The current owner is parsed from RabbitMQ's error text. It may be missing there, because RabbitMQ truncates long
+    // texts.
     return (
       /current is[^']{1,20}'([^']{1,200})\.owner'/.exec(messageOfError(error))?.[1] ??
       "unknown"
@@ -39,42 +53,56 @@ async function mark(
   }
 }
 
-const refusal = (queue: string, other: string, owner: string): SetupError =>
+const foreignQueueError = (
+  queue: string,
+  otherOwner: string,
+  owner: string,
+): SetupError =>
   new SetupError(
-    `The queue ${queue} belongs to another installation (${other}), and this one (${owner}) would take its events`,
+    `The queue ${queue} belongs to another installation (${otherOwner}), and this one (${owner}) would take its events`,
     "give a second application or a restored copy its own vhost, or a queuePrefix. If this one replaces the other, " +
       "stop the other, and start once with takeOverQueues (TAKE_OVER_QUEUES=true)",
   );
 
 async function claim(
   source: ChannelSource,
-  { owner, queues, takeOver }: Claim,
+  { owner, queues, takeOver }: QueueClaim,
 ): Promise<true> {
-  const others = await Promise.all(queues.map((queue) => mark(source, queue, owner)));
-  const contested = queues.flatMap((queue, at) =>
-    others[at] ? { queue, other: others[at] } : [],
+  const otherOwners = await Promise.all(
+    queues.map((queue) => markOwner(source, queue, owner)),
   );
-  for (const { queue, other } of contested) {
-    const found = await onOwnChannel(source, (channel) =>
+  const contestedQueues = queues.flatMap((queue, index) =>
+    otherOwners[index] ? { queue, other: otherOwners[index] } : [],
+  );
+  for (const { queue, other: otherOwner } of contestedQueues) {
+    const queueInfo = await withTemporaryChannel(source, (channel) =>
       channel.checkQueue(queue),
-    ).catch(ignoreReplies(REPLY.notFound));
-    if (!takeOver || found?.consumerCount) throw refusal(queue, other, owner);
+    ).catch(ignoreReplyCodes(REPLY_CODE.notFound));
+    if (!takeOver || queueInfo?.consumerCount)
+      throw foreignQueueError(queue, otherOwner, owner);
   }
-  for (const { queue } of contested) {
-    await onOwnChannel(source, (channel) => channel.deleteExchange(markName(queue)));
-    const other = await mark(source, queue, owner);
-    if (other) throw refusal(queue, other, owner);
+  for (const { queue } of contestedQueues) {
+    await withTemporaryChannel(source, (channel) =>
+      channel.deleteExchange(toMarkerName(queue)),
+    );
+    const otherOwner = await markOwner(source, queue, owner);
+    if (otherOwner) throw foreignQueueError(queue, otherOwner, owner);
   }
   return true;
 }
 
 /**
- * @returns false if the login may not declare the marks
- * @throws SetupError if a queue is another installation's
+ * Marks the queues as belonging to this installation, so that another one, such as a staging copy, can't consume from
+ * them.
+ * @returns false if the RabbitMQ user lacks the permission to declare the marker exchanges
+ * @throws SetupError if a queue belongs to another installation
  */
 export async function claimQueues(
   source: ChannelSource,
-  wanted: Claim,
+  queueClaim: QueueClaim,
 ): Promise<boolean> {
-  return (await claim(source, wanted).catch(ignoreReplies(REPLY.accessRefused))) ?? false;
+  return (
+    (await claim(source, queueClaim).catch(ignoreReplyCodes(REPLY_CODE.accessRefused))) ??
+    false
+  );
 }

@@ -1,56 +1,60 @@
 /**
- * Decides how much to send at once and how long to wait for a silent broker. A slow broker must not receive the same
- * messages again and again. Therefore every confirm counts as progress, and after each channel without any, the next
- * one gets twice the time and a quarter of the messages. Times are monotonic milliseconds.
+ * Adapts the confirm timeout and the number of unconfirmed messages to a slow RabbitMQ, so that the same messages are
+ * not resent for ever. Every confirm restarts the timeout. After a timeout, the next channel gets twice the time and a
+ * quarter of the messages. All times are milliseconds on the monotonic clock.
  */
 import { backOff } from "../util/time/back-off.ts";
 
-const LONGEST_MS = 60_000;
+const MAX_TIMEOUT_MS = 60_000;
 
-export class Pace {
-  readonly #timeoutMs: number;
-  #progressAt = 0;
-  #fruitless = 0;
+export class PublishPacer {
+  readonly #initialTimeoutMs: number;
+  #lastProgressAt = 0;
+  #timeoutsInARow = 0;
   #limit = Number.POSITIVE_INFINITY;
 
-  /** @param timeoutMs how long the broker may be silent at first */
+  /** @param timeoutMs how long to wait for a confirm before the first timeout */
   constructor(timeoutMs: number) {
-    this.#timeoutMs = timeoutMs;
+    this.#initialTimeoutMs = timeoutMs;
   }
 
-  /** Maximum number of unconfirmed messages. */
+  /** The current maximum number of unconfirmed messages on the channel. */
   get limit(): number {
     return this.#limit;
   }
   get timeoutMs(): number {
     return Math.max(
-      this.#timeoutMs,
-      backOff(this.#fruitless, this.#timeoutMs, LONGEST_MS),
+      this.#initialTimeoutMs,
+      backOff(this.#timeoutsInARow, this.#initialTimeoutMs, MAX_TIMEOUT_MS),
     );
   }
 
   /**
-   * Starts the timeout: a channel was opened, the first message was sent, or the broker was unable to respond until
-   * now.
+   * Restarts the confirm timeout. Call it when no message is waiting for a confirm, and while RabbitMQ is blocked or
+   * disconnected.
    */
   begin(now: number): void {
-    this.#progressAt = now;
+    this.#lastProgressAt = now;
   }
 
   confirmed(now: number): void {
-    this.#progressAt = now;
-    this.#fruitless = 0;
-    // The limit doubles with every round of confirms.
+    this.#lastProgressAt = now;
+    this.#timeoutsInARow = 0;
+    // Each confirm raises the limit by one, so the limit doubles when a full set of messages is confirmed, as in TCP
+    // slow start.
     this.#limit += 1;
   }
 
   isOverdue(now: number, timeoutMs = this.timeoutMs): boolean {
-    return now - this.#progressAt > timeoutMs;
+    return now - this.#lastProgressAt > timeoutMs;
   }
 
-  /** A channel was abandoned because the broker was silent. @param sent number of messages on it */
-  gaveUp(sent: number): void {
-    this.#fruitless += 1;
-    this.#limit = Math.max(1, Math.floor(sent / 4));
+  /**
+   * Call it when a channel is replaced because its confirms have timed out.
+   * @param sentCount the number of unconfirmed messages on that channel
+   */
+  gaveUp(sentCount: number): void {
+    this.#timeoutsInARow += 1;
+    this.#limit = Math.max(1, Math.floor(sentCount / 4));
   }
 }

@@ -1,6 +1,7 @@
 /**
- * Pauses the archiver while something it needs is unavailable. It then repeats the failed operation of one delivery, the
- * probe, because a ping can succeed too early. All other deliveries are returned to the queue once.
+ * Pauses the consumer of a dead letter queue during an outage. It keeps one message, the probe, and requeues the other
+ * messages once. It then retries the probe's failed operation until the outage is over. A ping would not be enough,
+ * because it can succeed while writes still fail.
  */
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
@@ -9,31 +10,37 @@ import type { Delivery, Subscription } from "./subscription.ts";
 export type ConsumerState = "stopped" | "running" | "paused";
 
 /**
- * A single message may fail where all others would succeed, so another one becomes the probe after this time. It is
- * well below the 30 min after which RabbitMQ closes a channel with an unacknowledged message.
+ * How long one message is retried during an outage before another message is tried, in case only the first message
+ * fails. This is well below the 30 minutes after which RabbitMQ closes a channel with an unacknowledged message.
  */
-const ROUND_MS = 60_000;
+const MAX_PROBE_MS = 60_000;
 
-export interface ProbingOptions {
+export interface OutageProberOptions {
   subscription: Pick<Subscription, "isLive" | "giveBack" | "pause" | "resume" | "ack">;
   prefetch: number;
-  /** Repeats the failed operation. @returns whether the outage is over, whatever the result of the probe */
+  /**
+   * Retries the failed operation for the probe, the one message that is kept during an outage.
+   * @returns whether the outage is over, even if the message has failed for another reason
+   */
   tryAgain: (probe: Delivery) => Promise<boolean>;
-  /** Moves the probe to the end of its queue so that others can be tried. Resolves with the confirm. */
+  /**
+   * Sends a copy of the message to the back of its queue, so that other messages can be tried. Resolves when RabbitMQ
+   * has confirmed the copy.
+   */
   toEnd: (probe: Delivery) => Promise<void>;
-  /** The probe could not be moved. */
+  /** Called if `moveToBack` fails. */
   onFault: (error: unknown) => void;
   onResumed: () => void;
 }
 
-export class Probing {
-  readonly #options: ProbingOptions;
+export class OutageProber {
+  readonly #options: OutageProberOptions;
   readonly #pause = new Pause();
   #state: ConsumerState = "stopped";
   #probe: Delivery | undefined;
-  #heldSince = 0;
+  #probeHeldSince = 0;
 
-  constructor(options: ProbingOptions) {
+  constructor(options: OutageProberOptions) {
     this.#options = options;
   }
 
@@ -45,13 +52,16 @@ export class Probing {
     this.#state = "running";
   }
 
-  /** Ends the wait; `run` then returns the probe. */
+  /** Stops the retries. A running call of `run` then requeues the message that it was retrying. */
   stop(): void {
     this.#state = "stopped";
     this.#pause.wake();
   }
 
-  /** @returns false if the caller must not handle it: it was returned, or became the next probe */
+  /**
+   * Returns whether the caller may handle a new delivery. If not, the delivery has been requeued, or is kept to test
+   * whether the outage is over.
+   */
   takes(delivery: Delivery): boolean {
     const { subscription } = this.#options;
     if (this.#state === "running") return true;
@@ -65,36 +75,44 @@ export class Probing {
   }
 
   /**
-   * Keeps the first delivery and returns the others.
-   * @returns true if this starts a pause: deliveries have stopped, and the caller must call `run`
+   * Starts a pause after an outage has made these deliveries fail. The first delivery is kept for retries (the probe),
+   * and the others are requeued.
+   * @returns true if the consumer is now paused, in which case the caller must call `run`
    */
-  async begin([first, ...rest]: readonly Delivery[]): Promise<boolean> {
+  async begin([
+    firstDelivery,
+    ...otherDeliveries
+  ]: readonly Delivery[]): Promise<boolean> {
     const { subscription } = this.#options;
-    for (const delivery of rest) subscription.giveBack(delivery);
-    if (!first) return false;
+    for (const delivery of otherDeliveries) subscription.giveBack(delivery);
+    if (!firstDelivery) return false;
     if (this.#state !== "running") {
-      subscription.giveBack(first);
+      subscription.giveBack(firstDelivery);
       return false;
     }
     this.#state = "paused";
-    this.#probe = first;
-    this.#heldSince = performance.now();
+    this.#probe = firstDelivery;
+    this.#probeHeldSince = performance.now();
     await subscription.pause();
     return true;
   }
 
-  /** Resolves when the consumer has resumed or was stopped. */
+  /**
+   * Retries one message, the probe, until the outage is over, and then resumes the consumer. Also resolves if `stop` is
+   * called.
+   */
   async run(): Promise<void> {
     const { subscription, prefetch, onResumed } = this.#options;
     for (let tries = 0; this.#state === "paused"; tries++) {
       await this.#pause.wait(backOff(tries));
       if (this.#state !== "paused") break;
       if (!this.#probe || !subscription.isLive(this.#probe)) {
-        // The probe was moved, or lost with its channel: fetch exactly one message as the next probe.
+        // There is no message to retry, because it was moved or its channel has closed. So exactly one new message is
+        // fetched.
         this.#probe = undefined;
-        this.#heldSince = performance.now();
+        this.#probeHeldSince = performance.now();
         subscription.resume(1);
-      } else if (await this.#gotThrough(this.#probe)) {
+      } else if (await this.#tryProbe(this.#probe)) {
         this.#probe = undefined;
         if (this.#state !== "paused") return;
         this.#state = "running";
@@ -106,17 +124,23 @@ export class Probing {
     this.#probe = undefined;
   }
 
-  async #gotThrough(probe: Delivery): Promise<boolean> {
-    const { tryAgain, toEnd, onFault, subscription } = this.#options;
-    if (await tryAgain(probe)) return true;
-    if (performance.now() - this.#heldSince <= ROUND_MS) return false;
+  async #tryProbe(probe: Delivery): Promise<boolean> {
+    const {
+      tryAgain: retry,
+      toEnd: moveToBack,
+      onFault: onMoveFailed,
+      subscription,
+    } = this.#options;
+    if (await retry(probe)) return true;
+    if (performance.now() - this.#probeHeldSince <= MAX_PROBE_MS) return false;
     try {
-      await toEnd(probe);
+      await moveToBack(probe);
       subscription.ack(probe);
       this.#probe = undefined;
     } catch (error) {
-      // Keep trying the same probe. Giving up here would leave the consumer paused for ever.
-      onFault(error);
+      // The error is not rethrown, because that would leave the consumer paused for ever. The same message is retried
+      // instead.
+      onMoveFailed(error);
     }
     return false;
   }

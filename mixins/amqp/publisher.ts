@@ -1,7 +1,7 @@
 /**
- * Publishes messages with confirms, and reports the result of each exactly once. After a lost channel or a long
- * silence it opens a new channel and sends everything unconfirmed again in order: this can duplicate messages, but not
- * lose them. While the broker is blocked or unavailable, callers wait; nothing times out or is dropped.
+ * Publishes messages with publisher confirms, and reports the outcome of each message exactly once. If the channel
+ * closes or the confirms time out, it opens a new channel and resends all unconfirmed messages in order. This can
+ * duplicate messages, but not lose them. While RabbitMQ is blocked or unavailable, messages wait without a timeout.
  */
 
 import { setTimeout as delay } from "node:timers/promises";
@@ -13,9 +13,13 @@ import { Pause } from "../util/time/pause.ts";
 import { closeChannel } from "./close-channel.ts";
 import type { EventConnection } from "./connection.ts";
 import type { OutgoingMessage } from "./message.ts";
-import { Pace } from "./pace.ts";
-import { type InFlight, type Outcome, Unconfirmed } from "./unconfirmed.ts";
-import { checkSize } from "./unsendable.ts";
+import { PublishPacer } from "./pace.ts";
+import {
+  type InFlightMessage,
+  type Outcome,
+  UnconfirmedMessages,
+} from "./unconfirmed.ts";
+import { checkHeaderSize } from "./unsendable.ts";
 
 export type { Outcome } from "./unconfirmed.ts";
 
@@ -23,49 +27,51 @@ export interface PublisherOptions {
   connection: EventConnection;
   logger: { warn(message: string): void };
   /**
-   * Maximum silence while confirms are due, in milliseconds. A channel that has lost its quorum leader can be silent
-   * for 18 s.
+   * How long to wait for the next confirm before the channel is replaced. A channel can be silent for 18 s while a
+   * quorum queue elects a new leader.
    */
   confirmTimeoutMs?: number;
-  /** Maximum number and bytes of unconfirmed messages. */
+  /** The maximum number of unconfirmed messages. `windowBytes` limits their total size. */
   window?: number;
   windowBytes?: number;
 }
 
-const CHECK_MS = 250;
-/** Share of the confirm timeout for which a channel may be silent after a nack. */
-const AFTER_NACK = 0.1;
+const TIMEOUT_CHECK_INTERVAL_MS = 250;
+/** After a nack, the channel is replaced if no confirm arrives within this share of the normal timeout. */
+const TIMEOUT_SHARE_AFTER_NACK = 0.1;
 /**
- * The broker objects to a message itself, such as its size or its `user_id`. It does not say to which one, so the unconfirmed
- * messages are sent again one at a time.
+ * The reply code with which RabbitMQ closes a channel because of a bad message, such as one that is too large or has a
+ * wrong `user_id`. RabbitMQ does not say which message it was, so the unconfirmed messages are then resent one at a
+ * time.
  */
 const PRECONDITION_FAILED = 406;
-/** What amqplib throws for values that it can't encode. */
+/** The names of the errors that amqplib throws when it can't encode a value. */
 const ENCODING_ERRORS: readonly unknown[] = ["TypeError", "RangeError", "SyntaxError"];
 const FIRST_BACKOFF_MS = 50;
 const MAX_BACKOFF_MS = 2_000;
 
 export class ConfirmedPublisher {
   readonly #options: Required<PublisherOptions>;
-  readonly #unconfirmed = new Unconfirmed<ConfirmChannel>();
-  readonly #pace: Pace;
+  readonly #unconfirmed = new UnconfirmedMessages<ConfirmChannel>();
+  readonly #pacer: PublishPacer;
   /**
-   * Messages waiting to be sent because there is no channel or the broker is slow. They are newer than all messages in
-   * flight.
+   * The messages that are not sent yet, because there is no channel or RabbitMQ is slow. They are newer than all sent
+   * messages.
    */
-  #backlog: InFlight[] = [];
-  /** Rejections for callers of `published`. */
-  readonly #abandon = new Set<(error: Error) => void>();
+  #backlog: InFlightMessage[] = [];
+  /** The `reject` functions of the pending calls of `publishAndWait`, which `stop` calls. */
+  readonly #pendingRejections = new Set<(error: Error) => void>();
   /**
-   * A channel that has lost a quorum leader gives a nack and then falls silent. So after a nack it is replaced: at the
-   * next check it gets no more messages, and it is closed once it has answered the others, so that none is sent twice.
+   * Tracks the replacement of a channel after a nack, because a channel whose quorum queue has lost its leader sends a
+   * nack and then goes silent. At the next timeout check, `nacked` becomes `draining`, and the channel gets no new
+   * messages. It is closed when its remaining messages are confirmed, so that none is sent twice.
    */
-  #wear: "none" | "nacked" | "draining" = "none";
+  #channelState: "none" | "nacked" | "draining" = "none";
   #opening = false;
   #stopped = true;
   #timer: NodeJS.Timeout | undefined;
   #failures = 0;
-  readonly #waiting = new Pause();
+  readonly #capacityPause = new Pause();
 
   constructor(options: PublisherOptions) {
     this.#options = {
@@ -74,7 +80,7 @@ export class ConfirmedPublisher {
       windowBytes: 32 * 1024 * 1024,
       ...options,
     };
-    this.#pace = new Pace(this.#options.confirmTimeoutMs);
+    this.#pacer = new PublishPacer(this.#options.confirmTimeoutMs);
   }
 
   start(): void {
@@ -83,14 +89,18 @@ export class ConfirmedPublisher {
     void this.#open();
   }
 
-  /** Abandons unconfirmed messages: their `onSettled` is never called, and `published` rejects. */
+  /**
+   * Closes the channel and drops the unconfirmed messages. Their `onSettled` is never called, and pending calls of
+   * `publishAndWait` reject.
+   */
   async stop(): Promise<void> {
     this.#stopped = true;
     this.#stopChecks();
     this.#unconfirmed.clear();
     this.#backlog = [];
-    for (const abandon of this.#abandon) abandon(new Error("The publisher was stopped."));
-    this.#abandon.clear();
+    for (const reject of this.#pendingRejections)
+      reject(new Error("The publisher was stopped."));
+    this.#pendingRejections.clear();
     this.wake();
     await this.#closeChannel();
   }
@@ -104,17 +114,20 @@ export class ConfirmedPublisher {
     return this.#unconfirmed.size < window && this.#unconfirmed.bytes < windowBytes;
   }
 
-  /** Resolves when there is room, when stopped, or after `wake`. */
+  /** Resolves when another message may be published, when the publisher is stopped, or when `wake` is called. */
   async room(): Promise<void> {
-    if (!this.hasRoom && !this.#stopped) await this.#waiting.wait();
+    if (!this.hasRoom && !this.#stopped) await this.#capacityPause.wait();
   }
 
-  /** Wakes everybody who waits for room. They must check again whether there is any. */
+  /** Wakes all callers of `waitForCapacity`. They must check `hasCapacity` again. */
   wake(): void {
-    this.#waiting.wake();
+    this.#capacityPause.wake();
   }
 
-  /** Accepts a message. `onSettled` is called exactly once, unless the publisher is stopped first. */
+  /**
+   * Queues a message for publishing. `onSettled` is called exactly once with the outcome, unless the publisher is
+   * stopped first.
+   */
   publish(message: OutgoingMessage, onSettled: (outcome: Outcome) => void): void {
     this.#backlog.push(this.#unconfirmed.add(message, onSettled));
     this.#sendBacklog();
@@ -124,27 +137,27 @@ export class ConfirmedPublisher {
   published(message: OutgoingMessage): Promise<Outcome> {
     return new Promise((resolve, reject) => {
       if (this.#stopped) return reject(new Error("The publisher is stopped."));
-      this.#abandon.add(reject);
+      this.#pendingRejections.add(reject);
       this.publish(message, (outcome) => {
-        this.#abandon.delete(reject);
+        this.#pendingRejections.delete(reject);
         resolve(outcome);
       });
     });
   }
 
-  get #onTheWire(): number {
+  get #sentCount(): number {
     return this.#unconfirmed.size - this.#backlog.length;
   }
 
   #sendBacklog(): void {
     const { channel } = this.#unconfirmed;
-    if (this.#onTheWire === 0) this.#pace.begin(performance.now());
+    if (this.#sentCount === 0) this.#pacer.begin(performance.now());
     while (
       channel &&
       channel === this.#unconfirmed.channel &&
-      this.#wear !== "draining" &&
+      this.#channelState !== "draining" &&
       this.#unconfirmed.maySend &&
-      this.#onTheWire < this.#pace.limit
+      this.#sentCount < this.#pacer.limit
     ) {
       const entry = this.#backlog.shift();
       if (!entry) return;
@@ -152,43 +165,51 @@ export class ConfirmedPublisher {
     }
   }
 
-  #send(channel: ConfirmChannel, entry: InFlight): void {
-    this.#timer ??= detach(() => setInterval(() => this.#checkTimeouts(), CHECK_MS));
+  #send(channel: ConfirmChannel, entry: InFlightMessage): void {
+    this.#timer ??= detach(() =>
+      setInterval(() => this.#checkTimeouts(), TIMEOUT_CHECK_INTERVAL_MS),
+    );
     this.#unconfirmed.sent(entry);
     const { exchange, routingKey, content, options } = entry.message;
     try {
-      checkSize(channel, options.headers);
+      checkHeaderSize(channel, options.headers);
       channel.publish(exchange, routingKey, content, options, (error: Error | null) => {
-        // A closed channel answers everything at once; its 'close' event follows with the reason.
+        // When a channel closes, amqplib calls all pending callbacks with "channel closed". The channel's `close`
+        // listener handles that case.
         const answer = !error
           ? "ack"
           : error.message === "channel closed"
             ? "closed"
             : "nack";
-        const meaning = this.#unconfirmed.answered(entry, channel, answer);
-        if (meaning === "ignore") return;
-        if (answer === "nack" && this.#wear === "none") this.#wear = "nacked";
-        this.#settle(entry, meaning);
+        const outcome = this.#unconfirmed.answered(entry, channel, answer);
+        if (outcome === "ignore") return;
+        if (answer === "nack" && this.#channelState === "none")
+          this.#channelState = "nacked";
+        this.#settle(entry, outcome);
         this.#replaceIfDrained();
       });
     } catch (error) {
-      // amqplib throws synchronously if it can't encode a message. A closed channel is handled by its 'close' event.
+      // amqplib throws synchronously if it can't encode a message, which fails that message. Any other error means that
+      // the channel is unusable.
       const { name, message: reason } = error as Error;
       if (ENCODING_ERRORS.includes(name)) this.#settle(entry, { kind: "failed", reason });
       else if (channel === this.#unconfirmed.channel) this.#reopen(reason);
     }
   }
 
-  #settle(entry: InFlight, outcome: Outcome): void {
+  #settle(entry: InFlightMessage, outcome: Outcome): void {
     if (!this.#unconfirmed.settle(entry)) return;
     this.#failures = 0;
-    this.#pace.confirmed(performance.now());
+    this.#pacer.confirmed(performance.now());
     if (this.#backlog.length > 0) this.#sendBacklog();
     entry.onSettled(outcome);
     if (this.hasRoom) this.wake();
   }
 
-  /** A node has two publishers for each consumer, so those that wait for no confirm must not wake it. */
+  /**
+   * Stops the timer that checks for overdue confirms. A node has two publishers for each consumer, and idle publishers
+   * should not keep waking the process.
+   */
   #stopChecks(): void {
     clearInterval(this.#timer);
     this.#timer = undefined;
@@ -197,23 +218,28 @@ export class ConfirmedPublisher {
   #checkTimeouts(): void {
     const { connection } = this.#options;
     const now = performance.now();
-    if (this.#wear === "nacked") this.#wear = "draining";
+    if (this.#channelState === "nacked") this.#channelState = "draining";
     this.#replaceIfDrained();
     if (this.#unconfirmed.size === 0) return this.#stopChecks();
-    // The timeout does not run while the broker is unable to respond.
-    if (connection.blocked || !connection.connected || this.#onTheWire === 0)
-      return this.#pace.begin(now);
-    const afterNackMs = this.#pace.timeoutMs * AFTER_NACK;
-    if (this.#wear === "draining" && this.#pace.isOverdue(now, afterNackMs))
+    // The timeout restarts while RabbitMQ is blocked or disconnected, or while no sent message is waiting for a
+    // confirm.
+    if (connection.blocked || !connection.connected || this.#sentCount === 0)
+      return this.#pacer.begin(now);
+    const afterNackMs = this.#pacer.timeoutMs * TIMEOUT_SHARE_AFTER_NACK;
+    if (this.#channelState === "draining" && this.#pacer.isOverdue(now, afterNackMs))
       return this.#reopen("silence after a nack");
-    if (!this.#unconfirmed.channel || !this.#pace.isOverdue(now)) return;
-    const silentMs = this.#pace.timeoutMs;
-    this.#pace.gaveUp(this.#onTheWire);
+    if (!this.#unconfirmed.channel || !this.#pacer.isOverdue(now)) return;
+    const silentMs = this.#pacer.timeoutMs;
+    this.#pacer.gaveUp(this.#sentCount);
     this.#reopen(`no confirm for ${silentMs} ms`);
   }
 
   #replaceIfDrained(): void {
-    if (this.#wear !== "draining" || this.#onTheWire > 0 || !this.#unconfirmed.channel)
+    if (
+      this.#channelState !== "draining" ||
+      this.#sentCount > 0 ||
+      !this.#unconfirmed.channel
+    )
       return;
     void this.#closeChannel();
     void this.#open();
@@ -246,7 +272,7 @@ export class ConfirmedPublisher {
       const channel = await this.#options.connection.createConfirmChannel();
       if (this.#stopped) return void closeChannel(channel);
       this.#watch(channel);
-      this.#wear = "none";
+      this.#channelState = "none";
       this.#backlog = this.#unconfirmed.opened(channel);
       this.#sendBacklog();
     } catch (error) {
@@ -262,23 +288,24 @@ export class ConfirmedPublisher {
     let reason = "closed by the broker";
     channel.on("error", (error: Error & { code?: number }) => {
       reason = error.message;
-      // 404: the exchange was deleted. Declare it again; otherwise every publish would close the next channel too.
+      // 404 means that the exchange was deleted. It is declared again, because otherwise the next publish would close
+      // the new channel too.
       if (error.code === 404) void this.#options.connection.repair();
       if (error.code !== PRECONDITION_FAILED || channel !== this.#unconfirmed.channel)
         return;
-      const cause = this.#unconfirmed.blame();
+      const faultyEntry = this.#unconfirmed.blame();
       this.#unconfirmed.closed();
-      if (cause) this.#settle(cause, { kind: "failed", reason });
-      this.#lost(reason);
+      if (faultyEntry) this.#settle(faultyEntry, { kind: "failed", reason });
+      this.#onChannelLost(reason);
     });
     channel.on("close", () => {
       if (channel !== this.#unconfirmed.channel) return;
       this.#unconfirmed.closed();
-      this.#lost(reason);
+      this.#onChannelLost(reason);
     });
   }
 
-  #lost(reason: string): void {
+  #onChannelLost(reason: string): void {
     if (this.#stopped) return;
     this.#options.logger.warn(
       `Publishing channel: ${reason}; ${this.#unconfirmed.size} unconfirmed messages will be sent again.`,

@@ -1,62 +1,74 @@
-/** Depth and consumers of each queue, requested from the broker by name. */
+/** Reads the number of messages and consumers of queues from RabbitMQ. */
 import type { Channel } from "amqplib";
 import { inTime } from "../util/time/in-time.ts";
 import type { EventConnection } from "./connection.ts";
 import { BrokerUnavailableError } from "./errors.ts";
 import type { HeldMessages } from "./held-messages.ts";
-import { ignoreReplies, onOwnChannel, REPLY } from "./own-channel.ts";
+import { ignoreReplyCodes, REPLY_CODE, withTemporaryChannel } from "./own-channel.ts";
 
-/** Time limit in milliseconds, because a hanging broker never answers. */
-const PATIENCE_MS = 3_000;
+/** The time limit for reading the queues. Without it, a hanging RabbitMQ would block the caller. */
+const REQUEST_TIMEOUT_MS = 3_000;
 
 type Connection = Pick<EventConnection, "createChannel" | "connected">;
 
 export interface QueueDepth {
   name: string;
-  /** Ready for delivery, or held on their way back from a retry. null: the queue does not exist. */
+  /**
+   * The number of messages that are ready for delivery, plus expired retries that RabbitMQ has not moved on yet. It is
+   * null if the queue does not exist.
+   */
   messages: number | null;
   consumers: number | null;
 }
 
-const late = () =>
+const createTimeoutError = () =>
   new BrokerUnavailableError(
-    `RabbitMQ did not respond within ${PATIENCE_MS / 1000} seconds.`,
+    `RabbitMQ did not respond within ${REQUEST_TIMEOUT_MS / 1000} seconds.`,
   );
 
-/** @throws BrokerUnavailableError if the broker does not respond in time */
+/**
+ * Returns the number of messages and consumers of each of these queues.
+ * @throws BrokerUnavailableError if RabbitMQ is not connected, or does not respond in time
+ */
 export async function queueDepths(
   connection: Connection,
   names: readonly string[],
   heldMessages?: HeldMessages,
 ): Promise<QueueDepth[]> {
-  // Requesting a channel now would wait for the connection.
+  // Fails immediately, because opening a channel would wait until RabbitMQ is connected again.
   if (!connection.connected)
     throw new BrokerUnavailableError("RabbitMQ is currently not connected.");
-  const [depths, held] = await Promise.all([
-    inTime(PATIENCE_MS, readDepths(connection, names), late),
+  const [depths, heldCounts] = await Promise.all([
+    inTime(REQUEST_TIMEOUT_MS, readDepths(connection, names), createTimeoutError),
     heldMessages?.(),
   ]);
   return depths.map(({ name, messages, consumers }) => ({
     name,
-    messages: messages === null ? null : messages + (held?.get(name) ?? 0),
+    messages: messages === null ? null : messages + (heldCounts?.get(name) ?? 0),
     consumers,
   }));
 }
 
-/** A missing queue closes the channel, so the remaining queues need another one. */
+/**
+ * Checks the queues one after the other. RabbitMQ closes the channel if a queue is missing, so a new channel is opened
+ * for the remaining queues.
+ */
 async function readDepths(
   connection: Connection,
   names: readonly string[],
 ): Promise<QueueDepth[]> {
   const depths: QueueDepth[] = [];
-  const untilMissing = async (channel: Channel): Promise<void> => {
+  const readUntilMissingQueue = async (channel: Channel): Promise<void> => {
     for (const name of names.slice(depths.length)) {
-      const found = await channel.checkQueue(name).catch(ignoreReplies(REPLY.notFound));
-      const { messageCount = null, consumerCount = null } = found ?? {};
+      const queueInfo = await channel
+        .checkQueue(name)
+        .catch(ignoreReplyCodes(REPLY_CODE.notFound));
+      const { messageCount = null, consumerCount = null } = queueInfo ?? {};
       depths.push({ name, messages: messageCount, consumers: consumerCount });
-      if (!found) return;
+      if (!queueInfo) return;
     }
   };
-  while (depths.length < names.length) await onOwnChannel(connection, untilMissing);
+  while (depths.length < names.length)
+    await withTemporaryChannel(connection, readUntilMissingQueue);
   return depths;
 }

@@ -1,14 +1,16 @@
 /**
- * A consumer that resubscribes after a lost connection, a closed channel (406), or a `null` delivery (queue deleted,
- * consumer cancelled). A queue can be missing or locked for hours, so the pauses grow until a subscription has been
- * stable for a while. Each delivery refers to its own channel: if that is gone, the ack is dropped, because the broker
- * has already returned the message to the queue.
+ * Consumes a queue, and subscribes again if the connection is lost, the channel is closed, or RabbitMQ cancels the
+ * consumer. A queue can be missing or locked for hours, so the pauses between the tries grow until a subscription has
+ * been stable for a while.
+ *
+ * Each delivery remembers its channel. If that channel has closed, the ack is dropped, because RabbitMQ has already
+ * requeued the message.
  */
 import type { Channel, ConsumeMessage } from "amqplib";
 import { messageOfError } from "../util/errors/failure.ts";
 import { LogThrottle } from "../util/process/repeats.ts";
 import { backOff } from "../util/time/back-off.ts";
-import { Acks } from "./acks.ts";
+import { AckBatcher } from "./acks.ts";
 import { closeChannel } from "./close-channel.ts";
 import type { EventConnection } from "./connection.ts";
 
@@ -19,31 +21,37 @@ export interface Delivery {
 
 export interface SubscriptionOptions {
   connection: Pick<EventConnection, "createChannel">;
-  /** Declares a missing queue again. */
+  /** Declares the queue again. It is called when the queue may have been deleted. */
   repair: () => Promise<void>;
   queue: string;
   logger: { warn(message: string): void };
   onDelivery: (delivery: Delivery) => void;
-  /** The channel was lost. The broker delivers its unacknowledged messages again. */
+  /** Called when the channel has closed. RabbitMQ then redelivers the channel's unacknowledged messages. */
   onLost?: () => void;
 }
 
-/** A subscription that lasted this long was stable, so the pauses start from the beginning. Milliseconds. */
-const STEADY_MS = 5_000;
+/**
+ * A subscription that has lasted this long counts as stable, so the backoff for resubscribing starts from the
+ * beginning.
+ */
+const STABLE_AFTER_MS = 5_000;
 
 export class Subscription {
   readonly #options: SubscriptionOptions;
   #channel: Channel | undefined;
-  #acks: Acks | undefined;
+  #acks: AckBatcher | undefined;
   #consumerTag: string | undefined;
   #prefetch = 1;
-  #wanted = false;
+  #shouldConsume = false;
   #generation = 0;
-  #chain: Promise<void> = Promise.resolve();
-  #retry: NodeJS.Timeout | undefined;
-  /** Consecutive failures. */
+  #operationQueue: Promise<void> = Promise.resolve();
+  #retryTimer: NodeJS.Timeout | undefined;
+  /** The number of consecutive failures, which determines the pause before the next try. */
   #failures = 0;
-  /** Monotonic milliseconds. NaN: not consuming. */
+  /**
+   * When the current subscription began, by `performance.now()`. It is NaN before the first subscription and after a
+   * failure.
+   */
   #consumingSince = Number.NaN;
   readonly #errorLog = new LogThrottle();
 
@@ -51,23 +59,29 @@ export class Subscription {
     this.#options = options;
   }
 
-  /** Starts, or resumes after `pause`. Resolves immediately, and retries in the background until it consumes. */
+  /**
+   * Starts consuming, or resumes after `pause`. It returns immediately, and keeps trying in the background until it has
+   * subscribed.
+   */
   resume(prefetch: number): void {
-    if (this.#wanted && this.#prefetch === prefetch) return;
-    this.#wanted = true;
+    if (this.#shouldConsume && this.#prefetch === prefetch) return;
+    this.#shouldConsume = true;
     this.#prefetch = prefetch;
-    this.#enqueue();
+    this.#enqueueSubscribe();
   }
 
-  /** Stops new deliveries. Those already received can still be acked. */
+  /** Stops new deliveries. Messages that were already received can still be acknowledged. */
   async pause(): Promise<void> {
-    this.#leave();
+    this.#stopSubscribing();
     await this.#cancel();
   }
 
-  /** Closes the channel. All unacknowledged messages return to the queue before another consumer gets the next one. */
+  /**
+   * Closes the channel. RabbitMQ then requeues all its unacknowledged messages at once, so that no other consumer gets
+   * a later message first.
+   */
   async close(): Promise<void> {
-    this.#leave();
+    this.#stopSubscribing();
     const channel = this.#channel;
     this.#channel = undefined;
     this.#consumerTag = undefined;
@@ -75,9 +89,10 @@ export class Subscription {
   }
 
   /**
-   * Counts the messages that wait in the queue; undefined: it is not consuming. The answer comes on the same channel, so
-   * whatever the broker has handed out before has arrived by then.
-   * @returns NaN if the queue was slow. RabbitMQ then reports no messages, and not even this consumer.
+   * Returns the number of messages that are waiting in the queue. The request uses the consumer's channel, so all
+   * earlier deliveries have arrived when it returns.
+   * @returns undefined if there is no subscription, or NaN if the queue was too slow to answer. RabbitMQ then wrongly
+   * reports no messages and no consumers.
    */
   async depth(): Promise<number | undefined> {
     if (this.#consumerTag === undefined) return undefined;
@@ -91,82 +106,87 @@ export class Subscription {
   ack(delivery: Delivery): void {
     if (this.isLive(delivery)) this.#acks?.ack(delivery.message);
   }
-  /** Returns a message that was not tried, or that met an outage. */
+  /**
+   * Requeues a message with a nack. Use it for a message that was not processed, or that could not be processed because
+   * of an outage.
+   */
   giveBack(delivery: Delivery): void {
     if (this.isLive(delivery)) this.#acks?.nack(delivery.message);
   }
   /**
-   * Returns a message that failed in an unexpected way. Since RabbitMQ 4.3 only this counts towards the delivery limit.
+   * Requeues a message that failed unexpectedly. Since RabbitMQ 4.3, a reject counts towards the delivery limit, but a
+   * nack does not.
    */
   reject(delivery: Delivery): void {
     if (this.isLive(delivery)) this.#acks?.reject(delivery.message);
   }
 
-  /** One at a time, so that only one channel is opened. */
-  #enqueue(): void {
-    this.#forgetRetry();
+  /** Schedules an attempt to subscribe. The attempts run one after the other, so that only one channel is opened. */
+  #enqueueSubscribe(): void {
+    this.#cancelRetry();
     const generation = ++this.#generation;
-    this.#chain = this.#chain.then(() => this.#subscribe(generation));
+    this.#operationQueue = this.#operationQueue.then(() => this.#subscribe(generation));
   }
 
   async #subscribe(generation: number): Promise<void> {
-    const current = (): boolean => this.#wanted && generation === this.#generation;
-    if (!current()) return;
+    const isCurrent = (): boolean =>
+      this.#shouldConsume && generation === this.#generation;
+    if (!isCurrent()) return;
     try {
       await this.#cancel();
       const channel = this.#channel ?? (await this.#openChannel());
-      if (!current()) return;
+      if (!isCurrent()) return;
       await channel.prefetch(this.#prefetch);
       const { consumerTag } = await channel.consume(this.#options.queue, (message) =>
         this.#onMessage(message, channel),
       );
-      if (!current()) return void (await channel.cancel(consumerTag));
+      if (!isCurrent()) return void (await channel.cancel(consumerTag));
       this.#consumerTag = consumerTag;
       this.#consumingSince = performance.now();
     } catch (error) {
-      this.#tell(`can't consume yet (${messageOfError(error)})`);
-      if (current()) this.#again();
+      this.#logFailure(`can't consume yet (${messageOfError(error)})`);
+      if (isCurrent()) this.#scheduleRetry();
     }
   }
 
   /**
-   * Resubscribes immediately after a stable subscription, otherwise after a pause. A closing channel also fails pending
-   * operations, which count only once.
+   * Schedules the next attempt to subscribe: immediately after a stable subscription, and otherwise after a growing
+   * pause. It does nothing if an attempt is already scheduled, because one closed channel can cause several errors.
    */
-  #again(): void {
-    if (this.#retry) return;
-    if (performance.now() - this.#consumingSince > STEADY_MS) this.#failures = 0;
+  #scheduleRetry(): void {
+    if (this.#retryTimer) return;
+    if (performance.now() - this.#consumingSince > STABLE_AFTER_MS) this.#failures = 0;
     this.#consumingSince = Number.NaN;
     const waitMs = this.#failures === 0 ? 0 : backOff(this.#failures - 1);
     this.#failures++;
-    this.#retry = setTimeout(() => this.#enqueue(), waitMs);
+    this.#retryTimer = setTimeout(() => this.#enqueueSubscribe(), waitMs);
   }
 
-  #leave(): void {
-    this.#wanted = false;
+  #stopSubscribing(): void {
+    this.#shouldConsume = false;
     this.#generation++;
-    this.#forgetRetry();
+    this.#cancelRetry();
   }
 
-  #forgetRetry(): void {
-    clearTimeout(this.#retry);
-    this.#retry = undefined;
+  #cancelRetry(): void {
+    clearTimeout(this.#retryTimer);
+    this.#retryTimer = undefined;
   }
 
-  #tell(what: string): void {
+  #logFailure(problem: string): void {
     if (!this.#errorLog.isDue(this.#failures === 0)) return;
-    this.#options.logger.warn(`${this.#options.queue}: ${what}; trying again.`);
+    this.#options.logger.warn(`${this.#options.queue}: ${problem}; trying again.`);
   }
 
   async #openChannel(): Promise<Channel> {
     const channel = await this.#options.connection.createChannel();
     channel.on("error", (error: Error & { code?: number }) => {
-      this.#tell(`channel error (${error.message})`);
+      this.#logFailure(`channel error (${error.message})`);
       if (error.code === 404) void this.#options.repair();
     });
     channel.on("close", () => this.#onClosed(channel));
     this.#channel = channel;
-    this.#acks = new Acks(channel);
+    this.#acks = new AckBatcher(channel);
     return channel;
   }
 
@@ -175,7 +195,7 @@ export class Subscription {
     this.#channel = undefined;
     this.#consumerTag = undefined;
     this.#options.onLost?.();
-    if (this.#wanted) this.#again();
+    if (this.#shouldConsume) this.#scheduleRetry();
   }
 
   #onMessage(message: ConsumeMessage | null, channel: Channel): void {
@@ -183,19 +203,20 @@ export class Subscription {
       if (channel === this.#channel) this.#acks?.received(message);
       return this.#options.onDelivery({ message, channel });
     }
-    this.#tell("the broker cancelled the consumer");
-    if (this.#wanted) void this.#options.repair();
-    // At its consumer timeout, RabbitMQ 4.3 takes back only the overdue messages. Closing the channel returns the others too,
-    // which keeps their order. The next subscription waits for that.
+    this.#logFailure("the broker cancelled the consumer");
+    if (this.#shouldConsume) void this.#options.repair();
+    // The channel is closed so that RabbitMQ requeues all its messages in order. After a consumer timeout, RabbitMQ 4.3
+    // would otherwise requeue only the overdue messages. The next attempt to subscribe waits until the channel has
+    // closed.
     const closing = closeChannel(channel);
-    this.#chain = this.#chain.then(() => closing);
+    this.#operationQueue = this.#operationQueue.then(() => closing);
     this.#onClosed(channel);
   }
 
   async #cancel(): Promise<void> {
     const tag = this.#consumerTag;
     this.#consumerTag = undefined;
-    // If the channel is gone, so is its consumer.
+    // An error is ignored, because a closed channel has no consumer left to cancel.
     if (tag) await this.#channel?.cancel(tag).catch(() => {});
   }
 }

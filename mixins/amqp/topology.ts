@@ -1,6 +1,6 @@
 /**
- * The complete topology, derived from all contracts. Every node asserts it before anything is published, so that events
- * are kept even for services that have not started yet.
+ * Builds and declares the topology: the exchange, and the queues and bindings of all services. Every node declares all
+ * of it before anything is published, so that events are kept even for services that have not started yet.
  */
 
 import type { Channel, ChannelModel, Options } from "amqplib";
@@ -15,14 +15,17 @@ import {
   queueNames,
   RETRY_DELAYS_S,
 } from "./names.ts";
-import { ignoreReplies, onOwnChannel, REPLY } from "./own-channel.ts";
+import { ignoreReplyCodes, REPLY_CODE, withTemporaryChannel } from "./own-channel.ts";
 
 type QueueArguments = Readonly<Record<string, string | number | boolean>>;
 
 export interface QueueSpec {
   readonly name: string;
   readonly arguments: QueueArguments;
-  /** Arguments declared by an earlier version. They can't be changed, so a queue that has them is left as it is. */
+  /**
+   * The arguments with which an earlier release declared this queue. An existing queue with them is accepted, because
+   * arguments can't be changed.
+   */
   readonly earlier?: QueueArguments;
 }
 export interface BindingSpec {
@@ -35,7 +38,10 @@ export interface Topology {
   readonly bindings: readonly BindingSpec[];
 }
 
-/** Dead-letters through the default exchange at least once: nothing is dropped if the target is unavailable. */
+/**
+ * Returns the queue arguments that send dead-lettered messages to `queue`. With `at-least-once`, none is lost while
+ * that queue is unavailable.
+ */
 const deadLetterTo = (queue: string) => ({
   "x-dead-letter-exchange": "",
   "x-dead-letter-routing-key": queue,
@@ -47,10 +53,10 @@ const SINGLE_ACTIVE = "x-single-active-consumer";
 export const QUORUM = { "x-queue-type": "quorum" };
 
 /**
- * The queues of a consuming service: its main queue, one retry queue per delay, and its dead letters.
- * @param isOrdered deliver the main queue to one consumer at a time
+ * Returns the queues of a consuming service: its dead letter queue, its main queue, and one retry queue for each delay.
+ * @param isOrdered if true, only one consumer at a time receives messages from the main queue
  */
-export function queuesOf(
+export function buildQueueSpecs(
   service: string,
   isOrdered = false,
   delays: readonly number[] = RETRY_DELAYS_S,
@@ -86,22 +92,34 @@ export function queuesOf(
   ];
 }
 
-/** A service with the binding patterns of its queue. */
+/** A service and the events that it subscribes to. `consumes` has the binding patterns of its queue. */
 export interface Subscriber {
   readonly service: string;
   readonly consumes: readonly string[];
-  /** The patterns that its handlers take. Absent: this node does not run its consumer. */
+  /**
+   * The event types and patterns for which the service has a handler. It is undefined if this node does not run the
+   * service's consumer.
+   */
   readonly handles?: readonly string[];
-  /** The keys of its handlers. With contracts, `handles` has the declared types in place of a wildcard. */
+  /**
+   * The event types and patterns under which the handlers are registered, such as `order.*`. If contracts declare the
+   * event types, `handles` lists the matching types instead of the pattern.
+   */
   readonly handlerKeys?: readonly string[];
-  /** Its handlers need retry queues for these delays too, in seconds. */
+  /**
+   * The retry delays that the service needs in addition to the default delays, in seconds. Each delay has its own retry
+   * queue.
+   */
   readonly extraDelays?: readonly number[];
 }
 
-/** @param ordered services that handle events in order */
-export function topologyOf(
+/**
+ * Returns the exchange, queues and bindings that these services need.
+ * @param orderedServices the names of the services that handle their events in order
+ */
+export function buildTopology(
   { contracts }: { contracts: readonly Subscriber[] },
-  ordered: readonly string[] = [],
+  orderedServices: readonly string[] = [],
   {
     exchange = EVENTS_EXCHANGE,
     retryDelaysSeconds = RETRY_DELAYS_S,
@@ -112,22 +130,25 @@ export function topologyOf(
     retryDelaysSeconds?: readonly number[];
   } = {},
 ): Topology {
-  const consuming = contracts.filter((contract) => contract.consumes.length > 0);
+  const consumingServices = contracts.filter((contract) => contract.consumes.length > 0);
   return {
     exchange,
     queues: [
-      // No delivery limit, because it has no consumer. The same applies to retry queues.
-      ...(consuming.length > 0 ? [{ name: queues.parked, arguments: QUORUM }] : []),
-      ...consuming.flatMap(({ service, extraDelays = [] }) =>
-        queuesOf(
+      // The queue for dead letters that could not be stored. Like the retry queues, it has no consumer, and so needs no
+      // delivery limit.
+      ...(consumingServices.length > 0
+        ? [{ name: queues.parked, arguments: QUORUM }]
+        : []),
+      ...consumingServices.flatMap(({ service, extraDelays = [] }) =>
+        buildQueueSpecs(
           service,
-          ordered.includes(service),
+          orderedServices.includes(service),
           [...retryDelaysSeconds, ...extraDelays],
           queues,
         ),
       ),
     ],
-    bindings: consuming.flatMap((contract) =>
+    bindings: consumingServices.flatMap((contract) =>
       contract.consumes.map((pattern) => ({
         queue: queues.main(contract.service),
         pattern,
@@ -136,7 +157,10 @@ export function topologyOf(
   };
 }
 
-/** An existing queue or exchange has other arguments. Nothing is deleted, and the start fails. */
+/**
+ * Thrown if a queue or exchange already exists with different arguments. The node then fails to start, and nothing is
+ * deleted.
+ */
 export class TopologyMismatchError extends Error {
   constructor(name: string, difference: string) {
     super(
@@ -148,8 +172,11 @@ export class TopologyMismatchError extends Error {
   }
 }
 
-/** A command that gives queues declared by an earlier version the current limit and target without interruption. */
-export const earlierRemedy = (names: readonly string[]): string =>
+/**
+ * Returns a warning about dead letter queues that an earlier release declared. It includes the `rabbitmqctl` command
+ * that adds the missing settings without downtime.
+ */
+export const describeQueueUpgrade = (names: readonly string[]): string =>
   `${names.join(", ")}: declared by an earlier version, without a delivery limit and its dead-letter target. They keep working; ` +
   `to add both: rabbitmqctl set_policy --vhost <vhost> --apply-to queues dead-letters '^(${names.join("|").replaceAll(".", "\\.")})$' ` +
   `'${JSON.stringify({
@@ -161,18 +188,20 @@ export const earlierRemedy = (names: readonly string[]): string =>
   })}'`;
 
 /**
- * Declares everything; existing queues and bindings are not changed.
- * @returns queues that still have the arguments of an earlier version
- * @throws TopologyMismatchError on a conflict
+ * Declares the exchange, the queues and the bindings. Existing queues and bindings are not changed.
+ * @returns the names of the queues that still have the arguments of an earlier release
+ * @throws TopologyMismatchError if a queue or the exchange exists with unexpected arguments
  */
 export async function assertTopology(
   model: ChannelModel,
   topology: Topology,
 ): Promise<string[]> {
-  const changed = topology.queues.filter(({ earlier }) => earlier);
-  const older = await Promise.all(changed.map((queue) => isOlder(model, queue)));
-  await onOwnChannel(model, (channel) => declareAll(channel, topology));
-  return changed.filter((_, at) => older[at]).map(({ name }) => name);
+  const changedQueues = topology.queues.filter(({ earlier }) => earlier);
+  const isOutdated = await Promise.all(
+    changedQueues.map((queue) => hasEarlierArguments(model, queue)),
+  );
+  await withTemporaryChannel(model, (channel) => declareAll(channel, topology));
+  return changedQueues.filter((_, index) => isOutdated[index]).map(({ name }) => name);
 }
 
 async function declareAll(
@@ -183,17 +212,18 @@ async function declareAll(
     try {
       await call();
     } catch (error) {
-      throw mismatch(name, error);
+      throw toTopologyError(name, error);
     }
   };
-  // Pipelined, because one round trip per queue would take seconds at a first start.
+  // The queues are declared concurrently, because one round trip after the other would take seconds at the first start.
   const queues = topology.queues.filter(({ earlier }) => !earlier);
   await Promise.all(
     queues.map((queue) =>
-      declare(queue.name, () => channel.assertQueue(queue.name, asOptions(queue))),
+      declare(queue.name, () => channel.assertQueue(queue.name, toAssertOptions(queue))),
     ),
   );
-  // Declared last, together with its bindings: an event published in between would reach only the queues already bound.
+  // The exchange is declared last, just before its bindings. An event that is published in between reaches only the
+  // queues that are already bound.
   await declare(exchange, () =>
     channel.assertExchange(exchange, "topic", { durable: true }),
   );
@@ -205,78 +235,96 @@ async function declareAll(
 }
 
 /**
- * Declares what other nodes need beyond `declared`. An existing queue keeps its arguments, and what this login may not
- * declare is left to its own service.
+ * Declares the queues and bindings of other nodes' services that are not in `declaredTopology`. RabbitMQ's rejections
+ * are ignored, so an existing queue keeps its arguments, and a queue that this user may not declare is left to its own
+ * service.
  */
 export async function completeTopology(
   model: ChannelModel,
   { exchange, queues, bindings }: Topology,
-  declared: Topology,
+  declaredTopology: Topology,
 ): Promise<void> {
   const send = (request: (channel: Channel) => Promise<unknown>) =>
-    onOwnChannel(model, request).catch(ignoreReplies(...Object.values(REPLY)));
+    withTemporaryChannel(model, request).catch(
+      ignoreReplyCodes(...Object.values(REPLY_CODE)),
+    );
   const toKey = ({ queue, pattern }: BindingSpec): string => `${queue} ${pattern}`;
-  const known = new Set([
-    ...declared.queues.map(({ name }) => name),
-    ...declared.bindings.map(toKey),
+  const declaredKeys = new Set([
+    ...declaredTopology.queues.map(({ name }) => name),
+    ...declaredTopology.bindings.map(toKey),
   ]);
-  for (const queue of queues.filter(({ name }) => !known.has(name)))
-    await send((channel) => channel.assertQueue(queue.name, asOptions(queue)));
-  for (const { queue, pattern } of bindings.filter((one) => !known.has(toKey(one))))
+  for (const queue of queues.filter(({ name }) => !declaredKeys.has(name)))
+    await send((channel) => channel.assertQueue(queue.name, toAssertOptions(queue)));
+  for (const { queue, pattern } of bindings.filter(
+    (binding) => !declaredKeys.has(toKey(binding)),
+  ))
     await send((channel) => channel.bindQueue(queue, exchange, pattern));
 }
 
-/** Tries the current arguments, then the earlier ones. A refusal closes the channel, so each attempt needs its own. */
-async function isOlder(model: ChannelModel, queue: QueueSpec): Promise<boolean> {
+/**
+ * Declares the queue, and returns whether it already exists with the arguments of an earlier release. The current
+ * arguments are tried first. Each try uses its own channel, because RabbitMQ closes the channel if the arguments
+ * differ.
+ */
+async function hasEarlierArguments(
+  model: ChannelModel,
+  queue: QueueSpec,
+): Promise<boolean> {
   const { name, earlier = {} } = queue;
-  const refused = await declaredAlone(model, queue);
-  if (!refused) return false;
-  if (!(refused instanceof TopologyMismatchError)) throw refused;
-  // Report the difference from the current arguments.
-  if (await declaredAlone(model, { name, arguments: earlier })) throw refused;
+  const declareError = await tryDeclareQueue(model, queue);
+  if (!declareError) return false;
+  if (!(declareError instanceof TopologyMismatchError)) throw declareError;
+  // If the earlier arguments don't match either, the first error is thrown, because it shows the difference from the
+  // current arguments.
+  if (await tryDeclareQueue(model, { name, arguments: earlier })) throw declareError;
   return true;
 }
 
-/** @returns the error, if any */
-async function declaredAlone(model: ChannelModel, queue: QueueSpec): Promise<unknown> {
+/** Declares a queue on a temporary channel. Returns the error if that fails, and otherwise undefined. */
+async function tryDeclareQueue(model: ChannelModel, queue: QueueSpec): Promise<unknown> {
   try {
-    await onOwnChannel(model, (channel) =>
-      channel.assertQueue(queue.name, asOptions(queue)),
+    await withTemporaryChannel(model, (channel) =>
+      channel.assertQueue(queue.name, toAssertOptions(queue)),
     );
     return undefined;
   } catch (error) {
-    return mismatch(queue.name, error);
+    return toTopologyError(queue.name, error);
   }
 }
 
-const asOptions = (queue: QueueSpec): Options.AssertQueue => ({
+const toAssertOptions = (queue: QueueSpec): Options.AssertQueue => ({
   durable: true,
   arguments: { ...queue.arguments },
 });
 
 /**
- * RabbitMQ's message: PRECONDITION_FAILED - inequivalent arg 'x-message-ttl' for queue 'a' in vhost 'b': received ...
+ * Converts an error of a declaration to one that tells the operator what to do. It parses RabbitMQ's text, such as
+ * "PRECONDITION_FAILED - inequivalent arg 'x-message-ttl' for queue 'a' in vhost 'b': received ...".
  */
-function mismatch(name: string, error: unknown): unknown {
+function toTopologyError(name: string, error: unknown): unknown {
   const text = messageOfError(error);
-  const found =
+  const match =
     /inequivalent arg '([^']+)' for (?:queue|exchange) '([^']+)'.*?: (received .*?current is .*?)(?:"|$)/.exec(
       text,
     );
-  if (!found) return text.includes("PRECONDITION_FAILED") ? refusal(name, text) : error;
-  const [, argument, conflicting = name, difference = ""] = found;
+  if (!match)
+    return text.includes("PRECONDITION_FAILED") ? declareRefusedError(name, text) : error;
+  const [, argument, conflictingName = name, difference = ""] = match;
   const cause =
     argument === SINGLE_ACTIVE
       ? "; it was declared under another list of ordered services"
       : "";
   return new TopologyMismatchError(
-    conflicting,
+    conflictingName,
     `${argument}: ${difference.trim()}${cause}`,
   );
 }
 
-/** The broker refuses a new queue, for example at the limit of a vhost. Deleting one of ours would not help. */
-const refusal = (name: string, text: string): SetupError =>
+/**
+ * Creates the error for a new queue that RabbitMQ rejects, for example because the vhost has reached its queue limit.
+ * Unlike a `TopologyMismatchError`, it does not advise deleting a queue.
+ */
+const declareRefusedError = (name: string, text: string): SetupError =>
   new SetupError(
     `RabbitMQ refuses to declare ${name} (${text})`,
     /limit/.test(text)

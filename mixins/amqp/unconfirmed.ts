@@ -1,35 +1,45 @@
 /**
- * Tracks unconfirmed messages, interprets the broker's answers, and decides what to send again. The publisher owns
- * channels and timers. `C` is a channel, compared by identity only.
+ * Tracks the messages that RabbitMQ has not confirmed yet, interprets its responses, and decides what to resend. The
+ * class does no I/O, because the publisher manages the channels and timers. `C` is the type of a channel, which is only
+ * compared by identity.
  */
 import type { OutgoingMessage } from "./message.ts";
 
 export type Outcome =
-  /** Confirmed, and stored in at least one queue. */
+  /** RabbitMQ has confirmed the message, and has stored it in at least one queue. */
   | { kind: "routed" }
-  /** Confirmed, but returned because no queue was bound. */
+  /** RabbitMQ has returned the message, because no queue is bound for its routing key. */
   | { kind: "unroutable" }
-  /** A queue did not take it, because it is full or has lost its leader. Other queues may have it. */
+  /**
+   * RabbitMQ has nacked the message, because a queue is full or has lost its leader. Other queues may have stored the
+   * message.
+   */
   | { kind: "refused"; routingKey: string }
-  /** The message can never be sent: it can't be encoded, or the broker closes the channel because of it. */
+  /** The message can never be sent, because it can't be encoded, or because it makes RabbitMQ close the channel. */
   | { kind: "failed"; reason: string };
 
-export interface InFlight {
+export interface InFlightMessage {
   readonly message: OutgoingMessage;
   readonly onSettled: (outcome: Outcome) => void;
   returned: boolean;
 }
 
-/** `closed`: amqplib answers all pending messages when their channel closes. */
+/**
+ * The response to a published message. `closed` is not from RabbitMQ: amqplib reports it for all pending messages when
+ * their channel closes.
+ */
 export type BrokerAnswer = "ack" | "nack" | "closed";
 
-export class Unconfirmed<C> {
-  /** In sending order. */
-  readonly #inFlight = new Set<InFlight>();
-  /** Those sent on the current channel. */
-  readonly #sent = new Set<InFlight>();
-  /** One of these made the broker close a channel. */
-  readonly #suspects = new Set<InFlight>();
+export class UnconfirmedMessages<C> {
+  /** All unconfirmed messages, in the order in which they were added. */
+  readonly #inFlight = new Set<InFlightMessage>();
+  /** The unconfirmed messages that were sent on the current channel. */
+  readonly #sent = new Set<InFlightMessage>();
+  /**
+   * The messages that were unconfirmed when RabbitMQ closed a channel because of a bad message. One of them is the
+   * cause.
+   */
+  readonly #suspects = new Set<InFlightMessage>();
   #channel: C | undefined;
   #bytes = 0;
 
@@ -43,49 +53,55 @@ export class Unconfirmed<C> {
     return this.#channel;
   }
 
-  add(message: OutgoingMessage, onSettled: (outcome: Outcome) => void): InFlight {
+  add(message: OutgoingMessage, onSettled: (outcome: Outcome) => void): InFlightMessage {
     const entry = { message, returned: false, onSettled };
     this.#inFlight.add(entry);
     this.#bytes += message.content.length;
     return entry;
   }
 
-  /** @returns what must be sent on the new channel, in the original order */
-  opened(channel: C): InFlight[] {
+  /**
+   * Switches to a new channel.
+   * @returns the unconfirmed messages, which must be resent on that channel in this order
+   */
+  opened(channel: C): InFlightMessage[] {
     this.#channel = channel;
     this.#sent.clear();
     return [...this.#inFlight];
   }
 
-  /** Later answers from the old channel are ignored, because everything unconfirmed is sent again. */
+  /** Forgets the current channel. Its later responses are ignored, because all unconfirmed messages will be resent. */
   closed(): void {
     this.#channel = undefined;
   }
 
-  /** Suspects are sent one at a time, so that the next closed channel shows which one is the cause. */
+  /**
+   * Whether another message may be sent. After a bad message has closed a channel, messages are sent one at a time to
+   * find out which one it was.
+   */
   get maySend(): boolean {
     return this.#suspects.size === 0 || this.#sent.size === 0;
   }
 
-  sent(entry: InFlight): void {
+  sent(entry: InFlightMessage): void {
     entry.returned = false;
     this.#sent.add(entry);
   }
 
   /**
-   * The broker is closing the channel because of a message, and does not say which one.
-   * @returns that message, if it was the only one without an answer
+   * Call it when RabbitMQ closes the channel because of a bad message, without saying which one. If only one message
+   * was unconfirmed, that message is returned. Otherwise all unconfirmed messages become suspects.
    */
-  blame(): InFlight | undefined {
-    const [first] = this.#sent;
-    if (this.#sent.size === 1) return first;
+  blame(): InFlightMessage | undefined {
+    const [onlyEntry] = this.#sent;
+    if (this.#sent.size === 1) return onlyEntry;
     for (const entry of this.#sent) this.#suspects.add(entry);
     return undefined;
   }
 
   /**
-   * The broker had no queue for a message; its confirm follows. The same message may be in flight twice. Returns arrive
-   * in sending order, so this one belongs to the first copy without a return.
+   * Records that RabbitMQ has returned a message as unroutable. Its confirm arrives afterwards. If the same message was
+   * sent twice, the first copy that is not marked yet gets the mark, because returns arrive in sending order.
    */
   returned(routingKey: string, messageId: unknown): void {
     for (const entry of this.#inFlight) {
@@ -98,18 +114,18 @@ export class Unconfirmed<C> {
   }
 
   /**
-   * A nack concerns its own message only; the caller decides when to try that again. Answers from abandoned channels
-   * are ignored, because their messages are sent again.
+   * Converts RabbitMQ's ack or nack to the message's outcome. A nack affects only its own message, and the caller
+   * decides when to retry that. Responses from an old channel are ignored, because its messages are resent.
    */
-  answered(entry: InFlight, channel: C, answer: BrokerAnswer): Outcome | "ignore" {
+  answered(entry: InFlightMessage, channel: C, answer: BrokerAnswer): Outcome | "ignore" {
     if (channel !== this.#channel || answer === "closed") return "ignore";
     if (answer === "nack")
       return { kind: "refused", routingKey: entry.message.routingKey };
     return { kind: entry.returned ? "unroutable" : "routed" };
   }
 
-  /** @returns false if it was already settled */
-  settle(entry: InFlight): boolean {
+  /** Stops tracking a message whose outcome is known. Returns false if the message had already been removed. */
+  settle(entry: InFlightMessage): boolean {
     if (!this.#inFlight.delete(entry)) return false;
     this.#sent.delete(entry);
     this.#suspects.delete(entry);

@@ -1,34 +1,42 @@
 /**
- * Finds headers that would end the connection, and with it the messages of all services: amqplib 0.10 cuts them off after
- * 64 KiB, and the broker refuses a frame that is larger than agreed.
+ * Rejects oversized headers before they are sent, because they would close the connection that all services share.
+ * amqplib 0.10 truncates headers after 64 KiB, and RabbitMQ rejects a frame that exceeds the negotiated size.
  */
 import type { Channel } from "amqplib";
 import { partOf } from "../util/values/part-of.ts";
 
-const ENCODER_BYTES = 64 * 1024;
-/** The other properties are at most nine texts of 255 bytes, and some numbers. */
-const PROPERTIES_BYTES = 2_400;
-/** The type and the length of a value, or a whole number. */
-const VALUE_BYTES = 9;
+const MAX_ENCODED_BYTES = 64 * 1024;
+/**
+ * The space in the frame that is reserved for the other message properties: at most nine strings of 255 bytes, and some
+ * numbers.
+ */
+const MAX_PROPERTIES_BYTES = 2_400;
+/**
+ * The bytes that are counted for every value in a header. They cover a string's type and length, or a complete number.
+ */
+const VALUE_OVERHEAD_BYTES = 9;
 
-/** At least as many as its encoding has. */
+/** Returns an upper bound for the size of a value in AMQP's encoding. */
 function countBytes(value: unknown): number {
   if (typeof value === "string" || Buffer.isBuffer(value))
-    return VALUE_BYTES + Buffer.byteLength(value);
-  let bytes = VALUE_BYTES;
+    return VALUE_OVERHEAD_BYTES + Buffer.byteLength(value);
+  let bytes = VALUE_OVERHEAD_BYTES;
   if (typeof value === "object" && value !== null)
     for (const [name, member] of Object.entries(value))
       bytes += Buffer.byteLength(name) + countBytes(member);
   return bytes;
 }
 
-/** @throws RangeError */
-export function checkSize({ connection }: Channel, headers: unknown): void {
+/**
+ * Checks that the headers fit into one AMQP frame.
+ * @throws RangeError if they are too large
+ */
+export function checkHeaderSize({ connection }: Channel, headers: unknown): void {
   const frameBytes = Number(partOf(connection, "frameMax")) || Number.POSITIVE_INFINITY;
-  const most = Math.min(ENCODER_BYTES, frameBytes - PROPERTIES_BYTES);
+  const maxBytes = Math.min(MAX_ENCODED_BYTES, frameBytes - MAX_PROPERTIES_BYTES);
   const bytes = countBytes(headers);
-  if (bytes > most)
+  if (bytes > maxBytes)
     throw new RangeError(
-      `Its headers have about ${bytes} bytes; RabbitMQ takes ${most}.`,
+      `Its headers have about ${bytes} bytes; RabbitMQ takes ${maxBytes}.`,
     );
 }

@@ -1,20 +1,23 @@
-/** Converts a broker's URL to the form that amqplib expects. */
+/** Converts a RabbitMQ URL to the connection options that amqplib expects. */
 
 /**
- * Seconds. A dead network path is noticed after 2.4 to 2.9 intervals (measured), before the transporter's watchdog
- * concludes that the channel is dead.
+ * The AMQP heartbeat interval, in seconds. A dead connection is noticed after 2.4 to 2.9 intervals (measured), which is
+ * about 11 s. The node then reconnects before the watchdog of Moleculer's transporter declares the channel dead.
  */
 const HEARTBEAT_S = 4;
 
-/** amqplib reads the heartbeat only from the URL. Without it, the broker's default of 60 s applies. */
+/**
+ * Adds our heartbeat interval to a URL that has none. amqplib reads it only from the URL, and would otherwise use
+ * RabbitMQ's default of 60 s.
+ */
 export function withHeartbeat(url: string): string {
-  const changed = new URL(url);
-  if (!changed.searchParams.has("heartbeat"))
-    changed.searchParams.set("heartbeat", String(HEARTBEAT_S));
-  return changed.href;
+  const parsedUrl = new URL(url);
+  if (!parsedUrl.searchParams.has("heartbeat"))
+    parsedUrl.searchParams.set("heartbeat", String(HEARTBEAT_S));
+  return parsedUrl.href;
 }
 
-export interface AmqpTarget {
+export interface ConnectOptions {
   protocol: string;
   hostname: string;
   port: number | undefined;
@@ -24,17 +27,17 @@ export interface AmqpTarget {
   heartbeat: number;
 }
 
-export function targetOf(url: string): AmqpTarget {
+export function toConnectOptions(url: string): ConnectOptions {
   const { protocol, hostname, port, username, password, pathname, searchParams } =
     new URL(withHeartbeat(url));
-  const guest = username === "" && password === "";
+  const isGuest = username === "" && password === "";
   return {
     protocol: protocol.slice(0, -1),
     hostname: hostname.replace(/^\[|\]$/g, ""),
     port: port === "" ? undefined : Number(port),
-    username: guest ? "guest" : decodeURIComponent(username),
-    password: guest ? "guest" : decodeURIComponent(password),
-    // amqplib decodes it itself.
+    username: isGuest ? "guest" : decodeURIComponent(username),
+    password: isGuest ? "guest" : decodeURIComponent(password),
+    // The vhost stays URL-encoded, because amqplib decodes it.
     vhost: pathname.slice(1),
     heartbeat: Number(searchParams.get("heartbeat")),
   };

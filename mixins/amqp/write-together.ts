@@ -1,23 +1,26 @@
 /**
- * amqplib writes each message to the socket with its own system call. This combines all writes of one event-loop turn
- * into a single call, without delaying any of them beyond that turn.
+ * Reduces system calls. amqplib writes each message to the socket separately, so this file combines the writes of one
+ * tick into a single write. No write is delayed beyond that tick.
  */
 import type { Writable } from "node:stream";
 import type { ChannelModel } from "amqplib";
 
-/** Does nothing if amqplib stores its socket elsewhere, because the property is not part of its types. */
-export function writeTogether({ connection }: ChannelModel): void {
+/**
+ * Patches the connection's socket to combine writes. The socket is not part of amqplib's public API, so nothing happens
+ * if it is not found.
+ */
+export function coalesceWrites({ connection }: ChannelModel): void {
   const { stream } = connection as { stream?: Writable };
   if (!stream) return;
   const write = stream.write.bind(stream);
-  let corked = false;
+  let isCorked = false;
   const uncork = (): void => {
-    corked = false;
+    isCorked = false;
     stream.uncork();
   };
   stream.write = ((...args: Parameters<typeof write>) => {
-    if (!corked) {
-      corked = true;
+    if (!isCorked) {
+      isCorked = true;
       stream.cork();
       process.nextTick(uncork);
     }

@@ -16,9 +16,9 @@ export type {
   /** @deprecated */ Version,
 } from "../contracts/contract.ts";
 export {
-  /** @deprecated */ blanked,
-  /** @deprecated */ goneIn,
-  /** @deprecated */ personIn,
+  /** @deprecated */ blankPayload as blanked,
+  /** @deprecated */ findErasedPersonId as goneIn,
+  /** @deprecated */ findPersonId as personIn,
 } from "../contracts/personal.ts";
 export {
   /** @deprecated */ createRegistry,
@@ -51,7 +51,7 @@ export {
 } from "../contracts/schema/paging.ts";
 export {
   /** @deprecated */ compileCheck,
-  /** @deprecated */ compileLater,
+  /** @deprecated */ compileLazily as compileLater,
   /** @deprecated */ compileValidator as compileDoor,
   /** @deprecated */ invalidInput,
 } from "../contracts/schema/schema.ts";

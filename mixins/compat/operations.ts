@@ -2,7 +2,7 @@
 
 export {
   /** @deprecated */ type FoundQueue,
-  /** @deprecated */ staleIn,
+  /** @deprecated */ findStaleTopology as staleIn,
 } from "../amqp/bindings.ts";
 export { /** @deprecated */ closeChannel } from "../amqp/close-channel.ts";
 export { /** @deprecated */ EventConnection } from "../amqp/connection.ts";
@@ -11,14 +11,14 @@ export {
   /** @deprecated */ MAX_PAYLOAD_BYTES,
 } from "../amqp/envelope.ts";
 export type { /** @deprecated */ HeldMessages } from "../amqp/held-messages.ts";
-export { /** @deprecated */ misroutingOf } from "../amqp/misrouting.ts";
+export { /** @deprecated */ findMisrouting as misroutingOf } from "../amqp/misrouting.ts";
 export {
-  /** @deprecated */ deadLetterQueueOf,
+  /** @deprecated */ deadLetterQueueName as deadLetterQueueOf,
   /** @deprecated */ EVENTS_EXCHANGE,
   /** @deprecated */ HEADER,
+  /** @deprecated */ mainQueueName as queueOf,
+  /** @deprecated */ needsConsumer as wantsConsumer,
   /** @deprecated */ PARKED_QUEUE,
-  /** @deprecated */ queueOf,
-  /** @deprecated */ wantsConsumer,
 } from "../amqp/names.ts";
 export {
   /** @deprecated */ type QueueDepth,
@@ -30,10 +30,10 @@ export {
 } from "../amqp/subscription.ts";
 export {
   /** @deprecated */ type BindingSpec,
+  /** @deprecated */ buildQueueSpecs as queuesOf,
+  /** @deprecated */ buildTopology as topologyOf,
   /** @deprecated */ QUORUM,
   /** @deprecated */ type QueueSpec,
-  /** @deprecated */ queuesOf,
-  /** @deprecated */ topologyOf,
 } from "../amqp/topology.ts";
 export { /** @deprecated */ withHeartbeat } from "../amqp/url.ts";
 export {

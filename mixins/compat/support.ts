@@ -2,19 +2,19 @@
 
 export { /** @deprecated */ erasePerson } from "../consumer/erase-person.ts";
 export {
-  /** @deprecated */ forgetOnceMore,
-  /** @deprecated */ ONCE_MORE_AFTER_MS,
-  /** @deprecated */ onceMoreJob,
+  /** @deprecated */ buildSecondErasureJob as forgetOnceMore,
+  /** @deprecated */ defineSecondErasureJob as onceMoreJob,
+  /** @deprecated */ SECOND_ERASURE_DELAY_MS as ONCE_MORE_AFTER_MS,
 } from "../consumer/erasure-second-pass.ts";
 export { /** @deprecated */ matches } from "../consumer/handler.ts";
 export {
   /** @deprecated */ callInternal as askInside,
-  /** @deprecated */ callOf,
+  /** @deprecated */ createCall as callOf,
 } from "../contracts/call.ts";
 export {
   /** @deprecated */ type Actions,
   /** @deprecated */ checkedAction,
-  /** @deprecated */ operatorOf,
+  /** @deprecated */ requireOperator as operatorOf,
 } from "../contracts/schema/checked-action.ts";
 export { /** @deprecated */ IDEMPOTENCY } from "../idempotency/answer.ts";
 export { /** @deprecated */ blankAnswersWith } from "../idempotency/blank-answers.ts";
@@ -53,11 +53,11 @@ export { /** @deprecated */ toolsOf } from "../service/backbone-of-service.ts";
 export { /** @deprecated */ startStep } from "../service/start-step.ts";
 export { /** @deprecated */ orderedFault } from "../settings.ts";
 export {
+  /** @deprecated */ DURATION_BUCKETS as SECONDS,
   /** @deprecated */ type MetricDef,
   /** @deprecated */ type MetricName,
   /** @deprecated */ type MetricsOf,
   /** @deprecated */ type MetricTable,
-  /** @deprecated */ SECONDS,
 } from "../telemetry/metric-table.ts";
 export type {
   /** @deprecated */ Instrument,

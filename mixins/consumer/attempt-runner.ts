@@ -1,4 +1,7 @@
-/** Carries out the `deliverySteps` of one message, using MongoDB and RabbitMQ. */
+/**
+ * Processes delivered messages. The generator `deliverySteps` decides what to do next, and this class executes each
+ * step on MongoDB and RabbitMQ.
+ */
 
 import type { Refusal } from "../amqp/envelope.ts";
 import { CopyRefusedError } from "../amqp/send-copy.ts";
@@ -24,99 +27,116 @@ import {
   type DeliveryStep,
   type DeliverySteps,
   deliverySteps,
-  waitingSteps,
+  postponeSteps,
 } from "./delivery-steps.ts";
 import { handleEvents } from "./handle-events.ts";
 import { isFinalError } from "./handler.ts";
 import { mayWait } from "./retry-policy.ts";
 import type { RetryRouter } from "./retry-router.ts";
-import { traceMove, traceWorks } from "./tracing.ts";
-import type { Work, WorkContext } from "./work-item.ts";
+import { traceForwarding, traceHandling } from "./tracing.ts";
+import type { ConsumerContext, WorkItem } from "./work-item.ts";
 
 export interface AttemptRunnerOptions {
-  context: WorkContext;
+  context: ConsumerContext;
   logger: Logger;
   router: RetryRouter;
   meter: ConsumerMeter;
   ack: (delivery: Delivery) => void;
   isOrdered: boolean;
-  /** Returns the work to the buffer for that time. */
-  hold: (work: Work, seconds: number) => void;
+  /** Puts the message back into the consumer's in-memory buffer, to be tried again after this many seconds. */
+  hold: (item: WorkItem, seconds: number) => void;
 }
 
-type Step<K extends DeliveryStep["do"]> = Extract<DeliveryStep, { do: K }>;
+type StepOfKind<K extends DeliveryStep["do"]> = Extract<DeliveryStep, { do: K }>;
 
 export class AttemptRunner {
   readonly #options: AttemptRunnerOptions;
-  readonly #waitsLog = new LogThrottle();
+  readonly #postponeLog = new LogThrottle();
   constructor(options: AttemptRunnerOptions) {
     this.#options = options;
   }
 
   /**
-   * When this resolves, the delivery has been acked, or is held in the buffer.
-   * @throws errors that do not count as an attempt, and if a failure could not be recorded or its message not be copied onward
+   * Processes one message. When this resolves, the message has been acknowledged, or waits in the consumer's buffer for
+   * a retry.
+   * @throws errors that don't count as a failed attempt, such as outages. It also throws if a failure can't be
+   * recorded, or if the message can't be copied to a retry queue or the dead letter queue.
    */
-  run(work: Work): Promise<void> {
+  run(item: WorkItem): Promise<void> {
     const { context, isOrdered } = this.#options;
     const delays =
-      work.handler?.retryDelaysSeconds ?? context.backbone.settings.retryDelaysSeconds;
-    const isAgain = work.dueAt !== undefined;
-    return this.#follow(deliverySteps(work.state, isAgain, { delays, isOrdered }), work);
-  }
-
-  /** Lets the event wait for what `error` says is unavailable. */
-  wait(work: Work, error: unknown): Promise<void> {
-    const { context, logger, meter, isOrdered } = this.#options;
-    const { eventType, eventId } = work.event;
-    if (this.#waitsLog.isDue(false))
-      logger.warn(
-        `${context.service}: ${eventType} ${eventId} waits, ${messageOfError(error)}`,
-      );
-    meter.postponed(codeOf(error), work.state.waitedMs);
-    const delays = context.backbone.settings.retryDelaysSeconds;
-    return this.#follow(waitingSteps(work.state, { delays, isOrdered }), work);
-  }
-
-  async #follow(steps: DeliverySteps, work: Work): Promise<void> {
-    let next = steps.next();
-    while (!next.done) next = steps.next(await this.#carryOut(next.value, work));
+      item.handler?.retryDelaysSeconds ?? context.backbone.settings.retryDelaysSeconds;
+    const wasTriedBefore = item.dueAt !== undefined;
+    return this.#runSteps(
+      deliverySteps(item.state, wasTriedBefore, { delays, isOrdered }),
+      item,
+    );
   }
 
   /**
-   * Handles several events in one transaction, then acks them. If some were already handled, it only acks those.
-   * @returns the events that remain to be handled, fewer than before
-   * @throws any error of a handler or MongoDB; nothing has changed then
+   * Postpones an event without counting a failed attempt, because `error` says that a service or server is unavailable.
    */
-  async together(works: readonly Work[]): Promise<readonly Work[]> {
-    const copies = groupBy(works, ({ event }) => event.eventId);
-    const firsts = new Set([...copies.values()].flatMap(([first]) => first ?? []));
+  wait(item: WorkItem, error: unknown): Promise<void> {
+    const { context, logger, meter, isOrdered } = this.#options;
+    const { eventType, eventId } = item.event;
+    if (this.#postponeLog.isDue(false))
+      logger.warn(
+        `${context.service}: ${eventType} ${eventId} waits, ${messageOfError(error)}`,
+      );
+    meter.postponed(codeOf(error), item.state.waitedMs);
+    const delays = context.backbone.settings.retryDelaysSeconds;
+    return this.#runSteps(postponeSteps(item.state, { delays, isOrdered }), item);
+  }
+
+  async #runSteps(steps: DeliverySteps, item: WorkItem): Promise<void> {
+    let next = steps.next();
+    while (!next.done) next = steps.next(await this.#execute(next.value, item));
+  }
+
+  /**
+   * Handles several events in one transaction, and then acknowledges them. If some of them turn out to be duplicates,
+   * the transaction is rolled back, and only the duplicates are acknowledged.
+   * @returns the events that still have to be handled, which are always fewer than `items`
+   * @throws any error of a handler or of MongoDB, after the transaction was rolled back
+   */
+  async together(items: readonly WorkItem[]): Promise<readonly WorkItem[]> {
+    const copiesByEventId = groupBy(items, ({ event }) => event.eventId);
+    const firstCopies = new Set(
+      [...copiesByEventId.values()].flatMap(([firstCopy]) => firstCopy ?? []),
+    );
     try {
-      await this.#transaction([...firsts], (work) => work.state.attempts + 1);
+      await this.#runTransaction([...firstCopies], (item) => item.state.attempts + 1);
     } catch (error) {
       if (!isAlreadyDone(error, this.#options.context.db)) throw error;
-      const left = await this.#notDone(works);
-      if (left.length === works.length) throw error;
-      for (const work of works) if (!left.includes(work)) this.#ack(work, "duplicate");
-      return left;
+      const remainingItems = await this.#findUnprocessed(items);
+      if (remainingItems.length === items.length) throw error;
+      for (const item of items)
+        if (!remainingItems.includes(item)) this.#ack(item, "duplicate");
+      return remainingItems;
     }
-    for (const work of works) this.#ack(work, firsts.has(work) ? "handled" : "duplicate");
+    for (const item of items)
+      this.#ack(item, firstCopies.has(item) ? "handled" : "duplicate");
     return [];
   }
 
-  /** @returns those that have not been handled yet @throws infrastructure failures */
-  async #notDone(works: readonly Work[]): Promise<readonly Work[]> {
+  /**
+   * Returns the items whose events are not yet recorded as handled in the inbox.
+   * @throws if the inbox can't be read
+   */
+  async #findUnprocessed(items: readonly WorkItem[]): Promise<readonly WorkItem[]> {
     const { db, service } = this.#options.context;
-    const eventIds = works.map(({ event }) => event.eventId);
-    const wanted = works.flatMap(({ event, handler }) => (handler ? event.eventId : []));
-    const done = await bookkeeping(
-      "Reading the inbox",
-      doneOf(db, service, eventIds, wanted),
+    const eventIds = items.map(({ event }) => event.eventId);
+    const idsWithHandler = items.flatMap(({ event, handler }) =>
+      handler ? event.eventId : [],
     );
-    return works.filter(({ event }) => !done.has(event.eventId));
+    const processedIds = await bookkeeping(
+      "Reading the inbox",
+      doneOf(db, service, eventIds, idsWithHandler),
+    );
+    return items.filter(({ event }) => !processedIds.has(event.eventId));
   }
 
-  /** Copies an unreadable message to the dead letters, then acks it. */
+  /** Copies an invalid message to the dead letter queue, and then acknowledges the original. */
   async refuse(delivery: Delivery, refusal: Refusal): Promise<void> {
     const { context, logger, router, meter, ack } = this.#options;
     const { code, eventType = "a message", eventId = "" } = refusal;
@@ -128,54 +148,59 @@ export class AttemptRunner {
     ack(delivery);
   }
 
-  async #carryOut(step: DeliveryStep, work: Work): Promise<unknown> {
+  async #execute(step: DeliveryStep, item: WorkItem): Promise<unknown> {
     switch (step.do) {
       case "look up":
-        return this.#options.router.recorded(work);
+        return this.#options.router.recorded(item);
       case "attempt":
-        return this.#attempt(work, step);
+        return this.#attempt(item, step);
       case "record":
-        return this.#record(work, step);
+        return this.#recordFailure(item, step);
       case "move on":
-        return this.#moveOn(work, step);
+        return this.#forward(item, step);
       case "postpone":
-        return this.#toRetryQueue(
+        return this.#awaitRetryCopy(
           this.#options.router.postpone(
-            work,
+            item,
             step.seconds,
             step.waitedMs,
             this.#options.context.backbone.clock(),
           ),
         );
       case "hold":
-        return this.#hold(work, step);
+        return this.#hold(item, step);
       case "ack":
-        return this.#ack(work, step.result);
+        return this.#ack(item, step.result);
     }
   }
 
-  #ack({ delivery }: Work, result: Step<"ack">["result"]): void {
+  #ack({ delivery }: WorkItem, result: StepOfKind<"ack">["result"]): void {
     if (result === "duplicate") this.#options.meter.count("duplicates");
     this.#options.ack(delivery);
   }
 
-  async #attempt(work: Work, { attempt }: Step<"attempt">): Promise<AttemptResult> {
+  async #attempt(
+    item: WorkItem,
+    { attempt }: StepOfKind<"attempt">,
+  ): Promise<AttemptResult> {
     try {
-      await this.#transaction([work], () => attempt);
+      await this.#runTransaction([item], () => attempt);
       return { kind: "done" };
     } catch (error) {
-      if (error instanceof LetterClosed) return this.#drop(work, error.letter);
+      if (error instanceof LetterClosed) return this.#dropClosedCopy(item, error.letter);
       if (error instanceof EventClosedError)
         return { kind: "failed", error, isFinal: true };
       if (isAlreadyDone(error, this.#options.context.db)) {
-        if ((await this.#notDone([work])).length === 0) return { kind: "duplicate" };
-        // The inbox entry that caused the duplicate key has not reached a majority. It may be rolled back, so we must not ack.
+        if ((await this.#findUnprocessed([item])).length === 0)
+          return { kind: "duplicate" };
+        // The duplicate key came from an inbox entry that is not majority-committed yet. That entry may still be rolled
+        // back, so the message must not be acknowledged.
         throw new BookkeepingError("The inbox's claim", error);
       }
       if (countsAsAttempt(error))
-        return { kind: "failed", error, isFinal: isFinalError(work.handler, error) };
+        return { kind: "failed", error, isFinal: isFinalError(item.handler, error) };
       if (
-        mayWait(work.state, this.#options.isOrdered) ||
+        mayWait(item.state, this.#options.isOrdered) ||
         error instanceof BookkeepingError
       )
         throw error;
@@ -183,9 +208,12 @@ export class AttemptRunner {
     }
   }
 
-  async #drop({ event }: Work, letter: DeadLetter): Promise<AttemptResult> {
+  async #dropClosedCopy(
+    { event }: WorkItem,
+    deadLetter: DeadLetter,
+  ): Promise<AttemptResult> {
     const { context, logger } = this.#options;
-    const recording = recordDropped(context.db, letter, context.backbone.clock());
+    const recording = recordDropped(context.db, deadLetter, context.backbone.clock());
     await bookkeeping("The audit of dead letters", recording);
     logger.info(
       `${context.service}: dropped a copy of ${event.eventType} ${event.eventId}, whose dead letter is closed.`,
@@ -193,72 +221,77 @@ export class AttemptRunner {
     return { kind: "duplicate" };
   }
 
-  async #transaction(
-    works: readonly Work[],
-    attempt: (work: Work) => number,
+  async #runTransaction(
+    items: readonly WorkItem[],
+    attempt: (item: WorkItem) => number,
   ): Promise<void> {
     const { context, meter } = this.#options;
 
-    const since = performance.now();
-    await traceWorks(context, works, attempt, (traced) =>
-      handleEvents(context, traced, attempt),
+    const startedAt = performance.now();
+    await traceHandling(context, items, attempt, (tracedItems) =>
+      handleEvents(context, tracedItems, attempt),
     );
-    meter.handled(works, since);
+    meter.handled(items, startedAt);
   }
 
-  #record(work: Work, { attempt, error }: Step<"record">): Promise<number> {
+  #recordFailure(
+    item: WorkItem,
+    { attempt, error }: StepOfKind<"record">,
+  ): Promise<number> {
     const { context, logger, router, meter } = this.#options;
-    const { eventType, eventId } = work.event;
+    const { eventType, eventId } = item.event;
     meter.failed(eventType);
-    work.state.errorCode = codeOf(error);
+    item.state.errorCode = codeOf(error);
     logger.warn(
       `${context.service}: ${eventType} ${eventId} failed at attempt ${attempt} (${describeError(error)}).`,
     );
-    return router.record(work, attempt, error, context.backbone.clock());
+    return router.record(item, attempt, error, context.backbone.clock());
   }
 
-  #hold(work: Work, { seconds, state }: Step<"hold">): void {
+  #hold(item: WorkItem, { seconds, state }: StepOfKind<"hold">): void {
     const { context, meter, hold } = this.#options;
-    Object.assign(work.state, state);
+    Object.assign(item.state, state);
     if (state.attempts) {
-      work.state.firstFailedAt ??= context.backbone.clock().toISOString();
+      item.state.firstFailedAt ??= context.backbone.clock().toISOString();
       meter.count("retried");
     }
-    hold(work, seconds);
+    hold(item, seconds);
   }
 
-  async #moveOn(
-    work: Work,
-    { step, attempt, error }: Step<"move on">,
+  async #forward(
+    item: WorkItem,
+    { step, attempt, error }: StepOfKind<"move on">,
   ): Promise<"refused" | undefined> {
     const { context, logger, router, meter } = this.#options;
-    const next = step.kind === "delay" ? `again in ${step.seconds} s` : "dead letter";
+    const destination =
+      step.kind === "delay" ? `again in ${step.seconds} s` : "dead letter";
     logger.warn(
-      `${context.service}: ${work.event.eventType} ${work.event.eventId}, next: ${next}.`,
+      `${context.service}: ${item.event.eventType} ${item.event.eventId}, next: ${destination}.`,
     );
-    const moved = traceMove(context, work, step, () =>
-      router.moveOn(work, step, attempt, error, context.backbone.clock()),
+    const forwarding = traceForwarding(context, item, step, () =>
+      router.moveOn(item, step, attempt, error, context.backbone.clock()),
     );
     if (step.kind === "dead-letter") {
-      await moved;
+      await forwarding;
       meter.count("deadLettered");
       return undefined;
     }
-    const refusal = await this.#toRetryQueue(moved);
+    const refusal = await this.#awaitRetryCopy(forwarding);
     if (!refusal) meter.count("retried");
     return refusal;
   }
 
-  async #toRetryQueue(sending: Promise<void>): Promise<"refused" | undefined> {
+  async #awaitRetryCopy(sending: Promise<void>): Promise<"refused" | undefined> {
     const { context, logger, meter } = this.#options;
-    // Counted first, because the copy may come back before its confirm does.
+    // The retry is counted before the confirm is awaited, because the copy may be delivered again before its confirm
+    // arrives.
     meter.countRetry(1);
     try {
       await sending;
-    } catch (refusal) {
+    } catch (error) {
       meter.countRetry(-1);
-      if (!(refusal instanceof CopyRefusedError)) throw refusal;
-      logger.warn(`${context.service}: ${refusal.message}.`);
+      if (!(error instanceof CopyRefusedError)) throw error;
+      logger.warn(`${context.service}: ${error.message}.`);
       return "refused";
     }
     return undefined;

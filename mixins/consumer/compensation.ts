@@ -1,10 +1,11 @@
 /**
- * `onDeadLetter`. The archiver schedules a job in the transaction that stores a new letter, and the hook runs in the transaction
- * that ends this job. So it takes effect once, and if it throws, it holds up neither the letter nor the queue.
+ * Runs a handler's `onDeadLetter` hook as a background job. The job is scheduled in the transaction that stores the
+ * dead letter, and the hook runs in the transaction that completes the job. So the hook takes effect once, and an error
+ * in it delays neither the dead letter nor the queue.
  */
 import type { ConsumeMessage } from "amqplib";
 import { decode } from "../amqp/envelope.ts";
-import { metaOf } from "../amqp/message.ts";
+import { readEventMeta } from "../amqp/message.ts";
 import { type Archive, COMPENSATION } from "../dead-letters/archive-batch.ts";
 import { contentOf } from "../dead-letters/body.ts";
 import { DEAD_LETTERS, type DeadLetter, listKeys } from "../dead-letters/dead-letter.ts";
@@ -16,12 +17,12 @@ import type { Doc } from "../mongo/session-collection.ts";
 import type { JobDoc } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
-import { concerns, type Handlers, handlerFor } from "./handler.ts";
+import { acceptsEvent, findHandler, type Handlers } from "./handler.ts";
 
 export const hasCompensation = (handlers: Handlers, eventType: string): boolean =>
-  handlerFor(handlers, eventType)?.onDeadLetter !== undefined;
+  findHandler(handlers, eventType)?.onDeadLetter !== undefined;
 
-export const createCompensation = (
+export const createCompensationJob = (
   archive: Archive,
   handlers: Handlers,
 ): AnyJobKind<never> =>
@@ -40,35 +41,37 @@ async function compensate(
   tx: Tx,
   { store: _, signal: __, ...tools }: JobTools<never>,
 ): Promise<void> {
-  const letters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
-  const letter = await letters.findOne({ _id: id });
-  if (!letter || letter.status === "resolved" || letter.compensatedAt) return;
-  const keys = listKeys(letter);
-  if ((await ownCollection(tx, INBOX).idsAmong(keys)).size > 0) return;
-  if (letter.status === "replaying")
+  const deadLetters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
+  const deadLetter = await deadLetters.findOne({ _id: id });
+  if (!deadLetter || deadLetter.status === "resolved" || deadLetter.compensatedAt) return;
+  const inboxKeys = listKeys(deadLetter);
+  if ((await ownCollection(tx, INBOX).idsAmong(inboxKeys)).size > 0) return;
+  if (deadLetter.status === "replaying")
     throw new UnavailableError("A replay is on its way, and may succeed.");
-  const meta = metaOf(
-    letter as unknown as ConsumeMessage,
+  const meta = readEventMeta(
+    deadLetter as unknown as ConsumeMessage,
     backbone.registry.contracts.length > 0,
   );
   const decoded = decode(
-    await contentOf(db, letter),
+    await contentOf(db, deadLetter),
     meta,
     backbone.registry,
     () => true,
   );
-  // A message that is no valid event has not reached a handler.
+  // An invalid message never reached a handler, so there is nothing to compensate.
   if (!decoded.ok) return;
   const { event } = decoded;
-  const handler = handlerFor(handlers, event.eventType);
-  if (!handler?.onDeadLetter || !concerns(handler, event)) return;
-  // This write also conflicts with a replay that begins now.
-  await letters.updateOne({ _id: id }, { $set: { compensatedAt: tx.now } });
-  // Inserting and deleting the inbox keys causes a write conflict with any transaction that is handling a copy of the event.
+  const handler = findHandler(handlers, event.eventType);
+  if (!handler?.onDeadLetter || !acceptsEvent(handler, event)) return;
+  // If an operator starts to replay the dead letter at this moment, this update causes a write conflict, so only one of
+  // the two succeeds.
+  await deadLetters.updateOne({ _id: id }, { $set: { compensatedAt: tx.now } });
+  // Inserting and deleting the event's inbox entries causes a write conflict with any transaction that is handling a
+  // copy of the event. So the handler and the compensation can't commit at the same time.
   const inbox = ownCollection<Doc>(tx, INBOX).later;
-  inbox.insertMany(keys.map((_id) => ({ _id })));
-  inbox.deleteMany({ _id: { $in: keys } });
-  const { code, message, place } = letter;
+  inbox.insertMany(inboxKeys.map((_id) => ({ _id })));
+  inbox.deleteMany({ _id: { $in: inboxKeys } });
+  const { code, message, place } = deadLetter;
   await handler.onDeadLetter(event, tx, {
     ...tools,
     error: { code, message, ...(place && { place }) },

@@ -1,14 +1,17 @@
-/** Counts a consumer's results, for its own decisions and for the metrics. */
+/** Counts what happens to a consumer's messages, for the metrics and the health check. */
 import type { DeliveryState } from "../amqp/delivery.ts";
 import type { Backbone } from "../backbone.ts";
 import type { ConsumerReport } from "../util/process/activity.ts";
-import type { Work } from "./work-item.ts";
+import type { WorkItem } from "./work-item.ts";
 
-/** An event that still waits is postponed again within this time, which covers its delay plus a call that times out. */
-const WAITING_MS = 30_000;
+/**
+ * An event that still waits for an unavailable service is postponed again within this time. It covers the retry delay
+ * plus a call that times out.
+ */
+const POSTPONE_WINDOW_MS = 30_000;
 
-/** The label `result` of each counter. */
-const RESULTS = {
+/** The value of the metric label `result` for each counter. */
+const RESULT_LABELS = {
   handled: "handled",
   duplicates: "duplicate",
   retried: "retried",
@@ -20,10 +23,16 @@ const RESULTS = {
 export class ConsumerMeter {
   readonly #backbone: Backbone;
   readonly #consumer: string;
-  /** Until then, events count as waiting for something. Monotonic milliseconds. */
-  #waitingUntil = 0;
-  /** The first and the latest time at which an event was postponed again, without a gap of `WAITING_MS`. */
-  #streak: { code: string; first: number; latest: number } | undefined;
+  /**
+   * Until this `performance.now()` time, the metrics report that events are waiting for an unavailable service or
+   * server.
+   */
+  #postponedUntil = 0;
+  /**
+   * The current series of repeatedly postponed events: the last error code, and the times of the first and the latest
+   * postponement. The series ends after `POSTPONE_WINDOW_MS` without a postponement.
+   */
+  #postponeStreak: { code: string; first: number; latest: number } | undefined;
   #failures = 0;
   readonly counts = {
     handled: 0,
@@ -49,38 +58,52 @@ export class ConsumerMeter {
       activity.countRetry(this.#consumer, -1);
   }
 
-  /** A transaction was committed. @param since monotonic milliseconds */
-  handled(works: readonly Work[], since: number): void {
+  /**
+   * Updates the metrics after a transaction has committed these events.
+   * @param startedAt when the transaction began, by `performance.now()`
+   */
+  handled(items: readonly WorkItem[], startedAt: number): void {
     const { activity, metrics, clock, registry } = this.#backbone;
     const consumer = this.#consumer;
-    const tookMs = performance.now() - since;
-    metrics.observe("consumer.transaction.seconds", tookMs / 1000, { consumer });
-    activity.traffic.add(consumer, "handled", works.length);
-    activity.traffic.add(consumer, "handlingMs", works.length * tookMs);
+    const durationMs = performance.now() - startedAt;
+    metrics.observe("consumer.transaction.seconds", durationMs / 1000, { consumer });
+    activity.traffic.add(consumer, "handled", items.length);
+    activity.traffic.add(consumer, "handlingMs", items.length * durationMs);
     const now = clock().getTime();
-    const ageOf = ({ event }: Work): number =>
+    const ageInSeconds = ({ event }: WorkItem): number =>
       Math.max(0, now - event.timestamp.getTime()) / 1000;
-    // Ignored events wait on purpose, and have no effect that could be late.
-    for (const work of works.filter(({ handler }) => handler))
-      metrics.observe("consumer.lag.seconds", ageOf(work), { consumer });
-    this.count("handled", works.length);
-    const foreign = works.filter(({ event }) => !registry.event(event.eventType)).length;
-    this.counts.foreign += foreign;
-    if (foreign > 0) metrics.increment("consumer.foreign.total", { consumer }, foreign);
+    // Events without a handler don't count towards the lag, because they are delayed on purpose and have no effect.
+    for (const item of items.filter(({ handler }) => handler))
+      metrics.observe("consumer.lag.seconds", ageInSeconds(item), { consumer });
+    this.count("handled", items.length);
+    const foreignCount = items.filter(
+      ({ event }) => !registry.event(event.eventType),
+    ).length;
+    this.counts.foreign += foreignCount;
+    if (foreignCount > 0)
+      metrics.increment("consumer.foreign.total", { consumer }, foreignCount);
   }
 
-  count(counter: keyof typeof RESULTS, by = 1): void {
-    const labels = { consumer: this.#consumer, result: RESULTS[counter] };
-    this.counts[counter] += by;
-    this.#backbone.metrics.increment("consumer.messages.total", labels, by);
+  count(counter: keyof typeof RESULT_LABELS, amount = 1): void {
+    const labels = { consumer: this.#consumer, result: RESULT_LABELS[counter] };
+    this.counts[counter] += amount;
+    this.#backbone.metrics.increment("consumer.messages.total", labels, amount);
   }
-  /** @param code of the error @param waitedMs by this event so far */
+  /**
+   * Counts an event that was postponed because a service or server is unavailable.
+   * @param code the code of the error that reported the outage
+   * @param waitedMs how long this event has already waited
+   */
   postponed(code: string, waitedMs: number): void {
     this.count("postponed");
-    this.#waitingUntil = performance.now() + WAITING_MS;
+    this.#postponedUntil = performance.now() + POSTPONE_WINDOW_MS;
     if (waitedMs === 0) return;
-    const latest = performance.now();
-    this.#streak = { code, first: this.#currentStreak?.first ?? latest, latest };
+    const now = performance.now();
+    this.#postponeStreak = {
+      code,
+      first: this.#currentStreak?.first ?? now,
+      latest: now,
+    };
   }
   countRetry(change: 1 | -1): void {
     this.#backbone.activity.countRetry(this.#consumer, change);
@@ -102,18 +125,23 @@ export class ConsumerMeter {
   }
 
   get #currentStreak() {
-    const streak = this.#streak;
-    return streak && performance.now() - streak.latest < WAITING_MS ? streak : undefined;
+    const streak = this.#postponeStreak;
+    return streak && performance.now() - streak.latest < POSTPONE_WINDOW_MS
+      ? streak
+      : undefined;
   }
 
-  /** Called when metrics are read. */
-  sample(waiting: readonly Work[], paused: boolean): void {
+  /**
+   * Sets the gauges for the age of the oldest buffered event, and for whether the consumer is waiting for an outage to
+   * end.
+   */
+  sample(bufferedItems: readonly WorkItem[], isPaused: boolean): void {
     const { metrics, clock } = this.#backbone;
     const consumer = this.#consumer;
-    const times = waiting.map(({ event }) => event.timestamp.getTime());
+    const times = bufferedItems.map(({ event }) => event.timestamp.getTime());
     const age = times.length === 0 ? 0 : (clock().getTime() - Math.min(...times)) / 1000;
     metrics.set("consumer.oldest.seconds", Math.max(0, age), { consumer });
-    const isWaiting = paused || performance.now() < this.#waitingUntil;
+    const isWaiting = isPaused || performance.now() < this.#postponedUntil;
     metrics.set("consumer.paused", isWaiting ? 1 : 0, { consumer });
   }
 }

@@ -1,26 +1,31 @@
 /**
- * The consumer of a service: decode -> validate -> upcast -> inbox entry, handler and its events in one transaction ->
- * ack. A failure holds up only what it must:
+ * Consumes the queue of one service. Each message is decoded, validated and converted to the current schema version.
+ * One transaction then stores the handler's writes, the events that it publishes, and an inbox entry that marks the
+ * event as handled. Finally the message is acknowledged.
  *
- *   broken message, final error   nothing: a dead letter at once
- *   handler fails or times out    that event: again at once, then after 1, 2, 4 and 8 s, then a dead letter
- *   something is unavailable      that event, which waits without using up attempts or deliveries
- *   an operator pauses it         this service. What it has prefetched stays here, because a return would count as a delivery
- *   MongoDB takes no writes       this node, which pauses, and soon leaves its messages to the others
+ * A failure delays as little as possible:
+ * - An invalid message, or an error that `isFinal` accepts, becomes a dead letter immediately.
+ * - If a handler fails or times out, its event is retried immediately, and then after 1, 2, 4 and 8 s. Then it
+ *   becomes a dead letter.
+ * - If a service that the handler needs is unavailable, the event waits without using up attempts or deliveries.
+ * - If an operator pauses the service, its prefetched messages stay in memory, because requeuing them would count as
+ *   a delivery.
+ * - If MongoDB accepts no writes, this node pauses. After 10 s it requeues its messages for the other nodes.
  *
- * Events wait in the retry queues. In an ordered service they wait in the buffer, where they hold up their aggregate.
- * Such a service returns its messages only all at once, so that no other node gets later ones first.
+ * Events normally wait in retry queues. In a service that handles events in order, they wait in memory instead, and
+ * delay the later events with the same `aggregateId`. Such a service requeues its messages only all at once, so that no
+ * other node gets a later message first.
  */
 
-import { stateOf } from "../amqp/delivery.ts";
+import { readDeliveryState } from "../amqp/delivery.ts";
 import {
   decode,
   type IncomingEvent,
   type Refusal,
-  type TakesUnknown,
+  type UnknownTypeFilter,
 } from "../amqp/envelope.ts";
-import { metaOf } from "../amqp/message.ts";
-import { misroutingOf } from "../amqp/misrouting.ts";
+import { readEventMeta } from "../amqp/message.ts";
+import { findMisrouting } from "../amqp/misrouting.ts";
 import type { ConsumerState } from "../amqp/probing.ts";
 import { ConfirmedPublisher } from "../amqp/publisher.ts";
 import { queueDepths } from "../amqp/queue-depths.ts";
@@ -44,15 +49,25 @@ import { Pause } from "../util/time/pause.ts";
 import { AttemptRunner } from "./attempt-runner.ts";
 import { BatchBackoff } from "./batching/batch-backoff.ts";
 import { ConsumerMeter } from "./consumer-meter.ts";
-import { foreignEventsOf } from "./foreign-events.ts";
-import { concerns, type EventHandler, type Handlers, handlerFor } from "./handler.ts";
+import { createForeignEventFilter } from "./foreign-events.ts";
+import {
+  acceptsEvent,
+  type EventHandler,
+  findHandler,
+  type Handlers,
+} from "./handler.ts";
 import { buildHeartbeatReport } from "./heartbeat-report.ts";
 import { MongoOutage } from "./mongo-outage.ts";
-import { type Limits, lingerOf, type Plan, takeNextBatch } from "./next-batch.ts";
+import {
+  type BatchLimits,
+  type BatchPlan,
+  computeLingerMs,
+  takeNextBatch,
+} from "./next-batch.ts";
 import { probeInbox } from "./probe-inbox.ts";
 import { RetryRouter } from "./retry-router.ts";
 import { isForOtherRelease } from "./skipped-events.ts";
-import type { Work, WorkContext } from "./work-item.ts";
+import type { ConsumerContext, WorkItem } from "./work-item.ts";
 
 export interface ConsumerOptions {
   service: string;
@@ -61,53 +76,62 @@ export interface ConsumerOptions {
   tools: Tools<string>;
 }
 
-const LIMITS: Limits = { batch: 64, shared: 2, beside: 32, singles: 32 };
-const PLAIN_LIMITS: Limits = { ...LIMITS, batch: 1, shared: 1 };
-/** How long a stop waits for running work, in milliseconds. */
-const DRAIN_MS = 10_000;
-/** Other work does not wait longer than this for a running transaction, in milliseconds. */
-const SLOW_MS = 1_000;
-/** How long an ordered service holds a message whose failure could not be processed. */
-const AFTER_FAULT_S = 10;
+const LIMITS: BatchLimits = { batch: 64, shared: 2, beside: 32, singles: 32 };
+const UNBATCHED_LIMITS: BatchLimits = { ...LIMITS, batch: 1, shared: 1 };
+/** How long `stop` waits for running handlers before it aborts their transactions. */
+const DRAIN_TIMEOUT_MS = 10_000;
+/** A transaction that runs longer than this counts as slow, and other messages stop waiting for it. */
+const SLOW_TRANSACTION_MS = 1_000;
+/**
+ * How many seconds a service that handles events in order waits before it retries a message after an internal error,
+ * such as a failure to record the attempt.
+ */
+const HOLD_AFTER_FAULT_S = 10;
 
 export class Consumer implements Worker {
   readonly #options: ConsumerOptions;
-  readonly #attempts: AttemptRunner;
+  readonly #attemptRunner: AttemptRunner;
   readonly #subscription: Subscription;
   readonly #publisher: ConfirmedPublisher;
-  readonly #context: Required<WorkContext>;
-  readonly #handlers = new Map<string, EventHandler | undefined>();
-  readonly #isForeign: TakesUnknown;
-  #buffer: Work[] = [];
-  /** Running work that a stop waits for: transactions and refusals. */
-  #active = 0;
-  #running: readonly Plan<Work>[] = [];
-  #arriving: NodeJS.Immediate | undefined;
-  #lingering: NodeJS.Timeout | undefined;
-  readonly #pumpWithSlot = (overdue: boolean): void => this.#pump(overdue);
-  /** undefined: the consumer is stopped. */
+  readonly #context: Required<ConsumerContext>;
+  readonly #handlerCache = new Map<string, EventHandler | undefined>();
+  readonly #isForeign: UnknownTypeFilter;
+  #buffer: WorkItem[] = [];
+  /**
+   * The number of running tasks, such as transactions and the dead-lettering of invalid messages. `stop` waits for
+   * them.
+   */
+  #activeTasks = 0;
+  #runningBatches: readonly BatchPlan<WorkItem>[] = [];
+  #dispatchImmediate: NodeJS.Immediate | undefined;
+  #dispatchTimer: NodeJS.Timeout | undefined;
+  readonly #onSlotAvailable = (isOverdue: boolean): void => this.#dispatch(isOverdue);
+  /** Detects MongoDB outages while the consumer runs. It is undefined while the consumer is stopped. */
   #outage: MongoOutage | undefined;
   readonly #backoff = new BatchBackoff();
   readonly #idle = new Pause();
-  #endSamples: (() => void) | undefined;
+  #stopSampling: (() => void) | undefined;
   readonly #meter: ConsumerMeter;
   readonly #isOrdered: boolean;
-  /** This is set while an operator has paused the service. The state `paused` is something else: an outage of MongoDB. */
-  #pause: PauseDoc | undefined;
+  /**
+   * Set while an operator has paused this consumer. This is unrelated to the state `paused`, which means that MongoDB
+   * is unavailable.
+   */
+  #operatorPause: PauseDoc | undefined;
 
   constructor(options: ConsumerOptions) {
     const { service, backbone, tools } = options;
     const { logger } = tools;
-    const { connection, consuming } = backbone;
+    const { connection, consuming: consumerConnection } = backbone;
     const db = backbone.database(service);
     this.#options = options;
-    this.#isForeign = foreignEventsOf(service, backbone.registry);
+    this.#isForeign = createForeignEventFilter(service, backbone.registry);
     this.#meter = new ConsumerMeter(backbone, service);
     this.#isOrdered = backbone.settings.ordered.includes(service);
     this.#publisher = new ConfirmedPublisher({ connection, logger });
     this.#context = { service, backbone, db, tools, running: new Set() };
 
-    this.#attempts = new AttemptRunner({
+    this.#attemptRunner = new AttemptRunner({
       context: this.#context,
       logger,
       router: new RetryRouter(
@@ -117,15 +141,15 @@ export class Consumer implements Worker {
       meter: this.#meter,
       ack: (delivery) => this.#subscription.ack(delivery),
       isOrdered: this.#isOrdered,
-      hold: (work, seconds) => this.#hold(work, seconds),
+      hold: (item, seconds) => this.#hold(item, seconds),
     });
     this.#subscription = new Subscription({
-      connection: consuming,
+      connection: consumerConnection,
       repair: () => connection.repair(),
       queue: backbone.settings.queues.main(service),
       logger,
       onDelivery: (delivery) => this.#receive(delivery),
-      onLost: () => this.#onLost(),
+      onLost: () => this.#onChannelLost(),
     });
   }
 
@@ -134,7 +158,7 @@ export class Consumer implements Worker {
     return this.#outage.isOngoing ? "paused" : "running";
   }
 
-  /** Since the start. */
+  /** The number of messages by result, such as handled or retried, since this consumer was created. */
   get counts(): Readonly<ConsumerMeter["counts"]> {
     return this.#meter.counts;
   }
@@ -143,28 +167,28 @@ export class Consumer implements Worker {
     if (this.state !== "stopped") return;
     this.#outage = this.#watchForOutages();
     this.#options.backbone.activity.workers.add(this);
-    this.#endSamples = this.#options.backbone.metrics.sample(() =>
+    this.#stopSampling = this.#options.backbone.metrics.sample(() =>
       this.#meter.sample(this.#buffer, this.state === "paused"),
     );
     this.#publisher.start();
-    this.#pause = this.#options.backbone.pauses.find(this.#options);
+    this.#operatorPause = this.#options.backbone.pauses.find(this.#options);
     this.#subscribe();
   }
 
-  /** Stops consuming, waits for running work and returns the rest. */
+  /** Stops consuming, waits up to 10 seconds for running handlers, and requeues the remaining messages. */
   async stop(): Promise<void> {
     if (this.state === "stopped") return;
     this.#outage?.stop();
     this.#outage = undefined;
     this.#options.backbone.activity.workers.delete(this);
-    clearTimeout(this.#lingering);
-    this.#endSamples?.();
+    clearTimeout(this.#dispatchTimer);
+    this.#stopSampling?.();
     if (!this.#isOrdered) {
       await this.#subscription.pause();
       for (const { delivery } of this.#buffer.splice(0))
         this.#subscription.giveBack(delivery);
     }
-    if (this.#active > 0) await this.#idle.wait(DRAIN_MS);
+    if (this.#activeTasks > 0) await this.#idle.wait(DRAIN_TIMEOUT_MS);
     for (const transaction of this.#context.running)
       transaction.abort(new UnavailableError("The consumer has stopped."));
     await this.#subscription.close();
@@ -172,45 +196,56 @@ export class Consumer implements Worker {
     await this.#publisher.stop();
   }
 
+  /** Pauses or resumes this consumer if an operator has asked for that since the last call. */
   followPauses(): void {
     const { backbone, tools, service } = this.#options;
-    const [was, is] = [this.#pause, backbone.pauses.find({ service })];
-    this.#pause = is;
-    if (!was === !is) return;
-    tools.logger.info(is ? `${describePause(is)}.` : `${service}: resumed.`);
-    if (!is) this.#subscribe();
-    // The node reports at once, because the answer to the operator says how many messages it still holds.
+    const [previousPause, currentPause] = [
+      this.#operatorPause,
+      backbone.pauses.find({ service }),
+    ];
+    this.#operatorPause = currentPause;
+    if (!previousPause === !currentPause) return;
+    tools.logger.info(
+      currentPause ? `${describePause(currentPause)}.` : `${service}: resumed.`,
+    );
+    if (!currentPause) this.#subscribe();
+    // The node publishes its status immediately, because the operator who paused it is told how many messages it still
+    // holds.
     else if (!this.#isOrdered)
       void this.#subscription.pause().then(() => backbone.reports.beat());
-    // While it holds messages, it stays the active consumer, so that no other node gets later ones.
-    else if (this.#buffer.length + this.#active === 0) void this.#subscription.close();
+    // A service that handles events in order stays subscribed while it holds messages, so that no other node gets the
+    // later messages first.
+    else if (this.#buffer.length + this.#activeTasks === 0)
+      void this.#subscription.close();
   }
 
   #subscribe(): void {
-    if (this.#pause || this.state !== "running") return;
+    if (this.#operatorPause || this.state !== "running") return;
     this.#subscription.resume(this.#prefetch());
-    this.#pump();
+    this.#dispatch();
   }
 
+  /** Describes what the consumer is working on, or returns undefined if it is idle. */
   busy(): string | undefined {
     const { service } = this.#options;
     if (this.state === "paused") return `${service} has paused for an outage`;
-    const types = this.#running.flatMap(({ chunk }) =>
-      chunk.map(({ event }) => event.eventType),
+    const types = this.#runningBatches.flatMap(({ chunk: items }) =>
+      items.map(({ event }) => event.eventType),
     );
-    return this.#active > 0
+    return this.#activeTasks > 0
       ? `${service} handles ${[...new Set(types)].join(", ") || "a message"}`
       : undefined;
   }
 
+  /** Describes the messages that are still waiting for this consumer, or returns undefined if there are none. */
   async waiting(): Promise<string | undefined> {
     const queue = this.#options.backbone.settings.queues.main(this.#options.service);
-    if (this.#pause) {
-      const [found] = await queueDepths(this.#options.backbone.connection, [queue]);
-      const count = (found?.messages ?? 0) + this.#buffer.length;
-      if (!this.#pause) return `${queue} was just resumed`;
+    if (this.#operatorPause) {
+      const [queueDepth] = await queueDepths(this.#options.backbone.connection, [queue]);
+      const count = (queueDepth?.messages ?? 0) + this.#buffer.length;
+      if (!this.#operatorPause) return `${queue} was just resumed`;
       return count > 0
-        ? `${describePause(this.#pause)}; messages wait in ${queue}: ${count}`
+        ? `${describePause(this.#operatorPause)}; messages wait in ${queue}: ${count}`
         : undefined;
     }
     const depth = await this.#subscription.depth();
@@ -225,12 +260,13 @@ export class Consumer implements Worker {
       consumer: this.#options.service,
       isPaused: this.state === "paused",
       ...this.#meter.report(),
-      ...buildHeartbeatReport(this.#buffer, this.#running, performance.now()),
+      ...buildHeartbeatReport(this.#buffer, this.#runningBatches, performance.now()),
     };
   }
 
+  /** Starts the buffered messages now, without waiting for a larger batch. */
   hurry(): void {
-    this.#pump(true, false);
+    this.#dispatch(true, false);
   }
 
   #prefetch(): number {
@@ -240,167 +276,198 @@ export class Consumer implements Worker {
   #receive(delivery: Delivery): void {
     if (this.state === "stopped")
       return this.#isOrdered ? undefined : this.#subscription.giveBack(delivery);
-    const state = stateOf(delivery.message);
+    const state = readDeliveryState(delivery.message);
     this.#meter.received(state);
-    this.#admit(delivery, state);
+    this.#decodeAndBuffer(delivery, state);
   }
 
-  #admit(delivery: Delivery, state: Work["state"], hasReadRecord = false): void {
+  #decodeAndBuffer(
+    delivery: Delivery,
+    state: WorkItem["state"],
+    hasReloadedReleases = false,
+  ): void {
     const { registry } = this.#options.backbone;
     const decoded = decode(
       delivery.message.content,
-      metaOf(delivery.message, registry.contracts.length > 0),
+      readEventMeta(delivery.message, registry.contracts.length > 0),
       registry,
       (envelope, meta) =>
         this.#isForeign(envelope, meta) ||
         isForOtherRelease(this.#context, envelope.eventType),
     );
-    if (!decoded.ok && decoded.refusal.code === "UNKNOWN_TYPE" && !hasReadRecord)
-      return void this.#track(() => this.#admitAfterRead(delivery, state));
+    if (!decoded.ok && decoded.refusal.code === "UNKNOWN_TYPE" && !hasReloadedReleases)
+      return void this.#track(() => this.#reloadReleasesAndDecode(delivery, state));
     if (!decoded.ok)
       return void this.#track(() => this.#refuse(delivery, decoded.refusal));
     const { event } = decoded;
-    const misrouted = misroutingOf(event, delivery.message.fields);
-    if (misrouted) return void this.#track(() => this.#refuse(delivery, misrouted));
-    const since = performance.now();
-    const work = { delivery, event, handler: this.#handlerOf(event), state, since };
-    this.#buffer.push(work);
-    // Messages that arrived in the same read of the socket can then share a transaction.
-    this.#arriving ??= setImmediate(() => {
-      this.#arriving = undefined;
-      this.#pump();
+    const misrouting = findMisrouting(event, delivery.message.fields);
+    if (misrouting) return void this.#track(() => this.#refuse(delivery, misrouting));
+    const receivedAt = performance.now();
+    const item = {
+      delivery,
+      event,
+      handler: this.#findHandler(event),
+      state,
+      since: receivedAt,
+    };
+    this.#buffer.push(item);
+    // Processing starts after `setImmediate`, so that messages from the same socket read can share a transaction.
+    this.#dispatchImmediate ??= setImmediate(() => {
+      this.#dispatchImmediate = undefined;
+      this.#dispatch();
     });
   }
 
-  /** Reads the record of releases again before an unknown type is refused, because one that knows it may just have started. */
-  async #admitAfterRead(delivery: Delivery, state: Work["state"]): Promise<void> {
-    // A failed read can be ignored: the event then becomes a dead letter, so it is not lost.
+  /**
+   * Reloads the list of running releases, and decodes the message again. A release that knows the unknown event type
+   * may just have started.
+   */
+  async #reloadReleasesAndDecode(
+    delivery: Delivery,
+    state: WorkItem["state"],
+  ): Promise<void> {
+    // An error is ignored, because the event then becomes a dead letter and is not lost.
     await this.#options.backbone.record.refresh().catch(() => {});
-    if (this.#subscription.isLive(delivery)) this.#admit(delivery, state, true);
+    if (this.#subscription.isLive(delivery)) this.#decodeAndBuffer(delivery, state, true);
   }
 
-  #handlerOf(event: IncomingEvent): EventHandler | undefined {
+  #findHandler(event: IncomingEvent): EventHandler | undefined {
     const { eventType } = event;
     if (!this.#options.backbone.registry.event(eventType)) {
-      // Not cached, because there is no limit to the number of such types.
-      const handler = handlerFor(this.#options.handlers, eventType);
-      return handler?.foreign && concerns(handler, event) ? handler : undefined;
+      // The handler is not cached, because other applications can send any number of undeclared event types.
+      const handler = findHandler(this.#options.handlers, eventType);
+      return handler?.foreign && acceptsEvent(handler, event) ? handler : undefined;
     }
-    if (!this.#handlers.has(eventType))
-      this.#handlers.set(eventType, handlerFor(this.#options.handlers, eventType));
-    const handler = this.#handlers.get(eventType);
-    return handler && concerns(handler, event) ? handler : undefined;
+    if (!this.#handlerCache.has(eventType))
+      this.#handlerCache.set(eventType, findHandler(this.#options.handlers, eventType));
+    const handler = this.#handlerCache.get(eventType);
+    return handler && acceptsEvent(handler, event) ? handler : undefined;
   }
 
-  /** Starts transactions for the buffer. With `isOverdue`, the first starts even if the node's other services hold all slots. */
-  #pump(isOverdue = false, mayLinger = true): void {
+  /**
+   * Starts transactions for the buffered messages. The services of a node share a limited number of transaction slots.
+   * @param isOverdue if true, the first transaction starts even if all slots are taken
+   * @param mayLinger if false, messages don't wait for a larger batch
+   */
+  #dispatch(isOverdue = false, mayLinger = true): void {
     const { slots, settings } = this.#options.backbone;
-    const limits = settings.plain ? PLAIN_LIMITS : LIMITS;
-    // The broker sends no more than the prefetch, so a larger batch would never fill.
-    const full = Math.min(limits.batch, this.#prefetch());
-    while (this.state === "running" && !this.#pause && this.#buffer.length > 0) {
+    const limits = settings.plain ? UNBATCHED_LIMITS : LIMITS;
+    // RabbitMQ delivers at most `prefetch` unacknowledged messages, so a larger batch would never fill.
+    const fullBatchSize = Math.min(limits.batch, this.#prefetch());
+    while (this.state === "running" && !this.#operatorPause && this.#buffer.length > 0) {
       const now = performance.now();
-      const lingerMs = lingerOf(this.#buffer, full, now);
-      if (mayLinger && lingerMs > 0) return this.#pumpAfter(lingerMs);
-      const taken =
+      const lingerMs = computeLingerMs(this.#buffer, fullBatchSize, now);
+      if (mayLinger && lingerMs > 0) return this.#dispatchAfter(lingerMs);
+      const areSlotsTaken =
         slots.taken &&
         !isOverdue &&
         !this.#buffer.some(({ handler }) => handler?.interactive);
-      const plan = takeNextBatch(this.#buffer, this.#running, limits, {
-        taken,
+      const plan = takeNextBatch(this.#buffer, this.#runningBatches, limits, {
+        taken: areSlotsTaken,
         now,
         isOrdered: this.#isOrdered,
         backoff: this.#backoff,
       });
       if (!plan) {
-        // Work that waits for one of our own transactions is reconsidered when that ends.
-        if (taken) slots.wait(this.#pumpWithSlot);
-        return this.#pumpWhenDue(now);
+        // Nothing can start now. This method runs again when a transaction ends, a slot becomes free, or a delayed
+        // message is due.
+        if (areSlotsTaken) slots.wait(this.#onSlotAvailable);
+        return this.#dispatchWhenDue(now);
       }
       isOverdue = false;
-      this.#running = [...this.#running, plan];
+      this.#runningBatches = [...this.#runningBatches, plan];
       void detach(() => this.#track(() => this.#runPlan(plan)));
     }
   }
 
-  #pumpWhenDue(now: number): void {
+  #dispatchWhenDue(now: number): void {
     const waits = this.#buffer.flatMap(({ dueAt = 0 }) =>
       dueAt > now ? dueAt - now : [],
     );
-    if (waits.length > 0) this.#pumpAfter(Math.min(...waits));
+    if (waits.length > 0) this.#dispatchAfter(Math.min(...waits));
   }
 
-  #pumpAfter(ms: number): void {
-    clearTimeout(this.#lingering);
-    this.#lingering = setTimeout(() => this.#pump(), ms);
+  #dispatchAfter(ms: number): void {
+    clearTimeout(this.#dispatchTimer);
+    this.#dispatchTimer = setTimeout(() => this.#dispatch(), ms);
   }
 
   async #track(run: () => Promise<void>): Promise<void> {
-    this.#active++;
+    this.#activeTasks++;
     try {
       await run();
     } catch (error) {
-      this.#fault(error);
+      this.#logFault(error);
     } finally {
-      this.#active--;
-      if (this.#active === 0) this.#idle.wake();
-      this.#pump();
+      this.#activeTasks--;
+      if (this.#activeTasks === 0) this.#idle.wake();
+      this.#dispatch();
     }
   }
 
-  async #runPlan(plan: Plan<Work>): Promise<void> {
-    let free = plan.kind === "shared" ? this.#options.backbone.slots.begin() : undefined;
-    const slow = setTimeout(() => {
+  async #runPlan(plan: BatchPlan<WorkItem>): Promise<void> {
+    let releaseSlot =
+      plan.kind === "shared" ? this.#options.backbone.slots.begin() : undefined;
+    const slowTimer = setTimeout(() => {
       plan.kind = "single";
-      free?.();
-      free = undefined;
-      this.#pump();
-    }, SLOW_MS);
+      releaseSlot?.();
+      releaseSlot = undefined;
+      this.#dispatch();
+    }, SLOW_TRANSACTION_MS);
     try {
-      await this.#runChunk(plan.chunk);
+      await this.#runBatch(plan.chunk);
     } finally {
-      clearTimeout(slow);
-      this.#running = this.#running.filter((one) => one !== plan);
-      free?.();
+      clearTimeout(slowTimer);
+      this.#runningBatches = this.#runningBatches.filter(
+        (runningPlan) => runningPlan !== plan,
+      );
+      releaseSlot?.();
     }
   }
 
-  async #runChunk(chunk: readonly Work[]): Promise<void> {
-    let left: readonly Work[] = chunk.filter((work) => this.#isLive(work));
+  async #runBatch(items: readonly WorkItem[]): Promise<void> {
+    let remainingItems: readonly WorkItem[] = items.filter((item) => this.#isLive(item));
     try {
-      while (left.length > 1) left = await this.#attempts.together(left);
+      while (remainingItems.length > 1)
+        remainingItems = await this.#attemptRunner.together(remainingItems);
     } catch (error) {
       if (error instanceof BatchEnded) this.#backoff.ended(error);
       else if (!(await this.#isOutage(error))) {
         this.#meter.counts.fallbacks++;
-        for (const work of left) work.split = toSplitReason(error);
+        for (const item of remainingItems) item.split = toSplitReason(error);
       }
-      return this.#putBack(left);
+      return this.#returnToBuffer(remainingItems);
     }
     this.#backoff.committed();
-    for (const work of left) await this.#runOne(work);
+    for (const item of remainingItems) await this.#runSingle(item);
   }
 
-  async #runOne(work: Work): Promise<void> {
-    const { eventId, meta } = work.event;
+  async #runSingle(item: WorkItem): Promise<void> {
+    const { eventId, meta } = item.event;
     const { correlationId: requestId, traceparent } = meta;
     try {
       await withLogContext({ eventId, requestId, traceparent }, () =>
-        this.#attempts.run(work).catch((error: unknown) => this.#waitAfter(error, work)),
+        this.#attemptRunner
+          .run(item)
+          .catch((error: unknown) => this.#waitIfTransient(error, item)),
       );
     } catch (error) {
-      this.#fault(error);
-      if (this.#isOrdered) this.#hold(work, AFTER_FAULT_S);
-      // RabbitMQ delivers the message again, but only up to the queue's delivery limit.
-      else this.#subscription.reject(work.delivery);
+      this.#logFault(error);
+      if (this.#isOrdered) this.#hold(item, HOLD_AFTER_FAULT_S);
+      // The rejected message is requeued. RabbitMQ dead-letters it when it reaches the queue's delivery limit.
+      else this.#subscription.reject(item.delivery);
     }
   }
 
-  /** Decides who waits: the whole consumer, or this event. @throws the error, if waiting can't help */
-  async #waitAfter(error: unknown, work: Work): Promise<void> {
+  /**
+   * Keeps the event for later after a temporary error. If MongoDB is unavailable, the whole consumer waits. Otherwise
+   * only this event is postponed.
+   * @throws the error if it is not temporary
+   */
+  async #waitIfTransient(error: unknown, item: WorkItem): Promise<void> {
     if (!isTransient(error)) throw error;
-    if ((await this.#isOutage(error)) || this.state === "stopped") this.#hold(work, 0);
-    else if (this.#isLive(work)) await this.#attempts.wait(work, error);
+    if ((await this.#isOutage(error)) || this.state === "stopped") this.#hold(item, 0);
+    else if (this.#isLive(item)) await this.#attemptRunner.wait(item, error);
   }
 
   async #isOutage(error: unknown): Promise<boolean> {
@@ -408,31 +475,34 @@ export class Consumer implements Worker {
     return mayBeMongo && (await this.#outage?.check()) === true;
   }
 
-  #hold(work: Work, seconds: number): void {
-    work.dueAt = performance.now() + seconds * 1000;
-    this.#putBack([work]);
+  #hold(item: WorkItem, seconds: number): void {
+    item.dueAt = performance.now() + seconds * 1000;
+    this.#returnToBuffer([item]);
   }
 
-  /** To the front, because the buffer has only later events of their aggregates. */
-  #putBack(works: readonly Work[]): void {
-    this.#buffer.unshift(...works.filter((work) => this.#isLive(work)));
+  /** Puts messages back at the front of the buffer, so that they stay ahead of later events about the same entity. */
+  #returnToBuffer(items: readonly WorkItem[]): void {
+    this.#buffer.unshift(...items.filter((item) => this.#isLive(item)));
   }
 
-  #isLive({ delivery }: Work): boolean {
+  #isLive({ delivery }: WorkItem): boolean {
     return this.#subscription.isLive(delivery);
   }
 
   async #refuse(delivery: Delivery, refusal: Refusal): Promise<void> {
     try {
-      await this.#attempts.refuse(delivery, refusal);
+      await this.#attemptRunner.refuse(delivery, refusal);
     } catch (error) {
-      // RabbitMQ delivers the message again, but only up to the queue's delivery limit.
+      // The rejected message is requeued. RabbitMQ dead-letters it when it reaches the queue's delivery limit.
       this.#subscription.reject(delivery);
       throw error;
     }
   }
 
-  /** In a short outage the node keeps its messages. In a long one it returns them once, which adds 1 to their delivery count. */
+  /**
+   * Creates the detector for MongoDB outages. During a short outage, the node keeps its messages. After 10 seconds, it
+   * requeues them once for other nodes, which adds 1 to their delivery count.
+   */
   #watchForOutages(): MongoOutage {
     const { service, tools } = this.#options;
     return new MongoOutage({
@@ -443,7 +513,7 @@ export class Consumer implements Worker {
       },
       onLasting: () => {
         void this.#subscription.close();
-        this.#onLost();
+        this.#onChannelLost();
       },
       onEnd: () => {
         tools.logger.info(`${service}: consuming again.`);
@@ -452,21 +522,22 @@ export class Consumer implements Worker {
     });
   }
 
-  #fault(error: unknown): void {
+  #logFault(error: unknown): void {
     this.#options.tools.logger.error(
       `${this.#options.service}: consumer fault, ${messageOfError(error)}`,
     );
   }
 
-  #onLost(): void {
-    // The broker has already returned all of it to the queue.
+  #onChannelLost(): void {
+    // The buffer is dropped, because RabbitMQ requeues all unacknowledged messages of a closed channel.
     this.#buffer = [];
-    // A paused consumer unsubscribes, or it would take the messages again and lose them at each consumer timeout of RabbitMQ.
-    if (this.#pause) void this.#subscription.close();
+    // A consumer that an operator has paused must not resubscribe. It would receive the messages again, and lose them
+    // at every consumer timeout of RabbitMQ.
+    if (this.#operatorPause) void this.#subscription.close();
   }
 }
 
-function toSplitReason(error: unknown): NonNullable<Work["split"]> {
+function toSplitReason(error: unknown): NonNullable<WorkItem["split"]> {
   if (error instanceof HandlerTimeoutError) return "timed out";
   return isServiceUnavailable(error) ? "unavailable" : "failed";
 }

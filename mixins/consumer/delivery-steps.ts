@@ -1,21 +1,33 @@
 /**
- * The sequence of steps for one delivery. Either attempt, commit, ack; or record, copy, confirm, ack. It is a generator
- * of steps that the consumer carries out and answers, so it can be tested without servers.
+ * Decides the steps for one delivered message. If the handler succeeds, its transaction commits and the message is
+ * acknowledged. If it fails, the failure is recorded, a copy goes to a retry queue or the dead letter queue, and the
+ * message is acknowledged after RabbitMQ's confirm.
+ *
+ * The functions are generators. The consumer executes each yielded step and passes its result back, so this logic can
+ * be tested without servers.
  */
 import type { DeliveryState } from "../amqp/delivery.ts";
 import { RETRY_DELAYS_S } from "../amqp/names.ts";
-import { attemptsWith, type NextStep, nextStep, nextWait } from "./retry-policy.ts";
+import {
+  countMaxAttempts,
+  type NextStep,
+  nextOutageDelay,
+  nextStep,
+} from "./retry-policy.ts";
 
 export type DeliveryStep =
-  /** Reads the recorded attempts of this retry cycle. The answer is `Recorded`. */
+  /** Reads the event's earlier failed attempts from MongoDB. The step's result is `RecordedAttempts`. */
   | { do: "look up" }
-  /** Runs inbox entry, handler and events in one transaction. The answer is an `AttemptResult`. */
+  /** Runs the handler in a transaction that also marks the event as handled. The step's result is an `AttemptResult`. */
   | { do: "attempt"; attempt: number }
-  /** Records the failed attempt. The answer is the number of recorded failures in this retry cycle. */
+  /**
+   * Stores the failed attempt. The step's result is the number of stored failures since the event arrived or was last
+   * replayed.
+   */
   | { do: "record"; attempt: number; error: unknown }
   /**
-   * Sends a copy to a retry queue or the dead letters and waits for its confirm. The answer is "refused" if a retry
-   * queue does not take it.
+   * Sends a copy of the message to a retry queue or the dead letter queue, and waits for RabbitMQ's confirm. The step's
+   * result is "refused" if a retry queue rejects the copy.
    */
   | {
       do: "move on";
@@ -23,15 +35,21 @@ export type DeliveryStep =
       attempt: number;
       error: unknown;
     }
-  /** Sends a copy to a retry queue without counting an attempt. The answer is "refused" if the queue does not take it. */
+  /**
+   * Sends a copy to a retry queue without counting an attempt. The step's result is "refused" if the queue rejects the
+   * copy.
+   */
   | { do: "postpone"; seconds: number; waitedMs: number }
-  /** Keeps the delivery, and later ones of its aggregate, in the consumer's buffer for that time. */
+  /**
+   * Keeps the message in the consumer's memory for this many seconds. Later events with the same `aggregateId` wait
+   * too.
+   */
   | { do: "hold"; seconds: number; state: Partial<DeliveryState> }
   | { do: "ack"; result: "handled" | "duplicate" | "moved on" };
 
-export interface Recorded {
+export interface RecordedAttempts {
   attempts: number;
-  /** Error of the latest recorded attempt, if any. */
+  /** The error of the latest failed attempt, or undefined if none has failed. */
   error: unknown;
 }
 
@@ -44,13 +62,17 @@ export type DeliverySteps = Generator<DeliveryStep, void, unknown>;
 
 export interface RetryRules {
   delays?: readonly number[];
-  /** Later events would overtake one in a retry queue, so it waits in the consumer. */
+  /**
+   * True if the service handles events in order. A failed event then waits in memory, because later events would
+   * overtake it in a retry queue.
+   */
   isOrdered?: boolean;
 }
 
 /**
- * If a step meets an outage, the caller throws, which ends the sequence without an ack.
- * @param isAgain this delivery has been tried before
+ * Yields the steps that handle one message, including its retries. If a step fails because of an outage, the caller
+ * stops iterating, so the message is not acknowledged.
+ * @param wasTriedBefore true if this consumer has already tried this message and kept it in memory
  */
 export function* deliverySteps(
   {
@@ -58,44 +80,56 @@ export function* deliverySteps(
     deliveryCount,
     waitedMs,
   }: Pick<DeliveryState, "attempts" | "deliveryCount" | "waitedMs">,
-  isAgain = false,
+  wasTriedBefore = false,
   { delays = RETRY_DELAYS_S, isOrdered = false }: RetryRules = {},
 ): DeliverySteps {
-  // The message may not contain all attempts: the process may have died before an ack, or left two copies whose
-  // failures count together.
-  const mayBeMore = attempts > 0 || deliveryCount > 0 || waitedMs > 0 || isAgain;
-  const known = mayBeMore ? ((yield { do: "look up" }) as Recorded) : undefined;
-  const made = Math.max(attempts, known?.attempts ?? 0);
-  if (made >= attemptsWith(delays))
-    return yield* movedOn({ kind: "dead-letter" }, made, known?.error);
-  for (let attempt = made + 1; ; attempt++) {
+  // The message's header may count too few attempts, so the stored count is read too. The process may have crashed
+  // before an ack, or there may be two copies of the event, whose failures count together.
+  const mayHaveMoreAttempts =
+    attempts > 0 || deliveryCount > 0 || waitedMs > 0 || wasTriedBefore;
+  const recordedAttempts = mayHaveMoreAttempts
+    ? ((yield { do: "look up" }) as RecordedAttempts)
+    : undefined;
+  const attemptCount = Math.max(attempts, recordedAttempts?.attempts ?? 0);
+  if (attemptCount >= countMaxAttempts(delays))
+    return yield* forwardingSteps(
+      { kind: "dead-letter" },
+      attemptCount,
+      recordedAttempts?.error,
+    );
+  for (let attempt = attemptCount + 1; ; attempt++) {
     const result = (yield { do: "attempt", attempt }) as AttemptResult;
     if (result.kind === "done") return void (yield { do: "ack", result: "handled" });
     if (result.kind === "duplicate")
       return void (yield { do: "ack", result: "duplicate" });
     const { error } = result;
-    // Another copy of the event may have failed in the meantime; its attempts count too.
+    // The stored count may be higher, because another copy of the event may have failed in the meantime. Those attempts
+    // count too.
     attempt = Math.max(attempt, (yield { do: "record", attempt, error }) as number);
     const step: NextStep = result.isFinal
       ? { kind: "dead-letter" }
       : nextStep(attempt, delays);
-    if (step.kind !== "again") return yield* movedOn(step, attempt, error, isOrdered);
+    if (step.kind !== "again")
+      return yield* forwardingSteps(step, attempt, error, isOrdered);
   }
 }
 
-/** The event needs something that is unavailable. Waiting costs neither an attempt nor a delivery. */
-export function* waitingSteps(
+/**
+ * Yields the steps that postpone an event because a service or server is unavailable. This counts neither as a failed
+ * attempt nor towards RabbitMQ's delivery limit.
+ */
+export function* postponeSteps(
   state: Pick<DeliveryState, "waitedMs">,
   { delays, isOrdered }: RetryRules = {},
 ): DeliverySteps {
-  const seconds = nextWait(state.waitedMs, delays);
+  const seconds = nextOutageDelay(state.waitedMs, delays);
   const waitedMs = state.waitedMs + Math.round(seconds * 1000);
   if (isOrdered || (yield { do: "postpone", seconds, waitedMs }) === "refused")
     yield { do: "hold", seconds, state: { waitedMs } };
   else yield { do: "ack", result: "moved on" };
 }
 
-function* movedOn(
+function* forwardingSteps(
   step: Exclude<NextStep, { kind: "again" }>,
   attempt: number,
   error: unknown,

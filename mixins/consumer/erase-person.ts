@@ -1,10 +1,10 @@
 /**
- * Erases a person's data from the backbone's collections: outbox, dead letters, failed jobs, stored responses. Runs in the
- * transaction of the domain's own handler, which erases the domain's collections.
+ * Erases a person's data from the library's collections: the outbox, dead letters, failed jobs and stored responses. It
+ * runs in the same transaction as the service's own handler, which erases the service's collections.
  */
 
 import type { Filter } from "mongodb";
-import { blankedBody, personalTypes } from "../contracts/personal.ts";
+import { blankBody, listPersonalEventTypes } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import {
   DEAD_LETTER_CHUNKS,
@@ -26,23 +26,32 @@ export async function erasePerson(
   personId: string,
 ): Promise<void> {
   await rememberErased(tx, personId);
-  await eraseRows(tx, registry, personId);
+  await eraseOutboxRows(tx, registry, personId);
   await eraseDeadLetters(tx, registry, personId);
   eraseFailedJobs(tx, personId);
-  // If this fails, the archiver's next run repeats it.
+  // An error is ignored, because a periodic cleanup repeats this step.
   tx.afterCommit(() => void blankAnswers(tx.db).catch(() => {}));
 }
 
-/** Includes unpublished events; their payload still matches the contract. */
-async function eraseRows(tx: Tx, registry: Registry, personId: string): Promise<void> {
+/**
+ * Replaces the person's data in published, unpublished and delayed events. The replacement values match the schema, so
+ * the events can still be published.
+ */
+async function eraseOutboxRows(
+  tx: Tx,
+  registry: Registry,
+  personId: string,
+): Promise<void> {
   const outbox = ownCollection<OutboxRow>(tx, OUTBOX);
   for (const { _id, body } of await outbox.find({ person: personId }).toArray())
-    await outbox.updateOne({ _id }, { $set: { body: blankedBody(body, registry) } });
-  const delayed = ownCollection<DelayedRow>(tx, DELAYED);
-  for (const { _id, row } of await delayed.find({ "row.person": personId }).toArray())
-    await delayed.updateOne(
+    await outbox.updateOne({ _id }, { $set: { body: blankBody(body, registry) } });
+  const delayedEvents = ownCollection<DelayedRow>(tx, DELAYED);
+  for (const { _id, row } of await delayedEvents
+    .find({ "row.person": personId })
+    .toArray())
+    await delayedEvents.updateOne(
       { _id },
-      { $set: { "row.body": blankedBody(row.body, registry) } },
+      { $set: { "row.body": blankBody(row.body, registry) } },
     );
 }
 
@@ -51,20 +60,23 @@ async function eraseDeadLetters(
   registry: Registry,
   personId: string,
 ): Promise<void> {
-  const letters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
-  const types: Filter<DeadLetter> = { eventType: { $in: personalTypes(registry) } };
-  const named: Filter<DeadLetter> = {
+  const deadLetters = ownCollection<DeadLetter>(tx, DEAD_LETTERS);
+  const hasPersonalType: Filter<DeadLetter> = {
+    eventType: { $in: listPersonalEventTypes(registry) },
+  };
+  const mayMentionPerson: Filter<DeadLetter> = {
     $or: [{ body: { $regex: personId } }, { bodyEncoding: { $ne: "utf8" } }],
   };
-  for (const { _id, body, bodyEncoding } of await letters
-    .find({ $and: [types, named] })
+  for (const { _id, body, bodyEncoding } of await deadLetters
+    .find({ $and: [hasPersonalType, mayMentionPerson] })
     .toArray()) {
-    const rest = bodyEncoding === "utf8" ? blankedBody(body, registry) : "";
-    const bytes = Buffer.byteLength(rest);
-    await letters.updateOne(
+    const erasedBody = bodyEncoding === "utf8" ? blankBody(body, registry) : "";
+    const bytes = Buffer.byteLength(erasedBody);
+    await deadLetters.updateOne(
       { _id },
-      // The hashes in `earlierBodies` go too, because they would let somebody confirm a guess of what was erased.
-      { $set: { body: rest, bodyEncoding: "utf8", bytes, earlierBodies: [] } },
+      // `earlierBodies`, the hashes of the body's earlier versions, is cleared too, because a hash would let somebody
+      // verify a guess of the erased data.
+      { $set: { body: erasedBody, bodyEncoding: "utf8", bytes, earlierBodies: [] } },
     );
     await ownCollection<DeadLetterChunk>(tx, DEAD_LETTER_CHUNKS).deleteMany({
       deadLetterId: _id,

@@ -1,37 +1,46 @@
 /**
- * Erases a person a second time, after all transactions have ended that may have read the data before. The first pass
- * can't see what such a transaction writes, and the two do not conflict, because each only reads what the other
- * changes.
+ * Erases a person's data a second time, 90 seconds after the first. A concurrent transaction may have read the data
+ * before the first erasure, and may commit a copy of it afterwards. MongoDB reports no conflict in that case, because
+ * the two transactions write different documents.
  */
 import { type JobKind, untilDone } from "../jobs/job.ts";
 import type { NewJob } from "../outbox/job-row.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { later } from "../util/time/clock.ts";
 
-/** Longer than a MongoDB transaction can last (60 s), and than the lease of a job that is sending a message. */
-export const ONCE_MORE_AFTER_MS = 90_000;
-const FORGET = "forget";
+/**
+ * The delay before the second erasure. It exceeds the longest MongoDB transaction (60 s), and the time for which a job
+ * that sends a message is locked.
+ */
+export const SECOND_ERASURE_DELAY_MS = 90_000;
+const ERASURE_JOB_KIND = "forget";
 
-export interface ForgetData {
+export interface ErasureJobData {
   userId: string;
 }
 
-/** Schedule it in the transaction of the first pass. */
-export const forgetOnceMore = (userId: string, now: Date): NewJob<ForgetData> => ({
-  kind: FORGET,
+/** Returns the job that erases the user's data a second time. Schedule it in the transaction of the first erasure. */
+export const buildSecondErasureJob = (
+  userId: string,
+  now: Date,
+): NewJob<ErasureJobData> => ({
+  kind: ERASURE_JOB_KIND,
   key: userId,
   data: { userId },
-  dueAt: later(now, ONCE_MORE_AFTER_MS),
+  dueAt: later(now, SECOND_ERASURE_DELAY_MS),
 });
 
-/** @param forget the first pass, which must be repeatable */
-export const onceMoreJob = <O extends string>(
-  forget: (tx: Tx<O>, userId: string) => Promise<void>,
-): JobKind<O, ForgetData> => ({
-  kind: FORGET,
+/**
+ * Defines the job type that erases a user's data a second time.
+ * @param erase the function that also did the first erasure. It must be safe to run repeatedly.
+ */
+export const defineSecondErasureJob = <O extends string>(
+  erase: (tx: Tx<O>, userId: string) => Promise<void>,
+): JobKind<O, ErasureJobData> => ({
+  kind: ERASURE_JOB_KIND,
   run:
     async ({ data: { userId } }) =>
     (tx) =>
-      forget(tx, userId),
+      erase(tx, userId),
   ...untilDone,
 });

@@ -1,20 +1,27 @@
-/** Decides which events without a contract come from another team, and so must not become dead letters. */
-import type { TakesUnknown } from "../amqp/envelope.ts";
+/**
+ * Recognises events that other teams publish and that none of our contracts declares. Such events must not become dead
+ * letters.
+ */
+import type { UnknownTypeFilter } from "../amqp/envelope.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { matches } from "./handler.ts";
 
-/** The limit of a routing key. */
-const MAX_NAME = 255;
+/** The maximum length of an event type or version, which is AMQP's limit for a routing key. */
+const MAX_NAME_LENGTH = 255;
 
 /**
- * Other teams add event types without telling anybody, and a wildcard binding receives them. An unknown type from one
- * of our own services comes from a newer release instead: it becomes a dead letter, which is replayed after the upgrade.
+ * Returns a filter that accepts an undeclared event type from another team, if it matches one of the service's wildcard
+ * bindings. Other teams add event types without notice. An unknown type from one of our own services is not accepted,
+ * because it comes from a newer release. That event becomes a dead letter, which an operator replays after the upgrade.
  */
-export function foreignEventsOf(service: string, registry: Registry): TakesUnknown {
+export function createForeignEventFilter(
+  service: string,
+  registry: Registry,
+): UnknownTypeFilter {
   const patterns = registry.contract(service)?.consumes ?? [];
   return ({ eventType, version }, { producer = "" }) =>
-    eventType.length <= MAX_NAME &&
-    version.length <= MAX_NAME &&
+    eventType.length <= MAX_NAME_LENGTH &&
+    version.length <= MAX_NAME_LENGTH &&
     !registry.contract(producer) &&
     !patterns.includes(eventType) &&
     patterns.some((pattern) => matches(pattern, eventType));

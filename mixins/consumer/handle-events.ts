@@ -1,36 +1,43 @@
-/** One attempt to handle an event, or a batch of events: the inbox transaction, and the cases around it. */
+/**
+ * Makes one attempt to handle an event, or a batch of events, in a transaction that also marks them as handled in the
+ * inbox.
+ */
 import { RolledBack } from "../mongo/guard-ending.ts";
 import { tryDeferredClaim } from "./batching/deferred-claim.ts";
 import { runInboxTransaction } from "./inbox-transaction.ts";
-import { withSkipping } from "./skipped-events.ts";
-import type { Handled, WorkContext } from "./work-item.ts";
+import { runWithSkipRules } from "./skipped-events.ts";
+import type { ConsumerContext, TransactionItem } from "./work-item.ts";
 
-const withIdleHandler = <W extends Handled>(work: W): W => ({
-  ...work,
-  handler: { ...work.handler, handle: async () => {} },
+const withNoopHandler = <W extends TransactionItem>(item: W): W => ({
+  ...item,
+  handler: { ...item.handler, handle: async () => {} },
 });
 
-/** @throws what `runInboxTransaction` throws */
-export async function handleEvents<W extends Handled>(
-  context: WorkContext,
-  works: readonly W[],
-  attempt: (work: W) => number,
+/**
+ * Runs the events' handlers in one transaction.
+ * @throws any error of a handler or of MongoDB, including a duplicate key error if an event was already handled
+ */
+export async function handleEvents<W extends TransactionItem>(
+  context: ConsumerContext,
+  items: readonly W[],
+  attempt: (item: W) => number,
 ): Promise<void> {
   const abort = new AbortController();
   const options = { attempt, abort };
   const handle = async (): Promise<void> => {
     try {
-      if (!(await tryDeferredClaim(context, works, options)))
-        await runInboxTransaction(context, works, options);
+      if (!(await tryDeferredClaim(context, items, options)))
+        await runInboxTransaction(context, items, options);
     } catch (error) {
-      if (!(error instanceof RolledBack) || works.length > 1) throw error;
-      // A handler that aborts its transaction has handled the event without an effect, so only the inbox entry is stored.
-      await runInboxTransaction(context, works.map(withIdleHandler), options);
+      if (!(error instanceof RolledBack) || items.length > 1) throw error;
+      // The handler has rolled back its transaction on purpose. The event counts as handled without an effect, so only
+      // its inbox entry is stored.
+      await runInboxTransaction(context, items.map(withNoopHandler), options);
     }
   };
   context.running?.add(abort);
   try {
-    await withSkipping(context, works, handle);
+    await runWithSkipRules(context, items, handle);
   } finally {
     context.running?.delete(abort);
   }

@@ -1,4 +1,4 @@
-/** Checks the options of a handler, and lists the retry queues that they need. */
+/** Validates the options of an event handler, and lists the retry delays that the handlers need. */
 import { isAsyncFunction } from "node:util/types";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOfUnknownOptions } from "../util/process/warnings.ts";
@@ -6,10 +6,13 @@ import type { EventHandler, Handlers } from "./handler.ts";
 import { HANDLER_TIMEOUT_MS } from "./handler-timeout.ts";
 import { selectWaitDelays } from "./retry-policy.ts";
 
-/** An ordered service holds a waiting message, which RabbitMQ takes back after 30 minutes. */
-const MAX_HELD_S = 900;
+/**
+ * The maximum sum of the retry delays in a service that handles events in order. Such a service keeps a failed message
+ * unacknowledged until its retry, and RabbitMQ allows that for only 30 minutes.
+ */
+const MAX_ORDERED_DELAY_S = 900;
 
-const OPTIONS: readonly (keyof EventHandler)[] = [
+const KNOWN_OPTIONS: readonly (keyof EventHandler)[] = [
   "handle",
   "handleAll",
   "when",
@@ -24,17 +27,23 @@ const OPTIONS: readonly (keyof EventHandler)[] = [
   "onDeadLetter",
 ];
 
-const isBetween = (value: unknown, least: number, most: number): boolean =>
-  typeof value === "number" && value >= least && value <= most;
+const isBetween = (value: unknown, min: number, max: number): boolean =>
+  typeof value === "number" && value >= min && value <= max;
 
-/** A condition must not be async, because its promise would always count as true. */
-const isCondition = (value: unknown): boolean =>
+/**
+ * Returns whether the option is unset or a synchronous function. An async function is invalid, because its promise
+ * would always count as true.
+ */
+const isValidPredicate = (value: unknown): boolean =>
   !value || (typeof value === "function" && !isAsyncFunction(value));
 
-/** @throws SetupError */
+/**
+ * Validates the options of one event handler, and warns about unknown options.
+ * @throws SetupError if an option has an invalid value
+ */
 export function checkHandlerOptions(
   handler: EventHandler,
-  about: string,
+  handlerLabel: string,
   isOrdered: boolean,
 ): void {
   const {
@@ -43,45 +52,54 @@ export function checkHandlerOptions(
     isFinal,
     when,
   } = handler;
-  warnOfUnknownOptions(about, handler, OPTIONS);
-  const wrong = (option: string, remedy: string): SetupError =>
-    new SetupError(`${about} has a wrong ${option}`, remedy);
+  warnOfUnknownOptions(handlerLabel, handler, KNOWN_OPTIONS);
+  const invalidOption = (option: string, remedy: string): SetupError =>
+    new SetupError(`${handlerLabel} has a wrong ${option}`, remedy);
   if (!isBetween(timeoutMs, 1, HANDLER_TIMEOUT_MS))
-    throw wrong(
+    throw invalidOption(
       "timeoutMs",
       `give milliseconds from 1 to ${HANDLER_TIMEOUT_MS}, and move longer work to a job`,
     );
-  if (!Array.isArray(delays) || !delays.every((one) => isBetween(one, 0.001, 86_400)))
-    throw wrong(
+  if (
+    !Array.isArray(delays) ||
+    !delays.every((seconds) => isBetween(seconds, 0.001, 86_400))
+  )
+    throw invalidOption(
       "retryDelaysSeconds",
       "list seconds from 0.001 to 86400, such as [10, 60, 600]",
     );
-  if (isOrdered && delays.reduce((sum, one) => sum + one, 0) > MAX_HELD_S)
-    throw wrong(
+  if (
+    isOrdered &&
+    delays.reduce((sum, seconds) => sum + seconds, 0) > MAX_ORDERED_DELAY_S
+  )
+    throw invalidOption(
       "retryDelaysSeconds",
-      `in an ordered service, let them add up to at most ${MAX_HELD_S}`,
+      `in an ordered service, let them add up to at most ${MAX_ORDERED_DELAY_S}`,
     );
   for (const option of ["handleAll", "onDeadLetter"] as const)
     if (handler[option] && typeof handler[option] !== "function")
-      throw wrong(option, "make it an async function");
-  if (!isCondition(when))
-    throw wrong(
+      throw invalidOption(option, "make it an async function");
+  if (!isValidPredicate(when))
+    throw invalidOption(
       "when",
       "make it a function that is not async, such as (payload) => payload.total > 0",
     );
-  if (!isCondition(isFinal))
-    throw wrong(
+  if (!isValidPredicate(isFinal))
+    throw invalidOption(
       "isFinal",
       'make it a function that is not async, such as (error) => error.code === "NO_STOCK"',
     );
 }
 
-/** The delays for which a service needs retry queues besides those of `usual`. */
-export function listExtraDelays(handlers: Handlers, usual: readonly number[]): number[] {
-  const own = Object.values(handlers).flatMap((handler) =>
+/** Returns the delays in seconds for which a service needs retry queues, in addition to `defaultDelays`. */
+export function listExtraDelays(
+  handlers: Handlers,
+  defaultDelays: readonly number[],
+): number[] {
+  const handlerDelays = Object.values(handlers).flatMap((handler) =>
     typeof handler === "function" ? [] : (handler.retryDelaysSeconds ?? []),
   );
-  return [...new Set([...own, ...selectWaitDelays(usual)])].filter(
-    (one) => !usual.includes(one),
+  return [...new Set([...handlerDelays, ...selectWaitDelays(defaultDelays)])].filter(
+    (seconds) => !defaultDelays.includes(seconds),
   );
 }

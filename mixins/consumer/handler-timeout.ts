@@ -1,38 +1,47 @@
-/** The time limit of a handler. */
+/** Enforces the time limit of event handlers. */
 import { HandlerTimeoutError } from "../util/errors/errors.ts";
 import type { EventHandler } from "./handler.ts";
 
-/** The default and the maximum, in milliseconds: MongoDB ends a transaction after a minute. */
+/**
+ * The default and the maximum time limit of a handler. It can't be longer, because MongoDB aborts a transaction after a
+ * minute.
+ */
 export const HANDLER_TIMEOUT_MS = 60_000;
-/** In a shared transaction, other events wait for the handler. Passing this limit splits the batch and costs no attempt. */
+/**
+ * The time limit of a handler that shares its transaction with other events, which have to wait for it. If the limit is
+ * exceeded, the events are retried separately, and no failed attempt is counted.
+ */
 const SHARED_TIMEOUT_MS = 5_000;
 
-/** All handlers of a shared transaction get this long together, because MongoDB would end it after a minute. */
+/**
+ * The time limit for all handlers of one transaction together. It stays well below the minute after which MongoDB
+ * aborts a transaction.
+ */
 const BATCH_TIMEOUT_MS = 30_000;
 
-/** Aborts the attempt when a handler's time is up. The transaction then ends, even if the handler never does. */
+/** Aborts the transaction when a handler exceeds its time limit, even if the handler itself never returns. */
 export class HandlerTimeout {
-  readonly #attempt: AbortController;
+  readonly #abortController: AbortController;
   readonly #isShared: boolean;
-  readonly #since = performance.now();
+  readonly #startedAt = performance.now();
   #timer: NodeJS.Timeout | undefined;
-  #ms = 0;
+  #limitMs = 0;
 
-  constructor(attempt: AbortController, isShared: boolean) {
-    this.#attempt = attempt;
+  constructor(abortController: AbortController, isShared: boolean) {
+    this.#abortController = abortController;
     this.#isShared = isShared;
   }
 
-  /** The next handler begins. */
+  /** Starts the time limit of the next handler in the transaction. */
   restart({
     timeoutMs = HANDLER_TIMEOUT_MS,
   }: Pick<EventHandler, "timeoutMs"> = {}): void {
-    const ms = this.#isShared ? Math.min(timeoutMs, SHARED_TIMEOUT_MS) : timeoutMs;
-    if (performance.now() - this.#since > BATCH_TIMEOUT_MS) return this.#expire();
-    if (ms === this.#ms) return void this.#timer?.refresh();
+    const limitMs = this.#isShared ? Math.min(timeoutMs, SHARED_TIMEOUT_MS) : timeoutMs;
+    if (performance.now() - this.#startedAt > BATCH_TIMEOUT_MS) return this.#expire();
+    if (limitMs === this.#limitMs) return void this.#timer?.refresh();
     this.stop();
-    this.#ms = ms;
-    this.#timer = setTimeout(() => this.#expire(), ms).unref();
+    this.#limitMs = limitMs;
+    this.#timer = setTimeout(() => this.#expire(), limitMs).unref();
   }
 
   stop(): void {
@@ -40,9 +49,9 @@ export class HandlerTimeout {
   }
 
   #expire(): void {
-    this.#attempt.abort(
+    this.#abortController.abort(
       new HandlerTimeoutError(
-        `The handler did not finish within ${this.#ms} ms. Give its calls a time limit, or move slow work to a job.`,
+        `The handler did not finish within ${this.#limitMs} ms. Give its calls a time limit, or move slow work to a job.`,
       ),
     );
   }

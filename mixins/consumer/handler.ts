@@ -1,4 +1,4 @@
-/** Event handlers. Each has its own file: `handlers/on-<event>.ts`. */
+/** The types and options of event handlers, and the rules that choose the handler for an event. */
 
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import { isWildcard } from "../amqp/names.ts";
@@ -11,81 +11,113 @@ import { warnOnce } from "../util/process/warnings.ts";
 
 interface HandlerOptions {
   /**
-   * The handler may share a transaction with other events (default: true), as long as that changes no result. With false,
-   * each event gets its own, and several run at once. Use that for a slow handler.
+   * Whether several events may be handled in one transaction, which gives the same result and is faster. The default is
+   * true. Set it to false for a slow handler: each event then gets its own transaction, and several run at the same
+   * time.
    */
   readonly batch?: boolean;
   /**
-   * Nobody waits for the effect, so a message may wait this long for others to share its transaction, in milliseconds.
+   * How many milliseconds an event may wait so that more events can share its transaction. The default is 0. Set it if
+   * no user is waiting for the handler's result.
    */
   readonly lingerMs?: number;
   /**
-   * A user is waiting for the effect. So the handler does not wait for the transactions of the node's other services, and may
-   * start while another transaction of its own service is running.
+   * Set it to true if a user is waiting for the handler's result. The handler then does not wait for the transactions
+   * of the node's other services, and may start while another transaction of its own service is running.
    */
   readonly interactive?: boolean;
   /**
-   * The handler of a wildcard also receives other teams' events that no contract declares. Their payloads are not
-   * validated. By default they are skipped.
+   * With true, a handler for a pattern such as `order.*` also receives events from other applications that none of your
+   * contracts declares. Their payloads are not validated. By default, such events are skipped.
    */
   readonly foreign?: boolean;
   /**
-   * The handler is cheap, and does nothing but use `tx`, one operation at a time. It may then share a transaction with
-   * earlier events of its aggregate, and with those that write the same documents. Its inbox entry is sent with its `later`
-   * writes instead of before it. It may run for a duplicate; what it writes or throws then is discarded.
+   * Set it to true if the handler is fast, and accesses data only through `tx`, one operation at a time. Its events can
+   * then share a transaction even if they have the same `aggregateId` or write the same documents.
+   *
+   * To save a round trip, the check for duplicates then happens after the handler. So the handler may run for a
+   * duplicate event, but its writes and errors are discarded in that case.
    */
   readonly pure?: boolean;
-  /** After this time the attempt has failed: its writes are undone, and `signal` aborts. Default and maximum: 60,000. */
+  /**
+   * The time limit of one attempt. When it is reached, the attempt fails, its writes are rolled back, and `signal` is
+   * aborted. The default and the maximum are 60,000.
+   */
   readonly timeoutMs?: number;
-  /** The delays that follow the immediate retry, instead of those of `backbone()`. */
+  /**
+   * The delays before the retries that follow the first, immediate retry, such as `[10, 60, 600]`. They replace the
+   * delays given to `backbone()`.
+   */
   readonly retryDelaysSeconds?: readonly number[];
-  /** Selects the errors that no retry can mend. They make a dead letter at once. It is not asked about outages. */
+  /**
+   * Return true for an error that no retry can fix. The event then becomes a dead letter immediately. This is not
+   * called for outages.
+   */
   readonly isFinal?: (error: Error & { readonly code?: unknown }) => boolean;
 }
 
 export interface HandlerTools<O extends string = string> extends Tools<O> {
-  /** Aborts when the handler's time is up, or when its node stops without it. Pass it to `fetch` and the like. */
+  /**
+   * Aborted when the handler reaches its time limit, or when its node shuts down before it has finished. Pass it to
+   * `fetch` and similar calls.
+   */
   readonly signal: AbortSignal;
 }
 
 export interface DeadLetterTools<O extends string = string> extends Tools<O> {
-  /** The error of the last attempt. */
+  /** The error with which the handler's last attempt has failed. */
   readonly error: ErrorReport;
 }
 
-/** `O` is the consuming service. A handler must write through `tx` only, and may run several times. */
+/**
+ * A function that handles one event. It may run several times for the same event, so it must write only through `tx`.
+ * `K` is the event type, and `O` is the name of the consuming service.
+ */
 export type Handle<K extends EventName = EventName, O extends string = string> = (
   event: IncomingEvent<K>,
   tx: Tx<O>,
   tools: HandlerTools<O>,
 ) => Promise<void>;
 
-/** One of several events in a transaction. Events published through this `tx` name this event as their cause. */
+/**
+ * One of the events that are passed to `handleAll`. An event that you publish through this `tx` records this `event` as
+ * its cause.
+ */
 export interface Arrival<K extends EventName, O extends string> {
   readonly event: IncomingEvent<K>;
   readonly tx: Tx<O>;
 }
 
-/** Receives at least one event, in order of arrival. All `tx` belong to the same transaction. May run several times. */
+/**
+ * A function that handles one or more events in one call, in their order of arrival. Each event has its own `tx`, but
+ * all belong to the same transaction. The function may run several times for the same events.
+ */
 export type HandleAll<K extends EventName, O extends string> = (
   arrivals: readonly [Arrival<K, O>, ...Arrival<K, O>[]],
   tools: HandlerTools<O>,
 ) => Promise<void>;
 
-/** `K`: the events it handles. `O`: the service it belongs to. */
+/**
+ * An event handler with its options. `K` is the event type that it handles, and `O` is the name of the consuming
+ * service.
+ */
 export interface EventHandler<K extends EventName = EventName, O extends string = string>
   extends HandlerOptions {
   readonly handle: Handle<K, O>;
-  /** Consecutive events in a batch with the same function are passed to it in one call. */
+  /**
+   * Handles several events in one call. Consecutive events of a transaction are passed together if their handlers have
+   * the same `handleAll` function.
+   */
   readonly handleAll?: HandleAll<K, O>;
   /**
-   * Selects the events that concern the service. Others are ignored, which is much cheaper than a handler that does
-   * nothing: they wait to share a transaction for their inbox entries. Must depend on the payload only.
+   * Return false to ignore an event. The result must depend only on the payload. This is much faster than a handler
+   * that does nothing, because many ignored events can be recorded in one transaction.
    */
   readonly when?: (payload: PayloadOf<K>) => boolean;
   /**
-   * Compensates for an event that has become a dead letter. What it writes through `tx` takes effect once, however often
-   * the letter is replayed. If it throws, it is tried again like a job.
+   * Runs after the event has failed permanently and has become a dead letter, for example to undo earlier steps. Its
+   * writes through `tx` take effect once, even if the event is replayed and fails again. If it throws, it is retried as
+   * a background job.
    */
   readonly onDeadLetter?: (
     event: IncomingEvent<K>,
@@ -94,22 +126,28 @@ export interface EventHandler<K extends EventName = EventName, O extends string 
   ) => Promise<void>;
 }
 
-/** Lets `handle` be left out or undefined. With any narrower type, `entry.handle(…)` would not compile for every entry. */
-// biome-ignore lint/suspicious/noExplicitAny: see above
+/**
+ * Makes `handle` optional for a handler that has only `handleAll`. It is `any` so that a call of `handle` still
+ * compiles for a union of handlers.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: with a narrower type, such a call would not compile
 export type WithoutHandle = { handle?: any };
 
-/** A handler that gets a single event through `handleAll` too. */
+/** A handler that has only `handleAll`. A single event is passed to that function too, as a list of one. */
 export type BatchHandler<K extends EventName, O extends string> = Omit<
   EventHandler<K, O>,
   "handle"
 > & { readonly handleAll: HandleAll<K, O> };
 
-/** If `when` throws or returns nothing, the event is handled, so that the mistake neither loses it nor ends the process. */
-export function concerns(
+/**
+ * Returns whether the handler's `when` filter accepts the event. If `when` throws or returns nothing, the event is
+ * accepted with a warning, so that the mistake neither loses the event nor crashes the process.
+ */
+export function acceptsEvent(
   { when }: EventHandler,
   { eventType, payload }: IncomingEvent,
 ): boolean {
-  const select = (fault: string): true => {
+  const warnAndAccept = (fault: string): true => {
     warnOnce(
       "BACKBONE_WRONG_RESULT",
       `\`when\` has ${fault} for ${eventType}, so the event is handled; remedy: return true or false.`,
@@ -117,13 +155,18 @@ export function concerns(
     return true;
   };
   try {
-    return !when || (when(snapshot(payload) as never) ?? select("returned nothing"));
+    return (
+      !when || (when(snapshot(payload) as never) ?? warnAndAccept("returned nothing"))
+    );
   } catch {
-    return select("thrown");
+    return warnAndAccept("thrown");
   }
 }
 
-/** If `isFinal` itself throws, the event is retried as usual, and the handler's error stays the recorded cause. */
+/**
+ * Returns whether the handler's `isFinal` says that the error must not be retried. If `isFinal` itself throws, the
+ * event is retried as usual.
+ */
 export function isFinalError(handler: EventHandler | undefined, error: unknown): boolean {
   try {
     return handler?.isFinal?.(error as Error) === true;
@@ -132,12 +175,15 @@ export function isFinalError(handler: EventHandler | undefined, error: unknown):
   }
 }
 
-/** A plain function is enough for most events. */
+/** An event handler: either a plain function, or an object with the function and its options. */
 export type HandlerOf<K extends EventName, O extends string> =
   | Handle<K, O>
   | EventHandler<K, O>;
 
-/** As `HandlerOf`, but it may have `handleAll` alone. The package's type stays narrower, because wrappers rely on its `handle`. */
+/**
+ * Like `HandlerOf`, but it also allows an object that has only `handleAll`. `HandlerOf` does not allow that, because
+ * users' code may rely on `handle` being present.
+ */
 export type DomainHandler<K extends EventName, O extends string> =
   | HandlerOf<K, O>
   | (BatchHandler<K, O> & WithoutHandle);
@@ -147,25 +193,40 @@ export type DomainHandlers<O extends string> = {
 };
 
 /**
- * Handlers by event type: `export const onUser = { "user.created": async (event, tx) => ... } satisfies
- * HandlersOf<"shipping">`. Wrong names and missing payload fields do not compile.
+ * The handlers of the service `O`, by event type. With this type, an unknown event type or payload field does not
+ * compile.
+ * @example const handlers = { "user.created": async (event, tx) => {} } satisfies HandlersOf<"shipping">;
  */
 export type HandlersOf<O extends string> = {
   readonly [K in EventName]?: HandlerOf<K, O>;
 };
 
-/** Keys are event types, or patterns with `*` (one word) or `#` (any number of words). */
+/** A service's handlers. Each key is an event type, or a pattern with `*` (one word) or `#` (any number of words). */
 export type Handlers = Readonly<Record<string, Handle | EventHandler>>;
 
-/** Matches a topic pattern by the rules of RabbitMQ's topic exchange. */
+/**
+ * Returns whether a routing key matches a pattern, by the rules of RabbitMQ's topic exchange: `*` is one word, and `#`
+ * is any number of words.
+ */
 export function matches(pattern: string, key: string): boolean {
-  const walk = (p: readonly string[], k: readonly string[]): boolean => {
-    const [head, ...rest] = p;
-    if (head === undefined) return k.length === 0;
-    if (head === "#") return walk(rest, k) || (k.length > 0 && walk(p, k.slice(1)));
-    return k.length > 0 && (head === "*" || head === k[0]) && walk(rest, k.slice(1));
+  const matchWords = (
+    patternWords: readonly string[],
+    keyWords: readonly string[],
+  ): boolean => {
+    const [firstWord, ...remainingWords] = patternWords;
+    if (firstWord === undefined) return keyWords.length === 0;
+    if (firstWord === "#")
+      return (
+        matchWords(remainingWords, keyWords) ||
+        (keyWords.length > 0 && matchWords(patternWords, keyWords.slice(1)))
+      );
+    return (
+      keyWords.length > 0 &&
+      (firstWord === "*" || firstWord === keyWords[0]) &&
+      matchWords(remainingWords, keyWords.slice(1))
+    );
   };
-  return walk(pattern.split("."), key.split("."));
+  return matchWords(pattern.split("."), key.split("."));
 }
 
 export const matchesAny = (
@@ -176,36 +237,42 @@ export const matchesAny = (
     isWildcard(pattern) ? matches(pattern, key) : pattern === key,
   ) ?? false;
 
-/** Higher is more specific: exact name, then most literal words, then `*` before `#`. */
-const rank = (pattern: string): number =>
+/**
+ * Returns a higher number for a more specific pattern. For example, `order.paid` ranks above `order.*`, then `order.#`,
+ * and then `#`.
+ */
+const rankSpecificity = (pattern: string): number =>
   isWildcard(pattern)
     ? pattern
         .split(".")
         .reduce((sum, word) => sum + (word === "#" ? 0 : word === "*" ? 1 : 100), 0)
     : Number.MAX_SAFE_INTEGER;
 
-/** The rank of the most specific pattern that matches; -1 if none does. */
+/** Returns the rank of the most specific pattern that matches the key, or -1 if no pattern matches. */
 export const rankBestMatch = (patterns: readonly string[], key: string): number =>
-  Math.max(-1, ...patterns.filter((pattern) => matches(pattern, key)).map(rank));
+  Math.max(
+    -1,
+    ...patterns.filter((pattern) => matches(pattern, key)).map(rankSpecificity),
+  );
 
-/** Selects the most specific handler. */
-export function handlerFor(
+/** Returns the handler whose pattern matches the event type most specifically, or undefined if no pattern matches. */
+export function findHandler(
   handlers: Handlers,
   eventType: string,
 ): EventHandler | undefined {
-  const [best] = Object.keys(handlers)
+  const [bestPattern] = Object.keys(handlers)
     .filter((pattern) => matches(pattern, eventType))
-    .sort((a, b) => rank(b) - rank(a));
-  const found = best === undefined ? undefined : handlers[best];
-  return typeof found === "function" ? { handle: found } : found;
+    .sort((a, b) => rankSpecificity(b) - rankSpecificity(a));
+  const handler = bestPattern === undefined ? undefined : handlers[bestPattern];
+  return typeof handler === "function" ? { handle: handler } : handler;
 }
 
-/** @deprecated write `lingerMs: 30` */
+/** @deprecated Set the handler option `lingerMs: 30` instead. */
 export const BRIEF = { lingerMs: 30 } as const;
-/** @deprecated write `lingerMs: 100` */
+/** @deprecated Set the handler option `lingerMs: 100` instead. */
 export const SLOW = { lingerMs: 100 } as const;
 
-/** @deprecated write `{ handleAll, ...options }` */
+/** @deprecated Write the handler as `{ handleAll, ...options }` instead. */
 export function onTogether<K extends EventName, O extends string>(
   handleAll: HandleAll<K, O>,
   options: Omit<HandlerOptions, "batch"> = {},

@@ -1,30 +1,36 @@
-/** What a consumer says about the messages that it holds. It is worked out at the heartbeat, not for each message. */
+/**
+ * Describes a consumer's unacknowledged messages for the node's periodic status report, the heartbeat. It is computed
+ * once per heartbeat, so it costs nothing per message.
+ */
 import type { ConsumerReport } from "../util/process/activity.ts";
 import { HANDLER_TIMEOUT_MS } from "./handler-timeout.ts";
-import type { Plan } from "./next-batch.ts";
-import type { Work } from "./work-item.ts";
+import type { BatchPlan } from "./next-batch.ts";
+import type { WorkItem } from "./work-item.ts";
 
-/** When a heartbeat first saw each running transaction, in monotonic milliseconds. */
-const firstSeen = new WeakMap<Plan<Work>, number>();
+/** For each running transaction, the `performance.now()` time of the first heartbeat that saw it. */
+const firstSeenAt = new WeakMap<BatchPlan<WorkItem>, number>();
 
 export function buildHeartbeatReport(
-  buffer: readonly Work[],
-  running: readonly Plan<Work>[],
+  buffer: readonly WorkItem[],
+  running: readonly BatchPlan<WorkItem>[],
   now: number,
 ): Pick<ConsumerReport, "held" | "holdsForMs" | "isWithinLimits"> {
-  for (const plan of running) if (!firstSeen.has(plan)) firstSeen.set(plan, now);
-  const isInTime = (plan: Plan<Work>): boolean =>
-    now - (firstSeen.get(plan) ?? now) < HANDLER_TIMEOUT_MS;
-  const waitsOnPurpose = ({ dueAt = 0, since, handler }: Work): boolean =>
-    Math.max(dueAt, since + (handler?.lingerMs ?? 0)) > now;
-  const held = [...buffer, ...running.flatMap(({ chunk }) => chunk)];
-  // A redelivered message may be of any age.
-  const ages = held.map(({ delivery, since }) =>
-    delivery.message.fields.redelivered ? Number.MAX_SAFE_INTEGER : now - since,
+  for (const plan of running) if (!firstSeenAt.has(plan)) firstSeenAt.set(plan, now);
+  const isWithinTimeout = (plan: BatchPlan<WorkItem>): boolean =>
+    now - (firstSeenAt.get(plan) ?? now) < HANDLER_TIMEOUT_MS;
+  const isDelayedOnPurpose = ({
+    dueAt = 0,
+    since: receivedAt,
+    handler,
+  }: WorkItem): boolean => Math.max(dueAt, receivedAt + (handler?.lingerMs ?? 0)) > now;
+  const heldItems = [...buffer, ...running.flatMap(({ chunk: items }) => items)];
+  // A redelivered message counts as infinitely old, because the time of its first delivery is unknown.
+  const ages = heldItems.map(({ delivery, since: receivedAt }) =>
+    delivery.message.fields.redelivered ? Number.MAX_SAFE_INTEGER : now - receivedAt,
   );
   return {
-    held: held.length,
+    held: heldItems.length,
     holdsForMs: Math.max(0, ...ages),
-    isWithinLimits: running.some(isInTime) || buffer.some(waitsOnPurpose),
+    isWithinLimits: running.some(isWithinTimeout) || buffer.some(isDelayedOnPurpose),
   };
 }

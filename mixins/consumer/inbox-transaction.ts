@@ -1,6 +1,7 @@
 /**
- * The rule of idempotent consumers. The `eventId` enters the inbox in the same transaction as the handler's writes. A second
- * delivery fails on the inbox's unique key, so it has no effect, and `attempt-runner.ts` acknowledges it as a duplicate.
+ * Makes consumers idempotent. The inbox is a collection with the ids of the events that a service has handled. An
+ * event's id is inserted there in the same transaction as the handler's writes. A second delivery violates the inbox's
+ * unique key, so it has no effect, and is acknowledged as a duplicate.
  */
 import { refuseClosed } from "../dead-letters/closed.ts";
 import { claim, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
@@ -10,38 +11,45 @@ import { bookkeeping } from "../util/errors/failure.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
 import { runHandlers } from "./run-handlers.ts";
 import { hasHandler } from "./skipped-events.ts";
-import type { Handled, WorkContext } from "./work-item.ts";
+import type { ConsumerContext, TransactionItem } from "./work-item.ts";
 
 /**
- * @param works one delivered event with its handler, or a batch of them
- * @throws any error of a handler or MongoDB, including the inbox's duplicate-key error if an event was already handled
+ * Runs the handlers, and records their events in the inbox, in one transaction.
+ * @param items one delivered event with its handler, or a batch of them
+ * @throws any error of a handler or of MongoDB, including a duplicate key error if an event was already handled
  */
-export const runInboxTransaction = <W extends Handled>(
-  context: WorkContext,
-  works: readonly W[],
+export const runInboxTransaction = <W extends TransactionItem>(
+  context: ConsumerContext,
+  items: readonly W[],
   { attempt, abort }: InboxTransactionOptions<W>,
 ): Promise<void> =>
   commitDelivery(context, abort, async (run, now) => {
-    // 1. Claim the event by inserting its eventId into the inbox. This fails if the event was handled before.
-    const entries = works.map((work) => inboxEntry(context, work, attempt(work), now));
+    // 1. Insert the event's id into the inbox. This fails with a duplicate key error if the event was handled
+    //    before.
+    const entries = items.map((item) =>
+      buildInboxEntry(context, item, attempt(item), now),
+    );
     claim(context.db, run, entries);
     await bookkeeping("The inbox's claim", run.attempt.send());
-    await refuseClosedLetters(context, works);
-    // 2. Run the handler. Its writes and its own events join this transaction.
-    return runHandlers(context, works, { attempt: run.attempt, abort, now });
+    await rejectClosedDeadLetters(context, items);
+    // 2. Run the handler. Its writes and the events that it publishes are part of this transaction.
+    return runHandlers(context, items, { attempt: run.attempt, abort, now });
   });
 
-/** 3. Commit both, or neither. Only then does the caller acknowledge the message. */
+/**
+ * Runs `handle` in a transaction, so that the inbox entry and the handler's writes commit together or not at all. The
+ * caller acknowledges the message only after this has resolved.
+ */
 export async function commitDelivery(
-  { backbone: { client, clock, settings } }: WorkContext,
+  { backbone: { client, clock, settings } }: ConsumerContext,
   { signal }: AbortController,
   handle: (run: Run, now: Date) => Promise<(() => void)[]>,
 ): Promise<void> {
   const handleOnce = async (_: unknown, run: Run): Promise<(() => void)[]> => {
-    const hooks = await handle(run, clock());
+    const afterCommitHooks = await handle(run, clock());
     await run.attempt.send();
     crashPoint("consumer.mid-handler");
-    return hooks;
+    return afterCommitHooks;
   };
   const options = { signal, isPlain: settings.plain, isStrict: settings.strict };
   const afterCommit = await withTransaction(client, handleOnce, options);
@@ -49,18 +57,22 @@ export async function commitDelivery(
   for (const hook of afterCommit) hook();
 }
 
-export interface InboxTransactionOptions<W extends Handled> {
-  /** Returns the number of this attempt for an event, from 1. */
-  attempt: (work: W) => number;
+export interface InboxTransactionOptions<W extends TransactionItem> {
+  /** Returns which attempt this is for an event. The first attempt has the number 1. */
+  attempt: (item: W) => number;
   abort: AbortController;
 }
 
-/** A late copy of an event must not run after its dead letter was discarded or compensated. @throws LetterClosed */
-export function refuseClosedLetters(
-  { backbone, db, service }: WorkContext,
-  works: readonly Handled[],
+/**
+ * Prevents a late duplicate from being handled after an operator has discarded the event's dead letter, or after
+ * `onDeadLetter` has run for it.
+ * @throws LetterClosed in those cases
+ */
+export function rejectClosedDeadLetters(
+  { backbone, db, service }: ConsumerContext,
+  items: readonly TransactionItem[],
 ): Promise<void> {
-  const copies = works.flatMap(({ event, state, handler, delivery }) =>
+  const copies = items.flatMap(({ event, state, handler, delivery }) =>
     handler
       ? {
           eventId: event.eventId,
@@ -73,11 +85,11 @@ export function refuseClosedLetters(
   return refuseClosed(db, service, copies, backbone.registry);
 }
 
-export function inboxEntry(
-  context: WorkContext,
-  { event, handler, state }: Handled,
+export function buildInboxEntry(
+  context: ConsumerContext,
+  { event, handler, state }: TransactionItem,
   attempt: number,
-  at: Date,
+  now: Date,
 ): InboxEntry {
   const consumer = context.service;
   return {
@@ -85,7 +97,7 @@ export function inboxEntry(
     consumer,
     eventId: event.eventId,
     eventType: event.eventType,
-    at,
+    at: now,
     attempt,
     episode: state.episode,
     result: handler ? "handled" : "ignored",

@@ -1,28 +1,35 @@
 /**
- * Finds out whether MongoDB is unavailable for this node, and when it is back. An event's error can't tell, because it may
- * come from one document, one collection or another client. A write that involves no event can.
+ * Detects whether MongoDB is unavailable for this node, and when it is back. A handler's error does not prove an
+ * outage, because it may concern only one document, one collection or another client. So this class makes a test write
+ * that involves no event.
  */
 import { backOff } from "../util/time/back-off.ts";
 import { Pause } from "../util/time/pause.ts";
 
 export interface MongoOutageOptions {
-  /** Must commit a write, because MongoDB answers pings and reads while it refuses writes. */
+  /**
+   * Makes the test write, and rejects if it fails. It must commit a write, because MongoDB can answer pings and reads
+   * while writes fail.
+   */
   probe: () => Promise<void>;
   onBegin: (error: unknown) => void;
-  /** The outage has lasted longer than an election, so other nodes should get this node's messages. */
+  /**
+   * Called when the outage has lasted longer than a replica set election. The node should then leave its messages to
+   * other nodes.
+   */
   onLasting: () => void;
   onEnd: () => void;
 }
 
-const LASTING_MS = 10_000;
+const LONG_OUTAGE_MS = 10_000;
 const LONGEST_PAUSE_MS = 2_000;
 
-/** Serves one run of a consumer, from its start to its stop. */
+/** Tracks MongoDB outages for one consumer. An instance can't be reused after `stop`. */
 export class MongoOutage {
   readonly #options: MongoOutageOptions;
   readonly #pause = new Pause();
-  #checking: Promise<void> | undefined;
-  #lasting: NodeJS.Timeout | undefined;
+  #runningProbe: Promise<void> | undefined;
+  #longOutageTimer: NodeJS.Timeout | undefined;
   #isOngoing = false;
   #isStopped = false;
 
@@ -34,31 +41,31 @@ export class MongoOutage {
     return this.#isOngoing;
   }
 
-  /** Simultaneous callers share one probe. @returns whether there is an outage */
+  /** Returns whether MongoDB is unavailable, by making a test write. Concurrent callers share that write. */
   async check(): Promise<boolean> {
     if (this.#isOngoing) return true;
-    this.#checking ??= this.#options
+    this.#runningProbe ??= this.#options
       .probe()
-      .catch((error: unknown) => void this.#waitOut(error))
+      .catch((error: unknown) => void this.#waitForRecovery(error))
       .finally(() => {
-        this.#checking = undefined;
+        this.#runningProbe = undefined;
       });
-    await this.#checking;
+    await this.#runningProbe;
     return this.#isOngoing;
   }
 
   stop(): void {
     this.#isStopped = true;
-    clearTimeout(this.#lasting);
+    clearTimeout(this.#longOutageTimer);
     this.#pause.wake();
   }
 
-  async #waitOut(error: unknown): Promise<void> {
-    const { probe, onBegin, onLasting, onEnd } = this.#options;
+  async #waitForRecovery(error: unknown): Promise<void> {
+    const { probe, onBegin, onLasting: onLongOutage, onEnd } = this.#options;
     this.#isOngoing = true;
     if (this.#isStopped) return;
     onBegin(error);
-    this.#lasting = setTimeout(onLasting, LASTING_MS);
+    this.#longOutageTimer = setTimeout(onLongOutage, LONG_OUTAGE_MS);
     for (let tries = 0; this.#isOngoing && !this.#isStopped; tries++) {
       await this.#pause.wait(Math.min(backOff(tries), LONGEST_PAUSE_MS));
       if (this.#isStopped) return;
@@ -67,7 +74,7 @@ export class MongoOutage {
         () => true,
       );
     }
-    clearTimeout(this.#lasting);
+    clearTimeout(this.#longOutageTimer);
     if (!this.#isStopped) onEnd();
   }
 }

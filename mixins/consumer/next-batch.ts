@@ -1,19 +1,28 @@
-/** Selects what a consumer handles next. Pure, except that it removes items from the given buffer. */
+/**
+ * Selects the buffered messages that a consumer handles next, and decides which of them share a transaction (a batch).
+ * The functions do no I/O, and their only side effect is to remove the selected messages from the buffer.
+ */
 
 import { HandlerTimeoutError } from "../util/errors/errors.ts";
 import { BatchBackoff } from "./batching/batch-backoff.ts";
 import type { EventHandler } from "./handler.ts";
 
-/** A message that was delivered this often without being acked is suspected of killing its process. */
-export const SUSPECT_AFTER = 5;
+/**
+ * A message that was delivered this often without an ack is suspected of crashing the process, and is then handled in
+ * isolation.
+ */
+export const SUSPECT_AFTER_DELIVERIES = 5;
 
-/** Nobody waits for an ignored event, so it may wait this long for others, in milliseconds. */
+/**
+ * How long an event without a handler may wait to share a transaction with other events. It has no effect, so the delay
+ * does no harm.
+ */
 export const IGNORED_LINGER_MS = 500;
 
-/** The properties that decide about a delivery. */
+/** The properties of a buffered message that decide when it is handled, and whether it can share a transaction. */
 export interface Candidate {
   readonly event: { readonly meta: { readonly aggregateId?: string } };
-  /** undefined: the event is ignored and only gets an inbox entry. */
+  /** The options of the event's handler. If it is undefined, the event is ignored, and is only recorded as received. */
   readonly handler:
     | Pick<EventHandler, "batch" | "handleAll" | "lingerMs" | "interactive" | "pure">
     | undefined;
@@ -22,214 +31,266 @@ export interface Candidate {
     readonly errorCode?: unknown;
     readonly waitedMs?: number;
   };
-  /** It has been tried, and waits until then. Monotonic milliseconds. */
+  /** When the message may be tried again, by `performance.now()`. It is set only after an earlier try. */
   dueAt?: number;
-  /** Why its batch was given up. It then gets a transaction of its own. */
+  /**
+   * Why a transaction that this message shared with other messages has failed. If it is set, the message gets its own
+   * transaction.
+   */
   split?: "failed" | "timed out" | "unavailable";
 }
 
-export interface Plan<W extends Candidate = Candidate> {
-  /** Run these now; several of them share a transaction. */
+export interface BatchPlan<W extends Candidate = Candidate> {
+  /** The messages to handle now, all in one transaction. */
   readonly chunk: readonly W[];
   /**
-   * `single`: slow work, which runs beside the rest. `shared`: one transaction for everything available. `suspect`:
-   * nothing else may run at the same time.
+   * How the transaction is scheduled:
+   * - `shared`: a normal transaction, for one message or a batch.
+   * - `single`: a slow transaction, which runs in parallel with the others and does not delay them.
+   * - `suspect`: a message that may crash the process. Nothing else runs at the same time.
    */
   kind: "single" | "shared" | "suspect";
 }
 
-export interface Limits {
-  /** Maximum number of messages in a shared transaction. */
+export interface BatchLimits {
+  /** The maximum number of messages in one transaction. */
   readonly batch: number;
-  /** Maximum number of simultaneous shared transactions. */
+  /** The maximum number of normal transactions (batches) that run at the same time. */
   readonly shared: number;
-  /** A batch needs this many messages to start beside another one, or while all the node's `BackgroundSlots` are taken. */
+  /**
+   * The number of messages that a batch needs to start while another batch is running, or while the node has no free
+   * transaction slot.
+   */
   readonly beside: number;
-  /** Maximum number of simultaneous transactions of handlers that run alone. */
+  /** The maximum number of slow handlers that run at the same time, each in its own transaction. */
   readonly singles: number;
 }
 
 /**
- * How much longer all messages can wait to form a larger batch, in milliseconds. 0: at least one is urgent. `now` is
- * monotonic.
+ * Returns how many more milliseconds the buffered messages may wait to form a larger batch. Returns 0 if the batch is
+ * full, or if a message can't wait any longer.
+ * @param now the current `performance.now()` time
  */
-export function lingerOf(
+export function computeLingerMs(
   buffer: readonly (Pick<Candidate, "handler" | "split"> & { readonly since: number })[],
-  batch: number,
+  fullBatchSize: number,
   now: number,
 ): number {
-  if (buffer.length >= batch || buffer.some(({ split }) => split)) return 0;
+  if (
+    buffer.length >= fullBatchSize ||
+    buffer.some(({ split: splitReason }) => splitReason)
+  )
+    return 0;
   const dueTimes = buffer.map(
-    ({ handler, since }) =>
-      since + (handler ? (handler.lingerMs ?? 0) : IGNORED_LINGER_MS),
+    ({ handler, since: receivedAt }) =>
+      receivedAt + (handler ? (handler.lingerMs ?? 0) : IGNORED_LINGER_MS),
   );
   return Math.max(0, Math.min(...dueTimes) - now);
 }
 
 /**
- * Removes the next chunk from `buffer`, or returns nothing if it must wait for `running` ones.
- * - Messages of one aggregate are never in two transactions at once: these would conflict, and could commit in any
- *   order. They share one only if the later handler is pure, or takes them in one call.
- * - While a shared transaction is committing, or other services of the node hold all slots (`taken`), another one
- *   starts only if enough messages are waiting. For a few messages, one larger transaction is cheaper than two
- *   (measured).
- * - Handlers that take all events in one call write to the same documents, so their transactions do not run in parallel
- *   unless one is slow.
- * - Healthy messages go first. Suspects run alone in random order, so that the one that kills the process affects no
- *   others.
- * - A message that has to wait holds up later ones of its aggregate, and no others.
+ * Removes the messages for the next transaction from `buffer`, and returns them. Returns undefined if nothing can start
+ * now.
+ *
+ * An aggregate is the entity that an event is about, such as one order. The rules are:
+ * - Events of one aggregate never run in two transactions at once, because these could conflict or commit in the
+ *   wrong order. They share a transaction only if the later event's handler is `pure`, or if one `handleAll` call gets
+ *   both.
+ * - While a batch is running, or the node has no free transaction slot, a new batch starts only if enough messages
+ *   are waiting. For a few messages, one larger transaction is cheaper than two (measured).
+ * - Batches with a `handleAll` handler don't run in parallel unless one is slow, because they usually write the same
+ *   documents.
+ * - Messages that may have crashed the process go last. They run alone and in random order, so that a crash affects
+ *   no other message.
+ * - A message that has to wait delays only the later events of its own aggregate.
  */
 export function takeNextBatch<W extends Candidate>(
   buffer: W[],
-  running: readonly Plan<W>[],
-  limits: Limits,
+  running: readonly BatchPlan<W>[],
+  limits: BatchLimits,
   {
-    taken = false,
+    taken: areSlotsTaken = false,
     random = Math.random,
     now = 0,
     isOrdered = false,
     backoff = new BatchBackoff(),
   } = {},
-): Plan<W> | undefined {
+): BatchPlan<W> | undefined {
   if (running.some(({ kind }) => kind === "suspect")) return undefined;
-  const hasRoom = running.filter(({ kind }) => kind === "single").length < limits.singles;
-  const mustWait = (work: W): boolean =>
-    (work.dueAt ?? 0) > now || (!hasRoom && isSlow(work));
-  const { healthy, suspects } = selectReady(buffer, running, mustWait, isOrdered);
-  const [head] = healthy;
-  if (!head) {
-    const one = running.length === 0 && suspects[Math.floor(random() * suspects.length)];
-    return one ? take(buffer, [one], "suspect") : undefined;
-  }
-  if (isSlow(head)) return take(buffer, [head], "single");
-  const shared = running.filter(({ kind }) => kind === "shared");
-  // Events that can't join a batch run one after the other, because they often write to the same documents.
-  if (isAlone(head, backoff))
-    return shared.length === 0 ? take(buffer, [head], "shared") : undefined;
-  if (shared.length >= limits.shared || shared.some(({ chunk }) => chunk.some(takesAll)))
-    return undefined;
-  const end = healthy.findIndex(
-    (work) =>
-      isSlow(work) || isAlone(work, backoff) || (shared.length > 0 && takesAll(work)),
+  const canStartSingle =
+    running.filter(({ kind }) => kind === "single").length < limits.singles;
+  const mustWait = (item: W): boolean =>
+    (item.dueAt ?? 0) > now || (!canStartSingle && isSlow(item));
+  const { healthy: healthyItems, suspects } = selectReady(
+    buffer,
+    running,
+    mustWait,
+    isOrdered,
   );
-  const fitting = end === -1 ? healthy : healthy.slice(0, end);
-  const chunk = fillBatch(fitting, limits.batch, backoff, isOrdered);
-  const isFirst = shared.length === 0 && !taken;
-  return isFirst || chunk.length >= limits.beside || chunk.some(isWatched)
-    ? take(buffer, chunk, "shared")
+  const [firstItem] = healthyItems;
+  if (!firstItem) {
+    const suspect =
+      running.length === 0 && suspects[Math.floor(random() * suspects.length)];
+    return suspect ? takeFromBuffer(buffer, [suspect], "suspect") : undefined;
+  }
+  if (isSlow(firstItem)) return takeFromBuffer(buffer, [firstItem], "single");
+  const runningShared = running.filter(({ kind }) => kind === "shared");
+  // Events that can't join a batch run one after the other, because they often write the same documents and would
+  // conflict.
+  if (needsOwnTransaction(firstItem, backoff))
+    return runningShared.length === 0
+      ? takeFromBuffer(buffer, [firstItem], "shared")
+      : undefined;
+  if (
+    runningShared.length >= limits.shared ||
+    runningShared.some(({ chunk: items }) => items.some(hasHandleAll))
+  )
+    return undefined;
+  const end = healthyItems.findIndex(
+    (item) =>
+      isSlow(item) ||
+      needsOwnTransaction(item, backoff) ||
+      (runningShared.length > 0 && hasHandleAll(item)),
+  );
+  const batchableItems = end === -1 ? healthyItems : healthyItems.slice(0, end);
+  const items = fillBatch(batchableItems, limits.batch, backoff, isOrdered);
+  const isOnlyBatch = runningShared.length === 0 && !areSlotsTaken;
+  return isOnlyBatch || items.length >= limits.beside || items.some(isInteractive)
+    ? takeFromBuffer(buffer, items, "shared")
     : undefined;
 }
 
-/** In an ordered service, the events without an aggregate keep their order among themselves. */
+/**
+ * Returns the id of the entity that the event is about. In a service that handles events in order, all events without
+ * an id share the id "", so that they stay in order too.
+ */
 const findAggregate = ({ event }: Candidate, isOrdered: boolean): string | undefined =>
   event.meta.aggregateId?.toLowerCase() ?? (isOrdered ? "" : undefined);
 
 /**
- * An event waits for the next batch if an earlier call in this one has its aggregate, unless its handler is pure. The handler
- * might read without `tx`, and would then not see what that call has written.
+ * Returns the messages that can share one transaction. If an earlier handler call in the batch has the same
+ * `aggregateId`, an event waits for the next batch, unless its handler is `pure`. Other handlers might read without
+ * `tx`, and would not see the earlier call's writes.
  */
 function fillBatch<W extends Candidate>(
-  works: readonly W[],
-  size: number,
+  items: readonly W[],
+  maxSize: number,
   backoff: BatchBackoff,
   isOrdered: boolean,
 ): W[] {
-  const chunk: W[] = [];
-  const calls = new Calls();
-  const heldUp = new Set<string | undefined>();
-  for (const work of works) {
-    const aggregate = findAggregate(work, isOrdered);
-    if (heldUp.has(aggregate)) continue;
-    if (chunk.length === size || calls.exceeds(work, backoff.calls)) break;
-    if (calls.add(work, aggregate)) chunk.push(work);
-    else heldUp.add(aggregate);
+  const batch: W[] = [];
+  const calls = new HandlerCalls();
+  const blockedAggregates = new Set<string | undefined>();
+  for (const item of items) {
+    const aggregate = findAggregate(item, isOrdered);
+    if (blockedAggregates.has(aggregate)) continue;
+    if (batch.length === maxSize || calls.exceeds(item, backoff.calls)) break;
+    if (calls.add(item, aggregate)) batch.push(item);
+    else blockedAggregates.add(aggregate);
   }
-  return chunk;
+  return batch;
 }
 
-/** The calls of handlers that a batch will make. Consecutive events of one `handleAll` make one. */
-class Calls {
+/**
+ * Counts the handler calls that a batch of events will make. Consecutive events for the same `handleAll` function count
+ * as one call.
+ */
+class HandlerCalls {
   #count = 0;
-  #last: Candidate["handler"];
-  /** By aggregate: the number of the first call that gets one of its events. */
-  readonly #firsts = new Map<string | undefined, number>();
+  #lastHandler: Candidate["handler"];
+  /** For each `aggregateId`, the number of the first handler call that gets one of its events. */
+  readonly #firstCallByAggregate = new Map<string | undefined, number>();
 
-  exceeds({ handler }: Candidate, most: number): boolean {
+  exceeds({ handler }: Candidate, maxCalls: number): boolean {
     return (
       handler !== undefined &&
       !handler.pure &&
-      this.#numberFor(handler) > Math.max(this.#count, most)
+      this.#nextCallNumber(handler) > Math.max(this.#count, maxCalls)
     );
   }
 
-  /** @returns false if it must wait for an earlier call of its aggregate */
+  /**
+   * Adds the event to the batch's handler calls. Returns false instead if an earlier call has the same `aggregateId`
+   * and must commit first.
+   */
   add({ handler }: Candidate, aggregate: string | undefined): boolean {
     if (!handler) return true;
-    const number = this.#numberFor(handler);
-    const first = this.#firsts.get(aggregate) ?? number;
-    if (first < number && !handler.pure) return false;
-    if (aggregate !== undefined) this.#firsts.set(aggregate, first);
-    this.#count = number;
-    this.#last = handler;
+    const callNumber = this.#nextCallNumber(handler);
+    const firstCall = this.#firstCallByAggregate.get(aggregate) ?? callNumber;
+    if (firstCall < callNumber && !handler.pure) return false;
+    if (aggregate !== undefined) this.#firstCallByAggregate.set(aggregate, firstCall);
+    this.#count = callNumber;
+    this.#lastHandler = handler;
     return true;
   }
 
-  #numberFor({ handleAll }: NonNullable<Candidate["handler"]>): number {
-    return handleAll && handleAll === this.#last?.handleAll
+  #nextCallNumber({ handleAll }: NonNullable<Candidate["handler"]>): number {
+    return handleAll && handleAll === this.#lastHandler?.handleAll
       ? this.#count
       : this.#count + 1;
   }
 }
 
-/** The messages that no running or waiting one of their aggregate holds up. */
+/**
+ * Returns the messages that can start now, because no running or delayed event with the same `aggregateId` comes before
+ * them. Messages that may have crashed the process are returned separately, as `suspects`.
+ */
 function selectReady<W extends Candidate>(
   buffer: readonly W[],
-  running: readonly Plan<W>[],
-  mustWait: (work: W) => boolean,
+  running: readonly BatchPlan<W>[],
+  mustWait: (item: W) => boolean,
   isOrdered: boolean,
 ): { healthy: W[]; suspects: W[] } {
-  const toAggregate = (work: W): string | undefined => findAggregate(work, isOrdered);
-  const heldUp = new Set(running.flatMap(({ chunk }) => chunk.map(toAggregate)));
-  const healthy: W[] = [];
+  const toAggregate = (item: W): string | undefined => findAggregate(item, isOrdered);
+  const blockedAggregates = new Set(
+    running.flatMap(({ chunk: items }) => items.map(toAggregate)),
+  );
+  const healthyItems: W[] = [];
   const suspects: W[] = [];
-  for (const work of buffer) {
-    const aggregate = toAggregate(work);
-    if (aggregate !== undefined && heldUp.has(aggregate)) continue;
-    if (mustWait(work)) heldUp.add(aggregate);
-    else if (isSuspect(work)) {
-      suspects.push(work);
-      if (isOrdered) heldUp.add(aggregate);
-    } else healthy.push(work);
+  for (const item of buffer) {
+    const aggregate = toAggregate(item);
+    if (aggregate !== undefined && blockedAggregates.has(aggregate)) continue;
+    if (mustWait(item)) blockedAggregates.add(aggregate);
+    else if (isSuspect(item)) {
+      suspects.push(item);
+      if (isOrdered) blockedAggregates.add(aggregate);
+    } else healthyItems.push(item);
   }
-  return { healthy, suspects };
+  return { healthy: healthyItems, suspects };
 }
 
-function take<W extends Candidate>(
+function takeFromBuffer<W extends Candidate>(
   buffer: W[],
-  chunk: readonly W[],
-  kind: Plan["kind"],
-): Plan<W> {
-  for (const work of chunk) buffer.splice(buffer.indexOf(work), 1);
-  return { chunk, kind };
+  items: readonly W[],
+  kind: BatchPlan["kind"],
+): BatchPlan<W> {
+  for (const item of items) buffer.splice(buffer.indexOf(item), 1);
+  return { chunk: items, kind };
 }
 
-/** Earlier crashes may have been caused by this message. */
-const isSuspect = ({ state }: Candidate): boolean => state.deliveryCount >= SUSPECT_AFTER;
+/** Returns whether the message has been redelivered so often that it may have crashed the process. */
+const isSuspect = ({ state }: Candidate): boolean =>
+  state.deliveryCount >= SUSPECT_AFTER_DELIVERIES;
 
-const isWatched = ({ handler }: Candidate): boolean => handler?.interactive === true;
+const isInteractive = ({ handler }: Candidate): boolean => handler?.interactive === true;
 
-const takesAll = ({ handler }: Candidate): boolean => handler?.handleAll !== undefined;
+const hasHandleAll = ({ handler }: Candidate): boolean =>
+  handler?.handleAll !== undefined;
 
-const isAlone = (
-  { split, dueAt, handler }: Candidate,
-  { calling }: BatchBackoff,
-): boolean => split !== undefined || dueAt !== undefined || calling.has(handler);
+const needsOwnTransaction = (
+  { split: splitReason, dueAt, handler }: Candidate,
+  { calling: actionCallers }: BatchBackoff,
+): boolean =>
+  splitReason !== undefined || dueAt !== undefined || actionCallers.has(handler);
 
-/** An event that has waited for an unavailable service counts as slow too, because its next call may last until its timeout. */
-function isSlow(work: Candidate): boolean {
-  const { handler, split, state } = work;
+/**
+ * Returns whether the message should run in its own transaction, in parallel with the others. An event that has waited
+ * for an unavailable service counts as slow too, because its next call may hang until its timeout.
+ */
+function isSlow(item: Candidate): boolean {
+  const { handler, split: splitReason, state } = item;
   const hasTimedOut =
-    split === "timed out" || state.errorCode === HandlerTimeoutError.code;
-  const hasWaited = split === "unavailable" || Boolean(state.waitedMs);
-  return handler?.batch === false || hasTimedOut || (hasWaited && !takesAll(work));
+    splitReason === "timed out" || state.errorCode === HandlerTimeoutError.code;
+  const hasWaited = splitReason === "unavailable" || Boolean(state.waitedMs);
+  return handler?.batch === false || hasTimedOut || (hasWaited && !hasHandleAll(item));
 }

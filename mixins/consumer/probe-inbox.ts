@@ -2,13 +2,16 @@ import { claim, INBOX, inboxKey } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { newId } from "../util/values/ids.ts";
-import type { WorkContext } from "./work-item.ts";
+import type { ConsumerContext } from "./work-item.ts";
 
-/** Tests whether MongoDB accepts what every delivery needs: it inserts an inbox entry and deletes it, in one transaction. */
-export function probeInbox({ backbone, service, db }: WorkContext): Promise<void> {
+/**
+ * Tests whether MongoDB accepts the write that every handled event needs. It inserts a dummy entry into the inbox (the
+ * record of handled events), and deletes it in the same transaction.
+ */
+export function probeInbox({ backbone, service, db }: ConsumerContext): Promise<void> {
   const eventId = newId();
   const _id = inboxKey(service, eventId);
-  const about = {
+  const entryFields = {
     _id,
     consumer: service,
     eventId,
@@ -16,7 +19,7 @@ export function probeInbox({ backbone, service, db }: WorkContext): Promise<void
     at: backbone.clock(),
   };
   return withTransaction(backbone.client, async (_, run) => {
-    claim(db, run, [{ ...about, attempt: 1, episode: 1, result: "ignored" }]);
+    claim(db, run, [{ ...entryFields, attempt: 1, episode: 1, result: "ignored" }]);
     run.add(ownCollection(db, INBOX), { name: "deleteOne", filter: { _id } });
   });
 }

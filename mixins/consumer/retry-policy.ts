@@ -1,14 +1,15 @@
 /**
- * The rule of retries. A handler that fails runs again at once, and then after each delay. After that, its event is a dead letter.
- * An event that meets an outage waits without using an attempt. `delivery-steps.ts` follows these decisions.
+ * The retry policy for events. A failed handler runs again immediately, and then once after each configured delay. If
+ * it still fails, the event becomes a dead letter. During an outage, an event waits without using up an attempt.
  */
 import type { DeliveryState } from "../amqp/delivery.ts";
 import { DELIVERY_LIMIT, RETRY_DELAYS_S } from "../amqp/names.ts";
 import { DAY_MS } from "../util/time/clock.ts";
 
 /**
- * @param attempt the number of the attempt that has failed, from 1
- * @param delays in seconds. Default: 1, 2, 4 and 8
+ * Returns what follows a failed attempt: an immediate retry, a delayed retry, or a dead letter.
+ * @param attempt the number of the attempt that has failed, starting at 1
+ * @param delays the retry delays in seconds, by default 1, 2, 4 and 8
  */
 export function nextStep(
   attempt: number,
@@ -19,10 +20,10 @@ export function nextStep(
   return seconds === undefined ? { kind: "dead-letter" } : { kind: "delay", seconds };
 }
 
-/** The first attempt, one retry at once, and one after each delay. */
-export const attemptsWith = (delays: readonly number[]): number => 2 + delays.length;
-/** With the default delays. */
-export const MAX_ATTEMPTS = attemptsWith(RETRY_DELAYS_S);
+/** Returns how many attempts an event gets: the first attempt, one immediate retry, and one retry after each delay. */
+export const countMaxAttempts = (delays: readonly number[]): number => 2 + delays.length;
+/** The number of attempts that an event gets with the default delays, which is six. */
+export const MAX_ATTEMPTS = countMaxAttempts(RETRY_DELAYS_S);
 
 export type NextStep =
   | { kind: "again" }
@@ -30,32 +31,44 @@ export type NextStep =
   | { kind: "dead-letter" };
 
 /**
- * An event waits for a day at most, because its call may time out for ever. After that, every error counts as an attempt. An
- * ordered service keeps a waiting message unacked, so RabbitMQ delivers it again every 30 minutes. That wait ends shortly before
- * the delivery limit, at which RabbitMQ would make a dead letter that lacks the real cause.
+ * Returns whether an event may keep waiting for an unavailable service. It waits at most a day, because its call might
+ * time out for ever. After that, every error counts as a failed attempt.
+ *
+ * A service that handles events in order keeps the waiting message unacknowledged, so RabbitMQ redelivers it every 30
+ * minutes. That wait ends shortly before the delivery limit, because RabbitMQ would then dead-letter the message
+ * without its real error.
  */
 export const mayWait = (
   { waitedMs, deliveryCount }: Pick<DeliveryState, "waitedMs" | "deliveryCount">,
   isOrdered: boolean,
 ): boolean => waitedMs < DAY_MS && !(isOrdered && deliveryCount >= DELIVERY_LIMIT - 4);
 
-/** A waiting event should notice soon that a service is back. */
-const LONGEST_WAIT_S = 10;
+/**
+ * The longest delay between two tries during an outage. It is short, so that events continue soon after the outage
+ * ends.
+ */
+const MAX_OUTAGE_DELAY_S = 10;
 
-/** During an outage, events wait in the retry queues with short delays. A service that has none gets one for this purpose. */
+/**
+ * Returns the retry delays that events use during an outage: those of at most 10 seconds. If there are none, a delay of
+ * 10 seconds is added.
+ */
 export function selectWaitDelays(delays: readonly number[]): readonly number[] {
-  const short = delays.filter((seconds) => seconds <= LONGEST_WAIT_S);
-  return short.length > 0 ? short : [LONGEST_WAIT_S];
+  const shortDelays = delays.filter((seconds) => seconds <= MAX_OUTAGE_DELAY_S);
+  return shortDelays.length > 0 ? shortDelays : [MAX_OUTAGE_DELAY_S];
 }
 
-/** The next wait in seconds. It is at most as long as all earlier ones together, so it doubles. */
-export function nextWait(
+/**
+ * Returns how many seconds an event waits next during an outage. This is the longest delay that does not exceed the
+ * time already waited, or else the shortest delay. With the default delays, the waits are 1, 1, 2, 4, 8, 8 and so on.
+ */
+export function nextOutageDelay(
   waitedMs: number,
   delays: readonly number[] = RETRY_DELAYS_S,
 ): number {
-  const waits = selectWaitDelays(delays);
+  const outageDelays = selectWaitDelays(delays);
   return Math.max(
-    Math.min(...waits),
-    ...waits.filter((seconds) => seconds * 1000 <= waitedMs),
+    Math.min(...outageDelays),
+    ...outageDelays.filter((seconds) => seconds * 1000 <= waitedMs),
   );
 }

@@ -1,7 +1,9 @@
 /**
- * The rule of dead letters. A message whose handler has failed is copied to a retry queue, which returns it after its delay. After
- * the last attempt it is copied to `{service}.dlq`. The original is acknowledged only when the copy is confirmed, so none is lost.
- * `dead-letters/archiver.ts` stores what arrives there, and `dead-letters/operations.ts` lets operators inspect, fix and replay it.
+ * Routes failed messages. A message whose handler has failed is copied to a retry queue, which sends it back after a
+ * delay. After the last attempt, it is copied to the dead letter queue, `{service}.dlq`. The original is acknowledged
+ * only after RabbitMQ has confirmed the copy, so no message is lost.
+ *
+ * `dead-letters/archiver.ts` stores the dead letters in MongoDB, where operators can inspect, correct and replay them.
  */
 import type { ConsumeMessage } from "amqplib";
 import type { Db, UpdateFilter } from "mongodb";
@@ -21,41 +23,44 @@ import { ownCollection } from "../mongo/own-collection.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
 import { RecordedError, reportError } from "../util/errors/report.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
-import type { Recorded } from "./delivery-steps.ts";
+import type { RecordedAttempts } from "./delivery-steps.ts";
 import type { NextStep } from "./retry-policy.ts";
-import type { Work, WorkContext } from "./work-item.ts";
+import type { ConsumerContext, WorkItem } from "./work-item.ts";
 
 export class RetryRouter {
   readonly #service: string;
   readonly #db: Db;
   readonly #sendCopy: SendCopy;
   readonly #queues: QueueNames;
-  constructor({ service, db, backbone }: WorkContext, sendCopy: SendCopy) {
+  constructor({ service, db, backbone }: ConsumerContext, sendCopy: SendCopy) {
     this.#queues = backbone.settings.queues;
     this.#service = service;
     this.#db = db;
     this.#sendCopy = sendCopy;
   }
 
-  /** Sends a copy of the message, with its error, to the queue that `nextStep` has chosen, and waits for RabbitMQ's confirm. */
+  /**
+   * Sends a copy of the failed message, with its error, to a retry queue or the dead letter queue, and waits for
+   * RabbitMQ's confirm.
+   */
   async moveOn(
-    work: Work,
+    item: WorkItem,
     step: Exclude<NextStep, { kind: "again" }>,
     attempt: number,
     error: unknown,
-    at: Date,
+    now: Date,
   ): Promise<void> {
     const failure: Failure = {
       consumer: this.#service,
       attempt,
-      firstFailedAt: work.state.firstFailedAt ?? at.toISOString(),
+      firstFailedAt: item.state.firstFailedAt ?? now.toISOString(),
       ...reportError(error),
     };
     const queue =
       step.kind === "delay"
         ? this.#queues.retry(this.#service, step.seconds)
         : this.#queues.deadLetters(this.#service);
-    await this.#sendCopy(queue, work.delivery.message, failureHeaders(failure));
+    await this.#sendCopy(queue, item.delivery.message, failureHeaders(failure));
     crashPoint(
       step.kind === "delay"
         ? "consumer.after-retry-confirm"
@@ -63,13 +68,13 @@ export class RetryRouter {
     );
   }
 
-  /** Moves an unreadable message to the dead letters. */
-  async refuse(message: ConsumeMessage, refusal: Refusal, at: Date): Promise<void> {
+  /** Sends a copy of an invalid message to the dead letter queue, and waits for RabbitMQ's confirm. */
+  async refuse(message: ConsumeMessage, refusal: Refusal, now: Date): Promise<void> {
     const { code, message: text } = refusal;
     const failure = {
       consumer: this.#service,
       attempt: 1,
-      firstFailedAt: at.toISOString(),
+      firstFailedAt: now.toISOString(),
       code,
       message: text,
     };
@@ -78,30 +83,41 @@ export class RetryRouter {
     crashPoint("consumer.after-dead-letter-confirm");
   }
 
-  /** Recorded attempts of this retry cycle. There are some if a process died between an attempt and its ack. */
-  async recorded(work: Work): Promise<Recorded> {
-    const { event, state } = work;
+  /**
+   * Loads the number of the event's failed attempts, and the last error. MongoDB may know more attempts than the
+   * message's header, for example if a process crashed before its ack.
+   */
+  async recorded(item: WorkItem): Promise<RecordedAttempts> {
+    const { event, state } = item;
     const _id = inboxKey(this.#service, event.eventId);
     const entry = await bookkeeping(
       "Reading the attempts",
-      this.#attempts().findOne({ _id }),
+      this.#attemptsCollection().findOne({ _id }),
     );
-    const failures = await this.#listFailures(entry, work, state.attempts);
-    const last = failures.at(-1);
-    return { attempts: failures.length, error: last && new RecordedError(last) };
+    const failures = await this.#listFailures(entry, item, state.attempts);
+    const lastFailure = failures.at(-1);
+    return {
+      attempts: failures.length,
+      error: lastFailure && new RecordedError(lastFailure),
+    };
   }
 
   /**
-   * Records the attempt for the event's history. The count covers all copies of the event, so duplicates do not get
+   * Stores a failed attempt in the event's history. All copies of an event share that history, so a duplicate gets no
    * additional attempts.
-   * @returns failures of this retry cycle, including this one
+   * @returns the number of failures since the event arrived or was last replayed, including this failure
    */
-  async record(work: Work, attempt: number, error: unknown, at: Date): Promise<number> {
-    const { event, state } = work;
-    const failure = { attempt, episode: state.episode, at, ...reportError(error) };
-    const update = this.#attempts().findOneAndUpdate(
+  async record(
+    item: WorkItem,
+    attempt: number,
+    error: unknown,
+    now: Date,
+  ): Promise<number> {
+    const { event, state } = item;
+    const failure = { attempt, episode: state.episode, at: now, ...reportError(error) };
+    const update = this.#attemptsCollection().findOneAndUpdate(
       { _id: inboxKey(this.#service, event.eventId) },
-      { ...this.#seen(event, at), $push: { failures: failure } },
+      { ...this.#buildSeenUpdate(event, now), $push: { failures: failure } },
       {
         upsert: true,
         returnDocument: "after",
@@ -109,41 +125,51 @@ export class RetryRouter {
       },
     );
     const entry = await bookkeeping("Recording the attempt", update);
-    return (await this.#listFailures(entry, work, attempt)).length;
+    return (await this.#listFailures(entry, item, attempt)).length;
   }
 
   /**
-   * Lists the failures of this retry cycle. Those before a discard of the dead letter do not count, because only a corrected
-   * event can run after it, and that gets attempts of its own.
-   * @param known the number of failures that the message itself knows of
+   * Returns the failures of the current retry cycle (`episode`), which began when the event arrived or was last
+   * replayed. If an operator has discarded the event's dead letter, earlier failures don't count, because a corrected
+   * event gets a full set of attempts.
+   * @param failuresInHeader the number of failures that this message has counted itself
    */
   async #listFailures(
     entry: AttemptsEntry | null,
-    { event: { eventId }, state }: Work,
-    known: number,
+    { event: { eventId }, state }: WorkItem,
+    failuresInHeader: number,
   ): Promise<FailedAttempt[]> {
-    const all = entry?.failures.filter(({ episode }) => episode === state.episode) ?? [];
-    if (all.length <= known) return all;
-    const finding = ownCollection<DeadLetter>(this.#db, DEAD_LETTERS).findOne(
+    const cycleFailures =
+      entry?.failures.filter(({ episode }) => episode === state.episode) ?? [];
+    if (cycleFailures.length <= failuresInHeader) return cycleFailures;
+    const query = ownCollection<DeadLetter>(this.#db, DEAD_LETTERS).findOne(
       { eventId, consumer: this.#service, status: "discarded" },
       { projection: { updatedAt: 1 } },
     );
-    const letter = await bookkeeping("Reading the dead letters", finding);
-    return letter ? all.filter(({ at }) => at > letter.updatedAt) : all;
+    const discardedDeadLetter = await bookkeeping("Reading the dead letters", query);
+    return discardedDeadLetter
+      ? cycleFailures.filter(
+          ({ at: failedAt }) => failedAt > discardedDeadLetter.updatedAt,
+        )
+      : cycleFailures;
   }
 
-  /** Sends a copy to a retry queue. It has a new delivery count, and the attempts that it had. */
+  /**
+   * Sends a copy of the message to a retry queue during an outage. The copy keeps its number of attempts, and
+   * RabbitMQ's delivery count starts again.
+   */
   async postpone(
-    { event, delivery }: Work,
+    { event, delivery }: WorkItem,
     seconds: number,
     waitedMs: number,
-    at: Date,
+    now: Date,
   ): Promise<void> {
-    // This tells the relay's delivery check that the event is not lost. If it fails, the relay may send a harmless duplicate.
-    void this.#attempts()
+    // Records that the event has arrived, so that the relay does not resend it as lost. An error is ignored, because it
+    // can only cause a harmless duplicate.
+    void this.#attemptsCollection()
       .updateOne(
         { _id: inboxKey(this.#service, event.eventId) },
-        { ...this.#seen(event, at), $setOnInsert: { failures: [] } },
+        { ...this.#buildSeenUpdate(event, now), $setOnInsert: { failures: [] } },
         { upsert: true },
       )
       .catch(() => {});
@@ -151,14 +177,17 @@ export class RetryRouter {
     await this.#sendCopy(queue, delivery.message, { [HEADER.waitedMs]: waitedMs });
   }
 
-  #seen({ eventId, eventType }: Work["event"], at: Date): UpdateFilter<AttemptsEntry> {
+  #buildSeenUpdate(
+    { eventId, eventType }: WorkItem["event"],
+    now: Date,
+  ): UpdateFilter<AttemptsEntry> {
     return {
-      $set: { consumer: this.#service, eventId, eventType, at },
+      $set: { consumer: this.#service, eventId, eventType, at: now },
       $currentDate: { seenAt: true },
     };
   }
 
-  #attempts() {
+  #attemptsCollection() {
     return ownCollection<AttemptsEntry>(this.#db, ATTEMPTS);
   }
 }

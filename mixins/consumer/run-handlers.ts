@@ -1,6 +1,6 @@
-/** Calls the handlers of the events that share one attempt of a transaction. */
+/** Calls the handlers of the events that share one transaction. */
 import type { EventName } from "../contracts/contract.ts";
-import { goneIn } from "../contracts/personal.ts";
+import { findErasedPersonId } from "../contracts/personal.ts";
 import { Batch } from "../mongo/batching/batch.ts";
 import { Run } from "../mongo/run.ts";
 import { inScope } from "../mongo/scope.ts";
@@ -8,9 +8,9 @@ import { snapshot } from "../mongo/snapshot.ts";
 import type { TransactionAttempt } from "../mongo/transaction-attempt.ts";
 import { openTx } from "../outbox/tx.ts";
 import {
-  continueCause,
   continueRequest,
   continueTrace,
+  deriveEventMeta,
 } from "../telemetry/propagation.ts";
 import { withSpan } from "../telemetry/span.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
@@ -18,71 +18,81 @@ import { isolateContext } from "../util/process/async-context.ts";
 import { erasePerson } from "./erase-person.ts";
 import type { Arrival, EventHandler } from "./handler.ts";
 import { HandlerTimeout } from "./handler-timeout.ts";
-import type { Handled, WorkContext } from "./work-item.ts";
+import type { ConsumerContext, TransactionItem } from "./work-item.ts";
 
 type Arrivals = [Arrival<EventName, string>, ...Arrival<EventName, string>[]];
 
-interface Running {
+interface RunHandlersOptions {
   attempt: TransactionAttempt;
   abort: AbortController;
   now: Date;
 }
 
-/** @returns what to call after the commit @throws BatchEnded, RolledBack, or the error of a handler */
+/**
+ * Runs the handler of each event within the current transaction.
+ * @returns the functions that must be called after the commit
+ * @throws a handler's error, `RolledBack` if a handler has aborted the transaction, or `BatchEnded` if the events can't
+ * share a transaction
+ */
 export async function runHandlers(
-  context: WorkContext,
-  works: readonly Handled[],
-  { attempt, abort, now }: Running,
+  context: ConsumerContext,
+  items: readonly TransactionItem[],
+  { attempt, abort, now }: RunHandlersOptions,
 ): Promise<(() => void)[]> {
   const { backbone, service } = context;
   const { registry, settings } = backbone;
-  const findGone = ({ event }: Handled) =>
-    goneIn(registry.event(event.eventType)?.def, event.payload);
-  const isShared = works.length > 1;
-  const hooks: (() => void)[] = [];
-  const open = ({ event }: Handled, run: Run): Arrival<EventName, string> => {
-    const cause = continueCause(event, service, settings.metaKeys);
+  const findPersonToErase = ({ event }: TransactionItem) =>
+    findErasedPersonId(registry.event(event.eventType)?.def, event.payload);
+  const isShared = items.length > 1;
+  const afterCommitHooks: (() => void)[] = [];
+  const toArrival = (
+    { event }: TransactionItem,
+    run: Run,
+  ): Arrival<EventName, string> => {
+    const cause = deriveEventMeta(event, service, settings.metaKeys);
     const options = Object.assign(backbone.transactionOptions(service, cause), { now });
-    const { tx, committed } = openTx(options, run);
-    hooks.push(committed);
-    // A handler may change what it gets, and may run again.
+    const { tx, committed: onCommitted } = openTx(options, run);
+    afterCommitHooks.push(onCommitted);
+    // The handler gets a copy of the event, because it may modify the event and then run again.
     return { event: snapshot(event) as typeof event, tx };
   };
   attempt.isShared = isShared;
   if (isShared) attempt.batch = new Batch();
-  const limit = new HandlerTimeout(abort, isShared);
+  const timeout = new HandlerTimeout(abort, isShared);
   try {
-    for (const group of groupsOf(
-      works.filter((work) => work.handler ?? findGone(work)),
+    for (const group of groupByHandleAll(
+      items.filter((item) => item.handler ?? findPersonToErase(item)),
     )) {
-      const [first] = group;
-      limit.restart(first.handler);
-      // A handler that has passed its time limit may still return.
+      const [firstItem] = group;
+      timeout.restart(firstItem.handler);
+      // Stops if the transaction was aborted. The previous handler may have returned normally after exceeding its time
+      // limit.
       abort.signal.throwIfAborted();
-      attempt.batch?.beginMember(first.handler);
+      attempt.batch?.beginMember(firstItem.handler);
       const run = new Run(attempt);
-      const arrivals = group.map((work) => open(work, run)) as Arrivals;
+      const arrivals = group.map((item) => toArrival(item, run)) as Arrivals;
       const [{ tx }] = arrivals;
-      const handle = () => runHandler(context, first, arrivals, abort.signal);
+      const handle = () => runHandler(context, firstItem, arrivals, abort.signal);
       await isolateContext(() => inScope({ tx, run }, handle)).catch(rethrowFromProgram);
-      for (const personId of group.flatMap((work) => findGone(work) ?? []))
+      for (const personId of group.flatMap((item) => findPersonToErase(item) ?? []))
         await erasePerson(tx, registry, personId);
       await run.end(undefined);
       attempt.batch?.endMember();
     }
   } finally {
-    limit.stop();
+    timeout.stop();
   }
-  return hooks;
+  return afterCommitHooks;
 }
 
 async function runHandler(
-  { backbone: { settings }, tools }: WorkContext,
-  { event: { meta }, handler, span }: Handled,
+  { backbone: { settings }, tools }: ConsumerContext,
+  { event: { meta }, handler, span }: TransactionItem,
   arrivals: Arrivals,
   signal: AbortSignal,
 ): Promise<void> {
-  // The events of one `handleAll` come from different requests, so the call inherits the context and trace of none of them.
+  // The events of one `handleAll` call come from different requests, so the call continues none of their request
+  // contexts or traces.
   if (arrivals.length > 1) return handler?.handleAll?.(arrivals, { ...tools, signal });
   const [{ event, tx }] = arrivals;
   const call = continueRequest(tools.call, meta, settings.metaKeys);
@@ -93,16 +103,20 @@ async function runHandler(
   return span ? withSpan(span, handle) : handle();
 }
 
-/** Groups consecutive events that their handler takes in one call. All others stay separate. */
-export function groupsOf<
+/**
+ * Groups consecutive events whose handlers have the same `handleAll` function. Every other event forms a group of its
+ * own.
+ */
+export function groupByHandleAll<
   W extends { handler: Pick<EventHandler, "handleAll"> | undefined },
->(works: readonly W[]): [W, ...W[]][] {
+>(items: readonly W[]): [W, ...W[]][] {
   const groups: [W, ...W[]][] = [];
-  for (const work of works) {
-    const last = groups.at(-1);
-    const handleAll = work.handler?.handleAll;
-    if (last && handleAll && last[0].handler?.handleAll === handleAll) last.push(work);
-    else groups.push([work]);
+  for (const item of items) {
+    const lastGroup = groups.at(-1);
+    const handleAll = item.handler?.handleAll;
+    if (lastGroup && handleAll && lastGroup[0].handler?.handleAll === handleAll)
+      lastGroup.push(item);
+    else groups.push([item]);
   }
   return groups;
 }

@@ -1,7 +1,10 @@
 /**
- * Decides about events for which this node has no handler, or only a wildcard. If a running release of the service has a more
- * specific handler, the event waits for that release. If there is no handler at all, the event is skipped. It gets an inbox
- * entry, but a later delivery that finds a handler deletes that entry and is handled.
+ * Decides what happens to an event for which this node has no handler, or only a wildcard handler. During a rolling
+ * deployment, another running release of the service may have a more specific handler. The event then waits for that
+ * release.
+ *
+ * If no release has a handler, the event is recorded as skipped in the inbox. A later delivery that finds a handler
+ * deletes that entry, and handles the event.
  */
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import type { Subscriber } from "../amqp/topology.ts";
@@ -23,85 +26,104 @@ import {
   matchesAny,
   rankBestMatch,
 } from "./handler.ts";
-import type { WorkContext } from "./work-item.ts";
+import type { ConsumerContext } from "./work-item.ts";
 
-interface Received {
+interface ReceivedEvent {
   readonly event: IncomingEvent;
-  /** Also undefined if the handler's `when` has not selected the event. */
+  /** The event's handler. It is undefined if there is none, or if the handler's `when` filter has rejected the event. */
   readonly handler: EventHandler | undefined;
-  /** Time of arrival, in monotonic milliseconds. */
+  /** When the message arrived at this node, by `performance.now()`. */
   readonly since?: number;
 }
 
-/** The patterns of the events that the handlers take. With contracts, a wildcard takes only the declared ones. */
-export function listHandled(handlers: Handlers, registry: Registry): string[] {
-  const declared = registry.events().map(({ type }) => type);
+/**
+ * Returns the event types and patterns that the handlers accept. If contracts declare the event types, a pattern such
+ * as `order.*` is replaced by the declared types that it matches, unless its handler has the option `foreign`.
+ */
+export function listHandledPatterns(handlers: Handlers, registry: Registry): string[] {
+  const declaredTypes = registry.events().map(({ type }) => type);
   const patterns = Object.entries(handlers).flatMap(([pattern, handler]) =>
     registry.event(pattern) || ("foreign" in handler && handler.foreign)
       ? pattern
-      : declared.filter((type) => matches(pattern, type)),
+      : declaredTypes.filter((type) => matches(pattern, type)),
   );
   return [...new Set(patterns)].sort();
 }
 
-const findOwn = ({ backbone, service }: WorkContext) =>
-  backbone.services().find((one) => one.service === service);
+const findLocalSubscriber = ({ backbone, service }: ConsumerContext) =>
+  backbone.services().find((subscriber) => subscriber.service === service);
 
-export const hasHandler = (context: WorkContext, one: Received): boolean =>
-  one.handler !== undefined || matchesAny(findOwn(context)?.handles, one.event.eventType);
+export const hasHandler = (context: ConsumerContext, item: ReceivedEvent): boolean =>
+  item.handler !== undefined ||
+  matchesAny(findLocalSubscriber(context)?.handles, item.event.eventType);
 
-/** Whether a running release has a more specific handler than this node, by the record as it was last read. */
-export function isForOtherRelease(context: WorkContext, eventType: string): boolean {
-  const own = findOwn(context);
+/**
+ * Returns whether another running release of the service has a more specific handler for the event type. It uses the
+ * cached list of releases.
+ */
+export function isForOtherRelease(context: ConsumerContext, eventType: string): boolean {
+  const localSubscriber = findLocalSubscriber(context);
   const rank = ({
     handles,
     handlerKeys = handles ?? [],
   }: Partial<Subscriber> = {}): number =>
     matchesAny(handles, eventType) ? rankBestMatch(handlerKeys, eventType) : -1;
   return context.backbone.record.releases.some(
-    (other) =>
-      other.service === context.service && other.isRunning && rank(other) > rank(own),
+    (release) =>
+      release.service === context.service &&
+      release.isRunning &&
+      rank(release) > rank(localSubscriber),
   );
 }
 
 /**
- * Runs the transaction of some deliveries by the rules above.
- * @throws UnavailableError if one of them is for another release
+ * Runs the transaction for these events, unless another release of the service should handle one of them. If an event
+ * was skipped earlier and now has a handler, its inbox entry is deleted and the transaction runs again.
+ * @throws UnavailableError if another running release has a more specific handler, so that the event waits for that
+ * release
  */
-export async function withSkipping(
-  context: WorkContext,
-  received: readonly Received[],
-  transact: () => Promise<void>,
+export async function runWithSkipRules(
+  context: ConsumerContext,
+  items: readonly ReceivedEvent[],
+  runTransaction: () => Promise<void>,
 ): Promise<void> {
   const { backbone, service: consumer, db } = context;
-  const unhandled = received.filter((one) => !hasHandler(context, one));
-  const lastByType = new Map(received.map((one) => [one.event.eventType, one]));
-  for (const one of lastByType.values()) await leaveToOtherRelease(context, one);
+  const unhandledItems = items.filter((item) => !hasHandler(context, item));
+  const lastByType = new Map(items.map((item) => [item.event.eventType, item]));
+  for (const item of lastByType.values()) await throwIfForOtherRelease(context, item);
   try {
-    await transact();
+    await runTransaction();
   } catch (error) {
-    const handled = received.filter((one) => !unhandled.includes(one));
-    if (!isAlreadyDone(error, db) || !(await forgetSkipped(context, handled)))
+    const handledItems = items.filter((item) => !unhandledItems.includes(item));
+    if (!isAlreadyDone(error, db) || !(await deleteSkippedEntries(context, handledItems)))
       throw error;
-    await transact();
+    await runTransaction();
   }
-  if (unhandled.length > 0)
-    backbone.metrics.increment("consumer.skipped.total", { consumer }, unhandled.length);
+  if (unhandledItems.length > 0)
+    backbone.metrics.increment(
+      "consumer.skipped.total",
+      { consumer },
+      unhandledItems.length,
+    );
 }
 
-async function leaveToOtherRelease(context: WorkContext, one: Received): Promise<void> {
+async function throwIfForOtherRelease(
+  context: ConsumerContext,
+  item: ReceivedEvent,
+): Promise<void> {
   const { backbone, service } = context;
   const { record, settings } = backbone;
-  const { eventType } = one.event;
-  const own = findOwn(context);
-  if (own?.handlerKeys?.includes(eventType)) return;
-  // A release enters the record before it binds its events, so a read after the event's arrival shows which release wants it.
-  // Events that match this node's own wildcards are too frequent for one read each, so they use the cached record.
+  const { eventType } = item.event;
+  const localSubscriber = findLocalSubscriber(context);
+  if (localSubscriber?.handlerKeys?.includes(eventType)) return;
+  // A release is stored in MongoDB before it binds its queue, so a read after the event's arrival shows which release
+  // subscribed to it. Events that match this node's own bindings are too frequent for one read each, so they use the
+  // cached list of releases.
   await bookkeeping(
     "Reading the record",
-    matchesAny(own?.consumes, eventType)
+    matchesAny(localSubscriber?.consumes, eventType)
       ? record.refreshIfStale()
-      : record.refresh(one.since),
+      : record.refresh(item.since),
   );
   if (!isForOtherRelease(context, eventType)) return;
   const remedy = settings.ordered.includes(service)
@@ -112,15 +134,19 @@ async function leaveToOtherRelease(context: WorkContext, one: Received): Promise
   );
 }
 
-/** Needs no transaction: the messages are not acked yet, so they return if the process dies. @returns whether there were any */
-async function forgetSkipped(
-  { db, service }: WorkContext,
-  handled: readonly Received[],
+/**
+ * Deletes the inbox entries that mark these events as skipped, so that they can be handled now. This needs no
+ * transaction, because RabbitMQ redelivers the unacknowledged messages if the process crashes.
+ * @returns whether any entry was deleted
+ */
+async function deleteSkippedEntries(
+  { db, service }: ConsumerContext,
+  handledItems: readonly ReceivedEvent[],
 ): Promise<boolean> {
-  const keys = handled.map(({ event }) => inboxKey(service, event.eventId));
-  const deleting = ownCollection<InboxEntry>(db, INBOX).deleteMany({
+  const keys = handledItems.map(({ event }) => inboxKey(service, event.eventId));
+  const deletion = ownCollection<InboxEntry>(db, INBOX).deleteMany({
     _id: { $in: keys },
     ...SKIPPED,
   });
-  return (await bookkeeping("Reopening skipped events", deleting)).deletedCount > 0;
+  return (await bookkeeping("Reopening skipped events", deletion)).deletedCount > 0;
 }

@@ -1,63 +1,70 @@
 import { LetterClosed } from "../dead-letters/closed.ts";
 import { isAlreadyDone } from "../idempotency/inbox.ts";
-import { copySpan, processSpan } from "../telemetry/message-spans.ts";
+import { startCopySpan, startProcessSpan } from "../telemetry/message-spans.ts";
 import { inSpan, type Span, withSpan } from "../telemetry/span.ts";
 import type { NextStep } from "./retry-policy.ts";
-import type { Work, WorkContext } from "./work-item.ts";
+import type { ConsumerContext, WorkItem } from "./work-item.ts";
 
 /**
- * Creates a span for each message in its own trace. Messages in a shared transaction are linked: the first to all, all
- * to the first. If the transaction fails, the messages are tried one by one, and only those spans are kept.
+ * Runs `handle` with one span for each message, each in the trace of its own event. If several messages share the
+ * transaction, the first span and the other spans link to each other. If such a batch fails, its spans are dropped,
+ * because the messages are retried one by one with new spans.
  */
-export async function traceWorks(
-  { backbone: { tracer, settings }, service, db }: WorkContext,
-  works: readonly Work[],
-  attempt: (work: Work) => number,
-  handle: (works: readonly Work[]) => Promise<void>,
+export async function traceHandling(
+  { backbone: { tracer, settings }, service, db }: ConsumerContext,
+  items: readonly WorkItem[],
+  attempt: (item: WorkItem) => number,
+  handle: (items: readonly WorkItem[]) => Promise<void>,
 ): Promise<void> {
-  if (!tracer) return handle(works);
+  if (!tracer) return handle(items);
   const queue = settings.queues.main(service);
-  const spans = works.map((work) =>
-    processSpan(tracer, service, queue, work, attempt(work)),
+  const spans = items.map((item) =>
+    startProcessSpan(tracer, service, queue, item, attempt(item)),
   );
-  const [first, ...others] = spans as [Span, ...Span[]];
-  for (const other of others) {
-    other.link(first.traceparent);
-    first.link(other.traceparent);
+  const [firstSpan, ...otherSpans] = spans as [Span, ...Span[]];
+  for (const otherSpan of otherSpans) {
+    otherSpan.link(firstSpan.traceparent);
+    firstSpan.link(otherSpan.traceparent);
   }
-  const own = works.map((work, index) => inTrace(work, spans[index] as Span));
+  const tracedItems = items.map((item, index) => attachSpan(item, spans[index] as Span));
   try {
-    await withSpan(first, () => handle(own));
+    await withSpan(firstSpan, () => handle(tracedItems));
   } catch (error) {
-    if (others.length > 0) throw error;
+    if (otherSpans.length > 0) throw error;
     if (isAlreadyDone(error, db) || error instanceof LetterClosed)
-      first.set({ [`${tracer.namespace}.duplicate`]: true });
-    else first.failed(error);
-    first.end();
+      firstSpan.set({ [`${tracer.namespace}.duplicate`]: true });
+    else firstSpan.failed(error);
+    firstSpan.end();
     throw error;
   }
   for (const span of spans) span.end();
 }
 
-/** Events published by the handler belong to this span. */
-const inTrace = (work: Work, span: Span): Work => ({
-  ...work,
+/**
+ * Returns a copy of the item with the span attached, so that the events which its handler publishes become children of
+ * that span.
+ */
+const attachSpan = (item: WorkItem, span: Span): WorkItem => ({
+  ...item,
   span,
-  event: { ...work.event, meta: { ...work.event.meta, traceparent: span.traceparent } },
+  event: { ...item.event, meta: { ...item.event.meta, traceparent: span.traceparent } },
 });
 
-/** The span for moving a failed message, including the broker's confirm. */
-export function traceMove(
-  { service, backbone: { tracer, settings } }: WorkContext,
-  { event }: Work,
+/**
+ * Runs `forward` in a span. It covers sending a failed message to a retry queue or the dead letter queue, including
+ * RabbitMQ's confirm.
+ */
+export function traceForwarding(
+  { service, backbone: { tracer, settings } }: ConsumerContext,
+  { event }: WorkItem,
   step: Exclude<NextStep, { kind: "again" }>,
-  move: () => Promise<void>,
+  forward: () => Promise<void>,
 ): Promise<void> {
-  if (!tracer) return move();
+  if (!tracer) return forward();
   const { queues } = settings;
   const queue =
     step.kind === "delay"
       ? queues.retry(service, step.seconds)
       : queues.deadLetters(service);
-  return inSpan(copySpan(tracer, service, queue, event), move);
+  return inSpan(startCopySpan(tracer, service, queue, event), forward);
 }

@@ -1,4 +1,4 @@
-/** A delivery in the consumer, and what its transaction needs. */
+/** The types that describe a message while a consumer processes it. */
 import type { Db } from "mongodb";
 import type { DeliveryState } from "../amqp/delivery.ts";
 import type { IncomingEvent } from "../amqp/envelope.ts";
@@ -9,30 +9,33 @@ import type { Span } from "../telemetry/span.ts";
 import type { EventHandler } from "./handler.ts";
 import type { Candidate } from "./next-batch.ts";
 
-/** A decoded delivery with its handler. */
-export interface Work extends Candidate {
+/** A delivered message, with its decoded event and its handler. */
+export interface WorkItem extends Candidate {
   readonly delivery: Delivery;
   readonly event: IncomingEvent;
-  /** undefined: the service has no handler for this event, or the handler's `when` has not selected it. */
+  /**
+   * The event's handler. It is undefined if the service has none, or if the handler's `when` filter has rejected the
+   * event.
+   */
   readonly handler: EventHandler | undefined;
   readonly state: DeliveryState;
-  /** Time of arrival, in monotonic milliseconds. */
+  /** When the message arrived at this node, by `performance.now()`. */
   readonly since: number;
-  /** The span of the current attempt, if the backbone has a tracer. */
+  /** The span of the current attempt, if tracing is enabled. */
   readonly span?: Span;
 }
 
-/** The part of a `Work` that the inbox transaction needs. */
-export type Handled = Pick<Work, "event" | "handler" | "span"> & {
+/** The fields of a `WorkItem` that are needed to run its handler in a transaction. */
+export type TransactionItem = Pick<WorkItem, "event" | "handler" | "span"> & {
   readonly state: Pick<DeliveryState, "episode">;
   readonly delivery?: Delivery;
 };
 
-export interface WorkContext {
+export interface ConsumerContext {
   readonly service: string;
   readonly backbone: Backbone;
   readonly db: Db;
   readonly tools: Tools<string>;
-  /** The transactions that are running, so that a stop can abort them. */
+  /** The abort controllers of the running transactions, so that the consumer can abort them when it stops. */
   readonly running?: Set<AbortController>;
 }

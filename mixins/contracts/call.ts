@@ -5,8 +5,11 @@ import { isServiceUnavailable } from "../util/errors/failure.ts";
 import type { ActionName } from "./contract.ts";
 import type { Call } from "./tools.ts";
 
-/** Wraps `ctx.call`, which passes on the actor and correlation id, or `broker.call`. */
-export function callOf(caller: Context | ServiceBroker): Call {
+/**
+ * Returns a typed function that calls Moleculer actions, and throws an `UnavailableError` if the called service is
+ * unavailable. With a context as the caller, the user and the correlation id are passed on.
+ */
+export function createCall(caller: Context | ServiceBroker): Call {
   return async (action, params, options) => {
     try {
       return (await caller.call(action, params, options)) as never;
@@ -25,8 +28,8 @@ export function callOf(caller: Context | ServiceBroker): Call {
 }
 
 /**
- * Calls one of the backbone's internal actions. They are in no contract, so the caller must know the type of the
- * result.
+ * Calls one of the library's internal actions. No contract declares their types, so the caller must specify the result
+ * type `R`.
  */
 export async function callInternal<R>(
   call: Call,

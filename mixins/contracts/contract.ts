@@ -1,27 +1,36 @@
 /**
- * A contract is the public interface of a service: its events with versions and upcasters, and the events it consumes.
- * One schema defines the TypeScript type, the validation and the AsyncAPI document.
+ * A contract is the public interface of a service: the events that it publishes, with their versions, and the events
+ * that it consumes. Each event's schema defines its TypeScript type, its validation and its entry in the AsyncAPI
+ * document.
  */
 import Type, { type Static, type TObject, type TProperties, type TSchema } from "typebox";
 
-/** Event name -> owner and payload. Every contract adds its events by declaration merging. */
+/**
+ * Maps each event type to its publishing service and its payload. Add a contract's events to it by declaration merging.
+ */
 // biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
 export interface EventTypes {}
-/** `<service>.<action>` -> parameters and result, filled by declaration merging. */
+/**
+ * Maps each action name (`<service>.<action>`) to its parameters and its result. Add your actions to it by declaration
+ * merging.
+ */
 // biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
 export interface ActionTypes {}
 
-/** Service -> the type of `context.deps` in its actions, handlers and jobs, filled by declaration merging. */
+/**
+ * Maps each service name to the type of `deps`, the dependencies that its actions, handlers and jobs receive. It is
+ * extended by declaration merging.
+ */
 // biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
 export interface ServiceDeps {}
 
 export type DepsOf<S extends string> = S extends keyof ServiceDeps
   ? ServiceDeps[S]
   : undefined;
-/** Data that no contract describes. */
-// biome-ignore lint/suspicious/noExplicitAny: as free as Moleculer's own `ctx.params`
+/** The type of a payload or of parameters for which no contract declares a schema. */
+// biome-ignore lint/suspicious/noExplicitAny: any field may be read, as with Moleculer's own `ctx.params`
 export type Untyped = Record<string, any>;
-/** Without any declared event or action, all are allowed. */
+/** The declared event types. If the application declares none, any event type is allowed, with an untyped payload. */
 type Events = [keyof EventTypes] extends [never]
   ? Record<string, { owner: never; payload: Untyped }>
   : EventTypes;
@@ -40,31 +49,32 @@ export type ParamsOf<K extends ActionName> = Actions[K] extends { params: infer 
 export type ResultOf<K extends ActionName> = Actions[K] extends { result: infer R }
   ? R
   : never;
-/** Names of the events owned by service `O`. It can publish no others. */
+/** The event types that the contract of the service `O` declares. The service may publish only these. */
 export type OwnEvent<O extends string> = {
   [K in EventName]: Events[K] extends { owner: O } ? K : never;
 }[EventName];
 
-/** `v1`, `v2`, ... as in the envelope. */
+/** The version of an event's schema, such as `v1` or `v2`. */
 export type Version = `v${number}`;
 
 export interface EventVersion {
   readonly schema: TSchema;
-  /** Converts a payload of this version to the next. Absent on the current version. */
+  /** Converts a payload of this version to the next version. The current version has no such function. */
   readonly upcast?: (payload: never) => unknown;
 }
 
-/** Personal data in a payload, and what replaces them after the person has deleted their account. */
+/** Declares the personal data in an event's payload, and what replaces it after the person has deleted their account. */
 export interface Personal {
-  /** The payload field with the person's id. */
+  /** The name of the payload field that holds the person's id, such as `userId`. */
   readonly of: string;
-  /** Replacement values, which must match the schema. */
+  /** The replacement value for each personal field, such as `{ email: "" }`. The values must match the event's schema. */
   readonly blank: Readonly<Record<string, unknown>>;
 }
 export interface EventOptions<P> {
   personal?: { of: Extract<keyof P, string>; blank: Partial<P> };
   /**
-   * This field names a person who has deleted their account. Every service that consumes the event erases their data.
+   * Marks the event as reporting a deleted account, and names the payload field that holds the person's id. Every
+   * service that consumes the event then erases that person's data from its stored events.
    */
   erases?: Extract<keyof P, string>;
 }
@@ -74,20 +84,23 @@ export interface EventDef<P = unknown> {
   readonly versions: Readonly<Record<Version, EventVersion>>;
   readonly personal?: Personal;
   readonly erases?: string;
-  /** Exists only for the type of the current payload. Never read. */
+  /** Carries the TypeScript type of the current payload. It has no value at run time. */
   readonly payload?: P;
 }
 
-/** The type of an object with these fields. */
+/** The TypeScript type of an object whose fields have these schemas. */
 export type FieldsOf<P extends TProperties> = Static<TObject<P>>;
 
-/** An event with a single version, `v1`. */
+/** Declares an event that has a single version, `v1`. `payload` has the schema of each field. */
 export const event = <P extends TProperties>(
   payload: P,
   options: EventOptions<FieldsOf<P>> = {},
 ): EventDef<FieldsOf<P>> => versionedEvent([], payload, options);
 
-/** An older version that can still be read. `upcast` converts its payload to the next version. */
+/**
+ * Declares an older version of an event, for `versionedEvent`. `upcast` converts a payload of this version to the next
+ * version.
+ */
 export function olderVersion<P extends TProperties>(
   payload: P,
   upcast: (payload: FieldsOf<P>) => unknown,
@@ -99,26 +112,30 @@ export function olderVersion<P extends TProperties>(
 }
 
 /**
- * An event with several versions. `older` lists v1, v2, ... in order; `payload` is the newest.
+ * Declares an event with several versions. `olderVersions` lists v1, v2 and so on in order, and `payload` has the
+ * fields of the current version.
  * @example versionedEvent([olderVersion(V1, (p) => ({ ...p, dueAt: null }))], V2)
  */
 export function versionedEvent<P extends TProperties>(
-  older: readonly EventVersion[],
+  olderVersions: readonly EventVersion[],
   payload: P,
   options: EventOptions<FieldsOf<P>> = {},
 ): EventDef<FieldsOf<P>> {
-  const all: EventVersion[] = [...older, { schema: Type.Object(payload) }];
+  const allVersions: EventVersion[] = [
+    ...olderVersions,
+    { schema: Type.Object(payload) },
+  ];
   const versions = Object.fromEntries(
-    all.map((version, index) => [`v${index + 1}`, version]),
+    allVersions.map((version, index) => [`v${index + 1}`, version]),
   );
   return {
-    current: `v${all.length}`,
+    current: `v${allVersions.length}`,
     versions: versions as Record<Version, EventVersion>,
     ...options,
   };
 }
 
-/** What an application adds to all its contracts, filled by declaration merging. */
+/** Additional fields that an application wants in all its contracts. Add them by declaration merging. */
 // biome-ignore lint/suspicious/noEmptyInterface: filled by declaration merging
 export interface ContractExtras {}
 
@@ -128,13 +145,19 @@ export interface Contract<
   B extends string = string,
 > extends ContractExtras {
   readonly service: S;
-  /** The events that it publishes. No other service may publish them. */
+  /** The events that the service publishes, by event type. No other service may publish them. */
   readonly events: E;
-  /** Binding patterns for `{service}.q`. Empty: the service has no queue. */
+  /**
+   * The event types and patterns that the service subscribes to, such as `order.*`. If the list is empty, the service
+   * has no queue.
+   */
   readonly consumes: readonly B[];
 }
 
-/** Keeps the literal types of a contract, for `EventsOf`. */
+/**
+ * Declares the contract of a service. It returns its argument unchanged, and only preserves the literal types for the
+ * compiler.
+ */
 export function defineContract<
   const S extends string,
   E extends Record<string, EventDef>,
@@ -143,7 +166,10 @@ export function defineContract<
   return contract;
 }
 
-/** For `interface EventTypes extends EventsOf<typeof orders> {}`. */
+/**
+ * The event types of a contract with their payloads. Use it as `interface EventTypes extends EventsOf<typeof orders>
+ * {}`.
+ */
 export type EventsOf<C extends Contract> = {
   [K in keyof C["events"]]: {
     owner: C["service"];

@@ -1,6 +1,7 @@
 /**
- * The rule of schema versioning. Every event names its `version`. Its payload is validated with the schema of that version, and
- * then converted step by step, so that handlers get only the current one. A message that fails here becomes a dead letter.
+ * Implements the versioning of event schemas. A payload is validated against the schema of the `version` that its event
+ * names. It is then converted version by version, so that handlers see only the current version. If this fails, the
+ * message becomes a dead letter.
  */
 import { describeError } from "../util/errors/report.ts";
 import type { EventDef, Version } from "./contract.ts";
@@ -8,10 +9,10 @@ import { compileValidator } from "./schema/schema.ts";
 
 export function createPayloadReader(
   type: string,
-  def: EventDef,
-): (version: Version, payload: unknown) => Reading {
+  definition: EventDef,
+): (version: Version, payload: unknown) => PayloadResult {
   const validators = new Map(
-    Object.entries(def.versions).map(
+    Object.entries(definition.versions).map(
       ([version, { schema }]) => [version, compileValidator(schema)] as const,
     ),
   );
@@ -33,7 +34,7 @@ export function createPayloadReader(
       };
     }
     try {
-      return { ok: true, payload: upcast(def, version, value) };
+      return { ok: true, payload: upcast(definition, version, value) };
     } catch (error) {
       const message = `${type} ${version} can't be converted: ${describeError(error)}`;
       return { ok: false, code: "CONTRACT_VIOLATED", message };
@@ -41,16 +42,16 @@ export function createPayloadReader(
   };
 }
 
-export type Reading =
+export type PayloadResult =
   | { ok: true; payload: unknown }
   | { ok: false; code: "UNKNOWN_VERSION" | "CONTRACT_VIOLATED"; message: string };
 
-/** Each older version declares the function that converts its payload to the next one. */
-function upcast(def: EventDef, from: Version, payload: unknown): unknown {
-  let version = from;
+/** Converts a payload to the current version, by applying the `upcast` function of each older version in turn. */
+function upcast(definition: EventDef, fromVersion: Version, payload: unknown): unknown {
+  let version = fromVersion;
   let value = payload;
-  while (version !== def.current) {
-    value = def.versions[version]?.upcast?.(value as never);
+  while (version !== definition.current) {
+    value = definition.versions[version]?.upcast?.(value as never);
     version = `v${Number(version.slice(1)) + 1}`;
   }
   return value;

@@ -5,52 +5,61 @@ import { partOf } from "../util/values/part-of.ts";
 import type { EventDef } from "./contract.ts";
 import type { Registry } from "./registry.ts";
 
-/** The person whose data the payload contains, if any. */
-export function personIn(
+/** Returns the id of the person whose data the payload contains, or undefined if the event declares no personal data. */
+export function findPersonId(
   def: EventDef | undefined,
   payload: unknown,
 ): string | undefined {
-  const of = def?.personal?.of;
-  const value = of === undefined ? undefined : partOf(payload, of);
+  const idField = def?.personal?.of;
+  const value = idField === undefined ? undefined : partOf(payload, idField);
   return formatId(value);
 }
 
-export const blanked = (def: EventDef, payload: object): object => ({
+export const blankPayload = (def: EventDef, payload: object): object => ({
   ...payload,
   ...def.personal?.blank,
 });
 
-/** Event types that may contain personal data. */
-export const personalTypes = (registry: Registry): string[] =>
+/** Returns the event types whose contracts declare personal data. */
+export const listPersonalEventTypes = (registry: Registry): string[] =>
   registry
     .events()
     .filter(({ def }) => def.personal !== undefined)
     .map(({ type }) => type);
 
-/** The id of the deleted person, if the event reports a deletion. */
-export function goneIn(def: EventDef | undefined, payload: unknown): string | undefined {
+/** Returns the id of the deleted person if the event reports a deleted account, and otherwise undefined. */
+export function findErasedPersonId(
+  def: EventDef | undefined,
+  payload: unknown,
+): string | undefined {
   const value = def?.erases === undefined ? undefined : partOf(payload, def.erases);
   return formatId(value);
 }
 
-/** Removes the person's data from the body of an event. An unreadable body is emptied. */
-export function blankedBody(body: string, registry: Registry): string {
+/**
+ * Returns an event's JSON body with its personal fields replaced. If the body can't be parsed, it returns an empty
+ * string.
+ */
+export function blankBody(body: string, registry: Registry): string {
   try {
-    // Trimming removes a byte order mark.
-    const { payload, ...head } = JSON.parse(body.trimStart()) as {
+    // `trimStart` also removes a byte order mark, which `JSON.parse` would reject.
+    const { payload, ...envelopeFields } = JSON.parse(body.trimStart()) as {
       eventType: string;
       payload: object;
     };
-    const def = registry.event(head.eventType)?.def;
+    const def = registry.event(envelopeFields.eventType)?.def;
     return def?.personal && typeof payload === "object" && payload !== null
-      ? JSON.stringify({ ...head, payload: blanked(def, payload) })
+      ? JSON.stringify({ ...envelopeFields, payload: blankPayload(def, payload) })
       : body;
   } catch {
     return "";
   }
 }
 
-/** Whether the value at this JSON pointer is personal data. */
+/**
+ * Returns whether a JSON pointer into an event's body refers to personal data, such as `/payload/email`, or to the
+ * whole payload or body.
+ */
 export const isPersonalPath = (path: string, def: EventDef | undefined): boolean =>
   path === "" ||
   path === "/payload" ||

@@ -1,45 +1,52 @@
-/** The registry of all contracts: owner and versions of every event, and the input for the topology. */
+/** Collects the contracts of all services, to look up the publisher and the schema versions of each event type. */
 
 import type { Contract, EventDef, Version } from "./contract.ts";
-import { createPayloadReader, type Reading } from "./payload-reader.ts";
+import { createPayloadReader, type PayloadResult } from "./payload-reader.ts";
 
 export interface KnownEvent {
   readonly type: string;
-  /** Empty in a registry without contracts: any service may publish it. */
+  /**
+   * The service that may publish the event. It is empty if the application uses no contracts, in which case any service
+   * may publish it.
+   */
   readonly owner: string;
   readonly def: EventDef;
   /**
-   * Converts ids to their canonical form, validates the payload with the schema of its own version, and converts it to
-   * the current version. Never throws.
+   * Validates a payload against the schema of its version, and converts it to the current version. UUIDs are converted
+   * to lower case. It returns errors instead of throwing them.
    */
-  read(version: Version, payload: unknown): Reading;
+  read(version: Version, payload: unknown): PayloadResult;
 }
 
 export interface Registry {
   readonly contracts: readonly Contract[];
-  /** The contracts of the services that this installation does not have. Only their events are known. */
+  /** The contracts of optional services that this deployment does not run. Their event types are still known. */
   readonly omitted: readonly Contract[];
   event(type: string): KnownEvent | undefined;
   events(): readonly KnownEvent[];
   contract(service: string): Contract | undefined;
-  /** The field of a payload that names its tenant, if events have one. */
+  /** The name of the payload field that identifies an event's tenant, or undefined if the application has no tenants. */
   readonly tenantField: string | undefined;
 }
 
-/** Whether the service has an outbox. Consumers have one too, because replays are outbox rows. */
+/**
+ * Returns whether the service needs an outbox. A service that only consumes needs one too, because failed events are
+ * replayed through it.
+ */
 export const hasOutbox = ({ consumes, events }: Contract): boolean =>
   consumes.length > 0 || Object.keys(events).length > 0;
 
 /**
- * @param declared undefined: every event is accepted as it is, in any version
- * @throws Error if two contracts declare the same service or event
+ * Creates the registry for a list of contracts.
+ * @param declaredContracts if undefined, every event type and version is accepted without validation
+ * @throws Error if two contracts declare the same service or the same event type
  */
 export function createRegistry(
-  declared: readonly Contract[] | undefined,
+  declaredContracts: readonly Contract[] | undefined,
   tenantField?: string,
   omitServices: readonly string[] = [],
 ): Registry {
-  const contracts = declared ?? [];
+  const contracts = declaredContracts ?? [];
   const services = new Map<string, Contract>();
   const events = new Map<string, KnownEvent>();
   for (const contract of contracts) {
@@ -47,9 +54,11 @@ export function createRegistry(
       throw new Error(`Two contracts declare the service ${contract.service}.`);
     services.set(contract.service, contract);
     for (const [type, def] of Object.entries(contract.events)) {
-      const rival = events.get(type);
-      if (rival)
-        throw new Error(`${type} is owned by ${rival.owner} and by ${contract.service}.`);
+      const existingEvent = events.get(type);
+      if (existingEvent)
+        throw new Error(
+          `${type} is owned by ${existingEvent.owner} and by ${contract.service}.`,
+        );
       events.set(type, {
         type,
         owner: contract.service,
@@ -63,13 +72,13 @@ export function createRegistry(
     contracts: [...services.values()],
     omitted: contracts.filter(({ service }) => !services.has(service)),
     tenantField,
-    event: declared ? (type) => events.get(type) : anyEvent,
+    event: declaredContracts ? (type) => events.get(type) : acceptAnyEvent,
     events: () => [...events.values()],
     contract: (service) => services.get(service),
   };
 }
 
-const anyEvent = (type: string): KnownEvent => ({
+const acceptAnyEvent = (type: string): KnownEvent => ({
   type,
   owner: "",
   def: { current: "v1", versions: {} },

@@ -1,10 +1,10 @@
-/** The context shared by all parts of a service. */
+/** The types of the helpers that a service's actions, handlers and jobs receive. */
 
 import type { CallingOptions } from "moleculer";
 import type { ActionName, DepsOf, ParamsOf, ResultOf } from "./contract.ts";
 import type { Registry } from "./registry.ts";
 
-/** Calls another service. Throws UnavailableError if it is unavailable. */
+/** Calls a Moleculer action. Throws an `UnavailableError` if the action's service is unavailable. */
 export type Call = <K extends ActionName>(
   action: K,
   params: ParamsOf<K>,
@@ -18,13 +18,16 @@ export interface Logger {
   error(message: string, ...data: unknown[]): void;
 }
 
-/** What the actions, handlers and jobs of service `O` receive. */
+/** The helpers that the actions, handlers and jobs of the service `O` receive. */
 export interface Tools<O extends string> {
-  /** Calls another service. If it is unavailable, an event waits without counting an attempt. */
+  /**
+   * Calls a Moleculer action. If its service is unavailable, the event that is being handled waits without using up an
+   * attempt.
+   */
   readonly call: Call;
-  /** All contracts of this cluster. */
+  /** The contracts of all services, which declare their events and schemas. */
   readonly registry: Registry;
   readonly logger: Logger;
-  /** The service's declared `deps`. */
+  /** The dependencies that the service has declared in `deps`. */
   readonly deps: DepsOf<O>;
 }

@@ -16,7 +16,7 @@ import {
   ObjectId,
   type Sort,
 } from "mongodb";
-import { nameOf } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import { backboneOf } from "../service/backbone-of-service.ts";
 import { warnOnce } from "../util/process/warnings.ts";
@@ -75,7 +75,7 @@ export class OutboxAdapter extends Official {
     const name = String(partOf(service.schema, "collection"));
     const { client, database } = backboneOf(service);
     this.client = client;
-    this.db = database(nameOf(service));
+    this.db = database(normalizeServiceName(service));
     this.collection = this.db.collection(name);
   }
 
@@ -211,6 +211,6 @@ const filterOf = ({ query = {}, search }: Search): Filter<Document> =>
   search ? { ...query, $text: { $search: search } } : query;
 
 function sessionOf({ service }: OutboxAdapter): { session?: ClientSession } {
-  const tx = findOuterTx(backboneOf(service).database(nameOf(service)));
+  const tx = findOuterTx(backboneOf(service).database(normalizeServiceName(service)));
   return tx ? { session: tx.session } : {};
 }

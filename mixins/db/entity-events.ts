@@ -2,7 +2,7 @@
 import type { Service } from "moleculer";
 import { BSON, type ClientSession, type Document } from "mongodb";
 import { MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
-import { nameOf } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { getScope } from "../mongo/scope.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { GroupOptions } from "../outbox/store.ts";
@@ -48,8 +48,10 @@ export async function changeEntities<D extends Document>(
       "add outboxMixin() to its mixins",
     );
   const { ctx } = getScope();
-  const running = findOuterTx(backboneOf(service).database(nameOf(service)));
-  const eventType = `${partOf(service.schema, "entity") ?? nameOf(service)}.${change}`;
+  const running = findOuterTx(
+    backboneOf(service).database(normalizeServiceName(service)),
+  );
+  const eventType = `${partOf(service.schema, "entity") ?? normalizeServiceName(service)}.${change}`;
   let docs: D[] = [];
   const work = async (tx: Tx): Promise<Document | Document[] | undefined> => {
     docs = await write(tx.session);

@@ -4,7 +4,7 @@ import Type from "typebox";
 import {
   type Actions,
   checkedAction,
-  operatorOf,
+  requireOperator,
 } from "../contracts/schema/checked-action.ts";
 import { closed } from "../contracts/schema/fields.ts";
 import { namesOf } from "../util/values/tables.ts";
@@ -16,7 +16,7 @@ const answerTo = (name: DeadLetterAction): ActionSchema =>
     Type.Object(deadLetterSchemas[name].params, closed),
     ({ self, service, params, ctx }) => {
       const operator = {
-        actorId: operatorOf(ctx, "Steps on dead letters require an actor."),
+        actorId: requireOperator(ctx, "Steps on dead letters require an actor."),
         correlationId: ctx.meta.correlationId ?? ctx.requestID ?? ctx.id,
         expectedVersion: ctx.meta.ifMatch,
       };

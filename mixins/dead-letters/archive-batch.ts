@@ -2,9 +2,9 @@
 
 import type { ConsumeMessage } from "amqplib";
 import type { ClientSession, Db } from "mongodb";
-import { metaOf } from "../amqp/message.ts";
+import { readEventMeta } from "../amqp/message.ts";
 import type { Backbone } from "../backbone.ts";
-import { blankedBody, personIn } from "../contracts/personal.ts";
+import { blankBody, findPersonId } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
@@ -12,7 +12,7 @@ import type { Run } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { wasErased } from "../outbox/erased-people.ts";
 import { openTx } from "../outbox/tx.ts";
-import { continueCause } from "../telemetry/propagation.ts";
+import { deriveEventMeta } from "../telemetry/propagation.ts";
 import { archiveDecision } from "./archive.ts";
 import { storedForm, writeChunks } from "./body.ts";
 import { recordDropped } from "./closed.ts";
@@ -90,9 +90,9 @@ async function scheduleCompensation(
 ): Promise<() => void> {
   const event = {
     eventId: letter.eventId,
-    meta: metaOf(letter as unknown as ConsumeMessage),
+    meta: readEventMeta(letter as unknown as ConsumeMessage),
   };
-  const cause = continueCause(event, service, backbone.settings.metaKeys);
+  const cause = deriveEventMeta(event, service, backbone.settings.metaKeys);
   const options = backbone.transactionOptions(service, cause);
   const { tx, committed } = openTx(options, run);
   await tx.schedule({ kind: COMPENSATION, key: letter.id, data: { id: letter.id } });
@@ -161,11 +161,11 @@ async function withoutErased(
   now: Date,
 ): Promise<Incoming> {
   const { def } = registry.event(incoming.eventType) ?? {};
-  const person = personIn(def, readable(incoming.content).payload);
+  const person = findPersonId(def, readable(incoming.content).payload);
   if (person === undefined || !(await wasErased(db, session, person, now)))
     return incoming;
   return {
     ...incoming,
-    content: Buffer.from(blankedBody(incoming.content.toString("utf8"), registry)),
+    content: Buffer.from(blankBody(incoming.content.toString("utf8"), registry)),
   };
 }

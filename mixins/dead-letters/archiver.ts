@@ -7,8 +7,8 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumeMessage } from "amqplib";
-import { deliveryCountOf } from "../amqp/delivery.ts";
-import { Probing } from "../amqp/probing.ts";
+import { readDeliveryCount } from "../amqp/delivery.ts";
+import { OutageProber } from "../amqp/probing.ts";
 import { ConfirmedPublisher } from "../amqp/publisher.ts";
 import { createCopySender, type SendCopy } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
@@ -58,7 +58,7 @@ export class DeadLetterArchiver implements Worker {
   readonly #subscription: Subscription;
   readonly #publisher: ConfirmedPublisher;
   readonly #sendCopy: SendCopy;
-  readonly #probing: Probing;
+  readonly #probing: OutageProber;
   #waiting: Delivery[] = [];
   #working: Promise<void> | undefined;
   #resolving: NodeJS.Timeout | undefined;
@@ -97,7 +97,7 @@ export class DeadLetterArchiver implements Worker {
         this.#waiting = [];
       },
     });
-    this.#probing = new Probing({
+    this.#probing = new OutageProber({
       subscription: this.#subscription,
       prefetch: PREFETCH,
       tryAgain: async (letter) => (await this.#write([letter])) === undefined,
@@ -152,7 +152,7 @@ export class DeadLetterArchiver implements Worker {
 
   #receive(delivery: Delivery): void {
     this.#options.backbone.activity.steps++;
-    if (deliveryCountOf(delivery.message) >= RENEW_AFTER)
+    if (readDeliveryCount(delivery.message) >= RENEW_AFTER)
       return void this.#renew(delivery);
     if (!this.#probing.takes(delivery)) return;
     this.#waiting.push(delivery);

@@ -1,8 +1,8 @@
 /** Tells a copy of a dead letter's event from a correction that its sender has given the same id. */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
-import { timeOf } from "../amqp/body-text.ts";
-import { blankedBody } from "../contracts/personal.ts";
+import { parseTimestamp } from "../amqp/body-text.ts";
+import { blankBody } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalJson } from "../util/values/canonical.ts";
 import { contentOf } from "./body.ts";
@@ -23,7 +23,7 @@ export async function compareBody(
   // Release 1.4.0 has hashed the timestamp too. An edit keeps it, so the stored body still has it.
   const { timestamp } = readable(stored);
   // The letter has lost its personal fields if their owner's account was deleted.
-  const blanked = registry && Buffer.from(blankedBody(content.toString(), registry));
+  const blanked = registry && Buffer.from(blankBody(content.toString(), registry));
   const hashes = [content, ...(blanked ? [blanked] : [])].flatMap((one) =>
     hashBody(one, timestamp),
   );
@@ -49,9 +49,9 @@ function hashBody(content: Buffer, timestamp?: unknown): string[] {
     // A replay may change the id.
     const { eventId: _, ...whole } = JSON.parse(content.toString().trimStart());
     const forms = [whole];
-    if (timeOf(whole.timestamp))
+    if (parseTimestamp(whole.timestamp))
       forms.push([whole.eventType, whole.version, whole.payload]);
-    if (timeOf(timestamp)) forms.push({ ...whole, timestamp });
+    if (parseTimestamp(timestamp)) forms.push({ ...whole, timestamp });
     return forms.map((form) => hash(canonicalJson(form)));
   } catch {
     return [hash(content)];

@@ -1,9 +1,9 @@
 /** Extracts everything known about a message from a dead-letter queue. Never throws, whatever it contains. */
 import { createHash } from "node:crypto";
 import type { ConsumeMessage } from "amqplib";
-import { textOf } from "../amqp/body-text.ts";
+import { decodeBodyText } from "../amqp/body-text.ts";
 import { decode } from "../amqp/envelope.ts";
-import { DELIVERY_LIMIT, HEADER, queueOf } from "../amqp/names.ts";
+import { DELIVERY_LIMIT, HEADER, mainQueueName } from "../amqp/names.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { canonicalIds, isId } from "../util/values/ids.ts";
 import { partOf } from "../util/values/part-of.ts";
@@ -44,7 +44,7 @@ export interface Readable {
 export function readable(content: Buffer): Readable {
   if (content.length > MAX_PARSED_BYTES) return {};
   try {
-    const body: unknown = JSON.parse(textOf(content));
+    const body: unknown = JSON.parse(decodeBodyText(content));
     if (typeof body !== "object" || body === null || Array.isArray(body)) return {};
     const { eventId, eventType, version, timestamp, payload } = body as Readable;
     return {
@@ -65,7 +65,7 @@ export function incomingOf(
   consumer: string,
   registry: Registry,
   now: Date,
-  queue = queueOf(consumer),
+  queue = mainQueueName(consumer),
 ): Incoming {
   const { content } = message;
   const properties = jsonSafe(message.properties) as Record<string, unknown> & {

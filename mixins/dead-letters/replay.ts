@@ -1,6 +1,6 @@
 /** Creates the outbox row that sends a dead letter again, only to the queue of its own consumer. */
-import { textOf, timeOf } from "../amqp/body-text.ts";
-import { metaOf } from "../amqp/message.ts";
+import { decodeBodyText, parseTimestamp } from "../amqp/body-text.ts";
+import { readEventMeta } from "../amqp/message.ts";
 import { HEADER } from "../amqp/names.ts";
 import type { Version } from "../contracts/contract.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../outbox/row.ts";
@@ -26,17 +26,19 @@ export async function replayed(
   const queue = archive.backbone.settings.queues.main(letter.consumer);
   const envelope = readable(content) as Required<Readable>;
   const eventId = withNewId ? newId() : envelope.eventId;
-  const body = withNewId ? JSON.stringify({ ...envelope, eventId }) : textOf(content);
+  const body = withNewId
+    ? JSON.stringify({ ...envelope, eventId })
+    : decodeBodyText(content);
   const episode = letter.episode + 1;
   const row: OutboxRow = {
     _id: newId(),
     eventId,
     eventType: envelope.eventType,
     version: envelope.version as Version,
-    timestamp: timeOf(envelope.timestamp) as Date,
+    timestamp: parseTimestamp(envelope.timestamp) as Date,
     body,
     // The original cause of the event is kept. The audit names the operator.
-    meta: metaOf({ properties: letter.properties as never }),
+    meta: readEventMeta({ properties: letter.properties as never }),
     target: {
       queue,
       headers: { [HEADER.episode]: episode, [HEADER.deadLetter]: letter._id },

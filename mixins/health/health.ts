@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceBroker } from "moleculer";
 import type { Backbone } from "../backbone.ts";
-import { nameOf } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { describePause, type PauseDoc } from "../installation/pauses.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { LEASE_ID } from "../relay/lease-rules.ts";
@@ -148,7 +148,7 @@ function serviceStates(
   broker: ServiceBroker,
 ): Record<string, { state: DependencyState }> {
   const present = new Set(
-    broker.registry.getServiceList({ onlyAvailable: true }).map(nameOf),
+    broker.registry.getServiceList({ onlyAvailable: true }).map(normalizeServiceName),
   );
   return Object.fromEntries(
     broker.backbone.registry.contracts.map(({ service }) => [

@@ -1,6 +1,6 @@
 /** Finds nodes that lack a server which the relay's node reaches. */
 import type { ServiceBroker } from "moleculer";
-import { nameOf } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import type { NodeReport } from "../installation/reports.ts";
 import type { Symptom } from "./watch.ts";
 
@@ -32,7 +32,8 @@ export function listSilentNodes(
     .filter(({ instanceID }) => !reports.some(({ _id }) => _id === instanceID))
     .filter(
       ({ local, services }) =>
-        !local && services?.some((one) => nameOf({ name: one.name }) === service),
+        !local &&
+        services?.some((one) => normalizeServiceName({ name: one.name }) === service),
     )
     .map(({ id }) => id);
 }

@@ -1,4 +1,7 @@
-/** The database of each service. Each records its own, because the active relay may run on a node that names it otherwise. */
+/**
+ * Stores which database each service uses, in the relay's database. Each service stores its own entry, because the
+ * relay may run on a node whose configuration would give that service a different database.
+ */
 import type { Db, MongoClient } from "mongodb";
 import type { Subscriber } from "../amqp/topology.ts";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
@@ -8,38 +11,44 @@ import { SetupError } from "../util/errors/setup-error.ts";
 
 export const SERVICES = "services";
 
-/** Nodes of 1.0.0 write only the `_id`. */
+/** The stored entry of one service. Nodes with release 1.0.0 of the library write only the `_id`. */
 interface ServiceDoc {
   /** The service's name. */
   _id: string;
   database?: string;
-  /** The relay's database. In a copy under other names it differs, and `database` is the original's. */
+  /**
+   * The name of the database in which this entry was written. If it differs from the current name, the entry comes from
+   * a backup that was restored under other names, and `database` is ignored.
+   */
   home?: string;
-  /** It has had a schedule, so health reads its schedules. */
+  /** Set if the service has ever had a scheduled job, so that the health check knows to read its schedules. */
   hasSchedules?: true;
-  /** What a pause of its consumer stops. */
+  /** A sentence that tells operators what stops working while the service's consumer is paused. */
   whilePaused?: string | null;
-  /** What a pause of its kinds of jobs stops. */
+  /** For each job type (`kind`), a sentence that tells operators what stops working while those jobs are paused. */
   pauseEffects?: { kind: string; effect: string }[];
 }
 
-/** The part of the backbone that is needed. */
-interface Node {
+/** The parts of the node's shared state that the functions in this file need. */
+interface NodeContext {
   readonly client: MongoClient;
   database(service: string): Db;
   services(): readonly Subscriber[];
 }
 
-/** @throws SetupError if the service has its outbox in another database */
-export async function recordDatabase(node: Node, service: string): Promise<void> {
-  const relay = node.database("relay");
-  const services = ownCollection<ServiceDoc>(relay, SERVICES);
-  const [home, database] = [relay.databaseName, node.database(service).databaseName];
-  const known = (await services.findOne({ _id: service, home }))?.database;
-  if (known === database) return;
-  if (known && (await hasOutbox(node.client.db(known))))
+/**
+ * Stores the name of the service's database, so that the relay can find the service's outbox.
+ * @throws SetupError if a different database is already stored for the service, and has an outbox
+ */
+export async function recordDatabase(node: NodeContext, service: string): Promise<void> {
+  const relayDb = node.database("relay");
+  const services = ownCollection<ServiceDoc>(relayDb, SERVICES);
+  const [home, database] = [relayDb.databaseName, node.database(service).databaseName];
+  const recordedDatabase = (await services.findOne({ _id: service, home }))?.database;
+  if (recordedDatabase === database) return;
+  if (recordedDatabase && (await hasOutbox(node.client.db(recordedDatabase))))
     throw new SetupError(
-      `By the record in ${home}, ${service} has the database ${known}, but this node gives it ${database}`,
+      `By the record in ${home}, ${service} has the database ${recordedDatabase}, but this node gives it ${database}`,
       `correct the option \`database\`; if you have moved its data, delete { _id: "${service}" } from ${services.namespace}`,
     );
   await services.updateOne(
@@ -49,17 +58,20 @@ export async function recordDatabase(node: Node, service: string): Promise<void>
   );
 }
 
-/** Stores what operators need to know even while the service is down. Call it after `recordDatabase`. */
+/**
+ * Updates the service's stored entry with information that operators need even while the service is down. Call it after
+ * `recordDatabase`.
+ */
 export async function recordService(
-  node: Node,
+  node: NodeContext,
   _id: string,
-  facts: Partial<ServiceDoc>,
+  fields: Partial<ServiceDoc>,
 ): Promise<void> {
   const services = ownCollection<ServiceDoc>(node.database("relay"), SERVICES);
-  await services.updateOne({ _id }, { $set: facts });
+  await services.updateOne({ _id }, { $set: fields });
 }
 
-export const readServices = (node: Node): Promise<ServiceDoc[]> =>
+export const readServices = (node: NodeContext): Promise<ServiceDoc[]> =>
   ownCollection<ServiceDoc>(node.database("relay"), SERVICES)
     .find({ _id: { $type: "string" } })
     .toArray();
@@ -75,18 +87,21 @@ async function hasOutbox(db: Db): Promise<boolean> {
   }
 }
 
-/** By service: those that this node knows, and those that have ever started on another. */
-export async function readDatabases(node: Node): Promise<Map<string, string>> {
-  const relay = node.database("relay");
-  const stored = await readServices(node);
-  const all: ServiceDoc[] = [
+/**
+ * Returns the database name of each service. It covers the services that this node knows, and all that have ever
+ * started on another node.
+ */
+export async function readDatabases(node: NodeContext): Promise<Map<string, string>> {
+  const relayDb = node.database("relay");
+  const storedServices = await readServices(node);
+  const allServices: ServiceDoc[] = [
     ...node.services().map(({ service }) => ({ _id: service })),
-    ...stored,
+    ...storedServices,
   ];
   return new Map(
-    all.map(({ _id, database, home }) => [
+    allServices.map(({ _id, database, home }) => [
       _id,
-      database && home === relay.databaseName
+      database && home === relayDb.databaseName
         ? database
         : node.database(_id).databaseName,
     ]),

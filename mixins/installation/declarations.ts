@@ -1,40 +1,52 @@
-/** What a node declares after every connect: the queues of its own services, of all contracts, and of the whole record. */
+/**
+ * Declares the queues and bindings after every connect to RabbitMQ. They cover this node's services, the services in
+ * all contracts, and the services that other nodes have registered in MongoDB.
+ */
 import type { ChannelModel } from "amqplib";
 import type { ConnectionLogger, EventConnection } from "../amqp/connection.ts";
 import { claimQueues } from "../amqp/owner-marks.ts";
 import {
   assertTopology,
+  buildTopology,
   completeTopology,
-  earlierRemedy,
+  describeQueueUpgrade,
   type Subscriber,
   type Topology,
   TopologyMismatchError,
-  topologyOf,
 } from "../amqp/topology.ts";
 import type { Settings } from "../options.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import type { InstallationRecord } from "./record.ts";
 
-const UNMARKED =
+const OWNER_PERMISSION_WARNING =
   "RabbitMQ: this login may not mark the queues as this installation's, so a second one on the vhost would take their " +
   "events. Remedy: let it configure, write and read the names that end with .owner.";
 
-/** The node contradicts RabbitMQ or the record, which no retry can cure. */
-export const isContradiction = (error: unknown): boolean =>
+/**
+ * Returns whether the node's configuration conflicts with RabbitMQ or with the other nodes. A retry can't fix such an
+ * error.
+ */
+export const isConfigurationError = (error: unknown): boolean =>
   error instanceof TopologyMismatchError || error instanceof SetupError;
 
 export class Declarations {
-  /** A node without services, such as a shell, only looks at the installation. */
+  /**
+   * Whether this node runs any service. A node without services, such as an operator's shell, declares and registers
+   * nothing.
+   */
   hasServices = false;
   #services: readonly Subscriber[];
-  /** The list as it was when it was last declared. */
-  #declared: readonly Subscriber[] | undefined;
+  /**
+   * The value of `#services` when the queues were last declared. If the two differ, a service has been added since
+   * then.
+   */
+  #declaredServices: readonly Subscriber[] | undefined;
   #failure: unknown;
   #owner = "";
-  /** Services whose consumer has stopped on this node. */
-  readonly #left = new Set<string>();
-  /** Each warning is given once. */
-  readonly #told = new Set<string>();
+  /** The services whose consumer has stopped on this node. */
+  readonly #stoppedServices = new Set<string>();
+  /** The warnings that were already logged, so that each is logged only once. */
+  readonly #loggedWarnings = new Set<string>();
   readonly #contracts: readonly Subscriber[];
   readonly #settings: Settings;
   readonly #record: InstallationRecord;
@@ -53,7 +65,7 @@ export class Declarations {
     this.#logger = logger;
   }
 
-  /** Those of the contracts, and those of this node. */
+  /** The services that have a contract or run on this node, each with the events that it subscribes to. */
   get services(): readonly Subscriber[] {
     return this.#services;
   }
@@ -62,33 +74,44 @@ export class Declarations {
     return this.#toTopology(this.#services);
   }
 
-  /** The names of the queues of the whole installation. */
+  /** The names of the queues of all services, including those that run only on other nodes. */
   get queues(): string[] {
     const { queues } = this.#toTopology([
-      ...this.#withoutLeft(this.#services),
+      ...this.#withoutStopped(this.#services),
       ...this.#record.subscribers,
     ]);
     return [...new Set(queues.map(({ name }) => name))];
   }
 
-  /** The delays of a service's retry queues, as far as this node knows them. */
+  /**
+   * Returns the delays of a service's retry queues in seconds. For a service that this node does not know, it returns
+   * the default delays.
+   */
   listDelays(name: string): number[] {
-    const known = [...this.#services, ...this.#record.subscribers].find(
+    const subscriber = [...this.#services, ...this.#record.subscribers].find(
       ({ service }) => service === name,
     );
-    return [...this.#settings.retryDelaysSeconds, ...(known?.extraDelays ?? [])];
+    return [...this.#settings.retryDelaysSeconds, ...(subscriber?.extraDelays ?? [])];
   }
 
-  /** Adds a service, or replaces the one with its name. */
-  add(added: Subscriber): void {
-    this.#left.delete(added.service);
-    const at = this.#services.findIndex(({ service }) => service === added.service);
-    this.#services = at < 0 ? [...this.#services, added] : this.#services.with(at, added);
+  /** Adds a service whose queues must be declared, or replaces the service with the same name. */
+  add(subscriber: Subscriber): void {
+    this.#stoppedServices.delete(subscriber.service);
+    const index = this.#services.findIndex(
+      ({ service }) => service === subscriber.service,
+    );
+    this.#services =
+      index < 0
+        ? [...this.#services, subscriber]
+        : this.#services.with(index, subscriber);
   }
 
-  /** Its release stops running here. Its queues are declared by the record, until it is retired. */
+  /**
+   * Records that the service has stopped on this node. It stays registered in MongoDB, so its queues are still declared
+   * until an operator removes it.
+   */
   leave(service: string): void {
-    this.#left.add(service);
+    this.#stoppedServices.add(service);
     this.#record.leave(service);
   }
 
@@ -96,86 +119,105 @@ export class Declarations {
     return this.#owner !== "";
   }
 
-  /** Call it at every start, before the connect. @param owner the installation's name */
+  /**
+   * Prepares for declaring the queues. Call it each time the node starts, before it connects to RabbitMQ.
+   * @param owner the name that marks the queues as belonging to this installation
+   */
   begin(owner: string): void {
     this.#owner = owner;
-    this.#left.clear();
-    this.#declared = undefined;
+    this.#stoppedServices.clear();
+    this.#declaredServices = undefined;
   }
 
-  /** @throws TopologyMismatchError, SetupError */
+  /**
+   * Registers this node's services in MongoDB if they have changed, and declares the queues and bindings of all
+   * services.
+   * @throws TopologyMismatchError or SetupError if the node's configuration conflicts with RabbitMQ or with other nodes
+   */
   async assert(model: ChannelModel): Promise<void> {
     if (!this.hasBegun) return;
     const services = this.#services;
     this.#failure = undefined;
     try {
-      if (services === this.#declared) {
-        // A reconnect must not depend on MongoDB. If a binding is missed for that, the relay's delivery check notices.
+      if (services === this.#declaredServices) {
+        // An error is ignored, because reconnecting to RabbitMQ must not depend on MongoDB. If a new binding is missed
+        // as a result, the relay notices the undelivered events and resends them.
         await this.#record.refresh().catch(() => {});
-        await this.#claim(model, services, false);
-      } else await this.#join(model, services);
-      const own = this.#toTopology(this.#withoutLeft(services));
-      const older = await assertTopology(model, own);
-      if (older.length > 0) this.#warnOnce(earlierRemedy(older));
-      await completeTopology(model, this.#toTopology(this.#record.subscribers), own);
+        await this.#claimQueues(model, services, false);
+      } else await this.#register(model, services);
+      const localTopology = this.#toTopology(this.#withoutStopped(services));
+      const outdatedQueues = await assertTopology(model, localTopology);
+      if (outdatedQueues.length > 0) this.#warnOnce(describeQueueUpgrade(outdatedQueues));
+      await completeTopology(
+        model,
+        this.#toTopology(this.#record.subscribers),
+        localTopology,
+      );
     } catch (error) {
       this.#failure = error;
       throw error;
     }
-    this.#declared = services;
+    this.#declaredServices = services;
   }
 
   /**
-   * Declares what was added since the connect. Without a connection, the next connect does.
-   * @throws TopologyMismatchError, SetupError, or the error of MongoDB
+   * Declares the queues of the services that were added after the node connected. While RabbitMQ is disconnected, the
+   * next connect does that.
+   * @throws TopologyMismatchError, SetupError, or an error of MongoDB
    */
   async catchUp(connection: EventConnection): Promise<void> {
-    // The first repair may be one that began before the addition.
-    for (let tries = 0; tries < 2 && this.#declared !== this.#services; tries++) {
+    // There are two tries, because the first `repair` may join a run that began before the service was added.
+    for (let tries = 0; tries < 2 && this.#declaredServices !== this.#services; tries++) {
       await connection.repair();
       const failure = this.#failure;
-      if (isContradiction(failure) || (failure && connection.connected)) throw failure;
+      if (isConfigurationError(failure) || (failure && connection.connected))
+        throw failure;
     }
   }
 
-  /** Comes before any binding: a refused node must not route events, and older nodes must know who wants them. */
-  async #join(model: ChannelModel, services: readonly Subscriber[]): Promise<void> {
+  /**
+   * Checks this node's configuration, and registers its services in MongoDB. This must happen before any queue is
+   * bound. A misconfigured node must not route events, and older nodes must know which release has subscribed to a new
+   * event type.
+   */
+  async #register(model: ChannelModel, services: readonly Subscriber[]): Promise<void> {
     await this.#record.refresh();
     this.#record.refuseOtherLayout();
-    await this.#claim(model, services, this.#settings.takeOverQueues);
-    // Without a contract, a node that only publishes for a service can't tell whether it consumes elsewhere.
+    await this.#claimQueues(model, services, this.#settings.takeOverQueues);
+    // Only services that consume on this node or have a contract are registered. For any other service, this node can't
+    // tell what it consumes elsewhere.
     await this.#record.join(
-      this.#withoutLeft(services).filter(
-        (one) => one.handles || this.#contracts.includes(one),
+      this.#withoutStopped(services).filter(
+        (subscriber) => subscriber.handles || this.#contracts.includes(subscriber),
       ),
     );
   }
 
-  async #claim(
+  async #claimQueues(
     model: ChannelModel,
     services: readonly Subscriber[],
     takeOver: boolean,
   ): Promise<void> {
-    const local = this.#withoutLeft(services).flatMap(({ service, handles }) =>
-      handles ? service : [],
+    const localConsumers = this.#withoutStopped(services).flatMap(
+      ({ service, handles }) => (handles ? service : []),
     );
-    const queues = [...new Set([...local, ...this.#record.consumers])].map(
+    const queues = [...new Set([...localConsumers, ...this.#record.consumers])].map(
       this.#settings.queues.main,
     );
     if (!(await claimQueues(model, { owner: this.#owner, queues, takeOver })))
-      this.#warnOnce(UNMARKED);
+      this.#warnOnce(OWNER_PERMISSION_WARNING);
   }
 
-  #withoutLeft(services: readonly Subscriber[]): Subscriber[] {
-    return services.filter(({ service }) => !this.#left.has(service));
+  #withoutStopped(services: readonly Subscriber[]): Subscriber[] {
+    return services.filter(({ service }) => !this.#stoppedServices.has(service));
   }
 
   #toTopology(contracts: readonly Subscriber[]): Topology {
-    return topologyOf({ contracts }, this.#settings.ordered, this.#settings);
+    return buildTopology({ contracts }, this.#settings.ordered, this.#settings);
   }
 
   #warnOnce(warning: string): void {
-    if (!this.#told.has(warning)) this.#logger.warn(warning);
-    this.#told.add(warning);
+    if (!this.#loggedWarnings.has(warning)) this.#logger.warn(warning);
+    this.#loggedWarnings.add(warning);
   }
 }

@@ -1,37 +1,46 @@
 /**
- * The name by which RabbitMQ knows an installation. It is made of the place of its data, so a restore in place keeps it, and
- * a copy under other names or on other servers has another. It is stored, so that members of the replica set can change.
+ * Computes the name that marks RabbitMQ queues as belonging to this installation. The name is derived from the MongoDB
+ * hosts and the relay's database. So a backup that is restored in place keeps the name, but a copy on other servers or
+ * in other databases gets a new name. The name is stored, so that it survives the replacement of replica set members.
  */
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { ownCollection, ownName } from "../mongo/own-collection.ts";
 import { readMembers } from "../mongo/sharding.ts";
 
-const IDENTITY = "installation_identity";
+const IDENTITY_COLLECTION = "installation_identity";
 
 export interface Identity {
-  /** The relay's database. */
+  /** The name of the relay's database. */
   _id: string;
   name: string;
-  /** The members of the replica set, or of all shards, at the last start. */
+  /** The hosts of the replica set, or of all shards, when a node last started. */
   hosts: string[];
 }
 
-/** Writes nothing. @param db the relay's */
+/**
+ * Returns the installation's stored name if at least one of its MongoDB hosts is unchanged, and otherwise a new name.
+ * It writes nothing.
+ * @param db the relay's database
+ */
 export async function readIdentity(db: Db): Promise<Identity> {
   const _id = db.databaseName;
   const { setName, hosts } = await readMembers(db);
-  const stored = await ownCollection<Identity>(db, IDENTITY).findOne({
+  const storedIdentity = await ownCollection<Identity>(db, IDENTITY_COLLECTION).findOne({
     _id,
     hosts: { $in: hosts },
   });
-  const place = JSON.stringify([setName, hosts.toSorted(), ownName(db, IDENTITY)]);
-  const hash = createHash("sha256").update(place).digest("hex").slice(0, 8);
-  return { _id, name: stored?.name ?? `${_id}-${hash}`, hosts };
+  const location = JSON.stringify([
+    setName,
+    hosts.toSorted(),
+    ownName(db, IDENTITY_COLLECTION),
+  ]);
+  const hash = createHash("sha256").update(location).digest("hex").slice(0, 8);
+  return { _id, name: storedIdentity?.name ?? `${_id}-${hash}`, hosts };
 }
 
 export async function saveIdentity(db: Db, { _id, ...fields }: Identity): Promise<void> {
-  await ownCollection<Identity>(db, IDENTITY).updateOne(
+  await ownCollection<Identity>(db, IDENTITY_COLLECTION).updateOne(
     { _id },
     { $set: fields },
     { upsert: true },

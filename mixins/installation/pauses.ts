@@ -1,4 +1,7 @@
-/** The consumers and kinds of jobs that operators have paused. They are in the relay's database, where every node reads them. */
+/**
+ * Stores which consumers and job types an operator has paused. The pauses are kept in the relay's database, where every
+ * node reads them.
+ */
 
 import type { Db } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
@@ -10,18 +13,27 @@ import type { Activity } from "../util/process/activity.ts";
 
 export const PAUSES = "backbone.pauses";
 
-/** A node with a consumer or jobs reads them this often, in milliseconds, so that a pause holds within two seconds. */
-export const POLL_MS = 1_750;
+/**
+ * How often a node with a consumer or jobs reads the operators' pauses, so that a new pause takes effect within two
+ * seconds.
+ */
+export const POLL_INTERVAL_MS = 1_750;
 
-const IN_FORCE = "in force/";
+const ACTIVE_ID_PREFIX = "in force/";
 
 export interface PauseTarget {
   service: string;
-  /** Of jobs, as the program names it. Without one, it is the service's consumer. */
+  /**
+   * The job type to pause, by the name that the application gave it. If it is missing, the service's event consumer is
+   * paused.
+   */
   kind?: string | null | undefined;
 }
 
-/** An ended one stays as the audit, under its `id`. */
+/**
+ * An operator's pause of a consumer or a job type. After it has ended, it is kept as an audit record, with its `id` as
+ * the `_id`.
+ */
 export interface PauseDoc {
   _id: string;
   id: string;
@@ -35,31 +47,34 @@ export interface PauseDoc {
   resumeReason?: string | undefined;
 }
 
-const toId = ({ service, kind }: PauseTarget): string =>
-  `${IN_FORCE}${service}/${kind ?? ""}`;
+const toActiveId = ({ service, kind }: PauseTarget): string =>
+  `${ACTIVE_ID_PREFIX}${service}/${kind ?? ""}`;
 
-export const nameTarget = ({ service, kind }: PauseTarget): string =>
+export const describeTarget = ({ service, kind }: PauseTarget): string =>
   kind ? `The kind of job ${kind} of ${service}` : `The consumer of ${service}`;
 
-/** A sentence without its full stop. */
+/** Returns a sentence that says what is paused, by whom, since when and why. It has no final full stop. */
 export const describePause = (pause: PauseDoc): string =>
-  `${nameTarget(pause)} is paused by ${pause.pausedBy} since ${pause.pausedAt.toISOString()}: ${pause.reason}`;
+  `${describeTarget(pause)} is paused by ${pause.pausedBy} since ${pause.pausedAt.toISOString()}: ${pause.reason}`;
 
-/** @throws SetupError */
-export function checkWhilePaused(about: string, sentence: unknown): string | undefined {
+/**
+ * Validates the option `whilePaused`, a sentence that tells operators what stops working during a pause.
+ * @throws SetupError if the option is set and is not a string
+ */
+export function checkWhilePaused(label: string, sentence: unknown): string | undefined {
   if (sentence === undefined || typeof sentence === "string") return sentence;
-  throw new SetupError(`${about} has a wrong whilePaused`, "give one sentence as text");
+  throw new SetupError(`${label} has a wrong whilePaused`, "give one sentence as text");
 }
 
 export class Pauses {
   readonly #db: Db;
   readonly #activity: Activity;
-  #inForce: readonly PauseDoc[] = [];
-  /** When the read of `#inForce` began, in monotonic milliseconds. */
+  #activePauses: readonly PauseDoc[] = [];
+  /** When the query that loaded `#activePauses` began, by `performance.now()`. */
   #readAt = Number.NEGATIVE_INFINITY;
   #timer: NodeJS.Timeout | undefined;
 
-  /** @param db the relay's */
+  /** @param db the relay's database, which all nodes share */
   constructor(db: Db, activity: Activity) {
     this.#db = db;
     this.#activity = activity;
@@ -69,33 +84,43 @@ export class Pauses {
     return ownCollection<PauseDoc>(this.#db, PAUSES);
   }
 
-  /** As last read. */
+  /** Returns the active pause of a consumer or job type, if there is one. It uses the result of the last `refresh`. */
   find({ service, kind = null }: PauseTarget): PauseDoc | undefined {
-    return this.#inForce.find((one) => one.service === service && one.kind === kind);
-  }
-
-  /** Also tells the workers of this node. @returns those in force */
-  async refresh(): Promise<readonly PauseDoc[]> {
-    const begun = performance.now();
-    const found = await withDeadline(MAX_TIME_MS, (deadline) =>
-      this.#collection.find({ _id: { $regex: `^${IN_FORCE}` } }, deadline).toArray(),
+    return this.#activePauses.find(
+      (pause) => pause.service === service && pause.kind === kind,
     );
-    if (begun < this.#readAt) return this.#inForce;
-    const hadAny = this.#inForce.length > 0;
-    [this.#inForce, this.#readAt] = [found, begun];
-    if (hadAny || found.length > 0)
-      for (const worker of this.#activity.workers) worker.followPauses?.();
-    return found;
   }
 
-  /** Call it before a worker starts. While MongoDB is unavailable, the last state holds. */
+  /**
+   * Reloads the active pauses, and tells this node's consumers and job runners to apply them.
+   * @returns the active pauses
+   */
+  async refresh(): Promise<readonly PauseDoc[]> {
+    const startedAt = performance.now();
+    const pauses = await withDeadline(MAX_TIME_MS, (deadline) =>
+      this.#collection
+        .find({ _id: { $regex: `^${ACTIVE_ID_PREFIX}` } }, deadline)
+        .toArray(),
+    );
+    if (startedAt < this.#readAt) return this.#activePauses;
+    const hadPauses = this.#activePauses.length > 0;
+    [this.#activePauses, this.#readAt] = [pauses, startedAt];
+    if (hadPauses || pauses.length > 0)
+      for (const worker of this.#activity.workers) worker.followPauses?.();
+    return pauses;
+  }
+
+  /**
+   * Loads the active pauses, and keeps polling them. Call it before a consumer or job runner starts. While MongoDB is
+   * unavailable, the last known pauses apply.
+   */
   async follow(): Promise<void> {
     await this.refresh();
     const poll = async (): Promise<void> => {
       await this.refresh().catch(() => {});
       this.#timer?.refresh();
     };
-    this.#timer ??= setTimeout(poll, POLL_MS).unref();
+    this.#timer ??= setTimeout(poll, POLL_INTERVAL_MS).unref();
   }
 
   stop(): void {
@@ -103,39 +128,51 @@ export class Pauses {
     this.#timer = undefined;
   }
 
-  /** @returns the pause in force, which may be an earlier one */
+  /**
+   * Pauses a consumer or job type, and returns the pause. If the target is already paused, the existing pause is kept
+   * and returned.
+   */
   async begin(pause: Omit<PauseDoc, "_id">): Promise<PauseDoc> {
-    const stored = await this.#collection.findOneAndUpdate(
-      { _id: toId(pause) },
+    const storedPause = await this.#collection.findOneAndUpdate(
+      { _id: toActiveId(pause) },
       { $setOnInsert: pause },
       { upsert: true, returnDocument: "after" },
     );
     await this.refresh();
-    return stored as PauseDoc;
+    return storedPause as PauseDoc;
   }
 
-  /** @returns null if there was none */
+  /**
+   * Resumes a consumer or job type.
+   * @returns the pause that has ended, or null if the target was not paused
+   */
   async end(
     target: PauseTarget,
-    how: Required<Pick<PauseDoc, "resumedBy" | "resumedAt" | "resumeReason">>,
+    resumeDetails: Required<Pick<PauseDoc, "resumedBy" | "resumedAt" | "resumeReason">>,
   ): Promise<PauseDoc | null> {
     const pauses = this.#collection;
-    const ended = await withTransaction(this.#db.client, async (session) => {
-      const pause = await pauses.findOneAndDelete({ _id: toId(target) }, { session });
-      const ended = pause && { ...pause, ...how, _id: pause.id };
-      if (ended) await pauses.insertOne(ended, { session });
-      return ended;
+    const endedPause = await withTransaction(this.#db.client, async (session) => {
+      const pause = await pauses.findOneAndDelete(
+        { _id: toActiveId(target) },
+        { session },
+      );
+      const endedPause = pause && { ...pause, ...resumeDetails, _id: pause.id };
+      if (endedPause) await pauses.insertOne(endedPause, { session });
+      return endedPause;
     });
     await this.refresh();
-    return ended;
+    return endedPause;
   }
 
-  /** The latest first. The index has those in force at its end, whatever their age. */
+  /**
+   * Returns the latest active and ended pauses, newest first. Active pauses sort first in the query whatever their age,
+   * so the query's limit is raised by their number.
+   */
   async listAll(limit: number): Promise<PauseDoc[]> {
-    const inForce = await this.refresh();
-    const found = await this.#collection
-      .find({}, { sort: { _id: -1 }, limit: limit + inForce.length })
+    const activePauses = await this.refresh();
+    const pauses = await this.#collection
+      .find({}, { sort: { _id: -1 }, limit: limit + activePauses.length })
       .toArray();
-    return found.sort((a, b) => (a.id < b.id ? 1 : -1)).slice(0, limit);
+    return pauses.sort((a, b) => (a.id < b.id ? 1 : -1)).slice(0, limit);
   }
 }

@@ -1,4 +1,8 @@
-/** The record of the installation in the relay's database: the releases that run, or ran last, of every service. */
+/**
+ * Keeps the list of each service's releases in the relay's database. A release is a version of a service with its
+ * subscriptions and handlers. Nodes send heartbeats for their releases, so the list shows which releases are running,
+ * and which ran last.
+ */
 import { createHash } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Collection, Db } from "mongodb";
@@ -17,31 +21,47 @@ import {
   type Release,
 } from "./releases.ts";
 
-/** A release counts as running for this many heartbeats after its last one, so that it keeps its events over a restart. */
-const GRACE_BEATS = 4;
-/** A release that returns after this time is a new one, and does not get what was skipped meanwhile. */
-const FORGET_MS = DAY_MS;
-/** Whoever needs the record for every event reads it again after this many milliseconds. */
-const STALE_MS = 1_000;
-/** It also ends the wait for a majority. A start on a busy machine must not fail by it. */
-const DEADLINE_MS = 30_000;
+/**
+ * A release counts as running for this many heartbeat intervals after its last heartbeat, so that its events wait for
+ * it during a restart.
+ */
+const GRACE_HEARTBEATS = 4;
+/**
+ * A release that starts again after this long counts as new. The events that were skipped in the meantime are not
+ * resent to it.
+ */
+const RELEASE_EXPIRY_MS = DAY_MS;
+/** How long `refreshIfStale` uses the cached list of releases before it reads the list again. */
+const CACHE_MS = 1_000;
+/**
+ * The time limit of each query, including the wait for a majority of the replica set. It is long, so that a start on a
+ * busy machine does not fail.
+ */
+const QUERY_TIMEOUT_MS = 30_000;
 const IS_RUNNING = { $gt: ["$runsUntil", "$$NOW"] };
 
-/** @param db the relay's */
+/**
+ * Loads the stored releases of all services, and computes whether each release is running.
+ * @param db the relay's database
+ */
 export const readReleases = (db: Db): Promise<Release[]> =>
-  withDeadline(DEADLINE_MS, (deadline) =>
+  withDeadline(QUERY_TIMEOUT_MS, (deadline) =>
     ownCollection(db, RELEASES)
       .aggregate<Release>([{ $set: { isRunning: IS_RUNNING } }], deadline)
       .toArray(),
   );
 
-/** Its queues are not declared any more, so an operator can delete them. @throws InvalidInputError while it runs */
+/**
+ * Deletes a service's stored releases, so that nodes stop recreating its queues and an operator can delete them.
+ * @returns whether the service had any stored release
+ * @throws InvalidInputError if the service is still running
+ */
 export async function retireService(db: Db, service: string): Promise<boolean> {
   const releases = ownCollection<Release>(db, RELEASES);
-  const running = await releases.findOne({ service, $expr: IS_RUNNING });
-  if (running)
+  const runningRelease = await releases.findOne({ service, $expr: IS_RUNNING });
+  if (runningRelease)
     throw new InvalidInputError(
-      `A node still runs ${service}, or has its contract. Stop it, and try again after ${running.runsUntil.toISOString()}.`,
+      `A node still runs ${service}, or has its contract. Stop it, and try again after ${runningRelease.runsUntil.toISOString()}.`,
     );
   return (await releases.deleteMany({ service })).deletedCount > 0;
 }
@@ -49,96 +69,114 @@ export async function retireService(db: Db, service: string): Promise<boolean> {
 export class InstallationRecord {
   readonly #db: Db;
   readonly #collection: Collection<Release>;
-  readonly #layout: Pick<Release, "home" | "exchange" | "queuePrefix">;
+  readonly #naming: Pick<Release, "home" | "exchange" | "queuePrefix">;
   readonly #clock: Clock;
-  readonly #beatMs: number;
-  /** What this node runs, by service. */
-  #own = new Map<string, Subscriber & { _id: string }>();
-  #stored: readonly Release[] = [];
-  /** When the read of `#stored` began, in monotonic milliseconds. */
+  readonly #heartbeatMs: number;
+  /** The releases that this node runs, by service name. */
+  #localReleases = new Map<string, Subscriber & { _id: string }>();
+  #storedReleases: readonly Release[] = [];
+  /** When the query that loaded `#storedReleases` began, by `performance.now()`. */
   #readAt = Number.NEGATIVE_INFINITY;
   #heartbeat: NodeJS.Timeout | undefined;
 
   constructor(db: Db, { exchange, queues, relay }: Settings, clock: Clock) {
     this.#db = db;
     this.#collection = ownCollection(db, RELEASES);
-    this.#layout = { home: db.databaseName, exchange, queuePrefix: queues.prefix };
+    this.#naming = { home: db.databaseName, exchange, queuePrefix: queues.prefix };
     this.#clock = clock;
-    this.#beatMs = 2 * relay.leaseMs;
+    this.#heartbeatMs = 2 * relay.leaseMs;
   }
 
-  /** As last read, about a heartbeat ago at most. */
+  /**
+   * The releases of all services of this installation. The list is cached, and is normally at most one heartbeat
+   * interval old.
+   */
   get releases(): readonly Release[] {
-    return this.#stored.filter(
-      (release) => release.home === this.#layout.home && this.#agrees(release),
+    return this.#storedReleases.filter(
+      (release) => release.home === this.#naming.home && this.#hasSameNames(release),
     );
   }
 
   get subscribers(): Subscriber[] {
-    return mergeReleases(this.releases, GRACE_BEATS * this.#beatMs);
+    return mergeReleases(this.releases, GRACE_HEARTBEATS * this.#heartbeatMs);
   }
 
-  /** The services that have consumed from these queues, also in the installation of which this one is a copy. */
+  /**
+   * The names of the services that have consumed from our queues. If this installation was restored from another's
+   * backup, that includes the original's services.
+   */
   get consumers(): string[] {
-    return this.#stored.flatMap((release) =>
-      release.handles && this.#agrees(release) ? release.service : [],
+    return this.#storedReleases.flatMap((release) =>
+      release.handles && this.#hasSameNames(release) ? release.service : [],
     );
   }
 
-  /** @param after a read that began after this monotonic time is recent enough */
-  async refresh(after = performance.now()): Promise<void> {
-    if (this.#readAt > after) return;
-    const begun = performance.now();
-    const stored = await readReleases(this.#db);
-    if (begun < this.#readAt) return;
-    this.#stored = stored;
-    this.#readAt = begun;
+  /**
+   * Reloads the list of releases from MongoDB.
+   * @param freshAfter the list is not reloaded if its last query began after this `performance.now()` time
+   */
+  async refresh(freshAfter = performance.now()): Promise<void> {
+    if (this.#readAt > freshAfter) return;
+    const startedAt = performance.now();
+    const storedReleases = await readReleases(this.#db);
+    if (startedAt < this.#readAt) return;
+    this.#storedReleases = storedReleases;
+    this.#readAt = startedAt;
   }
 
   refreshIfStale(): Promise<void> {
-    return this.refresh(performance.now() - STALE_MS);
+    return this.refresh(performance.now() - CACHE_MS);
   }
 
-  /** One relay publishes for all nodes, so they must agree on the names. @throws SetupError */
+  /**
+   * Checks that all running nodes use the same exchange and queue prefix, because one relay publishes for all of them.
+   * @throws SetupError if a running node uses other names
+   */
   refuseOtherLayout(): void {
-    const { home } = this.#layout;
-    const other = this.#stored.find(
-      (release) => release.home === home && release.isRunning && !this.#agrees(release),
+    const { home } = this.#naming;
+    const conflictingRelease = this.#storedReleases.find(
+      (release) =>
+        release.home === home && release.isRunning && !this.#hasSameNames(release),
     );
-    if (other)
+    if (conflictingRelease)
       throw new SetupError(
-        `By the record in ${home}, ${other.service} runs with the exchange ${other.exchange} and the queuePrefix "${other.queuePrefix}", which are not this node's`,
-        `use the same, or give another application a \`database\` of its own; to change them, stop all nodes for ${(GRACE_BEATS * this.#beatMs) / 1000} s`,
+        `By the record in ${home}, ${conflictingRelease.service} runs with the exchange ${conflictingRelease.exchange} and the queuePrefix "${conflictingRelease.queuePrefix}", which are not this node's`,
+        `use the same, or give another application a \`database\` of its own; to change them, stop all nodes for ${(GRACE_HEARTBEATS * this.#heartbeatMs) / 1000} s`,
       );
   }
 
-  /** Records the releases of this node, and keeps them running until `leave` or `stop`. */
+  /**
+   * Stores the releases that this node runs. Heartbeats keep them marked as running until `leave` or `stop` is called.
+   */
   async join(services: readonly Subscriber[]): Promise<void> {
-    this.#own = new Map(services.map((one) => [one.service, this.#toRelease(one)]));
-    await withDeadline(DEADLINE_MS, (deadline) =>
+    this.#localReleases = new Map(
+      services.map((subscriber) => [subscriber.service, this.#toRelease(subscriber)]),
+    );
+    await withDeadline(QUERY_TIMEOUT_MS, (deadline) =>
       this.#collection.deleteMany(
         {
-          service: { $in: [...this.#own.keys()] },
-          $expr: { $lt: ["$runsUntil", { $subtract: ["$$NOW", FORGET_MS] }] },
+          service: { $in: [...this.#localReleases.keys()] },
+          $expr: { $lt: ["$runsUntil", { $subtract: ["$$NOW", RELEASE_EXPIRY_MS] }] },
         },
         deadline,
       ),
     );
-    await this.#beat({ isStart: true });
-    // After the start, no other node may still give an event of ours to its wildcard.
-    if (services.some((one) => mayOverrideWildcard(one, this.releases)))
-      await delay(STALE_MS);
+    await this.#writeHeartbeat({ isStart: true });
+    // Waits until the other nodes' cached lists of releases have expired. Otherwise their wildcard handlers could take
+    // an event for which this release has a more specific handler.
+    if (services.some((subscriber) => mayOverrideWildcard(subscriber, this.releases)))
+      await delay(CACHE_MS);
   }
 
   leave(service: string): void {
-    this.#own.delete(service);
+    this.#localReleases.delete(service);
   }
 
   start(): void {
-    // The relay and the consumers report an outage of MongoDB.
+    // Errors are not logged, because the relay and the consumers already report a MongoDB outage.
     this.#heartbeat ??= setInterval(
-      () => this.#beat().catch(() => {}),
-      this.#beatMs,
+      () => this.#writeHeartbeat().catch(() => {}),
+      this.#heartbeatMs,
     ).unref();
   }
 
@@ -147,14 +185,17 @@ export class InstallationRecord {
     this.#heartbeat = undefined;
   }
 
-  /** Writes whole documents, so that a lost or restored record fills again. */
-  async #beat({ isStart = false } = {}): Promise<void> {
+  /**
+   * Marks this node's releases as running, and reloads the list. It writes whole documents, so that they come back if
+   * the collection was lost or restored.
+   */
+  async #writeHeartbeat({ isStart = false } = {}): Promise<void> {
     const times = {
       since: { $ifNull: ["$since", this.#clock()] },
       startedAt: isStart ? "$$NOW" : { $ifNull: ["$startedAt", "$$NOW"] },
-      runsUntil: { $add: ["$$NOW", GRACE_BEATS * this.#beatMs] },
+      runsUntil: { $add: ["$$NOW", GRACE_HEARTBEATS * this.#heartbeatMs] },
     };
-    const writes = [...this.#own.values()].map((release) => ({
+    const writes = [...this.#localReleases.values()].map((release) => ({
       updateOne: {
         filter: { _id: release._id },
         update: [{ $replaceWith: { $mergeObjects: [{ $literal: release }, times] } }],
@@ -162,7 +203,7 @@ export class InstallationRecord {
       },
     }));
     if (writes.length > 0)
-      await withDeadline(DEADLINE_MS, (deadline) =>
+      await withDeadline(QUERY_TIMEOUT_MS, (deadline) =>
         this.#collection.bulkWrite(writes, deadline),
       );
     await this.refresh();
@@ -181,13 +222,13 @@ export class InstallationRecord {
       extraDelays,
       ...(handles && { handles }),
       ...(handlerKeys && { handlerKeys }),
-      ...this.#layout,
+      ...this.#naming,
     };
     const hash = createHash("sha256").update(canonicalJson(release)).digest("hex");
     return { _id: `${service}/${hash.slice(0, 16)}`, ...release };
   }
 
-  #agrees({ exchange, queuePrefix }: Release): boolean {
-    return exchange === this.#layout.exchange && queuePrefix === this.#layout.queuePrefix;
+  #hasSameNames({ exchange, queuePrefix }: Release): boolean {
+    return exchange === this.#naming.exchange && queuePrefix === this.#naming.queuePrefix;
   }
 }

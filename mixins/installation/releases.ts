@@ -1,4 +1,7 @@
-/** What the releases of the services bind and handle, and what follows from that. */
+/**
+ * Describes the releases (deployed versions) of each service, and derives from them which events the service subscribes
+ * to and handles.
+ */
 
 import { isWildcard } from "../amqp/names.ts";
 import type { Subscriber } from "../amqp/topology.ts";
@@ -6,78 +9,107 @@ import { groupBy } from "../util/values/tables.ts";
 
 export const RELEASES = "service_releases";
 
-/** All nodes that declare the same for a service run the same release of it. */
+/**
+ * A deployed version of a service. Nodes with the same subscriptions, handler keys and retry delays count as running
+ * the same release.
+ */
 export interface Release extends Subscriber {
   readonly _id: string;
-  /** The relay's database. It differs in a copy that was restored under other names. */
+  /**
+   * The name of the relay's database when this entry was written. It differs from the current name if a backup was
+   * restored under other names.
+   */
   readonly home: string;
   readonly exchange: string;
   readonly queuePrefix: string;
-  /** Its first start, by the clock that dates the inbox. */
+  /**
+   * When the release first started, by the node's clock. The same clock dates the records of handled and skipped
+   * events.
+   */
   readonly since: Date;
-  /** The latest start of one of its nodes, by MongoDB's clock. */
+  /** When a node with this release last started, by MongoDB's clock. */
   readonly startedAt: Date;
-  /** It counts as running until then, by MongoDB's clock. Its nodes keep extending this. */
+  /**
+   * The release counts as running until this time, by MongoDB's clock. Each heartbeat of one of its nodes extends the
+   * time.
+   */
   readonly runsUntil: Date;
-  /** Not stored, but computed by the read. */
+  /** Whether `runsUntil` lies in the future. It is not stored, but computed by the query. */
   readonly isRunning: boolean;
 }
 
-/** Each service with the bindings of its running releases; if none runs, of those that ran in its last `spanMs`. */
+/**
+ * Returns each service with the combined subscriptions of its running releases. If none is running, the releases that
+ * stopped within `windowMs` of its last release are used.
+ */
 export function mergeReleases(
   releases: readonly Release[],
-  spanMs: number,
+  windowMs: number,
 ): Subscriber[] {
-  return [...groupBy(releases, ({ service }) => service)].map(([service, all]) => {
-    const end = Math.max(...all.map(({ runsUntil }) => runsUntil.getTime()));
-    const running = all.filter(({ isRunning }) => isRunning);
-    const current =
-      running.length > 0
-        ? running
-        : all.filter(({ runsUntil }) => end - runsUntil.getTime() < spanMs);
-    return {
-      service,
-      consumes: [...new Set(current.flatMap(({ consumes }) => consumes))],
-      extraDelays: [...new Set(current.flatMap(({ extraDelays = [] }) => extraDelays))],
-    };
-  });
+  return [...groupBy(releases, ({ service }) => service)].map(
+    ([service, serviceReleases]) => {
+      const lastRunsUntil = Math.max(
+        ...serviceReleases.map(({ runsUntil }) => runsUntil.getTime()),
+      );
+      const runningReleases = serviceReleases.filter(({ isRunning }) => isRunning);
+      const currentReleases =
+        runningReleases.length > 0
+          ? runningReleases
+          : serviceReleases.filter(
+              ({ runsUntil }) => lastRunsUntil - runsUntil.getTime() < windowMs,
+            );
+      return {
+        service,
+        consumes: [...new Set(currentReleases.flatMap(({ consumes }) => consumes))],
+        extraDelays: [
+          ...new Set(currentReleases.flatMap(({ extraDelays = [] }) => extraDelays)),
+        ],
+      };
+    },
+  );
 }
 
-/** Whether it has a handler that a running release with a wildcard lacks. */
+/**
+ * Returns whether the service has a new handler, while another running release has a wildcard handler that might take
+ * the same events.
+ */
 export const mayOverrideWildcard = (
-  own: Subscriber,
+  subscriber: Subscriber,
   releases: readonly Release[],
 ): boolean =>
   releases.some(
     ({ service, isRunning, handlerKeys = [] }) =>
-      service === own.service &&
+      service === subscriber.service &&
       isRunning &&
       handlerKeys.some(isWildcard) &&
-      own.handlerKeys?.some((key) => !handlerKeys.includes(key)),
+      subscriber.handlerKeys?.some((key) => !handlerKeys.includes(key)),
   );
 
 /**
- * The patterns that running releases of a service handle, each with the time since which its events are wanted. That may
- * be before the handler started, because any node with the new contract binds the queue.
+ * Returns the event patterns that the running releases of a service handle, each with the time since which the service
+ * has subscribed to it. That time can be before the handler first ran, because any node with the service's new contract
+ * binds the queue.
  */
-export function findHandled(
+export function findHandledPatterns(
   releases: readonly Release[],
   service: string,
 ): Map<string, Date> {
-  const own = releases.filter((release) => release.service === service);
-  const wantedSince = (pattern: string): Date => {
-    const binding = own.filter(({ consumes }) => consumes.includes(pattern));
-    const cameWithHandler = binding.every(
+  const serviceReleases = releases.filter((release) => release.service === service);
+  const findSubscribedSince = (pattern: string): Date => {
+    const bindingReleases = serviceReleases.filter(({ consumes }) =>
+      consumes.includes(pattern),
+    );
+    const cameWithHandler = bindingReleases.every(
       ({ handles }) => handles?.includes(pattern) ?? true,
     );
-    const wanting = [
-      ...own.filter(({ handles }) => handles?.includes(pattern)),
-      ...(cameWithHandler ? binding : []),
+    const subscribedReleases = [
+      ...serviceReleases.filter(({ handles }) => handles?.includes(pattern)),
+      ...(cameWithHandler ? bindingReleases : []),
     ];
-    return new Date(Math.min(...wanting.map(({ since }) => since.getTime())));
+    return new Date(Math.min(...subscribedReleases.map(({ since }) => since.getTime())));
   };
-  const patterns = own.flatMap(({ isRunning, handles = [] }) =>
+  const patterns = serviceReleases.flatMap(({ isRunning, handles = [] }) =>
     isRunning ? handles : [],
   );
-  return new Map(patterns.map((pattern) => [pattern, wantedSince(pattern)]));
+  return new Map(patterns.map((pattern) => [pattern, findSubscribedSince(pattern)]));
 }

@@ -1,4 +1,7 @@
-/** What the workers of each node tell the others, with a heartbeat in the relay's database. */
+/**
+ * Shares the state of each node's workers (its consumers and job runners) with the other nodes. Every node regularly
+ * writes a report, its heartbeat, to the relay's database.
+ */
 
 import type { Collection, Db, MongoClient, ServerHeartbeatSucceededEvent } from "mongodb";
 import { MAX_TIME_MS } from "../mongo/client.ts";
@@ -11,52 +14,60 @@ import { inTime } from "../util/time/in-time.ts";
 
 export const REPORTS = "backbone.node_reports";
 
-/** A node counts as running for this many heartbeats after its last one. */
-const GRACE_BEATS = 4;
-/** A majority confirms a write within this many milliseconds, even on a busy machine. */
-const CONFIRM_MS = 3_000;
-/** The driver hears from each server at least every 10 s. */
-const HEARD_MS = 12_000;
+/** A node counts as running for this many heartbeat intervals after its last heartbeat. */
+const GRACE_HEARTBEATS = 4;
+/** A healthy replica set confirms a majority write within this time, even on a busy machine. */
+const MAJORITY_TIMEOUT_MS = 3_000;
+/**
+ * The primary counts as unreachable after this long without a response. The MongoDB driver checks each server at least
+ * every 10 s.
+ */
+const PRIMARY_SILENCE_MS = 12_000;
 
 export interface NodeReport {
-  /** The `instanceID` of its broker. */
+  /** The `instanceID` of the node's Moleculer broker. */
   _id: string;
   node: string;
-  /** By MongoDB's clock. */
+  /** When the report was written, by MongoDB's clock. */
   at: Date;
   runsUntil: Date;
   workers: WorkerReport[];
-  /** Nodes before 1.4.0 leave it out. */
+  /** The rates at which the node's services process events. Nodes before release 1.4.0 omit this field. */
   traffic?: Rate[];
   lacksRabbitmq: boolean;
-  /** Absent before 1.4.0. */
+  /**
+   * Says that the node obeys an operator's pause of a consumer or job type. Nodes before release 1.4.0 omit this field.
+   */
   canPause?: true;
-  /** Not stored, but computed by the read. */
+  /** Whether `runsUntil` lies in the future. It is not stored, but computed by the query. */
   isRunning?: boolean;
 }
 
 type DescribeNode = () => Pick<NodeReport, "_id" | "node" | "lacksRabbitmq">;
 
 const IS_RUNNING = { $gt: ["$runsUntil", "$$NOW"] };
-const IS_FORGOTTEN = { $lt: ["$runsUntil", { $subtract: ["$$NOW", DAY_MS] }] };
+const IS_EXPIRED = { $lt: ["$runsUntil", { $subtract: ["$$NOW", DAY_MS] }] };
 
 export class NodeReports {
   readonly #collection: Collection<NodeReport>;
   readonly #describe: DescribeNode;
   readonly #activity: Activity;
-  readonly #beatMs: number;
+  readonly #heartbeatMs: number;
   #heartbeat: NodeJS.Timeout | undefined;
-  #beating: Promise<void> | undefined;
-  /** When the first heartbeat since the last confirmed one began, in monotonic milliseconds. */
+  #pendingWrite: Promise<void> | undefined;
+  /**
+   * When the first heartbeat write after the last successful one began, by `performance.now()`. It is undefined while
+   * none is outstanding.
+   */
   #unconfirmedSince: number | undefined;
-  #primaryHeardAt = Number.NEGATIVE_INFINITY;
+  #primaryRespondedAt = Number.NEGATIVE_INFINITY;
   readonly #client: MongoClient;
-  readonly #hear = ({ reply }: ServerHeartbeatSucceededEvent): void => {
+  readonly #onServerHeartbeat = ({ reply }: ServerHeartbeatSucceededEvent): void => {
     if (reply.isWritablePrimary || reply.ismaster)
-      this.#primaryHeardAt = performance.now();
+      this.#primaryRespondedAt = performance.now();
   };
 
-  /** @param db the relay's */
+  /** @param db the relay's database, which all nodes share */
   constructor(
     client: MongoClient,
     db: Db,
@@ -68,100 +79,122 @@ export class NodeReports {
     this.#collection = ownCollection(db, REPORTS);
     this.#describe = describe;
     this.#activity = activity;
-    this.#beatMs = 2 * leaseMs;
+    this.#heartbeatMs = 2 * leaseMs;
   }
 
   /**
-   * Of the nodes that run. Those of releases before 1.3.0 are missing.
-   * @param others ids of reports that are wanted even if they have run out
+   * Loads the status reports of all running nodes. Nodes before release 1.3.0 write no reports.
+   * @param extraIds the ids of reports to include even if their nodes have stopped
    */
-  read(others: readonly string[] = []): Promise<NodeReport[]> {
+  read(extraIds: readonly string[] = []): Promise<NodeReport[]> {
     const pipeline = [
       { $set: { isRunning: IS_RUNNING } },
-      { $match: { $or: [{ isRunning: true }, { _id: { $in: others } }] } },
+      { $match: { $or: [{ isRunning: true }, { _id: { $in: extraIds } }] } },
     ];
     return withDeadline(MAX_TIME_MS, (deadline) =>
       this.#collection.aggregate<NodeReport>(pipeline, deadline).toArray(),
     );
   }
 
-  /** The job runners of a database on all running nodes. Those of this node are up to date. */
+  /**
+   * Returns the status of a database's job runners on all running nodes. This node's runners are read from memory, so
+   * they are up to date.
+   */
   async readRunners(database: string): Promise<RunnerReport[]> {
-    const others = (await this.read()).filter(({ _id }) => _id !== this.#describe()._id);
-    return [...this.#listWorkers(), ...others.flatMap(({ workers }) => workers)].flatMap(
-      (one) => ("database" in one && one.database === database ? one : []),
+    const otherReports = (await this.read()).filter(
+      ({ _id }) => _id !== this.#describe()._id,
+    );
+    return [
+      ...this.#listWorkers(),
+      ...otherReports.flatMap(({ workers }) => workers),
+    ].flatMap((worker) =>
+      "database" in worker && worker.database === database ? worker : [],
     );
   }
 
-  /** Reports a change of the workers at once. A heartbeat that is under way may lack it. Never rejects. */
+  /**
+   * Writes this node's status report now, after a consumer or job runner has changed. It first waits for a running
+   * write, which may lack the change. It waits at most 3 seconds in total, and never rejects.
+   */
   async announce(): Promise<void> {
-    const beating = Promise.resolve(this.#beating).then(() => this.beat());
-    await inTime(CONFIRM_MS, beating, Error).catch(() => {});
-  }
-
-  /** MongoDB answers pings and reads while no majority confirms its writes. */
-  get isUnconfirmed(): boolean {
-    return performance.now() - (this.#unconfirmedSince ?? Number.NaN) >= CONFIRM_MS;
+    const reporting = Promise.resolve(this.#pendingWrite).then(() => this.beat());
+    await inTime(MAJORITY_TIMEOUT_MS, reporting, Error).catch(() => {});
   }
 
   /**
-   * The primary has answered the driver's monitor since the writes have stopped. A ping can't tell, because commits that wait
-   * for a majority soon take all connections.
+   * Whether this node's heartbeat writes have gone unconfirmed for 3 seconds. This detects a replica set without a
+   * majority, which still answers pings and reads.
    */
-  get isPrimaryAlive(): boolean {
-    const since = Math.max(this.#unconfirmedSince ?? 0, performance.now() - HEARD_MS);
-    return this.#primaryHeardAt > since;
+  get isUnconfirmed(): boolean {
+    return (
+      performance.now() - (this.#unconfirmedSince ?? Number.NaN) >= MAJORITY_TIMEOUT_MS
+    );
   }
 
-  /** Simultaneous callers share one write. Never rejects. */
+  /**
+   * Whether the primary has responded to the driver's monitoring since the writes began to hang. A ping can't show
+   * this, because commits that wait for a majority soon occupy all pooled connections.
+   */
+  get isPrimaryAlive(): boolean {
+    const since = Math.max(
+      this.#unconfirmedSince ?? 0,
+      performance.now() - PRIMARY_SILENCE_MS,
+    );
+    return this.#primaryRespondedAt > since;
+  }
+
+  /** Writes this node's status report, its heartbeat. Concurrent callers share one write. Never rejects. */
   beat(): Promise<void> {
     if (!this.#heartbeat) return Promise.resolve();
     this.#unconfirmedSince ??= performance.now();
-    this.#beating ??= this.#write()
+    this.#pendingWrite ??= this.#write()
       .then(() => {
         this.#unconfirmedSince = undefined;
       })
       .catch(() => {})
       .finally(() => {
-        this.#beating = undefined;
+        this.#pendingWrite = undefined;
       });
-    return this.#beating;
+    return this.#pendingWrite;
   }
 
   start(): void {
     if (this.#heartbeat) return;
-    this.#client.on("serverHeartbeatSucceeded", this.#hear);
-    this.#heartbeat = setInterval(() => void this.beat(), this.#beatMs).unref();
+    this.#client.on("serverHeartbeatSucceeded", this.#onServerHeartbeat);
+    this.#heartbeat = setInterval(() => void this.beat(), this.#heartbeatMs).unref();
     void this.beat();
     void withDeadline(MAX_TIME_MS, (deadline) =>
-      this.#collection.deleteMany({ $expr: IS_FORGOTTEN }, deadline),
+      this.#collection.deleteMany({ $expr: IS_EXPIRED }, deadline),
     ).catch(() => {});
   }
 
   stop(): void {
-    this.#client.off("serverHeartbeatSucceeded", this.#hear);
+    this.#client.off("serverHeartbeatSucceeded", this.#onServerHeartbeat);
     clearInterval(this.#heartbeat);
     this.#heartbeat = undefined;
   }
 
   #listWorkers(): WorkerReport[] {
-    return [...this.#activity.workers].flatMap((one) => one.report?.() ?? []);
+    return [...this.#activity.workers].flatMap((worker) => worker.report?.() ?? []);
   }
 
   async #write(): Promise<void> {
     const workers = this.#listWorkers();
-    const own = { ...this.#describe(), traffic: this.#activity.traffic.measure() };
+    const report = { ...this.#describe(), traffic: this.#activity.traffic.measure() };
     const times = {
       at: "$$NOW",
-      runsUntil: { $add: ["$$NOW", GRACE_BEATS * this.#beatMs] },
+      runsUntil: { $add: ["$$NOW", GRACE_HEARTBEATS * this.#heartbeatMs] },
     };
     await withDeadline(MAX_TIME_MS, (deadline) =>
       this.#collection.updateOne(
-        { _id: own._id },
+        { _id: report._id },
         [
           {
             $replaceWith: {
-              $mergeObjects: [{ $literal: { ...own, workers, canPause: true } }, times],
+              $mergeObjects: [
+                { $literal: { ...report, workers, canPause: true } },
+                times,
+              ],
             },
           },
         ],

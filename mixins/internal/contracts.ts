@@ -25,7 +25,7 @@ export {
   type Version,
   versionedEvent,
 } from "../contracts/contract.ts";
-export { blanked, goneIn, personIn } from "../contracts/personal.ts";
+export { blankPayload, findErasedPersonId, findPersonId } from "../contracts/personal.ts";
 export { createRegistry, hasOutbox, type Registry } from "../contracts/registry.ts";
 export { compileDecode } from "../contracts/schema/decode.ts";
 export {
@@ -59,7 +59,7 @@ export {
 } from "../contracts/schema/paging.ts";
 export {
   compileCheck,
-  compileLater,
+  compileLazily,
   compileValidator,
   /** @deprecated */ compileValidator as compileDoor,
   invalidInput,

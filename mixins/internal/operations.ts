@@ -1,28 +1,28 @@
 /** For programs that operate a cluster: names of queues, and the schemas of the operators' actions. */
 
-export { type FoundQueue, readBindings, staleIn } from "../amqp/bindings.ts";
+export { type FoundQueue, findStaleTopology, readBindings } from "../amqp/bindings.ts";
 export { closeChannel } from "../amqp/close-channel.ts";
 export { EventConnection } from "../amqp/connection.ts";
 export { decode, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 export type { HeldMessages } from "../amqp/held-messages.ts";
-export { misroutingOf } from "../amqp/misrouting.ts";
+export { findMisrouting } from "../amqp/misrouting.ts";
 export {
-  deadLetterQueueOf,
+  deadLetterQueueName,
   EVENTS_EXCHANGE,
   HEADER,
+  mainQueueName,
+  needsConsumer,
   PARKED_QUEUE,
-  queueOf,
-  wantsConsumer,
 } from "../amqp/names.ts";
 export { claimQueues } from "../amqp/owner-marks.ts";
 export { type QueueDepth, queueDepths } from "../amqp/queue-depths.ts";
 export { type Delivery, Subscription } from "../amqp/subscription.ts";
 export {
   type BindingSpec,
+  buildQueueSpecs,
+  buildTopology,
   QUORUM,
   type QueueSpec,
-  queuesOf,
-  topologyOf,
 } from "../amqp/topology.ts";
 export { withHeartbeat } from "../amqp/url.ts";
 export {

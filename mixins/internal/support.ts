@@ -1,24 +1,24 @@
 /** For frameworks on top of the backbone: its parts for MongoDB, metrics, tracing, erasure and idempotent commands. */
 
 export { destroyConnection } from "../amqp/deadlines.ts";
-export { askMajority, repeatWhileOpen } from "../amqp/majority.ts";
-export { onOwnChannel } from "../amqp/own-channel.ts";
+export { probeMajority, repeatWhileOpen } from "../amqp/majority.ts";
+export { withTemporaryChannel } from "../amqp/own-channel.ts";
 export { erasePerson } from "../consumer/erase-person.ts";
 export {
-  forgetOnceMore,
-  ONCE_MORE_AFTER_MS,
-  onceMoreJob,
+  buildSecondErasureJob,
+  defineSecondErasureJob,
+  SECOND_ERASURE_DELAY_MS,
 } from "../consumer/erasure-second-pass.ts";
 export { matches } from "../consumer/handler.ts";
 export {
   callInternal,
   /** @deprecated */ callInternal as askInside,
-  callOf,
+  createCall,
 } from "../contracts/call.ts";
 export {
   type Actions,
   checkedAction,
-  operatorOf,
+  requireOperator,
 } from "../contracts/schema/checked-action.ts";
 export { IDEMPOTENCY } from "../idempotency/answer.ts";
 export { blankAnswersWith } from "../idempotency/blank-answers.ts";
@@ -43,12 +43,12 @@ export { toolsOf } from "../service/backbone-of-service.ts";
 export { startStep } from "../service/start-step.ts";
 export { orderedFault } from "../settings.ts";
 export {
+  DURATION_BUCKETS,
   type MetricDef,
   type MetricName,
   type MetricsOf,
   type MetricTable,
   type MetricTypes,
-  SECONDS,
 } from "../telemetry/metric-table.ts";
 export { type Instrument, Metrics, type MetricsOptions } from "../telemetry/metrics.ts";
 export {

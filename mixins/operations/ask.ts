@@ -1,7 +1,7 @@
 /** Answers the REPL and the console in a cluster that has only the library. The broker's registry names its services. */
 
 import type { ServiceBroker } from "moleculer";
-import { nameOf } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { checkHealth } from "../health/health.ts";
 import { listQueues } from "../relay/list-queues.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
@@ -30,7 +30,9 @@ function servicesWith({ registry }: ServiceBroker, action: string): Map<string, 
     .sort();
   const serviceAt = (prefix: string): { name: string } =>
     running.find(({ fullName }) => fullName === prefix) ?? { name: prefix };
-  return new Map(prefixes.map((prefix) => [nameOf(serviceAt(prefix)), prefix]));
+  return new Map(
+    prefixes.map((prefix) => [normalizeServiceName(serviceAt(prefix)), prefix]),
+  );
 }
 
 export const callWith =

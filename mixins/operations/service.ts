@@ -2,10 +2,10 @@
 import type { ActionSchema, Service, ServiceBroker, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import {
-  actAs,
+  buildOperatorMeta,
   checkedAction,
-  nameOf,
-  operatorOf,
+  normalizeServiceName,
+  requireOperator,
 } from "../contracts/schema/checked-action.ts";
 import { closed } from "../contracts/schema/fields.ts";
 import { checkHealth } from "../health/health.ts";
@@ -23,10 +23,10 @@ import { findStaleBindings } from "./stale-bindings.ts";
 const toAction = ({ params, run }: BulkCommand<never, unknown>): ActionSchema =>
   checkedAction(Type.Object(params, closed), ({ self, service, params, ctx }) => {
     const { store, clock } = backboneOf(self);
-    const actorId = operatorOf(ctx, "Bulk operations require an actor.");
+    const actorId = requireOperator(ctx, "Bulk operations require an actor.");
     return run({
       params: params as never,
-      owners: findOwners(self.broker, callWith(self.broker, actAs(actorId))),
+      owners: findOwners(self.broker, callWith(self.broker, buildOperatorMeta(actorId))),
       store: store(service, { actorId }),
       actorId,
       now: clock(),
@@ -36,7 +36,7 @@ const toAction = ({ params, run }: BulkCommand<never, unknown>): ActionSchema =>
 
 const bulkJob = createBulkJob<never>(({ deps }, { _id, startedBy }) => {
   const broker: ServiceBroker = deps;
-  const call = callWith(broker, { ...actAs(startedBy), correlationId: _id });
+  const call = callWith(broker, { ...buildOperatorMeta(startedBy), correlationId: _id });
   return { owners: findOwners(broker, call), clock: broker.backbone.clock };
 });
 
@@ -49,7 +49,7 @@ const brokerAsDeps = mixinOf({
 
 const staleBindings = (remove: boolean): ActionSchema =>
   checkedAction(Type.Object({}, closed), async ({ self, ctx }) => {
-    const by = operatorOf(ctx, "Steps on bindings require an actor.");
+    const by = requireOperator(ctx, "Steps on bindings require an actor.");
     const items = await findStaleBindings(backboneOf(self), remove);
     for (const { queue, pattern } of remove ? items : [])
       self.logger.info(`${by} has removed the binding ${pattern} of ${queue}.`);
@@ -70,7 +70,7 @@ export const operationsService = (): ServiceSchema =>
     },
     started(this: Service) {
       return startStep(this.broker, () =>
-        ensureBulkIndexes(backboneOf(this).database(nameOf(this))),
+        ensureBulkIndexes(backboneOf(this).database(normalizeServiceName(this))),
       );
     },
   });

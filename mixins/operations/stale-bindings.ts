@@ -1,5 +1,5 @@
-import { readBindings, staleIn } from "../amqp/bindings.ts";
-import { type BindingSpec, topologyOf } from "../amqp/topology.ts";
+import { findStaleTopology, readBindings } from "../amqp/bindings.ts";
+import { type BindingSpec, buildTopology } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
 
 /**
@@ -15,8 +15,11 @@ export async function findStaleBindings(
   if (!found) return [];
   await record.refresh();
   const contracts = [...backbone.services(), ...record.subscribers];
-  const wanted = topologyOf({ contracts }, settings.ordered, settings);
-  const { bindings } = staleIn({ queues: [], bindings: found.bindings }, wanted);
+  const wanted = buildTopology({ contracts }, settings.ordered, settings);
+  const { bindings } = findStaleTopology(
+    { queues: [], bindings: found.bindings },
+    wanted,
+  );
   if (remove) for (const binding of bindings) await found.remove(binding);
   return bindings;
 }

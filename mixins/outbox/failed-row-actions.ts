@@ -1,9 +1,9 @@
 /** The actions `{service}.failedRows.<verb>`, for outbox rows that can't be published. */
 import {
+  type ActionCall,
   type Actions,
-  type Called,
   checkedAction,
-  operatorOf,
+  requireOperator,
 } from "../contracts/schema/checked-action.ts";
 import {
   DiscardFailedParams,
@@ -28,11 +28,11 @@ export const failedRowActions: Actions = {
 };
 
 async function stepOf(
-  { self, service, ctx, params }: Called<{ id: string; reason?: string }>,
+  { self, service, ctx, params }: ActionCall<{ id: string; reason?: string }>,
   step: RowStep["step"],
 ) {
   const { id, reason = null } = params;
-  const actorId = operatorOf(ctx, "Steps on failed rows require an actor.");
+  const actorId = requireOperator(ctx, "Steps on failed rows require an actor.");
   const { client, clock, database } = self.broker.backbone;
   const taken = { id, step, reason, actorId, now: clock() };
   const row = await takeStep(client, database(service), service, taken);

@@ -4,7 +4,7 @@ import type { EventMeta } from "../amqp/envelope.ts";
 import {
   isSendableNumber,
   MAX_HEADER_BYTES,
-  pickOwnHeaders,
+  pickCustomHeaders,
 } from "../amqp/own-headers.ts";
 import type { Version } from "../contracts/contract.ts";
 import { warnOfUnknownOptions } from "../util/process/warnings.ts";
@@ -106,7 +106,7 @@ export function checkPublishOptions(
     refuse("headers", 'must be a plain object, such as { region: "north" }');
   const headers =
     options.headers &&
-    pickOwnHeaders(options.headers, (name, fault) => refuse(`header ${name}`, fault));
+    pickCustomHeaders(options.headers, (name, fault) => refuse(`header ${name}`, fault));
   const aggregateId = formatId(options.aggregateId);
   if (Buffer.byteLength(`${aggregateId ?? ""}${cause.actorId ?? ""}`) > MAX_ID_BYTES)
     refuse("aggregateId and actor", `have more than ${MAX_ID_BYTES} bytes; shorten them`);

@@ -4,9 +4,9 @@
  */
 import { type Filter, Timestamp } from "mongodb";
 import { type EventMeta, MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
-import type { Sendable } from "../amqp/message.ts";
+import type { SendableRow } from "../amqp/message.ts";
 import type { Version } from "../contracts/contract.ts";
-import { personIn } from "../contracts/personal.ts";
+import { findPersonId } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { newId } from "../util/values/ids.ts";
 import { ContractViolatedError, NotOwnerError, PayloadTooLargeError } from "./errors.ts";
@@ -14,7 +14,7 @@ import { checkPublishOptions, type PublishOptions } from "./publish-options.ts";
 
 export const OUTBOX = "outbox";
 
-export interface OutboxRow extends Sendable {
+export interface OutboxRow extends SendableRow {
   /** For an event, this is the `eventId`. A replay has its own id. */
   _id: string;
   version: Version;
@@ -157,7 +157,7 @@ export function outboxRow(
     timestamp: timestamp.toISOString(),
   });
   const body = `${head.slice(0, -1)},"payload":${json}}`;
-  const person = personIn(known.def, payload);
+  const person = findPersonId(known.def, payload);
   const row: OutboxRow = {
     _id: eventId,
     eventId,

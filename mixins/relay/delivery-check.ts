@@ -8,7 +8,11 @@
  * Otherwise the event is missing.
  */
 import type { Db } from "mongodb";
-import { ignoreReplies, onOwnChannel, REPLY } from "../amqp/own-channel.ts";
+import {
+  ignoreReplyCodes,
+  REPLY_CODE,
+  withTemporaryChannel,
+} from "../amqp/own-channel.ts";
 import type { Subscriber } from "../amqp/topology.ts";
 import { matchesAny } from "../consumer/handler.ts";
 import {
@@ -190,9 +194,10 @@ export class DeliveryCheck {
   /** Returns whether all these queues are empty. A queue that does not exist counts as empty. */
   async #areEmpty(queues: readonly string[]): Promise<boolean> {
     for (const queue of queues) {
-      const queueInfo = await onOwnChannel(this.#options.backbone.connection, (channel) =>
-        channel.checkQueue(queue),
-      ).catch(ignoreReplies(REPLY.notFound));
+      const queueInfo = await withTemporaryChannel(
+        this.#options.backbone.connection,
+        (channel) => channel.checkQueue(queue),
+      ).catch(ignoreReplyCodes(REPLY_CODE.notFound));
       if (queueInfo?.messageCount) return false;
     }
     return true;

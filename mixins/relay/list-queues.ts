@@ -1,6 +1,6 @@
 /** Lists the RabbitMQ queues of all services, with the number of messages in each queue. */
 import { type QueueDepth, queueDepths } from "../amqp/queue-depths.ts";
-import { queuesOf } from "../amqp/topology.ts";
+import { buildQueueSpecs } from "../amqp/topology.ts";
 import type { Backbone } from "../backbone.ts";
 import { readDatabases } from "../installation/databases.ts";
 
@@ -13,7 +13,7 @@ export async function listQueues(backbone: Backbone): Promise<{ items: QueueDept
   const consumers = await findConsumers(backbone);
   const names = consumers
     .flatMap((service) =>
-      queuesOf(service, false, declarations.listDelays(service), settings.queues),
+      buildQueueSpecs(service, false, declarations.listDelays(service), settings.queues),
     )
     .map(({ name }) => name);
   if (names.length > 0) names.unshift(settings.queues.parked);

@@ -1,5 +1,5 @@
 /** Sends stored events again, directly to one queue, regardless of that queue's bindings. */
-import { messageOf } from "../amqp/message.ts";
+import { toAmqpMessage } from "../amqp/message.ts";
 import type { ConfirmedPublisher } from "../amqp/publisher.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
@@ -37,7 +37,7 @@ export async function resendToQueue(
         .toArray();
       if (!shouldContinue()) throw new Error("the term ended");
       const outcomes = await Promise.all(
-        rows.map((row) => publisher.published(messageOf({ ...row, target }))),
+        rows.map((row) => publisher.published(toAmqpMessage({ ...row, target }))),
       );
       if (outcomes.some(({ kind }) => kind === "unroutable" || kind === "refused"))
         throw new Error(`${queue} has not taken them`);

@@ -8,7 +8,7 @@
  */
 
 import type { ResumeToken } from "mongodb";
-import { messageOf, type OutgoingMessage } from "../amqp/message.ts";
+import { type OutgoingMessage, toAmqpMessage } from "../amqp/message.ts";
 import { ConfirmedPublisher, type Outcome } from "../amqp/publisher.ts";
 import type { Backbone } from "../backbone.ts";
 import type { OutboxRow } from "../outbox/row.ts";
@@ -69,7 +69,7 @@ export class RowPublisher {
       return onSettled({ kind: "failed", reason: REFUSED_TOO_LONG });
     let message: OutgoingMessage;
     try {
-      message = messageOf(row, settings.exchange);
+      message = toAmqpMessage(row, settings.exchange);
     } catch (error) {
       return onSettled({ kind: "failed", reason: messageOfError(error) });
     }

@@ -7,11 +7,11 @@
  * the next run sends it again. Each run also checks for events that never reached the service.
  */
 import type { Collection, Db, Filter } from "mongodb";
-import { onOwnChannel } from "../amqp/own-channel.ts";
+import { withTemporaryChannel } from "../amqp/own-channel.ts";
 import { matches } from "../consumer/handler.ts";
 import { INBOX, type InboxEntry, RECOVERABLE } from "../idempotency/inbox.ts";
 import { readDatabases } from "../installation/databases.ts";
-import { findHandled } from "../installation/releases.ts";
+import { findHandledPatterns } from "../installation/releases.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import { messageOfError } from "../util/errors/failure.ts";
 import { inPages } from "../util/time/turns.ts";
@@ -100,7 +100,7 @@ export class SkippedResender {
     const skippedEntries = readSkipped(
       inbox,
       service,
-      findHandled(record.releases, service),
+      findHandledPatterns(record.releases, service),
     );
     let sentCount = 0;
     for await (const page of inPages(skippedEntries, PAGE_SIZE)) {
@@ -129,7 +129,7 @@ export class SkippedResender {
    * the last run's copies.
    */
   async #hasBacklog(queue: string): Promise<boolean> {
-    const { messageCount, consumerCount } = await onOwnChannel(
+    const { messageCount, consumerCount } = await withTemporaryChannel(
       this.#options.backbone.connection,
       (channel) => channel.checkQueue(queue),
     );

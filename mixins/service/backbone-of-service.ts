@@ -2,8 +2,8 @@
 import type { Context, Service } from "moleculer";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Backbone } from "../backbone.ts";
-import { callOf } from "../contracts/call.ts";
-import { nameOf } from "../contracts/schema/checked-action.ts";
+import { createCall } from "../contracts/call.ts";
+import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import type { Tools } from "../contracts/tools.ts";
 import { pickContext, readTraceparent } from "../telemetry/propagation.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
@@ -21,7 +21,7 @@ export function backboneOf({ broker, name }: Service): Backbone {
 
 /** What handlers and jobs get. `deps` is the service's field of that name. */
 export const toolsOf = (service: Service): Tools<never> => ({
-  call: callOf(service.broker),
+  call: createCall(service.broker),
   registry: backboneOf(service).registry,
   logger: service.logger,
   deps: partOf(service, "deps") as never,
@@ -29,7 +29,7 @@ export const toolsOf = (service: Service): Tools<never> => ({
 
 /** The metadata of the events that a call publishes. Without a call, the service itself acts. */
 export function causeOf(service: Service, ctx: Context | null | undefined): EventMeta {
-  const itself = `system:${nameOf(service)}`;
+  const itself = `system:${normalizeServiceName(service)}`;
   const { actorOf, metaKeys, openTelemetry } = backboneOf(service).settings;
   const traceparent =
     readTraceparent(openTelemetry) ?? header(partOf(ctx?.meta, "traceparent"));

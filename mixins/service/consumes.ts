@@ -12,7 +12,7 @@ import {
 } from "../consumer/handler.ts";
 import { checkHandlerOptions } from "../consumer/handler-options.ts";
 import type { EventName } from "../contracts/contract.ts";
-import { nameOf } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import type { Tx } from "../outbox/tx.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOnce } from "../util/process/warnings.ts";
@@ -79,7 +79,7 @@ function mergeConsumes(schema: unknown, service: string): Record<string, unknown
 
 /** The handlers, with the service as `this`. @throws SetupError */
 export function handlersOf(service: Service): Handlers {
-  const contract = backboneOf(service).registry.contract(nameOf(service));
+  const contract = backboneOf(service).registry.contract(normalizeServiceName(service));
   // The hook `merged` may have changed the latter.
   const schema = {
     ...service.originalSchema,
@@ -126,7 +126,9 @@ function bound(service: Service, entry: unknown, about: string): EventHandler {
       `${about} is no function`,
       "make it async (event, tx) => { … }, or an object with `handle` or `handleAll`",
     );
-  const isOrdered = backboneOf(service).settings.ordered.includes(nameOf(service));
+  const isOrdered = backboneOf(service).settings.ordered.includes(
+    normalizeServiceName(service),
+  );
   checkHandlerOptions(handler, about, isOrdered);
   const { onDeadLetter } = handler;
   const handleAll = handler.handleAll && bindAll(service, handler.handleAll);

@@ -2,7 +2,7 @@
 
 import type { Service } from "moleculer";
 import type { Backbone } from "../backbone.ts";
-import { nameOf } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { SERVICES } from "../installation/databases.ts";
 import { readIdentity, saveIdentity } from "../installation/identity.ts";
 import { checkJobsName } from "../jobs/job.ts";
@@ -29,12 +29,12 @@ const FOREIGN = {
  */
 export async function checkCollections(service: Service): Promise<void> {
   const { database, refuseSharded } = backboneOf(service);
-  const db = database(nameOf(service));
+  const db = database(normalizeServiceName(service));
   await checkCollectionNames(db);
-  await refuseSharded(nameOf(service), UNSHARDED.service);
+  await refuseSharded(normalizeServiceName(service), UNSHARDED.service);
   if (!(partOf(service, "jobs") instanceof JobRunner)) return;
   await checkJobsName(db);
-  await refuseSharded(nameOf(service), UNSHARDED.jobs);
+  await refuseSharded(normalizeServiceName(service), UNSHARDED.jobs);
 }
 
 /** @throws SetupError */

@@ -3,10 +3,10 @@
 import type { Service, ServiceSchema } from "moleculer";
 import Type from "typebox";
 import {
+  type ActionCall,
   type Actions,
-  type Called,
   checkedAction,
-  operatorOf,
+  requireOperator,
 } from "../contracts/schema/checked-action.ts";
 import {
   DiscardJobParams,
@@ -23,10 +23,15 @@ import { backboneOf } from "./backbone-of-service.ts";
 import { jobsRunNow } from "./schedule-actions.ts";
 
 async function close(
-  { self, service, ctx, params: { id, reason } }: Called<{ id: string; reason?: string }>,
+  {
+    self,
+    service,
+    ctx,
+    params: { id, reason },
+  }: ActionCall<{ id: string; reason?: string }>,
   status: "retried" | "discarded",
 ): Promise<FailedJob> {
-  const by = operatorOf(ctx, "Steps on failed jobs require an actor.");
+  const by = requireOperator(ctx, "Steps on failed jobs require an actor.");
   const job = await backboneOf(self)
     .store(service, { actorId: by })
     .inTransaction((tx) => closeFailedJob(tx, { service, id, status, by, reason }));

@@ -1,7 +1,7 @@
 /** Metrics of every service: outbox, queues, dead letters, schedules. */
 
 import type { Channel } from "amqplib";
-import { onOwnChannel } from "../amqp/own-channel.ts";
+import { withTemporaryChannel } from "../amqp/own-channel.ts";
 import type { Backbone } from "../backbone.ts";
 import { DEAD_LETTERS } from "../dead-letters/dead-letter.ts";
 import { readSchedules } from "../jobs/stored-schedules.ts";
@@ -96,7 +96,7 @@ async function sampleQueues(
   if (!connection.connected) return;
   const held = await heldMessages();
   // A missing queue closes the channel. The next sample opens a new one.
-  await onOwnChannel(connection, async (channel) => {
+  await withTemporaryChannel(connection, async (channel) => {
     for (const queue of queues) {
       const { messageCount } = await channel.checkQueue(queue);
       metrics.set("queue.messages", messageCount + (held.get(queue) ?? 0), { queue });

@@ -2,10 +2,10 @@
 import type { Db } from "mongodb";
 import Type from "typebox";
 import {
+  type ActionCall,
   type Actions,
-  type Called,
   checkedAction,
-  operatorOf,
+  requireOperator,
 } from "../contracts/schema/checked-action.ts";
 import {
   ATTEMPTS,
@@ -54,7 +54,7 @@ export const outboxActions: Actions = {
   republishOutbox: checkedAction(RepublishParams, republishOf),
 };
 
-async function traceEvent(called: Called<{ eventId: string }>): Promise<EventTrace> {
+async function traceEvent(called: ActionCall<{ eventId: string }>): Promise<EventTrace> {
   const { self, service, params } = called;
   const { eventId } = params;
   const { backbone } = self.broker;
@@ -106,9 +106,9 @@ async function traceRows(db: Db, eventId: string): Promise<TracedRow[]> {
   }));
 }
 
-async function republishOf(called: Called<Republish>): Promise<Republished> {
+async function republishOf(called: ActionCall<Republish>): Promise<Republished> {
   const { self, service, params, ctx } = called;
-  const by = operatorOf(ctx, "Republishing requires an actor, who is recorded.");
+  const by = requireOperator(ctx, "Republishing requires an actor, who is recorded.");
   const { backbone } = self.broker;
   const now = backbone.clock();
   checkInterval(params, now, backbone.settings.retention.inboxDays);
@@ -124,7 +124,7 @@ async function republishOf(called: Called<Republish>): Promise<Republished> {
   return answer;
 }
 
-async function outboxState({ self, service }: Called<unknown>): Promise<OutboxState> {
+async function outboxState({ self, service }: ActionCall<unknown>): Promise<OutboxState> {
   const db = self.broker.backbone.database(service);
   const outbox = ownCollection<OutboxRow>(db, OUTBOX);
   const [pending, unroutable, failed, oldestPendingAt, last] = await Promise.all([

@@ -6,16 +6,16 @@ import { queueDepths } from "../amqp/queue-depths.ts";
 import {
   type Actions,
   checkedAction,
-  operatorOf,
+  requireOperator,
 } from "../contracts/schema/checked-action.ts";
 import { closed, nullable, Time, text } from "../contracts/schema/fields.ts";
 import { listSilentNodes } from "../health/nodes.ts";
 import { readDatabases, readServices } from "../installation/databases.ts";
 import {
-  nameTarget,
+  describeTarget,
   type PauseDoc,
   type PauseTarget,
-  POLL_MS,
+  POLL_INTERVAL_MS,
 } from "../installation/pauses.ts";
 import { listKinds } from "../outbox/job-namespaces.ts";
 import { InvalidInputError } from "../util/errors/errors.ts";
@@ -56,7 +56,7 @@ const toView = ({ _id, ...pause }: PauseDoc): Static<typeof PauseSchema> => ({
 
 export const pauseActions: Actions = {
   pause: checkedAction(PauseParams, async ({ self: { broker, logger }, ctx, params }) => {
-    const pausedBy = operatorOf(ctx, "A pause requires an actor.");
+    const pausedBy = requireOperator(ctx, "A pause requires an actor.");
     const { pauses, clock } = broker.backbone;
     await checkTarget(broker, params);
     const pause = await pauses.begin({
@@ -66,10 +66,10 @@ export const pauseActions: Actions = {
       pausedBy,
       pausedAt: clock(),
     });
-    logger.info(`${nameTarget(params)} is paused by ${pausedBy}.`);
+    logger.info(`${describeTarget(params)} is paused by ${pausedBy}.`);
     for (let looks = 1; ; looks++) {
       // By then, every node that reaches MongoDB has read it, unless it is very busy.
-      await delay(looks === 1 ? POLL_MS + 250 : 1_250);
+      await delay(looks === 1 ? POLL_INTERVAL_MS + 250 : 1_250);
       const unable = await findUnable(broker, params);
       if (!unable.warning || unable.unableNodes.length > 0 || looks === 3)
         return { ...toView(pause), ...unable };
@@ -78,7 +78,7 @@ export const pauseActions: Actions = {
   resume: checkedAction(
     ResumeParams,
     async ({ self: { broker, logger }, ctx, params }) => {
-      const resumedBy = operatorOf(ctx, "The end of a pause requires an actor.");
+      const resumedBy = requireOperator(ctx, "The end of a pause requires an actor.");
       const { pauses, clock } = broker.backbone;
       const pause = await pauses.end(params, {
         resumedBy,
@@ -90,10 +90,10 @@ export const pauseActions: Actions = {
           kind ? `${service} ${kind}` : service,
         );
         throw new InvalidInputError(
-          `${nameTarget(params)} is not paused. Paused: ${names.join(", ") || "nothing"}.`,
+          `${describeTarget(params)} is not paused. Paused: ${names.join(", ") || "nothing"}.`,
         );
       }
-      logger.info(`${nameTarget(params)} is resumed by ${resumedBy}.`);
+      logger.info(`${describeTarget(params)} is resumed by ${resumedBy}.`);
       return toView(pause);
     },
   ),

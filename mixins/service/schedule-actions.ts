@@ -1,7 +1,7 @@
 /** An operator's steps on a schedule: running it now, and ending one that no node has any more. */
 import type { ActionSchema } from "moleculer";
 import type { Backbone } from "../backbone.ts";
-import { checkedAction, operatorOf } from "../contracts/schema/checked-action.ts";
+import { checkedAction, requireOperator } from "../contracts/schema/checked-action.ts";
 import { readDatabases } from "../installation/databases.ts";
 import { describePause } from "../installation/pauses.ts";
 import { RunNowParams } from "../jobs/action-schemas.ts";
@@ -14,7 +14,7 @@ import { backboneOf } from "./backbone-of-service.ts";
 export const jobsRunNow: ActionSchema = checkedAction(
   RunNowParams,
   async ({ self, service, ctx, params: { kind } }) => {
-    const actorId = operatorOf(ctx, "Running a schedule requires an actor.");
+    const actorId = requireOperator(ctx, "Running a schedule requires an actor.");
     const { database, reports, pauses, store, clock } = backboneOf(self);
     const [schedule] = await readSchedules(database(service), reports, { service, kind });
     if (!schedule || schedule.state === "removed")

@@ -1,16 +1,19 @@
-/** Spans for messages, following OpenTelemetry's conventions for RabbitMQ. */
+/** Creates the tracing spans for sending and processing messages, following OpenTelemetry's conventions for RabbitMQ. */
 import type { ConsumeMessage } from "amqplib";
 import type { EventMeta, IncomingEvent } from "../amqp/envelope.ts";
-import type { OutgoingMessage, Sendable } from "../amqp/message.ts";
+import type { OutgoingMessage, SendableRow } from "../amqp/message.ts";
 import { HEADER } from "../amqp/names.ts";
 import type { Outcome } from "../amqp/publisher.ts";
-import type { Attributes, Span, TopSpanStart, Tracer } from "./span.ts";
+import type { Attributes, ServiceSpanStart, Span, Tracer } from "./span.ts";
 
-/** An event sent later than this after it happened starts its own trace with a link. Milliseconds. */
-const LATE_MS = 5 * 60_000;
+/**
+ * An event that is published more than this long after it happened starts a new trace, which links to the original
+ * trace.
+ */
+const NEW_TRACE_AFTER_MS = 5 * 60_000;
 
-/** `{exchange}:{routing key}:{queue}` without empty or repeated parts. */
-const destinationOf = (...parts: readonly string[]): string =>
+/** Formats a span's destination as `{exchange}:{routing key}:{queue}`, without empty or repeated parts. */
+const formatDestination = (...parts: readonly string[]): string =>
   [...new Set(parts)].filter((part) => part !== "").join(":");
 
 interface Operation {
@@ -19,12 +22,12 @@ interface Operation {
   routingKey: string;
 }
 
-function messageSpan(
+function describeMessageSpan(
   { namespace }: Tracer,
   { name, destination, routingKey }: Operation,
   { eventId, eventType, meta }: { eventId: string; eventType: string; meta: EventMeta },
-  more: Attributes = {},
-): Pick<TopSpanStart, "name" | "attributes"> {
+  extraAttributes: Attributes = {},
+): Pick<ServiceSpanStart, "name" | "attributes"> {
   return {
     name: `${name} ${destination}`,
     attributes: {
@@ -36,30 +39,30 @@ function messageSpan(
       "messaging.message.id": eventId,
       "messaging.message.conversation_id": meta.correlationId,
       [`${namespace}.event.type`]: eventType,
-      ...more,
+      ...extraAttributes,
     },
   };
 }
 
 /**
- * The relay's span for a row, from publishing to the broker's answer. The message carries it as `traceparent`, so all
- * consumers' spans become its children.
- * @returns a function to call with the result
+ * Starts the span for publishing an outbox row, which lasts until RabbitMQ responds. The span is written into the
+ * message's `traceparent` header, so the consumers' spans become its children.
+ * @returns a callback that ends the span, and then calls `onSettled`
  */
 export function traceSend(
   tracer: Tracer,
-  row: Pick<Sendable, "eventId" | "eventType" | "timestamp" | "meta">,
+  row: Pick<SendableRow, "eventId" | "eventType" | "timestamp" | "meta">,
   message: OutgoingMessage,
   onSettled: (outcome: Outcome) => void,
 ): (outcome: Outcome) => void {
   const { exchange, routingKey, options } = message;
   const { traceparent } = row.meta;
-  const isLate = Date.now() - row.timestamp.getTime() > LATE_MS;
-  const destination = destinationOf(exchange, routingKey);
+  const isLate = Date.now() - row.timestamp.getTime() > NEW_TRACE_AFTER_MS;
+  const destination = formatDestination(exchange, routingKey);
   const span = tracer.start({
     service: "relay",
     kind: "producer",
-    ...messageSpan(tracer, { name: "send", destination, routingKey }, row),
+    ...describeMessageSpan(tracer, { name: "send", destination, routingKey }, row),
     parent: isLate ? undefined : traceparent,
     links: isLate && traceparent ? [traceparent] : [],
   });
@@ -71,41 +74,49 @@ export function traceSend(
   };
 }
 
-interface Received {
+interface ReceivedMessage {
   event: Pick<IncomingEvent, "eventId" | "eventType" | "meta">;
   delivery: { message: Pick<ConsumeMessage, "fields"> };
 }
 
-/** An attempt of a consumer to handle a message. @param queue where it came from */
-export function processSpan(
+/**
+ * Starts the span for one attempt of a consumer to handle a message.
+ * @param queue the queue from which the message was delivered
+ */
+export function startProcessSpan(
   tracer: Tracer,
   consumer: string,
   queue: string,
-  { event, delivery }: Received,
+  { event, delivery }: ReceivedMessage,
   attempt: number,
 ): Span {
   const { exchange, routingKey } = delivery.message.fields;
-  const destination = destinationOf(exchange, routingKey, queue);
-  const more = { [`${tracer.namespace}.attempt`]: attempt };
+  const destination = formatDestination(exchange, routingKey, queue);
+  const extraAttributes = { [`${tracer.namespace}.attempt`]: attempt };
   return tracer.start({
     service: consumer,
     kind: "consumer",
-    ...messageSpan(tracer, { name: "process", destination, routingKey }, event, more),
+    ...describeMessageSpan(
+      tracer,
+      { name: "process", destination, routingKey },
+      event,
+      extraAttributes,
+    ),
     parent: event.meta.traceparent,
   });
 }
 
-/** The copy of a failed message, on its way to a retry queue or the dead letters. */
-export function copySpan(
+/** Starts the span for sending the copy of a failed message to a retry queue or the dead letter queue. */
+export function startCopySpan(
   tracer: Tracer,
   consumer: string,
   queue: string,
-  event: Received["event"],
+  event: ReceivedMessage["event"],
 ): Span {
   return tracer.start({
     service: consumer,
     kind: "producer",
-    ...messageSpan(
+    ...describeMessageSpan(
       tracer,
       { name: "send", destination: queue, routingKey: queue },
       event,

@@ -1,68 +1,74 @@
-/** The metrics of a node, and the samplers that keep its gauges up to date. `serveThrough` says where they go. */
+/**
+ * Collects the metrics of a node. A sampler is a function that is called regularly to update gauges. `serveThrough`
+ * connects the metrics to an exporter.
+ */
 import { inTime } from "../util/time/in-time.ts";
 import type { Labels, MetricDef, MetricName, MetricTable } from "./metric-table.ts";
 import { METRICS } from "./table.ts";
 
 export type Sampler = () => void | Promise<void>;
-/** Adds to a counter, sets a gauge, or records a value in a histogram. */
+/** A function that updates one metric: it adds to a counter, sets a gauge, or records a value in a histogram. */
 export type Instrument = (
   value: number,
   labels: Readonly<Record<string, string>>,
 ) => void;
-const SAMPLE_MS = 5_000;
-/** A reader gets the previous values if a server takes longer, in milliseconds. */
-const PATIENCE_MS = 1_000;
+const SAMPLE_INTERVAL_MS = 5_000;
+/** How long `refresh` waits for new values. If a server takes longer, the previous values are reported. */
+const REFRESH_TIMEOUT_MS = 1_000;
 
 export interface MetricsOptions {
-  /** The beginning of every name in Prometheus format. Default: `backbone_`. */
+  /** The prefix of every metric's name in Prometheus format. The default is `backbone_`. */
   prefix?: string;
-  /** Metrics besides the backbone's own. Their names and labels become known to the compiler through `MetricTypes`. */
+  /**
+   * The declarations of your own metrics. Also add them to the interface `MetricTypes`, so that the compiler knows
+   * their names and labels.
+   */
   tables?: readonly MetricTable[];
 }
 
-function merged(tables: readonly MetricTable[]): MetricTable {
-  const all: Record<string, MetricDef> = {};
+function mergeTables(tables: readonly MetricTable[]): MetricTable {
+  const mergedTable: Record<string, MetricDef> = {};
   for (const [name, def] of tables.flatMap((table) => Object.entries(table))) {
-    if (name in all) throw new Error(`The metric ${name} is declared twice.`);
-    all[name] = def;
+    if (name in mergedTable) throw new Error(`The metric ${name} is declared twice.`);
+    mergedTable[name] = def;
   }
-  return all;
+  return mergedTable;
 }
 
-/** Does nothing if metrics are disabled. */
+/** Records the metrics of a node. Recording does nothing until `serveThrough` has enabled the metrics. */
 export class Metrics {
-  /** All declared metrics, even if metrics are disabled. */
+  /** The declarations of all metrics by name. They are available even if metrics are disabled. */
   readonly table: MetricTable;
   readonly #prefix: string;
   readonly #instruments = new Map<string, Instrument>();
   readonly #samplers = new Set<Sampler>();
-  readonly #forReaders = new Set<Sampler>();
-  readonly #running = new Set<Sampler>();
-  #readersRefresh = false;
+  readonly #onDemandSamplers = new Set<Sampler>();
+  readonly #runningSamplers = new Set<Sampler>();
+  #isRefreshedOnRead = false;
   #refreshedAt = Number.NEGATIVE_INFINITY;
   #refreshing: Promise<void> = Promise.resolve();
   #timer: NodeJS.Timeout | undefined;
 
-  /** @throws Error if the prefix is invalid or a metric is declared twice */
+  /** @throws Error if the prefix is invalid, or if a metric is declared twice */
   constructor({ prefix = "backbone_", tables = [] }: MetricsOptions = {}) {
     if (!/^([a-z_]\w*)?$/i.test(prefix))
       throw new Error(
         `The prefix of metrics must consist of letters, digits and _, and not begin with a digit: "${prefix}".`,
       );
     this.#prefix = prefix;
-    this.table = merged([METRICS, ...tables]);
+    this.table = mergeTables([METRICS, ...tables]);
   }
 
   /**
-   * Enables the metrics.
-   * @param create registers one under its full name
-   * @param readersRefresh whoever reads them calls `refresh` first
+   * Enables the metrics, and connects them to an exporter.
+   * @param create registers one metric with the exporter under its full name, and returns the function that updates it
+   * @param readersRefresh true if the exporter calls `refresh` before it reads the metrics
    */
   serveThrough(
     create: (name: string, def: MetricDef) => Instrument,
     { readersRefresh = false } = {},
   ): void {
-    this.#readersRefresh = readersRefresh;
+    this.#isRefreshedOnRead = readersRefresh;
     for (const [name, def] of Object.entries(this.table))
       this.#instruments.set(name, create(this.prometheusName(name), def));
   }
@@ -71,60 +77,76 @@ export class Metrics {
     return this.#instruments.size > 0;
   }
 
-  /** The name under which a metric of the table is served. */
+  /** Returns the exported name of a metric. For example, `outbox.pending` becomes `backbone_outbox_pending`. */
   prometheusName(name: string): string {
     return this.#prefix + name.replaceAll(".", "_");
   }
 
-  increment<N extends MetricName>(name: N, labels: Labels<N>, by = 1): void {
-    this.#instruments.get(name)?.(by, labels);
+  increment<N extends MetricName>(name: N, labels: Labels<N>, amount = 1): void {
+    this.#instruments.get(name)?.(amount, labels);
   }
   set<N extends MetricName>(name: N, value: number, labels: Labels<N>): void {
     this.#instruments.get(name)?.(value, labels);
   }
-  /** @param value in the unit at the end of the name: seconds */
+  /**
+   * Records a value in a histogram.
+   * @param value in the unit with which the metric's name ends, such as seconds
+   */
   observe<N extends MetricName>(name: N, value: number, labels: Labels<N>): void {
     this.#instruments.get(name)?.(value, labels);
   }
 
-  /** Calls `sampler` every 5 s while the broker is running, even after errors. @returns a function that ends it */
+  /**
+   * Registers a function that updates gauges. It is called every 5 s while the node runs, even after it has thrown.
+   * @returns a function that unregisters the sampler
+   */
   sample(sampler: Sampler): () => void {
     this.#samplers.add(sampler);
     return () => this.#samplers.delete(sampler);
   }
 
-  /** The same for an expensive sampler, which is called at most every `everyMs`. */
+  /**
+   * Registers an expensive function that updates gauges. It is called at most once every `everyMs`.
+   * @returns a function that unregisters the sampler
+   */
   sampleEvery(everyMs: number, sampler: Sampler): () => void {
-    let next = 0;
+    let nextRunAt = 0;
     return this.sample(() => {
-      if (performance.now() < next) return;
-      next = performance.now() + everyMs;
+      if (performance.now() < nextRunAt) return;
+      nextRunAt = performance.now() + everyMs;
       return sampler();
     });
   }
 
-  /** For a sampler that asks a server. Where readers call `refresh`, it is called only then; elsewhere every 5 s. */
+  /**
+   * Registers a function that updates gauges by querying a server. If the exporter calls `refresh` before it reads the
+   * metrics, the function runs only then. Otherwise it runs every 5 s.
+   * @returns a function that unregisters the sampler
+   */
   sampleForReaders(sampler: Sampler): () => void {
-    this.#forReaders.add(sampler);
-    return () => this.#forReaders.delete(sampler);
+    this.#onDemandSamplers.add(sampler);
+    return () => this.#onDemandSamplers.delete(sampler);
   }
 
-  /** Call it before reading the metrics. Values younger than 5 s are kept. Never rejects. */
+  /**
+   * Updates the gauges that need a query, unless their values are less than 5 s old. Call it before reading the
+   * metrics. Never rejects.
+   */
   refresh(): Promise<void> {
-    if (this.#timer && performance.now() - this.#refreshedAt >= SAMPLE_MS) {
+    if (this.#timer && performance.now() - this.#refreshedAt >= SAMPLE_INTERVAL_MS) {
       this.#refreshedAt = performance.now();
-      const sampling = this.#runAll(this.#forReaders);
-      this.#refreshing = inTime(PATIENCE_MS, sampling, Error).catch(() => {});
+      const sampling = this.#runAll(this.#onDemandSamplers);
+      this.#refreshing = inTime(REFRESH_TIMEOUT_MS, sampling, Error).catch(() => {});
     }
     return this.#refreshing;
   }
 
-  /** Starts sampling. */
+  /** Starts the timer that updates the gauges every 5 s. */
   start(): void {
     if (!this.isEnabled) return;
     const sample = () =>
-      void (this.#readersRefresh ? this.#runAll(this.#samplers) : this.sampleNow());
-    this.#timer ??= setInterval(sample, SAMPLE_MS).unref();
+      void (this.#isRefreshedOnRead ? this.#runAll(this.#samplers) : this.sampleNow());
+    this.#timer ??= setInterval(sample, SAMPLE_INTERVAL_MS).unref();
   }
 
   stop(): void {
@@ -132,14 +154,17 @@ export class Metrics {
     this.#timer = undefined;
   }
 
-  /** Never runs a sampler twice at the same time, because calls would pile up while the broker is unavailable. */
+  /**
+   * Runs a sampler, unless its previous call is still running. Otherwise the calls would pile up while a server is
+   * unavailable.
+   */
   async #run(sampler: Sampler): Promise<void> {
-    if (this.#running.has(sampler)) return;
-    this.#running.add(sampler);
+    if (this.#runningSamplers.has(sampler)) return;
+    this.#runningSamplers.add(sampler);
     try {
       await sampler();
     } finally {
-      this.#running.delete(sampler);
+      this.#runningSamplers.delete(sampler);
     }
   }
 
@@ -148,6 +173,6 @@ export class Metrics {
   }
 
   sampleNow(): Promise<void> {
-    return this.#runAll([...this.#samplers, ...this.#forReaders]);
+    return this.#runAll([...this.#samplers, ...this.#onDemandSamplers]);
   }
 }

@@ -1,11 +1,11 @@
-/** The backbone's metrics in Moleculer's own registry, for all its reporters. */
+/** Registers the library's metrics in Moleculer's metric registry, so that all its reporters export them. */
 import type { ServiceBroker } from "moleculer";
 import { Metrics } from "./metrics.ts";
 
-const METHODS = { gauge: "set", histogram: "observe" } as const;
+const UPDATE_METHODS = { gauge: "set", histogram: "observe" } as const;
 
-/** Disabled unless the broker's option `metrics` is set. */
-export function metricsOf(broker: ServiceBroker, prefix = "backbone"): Metrics {
+/** Creates the metrics for a Moleculer broker. They are disabled unless the broker's option `metrics` is set. */
+export function createBrokerMetrics(broker: ServiceBroker, prefix = "backbone"): Metrics {
   const metrics = new Metrics({ prefix: `${prefix}_` });
   if (!broker.isMetricsEnabled()) return metrics;
   metrics.serveThrough((name, { type, labels, description, buckets }) => {
@@ -17,8 +17,9 @@ export function metricsOf(broker: ServiceBroker, prefix = "backbone"): Metrics {
       ...(buckets && { buckets: [...buckets] }),
     } as never);
     return type === "counter"
-      ? (by, labelled) => void broker.metrics.increment(name, labelled, by)
-      : (value, labelled) => void broker.metrics[METHODS[type]](name, value, labelled);
+      ? (amount, labelValues) => void broker.metrics.increment(name, labelValues, amount)
+      : (value, labelValues) =>
+          void broker.metrics[UPDATE_METHODS[type]](name, value, labelValues);
   });
   return metrics;
 }

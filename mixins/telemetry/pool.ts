@@ -1,4 +1,4 @@
-/** Metrics of a process's MongoDB connections. */
+/** Reports how many connections of the MongoDB connection pool are open, and how many are in use. */
 import type { MongoClient } from "mongodb";
 import type { Metrics } from "./metrics.ts";
 

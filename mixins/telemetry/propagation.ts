@@ -1,11 +1,17 @@
-/** Lets a handler or a job continue the request that has caused it: its id, its trace and the chosen keys of its `meta`. */
+/**
+ * Passes a request's context on to the event handlers and jobs that it causes: its request id, its trace, and selected
+ * keys of its `ctx.meta`.
+ */
 
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Call } from "../contracts/tools.ts";
 import { refuseLoss } from "../util/values/losses.ts";
 import { partOf } from "../util/values/part-of.ts";
 
-/** The part of `@opentelemetry/api` that is used. The application passes its own copy, which knows its SDK. */
+/**
+ * The part of `@opentelemetry/api` that the library uses. The application passes in its own instance, because that
+ * instance is connected to its SDK.
+ */
 export interface OpenTelemetryApi {
   ROOT_CONTEXT: object;
   context: { active(): object; with(context: object, work: () => unknown): unknown };
@@ -33,20 +39,26 @@ export function continueTrace<R>(
   ) as R;
 }
 
-/** A copy as JSON. Consumers pick again, because any publisher can write the header. */
+/**
+ * Returns a JSON copy of the given keys of `meta`, or undefined if none is set. Consumers also apply it to a received
+ * event, because another publisher could have put any key into the header.
+ */
 export function pickContext(
   meta: object | undefined,
   keys: readonly string[],
 ): EventMeta["context"] {
   if (!meta || keys.length === 0) return undefined;
-  const picked = Object.fromEntries(keys.map((key) => [key, partOf(meta, key)]));
-  refuseLoss(picked, "JSON", "ctx.meta, whose metaKeys travel as JSON,");
-  const json = JSON.stringify(picked);
+  const pickedMeta = Object.fromEntries(keys.map((key) => [key, partOf(meta, key)]));
+  refuseLoss(pickedMeta, "JSON", "ctx.meta, whose metaKeys travel as JSON,");
+  const json = JSON.stringify(pickedMeta);
   return json === "{}" ? undefined : JSON.parse(json);
 }
 
-/** Metadata for what a service publishes or schedules because of this event. */
-export function continueCause(
+/**
+ * Returns the metadata for the events and jobs that a service creates while it handles this event. They inherit its
+ * correlation id, trace and context.
+ */
+export function deriveEventMeta(
   { eventId, meta }: { eventId: string | null; meta: EventMeta },
   service: string,
   metaKeys: readonly string[],
@@ -63,20 +75,23 @@ export function continueCause(
   };
 }
 
-/** The caller's own options come first. */
+/**
+ * Wraps `call` so that the called actions get the correlation id, trace and context of the causing request. Options
+ * that the caller passes take precedence.
+ */
 export const continueRequest =
   (call: Call, cause: EventMeta, metaKeys: readonly string[]): Call =>
   (action, params, options = {}) => {
     const { correlationId, traceparent, parentSpan, context } = cause;
-    const isSame = !options.requestID && !options.parentCtx;
+    const continuesRequest = !options.requestID && !options.parentCtx;
     return call(action, params, {
-      ...(isSame && correlationId && { requestID: correlationId }),
-      ...(isSame && parentSpan && { parentSpan }),
+      ...(continuesRequest && correlationId && { requestID: correlationId }),
+      ...(continuesRequest && parentSpan && { parentSpan }),
       ...options,
       meta: {
         ...pickContext(context, metaKeys),
-        ...(isSame && correlationId && { correlationId }),
-        ...(isSame && traceparent && { traceparent }),
+        ...(continuesRequest && correlationId && { correlationId }),
+        ...(continuesRequest && traceparent && { traceparent }),
         ...options.meta,
       },
     } as typeof options);

@@ -1,68 +1,77 @@
 /**
- * The backbone's interface for tracing. This file does not load OpenTelemetry. If tracing is disabled, there is no
+ * The library's interface for tracing. This file does not load OpenTelemetry. If tracing is disabled, there is no
  * tracer and no active span.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 
-/** OpenTelemetry's names. Values are ids, codes and templates, never personal data, queries or bodies. */
+/**
+ * A span's attributes, named by OpenTelemetry's conventions. Values may be ids, codes and templates, but never personal
+ * data, queries or bodies.
+ */
 export type Attributes = Readonly<Record<string, string | number | boolean | undefined>>;
 
 export interface SpanStart {
   name: string;
   kind: "internal" | "server" | "client" | "producer" | "consumer";
   attributes?: Attributes;
-  /** `traceparent` of related spans in other traces. */
+  /** The `traceparent` values of related spans in other traces. */
   links?: readonly string[];
 }
 
-export interface TopSpanStart extends SpanStart {
-  /** The service: `orders`. */
+export interface ServiceSpanStart extends SpanStart {
+  /** The name of the service that the span belongs to, such as `orders`. */
   service: string;
-  /** `traceparent` of the cause. undefined: a new trace starts. */
+  /** The `traceparent` of the parent span. If it is undefined, the span starts a new trace. */
   parent: string | undefined;
-  /** A UUID that becomes the id of a new trace. Default: a new one. */
+  /** The UUID to use as the trace id if the span starts a new trace. By default, a new id is generated. */
   traceId?: string | undefined;
 }
 
 export interface Span {
   readonly traceId: string;
   readonly spanId: string;
-  /** W3C Trace Context, passed on to everything that this span causes. */
+  /** The span's W3C `traceparent` header, which is passed on to the calls and events that the span causes. */
   readonly traceparent: string;
   child(start: SpanStart): Span;
   set(attributes: Attributes): void;
   link(traceparent: string): void;
-  /** Records the error's code without ending the span. Errors that the caller can correct do not count as errors. */
+  /**
+   * Records the error's code without ending the span. A client error, such as invalid input, does not mark the span as
+   * failed.
+   */
   failed(error: unknown): void;
   end(): void;
 }
 
 export interface Tracer {
-  /** Begins the names of attributes for which OpenTelemetry has no convention: `{namespace}.attempt`. */
+  /** The prefix of the attributes for which OpenTelemetry has no convention, such as `{namespace}.attempt`. */
   readonly namespace: string;
-  start(start: TopSpanStart): Span;
-  /** Sends finished spans, for a few seconds at most. Never rejects. */
+  start(start: ServiceSpanStart): Span;
+  /** Exports the finished spans, and waits for that a few seconds at most. Never rejects. */
   stop(): Promise<void>;
 }
 
 const storage = new AsyncLocalStorage<Span>();
 
-/** undefined if tracing is disabled. */
+/** Returns the span of the current async context, or undefined if there is none or tracing is disabled. */
 export const activeSpan = (): Span | undefined => storage.getStore();
 
-/** Replaces the trace in `cause` by the active one, which is more specific. */
+/**
+ * Returns `cause` with the `traceparent` of the active span, if there is one, because that span is the more specific
+ * parent.
+ */
 export function inActiveTrace<C extends { traceparent?: string }>(cause: C): C {
   const span = activeSpan();
   return span ? { ...cause, traceparent: span.traceparent } : cause;
 }
 
-/** Makes the span active during `work`, including everything it calls and awaits. */
+/** Runs `work` with `span` as the active span, also for everything that `work` calls and awaits. */
 export const withSpan = <R>(span: Span, work: () => R): R => storage.run(span, work);
 
-/** For background work that belongs to no request. */
+/** Runs `work` without an active span. Use it for background work that belongs to no request. */
 export const withoutSpan = <R>(work: () => R): R => storage.exit(work);
 
-/** The span ends with `work`, and records its error. */
+/** Runs `work` with `span` as the active span, records its error if it throws, and then ends the span. */
 export async function inSpan<R>(span: Span, work: () => Promise<R>): Promise<R> {
   try {
     return await withSpan(span, work);
@@ -74,7 +83,7 @@ export async function inSpan<R>(span: Span, work: () => Promise<R>): Promise<R> 
   }
 }
 
-/** Runs `work` in its own span if tracing is enabled. */
+/** Runs `work` in a new child of the active span. If there is no active span, it just runs `work`. */
 export function traced<R>(start: SpanStart, work: () => Promise<R>): Promise<R> {
   const span = activeSpan();
   return span ? inSpan(span.child(start), work) : work();

@@ -1,5 +1,5 @@
-/** The backbone's own metrics. */
-import { type MetricsOf, type MetricTable, SECONDS } from "./metric-table.ts";
+/** The declarations of the metrics that the library itself reports. */
+import { DURATION_BUCKETS, type MetricsOf, type MetricTable } from "./metric-table.ts";
 
 export const METRICS = {
   "health.problems": {
@@ -37,14 +37,14 @@ export const METRICS = {
     labels: ["consumer"],
     description:
       "Duration of a consumer's transaction, with one message or a batch: inbox, handlers and their events.",
-    buckets: SECONDS,
+    buckets: DURATION_BUCKETS,
     alsoInMilliseconds: true,
   },
   "consumer.lag.seconds": {
     type: "histogram",
     labels: ["consumer"],
     description: "Time from an event's timestamp to the commit of its handler.",
-    buckets: SECONDS,
+    buckets: DURATION_BUCKETS,
     alsoInMilliseconds: true,
   },
   "consumer.paused": {

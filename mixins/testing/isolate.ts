@@ -10,9 +10,9 @@ import type { Db } from "mongodb";
 import { decode, type Envelope, type IncomingEvent } from "../amqp/envelope.ts";
 import { backbone } from "../backbone.middleware.ts";
 import { handleEvents } from "../consumer/handle-events.ts";
-import { concerns, handlerFor, matches } from "../consumer/handler.ts";
+import { acceptsEvent, findHandler, matches } from "../consumer/handler.ts";
 import type { Untyped } from "../contracts/contract.ts";
-import { nameOf } from "../contracts/schema/checked-action.ts";
+import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
 import { isAlreadyDone } from "../idempotency/inbox.ts";
 import { ownCollection } from "../mongo/own-collection.ts";
 import type { BackboneOptions } from "../options.ts";
@@ -80,7 +80,7 @@ export async function isolateIn(
   });
   const instance = broker.createService(schema as ServiceSchema);
   await broker.start();
-  const service = nameOf(instance);
+  const service = normalizeServiceName(instance);
   const { database, services } = broker.backbone;
   const db = database(service);
   return {
@@ -113,7 +113,7 @@ function eventOf(
   sent: Sent,
 ): IncomingEvent {
   const { services, registry, clock } = instance.broker.backbone;
-  const service = nameOf(instance);
+  const service = normalizeServiceName(instance);
   const patterns = services().find((one) => one.service === service)?.consumes ?? [];
   if (!patterns.some((pattern) => matches(pattern, eventType)))
     throw new Error(
@@ -129,10 +129,10 @@ function eventOf(
 
 async function deliver(instance: Service, event: IncomingEvent): Promise<Result> {
   const { backbone } = instance.broker;
-  const service = nameOf(instance);
+  const service = normalizeServiceName(instance);
   const db = backbone.database(service);
-  const found = handlerFor(handlersOf(instance), event.eventType);
-  const handler = found && concerns(found, event) ? found : undefined;
+  const found = findHandler(handlersOf(instance), event.eventType);
+  const handler = found && acceptsEvent(found, event) ? found : undefined;
   const context = { service, backbone, db, tools: toolsOf(instance) };
   try {
     await handleEvents(context, [{ event, handler, state: { episode: 1 } }], () => 1);

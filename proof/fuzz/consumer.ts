@@ -5,12 +5,12 @@ import fc from "fast-check";
 import type { Registry } from "#backbone/contracts";
 import {
   DEAD_LETTERS,
-  deadLetterQueueOf,
+  deadLetterQueueName,
   INBOX,
   inboxKey,
-  queueOf,
+  mainQueueName,
 } from "#backbone/operations";
-import { RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
+import { RETRY_DELAYS_S, retryQueueName } from "../../mixins/amqp/names.ts";
 import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
 import type { World } from "../world/cluster.ts";
 import { waitFor } from "../world/waits.ts";
@@ -69,7 +69,7 @@ export async function fuzzConsumer({
       for (const [place, message] of drawn.entries()) {
         const service = services[(at + place) % services.length] as string;
         sent.push(sentAs(service, message, registry));
-        channel.sendToQueue(queueOf(service), message.content, {
+        channel.sendToQueue(mainQueueName(service), message.content, {
           ...message.properties,
           headers: message.headers,
           persistent: true,
@@ -112,9 +112,9 @@ async function isQuiet(
   for (let look = 0; look < 2; look++) {
     for (const service of services) {
       const names = [
-        queueOf(service),
-        deadLetterQueueOf(service),
-        ...RETRY_DELAYS_S.map((s) => retryQueueOf(service, s)),
+        mainQueueName(service),
+        deadLetterQueueName(service),
+        ...RETRY_DELAYS_S.map((s) => retryQueueName(service, s)),
       ];
       for (const name of names)
         if ((await channel.checkQueue(name)).messageCount > 0) return false;

@@ -3,8 +3,8 @@ import type { ConsumeMessage } from "amqplib";
 import fc from "fast-check";
 import type { Registry } from "#backbone/contracts";
 import { decode } from "#backbone/operations";
-import { copyTo, stateOf } from "../../mixins/amqp/delivery.ts";
-import { metaOf } from "../../mixins/amqp/message.ts";
+import { buildCopy, readDeliveryState } from "../../mixins/amqp/delivery.ts";
+import { readEventMeta } from "../../mixins/amqp/message.ts";
 import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
 import { type FuzzMessage, messages } from "./messages.ts";
 
@@ -54,16 +54,16 @@ function read(
     fields: {},
     properties: { ...properties, headers },
   } as unknown as ConsumeMessage;
-  const decoded = decode(content, metaOf(message), registry);
+  const decoded = decode(content, readEventMeta(message), registry);
   const outcome = decoded.ok ? "event" : decoded.refusal.code;
   if (!decoded.ok && !REFUSALS.has(outcome))
     throw new Error(`an unknown refusal: ${outcome}`);
   if (whole && !decoded.ok)
     throw new Error(`a whole message is refused: ${decoded.refusal.message}`);
-  const state = stateOf(message);
+  const state = readDeliveryState(message);
   if (!(state.attempts >= 0 && state.episode >= 0))
     throw new Error("the state has no numbers");
-  copyTo("lab.dlq", message, {
+  buildCopy("lab.dlq", message, {
     consumer: "lab",
     attempt: 1,
     firstFailedAt: "",

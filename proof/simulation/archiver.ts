@@ -1,5 +1,5 @@
 /** The dead-letter archiver of one service: write, then ack. */
-import { deadLetterQueueOf } from "#backbone/operations";
+import { deadLetterQueueName } from "#backbone/operations";
 import { deliveredOf } from "./consumer.ts";
 import type { Action, Caller } from "./network.ts";
 import type { World } from "./world.ts";
@@ -24,7 +24,7 @@ export class SimArchiver implements Caller {
   actions(): Action[] {
     const { broker } = this.#world;
     const found: Action[] = [];
-    const [first] = broker.queue(deadLetterQueueOf(this.#service));
+    const [first] = broker.queue(deadLetterQueueName(this.#service));
     if (first && !this.#isBusy)
       found.push({ name: "archive", weight: 3, run: () => this.#archive() });
     if (this.#isBusy)
@@ -39,7 +39,7 @@ export class SimArchiver implements Caller {
 
   #archive(): void {
     const { broker, network, services } = this.#world;
-    const queue = deadLetterQueueOf(this.#service);
+    const queue = deadLetterQueueName(this.#service);
     const [stored] = broker.queue(queue);
     if (!stored) return;
     this.#isBusy = true;

@@ -1,8 +1,16 @@
 /** A model of RabbitMQ as the backbone sees it: durable queues, failing channels, confirms and returns. */
 
-import { deadLetterQueueOf, EVENTS_EXCHANGE, queueOf } from "#backbone/operations";
+import {
+  deadLetterQueueName,
+  EVENTS_EXCHANGE,
+  mainQueueName,
+} from "#backbone/operations";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
-import { DELIVERY_LIMIT, RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
+import {
+  DELIVERY_LIMIT,
+  RETRY_DELAYS_S,
+  retryQueueName,
+} from "../../mixins/amqp/names.ts";
 
 export interface Stored {
   message: OutgoingMessage;
@@ -62,9 +70,9 @@ export class Broker {
     this.onConfirmed = watch.onConfirmed;
     for (const service of services) {
       const names = [
-        queueOf(service),
-        deadLetterQueueOf(service),
-        ...RETRY_DELAYS_S.map((s) => retryQueueOf(service, s)),
+        mainQueueName(service),
+        deadLetterQueueName(service),
+        ...RETRY_DELAYS_S.map((s) => retryQueueName(service, s)),
       ];
       for (const name of names) this.queues.set(name, []);
     }
@@ -98,7 +106,7 @@ export class Broker {
 
   #targets({ exchange, routingKey }: OutgoingMessage): string[] {
     if (exchange === EVENTS_EXCHANGE)
-      return this.bound ? this.#services.map(queueOf) : [];
+      return this.bound ? this.#services.map(mainQueueName) : [];
     return this.queues.has(routingKey) ? [routingKey] : [];
   }
 
@@ -131,7 +139,7 @@ export class Broker {
     this.remove(name, stored);
     const service = name.slice(0, -".q".length);
     if (this.#services.includes(service))
-      this.#arrive(deadLetterQueueOf(service), stored.message);
+      this.#arrive(deadLetterQueueName(service), stored.message);
   }
 
   remove(name: string, stored: Stored): void {
@@ -143,6 +151,7 @@ export class Broker {
   /** Expires the first message of a retry queue, which returns it to the service's queue. */
   expire(name: string): void {
     const stored = this.queue(name).shift();
-    if (stored) this.#arrive(queueOf(name.split(".", 1)[0] as string), stored.message);
+    if (stored)
+      this.#arrive(mainQueueName(name.split(".", 1)[0] as string), stored.message);
   }
 }

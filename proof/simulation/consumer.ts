@@ -1,16 +1,16 @@
 /** A consumer process: it carries out what the real `takeNextBatch`, `deliverySteps` and `waitingSteps` decide. */
 
-import { deadLetterQueueOf, HEADER, queueOf } from "#backbone/operations";
-import { stateOf } from "../../mixins/amqp/delivery.ts";
+import { deadLetterQueueName, HEADER, mainQueueName } from "#backbone/operations";
+import { readDeliveryState } from "../../mixins/amqp/delivery.ts";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
-import { RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
+import { RETRY_DELAYS_S, retryQueueName } from "../../mixins/amqp/names.ts";
 import type {
   DeliveryStep,
   DeliverySteps,
 } from "../../mixins/consumer/delivery-steps.ts";
 import {
+  type BatchPlan,
   type Candidate,
-  type Plan,
   takeNextBatch,
 } from "../../mixins/consumer/next-batch.ts";
 import type { Stored } from "./broker.ts";
@@ -31,7 +31,7 @@ interface Item extends Candidate {
   stored: Stored;
   channel: object;
   work: Delivered;
-  state: ReturnType<typeof stateOf>;
+  state: ReturnType<typeof readDeliveryState>;
   /** A copy of it waits in a queue. */
   isRetried: boolean;
 }
@@ -71,7 +71,7 @@ export class SimConsumer implements Caller {
   #channel: object | undefined;
   #held: Item[] = [];
   #buffer: Item[] = [];
-  #running: readonly Plan<Item>[] = [];
+  #running: readonly BatchPlan<Item>[] = [];
   #isProbing = false;
 
   constructor(world: World, service: string, isOrdered = false) {
@@ -171,7 +171,7 @@ export class SimConsumer implements Caller {
 
   get #ready(): Stored | undefined {
     return this.#world.broker
-      .queue(queueOf(this.#service))
+      .queue(mainQueueName(this.#service))
       .find(({ heldBy }) => heldBy === undefined);
   }
   get #canReceive(): boolean {
@@ -191,7 +191,7 @@ export class SimConsumer implements Caller {
       ...stored.message.options.headers,
       [HEADER.deliveryCount]: stored.deliveryCount,
     };
-    const state = stateOf({ properties: { headers } } as never);
+    const state = readDeliveryState({ properties: { headers } } as never);
     const decides = {
       event: { meta: this.#isOrdered ? { aggregateId: toAggregate(stored) } : {} },
       handler: { batch: work.kind !== "chain" },
@@ -233,8 +233,8 @@ export class SimConsumer implements Caller {
   #checkOrder(chunk: readonly Item[]): void {
     const { broker } = this.#world;
     const unfinished = [
-      ...RETRY_DELAYS_S.flatMap((s) => broker.queue(retryQueueOf(this.#service, s))),
-      ...broker.queue(queueOf(this.#service)),
+      ...RETRY_DELAYS_S.flatMap((s) => broker.queue(retryQueueName(this.#service, s))),
+      ...broker.queue(mainQueueName(this.#service)),
     ];
     for (const { stored, work } of chunk) {
       const first = unfinished.findIndex(
@@ -337,7 +337,7 @@ export class SimConsumer implements Caller {
       case "move on":
         return this.#moveOn(item, step, answer);
       case "postpone": {
-        const queue = retryQueueOf(this.#service, step.seconds);
+        const queue = retryQueueName(this.#service, step.seconds);
         return this.#copy(
           item,
           queue,
@@ -365,8 +365,8 @@ export class SimConsumer implements Caller {
   ): void {
     const isRetry = step.kind === "delay";
     const queue = isRetry
-      ? retryQueueOf(this.#service, step.seconds)
-      : deadLetterQueueOf(this.#service);
+      ? retryQueueName(this.#service, step.seconds)
+      : deadLetterQueueName(this.#service);
     item.isRetried = isRetry;
     const failure = {
       [HEADER.attempt]: attempt,
@@ -421,7 +421,7 @@ export class SimConsumer implements Caller {
   #ack(item: Item): void {
     if (!this.#isLive(item)) return;
     this.#held = this.#held.filter((other) => other !== item);
-    this.#world.broker.remove(queueOf(this.#service), item.stored);
+    this.#world.broker.remove(mainQueueName(this.#service), item.stored);
     const { eventId, episode } = item.work;
     if (item.isRetried) this.#world.ledger.retried(this.#service, eventId, episode);
   }
@@ -429,6 +429,6 @@ export class SimConsumer implements Caller {
   #giveBack(item: Item): void {
     if (!this.#isLive(item)) return;
     this.#held = this.#held.filter((other) => other !== item);
-    this.#world.broker.giveBack(queueOf(this.#service), item.stored);
+    this.#world.broker.giveBack(mainQueueName(this.#service), item.stored);
   }
 }

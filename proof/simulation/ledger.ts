@@ -1,6 +1,6 @@
 /** An independent record of what happened, and the invariants checked against it. */
 
-import { HEADER, queueOf } from "#backbone/operations";
+import { HEADER, mainQueueName } from "#backbone/operations";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
 import { MAX_ATTEMPTS } from "../../mixins/consumer/retry-policy.ts";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
@@ -80,7 +80,7 @@ export class Ledger {
 
   #ends({ services }: World, service: string, eventId: string): void {
     const key = `${service}/${eventId}`;
-    if (!this.#arrivals.has(`${queueOf(service)}/${eventId}/1`))
+    if (!this.#arrivals.has(`${mainQueueName(service)}/${eventId}/1`))
       throw new Violation(`I1: ${key} was never delivered`);
     const isDone = services.effects.includes(key);
     const letters = [...services.letters.values()].filter(
@@ -102,7 +102,7 @@ export class Ledger {
   #attempts(key: string, made: number): void {
     const [service = "", eventId = "", episode = "1"] = key.split("/");
     const copies =
-      (this.#arrivals.get(`${queueOf(service)}/${eventId}/${episode}`) ?? 0) -
+      (this.#arrivals.get(`${mainQueueName(service)}/${eventId}/${episode}`) ?? 0) -
       (this.#retries.get(key) ?? 0);
     const overlaps = this.#overlaps.get(key) ?? 0;
     if (made > MAX_ATTEMPTS + Math.max(0, copies - 1) + overlaps)

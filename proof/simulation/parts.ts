@@ -2,18 +2,18 @@
 
 import { inboxKey } from "#backbone/operations";
 import { type CopySteps, copySteps } from "../../mixins/amqp/copy-steps.ts";
-import { copyTo } from "../../mixins/amqp/delivery.ts";
-import { messageOf } from "../../mixins/amqp/message.ts";
+import { buildCopy } from "../../mixins/amqp/delivery.ts";
+import { toAmqpMessage } from "../../mixins/amqp/message.ts";
 import {
   type BrokerAnswer,
-  type InFlight,
-  Unconfirmed,
+  type InFlightMessage,
+  UnconfirmedMessages,
 } from "../../mixins/amqp/unconfirmed.ts";
 import {
   type DeliveryStep,
   type DeliverySteps,
   deliverySteps,
-  waitingSteps,
+  postponeSteps,
 } from "../../mixins/consumer/delivery-steps.ts";
 import {
   type PipelineCommand,
@@ -39,14 +39,14 @@ export const LONGEST_TRANSACTION_MS = 60;
 export interface Parts {
   pipeline: () => PublishPipeline<Position>;
   position: () => StreamPosition<Position>;
-  unconfirmed: () => Unconfirmed<object>;
-  messageOf: typeof messageOf;
+  unconfirmed: () => UnconfirmedMessages<object>;
+  messageOf: typeof toAmqpMessage;
   nowPublished: typeof buildPublishedUpdate;
   notPublished: typeof buildUnpublishedUpdate;
   horizon: () => CommitHorizon;
   sweep: typeof sweep;
   deliverySteps: typeof deliverySteps;
-  waitingSteps: typeof waitingSteps;
+  waitingSteps: typeof postponeSteps;
   copySteps: typeof copySteps;
   inboxKey: typeof inboxKey;
   /** Whether the inbox entry rolls back with the handler's effects. */
@@ -56,14 +56,14 @@ export interface Parts {
 export const realParts: Parts = {
   pipeline: () => new PublishPipeline<Position>(),
   position: () => new StreamPosition<Position>(),
-  unconfirmed: () => new Unconfirmed<object>(),
-  messageOf,
+  unconfirmed: () => new UnconfirmedMessages<object>(),
+  messageOf: toAmqpMessage,
   nowPublished: buildPublishedUpdate,
   notPublished: buildUnpublishedUpdate,
   horizon: () => new CommitHorizon(LONGEST_TRANSACTION_MS),
   sweep,
   deliverySteps,
-  waitingSteps,
+  waitingSteps: postponeSteps,
   copySteps,
   inboxKey,
   inboxInTransaction: true,
@@ -92,13 +92,13 @@ class OnlyOpenedAgain extends StreamPosition<Position> {
   }
 }
 
-class NackTakenForAck extends Unconfirmed<object> {
-  override answered(entry: InFlight, channel: object, answer: BrokerAnswer) {
+class NackTakenForAck extends UnconfirmedMessages<object> {
+  override answered(entry: InFlightMessage, channel: object, answer: BrokerAnswer) {
     return super.answered(entry, channel, answer === "nack" ? "ack" : answer);
   }
 }
 
-class NobodyBlamed extends Unconfirmed<object> {
+class NobodyBlamed extends UnconfirmedMessages<object> {
   override blame(): undefined {}
 }
 
@@ -111,14 +111,14 @@ class RefusalHeld extends PublishPipeline<Position> {
   }
 }
 
-class NothingSentAgain extends Unconfirmed<object> {
-  override opened(channel: object): InFlight[] {
+class NothingSentAgain extends UnconfirmedMessages<object> {
+  override opened(channel: object): InFlightMessage[] {
     super.opened(channel);
     return [];
   }
 }
 
-class ReturnIgnored extends Unconfirmed<object> {
+class ReturnIgnored extends UnconfirmedMessages<object> {
   override returned(): void {}
 }
 
@@ -153,7 +153,7 @@ function* forEver(...given: Parameters<typeof deliverySteps>): DeliverySteps {
 }
 
 function* anyAnswerWillDo(...given: Parameters<typeof copySteps>): CopySteps {
-  yield { do: "publish", copy: copyTo(...given) };
+  yield { do: "publish", copy: buildCopy(...given) };
   return undefined;
 }
 
@@ -170,8 +170,8 @@ function* blindSweep(): SweepSteps {
   return { sentCount: 0, isComplete: true, refusedKeys: [] };
 }
 
-const withoutMandatory: typeof messageOf = (row) => {
-  const message = messageOf(row);
+const withoutMandatory: typeof toAmqpMessage = (row) => {
+  const message = toAmqpMessage(row);
   return { ...message, options: { ...message.options, mandatory: false } };
 };
 
@@ -193,7 +193,7 @@ export const mutants: Readonly<Record<string, Partial<Parts>>> = {
     deliverySteps: (state, isAgain) => deliverySteps(state, isAgain),
   },
   "an ordered service that waits in queues": {
-    waitingSteps: (state) => waitingSteps(state),
+    waitingSteps: (state) => postponeSteps(state),
   },
   "a sweep that finds nothing": { sweep: blindSweep },
   "a copy that closes every channel": { unconfirmed: () => new NobodyBlamed() },

@@ -1,17 +1,21 @@
-/** A publisher with confirms on the simulated broker, driven by the real `Unconfirmed`. */
+/** A publisher with confirms on the simulated broker, driven by the real `UnconfirmedMessages`. */
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
-import type { InFlight, Outcome, Unconfirmed } from "../../mixins/amqp/unconfirmed.ts";
+import type {
+  InFlightMessage,
+  Outcome,
+  UnconfirmedMessages,
+} from "../../mixins/amqp/unconfirmed.ts";
 import type { Broker, PublishChannel } from "./broker.ts";
 import type { Action } from "./network.ts";
 
 export class Publishing {
   readonly #broker: Broker;
-  readonly #unconfirmed: Unconfirmed<object>;
+  readonly #unconfirmed: UnconfirmedMessages<object>;
   readonly #window: number;
   #channel: PublishChannel | undefined;
-  #backlog: InFlight[] = [];
+  #backlog: InFlightMessage[] = [];
 
-  constructor(broker: Broker, unconfirmed: Unconfirmed<object>, window: number) {
+  constructor(broker: Broker, unconfirmed: UnconfirmedMessages<object>, window: number) {
     this.#broker = broker;
     this.#unconfirmed = unconfirmed;
     this.#window = window;
@@ -94,7 +98,7 @@ export class Publishing {
     if (channel) this.#broker.close(channel, arrived);
   }
 
-  #send(channel: PublishChannel, entry: InFlight): void {
+  #send(channel: PublishChannel, entry: InFlightMessage): void {
     this.#unconfirmed.sent(entry);
     channel.toBroker.push({ message: entry.message, tag: entry });
   }
@@ -113,12 +117,12 @@ export class Publishing {
       if (cause) this.#settle(cause, { kind: "failed", reason: "406" });
       return;
     }
-    const entry = told.tag as InFlight;
+    const entry = told.tag as InFlightMessage;
     const meaning = this.#unconfirmed.answered(entry, channel, told.kind);
     if (meaning !== "ignore") this.#settle(entry, meaning);
   }
 
-  #settle(entry: InFlight, outcome: Outcome): void {
+  #settle(entry: InFlightMessage, outcome: Outcome): void {
     if (!this.#unconfirmed.settle(entry)) return;
     this.#sendBacklog();
     entry.onSettled(outcome);

@@ -1,5 +1,5 @@
 /** The services' inboxes, effects, attempts and dead letters. They share one database, to expose key collisions. */
-import { type DeadLetter, HEADER, queueOf } from "#backbone/operations";
+import { type DeadLetter, HEADER, mainQueueName } from "#backbone/operations";
 import {
   type ArchiveDecision,
   archiveDecision,
@@ -119,7 +119,7 @@ export class Services {
     });
     const target = {
       eventId: letter.eventId as string,
-      queue: queueOf(letter.consumer),
+      queue: mainQueueName(letter.consumer),
       headers: { [HEADER.episode]: episode, [HEADER.deadLetter]: letter._id },
     };
     const row = rowOf(

@@ -2,7 +2,7 @@
  * Two relays, two services (one ordered, one with two consumer processes), a store, a broker and a clock. A tape of numbers
  * chooses what happens next; then the faults stop, and the system has to come to rest.
  */
-import { RETRY_DELAYS_S, retryQueueOf } from "../../mixins/amqp/names.ts";
+import { RETRY_DELAYS_S, retryQueueName } from "../../mixins/amqp/names.ts";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import { SimArchiver } from "./archiver.ts";
 import { Broker } from "./broker.ts";
@@ -202,7 +202,7 @@ export class World {
 
   #retryQueues(): Action[] {
     const names = this.serviceNames.flatMap((service) =>
-      RETRY_DELAYS_S.map((s) => retryQueueOf(service, s)),
+      RETRY_DELAYS_S.map((s) => retryQueueName(service, s)),
     );
     return names
       .filter((name) => this.broker.queue(name).length > 0)

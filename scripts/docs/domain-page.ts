@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import type { TObject } from "typebox";
 import { catalogue } from "#backbone/contracts";
-import { deadLetterQueueOf, queueOf } from "#backbone/operations";
+import { deadLetterQueueName, mainQueueName } from "#backbone/operations";
 import type { ActionDef, Contract } from "#shared/contract";
 import { stateDiagram } from "#shared/states";
 import { exampleOf } from "../../services/gateway/reference/example.ts";
@@ -98,7 +98,7 @@ function folders({ service }: Contract): string {
 }
 
 function owned({ service, consumes }: Contract): string {
-  const queue = ` It receives events through the queue \`${queueOf(service)}\`. Events that it fails to handle go to \`${deadLetterQueueOf(service)}\`, and from there into its archive of dead letters.`;
+  const queue = ` It receives events through the queue \`${mainQueueName(service)}\`. Events that it fails to handle go to \`${deadLetterQueueName(service)}\`, and from there into its archive of dead letters.`;
   return `The service's MongoDB database is \`{DB_PREFIX}_${service}\`, where \`DB_PREFIX\` is a setting.${consumes.length > 0 ? queue : ""}`;
 }
 
@@ -142,7 +142,7 @@ function handled({ service, consumes }: Contract, contracts: Contracts): string 
     missing.length > 0
       ? `\n\nThe queue also subscribes to events that no service publishes yet: ${names(missing)}.`
       : "";
-  const bindings = `The queue \`${queueOf(service)}\` subscribes to these event types or patterns: ${names(consumes)}.`;
+  const bindings = `The queue \`${mainQueueName(service)}\` subscribes to these event types or patterns: ${names(consumes)}.`;
   return `${bindings}\n\n${table(
     ["Event", "Published by"],
     heard.map(({ type, owner }) => [code(type), `[${owner}](${owner}.md)`]),

@@ -1,7 +1,7 @@
 /** Documents of the event log. */
 import type { IncomingEvent } from "#backbone";
 import { canonicalIds, isId } from "#backbone/basics";
-import { blanked, personIn, type Registry } from "#backbone/contracts";
+import { blankPayload, findPersonId, type Registry } from "#backbone/contracts";
 import type { EventDef } from "#shared/contract";
 import type { EventDoc } from "./event-doc.ts";
 import type { CountDoc } from "./repository.ts";
@@ -21,7 +21,7 @@ export function erasedPayload(
   registry: Registry,
 ): string {
   const { def } = registry.event(eventType) ?? {};
-  return def ? JSON.stringify(blanked(def, JSON.parse(payload))) : "{}";
+  return def ? JSON.stringify(blankPayload(def, JSON.parse(payload))) : "{}";
 }
 
 const textOf = (payload: unknown, field: string): string | null => {
@@ -56,7 +56,7 @@ export function eventDoc(
     aggregateId: meta.aggregateId ?? null,
     aggregateVersion: meta.aggregateVersion ?? null,
     buildingId: (def ? textOf : idOf)(payload, "buildingId"),
-    personId: def ? (personIn(def, payload) ?? null) : idOf(payload, "userId"),
+    personId: def ? (findPersonId(def, payload) ?? null) : idOf(payload, "userId"),
     sagaId: def ? sagaIdOf(eventType, payload) : null,
     payload: JSON.stringify(payload),
     payloadVersion: def?.current ?? version,

@@ -1,5 +1,5 @@
 /** The metrics of billing. */
-import { type MetricsOf, type MetricTable, SECONDS } from "#backbone/support";
+import { DURATION_BUCKETS, type MetricsOf, type MetricTable } from "#backbone/support";
 
 export const metrics = {
   "payments.total": {
@@ -47,7 +47,7 @@ export const metrics = {
     labels: ["provider"],
     description:
       "Time from an event at the payment provider until its webhook was processed.",
-    buckets: SECONDS,
+    buckets: DURATION_BUCKETS,
   },
   "webhooks.total": {
     type: "counter",

@@ -1,7 +1,7 @@
 /** Deletes the keys and endpoints of a deleted account, and erases the person's data in deliveries. */
 
 import type { Tx } from "#backbone";
-import { blanked, type Registry } from "#backbone/contracts";
+import { blankPayload, type Registry } from "#backbone/contracts";
 import { deliveries, disableAll, endpoints, keys } from "./repository.ts";
 
 export async function forgetPerson(
@@ -19,7 +19,7 @@ export async function forgetPerson(
     .find({ person: userId })
     .toArray()) {
     const def = registry.event(eventType)?.def;
-    const rest = def ? blanked(def, payload) : {};
+    const rest = def ? blankPayload(def, payload) : {};
     await sent.updateOne({ _id }, { $set: { payload: rest }, $unset: { person: 1 } });
   }
 }

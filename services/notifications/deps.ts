@@ -3,7 +3,7 @@
 import type { ServiceBroker } from "moleculer";
 import type { Backbone, Call, PoolOptions } from "#backbone";
 import { type Clock, tableOf } from "#backbone/basics";
-import { callOf } from "#backbone/support";
+import { createCall } from "#backbone/support";
 import type { Actor } from "#shared/actor";
 import { type Firm, loadFirm } from "#shared/firm";
 import { isInstalled } from "#shared/installation/optional-services";
@@ -108,7 +108,7 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
     callAs: (actor) => {
       const call = (action: string, params: object) =>
         broker.call(action, params, { meta: { actor } });
-      return callOf({ call } as never);
+      return createCall({ call } as never);
     },
     clock,
     metrics,

@@ -2,7 +2,7 @@ import type { ServiceBroker } from "moleculer";
 import type { Call } from "#backbone";
 import type { Clock } from "#backbone/basics";
 import type { BulkDoc, Health } from "#backbone/operations";
-import { callOf } from "#backbone/support";
+import { createCall } from "#backbone/support";
 import type { NodeView } from "./nodes.ts";
 import type { Teams } from "./teams/teams.ts";
 
@@ -31,5 +31,5 @@ export const callForStarter =
     };
     const call = (action: string, params: object) =>
       broker.call(action, params, { meta });
-    return callOf({ call } as never);
+    return createCall({ call } as never);
   };

@@ -2,7 +2,7 @@
 import type { Db } from "mongodb";
 import { type JobKind, type NewJob, untilDone } from "#backbone";
 import { later, newId } from "#backbone/basics";
-import { ONCE_MORE_AFTER_MS } from "#backbone/support";
+import { SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import { EVERYWHERE } from "./access.ts";
 import { BY_WORD, documentsOf, readIndex, vocabularyName } from "./generation.ts";
 import type { SearchDoc } from "./model.ts";
@@ -73,7 +73,7 @@ export const pruneJob: JobKind<"search", Lost> = {
           kind: PRUNE,
           key: newId(),
           data: { ...data, words: gone, isRepeated: true },
-          dueAt: later(tx.now, ONCE_MORE_AFTER_MS),
+          dueAt: later(tx.now, SECOND_ERASURE_DELAY_MS),
         });
     };
   },

@@ -1,4 +1,4 @@
-import { onceMoreJob } from "#backbone/support";
+import { defineSecondErasureJob } from "#backbone/support";
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { search } from "./contract.ts";
@@ -15,7 +15,13 @@ export default domain(search, {
   indexes: ensureIndex,
   deps: ({ backbone }) => ({ languages: backbone.env.SEARCH_LANGUAGES }),
   prepare: renewIfOutdated,
-  jobs: [rebuildJob, dropJob, renewJob, pruneJob, onceMoreJob<"search">(forgetOwner)],
+  jobs: [
+    rebuildJob,
+    dropJob,
+    renewJob,
+    pruneJob,
+    defineSecondErasureJob<"search">(forgetOwner),
+  ],
   actions,
   handlers: { ...onDocument, ...onUserDeleted },
 });

@@ -1,4 +1,4 @@
-import { onceMoreJob } from "#backbone/support";
+import { defineSecondErasureJob } from "#backbone/support";
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { stream } from "./contract.ts";
@@ -9,7 +9,7 @@ import { ensureIndexes, forgetPerson } from "./repository.ts";
 export default domain(stream, {
   indexes: ensureIndexes,
   deps: createDeps,
-  jobs: [onceMoreJob<"stream">(forgetPerson)],
+  jobs: [defineSecondErasureJob<"stream">(forgetPerson)],
   actions,
   handlers: onChange,
 });

@@ -1,6 +1,6 @@
 /** The product does what docs/operators/privacy.md says about deleted accounts and retention periods. */
 import { describe, expect, it } from "@jest/globals";
-import { ERASED, ONCE_MORE_AFTER_MS } from "#backbone/support";
+import { ERASED, SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import type { Contract } from "#shared/contract";
 import { BACKBONE_EXPIRES } from "#shared/domain/retention";
 import { databasesOf } from "../../proof/world/databases.ts";
@@ -32,7 +32,7 @@ const { rest, world, clock, manager, buildingId, draftId, before, kept, found } 
     const { person, draftId } = await doBusiness(house);
     const before = await found();
     await rest.ok(204, rest.as(person).delete("/users/me"));
-    await clock.advance(ONCE_MORE_AFTER_MS + 1_000);
+    await clock.advance(SECOND_ERASURE_DELAY_MS + 1_000);
     const kept = await found();
     const office = rest.as(house.manager);
     for (const { id } of (await office.get(`/buildings/${house.buildingId}/contacts`))
@@ -111,7 +111,7 @@ it("the vocabulary gets a word back that a text has gained while it was removed"
   await search
     .collection("documents_1")
     .updateOne({ refId: second }, { $set: { words: ["marzipan"] } });
-  await clock.advance(ONCE_MORE_AFTER_MS + 1_000);
+  await clock.advance(SECOND_ERASURE_DELAY_MS + 1_000);
   expect(await places()).toEqual(["*", buildingId]);
 });
 

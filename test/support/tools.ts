@@ -1,10 +1,10 @@
 /** The tools that tests pass to a job runner. */
 import type { ServiceBroker } from "moleculer";
 import type { Logger, Tools } from "#backbone";
-import { callOf } from "#backbone/support";
+import { createCall } from "#backbone/support";
 
 export const toolsFor = (broker: ServiceBroker, logger: Logger): Tools<"tickets"> => ({
-  call: callOf(broker),
+  call: createCall(broker),
   registry: broker.backbone.registry,
   logger,
   deps: undefined,

@@ -1,7 +1,7 @@
 import { expect, it } from "@jest/globals";
 import type { Message } from "amqplib";
 import fc from "fast-check";
-import { Acks } from "../../mixins/amqp/acks.ts";
+import { AckBatcher } from "../../mixins/amqp/acks.ts";
 
 /** A channel that has delivered `count` messages, and settles them by the rules of AMQP. */
 function delivered(count: number) {
@@ -15,7 +15,7 @@ function delivered(count: number) {
     for (let earlier = 0; multiple && earlier < tag; earlier++)
       if (fates[earlier] === "open") fates[earlier] = fate;
   };
-  const acks = new Acks({
+  const acks = new AckBatcher({
     ack: (message, multiple) => settle("ack", message, multiple),
     nack: (message, multiple) => settle("nack", message, multiple),
     reject: (message) => settle("reject", message),

@@ -5,31 +5,33 @@ import fc from "fast-check";
 import type { EventHandler, Handlers } from "#backbone";
 import { backOff } from "#backbone/basics";
 import { matches } from "#backbone/support";
-import { handlerFor } from "../../mixins/consumer/handler.ts";
+import { findHandler } from "../../mixins/consumer/handler.ts";
 import {
+  type BatchPlan,
   type Candidate,
+  computeLingerMs,
   IGNORED_LINGER_MS,
-  lingerOf,
-  type Plan,
-  SUSPECT_AFTER,
+  SUSPECT_AFTER_DELIVERIES,
   takeNextBatch,
 } from "../../mixins/consumer/next-batch.ts";
 import {
   MAX_ATTEMPTS,
   mayWait,
+  nextOutageDelay,
   nextStep,
-  nextWait,
 } from "../../mixins/consumer/retry-policy.ts";
-import { groupsOf } from "../../mixins/consumer/run-handlers.ts";
-import type { Work } from "../../mixins/consumer/work-item.ts";
+import { groupByHandleAll } from "../../mixins/consumer/run-handlers.ts";
+import type { WorkItem } from "../../mixins/consumer/work-item.ts";
 
 describe("the consumer", () => {
   const handleAll = async () => {};
   const limits = { batch: 5, shared: 2, beside: 3, singles: 4 };
-  const isSuspect = ({ state }: Candidate) => state.deliveryCount >= SUSPECT_AFTER;
-  const aggregatesOf = ({ chunk }: Plan) =>
+  const isSuspect = ({ state }: Candidate) =>
+    state.deliveryCount >= SUSPECT_AFTER_DELIVERIES;
+  const aggregatesOf = ({ chunk }: BatchPlan) =>
     chunk.flatMap(({ event }) => event.meta.aggregateId ?? []);
-  const takesAll = ({ chunk }: Plan) => chunk.some(({ handler }) => handler?.handleAll);
+  const takesAll = ({ chunk }: BatchPlan) =>
+    chunk.some(({ handler }) => handler?.handleAll);
   const candidate = fc
     .record({
       suspect: fc.boolean(),
@@ -43,7 +45,7 @@ describe("the consumer", () => {
     })
     .map(
       ({ suspect, handler, aggregateId }): Candidate => ({
-        state: { deliveryCount: suspect ? SUSPECT_AFTER : 0 },
+        state: { deliveryCount: suspect ? SUSPECT_AFTER_DELIVERIES : 0 },
         handler,
         event: { meta: aggregateId ? { aggregateId } : {} },
       }),
@@ -53,11 +55,11 @@ describe("the consumer", () => {
   function drain(
     all: readonly Candidate[],
     picks: Iterator<number>,
-    look: (plan: Plan, beside: Plan[]) => void,
+    look: (plan: BatchPlan, beside: BatchPlan[]) => void,
   ) {
     const buffer = [...all];
     const order: Candidate[] = [];
-    let running: Plan[] = [];
+    let running: BatchPlan[] = [];
     while (buffer.length + running.length > 0) {
       const plan = takeNextBatch(buffer, running, limits);
       if (plan) {
@@ -72,7 +74,7 @@ describe("the consumer", () => {
     }
     return order;
   }
-  const always = (look: (plan: Plan, beside: Plan[]) => void) =>
+  const always = (look: (plan: BatchPlan, beside: BatchPlan[]) => void) =>
     fc.assert(
       fc.property(
         fc.array(candidate, { maxLength: 60 }),
@@ -169,9 +171,9 @@ describe("the consumer", () => {
       handler: { batch: true },
       event: { meta: { aggregateId: String(n) } },
     }));
-    const first = takeNextBatch(buffer, [], limits) as Plan;
+    const first = takeNextBatch(buffer, [], limits) as BatchPlan;
     expect(first.chunk).toHaveLength(5);
-    const second = takeNextBatch([...buffer], [first], limits) as Plan;
+    const second = takeNextBatch([...buffer], [first], limits) as BatchPlan;
     expect(second.chunk).toHaveLength(3);
     expect(takeNextBatch([...first.chunk], [first, second], limits)).toBeUndefined();
     const tooFew = buffer.slice(1);
@@ -206,7 +208,7 @@ describe("batching", () => {
           name,
           handler: kinds[name] as { handleAll?: typeof handleAll } | undefined,
         }));
-        const groups = groupsOf(works);
+        const groups = groupByHandleAll(works);
         expect(groups.flat()).toEqual(works);
         for (const [index, group] of groups.entries()) {
           const [{ name }] = group;
@@ -221,20 +223,20 @@ describe("batching", () => {
   it("events linger until the first deadline, an event that does not linger, or a full batch", () => {
     const work = (lingerMs: number | undefined, since: number) =>
       ({ handler: lingerMs === undefined ? {} : { lingerMs }, since }) as Pick<
-        Work,
+        WorkItem,
         "handler" | "since"
       >;
-    expect(lingerOf([work(100, 0), work(100, 50)], 64, 60)).toBe(40);
-    expect(lingerOf([work(100, 0), work(30, 50)], 64, 60)).toBe(20);
-    expect(lingerOf([work(100, 0)], 64, 101)).toBe(0);
-    expect(lingerOf([work(100, 0), work(undefined, 50)], 64, 60)).toBe(0);
-    expect(lingerOf([work(100, 0), work(100, 0)], 2, 0)).toBe(0);
+    expect(computeLingerMs([work(100, 0), work(100, 50)], 64, 60)).toBe(40);
+    expect(computeLingerMs([work(100, 0), work(30, 50)], 64, 60)).toBe(20);
+    expect(computeLingerMs([work(100, 0)], 64, 101)).toBe(0);
+    expect(computeLingerMs([work(100, 0), work(undefined, 50)], 64, 60)).toBe(0);
+    expect(computeLingerMs([work(100, 0), work(100, 0)], 2, 0)).toBe(0);
   });
 
   it("ignored events wait longest, and hold up no others", () => {
     const ignored = { handler: undefined, since: 0 };
-    expect(lingerOf([ignored], 64, 60)).toBe(IGNORED_LINGER_MS - 60);
-    expect(lingerOf([ignored, { handler: {}, since: 50 }], 64, 60)).toBe(0);
+    expect(computeLingerMs([ignored], 64, 60)).toBe(IGNORED_LINGER_MS - 60);
+    expect(computeLingerMs([ignored, { handler: {}, since: 50 }], 64, 60)).toBe(0);
   });
 });
 
@@ -273,14 +275,14 @@ describe("topic patterns", () => {
       "*.created": handler(),
     };
     const chosen = (eventType: string) => {
-      const found = handlerFor(all, eventType);
+      const found = findHandler(all, eventType);
       return Object.keys(all).find((pattern) => all[pattern] === found);
     };
     expect(chosen("ticket.created")).toBe("ticket.created");
     expect(chosen("ticket.closed")).toBe("ticket.*");
     expect(chosen("post.created")).toBe("*.created");
     expect(chosen("a.b.c")).toBe("#");
-    expect(handlerFor({ "ticket.*": handler() }, "post.created")).toBeUndefined();
+    expect(findHandler({ "ticket.*": handler() }, "post.created")).toBeUndefined();
   });
 });
 
@@ -295,10 +297,10 @@ describe("a retry", () => {
   });
 
   it("waits for a service in the short retry queues, longer each time", () => {
-    expect([0, 1, 2, 4, 8, 3_600].map((s) => nextWait(s * 1000))).toEqual([
+    expect([0, 1, 2, 4, 8, 3_600].map((s) => nextOutageDelay(s * 1000))).toEqual([
       1, 1, 2, 4, 8, 8,
     ]);
-    expect([[], [3_600], [5, 60]].map((delays) => nextWait(9e6, delays))).toEqual([
+    expect([[], [3_600], [5, 60]].map((delays) => nextOutageDelay(9e6, delays))).toEqual([
       10, 10, 5,
     ]);
   });

@@ -1,6 +1,6 @@
 import { expect, it } from "@jest/globals";
 import type { ConsumeMessage } from "amqplib";
-import { copyTo } from "../../mixins/amqp/delivery.ts";
+import { buildCopy } from "../../mixins/amqp/delivery.ts";
 
 it("a copy keeps the sender's headers and properties, but none that RabbitMQ writes itself", () => {
   const message = {
@@ -10,7 +10,7 @@ it("a copy keeps the sender's headers and properties, but none that RabbitMQ wri
       headers: { "x-death": [1, 2], "x-delivery-count": 3, CC: ["a"], tenant: "b" },
     },
   } as unknown as ConsumeMessage;
-  expect(copyTo("search.retry.1s", message, { "x-attempt": 1 })).toEqual({
+  expect(buildCopy("search.retry.1s", message, { "x-attempt": 1 })).toEqual({
     exchange: "",
     routingKey: "search.retry.1s",
     content: message.content,

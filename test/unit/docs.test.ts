@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { compileCheck } from "#backbone/contracts";
-import { queueOf } from "#backbone/operations";
+import { mainQueueName } from "#backbone/operations";
 import { metricOptionsOf } from "#shared/metrics/app-metrics";
 import { metricsPage } from "#shared/metrics/page";
 import { SettingsError } from "#shared/settings/env";
@@ -40,7 +40,7 @@ describe("README.md", () => {
       Object.fromEntries(
         contracts.map(({ service, consumes }) => [
           service,
-          consumes.length > 0 ? `\`${queueOf(service)}\`` : "-",
+          consumes.length > 0 ? `\`${mainQueueName(service)}\`` : "-",
         ]),
       ),
     );

@@ -9,7 +9,7 @@ import {
 } from "mongodb";
 import { UnavailableError } from "#backbone/basics";
 import { isInfrastructureFailure } from "#backbone/support";
-import { Probing } from "../../mixins/amqp/probing.ts";
+import { OutageProber } from "../../mixins/amqp/probing.ts";
 import {
   bookkeeping,
   concernsAll,
@@ -132,7 +132,7 @@ describe("a pause", () => {
         pause() {},
         resume: (count) => fetched.push(count),
       };
-      const probing = new Probing({
+      const probing = new OutageProber({
         subscription,
         tryAgain: async () => false,
         toEnd: async (probe) => moved.push(probe),

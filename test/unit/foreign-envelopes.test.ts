@@ -4,7 +4,7 @@ import { decode, readable } from "#backbone/operations";
 import { defineContract, event } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { Id } from "#shared/fields";
-import { foreignEventsOf } from "../../mixins/consumer/foreign-events.ts";
+import { createForeignEventFilter } from "../../mixins/consumer/foreign-events.ts";
 import { decideEdit } from "../../mixins/dead-letters/edit.ts";
 
 const registry = createRegistry([
@@ -28,7 +28,12 @@ const envelope = {
 const bytes = (fields: object = {}, before = "") =>
   Buffer.from(before + JSON.stringify({ ...envelope, ...fields }));
 const read = (content: Buffer, meta = {}) => {
-  const decoded = decode(content, meta, registry, foreignEventsOf("things", registry));
+  const decoded = decode(
+    content,
+    meta,
+    registry,
+    createForeignEventFilter("things", registry),
+  );
   return decoded.ok ? decoded.event : decoded.refusal.code;
 };
 

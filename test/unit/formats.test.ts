@@ -7,7 +7,7 @@ import { decode } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { Email, Id, line, nullable, patterned, reference, text } from "#shared/fields";
 import { checkPhone } from "#shared/formats/phone";
-import { metaOf } from "../../mixins/amqp/message.ts";
+import { readEventMeta } from "../../mixins/amqp/message.ts";
 import { FORMATS } from "../../mixins/contracts/schema/formats.ts";
 import { contracts } from "../../services/contracts.ts";
 import { readEnv } from "../../services/settings.ts";
@@ -212,7 +212,9 @@ it("an event's ids are read in one form: the eventId, those of the payload, the 
     timestamp: new Date().toISOString(),
     payload,
   };
-  const meta = metaOf({ properties: { correlationId: UPPER, headers: {} } } as never);
+  const meta = readEventMeta({
+    properties: { correlationId: UPPER, headers: {} },
+  } as never);
   const decoded = decode(
     Buffer.from(JSON.stringify(envelope)),
     meta,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "@jest/globals";
-import { Pace } from "../../mixins/amqp/pace.ts";
+import { PublishPacer } from "../../mixins/amqp/pace.ts";
 
 describe("the pace of a publisher", () => {
   it("takes any confirm for progress", () => {
-    const pace = new Pace(5_000);
+    const pace = new PublishPacer(5_000);
     pace.begin(0);
     for (let now = 4_000; now < 100_000; now += 4_000) {
       expect(pace.isOverdue(now)).toBe(false);
@@ -13,7 +13,7 @@ describe("the pace of a publisher", () => {
   });
 
   it("waits twice as long after each channel that brought nothing, a minute at most, and carries a quarter of it", () => {
-    const pace = new Pace(5_000);
+    const pace = new PublishPacer(5_000);
     const seen = [1_200, 300, 75, 18, 4, 1].map((sent) => {
       pace.gaveUp(sent);
       return [pace.timeoutMs, pace.limit];
@@ -29,7 +29,7 @@ describe("the pace of a publisher", () => {
   });
 
   it("is back at its first patience with the first confirm, and at full speed within a few rounds", () => {
-    const pace = new Pace(5_000);
+    const pace = new PublishPacer(5_000);
     pace.gaveUp(1_000);
     for (let round = 0; round < 3; round++)
       for (let n = pace.limit; n > 0; n--) pace.confirmed(1);

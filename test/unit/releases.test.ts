@@ -1,6 +1,6 @@
 import { describe, expect, it } from "@jest/globals";
 import {
-  findHandled,
+  findHandledPatterns,
   mergeReleases,
   type Release,
 } from "../../mixins/installation/releases.ts";
@@ -47,7 +47,7 @@ describe("an event is wanted", () => {
     ],
     ["since its handler, if a wildcard has brought it", { consumes: ["#"] }, 9],
   ])("%s", (_, earlier, since) => {
-    expect(findHandled([release(1, earlier), handling], "mail")).toEqual(
+    expect(findHandledPatterns([release(1, earlier), handling], "mail")).toEqual(
       new Map([["a", new Date(since)]]),
     );
   });

@@ -2,10 +2,10 @@ import { describe, expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { Errors } from "typebox/value";
 import { nullable, oneOf } from "#shared/fields";
-import { fieldErrorsOf } from "../../mixins/contracts/schema/schema-errors.ts";
+import { toFieldErrors } from "../../mixins/contracts/schema/schema-errors.ts";
 
 const messages = (schema: TSchema): string[] =>
-  fieldErrorsOf(schema, "odd", Errors(schema, "odd")).map(({ message }) => message);
+  toFieldErrors(schema, "odd", Errors(schema, "odd")).map(({ message }) => message);
 
 describe("a wrong enum value", () => {
   it("is answered with the legal ones", () => {

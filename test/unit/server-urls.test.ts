@@ -14,7 +14,7 @@ import {
   tlsFilesOf,
 } from "#backbone/support";
 import type { SettingsError } from "#shared/settings/env";
-import { targetOf } from "../../mixins/amqp/url.ts";
+import { toConnectOptions } from "../../mixins/amqp/url.ts";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
 import { readEnv } from "../../services/settings.ts";
 
@@ -42,7 +42,7 @@ describe("the hosts of a RabbitMQ cluster", () => {
   ])("%s are tried in this order", (text, urls) => expect(amqpUrls(text)).toEqual(urls));
 
   it("are what amqplib connects to, one after the other", () => {
-    expect(targetOf("amqps://u%40x:p%2Fq@[::1]:5673/a%2Fb")).toEqual({
+    expect(toConnectOptions("amqps://u%40x:p%2Fq@[::1]:5673/a%2Fb")).toEqual({
       protocol: "amqps",
       hostname: "::1",
       port: 5673,
@@ -51,7 +51,7 @@ describe("the hosts of a RabbitMQ cluster", () => {
       vhost: "a%2Fb",
       heartbeat: 4,
     });
-    expect(targetOf("amqp://a?heartbeat=9")).toMatchObject({
+    expect(toConnectOptions("amqp://a?heartbeat=9")).toMatchObject({
       username: "guest",
       password: "guest",
       vhost: "",

@@ -1,21 +1,28 @@
 import { describe, expect, it } from "@jest/globals";
-import { type FoundQueue, queuesOf, staleIn } from "#backbone/operations";
+import {
+  buildQueueSpecs,
+  type FoundQueue,
+  findStaleTopology,
+} from "#backbone/operations";
 
 const bindings = [{ queue: "parcels.q", pattern: "#" }];
 const stale = (queues: FoundQueue[]) =>
-  staleIn({ queues, bindings }, { exchange: "app.events", queues: [], bindings: [] });
+  findStaleTopology(
+    { queues, bindings },
+    { exchange: "app.events", queues: [], bindings: [] },
+  );
 const withMain = (change: Partial<FoundQueue>): FoundQueue[] =>
-  queuesOf("parcels").map((one) =>
+  buildQueueSpecs("parcels").map((one) =>
     one.name === "parcels.q" ? { ...one, ...change } : one,
   );
 
 describe("the queue of a service that is in no contract", () => {
   it.each([
-    ["as we declare it", queuesOf("parcels")],
-    ["as we declare it for an ordered service", queuesOf("parcels", true)],
+    ["as we declare it", buildQueueSpecs("parcels")],
+    ["as we declare it for an ordered service", buildQueueSpecs("parcels", true)],
     [
       "as an earlier version declared it",
-      queuesOf("parcels").map((one) => ({
+      buildQueueSpecs("parcels").map((one) => ({
         ...one,
         arguments: one.earlier ?? one.arguments,
       })),
@@ -27,7 +34,7 @@ describe("the queue of a service that is in no contract", () => {
   it.each([
     ["has a consumer", withMain({ consumers: 1 })],
     ["has other arguments", withMain({ arguments: { "x-queue-type": "quorum" } })],
-    ["lacks a retry queue", queuesOf("parcels").slice(0, -1)],
+    ["lacks a retry queue", buildQueueSpecs("parcels").slice(0, -1)],
   ])("is somebody else's if it %s", (_, queues) => {
     expect(stale(queues)).toEqual({ bindings: [], queues: [] });
   });

@@ -1,26 +1,32 @@
-/** Keeps a consumer from giving up batch after batch. It decides only how fast events are handled, never their result. */
+/**
+ * Makes a consumer's batches (events that share a transaction) smaller after a batch was aborted, and lets them grow
+ * again. This affects only the speed, never the result.
+ */
 import type { BatchEnded } from "../../mongo/batching/batch.ts";
 
 /**
- * Each commit raises `calls` by this factor. If all events touch the same documents, one transaction in 25 is then given up. If
- * few do, batches are full again after 140 commits.
+ * Each commit multiplies the limit of handler calls in a batch by this factor. If all events write the same documents,
+ * one transaction in 25 is then aborted. If few do, batches reach their full size again after 140 commits.
  */
-const GROWTH = 1.03;
-const MOST = 1_000;
+const GROWTH_FACTOR = 1.03;
+const MAX_CALLS = 1_000;
 
-/** What batches that were given up have shown about the handlers (`mongo/batching/batch.ts`). */
+/** Learns from aborted batches how many handlers can share a transaction, and which handlers need their own. */
 export class BatchBackoff {
-  /** Once a batch has this many calls of handlers, only pure handlers may add further calls. */
-  calls = MOST;
-  /** Handlers that call actions, and so run by themselves. */
+  /** The maximum number of handler calls in one batch. Handlers with the option `pure` may exceed it. */
+  calls = MAX_CALLS;
+  /**
+   * The handlers that have called a Moleculer action. They get their own transaction, because a call can't be rolled
+   * back with the batch.
+   */
   readonly calling = new Set<unknown>();
 
-  ended({ member, handler, reason }: BatchEnded): void {
+  ended({ member: handlerIndex, handler, reason }: BatchEnded): void {
     if (reason === "call") this.calling.add(handler);
-    else this.calls = Math.max(1, Math.min(this.calls, member));
+    else this.calls = Math.max(1, Math.min(this.calls, handlerIndex));
   }
 
   committed(): void {
-    this.calls = Math.min(MOST, this.calls * GROWTH);
+    this.calls = Math.min(MAX_CALLS, this.calls * GROWTH_FACTOR);
   }
 }

@@ -1,48 +1,53 @@
 /**
- * An optimisation that saves one MongoDB command. A `pure` handler has no effect outside its transaction, so it may run for a
- * duplicate too. Its inbox entry is therefore sent together with its writes, and a duplicate is rolled back as a whole.
+ * An optimisation that saves one MongoDB command. Normally the inbox entry, which detects a duplicate event, is written
+ * before the handler runs. A `pure` handler has no effect outside its transaction, so it can safely run for a
+ * duplicate. Its inbox entry is therefore sent together with its writes, and a duplicate rolls back both.
  */
 import { claim, isAlreadyDone } from "../../idempotency/inbox.ts";
 import { concernsAll, isWriteConflict } from "../../util/errors/failure.ts";
 import {
+  buildInboxEntry,
   commitDelivery,
   type InboxTransactionOptions,
-  inboxEntry,
-  refuseClosedLetters,
+  rejectClosedDeadLetters,
 } from "../inbox-transaction.ts";
 import { runHandlers } from "../run-handlers.ts";
-import type { Handled, WorkContext } from "../work-item.ts";
+import type { ConsumerContext, TransactionItem } from "../work-item.ts";
 
-/** @returns false if nothing was committed, and the caller must run the ordinary transaction */
-export async function tryDeferredClaim<W extends Handled>(
-  context: WorkContext,
-  works: readonly W[],
+/**
+ * Handles the events with the optimised transaction, if all their handlers allow it.
+ * @returns false if nothing was committed, and the caller must run the normal transaction
+ */
+export async function tryDeferredClaim<W extends TransactionItem>(
+  context: ConsumerContext,
+  items: readonly W[],
   { attempt, abort }: InboxTransactionOptions<W>,
 ): Promise<boolean> {
   const mayDefer =
     !context.backbone.settings.plain &&
-    works.some(({ handler }) => handler) &&
-    works.every((work) => work.handler?.pure ?? !work.handler) &&
-    works.every(({ handler }) => !handler?.onDeadLetter) &&
-    works.every((work) => attempt(work) === 1);
+    items.some(({ handler }) => handler) &&
+    items.every((item) => item.handler?.pure ?? !item.handler) &&
+    items.every(({ handler }) => !handler?.onDeadLetter) &&
+    items.every((item) => attempt(item) === 1);
   if (!mayDefer) return false;
   try {
     await commitDelivery(context, abort, async (run, now) => {
       claim(
         context.db,
         run,
-        works.map((work) => inboxEntry(context, work, 1, now)),
+        items.map((item) => buildInboxEntry(context, item, 1, now)),
       );
-      await refuseClosedLetters(context, works);
-      return runHandlers(context, works, { attempt: run.attempt, abort, now });
+      await rejectClosedDeadLetters(context, items);
+      return runHandlers(context, items, { attempt: run.attempt, abort, now });
     });
     return true;
   } catch (error) {
-    const isCertain =
+    const isConclusive =
       isAlreadyDone(error, context.db) || concernsAll(error) || isWriteConflict(error);
-    // After a batch has failed, its events are tried one by one anyway.
-    if (isCertain || abort.signal.aborted || works.length > 1) throw error;
-    // The handler may have failed only because the event is a duplicate. The ordinary transaction finds that out.
+    // A failed batch needs no second run here, because the caller retries its events one by one.
+    if (isConclusive || abort.signal.aborted || items.length > 1) throw error;
+    // The handler may have failed only because the event is a duplicate. The caller's normal transaction checks for
+    // that first.
     return false;
   }
 }

@@ -1,4 +1,7 @@
-/** Actions for operators. They check their own parameters, so they work with every validator of the broker. */
+/**
+ * Defines the library's actions for operators. They validate their own parameters, so they work whichever validator the
+ * Moleculer broker uses.
+ */
 import type { ActionSchema, Context, Service } from "moleculer";
 import type { Static, TSchema } from "typebox";
 import { UnauthenticatedError } from "../../util/errors/errors.ts";
@@ -7,44 +10,65 @@ import { compileValidator, invalidInput } from "./schema.ts";
 
 export type Actions = Record<string, ActionSchema>;
 
-/** What such an action knows of its call. */
-export interface Called<P> {
+/** The argument that the function of a `checkedAction` receives. */
+export interface ActionCall<P> {
   readonly self: Service;
-  /** The name of the service, as in its queue and database. */
+  /** The service's name as it appears in the names of its queues and its database. */
   readonly service: string;
   readonly params: P;
   readonly ctx: Context<unknown, { correlationId?: string; ifMatch?: number }>;
 }
 
-/** Dots would be read as parts of a queue's name, and MongoDB refuses them in a database's. */
-export const nameOf = ({ name }: Pick<Service, "name">): string =>
+/**
+ * Returns a service's name with dashes instead of dots. Dots separate the parts of a queue's name, and MongoDB forbids
+ * them in a database's name.
+ */
+export const normalizeServiceName = ({ name }: Pick<Service, "name">): string =>
   name.replaceAll(".", "-");
 
-/** Other nodes can call it, but moleculer-web does not publish it. */
+/**
+ * Creates an action that validates its parameters against `schema`, and then calls `run`. Other nodes can call the
+ * action, but moleculer-web does not expose it over HTTP.
+ */
 export function checkedAction<S extends TSchema>(
   schema: S,
-  run: (called: Called<Static<S>>) => unknown,
+  run: (call: ActionCall<Static<S>>) => unknown,
 ): ActionSchema {
-  const open = compileValidator(schema);
+  const validate = compileValidator(schema);
   return {
     visibility: "public",
     jsonParams: schema,
-    async handler(this: Service, ctx: Called<unknown>["ctx"]) {
-      const { value, errors } = open(ctx.params ?? {});
+    async handler(this: Service, ctx: ActionCall<unknown>["ctx"]) {
+      const { value, errors } = validate(ctx.params ?? {});
       if (errors.length > 0) throw invalidInput(errors);
-      return run({ self: this, service: nameOf(this), params: value as Static<S>, ctx });
+      return run({
+        self: this,
+        service: normalizeServiceName(this),
+        params: value as Static<S>,
+        ctx,
+      });
     },
   } as ActionSchema;
 }
 
-/** The `meta` of calls for an operator who is already authorized, whatever `actorOf` reads. Nodes of 1.0.0 read `user`. */
-export const actAs = (id: string): object => ({ $operator: id, user: { id } });
+/**
+ * Returns the `meta` for calling an action on behalf of an operator who is already authorized. `$operator` takes
+ * precedence over the application's option `actorOf`. `user` is for nodes with release 1.0.0, which read only that
+ * field.
+ */
+export const buildOperatorMeta = (id: string): object => ({
+  $operator: id,
+  user: { id },
+});
 
-/** Who takes a step that is recorded. @throws UnauthenticatedError with the refusal */
-export function operatorOf(ctx: Context, refusal: string): string {
-  const named = partOf(ctx.meta, "$operator");
-  if (typeof named === "string") return named;
+/**
+ * Returns the id of the operator who called the action, for the audit log.
+ * @throws UnauthenticatedError with `errorMessage` if the call names no user
+ */
+export function requireOperator(ctx: Context, errorMessage: string): string {
+  const operatorId = partOf(ctx.meta, "$operator");
+  if (typeof operatorId === "string") return operatorId;
   const actorId = ctx.broker.backbone.settings.actorOf(ctx);
-  if (actorId === undefined) throw new UnauthenticatedError(refusal);
+  if (actorId === undefined) throw new UnauthenticatedError(errorMessage);
   return actorId;
 }

@@ -1,13 +1,13 @@
 /**
- * Converts all texts with a canonical form (formats.ts) in a value. The schema is compiled once. Changed objects are
- * copied, so the caller's value is not modified.
+ * Normalises the strings in a value according to their format in the schema. For example, UUIDs are converted to lower
+ * case. The schema is compiled once. Objects are copied if they change, so the caller's value is not modified.
  */
 import type { TSchema } from "typebox";
 import { FORMATS } from "./formats.ts";
 
 export type Decode = (value: unknown) => unknown;
 
-interface Node {
+interface SchemaNode {
   format?: string;
   properties?: Record<string, TSchema>;
   patternProperties?: Record<string, TSchema>;
@@ -17,7 +17,7 @@ interface Node {
   allOf?: TSchema[];
 }
 
-const same: Decode = (value) => value;
+const unchanged: Decode = (value) => value;
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
@@ -30,76 +30,81 @@ export function compileDecode(schema: TSchema): Decode {
     allOf,
     patternProperties,
     additionalProperties,
-  } = schema as Node;
-  const parts = [
-    format === undefined ? same : ofText(format),
-    properties ? ofFields(properties) : same,
-    items && !Array.isArray(items) ? ofItems(items) : same,
-    ofEntries(
+  } = schema as SchemaNode;
+  const decoders = [
+    format === undefined ? unchanged : compileStringDecoder(format),
+    properties ? compileFieldsDecoder(properties) : unchanged,
+    items && !Array.isArray(items) ? compileArrayDecoder(items) : unchanged,
+    compileRecordDecoder(
       [...Object.values(patternProperties ?? {}), additionalProperties],
       Object.keys(properties ?? {}),
     ),
     ...[...(anyOf ?? []), ...(allOf ?? [])].map(compileDecode),
-  ].filter((part) => part !== same);
-  if (parts.length < 2) return parts[0] ?? same;
-  return (value) => parts.reduce((left, part) => part(left), value);
+  ].filter((decoder) => decoder !== unchanged);
+  if (decoders.length < 2) return decoders[0] ?? unchanged;
+  return (value) => decoders.reduce((decoded, decoder) => decoder(decoded), value);
 }
 
-function ofText(format: string): Decode {
+function compileStringDecoder(format: string): Decode {
   const canonical = FORMATS[format]?.canonical;
   return canonical
     ? (value) => (typeof value === "string" ? canonical(value) : value)
-    : same;
+    : unchanged;
 }
 
-function ofFields(properties: Record<string, TSchema>): Decode {
+function compileFieldsDecoder(properties: Record<string, TSchema>): Decode {
   const fields = Object.entries(properties)
     .map(([name, schema]) => [name, compileDecode(schema)] as const)
-    .filter(([, decode]) => decode !== same);
-  if (fields.length === 0) return same;
+    .filter(([, decode]) => decode !== unchanged);
+  if (fields.length === 0) return unchanged;
   return (value) => {
     if (!isObject(value)) return value;
     let result = value;
     for (const [name, decode] of fields) {
       const field = value[name];
-      const next = field === undefined ? field : decode(field);
-      if (next === field) continue;
+      const decodedField = field === undefined ? field : decode(field);
+      if (decodedField === field) continue;
       if (result === value) result = { ...value };
-      result[name] = next;
+      result[name] = decodedField;
     }
     return result;
   };
 }
 
-/** All entries of a record except the named fields. */
-function ofEntries(
+/**
+ * Returns a decoder for the properties of an object that are not in `declaredFields`, such as the entries of a record.
+ */
+function compileRecordDecoder(
   schemas: readonly (TSchema | boolean | undefined)[],
-  named: readonly string[],
+  declaredFields: readonly string[],
 ): Decode {
-  const decodes = schemas
+  const decoders = schemas
     .filter((schema): schema is TSchema => typeof schema === "object")
     .map(compileDecode)
-    .filter((decode) => decode !== same);
-  if (decodes.length === 0) return same;
-  const decode: Decode = (value) => decodes.reduce((left, part) => part(left), value);
+    .filter((decode) => decode !== unchanged);
+  if (decoders.length === 0) return unchanged;
+  const decode: Decode = (value) =>
+    decoders.reduce((decoded, decoder) => decoder(decoded), value);
   return (value) => {
     if (!isObject(value)) return value;
-    const entries = Object.entries(value).map(([name, one]) => [
+    const entries = Object.entries(value).map(([name, member]) => [
       name,
-      named.includes(name) ? one : decode(one),
+      declaredFields.includes(name) ? member : decode(member),
     ]);
-    return entries.some(([name, one]) => value[name as string] !== one)
+    return entries.some(([name, member]) => value[name as string] !== member)
       ? Object.fromEntries(entries)
       : value;
   };
 }
 
-function ofItems(items: TSchema): Decode {
+function compileArrayDecoder(items: TSchema): Decode {
   const decode = compileDecode(items);
-  if (decode === same) return same;
+  if (decode === unchanged) return unchanged;
   return (value) => {
     if (!Array.isArray(value)) return value;
-    const list = value.map(decode);
-    return list.some((one, index) => one !== value[index]) ? list : value;
+    const decodedItems = value.map(decode);
+    return decodedItems.some((member, index) => member !== value[index])
+      ? decodedItems
+      : value;
   };
 }

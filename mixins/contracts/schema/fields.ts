@@ -1,19 +1,22 @@
-/** Schema pieces for ids, times and texts. */
+/** Reusable schemas for ids, times, strings and enums. */
 import Type, { type Static, type TSchema, type TUnsafe } from "typebox";
 
-/** TypeBox is an ES module, which jest can't load without a transform. The package has a CommonJS copy of it. */
+/**
+ * TypeBox's schema builder. It is re-exported because TypeBox is an ES module, which jest can't load without a
+ * transform. This package includes a CommonJS copy.
+ */
 export { Type };
 
-/** Other fields of an object in the parameters are refused. */
+/** The option for `Type.Object` that rejects unknown fields. */
 export const closed = { additionalProperties: false } as const;
 
-/** Our ids are UUIDv7. Upper case is accepted and means the same id. */
+/** The schema of an id, which is a UUID. The library generates UUIDv7. Upper case is accepted, and means the same id. */
 export const Id = Type.String({ format: "uuid" });
-/** ISO 8601, UTC in answers and events. */
+/** The schema of an ISO 8601 date and time. Responses and events use UTC. */
 export const Time = Type.String({ format: "date-time" });
 /**
- * A field with its own description, such as `described(Time, "Until then ...")`. The result's type is written out, because the
- * inferred one names internals of TypeBox, which change between its patch versions.
+ * Returns a copy of a schema with a description, such as `described(Time, "When the order was paid.")`. The return type
+ * is explicit, because the inferred type would name TypeBox internals that change between its patch versions.
  */
 export const described = <S extends TSchema>(
   schema: S,
@@ -22,7 +25,10 @@ export const described = <S extends TSchema>(
 export const nullable = <S extends TSchema>(schema: S) =>
   Type.Union([schema, Type.Null()]);
 
-/** Multi-line text written by people. `maxLength` counts UTF-16 units. */
+/**
+ * Returns the schema of a text that a person has written, which may have several lines. `maxLength` counts UTF-16 code
+ * units.
+ */
 export const text = (maxLength: number) =>
   Type.String({
     minLength: 1,
@@ -32,7 +38,10 @@ export const text = (maxLength: number) =>
       "Text of one or more lines. It must contain visible characters; control characters other than tab and line breaks are refused.",
   });
 
-/** Free text that may contain a UUID, such as a correlation id or the id of a dead letter. */
+/**
+ * Returns the schema of an identifier that may contain UUIDs, such as a correlation id. Those UUIDs are converted to
+ * lower case.
+ */
 export const reference = (minLength: number, maxLength: number) =>
   Type.String({
     minLength,
@@ -43,6 +52,6 @@ export const reference = (minLength: number, maxLength: number) =>
 
 export const oneOf = <const T extends readonly [string, ...string[]]>(...words: T) =>
   oneOfThese<T[number]>(words);
-/** The words come from a list that is declared elsewhere. */
+/** Returns the schema of a string that must be one of `words`. Unlike `oneOf`, it takes an existing array. */
 export const oneOfThese = <T extends string>(words: readonly T[]) =>
   Type.Unsafe<T>(Type.Enum([...words]));

@@ -1,6 +1,6 @@
 /**
- * Cursor-based lists: `{ items, nextCursor }`. The cursor contains the last `_id` of the page, so reading a page costs
- * one index scan.
+ * Cursor-based pagination. A page is `{ items, nextCursor }`. The cursor contains the last `_id` of the page, so
+ * reading the next page costs one index scan.
  */
 import Type, { type TSchema } from "typebox";
 import { InvalidInputError } from "../../util/errors/errors.ts";
@@ -10,12 +10,12 @@ import { partOf } from "../../util/values/part-of.ts";
 export const DEFAULT_LIMIT = 20;
 export const MAX_LIMIT = 100;
 
-/** Parameters of every list. */
+/** The schemas of `cursor` and `limit`, the parameters of every paginated list. */
 export const pagingParams = {
   cursor: Type.Optional(
     Type.String({
       minLength: 1,
-      // The key of a contact contains an e-mail address.
+      // The limit is high because the sort key of some lists contains an email address.
       maxLength: 500,
       description: "`nextCursor` of the previous page.",
     }),
@@ -25,7 +25,7 @@ export const pagingParams = {
   ),
 };
 
-/** Parameters of lists that apps synchronise. */
+/** The schema of `updatedSince`, the parameter with which a client fetches only the changes to a list. */
 export const syncParams = {
   updatedSince: Type.Optional(
     Type.String({
@@ -50,25 +50,33 @@ export interface Page<T> {
 export interface PageRequest {
   cursor?: string | undefined;
   limit?: number | undefined;
-  /** ISO 8601. */
+  /** If set, only items that have changed since this ISO 8601 time are returned. */
   updatedSince?: string | undefined;
 }
 
-/** Most lists use our ids as keys. */
-const ID = new RegExp(`^${UUID}$`);
-
-/** @param list distinguishes it from the cursors of other lists */
-export const encodeCursor = (lastKey: string, list = ""): string =>
-  Buffer.from(lastKey + list).toString("base64url");
+/** The default pattern of the key in a cursor, because most lists are sorted by a UUID. */
+const UUID_KEY_PATTERN = new RegExp(`^${UUID}$`);
 
 /**
- * @param form pattern of the list's keys
- * @throws InvalidInputError unless the cursor was made by `encodeCursor` from such a key of this list
+ * Encodes the sort key of a page's last item as an opaque cursor.
+ * @param listName is included so that the cursor can't be used with another list
  */
-export function decodeCursor(cursor: string, form: RegExp = ID, list = ""): string {
+export const encodeCursor = (lastKey: string, listName = ""): string =>
+  Buffer.from(lastKey + listName).toString("base64url");
+
+/**
+ * Returns the sort key that `encodeCursor` has put into a cursor.
+ * @param keyPattern the pattern that the list's keys match
+ * @throws InvalidInputError if the cursor is malformed or belongs to another list
+ */
+export function decodeCursor(
+  cursor: string,
+  keyPattern: RegExp = UUID_KEY_PATTERN,
+  listName = "",
+): string {
   const text = Buffer.from(cursor, "base64url").toString();
-  const key = text.endsWith(list) ? text.slice(0, text.length - list.length) : "";
-  if (form.test(key) && encodeCursor(key, list) === cursor) return key;
+  const key = text.endsWith(listName) ? text.slice(0, text.length - listName.length) : "";
+  if (keyPattern.test(key) && encodeCursor(key, listName) === cursor) return key;
   throw new InvalidInputError(
     "The cursor is invalid: use nextCursor of the previous page.",
     {
@@ -77,43 +85,56 @@ export function decodeCursor(cursor: string, form: RegExp = ID, list = ""): stri
   );
 }
 
-/** Position in a list that is ordered by change. The id distinguishes changes of the same millisecond. */
+/**
+ * A position in a list that is sorted by the time of the last change. The id orders items that changed in the same
+ * millisecond.
+ */
 export interface Change {
   at: Date;
   id: string;
 }
-const CHANGE = new RegExp(`^\\d{1,15} ${UUID}$`);
-export const encodeChange = ({ at, id }: Change, list: string): string =>
-  encodeCursor(`${at.getTime()} ${id}`, list);
-/** @throws InvalidInputError */
-export function decodeChange(cursor: string, list: string): Change {
-  const [at = "", id = ""] = decodeCursor(cursor, CHANGE, list).split(" ");
-  return { at: new Date(Number(at)), id };
+const CHANGE_KEY_PATTERN = new RegExp(`^\\d{1,15} ${UUID}$`);
+export const encodeChange = ({ at: changedAt, id }: Change, listName: string): string =>
+  encodeCursor(`${changedAt.getTime()} ${id}`, listName);
+/**
+ * Decodes a cursor that `encodeChange` has created.
+ * @throws InvalidInputError if the cursor is malformed or belongs to another list
+ */
+export function decodeChange(cursor: string, listName: string): Change {
+  const [changedAtMs = "", id = ""] = decodeCursor(
+    cursor,
+    CHANGE_KEY_PATTERN,
+    listName,
+  ).split(" ");
+  return { at: new Date(Number(changedAtMs)), id };
 }
 
-/** `rows` contains one more than the limit if there is a next page. */
+/** Builds a page from a query's result. Query `limit + 1` rows, because the extra row shows that there is a next page. */
 export function toPage<D extends { _id: string }, T>(
   rows: readonly D[],
   limit: number,
-  view: (row: D) => T,
+  toView: (row: D) => T,
   key = "_id",
-  list = "",
+  listName = "",
 ): Page<T> {
-  const shown = rows.slice(0, limit);
-  const last = shown.at(-1);
-  const more = rows.length > limit && last !== undefined;
+  const pageRows = rows.slice(0, limit);
+  const lastRow = pageRows.at(-1);
+  const hasNextPage = rows.length > limit && lastRow !== undefined;
   return {
-    items: shown.map(view),
-    nextCursor: more ? encodeCursor(String(partOf(last, key)), list) : null,
+    items: pageRows.map(toView),
+    nextCursor: hasNextPage ? encodeCursor(String(partOf(lastRow, key)), listName) : null,
   };
 }
 
-/** For views that need data of the whole page. */
+/**
+ * Converts the items of a page, and keeps its cursor. Use it if the conversion needs data that is first loaded for the
+ * whole page.
+ */
 export const mapPage = <D, T>(
   { items, nextCursor }: Page<D>,
-  view: (item: D) => T,
+  toView: (item: D) => T,
 ): Page<T> => ({
-  items: items.map(view),
+  items: items.map(toView),
   nextCursor,
 });
 export const identity = <D>(row: D): D => row;

@@ -1,4 +1,4 @@
-/** Converts validation errors to sentences without regular expressions. */
+/** Converts TypeBox's validation errors to readable messages, which name the field and contain no regular expressions. */
 import type { TSchema } from "typebox";
 import type { FieldError } from "../../util/errors/errors.ts";
 import { excerpt } from "../../util/values/excerpt.ts";
@@ -13,51 +13,60 @@ export interface RawError {
   params: object;
 }
 
-/** Maximum number of errors in a response. */
+/** The maximum number of validation errors in one response. */
 export const MAX_ERRORS = 20;
-/** The sender chooses the names of unknown fields. */
-const MAX_PATH = 200;
-/** Maximum number of legal values in an error. */
-const MAX_VALUES = 20;
+/**
+ * The length at which a field's path is truncated in an error, because a client can send unknown fields with very long
+ * names.
+ */
+const MAX_PATH_LENGTH = 200;
+/** The maximum number of allowed values that an error message lists. */
+const MAX_LISTED_VALUES = 20;
 
-export function fieldErrorsOf(
+export function toFieldErrors(
   schema: TSchema,
   value: unknown,
   errors: readonly RawError[],
 ): FieldError[] {
-  // An unknown field is reported twice: by name, and as a violation of a "boolean" schema.
-  const telling = errors.filter(({ keyword }) => keyword !== "boolean");
-  return withoutNull(telling.length > 0 ? telling : errors)
-    .flatMap((error) => fieldErrors(schema, value, error))
+  // TypeBox reports an unknown field twice: by its name, and with the keyword "boolean". The second report is dropped.
+  const relevantErrors = errors.filter(({ keyword }) => keyword !== "boolean");
+  return dropNullBranchErrors(relevantErrors.length > 0 ? relevantErrors : errors)
+    .flatMap((error) => describeError(schema, value, error))
     .slice(0, MAX_ERRORS)
-    .map(({ path, message }) => ({ path: excerpt(path, MAX_PATH), message }));
+    .map(({ path, message }) => ({ path: excerpt(path, MAX_PATH_LENGTH), message }));
 }
 
-/** For `X | null`, only the errors of X are useful. */
-function withoutNull(errors: readonly RawError[]): RawError[] {
-  const isNull = ({ keyword, params }: RawError) =>
+/**
+ * Simplifies the errors of a nullable field. For `string | null`, the errors of both alternatives become one error,
+ * "must be string or null".
+ */
+function dropNullBranchErrors(errors: readonly RawError[]): RawError[] {
+  const isNullBranchError = ({ keyword, params }: RawError) =>
     keyword === "type" && partOf(params, "type") === "null";
-  const nullables = errors
-    .filter(isNull)
+  const nullablePaths = errors
+    .filter(isNullBranchError)
     .map(({ schemaPath }) => schemaPath.replace(/\/anyOf\/\d+$/, ""));
-  const choiceOf = (error: RawError): string | undefined =>
-    nullables.find(
+  const findNullablePath = (error: RawError): string | undefined =>
+    nullablePaths.find(
       (path) =>
         error.schemaPath === path || error.schemaPath.startsWith(`${path}/anyOf/`),
     );
   return errors.flatMap((error) => {
-    const choice = choiceOf(error);
-    if (choice === undefined) return [error];
-    if (isNull(error) || error.schemaPath === choice) return [];
-    const orNull =
+    const nullablePath = findNullablePath(error);
+    if (nullablePath === undefined) return [error];
+    if (isNullBranchError(error) || error.schemaPath === nullablePath) return [];
+    const isTypeError =
       error.keyword === "type" &&
-      error.schemaPath.replace(/\/anyOf\/\d+$/, "") === choice;
-    return [orNull ? { ...error, message: `${error.message} or null` } : error];
+      error.schemaPath.replace(/\/anyOf\/\d+$/, "") === nullablePath;
+    return [isTypeError ? { ...error, message: `${error.message} or null` } : error];
   });
 }
 
-/** Reports a missing or unknown property itself instead of its parent. */
-function fieldErrors(schema: TSchema, value: unknown, error: RawError): FieldError[] {
+/**
+ * Converts one error of TypeBox. For a missing or unknown property, the path names that property instead of its parent
+ * object.
+ */
+function describeError(schema: TSchema, value: unknown, error: RawError): FieldError[] {
   const { instancePath, keyword } = error;
   const params = error.params as {
     requiredProperties?: string[];
@@ -71,11 +80,16 @@ function fieldErrors(schema: TSchema, value: unknown, error: RawError): FieldErr
     return [
       {
         path: instancePath,
-        message: formatFault(params.format, at(value, instancePath)),
+        message: formatFault(params.format, readPointer(value, instancePath)),
       },
     ];
   if (keyword === "pattern")
-    return [{ path: instancePath, message: patternFault(at(schema, error.schemaPath)) }];
+    return [
+      {
+        path: instancePath,
+        message: patternFault(readPointer(schema, error.schemaPath)),
+      },
+    ];
   const names = params.requiredProperties ?? params.additionalProperties;
   if (!names) return [{ path: instancePath, message: error.message }];
   const message = params.requiredProperties ? "is required" : "is not a known field";
@@ -83,20 +97,23 @@ function fieldErrors(schema: TSchema, value: unknown, error: RawError): FieldErr
 }
 
 function enumFault(values: readonly unknown[]): string {
-  const shown = values.slice(0, MAX_VALUES).map(String).join(", ");
-  const more = values.length - MAX_VALUES;
-  return `must be one of ${shown}${more > 0 ? ` and ${more} more` : ""}`;
+  const listedValues = values.slice(0, MAX_LISTED_VALUES).map(String).join(", ");
+  const omittedCount = values.length - MAX_LISTED_VALUES;
+  return `must be one of ${listedValues}${omittedCount > 0 ? ` and ${omittedCount} more` : ""}`;
 }
 
-const VAGUE = "has an invalid format";
+const GENERIC_MESSAGE = "has an invalid format";
 const formatFault = (format: string | undefined, text: unknown): string =>
-  FORMATS[format ?? ""]?.fault(String(text)) ?? VAGUE;
-/** The message declared with the pattern (`patterned` in fields.ts). */
+  FORMATS[format ?? ""]?.fault(String(text)) ?? GENERIC_MESSAGE;
+/**
+ * Returns the message for a string that does not match its `pattern`: the schema's `errorMessage`, or else a generic
+ * message.
+ */
 const patternFault = (schema: unknown): string =>
-  String(partOf(schema, "errorMessage") ?? VAGUE);
+  String(partOf(schema, "errorMessage") ?? GENERIC_MESSAGE);
 
 /** Reads the value at a JSON pointer. */
-const at = (root: unknown, pointer: string): unknown =>
+const readPointer = (root: unknown, pointer: string): unknown =>
   pointer
     .split("/")
     .slice(1)

@@ -4,14 +4,17 @@ import { Compile } from "typebox/compile";
 import type { FieldError } from "../../util/errors/errors.ts";
 import { InvalidInputError } from "../../util/errors/errors.ts";
 import { compileDecode, type Decode } from "./decode.ts";
-import { fieldErrorsOf } from "./schema-errors.ts";
-import { compileMeasure, type Measure } from "./sizes.ts";
+import { toFieldErrors } from "./schema-errors.ts";
+import { compileSizeCheck, type SizeCheck } from "./sizes.ts";
 
 /** Returns the errors of a value. An empty list means that it is valid. */
 export type Check = (value: unknown) => FieldError[];
 
-/** Compiles on first use. A node with all services has hundreds of schemas, but uses few of them. */
-export function compileLater(schema: TSchema): () => ReturnType<typeof Compile> {
+/**
+ * Returns a function that compiles the schema at its first call. This saves time, because a node has hundreds of
+ * schemas but uses few of them.
+ */
+export function compileLazily(schema: TSchema): () => ReturnType<typeof Compile> {
   let validator: ReturnType<typeof Compile> | undefined;
   return () => {
     validator ??= Compile(schema);
@@ -19,40 +22,49 @@ export function compileLater(schema: TSchema): () => ReturnType<typeof Compile> 
   };
 }
 
-/** Compiles a schema at the first call. Values must already be in canonical form (`compileValidator`). */
+/**
+ * Returns a function that validates a value against the schema. Unlike `compileValidator`, it does not normalise
+ * strings such as UUIDs first.
+ */
 export function compileCheck(schema: TSchema): Check {
-  const open = compileSteps(schema, () => (value) => value);
-  return (value) => open(value).errors;
+  const validate = compileSteps(schema, () => (value) => value);
+  return (value) => validate(value).errors;
 }
 
-export type Validated = { errors: FieldError[]; value: unknown };
+export type ValidationResult = { errors: FieldError[]; value: unknown };
 
-/** For external values: converts texts to their canonical form and validates them. */
-export function compileValidator(schema: TSchema): (value: unknown) => Validated {
+/**
+ * Returns a function that validates external input. It first normalises strings by their format, for example UUIDs to
+ * lower case.
+ */
+export function compileValidator(schema: TSchema): (value: unknown) => ValidationResult {
   return compileSteps(schema, compileDecode);
 }
 
-/** Sizes come first, so that the other steps never work on a value that is too large. */
+/**
+ * Returns a function that checks a value's size, normalises it and validates it. The size comes first, so that the
+ * slower steps never get an oversized value.
+ */
 function compileSteps(
   schema: TSchema,
-  decodeOf: (schema: TSchema) => Decode,
-): (value: unknown) => Validated {
-  const validator = compileLater(schema);
-  let measure: Measure | undefined;
+  createDecoder: (schema: TSchema) => Decode,
+): (value: unknown) => ValidationResult {
+  const validator = compileLazily(schema);
+  let checkSize: SizeCheck | undefined;
   let decode: Decode | undefined;
-  return (sent) => {
-    measure ??= compileMeasure(schema);
-    const tooLarge = measure(sent);
-    if (tooLarge) return { value: sent, errors: [tooLarge] };
-    decode ??= decodeOf(schema);
-    const value = decode(sent);
+  return (input) => {
+    checkSize ??= compileSizeCheck(schema);
+    const sizeError = checkSize(input);
+    if (sizeError) return { value: input, errors: [sizeError] };
+    decode ??= createDecoder(schema);
+    const value = decode(input);
     if (validator().Check(value)) return { value, errors: [] };
-    return { value, errors: fieldErrorsOf(schema, value, validator().Errors(value)) };
+    return { value, errors: toFieldErrors(schema, value, validator().Errors(value)) };
   };
 }
 
-/** The error that names every invalid field. */
-export const invalidInput = (errors: Validated["errors"]): Error =>
+/** Creates the error for invalid input. Its message names the first invalid field, and its data lists all of them. */
+export const invalidInput = (errors: ValidationResult["errors"]): Error =>
   new InvalidInputError(
     `The input is invalid: ${errors[0]?.path || "/"} ${errors[0]?.message}.`,
     { errors },

@@ -1,15 +1,15 @@
 /**
- * Finds a list or text that is too large for its schema, without looking into it. Converting such a value and explaining
- * its other errors can take quadratic time.
+ * Rejects an array or string that is too large for its schema, without inspecting its content. This runs before the
+ * validation, because normalising such a value and listing its errors can take quadratic time.
  */
 import type { TSchema } from "typebox";
 import type { FieldError } from "../../util/errors/errors.ts";
 import { partOf } from "../../util/values/part-of.ts";
 
-/** Returns the first part that is too large. */
-export type Measure = (value: unknown) => FieldError | undefined;
+/** Returns an error for the first array or string in the value that is too large, or undefined if there is none. */
+export type SizeCheck = (value: unknown) => FieldError | undefined;
 
-interface Node {
+interface SchemaNode {
   maxItems?: number;
   maxLength?: number;
   items?: TSchema;
@@ -17,72 +17,75 @@ interface Node {
   anyOf?: TSchema[];
 }
 
-const unlimited: Measure = () => undefined;
+const noLimit: SizeCheck = () => undefined;
 
-export function compileMeasure(schema: TSchema): Measure {
-  const { maxItems, maxLength, items, properties = {}, anyOf } = schema as Node;
-  return firstOf([
-    maxItems === undefined ? unlimited : ofList(maxItems),
-    maxLength === undefined ? unlimited : ofText(maxLength),
-    items ? ofItems(compileMeasure(items)) : unlimited,
-    ...Object.entries(properties).map(([name, one]) =>
-      ofField(name, compileMeasure(one)),
+export function compileSizeCheck(schema: TSchema): SizeCheck {
+  const { maxItems, maxLength, items, properties = {}, anyOf } = schema as SchemaNode;
+  return combineChecks([
+    maxItems === undefined ? noLimit : limitItemCount(maxItems),
+    maxLength === undefined ? noLimit : limitLength(maxLength),
+    items ? checkItems(compileSizeCheck(items)) : noLimit,
+    ...Object.entries(properties).map(([name, propertySchema]) =>
+      checkField(name, compileSizeCheck(propertySchema)),
     ),
-    anyOf ? ofChoice(anyOf) : unlimited,
+    anyOf ? checkUnion(anyOf) : noLimit,
   ]);
 }
 
-function firstOf(all: readonly Measure[]): Measure {
-  const measures = all.filter((measure) => measure !== unlimited);
-  if (measures.length < 2) return measures[0] ?? unlimited;
+function combineChecks(allChecks: readonly SizeCheck[]): SizeCheck {
+  const checks = allChecks.filter((check) => check !== noLimit);
+  if (checks.length < 2) return checks[0] ?? noLimit;
   return (value) => {
-    for (const measure of measures) {
-      const error = measure(value);
+    for (const check of checks) {
+      const error = check(value);
       if (error) return error;
     }
     return undefined;
   };
 }
 
-const ofList =
-  (maxItems: number): Measure =>
+const limitItemCount =
+  (maxItems: number): SizeCheck =>
   (value) =>
     Array.isArray(value) && value.length > maxItems
       ? { path: "", message: `must not have more than ${maxItems} items` }
       : undefined;
 
 /**
- * The limit applies to the canonical form, which may be shorter: it is trimmed, and one character may have been sent as
- * several. So only texts far past the limit are refused here.
+ * Rejects only strings that are far longer than `maxLength`. The exact limit applies after normalisation, which can
+ * shorten a string by trimming it or by combining Unicode characters.
  */
-function ofText(maxLength: number): Measure {
-  const room = 4 * maxLength + 1_000;
+function limitLength(maxLength: number): SizeCheck {
+  const maxRawLength = 4 * maxLength + 1_000;
   return (value) =>
-    typeof value === "string" && value.length > room
+    typeof value === "string" && value.length > maxRawLength
       ? { path: "", message: `must not have more than ${maxLength} characters` }
       : undefined;
 }
 
-const below = (step: string | number, { path, message }: FieldError): FieldError => ({
-  path: `/${step}${path}`,
+const prefixPath = (
+  segment: string | number,
+  { path, message }: FieldError,
+): FieldError => ({
+  path: `/${segment}${path}`,
   message,
 });
 
-function ofField(name: string, measure: Measure): Measure {
-  if (measure === unlimited) return unlimited;
+function checkField(name: string, check: SizeCheck): SizeCheck {
+  if (check === noLimit) return noLimit;
   return (value) => {
-    const error = measure(partOf(value, name));
-    return error && below(name, error);
+    const error = check(partOf(value, name));
+    return error && prefixPath(name, error);
   };
 }
 
-function ofItems(measure: Measure): Measure {
-  if (measure === unlimited) return unlimited;
+function checkItems(check: SizeCheck): SizeCheck {
+  if (check === noLimit) return noLimit;
   return (value) => {
     if (!Array.isArray(value)) return undefined;
     for (const [index, item] of value.entries()) {
-      const error = measure(item);
-      if (error) return below(index, error);
+      const error = check(item);
+      if (error) return prefixPath(index, error);
     }
     return undefined;
   };
@@ -93,12 +96,12 @@ const canBeLarge = (schema: TSchema): boolean =>
   !SMALL_TYPES.includes(partOf(schema, "type")) &&
   !("enum" in schema || "const" in schema);
 
-/** A value is too large only if it is so for every alternative. */
-function ofChoice(anyOf: readonly TSchema[]): Measure {
-  const measures = anyOf.filter(canBeLarge).map(compileMeasure);
-  if (measures.includes(unlimited)) return unlimited;
+/** Returns the size check for a union. A value is too large only if it exceeds the limit of every alternative. */
+function checkUnion(anyOf: readonly TSchema[]): SizeCheck {
+  const checks = anyOf.filter(canBeLarge).map(compileSizeCheck);
+  if (checks.includes(noLimit)) return noLimit;
   return (value) => {
-    const errors = measures.map((measure) => measure(value));
+    const errors = checks.map((check) => check(value));
     return errors.includes(undefined) ? undefined : errors[0];
   };
 }

@@ -1,6 +1,6 @@
 /** AsyncAPI 3.0 documentation of the events, generated from the contracts: complete, or for one service. */
 
-import { EVENTS_EXCHANGE, HEADER, queueOf } from "../../amqp/names.ts";
+import { EVENTS_EXCHANGE, HEADER, mainQueueName } from "../../amqp/names.ts";
 import { matches } from "../../consumer/handler.ts";
 import type { Contract, EventDef, Version } from "../../contracts/contract.ts";
 import { namesOf } from "../../util/values/tables.ts";
@@ -158,7 +158,7 @@ function operations(
       contracts
         .find(({ service }) => service === consumer)
         ?.consumes.filter((pattern) => matches(pattern, type)) ?? [];
-    const summary = `Received through ${queueOf(consumer)} (bound by ${patterns.join(", ")})`;
+    const summary = `Received through ${mainQueueName(consumer)} (bound by ${patterns.join(", ")})`;
     return [
       `${consumer}.receive.${type}`,
       {

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Context } from "moleculer";
-import { actAs } from "../../contracts/schema/checked-action.ts";
+import { buildOperatorMeta } from "../../contracts/schema/checked-action.ts";
 import {
   ForbiddenError,
   NotFoundError,
@@ -114,7 +114,10 @@ async function answer(
   const params =
     method === "GET" ? { ...query, ...(limit && { limit: Number(limit) }) } : body;
   const [, version] = /^"(\d{1,9})"$/.exec(headers["if-match"] ?? "") ?? [];
-  const meta = { ...actAs(operator.id), ...(version && { ifMatch: Number(version) }) };
+  const meta = {
+    ...buildOperatorMeta(operator.id),
+    ...(version && { ifMatch: Number(version) }),
+  };
   return askCluster($ctx.broker, meta)(endpoint.question, {
     ...params,
     ...endpoint.params,

@@ -1,6 +1,6 @@
 /** `pause`, `resume` and `pauses`: for a service's consumer, or one kind of its jobs. */
 import type { Static } from "typebox";
-import { nameTarget } from "../../installation/pauses.ts";
+import { describeTarget } from "../../installation/pauses.ts";
 import type { PauseSchema } from "../../service/pause-actions.ts";
 import {
   type Arguments,
@@ -17,8 +17,8 @@ export type Pause = Static<typeof PauseSchema>;
 
 const describe = (pause: Pause & { warning?: string | null }): string =>
   pause.resumedAt
-    ? `${nameTarget(pause)} is resumed.`
-    : `${nameTarget(pause)} is paused by ${pause.pausedBy}: ${pause.reason}${pause.warning ? `\nWarning: ${pause.warning}` : ""}`;
+    ? `${describeTarget(pause)} is resumed.`
+    : `${describeTarget(pause)} is paused by ${pause.pausedBy}: ${pause.reason}${pause.warning ? `\nWarning: ${pause.warning}` : ""}`;
 
 /** What the pause stops, as a further line, if the service says so. A relay of 1.4.0 does not know it. */
 async function readEffect(

@@ -1,5 +1,5 @@
 /** `queues`: depth and consumers of every queue. */
-import { isParkedQueue, wantsConsumer } from "../../amqp/names.ts";
+import { isParkedQueue, needsConsumer } from "../../amqp/names.ts";
 import type { QueueDepth as Queue } from "../../amqp/queue-depths.ts";
 import type { Arguments, CommandDef } from "./command.ts";
 import type { Pause } from "./pauses.ts";
@@ -52,7 +52,7 @@ function remark({ name, messages, consumers }: Queue): string {
   if (messages === null) return "does not exist";
   if (isParkedQueue(name))
     return messages > 0 ? "dead letters that could not be archived" : "";
-  if (consumers === 0 && wantsConsumer(name))
+  if (consumers === 0 && needsConsumer(name))
     return messages > 0 ? "no consumer, and it grows" : "nobody consumes";
   return "";
 }

@@ -1,8 +1,8 @@
 /** Measures several processes of the search service that consume one queue together. */
 import amqp from "amqplib";
 import { newId } from "#backbone/basics";
-import { queueOf } from "#backbone/operations";
-import { messageOf } from "../../../mixins/amqp/message.ts";
+import { mainQueueName } from "#backbone/operations";
+import { toAmqpMessage } from "../../../mixins/amqp/message.ts";
 import { percentile } from "../../world/figures.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Figures } from "./bench.ts";
@@ -44,10 +44,10 @@ export async function openConsumers(): Promise<ConsumerLab> {
   const inbox = client.db(`${env.DB_PREFIX}_search`).collection("inbox");
   const connection = await amqp.connect(env.AMQP_URL, { noDelay: true });
   const channel = await connection.createConfirmChannel();
-  const queue = queueOf("search");
+  const queue = mainQueueName("search");
   const messagesOf = (count: number) =>
     outboxRows(count, { version: "v2", payload }).map((row) =>
-      messageOf({ ...row, target: { queue, headers: {} } }),
+      toAmqpMessage({ ...row, target: { queue, headers: {} } }),
     );
   /** Measures the time from publishing an event to the commit of its effect, at a rate that one node holds easily. */
   const latency = async (): Promise<Figures> => {

@@ -1,6 +1,6 @@
 /** The product's queues, emptied while something else is measured. */
 import amqp from "amqplib";
-import { topologyOf } from "#backbone/operations";
+import { buildTopology } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../../../services/contracts.ts";
 import type { World } from "../../world/cluster.ts";
@@ -12,7 +12,7 @@ export interface Queues {
 
 /** The queues exist only after a node has started. */
 export async function openQueues({ env }: World): Promise<Queues> {
-  const names = topologyOf(createRegistry(contracts)).queues.map(({ name }) => name);
+  const names = buildTopology(createRegistry(contracts)).queues.map(({ name }) => name);
   const connection = await amqp.connect(env.AMQP_URL, { noDelay: true });
   const channel = await connection.createChannel();
   return {

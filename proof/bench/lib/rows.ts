@@ -2,7 +2,7 @@
 
 import { newId } from "#backbone/basics";
 import type { Version } from "#shared/contract";
-import { messageOf, type OutgoingMessage } from "../../../mixins/amqp/message.ts";
+import { type OutgoingMessage, toAmqpMessage } from "../../../mixins/amqp/message.ts";
 import { ON_ARRIVAL, type OutboxRow } from "../../../mixins/outbox/row.ts";
 
 export interface RowOptions {
@@ -50,4 +50,4 @@ export function outboxRows(
 
 /** The message of a row that was inserted as a foreign one. */
 export const foreignMessage = (row: OutboxRow): OutgoingMessage =>
-  messageOf({ ...row, eventId: row._id });
+  toAmqpMessage({ ...row, eventId: row._id });

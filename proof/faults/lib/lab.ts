@@ -8,7 +8,7 @@ import amqp from "amqplib";
 import type { ServiceBroker } from "moleculer";
 import type { Db, MongoClient } from "mongodb";
 import type { Registry } from "#backbone/contracts";
-import { JOBS, OUTBOX, topologyOf } from "#backbone/operations";
+import { buildTopology, JOBS, OUTBOX } from "#backbone/operations";
 import type { Contract } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { createTransporter } from "#shared/node/transporter";
@@ -384,7 +384,7 @@ export class Lab {
 
   /** Returns the number of ready and unacknowledged messages in each of the services' queues. */
   async readQueueDepths(): Promise<{ name: string; messages: number }[]> {
-    const queueNames = topologyOf(this.registry).queues.map(({ name }) => name);
+    const queueNames = buildTopology(this.registry).queues.map(({ name }) => name);
     const queues: {
       name: string;
       messages?: number;

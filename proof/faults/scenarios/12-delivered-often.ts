@@ -4,7 +4,7 @@
  */
 
 import { OUTBOX } from "#backbone/operations";
-import { messageOf } from "../../../mixins/amqp/message.ts";
+import { toAmqpMessage } from "../../../mixins/amqp/message.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
 import { scenario } from "../lib/scenario.ts";
 
@@ -30,7 +30,7 @@ export default scenario({
       .toArray();
     const startedAt = performance.now();
     const copies = rows.flatMap((row) =>
-      Array.from({ length: DELIVERY_COUNT - 1 }, () => messageOf(row)),
+      Array.from({ length: DELIVERY_COUNT - 1 }, () => toAmqpMessage(row)),
     );
     const { openChannel: channel, close } = await lab.openChannel();
     for (const { exchange, routingKey, content, options } of copies)

@@ -2,7 +2,7 @@
  * An operator pauses a consumer under load. The pause must survive a killed node and a killed RabbitMQ, and no event
  * may be lost.
  */
-import { actAs } from "../../../mixins/contracts/schema/checked-action.ts";
+import { buildOperatorMeta } from "../../../mixins/contracts/schema/checked-action.ts";
 import { waitFor } from "../../world/waits.ts";
 import { type Lab, RELAY_WITHOUT_SWEEPS } from "../lib/lab.ts";
 import { assertNoDeadLetters } from "../lib/measure.ts";
@@ -80,6 +80,8 @@ async function callRelayAction(
   await shell.waitForServices("relay", 30_000);
   const params = { service: "alpha", reason: "A fault run" };
   return shell
-    .call<object, object>(`relay.${action}`, params, { meta: actAs("operator:faults") })
+    .call<object, object>(`relay.${action}`, params, {
+      meta: buildOperatorMeta("operator:faults"),
+    })
     .finally(() => shell.stop());
 }

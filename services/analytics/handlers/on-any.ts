@@ -1,5 +1,5 @@
 import type { BatchHandler, Tx } from "#backbone";
-import { goneIn, type Registry } from "#backbone/contracts";
+import { findErasedPersonId, type Registry } from "#backbone/contracts";
 import { whoHasLeft } from "#backbone/support";
 import type { EventName } from "#shared/contract";
 import { UNHURRIED } from "#shared/flow/lingering";
@@ -23,7 +23,9 @@ export const onAny: BatchHandler<EventName, "analytics"> = {
       def: registry.event(event.eventType)?.def,
     }));
     const docs = all.map(({ event, def }) => eventDoc(event as AnyEvent, def, tx.now));
-    const gone = all.flatMap(({ event, def }) => goneIn(def, event.payload) ?? []);
+    const gone = all.flatMap(
+      ({ event, def }) => findErasedPersonId(def, event.payload) ?? [],
+    );
     const named = docs.flatMap(({ personId }) => personId ?? []);
     const left = new Set([...gone, ...(await whoHasLeft(tx, named))]);
     for (const doc of docs)

@@ -8,7 +8,7 @@ import type { ServiceBroker } from "moleculer";
 import { NotFoundError } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import { checkHealth, type Health, listConsoleFiles } from "#backbone/operations";
-import { amqpUrls, callOf } from "#backbone/support";
+import { amqpUrls, createCall } from "#backbone/support";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { isReady } from "#shared/node/readiness";
 import type { Env } from "#shared/settings/env";
@@ -76,7 +76,7 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
     [
       "/.well-known/jwks.json",
       async (req, res) => {
-        const keys = await callOf(broker)("iam.jwks", {});
+        const keys = await createCall(broker)("iam.jwks", {});
         res.setHeader("Cache-Control", "public, max-age=300");
         sendJson(req, res, 200, keys);
       },
@@ -109,7 +109,7 @@ const mailsPage =
       new URL(req.url ?? "/", "http://gateway").searchParams.get("locale") ?? "en";
     const locale = LANGUAGE_CODES.find((one) => one === asked);
     if (!locale) throw new NotFoundError("A page in that language");
-    const { html } = await callOf(broker)("notifications.showPreviews", { locale });
+    const { html } = await createCall(broker)("notifications.showPreviews", { locale });
     res.setHeader("Content-Security-Policy", PAGE_CSP);
     sendBody(req, res, 200, HTML, html);
   };

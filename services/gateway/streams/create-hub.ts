@@ -1,10 +1,10 @@
 import type { ServiceBroker } from "moleculer";
 import type { Logger } from "#backbone";
-import { callOf } from "#backbone/support";
+import { createCall } from "#backbone/support";
 import { StreamHub } from "./hub.ts";
 
 export function createHub(broker: ServiceBroker, logger: Logger): StreamHub {
-  const call = callOf(broker);
+  const call = createCall(broker);
   return new StreamHub({
     since: (params) => call("stream.since", params),
     missed: (params, actor) => broker.call("stream.missed", params, { meta: { actor } }),

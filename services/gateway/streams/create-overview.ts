@@ -3,7 +3,7 @@ import type { ServiceBroker } from "moleculer";
 import type { Logger } from "#backbone";
 import { newId } from "#backbone/basics";
 import { checkHealth } from "#backbone/operations";
-import { callOf, withLogContext, withoutSpan } from "#backbone/support";
+import { createCall, withLogContext, withoutSpan } from "#backbone/support";
 import { checkAccess } from "#shared/access/access";
 import type { Actor } from "#shared/actor";
 import type { ResultOf } from "#shared/contract";
@@ -59,7 +59,10 @@ export function createOverview(
       billing: sampler("billing", DETAILS_EVERY_MS),
     },
     async authorize(token) {
-      const actor = await callOf(broker)("iam.authenticate", { token, isFresh: true });
+      const actor = await createCall(broker)("iam.authenticate", {
+        token,
+        isFresh: true,
+      });
       checkAccess(ops.actions.overview.access, actor);
     },
   });

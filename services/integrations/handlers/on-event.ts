@@ -1,6 +1,6 @@
 import type { BatchHandler } from "#backbone";
 import { newId, tableOf } from "#backbone/basics";
-import { personIn } from "#backbone/contracts";
+import { findPersonId } from "#backbone/contracts";
 import { UNHURRIED } from "#shared/flow/lingering";
 import { newDeliveryJob } from "../deliver.ts";
 import type { DeliveryDoc } from "../model.ts";
@@ -20,7 +20,7 @@ const send: BatchHandler<WebhookEvent, "integrations"> = {
       .toArray();
     for (const { event, tx: own } of arrivals) {
       const { eventId, eventType, timestamp, payload } = event;
-      const person = personIn(registry.event(eventType)?.def, payload);
+      const person = findPersonId(registry.event(eventType)?.def, payload);
       const made = asking
         .filter(
           (one) =>

@@ -4,7 +4,7 @@
  */
 
 import type { Tx } from "#backbone";
-import { onceMoreJob, type SessionCollection } from "#backbone/support";
+import { defineSecondErasureJob, type SessionCollection } from "#backbone/support";
 import { failures } from "../delivery/failures.ts";
 import type { NotificationDoc } from "../model.ts";
 import {
@@ -15,7 +15,7 @@ import {
 } from "../repository.ts";
 import { managersIn, residents, roles } from "./directory.ts";
 
-export const forget = onceMoreJob<"notifications">(forgetPerson);
+export const forget = defineSecondErasureJob<"notifications">(forgetPerson);
 
 /** @param email for deliveries of earlier versions, which only contain the address */
 export async function forgetPerson(

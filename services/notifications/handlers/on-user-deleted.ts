@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { forgetOnceMore } from "#backbone/support";
+import { buildSecondErasureJob } from "#backbone/support";
 import { forgetPerson } from "../directory/forget.ts";
 import { forgotten } from "../directory/people.ts";
 import { people } from "../repository.ts";
@@ -11,6 +11,6 @@ export const onUserDeleted = {
     await people(tx).deleteOne({ _id: userId });
     await people(tx).insertOne(forgotten(userId, version));
     await forgetPerson(tx, userId, person?.email);
-    await tx.schedule(forgetOnceMore(userId, tx.now));
+    await tx.schedule(buildSecondErasureJob(userId, tx.now));
   },
 } satisfies HandlersOf<"notifications">;

@@ -6,7 +6,7 @@
 
 import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { later } from "#backbone/basics";
-import { ONCE_MORE_AFTER_MS } from "#backbone/support";
+import { SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import { type DbOrTx, declareCollection } from "#shared/mongo/collection";
 import { putNewer } from "../directory/directory.ts";
 import type { NotificationDoc } from "../model.ts";
@@ -68,7 +68,7 @@ export async function contentChanged(
     kind: CONCEAL,
     key: doc._id,
     data: doc,
-    dueAt: later(tx.now, ONCE_MORE_AFTER_MS),
+    dueAt: later(tx.now, SECOND_ERASURE_DELAY_MS),
   };
 }
 

@@ -1,7 +1,7 @@
 /** When a right ends, this job withdraws the notifications about what their readers may no longer read. */
 import { type Backbone, type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { later, newId } from "#backbone/basics";
-import { isInfrastructureFailure, ONCE_MORE_AFTER_MS } from "#backbone/support";
+import { isInfrastructureFailure, SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import { residents, roles } from "../directory/directory.ts";
 import type { NotificationDoc, Subject } from "../model.ts";
 import { deliveries, notifications, people } from "../repository.ts";
@@ -33,7 +33,7 @@ export async function rightsEnded(tx: Tx<"notifications">, scope: Scope): Promis
     );
   await tx.schedule(
     checkJob(scope, tx.now),
-    checkJob(scope, later(tx.now, ONCE_MORE_AFTER_MS)),
+    checkJob(scope, later(tx.now, SECOND_ERASURE_DELAY_MS)),
   );
 }
 

@@ -5,7 +5,7 @@ import type { Backbone } from "#backbone";
 import { namesOf } from "#backbone/basics";
 import { closed, createRegistry, type Registry } from "#backbone/contracts";
 import { type DeadLetterAction, DeadLetterOperations } from "#backbone/operations";
-import { type Actions, checkedAction, operatorOf } from "#backbone/support";
+import { type Actions, checkedAction, requireOperator } from "#backbone/support";
 import { questions } from "#shared/operations/dead-letters";
 
 /** The backbone with which the archiver and the operations work for a team. */
@@ -29,7 +29,7 @@ const answerTo = (name: DeadLetterAction): ActionSchema =>
     Type.Object({ ...questions[name].params, team: Type.String() }, closed),
     ({ self, params: { team, ...params }, ctx }) => {
       const operations = new DeadLetterOperations(forTeams(self.broker.backbone), team, {
-        actorId: operatorOf(ctx, "Steps on dead letters require an actor."),
+        actorId: requireOperator(ctx, "Steps on dead letters require an actor."),
         correlationId: ctx.meta.correlationId ?? ctx.requestID ?? ctx.id,
         expectedVersion: ctx.meta.ifMatch,
       });

@@ -2,17 +2,17 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ConsumeMessage } from "amqplib";
 import type { Backbone, Logger } from "#backbone";
-import { goneIn } from "#backbone/contracts";
+import { findErasedPersonId } from "#backbone/contracts";
 import {
   DEAD_LETTERS,
   type DeadLetter,
   type Delivery,
   decode,
   EVENTS_EXCHANGE,
+  findMisrouting,
   INBOX,
   type InboxEntry,
   inboxKey,
-  misroutingOf,
   readable,
   Subscription,
 } from "#backbone/operations";
@@ -53,9 +53,9 @@ async function erase(
   { content, fields }: ConsumeMessage,
 ): Promise<void> {
   const decoded = decode(content, {}, registry);
-  if (!decoded.ok || misroutingOf(decoded.event, fields)) return;
+  if (!decoded.ok || findMisrouting(decoded.event, fields)) return;
   const { eventType, payload } = decoded.event;
-  const personId = goneIn(registry.event(eventType)?.def, payload);
+  const personId = findErasedPersonId(registry.event(eventType)?.def, payload);
   if (personId === undefined) return;
   await store("ops", { actorId: "system:ops" }).inTransaction((tx) =>
     erasePerson(tx as never, registry, personId),

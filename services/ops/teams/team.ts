@@ -1,4 +1,4 @@
-import { queuesOf } from "#backbone/operations";
+import { buildQueueSpecs } from "#backbone/operations";
 import { declareCollection } from "#shared/mongo/collection";
 
 export interface TeamDoc {
@@ -19,4 +19,4 @@ export const HANDLED_KEY = "handled";
 export const directExchangeOf = (team: string): string => `${team}.direct`;
 
 export const queueNamesOf = (team: string): string[] =>
-  queuesOf(team).map(({ name }) => name);
+  buildQueueSpecs(team).map(({ name }) => name);

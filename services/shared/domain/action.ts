@@ -7,8 +7,8 @@ import { MongoError } from "mongodb";
 import type { EventMeta } from "#backbone";
 import { UnauthenticatedError, UnavailableError } from "#backbone/basics";
 import {
-  callOf,
   commandKey,
+  createCall,
   isTransient,
   paramsOf,
   runOnce,
@@ -146,6 +146,6 @@ function actionContext(
     reads: readsOf(service, ctx),
     ...toolsOf(service),
     // Keeps the actor and the correlation id.
-    call: callOf(ctx),
+    call: createCall(ctx),
   };
 }

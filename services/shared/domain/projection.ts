@@ -3,7 +3,7 @@
  * time, sorts its unions, and modifies the original value, which may be cached.
  */
 import type { TSchema } from "typebox";
-import { compileLater } from "#backbone/contracts";
+import { compileLazily } from "#backbone/contracts";
 
 export type Projection = (value: unknown) => unknown;
 
@@ -73,7 +73,7 @@ function ofChoices(anyOf: readonly TSchema[]): Projection {
       typeof value === "object" && value !== null ? only.project(value) : value;
   const checks = choices.map(({ project, schema }) => ({
     project,
-    fits: compileLater(schema),
+    fits: compileLazily(schema),
   }));
   return (value) => {
     if (typeof value !== "object" || value === null) return value;

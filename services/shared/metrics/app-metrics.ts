@@ -1,6 +1,6 @@
 /** What the application adds to the backbone's metrics. */
 import type { Contract } from "#backbone/contracts";
-import { type MetricsOf, type MetricTable, SECONDS } from "#backbone/support";
+import { DURATION_BUCKETS, type MetricsOf, type MetricTable } from "#backbone/support";
 
 const REQUEST_METRICS = {
   "action.seconds": {
@@ -8,7 +8,7 @@ const REQUEST_METRICS = {
     labels: ["action", "outcome"],
     description:
       "Duration of an action call: ok, refused (an error of the caller), failed.",
-    buckets: SECONDS,
+    buckets: DURATION_BUCKETS,
   },
   "http.streams.open": {
     type: "gauge",
@@ -21,7 +21,7 @@ const REQUEST_METRICS = {
     labels: ["method", "route", "status"],
     description:
       "Duration of a request until the last byte of the response. `route` is the pattern of the path. `status` is 499 if the connection closed before the response began.",
-    buckets: SECONDS,
+    buckets: DURATION_BUCKETS,
     alsoInMilliseconds: true,
   },
 } as const satisfies MetricTable;

@@ -2,11 +2,11 @@
 import { type ChannelModel, connect } from "amqplib";
 import { inTime, partOf } from "#backbone/basics";
 import {
-  askMajority,
   destroyConnection,
-  onOwnChannel,
+  probeMajority,
   repeatWhileOpen,
   tlsFilesOf,
+  withTemporaryChannel,
 } from "#backbone/support";
 import { parseLogin } from "./amqp-login.ts";
 
@@ -31,7 +31,7 @@ export async function findBetterMember(
       const options = { ...tlsFilesOf(urls[0] ?? url), ...parseLogin(url) };
       model = await connect(url, { timeout: ANSWER_MS, ...options });
       model.on("error", () => {});
-      await inTime(ANSWER_MS, askMajority(model, exchange), Error);
+      await inTime(ANSWER_MS, probeMajority(model, exchange), Error);
       await inTime(ANSWER_MS, model.close(), Error);
       return true;
     } catch (error) {
@@ -56,7 +56,7 @@ export function watchQueues(
   onMissing: () => void,
 ): void {
   repeatWhileOpen(model, CHECK_MS, () =>
-    onOwnChannel(model, async (channel) => {
+    withTemporaryChannel(model, async (channel) => {
       for (const queue of queues) await channel.checkQueue(queue);
     }).catch((error: unknown) => {
       if (partOf(error, "code") === NOT_FOUND) onMissing();

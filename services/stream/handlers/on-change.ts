@@ -1,6 +1,6 @@
 import type { BatchHandler, HandlersOf } from "#backbone";
 import { tableOf } from "#backbone/basics";
-import { forgetOnceMore } from "#backbone/support";
+import { buildSecondErasureJob } from "#backbone/support";
 import { CHANGES } from "../contract.ts";
 import { entryOf, type Streamed } from "../model.ts";
 import { addEntries, forgetPerson } from "../repository.ts";
@@ -28,7 +28,7 @@ export const onChange = {
   "user.deleted": async (event, tx, { deps }) => {
     const { userId } = event.payload;
     await forgetPerson(tx, userId);
-    await tx.schedule(forgetOnceMore(userId, tx.now));
+    await tx.schedule(buildSecondErasureJob(userId, tx.now));
     await addEntries(
       tx,
       [entryOf(event)].flatMap((entry) => entry ?? []),

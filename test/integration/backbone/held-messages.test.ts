@@ -1,7 +1,7 @@
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { queueDepths } from "#backbone/operations";
-import { heldMessages } from "../../../mixins/amqp/held-messages.ts";
+import { createHeldMessageCounter } from "../../../mixins/amqp/held-messages.ts";
 import { createVhost, testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -31,7 +31,8 @@ describe("a retry that RabbitMQ holds", () => {
     });
     channel.sendToQueue("lab.retry.1s", Buffer.from("held"));
     await channel.waitForConfirms();
-    const held = () => heldMessages({ managementUrl, amqpUrl, logger: console })();
+    const held = () =>
+      createHeldMessageCounter({ managementUrl, amqpUrl, logger: console })();
     await waitFor(async () => (await held()).get("lab.retry.1s") === 1, {
       message: "RabbitMQ's next statistics",
       everyMs: 250,
@@ -53,7 +54,7 @@ describe("a retry that RabbitMQ holds", () => {
     async (why, managementUrl, amqpUrl) => {
       const warnings: unknown[] = [];
       const logger = { warn: (line: unknown) => void warnings.push(line) };
-      const held = heldMessages({ managementUrl, amqpUrl, logger });
+      const held = createHeldMessageCounter({ managementUrl, amqpUrl, logger });
       expect([(await held()).size, (await held()).size]).toEqual([0, 0]);
       expect(warnings).toEqual([expect.stringContaining(why)]);
     },

@@ -1,7 +1,7 @@
 /** The confirming publisher against real refusals of a real broker. */
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
-import { EventConnection, topologyOf } from "#backbone/operations";
+import { buildTopology, EventConnection } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { ConfirmedPublisher, type Outcome } from "../../../mixins/amqp/publisher.ts";
 import { assertTopology, TopologyMismatchError } from "../../../mixins/amqp/topology.ts";
@@ -180,7 +180,9 @@ describe("publishing with confirms", () => {
   });
 
   it("a queue with other arguments stops the start: its name, the difference and the remedy, and nothing is deleted", async () => {
-    const topology = topologyOf(createRegistry([producer, consumerContract("search")]));
+    const topology = buildTopology(
+      createRegistry([producer, consumerContract("search")]),
+    );
     const retry = topology.queues.find(({ name }) => name === "search.retry.1s");
     await channel.assertQueue("search.retry.1s", {
       durable: true,

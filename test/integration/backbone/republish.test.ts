@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { inboxKey, topologyOf } from "#backbone/operations";
+import { buildTopology, inboxKey } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import {
   OUTBOX_AUDIT,
@@ -43,7 +43,7 @@ describe("republishing", () => {
     const lost = await Promise.all([4, 5, 6, 7].map(create));
     await waitFor(() => published([...seen, ...lost]), { message: "seven marks" });
     const to = await moment();
-    for (const { name } of topologyOf(createRegistry(contracts)).queues)
+    for (const { name } of buildTopology(createRegistry(contracts)).queues)
       await channel.deleteQueue(name);
     await channel.deleteExchange("app.events");
     // This event is written while the queues are gone, and must arrive without republishing.

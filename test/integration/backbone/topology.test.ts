@@ -7,10 +7,10 @@ import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
-import { PARKED_QUEUE, queuesOf, topologyOf } from "#backbone/operations";
+import { buildQueueSpecs, buildTopology, PARKED_QUEUE } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { backboneMiddlewares } from "#shared/node/backbone";
-import { assertTopology, earlierRemedy } from "../../../mixins/amqp/topology.ts";
+import { assertTopology, describeQueueUpgrade } from "../../../mixins/amqp/topology.ts";
 import { ROOT } from "../../../proof/world/root.ts";
 import { createVhost, management, testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -32,7 +32,7 @@ const { vhost, bare, channel, releases } = await setUp(async (defer) => {
 });
 
 describe("the topology", () => {
-  const topology = topologyOf(createRegistry(contracts));
+  const topology = buildTopology(createRegistry(contracts));
 
   it("a dead-letter queue of an earlier version stays as it is, with what it holds, and the remedy is told", async () => {
     const earlier = { durable: true, arguments: { "x-queue-type": "quorum" } };
@@ -43,7 +43,7 @@ describe("the topology", () => {
     await waitFor(async () => (await channel.checkQueue("ai.dlq")).messageCount === 1, {
       message: "what it held",
     });
-    expect(earlierRemedy(["ai.dlq"])).toMatch(
+    expect(describeQueueUpgrade(["ai.dlq"])).toMatch(
       /rabbitmqctl set_policy .*'\^\(ai\\\.dlq\)\$' '\{"delivery-limit":1000,/,
     );
   });
@@ -83,7 +83,9 @@ describe("the topology", () => {
   it("a queue that is there is not made one of a service in order, or back: the start stops and says the remedy", async () => {
     const registry = createRegistry(contracts);
     await assertTopology(bare, topology);
-    await expect(assertTopology(bare, topologyOf(registry, ["search"]))).rejects.toThrow(
+    await expect(
+      assertTopology(bare, buildTopology(registry, ["search"])),
+    ).rejects.toThrow(
       /^search\.q exists with other arguments \(x-single-active-consumer: .*another list of ordered services.*Remedy: .*Nothing was changed/,
     );
     const env = readEnv({ ORDERED_SERVICES: "search,kitchen" });
@@ -94,13 +96,13 @@ describe("the topology", () => {
 
   it("what an earlier version has bound is shown, and removed only when told to; bindings of others stay", async () => {
     await assertTopology(bare, topology);
-    const gone = queuesOf("gone").map(
+    const gone = buildQueueSpecs("gone").map(
       ({ name, arguments: args }) => [name, { durable: true, arguments: args }] as const,
     );
     for (const [name, options] of gone) await channel.assertQueue(name, options);
     await channel.assertQueue("reports.q", { durable: true });
     // Another team's service, which follows the same naming rules.
-    for (const { name } of queuesOf("parcels"))
+    for (const { name } of buildQueueSpecs("parcels"))
       await channel.assertQueue(name, { durable: true });
     const bound = [
       ["parcels.q", "ticket.created"],

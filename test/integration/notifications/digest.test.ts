@@ -3,7 +3,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS } from "#backbone/operations";
-import { callOf } from "#backbone/support";
+import { createCall } from "#backbone/support";
 import { loadFirm } from "#shared/firm";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -89,7 +89,7 @@ describe("the digest", () => {
       pushKey: "",
       pushHosts: [],
     };
-    const tools = { call: callOf(broker), registry: backbone.registry, logger, deps };
+    const tools = { call: createCall(broker), registry: backbone.registry, logger, deps };
     const runner = new JobRunner<"notifications">({
       service: "notifications",
       backbone,
