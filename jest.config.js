@@ -13,8 +13,8 @@ export default {
   runtime: "<rootDir>/test/support/jest/runtime.cjs",
   testSequencer: "<rootDir>/test/support/jest/sequencer.cjs",
   testMatch: ["<rootDir>/test/**/*.test.ts"],
-  // The benchmarks keep a copy of the library there.
-  modulePathIgnorePatterns: ["<rootDir>/.data/shops/"],
+  // The benchmarks keep a copy of the library in `.data/shops`, and the manual's site has packages of its own.
+  modulePathIgnorePatterns: ["<rootDir>/.data/shops/", "<rootDir>/site/"],
   coverageProvider: "v8",
   collectCoverageFrom: [
     "{mixins,services,repl}/**/*.ts",

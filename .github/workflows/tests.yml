@@ -31,6 +31,7 @@ jobs:
           - npm run test:extended -- --shard=4/6
           - npm run test:extended -- --shard=5/6
           - npm run test:extended -- --shard=6/6
+          - npm run manual:build
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     # Without root on Debian and network namespaces, the browser tests, the three machines and one fault run would be skipped.
