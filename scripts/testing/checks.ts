@@ -10,6 +10,7 @@ const CHECKS = [
   ["types", "tsc", "--noEmit"],
   ["types of the console", "tsc", "-p", "services/gateway/console"],
   ["types of the API", "node", "scripts/build/build-client.ts", "--types"],
+  ["types of the manual's examples", "node", "scripts/docs/check-examples.ts"],
   ["types of the texts", "node", "scripts/build/build-message-types.ts", "portal"],
   ["types of the portal", "tsc", "-p", "portal"],
   ["types of its service worker", "tsc", "-p", "portal/worker"],
