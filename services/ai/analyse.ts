@@ -10,7 +10,7 @@ import {
 } from "#backbone";
 import { isErased } from "#backbone/support";
 import { AiUnavailableError } from "./errors.ts";
-import { Refusal } from "./http/dialect.ts";
+import { Refusal } from "./http/parameters.ts";
 import { type Judgement, storeJudgements } from "./judgements.ts";
 import { moderate } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";

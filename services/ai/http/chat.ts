@@ -16,7 +16,7 @@ import {
   parseProviderError,
   Refusal,
   type Refusals,
-} from "./dialect.ts";
+} from "./parameters.ts";
 
 /** Reports the provider's errors and the outcome of each request to the log and the metrics. */
 export interface ProviderMonitor {

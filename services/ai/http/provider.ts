@@ -16,7 +16,7 @@ import type { AiProvider, MaskingSource, Triage } from "../provider.ts";
 import type { Chat } from "./chat.ts";
 import { checkGrounding } from "./grounding.ts";
 import { createMask, type Mask } from "./masking.ts";
-import { PROMPTS } from "./rules.ts";
+import { PROMPTS } from "./prompts.ts";
 
 const Score = Type.Number({ minimum: 0, maximum: 1 });
 const ModerationSchema = Type.Object({

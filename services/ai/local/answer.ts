@@ -5,9 +5,9 @@
  */
 import { wordsOf } from "#shared/text/words";
 import type { Answer, Passage, Question } from "../provider.ts";
+import { type FactKind, findFactKind, isFillerVerb } from "./fact-kinds.ts";
 import { isQuestion, listQuestions } from "./questions.ts";
 import { listQuotable } from "./statements.ts";
-import { type FactKind, findFactKind, isFillerVerb } from "./wanted.ts";
 
 const MAX_SENTENCES = 2;
 /**
