@@ -14,7 +14,7 @@ export interface LostManagerRole {
   userId: string;
   actorId: string;
   /** Returns those of the given buildings that the user no longer manages. */
-  lost(buildingIds: string[]): Promise<string[]>;
+  filterLostBuildings(buildingIds: string[]): Promise<string[]>;
 }
 
 export async function revokeAdmissions(
@@ -27,7 +27,7 @@ export async function revokeAdmissions(
 
 async function revokeCodes(
   tx: ResidencyTx,
-  { userId, actorId, lost: filterLostBuildings }: LostManagerRole,
+  { userId, actorId, filterLostBuildings }: LostManagerRole,
 ) {
   const usableCodes = await codes(tx)
     .find({
@@ -57,7 +57,7 @@ async function revokeCodes(
 
 async function revokeContactApprovals(
   tx: ResidencyTx,
-  { userId, actorId, lost: filterLostBuildings }: LostManagerRole,
+  { userId, actorId, filterLostBuildings }: LostManagerRole,
 ) {
   const [vouchedFilter, invitedFilter] = [
     { vouchedBy: userId },

@@ -10,7 +10,7 @@ export const onRoleChanged = {
       await revokeAdmissions(tx, {
         userId,
         actorId,
-        lost: (ids) => lostAmong(call, payload, ids),
+        filterLostBuildings: (ids) => lostAmong(call, payload, ids),
       });
     },
     batch: false,

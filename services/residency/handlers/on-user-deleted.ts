@@ -14,7 +14,7 @@ export const onUserDeleted = {
     await revokeAdmissions(tx, {
       userId,
       actorId: userId,
-      lost: async (buildingIds) => [...new Set(buildingIds)],
+      filterLostBuildings: async (buildingIds) => [...new Set(buildingIds)],
     });
     await codes(tx).updateMany({ createdBy: userId }, { $unset: { createdBy: "" } });
     await eraseOrAwaitName(tx, userId);

@@ -93,8 +93,8 @@ export async function findByWords(
         id,
         score: scoreHousehold(words, {
           unitName,
-          ofPeople: personWords,
-          house: buildingParts,
+          personWords,
+          buildingParts,
         }),
       };
     })

@@ -31,9 +31,9 @@ export const matchesBuilding = (
 
 export interface Household {
   unitName: string;
-  house: readonly string[];
+  buildingParts: readonly string[];
   /** The words of the query that match one of the unit's people. */
-  ofPeople: readonly string[];
+  personWords: readonly string[];
 }
 
 /**
@@ -42,7 +42,7 @@ export interface Household {
  */
 export function scoreHousehold(
   words: readonly string[],
-  { unitName, house: buildingParts, ofPeople: personWords }: Household,
+  { unitName, buildingParts, personWords }: Household,
 ): number {
   const otherParts = words
     .filter((word) => !personWords.includes(word))

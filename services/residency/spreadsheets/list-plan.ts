@@ -108,7 +108,7 @@ export function planList(
   const plan = planRows(units, rows, building, options);
   const isRejected = plan.faults.length > 0 && !options.partial;
   if (options.shareFactor || isRejected || !units.changesShares) return plan;
-  const factor = reconcileShareFactor(units.withOldShares(), fileFactor);
+  const factor = reconcileShareFactor(units.listUnitsKeepingShare(), fileFactor);
   return factor === fileFactor
     ? plan
     : planRows(new UnitPlanner(building, options, factor), rows, building, options);
@@ -144,7 +144,7 @@ function planRows(
     if (rowFaults.length > 0 || !read) continue;
     const { _id: unitId } = units.put(read);
     if (Object.keys(person).length === 0) continue;
-    const rowPerson = people.withOwnAddress(row, unitId, person);
+    const rowPerson = people.dropSharedAddress(row, unitId, person);
     const isListed = people.has(unitId, rowPerson);
     const previousContact = people.put(row, unitId, rowPerson);
     const resident = stays.put(row, unitId, rowPerson, previousContact);
@@ -153,7 +153,7 @@ function planRows(
       (!isListed && !resident) ||
       isNewOwner(previousContact, rowPerson, options.isSamePerson);
     if (rowPerson.relation === "owner" && isNew)
-      newOwners.push({ row, unitId, own: rowPerson });
+      newOwners.push({ row, unitId, rowPerson });
   }
   people.checkOwners(
     newOwners,
@@ -182,7 +182,7 @@ class ChangeTracker<D extends { _id: string }> {
   get(id: string): D | undefined {
     return this.#touched.get(id) ?? this.#before.get(id);
   }
-  wasThere(id: string): boolean {
+  isStored(id: string): boolean {
     return this.#before.has(id);
   }
   set(doc: D): void {
@@ -228,7 +228,7 @@ type UnitValues = Partial<{
 /** A new or existing unit, together with the values that one row gives for it. */
 interface ParsedUnit {
   unit: UnitDoc;
-  said: UnitValues;
+  values: UnitValues;
 }
 
 /** Returns the parsed value, or an error if an earlier row gave the same unit a different value. */
@@ -272,11 +272,11 @@ class UnitPlanner {
     }
     return "message" in unit || faults.length > 0
       ? { faults }
-      : { read: { unit, said: values }, faults };
+      : { read: { unit, values }, faults };
   }
 
-  put({ unit, said: values }: ParsedUnit): UnitDoc {
-    const isExisting = this.#tracker.wasThere(unit._id);
+  put({ unit, values }: ParsedUnit): UnitDoc {
+    const isExisting = this.#tracker.isStored(unit._id);
     if (!this.#tracker.get(unit._id)) this.#byName.add(unit);
     this.#valuesByUnit.set(unit._id, { ...this.#valuesByUnit.get(unit._id), ...values });
     const { area: _, share, ...otherValues } = values;
@@ -307,7 +307,7 @@ class UnitPlanner {
     );
 
   /** Returns the active units that have a share, and for which the rows give no share. */
-  withOldShares = (): UnitDoc[] =>
+  listUnitsKeepingShare = (): UnitDoc[] =>
     this.#building.units.filter(
       ({ _id, share, retiredAt }) =>
         share && !retiredAt && !this.#valuesByUnit.get(_id)?.share,
@@ -328,7 +328,7 @@ class UnitPlanner {
     const name = tidyLine(getCellText(row, "unit"));
     const match = this.#byName.find(name);
     if ("_id" in match) return this.#tracker.get(match._id) ?? match;
-    if (!this.#options.addsUnits || !this.#byName.isFree(name)) return match;
+    if (!this.#options.addsUnits || !this.#byName.isNameAvailable(name)) return match;
     if (name.length > MAX_UNIT_NAME_LENGTH)
       return finding(
         "TEXT_TOO_LONG",
@@ -387,7 +387,7 @@ class ContactPlanner {
       ({ _id }) => !this.#firstRows.has(_id) && !this.replaced.has(_id),
     );
     const omittedOwners = groupOwners(entries, residents);
-    for (const { row, unitId, own: rowPerson } of owners)
+    for (const { row, unitId, rowPerson } of owners)
       this.warnings.push(
         ...warnAboutOmittedOwner(
           row,
@@ -402,7 +402,7 @@ class ContactPlanner {
    * Returns the person without the e-mail address if another person in the unit already has that address. Within a
    * unit, an address can belong to only one contact.
    */
-  withOwnAddress(row: ImportRow, unitId: string, person: RowPerson): RowPerson {
+  dropSharedAddress(row: ImportRow, unitId: string, person: RowPerson): RowPerson {
     const { email, ...withoutEmail } = person;
     const { name } = person;
     if (!email || !name) return person;
@@ -498,7 +498,7 @@ class ContactPlanner {
     if (!email || !name) return undefined;
     const nameOnlyContact = this.#tracker.get(contactKey({ unitId, email: null, name }));
     if (!nameOnlyContact) return undefined;
-    if (this.#tracker.wasThere(nameOnlyContact._id))
+    if (this.#tracker.isStored(nameOnlyContact._id))
       this.replaced.add(nameOnlyContact._id);
     this.#tracker.forget(nameOnlyContact._id);
     return nameOnlyContact;

@@ -14,7 +14,7 @@ type Owner = Partial<ContactFields>;
 export interface OwnerRow {
   row: ImportRow;
   unitId: string;
-  own: RowPerson;
+  rowPerson: RowPerson;
 }
 
 /**

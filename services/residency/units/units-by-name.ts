@@ -36,7 +36,7 @@ export class UnitsByName {
    * Returns true if no active unit has this name. Names such as `007` and `7` count as equal here, because spreadsheet
    * programs convert one into the other.
    */
-  isFree(name: string): boolean {
+  isNameAvailable(name: string): boolean {
     return !this.#byNumberKey.has(toNumberKey(unitKey(name)));
   }
 
