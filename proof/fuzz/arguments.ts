@@ -1,57 +1,66 @@
-/** Parses the command line. */
+/** Parses the command line of `npm run fuzz`. */
 import { parseArgs } from "node:util";
 import { StartError } from "../../cli/terminal/say.ts";
 
-/** The fuzzers in running order, with their default number of cases. `limits` has the same requests in every run. */
-export const PARTS = {
+/**
+ * The fuzzers in the order in which they run, with their default number of cases. `limits` has no such number, because
+ * it sends a fixed set of requests.
+ */
+export const DEFAULT_CASE_COUNTS = {
   decoder: 100_000,
   rest: 20_000,
   consumer: 100_000,
   limits: undefined,
 } as const;
-export type Part = keyof typeof PARTS;
+export type FuzzerName = keyof typeof DEFAULT_CASE_COUNTS;
 
-export interface Wanted {
-  parts: readonly Part[];
-  casesOf: (part: Exclude<Part, "limits">) => number;
+export interface FuzzArguments {
+  parts: readonly FuzzerName[];
+  casesOf: (part: Exclude<FuzzerName, "limits">) => number;
   seed: number;
-  /** A substring that selects operations by id. */
+  /** If set, only the API operations whose id contains this string are tested. */
   only: string | undefined;
 }
 
-const REMEDY = `name some of ${Object.keys(PARTS).join(", ")}, or nothing for all; --cases N, --seed N, --only <operation>`;
+const USAGE_HINT = `name some of ${Object.keys(DEFAULT_CASE_COUNTS).join(", ")}, or nothing for all; --cases N, --seed N, --only <operation>`;
 const options = {
   cases: { type: "string" },
   seed: { type: "string" },
   only: { type: "string" },
 } as const;
 
-/** @throws StartError listing the valid arguments */
-export function readArguments(given = process.argv.slice(2)): Wanted {
-  const { values, positionals } = parsed(given);
-  const unknown = positionals.find((one) => !(one in PARTS));
-  if (unknown !== undefined)
-    throw new StartError(`There is no "${unknown}" to fuzz`, REMEDY);
-  const cases = wholeNumber("cases", values.cases);
+/**
+ * Returns the options that the command line gives, with defaults for the others.
+ * @throws StartError if an argument is invalid
+ */
+export function readArguments(args = process.argv.slice(2)): FuzzArguments {
+  const { values, positionals } = parseCommandLine(args);
+  const unknownName = positionals.find((name) => !(name in DEFAULT_CASE_COUNTS));
+  if (unknownName !== undefined)
+    throw new StartError(`There is no "${unknownName}" to fuzz`, USAGE_HINT);
+  const cases = parseWholeNumber("cases", values.cases);
   return {
-    parts: (Object.keys(PARTS) as Part[]).filter(
-      (one) => positionals.length === 0 || positionals.includes(one),
+    parts: (Object.keys(DEFAULT_CASE_COUNTS) as FuzzerName[]).filter(
+      (name) => positionals.length === 0 || positionals.includes(name),
     ),
-    casesOf: (part) => cases ?? PARTS[part],
-    seed: wholeNumber("seed", values.seed) ?? Math.floor(Math.random() * 1e9),
+    casesOf: (part) => cases ?? DEFAULT_CASE_COUNTS[part],
+    seed: parseWholeNumber("seed", values.seed) ?? Math.floor(Math.random() * 1e9),
     only: values.only,
   };
 }
 
-function parsed(args: string[]) {
+function parseCommandLine(args: string[]) {
   try {
     return parseArgs({ args, allowPositionals: true, options });
   } catch (error) {
-    throw new StartError((error as Error).message.split(". ", 1)[0] as string, REMEDY);
+    throw new StartError(
+      (error as Error).message.split(". ", 1)[0] as string,
+      USAGE_HINT,
+    );
   }
 }
 
-function wholeNumber(name: string, text: string | undefined): number | undefined {
+function parseWholeNumber(name: string, text: string | undefined): number | undefined {
   if (text === undefined || /^[1-9]\d{0,8}$/.test(text))
     return text === undefined ? undefined : Number(text);
   throw new StartError(`--${name} is "${text}"`, "give a whole number");

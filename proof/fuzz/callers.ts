@@ -1,20 +1,26 @@
-/** The users who send the requests. Each logs in again if a request has ended their session. */
+/**
+ * The users who send the fuzzer's requests, one for each role. A user logs in again if a request has ended their
+ * session.
+ */
 import { ACTORS, type ActorName, type House, seedHouse } from "../world/matrix.ts";
 import type { Person, Rest } from "../world/product.ts";
 
-const GARBAGE = "eyJhbGciOiJub25lIn0.e30.";
+const INVALID_TOKEN = "eyJhbGciOiJub25lIn0.e30.";
 
 const [, ...ROLES] = ACTORS;
-const MOST_TRIES = 3;
+const MAX_ATTEMPTS = 3;
 
-/** Resets login throttling. Failed fuzz logins would lock out these users too, since all share one address. */
+/**
+ * Resets the limits on failed logins. Otherwise the fuzzer's random logins would lock out its real users too, because
+ * all requests come from one IP address.
+ */
 export type ForgetTries = () => Promise<unknown>;
 
 export class Callers {
   readonly house: House;
   readonly #rest: Rest;
-  readonly #people = new Map<string, Person>();
-  readonly #renewing = new Map<string, Promise<void>>();
+  readonly #usersByRole = new Map<string, Person>();
+  readonly #pendingLogins = new Map<string, Promise<void>>();
 
   readonly #forgetTries: ForgetTries;
 
@@ -27,50 +33,60 @@ export class Callers {
   static async moveIn(rest: Rest, forgetTries: ForgetTries): Promise<Callers> {
     const house = await seedHouse(rest, await rest.admin());
     const callers = new Callers(rest, house, forgetTries);
-    // Separate users keep the fixture's own users unchanged.
-    await Promise.all(ROLES.map((role) => callers.#replace(role)));
+    // Creates a new user for each role, so that random requests don't change the users that the test building was set
+    // up with.
+    await Promise.all(ROLES.map((role) => callers.#createUser(role)));
     return callers;
   }
 
   tokenOf = (caller: string): string | undefined =>
-    caller === "garbage" ? GARBAGE : this.#people.get(caller)?.token;
+    caller === "garbage" ? INVALID_TOKEN : this.#usersByRole.get(caller)?.token;
 
-  /** Waits for the caller's pending login, since requests sent meanwhile would only get 401. */
+  /**
+   * Waits until the caller's pending login has finished, because requests that are sent before that would only get 401.
+   */
   ready = (caller: string): Promise<void> =>
-    this.#renewing.get(caller) ?? Promise.resolve();
+    this.#pendingLogins.get(caller) ?? Promise.resolve();
 
-  /** Renews the session after a previously valid token got a 401. */
+  /**
+   * Logs the caller in again after `token` got a 401. It does nothing if that token was never valid or is already
+   * replaced.
+   */
   renewed(caller: string, token: string | undefined): Promise<void> {
     if (caller === "garbage" || token === undefined || this.tokenOf(caller) !== token)
       return Promise.resolve();
-    const running =
-      this.#renewing.get(caller) ??
-      this.#renew(caller).finally(() => this.#renewing.delete(caller));
-    this.#renewing.set(caller, running);
-    return running;
+    const login =
+      this.#pendingLogins.get(caller) ??
+      this.#logInAgain(caller).finally(() => this.#pendingLogins.delete(caller));
+    this.#pendingLogins.set(caller, login);
+    return login;
   }
 
-  /** Logs in again, or replaces a user who was deleted or whose password has changed. */
-  async #renew(caller: string): Promise<void> {
-    const { email, password } = this.#people.get(caller) as Person;
+  /**
+   * Logs the user in again. If that fails, a new user takes the role, because a request may have deleted the user or
+   * changed the password.
+   */
+  async #logInAgain(caller: string): Promise<void> {
+    const { email, password } = this.#usersByRole.get(caller) as Person;
     await this.#forgetTries();
     try {
-      this.#people.set(caller, await this.#rest.login(email, password));
+      this.#usersByRole.set(caller, await this.#rest.login(email, password));
     } catch {
-      await this.#replace(caller as Exclude<ActorName, "anonymous">);
+      await this.#createUser(caller as Exclude<ActorName, "anonymous">);
     }
   }
 
-  async #replace(role: Exclude<ActorName, "anonymous">): Promise<void> {
-    for (let tries = 1; ; tries++)
+  async #createUser(role: Exclude<ActorName, "anonymous">): Promise<void> {
+    for (let attempt = 1; ; attempt++)
       try {
         await this.#forgetTries();
-        // Another fuzz request may end the admin session that creates users, even midway.
+        // Logs the administrator in before each attempt, because a concurrent fuzz request may end that session at any
+        // time.
         Object.assign(this.house.admin, await this.#rest.admin());
-        this.#people.set(role, await this.house.another(role));
+        this.#usersByRole.set(role, await this.house.another(role));
         return;
       } catch (error) {
-        if (tries === MOST_TRIES) throw error;
+        if (attempt === MAX_ATTEMPTS) throw error;
       }
   }
 }

@@ -1,4 +1,7 @@
-/** Sends random messages to the real consumers. Each must be handled or dead-lettered, and nothing may crash. */
+/**
+ * Sends random messages to the real consumers. Each message must be handled or become a dead letter, and nothing may
+ * crash.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import amqp from "amqplib";
 import fc from "fast-check";
@@ -14,7 +17,7 @@ import { RETRY_DELAYS_S, retryQueueName } from "../../mixins/amqp/names.ts";
 import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
 import type { World } from "../world/cluster.ts";
 import { waitFor } from "../world/waits.ts";
-import { type FuzzMessage, messages } from "./messages.ts";
+import { type FuzzMessage, randomMessages } from "./messages.ts";
 
 export interface ConsumerReport {
   cases: number;
@@ -24,9 +27,9 @@ export interface ConsumerReport {
   lost: string[];
 }
 
-interface Sent {
+interface SentMessage {
   service: string;
-  /** The id that it would have as a dead letter. */
+  /** The id that the message gets if it becomes a dead letter. */
   deadLetterId: string;
   eventId: string | null;
 }
@@ -36,14 +39,14 @@ export interface ConsumerOptions {
   registry: Registry;
   cases: number;
   seed: number;
-  onSent?: (sent: number) => void;
+  onSent?: (sentCount: number) => void;
 }
 
-const CHUNK = 500;
-/** The base timeout. A full sequence of retries takes 15 s. */
-const LEAST_MS = 120_000;
-/** The time allowed per case on a busy machine. */
-const CASE_MS = 20;
+const BATCH_SIZE = 500;
+/** The minimum time to wait for the queues to become empty. All retries of one message take 15 s. */
+const BASE_TIMEOUT_MS = 120_000;
+/** The additional time to wait for each message. It is enough for a busy machine. */
+const TIMEOUT_PER_CASE_MS = 20;
 
 export async function fuzzConsumer({
   world,
@@ -58,17 +61,17 @@ export async function fuzzConsumer({
   const connection = await amqp.connect(world.env.AMQP_URL);
   try {
     const channel = await connection.createConfirmChannel();
-    // Pending operations reject anyway, so these error events can be ignored.
-    for (const one of [connection, channel]) one.on("error", () => {});
-    const sent: Sent[] = [];
-    for (let at = 0; at < cases; at += CHUNK) {
-      const drawn = fc.sample(messages(registry), {
-        seed: seed + at,
-        numRuns: Math.min(CHUNK, cases - at),
+    // The error events are ignored, because the same errors also reject the pending operations.
+    for (const emitter of [connection, channel]) emitter.on("error", () => {});
+    const sentMessages: SentMessage[] = [];
+    for (let offset = 0; offset < cases; offset += BATCH_SIZE) {
+      const batch = fc.sample(randomMessages(registry), {
+        seed: seed + offset,
+        numRuns: Math.min(BATCH_SIZE, cases - offset),
       });
-      for (const [place, message] of drawn.entries()) {
-        const service = services[(at + place) % services.length] as string;
-        sent.push(sentAs(service, message, registry));
+      for (const [index, message] of batch.entries()) {
+        const service = services[(offset + index) % services.length] as string;
+        sentMessages.push(toSentMessage(service, message, registry));
         channel.sendToQueue(mainQueueName(service), message.content, {
           ...message.properties,
           headers: message.headers,
@@ -76,25 +79,28 @@ export async function fuzzConsumer({
         });
       }
       await channel.waitForConfirms();
-      if (sent.length % 10_000 === 0) onSent?.(sent.length);
+      if (sentMessages.length % 10_000 === 0) onSent?.(sentMessages.length);
     }
-    const deadlineMs = LEAST_MS + cases * CASE_MS;
-    await waitFor(() => isQuiet(channel, services), {
+    const deadlineMs = BASE_TIMEOUT_MS + cases * TIMEOUT_PER_CASE_MS;
+    await waitFor(() => areQueuesEmpty(channel, services), {
       deadlineMs,
       message: "empty queues",
     });
-    return await settle(world, sent);
+    return await waitForOutcomes(world, sentMessages);
   } finally {
     await connection.close().catch(() => {});
   }
 }
 
-/** Computes the ids that the dead-letter archive would give the message. */
-function sentAs(
+/**
+ * Computes the event id and the dead letter id that a consumer derives from the message, so that its outcome can be
+ * found.
+ */
+function toSentMessage(
   service: string,
   { content, headers, properties }: FuzzMessage,
   registry: Registry,
-): Sent {
+): SentMessage {
   const message = {
     content,
     fields: {},
@@ -104,17 +110,20 @@ function sentAs(
   return { service, deadLetterId: id, eventId };
 }
 
-/** Checks the queue depths twice, because a single check would miss unacknowledged messages that return to a queue. */
-async function isQuiet(
+/**
+ * Returns whether all queues of these services are empty. It checks twice, because an unacknowledged message is not
+ * counted and may return to a queue.
+ */
+async function areQueuesEmpty(
   channel: amqp.Channel,
   services: readonly string[],
 ): Promise<boolean> {
-  for (let look = 0; look < 2; look++) {
+  for (let i = 0; i < 2; i++) {
     for (const service of services) {
       const names = [
         mainQueueName(service),
         deadLetterQueueName(service),
-        ...RETRY_DELAYS_S.map((s) => retryQueueName(service, s)),
+        ...RETRY_DELAYS_S.map((seconds) => retryQueueName(service, seconds)),
       ];
       for (const name of names)
         if ((await channel.checkQueue(name)).messageCount > 0) return false;
@@ -124,52 +133,59 @@ async function isQuiet(
   return true;
 }
 
-async function settle(world: World, sent: readonly Sent[]): Promise<ConsumerReport> {
+async function waitForOutcomes(
+  world: World,
+  sentMessages: readonly SentMessage[],
+): Promise<ConsumerReport> {
   const report: ConsumerReport = {
-    cases: sent.length,
+    cases: sentMessages.length,
     handled: 0,
     deadLetters: 0,
     lost: [],
   };
-  const ended = async (): Promise<boolean> => {
+  const allHaveOutcome = async (): Promise<boolean> => {
     Object.assign(report, { handled: 0, deadLetters: 0, lost: [] });
-    for (const [service, ours] of Map.groupBy(sent, (one) => one.service))
-      await count(world, service, ours, report);
+    for (const [service, serviceMessages] of Map.groupBy(
+      sentMessages,
+      (message) => message.service,
+    ))
+      await countOutcomes(world, service, serviceMessages, report);
     return report.lost.length === 0;
   };
-  // Unacknowledged messages don't count towards queue depth, so allow time for them.
-  await waitFor(ended, { deadlineMs: 60_000, message: "an end for each message" }).catch(
-    () => {},
-  );
+  // The outcomes are polled for a minute, because consumers may still be handling messages after the queues look empty.
+  await waitFor(allHaveOutcome, {
+    deadlineMs: 60_000,
+    message: "an end for each message",
+  }).catch(() => {});
   return report;
 }
 
-async function count(
+async function countOutcomes(
   world: World,
   service: string,
-  sent: readonly Sent[],
+  sentMessages: readonly SentMessage[],
   report: ConsumerReport,
 ): Promise<void> {
   const db = world.client.db(`${world.env.DB_PREFIX}_${service}`);
-  const ids = async (name: string, wanted: string[]): Promise<Set<string>> => {
-    const found = await db
+  const findExistingIds = async (name: string, ids: string[]): Promise<Set<string>> => {
+    const docs = await db
       .collection<{ _id: string }>(name)
-      .find({ _id: { $in: wanted } }, { projection: { _id: 1 } })
+      .find({ _id: { $in: ids } }, { projection: { _id: 1 } })
       .toArray();
-    return new Set(found.map(({ _id }) => _id));
+    return new Set(docs.map(({ _id }) => _id));
   };
-  const keyOf = ({ eventId }: Sent) =>
+  const toInboxKey = ({ eventId }: SentMessage) =>
     eventId === null ? "" : inboxKey(service, eventId);
-  const [handled, dead] = await Promise.all([
-    ids(INBOX, sent.map(keyOf)),
-    ids(
+  const [handledKeys, deadLetterIds] = await Promise.all([
+    findExistingIds(INBOX, sentMessages.map(toInboxKey)),
+    findExistingIds(
       DEAD_LETTERS,
-      sent.map((one) => one.deadLetterId),
+      sentMessages.map((message) => message.deadLetterId),
     ),
   ]);
-  for (const one of sent) {
-    if (handled.has(keyOf(one))) report.handled++;
-    else if (dead.has(one.deadLetterId)) report.deadLetters++;
-    else report.lost.push(`${service} ${one.deadLetterId}`);
+  for (const message of sentMessages) {
+    if (handledKeys.has(toInboxKey(message))) report.handled++;
+    else if (deadLetterIds.has(message.deadLetterId)) report.deadLetters++;
+    else report.lost.push(`${service} ${message.deadLetterId}`);
   }
 }

@@ -1,4 +1,7 @@
-/** The envelope decoder, and all that reads a message's bytes and headers, under random input: nothing may throw. */
+/**
+ * Feeds random messages to the decoder, and to all other code that reads a message's bytes and headers. None of that
+ * code may throw.
+ */
 import type { ConsumeMessage } from "amqplib";
 import fc from "fast-check";
 import type { Registry } from "#backbone/contracts";
@@ -6,9 +9,9 @@ import { decode } from "#backbone/operations";
 import { buildCopy, readDeliveryState } from "../../mixins/amqp/delivery.ts";
 import { readEventMeta } from "../../mixins/amqp/message.ts";
 import { incomingOf } from "../../mixins/dead-letters/incoming.ts";
-import { type FuzzMessage, messages } from "./messages.ts";
+import { type FuzzMessage, randomMessages } from "./messages.ts";
 
-const REFUSALS = new Set([
+const REJECTION_CODES = new Set([
   "NOT_JSON",
   "NO_ENVELOPE",
   "UNKNOWN_TYPE",
@@ -19,9 +22,11 @@ const REFUSALS = new Set([
 
 export interface DecoderReport {
   cases: number;
-  /** Counts by outcome: `event`, or a refusal code. */
+  /**
+   * The number of messages with each outcome, which is `event` or the code with which the decoder rejected the message.
+   */
   outcomes: Record<string, number>;
-  /** The failure and how to reproduce it. */
+  /** The failure and how to reproduce it, or undefined if nothing failed. */
   finding: string | undefined;
 }
 
@@ -31,8 +36,8 @@ export function fuzzDecoder(
   seed: number,
 ): DecoderReport {
   const outcomes: Record<string, number> = {};
-  const property = fc.property(messages(registry), (drawn) => {
-    const outcome = read(drawn, registry);
+  const property = fc.property(randomMessages(registry), (message) => {
+    const outcome = decodeAndCheck(message, registry);
     outcomes[outcome] = (outcomes[outcome] ?? 0) + 1;
   });
   const details = fc.check(property, {
@@ -44,8 +49,11 @@ export function fuzzDecoder(
   return { cases: details.numRuns, outcomes, finding };
 }
 
-/** @throws when something throws, or when the outcome is none of the known ones */
-function read(
+/**
+ * Runs a message through the decoder and the retry and dead-letter code, and returns `event` or the rejection's code.
+ * @throws if that code throws, rejects an intact message, or returns an invalid result
+ */
+function decodeAndCheck(
   { content, headers, properties, whole }: FuzzMessage,
   registry: Registry,
 ): string {
@@ -56,7 +64,7 @@ function read(
   } as unknown as ConsumeMessage;
   const decoded = decode(content, readEventMeta(message), registry);
   const outcome = decoded.ok ? "event" : decoded.refusal.code;
-  if (!decoded.ok && !REFUSALS.has(outcome))
+  if (!decoded.ok && !REJECTION_CODES.has(outcome))
     throw new Error(`an unknown refusal: ${outcome}`);
   if (whole && !decoded.ok)
     throw new Error(`a whole message is refused: ${decoded.refusal.message}`);
@@ -71,7 +79,7 @@ function read(
     message: "",
   });
   const incoming = incomingOf(message, "lab", registry, new Date(0));
-  // It must be serializable for storage.
+  // Throws if the dead letter can't be serialized, because it could then not be stored.
   JSON.stringify({ ...incoming, content: undefined });
   if (!incoming.id.startsWith("lab:"))
     throw new Error(`a dead letter without a name: ${incoming.id}`);

@@ -1,44 +1,59 @@
-/** Turns a valid request into requests at and past the limits of its fields, and into some with malformed headers. */
+/**
+ * Turns a valid request into requests whose fields are at or past their limits, and into requests with long, malformed
+ * headers.
+ */
 import fc from "fast-check";
 import type { Operation, Schema } from "./operations.ts";
-import type { Draft } from "./requests.ts";
-import { fitting } from "./values.ts";
+import type { RequestDraft } from "./requests.ts";
+import { validValues } from "./values.ts";
 
-export interface Extreme {
+export interface ExtremeRequest {
   what: string;
-  draft: Draft;
-  /** Replaces the draft's body. */
+  draft: RequestDraft;
+  /** If set, these bytes are sent instead of the draft's body. */
   body?: { bytes: Buffer; type: string };
-  /** Replace the draft's query and add to its headers, whatever their length. */
+  /**
+   * If set, this query is sent instead of the draft's query, however long it is. `headers` are added to the draft's
+   * headers.
+   */
   query?: Record<string, unknown>;
   headers?: Record<string, string>;
 }
 
-/** Just below the default `BODY_LIMIT`, and below Node's limit for the request line and headers. */
-const BODY_ROOM = 100_000;
-const HEAD_ROOM = 14_000;
+/**
+ * A size just below the default `BODY_LIMIT`. `MAX_HEADER_BYTES` is below Node's limit for the request line and
+ * headers.
+ */
+const MAX_BODY_BYTES = 100_000;
+const MAX_HEADER_BYTES = 14_000;
 const JSON_TYPE = "application/json";
 
-const repeated = (unit: string) => (length: number) =>
+const repeatToLength = (unit: string) => (length: number) =>
   unit.repeat(Math.ceil(length / unit.length)).slice(0, length);
-/** Each needs another part of a font, and is a word for the search. */
-export const chinese = (length: number, from = 0): string =>
+/**
+ * Returns a string of different Chinese characters. Such text is expensive, because each character needs another part
+ * of a font, and is a separate word for the search.
+ */
+export const makeChineseText = (length: number, offset = 0): string =>
   Array.from({ length }, (_, n) =>
-    String.fromCharCode(0x4e00 + (((from + n) * 197) % 20_000)),
+    String.fromCharCode(0x4e00 + (((offset + n) * 197) % 20_000)),
   ).join("");
 
-const TEXTS: Record<string, (length: number) => string> = {
-  "disguised letters": repeated("p4$$w0rd1@|<"),
-  Chinese: chinese,
-  "combining marks": (length) => `a${repeated("\u0301\u0316")(length - 1)}`,
-  "short words": (length) => `${repeated("a b1 ")(length - 1)}c`,
+const TEXT_GENERATORS: Record<string, (length: number) => string> = {
+  "disguised letters": repeatToLength("p4$$w0rd1@|<"),
+  Chinese: makeChineseText,
+  "combining marks": (length) => `a${repeatToLength("\u0301\u0316")(length - 1)}`,
+  "short words": (length) => `${repeatToLength("a b1 ")(length - 1)}c`,
 };
-/** Runs of what parsers split at, with an end that does not fit. */
-const RUNS = [" ", "a ", "a,", "; a=b", '"', "1", "a@", "a-", "%", "1.", "W/", ":"];
-const runOf = (n: number, length: number): string =>
-  `a${repeated(RUNS[n % RUNS.length] as string)(length - 2)}!`;
+/**
+ * Strings that parsers split at. `makeSeparatorRun` repeats one of them and adds an invalid ending, to provoke slow
+ * parsing.
+ */
+const SEPARATORS = [" ", "a ", "a,", "; a=b", '"', "1", "a@", "a-", "%", "1.", "W/", ":"];
+const makeSeparatorRun = (n: number, length: number): string =>
+  `a${repeatToLength(SEPARATORS[n % SEPARATORS.length] as string)(length - 2)}!`;
 
-/** Read on every route, so each operation gets some of them. */
+/** The headers that the gateway reads on every route. Each operation is tested with two of them. */
 const COMMON_HEADERS = [
   "accept",
   "accept-encoding",
@@ -54,7 +69,7 @@ const COMMON_HEADERS = [
   "x-forwarded-for",
   "x-request-id",
 ];
-const FREE_TEXT = [
+const FREE_TEXT_FORMATS = [
   undefined,
   "line",
   "postal-address",
@@ -68,109 +83,146 @@ type Fields = Record<string, Schema>;
 const withoutNull = (schema: Schema): Schema =>
   schema.anyOf?.find(({ type }) => type !== "null") ?? schema;
 
-/** The largest valid values of the fields that have a size. */
-function largest(fields: Fields, text: (length: number) => string, room: number) {
+/**
+ * Returns the largest valid value for each field that is free text with a maximum length, or an array with a maximum
+ * size.
+ */
+function buildLargestValues(
+  fields: Fields,
+  makeText: (length: number) => string,
+  maxSize: number,
+) {
   const values: Record<string, unknown> = {};
   for (const [name, schema] of Object.entries(fields)) {
     const { maxLength, maxItems, items, format, pattern } = withoutNull(schema);
-    if (maxLength && !pattern && FREE_TEXT.includes(format) && maxLength <= room)
-      values[name] = text(maxLength);
+    if (
+      maxLength &&
+      !pattern &&
+      FREE_TEXT_FORMATS.includes(format) &&
+      maxLength <= maxSize
+    )
+      values[name] = makeText(maxLength);
     if (maxItems && items && !items.enum)
-      values[name] = fc.sample(fitting(items, name), { seed: 1, numRuns: maxItems });
+      values[name] = fc.sample(validValues(items, name), { seed: 1, numRuns: maxItems });
   }
   return values;
 }
 
-/** The longest text that is not refused for its length alone, or a list that fills the room. */
-function tooLarge(schema: Schema, n: number, room: number): unknown {
-  const { type, maxLength = room } = withoutNull(schema);
-  if (type === "array") return Array(room / 5).fill("x");
+/**
+ * Returns an oversized value for a string or array field. A string is as long as it can be without being rejected for
+ * its length alone, and an array fills most of `maxSize`.
+ */
+function buildOversizedValue(schema: Schema, variant: number, maxSize: number): unknown {
+  const { type, maxLength = maxSize } = withoutNull(schema);
+  if (type === "array") return Array(maxSize / 5).fill("x");
   return type === "string"
-    ? runOf(n, Math.min(room / 2, 4 * maxLength + 1_000))
+    ? makeSeparatorRun(variant, Math.min(maxSize / 2, 4 * maxLength + 1_000))
     : undefined;
 }
 
-/** @param n varies the texts and headers between operations and seeds */
-export function* extremesOf(
+/**
+ * Generates the extreme requests for one operation from a valid request.
+ * @param variant a number that varies the texts and headers between operations and seeds
+ */
+export function* generateExtremes(
   operation: Operation,
-  valid: Draft,
-  n: number,
-): Generator<Extreme> {
-  yield* ofBody(operation, valid, n);
-  yield* ofQuery(operation, valid, n);
+  validDraft: RequestDraft,
+  variant: number,
+): Generator<ExtremeRequest> {
+  yield* generateBodyExtremes(operation, validDraft, variant);
+  yield* generateQueryExtremes(operation, validDraft, variant);
   const names = [
-    ...operation.parameters.filter((one) => one.in === "header").map(({ name }) => name),
-    ...[n, n + 5].map((at) => COMMON_HEADERS[at % COMMON_HEADERS.length] as string),
+    ...operation.parameters
+      .filter((parameter) => parameter.in === "header")
+      .map(({ name }) => name),
+    ...[variant, variant + 5].map(
+      (index) => COMMON_HEADERS[index % COMMON_HEADERS.length] as string,
+    ),
   ];
-  for (const [at, name] of names.entries())
+  for (const [index, name] of names.entries())
     yield {
       what: `a long ${name.toLowerCase()} header`,
-      draft: valid,
-      headers: { [name.toLowerCase()]: runOf(n + at, HEAD_ROOM) },
+      draft: validDraft,
+      headers: {
+        [name.toLowerCase()]: makeSeparatorRun(variant + index, MAX_HEADER_BYTES),
+      },
     };
   if (operation.body)
     yield {
       what: "a long content-type header",
-      draft: valid,
-      headers: { "content-type": `${JSON_TYPE}; ${runOf(n, HEAD_ROOM)}` },
+      draft: validDraft,
+      headers: {
+        "content-type": `${JSON_TYPE}; ${makeSeparatorRun(variant, MAX_HEADER_BYTES)}`,
+      },
     };
 }
 
-function* ofBody({ body }: Operation, valid: Draft, n: number): Generator<Extreme> {
+function* generateBodyExtremes(
+  { body }: Operation,
+  validDraft: RequestDraft,
+  variant: number,
+): Generator<ExtremeRequest> {
   const fields = body?.content.get(JSON_TYPE)?.schema.properties;
   if (!body || !fields) return;
   const contentType = [...body.content.keys()].indexOf(JSON_TYPE);
-  const drawn = valid.body as object[];
-  const changed = (values: object): Draft => ({
-    ...valid,
+  const bodies = validDraft.body as object[];
+  const withBodyFields = (values: object): RequestDraft => ({
+    ...validDraft,
     contentType,
-    body: drawn.with(contentType, { ...drawn[contentType], ...values }),
+    body: bodies.with(contentType, { ...bodies[contentType], ...values }),
   });
-  for (const [kind, text] of Object.entries(TEXTS)) {
-    const values = largest(fields, text, BODY_ROOM);
+  for (const [kind, makeText] of Object.entries(TEXT_GENERATORS)) {
+    const values = buildLargestValues(fields, makeText, MAX_BODY_BYTES);
     if (Object.keys(values).length > 0)
-      yield { what: `a body at its limits, in ${kind}`, draft: changed(values) };
+      yield { what: `a body at its limits, in ${kind}`, draft: withBodyFields(values) };
   }
-  for (const [at, [name, schema]] of Object.entries(fields).entries()) {
-    const value = tooLarge(schema, n + at, BODY_ROOM);
+  for (const [index, [name, schema]] of Object.entries(fields).entries()) {
+    const value = buildOversizedValue(schema, variant + index, MAX_BODY_BYTES);
     if (value)
-      yield { what: `${name} past its limit`, draft: changed({ [name]: value }) };
+      yield { what: `${name} past its limit`, draft: withBodyFields({ [name]: value }) };
   }
-  const [what, text] = [
-    ["a body past its limit", `{"a":"${"x".repeat(2 * BODY_ROOM)}"}`],
-    ["a body of empty lists", `{"a":[${"[],".repeat(BODY_ROOM / 3)}1]}`],
-    ["a deep body", "[".repeat(BODY_ROOM / 2) + "]".repeat(BODY_ROOM / 2)],
-  ][n % 3] as [string, string];
-  yield { what, draft: valid, body: { bytes: Buffer.from(text), type: JSON_TYPE } };
+  const [description, text] = [
+    ["a body past its limit", `{"a":"${"x".repeat(2 * MAX_BODY_BYTES)}"}`],
+    ["a body of empty lists", `{"a":[${"[],".repeat(MAX_BODY_BYTES / 3)}1]}`],
+    ["a deep body", "[".repeat(MAX_BODY_BYTES / 2) + "]".repeat(MAX_BODY_BYTES / 2)],
+  ][variant % 3] as [string, string];
+  yield {
+    what: description,
+    draft: validDraft,
+    body: { bytes: Buffer.from(text), type: JSON_TYPE },
+  };
 }
 
-function* ofQuery(
+function* generateQueryExtremes(
   { parameters }: Operation,
-  valid: Draft,
-  n: number,
-): Generator<Extreme> {
+  validDraft: RequestDraft,
+  variant: number,
+): Generator<ExtremeRequest> {
   const fields: Fields = Object.fromEntries(
     parameters
-      .filter((one) => one.in === "query")
+      .filter((parameter) => parameter.in === "query")
       .map(({ name, schema }) => [name, schema]),
   );
-  const texts = Object.fromEntries(
-    Object.entries(fields).filter(([, one]) => !one.items),
+  const scalarFields = Object.fromEntries(
+    Object.entries(fields).filter(([, schema]) => !schema.items),
   );
   const limit = fields.limit?.maximum && { limit: fields.limit.maximum };
-  // A character takes up to 9 bytes in a URL.
-  for (const [kind, text] of Object.entries(TEXTS)) {
-    const values = largest(texts, text, HEAD_ROOM / 9);
+  // The texts are limited to a ninth of the space, because a character takes up to 9 bytes in a URL.
+  for (const [kind, makeText] of Object.entries(TEXT_GENERATORS)) {
+    const values = buildLargestValues(scalarFields, makeText, MAX_HEADER_BYTES / 9);
     if (Object.keys(values).length > 0)
       yield {
         what: `a query at its limits, in ${kind}`,
-        draft: valid,
-        query: { ...valid.query, ...values, ...limit },
+        draft: validDraft,
+        query: { ...validDraft.query, ...values, ...limit },
       };
   }
-  for (const [at, name] of Object.keys(fields).entries()) {
-    // A character that must be escaped takes 3 bytes.
-    const query = { ...valid.query, [name]: runOf(n + at, Math.floor(HEAD_ROOM / 3)) };
-    yield { what: `${name} past its limit`, draft: valid, query };
+  for (const [index, name] of Object.keys(fields).entries()) {
+    // The text is limited to a third of the space, because an escaped ASCII character takes 3 bytes in a URL.
+    const query = {
+      ...validDraft.query,
+      [name]: makeSeparatorRun(variant + index, Math.floor(MAX_HEADER_BYTES / 3)),
+    };
+    yield { what: `${name} past its limit`, draft: validDraft, query };
   }
 }

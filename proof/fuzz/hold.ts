@@ -1,24 +1,32 @@
-/** Measures how long the event loop is held, in processor time, so that a busy machine does not change the figure. */
+/**
+ * Returns this thread's CPU time in milliseconds. Blocking of the event loop is measured in CPU time, so that a busy
+ * machine doesn't change the result.
+ */
 
-function threadMs(): number {
+function readThreadCpuMs(): number {
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1_000;
 }
 
-/** @returns the result, and the most processor time between two turns of this thread's event loop during `work` */
-export async function withHold<R>(work: () => Promise<R>): Promise<[R, number]> {
-  let last = threadMs();
-  let longest = 0;
-  const look = (): void => {
-    const now = threadMs();
-    longest = Math.max(longest, now - last);
-    last = now;
+/**
+ * Runs `work`, and measures how long it blocks the event loop.
+ * @returns the result of `work`, and the longest CPU time between two turns of the event loop, in milliseconds
+ */
+export async function measureLongestBlock<R>(
+  work: () => Promise<R>,
+): Promise<[R, number]> {
+  let previousMs = readThreadCpuMs();
+  let longestMs = 0;
+  const sample = (): void => {
+    const currentMs = readThreadCpuMs();
+    longestMs = Math.max(longestMs, currentMs - previousMs);
+    previousMs = currentMs;
   };
-  const timer = setInterval(look, 2);
+  const timer = setInterval(sample, 2);
   try {
     const result = await work();
-    look();
-    return [result, longest];
+    sample();
+    return [result, longestMs];
   } finally {
     clearInterval(timer);
   }

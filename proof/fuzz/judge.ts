@@ -1,47 +1,51 @@
-/** Checks a response against the OpenAPI document. Pure. */
+/** Checks a response against the OpenAPI document. */
 import { gunzipSync } from "node:zlib";
 import type { Content, Operation } from "./operations.ts";
-import type { WireRequest } from "./requests.ts";
-import type { WireAnswer } from "./wire.ts";
+import type { RawRequest } from "./requests.ts";
+import type { RawResponse } from "./wire.ts";
 
-const SLOW_MS = 15_000;
-/** Statuses that need a header. */
-const NEEDED: Readonly<Record<number, string>> = {
+const MAX_RESPONSE_MS = 15_000;
+/** The header that a response with each of these statuses must have. */
+const REQUIRED_HEADERS: Readonly<Record<number, string>> = {
   401: "www-authenticate",
   405: "allow",
   429: "retry-after",
   503: "retry-after",
 };
 
-/** @returns what is wrong, in words; undefined when nothing is */
-export function faultOf(
+/** Returns a description of what is wrong with the response to this request, or undefined if nothing is wrong. */
+export function findProblem(
   operation: Operation,
-  request: WireRequest,
-  answer: WireAnswer,
+  request: RawRequest,
+  response: RawResponse,
 ): string | undefined {
-  const { status, took } = answer;
+  const { status, took } = response;
   if (status >= 500) return `${status}: a failure of the server`;
-  if (took > SLOW_MS) return `answered after ${Math.round(took / 1000)} s`;
-  return answerFault(operation, answer) ?? acceptanceFault(operation, request, status);
+  if (took > MAX_RESPONSE_MS) return `answered after ${Math.round(took / 1000)} s`;
+  return (
+    findResponseProblem(operation, response) ??
+    findWrongAcceptance(operation, request, status)
+  );
 }
 
-/** Checks status, headers and body, whatever the request was. */
-export function answerFault(
+/** Checks a response's status, headers and body against the OpenAPI document. Returns the first problem, or undefined. */
+export function findResponseProblem(
   operation: Operation,
-  answer: Omit<WireAnswer, "took">,
+  response: Omit<RawResponse, "took">,
 ): string | undefined {
-  const { status } = answer;
+  const { status } = response;
   const content = operation.responses.get(status);
   if (!content) return `${status} is not documented`;
-  const needed = NEEDED[status];
-  if (needed && !answer.headers[needed]) return `${status} without ${needed}`;
-  if (!answer.headers["x-request-id"]) return "no X-Request-Id";
-  return bodyFault(content, answer);
+  const requiredHeader = REQUIRED_HEADERS[status];
+  if (requiredHeader && !response.headers[requiredHeader])
+    return `${status} without ${requiredHeader}`;
+  if (!response.headers["x-request-id"]) return "no X-Request-Id";
+  return findBodyProblem(content, response);
 }
 
-function bodyFault(
+function findBodyProblem(
   content: Content,
-  { status, headers, body }: Omit<WireAnswer, "took">,
+  { status, headers, body }: Omit<RawResponse, "took">,
 ): string | undefined {
   const type = headers["content-type"]?.split(";", 1)[0]?.trim() ?? "";
   if (content.size === 0)
@@ -60,36 +64,43 @@ function bodyFault(
   } catch {
     return `${status}: the body is not JSON`;
   }
-  const [first] = media.check(value);
-  if (first)
-    return `${status}: the body does not fit its schema, ${first.path} ${first.message}`;
-  const told = (value as { status?: unknown }).status;
-  if (type === "application/problem+json" && told !== status)
-    return `${status}: the problem says ${told}`;
+  const [firstError] = media.check(value);
+  if (firstError)
+    return `${status}: the body does not fit its schema, ${firstError.path} ${firstError.message}`;
+  const statusInBody = (value as { status?: unknown }).status;
+  if (type === "application/problem+json" && statusInBody !== status)
+    return `${status}: the problem says ${statusInBody}`;
   return undefined;
 }
 
-/** Checks that neither an invalid body nor an unauthenticated request to a secured operation was accepted. */
-function acceptanceFault(
+/**
+ * Returns a problem if the server has accepted a request that it must reject, because the body is invalid or a required
+ * token is missing.
+ */
+function findWrongAcceptance(
   operation: Operation,
-  request: WireRequest,
+  request: RawRequest,
   status: number,
 ): string | undefined {
-  const isRefused = status >= 400;
-  if (isRefused) return undefined;
-  const isNobody = request.caller === "anonymous" || request.caller === "garbage";
-  if (operation.secured && isNobody && !request.spoiled.includes("header"))
+  const isRejected = status >= 400;
+  if (isRejected) return undefined;
+  const isUnauthenticated =
+    request.caller === "anonymous" || request.caller === "garbage";
+  if (operation.secured && isUnauthenticated && !request.spoiled.includes("header"))
     return `${status} without a token`;
-  const fault =
+  const schemaError =
     request.json &&
     operation.body?.content.get("application/json")?.check(request.json.value)[0];
-  if (fault && isSame(request.json?.value))
-    return `${status} for a body that the document forbids: ${fault.path} ${fault.message}`;
+  if (schemaError && survivesJsonRoundTrip(request.json?.value))
+    return `${status} for a body that the document forbids: ${schemaError.path} ${schemaError.message}`;
   return undefined;
 }
 
-/** JSON alters some values (-0, lone surrogates), so the value sent may differ from the one generated. */
-const isSame = (value: unknown): boolean => {
+/**
+ * Returns whether the value serializes to the same JSON text after a round trip. If it doesn't, the body that was sent
+ * may differ from the generated value, so its acceptance is not reported.
+ */
+const survivesJsonRoundTrip = (value: unknown): boolean => {
   try {
     return JSON.stringify(JSON.parse(JSON.stringify(value))) === JSON.stringify(value);
   } catch {

@@ -1,4 +1,7 @@
-/** Sends every operation requests at and past its limits, one at a time, and measures how long each holds the event loop. */
+/**
+ * Sends each API operation requests that are at or past its limits, one at a time, and measures how long each request
+ * blocks the event loop.
+ */
 import fc from "fast-check";
 import { contracts } from "../../services/contracts.ts";
 import { API_PREFIX, routesOf } from "../../services/gateway/routes.ts";
@@ -12,82 +15,96 @@ import {
 } from "../world/big-files.ts";
 import { PNG, Rest } from "../world/product.ts";
 import { Callers } from "./callers.ts";
-import { chinese, type Extreme, extremesOf } from "./extremes.ts";
-import { withHold } from "./hold.ts";
-import { answerFault } from "./judge.ts";
+import { type ExtremeRequest, generateExtremes, makeChineseText } from "./extremes.ts";
+import { measureLongestBlock } from "./hold.ts";
+import { findResponseProblem } from "./judge.ts";
 import type { Operation } from "./operations.ts";
-import { type Draft, drafts, type WireRequest, wire } from "./requests.ts";
+import {
+  buildRawRequest,
+  type RawRequest,
+  type RequestDraft,
+  randomDrafts,
+} from "./requests.ts";
 import { poolOf, type RestOptions, selectedOperations } from "./rest.ts";
 import { send } from "./wire.ts";
 
 export const MAX_HOLD_MS = 100;
 
-export interface Cost {
+export interface RequestCost {
   operation: string;
   what: string;
   status: number;
   holdMs: number;
-  /** Of the first attempt, which may have loaded a package. */
+  /**
+   * How long the first attempt blocked the event loop. It can be longer, because that attempt may have loaded a
+   * package.
+   */
   firstMs: number;
-  /** What is wrong with the answer, or with its cost. */
+  /**
+   * What is wrong with the response, or that the request blocked the event loop for too long. It is undefined if all is
+   * well.
+   */
   fault: string | undefined;
 }
 
 export type LimitsOptions = Pick<RestOptions, "url" | "forgetTries" | "seed" | "only"> & {
-  /** Waits for the background work of earlier requests, but not for ever. */
+  /** Waits until the background work of earlier requests has finished, or until a timeout. */
   untilIdle: () => Promise<void>;
-  /** Gets the costliest request of each operation, and each with a fault. */
-  onCost?: (cost: Cost) => void;
+  /** Is called for the most expensive request of each operation, and for every request that has a problem. */
+  onCost?: (cost: RequestCost) => void;
 };
 
-/** Random requests for each operation, to find one that it accepts. */
-const MAX_TRIES = 8;
+/** The number of random requests that are tried for an operation, to find one that it accepts. */
+const MAX_DRAFTS = 8;
 const FILE_TYPE = "application/octet-stream";
-const maxBytesOf = new Map(
+const maxUploadBytesByRoute = new Map(
   routesOf(contracts).map(({ method, path, upload }) => [
     `${method} ${API_PREFIX}${path}`,
     upload?.maxBytes,
   ]),
 );
 
-/** @returns every request's cost */
-export async function fuzzLimits(options: LimitsOptions): Promise<Cost[]> {
+/** Tests the limits of the selected operations, and returns the measurements of all requests. */
+export async function fuzzLimits(options: LimitsOptions): Promise<RequestCost[]> {
   const { url, seed, only = "", forgetTries, onCost } = options;
   const rest = new Rest(url);
   const operations = await selectedOperations(rest, only);
-  const probe = new Probe(options, await Callers.moveIn(rest, forgetTries));
-  const all: Cost[] = [];
-  const note = (costs: Cost[]): void => {
-    all.push(...costs);
+  const tester = new LimitTester(options, await Callers.moveIn(rest, forgetTries));
+  const allCosts: RequestCost[] = [];
+  const recordCosts = (costs: RequestCost[]): void => {
+    allCosts.push(...costs);
     const [costliest] = costs.toSorted((a, b) => b.holdMs - a.holdMs);
     for (const cost of costs) if (cost === costliest || cost.fault) onCost?.(cost);
   };
-  // What is deleted is missing for the other operations.
-  const inOrder = operations.toSorted(
+  // DELETE operations run last, because the other operations need the resources that they delete.
+  const orderedOperations = operations.toSorted(
     (a, b) => Number(a.method === "DELETE") - Number(b.method === "DELETE"),
   );
-  for (const [n, operation] of inOrder.entries())
-    note(await probe.fields(operation, seed + n));
-  // These come last, because they keep the node busy: most of all the 20,000 events of an imported list.
+  for (const [index, operation] of orderedOperations.entries())
+    recordCosts(await tester.fields(operation, seed + index));
+  // The bulk operations come last, because they keep the node busy. Bank statements go first among them, because an
+  // imported list of residents causes 20,000 events.
   const isStatement = ({ path }: Operation): number =>
     Number(path.endsWith("/statements"));
-  for (const operation of inOrder.toSorted((a, b) => isStatement(b) - isStatement(a)))
-    note(await probe.wholeBuilding(operation));
-  return all;
+  for (const operation of orderedOperations.toSorted(
+    (a, b) => isStatement(b) - isStatement(a),
+  ))
+    recordCosts(await tester.wholeBuilding(operation));
+  return allCosts;
 }
 
-const faultOf: typeof answerFault = (operation, answer) =>
-  answer.status >= 500
-    ? `a failure of the server: ${answer.body}`
-    : answerFault(operation, answer);
+const findProblem: typeof findResponseProblem = (operation, response) =>
+  response.status >= 500
+    ? `a failure of the server: ${response.body}`
+    : findResponseProblem(operation, response);
 
-class Probe {
+class LimitTester {
   readonly #options: LimitsOptions;
   readonly #callers: Callers;
   readonly #pool;
-  #newest: string | undefined;
-  /** The building into which the longest list was imported. */
-  #crowded: string | undefined;
+  #newestBuildingId: string | undefined;
+  /** The id of the building into which the longest list of residents was imported. */
+  #largestBuildingId: string | undefined;
 
   constructor(options: LimitsOptions, callers: Callers) {
     this.#options = options;
@@ -95,165 +112,189 @@ class Probe {
     this.#pool = poolOf(callers);
   }
 
-  async fields(operation: Operation, seed: number): Promise<Cost[]> {
-    const maxBytes = maxBytesOf.get(`${operation.method} ${operation.path}`);
-    const small = maxBytes ? { body: { bytes: PNG, type: FILE_TYPE } } : {};
-    const draft = await this.#accepted(operation, seed, small);
-    const costs: Cost[] = [];
-    const measure = async (extreme: Extreme) =>
-      costs.push(await this.#cost(operation, extreme.what, async () => extreme));
-    await measure({ what: "a usual request", draft, ...small });
-    for (const extreme of extremesOf(operation, draft, seed))
-      await measure({ ...small, ...extreme });
+  async fields(operation: Operation, seed: number): Promise<RequestCost[]> {
+    const maxBytes = maxUploadBytesByRoute.get(`${operation.method} ${operation.path}`);
+    const smallUpload = maxBytes ? { body: { bytes: PNG, type: FILE_TYPE } } : {};
+    const draft = await this.#findAcceptedDraft(operation, seed, smallUpload);
+    const costs: RequestCost[] = [];
+    const measure = async (extreme: ExtremeRequest) =>
+      costs.push(await this.#measure(operation, extreme.what, async () => extreme));
+    await measure({ what: "a usual request", draft, ...smallUpload });
+    for (const extreme of generateExtremes(operation, draft, seed))
+      await measure({ ...smallUpload, ...extreme });
     if (!maxBytes) return costs;
-    for (const [what, make] of Object.entries(uploads(maxBytes)))
-      await measure({ what, draft, body: { bytes: await make(), type: FILE_TYPE } });
+    for (const [description, build] of Object.entries(uploads(maxBytes)))
+      await measure({
+        what: description,
+        draft,
+        body: { bytes: await build(), type: FILE_TYPE },
+      });
     const body = { bytes: form(maxBytes), type: FORM_TYPE };
     await measure({ what: "a form at the limit", draft, body });
     return costs;
   }
 
-  /** Imports and what is made of them. Each attempt gets a new building, so that it has everything to write. */
-  async wholeBuilding(operation: Operation): Promise<Cost[]> {
+  /**
+   * Tests the imports and exports that cover a whole building. Each attempt at an import gets a new building, so that
+   * it has to write all its rows.
+   */
+  async wholeBuilding(operation: Operation): Promise<RequestCost[]> {
     const { method, path, body } = operation;
-    const costs: Cost[] = [];
-    const measure = async (what: string, building: () => Promise<string>, more = {}) => {
-      const extreme = async (): Promise<Extreme> => ({
-        what,
-        draft: onBuilding(await building()),
-        ...more,
+    const costs: RequestCost[] = [];
+    const measure = async (
+      description: string,
+      getBuildingId: () => Promise<string>,
+      overrides = {},
+    ) => {
+      const buildRequest = async (): Promise<ExtremeRequest> => ({
+        what: description,
+        draft: createBuildingDraft(await getBuildingId()),
+        ...overrides,
       });
-      costs.push(await this.#cost(operation, what, extreme));
+      costs.push(await this.#measure(operation, description, buildRequest));
     };
-    const sent = (bytes: Buffer, type: string) => ({ body: { bytes, type } });
-    const newBuilding = () => this.#newBuilding();
+    const withBody = (bytes: Buffer, type: string) => ({ body: { bytes, type } });
+    const createBuilding = () => this.#createBuilding();
     if (body?.content.has("text/csv")) {
-      for (const [what, make] of Object.entries(TABLES))
-        await measure(what, newBuilding, sent(await make(), "text/csv"));
-      if (path.endsWith("/import")) this.#crowded = this.#newest;
+      for (const [description, build] of Object.entries(TABLES))
+        await measure(description, createBuilding, withBody(await build(), "text/csv"));
+      if (path.endsWith("/import")) this.#largestBuildingId = this.#newestBuildingId;
     }
-    const crowded = this.#crowded;
-    if (path.endsWith("/people.csv") && crowded)
-      await measure("the export of the longest list", async () => crowded);
+    const largestBuildingId = this.#largestBuildingId;
+    if (path.endsWith("/people.csv") && largestBuildingId)
+      await measure("the export of the longest list", async () => largestBuildingId);
     if (path.endsWith("/code-sheet"))
       await measure(
         "a sheet in Chinese",
-        () => this.#chineseBuilding(),
-        sent(Buffer.from("{}"), "application/json"),
+        () => this.#createChineseBuilding(),
+        withBody(Buffer.from("{}"), "application/json"),
       );
-    const maxBytes = maxBytesOf.get(`${method} ${path}`);
+    const maxBytes = maxUploadBytesByRoute.get(`${method} ${path}`);
     if (path.endsWith("/statements") && maxBytes)
-      for (const [what, make] of Object.entries(statements(maxBytes)))
-        await measure(what, newBuilding, {
-          ...sent(await make(), FILE_TYPE),
+      for (const [description, build] of Object.entries(statements(maxBytes)))
+        await measure(description, createBuilding, {
+          ...withBody(await build(), FILE_TYPE),
           query: { name: "s.xml" },
         });
     return costs;
   }
 
-  /** Other requests may have ended the administrator's session. */
-  async #admin(): Promise<Rest> {
+  /** Returns a client with a new administrator session, because other requests may have ended the previous session. */
+  async #logInAsAdmin(): Promise<Rest> {
     await this.#options.forgetTries();
     const { rest } = this.#callers.house;
     return rest.as(await rest.admin());
   }
 
-  async #newBuilding(): Promise<string> {
-    const admin = await this.#admin();
+  async #createBuilding(): Promise<string> {
+    const admin = await this.#logInAsAdmin();
     const managerId = this.#callers.house.admin.id;
     const building = {
-      name: chinese(60),
-      address: chinese(100, 60),
+      name: makeChineseText(60),
+      address: makeChineseText(100, 60),
       managerId,
       timeZone: "UTC",
     };
     const { id } = (await admin.ok(201, admin.post("/buildings", building))).body;
     await admin.ok(200, admin.call("PATCH", `/buildings/${id}/billing`, { iban: IBAN }));
-    this.#newest = id;
+    this.#newestBuildingId = id;
     return id;
   }
 
-  async #chineseBuilding(): Promise<string> {
-    const id = await this.#newBuilding();
-    const admin = await this.#admin();
-    const rows = Array.from({ length: 20 }, (_, n) => ({ unit: chinese(10, 10 * n) }));
+  async #createChineseBuilding(): Promise<string> {
+    const id = await this.#createBuilding();
+    const admin = await this.#logInAsAdmin();
+    const rows = Array.from({ length: 20 }, (_, n) => ({
+      unit: makeChineseText(10, 10 * n),
+    }));
     await admin.ok(200, admin.post(`/buildings/${id}/import`, { rows }));
     return id;
   }
 
-  /** A valid request that the operation carries out, or else the one that got furthest. */
-  async #accepted(
+  /**
+   * Returns a random valid request that the operation accepts. If it accepts none, a request that got as far as 409 or
+   * 422 is preferred.
+   */
+  async #findAcceptedDraft(
     operation: Operation,
     seed: number,
-    more: Partial<Extreme>,
-  ): Promise<Draft> {
-    const drawn = fc
-      .sample(drafts(operation), { seed: seed | 0, numRuns: MAX_TRIES })
+    overrides: Partial<ExtremeRequest>,
+  ): Promise<RequestDraft> {
+    const candidates = fc
+      .sample(randomDrafts(operation), { seed: seed | 0, numRuns: MAX_DRAFTS })
       .map((draft, n) => ({
         ...draft,
         spoils: [],
         headers: {},
         ...(n === 0 && { caller: "admin" }),
       }));
-    let furthest = drawn[0] as Draft;
-    for (const draft of drawn) {
-      const { status, body } = (await this.#send(operation, { what: "", draft, ...more }))
-        .answer;
-      if (status === 409 || status === 422) furthest = draft;
+    let bestDraft = candidates[0] as RequestDraft;
+    for (const draft of candidates) {
+      const { status, body } = (
+        await this.#send(operation, { what: "", draft, ...overrides })
+      ).answer;
+      if (status === 409 || status === 422) bestDraft = draft;
       if (status >= 300) continue;
-      // Lists would reveal the first administrator, whom a later request could lock out.
+      // Ids are not collected from GET responses, because a list would reveal the first administrator, whom a later
+      // request could then lock out.
       if (operation.method !== "GET" && body[0] === "{".charCodeAt(0))
         this.#pool.learn(operation, status, JSON.parse(body.toString()));
       return draft;
     }
-    return furthest;
+    return bestDraft;
   }
 
-  /** A long hold is measured again, because it may be the first use of a package, or work for an earlier request. */
-  async #cost(
+  /**
+   * Sends a request, and measures how long it blocks the event loop. If that is too long, the request is measured again
+   * when the product is idle, because the cause may be a package's first use or an earlier request's background work.
+   */
+  async #measure(
     operation: Operation,
-    what: string,
-    make: () => Promise<Extreme>,
-  ): Promise<Cost> {
-    const { answer, holdMs: firstMs } = await this.#send(operation, await make());
-    const again =
+    description: string,
+    build: () => Promise<ExtremeRequest>,
+  ): Promise<RequestCost> {
+    const { answer: response, holdMs: firstMs } = await this.#send(
+      operation,
+      await build(),
+    );
+    const secondAttempt =
       firstMs > MAX_HOLD_MS
         ? await this.#options
             .untilIdle()
-            .then(async () => this.#send(operation, await make()))
+            .then(async () => this.#send(operation, await build()))
         : undefined;
-    const holdMs = Math.min(firstMs, again?.holdMs ?? firstMs);
-    const { status } = answer;
+    const holdMs = Math.min(firstMs, secondAttempt?.holdMs ?? firstMs);
+    const { status } = response;
     const fault =
-      faultOf(operation, answer) ??
-      (again && faultOf(operation, again.answer)) ??
+      findProblem(operation, response) ??
+      (secondAttempt && findProblem(operation, secondAttempt.answer)) ??
       (holdMs > MAX_HOLD_MS ? `longer than ${MAX_HOLD_MS} ms` : undefined);
-    return { operation: operation.id, what, status, holdMs, firstMs, fault };
+    return { operation: operation.id, what: description, status, holdMs, firstMs, fault };
   }
 
-  async #send(operation: Operation, extreme: Extreme) {
+  async #send(operation: Operation, extreme: ExtremeRequest) {
     const { caller } = extreme.draft;
     const token = this.#callers.tokenOf(caller);
-    const request = this.#requestOf(operation, extreme);
-    const [answer, holdMs] = await withHold(() =>
+    const request = this.#buildRequest(operation, extreme);
+    const [response, holdMs] = await measureLongestBlock(() =>
       send(this.#options.url, operation, request).catch((error: Error) => ({
-        status: NO_ANSWER,
+        status: NO_RESPONSE_STATUS,
         headers: {},
         body: Buffer.from(error.message),
       })),
     );
-    if (answer.status === 401 && !extreme.headers?.authorization)
+    if (response.status === 401 && !extreme.headers?.authorization)
       await this.#callers.renewed(caller, token);
-    // Refused logins would lock the address.
-    if (answer.status === 429) await this.#options.forgetTries();
-    return { answer, holdMs };
+    // Resets the login limits, because the rejected logins would otherwise lock out the fuzzer's IP address.
+    if (response.status === 429) await this.#options.forgetTries();
+    return { answer: response, holdMs };
   }
 
-  #requestOf(
+  #buildRequest(
     operation: Operation,
-    { draft, query, body, headers }: Extreme,
-  ): WireRequest {
-    const request = wire(
+    { draft, query, body, headers }: ExtremeRequest,
+  ): RawRequest {
+    const request = buildRawRequest(
       operation,
       { ...draft, query: query ?? draft.query },
       this.#pool,
@@ -272,10 +313,10 @@ class Probe {
   }
 }
 
-/** Counts as a failure of the server. */
-const NO_ANSWER = 599;
+/** The status that stands for a request without a response. It is above 500, so it counts as a server failure. */
+const NO_RESPONSE_STATUS = 599;
 
-const onBuilding = (id: string): Draft => ({
+const createBuildingDraft = (id: string): RequestDraft => ({
   caller: "admin",
   path: { id },
   query: {},

@@ -1,109 +1,118 @@
-/** Messages for the decoder and the consumers: real ones, real ones that were damaged, and plain noise. */
+/** Generates messages for the decoder and the consumers: valid messages, damaged messages, and random bytes. */
 import fc, { type Arbitrary } from "fast-check";
 import { newId } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import { HEADER } from "#backbone/operations";
 import type { KnownEvent } from "../../mixins/contracts/registry.ts";
 import type { Schema } from "./operations.ts";
-import { filled, fitting, naughty, naughtyText } from "./values.ts";
+import { hostileText, hostileValue, resolvePlaceholders, validValues } from "./values.ts";
 
 export interface FuzzMessage {
   content: Buffer;
   headers: Record<string, unknown>;
   properties: Record<string, unknown>;
-  /** The message is undamaged and must decode. */
+  /** Whether the message is undamaged, so that the decoder must accept it. */
   whole: boolean;
 }
 
-/** Messages with the registry's events in all their versions. */
-export function messages(registry: Registry): Arbitrary<FuzzMessage> {
-  const envelope = fc.oneof(...registry.events().flatMap(envelopesOf));
+/** Returns a generator of intact and damaged messages, based on all versions of the registry's events. */
+export function randomMessages(registry: Registry): Arbitrary<FuzzMessage> {
+  const envelope = fc.oneof(...registry.events().flatMap(randomEnvelopes));
   const content = fc.oneof(
     {
       weight: 3,
-      arbitrary: envelope.map((one) => ({ content: bytesOf(one), whole: true })),
+      arbitrary: envelope.map((event) => ({ content: toJsonBytes(event), whole: true })),
     },
     {
       weight: 4,
       arbitrary: fc
         .tuple(envelope, fc.array(change, { minLength: 1, maxLength: 3 }))
-        .map(changed),
+        .map(applyChanges),
     },
     {
       weight: 3,
       arbitrary: fc
         .tuple(envelope, fc.array(damage, { minLength: 1, maxLength: 4 }))
-        .map(damaged),
+        .map(applyDamages),
     },
     { weight: 1, arbitrary: noise.map((bytes) => ({ content: bytes, whole: false })) },
   );
   return fc
     .tuple(content, headers, properties)
-    .map(([body, inHeaders, inProperties]) => ({
+    .map(([body, messageHeaders, messageProperties]) => ({
       ...body,
-      headers: inHeaders,
-      properties: inProperties,
+      headers: messageHeaders,
+      properties: messageProperties,
     }));
 }
 
 type Envelope = Record<string, unknown>;
 
-function envelopesOf({ type, def }: KnownEvent): Arbitrary<Envelope>[] {
+function randomEnvelopes({ type, def }: KnownEvent): Arbitrary<Envelope>[] {
   return Object.entries(def.versions).map(([version, { schema }]) =>
-    fitting(schema as Schema).map((payload) => ({
+    validValues(schema as Schema).map((payload) => ({
       eventId: newId(),
       version,
       eventType: type,
       timestamp: new Date().toISOString(),
-      payload: filled(payload, () => newId()),
+      payload: resolvePlaceholders(payload, () => newId()),
     })),
   );
 }
 
-const bytesOf = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? "");
+const toJsonBytes = (value: unknown): Buffer => Buffer.from(JSON.stringify(value) ?? "");
 
-/** A change of the structure: a field is replaced, taken away or added, in the envelope or in the payload. */
+/**
+ * A random change of a message's JSON. It replaces, drops or adds a field in the envelope or, with `inside`, in the
+ * payload.
+ */
 const change = fc.record({
   inside: fc.boolean(),
   do: fc.constantFrom("replace", "drop", "add"),
   which: fc.nat(20),
   name: fc.oneof(
     fc.constantFrom("__proto__", "constructor", "$set", "a.b", "extra", "version"),
-    naughtyText,
+    hostileText,
   ),
-  value: naughty,
+  value: hostileValue,
 });
 type Change = typeof change extends Arbitrary<infer C> ? C : never;
 
-function changed([envelope, changes]: [Envelope, Change[]]): {
+function applyChanges([envelope, changes]: [Envelope, Change[]]): {
   content: Buffer;
   whole: boolean;
 } {
-  let whole = envelope;
-  for (const one of changes) {
-    const { payload } = whole;
-    const isInside =
-      one.inside &&
+  let current = envelope;
+  for (const fieldChange of changes) {
+    const { payload } = current;
+    const isInPayload =
+      fieldChange.inside &&
       typeof payload === "object" &&
       payload !== null &&
       !Array.isArray(payload);
-    whole = isInside
-      ? { ...whole, payload: applied(payload as Envelope, one) }
-      : applied(whole, one);
+    current = isInPayload
+      ? { ...current, payload: applyChange(payload as Envelope, fieldChange) }
+      : applyChange(current, fieldChange);
   }
-  return { content: bytesOf(whole), whole: false };
+  return { content: toJsonBytes(current), whole: false };
 }
 
-function applied(target: Envelope, { do: what, which, name, value }: Change): Envelope {
+function applyChange(
+  target: Envelope,
+  { do: operation, which, name, value }: Change,
+): Envelope {
   const entries = Object.entries(target);
-  const key = what === "add" ? name : entries[which % Math.max(1, entries.length)]?.[0];
-  const rest = entries.filter(([one]) => one !== key);
+  const key =
+    operation === "add" ? name : entries[which % Math.max(1, entries.length)]?.[0];
+  const otherEntries = entries.filter(([entryKey]) => entryKey !== key);
   return Object.fromEntries(
-    what === "drop" || key === undefined ? rest : [...rest, [key, value]],
+    operation === "drop" || key === undefined
+      ? otherEntries
+      : [...otherEntries, [key, value]],
   );
 }
 
-/** Byte-level corruption, as from a faulty link or program. */
+/** A random corruption of a message's bytes, as a faulty connection or program might cause. */
 const damage = fc.record({
   do: fc.constantFrom("flip", "cut", "insert", "repeat", "truncate"),
   at: fc.nat(1_000_000),
@@ -112,28 +121,33 @@ const damage = fc.record({
 });
 type Damage = typeof damage extends Arbitrary<infer D> ? D : never;
 
-function damaged([envelope, damages]: [Envelope, Damage[]]): {
+function applyDamages([envelope, damages]: [Envelope, Damage[]]): {
   content: Buffer;
   whole: boolean;
 } {
-  return { content: damages.reduce(damagedBytes, bytesOf(envelope)), whole: false };
+  return { content: damages.reduce(damageBytes, toJsonBytes(envelope)), whole: false };
 }
 
-function damagedBytes(bytes: Buffer, { do: what, at, length, byte }: Damage): Buffer {
-  const place = bytes.length === 0 ? 0 : at % bytes.length;
-  const [head, tail] = [bytes.subarray(0, place), bytes.subarray(place)];
-  if (what === "truncate") return head;
-  if (what === "cut") return Buffer.concat([head, tail.subarray(length)]);
-  if (what === "insert") return Buffer.concat([head, Buffer.alloc(length, byte), tail]);
-  if (what === "repeat") return Buffer.concat([head, tail.subarray(0, length), tail]);
+function damageBytes(
+  bytes: Buffer,
+  { do: operation, at: offset, length, byte }: Damage,
+): Buffer {
+  const position = bytes.length === 0 ? 0 : offset % bytes.length;
+  const [head, tail] = [bytes.subarray(0, position), bytes.subarray(position)];
+  if (operation === "truncate") return head;
+  if (operation === "cut") return Buffer.concat([head, tail.subarray(length)]);
+  if (operation === "insert")
+    return Buffer.concat([head, Buffer.alloc(length, byte), tail]);
+  if (operation === "repeat")
+    return Buffer.concat([head, tail.subarray(0, length), tail]);
   const copy = Buffer.from(bytes);
-  if (copy.length > 0) copy[place] = byte;
+  if (copy.length > 0) copy[position] = byte;
   return copy;
 }
 
 const noise: Arbitrary<Buffer> = fc.oneof(
   fc.uint8Array({ maxLength: 300 }).map((bytes) => Buffer.from(bytes)),
-  naughty.map(bytesOf),
+  hostileValue.map(toJsonBytes),
   fc
     .constantFrom("[", '{"a":')
     .chain((unit) =>
@@ -147,17 +161,20 @@ const noise: Arbitrary<Buffer> = fc.oneof(
   ),
 );
 
-/** Header values that AMQP can carry. */
+/** Random header values, limited to the types that AMQP can carry. */
 const headerValue = fc.oneof(
-  naughtyText.map((text) => text.slice(0, 200)),
+  hostileText.map((text) => text.slice(0, 200)),
   fc.constantFrom(null, true, 0, 1, 6, -1, 1.5, 2 ** 40, new Date(0)),
   fc.array(fc.integer(), { maxLength: 3 }),
   fc.record({
     reason: fc.constantFrom("delivery_limit", "expired"),
-    queue: naughtyText.map((text) => text.slice(0, 50)),
+    queue: hostileText.map((text) => text.slice(0, 50)),
   }),
 );
-/** Omits the dead-letter id header, which would attribute the failure to another message. */
+/**
+ * The library's own header names. The dead letter id is left out, because it would attribute the failure to another
+ * message. The delivery count is left out too.
+ */
 const ourHeaders = Object.values(HEADER).filter(
   (name) => name !== HEADER.deadLetter && name !== HEADER.deliveryCount,
 );
@@ -175,7 +192,7 @@ const headers = fc.oneof(
     }),
   },
 );
-const shortText = naughtyText.map((text) => Buffer.from(text).subarray(0, 60).toString());
+const shortText = hostileText.map((text) => Buffer.from(text).subarray(0, 60).toString());
 const properties = fc.record(
   {
     messageId: shortText,

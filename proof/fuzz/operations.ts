@@ -1,4 +1,7 @@
-/** The operations of an OpenAPI 3.1 document, references resolved, with compiled checks. */
+/**
+ * Reads the operations of an OpenAPI 3.1 document, resolves their references, and compiles validators for their
+ * schemas.
+ */
 import type { TSchema } from "typebox";
 import { compileValidator } from "#backbone/contracts";
 import type { Check } from "../../mixins/contracts/schema/schema.ts";
@@ -34,13 +37,13 @@ export interface Parameter {
   schema: Schema;
 }
 
-/** Maps each content type to its schema. */
+/** Maps each content type to its schema and the compiled validator for that schema. */
 export type Content = ReadonlyMap<string, { schema: Schema; check: Check }>;
 
 export interface Operation {
   id: string;
   method: string;
-  /** Template: `/api/v1/tickets/{id}`. */
+  /** The path template, such as `/api/v1/tickets/{id}`. */
   path: string;
   secured: boolean;
   parameters: readonly Parameter[];
@@ -60,22 +63,22 @@ export interface OpenApiDocument {
   paths: Record<string, Record<string, unknown>>;
 }
 
-export function allOperationsOf(document: OpenApiDocument): Operation[] {
+export function parseAllOperations(document: OpenApiDocument): Operation[] {
   return Object.entries(document.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, raw]) =>
-      operationOf(path, method.toUpperCase(), resolved(raw, document) as RawOperation),
+      toOperation(path, method.toUpperCase(), resolveRefs(raw, document) as RawOperation),
     ),
   );
 }
 
-/** Omits event streams, whose responses never end and so can't be checked. */
-export function operationsOf(document: OpenApiDocument): Operation[] {
-  return allOperationsOf(document).filter(
+/** Returns the document's operations without the event streams, whose responses never end and so can't be checked. */
+export function parseOperations(document: OpenApiDocument): Operation[] {
+  return parseAllOperations(document).filter(
     ({ responses }) => !responses.get(200)?.has("text/event-stream"),
   );
 }
 
-function operationOf(path: string, method: string, raw: RawOperation): Operation {
+function toOperation(path: string, method: string, raw: RawOperation): Operation {
   const { operationId, security = [], parameters = [], requestBody, responses } = raw;
   return {
     id: operationId,
@@ -85,47 +88,53 @@ function operationOf(path: string, method: string, raw: RawOperation): Operation
     parameters,
     body: requestBody && {
       required: requestBody.required ?? false,
-      content: contentOf(requestBody.content),
+      content: compileContent(requestBody.content),
     },
     responses: new Map(
       Object.entries(responses).map(([status, { content }]) => [
         Number(status),
-        contentOf(content),
+        compileContent(content),
       ]),
     ),
   };
 }
 
-/** Validates like the product's own input check, which accepts text in non-canonical form. */
-function checkOf(schema: TSchema): Check {
-  const open = compileValidator(schema);
-  return (value) => open(value).errors;
+/**
+ * Compiles a validator with the rules of the product's input validation, which also accepts text that is not yet
+ * normalized.
+ */
+function compileCheck(schema: TSchema): Check {
+  const validate = compileValidator(schema);
+  return (value) => validate(value).errors;
 }
 
-const contentOf = (content: Record<string, { schema: Schema }> = {}): Content =>
+const compileContent = (content: Record<string, { schema: Schema }> = {}): Content =>
   new Map(
     Object.entries(content).map(([type, { schema }]) => [
       type,
-      { schema, check: checkOf(schema as TSchema) },
+      { schema, check: compileCheck(schema as TSchema) },
     ]),
   );
 
-/** A copy with every `$ref` into the document replaced by what it names. The documents here hold no cycles. */
-function resolved(node: unknown, document: object): unknown {
-  if (Array.isArray(node)) return node.map((one) => resolved(one, document));
+/**
+ * Returns a copy of `node` in which each `$ref` is replaced by its target. It doesn't detect cycles, because our
+ * documents have none.
+ */
+function resolveRefs(node: unknown, document: object): unknown {
+  if (Array.isArray(node)) return node.map((item) => resolveRefs(item, document));
   if (typeof node !== "object" || node === null) return node;
   const { $ref: reference } = node as { $ref?: unknown };
   if (typeof reference === "string")
-    return resolved(lookUp(reference, document), document);
+    return resolveRefs(lookUp(reference, document), document);
   return Object.fromEntries(
-    Object.entries(node).map(([key, value]) => [key, resolved(value, document)]),
+    Object.entries(node).map(([key, value]) => [key, resolveRefs(value, document)]),
   );
 }
 
 function lookUp(reference: string, document: object): unknown {
-  const steps = reference.replace(/^#\//, "").split("/");
-  return steps.reduce<unknown>(
-    (node, step) => (node as Record<string, unknown>)[step],
+  const segments = reference.replace(/^#\//, "").split("/");
+  return segments.reduce<unknown>(
+    (node, segment) => (node as Record<string, unknown>)[segment],
     document,
   );
 }

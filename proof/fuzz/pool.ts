@@ -1,21 +1,22 @@
 /**
- * Collects ids from responses by resource type, so that generated requests get past 404. Requests hold indexes into
- * this pool rather than ids, so a seed generates the same requests in a run with other ids.
+ * Collects the ids in responses by resource type, so that generated requests can refer to existing resources instead of
+ * getting 404. A generated request holds indexes into this pool rather than ids, so a seed generates the same requests
+ * in a run with other ids.
  */
 import type { Operation } from "./operations.ts";
 
 /** A placeholder in a generated request for the `n`th known id of a resource type. */
-export class Known {
+export class IdPlaceholder {
   readonly thing: string;
   readonly n: number;
-  constructor(thing: string, n: number) {
-    this.thing = thing;
+  constructor(resourceType: string, n: number) {
+    this.thing = resourceType;
     this.n = n;
   }
 }
 
-/** Field names that refer to a user. */
-const PEOPLE = new Set([
+/** The names of fields that hold a user's id, without the suffix `Id`. */
+const USER_FIELDS = new Set([
   "manager",
   "assignee",
   "reporter",
@@ -27,69 +28,89 @@ const PEOPLE = new Set([
   "customer",
 ]);
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/;
-const KEPT = 40;
+const MAX_IDS_PER_TYPE = 40;
 
-const singular = (word: string): string => word.replace(/ies$/, "y").replace(/s$/, "");
+const toSingular = (word: string): string => word.replace(/ies$/, "y").replace(/s$/, "");
 
-/** `unitId` -> `unit`, `recipientIds` -> `user`. */
-export function thingOfField(field: string): string {
+/**
+ * Returns the resource type that an id field refers to. For example, `unitId` gives `unit`, and `recipientIds` gives
+ * `user`.
+ */
+export function inferFieldType(field: string): string {
   const stem = field.replace(/Ids?$/, "");
-  return PEOPLE.has(stem) ? "user" : stem;
+  return USER_FIELDS.has(stem) ? "user" : stem;
 }
 
-/** `{id}` in `/tickets/{id}/assign` -> `ticket`. */
-export function thingOfPathParameter(path: string, name: string): string {
-  if (name !== "id") return thingOfField(name);
+/**
+ * Returns the resource type that a path parameter refers to. For example, `{id}` in `/tickets/{id}/assign` gives
+ * `ticket`.
+ */
+export function inferPathParameterType(path: string, name: string): string {
+  if (name !== "id") return inferFieldType(name);
   const segments = path.split("/");
-  return singular(
+  return toSingular(
     segments[segments.findIndex((segment) => segment.includes("{id}")) - 1] ?? "",
   );
 }
 
-/** The resource type of a response's `id`: the last path segment for a creation or list, otherwise the type of `{id}`. */
-function thingOfAnswer({ method, path }: Operation, status: number): string {
-  const words = path.split("/");
-  const last = words.at(-1) ?? "";
+/**
+ * Returns the resource type of the `id` in a response. For a creation or a list, that is the last path segment, so
+ * `POST /buildings/{id}/units` gives `unit`. Otherwise it is the type of the path's `{id}`.
+ */
+function inferResponseType({ method, path }: Operation, status: number): string {
+  const segments = path.split("/");
+  const lastSegment = segments.at(-1) ?? "";
   const isCommand = method !== "GET" && status !== 201 && path.includes("{id}");
-  if (isCommand || last.startsWith("{id}")) return thingOfPathParameter(path, "id");
-  return last === "me" ? "user" : singular(last);
+  if (isCommand || lastSegment.startsWith("{id}"))
+    return inferPathParameterType(path, "id");
+  return lastSegment === "me" ? "user" : toSingular(lastSegment);
 }
 
-export class Pool {
+export class IdPool {
   readonly #ids = new Map<string, string[]>();
 
-  /** @returns an id; `fallback` when nothing is known yet */
-  resolve({ thing, n }: Known, fallback: string): string {
+  /**
+   * Returns a collected id of the placeholder's type. Without such an id, it returns a user's id (except for a cursor),
+   * or else `fallback`.
+   */
+  resolve({ thing: resourceType, n }: IdPlaceholder, fallback: string): string {
     const ids =
-      this.#ids.get(thing) ?? (thing === "cursor" ? [] : this.#ids.get("user")) ?? [];
+      this.#ids.get(resourceType) ??
+      (resourceType === "cursor" ? [] : this.#ids.get("user")) ??
+      [];
     return ids.length === 0 ? fallback : (ids[n % ids.length] as string);
   }
 
   learn(operation: Operation, status: number, body: unknown): void {
-    this.#walk(body, thingOfAnswer(operation, status));
+    this.#collectIds(body, inferResponseType(operation, status));
   }
 
-  add(thing: string, id: string): void {
-    const ids = this.#ids.get(thing) ?? [];
+  add(resourceType: string, id: string): void {
+    const ids = this.#ids.get(resourceType) ?? [];
     if (ids.includes(id)) return;
     ids.push(id);
-    // Keep the oldest ids: the fixture's resources have the most relations.
-    if (ids.length > KEPT) ids.splice(KEPT / 2, 1);
-    this.#ids.set(thing, ids);
+    // Removes an id from the middle. The oldest ids are kept, because the initial test data has the most relations.
+    if (ids.length > MAX_IDS_PER_TYPE) ids.splice(MAX_IDS_PER_TYPE / 2, 1);
+    this.#ids.set(resourceType, ids);
   }
 
-  #walk(node: unknown, thing: string): void {
+  #collectIds(node: unknown, resourceType: string): void {
     if (typeof node !== "object" || node === null) return;
     const isList = Array.isArray(node);
     for (const [key, value] of Object.entries(node)) {
-      if (typeof value === "string") this.#note(isList ? thing : key, value, thing);
-      else this.#walk(value, isList || singular(key) === "item" ? thing : singular(key));
+      if (typeof value === "string")
+        this.#collectString(isList ? resourceType : key, value, resourceType);
+      else
+        this.#collectIds(
+          value,
+          isList || toSingular(key) === "item" ? resourceType : toSingular(key),
+        );
     }
   }
 
-  #note(field: string, text: string, thing: string): void {
+  #collectString(field: string, text: string, resourceType: string): void {
     if (field === "nextCursor") this.add("cursor", text);
     else if (UUID.test(text))
-      this.add(field === "id" ? thing : thingOfField(field), text);
+      this.add(field === "id" ? resourceType : inferFieldType(field), text);
   }
 }

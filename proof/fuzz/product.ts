@@ -1,24 +1,24 @@
-/** A real running product in a vhost and databases of its own. */
+/** Starts the real product for the fuzzers, with a dedicated RabbitMQ vhost and dedicated databases. */
 import { NotSettledError, settled } from "#backbone/testing";
 import { createWorld } from "../world/cluster.ts";
 import { startProduct } from "../world/product.ts";
 
-/** For the effects of the longest list. */
-const IDLE_WITHIN_MS = 180_000;
+/** How long to wait until the product is idle. It must cover the background work after the largest import. */
+const IDLE_TIMEOUT_MS = 180_000;
 
 export async function openProduct() {
   const world = await createWorld();
   const { broker, rest } = await startProduct(world);
-  const tries = world.client.db(`${world.env.DB_PREFIX}_iam`).collection("tries");
+  const loginAttempts = world.client.db(`${world.env.DB_PREFIX}_iam`).collection("tries");
   const untilIdle = (): Promise<void> =>
-    settled([broker], { deadlineMs: IDLE_WITHIN_MS }).catch((error: unknown) => {
+    settled([broker], { deadlineMs: IDLE_TIMEOUT_MS }).catch((error: unknown) => {
       if (!(error instanceof NotSettledError)) throw error;
     });
   return {
     world,
     broker,
     url: rest.url,
-    forgetTries: () => tries.deleteMany({}),
+    forgetTries: () => loginAttempts.deleteMany({}),
     untilIdle,
   };
 }

@@ -1,23 +1,23 @@
-/** Generates requests for one operation. Most are valid; the rest are corrupted in one or more places. */
+/** Generates requests for one API operation. Most are valid, and the rest are corrupted in one or two places. */
 import fc, { type Arbitrary } from "fast-check";
 import { ACTORS } from "../world/matrix.ts";
 import type { Operation, Parameter } from "./operations.ts";
-import { Known, type Pool, thingOfPathParameter } from "./pool.ts";
-import { filled, fitting, naughty, naughtyText } from "./values.ts";
+import { IdPlaceholder, type IdPool, inferPathParameterType } from "./pool.ts";
+import { hostileText, hostileValue, resolvePlaceholders, validValues } from "./values.ts";
 
-/** A generated request whose ids are still pool placeholders. */
-export interface Draft {
+/** A generated request that still has placeholders instead of ids. They are replaced with known ids when it is sent. */
+export interface RequestDraft {
   caller: string;
   path: Record<string, unknown>;
   query: Record<string, unknown>;
   body: unknown;
-  /** An index into the documented content types. */
+  /** Selects the content type, as an index into those that the operation documents. */
   contentType: number;
   headers: Record<string, string>;
-  spoils: Spoil[];
+  spoils: Corruption[];
 }
 
-type Spoil =
+type Corruption =
   | { kind: "field" | "drop" | "extra"; which: number; name: string; value: unknown }
   | { kind: "raw"; text: string; type: string }
   | { kind: "whole"; value: unknown }
@@ -26,95 +26,109 @@ type Spoil =
   | { kind: "twice"; which: number }
   | { kind: "header"; name: string; text: string };
 
-export interface WireRequest {
+export interface RawRequest {
   method: string;
-  /** The path and query, as sent. */
+  /** The path and the query string, exactly as they are sent. */
   url: string;
   headers: Record<string, string>;
   body: Buffer | undefined;
   caller: string;
-  /** The body before serialization; undefined if there is none or it isn't JSON. */
+  /** The body before serialization, or undefined if the request has no JSON body. */
   json: { value: unknown } | undefined;
-  spoiled: readonly Spoil["kind"][];
+  spoiled: readonly Corruption["kind"][];
 }
 
-const [, ...KNOWN] = ACTORS;
+const [, ...LOGGED_IN_ROLES] = ACTORS;
 
-export function drafts(operation: Operation): Arbitrary<Draft> {
-  const inPlace = (place: Parameter["in"]) =>
-    operation.parameters.filter((one) => one.in === place);
-  const known = KNOWN.map((arbitrary) => ({
+export function randomDrafts(operation: Operation): Arbitrary<RequestDraft> {
+  const parametersIn = (location: Parameter["in"]) =>
+    operation.parameters.filter((parameter) => parameter.in === location);
+  const loggedInCallers = LOGGED_IN_ROLES.map((arbitrary) => ({
     weight: arbitrary === "admin" ? 4 : 2,
     arbitrary: fc.constant(arbitrary),
   }));
   const caller = fc.oneof(
     { weight: 1, arbitrary: fc.constantFrom("anonymous", "garbage") },
-    ...known,
+    ...loggedInCallers,
   );
   const media = [...(operation.body?.content.values() ?? [])];
-  const bodies = media.map(({ schema }) => fitting(schema));
+  const bodies = media.map(({ schema }) => validValues(schema));
   return fc.record({
     caller: caller as Arbitrary<string>,
     path: fc.record(
       Object.fromEntries(
-        inPlace("path").map((one) => [one.name, pathValue(operation, one)]),
+        parametersIn("path").map((parameter) => [
+          parameter.name,
+          randomPathValue(operation, parameter),
+        ]),
       ),
     ),
-    query: queryFields(inPlace("query")),
+    query: randomQuery(parametersIn("query")),
     body: bodies.length === 0 ? fc.constant(undefined) : fc.tuple(...bodies),
     contentType: fc.nat(Math.max(0, media.length - 1)),
     headers: fc.oneof(
       { weight: 3, arbitrary: fc.constant({}) },
-      { weight: 1, arbitrary: headersOf(inPlace("header")) },
+      { weight: 1, arbitrary: randomHeaders(parametersIn("header")) },
     ),
     spoils: fc.oneof(
       { weight: 5, arbitrary: fc.constant([]) },
-      { weight: 4, arbitrary: fc.array(spoil, { minLength: 1, maxLength: 2 }) },
+      {
+        weight: 4,
+        arbitrary: fc.array(randomCorruption, { minLength: 1, maxLength: 2 }),
+      },
     ),
-  }) as Arbitrary<Draft>;
+  }) as Arbitrary<RequestDraft>;
 }
 
-function pathValue({ path }: Operation, { name, schema }: Parameter): Arbitrary<unknown> {
-  if (schema.format !== "uuid") return fitting(schema, name);
-  const known = fc.nat(999).map((n) => new Known(thingOfPathParameter(path, name), n));
+function randomPathValue(
+  { path }: Operation,
+  { name, schema }: Parameter,
+): Arbitrary<unknown> {
+  if (schema.format !== "uuid") return validValues(schema, name);
+  const placeholder = fc
+    .nat(999)
+    .map((n) => new IdPlaceholder(inferPathParameterType(path, name), n));
   return fc.oneof(
-    { weight: 9, arbitrary: known },
-    { weight: 1, arbitrary: fitting(schema, name) },
+    { weight: 9, arbitrary: placeholder },
+    { weight: 1, arbitrary: validValues(schema, name) },
   );
 }
 
-/** Uses few parameters at a time, since conflicting filters match nothing. */
-function queryFields(parameters: Parameter[]): Arbitrary<Record<string, unknown>> {
+/**
+ * Generates query parameters. Each optional parameter is set only a quarter of the time, because many filters at once
+ * would match nothing.
+ */
+function randomQuery(parameters: Parameter[]): Arbitrary<Record<string, unknown>> {
   const fields = parameters.map(({ name, schema, required }) => {
     const value =
       name === "cursor"
-        ? fc.nat(99).map((n) => new Known("cursor", n))
-        : fitting(schema, name);
-    const given = value.map((one): [string, unknown][] => [[name, one]]);
+        ? fc.nat(99).map((n) => new IdPlaceholder("cursor", n))
+        : validValues(schema, name);
+    const present = value.map((fieldValue): [string, unknown][] => [[name, fieldValue]]);
     return required
-      ? given
+      ? present
       : fc.oneof(
           { weight: 3, arbitrary: fc.constant([]) },
-          { weight: 1, arbitrary: given },
+          { weight: 1, arbitrary: present },
         );
   });
   return fc.tuple(...fields).map((pairs) => Object.fromEntries(pairs.flat()));
 }
 
-function headersOf(parameters: Parameter[]): Arbitrary<Record<string, string>> {
+function randomHeaders(parameters: Parameter[]): Arbitrary<Record<string, string>> {
   const fields = parameters.map(({ name, schema }): [string, Arbitrary<unknown>] => [
     name,
-    // Use a plausible version; the schema only says that it is a string.
+    // If-Match and If-None-Match get a plausible version such as `"2"`, because their schema allows any string.
     /^If-/.test(name)
       ? fc.nat(3).map((version) => `"${version}"`)
-      : fitting(schema, name),
+      : validValues(schema, name),
   ]);
   return fc.record(Object.fromEntries(fields), { requiredKeys: [] }) as Arbitrary<
     Record<string, string>
   >;
 }
 
-const HEADERS = [
+const HEADER_NAMES = [
   "If-Match",
   "If-None-Match",
   "Idempotency-Key",
@@ -128,7 +142,7 @@ const HEADERS = [
   "Origin",
   "Range",
 ];
-const TYPES = [
+const CONTENT_TYPES = [
   "text/plain",
   "application/xml",
   "application/x-www-form-urlencoded",
@@ -157,14 +171,14 @@ const rawText = fc.oneof(
   fc.string({ unit: "binary", maxLength: 200 }),
 );
 const which = fc.nat(30);
-const spoil: Arbitrary<Spoil> = fc.oneof(
+const randomCorruption: Arbitrary<Corruption> = fc.oneof(
   {
     weight: 6,
     arbitrary: fc.record({
       kind: fc.constant("field" as const),
       which,
       name: fc.constant(""),
-      value: naughty,
+      value: hostileValue,
     }),
   },
   fc.record({
@@ -187,20 +201,20 @@ const spoil: Arbitrary<Spoil> = fc.oneof(
         "a.b",
         "__proto__",
       ),
-      naughtyText,
+      hostileText,
     ),
-    value: naughty,
+    value: hostileValue,
   }),
   {
     weight: 2,
     arbitrary: fc.record({
       kind: fc.constant("raw" as const),
       text: rawText,
-      type: fc.constantFrom(...TYPES),
+      type: fc.constantFrom(...CONTENT_TYPES),
     }),
   },
-  fc.record({ kind: fc.constant("whole" as const), value: naughty }),
-  fc.record({ kind: fc.constant("path" as const), which, text: naughtyText }),
+  fc.record({ kind: fc.constant("whole" as const), value: hostileValue }),
+  fc.record({ kind: fc.constant("path" as const), which, text: hostileText }),
   {
     weight: 2,
     arbitrary: fc.record({
@@ -216,9 +230,9 @@ const spoil: Arbitrary<Spoil> = fc.oneof(
           "a[$ne]",
           "isAdmin",
         ),
-        naughtyText,
+        hostileText,
       ),
-      text: naughtyText,
+      text: hostileText,
     }),
   },
   fc.record({ kind: fc.constant("twice" as const), which }),
@@ -226,65 +240,72 @@ const spoil: Arbitrary<Spoil> = fc.oneof(
     weight: 2,
     arbitrary: fc.record({
       kind: fc.constant("header" as const),
-      name: fc.constantFrom(...HEADERS),
-      text: naughtyText,
+      name: fc.constantFrom(...HEADER_NAMES),
+      text: hostileText,
     }),
   },
 );
 
 /**
- * Builds the HTTP request.
- * @param tokenOf returns a caller's token, or undefined if anonymous @param maxQuery where the query is cut off
+ * Builds the HTTP request from a draft, by replacing its id placeholders and applying its corruptions.
+ * @param getToken returns a caller's token, or undefined for an anonymous caller
+ * @param maxQueryLength the length at which the query string is cut off
  */
-export function wire(
+export function buildRawRequest(
   operation: Operation,
-  draft: Draft,
-  pool: Pool,
-  tokenOf: (caller: string) => string | undefined,
-  maxQuery = 6_000,
-): WireRequest {
-  const idOf = (known: Known) =>
-    pool.resolve(known, `01900000-0000-7000-8000-${String(known.n).padStart(12, "0")}`);
-  const has = <K extends Spoil["kind"]>(kind: K) =>
-    draft.spoils.filter((one) => one.kind === kind) as Extract<Spoil, { kind: K }>[];
-  const token = tokenOf(draft.caller);
-  const drawn = Object.entries(draft.headers).map(([name, text]) => [
+  draft: RequestDraft,
+  pool: IdPool,
+  getToken: (caller: string) => string | undefined,
+  maxQueryLength = 6_000,
+): RawRequest {
+  const resolveId = (placeholder: IdPlaceholder) =>
+    pool.resolve(
+      placeholder,
+      `01900000-0000-7000-8000-${String(placeholder.n).padStart(12, "0")}`,
+    );
+  const corruptionsOfKind = <K extends Corruption["kind"]>(kind: K) =>
+    draft.spoils.filter((corruption) => corruption.kind === kind) as Extract<
+      Corruption,
+      { kind: K }
+    >[];
+  const token = getToken(draft.caller);
+  const draftHeaders = Object.entries(draft.headers).map(([name, text]) => [
     name,
-    headerSafe(text),
+    toSafeHeaderValue(text),
   ]);
   const headers: Record<string, string> = {
-    ...Object.fromEntries(drawn),
+    ...Object.fromEntries(draftHeaders),
     ...(token && { authorization: `Bearer ${token}` }),
   };
-  const json = bodyOf(operation, filled(draft.body, idOf), draft);
-  const [raw] = has("raw");
-  const takesRaw = raw && (operation.body || raw.text.length % 2 === 0);
-  let body = json && encoded(json.value, json.type);
+  const json = buildBody(operation, resolvePlaceholders(draft.body, resolveId), draft);
+  const [raw] = corruptionsOfKind("raw");
+  const usesRawBody = raw && (operation.body || raw.text.length % 2 === 0);
+  let body = json && encodeBody(json.value, json.type);
   if (body && json) headers["content-type"] = json.type;
-  if (takesRaw) {
+  if (usesRawBody) {
     body = Buffer.from(raw.text);
     headers["content-type"] = raw.type;
   }
-  for (const { name, text } of has("header"))
-    headers[name.toLowerCase()] = headerSafe(text);
-  const path = filled(draft.path, idOf) as Record<string, unknown>;
-  for (const { which: n, text } of has("path")) {
+  for (const { name, text } of corruptionsOfKind("header"))
+    headers[name.toLowerCase()] = toSafeHeaderValue(text);
+  const path = resolvePlaceholders(draft.path, resolveId) as Record<string, unknown>;
+  for (const { which: n, text } of corruptionsOfKind("path")) {
     const names = Object.keys(path);
     const name = names[n % names.length];
-    // An empty parameter would turn the path into another operation's.
+    // An empty value is skipped, because it would turn the path into that of another operation.
     if (name && text !== "") path[name] = text;
   }
   const isJson = json !== undefined && !raw && json.type === "application/json";
   return {
     method: operation.method,
-    url: urlOf(
+    url: buildUrl(
       operation,
       path,
-      queryOf(
-        filled(draft.query, idOf) as Record<string, unknown>,
+      buildQuery(
+        resolvePlaceholders(draft.query, resolveId) as Record<string, unknown>,
         draft,
-        has("query"),
-      ).slice(0, maxQuery),
+        corruptionsOfKind("query"),
+      ).slice(0, maxQueryLength),
     ),
     headers,
     body,
@@ -294,74 +315,81 @@ export function wire(
   };
 }
 
-function bodyOf(
+function buildBody(
   { body }: Operation,
-  drawn: unknown,
-  { contentType, spoils }: Draft,
+  bodies: unknown,
+  { contentType, spoils }: RequestDraft,
 ): { value: unknown; type: string } | undefined {
   if (!body) return undefined;
   const type = [...body.content.keys()][contentType] ?? "application/json";
-  let value = (drawn as unknown[])[contentType];
-  for (const one of spoils) value = spoiledBody(value, one);
+  let value = (bodies as unknown[])[contentType];
+  for (const corruption of spoils) value = corruptBody(value, corruption);
   return { value, type };
 }
 
-function spoiledBody(value: unknown, one: Spoil): unknown {
-  if (one.kind === "whole") return one.value;
+function corruptBody(value: unknown, corruption: Corruption): unknown {
+  if (corruption.kind === "whole") return corruption.value;
   if (!isRecord(value)) return value;
   const entries = Object.entries(value);
-  const name = "which" in one ? entries[one.which % entries.length]?.[0] : undefined;
-  if (one.kind === "field" && name) return { ...value, [name]: one.value };
-  if (one.kind === "drop")
+  const name =
+    "which" in corruption ? entries[corruption.which % entries.length]?.[0] : undefined;
+  if (corruption.kind === "field" && name) return { ...value, [name]: corruption.value };
+  if (corruption.kind === "drop")
     return Object.fromEntries(entries.filter(([key]) => key !== name));
-  return one.kind === "extra" ? withKey(value, one.name, one.value) : value;
+  return corruption.kind === "extra"
+    ? withKey(value, corruption.name, corruption.value)
+    : value;
 }
 
-/** Adds an own property, even if the key is `__proto__`. */
-const withKey = (value: object, key: string, one: unknown): object =>
-  Object.fromEntries([...Object.entries(value), [key, one]]);
+/** Returns a copy of the object with an additional own property, even if the key is `__proto__`. */
+const withKey = (value: object, key: string, keyValue: unknown): object =>
+  Object.fromEntries([...Object.entries(value), [key, keyValue]]);
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-function encoded(value: unknown, type: string): Buffer {
+function encodeBody(value: unknown, type: string): Buffer {
   if (type === "application/json" || typeof value !== "string")
     return Buffer.from(JSON.stringify(value) ?? "");
   return Buffer.from(value, type === "application/octet-stream" ? "latin1" : "utf8");
 }
 
-/** Restricts a header value to what an HTTP client can send. */
-const headerSafe = (text: string): string =>
+/** Replaces the characters that an HTTP client can't send in a header, and limits the value's length. */
+const toSafeHeaderValue = (text: string): string =>
   text.replace(/[^\t\x20-\x7e\x80-\xff]/g, "?").slice(0, 3_000);
 
-function queryOf(
-  drawn: Record<string, unknown>,
-  { spoils }: Draft,
-  extra: { name: string; text: string }[],
+function buildQuery(
+  fields: Record<string, unknown>,
+  { spoils }: RequestDraft,
+  extraParameters: { name: string; text: string }[],
 ): string {
-  const pairs = Object.entries(drawn).map(([name, value]): [string, string] => [
+  const pairs = Object.entries(fields).map(([name, value]): [string, string] => [
     name,
     Array.isArray(value) ? value.join(",") : String(value),
   ]);
-  for (const { name, text } of extra) pairs.push([name, text]);
-  for (const one of spoils) {
+  for (const { name, text } of extraParameters) pairs.push([name, text]);
+  for (const corruption of spoils) {
     const pair =
-      one.kind === "twice" ? pairs[one.which % Math.max(1, pairs.length)] : undefined;
+      corruption.kind === "twice"
+        ? pairs[corruption.which % Math.max(1, pairs.length)]
+        : undefined;
     if (pair) pairs.push(pair);
   }
-  return pairs.map(([name, value]) => `${escaped(name)}=${escaped(value)}`).join("&");
+  return pairs
+    .map(([name, value]) => `${encodeUrlPart(name)}=${encodeUrlPart(value)}`)
+    .join("&");
 }
 
-function urlOf(
+function buildUrl(
   { path }: Operation,
   values: Record<string, unknown>,
   query: string,
 ): string {
-  const filledIn = path.replace(/\{(\w+)\}/g, (_, name: string) =>
-    escaped(String(values[name])).slice(0, 4_000),
+  const concretePath = path.replace(/\{(\w+)\}/g, (_, name: string) =>
+    encodeUrlPart(String(values[name])).slice(0, 4_000),
   );
-  return query === "" ? filledIn : `${filledIn}?${query}`;
+  return query === "" ? concretePath : `${concretePath}?${query}`;
 }
 
-/** Lone surrogates can't be escaped: they go as the replacement character. */
-const escaped = (text: string): string => encodeURIComponent(text.toWellFormed());
+/** Percent-encodes text for a URL. Lone surrogates can't be encoded, so they are replaced with U+FFFD first. */
+const encodeUrlPart = (text: string): string => encodeURIComponent(text.toWellFormed());

@@ -1,26 +1,34 @@
-/** Fuzzes every operation of the OpenAPI document, in rounds, so that later rounds can use the ids found earlier. */
+/**
+ * Sends random requests to every operation of the OpenAPI document. It works in rounds, so that later rounds can use
+ * the ids that earlier responses contained.
+ */
 import fc from "fast-check";
 import { StartError } from "../../cli/terminal/say.ts";
 import { Rest } from "../world/product.ts";
 import { Callers, type ForgetTries } from "./callers.ts";
-import { faultOf } from "./judge.ts";
-import { type OpenApiDocument, type Operation, operationsOf } from "./operations.ts";
-import { Pool } from "./pool.ts";
-import { type Draft, drafts, type WireRequest, wire } from "./requests.ts";
-import { asCurl, send, type WireAnswer } from "./wire.ts";
+import { findProblem } from "./judge.ts";
+import { type OpenApiDocument, type Operation, parseOperations } from "./operations.ts";
+import { IdPool } from "./pool.ts";
+import {
+  buildRawRequest,
+  type RawRequest,
+  type RequestDraft,
+  randomDrafts,
+} from "./requests.ts";
+import { formatAsCurl, type RawResponse, send } from "./wire.ts";
 
 export interface RestOptions {
-  /** `http://127.0.0.1:3000` */
+  /** The gateway's base URL, such as `http://127.0.0.1:3000`. */
   url: string;
   forgetTries: ForgetTries;
   cases: number;
   seed: number;
-  /** The number of operations fuzzed concurrently. */
+  /** The number of operations that are fuzzed at the same time. The default is 4. */
   lanes?: number;
-  /** Selects the operations whose id contains this. */
+  /** If set, only the operations whose id contains this string are fuzzed. */
   only?: string | undefined;
   onRound?: (done: number, total: number) => void;
-  /** Called immediately, so that an interrupted run still reports its findings. */
+  /** Is called as soon as a problem is found, so that an interrupted run has still reported it. */
   onFinding?: (finding: Finding) => void;
 }
 
@@ -35,33 +43,39 @@ export interface RestReport {
   cases: number;
   operations: number;
   findings: Finding[];
-  /** Status -> number of answers. */
+  /** The number of responses with each HTTP status. */
   statuses: Record<string, number>;
-  /** Operations that never returned 2xx, so their success path is untested. */
+  /** The operations that never responded with 2xx, so their success path is untested. */
   neverDone: string[];
-  /** Requests that the document allows but that were rejected as invalid. */
+  /**
+   * Counts the requests that were rejected as invalid although the OpenAPI document allows them, by operation, field
+   * and reason.
+   */
   refusedThoughAllowed: Record<string, number>;
 }
 
-const MOST_ROUNDS = 5;
+const MAX_ROUNDS = 5;
 
-/** @throws StartError if no id contains `only` */
+/**
+ * Fetches the OpenAPI document, and returns the operations whose id contains `only`.
+ * @throws StartError if there is no such operation
+ */
 export async function selectedOperations(rest: Rest, only: string): Promise<Operation[]> {
   const document = (await rest.ok(200, rest.get("/openapi.json")))
     .body as OpenApiDocument;
-  const all = operationsOf(document);
-  const operations = all.filter(({ id }) => id.includes(only));
+  const allOperations = parseOperations(document);
+  const operations = allOperations.filter(({ id }) => id.includes(only));
   if (operations.length === 0)
     throw new StartError(
       `There is no operation "${only}"`,
-      `take a part of one of: ${all.map(({ id }) => id).join(", ")}`,
+      `take a part of one of: ${allOperations.map(({ id }) => id).join(", ")}`,
     );
   return operations;
 }
 
-/** Begins with the ids of the callers' house. */
-export function poolOf({ house }: Callers): Pool {
-  const pool = new Pool();
+/** Creates a pool of ids for generated requests. It starts with the ids of the test building, its unit and its users. */
+export function poolOf({ house }: Callers): IdPool {
+  const pool = new IdPool();
   pool.add("building", house.buildingId);
   pool.add("unit", house.unitId);
   for (const id of [house.residentId, house.staffId, house.managerId])
@@ -70,45 +84,50 @@ export function poolOf({ house }: Callers): Pool {
 }
 
 export async function fuzzRest(options: RestOptions): Promise<RestReport> {
-  const { url, cases, seed, lanes = 4, only = "", onRound, onFinding } = options;
+  const {
+    url,
+    cases,
+    seed,
+    lanes: concurrency = 4,
+    only = "",
+    onRound,
+    onFinding,
+  } = options;
   const rest = new Rest(url);
   const operations = await selectedOperations(rest, only);
-  const campaign = new Campaign(
+  const fuzzer = new RestFuzzer(
     url,
     await Callers.moveIn(rest, options.forgetTries),
     onFinding,
   );
-  const rounds = Math.max(
-    1,
-    Math.min(MOST_ROUNDS, Math.floor(cases / operations.length)),
-  );
-  const each = Math.max(1, Math.ceil(cases / operations.length / rounds));
+  const rounds = Math.max(1, Math.min(MAX_ROUNDS, Math.floor(cases / operations.length)));
+  const casesPerRound = Math.max(1, Math.ceil(cases / operations.length / rounds));
   for (let round = 0; round < rounds; round++) {
-    const waiting = operations.map((operation, place) => ({
+    const queue = operations.map((operation, index) => ({
       operation,
-      seed: seed + round * 10_007 + place,
+      seed: seed + round * 10_007 + index,
     }));
-    const lane = async (): Promise<void> => {
-      for (let next = waiting.shift(); next; next = waiting.shift())
-        await campaign.run(next.operation, next.seed, each);
+    const runWorker = async (): Promise<void> => {
+      for (let next = queue.shift(); next; next = queue.shift())
+        await fuzzer.run(next.operation, next.seed, casesPerRound);
     };
-    await Promise.all(Array.from({ length: lanes }, lane));
+    await Promise.all(Array.from({ length: concurrency }, runWorker));
     onRound?.(round + 1, rounds);
   }
-  return campaign.report(operations);
+  return fuzzer.report(operations);
 }
 
-class Campaign {
+class RestFuzzer {
   readonly #url: string;
   readonly #callers: Callers;
   readonly #onFinding: RestOptions["onFinding"];
-  readonly #pool: Pool;
+  readonly #pool: IdPool;
   readonly #findings = new Map<string, Finding>();
   readonly #statuses: Record<string, number> = {};
-  /** Response counts per operation, by error code or `done`. */
-  readonly #answers = new Map<string, Record<string, number>>();
-  readonly #refused: Record<string, number> = {};
-  #cases = 0;
+  /** For each operation, the number of responses with each error code. Successes are counted under `done`. */
+  readonly #outcomeCounts = new Map<string, Record<string, number>>();
+  readonly #rejectedValidRequests: Record<string, number> = {};
+  #caseCount = 0;
 
   constructor(url: string, callers: Callers, onFinding: RestOptions["onFinding"]) {
     this.#url = url;
@@ -117,12 +136,15 @@ class Campaign {
     this.#pool = poolOf(callers);
   }
 
-  /** Checks the property that every response matches the document. Counterexamples are shrunk before they are recorded. */
+  /**
+   * Sends random requests to one operation, and checks each response against the OpenAPI document. fast-check reduces a
+   * failing request to a minimal one before it is recorded.
+   */
   async run(operation: Operation, seed: number, numRuns: number): Promise<void> {
-    let smallest: Finding | undefined;
-    const property = fc.asyncProperty(drafts(operation), async (draft) => {
-      const finding = await this.#try(operation, draft);
-      smallest = finding ?? smallest;
+    let smallestFinding: Finding | undefined;
+    const property = fc.asyncProperty(randomDrafts(operation), async (draft) => {
+      const finding = await this.#sendAndCheck(operation, draft);
+      smallestFinding = finding ?? smallestFinding;
       return finding === undefined;
     });
     const { failed, errorInstance } = await fc.check(property, {
@@ -130,58 +152,72 @@ class Campaign {
       numRuns,
       interruptAfterTimeLimit: 120_000,
     });
-    // A violation always sets `smallest`. A failure without it is an error in the fuzzer itself.
-    if (failed && !smallest) throw errorInstance;
-    if (!smallest) return;
-    const key = `${operation.id}: ${smallest.fault}`;
-    if (!this.#findings.has(key)) this.#onFinding?.(smallest);
-    this.#findings.set(key, smallest);
+    // A wrong response always sets `smallestFinding`. A failure without it is a bug in the fuzzer, so its error is
+    // rethrown.
+    if (failed && !smallestFinding) throw errorInstance;
+    if (!smallestFinding) return;
+    const key = `${operation.id}: ${smallestFinding.fault}`;
+    if (!this.#findings.has(key)) this.#onFinding?.(smallestFinding);
+    this.#findings.set(key, smallestFinding);
   }
 
-  async #try(operation: Operation, draft: Draft): Promise<Finding | undefined> {
+  async #sendAndCheck(
+    operation: Operation,
+    draft: RequestDraft,
+  ): Promise<Finding | undefined> {
     await this.#callers.ready(draft.caller);
     const token = this.#callers.tokenOf(draft.caller);
-    const request = wire(operation, draft, this.#pool, this.#callers.tokenOf);
-    this.#cases++;
-    let answer: WireAnswer;
+    const request = buildRawRequest(operation, draft, this.#pool, this.#callers.tokenOf);
+    this.#caseCount++;
+    let response: RawResponse;
     try {
-      answer = await send(this.#url, operation, request);
+      response = await send(this.#url, operation, request);
     } catch (error) {
-      return this.#finding(
+      return this.#createFinding(
         operation,
         request,
         `no answer: ${(error as Error).message}`,
         "",
       );
     }
-    this.#learn(operation, request, answer);
-    if (answer.status === 401 && !request.spoiled.includes("header"))
+    this.#recordResponse(operation, request, response);
+    if (response.status === 401 && !request.spoiled.includes("header"))
       await this.#callers.renewed(draft.caller, token);
-    const fault = faultOf(operation, request, answer);
+    const fault = findProblem(operation, request, response);
     return fault
-      ? this.#finding(operation, request, fault, answer.body.toString().slice(0, 1_000))
+      ? this.#createFinding(
+          operation,
+          request,
+          fault,
+          response.body.toString().slice(0, 1_000),
+        )
       : undefined;
   }
 
-  #finding(
+  #createFinding(
     operation: Operation,
-    request: WireRequest,
+    request: RawRequest,
     fault: string,
-    answer: string,
+    responseBody: string,
   ): Finding {
-    return { operation: operation.id, fault, curl: asCurl(this.#url, request), answer };
+    return {
+      operation: operation.id,
+      fault,
+      curl: formatAsCurl(this.#url, request),
+      answer: responseBody,
+    };
   }
 
-  #learn(
+  #recordResponse(
     operation: Operation,
-    request: WireRequest,
-    { status, headers, body }: WireAnswer,
+    request: RawRequest,
+    { status, headers, body }: RawResponse,
   ): void {
     this.#statuses[status] = (this.#statuses[status] ?? 0) + 1;
-    const answers = this.#answers.get(operation.id) ?? {};
-    this.#answers.set(operation.id, answers);
+    const outcomeCounts = this.#outcomeCounts.get(operation.id) ?? {};
+    this.#outcomeCounts.set(operation.id, outcomeCounts);
     const count = (code: string): void => {
-      answers[code] = (answers[code] ?? 0) + 1;
+      outcomeCounts[code] = (outcomeCounts[code] ?? 0) + 1;
     };
     if (status < 300) count("done");
     if (!/json/.test(headers["content-type"] ?? "") || headers["content-encoding"])
@@ -192,25 +228,27 @@ class Campaign {
       if (status >= 400) count(value.code);
       if (request.spoiled.length === 0 && value.code === "INVALID_INPUT") {
         const key = `${operation.id} ${value.errors?.[0]?.path ?? ""} ${value.detail}`;
-        this.#refused[key] = (this.#refused[key] ?? 0) + 1;
+        this.#rejectedValidRequests[key] = (this.#rejectedValidRequests[key] ?? 0) + 1;
       }
     } catch {
-      // `faultOf` reports invalid JSON.
+      // Invalid JSON is ignored here, because `findProblem` reports it.
     }
   }
 
   report(operations: readonly Operation[]): RestReport {
     return {
-      cases: this.#cases,
+      cases: this.#caseCount,
       operations: operations.length,
       findings: [...this.#findings.values()],
       statuses: this.#statuses,
       neverDone: operations.flatMap(({ id }) => {
-        const answers = this.#answers.get(id) ?? {};
-        const [most] = Object.entries(answers).sort(([, a], [, b]) => b - a);
-        return answers.done ? [] : [`${id} (${most?.[0] ?? "no answer"})`];
+        const outcomeCounts = this.#outcomeCounts.get(id) ?? {};
+        const [mostFrequent] = Object.entries(outcomeCounts).sort(
+          ([, a], [, b]) => b - a,
+        );
+        return outcomeCounts.done ? [] : [`${id} (${mostFrequent?.[0] ?? "no answer"})`];
       }),
-      refusedThoughAllowed: this.#refused,
+      refusedThoughAllowed: this.#rejectedValidRequests,
     };
   }
 }

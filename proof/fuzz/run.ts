@@ -1,112 +1,121 @@
 /**
- * `npm run fuzz`: random bytes against the envelope decoder, random requests against the REST surface, random messages
- * against the real consumers, and requests at and past the limits of every route. Prints what to repeat for each finding,
- * and a line a part at its end.
+ * `npm run fuzz` runs four fuzzers. `decoder` feeds random bytes to the message decoder, `rest` sends random requests
+ * to the REST API, and `consumer` sends random messages to the real consumers. `limits` sends requests that are at or
+ * past the limits of every route. The command prints how to reproduce each problem, and a summary for each fuzzer.
  *
- *   npm run fuzz -- --cases 2000 --seed 7   another size, another seed
- *   npm run fuzz -- rest                    only some of: decoder, rest, consumer, limits
- *   npm run fuzz -- rest --only tickets     only operations whose id holds this word
+ *   npm run fuzz -- --cases 2000 --seed 7   sets the number of cases and the seed
+ *   npm run fuzz -- rest                    runs only the named fuzzers
+ *   npm run fuzz -- rest --only tickets     tests only the operations whose id contains "tickets"
  */
 import { createRegistry } from "#shared/domain/registry";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { run, say, seconds } from "../../cli/terminal/say.ts";
 import { contracts } from "../../services/contracts.ts";
 import { startOwnServers } from "../world/own-servers.ts";
-import { type Part, readArguments, type Wanted } from "./arguments.ts";
+import { type FuzzArguments, type FuzzerName, readArguments } from "./arguments.ts";
 import { fuzzConsumer } from "./consumer.ts";
 import { fuzzDecoder } from "./decoder.ts";
 import type { Finding } from "./rest.ts";
 import {
-  tellConsumer,
-  tellCost,
-  tellDecoder,
-  tellFinding,
-  tellLimits,
-  tellRest,
+  printConsumerReport,
+  printCost,
+  printDecoderReport,
+  printFinding,
+  printLimitsReport,
+  printRestReport,
 } from "./tell.ts";
 
-const since = performance.now();
+const startedAt = performance.now();
 const registry = createRegistry(contracts);
 let progress = "nothing yet";
-const tell = (line: string): void => {
+const reportProgress = (line: string): void => {
   progress = line;
-  say(`${line}, ${seconds(since)}`);
+  say(`${line}, ${seconds(startedAt)}`);
 };
 
 run(async () => {
-  const wanted = readArguments();
-  const { parts, casesOf, seed } = wanted;
+  const args = readArguments();
+  const { parts, casesOf: getCaseCount, seed } = args;
   say(
-    `${parts.map((part) => (part === "limits" ? part : `${part}: ${casesOf(part)} cases`)).join(", ")}; seed ${seed}`,
+    `${parts.map((part) => (part === "limits" ? part : `${part}: ${getCaseCount(part)} cases`)).join(", ")}; seed ${seed}`,
   );
-  let findings = parts.includes("decoder")
-    ? tellDecoder(fuzzDecoder(registry, casesOf("decoder"), seed))
+  let findingCount = parts.includes("decoder")
+    ? printDecoderReport(fuzzDecoder(registry, getCaseCount("decoder"), seed))
     : 0;
-  const onProduct = parts.filter((part) => part !== "decoder");
-  if (onProduct.length > 0) findings += await fuzzProduct(onProduct, wanted);
-  say(`${findings} findings, ${seconds(since)}`);
-  process.exit(findings > 0 ? 1 : 0);
+  const productParts = parts.filter((part) => part !== "decoder");
+  if (productParts.length > 0) findingCount += await fuzzProduct(productParts, args);
+  say(`${findingCount} findings, ${seconds(startedAt)}`);
+  process.exit(findingCount > 0 ? 1 : 0);
 });
 
-/** Imports the product lazily: it takes seconds to load, and the decoder fuzzer doesn't need it. */
-async function open() {
+/**
+ * Starts the product. It is imported only here, because it takes seconds to load and the decoder's fuzzer doesn't need
+ * it.
+ */
+async function loadAndStartProduct() {
   process.env.TEST_LOG_LEVEL ??= "fatal";
   const { openProduct } = await import("./product.ts");
   return openProduct();
 }
 
 async function fuzzProduct(
-  parts: readonly Part[],
-  { casesOf, seed, only }: Wanted,
+  parts: readonly FuzzerName[],
+  { casesOf: getCaseCount, seed, only }: FuzzArguments,
 ): Promise<number> {
-  const starting = startOwnServers();
-  const opening = starting.then(open);
+  const serversPromise = startOwnServers();
+  const productPromise = serversPromise.then(loadAndStartProduct);
   /** Stops the product and servers, even during startup, and deletes their data. */
-  const clear = async (): Promise<void> => {
-    await opening.then(({ world }) => world.dispose()).catch(() => {});
-    await starting.then((stop) => stop()).catch(() => {});
+  const cleanUp = async (): Promise<void> => {
+    await productPromise.then(({ world }) => world.dispose()).catch(() => {});
+    await serversPromise.then((stop) => stop()).catch(() => {});
   };
   let interrupted = false;
   onInterrupt(async () => {
     interrupted = true;
     say(`interrupted; so far: ${progress}`);
-    await clear();
+    await cleanUp();
   });
-  let findings = 0;
+  let findingCount = 0;
   try {
-    const { world, url, forgetTries, untilIdle } = await opening;
+    const { world, url, forgetTries, untilIdle } = await productPromise;
     if (parts.includes("rest")) {
       const { fuzzRest } = await import("./rest.ts");
       const onRound = (done: number, total: number) =>
-        tell(`rest: round ${done} of ${total}`);
-      const onFinding = (finding: Finding) => interrupted || tellFinding(finding);
+        reportProgress(`rest: round ${done} of ${total}`);
+      const onFinding = (finding: Finding) => interrupted || printFinding(finding);
       const options = {
         url,
         forgetTries,
-        cases: casesOf("rest"),
+        cases: getCaseCount("rest"),
         seed,
         only,
         onRound,
         onFinding,
       };
-      findings += tellRest(await fuzzRest(options));
+      findingCount += printRestReport(await fuzzRest(options));
     }
     if (parts.includes("consumer")) {
-      const onSent = (sent: number) => tell(`consumer: ${sent} sent`);
-      findings += tellConsumer(
-        await fuzzConsumer({ world, registry, cases: casesOf("consumer"), seed, onSent }),
+      const onSent = (sentCount: number) => reportProgress(`consumer: ${sentCount} sent`);
+      findingCount += printConsumerReport(
+        await fuzzConsumer({
+          world,
+          registry,
+          cases: getCaseCount("consumer"),
+          seed,
+          onSent,
+        }),
       );
     }
     if (parts.includes("limits")) {
       const { fuzzLimits } = await import("./limits.ts");
-      findings += tellLimits(
-        await fuzzLimits({ url, forgetTries, untilIdle, seed, only, onCost: tellCost }),
+      findingCount += printLimitsReport(
+        await fuzzLimits({ url, forgetTries, untilIdle, seed, only, onCost: printCost }),
       );
     }
   } finally {
-    // Results after an interruption are meaningless. The interrupt handler exits after cleaning up.
+    // Results after an interruption are meaningless, so this waits until the interrupt handler has exited the process.
     if (interrupted) await new Promise(() => {});
-    await clear();
+    await cleanUp();
   }
-  return findings;
+  return findingCount;
 }

@@ -1,80 +1,86 @@
-/** Prints the reports. Each report function returns its number of findings. */
+/** Prints the fuzzers' results. Each `print…Report` function returns the number of problems that its fuzzer has found. */
 import { say } from "../../cli/terminal/say.ts";
 import type { ConsumerReport } from "./consumer.ts";
 import type { DecoderReport } from "./decoder.ts";
-import type { Cost } from "./limits.ts";
+import type { RequestCost } from "./limits.ts";
 import type { Finding, RestReport } from "./rest.ts";
 
-const counted = (counts: Record<string, number>): string =>
+const formatCounts = (counts: Record<string, number>): string =>
   Object.entries(counts)
     .map(([name, count]) => `${name}: ${count}`)
     .join(", ");
 
-export function tellDecoder({ cases, outcomes, finding }: DecoderReport): number {
+export function printDecoderReport({ cases, outcomes, finding }: DecoderReport): number {
   if (finding) console.log(finding);
-  say(`decoder: ${cases} cases, ${counted(outcomes)}; ${finding ? 1 : 0} findings`);
+  say(`decoder: ${cases} cases, ${formatCounts(outcomes)}; ${finding ? 1 : 0} findings`);
   return finding ? 1 : 0;
 }
 
-export function tellFinding({ operation, fault, curl, answer }: Finding): void {
-  console.log(`\n${operation}: ${fault}\n  ${curl}\n  ${answer}`);
+export function printFinding({
+  operation,
+  fault,
+  curl,
+  answer: responseBody,
+}: Finding): void {
+  console.log(`\n${operation}: ${fault}\n  ${curl}\n  ${responseBody}`);
 }
 
-export function tellRest({
+export function printRestReport({
   cases,
   operations,
   statuses,
-  neverDone,
+  neverDone: neverSucceeded,
   findings,
-  refusedThoughAllowed,
+  refusedThoughAllowed: rejectedValidRequests,
 }: RestReport): number {
-  for (const [what, times] of Object.entries(refusedThoughAllowed))
-    console.log(`refused though allowed, ${times} x: ${what}`);
-  if (neverDone.length > 0) say(`never got through: ${neverDone.join(", ")}`);
+  for (const [description, count] of Object.entries(rejectedValidRequests))
+    console.log(`refused though allowed, ${count} x: ${description}`);
+  if (neverSucceeded.length > 0) say(`never got through: ${neverSucceeded.join(", ")}`);
   say(
-    `rest: ${cases} cases, ${operations} operations; ${counted(statuses)}; ${findings.length} findings`,
+    `rest: ${cases} cases, ${operations} operations; ${formatCounts(statuses)}; ${findings.length} findings`,
   );
   return findings.length;
 }
 
-export function tellConsumer({
+export function printConsumerReport({
   cases,
   handled,
   deadLetters,
   lost,
 }: ConsumerReport): number {
-  for (const one of lost.slice(0, 20))
-    console.log(`neither handled nor a dead letter: ${one}`);
+  for (const message of lost.slice(0, 20))
+    console.log(`neither handled nor a dead letter: ${message}`);
   say(
     `consumer: ${cases} cases, ${handled} handled, ${deadLetters} dead letters; ${lost.length} findings`,
   );
   return lost.length;
 }
 
-export function tellCost({
+export function printCost({
   operation,
-  what,
+  what: description,
   status,
   holdMs,
   firstMs,
   fault,
-}: Cost): void {
-  const first = firstMs > holdMs ? `, ${Math.round(firstMs)} ms the first time` : "";
+}: RequestCost): void {
+  const firstAttemptNote =
+    firstMs > holdMs ? `, ${Math.round(firstMs)} ms the first time` : "";
   const finding = fault ? `; FINDING: ${fault}` : "";
   console.log(
-    `${holdMs.toFixed(0).padStart(5)} ms  ${operation}: ${what} (${status}${first})${finding}`,
+    `${holdMs.toFixed(0).padStart(5)} ms  ${operation}: ${description} (${status}${firstAttemptNote})${finding}`,
   );
 }
 
-export function tellLimits(costs: readonly Cost[]): number {
-  const findings = costs.filter(({ fault }) => fault).length;
+export function printLimitsReport(costs: readonly RequestCost[]): number {
+  const findingCount = costs.filter(({ fault }) => fault).length;
   const operations = new Set(costs.map(({ operation }) => operation));
-  const done = new Set(
+  const succeededOperations = new Set(
     costs.filter(({ status }) => status < 300).map(({ operation }) => operation),
   );
-  const longest = costs.reduce((most, { holdMs }) => Math.max(most, holdMs), 0);
+  const longestMs = costs.reduce((max, { holdMs }) => Math.max(max, holdMs), 0);
   say(
-    `limits: ${costs.length} requests, ${operations.size} operations (${done.size} got through); longest hold ${Math.round(longest)} ms; ${findings} findings`,
+    `limits: ${costs.length} requests, ${operations.size} operations (${succeededOperations.size} got through); longest hold ${Math.round(longestMs)} ms; ${findingCount} findings`,
   );
-  return findings;
+  return findingCount;
 }

@@ -1,22 +1,24 @@
-/** Generates values that satisfy a JSON Schema, and hostile values. */
+/** Generators of values that satisfy a JSON Schema, and of hostile values that are likely to trigger bugs. */
 import fc, { type Arbitrary } from "fast-check";
 import { FORMATS as TEXTS } from "../../mixins/contracts/schema/formats.ts";
 import type { Schema } from "./operations.ts";
-import { Known, thingOfField } from "./pool.ts";
+import { IdPlaceholder, inferFieldType } from "./pool.ts";
 
 const hex = (length: number) => fc.stringMatching(new RegExp(`^[0-9a-f]{${length}}$`));
-const strangeId = fc
+const unknownId = fc
   .tuple(hex(8), hex(4), hex(3), hex(3), hex(12))
   .map(([a, b, c, d, e]) => `${a}-${b}-7${c}-8${d}-${e}`);
 const HOUR_MS = 3600_000;
-/** Times are whole hours within a few weeks of this date, plausible for bookings and tickets. */
-const START = Date.UTC(2030, 0, 7);
+/**
+ * Generated times are whole hours within a few weeks of this date, so that they are plausible for bookings and tickets.
+ */
+const BASE_DATE = Date.UTC(2030, 0, 7);
 const time = fc
   .integer({ min: -300, max: 900 })
-  .map((hours) => new Date(START + hours * HOUR_MS).toISOString());
+  .map((hours) => new Date(BASE_DATE + hours * HOUR_MS).toISOString());
 
-/** File signatures, one character per byte. */
-const FILES = [
+/** The first bytes of common file types, with one character per byte. */
+const FILE_SIGNATURES = [
   "\x89PNG\r\n\x1a\n\0\0\0\rIHDR",
   "\xff\xd8\xff\xe0\0\x10JFIF\0",
   "%PDF-1.7\n",
@@ -25,7 +27,7 @@ const FILES = [
   "<svg xmlns='x'>",
 ];
 const file = fc
-  .tuple(fc.constantFrom("", ...FILES), fc.uint8Array({ maxLength: 300 }))
+  .tuple(fc.constantFrom("", ...FILE_SIGNATURES), fc.uint8Array({ maxLength: 300 }))
   .map(([head, rest]) => head + Buffer.from(rest).toString("latin1"));
 
 const FORMATS: Record<string, Arbitrary<string>> = {
@@ -65,79 +67,95 @@ const FORMATS: Record<string, Arbitrary<string>> = {
 
 const BASE64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/** Generates valid values. @param name the field's name, which determines the ids to try */
-export function fitting(schema: Schema, name = ""): Arbitrary<unknown> {
-  const { type, enum: words, const: literal, anyOf, oneOf } = schema;
+/**
+ * Returns a generator of values that satisfy the schema.
+ * @param name the field's name, from which the type of an id is inferred, such as a unit for `unitId`
+ */
+export function validValues(schema: Schema, name = ""): Arbitrary<unknown> {
+  const { type, enum: enumValues, const: literal, anyOf, oneOf } = schema;
   if (literal !== undefined) return fc.constant(literal);
-  if (words) return fc.constantFrom(...words);
+  if (enumValues) return fc.constantFrom(...enumValues);
   const choices = anyOf ?? oneOf;
-  if (choices) return fc.oneof(...choices.map((one) => fitting(one, name)));
+  if (choices) return fc.oneof(...choices.map((choice) => validValues(choice, name)));
   if (Array.isArray(type))
-    return fc.oneof(...type.map((one) => fitting({ ...schema, type: one }, name)));
-  if (type === "string") return text(schema, name);
-  if (type === "integer" || type === "number") return number(schema);
+    return fc.oneof(
+      ...type.map((singleType) => validValues({ ...schema, type: singleType }, name)),
+    );
+  if (type === "string") return validStrings(schema, name);
+  if (type === "integer" || type === "number") return validNumbers(schema);
   if (type === "boolean") return fc.boolean();
   if (type === "null") return fc.constant(null);
-  if (type === "array") return array(schema, name);
-  if (type === "object" || schema.properties) return object(schema);
+  if (type === "array") return validArrays(schema, name);
+  if (type === "object" || schema.properties) return validObjects(schema);
   return fc.jsonValue({ maxDepth: 2 });
 }
 
-function text(
+function validStrings(
   { format, pattern, minLength = 0, maxLength = 200 }: Schema,
   name: string,
 ): Arbitrary<unknown> {
   if (format === "uuid") {
-    const known = fc.nat(999).map((n) => new Known(thingOfField(name), n));
-    return fc.oneof({ weight: 9, arbitrary: known }, { weight: 1, arbitrary: strangeId });
+    const placeholder = fc
+      .nat(999)
+      .map((n) => new IdPlaceholder(inferFieldType(name), n));
+    return fc.oneof(
+      { weight: 9, arbitrary: placeholder },
+      { weight: 1, arbitrary: unknownId },
+    );
   }
-  const form = format && FORMATS[format];
-  if (form) return form;
-  // Random graphemes would never fit, and the search for some that do would never end.
+  const formatValues = format && FORMATS[format];
+  if (formatValues) return formatValues;
+  // base64url needs its own alphabet, because filtering random graphemes would never find a valid value.
   if (format === "base64url")
     return fc.string({ unit: fc.constantFrom(...BASE64), minLength, maxLength });
   if (/password/i.test(name))
     return fc.constantFrom("a long enough passphrase", "another quite long phrase");
-  const fault = format === undefined ? undefined : TEXTS[format]?.fault;
-  const fits = withEnd(
+  const findFormatError = format === undefined ? undefined : TEXTS[format]?.fault;
+  const isValid = limitMisses(
     format ?? pattern ?? name,
     (value) =>
       [...value].length >= minLength &&
       value.length <= maxLength &&
-      fault?.(value) === undefined,
+      findFormatError?.(value) === undefined,
   );
   if (pattern) {
-    const matches = new RegExp(pattern, "u");
+    const regex = new RegExp(pattern, "u");
     return fc
-      .oneof(plain(minLength, maxLength), ...drawnFrom(matches))
-      .filter((value) => fits(value) && matches.test(value));
+      .oneof(plainWords(minLength, maxLength), ...stringsMatching(regex))
+      .filter((value) => isValid(value) && regex.test(value));
   }
-  const any = fc.string({
+  const graphemes = fc.string({
     unit: "grapheme",
     minLength,
     maxLength: Math.min(maxLength, minLength + 60),
   });
   return fc.oneof(
-    plain(minLength, maxLength),
-    any.filter(fits),
-    written(maxLength).filter(fits),
+    plainWords(minLength, maxLength),
+    graphemes.filter(isValid),
+    multilingualText(maxLength).filter(isValid),
   );
 }
 
-/** Makes a filter throw after too many misses, because one that matches nothing would loop for ever. */
-function withEnd(what: string, fits: (value: string) => boolean) {
+/**
+ * Wraps a filter so that it throws after too many rejections in a row, because a filter that matches nothing would loop
+ * for ever.
+ */
+function limitMisses(label: string, isValid: (value: string) => boolean) {
   let misses = 0;
   return (value: string): boolean => {
-    misses = fits(value) ? 0 : misses + 1;
-    if (misses > MOST_MISSES)
-      throw new Error(`No generated text fits "${what}": add values for it to FORMATS.`);
+    misses = isValid(value) ? 0 : misses + 1;
+    if (misses > MAX_MISSES)
+      throw new Error(`No generated text fits "${label}": add values for it to FORMATS.`);
     return misses === 0;
   };
 }
-const MOST_MISSES = 10_000;
+const MAX_MISSES = 10_000;
 
-/** Realistic text in many scripts: joiners, combining marks, right-to-left text and homoglyphs. */
-const PIECES = [
+/**
+ * Pieces of realistic text in many scripts, with joiners, combining marks, right-to-left text and look-alike
+ * characters.
+ */
+const TEXT_SAMPLES = [
   "Wohnung 3",
   "\u0645\u06cc\u200c\u062e\u0648\u0627\u0647\u0645",
   "\u0915\u093f",
@@ -150,13 +168,16 @@ const PIECES = [
   "'",
   "\u2019",
 ];
-const written = (maxLength: number): Arbitrary<string> =>
+const multilingualText = (maxLength: number): Arbitrary<string> =>
   fc
-    .array(fc.constantFrom(...PIECES), { minLength: 1, maxLength: 4 })
+    .array(fc.constantFrom(...TEXT_SAMPLES), { minLength: 1, maxLength: 4 })
     .map((pieces) => pieces.join("").slice(0, maxLength));
 
-/** fast-check doesn't support lookahead assertions; plain words satisfy our patterns that use them. */
-function drawnFrom(pattern: RegExp): Arbitrary<string>[] {
+/**
+ * Returns a generator of strings that match the pattern, or none if fast-check doesn't support the pattern (a
+ * lookahead). The caller also generates plain words, which satisfy our patterns with lookaheads.
+ */
+function stringsMatching(pattern: RegExp): Arbitrary<string>[] {
   try {
     return [fc.stringMatching(pattern, { size: "medium" })];
   } catch {
@@ -164,7 +185,7 @@ function drawnFrom(pattern: RegExp): Arbitrary<string>[] {
   }
 }
 
-const plain = (minLength: number, maxLength: number): Arbitrary<string> =>
+const plainWords = (minLength: number, maxLength: number): Arbitrary<string> =>
   fc
     .string({
       unit: fc.constantFrom(..."abcdefgh ijklmnopqrstuvwxyz0123456789"),
@@ -175,7 +196,7 @@ const plain = (minLength: number, maxLength: number): Arbitrary<string> =>
       value.trim().length >= minLength ? value.trim() : value.replaceAll(" ", "x"),
     );
 
-function number({
+function validNumbers({
   type,
   minimum,
   exclusiveMinimum,
@@ -185,32 +206,35 @@ function number({
   const min = minimum ?? (exclusiveMinimum === undefined ? -1_000 : exclusiveMinimum + 1);
   const max = maximum ?? Math.max(min, 0) + 1_000_000;
   const edges = fc.constantFrom(min, max);
-  const inside =
+  const inRange =
     type === "integer"
       ? fc.integer({ min: Math.ceil(min), max: Math.floor(max) })
       : fc.double({ min, max, noNaN: true });
-  const any = fc.oneof({ weight: 4, arbitrary: inside }, { weight: 1, arbitrary: edges });
+  const numbers = fc.oneof(
+    { weight: 4, arbitrary: inRange },
+    { weight: 1, arbitrary: edges },
+  );
   return multipleOf === 1
-    ? any
-    : any
+    ? numbers
+    : numbers
         .map((value) => Math.ceil(value / multipleOf) * multipleOf)
         .filter((value) => value <= max);
 }
 
-function array(
+function validArrays(
   { items = {}, minItems = 0, maxItems = 8, uniqueItems }: Schema,
   name: string,
 ): Arbitrary<unknown> {
   const options = { minLength: minItems, maxLength: Math.min(maxItems, minItems + 4) };
-  const each = fitting(items, name);
+  const itemValues = validValues(items, name);
   return uniqueItems
-    ? fc.uniqueArray(each, { ...options, comparator: "SameValue" })
-    : fc.array(each, options);
+    ? fc.uniqueArray(itemValues, { ...options, comparator: "SameValue" })
+    : fc.array(itemValues, options);
 }
 
-function object({ properties = {}, required = [] }: Schema): Arbitrary<unknown> {
+function validObjects({ properties = {}, required = [] }: Schema): Arbitrary<unknown> {
   const fields = Object.fromEntries(
-    Object.entries(properties).map(([name, schema]) => [name, fitting(schema, name)]),
+    Object.entries(properties).map(([name, schema]) => [name, validValues(schema, name)]),
   );
   return fc.record(fields, {
     requiredKeys: required.filter((name) => name in fields),
@@ -218,7 +242,7 @@ function object({ properties = {}, required = [] }: Schema): Arbitrary<unknown> 
   });
 }
 
-const NAUGHTY = [
+const HOSTILE_STRINGS = [
   "",
   " ",
   "\u0000",
@@ -258,20 +282,21 @@ const NAUGHTY = [
   "(a+)+$",
   "\\",
 ];
-export const naughtyText: Arbitrary<string> = fc.oneof(
-  fc.constantFrom(...NAUGHTY),
+export const hostileText: Arbitrary<string> = fc.oneof(
+  fc.constantFrom(...HOSTILE_STRINGS),
   fc.string({ unit: "binary", maxLength: 40 }),
   fc
     .constantFrom("x", "\ud83e\uddea", "\u0301")
     .chain((unit) => fc.integer({ min: 100, max: 6_000 }).map((n) => unit.repeat(n))),
 );
 
-const deep = fc.integer({ min: 15, max: 60 }).map((depth) => {
+const deeplyNested = fc.integer({ min: 15, max: 60 }).map((depth) => {
   let value: unknown = 1;
-  for (let at = 0; at < depth; at++) value = at % 2 === 0 ? [value] : { a: value };
+  for (let level = 0; level < depth; level++)
+    value = level % 2 === 0 ? [value] : { a: value };
   return value;
 });
-const operator = fc.constantFrom(
+const operatorInjection = fc.constantFrom(
   { $gt: "" },
   { $ne: null },
   { $where: "sleep(1)" },
@@ -282,25 +307,32 @@ const operator = fc.constantFrom(
   },
 );
 
-/** Values of any type and size. */
-export const naughty: Arbitrary<unknown> = fc.oneof(
-  naughtyText,
+/** A generator of values of any type and size that are likely to trigger bugs. */
+export const hostileValue: Arbitrary<unknown> = fc.oneof(
+  hostileText,
   fc.constantFrom(null, true, 0, -1, 1.5, 1e308, -0, 2 ** 53, 2 ** 63, 1e-320, [], {}),
   fc.jsonValue({ maxDepth: 3 }),
-  operator,
-  deep,
+  operatorInjection,
+  deeplyNested,
   fc.integer({ min: 101, max: 3_000 }).map((length) => Array(length).fill("x")),
 );
 
-/** Replaces the pool placeholders in a generated value with ids. */
-export function filled(value: unknown, idOf: (known: Known) => string): unknown {
-  if (value instanceof Known) return idOf(value);
-  // Two placeholders may resolve to the same id.
-  if (Array.isArray(value) && value.some((one) => one instanceof Known))
-    return [...new Set(value.map((one) => filled(one, idOf)))];
-  if (Array.isArray(value)) return value.map((one) => filled(one, idOf));
+/** Returns a copy of a generated value in which each id placeholder is replaced with a real id. */
+export function resolvePlaceholders(
+  value: unknown,
+  resolveId: (placeholder: IdPlaceholder) => string,
+): unknown {
+  if (value instanceof IdPlaceholder) return resolveId(value);
+  // Duplicates are removed from a list of ids, because two placeholders may resolve to the same id.
+  if (Array.isArray(value) && value.some((item) => item instanceof IdPlaceholder))
+    return [...new Set(value.map((item) => resolvePlaceholders(item, resolveId)))];
+  if (Array.isArray(value))
+    return value.map((item) => resolvePlaceholders(item, resolveId));
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, one]) => [key, filled(one, idOf)]),
+    Object.entries(value).map(([key, item]) => [
+      key,
+      resolvePlaceholders(item, resolveId),
+    ]),
   );
 }

@@ -1,20 +1,23 @@
-/** Sends a request verbatim, without a client library normalizing its path or headers. */
+/**
+ * Sends an HTTP request exactly as given. It uses `node:http`, because a client library would normalize the path and
+ * headers.
+ */
 import { Agent, type IncomingHttpHeaders, request } from "node:http";
 import { contracts } from "../../services/contracts.ts";
 import { API_PREFIX, routesOf, takesFile } from "../../services/gateway/routes.ts";
 import { FILE_REQUEST_MS } from "../../services/gateway/settings.ts";
 import type { Operation } from "./operations.ts";
-import type { WireRequest } from "./requests.ts";
+import type { RawRequest } from "./requests.ts";
 
-export interface WireAnswer {
+export interface RawResponse {
   status: number;
   headers: IncomingHttpHeaders;
   body: Buffer;
-  /** Milliseconds. */
+  /** The time from sending the request until the end of the response, in milliseconds. */
   took: number;
 }
 
-const USUAL_MS = 30_000;
+const DEFAULT_TIMEOUT_MS = 30_000;
 export const agent = new Agent({ keepAlive: true, maxSockets: 16 });
 
 const FILE_ROUTES = new Set(
@@ -23,34 +26,40 @@ const FILE_ROUTES = new Set(
     .map(({ method, path }) => `${method} ${API_PREFIX}${path}`),
 );
 
-/** @throws Error when no answer came */
+/**
+ * Sends a request, and returns the response with its whole body.
+ * @throws if there is no response
+ */
 export async function send(
-  base: string,
+  baseUrl: string,
   { method, path }: Operation,
-  asked: WireRequest,
-): Promise<WireAnswer> {
-  const timeout = FILE_ROUTES.has(`${method} ${path}`) ? FILE_REQUEST_MS : USUAL_MS;
+  rawRequest: RawRequest,
+): Promise<RawResponse> {
+  const timeout = FILE_ROUTES.has(`${method} ${path}`)
+    ? FILE_REQUEST_MS
+    : DEFAULT_TIMEOUT_MS;
   try {
-    return await sendOnce(base, asked, timeout);
+    return await sendOnce(baseUrl, rawRequest, timeout);
   } catch (error) {
-    // The server may close an idle connection just as we reuse it. A retry on a new one rules that out.
+    // A reset of a reused connection is retried once on a new connection, because the server may have just closed it as
+    // idle.
     if (!(error as { isReused?: boolean }).isReused) throw error;
-    return sendOnce(base, asked, timeout, false);
+    return sendOnce(baseUrl, rawRequest, timeout, false);
   }
 }
 
 function sendOnce(
-  base: string,
-  { method, url, headers, body }: WireRequest,
+  baseUrl: string,
+  { method, url, headers, body }: RawRequest,
   timeout: number,
-  kept: Agent | false = agent,
-): Promise<WireAnswer> {
-  const since = performance.now();
-  const { hostname, port } = new URL(base);
+  httpAgent: Agent | false = agent,
+): Promise<RawResponse> {
+  const startedAt = performance.now();
+  const { hostname, port } = new URL(baseUrl);
   return new Promise((resolve, reject) => {
     const length = body && { "content-length": String(body.length) };
     const options = {
-      agent: kept,
+      agent: httpAgent,
       hostname,
       port,
       method,
@@ -58,16 +67,16 @@ function sendOnce(
       headers: { ...headers, ...length },
       timeout,
     };
-    const outgoing = request(options, (answer) => {
+    const outgoing = request(options, (response) => {
       const chunks: Buffer[] = [];
-      answer.on("data", (chunk: Buffer) => chunks.push(chunk));
-      answer.on("error", reject);
-      answer.on("end", () =>
+      response.on("data", (chunk: Buffer) => chunks.push(chunk));
+      response.on("error", reject);
+      response.on("end", () =>
         resolve({
-          status: answer.statusCode ?? 0,
-          headers: answer.headers,
+          status: response.statusCode ?? 0,
+          headers: response.headers,
           body: Buffer.concat(chunks),
-          took: performance.now() - since,
+          took: performance.now() - startedAt,
         }),
       );
     });
@@ -86,22 +95,22 @@ function sendOnce(
 }
 
 /** Formats a request as a curl command, to reproduce it by hand. */
-export function asCurl(
-  base: string,
-  { method, url, headers, body }: WireRequest,
+export function formatAsCurl(
+  baseUrl: string,
+  { method, url, headers, body }: RawRequest,
 ): string {
-  const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
-  const lines = Object.entries(headers).map(
-    ([name, value]) => `-H ${quoted(`${name}: ${value}`)}`,
+  const shellQuote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
+  const headerArgs = Object.entries(headers).map(
+    ([name, value]) => `-H ${shellQuote(`${name}: ${value}`)}`,
   );
   const data =
     body &&
-    `--data-binary ${body.length > 2_000 ? `<${body.length} bytes>` : quoted(body.toString())}`;
+    `--data-binary ${body.length > 2_000 ? `<${body.length} bytes>` : shellQuote(body.toString())}`;
   return [
     "curl -sS -i --path-as-is -X",
     method,
-    ...lines,
+    ...headerArgs,
     ...(data ? [data] : []),
-    quoted(base + url),
+    shellQuote(baseUrl + url),
   ].join(" ");
 }

@@ -1,6 +1,9 @@
-/** The dead-letter archiver of one service: write, then ack. */
+/**
+ * Simulates the archiver of one service, which stores each message of the dead-letter queue in the database and then
+ * acks it.
+ */
 import { deadLetterQueueName } from "#backbone/operations";
-import { deliveredOf } from "./consumer.ts";
+import { toDeliveredEvent } from "./consumer.ts";
 import type { Action, Caller } from "./network.ts";
 import type { World } from "./world.ts";
 
@@ -23,37 +26,37 @@ export class SimArchiver implements Caller {
 
   actions(): Action[] {
     const { broker } = this.#world;
-    const found: Action[] = [];
-    const [first] = broker.queue(deadLetterQueueName(this.#service));
-    if (first && !this.#isBusy)
-      found.push({ name: "archive", weight: 3, run: () => this.#archive() });
+    const actions: Action[] = [];
+    const [firstMessage] = broker.queue(deadLetterQueueName(this.#service));
+    if (firstMessage && !this.#isBusy)
+      actions.push({ name: "archive", weight: 3, run: () => this.#archive() });
     if (this.#isBusy)
-      found.push({
+      actions.push({
         name: "kill archiver",
         weight: 1,
         fault: true,
         run: () => this.#crash(),
       });
-    return found;
+    return actions;
   }
 
   #archive(): void {
     const { broker, network, services } = this.#world;
     const queue = deadLetterQueueName(this.#service);
-    const [stored] = broker.queue(queue);
-    if (!stored) return;
+    const [queued] = broker.queue(queue);
+    if (!queued) return;
     this.#isBusy = true;
-    const free = (): void => {
+    const setIdle = (): void => {
       this.#isBusy = false;
     };
     network.request(
       this,
-      () => services.archive(this.#service, deliveredOf(stored.message)),
+      () => services.archive(this.#service, toDeliveredEvent(queued.message)),
       () => {
-        broker.remove(queue, stored);
-        free();
+        broker.remove(queue, queued);
+        setIdle();
       },
-      free,
+      setIdle,
     );
   }
 

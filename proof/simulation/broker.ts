@@ -1,4 +1,6 @@
-/** A model of RabbitMQ as the backbone sees it: durable queues, failing channels, confirms and returns. */
+/**
+ * Simulates the parts of RabbitMQ that the library uses: durable queues, channels that can fail, confirms and returns.
+ */
 
 import {
   deadLetterQueueName,
@@ -12,112 +14,122 @@ import {
   retryQueueName,
 } from "../../mixins/amqp/names.ts";
 
-export interface Stored {
+export interface QueuedMessage {
   message: OutgoingMessage;
-  /** Deliveries without an ack. */
+  /** The number of times that the message was delivered and then requeued without an ack. */
   deliveryCount: number;
-  /** The channel that holds it; undefined: ready. */
+  /** The consumer channel that has received the message and not yet acked it, or undefined if the message is ready. */
   heldBy: object | undefined;
 }
 
-/** A notification from the broker to a publisher. They arrive in order. */
-export type Told =
+/** A reply from the broker to a publisher. The replies on one channel arrive in order. */
+export type BrokerReply =
   | { kind: "return"; message: OutgoingMessage }
   | { kind: "ack" | "nack"; tag: object }
-  /** The channel is closed because of a message (406). */
+  /** The broker has closed the channel with error 406, because a message had a forbidden property. */
   | { kind: "objection" };
 
-const BAD_HEADER = "x-not-from-us";
+const FORBIDDEN_HEADER = "x-not-from-us";
 
 const isForbidden = ({ options }: OutgoingMessage): boolean =>
-  options.userId !== undefined || options.headers?.[BAD_HEADER] !== undefined;
+  options.userId !== undefined || options.headers?.[FORBIDDEN_HEADER] !== undefined;
 
-/** As another team's login would have sent it. */
-const signed = ({ options, ...message }: OutgoingMessage): OutgoingMessage => ({
+/**
+ * Returns the message as if another RabbitMQ user had sent it, with a `userId` and a header that the broker rejects
+ * from us.
+ */
+const withForeignProperties = ({
+  options,
+  ...message
+}: OutgoingMessage): OutgoingMessage => ({
   ...message,
   options: {
     ...options,
     userId: "partner",
-    headers: { ...options.headers, [BAD_HEADER]: 1 },
+    headers: { ...options.headers, [FORBIDDEN_HEADER]: 1 },
   },
 });
 
 export interface PublishChannel {
-  /** On the way to the broker. */
+  /** The messages that were published on this channel, but that the broker has not processed yet. */
   toBroker: { message: OutgoingMessage; tag: object }[];
-  toClient: Told[];
+  toClient: BrokerReply[];
   open: boolean;
 }
 
 export class Broker {
-  readonly queues = new Map<string, Stored[]>();
-  /** Are the service queues bound to the exchange? */
+  readonly queues = new Map<string, QueuedMessage[]>();
+  /** Whether the services' queues are bound to the exchange. If they aren't, every event is unroutable. */
   bound = true;
-  /** The routing key of another team's queue that is full and rejects publishes. */
+  /** If set, another team's queue for this routing key is full, so the broker nacks every message with this key. */
   fullFor: string | undefined;
-  /** Called for every message that is enqueued. */
+  /** Is called for every message that is added to a queue. */
   readonly onArrival: (queue: string, message: OutgoingMessage) => void;
-  /** Called for every message that is confirmed and routed. */
+  /** Is called for every message that the broker has routed to a queue and confirmed. */
   readonly onConfirmed: (message: OutgoingMessage) => void;
   readonly #services: readonly string[];
 
   constructor(
     services: readonly string[],
-    watch: Pick<Broker, "onArrival" | "onConfirmed">,
+    listeners: Pick<Broker, "onArrival" | "onConfirmed">,
   ) {
     this.#services = services;
-    this.onArrival = watch.onArrival;
-    this.onConfirmed = watch.onConfirmed;
+    this.onArrival = listeners.onArrival;
+    this.onConfirmed = listeners.onConfirmed;
     for (const service of services) {
       const names = [
         mainQueueName(service),
         deadLetterQueueName(service),
-        ...RETRY_DELAYS_S.map((s) => retryQueueName(service, s)),
+        ...RETRY_DELAYS_S.map((seconds) => retryQueueName(service, seconds)),
       ];
       for (const name of names) this.queues.set(name, []);
     }
   }
 
-  queue(name: string): Stored[] {
-    return this.queues.get(name) as Stored[];
+  queue(name: string): QueuedMessage[] {
+    return this.queues.get(name) as QueuedMessage[];
   }
 
-  /** Processes a channel's next message. `fault` injects a nack, before or after routing. */
+  /**
+   * Processes the next message that was published on a channel. `fault` makes the broker nack it, before or after
+   * routing it.
+   */
   take(channel: PublishChannel, fault: "none" | "nack" | "nack after routing"): void {
     const next = channel.toBroker.shift();
     if (!next || !channel.open) return;
     const { message, tag } = next;
     if (isForbidden(message)) {
       channel.open = false;
-      // Confirms that are still due are lost with the channel.
+      // Replies that the publisher has not yet received are lost when the channel closes.
       channel.toClient = [{ kind: "objection" }];
       return;
     }
     const isFull = this.bound && message.routingKey === this.fullFor;
-    const isTaken = fault === "none" && !isFull;
-    const stored = message.routingKey === "thing.signed" ? signed(message) : message;
-    const targets = this.#targets(message);
-    if (fault !== "nack") for (const name of targets) this.#arrive(name, stored);
+    const isAccepted = fault === "none" && !isFull;
+    const queued =
+      message.routingKey === "thing.signed" ? withForeignProperties(message) : message;
+    const targets = this.#route(message);
+    if (fault !== "nack") for (const name of targets) this.#enqueue(name, queued);
     if (targets.length === 0 && message.options.mandatory)
       channel.toClient.push({ kind: "return", message });
-    if (isTaken && targets.length > 0) this.onConfirmed(message);
-    channel.toClient.push({ kind: isTaken ? "ack" : "nack", tag });
+    if (isAccepted && targets.length > 0) this.onConfirmed(message);
+    channel.toClient.push({ kind: isAccepted ? "ack" : "nack", tag });
   }
 
-  #targets({ exchange, routingKey }: OutgoingMessage): string[] {
+  #route({ exchange, routingKey }: OutgoingMessage): string[] {
     if (exchange === EVENTS_EXCHANGE)
       return this.bound ? this.#services.map(mainQueueName) : [];
     return this.queues.has(routingKey) ? [routingKey] : [];
   }
 
-  #arrive(name: string, message: OutgoingMessage): void {
+  #enqueue(name: string, message: OutgoingMessage): void {
     this.queue(name).push({ message, deliveryCount: 0, heldBy: undefined });
     this.onArrival(name, message);
   }
 
-  /** Closes a channel. The first `arrived` messages in flight still reach the broker; the rest are lost. */
-  close(channel: PublishChannel, arrived: number): void {
-    for (let n = 0; n < arrived && channel.toBroker.length > 0; n++)
+  /** Closes a channel. The first `arrivingCount` messages in flight still reach the broker, and the rest are lost. */
+  close(channel: PublishChannel, arrivingCount: number): void {
+    for (let n = 0; n < arrivingCount && channel.toBroker.length > 0; n++)
       this.take(channel, "none");
     channel.open = false;
     channel.toBroker = [];
@@ -127,31 +139,31 @@ export class Broker {
   /** Requeues the unacknowledged messages of a consumer's channel. */
   requeue(channel: object): void {
     for (const [name, messages] of this.queues) {
-      for (const stored of messages.filter(({ heldBy }) => heldBy === channel))
-        this.giveBack(name, stored);
+      for (const queued of messages.filter(({ heldBy }) => heldBy === channel))
+        this.giveBack(name, queued);
     }
   }
 
-  giveBack(name: string, stored: Stored): void {
-    stored.heldBy = undefined;
-    stored.deliveryCount++;
-    if (stored.deliveryCount <= DELIVERY_LIMIT) return;
-    this.remove(name, stored);
+  giveBack(name: string, queued: QueuedMessage): void {
+    queued.heldBy = undefined;
+    queued.deliveryCount++;
+    if (queued.deliveryCount <= DELIVERY_LIMIT) return;
+    this.remove(name, queued);
     const service = name.slice(0, -".q".length);
     if (this.#services.includes(service))
-      this.#arrive(deadLetterQueueName(service), stored.message);
+      this.#enqueue(deadLetterQueueName(service), queued.message);
   }
 
-  remove(name: string, stored: Stored): void {
+  remove(name: string, queued: QueuedMessage): void {
     const messages = this.queue(name);
-    const at = messages.indexOf(stored);
-    if (at !== -1) messages.splice(at, 1);
+    const index = messages.indexOf(queued);
+    if (index !== -1) messages.splice(index, 1);
   }
 
   /** Expires the first message of a retry queue, which returns it to the service's queue. */
   expire(name: string): void {
-    const stored = this.queue(name).shift();
-    if (stored)
-      this.#arrive(mainQueueName(name.split(".", 1)[0] as string), stored.message);
+    const queued = this.queue(name).shift();
+    if (queued)
+      this.#enqueue(mainQueueName(name.split(".", 1)[0] as string), queued.message);
   }
 }

@@ -1,4 +1,7 @@
-/** A consumer process: it carries out what the real `takeNextBatch`, `deliverySteps` and `waitingSteps` decide. */
+/**
+ * Simulates a consumer process. The decisions come from the real `takeNextBatch`, `deliverySteps` and `waitingSteps`,
+ * and this class executes them against the simulated database and broker.
+ */
 
 import { deadLetterQueueName, HEADER, mainQueueName } from "#backbone/operations";
 import { readDeliveryState } from "../../mixins/amqp/delivery.ts";
@@ -13,41 +16,43 @@ import {
   type Candidate,
   takeNextBatch,
 } from "../../mixins/consumer/next-batch.ts";
-import type { Stored } from "./broker.ts";
-import { kindOf } from "./events.ts";
+import type { QueuedMessage } from "./broker.ts";
+import { parseEventKind } from "./events.ts";
 import { Violation } from "./ledger.ts";
 import type { Action, Caller } from "./network.ts";
-import { Publishing } from "./publishing.ts";
-import type { Committed, Delivered } from "./services.ts";
+import { SimPublisher } from "./publishing.ts";
+import type { DeliveredEvent, TransactionResult } from "./services.ts";
 import type { World } from "./world.ts";
 
 const PREFETCH = 3;
-/** A held message waits until an action makes it due. */
-const LATER = Number.POSITIVE_INFINITY;
-const LIMITS = { batch: 2, shared: 2, beside: 1, singles: 2 };
+/**
+ * The `dueAt` of a message that the consumer holds for a later retry. A separate simulation step makes the message due.
+ */
+const NOT_DUE = Number.POSITIVE_INFINITY;
+const BATCH_LIMITS = { batch: 2, shared: 2, beside: 1, singles: 2 };
 
-/** A delivery being processed. */
-interface Item extends Candidate {
-  stored: Stored;
+/** A message that the consumer has received and not yet acked. */
+interface Delivery extends Candidate {
+  stored: QueuedMessage;
   channel: object;
-  work: Delivered;
+  work: DeliveredEvent;
   state: ReturnType<typeof readDeliveryState>;
-  /** A copy of it waits in a queue. */
+  /** Whether a copy of the message was sent to a retry queue. */
   isRetried: boolean;
 }
 
-/** MongoDB did not answer. */
-const AWAY = Symbol("away");
-/** A called service is unavailable, or another transaction is in the way. */
+/** The result of a step if MongoDB did not respond. */
+const DATABASE_DOWN = Symbol("away");
+/** The result of an attempt if a called service is unavailable, or if the transaction conflicts with another one. */
 const UNAVAILABLE = Symbol("unavailable");
-/** No queue takes the copy, so the delivery returns to its own. */
+/** The result if the dead-letter queue has not accepted the message's copy. The original is then requeued or held. */
 const REJECTED = Symbol("rejected");
 
-export function deliveredOf({ options }: OutgoingMessage): Delivered {
+export function toDeliveredEvent({ options }: OutgoingMessage): DeliveredEvent {
   const headers = (options.headers ?? {}) as Record<string, unknown>;
   return {
     eventId: String(options.messageId),
-    kind: kindOf(String(options.type)),
+    kind: parseEventKind(String(options.type)),
     episode: (headers[HEADER.episode] as number | undefined) ?? 1,
     attempts: (headers[HEADER.attempt] as number | undefined) ?? 0,
     firstFailedAt: headers[HEADER.firstFailedAt] as string | undefined,
@@ -55,8 +60,8 @@ export function deliveredOf({ options }: OutgoingMessage): Delivered {
   };
 }
 
-/** There are two aggregates. */
-const toAggregate = ({ message }: Stored): string =>
+/** Assigns an event to one of two aggregates (the objects that events are about), by the last byte of its body. */
+const getAggregateId = ({ message }: QueuedMessage): string =>
   String((message.content.at(-1) ?? 0) % 2);
 
 export class SimConsumer implements Caller {
@@ -65,76 +70,77 @@ export class SimConsumer implements Caller {
   asleep = false;
   readonly #world: World;
   readonly #service: string;
-  #publishing: Publishing;
+  #publisher: SimPublisher;
   readonly #isOrdered: boolean;
   #isPaused = false;
   #channel: object | undefined;
-  #held: Item[] = [];
-  #buffer: Item[] = [];
-  #running: readonly BatchPlan<Item>[] = [];
+  #unacked: Delivery[] = [];
+  #buffer: Delivery[] = [];
+  #running: readonly BatchPlan<Delivery>[] = [];
   #isProbing = false;
 
   constructor(world: World, service: string, isOrdered = false) {
     this.#world = world;
     this.#service = service;
-    this.#publishing = this.#newPublishing();
+    this.#publisher = this.#createPublisher();
     this.#isOrdered = isOrdered;
   }
 
-  /** What it is busy with; undefined: nothing. */
+  /** Describes the consumer's unfinished work, or is undefined if there is none. */
   get busy(): string | undefined {
-    if (this.#held.length > 0) return `${this.#service} holds ${this.#held.length}`;
+    if (this.#unacked.length > 0) return `${this.#service} holds ${this.#unacked.length}`;
     if (this.#running.length > 0) return `${this.#service} is at work`;
     return this.#isPaused ? `${this.#service} is paused` : undefined;
   }
 
-  #newPublishing(): Publishing {
-    return new Publishing(this.#world.broker, this.#world.parts.unconfirmed(), 100);
+  #createPublisher(): SimPublisher {
+    return new SimPublisher(this.#world.broker, this.#world.parts.unconfirmed(), 100);
   }
 
   actions(): Action[] {
     if (!this.up)
       return [{ name: "start consumer", weight: 3, run: () => this.#start() }];
     if (this.asleep)
-      return [{ name: "wake consumer", weight: 3, run: () => this.#sleep(false) }];
-    const found: Action[] = [
+      return [{ name: "wake consumer", weight: 3, run: () => this.#setFrozen(false) }];
+    const actions: Action[] = [
       { name: "kill consumer", weight: 1, fault: true, run: () => this.crash() },
-      { name: "stop consumer", weight: 1, fault: true, run: () => this.#sleep(true) },
-      ...this.#publishing.actions(),
+      { name: "stop consumer", weight: 1, fault: true, run: () => this.#setFrozen(true) },
+      ...this.#publisher.actions(),
     ];
     if (!this.#channel && !this.#isPaused)
-      found.push({ name: "subscribe", weight: 4, run: () => this.#subscribe() });
-    // A consumer also closes it by itself, after a long outage.
+      actions.push({ name: "subscribe", weight: 4, run: () => this.#subscribe() });
+    // This step also covers a consumer that closes its channel on purpose, as it does after a long outage.
     if (this.#channel)
-      found.push({
+      actions.push({
         name: "consumer's channel lost",
         weight: 1,
         fault: true,
-        run: () => this.#lose(),
+        run: () => this.#loseChannel(),
       });
     if (this.#canReceive)
-      found.push({ name: "deliver", weight: 6, run: () => this.#receive() });
-    if (this.#canPump) found.push({ name: "pump", weight: 6, run: () => this.#pump() });
+      actions.push({ name: "deliver", weight: 6, run: () => this.#receive() });
+    if (this.#canStartBatch)
+      actions.push({ name: "pump", weight: 6, run: () => this.#startBatch() });
     if (this.#isPaused && !this.#isProbing)
-      found.push({ name: "probe", weight: 4, run: () => this.#probe() });
-    const waiting = this.#buffer.find(({ dueAt }) => dueAt === LATER);
-    if (waiting)
-      found.push({
+      actions.push({ name: "probe", weight: 4, run: () => this.#probeDatabase() });
+    const heldItem = this.#buffer.find(({ dueAt }) => dueAt === NOT_DUE);
+    if (heldItem)
+      actions.push({
         name: "held message is due",
         weight: 3,
-        run: () => this.#setDue(waiting),
+        run: () => this.#setDue(heldItem),
       });
-    return found;
+    return actions;
   }
 
   crash(): void {
-    this.#publishing.stop(this.#world.roll(3));
+    this.#publisher.stop(this.#world.roll(3));
     this.#requeue();
     this.life++;
     this.up = false;
     this.asleep = false;
     this.#channel = undefined;
-    this.#held = [];
+    this.#unacked = [];
     this.#buffer = [];
     this.#running = [];
     this.#isProbing = false;
@@ -142,34 +148,37 @@ export class SimConsumer implements Caller {
 
   #start(): void {
     this.up = true;
-    this.#publishing = this.#newPublishing();
+    this.#publisher = this.#createPublisher();
     this.#isPaused = false;
   }
-  #setDue(item: Item): void {
+  #setDue(item: Delivery): void {
     item.dueAt = 0;
   }
-  #sleep(asleep: boolean): void {
-    this.asleep = asleep;
+  #setFrozen(isFrozen: boolean): void {
+    this.asleep = isFrozen;
   }
   #subscribe(): void {
     this.#channel = {};
   }
-  /** Requeues all deliveries. Running handlers and writes in flight continue, and may overlap with the redelivery. */
+  /**
+   * Makes the broker requeue all unacked messages. Running handlers and writes continue, so they may overlap with the
+   * redelivery.
+   */
   #requeue(): void {
     if (!this.#channel) return;
-    const atWork = this.#held.filter((item) => !this.#buffer.includes(item));
-    for (const { work } of atWork)
-      this.#world.ledger.overlapped(this.#service, work.eventId, work.episode);
+    const runningItems = this.#unacked.filter((item) => !this.#buffer.includes(item));
+    for (const { work: event } of runningItems)
+      this.#world.ledger.overlapped(this.#service, event.eventId, event.episode);
     this.#world.broker.requeue(this.#channel);
   }
-  #lose(): void {
+  #loseChannel(): void {
     this.#requeue();
     this.#channel = undefined;
-    this.#held = [];
+    this.#unacked = [];
     this.#buffer = [];
   }
 
-  get #ready(): Stored | undefined {
+  get #nextReadyMessage(): QueuedMessage | undefined {
     return this.#world.broker
       .queue(mainQueueName(this.#service))
       .find(({ heldBy }) => heldBy === undefined);
@@ -177,191 +186,212 @@ export class SimConsumer implements Caller {
   get #canReceive(): boolean {
     return (
       this.#channel !== undefined &&
-      this.#held.length < PREFETCH &&
-      this.#ready !== undefined
+      this.#unacked.length < PREFETCH &&
+      this.#nextReadyMessage !== undefined
     );
   }
 
   #receive(): void {
-    const stored = this.#ready as Stored;
+    const queued = this.#nextReadyMessage as QueuedMessage;
     const channel = this.#channel as object;
-    stored.heldBy = channel;
-    const work = deliveredOf(stored.message);
+    queued.heldBy = channel;
+    const event = toDeliveredEvent(queued.message);
     const headers = {
-      ...stored.message.options.headers,
-      [HEADER.deliveryCount]: stored.deliveryCount,
+      ...queued.message.options.headers,
+      [HEADER.deliveryCount]: queued.deliveryCount,
     };
     const state = readDeliveryState({ properties: { headers } } as never);
-    const decides = {
-      event: { meta: this.#isOrdered ? { aggregateId: toAggregate(stored) } : {} },
-      handler: { batch: work.kind !== "chain" },
+    const schedulingInfo = {
+      event: { meta: this.#isOrdered ? { aggregateId: getAggregateId(queued) } : {} },
+      handler: { batch: event.kind !== "chain" },
       state,
     };
-    const item: Item = { ...decides, stored, channel, work, isRetried: false };
-    this.#held.push(item);
+    const item: Delivery = {
+      ...schedulingInfo,
+      stored: queued,
+      channel,
+      work: event,
+      isRetried: false,
+    };
+    this.#unacked.push(item);
     this.#buffer.push(item);
   }
 
-  get #canPump(): boolean {
+  get #canStartBatch(): boolean {
     return (
       !this.#isPaused &&
-      takeNextBatch([...this.#buffer], this.#running, LIMITS, {
+      takeNextBatch([...this.#buffer], this.#running, BATCH_LIMITS, {
         isOrdered: this.#isOrdered,
       }) !== undefined
     );
   }
 
-  #pump(): void {
-    const plan = takeNextBatch(this.#buffer, this.#running, LIMITS, {
+  #startBatch(): void {
+    const plan = takeNextBatch(this.#buffer, this.#running, BATCH_LIMITS, {
       isOrdered: this.#isOrdered,
       random: () => this.#world.roll(100) / 100,
     });
     if (!plan) return;
     this.#running = [...this.#running, plan];
-    const chunk = plan.chunk.filter((item) => this.#isLive(item));
+    const chunk = plan.chunk.filter((item) => this.#isOnCurrentChannel(item));
     const done = (): void => {
-      this.#running = this.#running.filter((one) => one !== plan);
+      this.#running = this.#running.filter((runningPlan) => runningPlan !== plan);
     };
     if (this.#isOrdered) this.#checkOrder(chunk);
-    const [only] = chunk;
-    if (chunk.length > 1) this.#together(chunk, done);
-    else if (only) this.#handle(only, done);
+    const [singleItem] = chunk;
+    if (chunk.length > 1) this.#handleBatch(chunk, done);
+    else if (singleItem) this.#handle(singleItem, done);
     else done();
   }
 
-  /** Checks I11 against the broker's queues. */
-  #checkOrder(chunk: readonly Item[]): void {
+  /**
+   * Checks that each event of the batch is the oldest unfinished event of its aggregate in the broker's queues
+   * (invariant I11).
+   */
+  #checkOrder(chunk: readonly Delivery[]): void {
     const { broker } = this.#world;
     const unfinished = [
-      ...RETRY_DELAYS_S.flatMap((s) => broker.queue(retryQueueName(this.#service, s))),
+      ...RETRY_DELAYS_S.flatMap((seconds) =>
+        broker.queue(retryQueueName(this.#service, seconds)),
+      ),
       ...broker.queue(mainQueueName(this.#service)),
     ];
-    for (const { stored, work } of chunk) {
-      const first = unfinished.findIndex(
-        (one) => toAggregate(one) === toAggregate(stored),
+    for (const { stored: queued, work: event } of chunk) {
+      const firstIndex = unfinished.findIndex(
+        (message) => getAggregateId(message) === getAggregateId(queued),
       );
-      if (unfinished.splice(first, 1)[0] !== stored)
-        throw new Violation(`I11: ${work.eventId} overtakes an event of its aggregate`);
+      if (unfinished.splice(firstIndex, 1)[0] !== queued)
+        throw new Violation(`I11: ${event.eventId} overtakes an event of its aggregate`);
     }
   }
 
-  #together(chunk: Item[], done: () => void): void {
-    const putBack = (): void => {
+  #handleBatch(chunk: Delivery[], done: () => void): void {
+    const returnToBuffer = (): void => {
       if (!this.#isPaused) for (const item of chunk) item.split = "failed";
-      this.#putBack(chunk);
+      this.#returnToBuffer(chunk);
       done();
     };
     this.#transaction(chunk, (result) => {
-      if (result === AWAY) return this.#probe(putBack);
-      if (result !== "done") return putBack();
+      if (result === DATABASE_DOWN) return this.#probeDatabase(returnToBuffer);
+      if (result !== "done") return returnToBuffer();
       for (const item of chunk) this.#ack(item);
       done();
     });
   }
 
   #transaction(
-    items: readonly Item[],
-    answer: (result: Committed | typeof AWAY) => void,
+    items: readonly Delivery[],
+    respond: (result: TransactionResult | typeof DATABASE_DOWN) => void,
   ): void {
     const { network, services } = this.#world;
-    const works = items.map(({ work }) => work);
-    network.request<Committed>(
+    const events = items.map(({ work: event }) => event);
+    network.request<TransactionResult>(
       this,
-      () => services.transaction(this.#service, works),
-      answer,
-      () => answer(AWAY),
+      () => services.transaction(this.#service, events),
+      respond,
+      () => respond(DATABASE_DOWN),
     );
   }
 
-  #handle(item: Item, end: () => void): void {
+  #handle(item: Delivery, done: () => void): void {
     const rules = { isOrdered: this.#isOrdered };
     const steps = this.#world.parts.deliverySteps(
       item.state,
       item.dueAt !== undefined,
       rules,
     );
-    this.#follow(item, steps, undefined, end);
+    this.#runSteps(item, steps, undefined, done);
   }
 
-  #wait(item: Item, end: () => void): void {
-    if (this.#isPaused || !this.#isLive(item)) {
+  #waitAndRetry(item: Delivery, done: () => void): void {
+    if (this.#isPaused || !this.#isOnCurrentChannel(item)) {
       this.#hold(item, 0);
-      return end();
+      return done();
     }
     const steps = this.#world.parts.waitingSteps(item.state, {
       isOrdered: this.#isOrdered,
     });
-    this.#follow(item, steps, undefined, end);
+    this.#runSteps(item, steps, undefined, done);
   }
 
-  #follow(item: Item, steps: DeliverySteps, answer: unknown, end: () => void): void {
-    const next = steps.next(answer);
-    if (next.done) return end();
-    this.#carryOut(item, next.value, (result) => {
-      if (result === AWAY) return this.#probe(() => this.#wait(item, end));
-      if (result === UNAVAILABLE) return this.#wait(item, end);
-      if (result !== REJECTED) return this.#follow(item, steps, result, end);
-      if (this.#isOrdered) this.#hold(item, LATER);
-      else this.#giveBack(item);
-      end();
+  #runSteps(
+    item: Delivery,
+    steps: DeliverySteps,
+    stepResult: unknown,
+    done: () => void,
+  ): void {
+    const next = steps.next(stepResult);
+    if (next.done) return done();
+    this.#executeStep(item, next.value, (result) => {
+      if (result === DATABASE_DOWN)
+        return this.#probeDatabase(() => this.#waitAndRetry(item, done));
+      if (result === UNAVAILABLE) return this.#waitAndRetry(item, done);
+      if (result !== REJECTED) return this.#runSteps(item, steps, result, done);
+      if (this.#isOrdered) this.#hold(item, NOT_DUE);
+      else this.#requeueItem(item);
+      done();
     });
   }
 
-  #carryOut(item: Item, step: DeliveryStep, answer: (result: unknown) => void): void {
+  #executeStep(
+    item: Delivery,
+    step: DeliveryStep,
+    respond: (result: unknown) => void,
+  ): void {
     const { network, services } = this.#world;
-    const { work } = item;
-    const away = (): void => answer(AWAY);
+    const { work: event } = item;
+    const onDatabaseDown = (): void => respond(DATABASE_DOWN);
     switch (step.do) {
       case "look up":
         return network.request(
           this,
           () => ({
-            attempts: services.recorded(this.#service, work.eventId, work.episode),
+            attempts: services.recorded(this.#service, event.eventId, event.episode),
             error: undefined,
           }),
-          answer,
-          away,
+          respond,
+          onDatabaseDown,
         );
       case "attempt":
-        if (this.#world.isContested()) return answer(UNAVAILABLE);
+        if (this.#world.isContested()) return respond(UNAVAILABLE);
         return this.#transaction([item], (result) =>
-          answer(result === AWAY ? AWAY : { kind: result }),
+          respond(result === DATABASE_DOWN ? DATABASE_DOWN : { kind: result }),
         );
       case "record":
         return network.request(
           this,
-          () => services.record(this.#service, work),
-          answer,
-          away,
+          () => services.record(this.#service, event),
+          respond,
+          onDatabaseDown,
         );
       case "move on":
-        return this.#moveOn(item, step, answer);
+        return this.#forwardFailed(item, step, respond);
       case "postpone": {
         const queue = retryQueueName(this.#service, step.seconds);
-        return this.#copy(
+        return this.#publishCopy(
           item,
           queue,
           { [HEADER.waitedMs]: step.waitedMs },
-          (isTaken) => {
-            item.isRetried = isTaken;
-            answer(isTaken ? undefined : "refused");
+          (isConfirmed) => {
+            item.isRetried = isConfirmed;
+            respond(isConfirmed ? undefined : "refused");
           },
         );
       }
       case "hold":
         Object.assign(item.state, step.state);
-        this.#hold(item, LATER);
-        return answer(undefined);
+        this.#hold(item, NOT_DUE);
+        return respond(undefined);
       case "ack":
         this.#ack(item);
-        return answer(undefined);
+        return respond(undefined);
     }
   }
 
-  #moveOn(
-    item: Item,
+  #forwardFailed(
+    item: Delivery,
     { step, attempt }: Extract<DeliveryStep, { do: "move on" }>,
-    answer: (result: unknown) => void,
+    respond: (result: unknown) => void,
   ): void {
     const isRetry = step.kind === "delay";
     const queue = isRetry
@@ -373,62 +403,72 @@ export class SimConsumer implements Caller {
       [HEADER.firstFailedAt]: new Date(0).toISOString(),
     };
     const refusal = isRetry ? "refused" : REJECTED;
-    this.#copy(item, queue, failure, (isTaken) => answer(isTaken ? undefined : refusal));
+    this.#publishCopy(item, queue, failure, (isConfirmed) =>
+      respond(isConfirmed ? undefined : refusal),
+    );
   }
 
-  #copy(
-    { stored: { message } }: Item,
+  #publishCopy(
+    { stored: { message } }: Delivery,
     queue: string,
     headers: Record<string, unknown>,
-    end: (isTaken: boolean) => void,
+    done: (isConfirmed: boolean) => void,
   ): void {
     const delivery = { content: message.content, properties: message.options as never };
     const steps = this.#world.parts.copySteps(queue, delivery, headers);
-    const follow = (answer?: unknown): void => {
-      const next = steps.next(answer);
-      if (next.done) end(next.value === undefined);
+    const runNextStep = (outcome?: unknown): void => {
+      const next = steps.next(outcome);
+      if (next.done) done(next.value === undefined);
       else if (next.value.do === "publish")
-        this.#publishing.publish(next.value.copy, follow);
-      else follow();
+        this.#publisher.publish(next.value.copy, runNextStep);
+      else runNextStep();
     };
-    follow();
+    runNextStep();
   }
 
-  /** A write without an event decides whether the consumer is paused. */
-  #probe(then?: () => void): void {
+  /**
+   * Tests the database with a request that belongs to no event. The consumer pauses if the request fails, and resumes
+   * if it succeeds.
+   */
+  #probeDatabase(onResult?: () => void): void {
     this.#isProbing = true;
-    const end = (isPaused: boolean) => (): void => {
+    const finishWith = (isPaused: boolean) => (): void => {
       this.#isProbing = false;
       this.#isPaused = isPaused;
-      then?.();
+      onResult?.();
     };
-    this.#world.network.request(this, () => undefined, end(false), end(true));
+    this.#world.network.request(
+      this,
+      () => undefined,
+      finishWith(false),
+      finishWith(true),
+    );
   }
 
-  #hold(item: Item, dueAt: number): void {
+  #hold(item: Delivery, dueAt: number): void {
     item.dueAt = dueAt;
-    this.#putBack([item]);
+    this.#returnToBuffer([item]);
   }
 
-  #putBack(items: readonly Item[]): void {
-    this.#buffer.unshift(...items.filter((item) => this.#isLive(item)));
+  #returnToBuffer(items: readonly Delivery[]): void {
+    this.#buffer.unshift(...items.filter((item) => this.#isOnCurrentChannel(item)));
   }
 
-  #isLive({ channel }: Item): boolean {
+  #isOnCurrentChannel({ channel }: Delivery): boolean {
     return channel === this.#channel;
   }
 
-  #ack(item: Item): void {
-    if (!this.#isLive(item)) return;
-    this.#held = this.#held.filter((other) => other !== item);
+  #ack(item: Delivery): void {
+    if (!this.#isOnCurrentChannel(item)) return;
+    this.#unacked = this.#unacked.filter((otherItem) => otherItem !== item);
     this.#world.broker.remove(mainQueueName(this.#service), item.stored);
     const { eventId, episode } = item.work;
     if (item.isRetried) this.#world.ledger.retried(this.#service, eventId, episode);
   }
 
-  #giveBack(item: Item): void {
-    if (!this.#isLive(item)) return;
-    this.#held = this.#held.filter((other) => other !== item);
+  #requeueItem(item: Delivery): void {
+    if (!this.#isOnCurrentChannel(item)) return;
+    this.#unacked = this.#unacked.filter((otherItem) => otherItem !== item);
     this.#world.broker.giveBack(mainQueueName(this.#service), item.stored);
   }
 }

@@ -1,16 +1,20 @@
-/** The simulation's event kinds, and how handlers react to each. */
+/** The kinds of event in the simulation, and how the handlers react to each kind. */
 import { ON_ARRIVAL, type OutboxRow } from "../../mixins/outbox/row.ts";
 
 /**
- * `fine`: handled. `poison`: fails for ever, until its dead letter is replayed. `flaky`: fails twice. `chain`: its
- * handler publishes an event of its own. `signed`: like `poison`, and it arrives with another login's `user_id` and a header
- * that the broker does not accept from us.
+ * The kind of an event decides how its handler behaves:
+ * - `fine` succeeds.
+ * - `poison` always fails, until its dead letter is replayed.
+ * - `flaky` fails twice, and then succeeds.
+ * - `chain` succeeds, and publishes another event.
+ * - `signed` fails like `poison`. It also has another RabbitMQ user's `user_id`, and a header that the broker rejects
+ *   from us.
  */
-export type Kind = "fine" | "poison" | "flaky" | "chain" | "signed";
+export type EventKind = "fine" | "poison" | "flaky" | "chain" | "signed";
 
-export function rowOf(
+export function createRow(
   id: string,
-  kind: Kind,
+  kind: EventKind,
   target?: OutboxRow["target"] & { eventId: string },
 ): OutboxRow {
   const eventId = target?.eventId ?? id;
@@ -27,5 +31,5 @@ export function rowOf(
   };
 }
 
-export const kindOf = (eventType: string): Kind =>
-  eventType.slice("thing.".length) as Kind;
+export const parseEventKind = (eventType: string): EventKind =>
+  eventType.slice("thing.".length) as EventKind;

@@ -1,4 +1,7 @@
-/** One term of a simulated relay: what it reads, publishes, marks, sweeps and saves while it holds the lease. */
+/**
+ * Simulates a relay for as long as it holds the lease, the lock that lets only one relay publish. The relay reads the
+ * change stream, publishes rows, stores receipts for them, sweeps the outbox for missed rows, and saves its position.
+ */
 
 import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
 import type { Outcome } from "../../mixins/amqp/unconfirmed.ts";
@@ -19,16 +22,19 @@ import type { SweepResult, SweepStep, SweepSteps } from "../../mixins/relay/swee
 import { SweepRange } from "../../mixins/relay/sweep-range.ts";
 import type { Action, Caller } from "./network.ts";
 import type { Position } from "./parts.ts";
-import { Publishing } from "./publishing.ts";
+import { SimPublisher } from "./publishing.ts";
 import type { World } from "./world.ts";
 
 export const LEASE_MS = 100;
-const WINDOW = 3;
-const MARK_BATCH = 2;
-/** The clock of the marks runs faster, so that a run covers several pauses of refused rows. */
-const FASTER = 500;
+const PUBLISH_WINDOW = 3;
+const OUTCOME_BATCH_SIZE = 2;
+/**
+ * The clock for retrying rows that RabbitMQ has rejected runs this much faster, so that a short run covers several
+ * retry delays.
+ */
+const RETRY_CLOCK_SPEEDUP = 500;
 
-interface Mark {
+interface RowOutcome {
   row: OutboxRow;
   outcome: Outcome;
 }
@@ -43,28 +49,33 @@ interface LeaderTermOptions {
 }
 
 export class LeaderTerm {
-  readonly publishing: Publishing;
+  readonly publishing: SimPublisher;
   readonly #options: LeaderTermOptions;
   readonly #pipeline: PublishPipeline<Position>;
   readonly #position: StreamPosition<Position>;
   readonly #range: SweepRange;
-  /** The next position to read; undefined until it is fetched from the server. */
-  #next: Position | undefined;
-  #isBegun = false;
-  #marks: Mark[] = [];
-  #isMarking = false;
+  /**
+   * The next position to read in the change stream. It is undefined while the current position is being fetched from
+   * the server.
+   */
+  #nextPosition: Position | undefined;
+  #isStreamOpen = false;
+  #unsavedOutcomes: RowOutcome[] = [];
+  #isSavingOutcomes = false;
   #isRenewing = false;
-  #isAskingTime = false;
-  #ended = false;
+  #isFetchingPosition = false;
+  #hasEnded = false;
   #sweep: SweepSteps | undefined;
   #gaps: ReturnType<PublishPipeline<Position>["onSweepStart"]> = [];
-  /** What the sweep wants done; undefined while it waits for an answer. */
-  #step: SweepStep | undefined;
+  /**
+   * The step that the sweep (the search for unpublished rows) has requested last, or undefined if no sweep is running.
+   */
+  #sweepStep: SweepStep | undefined;
   #isStepSent = false;
-  #barrier: string | undefined;
-  #probe: string | undefined;
-  #iterators = new Map<object, OutboxRow[]>();
-  #barriers = 0;
+  #barrierId: string | undefined;
+  #probeRowId: string | undefined;
+  #cursors = new Map<object, OutboxRow[]>();
+  #barrierCount = 0;
 
   constructor(options: LeaderTermOptions) {
     this.#options = options;
@@ -76,69 +87,77 @@ export class LeaderTerm {
       () => world.monotonic,
       token !== undefined,
     );
-    this.publishing = new Publishing(world.broker, world.parts.unconfirmed(), WINDOW);
+    this.publishing = new SimPublisher(
+      world.broker,
+      world.parts.unconfirmed(),
+      PUBLISH_WINDOW,
+    );
     if (token === undefined) this.#pipeline.openGap();
-    else this.#begin(token + 1);
+    else this.#openStream(token + 1);
   }
 
-  get #isValid(): boolean {
+  get #isLeaseValid(): boolean {
     return this.#options.tenancy.isValid(this.#options.world.monotonic);
   }
-  get #mayGoOn(): boolean {
-    return !this.#ended && this.#isValid;
+  get #shouldContinue(): boolean {
+    return !this.#hasEnded && this.#isLeaseValid;
   }
 
   actions(): Action[] {
-    const found = [...this.publishing.actions()];
-    if (this.#marks.length > 0 && !this.#isMarking && this.#isValid)
-      found.push({ name: "write marks", weight: 6, run: () => this.#writeMarks() });
-    if (!this.#mayGoOn)
-      return [...found, { name: "end term", weight: 3, run: () => this.#finish() }];
-    if (!this.#isBegun) {
-      if (!this.#isAskingTime)
-        found.push({ name: "ask time", weight: 4, run: () => this.#askTime() });
-      return found;
+    const actions = [...this.publishing.actions()];
+    if (this.#unsavedOutcomes.length > 0 && !this.#isSavingOutcomes && this.#isLeaseValid)
+      actions.push({ name: "write marks", weight: 6, run: () => this.#saveOutcomes() });
+    if (!this.#shouldContinue)
+      return [...actions, { name: "end term", weight: 3, run: () => this.#endTerm() }];
+    if (!this.#isStreamOpen) {
+      if (!this.#isFetchingPosition)
+        actions.push({
+          name: "ask time",
+          weight: 4,
+          run: () => this.#fetchCurrentPosition(),
+        });
+      return actions;
     }
     if (this.#pipeline.size > 0)
-      found.push({
+      actions.push({
         name: "relay without broker",
         weight: 1,
         fault: true,
-        run: () => this.#finish(),
+        run: () => this.#endTerm(),
       });
     if (this.#canRead)
-      found.push({ name: "read stream", weight: 8, run: () => this.#read() });
+      actions.push({ name: "read stream", weight: 8, run: () => this.#read() });
     if (!this.#isRenewing)
-      found.push({ name: "renew", weight: 3, run: () => this.#renew() });
+      actions.push({ name: "renew", weight: 3, run: () => this.#renewLease() });
     if (!this.#sweep)
-      found.push({ name: "sweep", weight: 1, run: () => this.#startSweep() });
-    if (this.#step && !this.#isStepSent && this.#canStep)
-      found.push({
-        name: `sweep ${this.#step.do}`,
+      actions.push({ name: "sweep", weight: 1, run: () => this.#startSweep() });
+    if (this.#sweepStep && !this.#isStepSent && this.#canRunSweepStep)
+      actions.push({
+        name: `sweep ${this.#sweepStep.do}`,
         weight: 6,
-        run: () => this.#takeStep(),
+        run: () => this.#runSweepStep(),
       });
-    return found;
+    return actions;
   }
 
-  #begin(position: Position): void {
-    this.#next = position;
-    this.#isBegun = true;
+  #openStream(position: Position): void {
+    this.#nextPosition = position;
+    this.#isStreamOpen = true;
     this.#startSweep();
   }
 
-  #askTime(): void {
+  #fetchCurrentPosition(): void {
     const { world, caller } = this.#options;
-    this.#isAskingTime = true;
+    this.#isFetchingPosition = true;
     const done = (): void => {
-      this.#isAskingTime = false;
+      this.#isFetchingPosition = false;
     };
     world.network.request(
       caller,
       () => world.store.oplog.length,
       (position) => {
         done();
-        this.#begin(position);
+        this.#openStream(position);
       },
       done,
     );
@@ -146,147 +165,165 @@ export class LeaderTerm {
 
   get #canRead(): boolean {
     return (
-      this.#next !== undefined &&
-      this.#next < this.#options.world.store.oplog.length &&
+      this.#nextPosition !== undefined &&
+      this.#nextPosition < this.#options.world.store.oplog.length &&
       this.publishing.hasRoom
     );
   }
 
   #read(): void {
     const { store } = this.#options.world;
-    const position = this.#next as Position;
-    if (position < store.truncatedTo) return this.#beginAnew();
+    const position = this.#nextPosition as Position;
+    if (position < store.truncatedTo) return this.#restartStream();
     const entry = store.oplog[position] as (typeof store.oplog)[number];
-    if ("foreign" in entry) return this.#stumble(position - 1);
-    this.#next = position + 1;
+    if ("foreign" in entry) return this.#onStreamError(position - 1);
+    this.#nextPosition = position + 1;
     this.#position.onProgress();
     if ("fence" in entry) {
       this.#pipeline.skipEvent(position);
-      if (entry._id === this.#barrier) this.#answerSweep(undefined);
+      if (entry._id === this.#barrierId) this.#resumeSweep(undefined);
       return;
     }
-    this.#carryOut(this.#pipeline.onStreamRow(position, entry._id), entry);
+    this.#executeCommands(this.#pipeline.onStreamRow(position, entry._id), entry);
   }
 
   /** Handles a change stream error that occurred after this position. */
-  #stumble(position: Position): void {
+  #onStreamError(position: Position): void {
     if (this.#position.onFailure(new Error("BSONObjectTooLarge"), position) === "lost")
-      this.#beginAnew();
+      this.#restartStream();
   }
 
-  /** Starts over after the change stream has lost its history or can't resume. */
-  #beginAnew(): void {
-    const { world, caller, holder, tenancy } = this.#options;
+  /** Restarts the change stream at the current time, after it has lost its history or can't be resumed. */
+  #restartStream(): void {
+    const { world, caller, holder, tenancy: localLease } = this.#options;
     this.#pipeline.openGap();
     this.#range.startOver();
-    this.#isBegun = false;
-    this.#next = undefined;
+    this.#isStreamOpen = false;
+    this.#nextPosition = undefined;
     world.network.request(
       caller,
       () =>
-        world.store.changeLease(holderFilter(holder, tenancy.epoch), FORGET_TOKEN_UPDATE),
+        world.store.changeLease(
+          holderFilter(holder, localLease.epoch),
+          FORGET_TOKEN_UPDATE,
+        ),
       () => {},
     );
-    if (this.#barrier !== undefined) this.#endSweep();
+    if (this.#barrierId !== undefined) this.#endSweep();
   }
 
-  #carryOut(commands: readonly PipelineCommand[], row: OutboxRow): void {
+  #executeCommands(commands: readonly PipelineCommand[], row: OutboxRow): void {
     for (const command of commands) {
       if (command.do === "write-receipt")
-        this.#marks.push({ row, outcome: command.outcome });
+        this.#unsavedOutcomes.push({ row, outcome: command.outcome });
       else {
         const message = this.#options.world.parts.messageOf(row);
         this.publishing.publish(message, (outcome) =>
-          this.#carryOut(this.#pipeline.onOutcome(row._id, outcome), row),
+          this.#executeCommands(this.#pipeline.onOutcome(row._id, outcome), row),
         );
       }
     }
   }
 
-  /** Writes the receipt first and then updates the rows, like the real marker. */
-  #writeMarks(): void {
+  /**
+   * Stores the outcomes of a batch of published rows. Like the real relay, it first writes the receipt that lists the
+   * confirmed rows, and then updates the rows.
+   */
+  #saveOutcomes(): void {
     const { world, caller } = this.#options;
-    const batch = this.#marks.splice(0, MARK_BATCH);
-    this.#isMarking = true;
+    const batch = this.#unsavedOutcomes.splice(0, OUTCOME_BATCH_SIZE);
+    this.#isSavingOutcomes = true;
     const fail = (): void => {
-      this.#isMarking = false;
-      this.#marks.unshift(...batch);
+      this.#isSavingOutcomes = false;
+      this.#unsavedOutcomes.unshift(...batch);
     };
-    const answer = (): void => {
-      this.#isMarking = false;
-      for (const { row, outcome } of batch) this.#finished(row._id, outcome);
+    const onSaved = (): void => {
+      this.#isSavingOutcomes = false;
+      for (const { row, outcome } of batch) this.#onRowFinished(row._id, outcome);
     };
-    const published = batch.flatMap(({ row, outcome }) =>
+    const publishedIds = batch.flatMap(({ row, outcome }) =>
       outcome.kind === "routed" ? row._id : [],
     );
-    const changes = batch.flatMap((mark) => this.#changeOf(mark) ?? []);
-    const change = (): void => {
-      if (changes.length === 0) return answer();
+    const changes = batch.flatMap((rowOutcome) => this.#toRowChange(rowOutcome) ?? []);
+    const updateRows = (): void => {
+      if (changes.length === 0) return onSaved();
       const execute = (): void => {
-        for (const one of changes) world.store.change(one);
+        for (const rowChange of changes) world.store.change(rowChange);
       };
-      world.network.request(caller, execute, answer, fail);
+      world.network.request(caller, execute, onSaved, fail);
     };
-    if (published.length === 0) return change();
-    world.network.request(caller, () => world.store.receive(published), change, fail);
+    if (publishedIds.length === 0) return updateRows();
+    world.network.request(
+      caller,
+      () => world.store.receive(publishedIds),
+      updateRows,
+      fail,
+    );
   }
 
-  get #markTime(): number {
-    return this.#options.world.store.now * FASTER;
+  get #retryClock(): number {
+    return this.#options.world.store.now * RETRY_CLOCK_SPEEDUP;
   }
 
-  #changeOf({ row, outcome }: Mark): RowChange | undefined {
+  #toRowChange({ row, outcome }: RowOutcome): RowChange | undefined {
     const { parts } = this.#options.world;
     if (outcome.kind !== "routed")
-      return parts.notPublished(row._id, outcome, new Date(this.#markTime));
+      return parts.notPublished(row._id, outcome, new Date(this.#retryClock));
     return row.waits && parts.nowPublished(row._id, row.waits);
   }
 
-  #finished(id: string, outcome: Outcome): void {
+  #onRowFinished(id: string, outcome: Outcome): void {
     this.#pipeline.markFinished(id);
-    if (id === this.#probe) {
-      this.#probe = undefined;
-      this.#answerSweep({ sent: true, outcome });
+    if (id === this.#probeRowId) {
+      this.#probeRowId = undefined;
+      this.#resumeSweep({ sent: true, outcome });
     }
   }
 
-  #renew(token = this.#pipeline.safeToken(this.#idleToken)): void {
-    const { world, caller, holder, tenancy } = this.#options;
-    const asked = world.monotonic;
+  #renewLease(token = this.#pipeline.safeToken(this.#idleToken)): void {
+    const { world, caller, holder, tenancy: localLease } = this.#options;
+    const requestedAt = world.monotonic;
     this.#isRenewing = true;
     world.network.request(
       caller,
       () =>
         world.store.changeLease(
-          holderFilter(holder, tenancy.epoch),
+          holderFilter(holder, localLease.epoch),
           renewUpdate(LEASE_MS, token as never),
         ) !== undefined,
-      (isOurs) => {
+      (isStillHolder) => {
         this.#isRenewing = false;
-        if (isOurs) return tenancy.onRenewed(asked, world.monotonic, LEASE_MS);
-        tenancy.onLost();
-        this.#ended = true;
+        if (isStillHolder)
+          return localLease.onRenewed(requestedAt, world.monotonic, LEASE_MS);
+        localLease.onLost();
+        this.#hasEnded = true;
       },
       () => {
         this.#isRenewing = false;
-        if (!this.#isValid) this.#ended = true;
+        if (!this.#isLeaseValid) this.#hasEnded = true;
       },
     );
   }
 
-  /** The stream's own position. */
+  /**
+   * The position of the last change that the stream has read. It is the resume token to save when no row is in
+   * progress.
+   */
   get #idleToken(): Position | undefined {
-    return this.#next === undefined || this.#next === 0 ? undefined : this.#next - 1;
+    return this.#nextPosition === undefined || this.#nextPosition === 0
+      ? undefined
+      : this.#nextPosition - 1;
   }
 
-  #finish(): void {
-    const { world, caller, holder, tenancy, onEnd } = this.#options;
-    const passed = this.#pipeline.finishedToken;
-    const filter = holderFilter(holder, tenancy.epoch);
-    if (this.#isValid && passed !== undefined)
+  #endTerm(): void {
+    const { world, caller, holder, tenancy: localLease, onEnd } = this.#options;
+    const finishedToken = this.#pipeline.finishedToken;
+    const filter = holderFilter(holder, localLease.epoch);
+    if (this.#isLeaseValid && finishedToken !== undefined)
       world.network.request(
         caller,
-        () => world.store.changeLease(filter, renewUpdate(LEASE_MS, passed as never)),
+        () =>
+          world.store.changeLease(filter, renewUpdate(LEASE_MS, finishedToken as never)),
         () => {},
       );
     world.network.request(
@@ -294,7 +331,7 @@ export class LeaderTerm {
       () => world.store.changeLease(filter, RELEASE_UPDATE),
       () => {},
     );
-    tenancy.onLost();
+    localLease.onLost();
     this.publishing.stop(world.roll(3));
     onEnd();
   }
@@ -306,64 +343,65 @@ export class LeaderTerm {
       databases: ["lab"],
       range: this.#range,
       isKnown: (id) => this.#pipeline.isKnown(id),
-      shouldContinue: () => this.#mayGoOn,
+      shouldContinue: () => this.#shouldContinue,
     });
-    this.#advance(this.#sweep.next());
+    this.#advanceSweep(this.#sweep.next());
   }
 
-  #advance(next: IteratorResult<SweepStep, SweepResult>): void {
+  #advanceSweep(next: IteratorResult<SweepStep, SweepResult>): void {
     if (next.done) {
       if (next.value.isComplete) this.#pipeline.onSweepEnd(this.#gaps);
       return this.#endSweep();
     }
-    this.#step = next.value;
+    this.#sweepStep = next.value;
     this.#isStepSent = false;
   }
 
   #endSweep(): void {
     this.#sweep = undefined;
-    this.#step = undefined;
+    this.#sweepStep = undefined;
     this.#isStepSent = false;
-    this.#barrier = undefined;
-    this.#probe = undefined;
-    this.#iterators.clear();
+    this.#barrierId = undefined;
+    this.#probeRowId = undefined;
+    this.#cursors.clear();
     this.#pipeline.setSweepPublishing(false);
   }
 
-  #answerSweep(answer: unknown): void {
-    this.#barrier = undefined;
-    if (this.#sweep) this.#advance(this.#sweep.next(answer));
+  #resumeSweep(result: unknown): void {
+    this.#barrierId = undefined;
+    if (this.#sweep) this.#advanceSweep(this.#sweep.next(result));
   }
 
-  get #canStep(): boolean {
-    const needsRoom = this.#step?.do === "publish" || this.#step?.do === "probe";
-    return !needsRoom || this.publishing.hasRoom;
+  get #canRunSweepStep(): boolean {
+    const needsCapacity =
+      this.#sweepStep?.do === "publish" || this.#sweepStep?.do === "probe";
+    return !needsCapacity || this.publishing.hasRoom;
   }
 
-  #takeStep(): void {
-    const step = this.#step as SweepStep;
+  #runSweepStep(): void {
+    const step = this.#sweepStep as SweepStep;
     const { store } = this.#options.world;
     this.#isStepSent = true;
     switch (step.do) {
       case "ids":
-        return this.#ask(() =>
+        return this.#queryForSweep(() =>
           store
             .find(step.filter)
             .slice(0, step.limit)
             .map(({ _id }) => _id),
         );
       case "time":
-        return this.#ask(() => BigInt(store.time));
+        return this.#queryForSweep(() => BigInt(store.time));
       case "position":
-        return this.#ask(() => store.position);
+        return this.#queryForSweep(() => store.position);
       case "scan":
-        return this.#ask(() => store.scan(step));
+        return this.#queryForSweep(() => store.scan(step));
       case "save":
-        return this.#ask(() => {
+        return this.#queryForSweep(() => {
           store.position = { ...store.position, ...step.position };
         });
       case "rows":
-        return this.#ask(() =>
+        return this.#queryForSweep(() =>
           structuredClone(
             [...store.outbox.values()].filter(
               (row) =>
@@ -373,36 +411,36 @@ export class LeaderTerm {
           ),
         );
       case "types":
-        return this.#ask(() => [
+        return this.#queryForSweep(() => [
           ...new Set(store.find(step.filter).map(({ eventType }) => eventType)),
         ]);
       case "refused keys":
-        return this.#ask(() => [
+        return this.#queryForSweep(() => [
           ...new Set(store.find(REFUSED).map(({ refused }) => refused?.routingKey)),
         ]);
       case "now":
-        return this.#answerSweep(this.#markTime);
+        return this.#resumeSweep(this.#retryClock);
       case "barrier":
         return this.#sendBarrier();
       case "publishing":
         this.#pipeline.setSweepPublishing(step.on);
-        return this.#answerSweep(undefined);
+        return this.#resumeSweep(undefined);
       case "publish":
       case "probe":
-        return this.#publishSwept(step);
+        return this.#publishSweptRow(step);
       case "next":
         return this.#readNext(step.filter);
     }
   }
 
-  #ask(execute: () => unknown): void {
+  #queryForSweep(execute: () => unknown): void {
     const { world, caller } = this.#options;
     const sweep = this.#sweep;
     world.network.request(
       caller,
       execute,
-      (answer) => {
-        if (this.#sweep === sweep) this.#answerSweep(answer);
+      (result) => {
+        if (this.#sweep === sweep) this.#resumeSweep(result);
       },
       () => {
         if (this.#sweep === sweep) this.#endSweep();
@@ -412,38 +450,41 @@ export class LeaderTerm {
 
   #sendBarrier(): void {
     const { world, caller, holder } = this.#options;
-    const id = `barrier ${holder} ${this.#barriers++}`;
-    this.#barrier = id;
+    const id = `barrier ${holder} ${this.#barrierCount++}`;
+    this.#barrierId = id;
     const sweep = this.#sweep;
     world.network.request(
       caller,
       () => world.store.insert({ _id: id, fence: true }),
       () => {},
       () => {
-        if (this.#sweep === sweep && this.#barrier === id) this.#endSweep();
+        if (this.#sweep === sweep && this.#barrierId === id) this.#endSweep();
       },
     );
   }
 
-  #publishSwept({
-    do: what,
+  #publishSweptRow({
+    do: action,
     row,
   }: Extract<SweepStep, { do: "publish" | "probe" }>): void {
     const commands = this.#pipeline.onSweptRow(row._id);
-    if (commands.length === 0) return this.#answerSweep({ sent: false });
-    if (what === "probe") this.#probe = row._id;
-    this.#carryOut(commands, row);
-    if (what === "publish") this.#answerSweep({ sent: true });
+    if (commands.length === 0) return this.#resumeSweep({ sent: false });
+    if (action === "probe") this.#probeRowId = row._id;
+    this.#executeCommands(commands, row);
+    if (action === "publish") this.#resumeSweep({ sent: true });
   }
 
-  /** Models a cursor that fetches one batch when it is opened. */
+  /**
+   * Gives the sweep the next row that matches the filter. This simulates a cursor that fetches all its rows when it is
+   * opened.
+   */
   #readNext(filter: object): void {
     const { store } = this.#options.world;
-    const known = this.#iterators.get(filter);
-    if (known) return this.#answerSweep(known.shift());
-    this.#ask(() => {
+    const cursorRows = this.#cursors.get(filter);
+    if (cursorRows) return this.#resumeSweep(cursorRows.shift());
+    this.#queryForSweep(() => {
       const rows = structuredClone(store.find(filter));
-      this.#iterators.set(filter, rows);
+      this.#cursors.set(filter, rows);
       return rows.shift();
     });
   }

@@ -1,4 +1,7 @@
-/** An independent record of what happened, and the invariants checked against it. */
+/**
+ * Records what happens in a simulation run, independently of the code under test, and checks the invariants of
+ * docs/contributors/testing.md against that record.
+ */
 
 import { HEADER, mainQueueName } from "#backbone/operations";
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
@@ -9,36 +12,36 @@ import type { World } from "./world.ts";
 
 export class Violation extends Error {}
 
-const count = (counts: Map<string, number>, key: string): void =>
+const increment = (counts: Map<string, number>, key: string): void =>
   void counts.set(key, (counts.get(key) ?? 0) + 1);
 
-export class Ledger {
-  /** `queue/eventId/episode` -> messages that the queue has taken. */
+export class InvariantChecker {
+  /** The number of messages that each queue has received, by `queue/eventId/episode`. An episode is a retry cycle. */
   readonly #arrivals = new Map<string, number>();
-  /** `service/eventId/episode` -> messages that were acked because a copy of them waits in a queue. */
+  /** The number of messages that were acked after being copied to a retry queue, by `service/eventId/episode`. */
   readonly #retries = new Map<string, number>();
-  /** `service/eventId/episode` -> times that a delivery went back while it was being handled. */
+  /** The number of times that a message was requeued while its handler was running, by `service/eventId/episode`. */
   readonly #overlaps = new Map<string, number>();
-  /** Messages (as the relay sends them) that the broker has confirmed and routed. */
+  /** The messages that the broker has routed and confirmed, as `routingKey/eventId/episode`. */
   readonly #confirmed = new Set<string>();
 
   arrived(queue: string, message: OutgoingMessage): void {
-    count(
+    increment(
       this.#arrivals,
       `${queue}/${message.options.messageId}/${readRetryCycle(message)}`,
     );
   }
   confirmed(message: OutgoingMessage): void {
-    this.#confirmed.add(keyOf(message));
+    this.#confirmed.add(toMessageKey(message));
   }
   overlapped(service: string, eventId: string, episode: number): void {
-    count(this.#overlaps, `${service}/${eventId}/${episode}`);
+    increment(this.#overlaps, `${service}/${eventId}/${episode}`);
   }
   retried(service: string, eventId: string, episode: number): void {
-    count(this.#retries, `${service}/${eventId}/${episode}`);
+    increment(this.#retries, `${service}/${eventId}/${episode}`);
   }
 
-  /** Checks I4 when a receipt is written. */
+  /** Checks that a row is recorded as sent only after the broker has routed and confirmed it (invariant I4). */
   receipt(row: OutboxRow): void {
     const key = `${row.target?.queue ?? row.eventType}/${row.eventId}/${row.target?.headers[HEADER.episode] ?? 1}`;
     if (!this.#confirmed.has(key))
@@ -47,7 +50,7 @@ export class Ledger {
       );
   }
 
-  /** Checks I5 when a resume token is saved. */
+  /** Checks that a resume token that is being saved has not passed any unpublished row (invariant I5). */
   checkpoint({ store }: World, token: number): void {
     for (const entry of store.oplog.slice(0, token + 1)) {
       const row = isRow(entry) ? store.outbox.get(entry._id) : undefined;
@@ -58,35 +61,39 @@ export class Ledger {
     }
   }
 
-  /** Checks the remaining invariants once faults have stopped and the system is idle. */
+  /**
+   * Checks that every event was delivered and has exactly one outcome, and that no effect is duplicated or without an
+   * event. Call it after the faults have stopped and the system is idle.
+   */
   atRest(world: World): void {
     const { store, services, serviceNames } = world;
     const events = [...store.outbox.values()].filter(({ target }) => !target);
-    const committed = new Set(events.map(({ eventId }) => eventId));
+    const committedIds = new Set(events.map(({ eventId }) => eventId));
     for (const service of serviceNames)
-      for (const { eventId } of events) this.#ends(world, service, eventId);
+      for (const { eventId } of events) this.#checkOutcome(world, service, eventId);
     for (const effect of services.effects) {
       const eventId = effect.slice(effect.indexOf("/") + 1);
-      if (!committed.has(eventId))
+      if (!committedIds.has(eventId))
         throw new Violation(`I3: effect ${effect} without a committed row`);
     }
     if (new Set(services.effects).size < services.effects.length)
       throw new Violation(`I2: doubled effect in ${services.effects.join(", ")}`);
-    for (const [key, made] of services.attempts) this.#attempts(key, made);
+    for (const [key, attemptCount] of services.attempts)
+      this.#checkAttempts(key, attemptCount);
     for (const { _id, unroutable } of store.outbox.values())
       if (store.receipts.has(_id) && unroutable)
         throw new Violation(`I4: ${_id} has a receipt and is marked as returned`);
   }
 
-  #ends({ services }: World, service: string, eventId: string): void {
+  #checkOutcome({ services }: World, service: string, eventId: string): void {
     const key = `${service}/${eventId}`;
     if (!this.#arrivals.has(`${mainQueueName(service)}/${eventId}/1`))
       throw new Violation(`I1: ${key} was never delivered`);
     const isDone = services.effects.includes(key);
-    const letters = [...services.letters.values()].filter(
-      (one) => one.consumer === service && one.eventId === eventId,
+    const deadLetters = [...services.letters.values()].filter(
+      (deadLetter) => deadLetter.consumer === service && deadLetter.eventId === eventId,
     );
-    const isDead = letters.some(
+    const isDead = deadLetters.some(
       ({ status }) => status === "open" || status === "discarded",
     );
     if (isDone === isDead)
@@ -96,23 +103,23 @@ export class Ledger {
   }
 
   /**
-   * Checks I7. Delivery is at-least-once, so each duplicate may add one attempt to those recorded, as may each
-   * redelivery that overlaps a running handler.
+   * Checks that an event got at most `MAX_ATTEMPTS` attempts (invariant I7). Each duplicate of the message may add one
+   * attempt, and so may each redelivery while a handler was still running.
    */
-  #attempts(key: string, made: number): void {
+  #checkAttempts(key: string, attemptCount: number): void {
     const [service = "", eventId = "", episode = "1"] = key.split("/");
     const copies =
       (this.#arrivals.get(`${mainQueueName(service)}/${eventId}/${episode}`) ?? 0) -
       (this.#retries.get(key) ?? 0);
     const overlaps = this.#overlaps.get(key) ?? 0;
-    if (made > MAX_ATTEMPTS + Math.max(0, copies - 1) + overlaps)
+    if (attemptCount > MAX_ATTEMPTS + Math.max(0, copies - 1) + overlaps)
       throw new Violation(
-        `I7: ${made} attempts for ${key} with ${copies} copies on the wire`,
+        `I7: ${attemptCount} attempts for ${key} with ${copies} copies on the wire`,
       );
   }
 }
 
 const readRetryCycle = ({ options }: OutgoingMessage): number =>
   (options.headers?.[HEADER.episode] as number | undefined) ?? 1;
-const keyOf = (message: OutgoingMessage): string =>
+const toMessageKey = (message: OutgoingMessage): string =>
   `${message.routingKey}/${message.options.messageId}/${readRetryCycle(message)}`;

@@ -1,21 +1,32 @@
-/** Requests to the store: each is executed some time after it was sent, and answered some time after that, if at all. */
+/**
+ * Simulates requests to the database. A request is executed some time after it was sent, and its response arrives later
+ * or never.
+ */
+/** A step that the simulation can take next. It picks one of the possible steps at random, by `weight`. */
 
 export interface Action {
   name: string;
   weight: number;
-  /** Marks a fault. Faults are disabled while the system settles at the end of a run. */
+  /**
+   * Whether the step is a fault or new input. Such steps are disabled at the end of a run, while the remaining work
+   * finishes.
+   */
   fault?: boolean;
   run: () => void;
 }
 
-/** A process that sends requests. It gets no responses while asleep (SIGSTOP), nor any from before a restart. */
+/**
+ * A process that sends requests. It gets no responses while it is frozen (SIGSTOP), and none to requests from before a
+ * restart.
+ */
 export interface Caller {
+  /** The number of times that the process has crashed. It identifies the requests from before a restart. */
   life: number;
   up: boolean;
   asleep: boolean;
 }
 
-interface Pending {
+interface PendingRequest {
   caller: Caller;
   life: number;
   execute: () => unknown;
@@ -25,75 +36,86 @@ interface Pending {
   isExecuted: boolean;
 }
 
-const isHeard = ({ caller, life }: Pending): boolean =>
-  caller.up && !caller.asleep && caller.life === life;
+const canReceiveResponse = ({ caller, life: incarnation }: PendingRequest): boolean =>
+  caller.up && !caller.asleep && caller.life === incarnation;
 
 export class Network {
-  #pending: Pending[] = [];
+  #pending: PendingRequest[] = [];
 
   get size(): number {
     return this.#pending.length;
   }
 
-  /** @param fail called when the outcome is unknown; without it, the request is retried until it is answered */
+  /**
+   * Queues a request, which later simulation steps execute and answer.
+   * @param onFailure is called if the response is lost, whether or not the request was executed. Without it, the
+   * response is never lost, as if the request were retried.
+   */
   request<R>(
     caller: Caller,
     execute: () => R,
-    answer: (result: R) => void,
-    fail?: () => void,
+    onResponse: (result: R) => void,
+    onFailure?: () => void,
   ): void {
     this.#pending.push({
       caller,
       life: caller.life,
       execute,
-      answer: answer as (result: unknown) => void,
-      fail,
+      answer: onResponse as (result: unknown) => void,
+      fail: onFailure,
       result: undefined,
       isExecuted: false,
     });
   }
 
   actions(): Action[] {
-    return this.#pending.flatMap((one) => {
-      const isGone = one.caller.life !== one.life || !one.caller.up;
-      const found: Action[] = [];
-      if (!one.isExecuted)
-        found.push({ name: "execute", weight: 6, run: () => this.#execute(one) });
-      if (isGone) found.push({ name: "drop", weight: 2, run: () => this.#remove(one) });
-      if (one.isExecuted && isHeard(one))
-        found.push({ name: "answer", weight: 6, run: () => this.#answer(one) });
-      if (one.fail && isHeard(one))
-        found.push({ name: "lose", weight: 1, fault: true, run: () => this.#lose(one) });
-      return found;
+    return this.#pending.flatMap((request) => {
+      const isCallerGone = request.caller.life !== request.life || !request.caller.up;
+      const actions: Action[] = [];
+      if (!request.isExecuted)
+        actions.push({ name: "execute", weight: 6, run: () => this.#execute(request) });
+      if (isCallerGone)
+        actions.push({ name: "drop", weight: 2, run: () => this.#remove(request) });
+      if (request.isExecuted && canReceiveResponse(request))
+        actions.push({ name: "answer", weight: 6, run: () => this.#respond(request) });
+      if (request.fail && canReceiveResponse(request))
+        actions.push({
+          name: "lose",
+          weight: 1,
+          fault: true,
+          run: () => this.#failRequest(request),
+        });
+      return actions;
     });
   }
 
   /** Executes and answers all pending requests in order, without faults. */
   flow(): void {
-    for (const one of this.#pending.splice(0)) {
-      if (!one.isExecuted) this.#execute(one);
-      if (isHeard(one)) one.answer(one.result);
-      // Keep the response for a suspended caller; drop it for a dead one.
-      else if (one.caller.asleep && one.caller.life === one.life) this.#pending.push(one);
+    for (const request of this.#pending.splice(0)) {
+      if (!request.isExecuted) this.#execute(request);
+      if (canReceiveResponse(request)) request.answer(request.result);
+      // A frozen caller gets its response later, while the response to a crashed caller is dropped.
+      else if (request.caller.asleep && request.caller.life === request.life)
+        this.#pending.push(request);
     }
   }
 
-  #execute(one: Pending): void {
-    one.result = one.execute();
-    one.isExecuted = true;
+  #execute(request: PendingRequest): void {
+    request.result = request.execute();
+    request.isExecuted = true;
   }
 
-  #answer(one: Pending): void {
-    this.#remove(one);
-    one.answer(one.result);
+  #respond(request: PendingRequest): void {
+    this.#remove(request);
+    request.answer(request.result);
   }
 
-  #lose(one: Pending): void {
-    this.#remove(one);
-    one.fail?.();
+  #failRequest(request: PendingRequest): void {
+    this.#remove(request);
+    request.fail?.();
   }
 
-  #remove(one: Pending): void {
-    this.#pending = this.#pending.filter((other) => other !== one);
+  #remove(request: PendingRequest): void {
+    this.#pending = this.#pending.filter((otherRequest) => otherRequest !== request);
   }
 }

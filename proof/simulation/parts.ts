@@ -1,4 +1,7 @@
-/** The decisions under test: the real ones, and mutants of them that the invariants have to catch. */
+/**
+ * The library's decision logic that the simulation tests, and mutants of it. A mutant is a version with a deliberate
+ * bug, which the simulation must detect.
+ */
 
 import { inboxKey } from "#backbone/operations";
 import { type CopySteps, copySteps } from "../../mixins/amqp/copy-steps.ts";
@@ -30,11 +33,11 @@ import {
 import { type SweepSteps, sweep } from "../../mixins/relay/sweep.ts";
 import { CommitHorizon } from "../../mixins/relay/sweep-range.ts";
 
-/** A position in the change stream, which models a resume token. */
+/** A position in the simulated change stream. It stands in for a resume token. */
 export type Position = number;
 
 /** The maximum lifetime of a simulated transaction. */
-export const LONGEST_TRANSACTION_MS = 60;
+export const MAX_TRANSACTION_MS = 60;
 
 export interface Parts {
   pipeline: () => PublishPipeline<Position>;
@@ -49,7 +52,7 @@ export interface Parts {
   waitingSteps: typeof postponeSteps;
   copySteps: typeof copySteps;
   inboxKey: typeof inboxKey;
-  /** Whether the inbox entry rolls back with the handler's effects. */
+  /** Whether the inbox entry is written in the handler's transaction, so that it is rolled back if the handler fails. */
   inboxInTransaction: boolean;
 }
 
@@ -60,7 +63,7 @@ export const realParts: Parts = {
   messageOf: toAmqpMessage,
   nowPublished: buildPublishedUpdate,
   notPublished: buildUnpublishedUpdate,
-  horizon: () => new CommitHorizon(LONGEST_TRANSACTION_MS),
+  horizon: () => new CommitHorizon(MAX_TRANSACTION_MS),
   sweep,
   deliverySteps,
   waitingSteps: postponeSteps,
@@ -70,8 +73,8 @@ export const realParts: Parts = {
 };
 
 class TokenBeforeConfirm extends PublishPipeline<Position> {
-  override safeToken(idle: Position | undefined): Position | undefined {
-    return idle;
+  override safeToken(idleToken: Position | undefined): Position | undefined {
+    return idleToken;
   }
 }
 
@@ -86,24 +89,26 @@ class ReceiptBeforeConfirm extends PublishPipeline<Position> {
   }
 }
 
-class OnlyOpenedAgain extends StreamPosition<Position> {
+class AlwaysReopensStream extends StreamPosition<Position> {
   override onFailure(): StreamRecovery {
     return "open again";
   }
 }
 
-class NackTakenForAck extends UnconfirmedMessages<object> {
+class NackTreatedAsAck extends UnconfirmedMessages<object> {
   override answered(entry: InFlightMessage, channel: object, answer: BrokerAnswer) {
     return super.answered(entry, channel, answer === "nack" ? "ack" : answer);
   }
 }
 
-class NobodyBlamed extends UnconfirmedMessages<object> {
+class BadMessageNotIdentified extends UnconfirmedMessages<object> {
   override blame(): undefined {}
 }
 
-/** The refused row stays in progress, and holds back the checkpoint. */
-class RefusalHeld extends PublishPipeline<Position> {
+/**
+ * A deliberate bug: a row that RabbitMQ has rejected stays in progress, so the relay's saved position never passes it.
+ */
+class RefusedRowStaysInProgress extends PublishPipeline<Position> {
   override onOutcome(
     ...[id, outcome]: Parameters<PublishPipeline<Position>["onOutcome"]>
   ) {
@@ -111,7 +116,7 @@ class RefusalHeld extends PublishPipeline<Position> {
   }
 }
 
-class NothingSentAgain extends UnconfirmedMessages<object> {
+class NoResendOnNewChannel extends UnconfirmedMessages<object> {
   override opened(channel: object): InFlightMessage[] {
     super.opened(channel);
     return [];
@@ -122,43 +127,43 @@ class ReturnIgnored extends UnconfirmedMessages<object> {
   override returned(): void {}
 }
 
-/** Acks, and does the rest afterwards. */
-function* ackFirst(...given: Parameters<typeof deliverySteps>): DeliverySteps {
+/** A deliberate bug: acks the message first, and handles it afterwards. */
+function* ackFirst(...args: Parameters<typeof deliverySteps>): DeliverySteps {
   const ack: DeliveryStep = { do: "ack", result: "handled" };
   yield ack;
-  const steps = deliverySteps(...given);
+  const steps = deliverySteps(...args);
   for (let next = steps.next(); !next.done; )
     next = steps.next(next.value.do === "ack" ? undefined : yield next.value);
 }
 
-/** Acks before the copy for the retry queue or the dead letters is confirmed. */
-function* ackBeforeCopy(...given: Parameters<typeof deliverySteps>): DeliverySteps {
-  const steps = deliverySteps(...given);
+/** A deliberate bug: acks a failed message before its copy in the retry or dead-letter queue is confirmed. */
+function* ackBeforeCopy(...args: Parameters<typeof deliverySteps>): DeliverySteps {
+  const steps = deliverySteps(...args);
   for (let next = steps.next(); !next.done; ) {
     if (next.value.do === "move on") yield { do: "ack", result: "moved on" };
     next = steps.next(yield next.value);
   }
 }
 
-/** Retries for ever instead of dead-lettering. */
-function* forEver(...given: Parameters<typeof deliverySteps>): DeliverySteps {
-  const steps = deliverySteps(...given);
+/** A deliberate bug: retries a failed message for ever instead of making it a dead letter. */
+function* retryForever(...args: Parameters<typeof deliverySteps>): DeliverySteps {
+  const steps = deliverySteps(...args);
   for (let next = steps.next(); !next.done; ) {
     const step = next.value;
-    const again = step.do === "move on" && step.step.kind === "dead-letter";
+    const wouldDeadLetter = step.do === "move on" && step.step.kind === "dead-letter";
     next = steps.next(
-      yield again ? { ...step, step: { kind: "delay", seconds: 8 } } : step,
+      yield wouldDeadLetter ? { ...step, step: { kind: "delay", seconds: 8 } } : step,
     );
   }
 }
 
-function* anyAnswerWillDo(...given: Parameters<typeof copySteps>): CopySteps {
-  yield { do: "publish", copy: buildCopy(...given) };
+function* ignoreCopyRejection(...args: Parameters<typeof copySteps>): CopySteps {
+  yield { do: "publish", copy: buildCopy(...args) };
   return undefined;
 }
 
-function* refusedForgotten(...given: Parameters<typeof sweep>): SweepSteps {
-  const steps = sweep(...given);
+function* sweepWithoutRefusedRows(...args: Parameters<typeof sweep>): SweepSteps {
+  const steps = sweep(...args);
   let next = steps.next();
   while (!next.done)
     next = steps.next(next.value.do === "refused keys" ? [] : yield next.value);
@@ -166,7 +171,7 @@ function* refusedForgotten(...given: Parameters<typeof sweep>): SweepSteps {
 }
 
 // biome-ignore lint/correctness/useYield: a sweep that finds nothing
-function* blindSweep(): SweepSteps {
+function* emptySweep(): SweepSteps {
   return { sentCount: 0, isComplete: true, refusedKeys: [] };
 }
 
@@ -175,7 +180,10 @@ const withoutMandatory: typeof toAmqpMessage = (row) => {
   return { ...message, options: { ...message.options, mandatory: false } };
 };
 
-/** The parts that each mutant replaces. The first six are also in proof/faults/lib/mutants.ts. */
+/**
+ * The deliberate bugs by name, each with the parts that it replaces. The fault tests have the first six too
+ * (proof/faults/lib/mutants.ts).
+ */
 export const mutants: Readonly<Record<string, Partial<Parts>>> = {
   "ack before commit": { deliverySteps: ackFirst },
   "receipt before confirm": { pipeline: () => new ReceiptBeforeConfirm() },
@@ -183,21 +191,27 @@ export const mutants: Readonly<Record<string, Partial<Parts>>> = {
   "inbox outside the transaction": { inboxInTransaction: false },
   "key without consumer": { inboxKey: (_consumer, eventId) => eventId },
   "token before confirm": { pipeline: () => new TokenBeforeConfirm() },
-  "a stream that is only opened again": { position: () => new OnlyOpenedAgain() },
-  "nack taken for an ack": { unconfirmed: () => new NackTakenForAck() },
-  "nothing sent again on a new channel": { unconfirmed: () => new NothingSentAgain() },
+  "a stream that is only opened again": { position: () => new AlwaysReopensStream() },
+  "nack taken for an ack": { unconfirmed: () => new NackTreatedAsAck() },
+  "nothing sent again on a new channel": {
+    unconfirmed: () => new NoResendOnNewChannel(),
+  },
   "a return that nobody hears": { unconfirmed: () => new ReturnIgnored() },
   "ack before the copy is confirmed": { deliverySteps: ackBeforeCopy },
-  "retries without an end": { deliverySteps: forEver },
+  "retries without an end": { deliverySteps: retryForever },
   "an ordered service that retries through queues": {
-    deliverySteps: (state, isAgain) => deliverySteps(state, isAgain),
+    deliverySteps: (state, isRetry) => deliverySteps(state, isRetry),
   },
   "an ordered service that waits in queues": {
     waitingSteps: (state) => postponeSteps(state),
   },
-  "a sweep that finds nothing": { sweep: blindSweep },
-  "a copy that closes every channel": { unconfirmed: () => new NobodyBlamed() },
-  "ack although the copy was refused": { copySteps: anyAnswerWillDo },
-  "a refused row that stays in progress": { pipeline: () => new RefusalHeld() },
-  "refused rows that are never tried again": { sweep: refusedForgotten },
+  "a sweep that finds nothing": { sweep: emptySweep },
+  "a copy that closes every channel": {
+    unconfirmed: () => new BadMessageNotIdentified(),
+  },
+  "ack although the copy was refused": { copySteps: ignoreCopyRejection },
+  "a refused row that stays in progress": {
+    pipeline: () => new RefusedRowStaysInProgress(),
+  },
+  "refused rows that are never tried again": { sweep: sweepWithoutRefusedRows },
 };

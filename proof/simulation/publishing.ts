@@ -1,4 +1,6 @@
-/** A publisher with confirms on the simulated broker, driven by the real `UnconfirmedMessages`. */
+/**
+ * Simulates a publisher with confirms on the simulated broker. The library's real code tracks the unconfirmed messages.
+ */
 import type { OutgoingMessage } from "../../mixins/amqp/message.ts";
 import type {
   InFlightMessage,
@@ -8,7 +10,7 @@ import type {
 import type { Broker, PublishChannel } from "./broker.ts";
 import type { Action } from "./network.ts";
 
-export class Publishing {
+export class SimPublisher {
   readonly #broker: Broker;
   readonly #unconfirmed: UnconfirmedMessages<object>;
   readonly #window: number;
@@ -30,21 +32,27 @@ export class Publishing {
     this.#sendBacklog();
   }
 
-  /** Called when the process dies or stops publishing. */
-  stop(arrived = 0): void {
-    this.#drop(arrived);
+  /** Closes the channel and forgets the unconfirmed messages. Call it when the process dies or stops publishing. */
+  stop(arrivingCount = 0): void {
+    this.#closeChannel(arrivingCount);
     this.#unconfirmed.clear();
   }
 
   actions(): Action[] {
     const channel = this.#channel;
-    if (!channel) return [{ name: "open channel", weight: 4, run: () => this.#open() }];
-    const found: Action[] = [
-      { name: "channel lost", weight: 1, fault: true, run: () => this.#drop(0) },
-      { name: "channel lost late", weight: 1, fault: true, run: () => this.#drop(2) },
+    if (!channel)
+      return [{ name: "open channel", weight: 4, run: () => this.#openChannel() }];
+    const actions: Action[] = [
+      { name: "channel lost", weight: 1, fault: true, run: () => this.#closeChannel(0) },
+      {
+        name: "channel lost late",
+        weight: 1,
+        fault: true,
+        run: () => this.#closeChannel(2),
+      },
     ];
     if (channel.toBroker.length > 0) {
-      found.push(
+      actions.push(
         {
           name: "broker takes",
           weight: 8,
@@ -65,18 +73,22 @@ export class Publishing {
       );
     }
     if (channel.toClient.length > 0)
-      found.push({ name: "client hears", weight: 8, run: () => this.#hear(channel) });
+      actions.push({
+        name: "client hears",
+        weight: 8,
+        run: () => this.#receiveReply(channel),
+      });
     if (this.#unconfirmed.size > 0)
-      found.push({
+      actions.push({
         name: "confirm timeout",
         weight: 1,
         fault: true,
-        run: () => this.#drop(1),
+        run: () => this.#closeChannel(1),
       });
-    return found;
+    return actions;
   }
 
-  #open(): void {
+  #openChannel(): void {
     const channel: PublishChannel = { toBroker: [], toClient: [], open: true };
     this.#channel = channel;
     this.#backlog = this.#unconfirmed.opened(channel);
@@ -91,11 +103,11 @@ export class Publishing {
     }
   }
 
-  #drop(arrived: number): void {
+  #closeChannel(arrivingCount: number): void {
     const channel = this.#channel;
     this.#channel = undefined;
     this.#unconfirmed.closed();
-    if (channel) this.#broker.close(channel, arrived);
+    if (channel) this.#broker.close(channel, arrivingCount);
   }
 
   #send(channel: PublishChannel, entry: InFlightMessage): void {
@@ -103,23 +115,23 @@ export class Publishing {
     channel.toBroker.push({ message: entry.message, tag: entry });
   }
 
-  #hear(channel: PublishChannel): void {
-    const told = channel.toClient.shift();
-    if (!told) return;
-    if (told.kind === "return")
+  #receiveReply(channel: PublishChannel): void {
+    const reply = channel.toClient.shift();
+    if (!reply) return;
+    if (reply.kind === "return")
       return this.#unconfirmed.returned(
-        told.message.routingKey,
-        told.message.options.messageId,
+        reply.message.routingKey,
+        reply.message.options.messageId,
       );
-    if (told.kind === "objection") {
-      const cause = this.#unconfirmed.blame();
-      this.#drop(0);
-      if (cause) this.#settle(cause, { kind: "failed", reason: "406" });
+    if (reply.kind === "objection") {
+      const badEntry = this.#unconfirmed.blame();
+      this.#closeChannel(0);
+      if (badEntry) this.#settle(badEntry, { kind: "failed", reason: "406" });
       return;
     }
-    const entry = told.tag as InFlightMessage;
-    const meaning = this.#unconfirmed.answered(entry, channel, told.kind);
-    if (meaning !== "ignore") this.#settle(entry, meaning);
+    const entry = reply.tag as InFlightMessage;
+    const outcome = this.#unconfirmed.answered(entry, channel, reply.kind);
+    if (outcome !== "ignore") this.#settle(entry, outcome);
   }
 
   #settle(entry: InFlightMessage, outcome: Outcome): void {

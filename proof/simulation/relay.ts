@@ -1,4 +1,7 @@
-/** A relay process on the simulated store and broker. All its decisions come from the production code. */
+/**
+ * Simulates a relay process, which publishes outbox rows while it holds the lease. Its decisions come from the
+ * production code.
+ */
 import {
   acquireFilter,
   acquireUpdate,
@@ -14,10 +17,10 @@ export class SimRelay implements Caller {
   asleep = false;
   readonly #world: World;
   readonly #name: string;
-  #tenancy = new LocalLease();
-  #isAsking = false;
-  /** When it asks for the lease again. */
-  #nextTry = 0;
+  #localLease = new LocalLease();
+  #isAcquiring = false;
+  /** The earliest time at which the relay tries to acquire the lease again. */
+  #nextAcquireAt = 0;
   #term: LeaderTerm | undefined;
 
   constructor(world: World, name: string) {
@@ -25,7 +28,10 @@ export class SimRelay implements Caller {
     this.#name = name;
   }
 
-  /** A restarted process is a different lease holder. */
+  /**
+   * The id under which this process holds the lease. It changes with each crash, so a restarted process is a different
+   * holder.
+   */
   get #holder(): string {
     return `${this.#name}/${this.life}`;
   }
@@ -35,34 +41,34 @@ export class SimRelay implements Caller {
     this.life++;
     this.up = false;
     this.asleep = false;
-    this.#tenancy = new LocalLease();
+    this.#localLease = new LocalLease();
     this.#term = undefined;
-    this.#isAsking = false;
-    this.#nextTry = 0;
+    this.#isAcquiring = false;
+    this.#nextAcquireAt = 0;
   }
 
   actions(): Action[] {
     if (!this.up)
       return [{ name: `start ${this.#name}`, weight: 3, run: () => this.#start() }];
-    // A suspended process keeps its state, but its messages in flight make no progress.
+    // A frozen process can only be woken. It keeps its state, but its messages in flight make no progress.
     if (this.asleep)
       return [{ name: `wake ${this.#name}`, weight: 3, run: () => this.#wake() }];
     const faults: Action[] = [
       { name: `kill ${this.#name}`, weight: 1, fault: true, run: () => this.crash() },
-      { name: `stop ${this.#name}`, weight: 1, fault: true, run: () => this.#sleep() },
+      { name: `stop ${this.#name}`, weight: 1, fault: true, run: () => this.#freeze() },
     ];
-    const own = this.#term
+    const normalActions = this.#term
       ? this.#term.actions()
-      : this.#isAsking || this.#world.monotonic < this.#nextTry
+      : this.#isAcquiring || this.#world.monotonic < this.#nextAcquireAt
         ? []
         : [{ name: "acquire", weight: 3, run: () => this.#acquire() }];
-    return [...faults, ...own];
+    return [...faults, ...normalActions];
   }
 
   #start(): void {
     this.up = true;
   }
-  #sleep(): void {
+  #freeze(): void {
     this.asleep = true;
   }
   #wake(): void {
@@ -70,9 +76,9 @@ export class SimRelay implements Caller {
   }
 
   #acquire(): void {
-    this.#isAsking = true;
-    const asked = this.#world.monotonic;
-    this.#nextTry = asked + LEASE_MS / 4;
+    this.#isAcquiring = true;
+    const requestedAt = this.#world.monotonic;
+    this.#nextAcquireAt = requestedAt + LEASE_MS / 4;
     const holder = this.#holder;
     const { store, network } = this.#world;
     network.request(
@@ -82,9 +88,9 @@ export class SimRelay implements Caller {
           store.changeLease(acquireFilter(holder), acquireUpdate(holder, LEASE_MS)),
         ),
       (lease) => {
-        this.#isAsking = false;
+        this.#isAcquiring = false;
         if (!lease) return;
-        this.#tenancy.onAcquired(lease.epoch, asked, LEASE_MS);
+        this.#localLease.onAcquired(lease.epoch, requestedAt, LEASE_MS);
         const onEnd = (): void => {
           this.#term = undefined;
         };
@@ -92,13 +98,13 @@ export class SimRelay implements Caller {
           world: this.#world,
           caller: this,
           holder,
-          tenancy: this.#tenancy,
+          tenancy: this.#localLease,
           token: lease.token,
           onEnd,
         });
       },
       () => {
-        this.#isAsking = false;
+        this.#isAcquiring = false;
       },
     );
   }

@@ -1,48 +1,50 @@
 /**
- * `npm run simulate`: the real decisions of relay and consumers in a simulated world, random interleavings, the
- * invariants of the backbone. A broken invariant is reported with the shortest trace that leads to it.
+ * `npm run simulate` runs the real decision logic of the relay and the consumers against a simulated database, broker
+ * and clock. Each run has a random order of steps and faults. If a run violates an invariant, the command prints the
+ * shortest sequence of steps that leads to the violation.
  *
  *   npm run simulate -- --runs 5000 --seed 7
- *   npm run simulate -- --mutant "no mandatory"   a wrong decision, which has to be caught
+ *   npm run simulate -- --mutant "no mandatory"   inserts a deliberate bug, which the simulation must detect
  */
 import { parseArgs } from "node:util";
 import { run, StartError, say, seconds } from "../../cli/terminal/say.ts";
 import { mutants } from "./parts.ts";
 import { simulate } from "./simulate.ts";
 
-const RUNS = 100_000;
+const DEFAULT_RUNS = 100_000;
 
 run(async () => {
   const { runs, seed, mutant } = readArguments();
-  const since = performance.now();
+  const startedAt = performance.now();
   say(`${runs} runs, seed ${seed}${mutant ? `, mutant: ${mutant}` : ""}`);
   const report = simulate({
     runs,
     seed,
     ...(mutant !== undefined && { parts: mutants[mutant] ?? {} }),
-    onProgress: (done) => done % 10_000 === 0 && say(`${done} runs, ${seconds(since)}`),
+    onProgress: (done) =>
+      done % 10_000 === 0 && say(`${done} runs, ${seconds(startedAt)}`),
   });
-  const { failure, happened } = report;
+  const { failure, happened: actionCounts } = report;
   if (failure) {
     console.log(`${failure.fault}\n  ${failure.story.join("\n  ")}`);
     say(
-      `broken after ${report.runs} runs, ${seconds(since)}; repeat with: npm run simulate -- --runs ${runs} --seed ${seed}`,
+      `broken after ${report.runs} runs, ${seconds(startedAt)}; repeat with: npm run simulate -- --runs ${runs} --seed ${seed}`,
     );
     process.exit(1);
   }
   say(
-    `steps: ${Object.entries(happened)
+    `steps: ${Object.entries(actionCounts)
       .sort(([, a], [, b]) => b - a)
       .map(([name, count]) => `${name} ${count}`)
       .join(", ")}`,
   );
-  say(`${report.runs} runs, seed ${seed}, no invariant broken, ${seconds(since)}`);
+  say(`${report.runs} runs, seed ${seed}, no invariant broken, ${seconds(startedAt)}`);
 });
 
 function readArguments(): { runs: number; seed: number; mutant: string | undefined } {
-  const { values } = parsed();
-  const number = (name: "runs" | "seed", otherwise: number): number => {
-    const text = values[name] ?? String(otherwise);
+  const { values } = parseCommandLine();
+  const parseNumber = (name: "runs" | "seed", fallback: number): number => {
+    const text = values[name] ?? String(fallback);
     if (!/^\d{1,9}$/.test(text))
       throw new StartError(`--${name} is "${text}"`, "give a whole number");
     return Number(text);
@@ -54,13 +56,13 @@ function readArguments(): { runs: number; seed: number; mutant: string | undefin
       `take one of: ${Object.keys(mutants).join(", ")}`,
     );
   return {
-    runs: number("runs", RUNS),
-    seed: number("seed", Math.floor(Math.random() * 1e9)),
+    runs: parseNumber("runs", DEFAULT_RUNS),
+    seed: parseNumber("seed", Math.floor(Math.random() * 1e9)),
     mutant,
   };
 }
 
-function parsed() {
+function parseCommandLine() {
   try {
     return parseArgs({
       options: {

@@ -1,4 +1,7 @@
-/** The services' inboxes, effects, attempts and dead letters. They share one database, to expose key collisions. */
+/**
+ * Simulates the services' stored data: inboxes, handler effects, failed attempts and dead letters. All services share
+ * one inbox, so that colliding keys would be noticed.
+ */
 import { type DeadLetter, HEADER, mainQueueName } from "#backbone/operations";
 import {
   type ArchiveDecision,
@@ -7,65 +10,70 @@ import {
 import { deadLetterId } from "../../mixins/dead-letters/dead-letter.ts";
 import type { Incoming } from "../../mixins/dead-letters/incoming.ts";
 import { next } from "../../mixins/dead-letters/model.ts";
-import { type Kind, rowOf } from "./events.ts";
+import { createRow, type EventKind } from "./events.ts";
 import type { Parts } from "./parts.ts";
-import type { Store } from "./store.ts";
+import type { SimStore } from "./store.ts";
 
-export interface Delivered {
+export interface DeliveredEvent {
   eventId: string;
-  kind: Kind;
+  kind: EventKind;
+  /** The number of the retry cycle. It starts at 1, and each replay of the dead letter adds 1. */
   episode: number;
   attempts: number;
   firstFailedAt: string | undefined;
-  /** The dead letter that a replay has sent again. */
+  /** The id of the dead letter, if this message is a replay of one. */
   deadLetter: string | undefined;
 }
 
-export type Committed = "done" | "duplicate" | "failed";
+export type TransactionResult = "done" | "duplicate" | "failed";
 
-export class Services {
+export class SimServices {
   readonly inbox = new Set<string>();
-  /** `service/eventId` of every effect, in order. */
+  /** An entry `service/eventId` for each time that a handler has committed, in order. */
   readonly effects: string[] = [];
-  /** `service/eventId/episode` -> failed attempts on record. */
+  /** The number of recorded failed attempts, by `service/eventId/episode`. An episode is a retry cycle. */
   readonly attempts = new Map<string, number>();
   readonly letters = new Map<string, DeadLetter>();
   readonly #parts: Parts;
-  readonly #store: Store;
-  #replays = 0;
+  readonly #store: SimStore;
+  #replayCount = 0;
 
-  constructor(parts: Parts, store: Store) {
+  constructor(parts: Parts, store: SimStore) {
     this.#parts = parts;
     this.#store = store;
   }
 
-  /** Commits the inbox entries, effects and published events of all deliveries atomically. */
-  transaction(service: string, works: readonly Delivered[]): Committed {
-    const keys = works.map(({ eventId }) => this.#parts.inboxKey(service, eventId));
+  /**
+   * Handles a batch of events in one transaction, which commits their inbox entries, effects and published events
+   * together.
+   */
+  transaction(service: string, events: readonly DeliveredEvent[]): TransactionResult {
+    const keys = events.map(({ eventId }) => this.#parts.inboxKey(service, eventId));
     if (new Set(keys).size < keys.length || keys.some((key) => this.inbox.has(key)))
       return "duplicate";
     if (!this.#parts.inboxInTransaction) for (const key of keys) this.inbox.add(key);
-    if (works.some((work) => this.#fails(service, work))) return "failed";
+    if (events.some((event) => this.#handlerFails(service, event))) return "failed";
     for (const key of keys) this.inbox.add(key);
-    for (const work of works) this.#effect(service, work);
+    for (const event of events) this.#applyEffect(service, event);
     return "done";
   }
 
-  #fails(service: string, { kind, eventId, episode }: Delivered): boolean {
+  #handlerFails(service: string, { kind, eventId, episode }: DeliveredEvent): boolean {
     if (kind === "poison" || kind === "signed") return episode === 1;
     return kind === "flaky" && this.recorded(service, eventId, episode) < 2;
   }
 
-  #effect(service: string, { eventId, kind }: Delivered): void {
+  #applyEffect(service: string, { eventId, kind }: DeliveredEvent): void {
     this.effects.push(`${service}/${eventId}`);
-    if (kind === "chain") this.#store.insert(rowOf(`${eventId} by ${service}`, "fine"));
+    if (kind === "chain")
+      this.#store.insert(createRow(`${eventId} by ${service}`, "fine"));
   }
 
   recorded(service: string, eventId: string, episode: number): number {
     return this.attempts.get(`${service}/${eventId}/${episode}`) ?? 0;
   }
 
-  record(service: string, { eventId, episode }: Delivered): number {
+  record(service: string, { eventId, episode }: DeliveredEvent): number {
     const count = this.recorded(service, eventId, episode) + 1;
     this.attempts.set(`${service}/${eventId}/${episode}`, count);
     return count;
@@ -75,10 +83,13 @@ export class Services {
     return this.inbox.has(this.#parts.inboxKey(service, eventId));
   }
 
-  /** The archiver's transaction for one message of a dead-letter queue. */
+  /**
+   * Stores a message from a dead-letter queue as the real archiver's transaction would, and returns the kind of its
+   * decision.
+   */
   archive(
     service: string,
-    { eventId, kind, episode, attempts, firstFailedAt, deadLetter }: Delivered,
+    { eventId, kind, episode, attempts, firstFailedAt, deadLetter }: DeliveredEvent,
   ): ArchiveDecision["kind"] {
     const id = deadLetter ?? deadLetterId(service, eventId);
     const now = new Date(this.#store.now);
@@ -96,35 +107,38 @@ export class Services {
       content: Buffer.alloc(0),
       properties: {},
     };
-    const stored = { body: "", bodyEncoding: "utf8" as const, bytes: 0 };
+    const storedBody = { body: "", bodyEncoding: "utf8" as const, bytes: 0 };
     const decision = archiveDecision(
       this.letters.get(id) ?? null,
       this.isDone(service, eventId),
       incoming,
-      stored,
+      storedBody,
       now,
     );
     if (decision.kind !== "drop") this.letters.set(id, decision.document);
     return decision.kind;
   }
 
-  /** An operator's step: the letter's new state and the outbox row of the replay, in one transaction. */
-  replay(letter: DeadLetter): void {
-    const episode = letter.episode + 1;
-    this.letters.set(letter._id, {
-      ...letter,
-      status: next(letter.status, "replay"),
+  /**
+   * Replays a dead letter, as an operator would. One transaction changes its status and inserts the outbox row that
+   * resends it.
+   */
+  replay(deadLetter: DeadLetter): void {
+    const episode = deadLetter.episode + 1;
+    this.letters.set(deadLetter._id, {
+      ...deadLetter,
+      status: next(deadLetter.status, "replay"),
       episode,
-      version: letter.version + 1,
+      version: deadLetter.version + 1,
     });
     const target = {
-      eventId: letter.eventId as string,
-      queue: mainQueueName(letter.consumer),
-      headers: { [HEADER.episode]: episode, [HEADER.deadLetter]: letter._id },
+      eventId: deadLetter.eventId as string,
+      queue: mainQueueName(deadLetter.consumer),
+      headers: { [HEADER.episode]: episode, [HEADER.deadLetter]: deadLetter._id },
     };
-    const row = rowOf(
-      `replay ${this.#replays++}`,
-      letter.eventType.slice("thing.".length) as Kind,
+    const row = createRow(
+      `replay ${this.#replayCount++}`,
+      deadLetter.eventType.slice("thing.".length) as EventKind,
       target,
     );
     this.#store.insert(row);
@@ -132,12 +146,12 @@ export class Services {
 
   /** Resolves dead letters whose event was handled, as the archiver does periodically. */
   settle(): void {
-    for (const letter of this.letters.values()) {
+    for (const deadLetter of this.letters.values()) {
       if (
-        letter.status !== "resolved" &&
-        this.isDone(letter.consumer, letter.eventId as string)
+        deadLetter.status !== "resolved" &&
+        this.isDone(deadLetter.consumer, deadLetter.eventId as string)
       )
-        this.letters.set(letter._id, { ...letter, status: "resolved" });
+        this.letters.set(deadLetter._id, { ...deadLetter, status: "resolved" });
     }
   }
 }

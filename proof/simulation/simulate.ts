@@ -1,4 +1,4 @@
-/** Runs the simulation under fast-check, which shrinks counterexamples. */
+/** Runs the simulation many times with fast-check, which reduces a failing run to the shortest one that still fails. */
 import fc from "fast-check";
 import { type Parts, realParts } from "./parts.ts";
 import { World } from "./world.ts";
@@ -7,56 +7,59 @@ export interface SimulationOptions {
   runs: number;
   seed: number;
   parts?: Partial<Parts>;
-  /** Look for the shortest counterexample; default true. */
+  /** Whether to search for the shortest failing run after a failure. The default is true. */
   shrink?: boolean;
-  onProgress?: (done: number) => void;
+  onProgress?: (completedRuns: number) => void;
 }
 
 export interface SimulationReport {
   runs: number;
   seed: number;
-  /** Action counts, summed over all runs. */
+  /** How often each kind of step was taken, summed over all runs. */
   happened: Record<string, number>;
-  /** Undefined: no run broke an invariant. */
+  /** The violated invariant and the steps that led to it, or undefined if no run has violated an invariant. */
   failure: { fault: string; story: string[]; tape: number[] } | undefined;
 }
 
-const LONGEST = 400;
+const MAX_RANDOM_NUMBERS = 400;
 
 export function simulate(options: SimulationOptions): SimulationReport {
   const { runs, seed, parts = {}, onProgress, shrink = true } = options;
-  const happened: Record<string, number> = {};
-  let done = 0;
-  const tape = fc.array(fc.nat(0xffff), { maxLength: LONGEST, size: "max" });
-  const property = fc.property(tape, (numbers) => {
+  const actionCounts: Record<string, number> = {};
+  let completedRuns = 0;
+  const randomNumbers = fc.array(fc.nat(0xffff), {
+    maxLength: MAX_RANDOM_NUMBERS,
+    size: "max",
+  });
+  const property = fc.property(randomNumbers, (numbers) => {
     const world = new World({ ...realParts, ...parts }, numbers);
     world.run();
-    for (const name of world.log) happened[name] = (happened[name] ?? 0) + 1;
-    if (++done % 1_000 === 0) onProgress?.(done);
+    for (const name of world.log) actionCounts[name] = (actionCounts[name] ?? 0) + 1;
+    if (++completedRuns % 1_000 === 0) onProgress?.(completedRuns);
   });
   const details = fc.check(property, { seed, numRuns: runs, endOnFailure: !shrink });
   const [numbers] = details.counterexample ?? [];
   return {
     runs: details.numRuns,
     seed,
-    happened,
+    happened: actionCounts,
     failure: numbers && {
-      fault: messageOf(details.errorInstance),
-      story: storyOf(numbers, parts),
+      fault: getErrorMessage(details.errorInstance),
+      story: replayTrace(numbers, parts),
       tape: numbers,
     },
   };
 }
 
-const messageOf = (error: unknown): string =>
+const getErrorMessage = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);
 
-function storyOf(numbers: number[], parts: Partial<Parts>): string[] {
+function replayTrace(numbers: number[], parts: Partial<Parts>): string[] {
   const world = new World({ ...realParts, ...parts }, numbers);
   try {
     world.run();
   } catch {
-    // The violation is expected, and ends the trace.
+    // The error is ignored, because this replays a failing run only to get its steps.
   }
   return world.log;
 }

@@ -1,6 +1,6 @@
 /**
- * A MongoDB as far as the backbone sees it: documents, one oplog, atomic operations, a clock of its own that may jump.
- * It runs the real filters and updates (mingo interprets MongoDB's query language).
+ * Simulates the parts of MongoDB that the library uses: documents, one oplog, atomic operations, and a server clock
+ * that may jump. It runs the library's real filters and updates with mingo, which interprets MongoDB's query language.
  */
 import { Aggregator } from "mingo/aggregator";
 import { Context } from "mingo/core";
@@ -37,47 +37,47 @@ export interface Barrier {
   fence: true;
 }
 
-/** An unrelated document whose change event is too large, so that every read of it fails. */
-export interface Foreign {
+/** Another application's document whose change event is too large, so the change stream fails whenever it gets there. */
+export interface OversizedDoc {
   _id: string;
   foreign: true;
 }
 
-export type OplogEntry = OutboxRow | Barrier | Foreign;
+export type OplogEntry = OutboxRow | Barrier | OversizedDoc;
 export const isRow = (entry: OplogEntry): entry is OutboxRow =>
   !("fence" in entry || "foreign" in entry);
 
-const compiled = new WeakMap<object, Query>();
+const compiledQueries = new WeakMap<object, Query>();
 
-export class Store {
+export class SimStore {
   readonly outbox = new Map<string, OutboxRow>();
-  /** Row id -> the cluster's time when it was written, in a transaction that committed later. */
+  /** The cluster time at which each row was written, by row id. The row's transaction may commit later. */
   readonly arrivals = new Map<string, number>();
-  /** Ids of the rows that have a receipt. */
+  /** The ids of the rows that the relay has recorded as sent. */
   readonly receipts = new Set<string>();
-  /** Where the next sweep begins to read. */
+  /** The cluster times at which the relay's next sweep (its search for unpublished rows) starts to read. */
   position = { verified: 0n, read: 0n };
-  /** The cluster's time never goes back, whatever a server's clock does. */
+  /** The cluster time. It never goes back, even if the server's clock does. */
   #time = 0;
-  /** Inserts in commit order; an event's position is its index. */
+  /** All inserts in commit order. An entry's index is its position in the change stream. */
   readonly oplog: OplogEntry[] = [];
-  /** Positions before this one can't be resumed from any more. */
+  /** The oldest position that is still in the oplog. A change stream can't resume at an earlier position. */
   truncatedTo = 0;
   lease: LeaseState = { _id: LEASE_ID, holder: "", epoch: 0, expiresAt: new Date(0) };
-  /** Milliseconds of the server's clock. */
+  /** The server's clock, in milliseconds. */
   now = 1_000_000;
-  /** Called whenever a checkpoint is written. */
+  /** Is called whenever the relay saves a new resume token. */
   readonly onCheckpoint: (token: number) => void;
   readonly onReceipt: (row: OutboxRow) => void;
-  /** Caches compiled filters by object identity. */
-  readonly #queries = compiled;
+  /** A cache of compiled queries, with the filter object as the key. */
+  readonly #queries = compiledQueries;
 
-  constructor(watch: {
+  constructor(listeners: {
     onCheckpoint: (token: number) => void;
     onReceipt: (row: OutboxRow) => void;
   }) {
-    this.onCheckpoint = watch.onCheckpoint;
-    this.onReceipt = watch.onReceipt;
+    this.onCheckpoint = listeners.onCheckpoint;
+    this.onReceipt = listeners.onReceipt;
   }
 
   get time(): number {
@@ -91,7 +91,7 @@ export class Store {
     this.arrivals.set(row._id, this.#time);
   }
 
-  /** Commits an entry, writing it first if necessary. */
+  /** Commits an entry, which makes it visible in the oplog. An outbox row that is not yet written is written first. */
   insert(row: OplogEntry): void {
     if (isRow(row)) {
       if (!this.arrivals.has(row._id)) this.write(row);
@@ -115,7 +115,10 @@ export class Store {
     return { ids: ids.slice(0, limit), upTo: computeFinishedUpTo(after, rows) };
   }
 
-  /** Neither published nor set aside. */
+  /**
+   * Returns whether a row still has to be published, and is neither marked as failed nor set aside for a later retry
+   * (`waits`).
+   */
   isOpen(row: OutboxRow): boolean {
     return !this.receipts.has(row._id) && !row.waits && !row.failed;
   }
@@ -135,12 +138,17 @@ export class Store {
     }
   }
 
-  change({ filter, update: change }: RowChange): void {
+  change({ filter, update: rowUpdate }: RowChange): void {
     for (const row of this.find(filter))
-      update(row as never, change as never, [], {}, { queryOptions: options } as never);
+      update(row as never, rowUpdate as never, [], {}, {
+        queryOptions: options,
+      } as never);
   }
 
-  /** @returns the lease after the change; undefined when the filter does not match */
+  /**
+   * Updates the relay's lease if it matches the filter.
+   * @returns the updated lease, or undefined if the filter doesn't match
+   */
   changeLease(filter: object, pipeline: object): LeaseState | undefined {
     const now = new Date(this.now);
     if (
@@ -149,7 +157,7 @@ export class Store {
       )
     )
       return undefined;
-    const before = this.lease.token;
+    const previousToken = this.lease.token;
     if (Array.isArray(pipeline)) {
       this.lease = new Aggregator(withNow(pipeline, now) as never, options as never).run([
         this.lease,
@@ -158,7 +166,7 @@ export class Store {
       update(this.lease as never, pipeline as never, [], {}, {
         queryOptions: options,
       } as never);
-    if (this.lease.token !== undefined && this.lease.token !== before)
+    if (this.lease.token !== undefined && this.lease.token !== previousToken)
       this.onCheckpoint(this.lease.token);
     return this.lease;
   }
@@ -167,9 +175,9 @@ export class Store {
 /** Replaces `$$NOW` with the simulated time, since mingo would use the real clock. */
 function withNow(value: unknown, now: Date): unknown {
   if (value === "$$NOW") return now;
-  if (Array.isArray(value)) return value.map((one) => withNow(one, now));
+  if (Array.isArray(value)) return value.map((item) => withNow(item, now));
   if (typeof value !== "object" || value === null || value instanceof Date) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, one]) => [key, withNow(one, now)]),
+    Object.entries(value).map(([key, item]) => [key, withNow(item, now)]),
   );
 }

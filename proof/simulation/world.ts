@@ -1,61 +1,66 @@
 /**
- * Two relays, two services (one ordered, one with two consumer processes), a store, a broker and a clock. A tape of numbers
- * chooses what happens next; then the faults stop, and the system has to come to rest.
+ * One simulation run. It has two relays, an ordered service with one consumer process, another service with two, a
+ * database, a broker and a clock. A list of random numbers chooses each step. When the list is used up, the faults
+ * stop, and all remaining work must finish.
  */
 import { RETRY_DELAYS_S, retryQueueName } from "../../mixins/amqp/names.ts";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import { SimArchiver } from "./archiver.ts";
 import { Broker } from "./broker.ts";
 import { SimConsumer } from "./consumer.ts";
-import { type Kind, rowOf } from "./events.ts";
+import { createRow, type EventKind } from "./events.ts";
 import { LEASE_MS } from "./leader-term.ts";
-import { Ledger, Violation } from "./ledger.ts";
+import { InvariantChecker, Violation } from "./ledger.ts";
 import { type Action, Network } from "./network.ts";
-import { LONGEST_TRANSACTION_MS, type Parts } from "./parts.ts";
+import { MAX_TRANSACTION_MS, type Parts } from "./parts.ts";
 import { SimRelay } from "./relay.ts";
-import { Services } from "./services.ts";
-import { Store } from "./store.ts";
+import { SimServices } from "./services.ts";
+import { SimStore } from "./store.ts";
 
-const KINDS: readonly Kind[] = ["fine", "poison", "flaky", "chain", "signed"];
+const EVENT_KINDS: readonly EventKind[] = ["fine", "poison", "flaky", "chain", "signed"];
 const MAX_EVENTS = 4;
 const MAX_REPLAYS = 2;
-const MAX_FOREIGN = 2;
-const JUMP_MS = 3600_000;
-/** The limit on settling rounds, in each of which every actor takes one action. */
+const MAX_OVERSIZED_DOCS = 2;
+const CLOCK_JUMP_MS = 3600_000;
+/** The maximum number of rounds for finishing the remaining work. In a round, each simulated process takes one step. */
 const MAX_ROUNDS = 3_000;
-const QUIET_ROUNDS = 30;
+const FINAL_IDLE_ROUNDS = 30;
 
-/** Weights normal actions higher so that work progresses: about one step in ten is a fault. */
-const weightOf = ({ weight, fault }: Action): number => (fault ? weight : weight * 8);
+/**
+ * Makes normal steps eight times as likely as faults of the same weight, so that work progresses. About one step in ten
+ * is then a fault.
+ */
+const getEffectiveWeight = ({ weight, fault: isFault }: Action): number =>
+  isFault ? weight : weight * 8;
 
 export class World {
   readonly serviceNames = ["ai", "search"] as const;
   readonly parts: Parts;
-  readonly ledger = new Ledger();
+  readonly ledger = new InvariantChecker();
   readonly network = new Network();
-  readonly store: Store;
+  readonly store: SimStore;
   readonly broker: Broker;
-  readonly services: Services;
-  /** Milliseconds; never jumps. */
+  readonly services: SimServices;
+  /** The monotonic clock, in milliseconds. Unlike the database server's clock, it never jumps. */
   monotonic = 0;
-  readonly #tape: readonly number[];
-  #at = 0;
-  #events = 0;
-  /** Transactions that have written a row and not committed yet. */
-  #open: { row: OutboxRow; since: number }[] = [];
-  #replays = 0;
-  #foreign = 0;
+  readonly #randomNumbers: readonly number[];
+  #randomIndex = 0;
+  #eventCount = 0;
+  /** The transactions that have written an outbox row but have not committed yet. */
+  #openTransactions: { row: OutboxRow; since: number }[] = [];
+  #replayCount = 0;
+  #oversizedDocCount = 0;
   readonly #relays: SimRelay[];
   readonly #consumers: SimConsumer[];
   readonly #archivers: SimArchiver[];
   readonly #actors: readonly { actions: () => Action[] }[];
-  /** The names of the actions taken, for failure reports. */
+  /** The names of the steps taken so far, for the report of a failure. */
   readonly log: string[] = [];
 
-  constructor(parts: Parts, tape: readonly number[]) {
+  constructor(parts: Parts, randomNumbers: readonly number[]) {
     this.parts = parts;
-    this.#tape = tape;
-    this.store = new Store({
+    this.#randomNumbers = randomNumbers;
+    this.store = new SimStore({
       onCheckpoint: (token) => this.ledger.checkpoint(this, token),
       onReceipt: (row) => this.ledger.receipt(row),
     });
@@ -63,7 +68,7 @@ export class World {
       onArrival: (queue, message) => this.ledger.arrived(queue, message),
       onConfirmed: (message) => this.ledger.confirmed(message),
     });
-    this.services = new Services(parts, this.store);
+    this.services = new SimServices(parts, this.store);
     this.#relays = [new SimRelay(this, "one"), new SimRelay(this, "two")];
     this.#consumers = [
       new SimConsumer(this, "ai", true),
@@ -74,135 +79,156 @@ export class World {
     this.#actors = [...this.#relays, ...this.#consumers, ...this.#archivers];
   }
 
-  /** A small random number, from the tape; 0 when it has run out. */
-  roll(sides: number): number {
-    return (this.#tape[this.#at++] ?? 0) % sides;
+  /** Returns a number from 0 to `limit - 1`, based on the run's next random number. Returns 0 when those are used up. */
+  roll(limit: number): number {
+    return (this.#randomNumbers[this.#randomIndex++] ?? 0) % limit;
   }
 
-  /** Decides at random whether a transaction hits a write conflict, or a service that is unavailable. */
+  /** Decides at random (1 in 16) whether a handler's attempt hits a write conflict or an unavailable service. */
   isContested(): boolean {
     const isContested = this.roll(16) === 15;
     if (isContested) this.log.push("contested");
     return isContested;
   }
 
-  /** @throws Violation */
+  /**
+   * Takes random steps, lets the remaining work finish without faults, and checks the invariants.
+   * @throws Violation if an invariant is violated
+   */
   run(): void {
-    while (this.#at < this.#tape.length) this.#step();
-    // All else has to get done while the other team's queue is still full.
-    if (this.broker.fullFor) this.#rest(0);
+    while (this.#randomIndex < this.#randomNumbers.length) this.#step();
+    // If another team's queue is full, it stays full at first, to check that all other work can still finish.
+    if (this.broker.fullFor) this.#runUntilIdle(0);
     this.broker.fullFor = undefined;
-    this.#rest(QUIET_ROUNDS);
+    this.#runUntilIdle(FINAL_IDLE_ROUNDS);
     this.ledger.atRest(this);
   }
 
   #step(): void {
     const actions = this.#actions();
-    let left = this.roll(actions.reduce((sum, action) => sum + weightOf(action), 0));
+    let remaining = this.roll(
+      actions.reduce((sum, action) => sum + getEffectiveWeight(action), 0),
+    );
     for (const action of actions) {
-      left -= weightOf(action);
-      if (left < 0) return this.#do(action);
+      remaining -= getEffectiveWeight(action);
+      if (remaining < 0) return this.#runAction(action);
     }
   }
 
-  #do({ name, run }: Action): void {
+  #runAction({ name, run }: Action): void {
     this.log.push(name);
     run();
   }
 
   #actions(): Action[] {
     return [
-      ...this.#outside(),
+      ...this.#externalActions(),
       ...this.network.actions(),
-      ...this.#actors.flatMap((one) => one.actions()),
-      ...this.#retryQueues(),
+      ...this.#actors.flatMap((actor) => actor.actions()),
+      ...this.#retryQueueActions(),
     ];
   }
 
-  /** External actions: writers, operators, time and server faults. */
-  #outside(): Action[] {
-    const found: Action[] = [
+  /**
+   * Returns the possible steps that come from outside the processes: writes, operators' replays, passing time and
+   * server faults.
+   */
+  #externalActions(): Action[] {
+    const actions: Action[] = [
       {
         name: "time passes",
         weight: 2,
-        run: () => this.#pass(1 + this.roll(LEASE_MS / 4)),
+        run: () => this.#advanceTime(1 + this.roll(LEASE_MS / 4)),
       },
-      { name: "clock jumps", weight: 1, fault: true, run: () => this.#jump() },
+      { name: "clock jumps", weight: 1, fault: true, run: () => this.#jumpClock() },
       { name: "history lost", weight: 1, fault: true, run: () => this.#loseHistory() },
-      { name: "bindings gone", weight: 1, fault: true, run: () => this.#bind(false) },
+      { name: "bindings gone", weight: 1, fault: true, run: () => this.#setBound(false) },
     ];
-    found.push({
+    actions.push({
       name: this.broker.fullFor ? "foreign queue has room" : "foreign queue full",
       weight: 2,
       fault: true,
-      run: () => this.#fillOrDrain(),
+      run: () => this.#toggleFullQueue(),
     });
-    if (this.#foreign < MAX_FOREIGN)
-      found.push({
+    if (this.#oversizedDocCount < MAX_OVERSIZED_DOCS)
+      actions.push({
         name: "foreign document",
         weight: 2,
         fault: true,
-        run: () => this.#insertForeign(),
+        run: () => this.#insertOversizedDoc(),
       });
-    if (this.#events < MAX_EVENTS)
-      found.push({ name: "write", weight: 25, fault: true, run: () => this.#write() });
-    if (this.#open.length > 0)
-      found.push({ name: "commit", weight: 25, fault: true, run: () => this.#commit() });
+    if (this.#eventCount < MAX_EVENTS)
+      actions.push({ name: "write", weight: 25, fault: true, run: () => this.#write() });
+    if (this.#openTransactions.length > 0)
+      actions.push({
+        name: "commit",
+        weight: 25,
+        fault: true,
+        run: () => this.#commit(),
+      });
     if (!this.broker.bound)
-      found.push({ name: "bindings back", weight: 3, run: () => this.#bind(true) });
-    const letter = [...this.services.letters.values()].find(
+      actions.push({ name: "bindings back", weight: 3, run: () => this.#setBound(true) });
+    const deadLetter = [...this.services.letters.values()].find(
       ({ status }) => status === "open",
     );
-    if (letter && this.#replays < MAX_REPLAYS)
-      found.push({ name: "replay", weight: 16, fault: true, run: () => this.#replay() });
-    return found;
+    if (deadLetter && this.#replayCount < MAX_REPLAYS)
+      actions.push({
+        name: "replay",
+        weight: 16,
+        fault: true,
+        run: () => this.#replay(),
+      });
+    return actions;
   }
 
-  #pass(ms: number): void {
+  #advanceTime(ms: number): void {
     this.monotonic += ms;
     this.store.now += ms;
-    // MongoDB aborts transactions that exceed their lifetime.
-    this.#open = this.#open.filter(
-      ({ since }) => this.monotonic - since < LONGEST_TRANSACTION_MS,
+    // Removes the transactions that have exceeded their lifetime, because MongoDB would abort them.
+    this.#openTransactions = this.#openTransactions.filter(
+      ({ since: startedAt }) => this.monotonic - startedAt < MAX_TRANSACTION_MS,
     );
   }
-  #jump(): void {
-    this.store.now += this.roll(2) === 0 ? JUMP_MS : -JUMP_MS;
+  #jumpClock(): void {
+    this.store.now += this.roll(2) === 0 ? CLOCK_JUMP_MS : -CLOCK_JUMP_MS;
   }
   #loseHistory(): void {
     this.store.truncatedTo = this.store.oplog.length;
   }
-  #bind(bound: boolean): void {
-    this.broker.bound = bound;
+  #setBound(isBound: boolean): void {
+    this.broker.bound = isBound;
   }
-  #fillOrDrain(): void {
-    const kind = KINDS[this.roll(KINDS.length)];
+  #toggleFullQueue(): void {
+    const kind = EVENT_KINDS[this.roll(EVENT_KINDS.length)];
     this.broker.fullFor = this.broker.fullFor ? undefined : `thing.${kind}`;
   }
-  #insertForeign(): void {
-    this.store.insert({ _id: `foreign ${this.#foreign++}`, foreign: true });
+  #insertOversizedDoc(): void {
+    this.store.insert({ _id: `foreign ${this.#oversizedDocCount++}`, foreign: true });
   }
   #write(): void {
-    const kind = KINDS[this.roll(KINDS.length)] as Kind;
-    const row = rowOf(`event ${this.#events++}`, kind);
+    const kind = EVENT_KINDS[this.roll(EVENT_KINDS.length)] as EventKind;
+    const row = createRow(`event ${this.#eventCount++}`, kind);
     this.store.write(row);
-    this.#open.push({ row, since: this.monotonic });
+    this.#openTransactions.push({ row, since: this.monotonic });
   }
   #commit(): void {
-    const [one] = this.#open.splice(this.roll(this.#open.length), 1);
-    if (one) this.store.insert(one.row);
+    const [transaction] = this.#openTransactions.splice(
+      this.roll(this.#openTransactions.length),
+      1,
+    );
+    if (transaction) this.store.insert(transaction.row);
   }
   #replay(): void {
-    const letter = [...this.services.letters.values()].find(
+    const deadLetter = [...this.services.letters.values()].find(
       ({ status }) => status === "open",
     );
-    this.#replays++;
-    if (letter) this.services.replay(letter);
+    this.#replayCount++;
+    if (deadLetter) this.services.replay(deadLetter);
   }
 
-  #retryQueues(): Action[] {
+  #retryQueueActions(): Action[] {
     const names = this.serviceNames.flatMap((service) =>
-      RETRY_DELAYS_S.map((s) => retryQueueName(service, s)),
+      RETRY_DELAYS_S.map((seconds) => retryQueueName(service, seconds)),
     );
     return names
       .filter((name) => this.broker.queue(name).length > 0)
@@ -213,35 +239,36 @@ export class World {
       }));
   }
 
-  /** Lets the system settle: actors take turns, without faults, until no work is left. */
-  #rest(quietRounds: number): void {
+  /** Lets the processes take turns without faults, until no work is left. Throws if the work never finishes. */
+  #runUntilIdle(requiredIdleRounds: number): void {
     this.log.push("-- rest --");
-    for (let round = 0, still = 0; round < MAX_ROUNDS; round++) {
+    for (let round = 0, idleRounds = 0; round < MAX_ROUNDS; round++) {
       for (const actor of this.#actors) {
         this.#takeTurn(actor.actions(), round);
         this.network.flow();
       }
-      this.#takeTurn(this.#retryQueues(), round);
-      this.#bind(true);
-      this.#pass(1);
+      this.#takeTurn(this.#retryQueueActions(), round);
+      this.#setBound(true);
+      this.#advanceTime(1);
       this.services.settle();
-      still = this.#isQuiet() ? still + 1 : 0;
-      // Long enough for a sweep that finds nothing.
-      if (still > quietRounds) return;
+      idleRounds = this.#isIdle() ? idleRounds + 1 : 0;
+      // The system must stay idle for several rounds, so that the relay has time for a sweep that finds no more rows.
+      if (idleRounds > requiredIdleRounds) return;
     }
-    throw new Violation(`I10: still pending: ${this.#pending().join(", ")}`);
+    throw new Violation(`I10: still pending: ${this.#listPendingWork().join(", ")}`);
   }
 
-  /** Runs one non-fault action, chosen round-robin. */
+  /** Runs one of the actions that are not faults, chosen round-robin. */
   #takeTurn(actions: Action[], round: number): void {
-    const possible = actions.filter(({ fault }) => !fault);
-    possible[round % Math.max(1, possible.length)]?.run();
+    const normalActions = actions.filter(({ fault: isFault }) => !isFault);
+    normalActions[round % Math.max(1, normalActions.length)]?.run();
   }
 
-  #pending(): string[] {
-    const { fullFor } = this.broker;
-    // Rows for the full queue may wait in their outbox.
-    const mayWait = (row: OutboxRow): boolean => row.eventType === fullFor && !row.target;
+  #listPendingWork(): string[] {
+    const { fullFor: fullQueueKey } = this.broker;
+    // Rows for another team's full queue don't count as pending, because they may wait in the outbox.
+    const mayWait = (row: OutboxRow): boolean =>
+      row.eventType === fullQueueKey && !row.target;
     const rows = [...this.store.outbox.values()].filter(
       (row) => this.store.isOpen(row) || (row.waits && !mayWait(row)),
     );
@@ -253,11 +280,13 @@ export class World {
       ...rows.map(({ _id }) => `row ${_id}`),
       ...queues.map(([name, messages]) => `${messages.length} in ${name}`),
       ...replaying.map(({ _id }) => `replay of ${_id}`),
-      ...[...this.#consumers, ...this.#archivers].flatMap(({ busy }) => busy ?? []),
+      ...[...this.#consumers, ...this.#archivers].flatMap(
+        ({ busy: pendingWork }) => pendingWork ?? [],
+      ),
     ];
   }
 
-  #isQuiet(): boolean {
-    return this.#pending().length === 0;
+  #isIdle(): boolean {
+    return this.#listPendingWork().length === 0;
   }
 }

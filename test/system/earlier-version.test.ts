@@ -1,7 +1,7 @@
 /** The data of an earlier version (test/support/earlier-version) under this code: upgraded at the start, and read by all. */
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { type Operation, operationsOf } from "../../proof/fuzz/operations.ts";
+import { type Operation, parseOperations } from "../../proof/fuzz/operations.ts";
 import { createWorld } from "../../proof/world/cluster.ts";
 import { operate } from "../../proof/world/operate.ts";
 import {
@@ -39,7 +39,7 @@ const rest = await setUp(async (defer) => {
 
 describe("the data of an earlier version", () => {
   it("is answered as the API promises, to each of its people", async () => {
-    const operations = operationsOf((await rest.get("/openapi.json")).body);
+    const operations = parseOperations((await rest.get("/openapi.json")).body);
     const reads = operations.filter(
       ({ method, path }) => method === "GET" && path.startsWith(PREFIX),
     );

@@ -4,10 +4,10 @@ import { describe, expect, it } from "@jest/globals";
 import { createRegistry } from "#shared/domain/registry";
 import { fuzzConsumer } from "../../proof/fuzz/consumer.ts";
 import { fuzzDecoder } from "../../proof/fuzz/decoder.ts";
-import { withHold } from "../../proof/fuzz/hold.ts";
-import { faultOf } from "../../proof/fuzz/judge.ts";
+import { measureLongestBlock } from "../../proof/fuzz/hold.ts";
+import { findProblem } from "../../proof/fuzz/judge.ts";
 import { fuzzLimits } from "../../proof/fuzz/limits.ts";
-import { operationsOf } from "../../proof/fuzz/operations.ts";
+import { parseOperations } from "../../proof/fuzz/operations.ts";
 import { openProduct } from "../../proof/fuzz/product.ts";
 import { fuzzRest } from "../../proof/fuzz/rest.ts";
 import { contracts } from "../../services/contracts.ts";
@@ -51,7 +51,7 @@ describe("the judge", () => {
     requestBody: { content },
     responses: { 200: { content } },
   };
-  const [operation] = operationsOf({ paths: { "/x": { post: raw } } });
+  const [operation] = parseOperations({ paths: { "/x": { post: raw } } });
   const request = {
     method: "POST",
     url: "/x",
@@ -66,7 +66,7 @@ describe("the judge", () => {
     body: unknown,
     asked: object = {},
   ): string | undefined =>
-    faultOf(
+    findProblem(
       operation as NonNullable<typeof operation>,
       { ...request, spoiled: [], ...asked },
       { status, headers, body: Buffer.from(JSON.stringify(body)), took: 1 },
@@ -93,7 +93,7 @@ describe("the hold of the event loop", () => {
       const since = process.threadCpuUsage();
       while (process.threadCpuUsage(since).user < ms * 1_000);
     };
-    const [, holdMs] = await withHold(async () => {
+    const [, holdMs] = await measureLongestBlock(async () => {
       for (let n = 0; n < 20; n++) {
         work(20);
         await setImmediate();

@@ -7,7 +7,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Db } from "mongodb";
 import { MINUTE_MS } from "#backbone/basics";
 import type { Env } from "#shared/settings/env";
-import { operationsOf } from "../../../proof/fuzz/operations.ts";
+import { parseOperations } from "../../../proof/fuzz/operations.ts";
 import { urlOf, type World } from "../../../proof/world/cluster.ts";
 import { databasesOf } from "../../../proof/world/databases.ts";
 import { paidAt, SECRET, webhooksOf } from "../../../proof/world/paying.ts";
@@ -255,7 +255,7 @@ async function readAll(
   sessions: Recording["sessions"],
   secrets: Secrets | undefined,
 ): Promise<Reading[]> {
-  const routes = storedRoutes(operationsOf((await rest.get("/openapi.json")).body));
+  const routes = storedRoutes(parseOperations((await rest.get("/openapi.json")).body));
   const year = RECORDING_BEGINS.getUTCFullYear();
   const query = {
     buildingId,
