@@ -20,8 +20,8 @@ import type { Moderation, Summary, Triage } from "./provider.ts";
 import { insertOnce, publishDanger, publishSummary, results } from "./repository.ts";
 
 /**
- * The outcome of analysing one text: the text (`data`), the findings (`output`), and the provider and model that
- * produced them (`provenance`).
+ * The outcome of analysing one text: the text (`data`), the findings (`learned`), and the provider and model that
+ * produced them (`by`).
  */
 export interface Judgement {
   data: Analysis;

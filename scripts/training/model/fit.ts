@@ -8,7 +8,7 @@ import { dot, type Embedding } from "../../../services/ai/encoder/embedding.ts";
 export interface Sample {
   embedding: Embedding;
   /** The index of the class to which the sample belongs. */
-  wanted: number;
+  classIndex: number;
 }
 
 const EPOCHS = 20;
@@ -47,9 +47,9 @@ export function fitHead(
   const deviations = average((value, index) => centre(value, index) ** 2).map(Math.sqrt);
   const scale = (value: number, index: number): number =>
     value / (deviations[index] || 1);
-  const inputs = samples.map(({ embedding, wanted: classIndex }) => ({
+  const inputs = samples.map(({ embedding, classIndex }) => ({
     embedding: embedding.map(centre).map(scale),
-    wanted: classIndex,
+    classIndex,
   }));
 
   const head = Array.from({ length: classCount }, () => new Float32Array(width + 1));
@@ -71,7 +71,7 @@ export function fitHead(
 
 function applyGradient(
   head: Float32Array[],
-  { embedding, wanted: classIndex }: Sample,
+  { embedding, classIndex }: Sample,
   learningRate: number,
   decay: number,
 ): void {

@@ -44,7 +44,7 @@ export async function trainAbuse(
   );
   const samples = await Array.fromAsync(repeatedTexts, async ({ text, isAbuse }) => ({
     embedding: await embed(text),
-    wanted: Number(isAbuse),
+    classIndex: Number(isAbuse),
   }));
   return fitHead(samples, 2, PENALTY.abuse);
 }
@@ -58,7 +58,7 @@ export async function trainDanger(
     [...reports, ...everydayTexts],
     async ({ text, label }) => ({
       embedding: await embed(text),
-      wanted: LABELS.indexOf(label),
+      classIndex: LABELS.indexOf(label),
     }),
   );
   return fitHead(samples, LABELS.length, PENALTY.danger);

@@ -106,7 +106,7 @@ export function train(reports: readonly Example[]): string {
       row.examples += name.startsWith("~") ? 1 : MIN_EXAMPLES;
       return { row, strength };
     });
-    return { wanted: LABELS.indexOf(label), inputs };
+    return { classIndex: LABELS.indexOf(label), inputs };
   });
   for (const sample of samples)
     sample.inputs = sample.inputs.filter(({ row }) => row.examples >= MIN_EXAMPLES);
@@ -116,7 +116,7 @@ export function train(reports: readonly Example[]): string {
     if (sample)
       applyGradient(
         sample.inputs,
-        sample.wanted,
+        sample.classIndex,
         LEARNING_RATE * (1 - stepNumber / (EPOCHS * samples.length)),
       );
   }
@@ -135,7 +135,7 @@ function encodeWeight(weight: number, label: number): number[] {
 
 function applyGradient(
   inputs: readonly { row: FeatureRow; strength: number }[],
-  wanted: number,
+  classIndex: number,
   learningRate: number,
 ): void {
   const scores = LABELS.map((_, label) => {
@@ -145,7 +145,7 @@ function applyGradient(
     return score;
   });
   const errors = softmax(scores).map(
-    (probability, label) => probability - Number(label === wanted),
+    (probability, label) => probability - Number(label === classIndex),
   );
   const squaredError = errors.reduce((sum, error) => sum + error * error, 0);
   for (const { row, strength } of inputs) {

@@ -94,13 +94,13 @@ function chooseQuote(passage: Passage, criteria: AnswerCriteria): string | null 
     (question) => coverage(findMatches(question, passage)) > 0.5,
   );
   const best = findBestSentences(passage, statements, criteria);
-  if (asksTheSame && (best?.share ?? 0) <= 0.5) return null;
+  if (asksTheSame && (best?.coverage ?? 0) <= 0.5) return null;
   if (statements.length === 0 && questions.length > 0) return null;
   // If no sentence matches the question, only the title does. The title and the passage's first sentences are then
   // quoted.
   const titleLines = isQuestion(passage.title) ? [] : [passage.title];
   const quote =
-    best && best.share > 0
+    best && best.coverage > 0
       ? best.text
       : [...titleLines, ...statements.slice(0, MAX_SENTENCES)].join(": ");
   return quote === "" || (factKind && !factKind.occursIn(quote)) ? null : quote;
@@ -114,7 +114,7 @@ function findBestSentences(
   passage: Passage,
   sentences: readonly string[],
   { factKind, coverage }: AnswerCriteria,
-): { text: string; share: number } | null {
+): { text: string; coverage: number } | null {
   const titleMatches = findMatches(passage.title, passage);
   const candidates = sentences.map((text, index) => {
     const matches = findMatches(text, passage);
@@ -126,7 +126,7 @@ function findBestSentences(
     return {
       index,
       text,
-      share: sentenceCoverage,
+      coverage: sentenceCoverage,
       tells,
       weight:
         coverageBeyondTitle +

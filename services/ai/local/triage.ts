@@ -21,7 +21,8 @@ const compileKeywords = (words: string): RegExp =>
 const URGENT = words.URGENT.map(({ category, words, requiredContext }) => ({
   category,
   pattern: compileKeywords(words),
-  beside: requiredContext === undefined ? undefined : compileKeywords(requiredContext),
+  requiredContext:
+    requiredContext === undefined ? undefined : compileKeywords(requiredContext),
 }));
 const HIGH_PRIORITY = compileKeywords(words.HIGH);
 
@@ -120,7 +121,7 @@ function toDangerUrgency([danger]: readonly Recognised[]): Urgency | undefined {
 }
 
 function findUrgency(clauses: Clauses): Urgency | undefined {
-  for (const { category, pattern, beside: requiredContext } of URGENT) {
+  for (const { category, pattern, requiredContext } of URGENT) {
     const [matches, contextMatches] = [
       findPhrases(clauses, pattern),
       requiredContext ? findPhrases(clauses, requiredContext) : [],
