@@ -1,7 +1,7 @@
 import { domain } from "#shared/domain/domain";
 import { dropOrphans } from "#shared/files/file";
 import * as actions from "./actions/index.ts";
-import { ensureSearchWords } from "./buildings/find-building.ts";
+import { ensureSearchWords } from "./buildings/search-buildings.ts";
 import { ensureContactIds } from "./contacts/contact-ids.ts";
 import { eraseWithoutNameJob } from "./contacts/erase-login.ts";
 import { offerUnitsJob } from "./contacts/offers.ts";

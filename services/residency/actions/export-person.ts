@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { loadPlaceNames } from "../buildings/places.ts";
+import { loadPlaceNames } from "../buildings/place-names.ts";
 import { type ContactDoc, viewContact } from "../contacts/contacts.ts";
 import { viewResidency } from "../model.ts";
 import { contacts, removals, residencies } from "../repository.ts";

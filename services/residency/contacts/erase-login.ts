@@ -5,13 +5,13 @@
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { later, MINUTE_MS, newId } from "#backbone/basics";
 import { blankAnswersWith } from "#backbone/support";
-import { loadPlaceNames } from "../buildings/places.ts";
+import { loadPlaceNames } from "../buildings/place-names.ts";
 import { publishUnverified } from "../events.ts";
 import { ACCOUNT_DELETED, changeStatus, type ResidencyDoc } from "../model.ts";
 import { contacts, removals, residencies, saveResidency } from "../repository.ts";
 import { type Account, findMatchingContact } from "../residencies/occupants.ts";
 import { type ContactDoc, deriveContactId } from "./contacts.ts";
-import { buildPayerRecord, isCurrentPayer, toPayerRecord } from "./records.ts";
+import { buildPayerRecord, isCurrentPayer, toPayerRecord } from "./payer-records.ts";
 
 type ResidencyTx = Tx<"residency">;
 

@@ -3,7 +3,7 @@
  * made when the contact is added, or when the user verifies the address.
  */
 import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
-import { loadPlaceNames } from "../buildings/places.ts";
+import { loadPlaceNames } from "../buildings/place-names.ts";
 import { buildLiveKey } from "../model.ts";
 import { buildJoinableContactsFilter, contacts, residencies } from "../repository.ts";
 import type { ContactDoc } from "./contacts.ts";

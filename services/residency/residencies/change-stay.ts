@@ -1,7 +1,7 @@
 /** Changes the first and last day of a residency, when a manager edits them or a resident gives notice. */
 import type { Tx } from "#backbone";
 import { revise } from "#shared/revise";
-import { loadResidencyView } from "../buildings/places.ts";
+import { loadResidencyView } from "../buildings/place-names.ts";
 import { IllegalResidencyStepError, StayBegunError } from "../errors.ts";
 import { publishStayUpdated } from "../events.ts";
 import { listNextStatuses, type Relation, type ResidencyDoc } from "../model.ts";

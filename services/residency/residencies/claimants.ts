@@ -2,7 +2,7 @@
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
 import { type Actor, isManagerOf } from "#shared/actor";
-import { loadPlaceNames } from "../buildings/places.ts";
+import { loadPlaceNames } from "../buildings/place-names.ts";
 import { type ResidencyDoc, viewResidency } from "../model.ts";
 
 interface RequestContext {

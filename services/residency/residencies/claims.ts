@@ -6,7 +6,7 @@
 import type { Tx } from "#backbone";
 import { DAY_MS, earlier, newId } from "#backbone/basics";
 import { hasRoom } from "#shared/mongo/limits";
-import { loadResidencyView } from "../buildings/places.ts";
+import { loadResidencyView } from "../buildings/place-names.ts";
 import {
   type ContactDoc,
   contactKey,

@@ -6,7 +6,7 @@
 import type { Store, Tx } from "#backbone";
 import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
-import { loadResidencyView } from "../buildings/places.ts";
+import { loadResidencyView } from "../buildings/place-names.ts";
 import { publishUnverified } from "../events.ts";
 import {
   canSeeResidency,

@@ -6,7 +6,7 @@ import type { Db, Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { ContactDoc } from "../contacts/contacts.ts";
-import { buildPayerRecord, PAYING_RELATIONS } from "../contacts/records.ts";
+import { buildPayerRecord, PAYING_RELATIONS } from "../contacts/payer-records.ts";
 import { ACCOUNT_DELETED, type ResidencyDoc } from "../model.ts";
 import { contacts, residencies, saveResidency } from "../repository.ts";
 import { checkDayOrder, toLocalDay } from "./stay.ts";

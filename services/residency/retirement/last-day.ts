@@ -9,7 +9,7 @@ import { replaceUnit } from "../repository.ts";
 import { loadUnit } from "../residencies/decide.ts";
 import { buildUniqueNameKey } from "../units/unit-names.ts";
 import { vacateUnits } from "./affected.ts";
-import { savePeopleSnapshot } from "./bring-back.ts";
+import { savePeopleSnapshot } from "./restore-people.ts";
 
 export const END_UNIT_JOB = "end-unit";
 

@@ -6,7 +6,7 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { ResultOf } from "#shared/contract";
 import { type ContactDoc, listRecordIds } from "../contacts/contacts.ts";
-import { PAYING_RELATIONS } from "../contacts/records.ts";
+import { PAYING_RELATIONS } from "../contacts/payer-records.ts";
 import type { ResidencyDoc, UnitUseChange } from "../model.ts";
 import { removedContacts } from "../repository.ts";
 import { shiftDay } from "../units/days.ts";

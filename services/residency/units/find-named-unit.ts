@@ -5,7 +5,7 @@
 import type { Db } from "mongodb";
 import { NotFoundError } from "#backbone/basics";
 import { unitKey } from "#shared/text/name-key";
-import { FINDABLE_FILTER } from "../buildings/find-building.ts";
+import { FINDABLE_FILTER } from "../buildings/search-buildings.ts";
 import { ProofMissingError, UnitNameUnknownError } from "../errors.ts";
 import type { UnitDoc } from "../model.ts";
 import { buildings, units } from "../repository.ts";

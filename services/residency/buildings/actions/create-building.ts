@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { type BuildingDoc, checkHours, viewBuilding } from "../../model.ts";
 import { buildings } from "../../repository.ts";
 import { checkManagerExists } from "../check-manager.ts";
-import { buildSearchWords } from "../find-building.ts";
+import { buildSearchWords } from "../search-buildings.ts";
 
 export const createBuilding = implement(
   "residency.createBuilding",

@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { buildings } from "../../repository.ts";
-import { buildSearchFilter, FINDABLE_FILTER } from "../find-building.ts";
+import { buildSearchFilter, FINDABLE_FILTER } from "../search-buildings.ts";
 
 const MAX_RESULTS = 20;
 

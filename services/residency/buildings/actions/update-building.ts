@@ -9,7 +9,7 @@ import { publishBuildingUpdated } from "../../events.ts";
 import { checkHours, viewBuilding } from "../../model.ts";
 import { buildings } from "../../repository.ts";
 import { checkManagerExists } from "../check-manager.ts";
-import { buildSearchWords } from "../find-building.ts";
+import { buildSearchWords } from "../search-buildings.ts";
 
 const checkChanged = compileCheckChanged(residency.actions.updateBuilding.params);
 

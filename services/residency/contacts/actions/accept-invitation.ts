@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { loadResidencyView } from "../../buildings/places.ts";
+import { loadResidencyView } from "../../buildings/place-names.ts";
 import { contacts } from "../../repository.ts";
 import {
   admitByContact,

@@ -7,7 +7,7 @@ import { contacts, findActiveUnit, findBuilding } from "../../repository.ts";
 import { lockActiveUnit } from "../../residencies/admit.ts";
 import { continueLostPayer } from "../../residencies/lost-payers.ts";
 import { checkStay } from "../../residencies/stay.ts";
-import { mergeWithRestoredContact } from "../../retirement/bring-back.ts";
+import { mergeWithRestoredContact } from "../../retirement/restore-people.ts";
 import {
   type ContactDoc,
   contactKey,

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { loadPlaceNames } from "../../buildings/places.ts";
+import { loadPlaceNames } from "../../buildings/place-names.ts";
 import { contacts, findManagedContact } from "../../repository.ts";
 import { viewContact } from "../contacts.ts";
 

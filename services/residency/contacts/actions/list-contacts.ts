@@ -4,7 +4,7 @@ import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { nameKey } from "#shared/text/name-key";
-import { loadPlaceNames } from "../../buildings/places.ts";
+import { loadPlaceNames } from "../../buildings/place-names.ts";
 import { contacts } from "../../repository.ts";
 import { CONTACT_KEY_PATTERN, type ContactDoc, viewContact } from "../contacts.ts";
 

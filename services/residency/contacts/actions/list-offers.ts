@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { loadPlaceNames } from "../../buildings/places.ts";
+import { loadPlaceNames } from "../../buildings/place-names.ts";
 import { buildJoinableContactsFilter, contacts } from "../../repository.ts";
 import { CONTACT_KEY_PATTERN, type ContactDoc, toStay } from "../contacts.ts";
 

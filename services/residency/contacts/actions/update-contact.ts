@@ -2,7 +2,7 @@ import { newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { checkPhone } from "#shared/formats/phone";
 import type { Finding } from "#shared/tables/findings";
-import { loadPlaceNames } from "../../buildings/places.ts";
+import { loadPlaceNames } from "../../buildings/place-names.ts";
 import { ContactEmptyError, SuccessorUnclearError } from "../../errors.ts";
 import { publishContactListUpdated } from "../../events.ts";
 import { contacts, findManagedContact } from "../../repository.ts";

@@ -1,6 +1,6 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { loadResidencyView } from "../../buildings/places.ts";
+import { loadResidencyView } from "../../buildings/place-names.ts";
 import { toStay } from "../../contacts/contacts.ts";
 import { AlreadyClaimedError } from "../../errors.ts";
 import { findActiveUnit, residencies } from "../../repository.ts";

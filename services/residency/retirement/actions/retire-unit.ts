@@ -21,8 +21,8 @@ import { shiftDay } from "../../units/days.ts";
 import { appendUseChange, findRetirement, undoRetirement } from "../../units/history.ts";
 import { buildUniqueNameKey } from "../../units/unit-names.ts";
 import { checkConfirmed, countAffected, countOpenTickets } from "../affected.ts";
-import { restorePeople } from "../bring-back.ts";
 import { END_UNIT_JOB, retireNow } from "../last-day.ts";
+import { restorePeople } from "../restore-people.ts";
 
 export const previewUnitRetirement = implement(
   "residency.previewUnitRetirement",
