@@ -17,6 +17,28 @@ const statuses = texts("payments/refunding/statuses");
 const reasons = texts("payments/refunding/reasons");
 const explain = texts("payments/refunding/explain");
 
+/** Warns the manager not to pay by hand what the payer gets anyway. */
+function RefundsToCome({ of: { id, currency } }: { of: Payment }): VNode {
+  return (
+    <Loaded from={useApi("/payments/{id}/refund-preview", { path: { id } })}>
+      {({ promised, underWay }) => (
+        <>
+          {promised > 0 && (
+            <p class="alert alert-warning">
+              {t.promised({ sum: money(promised, currency) })}
+            </p>
+          )}
+          {underWay > 0 && (
+            <p class="alert alert-warning">
+              {t.underWay({ sum: money(underWay, currency) })}
+            </p>
+          )}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
 export function RefundButton({ of }: { of: Payment }): VNode | null {
   const { id, version, currency } = of;
   const rest = of.amount - of.refundedAmount - (of.returnedAmount ?? 0);
@@ -38,8 +60,13 @@ export function RefundButton({ of }: { of: Payment }): VNode | null {
       }
     >
       <p>{t.help}</p>
+      <RefundsToCome of={of} />
       <AmountField currency={currency} initial={rest} most={rest} />
-      <Select name="reason" label={t.reason} choices={Object.entries(reasons)} />
+      <Select
+        name="reason"
+        label={t.reason}
+        choices={[["", t.choose], ...Object.entries(reasons)]}
+      />
     </DialogButton>
   );
 }

@@ -60,8 +60,8 @@ export function bookFaults({ postings, payments, refunds, bookings }: Books): st
       ...bookingFaults(payment, booking),
     );
   }
-  for (const { _id } of refunds)
-    if (!byCause.has(`refund.accepted/${_id}`))
+  for (const { _id, splitFrom = _id } of refunds)
+    if (!byCause.has(`refund.accepted/${splitFrom}`))
       faults.push(`The refund ${_id} is in no entry.`);
   return faults;
 }

@@ -3,9 +3,11 @@ import * as actions from "./actions/index.ts";
 import { analytics } from "./contract.ts";
 import { onAny } from "./handlers/on-any.ts";
 import { ensureIndexes } from "./repository.ts";
+import { closeRefundWaits } from "./saga/close-refund-waits.ts";
 
 export default domain(analytics, {
   indexes: (db, { env }) => ensureIndexes(db, env.EVENT_LOG_RETENTION_DAYS),
+  migrations: [closeRefundWaits],
   actions,
   handlers: {
     "#": onAny,

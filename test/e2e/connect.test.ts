@@ -343,9 +343,9 @@ describe("a provider", () => {
       unsentTransfers: [{ status: "pending" }],
     });
     expect((await payByBank()).body.code).toBe("NOT_PAYABLE_BY_BANK");
-    const attemptWithoutAccount = (attempts: number) =>
+    const attemptWithoutAccount = (attempts: number, lastError = null) =>
       sendTransfer.run(
-        { data: { transferId: second.unsentTransfers[0].id }, attempts },
+        { data: { transferId: second.unsentTransfers[0].id }, attempts, lastError },
         {
           store: { db: world.client.db(`${world.env.DB_PREFIX}_billing`) },
           deps: {
@@ -359,6 +359,9 @@ describe("a provider", () => {
     // Only on the first attempt does this rejection prove that nothing was sent.
     await expect(attemptWithoutAccount(1)).resolves.toBeInstanceOf(Function);
     await expect(attemptWithoutAccount(2)).rejects.toThrow("No such account.");
+    await expect(attemptWithoutAccount(1, { code: "UNAVAILABLE" })).rejects.toThrow(
+      "No such account.",
+    );
     outage.mockRestore();
     await house.until(
       `/payout-runs/${second.id}`,

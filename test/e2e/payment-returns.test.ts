@@ -1,5 +1,5 @@
 /** Money that comes back out of a payment, and payments that take days or never end. */
-import { describe, expect, it } from "@jest/globals";
+import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
 import { CARD } from "../../proof/world/paying.ts";
@@ -200,6 +200,95 @@ describe("a refund", () => {
     atProvider(id).keepsRefunds = false;
     await press("refund", ref, { amount: "35000" });
     expect(await refundsOf(id)).toMatchObject([{ reason: "error", status: "succeeded" }]);
+  });
+
+  /** Ends the outage of the provider's refunds, and returns the sums that the provider and billing have refunded. */
+  async function refundDuringOutage(
+    ours: number,
+    during: (payment: Body, refund: Body) => Promise<void>,
+  ) {
+    const payment = await paidInvoice();
+    const send = sandbox.book.refund.bind(sandbox.book);
+    const outage = jest
+      .spyOn(sandbox.book, "refund")
+      .mockImplementation((paid, asked) => {
+        if (asked.refundId && !asked.isLate)
+          throw new Error("An unknown error occurred.");
+        return send(paid, asked);
+      });
+    const asked = { amount: ours, reason: "error" };
+    const { body } = await rest.ok(
+      201,
+      rest.as(manager).post(`/payments/${payment.id}/refunds`, asked),
+    );
+    await quiet();
+    await during(payment, body);
+    outage.mockRestore();
+    await wait(120_000);
+    await quiet();
+    const booked = await refundsOf(payment.id);
+    expect(booked.filter(({ status }) => status !== "succeeded")).toEqual([]);
+    const notes = (await creditNotes(payment.invoiceId)).map(({ total }) => ({
+      amount: total,
+    }));
+    return [atProvider(payment.id).refunds, booked, notes].map((all) =>
+      all.reduce((sum, { amount }) => sum + amount, 0),
+    );
+  }
+
+  it.each([
+    [6_000, 2_000, 6_000],
+    [6_000, 6_000, 6_000],
+    [6_000, 9_000, 9_000],
+    [35_000, 5_000, 35_000],
+  ])(
+    "while a refund of %i waits, one of %i from the dashboard is booked at once, and %i are refunded in all",
+    async (ours, theirs, total) => {
+      const sums = await refundDuringOutage(ours, async ({ id, ref }) => {
+        await press("refund", ref, { amount: String(theirs) });
+        const paid = (await refundsOf(id)).filter(({ status }) => status === "succeeded");
+        expect(paid.reduce((sum, { amount }) => sum + amount, 0)).toBe(theirs);
+      });
+      expect(sums).toEqual([total, total, total]);
+    },
+  );
+
+  it("a waiting refund sends only the rest even if the webhook of the dashboard's refund is lost", async () => {
+    const sums = await refundDuringOutage(6_000, async ({ ref }) => {
+      sandbox.webhooks.held = [];
+      await press("refund", ref, { amount: "2000" });
+      sandbox.webhooks.held = undefined;
+    });
+    expect(sums).toEqual([6_000, 6_000, 6_000]);
+  });
+
+  it("a refund is booked in full if it reaches the provider after one from the dashboard has reduced it", async () => {
+    const sums = await refundDuringOutage(6_000, async ({ id, ref }, refund) => {
+      await press("refund", ref, { amount: "2000" });
+      sandbox.book.refund(atProvider(id), {
+        amount: 6_000,
+        refundId: refund.id,
+        attempt: 1,
+        isLate: true,
+      });
+    });
+    expect(sums).toEqual([8_000, 8_000, 8_000]);
+  });
+
+  it("an earlier refund from the dashboard that billing notices late does not reduce a manager's refund", async () => {
+    const { id, ref } = await paidInvoice();
+    sandbox.webhooks.held = [];
+    await press("refund", ref, { amount: "2000" });
+    sandbox.webhooks.held = undefined;
+    await rest.ok(
+      201,
+      rest
+        .as(manager)
+        .post(`/payments/${id}/refunds`, { amount: 6_000, reason: "error" }),
+    );
+    await quiet();
+    expect(atProvider(id).refunds).toMatchObject([{ amount: 2_000 }, { amount: 6_000 }]);
+    expect((await get(`/payments/${id}`)).refundedAmount).toBe(8_000);
   });
 
   it("whose webhook was lost is found in the provider's history the next day", async () => {

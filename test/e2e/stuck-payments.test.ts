@@ -28,20 +28,48 @@ it("refunds when an operator undoes a paid hold whose dead letter is open", asyn
   expect(await look()).toEqual(both(REFUNDED));
 });
 
-it.each([[["refund"]], [["hoursPass", "compensate"]]])(
-  "lists a cancellation's lost refund, and makes it once after %j",
+it("lists a cancellation's lost refund, and makes it once when an operator asks", async () => {
+  const { take, look } = await begin();
+  await take("pay");
+  expect(await look()).toEqual(both(BOUGHT));
+  await take("cancelIntoDeadLetters", "discard");
+  expect(await look()).toMatchObject([
+    { owed: 600, isStuck: true },
+    { owed: 8_000, isStuck: true },
+  ]);
+  await take("refund");
+  expect(await look()).toEqual(both(BOUGHT));
+  await take("restore", "replay");
+  expect(await look()).toEqual(both(BOUGHT));
+});
+
+it("counts a manager's refund during a pause towards the cancellation", async () => {
+  const { take, look } = await begin();
+  await take("pay", "pauseBilling", "cancel", "refundByHand");
+  expect(await look()).toMatchObject([{ owed: 400 }, { owed: 7_800 }]);
+  await take("resume");
+  expect(await look()).toEqual(both(BOUGHT));
+});
+
+it.each([["replay"], ["refund"]])(
+  "pays a manager's refund from before the cancellation on top, when the rest is sent by %s",
   async (remedy) => {
     const { take, look } = await begin();
-    await take("pay");
-    expect(await look()).toEqual(both(BOUGHT));
-    await take("cancelIntoDeadLetters", "discard");
-    expect(await look()).toMatchObject([
-      { owed: 600, isStuck: true },
-      { owed: 8_000, isStuck: true },
-    ]);
-    await take(...remedy);
-    expect(await look()).toEqual(both(BOUGHT));
-    await take("restore", "replay");
-    expect(await look()).toEqual(both(BOUGHT));
+    await take("pay", "refundByHand", "cancelIntoDeadLetters");
+    await look();
+    await take(remedy);
+    // The job's refund is the whole payment, so nothing can come on top.
+    expect(await look()).toMatchObject([{ owed: -200 }, { owed: 0 }]);
+    await take("replay");
   },
 );
+
+it("lists a completed job whose provider is not paid, until its event is replayed", async () => {
+  const { take, look } = await begin();
+  await take("pay", "completeIntoDeadLetter", "discard");
+  expect(await look()).toMatchObject([{ isStuck: false }, { isStuck: true }]);
+  await take("daysPass");
+  expect(await take("refund")).toEqual(["NO_REFUND_DUE"]);
+  await take("restore", "replay");
+  expect(await look()).toEqual(both(BOUGHT));
+});

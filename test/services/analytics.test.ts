@@ -1,6 +1,8 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import schema from "../../services/analytics/analytics.service.ts";
+import { closeRefundWaits } from "../../services/analytics/saga/close-refund-waits.ts";
+import { sagas } from "../../services/analytics/saga/stories.ts";
 import { newActor } from "../support/services/actors.ts";
 import { ticketCreated, userCreated } from "../support/services/events.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -27,4 +29,20 @@ it("counts a building's own events for its manager", async () => {
     { id },
   );
   expect(items).toMatchObject([{ eventType: "ticket.created", count: 1 }]);
+});
+
+it("the upgrade ends the sagas that are stuck waiting for a refund, and no others", async () => {
+  const until = new Date(analytics.clock().getTime() - 86_400_000);
+  await sagas(analytics.db).insertMany(
+    ["the refund", "the work"].map((step) => ({
+      _id: `job/${newId()}`,
+      buildingId: null,
+      waitsFor: { for: step, by: "provider", until: until.toISOString() },
+      until,
+      at: until,
+    })),
+  );
+  await closeRefundWaits(analytics.db);
+  const { items } = await analytics.as(newActor("admin"))("analytics.listStuckSagas", {});
+  expect(items).toMatchObject([{ waitsFor: { for: "the work" } }]);
 });

@@ -159,3 +159,122 @@ it("asks which refund is due until the service answers", async () => {
   await billing.clock.advance(MINUTE_MS);
   expect(await findJob()).toBeNull();
 });
+
+/** A paid booking of €12 whose cancellation promises €6. Its service knows the time only if `hasTime` is set. */
+async function bookForCancelling(hasTime = true) {
+  const id = await store({ isFinal: false });
+  const { subject, buildingId, payerId } = await payments(billing.db).findOne({
+    _id: id,
+  });
+  const tick = () => billing.clock.advance(1_000);
+  const time = billing.clock().toISOString();
+  return {
+    id,
+    async refund(amount, reason) {
+      await operate("billing.createRefund", { id, amount, reason });
+      await tick();
+    },
+    async cancel() {
+      await tick();
+      const cancelledAt = billing.clock().toISOString();
+      uses.set(id, { refundAmount: 600, ...(hasTime && { cancelledAt }) });
+      await tick();
+    },
+    deliver: () =>
+      billing.deliver("booking.cancelled", {
+        ...{
+          bookingId: subject.id,
+          buildingId,
+          userId: payerId,
+          resourceId: newId(),
+          resourceName: "Sauna",
+        },
+        ...{
+          startsAt: time,
+          endsAt: time,
+          reason: null,
+          actorId: payerId,
+          refundAmount: 600,
+          currency: "EUR",
+          version: 3,
+        },
+      }),
+    resolve: (outcome) =>
+      operate("billing.resolvePayment", { id, outcome, reason: "Lost." }),
+    preview: () => operate("billing.previewRefund", { id }),
+    refunded: async () =>
+      (await payments(billing.db).findOne({ _id: id })).refundedAmount,
+  };
+}
+
+it.each([
+  ["before", "error", true, 600],
+  ["before", "cancellation", true, 600],
+  ["after", "error", true, 400],
+  ["after", "cancellation", true, 400],
+  ["after", "goodwill", true, 600],
+  ["before", "error", false, 400],
+  ["before", "goodwill", false, 600],
+])(
+  "a refund of €2 %s the cancellation, for %s (cancellation time known: %s), leaves %i cents to send",
+  async (when, reason, hasTime, promised) => {
+    const booking = await bookForCancelling(hasTime);
+    if (when === "before") await booking.refund(200, reason);
+    await booking.cancel();
+    if (when === "after") await booking.refund(200, reason);
+    expect(await booking.preview()).toEqual({ promised, underWay: 200 });
+    expect((await booking.resolve("refunded")).refundedAmount).toBe(200 + promised);
+    expect(await booking.preview()).toEqual({ promised: 0, underWay: 200 + promised });
+  },
+);
+
+it.each([
+  ["this release", {}],
+  ["release 1.6.0", { isKept: "" }],
+])("sends nothing after an operator has kept the money in %s", async (_, $unset) => {
+  const booking = await bookForCancelling();
+  await booking.cancel();
+  await booking.resolve("kept");
+  await payments(billing.db).updateOne({ _id: booking.id }, { $unset });
+  await booking.deliver();
+  await expect(booking.resolve("refunded")).rejects.toMatchObject({
+    code: "NO_REFUND_DUE",
+  });
+  expect(await booking.refunded()).toBe(0);
+});
+
+it("refunds a cancellation from before the upgrade whose event arrives after the check has closed the payment", async () => {
+  const booking = await bookForCancelling(false);
+  await booking.refund(600, "error");
+  await refunds(billing.db).updateOne(
+    { paymentId: booking.id },
+    { $set: { status: "succeeded", createdAt: new Date(0) } },
+  );
+  await booking.cancel();
+  await billing.clock.advance(MINUTE_MS);
+  expect(await payments(billing.db).findOne({ _id: booking.id })).toMatchObject({
+    isAccountedFor: true,
+  });
+  await booking.deliver();
+  expect(await booking.refunded()).toBe(1_200);
+});
+
+it("an operator can take a job whose completion is lost for good off the list", async () => {
+  billing.answers["marketplace.listPaymentUses"] = ({ payments: asked }) => ({
+    uses: asked.map(({ paymentId }) => ({
+      paymentId,
+      bought: "yes",
+      jobId: newId(),
+      hasJobEnded: true,
+      isFinal: true,
+    })),
+  });
+  const id = await store({}, { subject: { type: "quote", id: newId() } });
+  expect(await findReason(id)).toContain("its provider will not be paid");
+  await operate("billing.resolvePayment", {
+    id,
+    outcome: "kept",
+    reason: "Paid by bank.",
+  });
+  expect(await findReason(id)).toBeUndefined();
+});

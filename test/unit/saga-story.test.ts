@@ -139,16 +139,14 @@ describe("a job's saga", () => {
     expect(delivered.waitsFor).toMatchObject({ by: "customer" });
   });
 
-  it("waits for the refund of a cancelled job, and has ended with it", () => {
-    const cancelled = [...begun, step(5, "booked", "cancelled", 500)];
-    expect(storyOf(`job/${QUOTE}`, cancelled, at(6)).waitsFor).toMatchObject({
-      by: "payment_provider",
-    });
-    const refunded = [...cancelled, logged(7, "refund.issued", ofQuote)];
-    expect(storyOf(`job/${QUOTE}`, refunded, at(8))).toMatchObject({
-      state: "done",
-      waitsFor: null,
-    });
+  it("a cancelled job has ended, whether its refund comes earlier, later or never", () => {
+    const cancelled = step(5, "booked", "cancelled", 500);
+    const refunded = (minute: number) => logged(minute, "refund.issued", ofQuote);
+    for (const end of [[cancelled], [refunded(4), cancelled], [cancelled, refunded(7)]])
+      expect(storyOf(`job/${QUOTE}`, [...begun, ...end], at(999))).toMatchObject({
+        state: "done",
+        waitsFor: null,
+      });
   });
 
   it("is kept as its newest step has left it, whatever the order of the news", () => {
@@ -169,30 +167,7 @@ it("events of others belong to no saga", () => {
   ).toBeNull();
 });
 
-describe("a payment without a job", () => {
-  const rejected = (more = {}) =>
-    logged(5, "job.refused", { quoteId: QUOTE, reason: "Too late.", ...more });
-  const decided = (more = {}) =>
-    logged(6, "intervention.made", {
-      ...ofQuote,
-      step: "payment_looked_at",
-      reason: null,
-      ...more,
-    });
-  it.each([
-    ["stuck", "without its refund", [rejected()]],
-    [
-      "done",
-      "if billing has refunded it earlier",
-      [logged(4, "refund.issued", ofQuote), rejected({ isReleased: true })],
-    ],
-    ["stuck", "after an operator's look", [rejected(), decided()]],
-    [
-      "done",
-      "if an operator keeps the money",
-      [rejected(), decided({ outcome: "kept" })],
-    ],
-  ])("is %s %s", (state, _, events) => {
-    expect(storyOf(`job/${QUOTE}`, events, at(99)).state).toBe(state);
-  });
+it("a payment without a job does not make its saga wait for the refund", () => {
+  const rejected = logged(5, "job.refused", { quoteId: QUOTE, reason: "Too late." });
+  expect(storyOf(`job/${QUOTE}`, [rejected], at(99)).state).toBe("done");
 });

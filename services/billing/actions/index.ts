@@ -1,4 +1,5 @@
 export * from "../bank-matching/actions/index.ts";
+export * from "../bookings-and-jobs/actions/index.ts";
 export * from "../card-payments/actions/index.ts";
 export * from "../card-settlement/actions/index.ts";
 export * from "../closing/actions/index.ts";

@@ -169,6 +169,21 @@ export const paymentActions = {
     result: RefundSchema,
     rest: creation("/payments/{id}/refunds", "/payments/{paymentId}/refunds"),
   }),
+  previewRefund: action({
+    summary: "What the payer gets back without a further refund",
+    access: "manager",
+    params: byId,
+    result: Type.Object({
+      promised: Type.Integer({
+        description:
+          "Minor units that a cancellation has promised, and for which billing has not created a refund yet.",
+      }),
+      underWay: Type.Integer({
+        description: "Minor units in refunds that are pending or have failed.",
+      }),
+    }),
+    rest: { method: "GET", path: "/payments/{id}/refund-preview" },
+  }),
   listRefunds: action({
     summary: "The refunds of a payment, including pending ones",
     access: "user",

@@ -82,6 +82,8 @@ export interface PaymentDoc extends ResourceDoc {
   unhonoured?: { since: Date; reason: string };
   /** Its use is final, or an operator has decided to keep the money, so it is not checked any more. */
   isAccountedFor?: true;
+  /** An operator has decided to keep the money, so no promised refund is sent. Release 1.6.0 sets only `isAccountedFor`. */
+  isKept?: true;
   /** Links later steps to the originating request in the event log. */
   correlationId: string | null;
 }
@@ -102,6 +104,10 @@ export interface RefundDoc extends ResourceDoc {
   reason: RefundReason;
   note: string | null;
   failure: string | null;
+  /** When the refund was promised by a cancellation, or made in the provider's dashboard. Absent: at `createdAt`. */
+  decidedAt?: Date;
+  /** The refund from which this part was split off, because the part was paid in the provider's dashboard. */
+  splitFrom?: string;
 }
 
 /** Who is asked to pay, for what, and until when. */

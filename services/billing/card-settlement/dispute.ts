@@ -14,8 +14,8 @@ import { clearingOf, entryOf } from "../ledger/card-entries.ts";
 import { credit, debit, postEntries, postEntry } from "../ledger/postings.ts";
 import { returnCard } from "./payer-items.ts";
 import { OFFSET, refundAsPromised, restOf } from "./refund.ts";
-import { refundJob } from "./send-refund.ts";
 import { savePayment } from "./settle.ts";
+import { refundJob } from "./settle-refund.ts";
 
 type Disputed = PaymentDoc & { chargeback: Chargeback };
 

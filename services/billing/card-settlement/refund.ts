@@ -16,8 +16,8 @@ import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { reduceEarning } from "../payouts/reduce-earning.ts";
 import { creditJob } from "./credit-refund.ts";
 import { returnCard } from "./payer-items.ts";
-import { refundJob } from "./send-refund.ts";
 import { savePayment } from "./settle.ts";
+import { refundJob } from "./settle-refund.ts";
 
 export interface RefundParams {
   /** The idempotency key, which names what caused the refund. */
@@ -26,6 +26,7 @@ export interface RefundParams {
   amount?: number | undefined;
   reason: RefundReason;
   note?: string | undefined;
+  decidedAt?: Date | undefined;
 }
 
 /** What has neither been claimed by a refund nor taken back by the payer's bank, minor units. Pure. */
@@ -51,7 +52,7 @@ export function newRefund(
   if (status !== "succeeded") throw new NothingToRefundError(status);
   if (isWithheld(payment)) throw new PaymentDisputedError();
   const rest = restOf(payment);
-  const { key, amount = rest, reason, note = null } = asked;
+  const { key, amount = rest, reason, note = null, decidedAt } = asked;
   if (amount > rest || rest === 0)
     throw new RefundTooHighError({ amount: rest, currency });
   return {
@@ -68,6 +69,7 @@ export function newRefund(
     attempt: 1,
     ref: null,
     failure: null,
+    ...(decidedAt && { decidedAt }),
     version: 1,
     createdAt: now,
     updatedAt: now,
@@ -160,6 +162,7 @@ export async function refundAsPromised(
   payment: PaymentDoc,
   key: string,
   promised: number,
+  decidedAt?: Date,
 ): Promise<void> {
   const amount = Math.min(promised, payment.amount - payment.refundedAmount);
   const keys = { key: { $in: [key, key + OFFSET] } };
@@ -178,5 +181,6 @@ export async function refundAsPromised(
       key,
       amount: amount - offset,
       reason: "cancellation",
+      decidedAt,
     });
 }

@@ -12,14 +12,27 @@ import { MAX_PAYMENT_USES, type PaymentUse } from "#shared/payment-use";
 import { loadUses, type OWNERS, sumMissing } from "../bookings-and-jobs/refund-due.ts";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { payments, refunds } from "../card-payments/repository.ts";
+import type { EarningDoc } from "../payouts/model.ts";
+import { earnings } from "../payouts/repository.ts";
 
 type SubjectType = keyof typeof OWNERS;
+
+/** Whether a job has ended and left money for its provider, which billing does not pay out because it has missed the end. Pure. */
+export const lacksEarning = (
+  { amount, refundedAmount }: PaymentDoc,
+  { hasJobEnded = false }: PaymentUse,
+  earning: EarningDoc | null | undefined,
+): boolean =>
+  hasJobEnded &&
+  refundedAmount < amount &&
+  (!earning || earning.status === "held" || earning.status === "stopped");
 
 /** A failed refund has its own list and alert. Pure. @returns undefined if the payment is in order */
 function findFault(
   payment: PaymentDoc,
   use: PaymentUse,
   made: readonly RefundDoc[],
+  earning: EarningDoc | undefined,
 ): string | undefined {
   const { subject, currency, dispute, promised } = payment;
   const what = subject.type === "quote" ? "job" : "booking";
@@ -29,6 +42,8 @@ function findFault(
     return `Paid, but the ${what} still waits for payment.succeeded. Look for a pause or a dead letter.`;
   if (amount > 0)
     return `The ${what} ${use.bought === "no" ? "did not come about" : "was cancelled"}, and ${sumText("en", { amount, currency })} has not been refunded.`;
+  if (lacksEarning(payment, use, earning))
+    return "The job has ended, but its provider will not be paid until billing has handled job.status_changed. Look for a pause or a dead letter.";
   return made.some(({ status, ref }) => status === "pending" && ref === null)
     ? "Its refund has not reached the provider. Look at the job send-refund."
     : undefined;
@@ -39,12 +54,14 @@ function toUpdates(
   payment: PaymentDoc,
   use: PaymentUse,
   made: readonly RefundDoc[],
+  earning: EarningDoc | undefined,
   now: Date,
 ): AnyBulkWriteOperation<PaymentDoc>[] {
   const { _id, unhonoured } = payment;
-  const reason = findFault(payment, use, made);
+  const reason = findFault(payment, use, made, earning);
   const isDone =
     use.isFinal &&
+    !reason &&
     made.every(({ status }) => status === "succeeded") &&
     sumMissing(payment, use, made) === 0;
   if (!isDone && reason === unhonoured?.reason) return [];
@@ -68,10 +85,15 @@ async function checkPage(
   const made = await refunds(store.db)
     .find({ paymentId: { $in: [...uses.keys()] } })
     .toArray();
+  const jobIds = [...uses.values()].flatMap(({ jobId }) => jobId ?? []);
+  const earned = await earnings(store.db)
+    .find({ _id: { $in: jobIds } })
+    .toArray();
   const updates = page.flatMap((payment) => {
     const use = uses.get(payment._id);
     const own = made.filter(({ paymentId }) => paymentId === payment._id);
-    return use ? toUpdates(payment, use, own, deps.clock()) : [];
+    const earning = earned.find(({ _id }) => _id === use?.jobId);
+    return use ? toUpdates(payment, use, own, earning, deps.clock()) : [];
   });
   if (updates.length > 0)
     await store.inTransaction((tx) => payments(tx).bulkWrite(updates));

@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { save } from "#shared/mongo/save";
 import type { PaymentDoc, RefundDoc } from "../card-payments/model.ts";
 import { refunds } from "../card-payments/repository.ts";
-import { refundJob } from "../card-settlement/send-refund.ts";
+import { refundJob } from "../card-settlement/settle-refund.ts";
 
 /** Updates a refund, clearing the provider's reference and error from the failed attempt. */
 export async function changed(

@@ -40,7 +40,7 @@ const end = (tx: Tx<"billing">, _id: string, failure: string | null) =>
 export const sendTransfer: JobKind<"billing", Data> = {
   kind: KIND,
   run: async (
-    { data: { transferId }, attempts },
+    { data: { transferId }, attempts, lastError },
     { store: { db }, deps },
   ): Promise<Settle<"billing">> => {
     const transfer = await providerTransfers(db).findOne({
@@ -58,7 +58,7 @@ export const sendTransfer: JobKind<"billing", Data> = {
       .catch((error: unknown) => {
         // A payment provider that no longer finds the payment or the account can't say whether an earlier attempt has
         // sent the money. The transfer then stays pending, so that nobody pays the job a second time.
-        const mayBeSent = attempts > 1 && isUnknownThere(error);
+        const mayBeSent = (attempts > 1 || lastError !== null) && isUnknownThere(error);
         if (error instanceof ProviderRefusedError && !mayBeSent)
           return { failure: error.message };
         throw error;

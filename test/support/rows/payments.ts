@@ -54,6 +54,7 @@ export function paymentRows(till: Till): Record<string, Row> {
       gets: MANAGER,
       asks: idOf(payment(true), () => ({ amount: 1, reason: "goodwill" })),
     },
+    "billing.previewRefund": { gets: MANAGER, asks: idOf(payment(true)) },
     "billing.listRefunds": { gets: PAYER_OR_MANAGER, asks: idOf(payment(true)) },
     "billing.receiveStripeWebhook": { gets: PUBLIC },
     "billing.receiveSandboxWebhook": { gets: PUBLIC },

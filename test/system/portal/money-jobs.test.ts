@@ -257,7 +257,10 @@ describeInChromium("a manager", () => {
       message: "the invoice to be paid",
     });
     const page = await open(`/invoices/${id}`);
-    await submit(page, "Refund", { Amount: "23,80" });
+    await button(page, "Refund").click();
+    expect(await page.getByLabel("Reason").inputValue()).toBe("");
+    await page.getByLabel("Reason").selectOption("goodwill");
+    await submitDialog(page, { Amount: "23,80" });
     await page.getByText("€23.80 refunded").waitFor();
     await page.getByRole("row", { name: "Credited -€23.80" }).waitFor();
     await look(page, "jobs-refunded");

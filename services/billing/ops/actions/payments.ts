@@ -5,9 +5,11 @@ import { implement } from "#shared/domain/implement";
 import type { DbOrTx } from "#shared/mongo/collection";
 import { findPage } from "#shared/mongo/find-page";
 import {
-  loadMissing,
+  isKept,
+  loadRefunds,
   refundDue,
   releasePayment,
+  sumMissing,
 } from "../../bookings-and-jobs/refund-due.ts";
 import { isOver } from "../../card-payments/decisions.ts";
 import {
@@ -20,6 +22,8 @@ import { lookAt } from "../../card-payments/look.ts";
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
 import { payments } from "../../card-payments/repository.ts";
 import { withdraw } from "../../card-payments/withdraw.ts";
+import { earnings } from "../../payouts/repository.ts";
+import { lacksEarning } from "../check-payments.ts";
 import { filterOf } from "../filters.ts";
 import { publishIntervention } from "../intervention.ts";
 import { looksOf, reasonOf, stuckAt } from "../stuck.ts";
@@ -100,13 +104,23 @@ export const resolvePayment = implement(
     if (use?.bought === "pending") throw new PaymentUnconfirmedError();
     return store.inTransaction(async (tx) => {
       const payment = await known(tx, id, ifMatch);
-      if (!use || (await loadMissing(tx, payment, use)) === 0)
-        throw new NoRefundDueError();
+      if (!use) throw new NoRefundDueError();
+      const made = await loadRefunds(tx, payment);
+      const isMissing = sumMissing(payment, use, made) > 0;
+      const canResolve =
+        outcome === "refunded"
+          ? isMissing && !isKept(payment, use, made)
+          : isMissing ||
+            lacksEarning(payment, use, await earnings(tx).findOne({ paymentId: id }));
+      if (!canResolve) throw new NoRefundDueError();
       if (outcome === "refunded") await refundDue(tx, payment, use);
       else
         await payments(tx).updateOne(
           { _id: id },
-          { $set: { isAccountedFor: true }, $unset: { unhonoured: "" } },
+          {
+            $set: { isAccountedFor: true, isKept: true },
+            $unset: { unhonoured: "", promised: "" },
+          },
         );
       publishIntervention(tx, payment, {
         step: "payment_looked_at",

@@ -1,0 +1,10 @@
+import type { Migration } from "#backbone/support";
+import { sagas } from "./stories.ts";
+
+/** Ends the sagas that an earlier release has left waiting for a refund, because billing lists missing and failed refunds. */
+export const closeRefundWaits: Migration = async (db) => {
+  await sagas(db).updateMany(
+    { until: { $gt: new Date(0) }, "waitsFor.for": "the refund" },
+    { $set: { waitsFor: null, until: null } },
+  );
+};
