@@ -95,7 +95,11 @@ export function Corrections({
                   const invoiceIds = corrections.map(({ invoiceId }) => invoiceId);
                   await api.post("/buildings/{id}/fee-corrections", {
                     path,
-                    body: { invoiceIds, runId, ...toNoteAnswers(corrections, text) },
+                    body: {
+                      invoiceIds,
+                      runId,
+                      ...toNoteAnswers(corrections, currency, text),
+                    },
                   });
                   tell(t.corrected);
                 }}
@@ -104,7 +108,7 @@ export function Corrections({
                 <Unowed of={corrections} currency={currency} />
                 {corrections.map(
                   (one) =>
-                    one.creditNotes && (
+                    one.notes && (
                       <NoteQuestions
                         key={one.invoiceId}
                         of={one}

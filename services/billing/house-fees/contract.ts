@@ -77,7 +77,13 @@ export const feeConsumes = [
 const forPeriod = { id: Id, period: Period };
 const ofBuilding = { id: Id, ...pagingParams };
 const noteIds = (description: string) =>
-  Type.Optional(Type.Array(Id, { maxItems: 1_000, description }));
+  Type.Optional(
+    Type.Array(Id, {
+      maxItems: 1_000,
+      deprecated: true,
+      description: `Send \`discounts\` instead. ${description}`,
+    }),
+  );
 const correctionChoice = {
   id: Id,
   unitId: Type.Optional(Id),
@@ -92,6 +98,13 @@ const correctionChoice = {
   ),
   keptNoteIds: noteIds(
     "Credit notes that were for something else. The payer keeps them.",
+  ),
+  discounts: Type.Optional(
+    Type.Array(Type.String({ pattern: "^[0-9a-f-]{36}:[0-9]{1,15}$" }), {
+      maxItems: 1_000,
+      description:
+        "One `<id>:<minor units>` for each credit note in `notes`: how much of it is a discount on top of the right fee.",
+    }),
   ),
 };
 

@@ -9,6 +9,7 @@ import { issueCredits } from "../issuing/issue-credit.ts";
 import { suspendWriteOffs } from "../payers/write-off.ts";
 import { decideNotes, type NoteAnswers, type NoteDecision } from "./credit-notes.ts";
 import {
+  type Checked,
   checkPayers,
   estimateGranted,
   findGranted,
@@ -71,10 +72,16 @@ const isFromMistake = ({ createdAt }: Standing, { units }: Pricing): boolean =>
     ),
   );
 
-/** The pricing that explains an invoice's total. @throws as `priceOf` */
-function findFitting(invoice: Standing, today: Pricing, former: Pricing[]): Pricing {
-  const fits = (one: Pricing): boolean => !isMispriced(one, invoice);
-  return former.length === 0 || fits(today) ? today : (former.find(fits) ?? today);
+/** Returns the plan's former amounts, the latest first. Those before the run's corrected amount are left out, because they were wrong. */
+function listAmountsSince(
+  { amount, formerAmounts = [] }: PlanDoc,
+  run: RunDoc,
+): number[] {
+  if (run.amount === undefined) return formerAmounts;
+  return formerAmounts.slice(
+    0,
+    Math.max(0, [amount, ...formerAmounts].indexOf(run.amount)),
+  );
 }
 
 /**
@@ -131,7 +138,15 @@ function checkRun(
     pricePeriod({ ...plan, amount }, run.period, known, standing);
   const { formerAmounts = [] } = plan;
   const pricing = priceAt(plan.amount);
-  const former = isNamed ? [] : formerAmounts.map((amount) => priceAt(amount));
+  const former = isNamed ? [] : listAmountsSince(plan, run).map((one) => priceAt(one));
+  const runPricing = (run.amount !== undefined && former.at(-1)) || pricing;
+  /** The pricing that explains an invoice's total. @throws as `priceOf` */
+  function findFitting(invoice: Standing): Pricing {
+    const fits = (one: Pricing): boolean => !isMispriced(one, invoice);
+    return former.length === 0 || fits(pricing)
+      ? pricing
+      : (former.find(fits) ?? runPricing);
+  }
   const lastDated = findLastDated(pricing);
   const rebates = new Rebates(pricing, standing, replaced);
   const findings: Findings = { found: [], unpriced: [] };
@@ -153,40 +168,63 @@ function checkRun(
     );
     return findGranted(fitting, invoice) ?? estimateGranted(invoice, pricings);
   }
-  for (const one of checkPayers(pricing, standing))
+  function replace(wrong: Checked, fitting: Pricing): Omit<Correction, "run" | "plan"> {
+    const { invoice, unitName } = wrong;
+    const decision = decideNotes(invoice, sumGranted(invoice, fitting), {
+      pricing,
+      replaced,
+      answers,
+    });
+    const { grant } = decision;
+    rebates.add(invoice, (invoice.rebate ?? 0) + grant.granted, grant);
+    return {
+      invoice,
+      unitName,
+      ...decision,
+      setOff: rebates.findSetOff(invoice, grant),
+      recharges: rebates.deduct(listRecharges(fitting, wrong)),
+    };
+  }
+  const checked = checkPayers(pricing, standing);
+  for (const one of checked)
     addFinding(() => {
-      const { invoice, unitName, isWrong } = one;
-      const { issuedAt, rebate = 0 } = invoice;
+      const { invoice, isWrong } = one;
+      const { issuedAt } = invoice;
       const mayBeRepriced =
         issuedAt &&
         (isNamed || issuedAt.getTime() <= lastDated || isFromMistake(invoice, pricing));
       if (!isWrong && !mayBeRepriced) return undefined;
-      const fitting = findFitting(invoice, pricing, former);
-      if (!isWrong && !isMispriced(fitting, invoice)) return undefined;
-      const { grant, question } = decideNotes(invoice, sumGranted(invoice, fitting), {
-        pricing,
-        replaced,
-        answers,
-      });
-      rebates.add(invoice, rebate + grant.granted, grant.mistake);
-      return {
-        invoice,
-        unitName,
-        grant,
-        ...(question && { question }),
-        setOff: rebates.findSetOff(invoice, grant),
-        recharges: rebates.deduct(listRecharges(fitting, one)),
-      };
+      const fitting = findFitting(invoice);
+      return isWrong || isMispriced(fitting, invoice) ? replace(one, fitting) : undefined;
     });
   for (const invoice of isTakenBack(run) ? [] : replaced)
     addFinding(() => {
       const unit = pricing.units.find(({ unitId }) => unitId === invoice.unitId);
       if (!unit || listOwedAgain(unit, pricing, invoice, standing).length === 0)
         return undefined;
-      const fitting = findFitting({ ...invoice, credited: 0 }, pricing, former);
+      const fitting = findFitting({ ...invoice, credited: 0 });
       const recharges = rebates.deduct(listOwedAgain(unit, fitting, invoice, standing));
       const grant = { granted: invoice.granted };
       return recharges[0] && { invoice, unitName: unit.name, grant, recharges };
+    });
+  // An unused discount is deducted from another invoice of its payer. That waits until the unit needs no other correction,
+  // so that a manager's answers never change which invoices a request corrects.
+  const busyUnitIds = new Set(findings.found.map(({ invoice }) => invoice.unitId));
+  for (const candidate of checked)
+    addFinding(() => {
+      const {
+        invoice,
+        parts: [part],
+      } = candidate;
+      const { unitId } = invoice;
+      if (
+        !part ||
+        busyUnitIds.has(unitId) ||
+        !rebates.hasUnusedDiscount(unitId, part.holder)
+      )
+        return undefined;
+      busyUnitIds.add(unitId);
+      return replace(candidate, findFitting(invoice));
     });
   return findings;
 }
@@ -228,6 +266,16 @@ export async function correct(
   return written;
 }
 
+/** Stores the plan's amount on a run whose invoices are all corrected, so that no later correction uses the earlier price. */
+export async function storeRunAmount(
+  tx: Tx<"billing">,
+  { id: buildingId, runId }: { id: string; runId: string },
+): Promise<void> {
+  const run = await runs(tx).findOne({ _id: runId, buildingId });
+  const plan = run && (await plans(tx).findOne({ _id: run.planId }));
+  if (plan) await runs(tx).updateOne({ _id: runId }, { $set: { amount: plan.amount } });
+}
+
 async function replaceDraft(
   tx: Tx<"billing">,
   wrong: InvoiceDoc,
@@ -248,6 +296,7 @@ async function cancel(tx: Tx<"billing">, wrong: InvoiceDoc): Promise<InvoiceDoc[
     {
       $set: {
         granted: wrong.granted ?? 0,
+        ...(wrong.isDiscountConfirmed && { isDiscountConfirmed: true }),
         ...(wrong.mistake && { mistake: wrong.mistake }),
         ...(wrong.undecidedNoteIds && { undecidedNoteIds: wrong.undecidedNoteIds }),
       },

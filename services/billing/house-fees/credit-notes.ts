@@ -1,6 +1,6 @@
 /**
- * A payer keeps a credit note through a correction, unless it was for the very days that the correction removes. Only the
- * manager knows that. Pure.
+ * A payer owes the price of their days, less their discounts. Only the manager knows how much of a credit note is one.
+ * Without `discounts`, billing guesses as release 1.6.0 did. Never change that guess, because applications rely on it. Pure.
  */
 import type { Span } from "./calendar.ts";
 import type { Pricing } from "./plan.ts";
@@ -10,10 +10,20 @@ import type { CreditNote, Standing } from "./unit-history.ts";
 export interface NoteAnswers {
   usedNoteIds?: string[] | undefined;
   keptNoteIds?: string[] | undefined;
+  discounts?: string[] | undefined;
 }
+
+/** Returns pairs of a credit note's id and its discount in minor units. */
+export const parseDiscounts = ({ discounts = [] }: NoteAnswers): [string, number][] =>
+  discounts.map((answer) => {
+    const [id = "", amount] = answer.split(":");
+    return [id, Number(amount)];
+  });
 
 export interface NoteDecision {
   grant: Grant;
+  /** For the manager: how much of each is a discount on top of the right fee? */
+  notes?: CreditNote[];
   /** For the manager: was each of these notes for the removed days? */
   question?: { removedDays: Span[]; creditNotes: (CreditNote & { isUsed: boolean })[] };
 }
@@ -49,6 +59,18 @@ export function decideNotes(
   );
   const inherited = (rebate > 0 && previous?.notes) || [];
   const notes = [...inherited, ...(invoice.notes ?? [])];
+  // Release 1.3.0 has noted a rebate only on the replacement.
+  const earlier = previous ? 0 : rebate;
+  const discounts = new Map(parseDiscounts(answers));
+  if (notes.length > 0 && notes.every(({ id }) => discounts.has(id))) {
+    const discount = notes.reduce((sum, { id }) => sum + (discounts.get(id) ?? 0), 0);
+    // An earlier correction without an answer has granted the inherited notes, and the answer replaces that guess.
+    const guessed = Math.min(rebate, sumNotes(inherited));
+    return {
+      grant: { granted: earlier + discount - guessed, isDiscountConfirmed: true },
+      notes,
+    };
+  }
   const price = total + rebate - credited + granted;
   const removedDays = listRemovedDays(unit, invoice);
   const isAsked = notes.length > 0 && removedDays.length > 0;
@@ -66,11 +88,11 @@ export function decideNotes(
   const creditNotes = notes.map((one) => ({ ...one, isUsed: used.includes(one) }));
   return {
     grant: {
-      // Release 1.3.0 has noted a rebate only on the replacement.
-      granted: (previous ? 0 : rebate) + granted - amount,
+      granted: earlier + granted - amount,
       ...(amount > 0 && { mistake: { amount, price } }),
       ...(undecidedNoteIds.length > 0 && { undecidedNoteIds }),
     },
+    notes,
     ...(isAsked && { question: { removedDays, creditNotes } }),
   };
 }

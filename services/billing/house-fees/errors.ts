@@ -84,5 +84,5 @@ export const RunImportedError = conflict(
 );
 export const NoteAnswerInvalidError = invalid(
   "NOTE_ANSWER_INVALID",
-  "usedNoteIds and keptNoteIds must name credit notes of this building, each in only one of the two lists.",
+  "usedNoteIds, keptNoteIds and discounts must name credit notes of this building, each only once. discounts must name every credit note of the corrected invoices, with at most the note's amount.",
 );

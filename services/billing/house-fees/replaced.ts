@@ -1,13 +1,14 @@
 /** What outlasts a fee that a correction has replaced: the rebate of its payer, and the day on which it was booked. Pure. */
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { common, daysOf, type Span, without } from "./calendar.ts";
-import { within } from "./holders.ts";
+import { type Holder, within } from "./holders.ts";
 import { findCharged } from "./identity.ts";
 import type { Charge, Pricing } from "./plan.ts";
 import type { Standing, UnitFacts } from "./unit-history.ts";
 
 /** What the credit notes of a fee have granted. */
-export interface Grant extends Pick<InvoiceDoc, "mistake" | "undecidedNoteIds"> {
+export interface Grant
+  extends Pick<InvoiceDoc, "mistake" | "undecidedNoteIds" | "isDiscountConfirmed"> {
   granted: number;
 }
 
@@ -58,17 +59,43 @@ export class Rebates {
   ) {
     this.#pricing = pricing;
     this.#units = new Map(pricing.units.map((unit) => [unit.unitId, unit]));
-    for (const one of replaced) this.add(one, one.granted, one.mistake);
+    for (const one of replaced) this.add(one, one.granted, one);
     for (const one of standing) this.add(one, -(one.rebate ?? 0));
   }
 
-  add(invoice: Standing, granted: number, mistake?: Grant["mistake"]): void {
+  add(
+    invoice: Standing,
+    granted: number,
+    { mistake, isDiscountConfirmed }: Partial<Grant> = {},
+  ): void {
     const { unitId } = invoice;
     if (granted !== 0 || mistake)
       this.#entries.set(unitId, [
         ...(this.#entries.get(unitId) ?? []),
-        { invoice, granted, ...(mistake && { mistake }) },
+        {
+          invoice,
+          granted,
+          ...(mistake && { mistake }),
+          ...(isDiscountConfirmed && { isDiscountConfirmed }),
+        },
       ]);
+  }
+
+  /** Whether a payer has a confirmed discount that no invoice or draft deducts yet. @throws as `priceOf` */
+  hasUnusedDiscount(unitId: string, holder: Holder): boolean {
+    const unit = this.#units.get(unitId);
+    if (!unit) return false;
+    const own = this.#findEntries(unit, holder);
+    return (
+      own.some(({ isDiscountConfirmed }) => isDiscountConfirmed) &&
+      this.#sumLeft(unit, own) > 0
+    );
+  }
+
+  #findEntries({ unitId, holders, joint = [] }: UnitFacts, holder: Holder): Entry[] {
+    return (this.#entries.get(unitId) ?? []).filter(({ invoice }) =>
+      findCharged(invoice, [...holders, ...joint]).includes(holder),
+    );
   }
 
   /**
@@ -92,10 +119,7 @@ export class Rebates {
       const { unitId, holder, amount } = charge;
       const unit = this.#units.get(unitId);
       if (!unit) return charge;
-      const { holders, joint = [] } = unit;
-      const own = (this.#entries.get(unitId) ?? []).filter(({ invoice }) =>
-        findCharged(invoice, [...holders, ...joint]).includes(holder),
-      );
+      const own = this.#findEntries(unit, holder);
       const rebate = Math.min(amount, this.#sumLeft(unit, own));
       if (!own[0] || rebate <= 0) return charge;
       this.add(own[0].invoice, -rebate);

@@ -41,6 +41,8 @@ export interface RunDoc extends ResourceDoc {
   creditReason?: string;
   /** A correction has replaced some of its invoices. */
   hasReplaced?: true;
+  /** The plan's amount when the whole run was last corrected or drafted anew. Absent: it was never corrected as a whole. */
+  amount?: number;
 }
 
 export const isTakenBack = ({ status }: RunDoc): boolean =>
@@ -68,6 +70,7 @@ const COMPARED = {
   owedSince: 1,
   createdAt: 1,
   mistake: 1,
+  isDiscountConfirmed: 1,
   undecidedNoteIds: 1,
 };
 const OLDEST_FIRST = { projection: COMPARED, sort: { _id: 1 } };

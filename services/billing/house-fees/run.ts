@@ -174,6 +174,9 @@ export async function writeRun(tx: Tx<"billing">, charging: Charging): Promise<W
     ? await reviseRun(tx, { ...known, open }, missing.length > 0)
     : newRun({ _id: newId(), ...about, open }, tx.now);
   if (!known) await runs(tx).insertOne(run);
+  // A run without issued invoices is charged anew, so the amount to which it was once corrected no longer applies.
+  else if (known.amount !== undefined && standing.every(({ number }) => number === null))
+    await runs(tx).updateOne({ _id: run._id }, { $set: { amount: plan.amount } });
   const added = draftsOf(charging, missing, tx.now, run.version).map((draft) => ({
     ...draft,
     runId: run._id,

@@ -242,6 +242,14 @@ export const PreviewSchema = Type.Object({
   open: Type.Array(OpenUnitSchema),
 });
 
+const noteFields = {
+  id: Id,
+  number: Type.String(),
+  text: Type.String(),
+  amount: Amount,
+  isMistake: Type.Boolean(),
+};
+
 export const correctionFields = {
   corrections: Type.Array(
     Type.Object({
@@ -261,21 +269,24 @@ export const correctionFields = {
           description: "With `creditNotes`: the days that the payer does not owe.",
         }),
       ),
+      notes: Type.Optional(
+        Type.Array(Type.Object(noteFields), {
+          description:
+            "Ask the manager how much of each credit note is a discount on top of the right fee, and send that as `discounts`.",
+        }),
+      ),
       creditNotes: Type.Optional(
         Type.Array(
           Type.Object({
-            id: Id,
-            number: Type.String(),
-            text: Type.String(),
-            amount: Amount,
-            isMistake: Type.Boolean(),
+            ...noteFields,
             isUsed: Type.Boolean({
               description: "It counts as being for `removedDays`.",
             }),
           }),
           {
+            deprecated: true,
             description:
-              "Ask the manager whether each was for `removedDays`, and send the answers as `usedNoteIds` and `keptNoteIds`.",
+              "Use `notes` instead. These are the credit notes for `usedNoteIds` and `keptNoteIds`, which say whether each was for `removedDays`.",
           },
         ),
       ),

@@ -14,7 +14,7 @@ export const viewCharge =
 export const viewCorrection =
   (names: Billing["names"], listByHand: (correction: Correction) => InvoiceDoc[]) =>
   (correction: Correction) => {
-    const { invoice, unitName, setOff = 0, question, recharges, run } = correction;
+    const { invoice, unitName, setOff = 0, question, notes, recharges, run } = correction;
     const { _id: invoiceId, number, unitId, payerId, buyer, period, total } = invoice;
     return {
       runId: run._id,
@@ -24,6 +24,7 @@ export const viewCorrection =
       credited: invoice.credited ?? 0,
       ...(setOff > 0 && { setOff }),
       ...question,
+      ...(notes?.[0] && { notes }),
       recharges: recharges.map(viewCharge(names)),
       byHand: listByHand(correction).map((one) => ({
         id: one._id,

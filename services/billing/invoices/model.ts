@@ -85,6 +85,8 @@ export interface InvoiceDoc extends ResourceDoc {
   mistake?: { amount: number; price: number };
   /** Beside `granted`: its credit notes that nobody has been asked about. A later correction that removes days asks. */
   undecidedNoteIds?: string[];
+  /** A manager has named the discounts that make up `granted`, so the amount is not a guess. */
+  isDiscountConfirmed?: true;
   /** The sum of its allocations. It differs from `paid` only after a node of an earlier release has changed that. */
   allocated?: number;
   /** What the payer owed before this invoice was issued, in minor units; below 0 for credit. */

@@ -111,14 +111,15 @@ describeInChromium("a manager", () => {
     await sees(page, "Bea Buyer · Rest of the month");
     await look(page, "questions-by-hand");
     await button(page, "Correct these").click();
-    await sees(page, /^Was this credit note for the days after 21 /);
+    await sees(page, /^How much of this credit note is a discount/);
     const dialog = page.getByRole("dialog");
     const kept = Math.round((30_000 * 21) / now.minus({ months: 1 }).daysInMonth);
     for (const [answer, amount] of [
-      ["No:", kept - 2_000],
-      ["Yes:", kept],
+      ["20", kept - 2_000],
+      ["0", kept],
     ]) {
-      await dialog.getByLabel(answer).check();
+      await dialog.getByLabel("How much").fill(answer);
+      await dialog.getByLabel("How much").blur();
       await dialog.getByText(`Sam Seller €${(amount / 100).toFixed(2)}`).waitFor();
     }
     await look(page, "questions-credit-note");
@@ -138,7 +139,8 @@ describeInChromium("a manager", () => {
     const page = await open("/money/fees");
     await button(page, "Correct these").click();
     const dialog = page.getByRole("dialog");
-    await dialog.getByLabel("Yes:").check();
+    await dialog.getByLabel("How much").fill("0");
+    await dialog.getByLabel("How much").blur();
     await dialog.getByText("Sam Seller €").waitFor();
     expect(await dialog.getByText("charged to nobody").count()).toBe(0);
   });

@@ -10,8 +10,9 @@ import {
   type Correction,
   correct,
   correctionsIn,
+  storeRunAmount,
 } from "../corrections.ts";
-import type { NoteAnswers } from "../credit-notes.ts";
+import { type NoteAnswers, parseDiscounts } from "../credit-notes.ts";
 import { NoteAnswerInvalidError } from "../errors.ts";
 import { namesOf } from "../run.ts";
 import { viewCorrection } from "../views.ts";
@@ -32,11 +33,25 @@ const chosenBy =
 /** @throws NoteAnswerInvalidError */
 async function checkAnswers(
   { db }: Asking,
-  { id: buildingId, usedNoteIds, keptNoteIds }: Choice,
+  { id: buildingId, usedNoteIds, keptNoteIds, discounts }: Choice,
 ): Promise<void> {
-  const $in = [...new Set(usedNoteIds), ...new Set(keptNoteIds)];
-  const notes = { _id: { $in }, buildingId, kind: "credit_note" as const };
-  if ($in.length > 0 && (await invoices(db).countDocuments(notes)) < $in.length)
+  const $or = [
+    ...[...new Set(usedNoteIds), ...new Set(keptNoteIds)].map((_id) => ({ _id })),
+    ...parseDiscounts({ discounts }).map(([_id, $gte]) => ({ _id, total: { $gte } })),
+  ];
+  const notes = { $or, buildingId, kind: "credit_note" as const };
+  if ($or.length > 0 && (await invoices(db).countDocuments(notes)) < $or.length)
+    throw new NoteAnswerInvalidError();
+}
+
+/** Rejects `discounts` that leave out a credit note, such as one that was issued after the preview. @throws NoteAnswerInvalidError */
+function checkAllAnswered(
+  corrections: readonly Correction[],
+  answers: NoteAnswers,
+): void {
+  const answered = new Map(parseDiscounts(answers));
+  const notes = corrections.flatMap(({ notes = [] }) => notes);
+  if (answers.discounts && notes.some(({ id }) => !answered.has(id)))
     throw new NoteAnswerInvalidError();
 }
 
@@ -81,7 +96,11 @@ export const correctFees = implement(
       // Another request may have corrected some since.
       const still = await correctionsIn(tx, params, house.occupancy);
       const chosen = still.found.filter(chosenBy({ id: params.id, invoiceIds }));
+      checkAllAnswered(chosen, params);
       const written = await correct(tx, house, chosen);
+      const { id, runId } = params;
+      if (runId && !still.unpriced[0] && chosen.length === still.found.length)
+        await storeRunAmount(tx, { id, runId });
       return {
         corrections: chosen.map(view),
         ...rest,

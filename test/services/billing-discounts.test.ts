@@ -1,0 +1,237 @@
+/** A payer owes the price of their days, less the part of each credit note that the manager has named as a discount. */
+import { expect, it } from "@jest/globals";
+import fc from "fast-check";
+import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
+
+const { billing, records, bill, openHouse } = await setUpBillingWithResidency();
+
+/** Corrects until nothing is left, and answers from `discounts`. @returns the ids of the notes that it was asked about */
+async function correctAll(house, discounts, more = {}) {
+  const asked = [];
+  for (let round = 0; round < 5; round++) {
+    const corrections = await house.corrections(more);
+    if (corrections.length === 0) return asked;
+    const ids = corrections.flatMap(({ notes = [] }) => notes.map(({ id }) => id));
+    await house.correct({
+      ...more,
+      discounts: ids.map((id) => `${id}:${discounts.get(id)}`),
+    });
+    asked.push(...ids);
+  }
+  throw new Error("The corrections do not end.");
+}
+
+/** Amounts are euros. A note is `amount/discount`, on Ann's newest invoice. `=` is what Ann then owes. */
+it.each([
+  [310, "note 30/30, leaves 20, = 170, leaves 15, = 120"],
+  [310, "note 110/0, leaves 20, = 200, leaves 25, = 250"],
+  [310, "note 110/0, leaves 20, = 200, stays, = 310"],
+  [310, "note 50/0, leaves 20, = 200, leaves 15, = 150"],
+  [341, "note 31/0, leaves 20, = 220, price 310, = 200"],
+  [341, "leaves 20, = 220, price 310, = 200, stays, = 310"],
+  [310, "note 230/20, leaves 10, = 80, leaves 5, = 30"],
+  [310, "note 150/150, sells 10, = 0, stays, = 160"],
+  [310, "leaves 10, leaves 20, note 30/30, = 170, leaves 10, = 70"],
+  [310, "leaves 10, stays, note 150/150, leaves 12, = 0, stays, = 160"],
+  [310, "note 30/30, writeOff 50, leaves 20, = 120"],
+])("March costs %d: %s", async (amount, story) => {
+  const house = await openHouse({ payer: "tenant", amount: amount * 100 });
+  const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
+  const { id: runId } = await house.charge("2025-03");
+  const said = new Map();
+  const correct = (more = {}) => correctAll(house, said, more);
+  const change = (fields) =>
+    records("updateContact", { id, ...fields }).then(() => correct());
+  const toDate = (day) => `2025-03-${String(day).padStart(2, "0")}`;
+  const findNewest = async () => (await house.invoices()).at(-1);
+  const steps = {
+    async note(amount, discount) {
+      const note = { amount: amount * 100, reason: "Agreed", isMistake: true };
+      const { id } = await bill("creditInvoice", {
+        id: (await findNewest()).id,
+        ...note,
+      });
+      said.set(id, discount * 100);
+    },
+    async writeOff(amount) {
+      const { id: invoiceId, accountId: id } = await findNewest();
+      const asked = { id, invoiceId, amount: amount * 100, reason: "Hopeless" };
+      await bill("createWriteOff", { ...asked, day: billing.day() });
+    },
+    leaves: (day) => change({ to: toDate(day) }),
+    sells: (day) => change({ name: "Bert", from: toDate(day + 1) }),
+    stays: () => change({ name: "Ann", from: null, to: null }),
+    async price(amount) {
+      await bill("updatePlan", { id: house.planId, amount: amount * 100 });
+      await correct({ runId });
+    },
+    "=": async (amount) =>
+      expect(await house.balances()).toContain(`Ann ${amount * 100}`),
+  };
+  for (const [name, ...numbers] of story.split(", ").map((one) => one.split(/[ /]/)))
+    await steps[name](...numbers.map(Number));
+});
+
+it("rejects a discount above its note, a note with two answers, and a note without one", async () => {
+  const house = await openHouse();
+  const { contactId } = await house.addFlat("A1", { name: "Ann" });
+  await house.charge("2025-03");
+  const [invoice] = await house.invoices();
+  const { id } = await bill("creditInvoice", {
+    id: invoice.id,
+    amount: 500,
+    reason: "Agreed",
+  });
+  await records("updateContact", { id: contactId, name: "Bert", from: "2025-03-11" });
+  for (const answers of [
+    { discounts: [] },
+    { discounts: [`${id}:501`] },
+    { discounts: [`${id}:0`, `${id}:1`] },
+    { discounts: [`${id}:0`], keptNoteIds: [id] },
+  ])
+    await expect(house.correct(answers)).rejects.toMatchObject({
+      code: "NOTE_ANSWER_INVALID",
+    });
+});
+
+it("an answer replaces the guess of an earlier correction that had none", async () => {
+  const house = await openHouse({ payer: "tenant" });
+  const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
+  await house.charge("2025-03");
+  const [invoice] = await house.invoices();
+  const note = await bill("creditInvoice", {
+    id: invoice.id,
+    amount: 3_000,
+    reason: "Agreed",
+  });
+  await records("updateContact", { id, to: "2025-03-20" });
+  await house.correct();
+  expect(await house.balances()).toEqual(["Ann 17000"]);
+  await records("updateContact", { id, to: "2025-03-15" });
+  expect(await correctAll(house, new Map([[note.id, 1_000]]))).toEqual([note.id]);
+  expect(await house.balances()).toEqual(["Ann 14000"]);
+});
+
+const day = fc.integer({ min: 2, max: 30 });
+const step = (kind, fields = {}) => fc.record({ kind: fc.constant(kind), ...fields });
+const percent = fc.integer({ min: 1, max: 97 });
+const noteStep = step("note", {
+  size: percent,
+  discount: fc.oneof(fc.constantFrom(0, 100), percent),
+});
+const anyStep = fc.oneof(
+  noteStep,
+  step("leaves", { day }),
+  step("leaves", { day: fc.oneof(day, fc.constant(31)) }),
+  step("price", { amount: fc.integer({ min: 20_000, max: 90_000 }) }),
+  step("share", { day, share: fc.integer({ min: 10, max: 90 }) }),
+  step("draft"),
+);
+/** `DISCOUNT_SEED` and `DISCOUNT_RUNS` search further. */
+const histories = fc.sample(
+  fc.tuple(
+    fc.constantFrom("unit", "share"),
+    noteStep,
+    fc.array(fc.tuple(anyStep, fc.boolean()), { minLength: 4, maxLength: 8 }),
+  ),
+  {
+    seed: Number(process.env.DISCOUNT_SEED ?? 1),
+    numRuns: Number(process.env.DISCOUNT_RUNS ?? 12),
+    unbiased: true,
+  },
+);
+
+/** Prices March day by day from the facts alone, in cents. Bob lives in the other flat all month. */
+function computeDebts({ basis, amount, lastDay, shareFrom, notes }) {
+  const shares = Array.from({ length: 31 }, (_, index) =>
+    shareFrom.slice(0, index + 2).findLast(Boolean),
+  );
+  const prices = shares.map(
+    (share) => (basis === "unit" ? amount : (amount * share) / (share + 50)) / 31,
+  );
+  const sum = (amounts) => amounts.reduce((total, part) => total + part, 0);
+  // A note counts in full until its invoice is replaced.
+  const reduction = sum(
+    notes.map((note) => (note.wasAsked ? note.discount : note.amount)),
+  );
+  return [
+    Math.max(0, sum(prices.slice(0, lastDay)) - reduction),
+    basis === "unit" ? amount : amount - sum(prices),
+  ];
+}
+
+it.each(histories)(
+  "with a plan by %s, both tenants owe what the facts say after %j and %j",
+  async (basis, first, steps) => {
+    const facts = {
+      basis,
+      amount: 62_000,
+      lastDay: 31,
+      shareFrom: [50],
+      notes: [],
+    };
+    const house = await openHouse({ payer: "tenant", basis, amount: facts.amount });
+    const { unitId, contactId } = await house.addFlat(
+      "A1",
+      { name: "Ann" },
+      { share: 50 },
+    );
+    await house.addFlat("B1", { name: "Bob" }, { share: 50 });
+    const { id: runId } = await house.charge("2025-03");
+    const toDate = (day) => `2025-03-${String(day).padStart(2, "0")}`;
+    async function correct(more = {}) {
+      const discounts = new Map(facts.notes.map(({ id, discount }) => [id, discount]));
+      for (const id of await correctAll(house, discounts, more)) {
+        const note = facts.notes.find((note) => note.id === id);
+        expect(note.wasAsked).toBeUndefined();
+        note.wasAsked = true;
+      }
+    }
+    const take = {
+      async note({ size, discount }) {
+        const invoice = (await house.invoices()).findLast(
+          (invoice) => invoice.unitId === unitId && invoice.number,
+        );
+        const amount = Math.floor(((invoice?.rest ?? 0) * size) / 100);
+        if (amount === 0) return;
+        const { id } = await bill("creditInvoice", {
+          id: invoice.id,
+          amount,
+          reason: "Agreed",
+          isMistake: size % 2 === 0,
+        });
+        facts.notes.push({ id, amount, discount: Math.floor((amount * discount) / 100) });
+      },
+      async leaves({ day }) {
+        facts.lastDay = day;
+        await records("updateContact", {
+          id: contactId,
+          to: day === 31 ? null : toDate(day),
+        });
+      },
+      async price({ amount }) {
+        facts.amount = amount;
+        await bill("updatePlan", { id: house.planId, amount });
+        await correct({ runId });
+        // Stores the price on the run even if nothing was left to correct.
+        await house.correct({ runId, discounts: [] });
+      },
+      async share({ day, share }) {
+        facts.shareFrom[day] = share;
+        await records("updateUnit", { id: unitId, share, shareFrom: toDate(day) });
+      },
+      draft: () => house.draft("2025-03"),
+    };
+    for (const [{ kind, ...fields }, isCorrected] of [[first, false], ...steps]) {
+      await take[kind](fields);
+      if (isCorrected) await correct();
+    }
+    await correct();
+    await house.charge("2025-03");
+    await correct();
+    const owed = (await house.balances()).map((line) => Number(line.split(" ")[1]));
+    // Each part of the month is rounded separately.
+    const expected = computeDebts(facts).map((debt) => expect.closeTo(debt, -1));
+    expect(owed).toEqual(expected);
+  },
+);
