@@ -253,16 +253,18 @@ export class DeliveryCheck {
       const missingIds = unprocessedIds.filter((eventId) => !retrying.has(eventId));
       if (missingIds.length > 0 && sentCount === 0) await connection.repair();
       const outboxContext = { ...this.#options, databases: [outbox] };
-      sentCount += (
-        await resendToQueue(outboxContext, missingIds, settings.queues.main(service))
-      ).size;
+      const queue = settings.queues.main(service);
+      const resent = await resendToQueue(outboxContext, missingIds, queue);
+      sentCount += resent.sentIds.size;
+      // An event that could not be sent stays in its receipt too, so that the next check tries it again.
+      const pending = new Set([...retrying, ...resent.failedIds]);
       await receipts.bulkWrite(
         page.map((receipt) => {
-          const retryingIds = listIds(receipt).filter((eventId) => retrying.has(eventId));
-          if (retryingIds.length > 0) deferredReceiptIds.push(receipt._id);
+          const pendingIds = listIds(receipt).filter((eventId) => pending.has(eventId));
+          if (pendingIds.length > 0) deferredReceiptIds.push(receipt._id);
           const update =
-            retryingIds.length > 0
-              ? { $set: { "expected.$.eventIds": retryingIds } }
+            pendingIds.length > 0
+              ? { $set: { "expected.$.eventIds": pendingIds } }
               : { $pull: { expected: { service } } };
           return {
             updateOne: {

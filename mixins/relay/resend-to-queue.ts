@@ -20,28 +20,33 @@ export interface LeaderTaskContext {
 
 /**
  * Looks the events up in the outboxes, and sends them directly to `queue`.
- * @returns the ids of the events that were found in an outbox
+ * @returns the ids of the events that were sent, and of those that can't be, such as oversized ones. The other events are
+ * in no outbox.
  * @throws if the queue is missing or rejects an event, or if this relay stops being the leader
  */
 export async function resendToQueue(
-  { backbone, publisher, shouldContinue, databases }: LeaderTaskContext,
+  { backbone, publisher, logger, shouldContinue, databases }: LeaderTaskContext,
   eventIds: readonly string[],
   queue: string,
-): Promise<Set<string>> {
-  const sentIds = new Set<string>();
+): Promise<{ sentIds: Set<string>; failedIds: Set<string> }> {
+  const [sentIds, failedIds] = [new Set<string>(), new Set<string>()];
   const target = { queue, headers: {} };
+  const send = async (row: OutboxRow): Promise<string> => {
+    const outcome = await publisher.published(toAmqpMessage({ ...row, target }));
+    (outcome.kind === "failed" ? failedIds : sentIds).add(row._id);
+    if (outcome.kind === "failed")
+      logger.warn(`Relay: ${queue} can't get the event ${row._id} (${outcome.reason}).`);
+    return outcome.kind;
+  };
   for (const database of databases)
     for (let offset = 0; offset < eventIds.length; offset += ROWS_PER_READ) {
       const rows = await ownCollection<OutboxRow>(backbone.client.db(database), OUTBOX)
         .find({ _id: { $in: eventIds.slice(offset, offset + ROWS_PER_READ) } })
         .toArray();
       if (!shouldContinue()) throw new Error("the term ended");
-      const outcomes = await Promise.all(
-        rows.map((row) => publisher.published(toAmqpMessage({ ...row, target }))),
-      );
-      if (outcomes.some(({ kind }) => kind === "unroutable" || kind === "refused"))
+      const outcomes = await Promise.all(rows.map(send));
+      if (outcomes.includes("unroutable") || outcomes.includes("refused"))
         throw new Error(`${queue} has not taken them`);
-      for (const { _id } of rows) sentIds.add(_id);
     }
-  return sentIds;
+  return { sentIds, failedIds };
 }

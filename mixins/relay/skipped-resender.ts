@@ -107,15 +107,15 @@ export class SkippedResender {
       if (!shouldContinue() || (sentCount === 0 && (await this.#hasBacklog(queue))))
         break;
       const eventIds = page.map(({ eventId }) => eventId);
-      const foundIds = await resendToQueue(
+      const { sentIds, failedIds } = await resendToQueue(
         { ...this.#options, databases },
         eventIds,
         queue,
       );
-      sentCount += foundIds.size;
+      sentCount += sentIds.size;
       await this.#markUnrecoverable(
         inbox,
-        page.filter(({ eventId }) => !foundIds.has(eventId)),
+        page.filter(({ eventId }) => !sentIds.has(eventId) && !failedIds.has(eventId)),
       );
     }
     if (sentCount > 0)

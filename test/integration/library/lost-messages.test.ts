@@ -130,3 +130,50 @@ it("sends no copy of an event that is being handled, waits for its turn, or wait
   });
   expect(warn.mock.calls.join()).not.toMatch(/sent \w+ \d+ events again/);
 });
+
+it("a lost event that can't be sent again is logged, holds up no other, and is sent when it can be", async () => {
+  const ground = await libraryGround(defer);
+  const shop = await ground.start(
+    [
+      { name: "orders", mixins: [outboxMixin()] },
+      consumer("intact"),
+      consumer("unbound"),
+    ],
+    { relayOptions: { leaseMs: 1_000, sweepMs: 500 } },
+  );
+  const warn = jest.spyOn(shop.getLocalService("relay").logger, "warn");
+  const outbox = shop.backbone.database("orders").collection("outbox");
+  const setHeader = (note) =>
+    outbox.updateOne(
+      { eventType: "order.placed" },
+      { $set: { "meta.headers": { note } } },
+    );
+  // The check repairs the bindings just before it reads the rows to send.
+  const { connection } = shop.backbone;
+  const repair = connection.repair.bind(connection);
+  jest
+    .spyOn(connection, "repair")
+    .mockImplementationOnce(() => setHeader("x".repeat(70_000)).then(() => repair()));
+  const own = await amqp.connect(ground.options.amqpUrl);
+  defer(() => own.close());
+  await (await own.createChannel()).unbindQueue("unbound.q", "app.events", "order.*");
+  await shop.getLocalService("orders").transaction(null, async (tx) => {
+    tx.publish("order.placed", { n: 1 });
+    tx.publish("order.paid", { n: 2 });
+  });
+  const waitForEffect = (n) =>
+    waitFor(async () => (await ground.all("unbound", "effects", { n }))[0], {
+      message: `the effect ${n}`,
+      deadlineMs: 90_000,
+    });
+
+  await waitForEffect(2);
+  await waitFor(() => warn.mock.calls.join().includes("sent unbound"), {
+    message: "the log",
+  });
+  expect(warn.mock.calls.join()).toMatch(
+    /unbound.q can't get the event .*sent unbound 1 events/,
+  );
+  await setHeader("short");
+  await waitForEffect(1);
+});
