@@ -53,7 +53,11 @@ export async function blankAnswers(db: Db): Promise<void> {
       { $or: [{ actorId: _id }, ...naming] },
       { $set: { answer: ERASED_ANSWER }, $unset: { actorId: 1, sealed: 1 } },
     );
-    await erased.updateOne({ _id }, { $unset: { answersWait: 1, naming: 1 } });
+    // If a value was added meanwhile, the person stays marked, so that the next pass erases the responses with that value.
+    await erased.updateOne(
+      { _id, naming: person.naming ?? { $exists: false } },
+      { $unset: { answersWait: 1, naming: 1 } },
+    );
   }
 }
 

@@ -1,0 +1,44 @@
+/** Stored responses that name an erased person are blanked after the erasing transaction. */
+import { expect, it, jest } from "@jest/globals";
+import { idempotencyMixin, outboxMixin } from "#backbone";
+import { isolate } from "#backbone/testing";
+import { answers, ERASED_ANSWER } from "../../../mixins/idempotency/answer.ts";
+import {
+  blankAnswers,
+  blankAnswersWith,
+} from "../../../mixins/idempotency/blank-answers.ts";
+import { testServers } from "../../../proof/world/servers.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+
+it.each([[[]], [["ada@example.com"]]])(
+  "a value that is added while responses are being blanked is erased by the next pass: %j",
+  async (earlier) => {
+    const mixins = [outboxMixin(), idempotencyMixin()];
+    const schema = { name: "shop", mixins, actions: { show: () => "ada@example.org" } };
+    const { broker, db, call, stop } = await isolate(schema, {
+      mongoUrl: testServers().mongoUrl,
+    });
+    defer(stop);
+    await call("shop.show", {}, { meta: { idempotencyKey: "key-1" } });
+    // Without the hook after the commit, the test decides when a pass runs.
+    const erase = (values) =>
+      broker
+        .getLocalService("shop")
+        .transaction(null, ({ collection, now }) =>
+          blankAnswersWith({ collection, now, db, afterCommit() {} }, "person-1", values),
+        );
+    await erase(earlier);
+    jest
+      .spyOn(answers(db), "updateMany")
+      .mockImplementationOnce(() => erase(["ada@example.org"]));
+    await blankAnswers(db);
+    await blankAnswers(db);
+    expect(await answers(db).distinct("answer")).toEqual([ERASED_ANSWER]);
+    expect(await db.collection("erased_people").findOne()).toEqual({
+      _id: "person-1",
+      at: expect.any(Date),
+    });
+  },
+);
