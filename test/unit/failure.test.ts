@@ -92,6 +92,8 @@ it.each([
   [13, "not authorized on shop to execute command", true, true],
   [18, "Authentication failed.", false, true],
   [8_000, "user is not allowed to do action [collMod] on [shop.inbox]", true, true],
+  [8_000, "(Unauthorized) not authorized on admin to execute command", true, true],
+  [8_000, "CMD_NOT_ALLOWED: replSetGetStatus", true, true],
   [8_000, "bad auth : authentication failed", false, true],
   [8_000, "you are over your space quota, using 513 MB of 512 MB", false, false],
   [121, "not allowed to do action", false, false],

@@ -35,7 +35,9 @@ const isAtlasError = (error: unknown, words: string): boolean =>
 /** The user lacks a permission. */
 export const isUnauthorized = (error: unknown): boolean =>
   partOf(error, "code") === UNAUTHORIZED ||
-  isAtlasError(error, "not allowed to do action");
+  ["not allowed to do action", "not authorized on", "CMD_NOT_ALLOWED"].some((words) =>
+    isAtlasError(error, words),
+  );
 
 /** The password is wrong, or the user lacks a permission: waiting does not help. */
 export const isRefusedLogin = (error: unknown): error is MongoServerError =>
