@@ -20,7 +20,7 @@ import { DAY_MS } from "../util/time/clock.ts";
 
 export interface JobTools<O extends string> extends Tools<O> {
   readonly store: BackgroundStore<O>;
-  /** Aborted when the run has passed its time limit or lost its job, and when its node stops without it. */
+  /** Aborted when the run has passed its time limit, when its job is lost or replaced, and when its node stops without it. */
   readonly signal?: AbortSignal;
   /** Starts no further job under this one's `perSecond` for so many milliseconds, on all nodes. For a `Retry-After`. */
   readonly throttle?: (ms: number) => Promise<void>;
@@ -281,5 +281,17 @@ export async function releaseJob(
   dueAt?: Date,
 ): Promise<void> {
   const back = { leasedUntil: new Date(0), token: null, ...(dueAt && { dueAt }) };
-  await jobs.updateOne({ _id, token }, { $set: back, $inc: { attempts: -1 } });
+  const update = { $set: back, $inc: { attempts: -1 } };
+  const { matchedCount } = await jobs.updateOne({ _id, token }, update);
+  if (matchedCount === 0) await releaseReplacement(jobs, { _id, token });
+}
+
+/** Ends the lease of a run whose job was replaced, so that the new job can start. @returns whether the job was replaced */
+export async function releaseReplacement(
+  jobs: Collection<JobDoc>,
+  { _id, token }: Pick<JobDoc, "_id" | "token">,
+): Promise<boolean> {
+  const replacement = { _id, token: null, replacedToken: token };
+  const free = { $set: { leasedUntil: new Date(0), replacedToken: null } };
+  return (await jobs.updateOne(replacement, free)).matchedCount > 0;
 }

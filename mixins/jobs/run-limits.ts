@@ -34,7 +34,8 @@ interface Limits {
 export type WithoutLimit = <R>(work: Promise<R>) => Promise<R>;
 
 /**
- * @param run its signal is aborted when the time is up, or the claim is lost
+ * A run whose job is replaced is asked to stop, but keeps its lease until it has returned or its time is up.
+ * @param run its signal is aborted when the time is up, the claim is lost, or the job is replaced
  * @throws JobTimeoutError, JobLostError, JobStoppedError, also while `run` hangs
  */
 export async function runLeased<R>(
@@ -44,12 +45,15 @@ export async function runLeased<R>(
   run: (signal: AbortSignal, withoutLimit: WithoutLimit) => Promise<R>,
 ): Promise<R> {
   const { _id, token } = job;
+  const interrupt = new AbortController();
+  const signal = AbortSignal.any([stop.signal, interrupt.signal]);
   const renew = async (): Promise<void> => {
     const leasedUntil = { $max: ["$leasedUntil", { $add: ["$$NOW", LEASE_MS] }] };
-    const { matchedCount } = await jobs.updateOne({ _id, token }, [
-      { $set: { leasedUntil } },
-    ]);
-    if (matchedCount === 0) stop.abort(new JobLostError());
+    const held = await jobs.findOneAndUpdate(
+      { _id, $or: [{ token }, { token: null, replacedToken: token }] },
+      [{ $set: { leasedUntil } }],
+    );
+    if (held?.token !== token) (held ? interrupt : stop).abort(new JobLostError());
   };
   const timeOut = (): void =>
     stop.abort(
@@ -59,10 +63,10 @@ export async function runLeased<R>(
     );
   const renewals = setInterval(() => renew().catch(() => {}), renewMs).unref();
   let limit = setTimeout(timeOut, timeoutMs).unref();
-  const running = run(stop.signal, async (work) => {
+  const running = run(signal, async (work) => {
     clearTimeout(limit);
     const result = await work;
-    stop.signal.throwIfAborted();
+    signal.throwIfAborted();
     limit = setTimeout(timeOut, timeoutMs).unref();
     return result;
   });
@@ -74,6 +78,7 @@ export async function runLeased<R>(
       await inTime(NOTICE_MS, Promise.allSettled([running]), Error)
         .then(() => releaseJob(jobs, job))
         .catch(() => {});
+    else interrupt.signal.throwIfAborted();
     throw error;
   } finally {
     clearInterval(renewals);

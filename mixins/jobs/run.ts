@@ -30,6 +30,7 @@ import {
   type JobTools,
   type Retry,
   releaseJob,
+  releaseReplacement,
   type Settle,
   unavailablePauseMs,
 } from "./job.ts";
@@ -102,6 +103,8 @@ export class JobRun<O extends string> {
   readonly #stop = new AbortController();
   /** The job is done or given up. */
   hasEnded = false;
+  /** The job was rescheduled during this run, and the new job may start now. */
+  wasReplaced = false;
   /** The stored kind, if the job is a run of a schedule. */
   readonly #schedule: string | undefined;
 
@@ -170,14 +173,18 @@ export class JobRun<O extends string> {
       await this.#end({ ...ending, keep: async (tx) => this.#recordRun(tx, "done") });
       this.hasEnded = true;
     } catch (error) {
-      if (error instanceof JobLostError || error instanceof JobStoppedError) return;
-      activeSpan()?.failed(error);
-      // MongoDB is unavailable. The lease expires, and the job runs again.
-      await this.#failed(error, done).catch((again: unknown) => {
-        logger.warn(
-          `job ${job._id}: ${describeError(error)}; the failure could not be recorded (${codeOf(again)})`,
-        );
-      });
+      if (error instanceof JobStoppedError) return;
+      if (!(error instanceof JobLostError)) {
+        activeSpan()?.failed(error);
+        // MongoDB is unavailable. The lease expires, and the job runs again.
+        await this.#failed(error, done).catch((again: unknown) => {
+          logger.warn(
+            `job ${job._id}: ${describeError(error)}; the failure could not be recorded (${codeOf(again)})`,
+          );
+        });
+      }
+      // If this fails, the new job starts when the lease has expired.
+      this.wasReplaced = await releaseReplacement(this.#jobs, job).catch(() => false);
     }
   }
 

@@ -278,6 +278,7 @@ export class JobRunner<O extends string> implements Worker {
     // The pool may have been woken by a call, to which the job does not belong.
     return detach(() => (span ? inSpan(span, work) : work())).finally(() => {
       this.#runs.delete(run);
+      if (run.wasReplaced) this.#wake();
       if (!run.hasEnded) return;
       const count = (this.#ended.get(job.kind)?.count ?? 0) + 1;
       this.#ended.set(job.kind, { kind: job.kind, count, at: backbone.clock() });

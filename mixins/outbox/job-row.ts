@@ -33,6 +33,8 @@ export interface JobDoc<D extends object = object> extends Doc {
   leasedUntil: Date;
   /** Fencing token of the current claim. */
   token: string | null;
+  /** The token of the last run that was in progress when the job was replaced. That run keeps the lease until it ends. */
+  replacedToken?: string | null;
   /** It was scheduled for a later time, so its runs get their own trace. Absent in rows of earlier versions. */
   isTimer?: boolean;
   /** Metadata of the change that scheduled it, passed on to the events it publishes. */
@@ -118,12 +120,19 @@ export function insertJobs(tx: JobWriter, jobs: readonly NewJob[]): void {
   }
 }
 
-/** Replaces the job with that key. A run in progress can no longer store its results. */
+/**
+ * Replaces the job with that key. A run in progress loses its token, and so can't store its results. It keeps the lease, so
+ * that the new job can't be claimed before that run has ended.
+ */
 export function replaceJob(tx: JobWriter, job: NewJob): void {
   const { _id, ...fields } = jobDoc(tx, job);
+  const lease = {
+    leasedUntil: { $ifNull: ["$leasedUntil", fields.leasedUntil] },
+    replacedToken: { $ifNull: ["$token", "$replacedToken"] },
+  };
   ownCollection<JobDoc>(tx, JOBS).later.updateOne(
     { _id },
-    { $set: fields },
+    [{ $replaceWith: { $mergeObjects: ["$$ROOT", { $literal: fields }, lease] } }],
     { upsert: true },
   );
 }

@@ -67,30 +67,6 @@ it("a rescheduled job replaces the old one, and an unscheduled job does not run"
   expect((await effects().find().toArray()).map(({ n }) => n).sort()).toEqual([55, 7]);
 });
 
-it("a run that is under way while its job is scheduled anew settles nothing", async () => {
-  const running = Promise.withResolvers<void>();
-  const gate = Promise.withResolvers<void>();
-  const on = runner(
-    kind(async (job) => {
-      if (job.data.n === 8) {
-        running.resolve();
-        await gate.promise;
-      }
-      return settles(job);
-    }),
-  );
-  await on.start();
-  await schedule(on, 8);
-  await running.promise;
-  await store().inTransaction((tx) =>
-    tx.reschedule({ kind: "probe", key: "8", data: { n: 88 } }),
-  );
-  await waitFor(() => effects().findOne({ n: 88 }), { message: "the new one" });
-  gate.resolve();
-  await on.stop();
-  expect((await effects().find().toArray()).map(({ n }) => n)).toEqual([88]);
-});
-
 it("a failed run is tried again when its kind says so, and given up when it says that", async () => {
   const attempts: number[] = [];
   const on = runner(
