@@ -36,6 +36,11 @@ export interface TransactionGroup {
    * reads those of all its members with one command. It changes no result.
    */
   preload?: Preload;
+  /**
+   * false: the function runs at most once, so it may read from a stream or an iterator. The caller then gets a write
+   * conflict as an error. Such a transaction can't be nested in another one, or have a `group`.
+   */
+  retry?: boolean;
 }
 
 export interface OutboxMethods {
@@ -140,8 +145,13 @@ export function transaction<R>(
 }
 
 function checkOptions(about: string, options: TransactionGroup): void {
-  warnOfUnknownOptions(about, options, ["group", "preload"]);
-  const { group, preload } = options;
+  warnOfUnknownOptions(about, options, ["group", "preload", "retry"]);
+  const { group, preload, retry = true } = options;
+  if (typeof retry !== "boolean")
+    warnOnce(
+      "BACKBONE_UNKNOWN_OPTION",
+      `${about} has a retry that is not a boolean, and has no effect; remedy: write retry: false.`,
+    );
   if (preload && (group === undefined || !isPreload(preload)))
     warnOnce(
       "BACKBONE_UNKNOWN_OPTION",

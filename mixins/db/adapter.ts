@@ -26,6 +26,7 @@ import {
   changeEntity,
   type DbService,
   pickChanged,
+  takeSession,
 } from "./entity-events.ts";
 import type { Search } from "./search.ts";
 
@@ -212,5 +213,5 @@ const filterOf = ({ query = {}, search }: Search): Filter<Document> =>
 
 function sessionOf({ service }: OutboxAdapter): { session?: ClientSession } {
   const tx = findOuterTx(backboneOf(service).database(normalizeServiceName(service)));
-  return tx ? { session: tx.session } : {};
+  return tx ? { session: takeSession(tx) } : {};
 }

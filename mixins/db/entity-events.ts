@@ -3,7 +3,8 @@ import type { Service } from "moleculer";
 import { BSON, type ClientSession, type Document } from "mongodb";
 import { MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
-import { getScope } from "../mongo/scope.ts";
+import type { Run } from "../mongo/run.ts";
+import { findRun, getScope } from "../mongo/scope.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { GroupOptions } from "../outbox/store.ts";
 import type { Tx } from "../outbox/tx.ts";
@@ -19,6 +20,10 @@ export interface DbService extends Service {
 }
 
 type Change = "created" | "updated" | "removed";
+
+/** Unlike `tx.session`, it never restarts the function, because an adapter's operations wait for the deferred inserts. */
+export const takeSession = (tx: Tx): ClientSession =>
+  (findRun(tx) as Run).lendSession(true);
 
 /** Simultaneous changes of one entity take turns and share commits, because their transactions would abort each other. */
 export async function changeEntity<D extends Document>(
@@ -54,7 +59,7 @@ export async function changeEntities<D extends Document>(
   const eventType = `${partOf(service.schema, "entity") ?? normalizeServiceName(service)}.${change}`;
   let docs: D[] = [];
   const work = async (tx: Tx): Promise<Document | Document[] | undefined> => {
-    docs = await write(tx.session);
+    docs = await write(takeSession(tx));
     const shown: Document[] = [];
     for (const doc of docs) {
       const entity = await service.transformDocuments(ctx, {}, doc);

@@ -133,7 +133,9 @@ async function runKeyed<O extends string>(
   /** Set while a transaction runs, and for good if it has committed. */
   let committed: Promise<{ progress?: Progress } | undefined> | undefined;
   const inTransaction: Store<O>["inTransaction"] = (work, options) =>
-    findOuterTx(db, ctx) ? store.inTransaction(work) : commitWithKey(work, options);
+    findOuterTx(db, ctx)
+      ? store.inTransaction(work, options)
+      : commitWithKey(work, options);
   const commitWithKey: Store<O>["inTransaction"] = async (work, options) => {
     if (committed)
       throw new Error(

@@ -88,6 +88,9 @@ export function guardCollection<T extends Document>(
       if (isRead) return run.locks.noteRead(namespace, listIds(args));
       // A lock must not refuse a program only because its collection is new.
       run.noteWrite(namespace, () => listWritten(collection as never, name, args, true));
+      if (name.startsWith("insert"))
+        for (const document of [args[0]].flat() as Document[])
+          run.noteTried(collection as never, { name: "insertOne", document });
       run.attempt.preloaded?.forget(
         namespace,
         listWritten(collection as never, name, args),

@@ -38,6 +38,7 @@ export function guardEnding(
       if (isShared || isRehearsal || mustRepeat || onlyDeliversError)
         throw attempt.abort(new RunRepeated());
       await attempt.send();
+      await attempt.checkRows();
     }
     await driver.commitTransaction.call(session, options);
   };

@@ -88,10 +88,14 @@ export class Run {
     return attempt.writes.isSpeculative ? attempt.send() : undefined;
   }
 
-  /** Hands out the session. We may not see what is done with it, so the optimisations that track operations are turned off. */
-  lendSession(): ClientSession {
+  /**
+   * Hands out the session. We may not see what is done with it, so the optimisations that track operations are turned off.
+   * @param isQueued the session is used only on guarded collections, whose operations wait in the queue for deferred inserts
+   */
+  lendSession(isQueued = false): ClientSession {
     const { attempt } = this;
     this.assertOpen();
+    if (isQueued && attempt.writes.hasDeferred) attempt.flush();
     attempt.isWriteOnly = false;
     attempt.batch?.writeAnything();
     attempt.preloaded = undefined;
@@ -118,6 +122,14 @@ export class Run {
     if (write.name === "insertOne")
       inserted?.add(collection, write.document._id, hasGeneratedId);
     writes.add(collection, write);
+    this.noteTried(collection, write, hasGeneratedId);
+  }
+
+  /** Remembers a write for `rejectLostRows`. Call it before the driver gives the document an id. */
+  noteTried(collection: Collection, write: Write, hasGeneratedId = false): void {
+    hasGeneratedId ||= write.name === "insertOne" && write.document?._id == null;
+    const { mode, tried } = this.attempt;
+    if (mode.mayDefer) tried.push({ collection, write, hasGeneratedId });
   }
 
   /**

@@ -1,6 +1,7 @@
 /** One attempt of a transaction. It holds the session, and the state that all functions running in this attempt share. */
 import type { ClientSession, MongoClient } from "mongodb";
 import type { Batch } from "./batching/batch.ts";
+import { type Duplicate, rejectLostRows, type TriedWrite } from "./batching/lost-rows.ts";
 import type { Preloaded } from "./batching/preloaded.ts";
 import { sendWrites } from "./batching/send-writes.ts";
 import {
@@ -25,6 +26,8 @@ export interface AttemptMode {
   readonly hasOneLine: boolean;
   /** An earlier attempt has failed with its `cause`, and this one runs only to deliver that error. */
   readonly failedBefore?: DeferralFailed | undefined;
+  /** An earlier attempt has met a duplicate key after a deferred insert, so this one must show that it loses no rows. */
+  readonly duplicate?: Duplicate | undefined;
 }
 
 export class TransactionAttempt {
@@ -35,6 +38,8 @@ export class TransactionAttempt {
   readonly queue = new OperationQueue(this.writes);
   /** These run after a rollback, the last one first, so that a data layer such as Mongoose can forget what it has written. */
   readonly rollbackHooks: (() => void)[] = [];
+  /** What the functions have tried to write. It stays empty if no insert may be deferred. */
+  readonly tried: TriedWrite[] = [];
   state: "open" | "aborted" | "committing" = "open";
   /** Nothing has been sent. */
   isWriteOnly = true;
@@ -81,6 +86,15 @@ export class TransactionAttempt {
     this.flush();
     await this.queue.idle;
     this.queue.throwFailure();
+  }
+
+  /** Call it before the commit. @throws the duplicate-key error of an earlier attempt, if this attempt lacks rows of that one */
+  async checkRows(): Promise<void> {
+    if (!this.mode.duplicate || !this.session.inTransaction()) return;
+    await rejectLostRows(this.mode.duplicate, () => {
+      this.isWriteOnly = false;
+      return this.send().then(() => this.session);
+    });
   }
 
   /** If nothing was read or sent, returns a step that gives the collected writes to `commit`, which uses its own transaction. */

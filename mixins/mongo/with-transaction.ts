@@ -43,12 +43,14 @@ export interface RunOptions {
   isPlain?: boolean | undefined;
   /** The first run is thrown away. */
   isStrict?: boolean | undefined;
+  /** `work` is never repeated, so a conflict is thrown. It needs `isPlain`, and excludes `isStrict`. */
+  runsOnce?: boolean | undefined;
   /** Reached when everything is sent, and nothing committed. */
   beforeCommit?: CrashPoint;
 }
 
 /**
- * `work` may run several times.
+ * `work` may run several times, unless `runsOnce` is set.
  * @throws CommitUnknownError; after any other error, nothing was committed
  */
 export async function withTransaction<R>(
@@ -56,11 +58,12 @@ export async function withTransaction<R>(
   work: Work<R>,
   options: RunOptions = {},
 ): Promise<R> {
-  const { signal, isStrict } = options;
+  const { signal, isStrict, runsOnce = false } = options;
   if (isStrict) return rehearse(client, work, { ...options, isStrict: false });
   const since = performance.now();
   let seen: Timestamp | undefined;
-  let mode: AttemptMode = { mayDefer: !options.isPlain, hasOneLine: false };
+  // With `runsOnce`, inner transactions that lock take turns from the start, because only another run could solve a deadlock.
+  let mode: AttemptMode = { mayDefer: !options.isPlain, hasOneLine: runsOnce };
   let mayCreate = true;
   for (let tries = 1; ; tries++) {
     signal?.throwIfAborted();
@@ -75,7 +78,11 @@ export async function withTransaction<R>(
         continue;
       }
       const error = chooseError(attempt, thrown);
-      if (mayCreate && (await createMissingCollections(client, session, error))) {
+      if (
+        mayCreate &&
+        (await createMissingCollections(client, session, error)) &&
+        !runsOnce
+      ) {
         mayCreate = false;
         mode = { ...mode, failedBefore: undefined };
         continue;
@@ -120,7 +127,9 @@ function planRepeat(
   };
   if (attempt.mustRepeat) return next;
   if (!(thrown instanceof DeferralFailed && mode.mayDefer)) return undefined;
-  return "cause" in thrown ? { ...next, failedBefore: thrown } : next;
+  if ("cause" in thrown) return { ...next, failedBefore: thrown };
+  const error = thrown.duplicate;
+  return { ...next, duplicate: error && { error, tried: attempt.tried } };
 }
 
 /** If a run that was to deliver an error has ended without one, the caller gets that of the run before. */
@@ -133,8 +142,9 @@ const chooseError = (attempt: TransactionAttempt, thrown: unknown): unknown =>
 const mayRetry = (
   error: unknown,
   spentMs: number,
-  { deadlineMs = DEADLINE_MS, conflictMs = deadlineMs }: RunOptions,
+  { deadlineMs = DEADLINE_MS, conflictMs = deadlineMs, runsOnce }: RunOptions,
 ): boolean =>
+  !runsOnce &&
   isTransientTransactionError(error) &&
   spentMs < (isWriteConflict(error) ? conflictMs : deadlineMs);
 
@@ -183,6 +193,7 @@ async function runAttempt<R>(
       },
     );
     const result = await abortable(run.end(await abortable(working, signal)), signal);
+    if (attempt.mode.duplicate) await abortable(attempt.checkRows(), signal);
     const writeOnly = writeOnlyCommits && attempt.handOver(writeOnlyCommits);
     await abortable(attempt.send(), signal);
     if (beforeCommit && !writeOnly) crashPoint(beforeCommit);

@@ -101,7 +101,7 @@ export function inTransaction<O extends string, R>(
   options: TransactionOptions,
   work: (tx: Tx<O>) => Promise<R>,
 ): Promise<R> {
-  const { client, isPlain, isStrict } = options;
+  const { client, isPlain, isStrict, runsOnce } = options;
   const writeOnlyCommits = isPlain ? undefined : options.writeOnlyCommits;
   const committing = withTransaction(
     client,
@@ -109,7 +109,13 @@ export function inTransaction<O extends string, R>(
       const { tx, committed } = openTx<O>(options, run);
       return { result: await run.end(await work(tx)), committed };
     },
-    { writeOnlyCommits, isPlain, isStrict, beforeCommit: "service.in-transaction" },
+    {
+      writeOnlyCommits,
+      isPlain,
+      isStrict,
+      runsOnce,
+      beforeCommit: "service.in-transaction",
+    },
   );
   return finish(committing);
 }

@@ -5,6 +5,7 @@ import type { Db } from "mongodb";
 import type { Preload } from "../mongo/batching/preloaded.ts";
 import { getScope, inScope } from "../mongo/scope.ts";
 import { rethrowFromProgram } from "../util/errors/origin.ts";
+import { SetupError } from "../util/errors/setup-error.ts";
 import type { GroupCommit, Member } from "./batching/group-commit.ts";
 import { findOuterTx, inTransaction, joinOrBegin } from "./join-or-begin.ts";
 import type { TransactionOptions, Tx } from "./tx.ts";
@@ -19,6 +20,8 @@ export interface GroupOptions {
   lingerMs?: number;
   /** The documents that the task will read by `_id`. A group reads those of all its tasks at once. */
   preload?: Preload;
+  /** false: the function runs at most once, and a conflict is thrown. It can't be nested, or combined with `group`. */
+  retry?: boolean;
 }
 
 export interface Store<O extends string> {
@@ -43,6 +46,9 @@ export interface BackgroundStore<O extends string> extends Store<O> {
   ): Promise<void>;
 }
 
+/** Turns off everything that can run a function again. Without a second run, the call's input needs no watching either. */
+const ONCE = { runsOnce: true, isPlain: true, isStrict: false, inputRestorer: undefined };
+
 /** @param getOptions is called for each transaction, because the options contain the present time */
 export function openStore<O extends string>(
   db: Db,
@@ -52,9 +58,16 @@ export function openStore<O extends string>(
 ): BackgroundStore<O> {
   const transact = <R>(
     work: (tx: Tx<O>) => Promise<R>,
-    { group, lingerMs, preload }: GroupOptions = {},
+    { group, lingerMs, preload, retry }: GroupOptions = {},
   ): Promise<R> => {
-    const options = getOptions();
+    if (retry === false && (group !== undefined || findOuterTx(db, ctx)))
+      return Promise.reject(
+        new SetupError(
+          `A transaction with retry: false can't ${group === undefined ? "be nested in another transaction or a handler" : "have a group"}, which may run its function again`,
+          "begin it outside of other transactions, such as in an action or a job, and without a group",
+        ),
+      );
+    const options = retry === false ? { ...getOptions(), ...ONCE } : getOptions();
     return joinOrBegin(options, ctx, work as (tx: Tx) => Promise<R>, (run) =>
       group === undefined
         ? inTransaction(options, run)

@@ -98,6 +98,8 @@ export interface TransactionOptions {
   isPlain?: boolean | undefined;
   /** The option `strict`: the function runs twice. */
   isStrict?: boolean | undefined;
+  /** The option `retry: false` of one transaction. */
+  runsOnce?: boolean | undefined;
   inputRestorer?: InputRestorer | undefined;
   /** Called for each outbox row after the commit. */
   onCommitted?: (row: OutboxRow) => void;

@@ -127,6 +127,36 @@ test("every way to write is committed or rolled back with its event", async () =
   assert.equal((await listEvents("all.written")).length, 1);
 });
 
+test("an import from an iterator keeps its rows if the adapter writes after an insert through tx", async () => {
+  const titles = ["a", "b"].values();
+  await transact(async (tx) => {
+    for (const title of titles) {
+      await tx.collection("imported").insertOne({ title });
+      await posts.adapter.removeMany({ title });
+    }
+  });
+  const imported = mongoose.connection.collection("imported");
+  assert.deepEqual(await imported.distinct("title"), ["a", "b"]);
+});
+
+test("an import from an iterator fails at a duplicate key, whether a model or tx inserts it", async () => {
+  await Post.create({ title: "taken" });
+  const byModel = (_, title) => Post.create({ title });
+  const byTx = (tx, title) => tx.collection("posts").insertOne({ title });
+  for (const [first, last] of [
+    [byModel, byModel],
+    [byModel, byTx],
+    [byTx, byModel],
+  ]) {
+    const steps = [(tx) => first(tx, "a"), (tx) => last(tx, "taken")].values();
+    const importing = transact(async (tx) => {
+      for (const step of steps) await step(tx);
+    });
+    await assert.rejects(importing, { code: 11000 });
+    await assertTitles("taken");
+  }
+});
+
 test("reads see the transaction's writes, and return Mongoose's own types", async () => {
   const [post, seen] = await transact(async (tx) => {
     await tx.collection("posts").insertOne({ title: "a" });

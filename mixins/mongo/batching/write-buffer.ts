@@ -6,6 +6,7 @@
 import type { Collection, Db, Document } from "mongodb";
 import { concernsAll, isDuplicateKey } from "../../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../../util/errors/origin.ts";
+import { warnOnce } from "../../util/process/warnings.ts";
 import { isOrdinary } from "../catalog.ts";
 import { isTransientTransactionError } from "../commit.ts";
 import { isCopyable } from "../snapshot.ts";
@@ -21,6 +22,8 @@ const MAX_DEFERRED = 100;
  * the next one only delivers the error to the right `await`.
  */
 export class DeferralFailed extends Error {
+  /** Set if a duplicate key is the reason. The next run may then commit, unless it loses rows. */
+  duplicate?: Error;
   constructor(options?: { cause: unknown }) {
     super("This run is given up, and repeated with immediate inserts.", options);
   }
@@ -101,8 +104,13 @@ export class WriteBuffer {
   /** Call it before `tx.session` is used, which can't wait for deferred inserts. @returns false if some are waiting already */
   stopDeferring(): boolean {
     this.mayDefer = false;
-    if (this.#deferredTo) neverDeferring.add(this.#deferredTo);
-    return !this.#deferredTo;
+    if (!this.#deferredTo) return true;
+    neverDeferring.add(this.#deferredTo);
+    warnOnce(
+      "BACKBONE_FUNCTION_REPEATED",
+      `The function of a transaction on ${this.#deferredTo.databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
+    );
+    return false;
   }
 
   /** Empties it. @returns the step that sends the writes */
@@ -120,9 +128,9 @@ export class WriteBuffer {
         (error: unknown) => {
           // A duplicate key may be a lost race. The next run can then find the other document, and so may commit.
           if (hasDeferred && isOfTheWork(error))
-            throw new DeferralFailed(
-              isDuplicateKey(error) ? undefined : { cause: error },
-            );
+            throw isDuplicateKey(error)
+              ? Object.assign(new DeferralFailed(), { duplicate: error })
+              : new DeferralFailed({ cause: error });
           rethrowFromBackbone(error);
         },
       );

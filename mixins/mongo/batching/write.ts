@@ -24,6 +24,13 @@ export type Write =
     }
   | { name: "deleteOne" | "deleteMany"; filter: Document };
 
+/** Writes are copied when they are sent, so they are recognised by their document or filter, which stays the same object. */
+export const identify = (write: Write): Document =>
+  write.name === "insertOne" ? write.document : write.filter;
+
+/** The message of the duplicate-key error that a write has caused, by `identify(write)`. */
+export const rejections = new WeakMap<Document, string>();
+
 /** @param write the one that MongoDB has rejected, if that is known */
 export async function throwOwnError(
   error: unknown,
@@ -31,6 +38,7 @@ export async function throwOwnError(
   write?: Write,
 ): Promise<never> {
   await addKeyPattern(error, collection);
+  if (write && isDuplicateKey(error)) rejections.set(identify(write), error.message);
   const isDeferred = write?.name === "insertOne" && write.method;
   // Conflicts and outages keep their class and their labels.
   if (!isDeferred || !(error instanceof MongoServerError) || error.errorLabels.length > 0)
@@ -50,9 +58,11 @@ export async function throwOwnError(
 /** Callers tell unique indexes apart by `keyPattern`, which the driver leaves out of the errors of bulk writes. */
 async function addKeyPattern(error: unknown, collection?: Collection): Promise<void> {
   if (!isDuplicateKey(error) || error.keyPattern || !collection) return;
-  const isNamed = (name = ""): boolean => error.message.includes(` index: ${name} `);
-  const indexes = isNamed("_id_")
-    ? [{ name: "_id_", key: { _id: 1 } }]
-    : await collection.indexes().catch(() => []);
-  error.keyPattern = indexes.find(({ name }) => isNamed(name))?.key;
+  error.keyPattern = error.message.includes(" index: _id_ ")
+    ? { _id: 1 }
+    : (await findViolatedIndex(error, collection).catch(() => undefined))?.key;
 }
+
+/** Returns the index that a duplicate-key error names. */
+export const findViolatedIndex = async ({ message }: Error, collection: Collection) =>
+  (await collection.indexes()).find(({ name }) => message.includes(` index: ${name} `));

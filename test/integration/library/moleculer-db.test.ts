@@ -130,6 +130,27 @@ it("the adapter joins the transaction of an action or a handler", async () => {
   );
 });
 
+it.each([
+  ["writes", (adapter, name) => adapter.insert({ name }), 2],
+  ["reads", (adapter, name) => adapter.findOne({ name }), 0],
+])(
+  "an import from an iterator keeps its rows if the adapter %s after an insert through tx",
+  async (_, use, entities) => {
+    const { adapter, db, count } = await products();
+    const names = ["Lamp", "Bulb"].values();
+    await adapter.service.transaction(null, async (tx) => {
+      for (const name of names) {
+        await tx.collection("log").insertOne({ name });
+        await use(adapter, name);
+      }
+    });
+    expect([await db.collection("log").countDocuments(), await count()]).toEqual([
+      2,
+      entities,
+    ]);
+  },
+);
+
 it("a cursor of the adapter sees the writes of its transaction", async () => {
   const { adapter } = await products();
   const seen = await adapter.service.transaction(null, async () => {

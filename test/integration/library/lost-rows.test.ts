@@ -1,0 +1,358 @@
+/** A run that follows a duplicate key commits only if the keys of the first run exist afterwards. */
+import { randomUUID } from "node:crypto";
+import { createInterface } from "node:readline";
+import { Readable } from "node:stream";
+import { beforeEach, expect, it, jest } from "@jest/globals";
+import { MongoClient, ObjectId } from "mongodb";
+import { outboxMixin } from "#backbone";
+import { isolate } from "#backbone/testing";
+import { readCatalog } from "../../../mixins/mongo/catalog.ts";
+import { testServers } from "../../../proof/world/servers.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+
+const commands = [];
+const { broker, db, published } = await setUp(async (defer) => {
+  const mongoClient = new MongoClient(testServers().mongoUrl, { monitorCommands: true });
+  defer(() => mongoClient.close());
+  mongoClient.on("commandStarted", ({ commandName, command }) => {
+    const isAboutRows = String(command[commandName]).startsWith("rows");
+    if (isAboutRows || command.autocommit === false) commands.push(commandName);
+  });
+  const service = await isolate(
+    { name: "shop", mixins: [outboxMixin()] },
+    { mongoClient },
+  );
+  defer(() => service.stop());
+  await service.db.createCollection("log");
+  return service;
+});
+const transaction = (work) => broker.getLocalService("shop").transaction(null, work);
+const rowsOf = (source) => source.collection(name);
+const toPerson = (email) => ({ email });
+const EMAILS = ["ada", "ben", "taken", "cem"];
+const CASE_INSENSITIVE = { collation: { locale: "en", strength: 2 } };
+const IF_ACTIVE = { partialFilterExpression: { $or: [{ isActive: true }] } };
+
+let name = "";
+/** Creates a collection for one test, with a unique index and some documents. */
+async function prepare(key, options = {}, documents = []) {
+  name = `rows-${randomUUID()}`;
+  await db.createCollection(name);
+  if (!key._id) await rowsOf(db).createIndex(key, { unique: true, ...options });
+  if (documents.length > 0) await rowsOf(db).insertMany(documents);
+  await readCatalog(db);
+}
+beforeEach(() => prepare({ email: 1 }, {}, [toPerson("taken")]));
+
+async function expectNothingStored(work) {
+  const read = async () => [await rowsOf(db).find().toArray(), await published()];
+  const before = await read();
+  const importing = transaction(async (tx) => {
+    await work(tx);
+    tx.publish("import.done", {});
+  });
+  await expect(importing).rejects.toMatchObject({ code: 11000 });
+  expect(await read()).toEqual(before);
+}
+const insertAll = (rows) => async (tx) => {
+  for await (const row of rows) await rowsOf(tx).insertOne(row);
+};
+
+/** Runs a find-or-create whose first run finds nothing, and then loses the race against a copy of itself. */
+async function loseRace(create) {
+  let runs = 0;
+  const result = await transaction(async (tx) => {
+    if (++runs > 1) return "found";
+    await create(db);
+    await create(tx);
+  });
+  expect([result, runs]).toEqual(["found", 2]);
+}
+
+it.each([
+  [
+    "a generator",
+    () =>
+      (async function* () {
+        yield* EMAILS;
+      })(),
+  ],
+  ["an array's iterator", () => EMAILS.values()],
+  ["a stream", () => Readable.from(EMAILS)],
+  [
+    "readline",
+    () => createInterface(Readable.from(EMAILS.join("\n")))[Symbol.asyncIterator](),
+  ],
+  [
+    "a cursor",
+    () => db.aggregate([{ $documents: EMAILS.map(toPerson) }]).map(({ email }) => email),
+  ],
+])("an import from %s fails at a duplicate key, and stores nothing", async (_, open) => {
+  const emails = open();
+  await expectNothingStored(async (tx) => {
+    for await (const email of emails) await rowsOf(tx).insertOne({ email });
+  });
+});
+
+it("an import that splices its rows fails at a duplicate key, although the second run gets as many", async () => {
+  const rows = ["ada", "taken", "ben", "cem"].map(toPerson);
+  await expectNothingStored((tx) => rowsOf(tx).insertMany(rows.splice(0, 2)));
+});
+
+it.each([
+  [
+    "catches the error",
+    (tx, row) =>
+      rowsOf(tx)
+        .insertOne(row)
+        .catch(() => {}),
+  ],
+  [
+    "reads after each row",
+    (tx, row) =>
+      rowsOf(tx)
+        .insertOne(row)
+        .then(() => rowsOf(tx).findOne(row)),
+  ],
+  ["uses later", (tx, row) => rowsOf(tx).later.insertOne(row)],
+  [
+    "uses upserts",
+    (tx, row) =>
+      rowsOf(tx).later.updateOne(
+        { _id: `id of ${row.email}` },
+        { $set: row },
+        { upsert: true },
+      ),
+  ],
+  [
+    "sends the earlier rows at once",
+    (tx, row) => rowsOf(tx).insertMany([row], row.email === "taken" ? undefined : {}),
+  ],
+])("an import that %s fails at a duplicate key", async (_, insert) => {
+  const rows = ["ada", "taken"].map(toPerson).values();
+  await expectNothingStored(async (tx) => {
+    for (const row of rows) await insert(tx, row);
+    await tx.collection("log").insertOne({});
+  });
+});
+
+it("an import that commits through the session fails at a duplicate key", async () => {
+  const rows = EMAILS.map(toPerson).values();
+  await expectNothingStored(async (tx) => {
+    await insertAll(rows)(tx);
+    await rowsOf(tx).countDocuments({});
+    await tx.session.commitTransaction();
+  });
+});
+
+const [FIRST_ID, SECOND_ID] = [new ObjectId(), new ObjectId()];
+it.each([
+  ["_id", { _id: 1 }, {}, [{ _id: FIRST_ID }], [{ _id: SECOND_ID }, { _id: FIRST_ID }]],
+  ["an empty", { email: 1 }, {}, [], [{ email: "ada" }, { email: "ada" }]],
+  [
+    "a compound",
+    { club: 1, "contact.email": 1 },
+    {},
+    [
+      { club: 1, contact: { email: "ada" } },
+      { club: 2, contact: { email: "ben" } },
+    ],
+    [
+      { club: 1, contact: { email: "ben" } },
+      { club: 1, contact: { email: "ada" } },
+    ],
+  ],
+  [
+    "a case-insensitive",
+    { email: 1 },
+    CASE_INSENSITIVE,
+    [],
+    [{ email: "ada" }, { email: "ADA" }],
+  ],
+  [
+    "a partial",
+    { email: 1 },
+    IF_ACTIVE,
+    [
+      { email: "ada", isActive: true },
+      { email: "ben", isActive: false },
+    ],
+    [
+      { email: "ben", isActive: true },
+      { email: "ada", isActive: true },
+    ],
+  ],
+  [
+    "a multikey",
+    { "cards.number": 1 },
+    {},
+    [{ cards: [{ number: 1 }] }],
+    [{ cards: [{ number: 2 }] }, { cards: [{ number: 1 }] }],
+  ],
+])(
+  "an import fails at a duplicate key in %s index",
+  async (_, key, options, stored, rows) => {
+    await prepare(key, options, stored);
+    await expectNothingStored(insertAll(rows.values()));
+  },
+);
+
+it("an import fails at a duplicate key that contains the generated id of its own header", async () => {
+  await prepare({ importId: 1, email: 1 }, {}, [{ importId: FIRST_ID, email: "ada" }]);
+  const emails = ["ada", "ada"].values();
+  await expectNothingStored(async (tx) => {
+    const { insertedId: importId } = await tx.collection("log").insertOne({});
+    for (const email of emails) await rowsOf(tx).insertOne({ importId, email });
+  });
+});
+
+it("only the import with the duplicate key fails when imports share a commit", async () => {
+  const imports = Array.from({ length: 20 }, (_, n) =>
+    [`first ${n}`, n === 10 ? "taken" : `second ${n}`].map(toPerson).values(),
+  );
+  const ends = await Promise.allSettled(
+    imports.map((rows) => transaction(insertAll(rows))),
+  );
+  expect(ends.flatMap(({ reason }, n) => (reason ? [n, reason.code] : []))).toEqual([
+    10, 11000,
+  ]);
+  expect(await rowsOf(db).countDocuments()).toBe(1 + 2 * 19);
+});
+
+it.each([
+  [
+    "a compound",
+    { club: 1, email: 1 },
+    {},
+    () => [{ email: "ada" }, { club: 1, email: "ben" }],
+  ],
+  [
+    "a multikey",
+    { "cards.number": 1 },
+    {},
+    () => [{ cards: [{ number: 1 }] }, { cards: [{ number: 2 }, { number: 3 }] }],
+  ],
+  [
+    "a partial",
+    { email: 1 },
+    IF_ACTIVE,
+    () => [
+      { email: "ada", isActive: true },
+      { email: "ben", isActive: true },
+      { email: "cem" },
+    ],
+  ],
+  ["a sparse", { email: 1 }, { sparse: true }, () => [{ email: "ada" }, { name: "Ben" }]],
+  ["the _id", { _id: 1 }, {}, () => [{ _id: FIRST_ID }, { idFrom: "the driver" }]],
+  [
+    "the _id",
+    { _id: 1 },
+    {},
+    () => [{ _id: "folder" }, { _id: randomUUID() }, { _id: new ObjectId() }],
+  ],
+])(
+  "a find-or-create of several documents commits after a lost race on %s index",
+  async (_, key, options, createRows) => {
+    await prepare(key, options);
+    await loseRace((source) => rowsOf(source).insertMany(createRows()));
+  },
+);
+
+it("a find-or-create commits if the winner has spelled a case-insensitive key differently", async () => {
+  await prepare({ email: 1 }, CASE_INSENSITIVE);
+  await loseRace((source) =>
+    rowsOf(source).insertMany(
+      (source === db ? ["ADA", "BEN"] : ["ada", "ben"]).map(toPerson),
+    ),
+  );
+});
+
+it("a find-or-create of a path commits, although a child's key contains its parent's generated id", async () => {
+  await prepare({ parentId: 1, title: 1 });
+  await loseRace(async (source) => {
+    const { insertedId } = await rowsOf(source).insertOne({
+      parentId: FIRST_ID,
+      title: "a",
+    });
+    await rowsOf(source).insertOne({ parentId: insertedId, title: "b" });
+  });
+});
+
+it("a find-or-create with upserts commits after a lost race", async () => {
+  await loseRace(async (source) => {
+    const rows = rowsOf(source).later ?? rowsOf(source);
+    for (const email of ["ada", "ben"]) {
+      const _id = randomUUID();
+      await rows.updateOne({ _id }, { $setOnInsert: { email } }, { upsert: true });
+      await rows.updateOne({ _id }, { $inc: { visits: 1 } });
+    }
+    await source.collection("log").insertOne({});
+  });
+});
+
+it("simultaneous find-or-creates of overlapping lists all commit, or fail as their second run does", async () => {
+  const findOrCreate = (emails) => {
+    const creating = transaction(async (tx) => {
+      for (const email of emails)
+        if (!(await rowsOf(db).findOne({ email })))
+          await rowsOf(tx)
+            .insertOne({ email })
+            .catch((error) => {
+              throw error.code === 11000 ? new Error("Lost twice.") : error;
+            });
+    });
+    return creating.then(
+      () => "stored",
+      ({ message }) => message,
+    );
+  };
+  const lists = Array.from({ length: 20 }, (_, n) => ["shared", `own ${n}`, "common"]);
+  const ends = await Promise.all(lists.map(findOrCreate));
+  expect(ends.filter((end) => end !== "stored" && end !== "Lost twice.")).toEqual([]);
+  const stored = ends.filter((end) => end === "stored").length;
+  expect(await rowsOf(db).countDocuments()).toBe(3 + stored);
+});
+
+it("a second run commits if it creates the rows that the winner has not", async () => {
+  let runs = 0;
+  await transaction((tx) =>
+    rowsOf(tx).insertMany(
+      EMAILS.filter((email) => email !== "taken" || ++runs === 1).map(toPerson),
+    ),
+  );
+  expect([runs, await rowsOf(db).countDocuments()]).toEqual([2, 4]);
+});
+
+it("a toggle that has lost a race may delete the winner's document in its second run", async () => {
+  let runs = 0;
+  await transaction((tx) =>
+    rowsOf(tx)[++runs === 1 ? "insertOne" : "deleteOne"](toPerson("taken")),
+  );
+  expect(await rowsOf(db).countDocuments()).toBe(0);
+});
+
+it("a code that is drawn again commits, with one warning that names retry: false", async () => {
+  using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
+  const codes = ["taken", "free", "taken", "also free"];
+  const draw = async (tx) => {
+    await tx.collection("log").insertOne({ _id: randomUUID() });
+    await rowsOf(tx).insertOne({ _id: randomUUID(), email: codes.shift() });
+  };
+  await transaction(draw);
+  await transaction(draw);
+  expect(await rowsOf(db).countDocuments()).toBe(3);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining("retry: false"), { code: "BACKBONE_FUNCTION_REPEATED" }],
+  ]);
+});
+
+it("an import without a duplicate key takes two commands, and the check takes one query for 100 keys", async () => {
+  const createRows = (prefix) =>
+    Array.from({ length: 100 }, (_, n) => toPerson(`${prefix} ${n}`));
+  await transaction((tx) => rowsOf(tx).insertMany(createRows("first")));
+  commands.length = 0;
+  await transaction((tx) => rowsOf(tx).insertMany(createRows("second")));
+  expect(commands).toEqual(["insert", "commitTransaction"]);
+  await loseRace((source) => rowsOf(source).insertMany(createRows("third")));
+  expect(commands.filter((command) => command === "aggregate")).toHaveLength(1);
+});

@@ -1,0 +1,130 @@
+/** With `retry: false`, the function of a transaction runs at most once. */
+import { Readable } from "node:stream";
+import { expect, it, jest } from "@jest/globals";
+import { consumerMixin, idempotencyMixin } from "#backbone";
+import { isolate } from "#backbone/testing";
+import { testServers } from "../../../proof/world/servers.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+
+const ONCE = { retry: false };
+const defer = deferPerTest();
+const add = (tx, _id) => tx.collection("people").insertOne({ _id });
+
+async function startShop(options = {}) {
+  let work = (_ctx) => {};
+  const schema = {
+    name: "shop",
+    mixins: [consumerMixin(), idempotencyMixin()],
+    actions: { run: (ctx) => work(ctx) },
+    consumes: { "file.uploaded": () => transaction(async () => {}, ONCE) },
+  };
+  const shop = await isolate(schema, { mongoUrl: testServers().mongoUrl, ...options });
+  defer(shop.stop);
+  await shop.db.createCollection("people");
+  const service = shop.broker.getLocalService("shop");
+  const transaction = (run, more, ctx = null) => service.transaction(ctx, run, more);
+  const callWithKey = (run) => {
+    work = run;
+    return shop.call("shop.run", { rows: 0 }, { meta: { idempotencyKey: "key-1" } });
+  };
+  const listIds = () => shop.db.collection("people").distinct("_id");
+  return { ...shop, transaction, callWithKey, listIds };
+}
+
+it.each([{}, { strict: true }, { strict: true, restoreInput: false }])(
+  "a streamed import with retry: false stores every row, and its key prevents a second import: %j",
+  async (options) => {
+    const { transaction, callWithKey, listIds, published, db } = await startShop(options);
+    const rows = Readable.from(["ada", "ben"]);
+    const importRows = (ctx) =>
+      transaction(
+        async (tx) => {
+          for await (const id of rows) await add(tx, id).then(() => ctx.params.rows++);
+          await db
+            .collection("people")
+            .insertOne({ _id: "cem" }, { session: tx.session });
+          tx.publish("import.done", {});
+          return ctx.params.rows;
+        },
+        ONCE,
+        ctx,
+      );
+    expect([await callWithKey(importRows), await callWithKey(importRows)]).toEqual([
+      2, 2,
+    ]);
+    expect([await listIds(), (await published()).length]).toEqual([
+      ["ada", "ben", "cem"],
+      1,
+    ]);
+  },
+);
+
+it("with retry: false, a duplicate key is thrown at its insert in the only run", async () => {
+  const { transaction, listIds, db } = await startShop();
+  await add(db, "taken");
+  const work = jest.fn((tx) =>
+    add(tx, "taken").catch(() => Promise.reject(new Error("Taken."))),
+  );
+  await expect(transaction(work, ONCE)).rejects.toThrow("Taken.");
+  expect([work.mock.calls.length, await listIds()]).toEqual([1, ["taken"]]);
+});
+
+it.each([
+  [false, 112, 1],
+  [true, undefined, 2],
+])(
+  "with retry: %s, a write conflict gives the code %s after %i runs",
+  async (retry, code, runs) => {
+    const { transaction, db } = await startShop();
+    await add(db, "ada");
+    const visit = (source) =>
+      source.collection("people").updateOne({ _id: "ada" }, { $inc: { visits: 1 } });
+    const work = jest.fn(async (tx) => {
+      await tx.collection("people").findOne({ _id: "ada" });
+      if (work.mock.calls.length === 1) await visit(db);
+      await visit(tx);
+    });
+    const ending = await transaction(work, { retry }).catch((error) => error.code);
+    expect([ending, work.mock.calls.length]).toEqual([code, runs]);
+  },
+);
+
+it("with retry: false, inner transactions that lock keys in opposite orders commit in the only run", async () => {
+  const { transaction, listIds } = await startShop();
+  const lockBoth = (first, second) =>
+    transaction(async (tx) => {
+      await tx.lock(first);
+      await tx.lock(second);
+      await add(tx, first);
+    });
+  const work = jest.fn(() => Promise.all([lockBoth("a", "b"), lockBoth("b", "a")]));
+  await transaction(work, ONCE);
+  expect([work.mock.calls.length, await listIds()]).toEqual([1, ["a", "b"]]);
+});
+
+it("retry: false is rejected in a group, a transaction and a handler, before its function runs", async () => {
+  const { transaction, callWithKey, deliver } = await startShop();
+  const work = jest.fn();
+  const nest = (ctx) => transaction(() => transaction(work, ONCE, ctx), undefined, ctx);
+  await expect(transaction(work, { ...ONCE, group: "all" })).rejects.toThrow(
+    "can't have a group",
+  );
+  await expect(nest(null)).rejects.toThrow("can't be nested");
+  await expect(callWithKey(nest)).rejects.toThrow("can't be nested");
+  await expect(deliver("file.uploaded", {})).rejects.toThrow("can't be nested");
+  expect(work).not.toHaveBeenCalled();
+});
+
+it.each([
+  ["a retry that is no boolean", { retry: 0 }, () => {}, "write retry: false"],
+  ["tx.session after an insert", {}, (tx) => tx.session, "pass { retry: false }"],
+])("%s gets one warning", async (_, options, finish, remedy) => {
+  const { transaction, listIds } = await startShop();
+  using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
+  for (const id of ["ada", "ben"])
+    await transaction((tx) => add(tx, id).then(() => void finish(tx)), options);
+  expect(warn.mock.calls.map(([text]) => text)).toEqual([
+    expect.stringContaining(remedy),
+  ]);
+  expect(await listIds()).toEqual(["ada", "ben"]);
+});
