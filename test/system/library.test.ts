@@ -163,6 +163,21 @@ describe("the package", () => {
     for (const { added } of apps) expect(added - 1).toBeLessThanOrEqual(5);
   });
 
+  it.each(["README.md", "mixins/README.md"])(
+    "is installed with one amqplib of version 2 by the commands of %s",
+    async (page) => {
+      const folder = mkdtempSync(join(newest.folder, "../install-"));
+      const [commands] = /npm init -y\n.*\n.*npm install .*/.exec(
+        readFileSync(join(ROOT, page), "utf8"),
+      );
+      await run({ folder }, "sh", "-ec", commands.replace(/\S+\.tgz/, tarball));
+      const found = JSON.parse(await run({ folder }, "npm", "query", "#amqplib"));
+      expect(found.map(({ version }) => version)).toEqual([
+        expect.stringMatching(/^2\./),
+      ]);
+    },
+  );
+
   it("has the licences of what it bundles", () => {
     const file = join(
       newest.folder,
@@ -228,6 +243,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ).toBe("");
     const jobs = readFileSync(join(ROOT, "test/support/typed-jobs.txt"), "utf8");
     expect(check("jobs", { "a.mts": exampleWith("jobKind<"), "b.mts": jobs })).toBe("");
+    expect(check("ids", { "a.mts": exampleWith("collection<Order>") })).toBe("");
     const typed = `${exampleWith("defineContract")}
       import { ServiceBroker } from "moleculer";
       import { consumerMixin } from "@residents/backbone";
@@ -263,7 +279,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       broker.createService({ name: "bulk", mixins: [consumerMixin()], consumes: {
         "a.b": { async handleAll([{ event, tx }]) { tx.publish("c.d", { id: event.eventId }); } },
         "c.d": { handle() {}, onDeadLetter: (_, tx, { error }) => tx.publish("e.f", { code: error.code }) },
-      }, actions: { a(ctx) { return this.transaction(ctx, async () => 1, { group: "all" }); } } });`;
+      }, actions: { a(ctx) { return this.transaction(ctx, async () => 1, { group: "all", retry: true }); } } });`;
     expect(check("adopted", { "a.mts": adopted, "b.cts": adopted })).toBe("");
   });
 
