@@ -224,7 +224,7 @@ export class DeliveryCheck {
     let sentCount = 0;
     /**
      * The receipts (lists of published events) that must be checked again later, because some of their events wait for
-     * a retry.
+     * a retry or could not be sent.
      */
     const deferredReceiptIds: Receipt["_id"][] = [];
     while (shouldContinue()) {
