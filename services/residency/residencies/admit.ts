@@ -22,7 +22,7 @@ export interface Admission {
   /** The user's stored request to join the unit, or null if there is none. */
   old: ResidencyDoc | null;
   /** The residency to approve: the stored request, or else a new one that is not saved yet. */
-  asked: ResidencyDoc;
+  requested: ResidencyDoc;
   method: VerificationMethod;
   actorId: string;
   relation: Relation;
@@ -69,12 +69,12 @@ export async function admit(
   tx: Tx<"residency">,
   admission: Admission,
 ): Promise<ResidencyDoc> {
-  const { unit, old, asked, method, actorId, relation, stay } = admission;
+  const { unit, old, requested, method, actorId, relation, stay } = admission;
   const { timeZone } = await lockUnitAndLoadBuilding(tx, unit._id);
   checkStay(stay, timeZone, tx.now);
   const status = hasBegun(stay, timeZone, tx.now) ? "verified" : "upcoming";
   const next: ResidencyDoc = {
-    ...changeStatus(asked, status, { actorId, method }, tx.now),
+    ...changeStatus(requested, status, { actorId, method }, tx.now),
     relation,
     ...stay,
   };

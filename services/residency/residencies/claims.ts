@@ -50,7 +50,7 @@ export async function claimByCode(
   { code, ...claim }: Claim & { code: string },
 ) {
   const { userId, unit } = claim;
-  const { old, asked } = await prepareClaim(tx, claim);
+  const { old, requested } = await prepareClaim(tx, claim);
   if (old && old.status !== "pending") throw new AlreadyClaimedError();
   const codeDoc = await consumeCode(
     tx,
@@ -59,7 +59,7 @@ export async function claimByCode(
     await findLastRemovalTime(tx, userId, unit._id),
   );
   if (!codeDoc)
-    return loadResidencyView(tx, old ?? (await savePendingClaim(tx, asked, unit)));
+    return loadResidencyView(tx, old ?? (await savePendingClaim(tx, requested, unit)));
   const relation =
     claim.relation ?? codeDoc.relation ?? old?.relation ?? DEFAULT_RELATION;
   const decision = {
@@ -68,7 +68,7 @@ export async function claimByCode(
     relation,
     stay: OPEN_STAY,
   } as const;
-  return loadResidencyView(tx, await admit(tx, { unit, old, asked, ...decision }));
+  return loadResidencyView(tx, await admit(tx, { unit, old, requested, ...decision }));
 }
 
 /**
@@ -82,15 +82,15 @@ export async function claimByContactList(
   { email, ...claim }: Claim & { email: string | null },
 ) {
   const { userId, unit } = claim;
-  const { old, asked } = await prepareClaim(tx, claim);
+  const { old, requested } = await prepareClaim(tx, claim);
   const contact = email === null ? null : await findContact(tx, unit, email, userId);
   // Repeating a pending request is allowed only if the user has been added to the contact list since, which then
   // verifies the request.
   if (old && (old.status !== "pending" || !contact)) throw new AlreadyClaimedError();
-  if (!contact) return loadResidencyView(tx, await savePendingClaim(tx, asked, unit));
+  if (!contact) return loadResidencyView(tx, await savePendingClaim(tx, requested, unit));
   return loadResidencyView(
     tx,
-    await admitByContact(tx, { ...claim, old, asked, contact }),
+    await admitByContact(tx, { ...claim, old, requested, contact }),
   );
 }
 
@@ -101,16 +101,16 @@ export async function admitByContact(
     unit,
     relation,
     old,
-    asked,
+    requested,
     contact,
-  }: Claim & { old: ResidencyDoc | null; asked: ResidencyDoc; contact: ContactDoc },
+  }: Claim & { old: ResidencyDoc | null; requested: ResidencyDoc; contact: ContactDoc },
 ): Promise<ResidencyDoc> {
   await contacts(tx).updateOne({ _id: contact._id }, { $set: { userId } });
   const decision = { method: "contact", actorId: userId, stay: toStay(contact) } as const;
   return admit(tx, {
     unit,
     old,
-    asked,
+    requested,
     ...decision,
     relation: relation ?? contact.relation ?? DEFAULT_RELATION,
   });
@@ -126,7 +126,7 @@ export async function prepareClaim(
 ) {
   const newRequest = newClaim(newId(), userId, unit, relation, tx.now);
   const old = await residencies(tx).findOne({ live: newRequest.live as string });
-  return { old, asked: old ?? newRequest };
+  return { old, requested: old ?? newRequest };
 }
 
 async function savePendingClaim(

@@ -77,7 +77,7 @@ export const approveResidency = (caller: Caller, id: string, days: Partial<Stay>
     } as const;
     return loadResidencyView(
       tx,
-      await admit(tx, { unit, old, asked: old, ...decision, stay: { from, to } }),
+      await admit(tx, { unit, old, requested: old, ...decision, stay: { from, to } }),
     );
   });
 

@@ -50,12 +50,12 @@ async function readmit(
   const stay = toStay(old);
   if (!method || hasEnded(stay, await loadTimeZone(tx, old), tx.now)) return;
   await saveResidency(tx, { ...old, isContinued: true, version: old.version + 1 }, old);
-  const asked: ResidencyDoc = {
+  const requested: ResidencyDoc = {
     ...newClaim(newId(), userId, unit, relation, createdAt),
     ...(contactId && { contactId }),
     isRestored: true,
   };
-  await admit(tx, { unit, old: null, asked, method, actorId, relation, stay });
+  await admit(tx, { unit, old: null, requested, method, actorId, relation, stay });
 }
 
 /**

@@ -14,7 +14,7 @@ interface PackedBuildingData extends Pick<BuildingData, "accounts"> {
   residents: Packed<ResidencyDoc>;
 }
 
-export async function sheetOfHouse(
+export async function buildExportCsv(
   { units, listed, residents, accounts }: PackedBuildingData,
   columns: readonly string[],
   acceptLanguage: string | undefined,

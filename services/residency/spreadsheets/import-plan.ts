@@ -105,7 +105,7 @@ export async function planImport(
       newId,
       validFrom: list.validFrom,
       isSamePerson: list.isSamePerson,
-      phoneOf: await phoneReader(country),
+      readPhone: await phoneReader(country),
       today: DateTime.fromJSDate(rules.now, { zone: timeZone }).toISODate() ?? "",
       // Shares in JSON rows are already whole numbers as stored, so only a file's shares get a factor automatically.
       shareFactor: list.shareFactor ?? (table ? undefined : 1),

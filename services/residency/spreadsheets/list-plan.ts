@@ -58,7 +58,7 @@ export interface PlanOptions {
   today: string;
   newId: () => string;
   required: readonly Column[];
-  phoneOf: ReadPhone;
+  readPhone: ReadPhone;
   /** If true, units that don't exist yet are created. Otherwise an unknown unit is an error. */
   addsUnits: boolean;
   /**

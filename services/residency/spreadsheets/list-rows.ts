@@ -110,10 +110,10 @@ function diagnoseEmail(text: string): Finding {
   return finding("EMAIL_INVALID", "is not an e-mail address");
 }
 
-const buildCellReaders = (phoneOf: ReadPhone, now: Date) => ({
+const buildCellReaders = (readPhone: ReadPhone, now: Date) => ({
   name: (text: string) => readLine(text, MAX_NAME_LENGTH),
   email: readEmail,
-  phone: phoneOf,
+  phone: readPhone,
   relation: readRelation,
   from: (text: string) => readDate(text, now),
   to: (text: string) => readDate(text, now),
@@ -126,13 +126,13 @@ export function readPerson(
   row: ImportRow,
   {
     required,
-    phoneOf,
+    readPhone,
     now,
-  }: { required: readonly Column[]; phoneOf: ReadPhone; now: Date },
+  }: { required: readonly Column[]; readPhone: ReadPhone; now: Date },
 ): { person: RowPerson; faults: FieldError[] } {
   const person: Record<string, string> = {};
   const faults: FieldError[] = [];
-  for (const [name, read] of Object.entries(buildCellReaders(phoneOf, now))) {
+  for (const [name, read] of Object.entries(buildCellReaders(readPhone, now))) {
     const column = name as keyof ReturnType<typeof buildCellReaders>;
     const text = getCellText(row, column);
     const fault = row.faults?.[column];

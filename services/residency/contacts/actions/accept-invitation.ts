@@ -33,13 +33,13 @@ export const acceptInvitation = implement(
         return { residency: null };
       const unit = await loadUnit(tx, contact.unitId);
       const claim = { userId, unit, relation: contact.relation ?? undefined };
-      const { old, asked } = await prepareClaim(tx, claim);
+      const { old, requested } = await prepareClaim(tx, claim);
       const hasJoined = old !== null && old.status !== "pending";
       // A user who has already joined keeps their residency as it is. A former resident can't reuse the invitation,
       // because moving out deletes the contact together with its invitation.
       const residency = hasJoined
         ? old
-        : await admitByContact(tx, { ...claim, old, asked, contact });
+        : await admitByContact(tx, { ...claim, old, requested, contact });
       return { residency: await loadResidencyView(tx, residency) };
     }),
 );

@@ -21,7 +21,7 @@ export const addResident = implement(
       const anyResidency = await residencies(tx).findOne({ userId, buildingId });
       if (!anyResidency)
         throw new NotFoundError("A person with this userId in the building");
-      const { old, asked } = await prepareClaim(tx, { userId, unit, relation });
+      const { old, requested } = await prepareClaim(tx, { userId, unit, relation });
       if (old?.isRestored && old.relation === relation) return loadResidencyView(tx, old);
       if (old && old.status !== "pending") throw new AlreadyClaimedError();
       const decision = {
@@ -30,7 +30,10 @@ export const addResident = implement(
         relation,
         stay: toStay(params),
       } as const;
-      return loadResidencyView(tx, await admit(tx, { unit, old, asked, ...decision }));
+      return loadResidencyView(
+        tx,
+        await admit(tx, { unit, old, requested, ...decision }),
+      );
     });
   },
 );

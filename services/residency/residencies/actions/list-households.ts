@@ -23,7 +23,7 @@ type Unit = Pick<
   "_id" | "name" | "floor" | "share" | "staircase" | "firstDay" | "useChanges"
 > & {
   key: string;
-  place: string;
+  sortKey: string;
 };
 
 const CURSOR_SCOPE = ".people";
@@ -47,13 +47,13 @@ export const listHouseholds = implement(
     const { items, nextCursor } = toPage(
       allUnits.filter(
         (unit) =>
-          unit.place > afterKey &&
+          unit.sortKey > afterKey &&
           unit._id === (unitId ?? unit._id) &&
           matchesQuery(unit),
       ),
       limit,
       (unit) => unit,
-      "place",
+      "sortKey",
       CURSOR_SCOPE,
     );
     const pageFilter = { unitId: { $in: items.map(({ _id }) => _id) } };
@@ -159,10 +159,10 @@ async function loadSortedUnits(db: Db, buildingId: string): Promise<Unit[]> {
       share,
       ...otherFields,
       key,
-      place: `${padded.slice(0, 100).toWellFormed()} ${_id}`,
+      sortKey: `${padded.slice(0, 100).toWellFormed()} ${_id}`,
     });
   }
-  return allUnits.sort((a, b) => (a.place < b.place ? -1 : 1));
+  return allUnits.sort((a, b) => (a.sortKey < b.sortKey ? -1 : 1));
 }
 
 /**

@@ -4,12 +4,12 @@ import { pack } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import { contacts, findManagedBuilding, residencies, units } from "../../repository.ts";
 import { loadAccounts } from "../../residencies/claimants.ts";
-import type { sheetOfHouse } from "../export-sheet.ts";
+import type { buildExportCsv } from "../export-sheet.ts";
 import { COLUMNS } from "../list-rows.ts";
 
-const buildCsvInWorker = inWorker<typeof sheetOfHouse>(
+const buildCsvInWorker = inWorker<typeof buildExportCsv>(
   new URL("../export-sheet.ts", import.meta.url),
-  "sheetOfHouse",
+  "buildExportCsv",
 );
 
 export const exportHouse = implement(
