@@ -16,7 +16,7 @@ export type FuzzerName = keyof typeof DEFAULT_CASE_COUNTS;
 
 export interface FuzzArguments {
   parts: readonly FuzzerName[];
-  casesOf: (part: Exclude<FuzzerName, "limits">) => number;
+  getCaseCount: (part: Exclude<FuzzerName, "limits">) => number;
   seed: number;
   /** If set, only the API operations whose id contains this string are tested. */
   only: string | undefined;
@@ -43,7 +43,7 @@ export function readArguments(args = process.argv.slice(2)): FuzzArguments {
     parts: (Object.keys(DEFAULT_CASE_COUNTS) as FuzzerName[]).filter(
       (name) => positionals.length === 0 || positionals.includes(name),
     ),
-    casesOf: (part) => cases ?? DEFAULT_CASE_COUNTS[part],
+    getCaseCount: (part) => cases ?? DEFAULT_CASE_COUNTS[part],
     seed: parseWholeNumber("seed", values.seed) ?? Math.floor(Math.random() * 1e9),
     only: values.only,
   };

@@ -30,7 +30,7 @@ export class Callers {
     this.#forgetTries = forgetTries;
   }
 
-  static async moveIn(rest: Rest, forgetTries: ForgetTries): Promise<Callers> {
+  static async create(rest: Rest, forgetTries: ForgetTries): Promise<Callers> {
     const house = await seedHouse(rest, await rest.admin());
     const callers = new Callers(rest, house, forgetTries);
     // Creates a new user for each role, so that random requests don't change the users that the test building was set
@@ -39,21 +39,21 @@ export class Callers {
     return callers;
   }
 
-  tokenOf = (caller: string): string | undefined =>
+  getToken = (caller: string): string | undefined =>
     caller === "garbage" ? INVALID_TOKEN : this.#usersByRole.get(caller)?.token;
 
   /**
    * Waits until the caller's pending login has finished, because requests that are sent before that would only get 401.
    */
-  ready = (caller: string): Promise<void> =>
+  waitForLogin = (caller: string): Promise<void> =>
     this.#pendingLogins.get(caller) ?? Promise.resolve();
 
   /**
    * Logs the caller in again after `token` got a 401. It does nothing if that token was never valid or is already
    * replaced.
    */
-  renewed(caller: string, token: string | undefined): Promise<void> {
-    if (caller === "garbage" || token === undefined || this.tokenOf(caller) !== token)
+  renewSession(caller: string, token: string | undefined): Promise<void> {
+    if (caller === "garbage" || token === undefined || this.getToken(caller) !== token)
       return Promise.resolve();
     const login =
       this.#pendingLogins.get(caller) ??

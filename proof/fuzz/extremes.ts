@@ -8,7 +8,7 @@ import type { RequestDraft } from "./requests.ts";
 import { validValues } from "./values.ts";
 
 export interface ExtremeRequest {
-  what: string;
+  description: string;
   draft: RequestDraft;
   /** If set, these bytes are sent instead of the draft's body. */
   body?: { bytes: Buffer; type: string };
@@ -141,7 +141,7 @@ export function* generateExtremes(
   ];
   for (const [index, name] of names.entries())
     yield {
-      what: `a long ${name.toLowerCase()} header`,
+      description: `a long ${name.toLowerCase()} header`,
       draft: validDraft,
       headers: {
         [name.toLowerCase()]: makeSeparatorRun(variant + index, MAX_HEADER_BYTES),
@@ -149,7 +149,7 @@ export function* generateExtremes(
     };
   if (operation.body)
     yield {
-      what: "a long content-type header",
+      description: "a long content-type header",
       draft: validDraft,
       headers: {
         "content-type": `${JSON_TYPE}; ${makeSeparatorRun(variant, MAX_HEADER_BYTES)}`,
@@ -174,12 +174,18 @@ function* generateBodyExtremes(
   for (const [kind, makeText] of Object.entries(TEXT_GENERATORS)) {
     const values = buildLargestValues(fields, makeText, MAX_BODY_BYTES);
     if (Object.keys(values).length > 0)
-      yield { what: `a body at its limits, in ${kind}`, draft: withBodyFields(values) };
+      yield {
+        description: `a body at its limits, in ${kind}`,
+        draft: withBodyFields(values),
+      };
   }
   for (const [index, [name, schema]] of Object.entries(fields).entries()) {
     const value = buildOversizedValue(schema, variant + index, MAX_BODY_BYTES);
     if (value)
-      yield { what: `${name} past its limit`, draft: withBodyFields({ [name]: value }) };
+      yield {
+        description: `${name} past its limit`,
+        draft: withBodyFields({ [name]: value }),
+      };
   }
   const [description, text] = [
     ["a body past its limit", `{"a":"${"x".repeat(2 * MAX_BODY_BYTES)}"}`],
@@ -187,7 +193,7 @@ function* generateBodyExtremes(
     ["a deep body", "[".repeat(MAX_BODY_BYTES / 2) + "]".repeat(MAX_BODY_BYTES / 2)],
   ][variant % 3] as [string, string];
   yield {
-    what: description,
+    description,
     draft: validDraft,
     body: { bytes: Buffer.from(text), type: JSON_TYPE },
   };
@@ -212,7 +218,7 @@ function* generateQueryExtremes(
     const values = buildLargestValues(scalarFields, makeText, MAX_HEADER_BYTES / 9);
     if (Object.keys(values).length > 0)
       yield {
-        what: `a query at its limits, in ${kind}`,
+        description: `a query at its limits, in ${kind}`,
         draft: validDraft,
         query: { ...validDraft.query, ...values, ...limit },
       };
@@ -223,6 +229,6 @@ function* generateQueryExtremes(
       ...validDraft.query,
       [name]: makeSeparatorRun(variant + index, Math.floor(MAX_HEADER_BYTES / 3)),
     };
-    yield { what: `${name} past its limit`, draft: validDraft, query };
+    yield { description: `${name} past its limit`, draft: validDraft, query };
   }
 }

@@ -32,7 +32,7 @@ export const MAX_HOLD_MS = 100;
 
 export interface RequestCost {
   operation: string;
-  what: string;
+  description: string;
   status: number;
   holdMs: number;
   /**
@@ -69,7 +69,7 @@ export async function fuzzLimits(options: LimitsOptions): Promise<RequestCost[]>
   const { url, seed, only = "", forgetTries, onCost } = options;
   const rest = new Rest(url);
   const operations = await selectedOperations(rest, only);
-  const tester = new LimitTester(options, await Callers.moveIn(rest, forgetTries));
+  const tester = new LimitTester(options, await Callers.create(rest, forgetTries));
   const allCosts: RequestCost[] = [];
   const recordCosts = (costs: RequestCost[]): void => {
     allCosts.push(...costs);
@@ -81,7 +81,7 @@ export async function fuzzLimits(options: LimitsOptions): Promise<RequestCost[]>
     (a, b) => Number(a.method === "DELETE") - Number(b.method === "DELETE"),
   );
   for (const [index, operation] of orderedOperations.entries())
-    recordCosts(await tester.fields(operation, seed + index));
+    recordCosts(await tester.testFields(operation, seed + index));
   // The bulk operations come last, because they keep the node busy. Bank statements go first among them, because an
   // imported list of residents causes 20,000 events.
   const isStatement = ({ path }: Operation): number =>
@@ -89,7 +89,7 @@ export async function fuzzLimits(options: LimitsOptions): Promise<RequestCost[]>
   for (const operation of orderedOperations.toSorted(
     (a, b) => isStatement(b) - isStatement(a),
   ))
-    recordCosts(await tester.wholeBuilding(operation));
+    recordCosts(await tester.testBulkOperations(operation));
   return allCosts;
 }
 
@@ -112,25 +112,27 @@ class LimitTester {
     this.#pool = poolOf(callers);
   }
 
-  async fields(operation: Operation, seed: number): Promise<RequestCost[]> {
+  async testFields(operation: Operation, seed: number): Promise<RequestCost[]> {
     const maxBytes = maxUploadBytesByRoute.get(`${operation.method} ${operation.path}`);
     const smallUpload = maxBytes ? { body: { bytes: PNG, type: FILE_TYPE } } : {};
     const draft = await this.#findAcceptedDraft(operation, seed, smallUpload);
     const costs: RequestCost[] = [];
     const measure = async (extreme: ExtremeRequest) =>
-      costs.push(await this.#measure(operation, extreme.what, async () => extreme));
-    await measure({ what: "a usual request", draft, ...smallUpload });
+      costs.push(
+        await this.#measure(operation, extreme.description, async () => extreme),
+      );
+    await measure({ description: "a usual request", draft, ...smallUpload });
     for (const extreme of generateExtremes(operation, draft, seed))
       await measure({ ...smallUpload, ...extreme });
     if (!maxBytes) return costs;
     for (const [description, build] of Object.entries(uploads(maxBytes)))
       await measure({
-        what: description,
+        description,
         draft,
         body: { bytes: await build(), type: FILE_TYPE },
       });
     const body = { bytes: form(maxBytes), type: FORM_TYPE };
-    await measure({ what: "a form at the limit", draft, body });
+    await measure({ description: "a form at the limit", draft, body });
     return costs;
   }
 
@@ -138,7 +140,7 @@ class LimitTester {
    * Tests the imports and exports that cover a whole building. Each attempt at an import gets a new building, so that
    * it has to write all its rows.
    */
-  async wholeBuilding(operation: Operation): Promise<RequestCost[]> {
+  async testBulkOperations(operation: Operation): Promise<RequestCost[]> {
     const { method, path, body } = operation;
     const costs: RequestCost[] = [];
     const measure = async (
@@ -147,7 +149,7 @@ class LimitTester {
       overrides = {},
     ) => {
       const buildRequest = async (): Promise<ExtremeRequest> => ({
-        what: description,
+        description,
         draft: createBuildingDraft(await getBuildingId()),
         ...overrides,
       });
@@ -231,14 +233,14 @@ class LimitTester {
     let bestDraft = candidates[0] as RequestDraft;
     for (const draft of candidates) {
       const { status, body } = (
-        await this.#send(operation, { what: "", draft, ...overrides })
+        await this.#send(operation, { description: "", draft, ...overrides })
       ).answer;
       if (status === 409 || status === 422) bestDraft = draft;
       if (status >= 300) continue;
       // Ids are not collected from GET responses, because a list would reveal the first administrator, whom a later
       // request could then lock out.
       if (operation.method !== "GET" && body[0] === "{".charCodeAt(0))
-        this.#pool.learn(operation, status, JSON.parse(body.toString()));
+        this.#pool.addFromResponse(operation, status, JSON.parse(body.toString()));
       return draft;
     }
     return bestDraft;
@@ -269,12 +271,12 @@ class LimitTester {
       findProblem(operation, response) ??
       (secondAttempt && findProblem(operation, secondAttempt.answer)) ??
       (holdMs > MAX_HOLD_MS ? `longer than ${MAX_HOLD_MS} ms` : undefined);
-    return { operation: operation.id, what: description, status, holdMs, firstMs, fault };
+    return { operation: operation.id, description, status, holdMs, firstMs, fault };
   }
 
   async #send(operation: Operation, extreme: ExtremeRequest) {
     const { caller } = extreme.draft;
-    const token = this.#callers.tokenOf(caller);
+    const token = this.#callers.getToken(caller);
     const request = this.#buildRequest(operation, extreme);
     const [response, holdMs] = await measureLongestBlock(() =>
       send(this.#options.url, operation, request).catch((error: Error) => ({
@@ -284,7 +286,7 @@ class LimitTester {
       })),
     );
     if (response.status === 401 && !extreme.headers?.authorization)
-      await this.#callers.renewed(caller, token);
+      await this.#callers.renewSession(caller, token);
     // Resets the login limits, because the rejected logins would otherwise lock out the fuzzer's IP address.
     if (response.status === 429) await this.#options.forgetTries();
     return { answer: response, holdMs };
@@ -298,7 +300,7 @@ class LimitTester {
       operation,
       { ...draft, query: query ?? draft.query },
       this.#pool,
-      this.#callers.tokenOf,
+      this.#callers.getToken,
       Number.POSITIVE_INFINITY,
     );
     return {

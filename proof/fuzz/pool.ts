@@ -7,10 +7,10 @@ import type { Operation } from "./operations.ts";
 
 /** A placeholder in a generated request for the `n`th known id of a resource type. */
 export class IdPlaceholder {
-  readonly thing: string;
+  readonly resourceType: string;
   readonly n: number;
   constructor(resourceType: string, n: number) {
-    this.thing = resourceType;
+    this.resourceType = resourceType;
     this.n = n;
   }
 }
@@ -73,7 +73,7 @@ export class IdPool {
    * Returns a collected id of the placeholder's type. Without such an id, it returns a user's id (except for a cursor),
    * or else `fallback`.
    */
-  resolve({ thing: resourceType, n }: IdPlaceholder, fallback: string): string {
+  resolve({ resourceType, n }: IdPlaceholder, fallback: string): string {
     const ids =
       this.#ids.get(resourceType) ??
       (resourceType === "cursor" ? [] : this.#ids.get("user")) ??
@@ -81,7 +81,7 @@ export class IdPool {
     return ids.length === 0 ? fallback : (ids[n % ids.length] as string);
   }
 
-  learn(operation: Operation, status: number, body: unknown): void {
+  addFromResponse(operation: Operation, status: number, body: unknown): void {
     this.#collectIds(body, inferResponseType(operation, status));
   }
 

@@ -24,7 +24,7 @@ export interface RestOptions {
   cases: number;
   seed: number;
   /** The number of operations that are fuzzed at the same time. The default is 4. */
-  lanes?: number;
+  concurrency?: number;
   /** If set, only the operations whose id contains this string are fuzzed. */
   only?: string | undefined;
   onRound?: (done: number, total: number) => void;
@@ -36,7 +36,7 @@ export interface Finding {
   operation: string;
   fault: string;
   curl: string;
-  answer: string;
+  responseBody: string;
 }
 
 export interface RestReport {
@@ -46,12 +46,12 @@ export interface RestReport {
   /** The number of responses with each HTTP status. */
   statuses: Record<string, number>;
   /** The operations that never responded with 2xx, so their success path is untested. */
-  neverDone: string[];
+  neverSucceeded: string[];
   /**
    * Counts the requests that were rejected as invalid although the OpenAPI document allows them, by operation, field
    * and reason.
    */
-  refusedThoughAllowed: Record<string, number>;
+  rejectedValidRequests: Record<string, number>;
 }
 
 const MAX_ROUNDS = 5;
@@ -84,20 +84,12 @@ export function poolOf({ house }: Callers): IdPool {
 }
 
 export async function fuzzRest(options: RestOptions): Promise<RestReport> {
-  const {
-    url,
-    cases,
-    seed,
-    lanes: concurrency = 4,
-    only = "",
-    onRound,
-    onFinding,
-  } = options;
+  const { url, cases, seed, concurrency = 4, only = "", onRound, onFinding } = options;
   const rest = new Rest(url);
   const operations = await selectedOperations(rest, only);
   const fuzzer = new RestFuzzer(
     url,
-    await Callers.moveIn(rest, options.forgetTries),
+    await Callers.create(rest, options.forgetTries),
     onFinding,
   );
   const rounds = Math.max(1, Math.min(MAX_ROUNDS, Math.floor(cases / operations.length)));
@@ -165,9 +157,9 @@ class RestFuzzer {
     operation: Operation,
     draft: RequestDraft,
   ): Promise<Finding | undefined> {
-    await this.#callers.ready(draft.caller);
-    const token = this.#callers.tokenOf(draft.caller);
-    const request = buildRawRequest(operation, draft, this.#pool, this.#callers.tokenOf);
+    await this.#callers.waitForLogin(draft.caller);
+    const token = this.#callers.getToken(draft.caller);
+    const request = buildRawRequest(operation, draft, this.#pool, this.#callers.getToken);
     this.#caseCount++;
     let response: RawResponse;
     try {
@@ -182,7 +174,7 @@ class RestFuzzer {
     }
     this.#recordResponse(operation, request, response);
     if (response.status === 401 && !request.spoiled.includes("header"))
-      await this.#callers.renewed(draft.caller, token);
+      await this.#callers.renewSession(draft.caller, token);
     const fault = findProblem(operation, request, response);
     return fault
       ? this.#createFinding(
@@ -204,7 +196,7 @@ class RestFuzzer {
       operation: operation.id,
       fault,
       curl: formatAsCurl(this.#url, request),
-      answer: responseBody,
+      responseBody,
     };
   }
 
@@ -224,7 +216,7 @@ class RestFuzzer {
       return;
     try {
       const value = JSON.parse(body.toString());
-      if (status < 300) this.#pool.learn(operation, status, value);
+      if (status < 300) this.#pool.addFromResponse(operation, status, value);
       if (status >= 400) count(value.code);
       if (request.spoiled.length === 0 && value.code === "INVALID_INPUT") {
         const key = `${operation.id} ${value.errors?.[0]?.path ?? ""} ${value.detail}`;
@@ -241,14 +233,14 @@ class RestFuzzer {
       operations: operations.length,
       findings: [...this.#findings.values()],
       statuses: this.#statuses,
-      neverDone: operations.flatMap(({ id }) => {
+      neverSucceeded: operations.flatMap(({ id }) => {
         const outcomeCounts = this.#outcomeCounts.get(id) ?? {};
         const [mostFrequent] = Object.entries(outcomeCounts).sort(
           ([, a], [, b]) => b - a,
         );
         return outcomeCounts.done ? [] : [`${id} (${mostFrequent?.[0] ?? "no answer"})`];
       }),
-      refusedThoughAllowed: this.#rejectedValidRequests,
+      rejectedValidRequests: this.#rejectedValidRequests,
     };
   }
 }

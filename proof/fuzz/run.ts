@@ -35,7 +35,7 @@ const reportProgress = (line: string): void => {
 
 run(async () => {
   const args = readArguments();
-  const { parts, casesOf: getCaseCount, seed } = args;
+  const { parts, getCaseCount, seed } = args;
   say(
     `${parts.map((part) => (part === "limits" ? part : `${part}: ${getCaseCount(part)} cases`)).join(", ")}; seed ${seed}`,
   );
@@ -60,7 +60,7 @@ async function loadAndStartProduct() {
 
 async function fuzzProduct(
   parts: readonly FuzzerName[],
-  { casesOf: getCaseCount, seed, only }: FuzzArguments,
+  { getCaseCount, seed, only }: FuzzArguments,
 ): Promise<number> {
   const serversPromise = startOwnServers();
   const productPromise = serversPromise.then(loadAndStartProduct);

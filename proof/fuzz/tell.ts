@@ -16,12 +16,7 @@ export function printDecoderReport({ cases, outcomes, finding }: DecoderReport):
   return finding ? 1 : 0;
 }
 
-export function printFinding({
-  operation,
-  fault,
-  curl,
-  answer: responseBody,
-}: Finding): void {
+export function printFinding({ operation, fault, curl, responseBody }: Finding): void {
   console.log(`\n${operation}: ${fault}\n  ${curl}\n  ${responseBody}`);
 }
 
@@ -29,9 +24,9 @@ export function printRestReport({
   cases,
   operations,
   statuses,
-  neverDone: neverSucceeded,
+  neverSucceeded,
   findings,
-  refusedThoughAllowed: rejectedValidRequests,
+  rejectedValidRequests,
 }: RestReport): number {
   for (const [description, count] of Object.entries(rejectedValidRequests))
     console.log(`refused though allowed, ${count} x: ${description}`);
@@ -58,7 +53,7 @@ export function printConsumerReport({
 
 export function printCost({
   operation,
-  what: description,
+  description,
   status,
   holdMs,
   firstMs,

@@ -8,9 +8,9 @@ import type { Action, Caller } from "./network.ts";
 import type { World } from "./world.ts";
 
 export class SimArchiver implements Caller {
-  life = 0;
-  up = true;
-  asleep = false;
+  incarnation = 0;
+  isUp = true;
+  isFrozen = false;
   readonly #world: World;
   readonly #service: string;
   #isBusy = false;
@@ -20,7 +20,7 @@ export class SimArchiver implements Caller {
     this.#service = service;
   }
 
-  get busy(): string | undefined {
+  get pendingWork(): string | undefined {
     return this.#isBusy ? `the archiver of ${this.#service} is at work` : undefined;
   }
 
@@ -34,7 +34,7 @@ export class SimArchiver implements Caller {
       actions.push({
         name: "kill archiver",
         weight: 1,
-        fault: true,
+        isFault: true,
         run: () => this.#crash(),
       });
     return actions;
@@ -61,7 +61,7 @@ export class SimArchiver implements Caller {
   }
 
   #crash(): void {
-    this.life++;
+    this.incarnation++;
     this.#isBusy = false;
   }
 }

@@ -54,15 +54,15 @@ export interface PublishChannel {
   /** The messages that were published on this channel, but that the broker has not processed yet. */
   toBroker: { message: OutgoingMessage; tag: object }[];
   toClient: BrokerReply[];
-  open: boolean;
+  isOpen: boolean;
 }
 
 export class Broker {
   readonly queues = new Map<string, QueuedMessage[]>();
   /** Whether the services' queues are bound to the exchange. If they aren't, every event is unroutable. */
-  bound = true;
+  isBound = true;
   /** If set, another team's queue for this routing key is full, so the broker nacks every message with this key. */
-  fullFor: string | undefined;
+  fullQueueKey: string | undefined;
   /** Is called for every message that is added to a queue. */
   readonly onArrival: (queue: string, message: OutgoingMessage) => void;
   /** Is called for every message that the broker has routed to a queue and confirmed. */
@@ -94,17 +94,20 @@ export class Broker {
    * Processes the next message that was published on a channel. `fault` makes the broker nack it, before or after
    * routing it.
    */
-  take(channel: PublishChannel, fault: "none" | "nack" | "nack after routing"): void {
+  processNext(
+    channel: PublishChannel,
+    fault: "none" | "nack" | "nack after routing",
+  ): void {
     const next = channel.toBroker.shift();
-    if (!next || !channel.open) return;
+    if (!next || !channel.isOpen) return;
     const { message, tag } = next;
     if (isForbidden(message)) {
-      channel.open = false;
+      channel.isOpen = false;
       // Replies that the publisher has not yet received are lost when the channel closes.
       channel.toClient = [{ kind: "objection" }];
       return;
     }
-    const isFull = this.bound && message.routingKey === this.fullFor;
+    const isFull = this.isBound && message.routingKey === this.fullQueueKey;
     const isAccepted = fault === "none" && !isFull;
     const queued =
       message.routingKey === "thing.signed" ? withForeignProperties(message) : message;
@@ -118,7 +121,7 @@ export class Broker {
 
   #route({ exchange, routingKey }: OutgoingMessage): string[] {
     if (exchange === EVENTS_EXCHANGE)
-      return this.bound ? this.#services.map(mainQueueName) : [];
+      return this.isBound ? this.#services.map(mainQueueName) : [];
     return this.queues.has(routingKey) ? [routingKey] : [];
   }
 
@@ -130,8 +133,8 @@ export class Broker {
   /** Closes a channel. The first `arrivingCount` messages in flight still reach the broker, and the rest are lost. */
   close(channel: PublishChannel, arrivingCount: number): void {
     for (let n = 0; n < arrivingCount && channel.toBroker.length > 0; n++)
-      this.take(channel, "none");
-    channel.open = false;
+      this.processNext(channel, "none");
+    channel.isOpen = false;
     channel.toBroker = [];
     channel.toClient = [];
   }
@@ -140,11 +143,11 @@ export class Broker {
   requeue(channel: object): void {
     for (const [name, messages] of this.queues) {
       for (const queued of messages.filter(({ heldBy }) => heldBy === channel))
-        this.giveBack(name, queued);
+        this.requeueMessage(name, queued);
     }
   }
 
-  giveBack(name: string, queued: QueuedMessage): void {
+  requeueMessage(name: string, queued: QueuedMessage): void {
     queued.heldBy = undefined;
     queued.deliveryCount++;
     if (queued.deliveryCount <= DELIVERY_LIMIT) return;

@@ -33,9 +33,9 @@ const BATCH_LIMITS = { batch: 2, shared: 2, beside: 1, singles: 2 };
 
 /** A message that the consumer has received and not yet acked. */
 interface Delivery extends Candidate {
-  stored: QueuedMessage;
+  queued: QueuedMessage;
   channel: object;
-  work: DeliveredEvent;
+  deliveredEvent: DeliveredEvent;
   state: ReturnType<typeof readDeliveryState>;
   /** Whether a copy of the message was sent to a retry queue. */
   isRetried: boolean;
@@ -65,9 +65,9 @@ const getAggregateId = ({ message }: QueuedMessage): string =>
   String((message.content.at(-1) ?? 0) % 2);
 
 export class SimConsumer implements Caller {
-  life = 0;
-  up = true;
-  asleep = false;
+  incarnation = 0;
+  isUp = true;
+  isFrozen = false;
   readonly #world: World;
   readonly #service: string;
   #publisher: SimPublisher;
@@ -87,7 +87,7 @@ export class SimConsumer implements Caller {
   }
 
   /** Describes the consumer's unfinished work, or is undefined if there is none. */
-  get busy(): string | undefined {
+  get pendingWork(): string | undefined {
     if (this.#unacked.length > 0) return `${this.#service} holds ${this.#unacked.length}`;
     if (this.#running.length > 0) return `${this.#service} is at work`;
     return this.#isPaused ? `${this.#service} is paused` : undefined;
@@ -98,13 +98,18 @@ export class SimConsumer implements Caller {
   }
 
   actions(): Action[] {
-    if (!this.up)
+    if (!this.isUp)
       return [{ name: "start consumer", weight: 3, run: () => this.#start() }];
-    if (this.asleep)
+    if (this.isFrozen)
       return [{ name: "wake consumer", weight: 3, run: () => this.#setFrozen(false) }];
     const actions: Action[] = [
-      { name: "kill consumer", weight: 1, fault: true, run: () => this.crash() },
-      { name: "stop consumer", weight: 1, fault: true, run: () => this.#setFrozen(true) },
+      { name: "kill consumer", weight: 1, isFault: true, run: () => this.crash() },
+      {
+        name: "stop consumer",
+        weight: 1,
+        isFault: true,
+        run: () => this.#setFrozen(true),
+      },
       ...this.#publisher.actions(),
     ];
     if (!this.#channel && !this.#isPaused)
@@ -114,7 +119,7 @@ export class SimConsumer implements Caller {
       actions.push({
         name: "consumer's channel lost",
         weight: 1,
-        fault: true,
+        isFault: true,
         run: () => this.#loseChannel(),
       });
     if (this.#canReceive)
@@ -134,11 +139,11 @@ export class SimConsumer implements Caller {
   }
 
   crash(): void {
-    this.#publisher.stop(this.#world.roll(3));
+    this.#publisher.stop(this.#world.randomInt(3));
     this.#requeue();
-    this.life++;
-    this.up = false;
-    this.asleep = false;
+    this.incarnation++;
+    this.isUp = false;
+    this.isFrozen = false;
     this.#channel = undefined;
     this.#unacked = [];
     this.#buffer = [];
@@ -147,7 +152,7 @@ export class SimConsumer implements Caller {
   }
 
   #start(): void {
-    this.up = true;
+    this.isUp = true;
     this.#publisher = this.#createPublisher();
     this.#isPaused = false;
   }
@@ -155,7 +160,7 @@ export class SimConsumer implements Caller {
     item.dueAt = 0;
   }
   #setFrozen(isFrozen: boolean): void {
-    this.asleep = isFrozen;
+    this.isFrozen = isFrozen;
   }
   #subscribe(): void {
     this.#channel = {};
@@ -167,8 +172,8 @@ export class SimConsumer implements Caller {
   #requeue(): void {
     if (!this.#channel) return;
     const runningItems = this.#unacked.filter((item) => !this.#buffer.includes(item));
-    for (const { work: event } of runningItems)
-      this.#world.ledger.overlapped(this.#service, event.eventId, event.episode);
+    for (const { deliveredEvent: event } of runningItems)
+      this.#world.checker.recordOverlap(this.#service, event.eventId, event.episode);
     this.#world.broker.requeue(this.#channel);
   }
   #loseChannel(): void {
@@ -208,9 +213,9 @@ export class SimConsumer implements Caller {
     };
     const item: Delivery = {
       ...schedulingInfo,
-      stored: queued,
+      queued,
       channel,
-      work: event,
+      deliveredEvent: event,
       isRetried: false,
     };
     this.#unacked.push(item);
@@ -229,7 +234,7 @@ export class SimConsumer implements Caller {
   #startBatch(): void {
     const plan = takeNextBatch(this.#buffer, this.#running, BATCH_LIMITS, {
       isOrdered: this.#isOrdered,
-      random: () => this.#world.roll(100) / 100,
+      random: () => this.#world.randomInt(100) / 100,
     });
     if (!plan) return;
     this.#running = [...this.#running, plan];
@@ -256,7 +261,7 @@ export class SimConsumer implements Caller {
       ),
       ...broker.queue(mainQueueName(this.#service)),
     ];
-    for (const { stored: queued, work: event } of chunk) {
+    for (const { queued, deliveredEvent: event } of chunk) {
       const firstIndex = unfinished.findIndex(
         (message) => getAggregateId(message) === getAggregateId(queued),
       );
@@ -284,7 +289,7 @@ export class SimConsumer implements Caller {
     respond: (result: TransactionResult | typeof DATABASE_DOWN) => void,
   ): void {
     const { network, services } = this.#world;
-    const events = items.map(({ work: event }) => event);
+    const events = items.map(({ deliveredEvent: event }) => event);
     network.request<TransactionResult>(
       this,
       () => services.transaction(this.#service, events),
@@ -339,28 +344,32 @@ export class SimConsumer implements Caller {
     respond: (result: unknown) => void,
   ): void {
     const { network, services } = this.#world;
-    const { work: event } = item;
+    const { deliveredEvent: event } = item;
     const onDatabaseDown = (): void => respond(DATABASE_DOWN);
     switch (step.do) {
       case "look up":
         return network.request(
           this,
           () => ({
-            attempts: services.recorded(this.#service, event.eventId, event.episode),
+            attempts: services.getFailureCount(
+              this.#service,
+              event.eventId,
+              event.episode,
+            ),
             error: undefined,
           }),
           respond,
           onDatabaseDown,
         );
       case "attempt":
-        if (this.#world.isContested()) return respond(UNAVAILABLE);
+        if (this.#world.rollForConflict()) return respond(UNAVAILABLE);
         return this.#transaction([item], (result) =>
           respond(result === DATABASE_DOWN ? DATABASE_DOWN : { kind: result }),
         );
       case "record":
         return network.request(
           this,
-          () => services.record(this.#service, event),
+          () => services.recordFailure(this.#service, event),
           respond,
           onDatabaseDown,
         );
@@ -409,7 +418,7 @@ export class SimConsumer implements Caller {
   }
 
   #publishCopy(
-    { stored: { message } }: Delivery,
+    { queued: { message } }: Delivery,
     queue: string,
     headers: Record<string, unknown>,
     done: (isConfirmed: boolean) => void,
@@ -461,14 +470,14 @@ export class SimConsumer implements Caller {
   #ack(item: Delivery): void {
     if (!this.#isOnCurrentChannel(item)) return;
     this.#unacked = this.#unacked.filter((otherItem) => otherItem !== item);
-    this.#world.broker.remove(mainQueueName(this.#service), item.stored);
-    const { eventId, episode } = item.work;
-    if (item.isRetried) this.#world.ledger.retried(this.#service, eventId, episode);
+    this.#world.broker.remove(mainQueueName(this.#service), item.queued);
+    const { eventId, episode } = item.deliveredEvent;
+    if (item.isRetried) this.#world.checker.recordRetry(this.#service, eventId, episode);
   }
 
   #requeueItem(item: Delivery): void {
     if (!this.#isOnCurrentChannel(item)) return;
     this.#unacked = this.#unacked.filter((otherItem) => otherItem !== item);
-    this.#world.broker.giveBack(mainQueueName(this.#service), item.stored);
+    this.#world.broker.requeueMessage(mainQueueName(this.#service), item.queued);
   }
 }

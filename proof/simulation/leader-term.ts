@@ -43,13 +43,13 @@ interface LeaderTermOptions {
   world: World;
   caller: Caller;
   holder: string;
-  tenancy: LocalLease;
+  localLease: LocalLease;
   token: Position | undefined;
   onEnd: () => void;
 }
 
 export class LeaderTerm {
-  readonly publishing: SimPublisher;
+  readonly publisher: SimPublisher;
   readonly #options: LeaderTermOptions;
   readonly #pipeline: PublishPipeline<Position>;
   readonly #position: StreamPosition<Position>;
@@ -87,7 +87,7 @@ export class LeaderTerm {
       () => world.monotonic,
       token !== undefined,
     );
-    this.publishing = new SimPublisher(
+    this.publisher = new SimPublisher(
       world.broker,
       world.parts.unconfirmed(),
       PUBLISH_WINDOW,
@@ -97,14 +97,14 @@ export class LeaderTerm {
   }
 
   get #isLeaseValid(): boolean {
-    return this.#options.tenancy.isValid(this.#options.world.monotonic);
+    return this.#options.localLease.isValid(this.#options.world.monotonic);
   }
   get #shouldContinue(): boolean {
     return !this.#hasEnded && this.#isLeaseValid;
   }
 
   actions(): Action[] {
-    const actions = [...this.publishing.actions()];
+    const actions = [...this.publisher.actions()];
     if (this.#unsavedOutcomes.length > 0 && !this.#isSavingOutcomes && this.#isLeaseValid)
       actions.push({ name: "write marks", weight: 6, run: () => this.#saveOutcomes() });
     if (!this.#shouldContinue)
@@ -122,7 +122,7 @@ export class LeaderTerm {
       actions.push({
         name: "relay without broker",
         weight: 1,
-        fault: true,
+        isFault: true,
         run: () => this.#endTerm(),
       });
     if (this.#canRead)
@@ -167,7 +167,7 @@ export class LeaderTerm {
     return (
       this.#nextPosition !== undefined &&
       this.#nextPosition < this.#options.world.store.oplog.length &&
-      this.publishing.hasRoom
+      this.publisher.hasCapacity
     );
   }
 
@@ -195,7 +195,7 @@ export class LeaderTerm {
 
   /** Restarts the change stream at the current time, after it has lost its history or can't be resumed. */
   #restartStream(): void {
-    const { world, caller, holder, tenancy: localLease } = this.#options;
+    const { world, caller, holder, localLease } = this.#options;
     this.#pipeline.openGap();
     this.#range.startOver();
     this.#isStreamOpen = false;
@@ -203,7 +203,7 @@ export class LeaderTerm {
     world.network.request(
       caller,
       () =>
-        world.store.changeLease(
+        world.store.updateLease(
           holderFilter(holder, localLease.epoch),
           FORGET_TOKEN_UPDATE,
         ),
@@ -218,7 +218,7 @@ export class LeaderTerm {
         this.#unsavedOutcomes.push({ row, outcome: command.outcome });
       else {
         const message = this.#options.world.parts.messageOf(row);
-        this.publishing.publish(message, (outcome) =>
+        this.publisher.publish(message, (outcome) =>
           this.#executeCommands(this.#pipeline.onOutcome(row._id, outcome), row),
         );
       }
@@ -248,14 +248,14 @@ export class LeaderTerm {
     const updateRows = (): void => {
       if (changes.length === 0) return onSaved();
       const execute = (): void => {
-        for (const rowChange of changes) world.store.change(rowChange);
+        for (const rowChange of changes) world.store.updateRows(rowChange);
       };
       world.network.request(caller, execute, onSaved, fail);
     };
     if (publishedIds.length === 0) return updateRows();
     world.network.request(
       caller,
-      () => world.store.receive(publishedIds),
+      () => world.store.addReceipts(publishedIds),
       updateRows,
       fail,
     );
@@ -268,8 +268,8 @@ export class LeaderTerm {
   #toRowChange({ row, outcome }: RowOutcome): RowChange | undefined {
     const { parts } = this.#options.world;
     if (outcome.kind !== "routed")
-      return parts.notPublished(row._id, outcome, new Date(this.#retryClock));
-    return row.waits && parts.nowPublished(row._id, row.waits);
+      return parts.buildUnpublishedUpdate(row._id, outcome, new Date(this.#retryClock));
+    return row.waits && parts.buildPublishedUpdate(row._id, row.waits);
   }
 
   #onRowFinished(id: string, outcome: Outcome): void {
@@ -281,13 +281,13 @@ export class LeaderTerm {
   }
 
   #renewLease(token = this.#pipeline.safeToken(this.#idleToken)): void {
-    const { world, caller, holder, tenancy: localLease } = this.#options;
+    const { world, caller, holder, localLease } = this.#options;
     const requestedAt = world.monotonic;
     this.#isRenewing = true;
     world.network.request(
       caller,
       () =>
-        world.store.changeLease(
+        world.store.updateLease(
           holderFilter(holder, localLease.epoch),
           renewUpdate(LEASE_MS, token as never),
         ) !== undefined,
@@ -316,23 +316,23 @@ export class LeaderTerm {
   }
 
   #endTerm(): void {
-    const { world, caller, holder, tenancy: localLease, onEnd } = this.#options;
+    const { world, caller, holder, localLease, onEnd } = this.#options;
     const finishedToken = this.#pipeline.finishedToken;
     const filter = holderFilter(holder, localLease.epoch);
     if (this.#isLeaseValid && finishedToken !== undefined)
       world.network.request(
         caller,
         () =>
-          world.store.changeLease(filter, renewUpdate(LEASE_MS, finishedToken as never)),
+          world.store.updateLease(filter, renewUpdate(LEASE_MS, finishedToken as never)),
         () => {},
       );
     world.network.request(
       caller,
-      () => world.store.changeLease(filter, RELEASE_UPDATE),
+      () => world.store.updateLease(filter, RELEASE_UPDATE),
       () => {},
     );
     localLease.onLost();
-    this.publishing.stop(world.roll(3));
+    this.publisher.stop(world.randomInt(3));
     onEnd();
   }
 
@@ -375,7 +375,7 @@ export class LeaderTerm {
   get #canRunSweepStep(): boolean {
     const needsCapacity =
       this.#sweepStep?.do === "publish" || this.#sweepStep?.do === "probe";
-    return !needsCapacity || this.publishing.hasRoom;
+    return !needsCapacity || this.publisher.hasCapacity;
   }
 
   #runSweepStep(): void {
@@ -393,12 +393,12 @@ export class LeaderTerm {
       case "time":
         return this.#queryForSweep(() => BigInt(store.time));
       case "position":
-        return this.#queryForSweep(() => store.position);
+        return this.#queryForSweep(() => store.sweepPosition);
       case "scan":
         return this.#queryForSweep(() => store.scan(step));
       case "save":
         return this.#queryForSweep(() => {
-          store.position = { ...store.position, ...step.position };
+          store.sweepPosition = { ...store.sweepPosition, ...step.position };
         });
       case "rows":
         return this.#queryForSweep(() =>
@@ -406,7 +406,7 @@ export class LeaderTerm {
             [...store.outbox.values()].filter(
               (row) =>
                 step.ids.includes(row._id) &&
-                (store.isOpen(row) || (row.waits && !row.failed)),
+                (store.isPending(row) || (row.waits && !row.failed)),
             ),
           ),
         );

@@ -25,24 +25,24 @@ export class InvariantChecker {
   /** The messages that the broker has routed and confirmed, as `routingKey/eventId/episode`. */
   readonly #confirmed = new Set<string>();
 
-  arrived(queue: string, message: OutgoingMessage): void {
+  recordArrival(queue: string, message: OutgoingMessage): void {
     increment(
       this.#arrivals,
       `${queue}/${message.options.messageId}/${readRetryCycle(message)}`,
     );
   }
-  confirmed(message: OutgoingMessage): void {
+  recordConfirm(message: OutgoingMessage): void {
     this.#confirmed.add(toMessageKey(message));
   }
-  overlapped(service: string, eventId: string, episode: number): void {
+  recordOverlap(service: string, eventId: string, episode: number): void {
     increment(this.#overlaps, `${service}/${eventId}/${episode}`);
   }
-  retried(service: string, eventId: string, episode: number): void {
+  recordRetry(service: string, eventId: string, episode: number): void {
     increment(this.#retries, `${service}/${eventId}/${episode}`);
   }
 
   /** Checks that a row is recorded as sent only after the broker has routed and confirmed it (invariant I4). */
-  receipt(row: OutboxRow): void {
+  checkReceipt(row: OutboxRow): void {
     const key = `${row.target?.queue ?? row.eventType}/${row.eventId}/${row.target?.headers[HEADER.episode] ?? 1}`;
     if (!this.#confirmed.has(key))
       throw new Violation(
@@ -51,10 +51,10 @@ export class InvariantChecker {
   }
 
   /** Checks that a resume token that is being saved has not passed any unpublished row (invariant I5). */
-  checkpoint({ store }: World, token: number): void {
+  checkSavedToken({ store }: World, token: number): void {
     for (const entry of store.oplog.slice(0, token + 1)) {
       const row = isRow(entry) ? store.outbox.get(entry._id) : undefined;
-      if (row && store.isOpen(row))
+      if (row && store.isPending(row))
         throw new Violation(
           `I5: the saved token passes ${row._id}, which is not confirmed`,
         );
@@ -65,7 +65,7 @@ export class InvariantChecker {
    * Checks that every event was delivered and has exactly one outcome, and that no effect is duplicated or without an
    * event. Call it after the faults have stopped and the system is idle.
    */
-  atRest(world: World): void {
+  checkFinalState(world: World): void {
     const { store, services, serviceNames } = world;
     const events = [...store.outbox.values()].filter(({ target }) => !target);
     const committedIds = new Set(events.map(({ eventId }) => eventId));
@@ -90,7 +90,7 @@ export class InvariantChecker {
     if (!this.#arrivals.has(`${mainQueueName(service)}/${eventId}/1`))
       throw new Violation(`I1: ${key} was never delivered`);
     const isDone = services.effects.includes(key);
-    const deadLetters = [...services.letters.values()].filter(
+    const deadLetters = [...services.deadLetters.values()].filter(
       (deadLetter) => deadLetter.consumer === service && deadLetter.eventId === eventId,
     );
     const isDead = deadLetters.some(

@@ -11,7 +11,7 @@ export interface Action {
    * Whether the step is a fault or new input. Such steps are disabled at the end of a run, while the remaining work
    * finishes.
    */
-  fault?: boolean;
+  isFault?: boolean;
   run: () => void;
 }
 
@@ -21,23 +21,23 @@ export interface Action {
  */
 export interface Caller {
   /** The number of times that the process has crashed. It identifies the requests from before a restart. */
-  life: number;
-  up: boolean;
-  asleep: boolean;
+  incarnation: number;
+  isUp: boolean;
+  isFrozen: boolean;
 }
 
 interface PendingRequest {
   caller: Caller;
-  life: number;
+  incarnation: number;
   execute: () => unknown;
-  answer: (result: unknown) => void;
-  fail: (() => void) | undefined;
+  onResponse: (result: unknown) => void;
+  onFailure: (() => void) | undefined;
   result: unknown;
   isExecuted: boolean;
 }
 
-const canReceiveResponse = ({ caller, life: incarnation }: PendingRequest): boolean =>
-  caller.up && !caller.asleep && caller.life === incarnation;
+const canReceiveResponse = ({ caller, incarnation }: PendingRequest): boolean =>
+  caller.isUp && !caller.isFrozen && caller.incarnation === incarnation;
 
 export class Network {
   #pending: PendingRequest[] = [];
@@ -59,10 +59,10 @@ export class Network {
   ): void {
     this.#pending.push({
       caller,
-      life: caller.life,
+      incarnation: caller.incarnation,
       execute,
-      answer: onResponse as (result: unknown) => void,
-      fail: onFailure,
+      onResponse: onResponse as (result: unknown) => void,
+      onFailure,
       result: undefined,
       isExecuted: false,
     });
@@ -70,7 +70,8 @@ export class Network {
 
   actions(): Action[] {
     return this.#pending.flatMap((request) => {
-      const isCallerGone = request.caller.life !== request.life || !request.caller.up;
+      const isCallerGone =
+        request.caller.incarnation !== request.incarnation || !request.caller.isUp;
       const actions: Action[] = [];
       if (!request.isExecuted)
         actions.push({ name: "execute", weight: 6, run: () => this.#execute(request) });
@@ -78,11 +79,11 @@ export class Network {
         actions.push({ name: "drop", weight: 2, run: () => this.#remove(request) });
       if (request.isExecuted && canReceiveResponse(request))
         actions.push({ name: "answer", weight: 6, run: () => this.#respond(request) });
-      if (request.fail && canReceiveResponse(request))
+      if (request.onFailure && canReceiveResponse(request))
         actions.push({
           name: "lose",
           weight: 1,
-          fault: true,
+          isFault: true,
           run: () => this.#failRequest(request),
         });
       return actions;
@@ -90,12 +91,15 @@ export class Network {
   }
 
   /** Executes and answers all pending requests in order, without faults. */
-  flow(): void {
+  flush(): void {
     for (const request of this.#pending.splice(0)) {
       if (!request.isExecuted) this.#execute(request);
-      if (canReceiveResponse(request)) request.answer(request.result);
+      if (canReceiveResponse(request)) request.onResponse(request.result);
       // A frozen caller gets its response later, while the response to a crashed caller is dropped.
-      else if (request.caller.asleep && request.caller.life === request.life)
+      else if (
+        request.caller.isFrozen &&
+        request.caller.incarnation === request.incarnation
+      )
         this.#pending.push(request);
     }
   }
@@ -107,12 +111,12 @@ export class Network {
 
   #respond(request: PendingRequest): void {
     this.#remove(request);
-    request.answer(request.result);
+    request.onResponse(request.result);
   }
 
   #failRequest(request: PendingRequest): void {
     this.#remove(request);
-    request.fail?.();
+    request.onFailure?.();
   }
 
   #remove(request: PendingRequest): void {

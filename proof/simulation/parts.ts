@@ -44,8 +44,8 @@ export interface Parts {
   position: () => StreamPosition<Position>;
   unconfirmed: () => UnconfirmedMessages<object>;
   messageOf: typeof toAmqpMessage;
-  nowPublished: typeof buildPublishedUpdate;
-  notPublished: typeof buildUnpublishedUpdate;
+  buildPublishedUpdate: typeof buildPublishedUpdate;
+  buildUnpublishedUpdate: typeof buildUnpublishedUpdate;
   horizon: () => CommitHorizon;
   sweep: typeof sweep;
   deliverySteps: typeof deliverySteps;
@@ -61,8 +61,8 @@ export const realParts: Parts = {
   position: () => new StreamPosition<Position>(),
   unconfirmed: () => new UnconfirmedMessages<object>(),
   messageOf: toAmqpMessage,
-  nowPublished: buildPublishedUpdate,
-  notPublished: buildUnpublishedUpdate,
+  buildPublishedUpdate,
+  buildUnpublishedUpdate,
   horizon: () => new CommitHorizon(MAX_TRANSACTION_MS),
   sweep,
   deliverySteps,

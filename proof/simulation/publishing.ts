@@ -23,7 +23,7 @@ export class SimPublisher {
     this.#window = window;
   }
 
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.#unconfirmed.size < this.#window;
   }
 
@@ -43,11 +43,16 @@ export class SimPublisher {
     if (!channel)
       return [{ name: "open channel", weight: 4, run: () => this.#openChannel() }];
     const actions: Action[] = [
-      { name: "channel lost", weight: 1, fault: true, run: () => this.#closeChannel(0) },
+      {
+        name: "channel lost",
+        weight: 1,
+        isFault: true,
+        run: () => this.#closeChannel(0),
+      },
       {
         name: "channel lost late",
         weight: 1,
-        fault: true,
+        isFault: true,
         run: () => this.#closeChannel(2),
       },
     ];
@@ -56,19 +61,19 @@ export class SimPublisher {
         {
           name: "broker takes",
           weight: 8,
-          run: () => this.#broker.take(channel, "none"),
+          run: () => this.#broker.processNext(channel, "none"),
         },
         {
           name: "broker nacks",
           weight: 1,
-          fault: true,
-          run: () => this.#broker.take(channel, "nack"),
+          isFault: true,
+          run: () => this.#broker.processNext(channel, "nack"),
         },
         {
           name: "broker nacks late",
           weight: 1,
-          fault: true,
-          run: () => this.#broker.take(channel, "nack after routing"),
+          isFault: true,
+          run: () => this.#broker.processNext(channel, "nack after routing"),
         },
       );
     }
@@ -82,14 +87,14 @@ export class SimPublisher {
       actions.push({
         name: "confirm timeout",
         weight: 1,
-        fault: true,
+        isFault: true,
         run: () => this.#closeChannel(1),
       });
     return actions;
   }
 
   #openChannel(): void {
-    const channel: PublishChannel = { toBroker: [], toClient: [], open: true };
+    const channel: PublishChannel = { toBroker: [], toClient: [], isOpen: true };
     this.#channel = channel;
     this.#backlog = this.#unconfirmed.opened(channel);
     this.#sendBacklog();

@@ -12,9 +12,9 @@ import type { Action, Caller } from "./network.ts";
 import type { World } from "./world.ts";
 
 export class SimRelay implements Caller {
-  life = 0;
-  up = true;
-  asleep = false;
+  incarnation = 0;
+  isUp = true;
+  isFrozen = false;
   readonly #world: World;
   readonly #name: string;
   #localLease = new LocalLease();
@@ -33,14 +33,14 @@ export class SimRelay implements Caller {
    * holder.
    */
   get #holder(): string {
-    return `${this.#name}/${this.life}`;
+    return `${this.#name}/${this.incarnation}`;
   }
 
   crash(): void {
-    this.#term?.publishing.stop(this.#world.roll(3));
-    this.life++;
-    this.up = false;
-    this.asleep = false;
+    this.#term?.publisher.stop(this.#world.randomInt(3));
+    this.incarnation++;
+    this.isUp = false;
+    this.isFrozen = false;
     this.#localLease = new LocalLease();
     this.#term = undefined;
     this.#isAcquiring = false;
@@ -48,14 +48,14 @@ export class SimRelay implements Caller {
   }
 
   actions(): Action[] {
-    if (!this.up)
+    if (!this.isUp)
       return [{ name: `start ${this.#name}`, weight: 3, run: () => this.#start() }];
     // A frozen process can only be woken. It keeps its state, but its messages in flight make no progress.
-    if (this.asleep)
+    if (this.isFrozen)
       return [{ name: `wake ${this.#name}`, weight: 3, run: () => this.#wake() }];
     const faults: Action[] = [
-      { name: `kill ${this.#name}`, weight: 1, fault: true, run: () => this.crash() },
-      { name: `stop ${this.#name}`, weight: 1, fault: true, run: () => this.#freeze() },
+      { name: `kill ${this.#name}`, weight: 1, isFault: true, run: () => this.crash() },
+      { name: `stop ${this.#name}`, weight: 1, isFault: true, run: () => this.#freeze() },
     ];
     const normalActions = this.#term
       ? this.#term.actions()
@@ -66,13 +66,13 @@ export class SimRelay implements Caller {
   }
 
   #start(): void {
-    this.up = true;
+    this.isUp = true;
   }
   #freeze(): void {
-    this.asleep = true;
+    this.isFrozen = true;
   }
   #wake(): void {
-    this.asleep = false;
+    this.isFrozen = false;
   }
 
   #acquire(): void {
@@ -85,7 +85,7 @@ export class SimRelay implements Caller {
       this,
       () =>
         structuredClone(
-          store.changeLease(acquireFilter(holder), acquireUpdate(holder, LEASE_MS)),
+          store.updateLease(acquireFilter(holder), acquireUpdate(holder, LEASE_MS)),
         ),
       (lease) => {
         this.#isAcquiring = false;
@@ -98,7 +98,7 @@ export class SimRelay implements Caller {
           world: this.#world,
           caller: this,
           holder,
-          tenancy: this.#localLease,
+          localLease: this.#localLease,
           token: lease.token,
           onEnd,
         });

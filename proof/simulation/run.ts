@@ -24,9 +24,9 @@ run(async () => {
     onProgress: (done) =>
       done % 10_000 === 0 && say(`${done} runs, ${seconds(startedAt)}`),
   });
-  const { failure, happened: actionCounts } = report;
+  const { failure, actionCounts } = report;
   if (failure) {
-    console.log(`${failure.fault}\n  ${failure.story.join("\n  ")}`);
+    console.log(`${failure.fault}\n  ${failure.trace.join("\n  ")}`);
     say(
       `broken after ${report.runs} runs, ${seconds(startedAt)}; repeat with: npm run simulate -- --runs ${runs} --seed ${seed}`,
     );

@@ -33,7 +33,7 @@ export class SimServices {
   readonly effects: string[] = [];
   /** The number of recorded failed attempts, by `service/eventId/episode`. An episode is a retry cycle. */
   readonly attempts = new Map<string, number>();
-  readonly letters = new Map<string, DeadLetter>();
+  readonly deadLetters = new Map<string, DeadLetter>();
   readonly #parts: Parts;
   readonly #store: SimStore;
   #replayCount = 0;
@@ -60,7 +60,7 @@ export class SimServices {
 
   #handlerFails(service: string, { kind, eventId, episode }: DeliveredEvent): boolean {
     if (kind === "poison" || kind === "signed") return episode === 1;
-    return kind === "flaky" && this.recorded(service, eventId, episode) < 2;
+    return kind === "flaky" && this.getFailureCount(service, eventId, episode) < 2;
   }
 
   #applyEffect(service: string, { eventId, kind }: DeliveredEvent): void {
@@ -69,17 +69,17 @@ export class SimServices {
       this.#store.insert(createRow(`${eventId} by ${service}`, "fine"));
   }
 
-  recorded(service: string, eventId: string, episode: number): number {
+  getFailureCount(service: string, eventId: string, episode: number): number {
     return this.attempts.get(`${service}/${eventId}/${episode}`) ?? 0;
   }
 
-  record(service: string, { eventId, episode }: DeliveredEvent): number {
-    const count = this.recorded(service, eventId, episode) + 1;
+  recordFailure(service: string, { eventId, episode }: DeliveredEvent): number {
+    const count = this.getFailureCount(service, eventId, episode) + 1;
     this.attempts.set(`${service}/${eventId}/${episode}`, count);
     return count;
   }
 
-  isDone(service: string, eventId: string): boolean {
+  isHandled(service: string, eventId: string): boolean {
     return this.inbox.has(this.#parts.inboxKey(service, eventId));
   }
 
@@ -109,13 +109,13 @@ export class SimServices {
     };
     const storedBody = { body: "", bodyEncoding: "utf8" as const, bytes: 0 };
     const decision = archiveDecision(
-      this.letters.get(id) ?? null,
-      this.isDone(service, eventId),
+      this.deadLetters.get(id) ?? null,
+      this.isHandled(service, eventId),
       incoming,
       storedBody,
       now,
     );
-    if (decision.kind !== "drop") this.letters.set(id, decision.document);
+    if (decision.kind !== "drop") this.deadLetters.set(id, decision.document);
     return decision.kind;
   }
 
@@ -125,7 +125,7 @@ export class SimServices {
    */
   replay(deadLetter: DeadLetter): void {
     const episode = deadLetter.episode + 1;
-    this.letters.set(deadLetter._id, {
+    this.deadLetters.set(deadLetter._id, {
       ...deadLetter,
       status: next(deadLetter.status, "replay"),
       episode,
@@ -145,13 +145,13 @@ export class SimServices {
   }
 
   /** Resolves dead letters whose event was handled, as the archiver does periodically. */
-  settle(): void {
-    for (const deadLetter of this.letters.values()) {
+  resolveHandledDeadLetters(): void {
+    for (const deadLetter of this.deadLetters.values()) {
       if (
         deadLetter.status !== "resolved" &&
-        this.isDone(deadLetter.consumer, deadLetter.eventId as string)
+        this.isHandled(deadLetter.consumer, deadLetter.eventId as string)
       )
-        this.letters.set(deadLetter._id, { ...deadLetter, status: "resolved" });
+        this.deadLetters.set(deadLetter._id, { ...deadLetter, status: "resolved" });
     }
   }
 }

@@ -16,9 +16,9 @@ export interface SimulationReport {
   runs: number;
   seed: number;
   /** How often each kind of step was taken, summed over all runs. */
-  happened: Record<string, number>;
+  actionCounts: Record<string, number>;
   /** The violated invariant and the steps that led to it, or undefined if no run has violated an invariant. */
-  failure: { fault: string; story: string[]; tape: number[] } | undefined;
+  failure: { fault: string; trace: string[]; randomNumbers: number[] } | undefined;
 }
 
 const MAX_RANDOM_NUMBERS = 400;
@@ -42,11 +42,11 @@ export function simulate(options: SimulationOptions): SimulationReport {
   return {
     runs: details.numRuns,
     seed,
-    happened: actionCounts,
+    actionCounts,
     failure: numbers && {
       fault: getErrorMessage(details.errorInstance),
-      story: replayTrace(numbers, parts),
-      tape: numbers,
+      trace: replayTrace(numbers, parts),
+      randomNumbers: numbers,
     },
   };
 }

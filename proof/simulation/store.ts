@@ -56,7 +56,7 @@ export class SimStore {
   /** The ids of the rows that the relay has recorded as sent. */
   readonly receipts = new Set<string>();
   /** The cluster times at which the relay's next sweep (its search for unpublished rows) starts to read. */
-  position = { verified: 0n, read: 0n };
+  sweepPosition = { verified: 0n, read: 0n };
   /** The cluster time. It never goes back, even if the server's clock does. */
   #time = 0;
   /** All inserts in commit order. An entry's index is its position in the change stream. */
@@ -86,7 +86,7 @@ export class SimStore {
   }
 
   /** Writes a row in a transaction that has not committed yet. */
-  write(row: OutboxRow): void {
+  writeUncommitted(row: OutboxRow): void {
     this.#time = this.time + 1;
     this.arrivals.set(row._id, this.#time);
   }
@@ -94,7 +94,7 @@ export class SimStore {
   /** Commits an entry, which makes it visible in the oplog. An outbox row that is not yet written is written first. */
   insert(row: OplogEntry): void {
     if (isRow(row)) {
-      if (!this.arrivals.has(row._id)) this.write(row);
+      if (!this.arrivals.has(row._id)) this.writeUncommitted(row);
       this.outbox.set(row._id, structuredClone(row));
     }
     this.oplog.push(row);
@@ -105,7 +105,7 @@ export class SimStore {
       .map((row) => ({
         id: row._id,
         arrived: BigInt(this.arrivals.get(row._id) ?? 0),
-        isFinished: !this.isOpen(row),
+        isFinished: !this.isPending(row),
       }))
       .filter(
         ({ arrived }) => arrived > after && (until === undefined || arrived <= until),
@@ -119,7 +119,7 @@ export class SimStore {
    * Returns whether a row still has to be published, and is neither marked as failed nor set aside for a later retry
    * (`waits`).
    */
-  isOpen(row: OutboxRow): boolean {
+  isPending(row: OutboxRow): boolean {
     return !this.receipts.has(row._id) && !row.waits && !row.failed;
   }
 
@@ -130,7 +130,7 @@ export class SimStore {
     return [...this.outbox.values()].filter((row) => query.test(row as never));
   }
 
-  receive(ids: readonly string[]): void {
+  addReceipts(ids: readonly string[]): void {
     for (const id of ids) {
       const row = this.outbox.get(id);
       if (row && !this.receipts.has(id)) this.onReceipt(row);
@@ -138,7 +138,7 @@ export class SimStore {
     }
   }
 
-  change({ filter, update: rowUpdate }: RowChange): void {
+  updateRows({ filter, update: rowUpdate }: RowChange): void {
     for (const row of this.find(filter))
       update(row as never, rowUpdate as never, [], {}, {
         queryOptions: options,
@@ -149,7 +149,7 @@ export class SimStore {
    * Updates the relay's lease if it matches the filter.
    * @returns the updated lease, or undefined if the filter doesn't match
    */
-  changeLease(filter: object, pipeline: object): LeaseState | undefined {
+  updateLease(filter: object, pipeline: object): LeaseState | undefined {
     const now = new Date(this.now);
     if (
       !new Query(withNow(filter, now) as never, options as never).test(

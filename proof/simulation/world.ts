@@ -30,13 +30,13 @@ const FINAL_IDLE_ROUNDS = 30;
  * Makes normal steps eight times as likely as faults of the same weight, so that work progresses. About one step in ten
  * is then a fault.
  */
-const getEffectiveWeight = ({ weight, fault: isFault }: Action): number =>
+const getEffectiveWeight = ({ weight, isFault }: Action): number =>
   isFault ? weight : weight * 8;
 
 export class World {
   readonly serviceNames = ["ai", "search"] as const;
   readonly parts: Parts;
-  readonly ledger = new InvariantChecker();
+  readonly checker = new InvariantChecker();
   readonly network = new Network();
   readonly store: SimStore;
   readonly broker: Broker;
@@ -47,7 +47,7 @@ export class World {
   #randomIndex = 0;
   #eventCount = 0;
   /** The transactions that have written an outbox row but have not committed yet. */
-  #openTransactions: { row: OutboxRow; since: number }[] = [];
+  #openTransactions: { row: OutboxRow; startedAt: number }[] = [];
   #replayCount = 0;
   #oversizedDocCount = 0;
   readonly #relays: SimRelay[];
@@ -61,12 +61,12 @@ export class World {
     this.parts = parts;
     this.#randomNumbers = randomNumbers;
     this.store = new SimStore({
-      onCheckpoint: (token) => this.ledger.checkpoint(this, token),
-      onReceipt: (row) => this.ledger.receipt(row),
+      onCheckpoint: (token) => this.checker.checkSavedToken(this, token),
+      onReceipt: (row) => this.checker.checkReceipt(row),
     });
     this.broker = new Broker(this.serviceNames, {
-      onArrival: (queue, message) => this.ledger.arrived(queue, message),
-      onConfirmed: (message) => this.ledger.confirmed(message),
+      onArrival: (queue, message) => this.checker.recordArrival(queue, message),
+      onConfirmed: (message) => this.checker.recordConfirm(message),
     });
     this.services = new SimServices(parts, this.store);
     this.#relays = [new SimRelay(this, "one"), new SimRelay(this, "two")];
@@ -80,13 +80,13 @@ export class World {
   }
 
   /** Returns a number from 0 to `limit - 1`, based on the run's next random number. Returns 0 when those are used up. */
-  roll(limit: number): number {
+  randomInt(limit: number): number {
     return (this.#randomNumbers[this.#randomIndex++] ?? 0) % limit;
   }
 
   /** Decides at random (1 in 16) whether a handler's attempt hits a write conflict or an unavailable service. */
-  isContested(): boolean {
-    const isContested = this.roll(16) === 15;
+  rollForConflict(): boolean {
+    const isContested = this.randomInt(16) === 15;
     if (isContested) this.log.push("contested");
     return isContested;
   }
@@ -98,15 +98,15 @@ export class World {
   run(): void {
     while (this.#randomIndex < this.#randomNumbers.length) this.#step();
     // If another team's queue is full, it stays full at first, to check that all other work can still finish.
-    if (this.broker.fullFor) this.#runUntilIdle(0);
-    this.broker.fullFor = undefined;
+    if (this.broker.fullQueueKey) this.#runUntilIdle(0);
+    this.broker.fullQueueKey = undefined;
     this.#runUntilIdle(FINAL_IDLE_ROUNDS);
-    this.ledger.atRest(this);
+    this.checker.checkFinalState(this);
   }
 
   #step(): void {
     const actions = this.#actions();
-    let remaining = this.roll(
+    let remaining = this.randomInt(
       actions.reduce((sum, action) => sum + getEffectiveWeight(action), 0),
     );
     for (const action of actions) {
@@ -138,44 +138,54 @@ export class World {
       {
         name: "time passes",
         weight: 2,
-        run: () => this.#advanceTime(1 + this.roll(LEASE_MS / 4)),
+        run: () => this.#advanceTime(1 + this.randomInt(LEASE_MS / 4)),
       },
-      { name: "clock jumps", weight: 1, fault: true, run: () => this.#jumpClock() },
-      { name: "history lost", weight: 1, fault: true, run: () => this.#loseHistory() },
-      { name: "bindings gone", weight: 1, fault: true, run: () => this.#setBound(false) },
+      { name: "clock jumps", weight: 1, isFault: true, run: () => this.#jumpClock() },
+      { name: "history lost", weight: 1, isFault: true, run: () => this.#loseHistory() },
+      {
+        name: "bindings gone",
+        weight: 1,
+        isFault: true,
+        run: () => this.#setBound(false),
+      },
     ];
     actions.push({
-      name: this.broker.fullFor ? "foreign queue has room" : "foreign queue full",
+      name: this.broker.fullQueueKey ? "foreign queue has room" : "foreign queue full",
       weight: 2,
-      fault: true,
+      isFault: true,
       run: () => this.#toggleFullQueue(),
     });
     if (this.#oversizedDocCount < MAX_OVERSIZED_DOCS)
       actions.push({
         name: "foreign document",
         weight: 2,
-        fault: true,
+        isFault: true,
         run: () => this.#insertOversizedDoc(),
       });
     if (this.#eventCount < MAX_EVENTS)
-      actions.push({ name: "write", weight: 25, fault: true, run: () => this.#write() });
+      actions.push({
+        name: "write",
+        weight: 25,
+        isFault: true,
+        run: () => this.#write(),
+      });
     if (this.#openTransactions.length > 0)
       actions.push({
         name: "commit",
         weight: 25,
-        fault: true,
+        isFault: true,
         run: () => this.#commit(),
       });
-    if (!this.broker.bound)
+    if (!this.broker.isBound)
       actions.push({ name: "bindings back", weight: 3, run: () => this.#setBound(true) });
-    const deadLetter = [...this.services.letters.values()].find(
+    const deadLetter = [...this.services.deadLetters.values()].find(
       ({ status }) => status === "open",
     );
     if (deadLetter && this.#replayCount < MAX_REPLAYS)
       actions.push({
         name: "replay",
         weight: 16,
-        fault: true,
+        isFault: true,
         run: () => this.#replay(),
       });
     return actions;
@@ -186,40 +196,40 @@ export class World {
     this.store.now += ms;
     // Removes the transactions that have exceeded their lifetime, because MongoDB would abort them.
     this.#openTransactions = this.#openTransactions.filter(
-      ({ since: startedAt }) => this.monotonic - startedAt < MAX_TRANSACTION_MS,
+      ({ startedAt }) => this.monotonic - startedAt < MAX_TRANSACTION_MS,
     );
   }
   #jumpClock(): void {
-    this.store.now += this.roll(2) === 0 ? CLOCK_JUMP_MS : -CLOCK_JUMP_MS;
+    this.store.now += this.randomInt(2) === 0 ? CLOCK_JUMP_MS : -CLOCK_JUMP_MS;
   }
   #loseHistory(): void {
     this.store.truncatedTo = this.store.oplog.length;
   }
   #setBound(isBound: boolean): void {
-    this.broker.bound = isBound;
+    this.broker.isBound = isBound;
   }
   #toggleFullQueue(): void {
-    const kind = EVENT_KINDS[this.roll(EVENT_KINDS.length)];
-    this.broker.fullFor = this.broker.fullFor ? undefined : `thing.${kind}`;
+    const kind = EVENT_KINDS[this.randomInt(EVENT_KINDS.length)];
+    this.broker.fullQueueKey = this.broker.fullQueueKey ? undefined : `thing.${kind}`;
   }
   #insertOversizedDoc(): void {
     this.store.insert({ _id: `foreign ${this.#oversizedDocCount++}`, foreign: true });
   }
   #write(): void {
-    const kind = EVENT_KINDS[this.roll(EVENT_KINDS.length)] as EventKind;
+    const kind = EVENT_KINDS[this.randomInt(EVENT_KINDS.length)] as EventKind;
     const row = createRow(`event ${this.#eventCount++}`, kind);
-    this.store.write(row);
-    this.#openTransactions.push({ row, since: this.monotonic });
+    this.store.writeUncommitted(row);
+    this.#openTransactions.push({ row, startedAt: this.monotonic });
   }
   #commit(): void {
     const [transaction] = this.#openTransactions.splice(
-      this.roll(this.#openTransactions.length),
+      this.randomInt(this.#openTransactions.length),
       1,
     );
     if (transaction) this.store.insert(transaction.row);
   }
   #replay(): void {
-    const deadLetter = [...this.services.letters.values()].find(
+    const deadLetter = [...this.services.deadLetters.values()].find(
       ({ status }) => status === "open",
     );
     this.#replayCount++;
@@ -245,12 +255,12 @@ export class World {
     for (let round = 0, idleRounds = 0; round < MAX_ROUNDS; round++) {
       for (const actor of this.#actors) {
         this.#takeTurn(actor.actions(), round);
-        this.network.flow();
+        this.network.flush();
       }
       this.#takeTurn(this.#retryQueueActions(), round);
       this.#setBound(true);
       this.#advanceTime(1);
-      this.services.settle();
+      this.services.resolveHandledDeadLetters();
       idleRounds = this.#isIdle() ? idleRounds + 1 : 0;
       // The system must stay idle for several rounds, so that the relay has time for a sweep that finds no more rows.
       if (idleRounds > requiredIdleRounds) return;
@@ -260,20 +270,20 @@ export class World {
 
   /** Runs one of the actions that are not faults, chosen round-robin. */
   #takeTurn(actions: Action[], round: number): void {
-    const normalActions = actions.filter(({ fault: isFault }) => !isFault);
+    const normalActions = actions.filter(({ isFault }) => !isFault);
     normalActions[round % Math.max(1, normalActions.length)]?.run();
   }
 
   #listPendingWork(): string[] {
-    const { fullFor: fullQueueKey } = this.broker;
+    const { fullQueueKey } = this.broker;
     // Rows for another team's full queue don't count as pending, because they may wait in the outbox.
     const mayWait = (row: OutboxRow): boolean =>
       row.eventType === fullQueueKey && !row.target;
     const rows = [...this.store.outbox.values()].filter(
-      (row) => this.store.isOpen(row) || (row.waits && !mayWait(row)),
+      (row) => this.store.isPending(row) || (row.waits && !mayWait(row)),
     );
     const queues = [...this.broker.queues].filter(([, messages]) => messages.length > 0);
-    const replaying = [...this.services.letters.values()].filter(
+    const replaying = [...this.services.deadLetters.values()].filter(
       ({ status }) => status === "replaying",
     );
     return [
@@ -281,7 +291,7 @@ export class World {
       ...queues.map(([name, messages]) => `${messages.length} in ${name}`),
       ...replaying.map(({ _id }) => `replay of ${_id}`),
       ...[...this.#consumers, ...this.#archivers].flatMap(
-        ({ busy: pendingWork }) => pendingWork ?? [],
+        ({ pendingWork }) => pendingWork ?? [],
       ),
     ];
   }

@@ -33,7 +33,7 @@ describe("the simulated backbone", () => {
         "held message is due",
         "relay without broker",
       ];
-      expect(faults.filter((name) => !report.happened[name])).toEqual([]);
+      expect(faults.filter((name) => !report.actionCounts[name])).toEqual([]);
     },
     TIMEOUT_MS,
   );

@@ -118,7 +118,9 @@ describe("the product under fuzz", () => {
       own.world.dispose(),
     );
     const statusesOf = (words: string) =>
-      costs.filter(({ what }) => what.includes(words)).map(({ status }) => status);
+      costs
+        .filter(({ description: what }) => what.includes(words))
+        .map(({ status }) => status);
     expect(Math.min(...statusesOf("at its limits"))).toBeLessThan(300);
     expect(statusesOf("password past its limit")).toEqual([422]);
     expect(costs.filter(({ status }) => status >= 500)).toEqual([]);
