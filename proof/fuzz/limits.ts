@@ -15,9 +15,10 @@ import {
 } from "../world/big-files.ts";
 import { PNG, Rest } from "../world/product.ts";
 import { Callers } from "./callers.ts";
+import { findResponseProblem } from "./check-response.ts";
+import { measureLongestBlock } from "./event-loop.ts";
 import { type ExtremeRequest, generateExtremes, makeChineseText } from "./extremes.ts";
-import { measureLongestBlock } from "./hold.ts";
-import { findResponseProblem } from "./judge.ts";
+import { send } from "./http.ts";
 import type { Operation } from "./operations.ts";
 import {
   buildRawRequest,
@@ -26,7 +27,6 @@ import {
   randomDrafts,
 } from "./requests.ts";
 import { poolOf, type RestOptions, selectedOperations } from "./rest.ts";
-import { send } from "./wire.ts";
 
 export const MAX_HOLD_MS = 100;
 

@@ -1,8 +1,8 @@
 /** Generates requests for one API operation. Most are valid, and the rest are corrupted in one or two places. */
 import fc, { type Arbitrary } from "fast-check";
 import { ACTORS } from "../world/matrix.ts";
+import { IdPlaceholder, type IdPool, inferPathParameterType } from "./id-pool.ts";
 import type { Operation, Parameter } from "./operations.ts";
-import { IdPlaceholder, type IdPool, inferPathParameterType } from "./pool.ts";
 import { hostileText, hostileValue, resolvePlaceholders, validValues } from "./values.ts";
 
 /** A generated request that still has placeholders instead of ids. They are replaced with known ids when it is sent. */

@@ -6,16 +6,16 @@ import fc from "fast-check";
 import { StartError } from "../../cli/terminal/say.ts";
 import { Rest } from "../world/product.ts";
 import { Callers, type ForgetTries } from "./callers.ts";
-import { findProblem } from "./judge.ts";
+import { findProblem } from "./check-response.ts";
+import { formatAsCurl, type RawResponse, send } from "./http.ts";
+import { IdPool } from "./id-pool.ts";
 import { type OpenApiDocument, type Operation, parseOperations } from "./operations.ts";
-import { IdPool } from "./pool.ts";
 import {
   buildRawRequest,
   type RawRequest,
   type RequestDraft,
   randomDrafts,
 } from "./requests.ts";
-import { formatAsCurl, type RawResponse, send } from "./wire.ts";
 
 export interface RestOptions {
   /** The gateway's base URL, such as `http://127.0.0.1:3000`. */

@@ -15,7 +15,6 @@ import { startOwnServers } from "../world/own-servers.ts";
 import { type FuzzArguments, type FuzzerName, readArguments } from "./arguments.ts";
 import { fuzzConsumer } from "./consumer.ts";
 import { fuzzDecoder } from "./decoder.ts";
-import type { Finding } from "./rest.ts";
 import {
   printConsumerReport,
   printCost,
@@ -23,7 +22,8 @@ import {
   printFinding,
   printLimitsReport,
   printRestReport,
-} from "./tell.ts";
+} from "./print-reports.ts";
+import type { Finding } from "./rest.ts";
 
 const startedAt = performance.now();
 const registry = createRegistry(contracts);

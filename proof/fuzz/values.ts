@@ -1,8 +1,8 @@
 /** Generators of values that satisfy a JSON Schema, and of hostile values that are likely to trigger bugs. */
 import fc, { type Arbitrary } from "fast-check";
 import { FORMATS as TEXTS } from "../../mixins/contracts/schema/formats.ts";
+import { IdPlaceholder, inferFieldType } from "./id-pool.ts";
 import type { Schema } from "./operations.ts";
-import { IdPlaceholder, inferFieldType } from "./pool.ts";
 
 const hex = (length: number) => fc.stringMatching(new RegExp(`^[0-9a-f]{${length}}$`));
 const unknownId = fc

@@ -18,9 +18,9 @@ import {
 } from "../../mixins/consumer/next-batch.ts";
 import type { QueuedMessage } from "./broker.ts";
 import { parseEventKind } from "./events.ts";
-import { Violation } from "./ledger.ts";
+import { Violation } from "./invariant-checker.ts";
 import type { Action, Caller } from "./network.ts";
-import { SimPublisher } from "./publishing.ts";
+import { SimPublisher } from "./publisher.ts";
 import type { DeliveredEvent, TransactionResult } from "./services.ts";
 import type { World } from "./world.ts";
 

@@ -22,7 +22,7 @@ import type { SweepResult, SweepStep, SweepSteps } from "../../mixins/relay/swee
 import { SweepRange } from "../../mixins/relay/sweep-range.ts";
 import type { Action, Caller } from "./network.ts";
 import type { Position } from "./parts.ts";
-import { SimPublisher } from "./publishing.ts";
+import { SimPublisher } from "./publisher.ts";
 import type { World } from "./world.ts";
 
 export const LEASE_MS = 100;

@@ -1,8 +1,8 @@
 /** Checks a response against the OpenAPI document. */
 import { gunzipSync } from "node:zlib";
+import type { RawResponse } from "./http.ts";
 import type { Content, Operation } from "./operations.ts";
 import type { RawRequest } from "./requests.ts";
-import type { RawResponse } from "./wire.ts";
 
 const MAX_RESPONSE_MS = 15_000;
 /** The header that a response with each of these statuses must have. */
